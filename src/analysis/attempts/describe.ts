@@ -5,7 +5,7 @@ import type { CurvePoint } from './curve.ts';
 import type { ForecastValue } from './forecast.ts';
 import { type ModelReport, TESTED_PILOT } from './report.ts';
 
-/** A further gain is little if it is inside the forecast's interval, taken as at least and at most this many points. */
+/** A further gain is little if it is within the forecast's margin, clamped to this range of percentage points. */
 const LITTLE_GAIN = { min: 1, max: 3 };
 /** A recorded value is shown if it covers this share of the tasks, since the others may be easier or harder. */
 const MIN_COVERAGE = 0.9;
@@ -39,6 +39,7 @@ export function describeCost({ cost, tokens }: ModelReport, attempts: number): s
 
 export const hasEnoughTasks = ({ tasks }: ModelReport): boolean => tasks >= TESTED_PILOT.tasks;
 
+/** `checked` is for the user's imperfect checker, with which attempts go on until it accepts one. */
 type Curve = Selection | 'checked';
 
 const nameCurve = (kind: Curve, attempts: number): string =>
@@ -62,8 +63,9 @@ function describeOutlook(report: ModelReport, kind: Curve, recorded: readonly Cu
   const resultOf = ({ n, value }: typeof last): string =>
     formatScore(value) + (kind === 'checked' ? '' : describeCost(report, n));
   const outlook = `${nameCurve(kind, last.n)} ${isRecorded ? 'solves' : 'is forecast to solve'} ${resultOf(last)}`;
-  const before =
-    enough === last ? (points.findLast(({ n }) => n <= recorded.length && n < last.n) ?? points[0]) : enough;
+  // If the gain goes on to the end, the comparison is with the largest smaller size that was recorded.
+  const lastRecorded = points.findLast(({ n }) => n <= recorded.length && n < last.n) ?? points[0];
+  const before = enough === last ? lastRecorded : enough;
   const baseline = `${resultOf(before)} with ${before.n}`;
   const advice = enough === last ? 'More keep helping' : `Going beyond ${enough.n} gains little`;
   return `${advice}: ${outlook}, against ${isRecorded ? '' : 'a forecast of '}${baseline}.`;
@@ -78,15 +80,13 @@ export function describeGains(report: ModelReport): string {
   const recorded = representativeCurve(report).filter(({ n }) => n <= last.n);
   const { n, vote, pass } = recorded[recorded.length - 1];
   const cost = describeCost(report, n);
-  const checked = n > 1 && `With a perfect checker, the best of ${n} solves ${formatScore(pass)}`;
   const advice = hasEnoughTasks(report)
     ? describeOutlook(report, vote === null ? 'pass' : 'vote', recorded)
     : `Advice on the number of attempts needs at least ${TESTED_PILOT.tasks} tasks.`;
-  const sentences =
-    vote === null
-      ? [checked && `${checked}${cost}.`, advice]
-      : [n > 1 && `A vote of ${n} solves ${formatScore(vote)}${cost}.`, advice, checked && `${checked}.`];
-  return [single, ...sentences].filter(Boolean).join(' ');
+  if (n === 1) return `${single} ${advice}`;
+  const best = `With a perfect checker, the best of ${n} solves ${formatScore(pass)}`;
+  if (vote === null) return `${single} ${best}${cost}. ${advice}`;
+  return `${single} A vote of ${n} solves ${formatScore(vote)}${cost}. ${advice} ${best}.`;
 }
 
 /** The result with the number of attempts that was asked for. Empty if none was. */

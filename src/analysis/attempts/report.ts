@@ -130,8 +130,8 @@ function reportModel(model: string, all: readonly Attempt[], options: AnalysisOp
   const isRepeated = used.length > tasks.length;
   const { at, catches, alarms } = options;
   const sizes = listSizes(options.forecast ?? DEFAULT_FORECAST, at === undefined ? [] : [at]);
-  const checker =
-    (catches ?? alarms) === undefined ? undefined : { catches: catches ?? 1, alarms: alarms ?? 0 };
+  const hasChecker = catches !== undefined || alarms !== undefined;
+  const checker = hasChecker ? { catches: catches ?? 1, alarms: alarms ?? 0 } : undefined;
   return {
     model,
     tasks: tasks.length,
@@ -162,6 +162,18 @@ function checkShare(field: string, value: number | undefined): void {
 const describeDoubt = ({ reason, role, alternatives }: Doubt): string =>
   describeOption(reason, role, alternatives);
 
+/** The attempts by model. A `wanted` name that no model has exactly selects its variants, such as "name, setting". */
+function selectModels(attempts: readonly Attempt[], wanted: string | undefined): [string, Attempt[]][] {
+  const all = groups(attempts, ({ model }) => model ?? UNNAMED_MODEL);
+  if (wanted === undefined) return all;
+  const exact = all.filter(([model]) => model === wanted);
+  if (exact.length > 0) return exact;
+  const variants = all.filter(([model]) => model.startsWith(`${wanted}, `));
+  if (variants.length > 0) return variants;
+  const names = all.map(([model]) => quote(model));
+  throw new RangeError(`model: ${quote(wanted)}; expected one of ${listSome(names, 20)}`);
+}
+
 /** Throws a RangeError if there are no attempts or an option is invalid. */
 export function analyzeAttempts(
   { attempts, columns, doubts = [], warnings: gaps }: AttemptSet,
@@ -177,20 +189,7 @@ export function analyzeAttempts(
     throw new RangeError(
       ['no attempts; expected at least one with a task and a result.', ...warnings].join(' '),
     );
-  const all = groups(attempts, ({ model }) => model ?? UNNAMED_MODEL);
-  const chosen = all.filter(
-    ([model]) =>
-      options.model === undefined ||
-      model === options.model ||
-      (!all.some(([name]) => name === options.model) && model.startsWith(`${options.model}, `)),
-  );
-  if (chosen.length === 0)
-    throw new RangeError(
-      `model: ${quote(options.model ?? '')}; expected one of ${listSome(
-        all.map(([model]) => quote(model)),
-        20,
-      )}`,
-    );
+  const chosen = selectModels(attempts, options.model);
   if (chosen.length > MAX_MODELS)
     throw new RangeError(`${countOf(chosen.length, 'models')}; expected at most ${MAX_MODELS}`);
   const models = chosen.map(([model, own]) => reportModel(model, own, options));

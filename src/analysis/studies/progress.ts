@@ -1,3 +1,8 @@
+/**
+ * Decides which runs of a study are made next, and when there are enough. A cell is one design at one point. Its
+ * seeds are run in stages of growing size, and after each stage the cell may stop if its estimate is precise
+ * enough.
+ */
 import type { Value } from '../../engine/contract/params.ts';
 import { referenceCell, comparisonGroups } from './comparisonGroups.ts';
 import { type Point, pointOf } from './point.ts';
@@ -8,6 +13,7 @@ import type { Cell, Plan, Row, Run, Study } from './study.ts';
 const STAGES = [6, 12, 20, 60, 200];
 /** Earlier stages for paired comparisons. They report results at two seeds, but never stop there. */
 const PAIRED_STAGES = [2, 4];
+const RANK_BASE = 1000;
 
 /** A cell's run on its nth seed, counted from 0. All cells use the same seeds. */
 export const runOf = (cells: readonly Cell[], cell: number, nth: number, firstSeed: number): Run => ({
@@ -47,6 +53,18 @@ interface CellProgress {
   ready: number;
 }
 
+/** The indices, among a study's `seedCount` seeds, that a shard runs for a cell. */
+function listOwnSeeds(shard: Shard, cell: number, seedCount: number): number[] {
+  const first = firstSeedIndex(shard, cell);
+  const length = Math.max(0, Math.ceil((seedCount - first) / shard.of));
+  return Array.from({ length }, (_, i) => first + i * shard.of);
+}
+
+function createCellProgress(seeds: readonly number[], allStages: readonly number[]): CellProgress {
+  const stages = [...allStages.filter((stage) => stage < seeds.length), seeds.length];
+  return { seeds, stages, scheduled: 0, unassigned: [], rows: [], ready: 0 };
+}
+
 /**
  * Tracks and schedules a study's runs: a few seeds everywhere first, then more. It can be kept to resume the
  * study.
@@ -55,6 +73,7 @@ export class Progress {
   readonly plan: Plan;
   private readonly study: Study;
   private readonly shard: Shard;
+  /** The first and the second path that the study varies. */
   private readonly axis: VariedPath | undefined;
   private readonly second: VariedPath | undefined;
   private readonly cellProgress: CellProgress[];
@@ -74,20 +93,10 @@ export class Progress {
     this.shard = shard;
     [this.axis, this.second] = Object.entries(vary).map(([path, values]) => ({ path, values }));
     this.isBaseline = cells.map(({ design }) => Object.hasOwn(designs[design], this.axis?.path ?? ''));
-    this.cellProgress = cells.map((_, cell) => {
-      const first = firstSeedIndex(shard, cell);
-      const own = Array.from(
-        { length: Math.max(0, Math.ceil((seeds - first) / shard.of)) },
-        (_, i) => first + i * shard.of,
-      );
-      const all = [
-        ...(provisional ? [1] : []),
-        ...(study.against === undefined ? [] : PAIRED_STAGES),
-        ...STAGES,
-      ];
-      const stages = [...all.filter((stage) => stage < own.length), own.length];
-      return { seeds: own, stages, scheduled: 0, unassigned: [], rows: [], ready: 0 };
-    });
+    const stages = [...STAGES];
+    if (study.against !== undefined) stages.unshift(...PAIRED_STAGES);
+    if (provisional) stages.unshift(1);
+    this.cellProgress = cells.map((_, cell) => createCellProgress(listOwnSeeds(shard, cell, seeds), stages));
     this.groups = study.until === undefined ? [] : comparisonGroups(cells, this.isBaseline, this.axis?.path);
     this.references =
       study.against === undefined ? [] : cells.map((cell) => referenceCell(cells, study.against, cell));
@@ -127,13 +136,13 @@ export class Progress {
    */
   done({ cell, seeds }: Task, rows: readonly Row[]): boolean {
     const progress = this.cellProgress[cell];
-    const indexOf = (place: number): number => (place - progress.seeds[0]) / this.shard.of;
+    const indexOf = (seed: number): number => (seed - progress.seeds[0]) / this.shard.of;
     rows.forEach((row, i) => {
       progress.rows[indexOf(seeds[i])] = row;
     });
     // At the front, because a thread has already started the first of them.
     progress.unassigned.unshift(...seeds.slice(rows.length).map(indexOf));
-    return this.count(cell);
+    return this.advanceReady(cell);
   }
 
   /**
@@ -157,7 +166,7 @@ export class Progress {
       progress.unassigned = Array.from({ length: progress.scheduled }, (_, i) => i).filter(
         (i) => !progress.rows[i],
       );
-      this.count(cell);
+      this.advanceReady(cell);
     });
   }
 
@@ -186,33 +195,33 @@ export class Progress {
     return this.cellProgress.flatMap(({ rows }) => rows.filter(Boolean)).sort((a, b) => a.run - b.run);
   }
 
-  private count(cell: number): boolean {
+  /** Moves `ready` past the rows that have arrived. Returns true if that completes a stage. */
+  private advanceReady(cell: number): boolean {
     const progress = this.cellProgress[cell];
     const before = this.reached(cell);
     while (progress.rows[progress.ready]) progress.ready += 1;
     return this.reached(cell) > before;
   }
 
+  /** The number of seeds in the cell's last complete stage. */
   private reached(cell: number): number {
     const { stages, ready } = this.cellProgress[cell];
     return stages.findLast((stage) => stage <= ready) ?? 0;
   }
 
-  /** True unless the cell's comparison group is known to need more seeds. */
+  /** True unless the cell's comparison group is known to need more seeds, so also while its results are pending. */
   private hasEnough(cell: number): boolean {
     const { until, skipsUnfinished, measure } = this.study;
     const { scheduled, rows } = this.cellProgress[cell];
     if (skipsUnfinished && scheduled === 1 && Number.isNaN(rows[0]?.measures[measure[0]])) return true;
     if (until === undefined || scheduled <= 1) return false;
     if (this.references.length > 0) return this.isDifferenceKnown(cell, scheduled, until);
-    const groups = this.groups[cell];
-    if (
-      groups.some((other) => this.reached(other) < Math.min(scheduled, this.cellProgress[other].seeds.length))
-    )
-      return true;
-    return groups.every(
-      (other) => 2 * pointOf(this.study, this.rowsOf(other), this.plan.shares).half < until,
-    );
+    const isPending = (other: number): boolean =>
+      this.reached(other) < Math.min(scheduled, this.cellProgress[other].seeds.length);
+    const isPrecise = (other: number): boolean =>
+      2 * pointOf(this.study, this.rowsOf(other), this.plan.shares).half < until;
+    const group = this.groups[cell];
+    return group.some(isPending) || group.every(isPrecise);
   }
 
   /** `hasEnough` for a paired comparison. The reference cell always runs all seeds. */
@@ -238,15 +247,27 @@ export class Progress {
     const { scheduled, unassigned, stages } = this.cellProgress[cell];
     const from = unassigned.length > 0 ? unassigned[0] : scheduled;
     const stage = stages.findIndex((one) => one > from);
-    const away = distance(this.second, values, row);
-    const size = distance(this.axis, values, at);
-    const last = (this.axis?.values.length ?? 1) - 1;
-    const place = this.axis?.values.indexOf(values[this.axis.path]) ?? 0;
-    const isEnd = place === 0 || place === last;
-    const sizeRank = size <= 1 ? size : isEnd ? 2 : 1 + size;
-    const other = side === undefined || design === side ? 0 : 1;
-    const order = this.isBaseline[cell] ? [0, 0] : [other, sizeRank];
-    return [away > 0 ? 1 : 0, stage, away, ...order].reduce((sum, part) => sum * 1000 + part, 0);
+    const rowDistance = distance(this.second, values, row);
+    const isBaseline = this.isBaseline[cell];
+    const isOtherDesign = side !== undefined && design !== side;
+    // The keys are packed into one number as its digits, the most significant first.
+    const keys = [
+      rowDistance > 0 ? 1 : 0,
+      stage,
+      rowDistance,
+      isOtherDesign && !isBaseline ? 1 : 0,
+      isBaseline ? 0 : this.rankAlongAxis(values, at),
+    ];
+    return keys.reduce((packed, key) => packed * RANK_BASE + key, 0);
+  }
+
+  /** 0 for the selected value, 1 for its neighbours, 2 for the ends of the axis, and then by distance. */
+  private rankAlongAxis(values: Cell['values'], selected: Value | undefined): number {
+    const steps = distance(this.axis, values, selected);
+    if (!this.axis || steps <= 1) return steps;
+    const position = this.axis.values.indexOf(values[this.axis.path]);
+    const isEnd = position === 0 || position === this.axis.values.length - 1;
+    return isEnd ? 2 : 1 + steps;
   }
 }
 

@@ -1,3 +1,7 @@
+/**
+ * Plans a scaling study from what a scenario's modules declare in their `scaling` hooks. `planScaling` lists what
+ * can be measured, and `planAxis` prepares one measure along one axis.
+ */
 import type { Learner } from '../../engine/contract/learner.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import { PROGRAM_ID, type ProgramModule } from '../../engine/contract/program.ts';
@@ -15,32 +19,34 @@ import type { MetricInfo } from '../../engine/contract/frame.ts';
 /** Where modules disagree, the earlier family wins. The families that are not listed come last. */
 const PRECEDENCE = ['protocol', 'environment', 'architecture', 'learner'];
 const DEFAULT_SIZES = [2, 64] as const;
+const MAX_FALLBACK_MEASURES = 3;
 
+/** The scaling declarations of the scenario's modules, in order of precedence. */
 function declarationsOf(scenario: Scenario): Scaling[] {
   const rank = ({ path }: { path: string }): number =>
     PRECEDENCE.includes(path) ? PRECEDENCE.indexOf(path) : PRECEDENCE.length;
   const modules = modulesOf(scenario);
   const environment = modules.find(({ path }) => path === 'environment')?.module;
-  // A protocol's measures may set up a workload that is absent, as when it only carries a learner's models.
-  const fitsEnvironment = ({ set = {} }: ScalingMeasure): boolean =>
-    Object.keys(set)
-      .map((path) => path.split('.'))
-      .every(([family, key]) => family !== 'environment' || !key || environment?.params[key] !== undefined);
-  return modules
+  const declarations = modules
     .sort((a, b) => rank(a) - rank(b))
-    .flatMap(
-      ({ module, values, path }) =>
-        (module as Learner).scaling?.(
-          values as Record<string, Value>,
-          scenario,
-          path,
-          environment?.profile,
-        ) ?? [],
-    )
-    .filter(({ measures = [] }) => measures.length === 0 || measures.some(fitsEnvironment));
+    .flatMap(({ module, values, path }) => {
+      // A learner's hook has the most arguments, and the other families ignore the rest.
+      const params = values as Record<string, Value>;
+      return (module as Learner).scaling?.(params, scenario, path, environment?.profile) ?? [];
+    });
+  // A protocol's measures may set up a workload that is absent, as when it only carries a learner's models.
+  const isAbsent = (path: string): boolean => {
+    const [family, key] = path.split('.');
+    return family === 'environment' && Boolean(key) && environment?.params[key] === undefined;
+  };
+  const fitsEnvironment = ({ set = {} }: ScalingMeasure): boolean => !Object.keys(set).some(isAbsent);
+  return declarations.filter(({ measures = [] }) => measures.length === 0 || measures.some(fitsEnvironment));
 }
 
-/** Merges the refinements of each id. The mechanisms of all modules are kept, in their order. */
+/**
+ * Merges the refinements, which are the fields that modules add to a measure, by the measure's id. The earlier
+ * module wins a field, but the mechanisms of all modules are kept, in their order.
+ */
 function mergeRefinements(declared: readonly Scaling[]): ScalingPlan['refinements'] {
   const merged: Record<string, Partial<ScalingMeasure>> = {};
   for (const [id, fields] of declared.flatMap(({ refine = {} }) => Object.entries(refine))) {
@@ -50,6 +56,7 @@ function mergeRefinements(declared: readonly Scaling[]): ScalingPlan['refinement
   return merged;
 }
 
+/** Completes the parameter that sets the amount of work with its range and its value in the scenario. */
 function describeWork(scenario: Scenario, work: Scaling['work']): ScalingPlan['work'] {
   const [family, key] = work?.path.split('.') ?? [];
   const owner = modulesOf(scenario).find(({ path }) => path === family);
@@ -73,63 +80,68 @@ const hasUnknownOutcomes = ({ path, module }: ReturnType<typeof modulesOf>[numbe
   Boolean(module.messages?.length) &&
   !(module as ProgramModule).goals.includes('broadcast');
 
+function listBreakdowns(scenario: Scenario, declared: readonly Scaling[]): Breakdown[] {
+  const breakdowns = declared.flatMap((one) => one.breakdowns ?? []);
+  breakdowns.push(messageBreakdown(MESSAGES_BY_TYPE, 'By type', countsByType(scenario)));
+  if (!modulesOf(scenario).some(hasUnknownOutcomes))
+    breakdowns.push(messageBreakdown(MESSAGES_BY_OUTCOME, 'By outcome', countsByOutcome));
+  return breakdowns;
+}
+
+/** The declared measures, with the first of each id. An exclusive declaration hides those of the other modules. */
+function listDeclaredMeasures(declared: readonly Scaling[]): ScalingMeasure[] {
+  const exclusive = declared.find((one) => one.isExclusive);
+  const measures = (exclusive ? [exclusive] : declared).flatMap((one) => one.measures ?? []);
+  return measures.filter(({ id }, i) => measures.findIndex((other) => other.id === id) === i);
+}
+
+/** For a scenario without a usable declared measure: the environment's primary metrics, or else the first metrics. */
+function listFallbackMeasures(
+  metrics: ScalingPlan['metrics'],
+  infos: ReadonlyMap<string, MetricInfo>,
+): ScalingMeasure[] {
+  const primary = metrics.filter(({ id }) => id.startsWith('environment.') && infos.get(id)?.primary);
+  return (primary.length > 0 ? primary : metrics).slice(0, MAX_FALLBACK_MEASURES).map(measureOfMetric);
+}
+
 /** Combines what the modules of a validated scenario declare about scaling. */
 export function planScaling(scenario: Scenario): ScalingPlan {
-  const modules = modulesOf(scenario);
   const declared = declarationsOf(scenario);
-  const available = metricsOf(scenario) as Map<string, MetricInfo>;
-  const metrics = [...available].map(([id, { label, unit, better = 'more' }]) => ({
-    id,
-    label,
-    unit,
-    better,
-  }));
-  const readable = studyMetricsOf(scenario);
-  const merged = mergeRefinements(declared);
-  const mechanismsOf = (id: string, own: ScalingMeasure['mechanisms'] = []): ScalingMeasure['mechanisms'] =>
-    [...(merged[id]?.mechanisms ?? []), ...own].filter(
-      ({ metric, per = metric }) => readable.has(metric) && readable.has(per),
-    );
-  const refined = (measure: ScalingMeasure): ScalingMeasure => ({
+  const infos = metricsOf(scenario) as Map<string, MetricInfo>;
+  const metrics = [...infos].map(([id, { label, unit, better = 'more' }]) => ({ id, label, unit, better }));
+  const recordable = studyMetricsOf(scenario);
+  const refinements = mergeRefinements(declared);
+
+  /** The mechanisms for a measure whose metrics a study of this scenario can record. */
+  function mechanismsOf(id: string, own: ScalingMeasure['mechanisms'] = []): ScalingMeasure['mechanisms'] {
+    const all = [...(refinements[id]?.mechanisms ?? []), ...own];
+    return all.filter(({ metric, per = metric }) => recordable.has(metric) && recordable.has(per));
+  }
+  const refine = (measure: ScalingMeasure): ScalingMeasure => ({
     ...measure,
-    ...merged[measure.id],
+    ...refinements[measure.id],
     mechanisms: mechanismsOf(measure.id, measure.mechanisms),
   });
-  const exclusive = declared.find((one) => one.isExclusive);
-  const measures = (exclusive ? [exclusive] : declared)
-    .flatMap((one) => one.measures ?? [])
-    .filter(({ id }, i, all) => all.findIndex((other) => other.id === id) === i)
-    .map(refined)
-    .filter(
-      ({ metric, until }) =>
-        readable.has(metric) && (typeof until !== 'object' || available.has(until.metric)),
-    );
-  const fallback = metrics.filter(({ id }) => id.startsWith('environment.') && available.get(id)?.primary);
-  const first = <Key extends keyof Scaling>(key: Key): Scaling[Key] =>
+  const canBeMeasured = ({ metric, until }: ScalingMeasure): boolean =>
+    recordable.has(metric) && (typeof until !== 'object' || infos.has(until.metric));
+  const firstDeclared = <Key extends keyof Scaling>(key: Key): Scaling[Key] =>
     declared.find((one) => one[key])?.[key];
+
+  const measures = listDeclaredMeasures(declared).map(refine).filter(canBeMeasured);
+  // Reversed, so that the entry of the earlier module overwrites that of the later one.
+  const thresholds = declared.toReversed().flatMap((one) => Object.entries(one.thresholds ?? {}));
   return {
-    measures:
-      measures.length > 0
-        ? measures
-        : (fallback.length > 0 ? fallback : metrics).slice(0, 3).map(measureOfMetric).map(refined),
+    measures: measures.length > 0 ? measures : listFallbackMeasures(metrics, infos).map(refine),
     refinements: Object.fromEntries(
-      Object.entries(merged).map(([id, fields]) => [id, { ...fields, mechanisms: mechanismsOf(id) }]),
+      Object.entries(refinements).map(([id, fields]) => [id, { ...fields, mechanisms: mechanismsOf(id) }]),
     ),
-    breakdowns: [
-      ...declared.flatMap((one) => one.breakdowns ?? []),
-      messageBreakdown(MESSAGES_BY_TYPE, 'By type', countsByType(scenario)),
-      ...(modules.some(hasUnknownOutcomes)
-        ? []
-        : [messageBreakdown(MESSAGES_BY_OUTCOME, 'By outcome', countsByOutcome)]),
-    ],
+    breakdowns: listBreakdowns(scenario, declared),
     metrics,
-    sizes: first('sizes') ?? DEFAULT_SIZES,
-    sizeForm: first('sizeForm'),
-    sizeless: first('sizeless'),
-    work: describeWork(scenario, first('work')),
-    thresholds: Object.fromEntries(
-      declared.toReversed().flatMap(({ thresholds = {} }) => Object.entries(thresholds)),
-    ),
+    sizes: firstDeclared('sizes') ?? DEFAULT_SIZES,
+    sizeForm: firstDeclared('sizeForm'),
+    sizeless: firstDeclared('sizeless'),
+    work: describeWork(scenario, firstDeclared('work')),
+    thresholds: Object.fromEntries(thresholds),
   };
 }
 
@@ -141,15 +153,41 @@ export interface AxisRequest {
   grid: readonly number[];
 }
 
+/** An axis value at which formulas are drawn, with what the modules declare for the scenario there. */
+interface GridPoint {
+  at: number;
+  agents: number;
+  declared: readonly Scaling[];
+}
+
+type FormulaKind = 'formulas' | 'textbook' | 'recorded';
+
+const findFormula = ({ declared }: GridPoint, kind: FormulaKind, measureId: string) =>
+  declared.map((one) => one[kind]?.[measureId]).find(Boolean);
+
+/** A measure's formula along the grid, with NaN where there is none. Undefined if it has no value anywhere. */
+function traceFormula(
+  grid: readonly GridPoint[],
+  kind: FormulaKind,
+  measureId: string,
+): FormulaLine | undefined {
+  const formulas = grid.map((point) => findFormula(point, kind, measureId));
+  const y = formulas.map((formula, i) => formula?.at(grid[i].agents) ?? Number.NaN);
+  const label = formulas[y.findLastIndex(Number.isFinite)]?.label;
+  return label === undefined ? undefined : { label, x: grid.map(({ at }) => at), y };
+}
+
 /** Evaluates the declarations of a validated scenario for one measure along an axis. */
 export function planAxis(
   scenario: Scenario,
   { id, set, search }: ScalingMeasure,
   { path, values, grid }: AxisRequest,
 ): AxisPlan {
+  const isAgainstSize = path === 'agents';
+  // Each of these sets parameters from the number of agents, so that some quantity stays fixed as that grows.
   const fixed = declarationsOf(scenario)
     .flatMap((one) => one.fixed ?? [])
-    .filter(({ measures }) => path === 'agents' && (measures?.includes(id) ?? true));
+    .filter(({ measures }) => isAgainstSize && (measures?.includes(id) ?? true));
   const fixedAt = (n: number): ByPath =>
     Object.fromEntries(fixed.flatMap((one) => Object.entries(one.at(n))));
   const scenarioAt = (at: number): Scenario =>
@@ -159,13 +197,11 @@ export function planAxis(
       ...fixedAt(at),
       ...(path !== null && { [path]: at }),
     }) as unknown as Scenario;
-  const along = grid.map(scenarioAt).map((one) => ({ agents: one.agents, declared: declarationsOf(one) }));
-  function lineOf(key: 'formulas' | 'textbook' | 'recorded'): FormulaLine | undefined {
-    const formulas = along.map(({ declared }) => declared.find((one) => one[key]?.[id])?.[key]?.[id]);
-    const y = formulas.map((formula, i) => formula?.at(along[i].agents) ?? Number.NaN);
-    const label = formulas[y.findLastIndex(Number.isFinite)]?.label;
-    return label === undefined ? undefined : { label, x: [...grid], y };
-  }
+  const points = grid.map((at): GridPoint => {
+    const there = scenarioAt(at);
+    return { at, agents: there.agents, declared: declarationsOf(there) };
+  });
+  const last = points.at(-1);
   return {
     scenario: { ...scenarioAt(values[0]), title: undefined },
     ...(fixed.length > 0 && {
@@ -174,16 +210,10 @@ export function planAxis(
         bySize: Object.fromEntries(values.map((n) => [n, fixedAt(n)])),
       },
     }),
-    formula: lineOf('formulas'),
-    plateau:
-      path === 'agents'
-        ? along
-            .at(-1)
-            ?.declared.find((one) => one.formulas?.[id])
-            ?.formulas?.[id].plateau?.()
-        : undefined,
-    textbook: lineOf('textbook'),
+    formula: traceFormula(points, 'formulas', id),
+    plateau: isAgainstSize && last ? findFormula(last, 'formulas', id)?.plateau?.() : undefined,
+    textbook: traceFormula(points, 'textbook', id),
     // Against another parameter, a measurement would be repeated at values that were never recorded.
-    recorded: path === 'agents' ? lineOf('recorded') : undefined,
+    recorded: isAgainstSize ? traceFormula(points, 'recorded', id) : undefined,
   };
 }

@@ -76,7 +76,8 @@ function scoreAsSize(table: MeasurementTable, name: string): number {
   const { unit = '', kind } = detailOf(table, name);
   if (distinct < 2 || kind) return SIZE_SCORE.impossible;
   const isWhole = numbers.every((value) => Number.isInteger(value) && value >= 0);
-  const named = /^(?:%|[mun]?s)$/.test(unit) ? 0 : Math.max(sizeNameScore(name), sizeNameScore(unit));
+  const isPercentOrTime = /^(?:%|[mun]?s)$/.test(unit);
+  const named = isPercentOrTime ? 0 : Math.max(sizeNameScore(name), sizeNameScore(unit));
   // "user" and "cpu" are times unless they are whole numbers, but an average concurrency need not be whole.
   if (named > 0 && (isWhole || !isSecondaryName(name)))
     return distinct < 3 ? SIZE_SCORE.named : SIZE_SCORE.named + named;
@@ -109,23 +110,24 @@ function chooseSize(
   ambiguities: Ambiguity[],
 ): string {
   const [best, ...others] = rank(candidates, (name) => scoreAsSize(table, name));
-  const isNamed = best.score >= SIZE_SCORE.clearlyNamed;
-  const rivals = others
-    .filter(
-      ({ score }) => score >= (isNamed ? SIZE_SCORE.clearlyNamed : Math.min(SIZE_SCORE.whole, best.score)),
-    )
-    .map(({ name }) => name);
-  // Of two unnamed columns, the first is the size by convention.
-  const isConventional =
-    candidates.length === 2 && best.name === candidates[0] && best.score >= SIZE_SCORE.fractional;
-  if (isNamed ? rivals.length > 0 : !isConventional && others.length > 0) {
-    const reason = isNamed ? 'Other columns are named like sizes too.' : 'No column is clearly named as one.';
-    const alternatives = rivals.length > 0 ? rivals : others.map(({ name }) => name);
+  const doubt = (reason: string, rivals: readonly { name: string }[]): void => {
     ambiguities.push({
       option: 'x',
       reason: `${quote(best.name)} was taken as the size. ${reason}`,
-      alternatives,
+      alternatives: rivals.map(({ name }) => name),
     });
+  };
+  if (best.score >= SIZE_SCORE.clearlyNamed) {
+    const rivals = others.filter(({ score }) => score >= SIZE_SCORE.clearlyNamed);
+    if (rivals.length > 0) doubt('Other columns are named like sizes too.', rivals);
+    return best.name;
+  }
+  // Of two unnamed columns, the first is the size by convention.
+  const isConventional =
+    candidates.length === 2 && best.name === candidates[0] && best.score >= SIZE_SCORE.fractional;
+  if (!isConventional && others.length > 0) {
+    const rivals = others.filter(({ score }) => score >= Math.min(SIZE_SCORE.whole, best.score));
+    doubt('No column is clearly named as one.', rivals.length > 0 ? rivals : others);
   }
   return best.name;
 }

@@ -84,48 +84,56 @@ const labelOf = ({ id, label }: Box): string => label?.replace(/\s+/g, ' ') || u
  * has a dotted link back.
  */
 function isSend(links: readonly Link[], link: Link): boolean {
+  if (!link.isDotted || link.label) return false;
   const others = links.filter((other) => other !== link);
-  if (!link.isDotted || link.label || others.some((other) => other.isDotted && other.source === link.source))
-    return false;
-  if (
-    others.some(
-      ({ source, target, isDotted }) => isDotted && source === link.target && target === link.source,
-    )
-  )
-    return false;
-  const goesBack = reachableAlong(links, [link.target]).has(link.source);
-  return !(goesBack && reachableAlong(others, ['__start__']).has(link.target));
+  const dotted = others.filter(({ isDotted }) => isDotted);
+  const isOneOfSeveral = dotted.some(({ source }) => source === link.source);
+  const hasLinkBack = dotted.some(({ source, target }) => source === link.target && target === link.source);
+  if (isOneOfSeveral || hasLinkBack) return false;
+  const closesLoop =
+    reachableAlong(links, [link.target]).has(link.source) &&
+    reachableAlong(others, ['__start__']).has(link.target);
+  return !closesLoop;
 }
 
 const asksForCopies = (label = ''): boolean => MANY_COPIES.test(label) || ONE_PER_ITEM.test(toWords(label));
 
-/** The ids of the boxes with copies. A link to a subgraph, or into one that is called parallel or per item, copies all of it. */
+/** What a `Send` copies: the outermost subgraph that the link enters, or else its target. */
+function findSendTarget(diagram: Diagram, { source, target }: Link): string | undefined {
+  const aroundSource = listAncestors(diagram, source);
+  return listAncestors(diagram, target).findLast((id) => !aroundSource.includes(id));
+}
+
+/** What any other fan-out copies: the subgraph around its target if that is called parallel or per item, or else the target. */
+function findFanOutTarget({ boxes, groups }: Diagram, { target }: Link): string {
+  const subgraph = groups.get(boxes.get(target)?.parent ?? '');
+  if (!subgraph) return target;
+  const title = toWords(subgraph.label ?? subgraph.id);
+  return PARALLEL.test(title) || PER_ITEM.test(title) ? subgraph.id : target;
+}
+
+/** The ids of the boxes that run in parallel copies, by themselves or as part of a subgraph that does. */
 function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
   const { boxes, groups, links } = diagram;
   const says = (id: string, pattern: RegExp): boolean =>
     boxes.has(id) && pattern.test(toWords(boxes.get(id)?.label ?? id));
   const dispatches = (id: string): boolean => says(id, FAN_OUT) || says(id, FOR_EACH);
-  const copied = [...boxes.values(), ...groups.values()]
-    .filter(({ id, shape, label }) => shape === 'copies' || (asksForCopies(label) && !dispatches(id)))
-    .map(({ id }) => id);
-  // If an arrow returns to "For each", the chart already draws the repeats as a loop.
-  const fansOut = ({ source, target }: Link): boolean =>
-    dispatches(source) &&
-    links.filter((link) => link.source === source).length === 1 &&
-    !(says(source, FOR_EACH) && reachableAlong(links, [target]).has(source));
-  for (const link of links) {
-    const around = listAncestors(diagram, link.source);
-    if (isLangGraph && isSend(links, link))
-      copied.push(listAncestors(diagram, link.target).findLast((id) => !around.includes(id)) ?? '');
-    else if (asksForCopies(link.label) || SEND.test(link.label) || fansOut(link)) {
-      const area = groups.get(boxes.get(link.target)?.parent ?? '');
-      const title = toWords(area?.label ?? area?.id ?? '');
-      copied.push(area && (PARALLEL.test(title) || PER_ITEM.test(title)) ? area.id : link.target);
-    }
+  function fansOut({ source, target }: Link): boolean {
+    if (!dispatches(source) || links.filter((link) => link.source === source).length !== 1) return false;
+    // If an arrow returns to "For each", the chart already draws the repeats as a loop.
+    return !(says(source, FOR_EACH) && reachableAlong(links, [target]).has(source));
   }
-  return new Set(
-    [...boxes.keys()].filter((id) => listAncestors(diagram, id).some((one) => copied.includes(one))),
-  );
+
+  const copied = new Set<string | undefined>();
+  for (const { id, shape, label } of [...boxes.values(), ...groups.values()])
+    if (shape === 'copies' || (asksForCopies(label) && !dispatches(id))) copied.add(id);
+  for (const link of links) {
+    if (isLangGraph && isSend(links, link)) copied.add(findSendTarget(diagram, link));
+    else if (asksForCopies(link.label) || SEND.test(link.label) || fansOut(link))
+      copied.add(findFanOutTarget(diagram, link));
+  }
+  const isCopied = (id: string): boolean => listAncestors(diagram, id).some((one) => copied.has(one));
+  return new Set([...boxes.keys()].filter(isCopied));
 }
 
 /** `START` or `END`, if the box only marks one of them. */
@@ -151,6 +159,7 @@ function nameBoxes({ boxes, links }: Diagram, isLangGraph: boolean): Map<string,
   return new Map(all.map((box) => [box.id, nameOf(box)]));
 }
 
+/** Settles which boxes are decisions and which only join arrows, and connects the arrows around the latter. */
 function simplify(diagram: Diagram): void {
   resolveGroupLinks(diagram);
   for (const box of diagram.boxes.values()) {

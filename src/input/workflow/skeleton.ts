@@ -50,28 +50,32 @@ function findOptionalLinks(chart: Chart, flow: Flow, readings: readonly Reading[
 
 function createNode(
   { name, node, kind, next, guess, sideEffects }: Reading,
-  links: readonly Link[],
+  optionalLinks: readonly Link[],
 ): WorkflowNode {
-  const optional = [...new Set(links.filter(({ source }) => source === name).map(({ target }) => target))];
-  let created: WorkflowNode = { ...(name !== START && describeWork(kind, node)), next };
-  created = markAssumed(created, 'next', next.length > 1 && next.some(({ p }) => p === undefined));
-  created = markAssumed(
-    created,
-    'routing',
-    guess !== undefined || (sideEffects.length > 0 && listTargets(created).length > 1),
-  );
-  return optional.length > 0 ? markAssumed({ ...created, optional }, 'optional', true) : created;
+  const created: WorkflowNode = { ...(name !== START && describeWork(kind, node)), next };
+  const outgoing = optionalLinks.filter(({ source }) => source === name);
+  const optional = [...new Set(outgoing.map(({ target }) => target))];
+  const lacksProbabilities = next.length > 1 && next.some(({ p }) => p === undefined);
+  const isRoutingGuessed = guess !== undefined || (sideEffects.length > 0 && listTargets(created).length > 1);
+  const marked = markAssumed(markAssumed(created, 'next', lacksProbabilities), 'routing', isRoutingGuessed);
+  return optional.length > 0 ? markAssumed({ ...marked, optional }, 'optional', true) : marked;
 }
 
-/** A limit such as "max 5 steps" on the way from `first` back to `name`. One inside another loop belongs to that. */
+/**
+ * The digits of a limit such as "max 5 steps" on the way from the nodes `first` back to `name`. A limit inside
+ * another loop belongs to that loop.
+ */
 function findLoopLimit({ nodes, links }: Chart, name: string, first: readonly string[]): string | undefined {
   const onward = links.filter(({ source }) => source !== name);
   const ahead = reachableAlong(onward, first);
   for (const { source, target, label } of onward) {
     const limit = LOOP_LIMIT.exec(`${nodes.get(source)?.words}\n${toWords(label)}`);
-    if (!limit || !ahead.has(source) || !reachableAlong(onward, [target]).has(name)) continue;
+    if (!limit) continue;
+    const isOnTheWay = ahead.has(source) && reachableAlong(onward, [target]).has(name);
+    if (!isOnTheWay) continue;
     const next = onward.filter((link) => link.source === source).map((link) => link.target);
-    if (!reachableAlong(onward, next).has(source)) return limit[0].replace(/\D/g, '');
+    const isInOtherLoop = reachableAlong(onward, next).has(source);
+    if (!isInOtherLoop) return limit[0].replace(/\D/g, '');
   }
   return undefined;
 }

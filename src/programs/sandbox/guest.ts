@@ -1,6 +1,11 @@
 /**
- * The runtime inside QuickJS, which is loaded as text. It implements `me` and collects each handler's effects.
- * Its checks exist to give errors a line number: a program could tamper with them, so the host repeats them.
+ * The runtime that runs a user's program inside QuickJS (the "guest"). It implements `me`, the object through which
+ * a handler acts. A call such as `me.send` only records an effect, which the simulation (the "host") applies once
+ * the handler has returned. `abi.ts` describes the numbers and texts that the two exchange.
+ *
+ * The file is loaded as text and cannot import values, so everything lies within `createRuntime`, in five sections:
+ * formatting, effects and their checks, `me`, agents and events, and the setup that ends in the entry point.
+ * The checks exist to give errors a line number: a program could tamper with them, so the host repeats them.
  */
 import type { Abi, Boot, Configuration, DeclaredNames, FunctionMarker } from './abi.ts';
 
@@ -18,25 +23,35 @@ interface Agent {
   handlers: Fields;
 }
 
+/**
+ * Returns the entry point. The host calls it first with the program, to read what that declares, and then once per
+ * event with the event's text. It returns the texts of the effects, one per line.
+ */
 export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument: Program | string) => string {
   const { HEADER, EFFECT_SIZE, EVENT, EFFECT, HOOKS, LIMITS } = abi;
+  // These are read for every message, and a variable is faster than a property in the interpreter.
   const { event: eventAt, agent: agentAt, index: indexAt, from: fromAt, effects: effectsAt } = HEADER;
   const messageEvent = EVENT.message;
   const FUNCTION: FunctionMarker = '[function]';
   const MAX_SHOWN_ITEMS = 40;
+  /** Shared with the host: a header that describes the event, followed by the effects. */
   const numbers = new Float64Array(buffer);
   const { parse, stringify } = JSON;
   const { imul, floor } = Math;
   const agents: Agent[] = [];
-  /** By id, for `me.request`. */
+  /** The clients' requests by their id, for `me.request`. */
   const requests: object[] = [];
   const noNames = { onMessage: [], onTimer: [], colours: [], metrics: [] };
+  /** A placeholder until the `configure` event. */
   let configuration: Configuration = { n: 2, actions: 2, params: {}, names: noNames };
   let program: Program;
+  /** The agent whose handler is running. */
   let current: Agent;
   /** While the declaration is being read, calls of `me` have no effect. */
   let isDeclaring = true;
+  /** The stack trace of the program's call of `agent`, from which the host takes a line number. */
   let declaredAt = '';
+  /** The number of effects that the current event has recorded, and their texts. */
   let effectCount = 0;
   let texts = '';
 
@@ -52,6 +67,9 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
     return ((bits ^ (bits >>> 14)) >>> 0) / 4294967296;
   }
 
+  // Formatting
+
+  /** Formats any value for the log, the inspector or an error, to a limited depth and length. */
   function show(value: unknown, depth = 0): string {
     if (typeof value === 'string') return stringify(value);
     if (typeof value === 'function') return FUNCTION;
@@ -75,20 +93,25 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
 
   const showBriefly = (value: unknown): string => show(value).slice(0, 60);
 
-  function append(effect: number, a: number, b: number, text?: string): void {
+  // Effects and their checks
+
+  /** Records an effect. The meaning of its two operands and its text depends on the kind of effect. */
+  function appendEffect(effect: number, first: number, second: number, text?: string): void {
     const at = HEADER.size + EFFECT_SIZE * effectCount++;
     numbers[at] = effect;
-    numbers[at + 1] = a;
-    numbers[at + 2] = b;
+    numbers[at + 1] = first;
+    numbers[at + 2] = second;
     if (text !== undefined) texts += `${text}\n`;
   }
 
-  function emit(effect: number, a: number, b: number, text?: string): void {
+  /** Records an effect that the program asked for, which counts against the handler's limit. */
+  function emit(effect: number, first: number, second: number, text?: string): void {
     if (effectCount === LIMITS.effectsPerHandler)
       refuse(`This handler sends, logs or reports more than ${LIMITS.effectsPerHandler} times.`);
-    if (!isDeclaring) append(effect, a, b, text);
+    if (!isDeclaring) appendEffect(effect, first, second, text);
   }
 
+  /** The position of a name in one of the program's declared lists. The host knows names by their position. */
   function indexOf(list: keyof DeclaredNames, name: unknown): number {
     const names = configuration.names[list];
     const index = names.indexOf(name as string);
@@ -107,7 +130,8 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
     return value;
   }
 
-  function encode(body: unknown): string {
+  /** The JSON of a message's body. */
+  function encodeBody(body: unknown): string {
     if (body === undefined || isDeclaring) return '{}';
     const text = stringify(body) ?? refuse(`body: ${showBriefly(body)}; expected JSON data.`);
     if (text.length > LIMITS.bodyCharacters)
@@ -117,15 +141,19 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
     return text;
   }
 
+  /** `id >>> 0 === id` holds only for whole numbers that are not negative. */
   const isAgent = (id: unknown): id is number =>
     typeof id === 'number' && id >>> 0 === id && id < configuration.n;
+
+  // `me`
 
   function log(...values: unknown[]): void {
     const line = values.map((value) => (typeof value === 'string' ? value : show(value))).join(' ');
     emit(EFFECT.log, 0, 0, stringify(line.slice(0, LIMITS.logCharacters)));
   }
 
-  const api = Object.freeze({
+  /** The members of `me` that all agents share. They act for the `current` agent. */
+  const sharedMembers = Object.freeze({
     get n() {
       return configuration.n;
     },
@@ -150,7 +178,9 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
       const count = links ? links.length : configuration.n - 1;
       const k = floor(random() * count);
       if (count === 0) return id;
-      return links ? links[k] : k + Number(k >= id);
+      if (links) return links[k];
+      // In a complete graph, the choice is among all ids except the agent's own.
+      return k < id ? k : k + 1;
     },
     send(to: number, type: unknown, body: unknown): void {
       const { id, links } = current;
@@ -158,15 +188,16 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
         refuse(`to: ${showBriefly(to)}; expected the id of an agent, as in me.send(to, type, body).`);
       if (!isDeclaring && to !== id && links && !links.includes(to))
         refuse(`Agent ${to} is not a neighbour of agent ${id}; expected one of me.neighbours.`);
-      emit(EFFECT.send, to, indexOf('onMessage', type), encode(body));
+      emit(EFFECT.send, to, indexOf('onMessage', type), encodeBody(body));
     },
     broadcast(type: unknown, body: unknown, except: unknown): void {
+      // The host reads -1 as "skip nobody".
       const skipped = except ?? -1;
       if (skipped !== -1 && !isAgent(skipped))
         refuse(`except: ${showBriefly(except)}; expected the id of one agent.`);
-      emit(EFFECT.broadcast, skipped as number, indexOf('onMessage', type), encode(body));
+      emit(EFFECT.broadcast, skipped as number, indexOf('onMessage', type), encodeBody(body));
     },
-    share: (body: unknown) => emit(EFFECT.share, 0, 0, encode(body)),
+    share: (body: unknown) => emit(EFFECT.share, 0, 0, encodeBody(body)),
     after(seconds: unknown, name: unknown): void {
       const delay = requireNumber('seconds', seconds, 0);
       emit(EFFECT.after, indexOf('onTimer', name), delay);
@@ -189,9 +220,11 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
   });
   const guestConsole = Object.freeze({ log, info: log, warn: log, error: log, debug: log });
 
+  // Agents and events
+
   /** Runs the program's top level, whose variables are therefore private to the agent. */
   function createAgent(id: number, { input, links }: Boot, disk: unknown): Agent {
-    const me = Object.create(api, {
+    const me = Object.create(sharedMembers, {
       id: { value: id },
       input: { value: input },
       state: { value: {}, writable: true },
@@ -210,6 +243,7 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
     return agent;
   }
 
+  /** Runs the program once for a temporary agent, and reports what it passes to `agent` as JSON. */
   function readDeclaration(loaded: Program): void {
     program = loaded;
     const { handlers } = createAgent(0, { input: 0, links: [1], keepsDisk: false }, {});
@@ -219,7 +253,7 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
         refuse(`${key} is a generator, whose body would never run. Remove the *, and wait with me.after.`);
       return FUNCTION;
     };
-    append(EFFECT.detail, 0, 0, stringify([handlers, declaredAt], markFunctions));
+    appendEffect(EFFECT.detail, 0, 0, stringify([handlers, declaredAt], markFunctions));
     agents.length = 0;
     isDeclaring = false;
   }
@@ -228,12 +262,14 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
     refuse(`Agent ${current.id} has no handler ${name}; all agents must declare the same.`);
   }
 
-  function run(owner: unknown, name: string, first?: unknown, second?: unknown): unknown {
+  /** Calls the method `name` of `owner`, which is the agent's handlers or a table within them such as `onTimer`. */
+  function callHandler(owner: unknown, name: string, first?: unknown, second?: unknown): unknown {
     const handler = (owner as Record<string, Handler | undefined> | undefined)?.[name];
     if (!handler) refuseMissingHandler(name);
     return handler.call(owner, first, second);
   }
 
+  /** Reports `me.state` and `me.disk` as pairs of label and text, with one pair per field of a plain object. */
   function inspect(): void {
     for (const part of ['state', 'disk'] as const) {
       const value = current.me[part];
@@ -241,11 +277,12 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
       const entries = isRecord ? Object.entries(value) : [['', value] as const];
       for (const [key, item] of entries.slice(0, MAX_SHOWN_ITEMS)) {
         const label = key === '' ? part : `${part}.${key}`;
-        append(EFFECT.detail, 0, 0, stringify([label, show(item).slice(0, LIMITS.logCharacters)]));
+        appendEffect(EFFECT.detail, 0, 0, stringify([label, show(item).slice(0, LIMITS.logCharacters)]));
       }
     }
   }
 
+  /** Handles every event except a message. `index` is the timer or the hook, or the state for `act`. */
   function dispatch(text: string): unknown {
     const id = numbers[HEADER.agent];
     const index = numbers[HEADER.index];
@@ -253,15 +290,16 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
     current = agents[id];
     switch (numbers[HEADER.event]) {
       case EVENT.timer:
-        return run(current.handlers.onTimer, names.onTimer[index]);
+        return callHandler(current.handlers.onTimer, names.onTimer[index]);
       case EVENT.hook: {
         const [first, second] = parse(text);
-        if (HOOKS[index] !== 'onRequest') return run(current.handlers, HOOKS[index], first, second);
+        if (HOOKS[index] !== 'onRequest') return callHandler(current.handlers, HOOKS[index], first, second);
+        // `onRequest` is given only the request's id. The request itself is kept for `me.request`.
         if (second) requests[first] = second;
-        return run(current.handlers, 'onRequest', first);
+        return callHandler(current.handlers, 'onRequest', first);
       }
       case EVENT.act: {
-        const action = run(current.handlers, 'act', index) as number;
+        const action = callHandler(current.handlers, 'act', index) as number;
         if (!Number.isInteger(action) || action < 0 || action >= configuration.actions)
           refuse(`act returned ${showBriefly(action)}; expected a whole number from 0 to me.actions − 1.`);
         return emit(EFFECT.action, action, 0);
@@ -269,7 +307,7 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
       case EVENT.assign: {
         const [step, workers]: [unknown, { id: number }[]] = parse(text);
         const ids = workers.map((worker) => worker.id);
-        const chosen = run(current.handlers, 'assign', step, workers) as number;
+        const chosen = callHandler(current.handlers, 'assign', step, workers) as number;
         if (!ids.includes(chosen))
           refuse(`assign returned ${showBriefly(chosen)}; expected the id of a worker: ${ids.join(', ')}.`);
         return emit(EFFECT.action, chosen, 0);
@@ -277,15 +315,18 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
       case EVENT.boot: {
         const boot: Boot = parse(text);
         const { handlers } = createAgent(id, boot, boot.keepsDisk ? current.me.disk : {});
-        return handlers.init && run(handlers, 'init');
+        return handlers.init && callHandler(handlers, 'init');
       }
       case EVENT.configure:
         configuration = parse(text);
         return Object.freeze(configuration.params);
       default:
+        // The remaining event is `inspect`, which may come before the agent has booted.
         return current && inspect();
     }
   }
+
+  // Setup: make the globals deterministic, and give a helpful error for what a simulation cannot support.
 
   Math.random = random;
   for (const { prototype } of [Set, Map])
@@ -317,7 +358,7 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
       const isError = error instanceof Error;
       const problem = isError ? String(error).replace(/^Error: /, '') : `Uncaught ${show(error)}`;
       const stack = isError ? String(error.stack) : '';
-      append(EFFECT.error, 0, 0, stringify([problem.slice(0, LIMITS.logCharacters), stack]));
+      appendEffect(EFFECT.error, 0, 0, stringify([problem.slice(0, LIMITS.logCharacters), stack]));
     }
     numbers[effectsAt] = effectCount;
     return texts;

@@ -74,7 +74,11 @@ export function findCoordinator({ participants, handoffs }: Trace): number {
     if (!participants[from].human && !participants[to].human)
       getOrCreate(recipients, from, () => new Set()).add(to);
   const [first, second] = [...recipients].toSorted((a, b) => b[1].size - a[1].size);
-  return first && (delegations.length > 0 || first[1].size > (second?.[1].size ?? 1)) ? first[0] : -1;
+  if (!first) return -1;
+  const [agent, reached] = first;
+  // Without delegations, an agent stands out only if it reaches at least two others, and more than the runner-up.
+  const runnerUpReach = second?.[1].size ?? 1;
+  return delegations.length > 0 || reached.size > runnerUpReach ? agent : -1;
 }
 
 function coordinatorShare(trace: Trace): Result {

@@ -10,8 +10,10 @@ import type { SpanTree } from './tree.ts';
 
 /** Two instrumentations of one call start and end within this many seconds of each other. */
 const SAME_CALL_SECONDS = 0.005;
+/** The twin of a call is sought only within this many calls, in order of their start. */
 const MAX_CANDIDATES = 16;
 const TWIN_WARNING = 'Model calls recorded by two instrumentations and counted once';
+/** A request for a tool within the JSON of a model's reply, in the formats of several providers. */
 const TOOL_REQUEST_PART =
   /"type":\s*"(?:tool[_-](?:call|use)|function_call)"|"tool_calls":\s*\[\s*\{|"function_?[cC]all":\s*\{/;
 
@@ -30,14 +32,16 @@ function mergeInto(kept: Span, copy: Span): void {
   copy.cost = undefined;
 }
 
-/** Some libraries leave a call's context open, so that the next call becomes its child. */
-function isLaterCall({ spans, records }: SpanTree, outer: number, inner: number): boolean {
-  const [a, b] = [spans[outer], spans[inner]];
-  if (a.kind !== 'llm' || b.start <= a.start) return false;
-  if (!a.unfinished && b.start >= a.end - CLOCK_TOLERANCE && b.end > a.end + CLOCK_TOLERANCE) return true;
-  const isSameLibrary = a.name === b.name && records[outer].scope === records[inner].scope;
+/** Whether `inner` is a separate call. Some libraries leave a call's context open, so that the next becomes its child. */
+function isLaterCall({ spans, records }: SpanTree, outerIndex: number, innerIndex: number): boolean {
+  const [outer, inner] = [spans[outerIndex], spans[innerIndex]];
+  if (outer.kind !== 'llm' || inner.start <= outer.start) return false;
+  const followsOuter = inner.start >= outer.end - CLOCK_TOLERANCE && inner.end > outer.end + CLOCK_TOLERANCE;
+  if (!outer.unfinished && followsOuter) return true;
+  const isSameLibrary = outer.name === inner.name && records[outerIndex].scope === records[innerIndex].scope;
   // A wrapper's counts would be at least those of the call inside it.
-  return isSameLibrary && Boolean(a.usage?.input) && (a.usage?.input ?? 0) < (b.usage?.input ?? 0);
+  const outerInput = outer.usage?.input ?? 0;
+  return isSameLibrary && Boolean(outerInput) && outerInput < (inner.usage?.input ?? 0);
 }
 
 /** Counts only the innermost of nested model spans. The outer one is a wrapper, unless a tool or agent lies between. */
@@ -137,6 +141,7 @@ export function mergeTwinCalls(
       const sameLibrary = records[a].scope === records[b].scope && spans[a].name === spans[b].name;
       const differentAgents = owners[a] && owners[b] && owners[a] !== owners[b];
       if (sameLibrary || differentAgents || merged.has(b) || !couldBeSameCall(spans[a], spans[b])) continue;
+      // The span whose agent is known is the one to keep.
       if (owners[a] || !owners[b]) mergeInto(spans[a], spans[b]);
       else mergeInto(spans[b], spans[a]);
       merged.add(a).add(b);

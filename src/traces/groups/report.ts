@@ -103,7 +103,9 @@ function spread(runs: readonly Run[], measure: Resource): Spread | null {
   return mean && { ...mean, median: percentile(runs, measure, 0.5), p95: percentile(runs, measure, 0.95) };
 }
 
-/** Runs beyond Tukey's upper fence and half again the median, each under the measure in which it is most extreme. */
+/**
+ * The runs above both Tukey's upper fence and 1.5 times the median, each listed under its most extreme measure.
+ */
 function findOutliers(runs: readonly Run[]): GroupSummary['outliers'] {
   if (runs.length < MIN_SAMPLE) return [];
   const found = RESOURCES.flatMap((measure) => {
@@ -138,6 +140,7 @@ const summarizeGroup = ({ name, runs }: RunGroup): GroupSummary => ({
   graph: mergeGraphs(runs.map(({ row }) => row.graph)),
 });
 
+/** The keys that are worth grouping by: those with several values, but too few to be an id. */
 function findGroupKeys(runs: readonly Run[]): string[] {
   const values = new Map<string, Set<unknown>>();
   for (const [key, read] of BUILT_IN_KEYS) values.set(key, new Set(runs.map(read)));
@@ -149,11 +152,17 @@ function findGroupKeys(runs: readonly Run[]): string[] {
   return [...values].flatMap(([key, { size }]) => (size > 1 && size <= limit ? key : []));
 }
 
-/** Sorted by size, with the baseline first. */
+/**
+ * Groups the runs by `key`. The baseline comes first, the runs without a value last, and the rest are sorted by
+ * size.
+ */
 export function splitRuns(runs: readonly Run[], key: string, baseline?: string): RunGroup[] {
   const members = new Map<string, Run[]>();
   for (const run of runs) getOrCreate(members, groupName(run, key) ?? NO_VALUE, () => []).push(run);
-  const rank = (name: string): number => (name === baseline ? -1 : Number(name === NO_VALUE));
+  const rank = (name: string): number => {
+    if (name === baseline) return 0;
+    return name === NO_VALUE ? 2 : 1;
+  };
   return Array.from(members, ([name, list]) => ({ name, runs: list, size: medianAgents(list) })).toSorted(
     (a, b) => rank(a.name) - rank(b.name) || a.size - b.size || compareNames(a.name, b.name),
   );

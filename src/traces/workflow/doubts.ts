@@ -32,7 +32,7 @@ export interface Doubts {
   isMixed: boolean;
 }
 
-const isUsual = <T>(items: readonly T[], test: (item: T) => boolean): boolean =>
+const holdsForMost = <T>(items: readonly T[], test: (item: T) => boolean): boolean =>
   2 * items.filter(test).length > items.length;
 
 /** Says how a node that does not have one copy per unit of width grows with it all the same. */
@@ -51,21 +51,20 @@ function isRace(visit: Visit, run: RecordedRun): boolean {
   if (visit.copies.length < 2 || run.hasFailed) return false;
   const attempts = attemptsOf([visit]);
   const first = least(attempts, ({ end }) => end) ?? visit;
-  const isLeftRunning = (next: Visit): boolean =>
+  const startsOnFirstAnswer = (next: Visit): boolean =>
     endsBefore(first, next) &&
     !endsBefore(visit, next) &&
     next.copies.length === 1 &&
     next.delay > lengthOf(first) / 2;
+  const notableSeconds = NOTABLE_SHARE * lengthOf(visit);
   const answered = attempts.filter(({ output }) => output > 0);
-  const wereCutOff = answered.length === 1 && visit.end - answered[0].end < NOTABLE_SHARE * lengthOf(visit);
-  return (
-    attempts.some(({ isAborted }) => isAborted) ||
-    wereCutOff ||
-    visit.end - run.end > NOTABLE_SHARE * lengthOf(visit) ||
-    run.steps.some((step) => step.some(isLeftRunning))
-  );
+  const wereAborted = attempts.some(({ isAborted }) => isAborted);
+  const endedWithOnlyAnswer = answered.length === 1 && visit.end - answered[0].end < notableSeconds;
+  const outlastedRun = visit.end - run.end > notableSeconds;
+  return wereAborted || endedWithOnlyAnswer || outlastedRun || visitsOf(run).some(startsOnFirstAnswer);
 }
 
+/** Whether some copy began only after another had finished. */
 function hasWaitingCopies({ copies }: Visit): boolean {
   const firstTries = copies.map(([first]) => first);
   const first = least(firstTries, ({ end }) => end);
@@ -81,7 +80,7 @@ function describeNode(name: string, observations: readonly Observation[], pilot:
   const waitShare = median(observations, ({ visit, run }) => visit.delay / lengthOf(runs[run])) ?? 0;
   const wait = formatDuration(median(visits, ({ delay }) => delay) ?? 0);
   return [
-    isUsual(fanned, ({ visit, run }) => isRace(visit, runs[run])) &&
+    holdsForMost(fanned, ({ visit, run }) => isRace(visit, runs[run])) &&
       `Runs went on before all copies of ${name} had finished, as when the first answer wins. A workflow cannot express that, so the predicted time is unreliable.`,
     waitShare > NOTABLE_SHARE &&
       `No span explains a wait of about ${wait} before ${name}. It counts as that node’s time, which is unreliable if the wait depends on the width.`,
@@ -89,7 +88,7 @@ function describeNode(name: string, observations: readonly Observation[], pilot:
       visits.some(({ copies }) => copies.length !== visits[0].copies.length) &&
       `The copies of ${name} vary apart from the width, and their mean is used.`,
     concurrency === undefined &&
-      isUsual(visits, hasWaitingCopies) &&
+      holdsForMost(visits, hasWaitingCopies) &&
       `Copies of ${name} waited for one another. The simulation starts them together unless you set a limit.`,
   ].filter((doubt) => doubt !== false);
 }

@@ -1,4 +1,8 @@
-/** Learns the tokens, time and failures of one node from its recorded visits. */
+/**
+ * Learns the tokens, time and failures of one workflow node from its recorded visits. Each quantity becomes a
+ * `Law`: a linear formula in terms such as the width or another node's output, with the recorded residuals as its
+ * noise.
+ */
 import { group, max, mean, median, sum } from 'd3';
 import {
   type FailureRule,
@@ -11,6 +15,7 @@ import { evaluate, fitLaw, type LinearFit, type Sample, thin } from './regressio
 import { type Attempt, attemptsOf, type RecordedRun, type Visit } from './runs.ts';
 import type { ServerFit } from './sharing.ts';
 
+/** The least limit on attempts that is assumed if no recorded copy used up all of its own. */
 const ASSUMED_ATTEMPTS = 3;
 /** Residuals are thinned to these numbers, because a link holds them. */
 const MAX_NOISE = 200;
@@ -67,7 +72,8 @@ export function observeNodes(runs: readonly RecordedRun[]): Map<string, Observat
   return observations;
 }
 
-const pool = (values: readonly number[], limit = MAX_NOISE): number[] =>
+/** At most `limit` of the values, sorted and rounded, for a simulation to draw from. */
+const toNoise = (values: readonly number[], limit = MAX_NOISE): number[] =>
   thin(
     values.toSorted((a, b) => a - b),
     limit,
@@ -86,12 +92,12 @@ function withNoiseByRun(fit: LinearFit, samples: readonly CallSample[], runCount
   const byRun = group(samples, ({ run }) => run);
   const residuals = (own: readonly Sample[] = []): number[] => own.map((sample) => residualOf(fit, sample));
   const runs = thin([...Array(runCount).keys()], MAX_NOISE_RUNS);
-  const noiseByRun = runs.map((run) => pool(residuals(byRun.get(run)), MAX_NOISE_PER_RUN));
+  const noiseByRun = runs.map((run) => toNoise(residuals(byRun.get(run)), MAX_NOISE_PER_RUN));
   const isNeutral = (residual: number): boolean => round(residual) === (fit.isRelative ? 1 : 0);
   if (residuals(samples).every(isNeutral)) return toLaw(fit);
   const noise = noiseByRun.some(({ length }) => length > 0)
     ? { noiseByRun }
-    : { noise: pool(residuals(samples)) };
+    : { noise: toNoise(residuals(samples)) };
   return { ...toLaw(fit), ...(fit.isRelative && { relative: true }), ...noise };
 }
 
@@ -115,8 +121,8 @@ function learnFailure(visits: readonly Visit[]): FailureRule | undefined {
   return {
     p: round(failed.length / attempts.length),
     attempts: Math.min(MAX_ATTEMPTS, isExhausted ? longest : Math.max(ASSUMED_ATTEMPTS, longest)),
-    seconds: { base: 0, noise: pool(failed.map(({ start, end }) => end - start)) },
-    ...(waits.length > 0 && { wait: { base: 0, noise: pool(waits) } }),
+    seconds: { base: 0, noise: toNoise(failed.map(({ start, end }) => end - start)) },
+    ...(waits.length > 0 && { wait: { base: 0, noise: toNoise(waits) } }),
   };
 }
 
@@ -126,71 +132,101 @@ function shiftTo({ per }: LinearFit, samples: readonly Sample[]): LinearFit {
   return { base: round(Math.max(0, base), 4), per, isRelative: false };
 }
 
+type Terms = [name: string, value: number][];
+
+function listWidthTerms({ width }: Observation, { variesWidth }: NodeContext): Terms {
+  if (!variesWidth) return [];
+  return [
+    ['width', width],
+    ['1/width', 1 / width],
+  ];
+}
+
+/** What a node's input may depend on. Of terms that fit equally well, the first is chosen. */
+function listInputTerms(observation: Observation, context: NodeContext): Map<string, number> {
+  const terms = new Map(listWidthTerms(observation, context));
+  for (const [node, output] of observation.upstream) {
+    terms.set(`${node}.output`, output);
+    if (context.isWide && context.variesWidth) terms.set(`${node}.output/width`, output / observation.width);
+  }
+  return terms;
+}
+
+/** One sample for each successful attempt. */
+function sampleCalls(
+  observations: readonly Observation[],
+  toSample: (call: Attempt, observation: Observation) => Sample,
+): CallSample[] {
+  return observations.flatMap((observation) =>
+    successesOf(observation.visit).map((call) => ({ ...toSample(call, observation), run: observation.run })),
+  );
+}
+
+/** Whether the copies are assumed to divide a fixed total, because the runs do not show the effect of the width. */
+const sharesTotal = ({ isWide, variesWidth, work }: NodeContext): boolean =>
+  isWide && !variesWidth && work === 'total';
+
+function applyWorkRule(law: Law, observations: readonly Observation[], context: NodeContext): Law {
+  if (!sharesTotal(context)) return law;
+  return shareAmongCopies(law, median(observations, ({ width }) => width) ?? 1);
+}
+
+/** If the copies share a total, the noise is relative, so that it shrinks with each copy's part. */
+function withNoise(fit: LinearFit, samples: readonly CallSample[], context: NodeContext): Law {
+  const isRelative = fit.isRelative || sharesTotal(context);
+  return withNoiseByRun({ ...fit, isRelative }, samples, context.runCount);
+}
+
+const makesNoModelCalls = (observations: readonly Observation[]): boolean =>
+  observations.every(({ visit }) => attemptsOf([visit]).every(({ modelCalls }) => modelCalls.length === 0));
+
+function learnSeconds(observations: readonly Observation[], context: NodeContext): Law {
+  const { server } = context;
+  const isTool = makesNoModelCalls(observations);
+  const samples = sampleCalls(observations, ({ start, end, input, output, modelCalls }, observation) => {
+    const { delay, isSeries } = observation.visit;
+    const slowdown = sum(modelCalls, (call) => server?.slowdownOf(call));
+    const tokenTerms = isTool ? [] : Object.entries({ output, input });
+    const widthTerms = isTool || isSeries ? listWidthTerms(observation, context) : [];
+    return { value: end - start + delay - slowdown, terms: new Map([...tokenTerms, ...widthTerms]) };
+  });
+  const fit = server && !isTool ? shiftTo(server.alone, samples) : fitLaw(samples, true);
+  const law = withNoise(fit, samples, context);
+  // Time that follows the tokens already shrinks with them.
+  return law.per ? law : applyWorkRule(law, observations, context);
+}
+
+function learnInput(observations: readonly Observation[], context: NodeContext): Law {
+  // The copies of a visit read the same material, so they count as one sample in the fit.
+  const visitSamples = observations.flatMap((observation) => {
+    const value = mean(successesOf(observation.visit), ({ input }) => input);
+    return value === undefined ? [] : { value, terms: listInputTerms(observation, context) };
+  });
+  const callSamples = sampleCalls(observations, ({ input }, observation) => ({
+    value: input,
+    terms: listInputTerms(observation, context),
+  }));
+  return applyWorkRule(withNoise(fitLaw(visitSamples), callSamples, context), observations, context);
+}
+
+function learnOutput(observations: readonly Observation[], context: NodeContext): Law {
+  const samples = sampleCalls(observations, ({ input, output }, observation) => ({
+    value: output,
+    terms: new Map([['input', input], ...listWidthTerms(observation, context)]),
+  }));
+  const fit = { ...fitLaw(samples), isRelative: true };
+  const noise = toNoise(samples.map((sample) => residualOf(fit, sample)));
+  const varies = noise.some((factor) => factor !== 1);
+  return applyWorkRule({ ...toLaw(fit), ...(varies && { noise }) }, observations, context);
+}
+
 function learnLaws(
   observations: readonly Observation[],
-  { runCount, isWide, variesWidth, work, server }: NodeContext,
+  context: NodeContext,
 ): Pick<WorkflowNode, 'input' | 'output' | 'seconds' | 'tool'> {
-  const widthTerms = ({ width }: Observation): [string, number][] =>
-    variesWidth
-      ? [
-          ['width', width],
-          ['1/width', 1 / width],
-        ]
-      : [];
-  const inputTerms = (seen: Observation): Map<string, number> => {
-    // Of terms that fit equally well, the first is chosen.
-    const terms = new Map(widthTerms(seen));
-    for (const [node, output] of seen.upstream) {
-      terms.set(`${node}.output`, output);
-      if (isWide && variesWidth) terms.set(`${node}.output/width`, output / seen.width);
-    }
-    return terms;
-  };
-  const sampleCalls = (read: (call: Attempt, seen: Observation) => Sample): CallSample[] =>
-    observations.flatMap((seen) =>
-      successesOf(seen.visit).map((call) => ({ ...read(call, seen), run: seen.run })),
-    );
-
-  const isTool = observations.every(({ visit }) =>
-    attemptsOf([visit]).every(({ modelCalls }) => modelCalls.length === 0),
-  );
-  const times = sampleCalls(({ start, end, input, output, modelCalls }, seen) => ({
-    value: end - start + seen.visit.delay - sum(modelCalls, (call) => server?.slowdownOf(call)),
-    terms: new Map([
-      ...(isTool ? [] : Object.entries({ output, input })),
-      ...(isTool || seen.visit.isSeries ? widthTerms(seen) : []),
-    ]),
-  }));
-  const timeFit = server && !isTool ? shiftTo(server.alone, times) : fitLaw(times, true);
-  const isShared = isWide && !variesWidth && work === 'total';
-  const scale = (law: Law): Law =>
-    isShared ? shareAmongCopies(law, median(observations, ({ width }) => width) ?? 1) : law;
-  // Time that follows the tokens shrinks with them.
-  const time = withNoiseByRun({ ...timeFit, isRelative: timeFit.isRelative || isShared }, times, runCount);
-  const seconds = time.per ? time : scale(time);
-  if (isTool) return { seconds, tool: true };
-
-  // The copies of a visit read the same material, so they count as one observation of the input.
-  const inputFit = fitLaw(
-    observations.flatMap((seen) => {
-      const value = mean(successesOf(seen.visit), ({ input }) => input);
-      return value === undefined ? [] : { value, terms: inputTerms(seen) };
-    }),
-  );
-  const inputs = sampleCalls(({ input }, seen) => ({ value: input, terms: inputTerms(seen) }));
-  const outputs = sampleCalls(({ input, output }, seen) => ({
-    value: output,
-    terms: new Map([['input', input], ...widthTerms(seen)]),
-  }));
-  const outputFit = { ...fitLaw(outputs), isRelative: true };
-  const noise = pool(outputs.map((sample) => residualOf(outputFit, sample)));
-  return {
-    input: scale(
-      withNoiseByRun({ ...inputFit, isRelative: inputFit.isRelative || isShared }, inputs, runCount),
-    ),
-    output: scale({ ...toLaw(outputFit), ...(noise.some((factor) => factor !== 1) && { noise }) }),
-    seconds,
-  };
+  const seconds = learnSeconds(observations, context);
+  if (makesNoModelCalls(observations)) return { seconds, tool: true };
+  return { input: learnInput(observations, context), output: learnOutput(observations, context), seconds };
 }
 
 export function learnNode(observations: readonly Observation[], context: NodeContext): WorkflowNode {

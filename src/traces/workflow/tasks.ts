@@ -1,4 +1,8 @@
-/** Chooses the spans that are the tasks of a workflow, by comparing the spans at each path of names across runs. */
+/**
+ * Chooses the spans that are the tasks of a workflow. Spans are matched across runs by their path of names from
+ * the root. A span that only wraps other work is "opened": the spans within it are considered in its place.
+ * `findTasks` is the entry point.
+ */
 import { group, sum } from 'd3';
 import { subtract, totalLength, union } from '../intervals.ts';
 import type { GraphTask, Span } from '../model.ts';
@@ -35,6 +39,7 @@ export interface Task {
   /** The name for its node. */
   label: string;
   parent: Part | RunTree;
+  /** What a graph framework such as LangGraph recorded about the task. */
   stated?: GraphTask;
   attempt: Attempt;
 }
@@ -88,40 +93,50 @@ function countCopies({ siblings }: Path): Map<number, CopyCount> {
 const listCopies = (counts: ReadonlyMap<number, CopyCount>): number[] =>
   Array.from(counts.values(), ({ copies }) => copies);
 
+/** Whether spans of one name ran at the same time, or a graph states that they are separate tasks of one step. */
+function areParallel(parts: readonly Part[]): boolean {
+  if (countConcurrent(withModelCalls(parts)) > 1) return true;
+  const steps = group(parts, ({ stated }) => stated?.step);
+  return [...steps.values()].some((step) => new Set(step.map(({ stated }) => stated?.id)).size > 1);
+}
+
+type CountsByRun = ReadonlyMap<number, CopyCount>;
+
+/** Whether the number of copies varies between runs, and always equals that of another fan-out. */
+function followsFanOut(counts: CountsByRun, fanOuts: readonly CountsByRun[]): boolean {
+  const isAlwaysEqual = (other: CountsByRun): boolean =>
+    [...counts].every(([run, { copies }]) => other.get(run)?.copies === copies);
+  const varies = new Set(listCopies(counts)).size > 1;
+  return varies && fanOuts.some((other) => other !== counts && isAlwaysEqual(other));
+}
+
 /**
- * Namesakes are copies if they overlap in any run. Those that never do could be the rounds of a loop, so they are
- * copies only if a graph says so, or if their number is a setting or always that of a fan-out.
+ * Spans of one name are copies if they overlap in any run. Those that never do could be the rounds of a loop, so they
+ * are copies only if a graph says so, or if their number is a setting or always that of a fan-out.
  */
 function markCopies(paths: readonly Path[], trees: readonly RunTree[]): void {
-  const counts = new Map(paths.map((path) => [path, countCopies(path)]));
-  for (const [path, own] of counts) {
-    for (const run of own.keys()) if (trees[run].hasFailed) own.delete(run);
-    path.isCopied = path.siblings.some(
-      ({ parts }) =>
-        countConcurrent(withModelCalls(parts)) > 1 ||
-        [...group(parts, ({ stated }) => stated?.step).values()].some(
-          (step) => new Set(step.map(({ stated }) => stated?.id)).size > 1,
-        ),
-    );
-  }
-  const fanOuts = [...counts].flatMap(([path, own]) => (path.isCopied ? [own] : []));
-  for (const [path, own] of [...counts].toReversed()) {
-    const copies = listCopies(own);
-    const followsFanOut = (): boolean =>
-      new Set(copies).size > 1 &&
-      fanOuts.some(
-        (other) => other !== own && [...own].every(([run, count]) => other.get(run)?.copies === count.copies),
-      );
+  const counted = paths.map((path) => ({
+    path,
+    counts: new Map([...countCopies(path)].filter(([run]) => !trees[run].hasFailed)),
+  }));
+  for (const path of paths) path.isCopied = path.siblings.some(({ parts }) => areParallel(parts));
+  const fanOuts = counted.filter(({ path }) => path.isCopied).map(({ counts }) => counts);
+  // Children come first, so that `hasFanOut` is passed up to the root.
+  for (const { path, counts } of counted.toReversed()) {
+    const isStatedByGraph = partsOf(path).some(({ stated }) => stated);
     path.isQueued =
-      !partsOf(path).some(({ stated }) => stated) &&
-      findLimit([...own.values()]) !== undefined &&
-      (isSetting(copies) || followsFanOut());
+      !isStatedByGraph &&
+      findLimit([...counts.values()]) !== undefined &&
+      (isSetting(listCopies(counts)) || followsFanOut(counts, fanOuts));
     path.isCopied ||= path.isQueued;
     if (path.parent) path.parent.hasFanOut ||= path.isCopied || path.hasFanOut;
   }
 }
 
-/** Numbers the copies of a fixed fan-out that has the width within it, so that each is opened. True if there are any. */
+/**
+ * Teams are a fixed number of copies, each of which contains the fan-out that follows the width. This numbers
+ * their names, so that each team gets a path of its own and is opened. Returns true if there are any.
+ */
 function separateTeams(paths: readonly Path[]): boolean {
   const holdsWidth = new Set<Path | undefined>();
   for (const path of paths.toReversed())
@@ -137,27 +152,37 @@ function separateTeams(paths: readonly Path[]): boolean {
   return teams.length > 0;
 }
 
+const makesCalls = (path: Path): boolean => partsOf(path).some(hasCalls);
+
+const canOpen = (path: Path): boolean =>
+  !path.isCopied && partsOf(path).every(({ span }) => span.kind !== 'llm');
+
+/** The chain of paths below `outer` that each hold all of its calls in a single span, the outermost first. */
+function listSoleWrappers(outer: Path): Path[] {
+  const wrappers: Path[] = [];
+  let working = [...outer.children.values()].filter(makesCalls);
+  while (working.length === 1) {
+    const [path] = working;
+    if (!canOpen(path) || path.siblings.some(({ parts }) => parts.length !== 1)) break;
+    wrappers.push(path);
+    working = [...path.children.values()].filter(makesCalls);
+  }
+  return wrappers;
+}
+
 /** The paths whose spans give way to those within them: wrappers of a fan-out, and wrappers of the whole run. */
 function findOpened(paths: readonly Path[]): Set<Path> {
-  const working = ({ children }: Path): Path[] =>
-    [...children.values()].filter((child) => partsOf(child).some(hasCalls));
-  const canOpen = (path: Path): boolean =>
-    !path.isCopied && partsOf(path).every(({ span }) => span.kind !== 'llm');
-  const opened = new Set(paths.filter((path) => path.hasFanOut && canOpen(path)));
-  const wrappers: Path[] = [];
-  for (let inner = working(paths[0]); inner.length === 1 && canOpen(inner[0]); inner = working(inner[0])) {
-    const isOnce = inner[0].siblings.every(({ parts }) => parts.length === 1);
-    if (!isOnce) break;
-    wrappers.push(inner[0]);
-  }
+  const aroundFanOuts = paths.filter((path) => path.hasFanOut && canOpen(path));
+  const wrappers = listSoleWrappers(paths[0]);
+  // The wrappers are opened down to the last one that holds several spans with calls.
   const innermost = wrappers.findLastIndex((path) =>
     partsOf(path).some(({ children }) => children.filter(hasCalls).length > 1),
   );
-  for (const path of wrappers.slice(0, innermost + 1)) opened.add(path);
-  return opened;
+  return new Set([...aroundFanOuts, ...wrappers.slice(0, innermost + 1)]);
 }
 
 function toAttempt(part: Part): Attempt {
+  // The loop also visits what it appends, and so collects all descendants.
   const within = [part];
   for (const { children } of within) for (const child of children) within.push(child);
   const modelCalls = within.flatMap(({ call }): Span | Span[] => call ?? []);
@@ -183,7 +208,7 @@ export function findTasks(trees: readonly RunTree[]): Task[][] {
   const first = survey();
   const paths = separateTeams(first) ? survey() : first;
   const opened = findOpened(paths);
-  const working = new Set(paths.filter((path) => partsOf(path).some(hasCalls)));
+  const working = new Set(paths.filter(makesCalls));
   const minSeconds = MIN_PLAIN_SHARE * sum(trees, lengthOf);
   // An attempt can fail before it makes its call.
   const isTask = (part: Part, path: Path): boolean =>

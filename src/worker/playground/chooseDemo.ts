@@ -100,27 +100,31 @@ function canStay(draft: Scenario, demo: Demo, family: SingleFamily, id: string):
   return missingPrerequisite(findInCatalog, draft, family, id) === null;
 }
 
-/**
- * Copies the user's modules and parameter values into the draft, where they fit. `subject` is the demo's own
- * family.
- */
-function carryModules(draft: Scenario, source: Source, subject: DemoFamily, demo: Demo): void {
-  for (const family of single) {
-    const own = withUserValues(source, family);
-    if (!own) continue;
-    const stays = family !== subject && source.settings.has(family) && canStay(draft, demo, family, own.id);
-    if (stays && own.id !== draft[family]?.id) {
-      // The latency sets the demo's time scale. Any other module comes as the user last saw it.
-      draft[family] =
-        family === 'network'
-          ? replaceChoice(family, own.id, draft.network)
-          : { ...source.scenario[family], ...own };
-    }
-    const target = draft[family];
-    if (target?.id === own.id) draft[family] = { ...target, ...own };
-    else if (target && family !== 'environment')
-      draft[family] = { ...target, ...replaceChoice(family, target.id, own) };
+/** Carries over the user's module of a family that has one module. `subject` is the demo's own family. */
+function carryModule(
+  draft: Scenario,
+  source: Source,
+  family: SingleFamily,
+  subject: DemoFamily,
+  demo: Demo,
+): void {
+  const own = withUserValues(source, family);
+  if (!own) return;
+  const stays = family !== subject && source.settings.has(family) && canStay(draft, demo, family, own.id);
+  if (stays && own.id !== draft[family]?.id) {
+    // The latency sets the demo's time scale. Any other module comes as the user last saw it.
+    if (family === 'network') draft.network = replaceChoice(family, own.id, draft.network);
+    else draft[family] = { ...source.scenario[family], ...own };
   }
+  // The user's values then go to whichever module the draft has, as far as that has the same parameters.
+  const target = draft[family];
+  if (target?.id === own.id) draft[family] = { ...target, ...own };
+  else if (target && family !== 'environment')
+    draft[family] = { ...target, ...replaceChoice(family, target.id, own) };
+}
+
+/** Carries over the user's modules of the families that have a list of modules, such as faults. */
+function carryModuleLists(draft: Scenario, source: Source): void {
   for (const family of several) {
     const own = (source.scenario[family] ?? []).filter(
       ({ id }) =>
@@ -148,17 +152,16 @@ function hasEnoughAgents(
 /** Whether a number of agents that was chosen for another scenario lets this one run smoothly. */
 function suitsDemo(draft: Scenario, { scenario }: Source): boolean {
   const workload = workloadOf(draft.environment.id);
-  const limit = Math.min(
-    workload === workloadOf(scenario.environment.id)
-      ? Infinity
-      : Math.min(workloadDefaults[workload].maxAgents, MAX_SIZE_RATIO * draft.agents),
+  const limits = [
     moduleProfile('protocol', draft.protocol.id).maxAgentsWhenChosen ?? Infinity,
     moduleProfile('environment', draft.environment.id).maxAgents ?? Infinity,
-    workload === 'updates' ? trafficLimit(draft) : Infinity,
-  );
-  return (
-    scenario.agents <= Math.max(limit, draft.agents) && (scenario.agents > 1 || draft.learner !== undefined)
-  );
+  ];
+  if (workload !== workloadOf(scenario.environment.id))
+    limits.push(workloadDefaults[workload].maxAgents, MAX_SIZE_RATIO * draft.agents);
+  if (workload === 'updates') limits.push(trafficLimit(draft));
+  const mostAgents = Math.max(Math.min(...limits), draft.agents);
+  const canRunAlone = draft.learner !== undefined;
+  return scenario.agents <= mostAgents && (scenario.agents > 1 || canRunAlone);
 }
 
 const latencyOf = ({ network }: Scenario): number =>
@@ -171,10 +174,14 @@ function latencyLimit(demo: Scenario, { scenario }: Source): number {
   return workloadOf(demo.environment.id) === 'commands' ? Math.max(own, MAX_CONSENSUS_LATENCY) : Infinity;
 }
 
+/**
+ * The demo's scenario, `plain`, with the user's settings. It is returned unchanged if they cannot be made valid.
+ */
 function withUserSettings(plain: Scenario, source: Source, family: DemoFamily, demo: Demo): Scenario {
   const { scenario, settings } = source;
   const draft = { ...plain };
-  carryModules(draft, source, family, demo);
+  for (const carried of single) carryModule(draft, source, carried, family, demo);
+  carryModuleLists(draft, source);
   if (settings.has('seed')) draft.seed = scenario.seed;
   if (settings.has('agents') && hasEnoughAgents(draft, source, family, demo) && suitsDemo(draft, source))
     draft.agents = scenario.agents;
@@ -196,6 +203,7 @@ function hasSetting(before: Scenario, after: Scenario, name: string): boolean {
   const [field, key] = name.split('.');
   const list = several.find((family) => family === field);
   if (list) return after[list]?.some(({ id }) => id === key) ?? false;
+  // A name without a key, such as "protocol", stands for the choice of the module itself.
   const family = field as SingleFamily;
   const [old, current] = [before, after].map((scenario) => {
     const choice = scenario[family];

@@ -1,4 +1,8 @@
-/** The laws that scaling data is fitted to. */
+/**
+ * The laws that scaling data is fitted to, in three families: growth without a limit, approach to a limit, and
+ * throughput. An observation's `x` is the size n. Parameters are passed as an array, in the order of
+ * `Law.parameters`.
+ */
 import {
   fitLinear,
   fitNonlinear,
@@ -24,7 +28,7 @@ export interface Law {
   model: Model;
   /** `bounds` is the range that a parameter named "limit" may take. */
   fit(data: readonly Observation[], bounds: Bounds): number[];
-  /** False if these parameters only imitate another law over the measured sizes. */
+  /** False if these parameters only imitate another law between the smallest and the largest measured size. */
   isGenuine?(parameters: readonly number[], largest: number, smallest: number): boolean;
   /** The parameter without which the law would be a simpler one. Its interval must exclude 0. */
   essential?: string;
@@ -39,6 +43,7 @@ export interface Law {
 /** The most agents that may take no part in a cost, as the sender does not in n − 1. */
 const MAX_SHIFT = 3;
 
+/** A law that is linear in its parameters: a, b and c multiply the first, second and third of `terms(n)`. */
 function linearLaw(id: LawId, label: string, formula: string, terms: (n: number) => number[]): Law {
   return {
     id,
@@ -52,7 +57,7 @@ function linearLaw(id: LawId, label: string, formula: string, terms: (n: number)
   };
 }
 
-/** Requires the first term, which names the law, to be `lead` times the second at the largest size. */
+/** Adds to a law of two terms that the first, which names it, must be `lead` times the second at the largest size. */
 function dominantLaw(
   id: LawId,
   label: string,
@@ -60,8 +65,13 @@ function dominantLaw(
   terms: (n: number) => number[],
   lead = 1,
 ): Law {
-  const law = linearLaw(id, label, formula, terms);
-  return { ...law, isGenuine: ([a, b], n) => a * terms(n)[0] >= lead * Math.abs(b * terms(n)[1]) };
+  return {
+    ...linearLaw(id, label, formula, terms),
+    isGenuine([a, b], largest) {
+      const [first, second] = terms(largest);
+      return a * first >= lead * Math.abs(b * second);
+    },
+  };
 }
 
 /** a·(n − b)^k. Message counts such as (n − 1)² have this form. */
@@ -73,6 +83,7 @@ function shiftedPower(id: LawId, label: string, exponent: number): Law {
     parameters: ['a', 'b'],
     model: ([a, b], n) => a * (n - b) ** exponent,
     fit(data) {
+      // The kth root of the values is a straight line in n.
       const roots = data.map(({ x, y, weight }) => {
         const root = y ** (1 / exponent);
         return { x, y: root, weight: (weight * y) / root };
@@ -80,10 +91,14 @@ function shiftedPower(id: LawId, label: string, exponent: number): Law {
       const [slope, intercept] = fitLinear(roots, (n) => [n, 1]);
       return [slope ** exponent, -intercept / slope];
     },
+    // The shift must be a few agents at most, and small beside the largest size.
     isGenuine: ([, b], largest) => Math.abs(b) <= Math.min(MAX_SHIFT, largest / 8),
   };
 }
 
+/**
+ * The data on a logarithmic scale. The weights are scaled by y, because an error of e in y is about e / y in ln y.
+ */
 const logarithms = (data: readonly Observation[]): Observation[] =>
   data.map(({ x, y, weight }) => ({ x, y: Math.log(y), weight: weight * y }));
 
@@ -137,7 +152,10 @@ export const growthLaws: readonly Law[] = [
 /** A limit is claimed only if less than this fraction of the way to it lies beyond the largest size. */
 const MAX_REMAINING = 0.3;
 
-/** limit + a·decay(n), where the decay has one parameter of its own, and the limit stays within the bounds. */
+/**
+ * limit + a·decay(n, pace), where the limit stays within the bounds. For a given pace the law is linear in the
+ * other two parameters, so the fit searches only the pace, within `paceRange`.
+ */
 function approachLaw(
   names: Pick<Law, 'id' | 'label' | 'formula' | 'parameters'>,
   decay: (n: number, pace: number) => number,
@@ -145,9 +163,10 @@ function approachLaw(
 ): Law {
   const model: Model = ([limit, a, pace], n) => limit + a * decay(n, pace);
   function fitAtPace(data: readonly Observation[], bounds: Bounds, pace: number): number[] {
-    const [free, a] = fitLinear(data, (n) => [1, decay(n, pace)]);
-    const limit = clamp(free, bounds);
-    if (limit === free) return [limit, a, pace];
+    const [unboundedLimit, a] = fitLinear(data, (n) => [1, decay(n, pace)]);
+    const limit = clamp(unboundedLimit, bounds);
+    if (limit === unboundedLimit) return [limit, a, pace];
+    // With the limit held at its bound, only `a` remains to be fitted.
     const gaps = data.map((point) => ({ ...point, y: point.y - limit }));
     return [limit, ...fitLinear(gaps, (n) => [decay(n, pace)]), pace];
   }
@@ -200,30 +219,37 @@ const limitLaws: readonly Law[] = [
 /** A cost with a part that the agents share and a part that each of them adds. */
 const turningLaw: Law = {
   ...linearLaw('turning', '1/n, then linear', 'a/n + b + c·n', (n) => [1 / n, 1, n]),
+  // The minimum, at √(a/c), must lie among the measured sizes.
   isGenuine: ([a, , c], largest, smallest) => c > 0 && a > c * smallest ** 2 && a < c * largest ** 2,
   essential: 'c',
   turn: ([a, , c]) => (a > 0 && c > 0 ? Math.sqrt(a / c) : undefined),
 };
 
+/** The Universal Scalability Law. α is contention, β the cost of coherency, and γ the throughput of one agent. */
 const usl: Model = ([alpha, beta, gamma], n) => (gamma * n) / (1 + alpha * (n - 1) + beta * n * (n - 1));
 
 /** Fits [α, β, γ] with α or β held at 0 unless it is free. Null if a free one comes out negative. */
 function fitUsl(data: readonly Observation[], free: { alpha: boolean; beta: boolean }): number[] | null {
   const isFree = [free.alpha, free.beta, true];
-  const keepFree = (values: number[]): number[] => values.filter((_, i) => isFree[i]);
-  const complete = (values: readonly number[]): number[] => {
-    const rest = [...values];
-    return isFree.map((has) => (has ? (rest.shift() as number) : 0));
+  const dropHeld = (all: number[]): number[] => all.filter((_, i) => isFree[i]);
+  const restoreHeld = (freeValues: readonly number[]): number[] => {
+    const rest = [...freeValues];
+    return isFree.map((isFitted) => (isFitted ? (rest.shift() as number) : 0));
   };
   // n / X is linear in α/γ, β/γ and 1/γ, which gives the starting values.
   const inverted = data.map(({ x, y, weight }) => ({ x, y: x / y, weight: (weight * y * y) / x }));
-  const [a, b, c] = complete(fitLinear(inverted, (n) => keepFree([n - 1, n * (n - 1), 1])));
-  const gamma = c > 0 ? 1 / c : data[0].y / data[0].x;
-  const start = [a > 0 ? a * gamma : 1e-3, b > 0 ? b * gamma : 1e-6, gamma];
-  const fitted = fitNonlinear(data, (parameters, n) => usl(complete(parameters), n), keepFree(start));
-  return fitted.every((value) => value > 0) ? complete(fitted) : null;
+  const linearFit = fitLinear(inverted, (n) => dropHeld([n - 1, n * (n - 1), 1]));
+  const [alphaOverGamma, betaOverGamma, inverseGamma] = restoreHeld(linearFit);
+  // An estimate that is not positive is replaced by a plausible start.
+  const gamma = inverseGamma > 0 ? 1 / inverseGamma : data[0].y / data[0].x;
+  const alpha = alphaOverGamma > 0 ? alphaOverGamma * gamma : 1e-3;
+  const beta = betaOverGamma > 0 ? betaOverGamma * gamma : 1e-6;
+  const model: Model = (freeValues, n) => usl(restoreHeld(freeValues), n);
+  const fitted = fitNonlinear(data, model, dropHeld([alpha, beta, gamma]));
+  return fitted.every((value) => value > 0) ? restoreHeld(fitted) : null;
 }
 
+/** [α, 0, γ]: Amdahl's law is the USL with β = 0. Without contention it is a line through the origin. */
 function fitAmdahl(data: readonly Observation[]): number[] {
   return fitUsl(data, { alpha: true, beta: false }) ?? [0, 0, ...fitLinear(data, (n) => [n])];
 }
@@ -239,7 +265,11 @@ const capacityLaws: readonly Law[] = [
     formula: 'γn / (1 + α(n − 1))',
     parameters: ['alpha', 'gamma'],
     model: ([alpha, gamma], n) => usl([alpha, 0, gamma], n),
-    fit: (data) => fitAmdahl(data).toSpliced(1, 1),
+    fit(data) {
+      const [alpha, , gamma] = fitAmdahl(data);
+      return [alpha, gamma];
+    },
+    // Contention must cost about a tenth of the throughput at the largest size, or the curve is still a line.
     isGenuine: ([alpha], largest) => alpha < 1 && alpha * largest > 0.1,
     essential: 'alpha',
     limit: ([alpha, gamma]) => (alpha > 0 ? gamma / alpha : undefined),
@@ -251,11 +281,13 @@ const capacityLaws: readonly Law[] = [
     parameters: ['alpha', 'beta', 'gamma'],
     model: usl,
     fit(data) {
-      const interior = fitUsl(data, { alpha: true, beta: true });
-      if (interior) return interior;
-      const [first, second] = [fitAmdahl(data), fitUsl(data, { alpha: false, beta: true })];
+      const withBoth = fitUsl(data, { alpha: true, beta: true });
+      if (withBoth) return withBoth;
+      // The best fit then has α = 0 or β = 0.
+      const withoutBeta = fitAmdahl(data);
+      const withoutAlpha = fitUsl(data, { alpha: false, beta: true });
       const error = (parameters: number[]): number => sumOfSquares(data, (n) => usl(parameters, n));
-      return second && error(second) < error(first) ? second : first;
+      return withoutAlpha && error(withoutAlpha) < error(withoutBeta) ? withoutAlpha : withoutBeta;
     },
     isGenuine: ([, beta]) => beta > 0,
     essential: 'beta',
@@ -264,10 +296,10 @@ const capacityLaws: readonly Law[] = [
   },
 ];
 
-const saturation: Model = ([limit, knee, sharpness], n) =>
+const roundedKnee: Model = ([limit, knee, sharpness], n) =>
   limit / (1 + (knee / n) ** Math.abs(sharpness)) ** (1 / Math.abs(sharpness));
 
-const corner: Model = ([limit, knee], n) => limit * Math.min(1, n / knee);
+const sharpKnee: Model = ([limit, knee], n) => limit * Math.min(1, n / knee);
 
 /**
  * Linear growth that meets a hard limit, as at a bottleneck, with a rounded knee or a sharp one. Amdahl's law
@@ -279,10 +311,13 @@ export const plateauLaws: readonly Law[] = [
     label: 'Bottleneck',
     formula: 'limit / (1 + (knee/n)^sharpness)^(1/sharpness)',
     parameters: ['limit', 'knee', 'sharpness'],
-    model: saturation,
+    model: roundedKnee,
     fit(data) {
+      // The search starts from the last value, and from the size at which growth in proportion would reach it.
       const limit = data[data.length - 1].y;
-      return fitNonlinear(data, saturation, [limit, (limit * data[0].x) / data[0].y, 3]).map(Math.abs);
+      const knee = (limit * data[0].x) / data[0].y;
+      const sharpness = 3;
+      return fitNonlinear(data, roundedKnee, [limit, knee, sharpness]).map(Math.abs);
     },
     limit: ([limit]) => limit,
   },
@@ -291,12 +326,12 @@ export const plateauLaws: readonly Law[] = [
     label: 'Bottleneck',
     formula: 'limit·min(1, n/knee)',
     parameters: ['limit', 'knee'],
-    model: corner,
+    model: sharpKnee,
     fit(data) {
-      const fitAt = (knee: number): number[] => [...fitLinear(data, (n) => [corner([1, knee], n)]), knee];
+      const fitAt = (knee: number): number[] => [...fitLinear(data, (n) => [sharpKnee([1, knee], n)]), knee];
       const errorAt = (knee: number): number => {
         const parameters = fitAt(knee);
-        return sumOfSquares(data, (n) => corner(parameters, n));
+        return sumOfSquares(data, (n) => sharpKnee(parameters, n));
       };
       return fitAt(minimize(errorAt, data[0].x, data[data.length - 1].x));
     },

@@ -1,6 +1,7 @@
 /**
- * Decides what explains a curve: parts that add up to it, or a mechanism that the runs bear out.
- * `causeSentences.ts` puts that into words.
+ * Decides what explains a curve. A cause is either the leading part of a breakdown, such as one type of message
+ * among all messages, or a mechanism that a module declares and the runs confirm. `causeSentences.ts` puts it into
+ * words.
  */
 import type {
   Breakdown,
@@ -70,13 +71,18 @@ export interface PartCause {
 export interface MechanismCause {
   kind: 'mechanism';
   mechanism: Mechanism;
-  /** Its quantity at each point of the curve, and what that does. */
+  /** Its quantity at each point of the curve. */
   values: number[];
+  /**
+   * What that quantity does. It `moves` in the declared direction, or does so but `turnsBack` before the end. Within
+   * declared limits, it `stays` about level, `fallsToFloor` from its highest value to its lowest, or else `ranges`.
+   */
   course: 'moves' | 'turnsBack' | 'fallsToFloor' | 'ranges' | 'stays';
 }
 
 export type Cause = PartCause | MechanismCause;
 
+/** A missing value (NaN) counts as 0. */
 const sumOf = (values: readonly number[]): number => values.reduce((all, value) => all + (value || 0), 0);
 
 export const totalsOf = ({ sizes, parts }: Pick<Parts, 'sizes' | 'parts'>): number[] =>
@@ -109,6 +115,7 @@ function termsOf(breakdown: Breakdown, measure: ScalingMeasure): Omit<Quantity, 
   );
 }
 
+/** A breakdown of the agents' capacity applies only to the measure that names it. */
 const filterApplicable = (breakdowns: readonly Breakdown[], measure: ScalingMeasure): Breakdown[] =>
   breakdowns.filter(({ id, isCapacity }) => !isCapacity || id === measure.breakdown);
 
@@ -122,11 +129,46 @@ export const causeMetrics = (breakdowns: readonly Breakdown[], measure: ScalingM
   ]),
 ];
 
+/** What the parts add up to, given their totals and the measure's means. Null if it is neither of the two. */
 function identifySum(totals: readonly number[], means: readonly number[], unit: string): Parts['sum'] | null {
   const matches = (wanted: readonly number[]): boolean =>
     wanted.every((value, i) => Math.abs(totals[i] - value) <= SUM_TOLERANCE * Math.abs(value) + 1e-6);
   if (matches(means)) return 'measure';
   return unit === '%' && matches(means.map((mean) => 100 - mean)) ? 'complement' : null;
+}
+
+/** Each part's mean in one sample. The parts of a capacity are scaled to add up to 100. */
+function measureParts(breakdown: Breakdown, measure: ScalingMeasure, sample: MeasuredSample): number[] {
+  const values = termsOf(breakdown, measure).map((terms) =>
+    sumOf(terms.map((term) => meanOfQuantity(term, sample))),
+  );
+  const scale = breakdown.isCapacity ? 100 / sumOf(values) : 1;
+  return values.map((value) => scale * value);
+}
+
+/** Undefined unless the breakdown has several parts and adds up in these samples. */
+function countBreakdown(
+  breakdown: Breakdown,
+  measure: ScalingMeasure,
+  samples: readonly MeasuredSample[],
+): Parts | undefined {
+  const { id, label, total, isCapacity } = breakdown;
+  const labels = breakdown.parts.map((part) => part.label);
+  const rows = samples.map((sample) => ({
+    n: sample.at ?? 0,
+    values: measureParts(breakdown, measure, sample),
+  }));
+  const collected = collectParts(labels, rows);
+  const totals = totalsOf(collected);
+  const means = samples.map(({ outcomes }) => meanOf(outcomes.map(Number)));
+  const sum = isCapacity ? 'capacity' : identifySum(totals, means, measure.unit);
+  if (sum === null || collected.parts.length < 2) return undefined;
+  const isOfMessages = id === MESSAGES_BY_TYPE || id === MESSAGES_BY_OUTCOME;
+  const busiest = isOfMessages
+    ? samples.map((sample, i) => totals[i] * sample.means[BUSIEST_SHARE])
+    : undefined;
+  const parts = collected.parts.map((part) => ({ ...part, isSpare: breakdown.parts[part.index]?.isSpare }));
+  return { id, label, total, sum, sizes: collected.sizes, parts, busiest };
 }
 
 /** The breakdowns that have several parts and add up in these runs. The measure's own comes first. */
@@ -136,28 +178,10 @@ export function countBreakdowns(
   samples: readonly MeasuredSample[],
 ): Parts[] {
   const finished = soundSamples(measure, samples);
-  const means = finished.map(({ outcomes }) => meanOf(outcomes.map(Number)));
-  const counted = filterApplicable(breakdowns, measure).flatMap((breakdown): Parts[] => {
-    const { id, label, total, isCapacity } = breakdown;
-    const terms = termsOf(breakdown, measure);
-    const rows = finished.map((sample) => {
-      const values = terms.map((part) => sumOf(part.map((term) => meanOfQuantity(term, sample))));
-      const scale = isCapacity ? 100 / sumOf(values) : 1;
-      return { n: sample.at ?? 0, values: values.map((value) => scale * value) };
-    });
-    const labels = breakdown.parts.map((part) => part.label);
-    const collected = collectParts(labels, rows);
-    const totals = totalsOf(collected);
-    const sum = isCapacity ? 'capacity' : identifySum(totals, means, measure.unit);
-    if (sum === null || collected.parts.length < 2) return [];
-    const busiest =
-      id === MESSAGES_BY_TYPE || id === MESSAGES_BY_OUTCOME
-        ? finished.map((sample, i) => totals[i] * sample.means[BUSIEST_SHARE])
-        : undefined;
-    const parts = collected.parts.map((part) => ({ ...part, isSpare: breakdown.parts[part.index]?.isSpare }));
-    return [{ id, label, total, sum, sizes: collected.sizes, parts, busiest }];
-  });
-  return counted.toSorted((a, b) => Number(b.id === measure.breakdown) - Number(a.id === measure.breakdown));
+  const isOwn = ({ id }: Parts): boolean => id === measure.breakdown;
+  return filterApplicable(breakdowns, measure)
+    .flatMap((breakdown) => countBreakdown(breakdown, measure, finished) ?? [])
+    .toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
 }
 
 /** Whether values rise from first to last, apart from small steps back. */
@@ -170,7 +194,24 @@ function risesSteadily(values: readonly number[]): boolean {
 const getsWorse = ({ trend }: Shape, better: 'more' | 'less'): boolean =>
   (better === 'more' ? ['falls', 'peaks'] : ['rises', 'dips']).includes(trend);
 
-/** The part with the largest absolute change, over the stretch in which the curve changes. */
+type Part = Parts['parts'][number];
+
+/** The parts that may be named as a cause. Of a capacity, these are the losses. */
+function listCandidateParts({ sum, parts }: Parts, worsens: boolean): Part[] {
+  if (sum !== 'capacity') return parts;
+  // The first part of a capacity is the measure itself. Spare agents gain nothing, but do no harm either.
+  return parts.filter(({ index, isSpare }) => index > 0 && !(isSpare && worsens));
+}
+
+/** The loss that is the largest at the last axis value, if it is notable and is not `leading`. */
+function findLargerLoss(parts: readonly Part[], leading: Part): PartCause['largestLoss'] {
+  const finalAmount = ({ amounts }: Part): number => amounts[amounts.length - 1];
+  const largest = parts.reduce((a, b) => (finalAmount(b) > finalAmount(a) ? b : a));
+  const amount = finalAmount(largest);
+  return largest !== leading && amount >= MIN_POINTS ? { label: largest.label, amount } : undefined;
+}
+
+/** The part that contributes most to the change of the total, from the curve's turn or its start to its end. */
 export function findLeadingPart(
   breakdown: Parts,
   shape: CurveShape,
@@ -180,36 +221,36 @@ export function findLeadingPart(
   const isCapacity = sum === 'capacity';
   if (sizes.length < 2 || shape.trend === 'unclear' || shape.rebound) return undefined;
   if (shape.trend === 'flat' && !isCapacity) return undefined;
-  const turnIndex = shape.turn ? sizes.indexOf(shape.turn.n) : 0;
-  const start = isCapacity ? 0 : Math.max(0, turnIndex);
+
+  const start = shape.turn && !isCapacity ? Math.max(0, sizes.indexOf(shape.turn.n)) : 0;
   const end = sizes.length - 1;
   const changeOf = (amounts: readonly number[]): number => amounts[end] - amounts[start];
-  // The first part of a capacity is the measure itself. Spare agents gain nothing, but do no harm either.
   const worsens = getsWorse(shape, better);
-  const isLoss = ({ index, isSpare }: Parts['parts'][number]): boolean => index > 0 && !(isSpare && worsens);
-  const parts = isCapacity ? breakdown.parts.filter(isLoss) : breakdown.parts;
+  const parts = listCandidateParts(breakdown, worsens);
   const change = changeOf(totalsOf({ sizes, parts }));
   if (change === 0) return undefined;
-  const gain = ({ amounts }: Parts['parts'][number]): number => Math.sign(change) * changeOf(amounts);
-  const leading = parts.reduce((a, b) => (gain(b) > gain(a) ? b : a));
-  const { label, index, amounts } = leading;
+  const direction = Math.sign(change);
+  const contribution = ({ amounts }: Part): number => direction * changeOf(amounts);
+  const leading = parts.reduce((a, b) => (contribution(b) > contribution(a) ? b : a));
+
   // That more useful messages are sent only restates the measure.
-  if (breakdown.id === MESSAGES_BY_OUTCOME && index === 0) return undefined;
-  if (sum !== 'measure' && gain(leading) < MIN_POINTS) return undefined;
-  if (isCapacity && worsens && change < 0) return undefined;
-  if (isCapacity && !risesSteadily(amounts.map((amount) => Math.sign(change) * amount))) return undefined;
-  const largest = parts.reduce((a, b) => (b.amounts[end] > a.amounts[end] ? b : a));
-  const isOtherLossLargest =
-    sum === 'complement' && change < 0 && largest !== leading && largest.amounts[end] >= MIN_POINTS;
+  if (breakdown.id === MESSAGES_BY_OUTCOME && leading.index === 0) return undefined;
+  if (sum !== 'measure' && contribution(leading) < MIN_POINTS) return undefined;
+  if (isCapacity) {
+    // Losses that shrink cannot explain a curve that gets worse.
+    if (worsens && change < 0) return undefined;
+    if (!risesSteadily(leading.amounts.map((amount) => direction * amount))) return undefined;
+  }
+  const isShrinkingLoss = sum === 'complement' && change < 0;
   return {
     kind: 'part',
     breakdown,
-    label,
-    from: amounts[start],
-    to: amounts[end],
+    label: leading.label,
+    from: leading.amounts[start],
+    to: leading.amounts[end],
     change,
     isAfterTurn: start > 0,
-    largestLoss: isOtherLossLargest ? { label: largest.label, amount: largest.amounts[end] } : undefined,
+    largestLoss: isShrinkingLoss ? findLargerLoss(parts, leading) : undefined,
   };
 }
 
@@ -221,6 +262,7 @@ function findCourse({ shows }: Mechanism, values: readonly number[]): MechanismC
   if (values.length < 2 || !values.every(Number.isFinite)) return undefined;
   const [first, last] = [values[0], values[values.length - 1]];
   const [low, high] = [Math.min(...values), Math.max(...values)];
+  // A mechanism declares either limits within which its quantity stays, or a direction.
   if (typeof shows === 'object') {
     if (!values.every((value) => isWithin(value, shows))) return undefined;
     if (high - low <= MAX_STEADY * Math.abs(high)) return 'stays';
@@ -234,6 +276,7 @@ function findCourse({ shows }: Mechanism, values: readonly number[]): MechanismC
   return Math.abs(furthest - last) > MIN_CHANGE * Math.abs(furthest - first) ? 'turnsBack' : 'moves';
 }
 
+/** For each trend of a curve, what a mechanism must declare that it explains. */
 const EXPLAINED: Record<Shape['trend'], Mechanism['explains'] | null> = {
   rises: 'rises',
   falls: 'falls',

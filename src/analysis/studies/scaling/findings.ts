@@ -6,7 +6,7 @@ import { findDoubt, MIN_LAW_SIZES } from './lawEvidence.ts';
 import { isPredicted } from './prediction.ts';
 import type { Shortfalls } from './shortfalls.ts';
 import { compareDesigns, type Standings } from './standings.ts';
-import { decideTrend } from './trend.ts';
+import { decideTrend, type Trend } from './trend.ts';
 
 /** What is plotted, and against what. */
 export interface Subject {
@@ -23,14 +23,18 @@ export interface Subject {
 const ROUGH_EXPONENT = 0.5;
 
 const list = new Intl.ListFormat('en-GB');
-const isWhole = ({ points }: ScalingCurve): boolean => points.every(({ n }) => Number.isInteger(n));
+const hasWholeSizes = ({ points }: ScalingCurve): boolean => points.every(({ n }) => Number.isInteger(n));
 
 /** The present tense of a regular verb whose subject is `label`. */
 export function conjugate(label: string, verb: string): string {
-  const [head] = label.split(/ (?:until|per|to|of|in|within|for|at|after|during|on|with|that) /);
-  // A column such as "latency_ms" ends in its unit.
-  const name = head.replace(/ \(.*\)|_[mun]?s$/, '');
-  return /[^su\s(/]s$/.test(name) || /^\w+[^su]s \w+(?:ed|nt|ost)$/.test(head) ? verb : `${verb}s`;
+  // The subject is the part before a preposition: "Messages" in "Messages per agent".
+  const [subject] = label.split(/ (?:until|per|to|of|in|within|for|at|after|during|on|with|that) /);
+  // A unit, as in "Time (s)" or "latency_ms", is no plural.
+  const withoutUnit = subject.replace(/ \(.*\)|_[mun]?s$/, '');
+  const endsInPlural = /[^su\s(/]s$/.test(withoutUnit);
+  // As in "Messages sent" or "Tasks completed".
+  const isPluralWithParticiple = /^\w+[^su]s \w+(?:ed|nt|ost)$/.test(subject);
+  return endsInPlural || isPluralWithParticiple ? verb : `${verb}s`;
 }
 
 /** "8 agents", "8 to 64 agents" or "latency 20 ms to 80 ms". */
@@ -62,7 +66,8 @@ function describeMissing(missing: Shortfalls['missing']): string {
     return `${total('count')} of the ${total('seeds')} seeds that were run have no result`;
   }
   if (least === seeds) return `none of the ${seeds} seeds has a result`;
-  return `${least === most ? most : `${least} to ${most}`} of ${seeds} seeds ${most === 1 ? 'has' : 'have'} no result`;
+  const count = least === most ? most : `${least} to ${most}`;
+  return `${count} of ${seeds} seeds ${most === 1 ? 'has' : 'have'} no result`;
 }
 
 /** "With 8 to 64 copies, 12% to 100% of runs fail." `failed` names what fails. Empty if nothing falls short. */
@@ -101,72 +106,122 @@ function describeGrowth({ fit }: ScalingCurve, law: LawFit, { parameter }: Subje
   if (parameter) return `logarithmically${against}`;
   if (law.law !== 'power') return `as ${law.label}`;
   const isRough = fit?.exponent && fit.exponent.high - fit.exponent.low > ROUGH_EXPONENT;
-  return `${isRough ? 'roughly ' : ''}as ${namePower(law) ?? `n to the power ${formatExponent(law.parameters.b.value)}`}`;
+  const power = namePower(law) ?? `n to the power ${formatExponent(law.parameters.b.value)}`;
+  return `${isRough ? 'roughly ' : ''}as ${power}`;
+}
+
+type TrendOf<Kind extends Trend['kind']> = Extract<Trend, { kind: Kind }>;
+
+const lastPointOf = ({ points }: ScalingCurve): CurvePoint => points[points.length - 1];
+
+/** "grows" or "falls". */
+const directionOf = ({ shape }: ScalingCurve, { label }: Subject): string =>
+  conjugate(label, shape.trend === 'rises' ? 'grow' : 'fall');
+
+/** "between 2 and 64 agents", or "as latency rises from 20 ms to 80 ms". */
+function describeAxis(curve: ScalingCurve, { formatSize, parameter }: Subject): string {
+  const [from, to] = [curve.points[0].n, lastPointOf(curve).n];
+  if (!parameter) return `between ${from.toLocaleString('en-US')} and ${formatSize(to)}`;
+  const { name, format } = parameter;
+  return `as ${name} ${conjugate(name, 'rise')} from ${format(from)} to ${format(to)}`;
+}
+
+/** "Throughput stays near 10/s", for the points up to the axis value `end`. */
+function describeLevel(
+  { points }: ScalingCurve,
+  { label, format }: Subject,
+  level: number,
+  end: number,
+): string {
+  const isExact = points.every(({ n, mean }) => n > end || format(mean) === format(level));
+  return `${label} ${conjugate(label, 'stay')} ${isExact ? 'at' : 'near'} ${format(level)}`;
+}
+
+/** "to 100/s with 64 agents", or "to 100/s from 16 agents on" if the last points are equal. */
+function describeEnd(curve: ScalingCurve, { format, formatSize }: Subject): string {
+  const { points } = curve;
+  const last = lastPointOf(curve);
+  const firstEqual = points[points.findLastIndex(({ mean }) => mean !== last.mean) + 1];
+  const where = firstEqual === last ? `with ${formatSize(last.n)}` : `from ${formatSize(firstEqual.n)} on`;
+  return `to ${format(last.mean)} ${where}`;
+}
+
+const citeFormula = ({ formula }: ScalingCurve): string => (formula ? `, following ${formula.label}` : '');
+
+function describeUnclear(curve: ScalingCurve, subject: Subject): string {
+  const { label, format } = subject;
+  const means = curve.points.map(({ mean }) => mean);
+  const [low, high] = [format(Math.min(...means)), format(Math.max(...means))];
+  const range = low === high ? `at about ${low}` : `with means from ${low} to ${high}`;
+  return `${label} ${conjugate(label, 'show')} no clear trend ${describeAxis(curve, subject)}, ${range}`;
+}
+
+function describeTurn(curve: ScalingCurve, subject: Subject, { n, value }: TrendOf<'turns'>): string {
+  const { points, shape, formula } = curve;
+  const { label, format, formatSize } = subject;
+  const turns = shape.trend === 'peaks' ? conjugate(label, 'peak') : `${conjugate(label, 'bottom')} out`;
+  const size = formatSize(hasWholeSizes(curve) ? Math.round(n) : n);
+  const isMeasured = points.some(({ mean }) => mean === value);
+  const source = formula && !isMeasured ? `, according to ${formula.label}` : citeFormula(curve);
+  return `${label} ${turns} at ${format(value)} near ${size}${source}`;
+}
+
+function describeKnee(curve: ScalingCurve, subject: Subject, knee: TrendOf<'knee'>): string {
+  const { points, threshold = -Infinity } = curve;
+  const { format, formatSize } = subject;
+  // The chart marks a threshold that may lie between the last steady size and the next one simulated.
+  const mayLastLonger = knee.n < threshold && !points.some(({ n }) => n > knee.n && n <= threshold);
+  const steady = describeLevel(curve, subject, knee.level, knee.n);
+  const until = `up to ${mayLastLonger ? 'at least ' : ''}${formatSize(knee.n)}`;
+  const end = knee.end
+    ? `to ${format(knee.end.level)} from ${formatSize(knee.end.from)} on`
+    : describeEnd(curve, subject);
+  return `${steady} ${until}, then ${directionOf(curve, subject)} ${end}`;
 }
 
 /** How the value changes along the axis: "Throughput grows from 10/s and levels off at 100/s from 16 agents on". */
 export function describeShape(curve: ScalingCurve, subject: Subject): string {
-  const { points, shape, formula } = curve;
   const { label, format, formatSize, parameter } = subject;
-  const does = (verb: string): string => conjugate(label, verb);
-  const [first, last] = [points[0], points[points.length - 1]];
-  const span = parameter
-    ? `as ${parameter.name} ${conjugate(parameter.name, 'rise')} from ${parameter.format(first.n)} to ${parameter.format(last.n)}`
-    : `between ${first.n.toLocaleString('en-US')} and ${formatSize(last.n)}`;
-  const stays = (level: number, end: number): string => {
-    const isExact = points.every(({ n, mean }) => n > end || format(mean) === format(level));
-    return `${label} ${does('stay')} ${isExact ? 'at' : 'near'} ${format(level)}`;
-  };
-  const moves = does(shape.trend === 'rises' ? 'grow' : 'fall');
-  const starts = `${label} ${moves} from ${format(first.mean)}`;
-  const settled = points[points.findLastIndex(({ mean }) => mean !== last.mean) + 1];
-  const ends = `to ${format(last.mean)} ${settled === last ? `with ${formatSize(last.n)}` : `from ${formatSize(settled.n)} on`}`;
-  const endsAt = `${does('end')} at ${format(last.mean)} with ${formatSize(last.n)}`;
-  const following = formula ? `, following ${formula.label}` : '';
+  const last = lastPointOf(curve);
+  const moves = `${label} ${directionOf(curve, subject)}`;
+  const movesFromStart = `${moves} from ${format(curve.points[0].mean)}`;
+  const endsAt = `${conjugate(label, 'end')} at ${format(last.mean)}`;
   const trend = decideTrend(curve, !parameter);
   switch (trend.kind) {
     case 'steady':
-      return `${stays(trend.level, last.n)} ${span}`;
-    case 'unclear': {
-      const means = points.map(({ mean }) => mean);
-      const [low, high] = [format(Math.min(...means)), format(Math.max(...means))];
-      return `${label} ${does('show')} no clear trend ${span}, ${low === high ? `at about ${low}` : `with means from ${low} to ${high}`}`;
-    }
-    case 'turns': {
-      const turns = shape.trend === 'peaks' ? does('peak') : `${does('bottom')} out`;
-      const isMeasured = points.some(({ mean }) => mean === trend.value);
-      const source = formula && !isMeasured ? `, according to ${formula.label}` : following;
-      return `${label} ${turns} at ${format(trend.value)} near ${formatSize(isWhole(curve) ? Math.round(trend.n) : trend.n)}${source}`;
-    }
+      return `${describeLevel(curve, subject, trend.level, last.n)} ${describeAxis(curve, subject)}`;
+    case 'unclear':
+      return describeUnclear(curve, subject);
+    case 'turns':
+      return describeTurn(curve, subject, trend);
     case 'law':
-      return `${label} ${moves} ${describeGrowth(curve, trend.law, subject)}`;
-    case 'knee': {
-      const { end } = trend;
-      const after = end ? `to ${format(end.level)} from ${formatSize(end.from)} on` : ends;
-      // The chart marks a threshold that may lie between the last steady size and the next one simulated.
-      const { threshold = -Infinity } = curve;
-      const isShort = trend.n < threshold && !points.some(({ n }) => n > trend.n && n <= threshold);
-      return `${stays(trend.level, trend.n)} up to ${isShort ? 'at least ' : ''}${formatSize(trend.n)}, then ${moves} ${after}`;
-    }
+      return `${moves} ${describeGrowth(curve, trend.law, subject)}`;
+    case 'knee':
+      return describeKnee(curve, subject, trend);
     case 'steepens': {
-      const { until } = trend;
-      const steep = `to ${format(until.mean)} with ${formatSize(until.n)}`;
-      const rest = until === last ? '' : `, and ${does('end')} at ${format(last.mean)}`;
-      return `${starts} to ${format(trend.value)} up to ${formatSize(trend.n)}, then faster, ${steep}${rest}`;
+      const slow = `to ${format(trend.value)} up to ${formatSize(trend.n)}`;
+      const steep = `to ${format(trend.until.mean)} with ${formatSize(trend.until.n)}`;
+      const rest = trend.until === last ? '' : `, and ${endsAt}`;
+      return `${movesFromStart} ${slow}, then faster, ${steep}${rest}`;
     }
-    case 'levelsOff':
-      return trend.level === 0
-        ? `${label} ${moves} to ${format(0)} from ${formatSize(trend.from)} on`
-        : `${starts} and ${does('level')} off at ${format(trend.level)} from ${formatSize(trend.from)} on`;
+    case 'levelsOff': {
+      const onwards = `from ${formatSize(trend.from)} on`;
+      if (trend.level === 0) return `${moves} to ${format(0)} ${onwards}`;
+      return `${movesFromStart} and ${conjugate(label, 'level')} off at ${format(trend.level)} ${onwards}`;
+    }
     case 'approaches':
-      return `${starts} to ${format(last.mean)}, towards a limit of ${format(trend.limit)}`;
-    case 'rebounds':
-      return `${starts} to ${format(trend.value)} with ${formatSize(trend.n)}, but ${endsAt}`;
-    case 'detours':
-      // The turn is within the noise, so it is reported as a mean and not as a course.
-      return `${starts} ${ends}, after a noisy mean of ${format(trend.value)} with ${formatSize(trend.n)}`;
+      return `${movesFromStart} to ${format(last.mean)}, towards a limit of ${format(trend.limit)}`;
+    case 'rebounds': {
+      const furthest = `${format(trend.value)} with ${formatSize(trend.n)}`;
+      return `${movesFromStart} to ${furthest}, but ${endsAt} with ${formatSize(last.n)}`;
+    }
+    case 'detours': {
+      // The turn is within the noise, so it is reported as one mean and not as a change of direction.
+      const outlier = `${format(trend.value)} with ${formatSize(trend.n)}`;
+      return `${movesFromStart} ${describeEnd(curve, subject)}, after a noisy mean of ${outlier}`;
+    }
     case 'moves':
-      return `${starts} to ${format(last.mean)} ${span}${following}`;
+      return `${movesFromStart} to ${format(last.mean)} ${describeAxis(curve, subject)}${citeFormula(curve)}`;
   }
 }
 

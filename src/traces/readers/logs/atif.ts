@@ -111,7 +111,7 @@ function finishToolCall(
   const callId = result.source_call_id ?? [...(tools?.keys() ?? [])].at(-1);
   conversation.finishTool(callId, contentText(result.content), result.success === false);
   const tool = tools?.get(callId);
-  // Only the variant gives a result a time of its own.
+  // Only the format in `atifVariant.ts` gives a result a time of its own.
   const time = asTime(result.timestamp);
   if (tool && Number.isFinite(time)) Object.assign(tool, { start: time, end: time });
   return tool;
@@ -139,7 +139,8 @@ function addSteps(
         output: contentText(step.message),
       });
     // Converters write each part of one reply as a step, and put the usage on one of them.
-    const calls = asNumber(step.llm_call_count) ?? Number(Boolean(step.metrics) || !recordsUsage);
+    const looksLikeCall = Boolean(step.metrics) || !recordsUsage;
+    const calls = asNumber(step.llm_call_count) ?? (looksLikeCall ? 1 : 0);
     const tools = step.source === 'agent' ? addAgentStep(conversation, step, json, calls > 0) : undefined;
     if (calls > 1) warnings.count('Steps that sum several model calls and count as one');
     for (const result of asObjects(asObject(step.observation).results)) {
@@ -205,36 +206,51 @@ function addResults(
   );
 }
 
-/** A trajectory and its continuations form one thread. `embedders` has the trajectory around each embedded one. */
+/** What is collected while trajectories are read into threads. */
+interface Threading {
+  resolve: Resolve;
+  threads: Map<Trajectory, Thread>;
+  /** For a subagent's trajectory, the thread and the tool call that started it. */
+  parents: Map<Trajectory, Thread['parent']>;
+  /** By the thread's id. The last part has the totals of the run. */
+  lastParts: Map<string, JsonObject>;
+}
+
+/** Reads a trajectory and its continuations into one thread. */
+function readThread(first: Trajectory, threading: Threading, warnings: Warnings): void {
+  const { resolve, threads, parents, lastParts } = threading;
+  const { id, file, json } = first;
+  const thread: Thread = { id, file, name: agentName(json), conversation: new Conversation(`${id} `) };
+  let part: Trajectory | undefined = first;
+  while (part && !threads.has(part)) {
+    threads.set(part, thread);
+    lastParts.set(id, part.json);
+    for (const [reference, launch] of addSteps(thread.conversation, part.json, warnings)) {
+      const child = resolve(part.file, reference);
+      if (child) parents.set(child, { thread, launch });
+      else warnings.count(MISSING_SUBAGENTS);
+    }
+    const continuation = continuationOf(part, resolve);
+    if (part.json.continued_trajectory_ref && !continuation)
+      warnings.count('Trajectories whose continuation is missing (add their folder)');
+    part = continuation;
+  }
+}
+
+/** Joins each run's threads into a trace. `embedders` has the trajectory around each embedded one. */
 function readRuns(
   trajectories: readonly Trajectory[],
   embedders: ReadonlyMap<Trajectory, Trajectory>,
   warnings: Warnings,
 ): TraceRecord[] {
   const resolve = createResolver(trajectories);
+  const threading: Threading = { resolve, threads: new Map(), parents: new Map(), lastParts: new Map() };
   const continuations = new Set(trajectories.map((one) => continuationOf(one, resolve)));
-  const threads = new Map<Trajectory, Thread>();
-  const parents = new Map<Trajectory, Thread['parent']>();
-  const lastParts = new Map<string, JsonObject>();
-  for (const first of trajectories.filter((one) => !continuations.has(one))) {
-    const { id, file, json } = first;
-    const thread: Thread = { id, file, name: agentName(json), conversation: new Conversation(`${id} `) };
-    let part: Trajectory | undefined = first;
-    while (part && !threads.has(part)) {
-      threads.set(part, thread);
-      lastParts.set(id, part.json);
-      for (const [reference, launch] of addSteps(thread.conversation, part.json, warnings)) {
-        const child = resolve(part.file, reference);
-        if (child) parents.set(child, { thread, launch });
-        else warnings.count(MISSING_SUBAGENTS);
-      }
-      const continuation = continuationOf(part, resolve);
-      if (part.json.continued_trajectory_ref && !continuation)
-        warnings.count('Trajectories whose continuation is missing (add their folder)');
-      part = continuation;
-    }
-  }
+  for (const trajectory of trajectories)
+    if (!continuations.has(trajectory)) readThread(trajectory, threading, warnings);
+  const { threads, parents, lastParts } = threading;
   for (const [trajectory, thread] of threads) {
+    // An embedded trajectory that no step refers to belongs to the one around it.
     const embedder = embedders.get(trajectory);
     const outer = embedder && threads.get(embedder);
     thread.parent ??= parents.get(trajectory) ?? (outer && { thread: outer });
