@@ -45,9 +45,9 @@ const clampShare = (value: number): number => Math.min(1, Math.max(0, value));
  * In percent. Near 0 or 100% a score is skewed, and the normal interval too short on the far side. It is therefore
  * joined with Wilson's interval for the number of trials that has the same variance.
  */
-function findInterval(share: number, spread: number, minTrials = 1): { low: number; high: number } {
-  const reach = Z_90 * Math.sqrt(spread);
-  const trials = spread > 0 ? Math.max(minTrials, (share * (1 - share)) / spread) : Infinity;
+function findInterval(share: number, shareVariance: number, minTrials = 1): { low: number; high: number } {
+  const reach = Z_90 * Math.sqrt(shareVariance);
+  const trials = shareVariance > 0 ? Math.max(minTrials, (share * (1 - share)) / shareVariance) : Infinity;
   const { low, high } = scoreInterval(share, trials, Z_90);
   return {
     low: 100 * clampShare(Math.min(low, share - reach)),
@@ -95,6 +95,7 @@ function forecastSolved(
 ): Moments[] {
   const patterns = groups(tasks, ({ attempts, correct }) => `${correct}/${attempts}`);
   return solvers.map((solve) => {
+    // The first and second moments of the share of solved tasks, over the posterior.
     let [first, second] = [0, 0];
     for (const { a, b, weight } of posterior) {
       let [share, noise] = [0, 0];
@@ -121,7 +122,9 @@ interface Draw {
 
 /** Shares of tasks, by position in the list of sizes. */
 interface RunScores {
+  /** Some attempt was correct. */
   found: Float64Array;
+  /** The correct answer won the vote. A tie counts in part. */
   won: Float64Array;
 }
 
@@ -141,10 +144,8 @@ function createVoteSimulator(task: TaskTally, sizes: readonly number[], weight: 
     let leaders = 0;
     for (let at = 0; at < sizes.length; at++) {
       for (; n < sizes[at]; n++) {
-        if (
-          chance.uniform() * (success.a + success.b + task.attempts + n) <
-          success.a + task.correct + right
-        ) {
+        const urnSize = success.a + success.b + task.attempts + n;
+        if (chance.uniform() * urnSize < success.a + task.correct + right) {
           right += 1;
           continue;
         }
@@ -153,6 +154,7 @@ function createVoteSimulator(task: TaskTally, sizes: readonly number[], weight: 
           unanswered += 1;
           continue;
         }
+        // A wrong answer repeats an earlier one, or else is new and gets the next index in `votes`.
         const copied = Math.floor(chance.uniform() * (given.length + novelty));
         const answer = copied < given.length ? given[copied] : votes.push(0) - 1;
         given.push(answer);

@@ -1,4 +1,8 @@
-/** What the name of a column in a table of attempts says about its role. */
+/**
+ * What the name of a column in a table of attempts says about it. The first half finds the columns for a role,
+ * such as the task or the mark, with `findCandidates`. The second half has tests for other kinds of column, such
+ * as settings. Names are compared as `columnKey` spells them: in lower case, without separators.
+ */
 import { columnKey } from '../delimited.ts';
 
 export const ATTEMPT_ROLES = ['task', 'correct', 'answer', 'key', 'group', 'tokens', 'cost'] as const;
@@ -35,85 +39,89 @@ export const TASK_NAMES = [
   ...TASK_NOUNS,
 ];
 
-const list = (words: string): string[] => words.split(' ');
+const splitWords = (words: string): string[] => words.split(' ');
 
 /**
  * The usual names for each role, as `columnKey` spells them, the likeliest first. A plain "answer" comes late,
  * because it often holds the key.
  */
-const NAMES: Record<AttemptRole, readonly string[]> = {
-  task: [...TASK_NAMES, ...list('uniqueid prompt query input sampleid id idx')],
+const USUAL_NAMES: Record<AttemptRole, readonly string[]> = {
+  task: [...TASK_NAMES, ...splitWords('uniqueid prompt query input sampleid id idx')],
   correct: [
-    ...list('correct iscorrect correctness passed pass ispass resolved isresolved solved exactmatch em acc'),
-    ...list('success issuccess accuracy ok right score reward grade graded verdict outcome result'),
-    ...list('plusstatus basestatus status'),
+    ...splitWords(
+      'correct iscorrect correctness passed pass ispass resolved isresolved solved exactmatch em acc',
+    ),
+    ...splitWords('success issuccess accuracy ok right score reward grade graded verdict outcome result'),
+    ...splitWords('plusstatus basestatus status'),
   ],
   answer: [
-    ...list(
+    ...splitWords(
       'extractedanswer extractedprediction parsedanswer predictedanswer modelanswer finalanswer extracted filteredresp',
     ),
-    ...list('generatedanswer llmanswer predanswer predictedtarget'),
-    ...list('prediction predicted pred picked answer choice modeloutput output modelresponse response'),
-    ...list('completion actualoutput actualanswer actual'),
+    ...splitWords('generatedanswer llmanswer predanswer predictedtarget'),
+    ...splitWords('prediction predicted pred picked answer choice modeloutput output modelresponse response'),
+    ...splitWords('completion actualoutput actualanswer actual'),
   ],
   key: [
-    ...list('gold goldanswer groundtruth gt gtanswer expectedanswer correctanswer answerkey referenceanswer'),
-    ...list('trueanswer expected expectedoutput target reference truth ideal label key taskanswer'),
+    ...splitWords(
+      'gold goldanswer groundtruth gt gtanswer expectedanswer correctanswer answerkey referenceanswer',
+    ),
+    ...splitWords('trueanswer expected expectedoutput target reference truth ideal label key taskanswer'),
   ],
-  group: list('model modelname modelid modelnameorpath llm system engine config variant'),
+  group: splitWords('model modelname modelid modelnameorpath llm system engine config variant'),
   tokens: [
-    ...list('totaltokens tokens tokensused numtokens tokencount outputtokens completiontokens'),
-    ...list('numgeneratedtokens totaloutputtokens'),
+    ...splitWords('totaltokens tokens tokensused numtokens tokencount outputtokens completiontokens'),
+    ...splitWords('numgeneratedtokens totaloutputtokens'),
   ],
-  cost: list('cost costusd totalcost totalcostusd usd dollars price'),
+  cost: splitWords('cost costusd totalcost totalcostusd usd dollars price'),
 };
 
 /** Tried after all other names. */
-const LAST_NAMES: Partial<Record<AttemptRole, readonly string[]>> = {
-  task: list(
+const FALLBACK_NAMES: Partial<Record<AttemptRole, readonly string[]>> = {
+  task: splitWords(
     'testname testid test scenario scenarioid uid uuid pid fixture puzzle exercise challenge instruction name title index entry entry2 entry3 rownumber',
   ),
-  correct: list('pass1 judgement judgment'),
-  answer: list('generation generatedtext rawoutput rawresponse llmoutput llmresponse reply'),
-  key: list('answer correct solution actual'),
+  correct: splitWords('pass1 judgement judgment'),
+  answer: splitWords('generation generatedtext rawoutput rawresponse llmoutput llmresponse reply'),
+  key: splitWords('answer correct solution actual'),
 };
 
 /**
  * For other names: one of a role's nouns, and besides it only its qualifiers. Any other word may change the meaning,
  * as in "gold_answer" or "cost_cents".
  */
-const WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonly string[] }> = {
+const ROLE_WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: readonly string[] }> = {
   task: {
     nouns: [...TASK_NOUNS, 'query'],
-    qualifiers: list('id uid uuid ref key num slug eval test text title statement idx index hash ng'),
+    qualifiers: splitWords('id uid uuid ref key num slug eval test text title statement idx index hash ng'),
   },
   correct: {
-    nouns: list(
+    nouns: splitWords(
       'correct correctness ok pass passed success successful solved resolved match matches acc em score reward',
     ),
     qualifiers: [
-      ...list(
+      ...splitWords(
         'is was graded judged judge marked flag test tests all eval answer final task total overall llm model per each',
       ),
-      ...list('sample attempt trial rollout generation'),
-      ...list(
+      ...splitWords('sample attempt trial rollout generation'),
+      ...splitWords(
         'symbolic exact strict flexible extractive math verify norm prompt level loose execution exec ex binary',
       ),
     ],
   },
   answer: {
-    nouns: list('answer ans prediction pred predicted extracted guess'),
-    qualifiers: list(
+    nouns: splitWords('answer ans prediction pred predicted extracted guess'),
+    qualifiers: splitWords(
       'final model llm parsed given submitted text generated letter label option choice agent sampled all individual y',
     ),
   },
   key: {
-    nouns: list('gold golden gt truth expected reference ref target correct true'),
-    qualifiers: list('ground answer ans label letter option choice value final y'),
+    nouns: splitWords('gold golden gt truth expected reference ref target correct true'),
+    qualifiers: splitWords('ground answer ans label letter option choice value final y'),
   },
-  group: { nouns: list('model llm'), qualifiers: list('name id ref slug used') },
-  tokens: { nouns: list('tokens toks'), qualifiers: list('total n num used spent') },
-  cost: { nouns: list('cost usd dollars'), qualifiers: list('total spent spend price api in') },
+  group: { nouns: splitWords('model llm'), qualifiers: splitWords('name id ref slug used') },
+  tokens: { nouns: splitWords('tokens toks'), qualifiers: splitWords('total n num used spent') },
+  cost: { nouns: splitWords('cost usd dollars'), qualifiers: splitWords('total spent spend price api in') },
 };
 
 /** The lower-case words of a name such as "task_id" or "taskId". */
@@ -130,12 +138,19 @@ const leafOf = (name: string): string =>
     .split('.')
     .at(-1) || name;
 
-/** The forms under which a name is looked up. A list is named like its items: "graded_list", "predictions". */
-function keysOf(name: string): string[] {
-  const leaf = columnKey(leafOf(name));
-  return [columnKey(name), leaf, leaf.replace(/^all|list$/g, '').replace(/s$/, '')];
-}
+/** A list is named like its items, so "graded_list" counts as "graded" and "all_predictions" as "prediction". */
+const itemKeyOf = (name: string): string =>
+  columnKey(leafOf(name))
+    .replace(/^all|list$/g, '')
+    .replace(/s$/, '');
 
+/** The forms under which a name is looked up. */
+const keysOf = (name: string): string[] => [columnKey(name), columnKey(leafOf(name)), itemKeyOf(name)];
+
+/**
+ * The columns that have one of the wanted names, in the order of those names. Among equals, the least nested is
+ * first.
+ */
 function findByNames(names: readonly string[], wanted: readonly string[]): number[] {
   const keys = names.map(keysOf);
   const depthOf = (column: number): number => names[column].split('.').length;
@@ -145,11 +160,12 @@ function findByNames(names: readonly string[], wanted: readonly string[]): numbe
   return [...new Set(found)];
 }
 
+/** The columns whose names consist of at least one of the role's nouns, and otherwise only of its qualifiers. */
 function findByWords(names: readonly string[], role: AttemptRole): number[] {
-  const { nouns, qualifiers } = WORDS[role];
+  const { nouns, qualifiers } = ROLE_WORDS[role];
   return [...names.keys()].filter((column) => {
     // "answer_correct" is a mark, and "correct_answer" the key.
-    if (role === 'correct' && NAMES.key.includes(keysOf(names[column])[2])) return false;
+    if (role === 'correct' && USUAL_NAMES.key.includes(itemKeyOf(names[column]))) return false;
     const words = wordsOf(leafOf(names[column])).filter((word) => word !== 'list');
     const others = words.filter((word) => !nouns.includes(word) && !nouns.includes(word.replace(/s$/, '')));
     return others.length < words.length && others.every((word) => qualifiers.includes(word));
@@ -174,9 +190,9 @@ export function findCandidates(names: readonly string[], role: AttemptRole): num
   // Several matches by words are kept only for the roles whose candidates are later checked by their contents.
   const isDecidable = byWords.length === 1 || role === 'correct' || role === 'task' || role === 'key';
   const all = [
-    ...findByNames(names, NAMES[role]),
+    ...findByNames(names, USUAL_NAMES[role]),
     ...(isDecidable ? byWords : []),
-    ...findByNames(names, LAST_NAMES[role] ?? []),
+    ...findByNames(names, FALLBACK_NAMES[role] ?? []),
   ];
   return [...new Set(all)].filter(
     (column) =>
@@ -188,6 +204,7 @@ export function findCandidates(names: readonly string[], role: AttemptRole): num
 export const suitsRole = (name: string, role: AttemptRole): boolean =>
   findCandidates([name], role).length > 0;
 
+/** Returns a test of the last part of a dotted name, as `columnKey` spells it. */
 const matchesLeaf =
   (pattern: RegExp) =>
   (name: string): boolean =>
@@ -252,7 +269,7 @@ export const isMeasurementName = (name: string): boolean =>
     (word) => MEASUREMENT_WORD.test(word) || MEASUREMENT_WORD.test(word.replace(/s$/, '')),
   ) && !/^max|limit|budget|format|style/i.test(leafOf(name));
 
-export const REPEAT_WORDS = list(
+export const REPEAT_WORDS = splitWords(
   'run try trial attempt sample seed rs rep repeat repetition replicate epoch rollout iter iteration generation gen',
 );
 
@@ -274,10 +291,12 @@ export const isCollectionName = matchesLeaf(
   /^(?:dataset|datasource|benchmark|bench|suite|subset|split|subject|category|domain|topic|env|environment|task|tasktype|source|year|exam|contest|competition|language|lang|level|difficulty|db)(?:name|id)?$/,
 );
 
+/** As in "run_3", "seed=42" or "shard-1-of-8". The word is captured. */
 const RUN_NUMBER = new RegExp(
   `(?<![a-z])(${[...REPEAT_WORDS, 'shard', 'part', 'chunk', 'rank'].join('|')})[ _=-]?\\d{1,12}(?:[_-]of[_-]\\d{1,6})?`,
   'gi',
 );
+/** A date with a time, as in "2024-05-01T12-30-00", or Unix seconds. */
 const TIMESTAMP =
   /\d{4}-?\d\d-?\d\d[T_ -]{1,2}\d\d[:_-]?\d\d(?:[:_-]?\d\d(?:\.\d{1,9})?)?|(?<!\d)1\d{9}(?!\d)/g;
 

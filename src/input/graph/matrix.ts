@@ -80,39 +80,44 @@ function findMatrix(rows: readonly TextRow[]): { entries: readonly TextRow[]; na
 
 const isTotal = (label: string): boolean => /^(?:(?:grand )?total|sum|all)$/i.test(label);
 
+/** The matrix that has the first row as its header and its row labels in `labelColumn`, or null if there is none. */
+function cropAt([header, ...below]: readonly TextRow[], labelColumn: number): TextRow[] | null {
+  const columns = [...header.cells.keys()].filter(
+    (i) => i !== labelColumn && header.cells[i] !== '' && !isTotal(header.cells[i]),
+  );
+  const names = new Set(columns.map((i) => header.cells[i]));
+  const labelOf = ({ cells }: TextRow): string => cells[labelColumn];
+  const isNamedInHeader = (row: TextRow): boolean => names.has(labelOf(row));
+  const hasEntries = (row: TextRow): boolean =>
+    row.cells.length === header.cells.length &&
+    !isTotal(labelOf(row)) &&
+    columns.some((i) => isNumeric(row.cells[i]));
+  const entryRows = below.filter(hasEntries);
+  const sharedLabels = new Set(entryRows.filter(isNamedInHeader).map(labelOf));
+  if (sharedLabels.size < 3 || isNumeric(labelOf(header))) return null;
+  // This includes rows without entries, which belong to isolated nodes.
+  const nodeRows = below.filter(isNamedInHeader);
+  if (nodeRows.length !== columns.length || !entryRows.every(isNamedInHeader))
+    throw new RangeError(
+      `line ${header.line}: the row and column labels of the adjacency matrix differ; expected the same ${columns.length} names`,
+    );
+  return [header, ...nodeRows].map(({ line, cells }, row) => ({
+    line,
+    cells: [row === 0 ? '' : cells[labelColumn], ...columns.map((i) => cells[i] ?? '')],
+  }));
+}
+
 /**
- * Cuts out a matrix whose row labels repeat its header, leaving out titles, notes and totals.
- * Returns null if there is none, and throws if rows or columns are missing from it.
+ * Cuts out a matrix whose row labels repeat its header, leaving out titles, notes and totals. The header is sought in
+ * the first ten rows, and the labels in the first or last column. Returns null if there is no such matrix, and throws
+ * if rows or columns are missing from it.
  */
 function cropLabelledMatrix(rows: readonly TextRow[]): TextRow[] | null {
-  for (const [start, header] of rows.slice(0, 10).entries())
-    for (const labelColumn of [0, header.cells.length - 1]) {
-      const columns = [...header.cells.keys()].filter(
-        (i) => i !== labelColumn && header.cells[i] !== '' && !isTotal(header.cells[i]),
-      );
-      const names = new Set(columns.map((i) => header.cells[i]));
-      const candidates = rows
-        .slice(start + 1)
-        .filter(
-          ({ cells }) =>
-            cells.length === header.cells.length &&
-            !isTotal(cells[labelColumn]) &&
-            columns.some((i) => isNumeric(cells[i])),
-        );
-      const body = candidates.filter(({ cells }) => names.has(cells[labelColumn]));
-      const labels = new Set(body.map(({ cells }) => cells[labelColumn]));
-      if (labels.size < 3 || isNumeric(header.cells[labelColumn])) continue;
-      // Blank rows of entries belong to isolated nodes.
-      const all = rows.slice(start + 1).filter(({ cells }) => names.has(cells[labelColumn]));
-      if (all.length !== columns.length || body.length !== candidates.length)
-        throw new RangeError(
-          `line ${header.line}: the row and column labels of the adjacency matrix differ; expected the same ${columns.length} names`,
-        );
-      return [header, ...all].map(({ line, cells }, row) => ({
-        line,
-        cells: [row === 0 ? '' : cells[labelColumn], ...columns.map((i) => cells[i] ?? '')],
-      }));
-    }
+  for (const [start, header] of rows.slice(0, 10).entries()) {
+    const fromHeader = rows.slice(start);
+    const cropped = cropAt(fromHeader, 0) ?? cropAt(fromHeader, header.cells.length - 1);
+    if (cropped) return cropped;
+  }
   return null;
 }
 

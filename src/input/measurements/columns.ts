@@ -35,7 +35,8 @@ function chooseUnit(declared: string, quantities: readonly (Quantity | null)[]):
   const counts = new Map<string, number>();
   for (const quantity of quantities)
     if (quantity?.unit) counts.set(quantity.unit, (counts.get(quantity.unit) ?? 0) + 1);
-  const [[usual] = [declared]] = [...counts].sort((a, b) => b[1] - a[1]);
+  const byFrequency = [...counts].sort((a, b) => b[1] - a[1]).map(([unit]) => unit);
+  const usual = byFrequency.at(0) ?? declared;
   return Number.isNaN(conversionFactor(usual, declared)) ? usual : declared;
 }
 
@@ -106,6 +107,33 @@ function readCategories(name: string, cells: readonly string[]): Column[] {
   return [{ name, categories, values: cells.map((cell) => indexOf.get(cell) ?? null), warnings: [] }];
 }
 
+/** A warning if most cells start like numbers, as in "<5", but some cannot be read. Dates and labels get none. */
+function describeUnreadable(
+  table: CellTable,
+  column: number,
+  quantities: readonly (Quantity | null)[],
+): string[] {
+  const name = table.names[column];
+  const cells = table.rows.map((row) => row.cells[column] ?? '');
+  const filled = cells.filter((cell) => !isBlank(cell));
+  const startsWithNumber = (cell: string): boolean => /^[<>≤≥~ ]{0,2}\d/.test(cell);
+  const isDate = /^\d{1,4}([-/.])\d\d?\1\d/.test(filled[0] ?? '');
+  if (isDate || isLabelName(name) || 2 * filled.filter(startsWithNumber).length <= filled.length) return [];
+  const row = cells.findIndex((cell, i) => startsWithNumber(cell) && !quantities[i]);
+  if (row < 0) return [];
+  const { line } = table.rows[row];
+  return [`Column ${quote(name)} cannot be fitted: ${quote(cells[row])} on line ${line} is not a number.`];
+}
+
+function makeNamesUnique(columns: readonly Column[]): void {
+  const seen = new Set<string>();
+  for (const [i, column] of columns.entries()) {
+    column.name ||= `Column ${i + 1}`;
+    if (seen.has(column.name)) column.name += ` (${i + 1})`;
+    seen.add(column.name);
+  }
+}
+
 /** `warnings` names the columns that look like measurements but cannot be read. */
 export function readColumns(table: CellTable): { columns: Column[]; warnings: string[] } {
   const { names, rows, delimiter } = table;
@@ -125,22 +153,9 @@ export function readColumns(table: CellTable): { columns: Column[]; warnings: st
       return mark === 'unknown'
         ? readWithUnknownMark(table, column, quantities[column])
         : [readNumbers(table, column, quantities[column], mark)];
-    const startsWithNumber = (cell: string): boolean => /^[<>≤≥~ ]{0,2}\d/.test(cell);
-    const isDate = /^\d{1,4}([-/.])\d\d?\1\d/.test(filled[0] ?? '');
-    if (!isDate && !isLabelName(name) && 2 * filled.filter(startsWithNumber).length > filled.length) {
-      const row = cells.findIndex((cell, i) => startsWithNumber(cell) && !quantities[column][i]);
-      if (row >= 0)
-        warnings.push(
-          `Column ${quote(name)} cannot be fitted: ${quote(cells[row])} on line ${rows[row].line} is not a number.`,
-        );
-    }
+    warnings.push(...describeUnreadable(table, column, quantities[column]));
     return readCategories(name, cells);
   });
-  const seen = new Set<string>();
-  for (const [i, column] of columns.entries()) {
-    column.name ||= `Column ${i + 1}`;
-    if (seen.has(column.name)) column.name += ` (${i + 1})`;
-    seen.add(column.name);
-  }
+  makeNamesUnique(columns);
   return { columns, warnings };
 }

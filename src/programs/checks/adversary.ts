@@ -43,8 +43,9 @@ export class Adversary {
   private readonly messageFaults: MessageFaults;
   /** Messages that wait for something to happen at their receiver. */
   private held: { command: Command; arrival: Arrival }[] = [];
+  /** The state of the world at the previous call of `observe`, from which it tells what is new. */
   private seen = { sent: 0, sequence: 0, milestone: null as Milestone | null };
-  private work = 0;
+  private workCount = 0;
 
   /** The world must have started. Every fault is over by `end`. */
   constructor(world: World, strategy: Strategy, end: number) {
@@ -109,6 +110,7 @@ export class Adversary {
     this.appointments.splice(later < 0 ? this.appointments.length : later, 0, { time, act });
   }
 
+  /** Repeats an action at random intervals, whose mean is `timeouts` of the program's timeouts. */
   private repeat(timeouts: number, act: () => void): void {
     if (timeouts === Infinity || this.steps.length >= MAX_STEPS) return;
     const seconds = Math.max(this.end / MAX_STEPS, 2 * timeouts * this.drawTimeout() * this.chance.uniform());
@@ -118,7 +120,8 @@ export class Adversary {
     });
   }
 
-  private take(...step: Command[]): void {
+  /** Gives the commands to the world, and records them as one step, which shrinking keeps or removes whole. */
+  private issue(...step: Command[]): void {
     this.steps.push(step);
     for (const command of step) this.world.addCommand({ ...command });
   }
@@ -131,13 +134,17 @@ export class Adversary {
       Number((this.strategy.slowness * this.drawTimeout()).toPrecision(2)),
     );
     if (typeof usual === 'number' && slow > usual)
-      this.take({ time: 0, do: 'set', path, value: slow }, { time: this.end, do: 'set', path, value: usual });
+      this.issue(
+        { time: 0, do: 'set', path, value: slow },
+        { time: this.end, do: 'set', path, value: usual },
+      );
   }
 
   private groupNewMessages(): Iterable<SentMessage[]> {
     const messages: SentMessage[] = [];
     this.world.queue.forEachMessage(({ meta, from, to, time, serial, value }) => {
       if (serial >= this.seen.sequence && !(meta & LOST))
+        // The bits above the three flags identify the layer and the kind of message.
         messages.push({ type: meta >> 3, from, to, time, serial, value });
     });
     const groups = new Map<number, SentMessage[]>();
@@ -160,11 +167,12 @@ export class Adversary {
     for (const [i, fault] of faults.entries()) if (fault) this.disturb(messages[i], fault);
   }
 
+  /** Drops, delays or duplicates a message. The command identifies it by its link and the time at which it is due. */
   private disturb({ from, to, time: due }: SentMessage, { fault, arrival }: MessageFault): void {
     const { world, chance } = this;
     if (due >= this.end || due === world.now) return;
     const command: Command = { time: world.now, do: fault, from, to, value: due };
-    if (fault === 'drop') return this.take(command);
+    if (fault === 'drop') return this.issue(command);
     const lag = chance.exponential(2 * this.latency);
     let seconds = Infinity;
     if (arrival === 'soon') seconds = lag;
@@ -172,7 +180,7 @@ export class Adversary {
     else if (arrival === 'phase') seconds = Math.max(0, this.messageFaults.phaseEnd - due) + lag;
     else if (arrival !== 'end') this.held.push({ command, arrival });
     command.until = this.after(seconds, due);
-    this.take(command);
+    this.issue(command);
   }
 
   /** Lets about half of the messages that wait for this event arrive just after it, ahead of any answer to it. */
@@ -207,9 +215,9 @@ export class Adversary {
   }
 
   private addWork(agent: number, time = this.world.now): void {
-    if (!this.world.alive[agent] || this.work >= this.strategy.maxWork) return;
-    this.work += 1;
-    this.take({ time, do: 'inject', agent });
+    if (!this.world.alive[agent] || this.workCount >= this.strategy.maxWork) return;
+    this.workCount += 1;
+    this.issue({ time, do: 'inject', agent });
   }
 
   private crash(agent: number): void {
@@ -218,7 +226,7 @@ export class Adversary {
     const isQuick = chance.flip(this.strategy.quickRestartShare);
     const longest = isQuick ? this.latency / 4 : 3 * this.drawTimeout();
     const restart = this.after(longest * (0.1 + 0.9 * chance.uniform()));
-    this.take({ time: world.now, do: 'crash', agent }, { time: restart, do: 'restart', agent });
+    this.issue({ time: world.now, do: 'crash', agent }, { time: restart, do: 'restart', agent });
     this.release('restart', agent, restart);
   }
 
@@ -236,12 +244,12 @@ export class Adversary {
     const others = [...chance.permutation(world.n)].filter((other) => other !== agent);
     const side = [agent, ...others.slice(0, chance.below(world.n >> 1))];
     const groups = Array.from({ length: world.n }, (_, one) => Number(side.includes(one)));
-    this.take({ time: world.now, do: 'partition', groups });
+    this.issue({ time: world.now, do: 'partition', groups });
   }
 
   private repartition(): void {
     const { chance, world } = this;
-    if (world.links.sides && chance.flip(0.3)) return this.take({ time: world.now, do: 'heal' });
+    if (world.links.sides && chance.flip(0.3)) return this.issue({ time: world.now, do: 'heal' });
     const { leader } = this.state;
     this.cutOff(leader && chance.flip(0.5) ? leader.agent : chance.below(world.n));
   }

@@ -70,6 +70,24 @@ function findAnswerKey(runs: readonly Run[], scoreKey: string): string {
   return has('inspect.answer') ? 'inspect.answer' : 'answer';
 }
 
+/** The other choices that the user may prefer: pooling the separated `settings`, or one of the `rivalScores`. */
+function listDoubts(settings: readonly string[], scoreKey: string, rivalScores: string[]): Doubt[] {
+  const doubts: Doubt[] = [];
+  if (settings.length > 0)
+    doubts.push({
+      role: 'group',
+      reason: `Attempts that differ in ${settings.map(quote).join(' or ')} were kept apart.`,
+      alternatives: ['model'],
+    });
+  if (rivalScores.length > 0)
+    doubts.push({
+      role: 'correct',
+      reason: `${quote(scoreKey)} was read as the mark, but other scores mark the attempts differently.`,
+      alternatives: rivalScores,
+    });
+  return doubts;
+}
+
 /** `chosen` holds what the user chose beyond the report's options. Throws a RangeError unless the runs have tasks and scores from 0 to 1. */
 export function attemptsOfRuns(report: GroupReport, chosen: AttemptColumns = {}): AttemptSet {
   const { taskKey, scoreKey, scoreKeys, scoreIsShare, by } = report.grouping;
@@ -110,22 +128,12 @@ export function attemptsOfRuns(report: GroupReport, chosen: AttemptColumns = {})
     'Runs without a task or a score, which are left out': finished.length - scored.length,
     'Samples that a retry of the evaluation holds again, which count once': scored.length - runs.length,
   };
-  const rivals = scoreKeys.filter((key) =>
-    runs.some((run) => [0, 1].includes(scoreOf(run, key) ?? -1) && scoreOf(run, key) !== run.score),
-  );
-  const doubts: Doubt[] = [];
-  if (settings.length > 0)
-    doubts.push({
-      role: 'group',
-      reason: `Attempts that differ in ${settings.map(quote).join(' or ')} were kept apart.`,
-      alternatives: ['model'],
-    });
-  if (rivals.length > 0 && chosen.correct === undefined)
-    doubts.push({
-      role: 'correct',
-      reason: `${quote(scoreKey)} was read as the mark, but other scores mark the attempts differently.`,
-      alternatives: rivals,
-    });
+  const marksDifferently = (run: Run, key: string): boolean => {
+    const other = scoreOf(run, key);
+    return (other === 0 || other === 1) && other !== run.score;
+  };
+  const rivals = scoreKeys.filter((key) => runs.some((run) => marksDifferently(run, key)));
+  const doubts = listDoubts(settings, scoreKey, chosen.correct === undefined ? rivals : []);
   return {
     attempts,
     columns: { task: taskKey, correct: scoreKey, group: by ?? chosen.group ?? ['model', ...settings].join() },

@@ -57,7 +57,8 @@ function findGraphNodes(spans: readonly Span[]): Int32Array {
   const nodes = new Int32Array(spans.length);
   for (const [index, { parent, graphTask, kind }] of spans.entries()) {
     const isNode = graphTask !== undefined && kind !== 'llm' && kind !== 'tool';
-    nodes[index] = parent >= 0 && nodes[parent] >= 0 ? nodes[parent] : isNode ? index : -1;
+    const outerNode = parent >= 0 ? nodes[parent] : -1;
+    nodes[index] = outerNode < 0 && isNode ? index : outerNode;
   }
   return nodes;
 }
@@ -79,7 +80,8 @@ function findRuns(trace: Trace): RunSpan[] {
   if (nodes.some((node) => node >= 0) && calls.every((index) => nodes[index] >= 0))
     return findGraphRuns(trace);
   if (calls.length === 0 || spans.length === 1) return [];
-  return [{ trace, root: spans.some(({ parent }, index) => parent < 0 && index > 0) ? -1 : 0 }];
+  const hasSeveralRoots = spans.some(({ parent }, index) => parent < 0 && index > 0);
+  return [{ trace, root: hasSeveralRoots ? -1 : 0 }];
 }
 
 function keepFinished(runs: readonly RunSpan[]): RunSpan[] {
@@ -103,13 +105,16 @@ export const hasWorkflow = (traces: readonly Trace[]): boolean => findFinishedRu
 /** The model call of each span. Tokens that only an enclosing span records are divided among the calls in it. */
 function findModelCalls(spans: readonly Span[]): (Span | undefined)[] {
   const calls = spans.map((span) => (isModelCall(span) ? span : undefined));
-  const holders = new Int32Array(spans.length);
-  for (const [index, { parent, usage }] of spans.entries())
-    holders[index] = usage ? index : parent < 0 ? -1 : holders[parent];
-  const bare = [...spans.keys()].filter(
+  // For each span, the nearest one at or above it that records tokens, or -1.
+  const holders = new Int32Array(spans.length).fill(-1);
+  for (const [index, { parent, usage }] of spans.entries()) {
+    if (usage) holders[index] = index;
+    else if (parent >= 0) holders[index] = holders[parent];
+  }
+  const callsWithoutTokens = [...spans.keys()].filter(
     (index) => calls[index] && !spans[index].usage && holders[index] >= 0,
   );
-  for (const [holder, own] of group(bare, (index) => holders[index])) {
+  for (const [holder, own] of group(callsWithoutTokens, (index) => holders[index])) {
     const { usage, cost, kind } = spans[holder];
     if (!usage || kind === 'llm') continue;
     const share = (total: number | null): number | null => total && total / own.length;

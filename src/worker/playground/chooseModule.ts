@@ -1,3 +1,7 @@
+/**
+ * Puts a module into a scenario and adjusts the others to suit it. `chooseModule` is the entry point. The helpers
+ * change their `draft` in place.
+ */
 import { findInCatalog } from '../../engine/catalog.ts';
 import type { Choice, Scenario, SeveralFamily, SingleFamily } from '../../engine/contract/scenario.ts';
 import { checkValue } from '../../engine/contract/values.ts';
@@ -16,8 +20,6 @@ import {
   type Workload,
   workloadOf,
 } from './compatibility.ts';
-
-/** Puts a module into a scenario and adjusts the others to suit it. The helpers change their `draft` in place. */
 
 /** For each workload: the most agents that are kept, the number used otherwise, and a latency that suits default timeouts. */
 export const workloadDefaults: Record<Workload, { maxAgents: number; agents: number; latency: number }> = {

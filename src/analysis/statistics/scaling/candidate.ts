@@ -74,7 +74,10 @@ const MAX_FIRST_STEP = 0.85;
 
 const geometricMean = (values: readonly number[]): number => Math.exp(meanOf(values.map(Math.log)));
 
-/** Weights make each residual a fraction of its scale, and noisy sizes count less. */
+/**
+ * The observations to fit, and the variance of their weighted noise. The weights make each residual a fraction of
+ * its scale, and make noisy sizes count less.
+ */
 function observe(
   sizes: readonly Size[],
   { view = views.same, bounds, isUnweighted }: Method,
@@ -165,6 +168,18 @@ function isLineThroughBend(sizes: readonly Size[], { law, error }: LawFit, noise
   return error > Math.max(2 * noise, MAX_LINE_MISS * change);
 }
 
+/** The values that a parameter may take. Those of a throughput law are never negative. */
+function allowedRange(parameter: string, { view }: Method, rangeOfLimit: Bounds): Bounds {
+  if (view) return { min: 0 };
+  return parameter === 'limit' ? rangeOfLimit : {};
+}
+
+/** Whether the interval of the parameter without which the law would be a simpler one excludes 0. */
+function needsEssentialParameter({ essential }: Law, { parameters }: LawFit): boolean {
+  const interval = essential && parameters[essential];
+  return !interval || interval.low * interval.high > 0;
+}
+
 /** Null if the law has too many parameters for the sizes, or cannot take their values. */
 export function fitLaw(sizes: readonly Size[], method: Method): Candidate | null {
   const { law, view = views.same, bounds } = method;
@@ -178,24 +193,19 @@ export function fitLaw(sizes: readonly Size[], method: Method): Candidate | null
   const predict = (n: number): number => clamp(view.convert(n, law.model(values, n)), bounds);
   const parameters = law.parameters.map((name, i): [string, Bounded] => {
     const { value, low, high } = intervalOf((moved) => moved[i]);
-    const allowed = method.view ? { min: 0 } : name === 'limit' ? range : {};
+    const allowed = allowedRange(name, method, range);
     return [name, { value, low: clamp(low, allowed), high: clamp(high, allowed) }];
   });
+  const hasLimitParameter = law.parameters.includes('limit') && !method.view;
   const fit: LawFit = {
     law: law.id,
     label: law.label,
     formula: view.formula ? `${view.formula}(${law.formula})` : law.formula,
     parameters: Object.fromEntries(parameters),
     error: Math.sqrt(meanSquare),
-    ...describeLimits(
-      law.parameters.includes('limit') && !method.view ? { ...method, bounds: range } : method,
-      values,
-      intervalOf,
-      predict,
-    ),
+    ...describeLimits(hasLimitParameter ? { ...method, bounds: range } : method, values, intervalOf, predict),
     predict,
   };
-  const essential = law.essential && fit.parameters[law.essential];
   // A free exponent must beat the named laws, which say more.
   const complexity = law.parameters.length + (law.id === 'power' || law.id === 'exponential' ? 0.75 : 0);
   return {
@@ -205,7 +215,7 @@ export function fitLaw(sizes: readonly Size[], method: Method): Candidate | null
     noise: Math.sqrt(variance),
     isGenuine:
       (law.isGenuine?.(values, sizes[sizes.length - 1].n, sizes[0].n) ?? true) &&
-      (!essential || essential.low * essential.high > 0) &&
+      needsEssentialParameter(law, fit) &&
       hasSoundLimit(sizes, method, fit) &&
       isApproachSeen(sizes, method, fit) &&
       !isLineThroughBend(sizes, fit, Math.sqrt(variance)),

@@ -1,3 +1,4 @@
+/** The text that the command line prints at the end of a study. `summarizeStudy` is the entry point. */
 import { hasMetric, metricsOf, resolveMetricId } from '../../../analysis/studies/metrics.ts';
 import { plan, scenarioOf } from '../../../analysis/studies/plan.ts';
 import type { Cell, Row, Study } from '../../../analysis/studies/study.ts';
@@ -97,6 +98,25 @@ function describeTransitions({ vary, measure: [outcome] }: Study, points: readon
   return ['', ...sentences, ...hint];
 }
 
+/** The cells for one metric of one design: its exponent, the interval and the best law. Null without a fit. */
+function tabulateFit(rows: readonly Row[], design: string, metric: string): string[] | null {
+  const pairs = rows
+    .filter((row) => row.design === design && row.ended !== 'events')
+    .map(({ values, measures }): [number, number] => [Number(values.agents), measures[metric]]);
+  const fit = fitIfPossible(pairs, guessKind(metric.split('.').at(-1) ?? metric));
+  if (!fit?.exponent) return null;
+  const { value, low, high } = fit.exponent;
+  const details = describeParameters(fit).filter((phrase) => !phrase.startsWith('exponent'));
+  const law = [describeVerdict(fit), ...details].join('; ');
+  return [
+    designLabel(design),
+    metric,
+    `n^${value.toFixed(2)}`,
+    `${low.toFixed(2)} to ${high.toFixed(2)}`,
+    law,
+  ];
+}
+
 /** Fits how each metric scales with the number of agents, given at least three sizes. Percentages are left out. */
 function describeScaling(
   { vary, measure }: Study,
@@ -104,31 +124,11 @@ function describeScaling(
   shares: readonly string[],
 ): string[] {
   if (Object.keys(vary).join() !== 'agents') return [];
-  const lines = [...new Set(rows.map(({ design }) => design))].flatMap((design) =>
-    measure
-      .filter((name) => !shares.includes(name))
-      .flatMap((name) => {
-        const fit = fitIfPossible(
-          rows
-            .filter((row) => row.design === design && row.ended !== 'events')
-            .map(({ values, measures }) => [Number(values.agents), measures[name]]),
-          guessKind(name.split('.').at(-1) ?? name),
-        );
-        if (!fit?.exponent) return [];
-        const { value, low, high } = fit.exponent;
-        const details = describeParameters(fit).filter((phrase) => !phrase.startsWith('exponent'));
-        const law = [describeVerdict(fit), ...details].join('; ');
-        return [
-          [
-            designLabel(design),
-            name,
-            `n^${value.toFixed(2)}`,
-            `${low.toFixed(2)} to ${high.toFixed(2)}`,
-            law,
-          ],
-        ];
-      }),
-  );
+  const designs = [...new Set(rows.map(({ design }) => design))];
+  const metrics = measure.filter((name) => !shares.includes(name));
+  const lines = designs
+    .flatMap((design) => metrics.map((metric) => tabulateFit(rows, design, metric)))
+    .filter((line) => line !== null);
   return lines.length > 0
     ? ['', formatColumns([['design', 'metric', 'scaling', 'exponent 95% CI', 'best fit'], ...lines])]
     : [];

@@ -1,3 +1,7 @@
+/**
+ * Turns a user's program into a protocol module. The goals that it pursues, such as broadcast or consensus, follow
+ * from its handlers and from the members of `me` that it uses (`program.members`).
+ */
 import { type ProgramModule, protocolGoals } from '../../../engine/contract/program.ts';
 import type { Protocol } from '../../../engine/contract/protocol.ts';
 import type { ScalingMeasure } from '../../../engine/contract/scaling.ts';
@@ -64,6 +68,12 @@ function totalsOf({ names, members }: CompiledProgram): ScalingMeasure[] {
   ];
 }
 
+/** Why a program that is given updates does nothing with them. */
+function explainIgnoredUpdates({ members }: CompiledProgram, spreadsUpdates: boolean): string {
+  if (spreadsUpdates) return NO_DELIVERY;
+  return members.has('deliver') ? NO_HANDLER : NO_RESULT;
+}
+
 export function createProtocol(program: CompiledProgram): ProgramProtocol {
   const dispatcher = new Dispatcher(program, applyReport);
   const common = createCommonModule(dispatcher, ({ inputs }, agent) => inputs[agent]);
@@ -75,14 +85,16 @@ export function createProtocol(program: CompiledProgram): ProgramProtocol {
   const { members } = program;
   const ignoresUpdates = ({ environment }: Scenario): boolean =>
     environment.id === 'facts' && !(spreadsUpdates && members.has('deliver'));
-  const warning = spreadsUpdates ? NO_DELIVERY : members.has('deliver') ? NO_HANDLER : NO_RESULT;
+  const warning = explainIgnoredUpdates(program, spreadsUpdates);
 
+  /** Gives a new update to an agent. The program knows updates by ids that count from 1. */
   const share: ProgramProtocol['share'] = (state, host, _values, agent, slot) => {
     const id = host.items.serial[slot] + 1;
     state.newestUpdate = Math.max(state.newestUpdate, id);
     if (!state.updates.has(id)) state.updates.set(id, { slot, deliveries: new Uint8Array(host.n) });
     dispatcher.callHook(state, host, agent, 'onUpdate', String(id));
   };
+  /** Gives a client's request to an agent. A retry keeps its id, and only the first try carries the details. */
   const agree: ProgramProtocol['agree'] = (state, host, _values, agent, command) => {
     const request = command as RecordCommand;
     const { key, write, value } = request;
@@ -96,13 +108,8 @@ export function createProtocol(program: CompiledProgram): ProgramProtocol {
     if (members.has('reply'))
       host.note('request', `Agent ${agent} gets request ${id}: ${request.text}.`, agent);
     const details = JSON.stringify({ key, write, ...(write && { value }) });
-    dispatcher.callHook(
-      state,
-      host,
-      agent,
-      'onRequest',
-      known === undefined ? `${id},${details}` : String(id),
-    );
+    const hookArguments = known === undefined ? `${id},${details}` : String(id);
+    dispatcher.callHook(state, host, agent, 'onRequest', hookArguments);
   };
 
   return {

@@ -1,3 +1,7 @@
+/**
+ * Reads lists of chat messages, as model APIs and frameworks such as AutoGen save them. Each conversation is one
+ * trace.
+ */
 import type { TraceRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
 import {
