@@ -84,19 +84,24 @@ const readTexts = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ 
 describe('Figure 8', () => {
   const pictureAt = (time: number, run: number): PlotScene =>
     look('raft-figure-8', time, run).ofKind('plot')[0];
+  const listVoters = ({ points }: PlotScene, glyph: string) =>
+    points.filter(({ style }) => style.glyph === glyph).map(({ agent }) => agent);
 
   it('erases the majority’s entry only if the newer one is on a minority', () => {
     const [erased, kept] = [0, 1].map((run) => pictureAt(1.6, run));
-    expect(readNotes(erased)).toEqual(['a majority has A', 'B wins with 4 of 5 votes', 'A overwritten']);
-    expect(readNotes(kept)).toEqual(['a majority has A', 'B has 2 of 5 votes', 'A still there']);
-    expect(readTexts(kept).filter((text) => text === 'no: C newer than B')).toHaveLength(2);
-    expect(readTexts(erased).filter((text) => text === 'yes: B newer than A')).toHaveLength(2);
-    expect(readTexts(erased)).toContain('crashed, restarted');
+    expect(readNotes(erased)).toEqual(['on 3 of 5', 'wins with 4 of 5', 'on 0 of 5']);
+    expect(readNotes(kept)).toEqual(['on 3 of 5', 'has 2 of 5', 'on 3 of 5']);
+    expect(readTexts(erased).slice(-3)).toEqual(['crashed', 'Yes: B is newer than A', 'A overwritten']);
+    expect(readTexts(kept).slice(-3)).toEqual(['crashed', 'No: C is newer than B', 'A still there']);
+    expect([listVoters(erased, '✓'), listVoters(erased, '×')]).toEqual([[1, 2, 3, 4], []]);
+    expect(listVoters(kept, '✓')).toEqual([3, 4]);
+    expect(listVoters(kept, '×')).toEqual([1, 2]);
   });
 
-  it('shows no election before the crash, and no winner before the votes', () => {
-    expect(readNotes(pictureAt(0.8, 0))).toEqual(['a majority has A']);
-    expect(readNotes(pictureAt(1.1, 0))).toEqual(['a majority has A', 'B has 0 of 5 votes', 'A still there']);
+  it('shows no election before the crash, and no winner or reason before the votes', () => {
+    expect(readTexts(pictureAt(0.8, 0))).toEqual(['Server', 'Majority has A']);
+    expect(readNotes(pictureAt(1.1, 0))).toEqual(['on 3 of 5', 'has 0 of 5', 'on 3 of 5']);
+    expect(readTexts(pictureAt(1.1, 0)).slice(-3)).toEqual(['B seeks votes', 'crashed', 'A still there']);
   });
 });
 
@@ -121,16 +126,21 @@ describe('PBFT’s versions', () => {
   });
 });
 
-it('a read is drawn as stale exactly if no replica is in both quorums', () => {
-  const [{ points }] = look('quorums', 29.99).ofKind('plot');
-  const results = points.filter(({ size }) => size === 'tile');
-  const overlaps = results.map(({ at: [x] }) =>
-    points.some(({ at, ring, style }) => at[0] === x && ring && style.label === 'Written and read'),
+it.each([
+  [0, [2, 1, 0]],
+  [1, [3, 2, 1]],
+])('quorums: run %i counts each read in one row, and as stale if nothing overlaps', (run, overlaps) => {
+  const { ofKind, metrics } = look('quorums', 29.99, run);
+  const [{ points, lines }] = ofKind('plot');
+  const outlined = lines.map(({ positions: [[left, top], , [right, bottom]] }) =>
+    points.filter(({ at: [x, y] }) => x > left && x < right && y > bottom && y < top),
   );
-  expect(results.map(({ style }) => style.glyph)).toEqual(
-    overlaps.map((overlap) => (overlap ? '✓' : 'stale')),
-  );
-  expect(new Set(overlaps).size).toBe(2);
+  expect(outlined.map((read) => read.filter(({ style }) => style.label !== '').length)).toEqual(overlaps);
+  const countOf = (word: string): number =>
+    points.reduce((sum, { text }) => sum + (text?.includes(word) ? parseInt(text, 10) : 0), 0);
+  const reads = metrics['protocol.reads'];
+  expect(countOf('read') + countOf('stale')).toBe(reads);
+  expect((100 * countOf('stale')) / reads).toBeCloseTo(metrics['protocol.stale']);
 });
 
 it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware at %f s', (time) => {

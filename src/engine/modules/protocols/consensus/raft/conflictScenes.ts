@@ -3,7 +3,8 @@
 // leader has already replicated a newer entry C. No server reads what is recorded here.
 
 import type { Host } from '../../../../contract/host.ts';
-import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import { createOutline } from '../../shared/outline.ts';
 import { entryAt, lastLogIndex, lastLogTerm, NO_OP_ENTRY, termAt } from './log.ts';
 import type { Conflict, State } from './state.ts';
 
@@ -12,16 +13,26 @@ const MAX_SERVERS = 25;
 const MAX_LATER_ENTRIES = 1;
 
 /** The centres of the columns, the width of a tile and the height of all rows, as shares of the picture. */
-const X = { server: 0.02, before: 0.125, newer: 0.24, vote: 0.46, rival: 0.745, after: 0.905 };
-const TILE_WIDTH = 0.1;
-const VOTE_WIDTH = 0.32;
-const ROWS_HEIGHT = 0.85;
+const X = { server: 0.03, before: 0.175, newer: 0.325, vote: 0.56, after: 0.865 };
+const TILE_WIDTH = 0.125;
+const ROWS_HEIGHT = 0.83;
+/** The heights of the texts above and below the rows. */
+const Y = { heading: 0.985, columnName: 0.84, reason: -0.03 };
 
-const OLD_ENTRY: SceneStyle = { label: '', colour: 'blue', glyph: 'A' };
-const RIVAL_ENTRY: SceneStyle = { label: '', colour: 'wrong', glyph: 'B' };
-const NEWER_ENTRY: SceneStyle = { label: '', colour: 'paleBlue', glyph: 'C' };
-const INK: SceneStyle = { label: '', colour: 'ink' };
-const GREY: SceneStyle = { label: '', colour: 'grey' };
+const OLD_ENTRY: SceneStyle = { label: 'Old entry', colour: 'blue', glyph: 'A' };
+const RIVAL_ENTRY: SceneStyle = { label: 'Rival entry', colour: 'wrong', glyph: 'B' };
+const NEWER_ENTRY: SceneStyle = { label: 'Newer entry', colour: 'paleBlue', glyph: 'C' };
+const NO_OP: SceneStyle = { ...NEWER_ENTRY, label: 'Newer entry, a no-op' };
+const OTHER_ENTRY: SceneStyle = { label: '', colour: 'grey', glyph: 'other' };
+/** An answer has the colour of the entry that it favours. */
+const GRANTED: SceneStyle = { label: '', colour: RIVAL_ENTRY.colour, glyph: '✓' };
+const REFUSED: SceneStyle = { label: '', colour: OLD_ENTRY.colour, glyph: '×' };
+const SERVER: SceneStyle = { label: '', colour: 'grey', pale: true };
+const MAJORITY: SceneStyle = { label: '', colour: 'ink' };
+const ROW: SceneStyle = { label: '', colour: 'paleGrey' };
+
+/** One of the picture's three columns. */
+type Step = Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>>;
 
 /** The term of each server's entry at `index`. It is below 1 if the server has no such entry. */
 const readTerms = ({ servers }: State, index: number): number[] =>
@@ -83,7 +94,7 @@ export function recordWinner({ conflict }: State, agent: number): void {
 const rowOf = ({ terms }: Conflict, agent: number): number =>
   ROWS_HEIGHT * (1 - (agent + 0.5) / terms.length);
 
-const rivalPosition: PlotPosition = [X.rival, ROWS_HEIGHT / 2];
+const measureMarkHeight = ({ terms }: Conflict): number => (0.76 * ROWS_HEIGHT) / terms.length;
 
 function createTile(
   conflict: Conflict,
@@ -97,7 +108,7 @@ function createTile(
     at: [x, rowOf(conflict, agent)],
     style,
     size: 'tile',
-    room: [TILE_WIDTH, (0.76 * ROWS_HEIGHT) / conflict.terms.length],
+    room: [TILE_WIDTH, measureMarkHeight(conflict)],
     agent,
   };
 }
@@ -106,7 +117,7 @@ function createTile(
 function listEntries(conflict: Conflict, terms: readonly number[], x: number, when: string): PlotPoint[] {
   const styles = { [conflict.term]: OLD_ENTRY, [conflict.terms[conflict.rival]]: RIVAL_ENTRY };
   return terms.flatMap((term, agent) =>
-    term < 1 ? [] : createTile(conflict, agent, x, styles[term] ?? { ...GREY, glyph: 'other' }, when),
+    term < 1 ? [] : createTile(conflict, agent, x, styles[term] ?? OTHER_ENTRY, when),
   );
 }
 
@@ -118,92 +129,107 @@ function ringMajority(conflict: Conflict, x: number): PlotLine[] {
     if (own !== term || terms[first - 1] === term) return [];
     const end = [...terms, 0].findIndex((other, agent) => agent > first && other !== term);
     const [top, bottom] = [rowOf(conflict, first - 0.5), rowOf(conflict, end - 0.5)];
-    const positions: PlotPosition[] = [
-      [left, top],
-      [right, top],
-      [right, bottom],
-      [left, bottom],
-      [left, top],
-    ];
-    return [{ positions, style: INK }];
+    return [createOutline({ left, right, top, bottom }, MAJORITY)];
   });
 }
 
-/** A server's answer to the rival, with its reason. */
-function describeVote({ votes, terms, term, hasNewer, isNoOp, rival }: Conflict, agent: number): string {
-  if (agent === rival) return 'yes: B is its own';
-  if (!votes[agent]) return hasNewer[agent] ? `no: ${isNoOp ? 'no-op' : 'C'} newer than B` : 'no';
-  if (terms[agent] === term) return 'yes: B newer than A';
-  return terms[agent] < 1 ? 'yes: has neither' : 'yes';
+function createServer(conflict: Conflict, agent: number): PlotPoint {
+  return {
+    name: `Agent ${agent}`,
+    at: [X.server, rowOf(conflict, agent)],
+    style: SERVER,
+    text: String(agent),
+    size: 'node',
+    room: [0.075, measureMarkHeight(conflict)],
+    agent,
+  };
 }
 
-/** Each answer that the rival has received, with a line from those that are votes. */
-function drawVotes(conflict: Conflict, { alive }: Host): Required<Pick<PlotScene, 'lines' | 'landmarks'>> {
-  const { votes, terms, term, leader } = conflict;
-  const voters = [...terms.keys()].filter((agent) => votes[agent] !== null);
-  const labelAt = (agent: number): PlotPosition => [X.vote, rowOf(conflict, agent)];
-  const absence = alive[leader] ? 'crashed, restarted' : 'crashed';
+function createRowLine(conflict: Conflict, agent: number): PlotLine {
+  const y = rowOf(conflict, agent);
   return {
-    lines: voters
-      .filter((agent) => votes[agent])
-      .map((agent) => ({
-        positions: [[X.vote + VOTE_WIDTH / 2, rowOf(conflict, agent)], rivalPosition],
-        style: INK,
-      })),
+    positions: [
+      [X.server, y],
+      [X.after, y],
+    ],
+    style: ROW,
+  };
+}
+
+/** The servers and their logs, up to the leader's crash. */
+function drawBefore(conflict: Conflict): Step {
+  const { term, terms, hasNewer, isNoOp } = conflict;
+  const agents = [...terms.keys()];
+  const newerEntries = agents
+    .filter((agent) => hasNewer[agent])
+    .map((agent) => createTile(conflict, agent, X.newer, isNoOp ? NO_OP : NEWER_ENTRY, 'before'));
+  const note = `on ${countCopies(terms, term)} of ${terms.length}`;
+  return {
+    lines: [...agents.map((agent) => createRowLine(conflict, agent)), ...ringMajority(conflict, X.before)],
+    points: [
+      ...agents.map((agent) => createServer(conflict, agent)),
+      ...listEntries(conflict, terms, X.before, 'before'),
+      ...newerEntries,
+    ],
     landmarks: [
-      ...voters.map((agent) => {
-        const { colour } = votes[agent] ? RIVAL_ENTRY : OLD_ENTRY;
-        // The holders of the old entry decide the election.
-        const isDecisive = terms[agent] === term;
-        return {
-          at: labelAt(agent),
-          text: describeVote(conflict, agent),
-          colour: isDecisive ? colour : undefined,
-        };
-      }),
-      ...(votes[leader] !== null ? [] : [{ at: labelAt(leader), text: absence }]),
+      { at: [X.server, Y.columnName], text: 'Server' },
+      { at: [X.before, Y.heading], text: 'Majority has A', note, colour: 'ink' },
     ],
   };
 }
 
-/** The election that followed the leader's crash, and the contested entry now. */
-function drawOutcome(
-  state: State,
-  host: Host,
-  conflict: Conflict,
-): Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>> {
-  const { index, term, terms, rival, votes, hasWon } = conflict;
-  const now = readTerms(state, index);
-  const copies = countCopies(now, term);
-  const { lines, landmarks } = drawVotes(conflict, host);
-  const overwrites = now.flatMap((own, agent): PlotLine[] =>
-    hasWon && own === terms[rival]
-      ? [
-          {
-            positions: [rivalPosition, [X.after - TILE_WIDTH / 2, rowOf(conflict, agent)]],
-            style: RIVAL_ENTRY,
-          },
-        ]
-      : [],
-  );
-  const tally = `${votes.filter(Boolean).length} of ${terms.length} votes`;
+function createVote(conflict: Conflict, agent: number, isGranted: boolean): PlotPoint {
+  return {
+    name: `Agent ${agent} ${isGranted ? 'votes for' : 'refuses'} agent ${conflict.rival}`,
+    at: [X.vote, rowOf(conflict, agent)],
+    style: isGranted ? GRANTED : REFUSED,
+    size: 'node',
+    room: [0.1, measureMarkHeight(conflict)],
+    agent,
+  };
+}
+
+/** Why the servers that hold the old entry, and so decide the election, answered as they did. */
+function explainVotes({ votes, terms, term, hasNewer, hasWon }: Conflict): Step['landmarks'] {
+  const at = [X.vote, Y.reason] as const;
+  const isRefused = votes.some((vote, agent) => vote === false && hasNewer[agent]);
+  if (isRefused && !hasWon) return [{ at, text: 'No: C is newer than B', colour: REFUSED.colour }];
+  const isGranted = votes.some((vote, agent) => vote === true && terms[agent] === term);
+  return isGranted ? [{ at, text: 'Yes: B is newer than A', colour: GRANTED.colour }] : [];
+}
+
+/** The rival's latest election since the leader's crash. */
+function drawElection(conflict: Conflict): Step {
+  const { votes, leader, hasWon } = conflict;
+  const note = `${hasWon ? 'wins with' : 'has'} ${votes.filter(Boolean).length} of ${votes.length}`;
+  const absence: Step['landmarks'] =
+    votes[leader] === null ? [{ at: [X.vote, rowOf(conflict, leader)], text: 'crashed' }] : [];
+  return {
+    lines: [],
+    points: votes.flatMap((vote, agent) => (vote === null ? [] : createVote(conflict, agent, vote))),
+    landmarks: [
+      { at: [X.vote, Y.heading], text: 'B seeks votes', note, colour: 'ink' },
+      ...absence,
+      ...explainVotes(conflict),
+    ],
+  };
+}
+
+/** The contested entry as each server has it now. */
+function drawAfter(state: State, conflict: Conflict): Step {
+  const terms = readTerms(state, conflict.index);
+  const copies = countCopies(terms, conflict.term);
   const isLost = 2 * copies <= terms.length;
   return {
-    lines: [...lines, ...overwrites, ...ringMajority(conflict, X.after)],
-    points: [
-      {
-        name: `Agent ${rival} with entry B: ${tally}`,
-        at: rivalPosition,
-        style: hasWon ? RIVAL_ENTRY : { ...RIVAL_ENTRY, pale: true },
-        size: 'node',
-        agent: rival,
-      },
-      ...listEntries(conflict, now, X.after, 'now'),
-    ],
+    lines: ringMajority(conflict, X.after),
+    points: listEntries(conflict, terms, X.after, 'now'),
     landmarks: [
-      ...landmarks,
-      { at: [0.53, 1], text: 'Election', note: `B ${hasWon ? 'wins with' : 'has'} ${tally}`, colour: 'ink' },
-      { at: [X.after, 1], text: 'After', note: isLost ? 'A overwritten' : 'A still there', colour: 'ink' },
+      {
+        at: [X.after, Y.heading],
+        text: isLost ? 'A overwritten' : 'A still there',
+        note: `on ${copies} of ${terms.length}`,
+        colour: isLost ? RIVAL_ENTRY.colour : OLD_ENTRY.colour,
+      },
     ],
   };
 }
@@ -215,40 +241,19 @@ export function conflictScenes(state: State, host: Host): PlotScene[] {
   const past = state.conflict && isCurrent(state.conflict) ? state.conflict : null;
   const conflict = past ?? findConflict(state, host);
   if (!conflict) return [];
-  const { index, terms, hasNewer, isNoOp } = conflict;
-  const newer = isNoOp ? { ...NEWER_ENTRY, glyph: 'no-op' } : NEWER_ENTRY;
-  const { lines = [], points = [], landmarks = [] } = past ? drawOutcome(state, host, past) : {};
+  const steps = [drawBefore(conflict)];
+  if (past) steps.push(drawElection(past), drawAfter(state, past));
   return [
     {
       kind: 'plot',
-      label: `Two versions of entry ${index}`,
+      label: `Two versions of entry ${conflict.index}`,
       main: true,
       isLabelled: true,
       x: { range: [0, 1] },
-      y: { range: [-0.01, 1] },
-      lines: [...ringMajority(conflict, X.before), ...lines],
-      points: [
-        ...terms.map(
-          (_, agent): PlotPoint => ({
-            name: `Agent ${agent}`,
-            at: [X.server, rowOf(conflict, agent)],
-            style: { ...GREY, pale: true },
-            text: String(agent),
-            size: 'node',
-            room: [0.065, (0.76 * ROWS_HEIGHT) / terms.length],
-            agent,
-          }),
-        ),
-        ...listEntries(conflict, terms, X.before, 'before'),
-        ...hasNewer.flatMap((has, agent) =>
-          has ? createTile(conflict, agent, X.newer, newer, 'before') : [],
-        ),
-        ...points,
-      ],
-      landmarks: [
-        { at: [X.before, 1], text: 'Before', note: 'a majority has A', colour: 'ink' },
-        ...landmarks,
-      ],
+      y: { range: [2 * Y.reason, 1] },
+      lines: steps.flatMap(({ lines }) => lines),
+      points: steps.flatMap(({ points }) => points),
+      landmarks: steps.flatMap(({ landmarks }) => landmarks),
     },
   ];
 }

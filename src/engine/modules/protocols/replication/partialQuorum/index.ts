@@ -4,7 +4,7 @@ import { defineProtocol } from '../../../../contract/protocol.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { fields } from '../../shared/details.ts';
 import { partialQuorumDemo } from '../demos.ts';
-import { glyphs, RULES, scenes, SHOWN_OPERATIONS } from './explanation.ts';
+import { glyphs, RULES, scenes } from './explanation.ts';
 import { params, type Values } from './params.ts';
 import type { QuorumState } from './state.ts';
 import { scaling } from './scaling.ts';
@@ -127,10 +127,12 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     newestReply: 0,
     isReading: false,
     acknowledged: 0,
-    recent: [],
+    writeQuorum: [],
+    readQuorum: [],
     reads: 0,
     staleReads: 0,
     overlap: 0,
+    readsByOverlap: new Map(),
     timeouts: 0,
     isGuaranteeVoid: false,
     violation: '',
@@ -171,6 +173,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
   },
 
   changed(state) {
+    state.readsByOverlap.clear();
     state.isGuaranteeVoid = true;
   },
 
@@ -190,7 +193,8 @@ function sendToQuorum(
   const { coordinator, operation } = state;
   const quorum = host.dice.sample(host.n, Math.min(quorumSize, host.n));
   host.log?.followed(coordinator, kind === WRITE ? RULES.write : RULES.read);
-  recordQuorum(state, kind, Array.from(quorum));
+  if (kind === WRITE) state.writeQuorum = Array.from(quorum);
+  state.readQuorum = kind === READ ? Array.from(quorum) : [];
   state.pending = Array.from(quorum);
   state.newestReply = 0;
   for (const replica of quorum)
@@ -198,12 +202,6 @@ function sendToQuorum(
   if (!quorum.includes(coordinator)) return;
   if (kind === WRITE) state.version[coordinator] = operation;
   countReply(state, host, values, coordinator, state.version[coordinator]);
-}
-
-function recordQuorum({ recent, operation }: QuorumState, kind: number, quorum: number[]): void {
-  if (kind === WRITE) recent.push({ version: operation, writeQuorum: quorum, readQuorum: [] });
-  else recent[recent.length - 1].readQuorum = quorum;
-  if (recent.length > SHOWN_OPERATIONS) recent.shift();
 }
 
 /** Counts each replica once. The last acknowledgement starts the read, and the last read reply completes it. */
@@ -221,9 +219,9 @@ function countReply(state: QuorumState, host: Host, values: Values, replica: num
   state.reads += 1;
   host.log?.followed(state.coordinator, RULES.answer);
   const isStale = state.newestReply < state.acknowledged;
-  const latest = state.recent[state.recent.length - 1];
-  latest.isStale = isStale;
-  state.overlap += latest.readQuorum.filter((member) => latest.writeQuorum.includes(member)).length;
+  const overlap = state.readQuorum.filter((member) => state.writeQuorum.includes(member)).length;
+  state.overlap += overlap;
+  state.readsByOverlap.set(overlap, (state.readsByOverlap.get(overlap) ?? 0) + 1);
   if (!isStale) return;
   state.staleReads += 1;
   if (values.read + values.write > host.n && !state.isGuaranteeVoid)

@@ -1,13 +1,3 @@
-/** A write and the read that follows it. */
-export interface Operation {
-  version: number;
-  writeQuorum: number[];
-  /** Empty until the write is acknowledged. */
-  readQuorum: number[];
-  /** Undefined until the read has all its replies. */
-  isStale?: boolean;
-}
-
 export interface QuorumState {
   /** The newest version that each replica stores. */
   version: Float64Array;
@@ -22,12 +12,15 @@ export interface QuorumState {
   isReading: boolean;
   /** The latest version that a full write quorum has acknowledged. */
   acknowledged: number;
-  /** The latest operations, oldest first, for the picture. */
-  recent: Operation[];
+  writeQuorum: number[];
+  /** Empty until the write is acknowledged. */
+  readQuorum: number[];
   reads: number;
   staleReads: number;
   /** Over all completed reads: the replicas that were also in the write quorum. */
   overlap: number;
+  /** The reads since the last change of parameters, by how many such replicas they had. */
+  readsByOverlap: Map<number, number>;
   timeouts: number;
   /** Set once a disk is wiped or a parameter changes. Even R + W > n can then read stale data. */
   isGuaranteeVoid: boolean;
