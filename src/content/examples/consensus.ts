@@ -54,11 +54,12 @@ export const consensusExamples: Example[] = defineExamples([
     title: 'Raft’s Figure 8: a majority is not enough',
     question: 'Is an entry safe once a majority has it?',
     description:
-      'Entry A is the oldest, and C the newest. The leader crashes, and a server that has B asks for votes.',
+      'The leader crashes, and a server with a rival entry asks for votes. Nobody votes for a log older than its own.',
     summary:
       'An entry from an old term can be overwritten even on a majority, until an entry of the leader’s own term commits it.',
     suggestion: 'turn on No-op on election.',
     action: { set: { 'protocol.noOp': true }, from: 0.8 },
+    hidesLiveChart: true,
     sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },
     keywords: 'commit rule, leader completeness, election restriction, overwritten log entry, no-op, safety',
     scenario: {
@@ -88,12 +89,12 @@ export const consensusExamples: Example[] = defineExamples([
     id: 'paxos-duel',
     title: 'Duelling proposers in Paxos',
     question: 'Can Paxos keep voting and never decide?',
-    description:
-      'A proposer that times out starts a new ballot, which cancels the last one. The runs differ in their timeouts.',
+    description: 'A proposer that times out starts a new ballot, which cancels the last one.',
     summary:
       'If timeouts are shorter than a round trip, each new ballot cancels the last. Longer, random timeouts let one finish.',
     suggestion: 'raise Max election timeout to 1 s.',
     action: { set: { 'protocol.timeoutMax': 1 } },
+    hidesLiveChart: true,
     menu: 'protocol',
     sliderRanges: {
       agents: [3, 15],

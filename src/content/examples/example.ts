@@ -55,6 +55,8 @@ export interface Example {
   sliderRanges?: Readonly<Record<string, readonly [min: number, max: number]>>;
   /** Offers to import the user's own evaluation. */
   offersEvaluation?: boolean;
+  /** Its picture already shows the run over time, so only a scaling curve accompanies it. */
+  hidesLiveChart?: boolean;
   /** Opens with the Rules panel. */
   opensRules?: boolean;
   /** Shows what the agents store in a small view beside the network. */

@@ -23,6 +23,12 @@ describe('the charts beside a picture', () => {
       expect(planFrame(catalog, document, true).live, id).toBeGreaterThan(0);
   });
 
+  it('leave out a live chart that would repeat the picture, until the user chooses charts', () => {
+    expect(planFrame(catalog, open('paxos-duel'), true)).toEqual({ live: 0, curves: 1 });
+    expect(planFrame(catalog, open('raft-figure-8'), true)).toEqual({ live: 0, curves: 0 });
+    expect(planFrame(catalog, open('raft-figure-8', { charts: ['world.sent'] }), true).live).toBe(Infinity);
+  });
+
   it('are those that a link stored, without a curve that it did not ask for', () => {
     const stored = open('microservices', { scaling: undefined });
     expect(planFrame(catalog, stored, true)).toEqual({ live: Infinity, curves: 0 });

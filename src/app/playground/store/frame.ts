@@ -34,8 +34,10 @@ export function planFrame(catalog: Catalog, document: PlaygroundDocument, allows
     return { live: 0, curves: plotsTokens ? MAX_CHARTS : 1 };
   }
   if (!allowsCurve || !scaling?.tile) return { live: Infinity, curves: 0 };
-  const original = exampleOf(document)?.document.view;
-  if (!original || String(charts) !== String(original.charts)) return { live: Infinity, curves: 1 };
+  const example = exampleOf(document);
+  if (!example || String(charts) !== String(example.document.view.charts))
+    return { live: Infinity, curves: 1 };
+  if (example.hidesLiveChart) return { live: 0, curves: scaling.sizeless ? 0 : 1 };
   return hasSettledMeans(document) && window === 0 ? { live: 0, curves: MAX_CHARTS } : { live: 1, curves: 1 };
 }
 

@@ -17,7 +17,8 @@ import { standardRules } from './rules.ts';
 import { LEADER, PREPARING, type State } from './state.ts';
 
 const OPEN_BALLOT: SceneStyle = { label: 'Open ballot', colour: 'paleBlue' };
-const NO_LEADER: Activity = { ...WAITING, text: 'no leader' };
+/** It looks like any wait, but does not become part of the next commit's tile. */
+const NO_LEADER: Activity = { ...WAITING, text: '' };
 const CANCELLED: Activity = { style: { label: 'Cancelled ballot', colour: 'wrong', glyph: '×' } };
 const WON: Activity = { style: { label: 'Winning ballot', colour: 'ink' }, text: 'wins' };
 

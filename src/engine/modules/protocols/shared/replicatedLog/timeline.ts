@@ -31,7 +31,7 @@ interface Lane {
 export type Timeline = Lane[];
 
 export const WAITING: Activity = { style: { label: 'Waiting', colour: 'grey', pale: true } };
-const COMMITTED: Activity = { style: { label: 'Commit', colour: 'blue' } };
+const COMMITTED: Activity = { style: { label: 'Commit', colour: 'blue', glyph: '✓' } };
 export const UNREACHABLE: SceneStyle = { label: 'Crashed or cut off', colour: 'wrong', isMissing: true };
 export const CRASHED: Activity = { style: UNREACHABLE, text: 'crashed' };
 
