@@ -34,6 +34,8 @@ export interface GlyphInfo {
   colours?: readonly Hue[];
   /** A pie's weights count pieces. In a run too large for captions, the first agent that has one is enlarged. */
   isCounted?: boolean;
+  /** A number follows its label, as in "Term 3", in place of a legend entry, if the nodes are large enough. */
+  isNamed?: boolean;
   /** Draws links as arrows, which point from the agents that `read` lists to the agent that lists them. */
   isDirected?: boolean;
 }

@@ -141,6 +141,8 @@ export interface MatrixScene extends SceneHeading {
   columns: readonly string[];
   /** Leaves the names to tooltips, even where they fit. */
   hidesColumns?: boolean;
+  /** Its cells and caption explain the colours. */
+  hidesLegend?: boolean;
   rows: readonly MatrixRow[];
   /** What the rows and the columns are, such as "Agent 1's action". */
   rowTitle?: string;

@@ -26,7 +26,7 @@ function numbersPerAgent(kind: Glyph['kind'], partCount: number): number {
 }
 
 function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
-  const { kind, label, colour, colours, isCounted } = glyph;
+  const { kind, label, colour, colours, isCounted, isNamed } = glyph;
   const parts = glyph.parts?.(state, host, values);
   const width = numbersPerAgent(kind, parts?.length ?? 1);
   const numbers = new Float64Array(host.n * width).fill(NaN);
@@ -37,7 +37,7 @@ function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
     else if (typeof reading === 'string') texts?.fill(reading, agent, agent + 1);
     else if (reading) for (let i = 0; i < width; i++) numbers[agent * width + i] = reading[i] ?? 0;
   }
-  return { kind, label, colour, colours, isCounted, parts, values: numbers, texts };
+  return { kind, label, colour, colours, isCounted, isNamed, parts, values: numbers, texts };
 }
 
 /** The current glyphs of all modules: at most one of each kind, and not both a pie and a fill. */

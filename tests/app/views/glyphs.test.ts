@@ -29,12 +29,15 @@ describe('glyphs', () => {
     const { frame, summary } = show(raft, 1);
     const { words } = capture((surface) => drawNetwork(surface, frame));
     const [term] = frame.data.channelAt(1, 1);
-    expect(words.filter((word) => word === String(term)).length).toBeGreaterThanOrEqual(5);
-    expect(words.filter((word) => /^(Agent )?\d · (leader|follower)$/.test(word))).toHaveLength(5);
-    expect(summary.legend.map(({ mark }) => mark)).toEqual(expect.arrayContaining(['number', 'arc']));
+    expect(words.filter((word) => word === `Term ${term}`).length).toBeGreaterThanOrEqual(5);
+    expect(words.filter((word) => /^Agent \d · leader$/.test(word))).toHaveLength(1);
+    expect(words.filter((word) => /^Agent \d$/.test(word))).toHaveLength(4);
+    expect(summary.legend.map(({ mark }) => mark)).toContain('arc');
+    // Smaller nodes have room only for the number.
+    expect(show({ ...raft, agents: 25 }, 1).summary.legend.map(({ label }) => label)).toContain('Term');
     const paxos = show({ ...raft, protocol: { id: 'multi-paxos' } }, 1);
     expect(paxos.summary.legend.map(({ mark }) => mark)).toContain('badge');
-    expect(words).toContain('timed out; won 3 of 5 votes');
+    expect(words).toContain('won 3 of 5 votes');
     expect(summary.description).toMatch(new RegExp(`Term: ${term}\\..*Votes: 3 of 5\\.`));
   });
 

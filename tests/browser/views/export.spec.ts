@@ -73,13 +73,15 @@ test('every view exports SVG, PNG and CSV with axes, legend and caption', async 
   );
 
   await playground.show('Network');
-  expect(await exportImages(page, 'Network')).toMatch(/· leader<.*· follower<.*>Term<.*>Message</);
+  expect(await exportImages(page, 'Network')).toMatch(/>Term \d+<.*· leader<.*>Agent \d<.*>Message</);
   expect((await exportTable(page, 'Network', 'Agents')).filter((row) => row.Role === 'leader')).toHaveLength(
     1,
   );
 
   await playground.show('Environment');
-  expect(await exportImages(page, 'Environment')).toMatch(/>Logs by term.*>Solid: committed</);
+  expect(await exportImages(page, 'Environment')).toMatch(
+    />Logs by term.*>commands turn solid once committed</,
+  );
   expect((await exportTable(page, 'Environment', 'Replicated log')).columns).toContain('Log index');
 });
 

@@ -102,7 +102,7 @@ export function RuleList(props: RuleListProps): ReactNode {
           ))}
         </ol>
       ))}
-      <p id={hintId} className="muted" hidden={shownOutcome?.found === false}>
+      <p id={hintId} className="muted rules-hint" hidden={shownOutcome?.found === false}>
         Click a rule to run until it next fires.
       </p>
       <p role="status" className={shownOutcome?.found === false ? undefined : 'visually-hidden'}>

@@ -239,7 +239,7 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
   );
   return {
     areas,
-    legend: [...painter.legend, ...legend, ...markLegend],
+    legend: scene.hidesLegend ? [] : [...painter.legend, ...legend, ...markLegend],
     description: rows.map(({ row }) => describeRow(row, scene.columns)).join(' '),
     note:
       rows.length < scene.rows.length

@@ -13,6 +13,7 @@ import {
   repairStyle,
   slowStyle,
 } from './drawEdges.ts';
+import { findNumberName } from './drawGlyphs.ts';
 import { isComet, namesMessages } from './drawMarks.ts';
 import { hasCaptions, namesStates } from './drawNames.ts';
 import { judgesSides, listSides, partitionColour } from './drawSides.ts';
@@ -72,9 +73,9 @@ function nodeLegend(frame: NetworkFrame): LegendItem[] {
   const isCaptioned = hasCaptions(frame) && findGlyph(frame.glyphs, 'caption') !== undefined;
   const isEnlarged = frame.data.n > MAX_CAPTIONED_AGENTS;
   // A caption gives the count of the pips in words, and an enlarged pie names its parts.
-  const glyphs = frame.glyphs.filter(
-    ({ kind, isCounted }) => !(isCounted && isEnlarged) && !(isCaptioned && kind === 'pips'),
-  );
+  const glyphs = frame.glyphs
+    .filter(({ kind, isCounted }) => !(isCounted && isEnlarged) && !(isCaptioned && kind === 'pips'))
+    .filter(({ label }) => label !== findNumberName(frame));
   return [...(namesStates(frame) ? [] : colours.legend), ...glyphLegend(glyphs, palette)];
 }
 

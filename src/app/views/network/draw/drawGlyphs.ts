@@ -1,4 +1,5 @@
 import type { GlyphValues } from '../../../../engine/contract/explanation.ts';
+import { writeWithin } from '../../drawing/draw/labels.ts';
 import { mix } from '../../drawing/draw/palette.ts';
 import { arcFromTop, circle, discBelow, roundedRect, slice } from '../../drawing/draw/shapes.ts';
 import { clamp, type Font, type Rect, type Surface, type TextStyle } from '../../drawing/draw/surface.ts';
@@ -10,6 +11,7 @@ const MIN_FONT_SIZE = 8;
 /** With more pips, or thinner ones, the count is written as a fraction. */
 const MAX_PIPS = 10;
 const MIN_PIP_SPACING = 4;
+const MIN_NAMED_RADIUS = 26;
 
 interface Node {
   x: number;
@@ -23,6 +25,12 @@ const arcWidth = (radius: number): number => clamp(0.14 * radius, 1.5, 5);
 export function outerRadius(frame: NetworkFrame, agent: number): number {
   const radius = nodeRadius(frame, agent);
   return findGlyph(frame.glyphs, 'arc') ? radius + 1.6 * arcWidth(radius) : radius;
+}
+
+/** The label that is written before the number in each node, if any. */
+export function findNumberName({ glyphs, projection }: NetworkFrame): string | undefined {
+  const glyph = findGlyph(glyphs, 'number');
+  return glyph?.isNamed && projection.radius >= MIN_NAMED_RADIUS ? glyph.label : undefined;
 }
 
 interface Badge {
@@ -76,7 +84,9 @@ export class GlyphPainter {
     if (weights) this.drawPie(node, weights);
     if (arc && share) this.drawArc(node, share[0], arc);
     const ink = level || weights ? { fill: palette.ink, halo: palette.paper } : { fill: style.text };
-    if (number) this.drawNumber(node, number[0], pips ? -0.2 : 0, ink);
+    const name = findNumberName(frame);
+    if (number && name) this.drawNamedNumber(node, name, number[0], pips ? -0.1 : 0, ink);
+    else if (number) this.drawNumber(node, number[0], pips ? -0.2 : 0, ink);
     if (pips) this.drawPips(node, pips[0], pips[1], ink);
     if (badge) this.drawBadge(badge);
   }
@@ -124,6 +134,25 @@ export class GlyphPainter {
         bold: true,
         anchor: 'middle',
       });
+  }
+
+  /** Writes a text such as "Term 3". `rise` is a share of the radius. */
+  private drawNamedNumber(
+    { x, y, radius }: Node,
+    name: string,
+    value: number,
+    rise: number,
+    ink: TextStyle,
+  ): void {
+    const style = { ...ink, size: Math.round(clamp(0.44 * radius, 12, 18)), anchor: 'middle' } as const;
+    writeWithin(
+      this.surface,
+      1.9 * radius,
+      `${name} ${formatGlyphNumber(value)}`,
+      x,
+      y + rise * radius,
+      style,
+    );
   }
 
   private drawPips({ x, y, radius }: Node, filled: number, total: number, ink: TextStyle): void {

@@ -29,6 +29,8 @@ const MIN_NAMING_WIDTH = 240;
 /** Longer names of states, and all of them in a narrower picture, are left to the legend. */
 const MAX_STATE_LENGTH = 14;
 const MIN_STATE_NAMING_WIDTH = 340;
+/** The state of every agent that is not named as a leader or a candidate. */
+const IMPLIED_STATE = 'follower';
 const MIN_WIDTH_BESIDE_SIDES = 560;
 const DIRECTIONS = [
   [1, 0],
@@ -75,7 +77,8 @@ export const namesStates = (frame: NetworkFrame): boolean =>
 function stateName(frame: NetworkFrame, agent: number): string | undefined {
   const { alive, colours } = frame;
   if (!alive[agent]) return 'crashed';
-  return namesStates(frame) ? colours.categories?.[colours.classes[agent]] : undefined;
+  const state = colours.categories?.[colours.classes[agent]];
+  return namesStates(frame) && state !== IMPLIED_STATE ? state : undefined;
 }
 
 /** The first lines that a caption can have, the most complete first. */

@@ -5,24 +5,27 @@ import { CANDIDATE, LEADER, PRE_CANDIDATE, type State } from './state.ts';
 
 export const RULES = {
   timeout: { when: 'Election timer expires', action: 'Request votes.' },
-  requestVote: {
-    when: 'RequestVote arrives',
-    action: 'Grant one vote per term, if the candidate’s log is at least as recent.',
-  },
+  requestVote: { when: 'Asked to vote', action: 'Back one up-to-date server a term.' },
   vote: { when: 'A vote arrives', action: 'With a majority, become leader.' },
   heartbeat: { when: 'A heartbeat is due', action: 'Send AppendEntries.' },
   appendEntries: {
     when: 'AppendEntries arrives',
-    action: 'Reset the timer. Append if the previous entry matches.',
+    action: 'Reset the timer. Append if the logs match.',
   },
   commit: { when: 'A majority stores a new entry', action: 'Commit it.' },
 } satisfies Record<string, AlgorithmRule>;
 
 export const glyphs: Glyph<State, Values>[] = [
-  { kind: 'number', label: 'Term', read: ({ servers }, _host, _values, agent) => servers[agent].currentTerm },
+  {
+    kind: 'number',
+    label: 'Term',
+    isNamed: true,
+    read: ({ servers }, _host, _values, agent) => servers[agent].currentTerm,
+  },
   {
     kind: 'arc',
     label: 'Time to election timeout',
+    colour: 'grey',
     read({ servers }, host, { electionTimeoutMax }, agent) {
       const { role, electionTimerSetAt, electionTimeout } = servers[agent];
       if (role === LEADER) return undefined;
@@ -61,11 +64,10 @@ export const glyphs: Glyph<State, Values>[] = [
       if (role === LEADER) {
         const running = voters.filter((voter) => alive[voter]).length;
         if (2 * running <= voters.length) return `no majority: ${running} of ${voters.length} up`;
-        return votesGranted.size > 0 ? `timed out; won ${votes}` : undefined;
+        return votesGranted.size > 0 ? `won ${votes}` : undefined;
       }
       if (role === CANDIDATE || role === PRE_CANDIDATE) return `timed out; has ${votes}`;
-      if (leaderId >= 0) return undefined;
-      return votedFor >= 0 ? `voted for agent ${votedFor}` : 'hears no leader';
+      return leaderId < 0 && votedFor >= 0 ? `voted for agent ${votedFor}` : undefined;
     },
   },
 ];

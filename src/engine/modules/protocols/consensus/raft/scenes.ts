@@ -12,7 +12,7 @@ const MAX_SHOWN_ENTRIES = 10;
 const MAX_SHOWN_SERVERS = 50;
 
 const TERM_HUES: readonly Hue[] = ['blue', 'purple', 'cyan', 'green', 'ochre'];
-const NO_OP: SceneStyle = { label: 'No-op', colour: 'grey' };
+const NO_OP: SceneStyle = { label: 'No-op', colour: 'grey', pale: true };
 const OVERWRITTEN: SceneStyle = { label: 'Overwritten', colour: 'wrong' };
 const COMPACTED: SceneStyle = { label: 'In a snapshot', colour: 'ink' };
 
@@ -37,8 +37,7 @@ const isContested = ({ servers }: State, index: number, term: number): boolean =
   servers.some(({ log }) => termAt(log, index) >= 1 && termAt(log, index) !== term);
 
 /**
- * One entry of one server's log. `prefix` is written before its term; if it is undefined, the cell has no
- * text.
+ * One entry of one server's log. `prefix` is written before its term; if it is undefined, the term is left out.
  */
 function createCell(state: State, agent: number, index: number, prefix?: string): MatrixCell | null {
   const { servers, lastOverwrite } = state;
@@ -47,16 +46,17 @@ function createCell(state: State, agent: number, index: number, prefix?: string)
   const term = termAt(log, index);
   if (term < 1) return { style: COMPACTED };
   const isCommitted = isKnownCommitted(state, agent, index);
-  const style: SceneStyle =
-    entryAt(log, index)?.kind === NO_OP_ENTRY
-      ? NO_OP
-      : {
-          label: isCommitted ? 'Solid: committed' : 'Faint: awaits commit',
-          colour: TERM_HUES[(term - 1) % TERM_HUES.length],
-          pale: !isCommitted,
-        };
+  const isNoOp = entryAt(log, index)?.kind === NO_OP_ENTRY;
+  const style: SceneStyle = isNoOp
+    ? NO_OP
+    : {
+        label: isCommitted ? 'Solid: committed' : 'Faint: awaits commit',
+        colour: TERM_HUES[(term - 1) % TERM_HUES.length],
+        pale: !isCommitted,
+      };
   if (lastOverwrite?.index === index && lastOverwrite.servers.includes(agent))
     return { style: OVERWRITTEN, text: `${prefix ?? ''}${lastOverwrite.oldTerm}→${term}` };
+  const plainText = isNoOp ? 'no-op' : undefined;
   const isAtStake =
     !isCommitted &&
     lastOverwrite?.index !== index &&
@@ -64,7 +64,7 @@ function createCell(state: State, agent: number, index: number, prefix?: string)
     2 * countCopies(state, index, term) > servers.length;
   return {
     style,
-    text: prefix === undefined ? undefined : `${prefix}${term}`,
+    text: prefix === undefined ? plainText : `${prefix}${term}`,
     mark: isAtStake ? 'On a majority' : undefined,
   };
 }
@@ -172,17 +172,20 @@ export function scenes(state: State, host: Host): Scene[] {
     note: describeRole(state, host, agent, hasRoom),
     cells: indices.map((index) => createCell(state, agent, index, hasSeveralTerms ? prefix : undefined)),
   }));
+  const isPlain = !hasSeveralTerms && shown.every(({ log }) => log.baseIndex === 0);
+  const news = host.n <= MAX_SHOWN_SERVERS ? (describeLogs(state, host, indices[0]) ?? minority) : undefined;
   const beforeAndAfter = conflictScenes(state, host);
   return [
     {
       kind: 'matrix',
       label: 'Logs by term',
-      caption: host.n <= MAX_SHOWN_SERVERS ? (describeLogs(state, host, indices[0]) ?? minority) : undefined,
+      caption: news ?? (isPlain ? 'commands turn solid once committed' : undefined),
+      hidesLegend: isPlain,
       main: beforeAndAfter.length === 0,
-      rowTitle: 'Entry',
+      rowTitle: hasRoom ? undefined : 'Entry',
       columnTitle:
         hasRoom && hasSeveralTerms ? 'Nobody votes for a log that ends in an older term' : undefined,
-      columns: indices.map(String),
+      columns: indices.map((index) => (hasRoom ? `Entry ${index}` : String(index))),
       rows,
     },
     ...beforeAndAfter,
