@@ -222,7 +222,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   ),
   'value-factorization'(...runs) {
     const [qmix, vdn, iql] = runs.map((run) => run.text('environment.greedy'));
-    return `The learned moves earn ${qmix} with QMIX, ${vdn} with VDN and ${iql} with IQL.`;
+    return `The learned moves earn ${qmix} with a joint value, ${vdn} with a sum and ${iql} with separate values.`;
   },
   fedavg: (uneven, even) =>
     uneven.value('learner.rounds') === 0

@@ -106,9 +106,9 @@ test('5. a pinned Q-learning curve stays while learning rate and exploration cha
 test('6. IQL, VDN and QMIX share one chart', { tag: '@all' }, async ({ playground }) => {
   await playground.openExample('value-factorization');
   await playground.seek(1);
-  const qmix = await playground.lastValue('Greedy return', 'QMIX');
-  expect(qmix).toBeGreaterThan(await playground.lastValue('Greedy return', 'VDN'));
-  expect(qmix).toBeGreaterThan(await playground.lastValue('Greedy return', 'Independent'));
+  const qmix = await playground.lastValue('Greedy return', 'Joint value');
+  expect(qmix).toBeGreaterThan(await playground.lastValue('Greedy return', 'Summed values'));
+  expect(qmix).toBeGreaterThan(await playground.lastValue('Greedy return', 'Separate values'));
 });
 
 test('7. FedAvg learns over many rounds and pays for non-IID data', { tag: '@all' }, async ({
@@ -122,7 +122,7 @@ test('7. FedAvg learns over many rounds and pays for non-IID data', { tag: '@all
   const late = await playground.lastValue('Test accuracy');
   await expect(playground.chart('Test accuracy')).toContainText('Round');
   expect(late).toBeGreaterThan(early + 10);
-  expect(late).toBeLessThan(await playground.lastValue('Test accuracy', 'IID'));
+  expect(late).toBeLessThan(await playground.lastValue('Test accuracy', 'All classes'));
 });
 
 test('8. more load raises the p99 latency of both monolith and microservices', { tag: '@all' }, async ({

@@ -143,18 +143,18 @@ const effects: Record<string, (read: ReadMetric) => void> = {
   },
   'value-factorization'(read) {
     expect(read('environment.greedy')).toBe(8);
-    expect(read('environment.greedy', { pinned: 'VDN' })).toBe(7);
-    expect(read('environment.greedy', { pinned: 'Independent Q-learning (IQL)' })).toBe(7);
+    expect(read('environment.greedy', { pinned: 'Summed values (VDN)' })).toBe(7);
+    expect(read('environment.greedy', { pinned: 'Separate values (IQL)' })).toBe(7);
     const commands: Command[] = [{ time: 100, do: 'set', path: 'learner.epsilon', value: 0.5 }];
-    expect(read('environment.greedy', { pinned: 'VDN', commands })).toBe(8);
+    expect(read('environment.greedy', { pinned: 'Summed values (VDN)', commands })).toBe(8);
   },
   fedavg(read) {
     expect(read('learner.accuracy', { at: 20 })).toBeGreaterThan(read('learner.accuracy', { at: 5 }) + 10);
     expect(read('learner.accuracy', { at: 60 })).toBeGreaterThan(read('learner.accuracy', { at: 20 }) + 5);
     const iidLead = (at: number) =>
-      read('learner.accuracy', { at, pinned: 'IID: all classes each' }) - read('learner.accuracy', { at });
+      read('learner.accuracy', { at, pinned: 'All classes each' }) - read('learner.accuracy', { at });
     expect(read('learner.drift', { at: 10 })).toBeGreaterThan(
-      read('learner.drift', { at: 10, pinned: 'IID: all classes each' }),
+      read('learner.drift', { at: 10, pinned: 'All classes each' }),
     );
     expect(iidLead(10)).toBeGreaterThan(5);
     expect(iidLead(20)).toBeGreaterThan(0);

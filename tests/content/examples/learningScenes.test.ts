@@ -75,28 +75,32 @@ it('draws sightings only between hunters that talk, and marks captures in both g
   for (const { arrows = [], places } of talking) for (const { to } of arrows) expect(places).toContain(to);
 });
 
-it('piles up the prisoners by strategy, above a match in which tit for tat is exploited once', () => {
+it('piles up the prisoners by strategy, above what each earns against tit for tat', () => {
   const [long, single] = [0, 1].map((run) => watch('prisoners-dilemma', run)(20));
   expect(total(countAgents(findPlot(long, 'Agents by strategy')))).toBe(300);
   expect(countAgents(findPlot(single, 'Agents by strategy'))).toEqual([300, 0, 0]);
-  expect(findMatrix(long, 'Matches').caption).toBe('tit for tat is exploited in 1 of 10 rounds');
-  expect(findMatrix(single, 'Matches').caption).toBe('tit for tat is exploited in 1 of 1 round');
-  expect(findMatrix(long, 'Matches').rows.map(({ note }) => note)).toEqual(
-    [9, 14, 30, 30].map((points) => `earns ${points}`),
+  expect(findMatrix(long, 'Sample matches').caption).toBe('tit for tat is exploited in 1 of 10 rounds');
+  expect(findMatrix(single, 'Sample matches').caption).toBe('tit for tat is exploited in 1 of 1 round');
+  const earnings = [long, single].map((scenes) =>
+    scenes.flatMap((scene) =>
+      scene.kind === 'bars' && scene.label === 'Points per round' ? scene.bars : [],
+    ),
   );
+  expect(earnings.map((bars) => bars.map(({ label, value }) => `${label} ${value}`))).toEqual([
+    ['Defector 1.4', 'Tit for tat 3'],
+    ['Defector 5', 'Tit for tat 3'],
+  ]);
 });
 
 it('marks the estimate that keeps independent learners from the risky game', () => {
-  const { points } = findPlot(watch('value-factorization', 2)(100), 'Game tree');
+  const { points, landmarks = [] } = findPlot(watch('value-factorization', 2)(100), 'Choice of game');
   const [safe, risky] = points.filter(({ name }) => name.includes('expects'));
-  expect(Number(risky.text)).toBeLessThan(Number(safe.text));
-  expect(risky.style).toMatchObject({ colour: 'wrong', pale: true });
-  expect(points.filter(({ name }) => name.includes('pays')).map(({ text }) => text)).toEqual([
-    '7',
-    '0',
-    '1',
-    '8',
-  ]);
+  expect(risky.room?.[1]).toBeLessThan(Number(safe.room?.[1]));
+  const namesIn = (colour: string): string[] =>
+    points.filter(({ style }) => style.colour === colour).map(({ name }) => name);
+  expect(namesIn('wrong')).toEqual([expect.stringMatching(/^Risky: 3\.\d too low$/)]);
+  expect(namesIn('ink')).toEqual(['Safe: ✓ chosen']);
+  expect(landmarks.map(({ note }) => note)).toEqual(['always 7', '8 if both commit']);
 });
 
 it('shows the mean of the updates moving to the poison, and their median staying with the honest ones', () => {
@@ -187,26 +191,48 @@ it('shows a hunt of about the mean length, which ends with two hunters at the pr
   expect(alone).toEqual(['grey', 'grey', 'grey', 'grey']);
 });
 
-it('marks the classes that are rarely trained, and shows as many right tiles as the model is accurate', () => {
+describe('the classes of federated clients', () => {
   const runs = [0, 1].map((run) => watch('fedavg', run)(8.5));
-  const listCells = (scenes: Scene[], label: string) =>
-    findMatrix(scenes, label).rows.flatMap(({ cells }) => cells);
-  const [uneven, even] = runs.map(
-    (scenes) => listCells(scenes, 'What each agent holds').filter(Boolean).length,
-  );
-  expect(even).toBeGreaterThan(3 * uneven);
-  const [starved, none] = runs.map((scenes) =>
-    findMatrix(scenes, 'Test answers').rows.filter(({ note }) => note),
-  );
-  expect(starved.length).toBeGreaterThan(0);
-  expect(none).toEqual([]);
-  const colours = starved.flatMap(({ cells }) => cells.map((cell) => cell?.style?.colour));
-  expect(colours.filter((colour) => colour === 'wrong').length).toBeGreaterThan(colours.length / 2);
-  const right = listCells(runs[0], 'Test answers').filter((cell) => cell?.style?.colour === 'blue');
-  // Each of the ten classes is rounded to a tenth.
-  expect(
-    Math.abs(right.length - experiment(findExample('fedavg'))('learner.accuracy', { at: 8.5 })),
-  ).toBeLessThanOrEqual(5);
+  const [uneven, even] = runs.map((scenes) => findPlot(scenes, 'Accuracy by class'));
+  const listTiles = ({ points }: PlotScene, label: string) =>
+    points.filter(({ style }) => style.label === label);
+  const listHeights = (scene: PlotScene, label: string): number[] =>
+    listTiles(scene, label).map(({ room }) => room?.[1] ?? NaN);
+
+  it('are few for each client if the data is uneven', () => {
+    const [few, all] = runs.map((scenes) =>
+      findMatrix(scenes, 'What each agent holds').rows.flatMap(({ cells }) => cells.filter(Boolean)),
+    );
+    expect(all.length).toBeGreaterThan(3 * few.length);
+  });
+
+  it('are marked where neither client of the latest round holds them', () => {
+    const clients = (uneven.landmarks ?? []).flatMap(({ text }) => /^Client (\d+)$/.exec(text)?.[1] ?? []);
+    expect(clients).toHaveLength(2);
+    const { rows, columns } = findMatrix(runs[0], 'What each agent holds');
+    const unheld = [...rows.keys()].filter((label) =>
+      clients.every((client) => !rows[label].cells[columns.indexOf(`Agent ${client}`)]),
+    );
+    expect(unheld.length).toBeGreaterThan(0);
+    expect(listTiles(uneven, 'No data in the latest round').map(({ at }) => Math.floor(at[0]))).toEqual(
+      unheld,
+    );
+    expect(listTiles(even, 'No data in the latest round')).toEqual([]);
+  });
+
+  it('are mostly wrong where they are rarely trained', () => {
+    const [starved, none] = [uneven, even].map((scene) =>
+      listHeights(scene, 'Wrong, and rarely trained so far'),
+    );
+    expect(starved.length).toBeGreaterThan(0);
+    expect(total(starved)).toBeGreaterThan(starved.length / 2);
+    expect(none).toEqual([]);
+  });
+
+  it('have bars whose mean is about the model’s accuracy', () => {
+    const accuracy = experiment(findExample('fedavg'))('learner.accuracy', { at: 8.5 });
+    expect(Math.abs(10 * total(listHeights(uneven, 'Right')) - accuracy)).toBeLessThanOrEqual(5);
+  });
 });
 
 it('shows a finished foraging episode, with the agents that loaded the food beside it', async () => {

@@ -35,9 +35,9 @@ const showsAnswer: Record<string, (read: Read) => boolean> = {
     read('protocol.committed') > read('protocol.committed', 'Two-phase commit') + 10,
   'Sixteen agents compare notes': (read) => read('environment.episodes') > 60,
   'Learning to coordinate': (read) =>
-    read('environment.greedy') === 8 && read('environment.greedy', 'VDN') === 7,
+    read('environment.greedy') === 8 && read('environment.greedy', 'Summed values (VDN)') === 7,
   'Sharing models, not data': (read) =>
-    read('learner.accuracy', 'IID: all classes each') > read('learner.accuracy') + 5,
+    read('learner.accuracy', 'All classes each') > read('learner.accuracy') + 5,
   'Different skills': (read) =>
     read(correct) > read(correct, 'First free') + 10 &&
     read(correct, 'First free') < read(correct, 'Generalists') + 4,

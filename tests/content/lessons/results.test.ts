@@ -231,12 +231,12 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   },
   'Learning to coordinate'({ read }) {
     const greedy = (pinned?: string, set = {}) => read('environment.greedy', { pinned, set });
-    expect([greedy(), greedy('VDN'), greedy('Independent Q-learning (IQL)')]).toEqual([8, 7, 7]);
-    expect(greedy('VDN', { 'learner.epsilon': 0.5 })).toBe(8);
+    expect([greedy(), greedy('Summed values (VDN)'), greedy('Separate values (IQL)')]).toEqual([8, 7, 7]);
+    expect(greedy('Summed values (VDN)', { 'learner.epsilon': 0.5 })).toBe(8);
   },
   'Sharing models, not data'({ read }) {
     const accuracy = (variation = {}) => read('learner.accuracy', { at: 10, ...variation });
-    above(accuracy({ pinned: 'IID: all classes each' }), accuracy() + 5);
+    above(accuracy({ pinned: 'All classes each' }), accuracy() + 5);
     above(accuracy({ set: { 'learner.participation': 1 } }), accuracy() + 3);
   },
 

@@ -75,9 +75,9 @@ export class ScenePainter {
     return [...this.items.values()].filter(({ label }) => label !== '');
   }
 
-  /** The legend with round swatches, for a picture of discs. */
+  /** The legend with round swatches, for a picture of discs. A missing tile keeps its dashed outline. */
   get discLegend(): LegendItem[] {
-    return this.legend.map((item) => ({ ...item, mark: 'symbol' }));
+    return this.legend.map((item) => (item.dash ? item : { ...item, mark: 'symbol' }));
   }
 
   /** Without a style, the tile is an empty outline. */

@@ -117,7 +117,7 @@ it('adds VDN’s own values up to the team values of game B', () => {
   learnedGameB(world).forEach((value, joint) => expect(first[joint] + second[joint]).toBeCloseTo(value, 1));
 });
 
-it('draws rising QMIX curves through the team values of game B, and the path to its 8', () => {
+it('draws rising QMIX curves through the team values of game B, and its choice of that game', () => {
   const world = twoStep('qmix');
   const { lines, points } = plotOf(world);
   expect([0, 2, 1, 3].map((point) => points[point].at[1])).toEqual(learnedGameB(world));
@@ -125,12 +125,11 @@ it('draws rising QMIX curves through the team values of game B, and the path to 
     const heights = positions.map(([, height]) => height);
     expect(heights).toEqual(heights.toSorted((a, b) => a - b));
   }
-  const tree = readScenes(world, 0).find(({ label }) => label === 'Game tree') as PlotScene;
-  const path = tree.points.filter(({ style }) => style.colour === 'blue').map(({ name }) => name);
-  expect(path).toEqual([
-    'Player 1 picks a game',
-    expect.stringMatching(/^Game B: expects /),
-    'Game B, both: pays 8',
+  const choice = readScenes(world, 0).find(({ label }) => label === 'Choice of game') as PlotScene;
+  const strong = choice.points.filter(({ style }) => !style.isMissing && !style.pale);
+  expect(strong.map(({ name }) => name)).toEqual([
+    expect.stringMatching(/^Risky: expects /),
+    'Risky: ✓ chosen',
   ]);
 });
 
@@ -142,7 +141,10 @@ it.each(['vdn', 'qmix'])('does not open one pair’s %s values beside the mean o
 it('counts the agents that imitation moved between strategies', async () => {
   const [before, after] = [await runDemo('imitation', 15), await runDemo('imitation', 25)];
   const readShares = (scenes: Scene[]): number[] =>
-    scenes.flatMap((scene) => (scene.kind === 'bars' ? scene.bars.map(({ value }) => value) : []));
+    scenes
+      .flatMap((scene) => (scene.kind === 'bars' ? scene.bars : []))
+      .filter(({ unit }) => unit === '%')
+      .map(({ value }) => value);
   const [, gained, lost] = findMatrix(after, 'Copying').rows.map(({ cells }) =>
     cells.map((cell) => Number(cell?.text)),
   );

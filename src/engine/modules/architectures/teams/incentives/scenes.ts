@@ -4,12 +4,12 @@ import { type EffortLearner, hasLearned, weighFullEffort } from './effort.ts';
 
 const MAX_DISCS = 6;
 
-function describeComparison(gain: number, cost: number): string {
-  if (gain > cost) return 'more than';
-  return gain < cost ? 'less than' : 'what';
+function describeBalance(gain: number, cost: number): string {
+  if (gain === cost) return 'breaks even';
+  return gain > cost ? 'pays off' : 'does not pay off';
 }
 
-/** What hard work pays and costs, above each worker's recent effort. Empty if nobody is selfish. */
+/** Each worker's recent effort, above what hard work pays and costs. Empty if nobody is selfish. */
 export function effortScenes(
   effort: EffortLearner,
   { n, traits: { selfishness } }: Host,
@@ -24,19 +24,7 @@ export function effortScenes(
   const meanOf = (side: 'gain' | 'cost'): number =>
     Math.round((100 * estimates.reduce((sum, one) => sum + one[side], 0)) / estimates.length) / 100;
   const [gain, cost] = [meanOf('gain'), meanOf('cost')];
-  const verdict = describeComparison(gain, cost);
   return [
-    {
-      kind: 'bars',
-      label: 'Hard work',
-      caption:
-        estimates.length > 0 ? `pays a selfish worker ${verdict} it costs, per task` : 'has yet to be tried',
-      main: true,
-      bars: [
-        { label: 'Pays', value: gain, colour: 'green' },
-        { label: 'Costs', value: cost, colour: 'grey' },
-      ],
-    },
     {
       kind: 'plot',
       label: 'Each worker’s effort',
@@ -52,6 +40,17 @@ export function effortScenes(
         area: 1,
         rings: [{ area: selfishness[agent] === 0 ? 1 : effort.recent[agent] }],
       })),
+    },
+    {
+      kind: 'bars',
+      label: 'Hard work on a task',
+      caption:
+        estimates.length > 0 ? `${describeBalance(gain, cost)} for a selfish worker` : 'has yet to be tried',
+      main: true,
+      bars: [
+        { label: 'Pays', value: gain, unit: 'points', colour: 'green' },
+        { label: 'Costs', value: cost, unit: 'points', colour: 'grey' },
+      ],
     },
   ];
 }

@@ -47,7 +47,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
     scenario: { agents: 16, learner: { id: 'qmix', alpha: 0.2, epsilon: 1, gamma: 0.99 } },
     view: {
       main: 'environment',
-      panel: 'Game tree',
+      panel: 'Choice of game',
       charts: ['environment.coordinationValue', 'environment.greedy'],
       controls: ['learner.epsilon', 'learner.alpha', 'environment.risky'],
       scaling: { measure: 'greedy', seconds: 2500, seeds: 2 },

@@ -1,7 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene } from '../../../../contract/scene.ts';
+import { choiceScene, GREEDY_CHOICE } from './choiceScene.ts';
 import { ACTIONS, findGreedyOutcome, GAME_A, GAME_B, payoff, type Values } from './game.ts';
-import { GREEDY_CHOICE, treeScene } from './tree.ts';
 
 /** Learned values are averaged over at most this many pairs, because they are read in every frame. */
 const MAX_PAIRS = 16;
@@ -56,7 +56,7 @@ function truePayoffScene(values: Values): MatrixScene {
 export function payoffScenes(host: Host, values: Values): Scene[] {
   const truth = truePayoffScene(values);
   const method = host.n > 1 ? host.jointValues(0, 1, GAME_A)?.method : undefined;
-  if (!method) return [truth, treeScene(truth)];
+  if (!method) return [truth];
   const pairs = Math.min(MAX_PAIRS, Math.floor(host.n / 2));
   const offsetOf = (stage: number): number => (stage - GAME_A) * JOINT_ACTIONS.length;
   // Both are indexed by game and joint action: the sum of the pairs' learned values, and the pairs that
@@ -89,5 +89,5 @@ export function payoffScenes(host: Host, values: Values): Scene[] {
     };
   });
   const majority = total(counts) < pairs ? `${total(counts)} of ${pairs} pairs` : undefined;
-  return [truth, { ...learned, caption: method }, treeScene(truth, learned, majority)];
+  return [truth, { ...learned, caption: method }, choiceScene(truth, learned, majority)];
 }

@@ -1,5 +1,12 @@
 import type { Play } from '../../../../contract/play.ts';
-import type { MatrixRow, MatrixScene, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type {
+  BarsScene,
+  MatrixRow,
+  MatrixScene,
+  PlotScene,
+  Scene,
+  SceneStyle,
+} from '../../../../contract/scene.ts';
 import type { Context } from '../../shared/algorithm.ts';
 import { defineObserver } from '../../shared/latestUpdate.ts';
 import { numberCell, textCell, workingsScene } from '../../shared/workings.ts';
@@ -76,11 +83,7 @@ export function recordMatches(memory: ImitationMemory, play: Play, next: readonl
 }
 
 /** The latest match of each pairing that has met, with a row for each player. */
-function matchesScene(
-  { latestMatches }: ImitationMemory,
-  label: string,
-  pairings: readonly Pairing[],
-): MatrixScene {
+function matchesScene({ latestMatches }: ImitationMemory, pairings: readonly Pairing[]): MatrixScene {
   const rows: MatrixRow[] = [];
   for (const pairing of pairings) {
     const records = latestMatches.get(pairingKey(...pairing)) ?? [];
@@ -95,7 +98,7 @@ function matchesScene(
   const rounds = Math.max(0, ...rows.map(({ cells }) => cells.length));
   return {
     kind: 'matrix',
-    label,
+    label: 'Sample matches',
     columns: Array.from({ length: rounds }, (_, round) => `Round ${round + 1}`),
     hidesColumns: true,
     minWidth: 230,
@@ -117,13 +120,29 @@ function describeExploitation({ latestMatches }: ImitationMemory, [own, other]: 
   return `${STRATEGIES[own].label.toLowerCase()} is exploited in ${exploited.length} of ${rounds}`;
 }
 
+/** What a defector and the `featured` strategy earned in their latest matches against that strategy. */
+function earningsScene({ latestMatches }: ImitationMemory, featured: number): BarsScene {
+  const players = featured === DEFECTOR ? [DEFECTOR] : [DEFECTOR, featured];
+  return {
+    kind: 'bars',
+    label: 'Points per round',
+    caption: `against ${STRATEGIES[featured].label.toLowerCase()}`,
+    main: true,
+    isFooter: true,
+    bars: players.map((strategy) => {
+      const { label, colour } = STRATEGIES[strategy];
+      const [match] = latestMatches.get(pairingKey(strategy, featured)) ?? [];
+      return { label, colour, value: match ? match.points / match.rounds : Number.NaN };
+    }),
+  };
+}
+
 function populationScene({ strategy: strategies }: ImitationMemory, used: readonly number[]): PlotScene {
   const stacks = used.map((strategy) => {
     const { label, colour } = STRATEGIES[strategy];
     const count = strategies.filter((own) => own === strategy).length;
     return {
       label: `${label}: ${count}`,
-      note: count > 0 ? undefined : 'died out',
       colour,
       groups: [{ style: { label: '', colour }, count }],
     };
@@ -163,19 +182,14 @@ export function imitationScenes(memory: ImitationMemory): Scene[] {
   const used = [...STRATEGIES.keys()].filter((strategy) => memory.initialStrategy.includes(strategy));
   // The last strategy in use, tit for tat by default, is shown against a defector and against itself.
   const featured = used[used.length - 1];
-  const againstDefector: Pairing = [featured, DEFECTOR];
-  const againstItself: Pairing = [featured, featured];
-  const pairings = featured === DEFECTOR ? [againstDefector] : [againstDefector, againstItself];
-  const allAgainstDefector = used.filter((own) => own !== DEFECTOR).map((own): Pairing => [own, DEFECTOR]);
+  const againstDefector = used.filter((own) => own !== DEFECTOR).map((own): Pairing => [own, DEFECTOR]);
   return [
     populationScene(memory, used),
+    earningsScene(memory, featured),
     {
-      ...matchesScene(memory, 'Matches', pairings),
-      caption: describeExploitation(memory, againstDefector),
-      main: true,
-      isFooter: true,
+      ...matchesScene(memory, [...againstDefector, [featured, featured]]),
+      caption: describeExploitation(memory, [featured, DEFECTOR]),
     },
-    matchesScene(memory, 'Sample matches', [...allAgainstDefector, againstItself]),
     { ...copyingScene(memory, used), main: false },
   ];
 }
