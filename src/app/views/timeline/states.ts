@@ -1,3 +1,4 @@
+/** Turns the recorded changes of a per-agent state, such as a Raft role, into coloured periods on a timeline. */
 import { periodCounters } from '../../../engine/contract/channel.ts';
 import type { ChannelInfo } from '../../../engine/contract/frame.ts';
 import type { RunData } from '../../session/runData.ts';
@@ -16,9 +17,13 @@ export interface StateBand extends Interval {
 }
 
 /** The index of the first of `ids` that is a categorical channel, or -1. */
-export const findStateChannel = (channels: readonly ChannelInfo[], ids: readonly string[]): number =>
-  ids.map((id) => channels.findIndex((one) => one.id === id && one.categories)).find((index) => index >= 0) ??
-  -1;
+export function findStateChannel(channels: readonly ChannelInfo[], ids: readonly string[]): number {
+  for (const id of ids) {
+    const index = channels.findIndex((channel) => channel.id === id && channel.categories);
+    if (index >= 0) return index;
+  }
+  return -1;
+}
 
 /** The periods in which agents were in a state other than the resting one. */
 export function stateBands(
@@ -36,22 +41,23 @@ export function stateBands(
     isByzantine(name) ? resting : categoryColour(channels[channel], index),
   );
   // The channel that counts terms, views or the like, or -1. A change in it also starts a new band.
-  const epoch = channels.findIndex(({ id }) => periodCounters[channels[channel].id]?.includes(id));
-  const namesEpoch = epoch >= 0 && channels[channel].id === 'role';
+  const epochChannel = channels.findIndex(({ id }) => periodCounters[channels[channel].id]?.includes(id));
+  const namesEpoch = epochChannel >= 0 && channels[channel].id === 'role';
   const current = new Map(agents.map((agent) => [agent, { category: 0, epoch: 0, since: 0 }]));
   const bands: StateBand[] = [];
   // Ends an agent's current period, and keeps it unless it is empty, too early or in the resting state.
   const close = (agent: number, to: number): void => {
     const state = current.get(agent);
-    if (!state || to <= state.since || to < range.from || (colours[state.category] ?? resting) === resting)
-      return;
+    if (!state || to <= state.since || to < range.from) return;
+    const isResting = (colours[state.category] ?? resting) === resting;
+    if (isResting) return;
     const { category } = state;
     const name = capitalize(categories[category]);
-    const label = namesEpoch ? `${name}, ${channels[epoch].id} ${state.epoch}` : name;
+    const label = namesEpoch ? `${name}, ${channels[epochChannel].id} ${state.epoch}` : name;
     bands.push({ agent, from: state.since, to, category, name, label, colour: colours[category] });
   };
   for (let row = 0; row < states.count && states.at[row] <= range.to; row++) {
-    if (states.channel[row] !== channel && states.channel[row] !== epoch) continue;
+    if (states.channel[row] !== channel && states.channel[row] !== epochChannel) continue;
     const state = current.get(states.agent[row]);
     const field = states.channel[row] === channel ? 'category' : 'epoch';
     if (!state || state[field] === states.value[row]) continue;

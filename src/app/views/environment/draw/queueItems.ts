@@ -1,3 +1,4 @@
+/** A panel with one row for each queue. Each waiting item is a disc, placed along an axis such as its age. */
 import { max, sort } from 'd3';
 import type { Queue, QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
@@ -5,7 +6,7 @@ import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
 import { BLUE } from '../../drawing/draw/palette.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, wrapText } from '../../drawing/draw/text.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber, formatQuantity, labelWithUnit } from '../../../common/format.ts';
@@ -100,23 +101,29 @@ function layOut({ queues: all, limit, serverLabel }: QueuesScene, rect: Rect): Q
   return { placement, plot, rows };
 }
 
+/** Writes a queue's name in a box, and its note under it if the box is high enough. */
+function drawLeftLabel(surface: Surface, queue: Queue, box: Rect, fill: string): void {
+  const middle = box.y + box.height / 2;
+  if (box.height < 2 * LINE_HEIGHT) {
+    writeWithin(surface, box.width, queue.name, box.x, middle, { ...NAME_FONT, fill });
+    return;
+  }
+  const lines = [
+    ...wrapText(queue.name, box.width, NAME_FONT).map((text) => ({ text, font: NAME_FONT })),
+    ...wrapText(noteOf(queue), box.width, NOTE_FONT).map((text) => ({ text, font: NOTE_FONT })),
+  ].slice(0, Math.floor(box.height / LINE_HEIGHT));
+  lines.forEach(({ text, font }, line) => {
+    surface.text(text, box.x, middle + (line - (lines.length - 1) / 2) * LINE_HEIGHT, { ...font, fill });
+  });
+}
+
 function drawLabels(surface: Surface, rect: Rect, fill: string, { placement, rows }: QueueLayout): void {
   const right = rect.x + rect.width;
   for (const { queue, row } of rows) {
     const middle = row.y + row.height / 2;
     const leftRoom = row.x - rect.x - 7;
-    if (placement === 'left' && row.height < 2 * LINE_HEIGHT) {
-      writeWithin(surface, leftRoom, queue.name, rect.x, middle, { ...NAME_FONT, fill });
-      continue;
-    }
     if (placement === 'left') {
-      const lines = [
-        ...wrapText(queue.name, leftRoom, NAME_FONT).map((text) => ({ text, font: NAME_FONT })),
-        ...wrapText(noteOf(queue), leftRoom, NOTE_FONT).map((text) => ({ text, font: NOTE_FONT })),
-      ].slice(0, Math.floor(row.height / LINE_HEIGHT));
-      lines.forEach(({ text, font }, line) => {
-        surface.text(text, rect.x, middle + (line - (lines.length - 1) / 2) * LINE_HEIGHT, { ...font, fill });
-      });
+      drawLeftLabel(surface, queue, { ...row, x: rect.x, width: leftRoom }, fill);
       continue;
     }
     const isAbove = placement === 'above';
@@ -139,6 +146,36 @@ function layerOf({ style, text, mark }: QueueItem): number {
 const inDrawingOrder = (items: readonly QueueItem[] = []): QueueItem[] =>
   sort(items, layerOf, ({ size = 0 }) => -size);
 
+interface DiscScales {
+  x(at: number): number;
+  fullRadius: number;
+  /** The item size that gets the full radius. Undefined if items have no sizes. */
+  fullSize: number | undefined;
+  /** The top line of each row is taken by the name of the vertical axis. */
+  hasHeightLabel: boolean;
+}
+
+interface Disc extends Point {
+  item: QueueItem;
+  radius: number;
+}
+
+/** A disc's area is proportional to its item's size. It stops at the edges of its row, so that it stays whole. */
+function placeDisc(item: QueueItem, row: Rect, scales: DiscScales): Disc {
+  const { fullRadius, fullSize, hasHeightLabel } = scales;
+  const areaShare = fullSize === undefined ? 1 : clamp((item.size ?? 0) / fullSize, 0, 1);
+  const radius = Math.max(MIN_RADIUS, fullRadius * Math.sqrt(areaShare));
+  const margin = Math.min(row.height / 2, radius + (item.mark ? RING_GAP : 0));
+  const x = clamp(scales.x(item.at), row.x + margin, row.x + row.width - margin);
+  if (item.height === undefined)
+    return { item, x, y: row.y + margin + scatter(item) * (row.height - 2 * margin), radius };
+  const top = row.y + (hasHeightLabel ? LINE_HEIGHT : 0);
+  const bottom = row.y + row.height;
+  const y = Math.min(bottom - margin, Math.max(top + margin, bottom - item.height * (bottom - top)));
+  return { item, x, y, radius };
+}
+
+/** A dashed vertical line at `x`, with its label above the plot, between the line and `right`. */
 function drawLimit(
   surface: Surface,
   colour: string,
@@ -205,8 +242,9 @@ function drawQueueItems(
   const { palette } = context;
   const { limit, size } = scene;
   const scenes = counterparts(context, scene);
+  // Runs that are compared share the end of the axis and the size of the largest disc.
   const end = max(scenes, (one) => one.axis?.max) ?? axis.max;
-  const fullSize = max(scenes, (one) => one.size?.max) ?? 1;
+  const fullSize = size && (max(scenes, (one) => one.size?.max) ?? 1);
 
   const serversWidth = scene.serverLabel ? SERVERS_SHARE * rect.width : 0;
   const queuesRect = { ...rect, width: rect.width - serversWidth };
@@ -229,20 +267,14 @@ function drawQueueItems(
   if (scene.serverLabel) drawServers(surface, context, layout, serversWidth, scene.serverLabel);
   drawXAxis(surface, palette, track, ticks, ticks.title);
 
+  const scales: DiscScales = {
+    x: (at) => ticks.scale(clamp(at, 0, end)),
+    fullRadius,
+    fullSize,
+    hasHeightLabel,
+  };
   const areas = rows.flatMap(({ queue, row }): HitArea[] => {
-    const [top, bottom] = [row.y + (hasHeightLabel ? LINE_HEIGHT : 0), row.y + row.height];
-    const discs = inDrawingOrder(queue.items).map((item) => {
-      const share = size ? Math.sqrt(clamp((item.size ?? 0) / fullSize, 0, 1)) : 1;
-      const radius = Math.max(MIN_RADIUS, fullRadius * share);
-      const margin = Math.min(row.height / 2, radius + (item.mark ? RING_GAP : 0));
-      // A large disc stops at the ends of its row, so that it stays whole.
-      const x = clamp(ticks.scale(clamp(item.at, 0, end)), row.x + margin, row.x + row.width - margin);
-      const y =
-        item.height === undefined
-          ? row.y + margin + scatter(item) * (row.height - 2 * margin)
-          : Math.min(bottom - margin, Math.max(top + margin, bottom - item.height * (bottom - top)));
-      return { item, x, y, radius };
-    });
+    const discs = inDrawingOrder(queue.items).map((item) => placeDisc(item, row, scales));
     surface.clip(row, () => {
       for (const { item, x, y, radius } of discs) {
         painter.drawDisc({ x, y }, radius, item.style, item.text);
@@ -259,6 +291,7 @@ function drawQueueItems(
     ];
   });
   if (limit) {
+    // A limit may apply to the first few queues only.
     const height = plot.height * Math.min(1, (limit.queues ?? Infinity) / rows.length);
     drawLimit(
       surface,

@@ -2,9 +2,9 @@
 import { bisectRight, range } from 'd3';
 import { OPEN, RIGHT, WORKING } from '../../../../engine/contract/work.ts';
 import type { RunData } from '../../../session/runData.ts';
-import { BLUE, mix, ORANGE } from '../../drawing/draw/palette.ts';
+import { BLUE, mix, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
 import { arrow, circle, cross, drawComet, segment } from '../../drawing/draw/shapes.ts';
-import { clamp } from '../../drawing/draw/surface.ts';
+import { clamp, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { drawAgents, MAX_RADIUS, type Miniature, PRODUCTIVE, WAITING } from './miniature.ts';
 
 /** Ten finished items, and one in progress. */
@@ -31,7 +31,9 @@ function readItems(data: RunData, time: number): { finished: Item[]; current: It
   let [holder, finishedAt] = [-1, tasks.at[latest]];
   data.forEachActivity(tasks.at[first], time, (row) => {
     if (activities.account[row] !== WORKING || activities.result[row] === OPEN) return;
-    const [task, agent] = [bisectRight(tasks.first, activities.piece[row]) - 1, activities.agent[row]];
+    // Each item is one task. A piece is a task step, and `tasks.first` has each task's first step.
+    const task = bisectRight(tasks.first, activities.piece[row]) - 1;
+    const agent = activities.agent[row];
     const item = items[task - first];
     if (!item || activities.to[row] > time) return;
     if (activities.result[row] !== RIGHT) item.lostAt = Math.min(item.lostAt ?? agent, agent);
@@ -43,6 +45,66 @@ function readItems(data: RunData, time: number): { finished: Item[]; current: It
   return { finished: items.slice(0, -1), current: items[items.length - 1], position };
 }
 
+interface RelayLayout {
+  n: number;
+  radius: number;
+  /** The distance between neighbouring agents, and that between lanes. */
+  pitch: number;
+  lanePitch: number;
+  /** Takes fractions too, for an item between two agents. */
+  xOf(agent: number): number;
+}
+
+function layOutRelay(n: number, { width, height }: Size): RelayLayout {
+  const radius = clamp((0.38 * width) / n, 1.2, MAX_RADIUS - 1);
+  const margin = Math.max(radius, MIN_HOLDER_RADIUS) + 1;
+  const pitch = (width - 2 * margin) / Math.max(1, n - 1);
+  const lanePitch = (height - AGENT_ROW_HEIGHT) / SHOWN_ITEMS;
+  return { n, radius, pitch, lanePitch, xOf: (agent) => (n === 1 ? width / 2 : margin + agent * pitch) };
+}
+
+/** The agents from left to right. `holder`, which has the current item, is highlighted. */
+function drawAgentRow(surface: Surface, palette: Palette, layout: RelayLayout, holder: number): void {
+  const { n, radius, pitch } = layout;
+  const points = range(n).map((agent) => ({ x: layout.xOf(agent), y: AGENT_ROW_HEIGHT / 2 - 2 }));
+  if (pitch >= MIN_ARROW_PITCH)
+    surface.path({ stroke: palette.muted }, (path) => {
+      for (const { x, y } of points.slice(1))
+        arrow(path, x - pitch + radius + 2, y, x - radius - 2, y, 3.5, 'open');
+    });
+  const states = points.map(() => WAITING);
+  drawAgents(surface, palette, { points, radius }, states);
+  drawAgents(surface, palette, { points: [points[holder]], radius: Math.max(radius, MIN_HOLDER_RADIUS) }, [
+    PRODUCTIVE,
+  ]);
+}
+
+/** An item's lane ends in a cross where it was lost, a dot if it arrived, or a comet if it is still `movingAt` a position. */
+function drawLane(
+  surface: Surface,
+  palette: Palette,
+  layout: RelayLayout,
+  item: Item,
+  movingAt?: number,
+): void {
+  const { n, lanePitch } = layout;
+  const markSize = Math.min(3.5, 0.33 * lanePitch);
+  const blue = palette.series[BLUE];
+  const y = AGENT_ROW_HEIGHT + (item.lane + 0.5) * lanePitch;
+  const start = layout.xOf(0);
+  const end = layout.xOf(item.lostAt ?? movingAt ?? n - 1);
+  surface.path({ stroke: palette.muted, opacity: 0.35 }, (path) =>
+    segment(path, end, y, layout.xOf(n - 1), y),
+  );
+  surface.path({ stroke: mix(palette.paper, blue, 0.45), width: markSize }, (path) =>
+    segment(path, start, y, end, y),
+  );
+  if (item.lostAt !== null)
+    surface.path({ stroke: palette.series[ORANGE], width: 2 }, (path) => cross(path, end, y, markSize));
+  else if (movingAt === undefined) surface.path({ fill: blue }, (path) => circle(path, end, y, markSize));
+  else drawComet(surface, palette.live, { x: Math.max(start, end - 14), y }, { x: end, y }, markSize);
+}
+
 export const relay: Miniature = {
   showsMechanism(data, time) {
     const { finished } = readItems(data, time);
@@ -51,45 +113,11 @@ export const relay: Miniature = {
   },
   draw(surface, { data, time, palette, size }) {
     const { finished, current, position } = readItems(data, time);
-    const radius = clamp((0.38 * size.width) / data.n, 1.2, MAX_RADIUS - 1);
-    const margin = Math.max(radius, MIN_HOLDER_RADIUS) + 1;
-    const pitch = (size.width - 2 * margin) / Math.max(1, data.n - 1);
-    const xOf = (agent: number): number => (data.n === 1 ? size.width / 2 : margin + agent * pitch);
-    const lanePitch = (size.height - AGENT_ROW_HEIGHT) / SHOWN_ITEMS;
-    const markSize = Math.min(3.5, 0.33 * lanePitch);
-    const [blue, orange] = [palette.series[BLUE], palette.series[ORANGE]];
-
-    const agentY = AGENT_ROW_HEIGHT / 2 - 2;
-    const points = range(data.n).map((agent) => ({ x: xOf(agent), y: agentY }));
-    if (pitch >= MIN_ARROW_PITCH)
-      surface.path({ stroke: palette.muted }, (path) => {
-        for (const { x, y } of points.slice(1))
-          arrow(path, x - pitch + radius + 2, y, x - radius - 2, y, 3.5, 'open');
-      });
-    drawAgents(
-      surface,
-      palette,
-      { points, radius },
-      points.map(() => WAITING),
-    );
-    const holder = { points: [points[Math.ceil(position)]], radius: Math.max(radius, MIN_HOLDER_RADIUS) };
-    drawAgents(surface, palette, holder, [PRODUCTIVE]);
-
-    for (const item of [...finished, current]) {
-      const y = AGENT_ROW_HEIGHT + (item.lane + 0.5) * lanePitch;
-      const end = xOf(item.lostAt ?? (item === current ? position : data.n - 1));
-      surface.path({ stroke: palette.muted, opacity: 0.35 }, (path) =>
-        segment(path, end, y, xOf(data.n - 1), y),
-      );
-      surface.path({ stroke: mix(palette.paper, blue, 0.45), width: markSize }, (path) =>
-        segment(path, xOf(0), y, end, y),
-      );
-      if (item.lostAt !== null)
-        surface.path({ stroke: orange, width: 2 }, (path) => cross(path, end, y, markSize));
-      else if (item !== current || data.n === 1)
-        surface.path({ fill: blue }, (path) => circle(path, end, y, markSize));
-      else drawComet(surface, palette.live, { x: Math.max(xOf(0), end - 14), y }, { x: end, y }, markSize);
-    }
+    const layout = layOutRelay(data.n, size);
+    drawAgentRow(surface, palette, layout, Math.ceil(position));
+    for (const item of finished) drawLane(surface, palette, layout, item);
+    // A single agent has no one to pass the item to, so it is shown as arrived.
+    drawLane(surface, palette, layout, current, data.n === 1 ? undefined : position);
     return `${finished.filter(({ lostAt }) => lostAt === null).length} of ${finished.length} items arrived`;
   },
 };

@@ -1,3 +1,4 @@
+/** Finds what the pointer or a key selects in the network view. */
 import { range } from 'd3';
 import { degree, neighbour } from '../../../../engine/contract/graph.ts';
 import { distanceToSegment, type Point } from '../../drawing/draw/surface.ts';
@@ -61,6 +62,12 @@ export function pick(frame: NetworkFrame, point: Point): Selection | null {
   return agentWithin(2) ?? messageAt(frame, point) ?? agentWithin(TOLERANCE) ?? edgeAt(frame, point);
 }
 
+/** The agent from which the arrow keys move on: the selected one, or the start of the selected link. */
+function startingAgent(selection: Selection | null): number | undefined {
+  if (selection?.kind === 'edge') return selection.from;
+  return selection?.kind === 'agent' ? selection.agent : undefined;
+}
+
 /** The selection after a key press, or undefined if the key has no meaning here. */
 export function selectByKey(
   frame: NetworkFrame,
@@ -68,8 +75,7 @@ export function selectByKey(
   key: string,
 ): Selection | null | undefined {
   const { n, graph, recording } = frame.data;
-  const agent =
-    current?.kind === 'agent' ? current.agent : current?.kind === 'edge' ? current.from : undefined;
+  const agent = startingAgent(current);
   switch (key) {
     case 'ArrowRight':
     case 'ArrowLeft':

@@ -1,3 +1,4 @@
+/** Counts recent messages by sender and receiver, for the links that the network view draws besides its topology. */
 import { adjacent, type Graph } from '../../../../engine/contract/graph.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { DROP_PROGRESS } from './messageMarks.ts';
@@ -20,6 +21,10 @@ export interface WeightedEdge {
 export const listPairs = (agents: Int32Array): [number, number][] =>
   Array.from({ length: agents.length / 2 }, (_, i) => [agents[2 * i], agents[2 * i + 1]]);
 
+/** `counts` is keyed by `from * n + to`. */
+const toEdges = (counts: ReadonlyMap<number, number>, n: number): WeightedEdge[] =>
+  Array.from(counts, ([key, weight]) => ({ from: Math.floor(key / n), to: key % n, weight }));
+
 /** The busiest directed pairs of the last `window` seconds that are not already drawn as links of the topology. */
 export function recentTraffic(data: RunData, time: number, window: number): WeightedEdge[] {
   const { from, to } = data.recording.messages;
@@ -29,12 +34,16 @@ export function recentTraffic(data: RunData, time: number, window: number): Weig
   const weights = new Map<number, number>();
   const added = new Set(listPairs(data.addedLinks).map(([a, b]) => a * n + b));
   data.forEachMessage(time - window, time, (row) => {
-    if (remaining-- > MAX_COUNTED_MESSAGES || from[row] === to[row] || from[row] < 0 || to[row] < 0) return;
+    // Only the last MAX_COUNTED_MESSAGES are counted.
+    if (remaining-- > MAX_COUNTED_MESSAGES) return;
+    const isBetweenAgents = from[row] >= 0 && to[row] >= 0 && from[row] !== to[row];
+    if (!isBetweenAgents) return;
     if (!graph.complete && adjacent(graph, from[row], to[row])) return;
     const key = from[row] * n + to[row];
     if (!added.has(key)) weights.set(key, (weights.get(key) ?? 0) + 1);
   });
-  return Array.from(weights, ([key, weight]) => ({ from: Math.floor(key / n), to: key % n, weight }))
+  // Reversing breaks ties in favour of the pairs that were seen last.
+  return toEdges(weights, n)
     .reverse()
     .sort((a, b) => b.weight - a.weight)
     .slice(0, MAX_TRAFFIC_EDGES);
@@ -58,17 +67,16 @@ export function recentLosses(data: RunData, time: number, window: number): Weigh
     counts.set(key, (counts.get(key) ?? 0) + 1);
   });
   if (counts.size > MAX_LOSSY_LINKS) return [];
-  return Array.from(counts, ([key, weight]) => ({ from: Math.floor(key / n), to: key % n, weight }));
+  return toEdges(counts, n);
 }
 
 /** The agent at one end of every edge, such as an orchestrator or a parameter server, or -1. */
 export function findHub(edges: readonly WeightedEdge[]): number {
   const agents = new Set(edges.flatMap(({ from, to }) => [from, to]));
   if (agents.size < 4) return -1;
-  return (
-    [edges[0].from, edges[0].to].find((hub) => edges.every(({ from, to }) => from === hub || to === hub)) ??
-    -1
-  );
+  const touchesEveryEdge = (agent: number): boolean =>
+    edges.every(({ from, to }) => from === agent || to === agent);
+  return [edges[0].from, edges[0].to].find(touchesEveryEdge) ?? -1;
 }
 
 /** An undirected graph of the edges, for layouts. */
