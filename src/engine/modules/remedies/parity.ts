@@ -12,7 +12,7 @@ import { createGlyphs, createLatestFragments, type LatestFragments, recordFragme
 const MAX_TRACKED_MESSAGES = 100_000;
 
 const FRAGMENT_TIMER = 0;
-/** Every fragment is sent as kind 0. The views draw parity fragments as kind 1. */
+/** Message kinds. Every fragment is sent as DATA_FRAGMENT, and only the views tell the two apart. */
 const DATA_FRAGMENT = 0;
 const PARITY_FRAGMENT = 1;
 
@@ -75,7 +75,10 @@ const params = {
 
 type Values = ValuesOf<typeof params>;
 
-/** The payload of every fragment of one message. Decoding takes at least `needed` fragments. */
+/**
+ * The payload of every fragment of one message. Decoding takes at least `needed` fragments. A fragment's
+ * index travels as the message's value: data fragments come first, then parity fragments.
+ */
 interface Fragment {
   readonly messageId: number;
   readonly needed: number;
@@ -91,6 +94,7 @@ interface Fragment {
 interface SpacedSend {
   /** Null once its sender has crashed. */
   fragment: Fragment | null;
+  /** The index of the next fragment to send, out of `count`. */
   next: number;
   count: number;
   startedAt: number;
@@ -98,11 +102,12 @@ interface SpacedSend {
 }
 
 interface State extends LatestFragments {
+  /** Messages encoded so far, which is also the next message's id. */
   sent: number;
   /** The indices of the fragments received so far, by message id. */
   received: Map<number, { to: number; fragments: number[] }>;
-  /** Keyed by the first timer's tie-break order. The later fragments use the orders that follow it. */
   spacedSends: Map<number, SpacedSend>;
+  /** The time of each spaced send's next fragment, under its key in `spacedSends`. */
   timers: TimeQueue;
   delivered: number;
   recovered: number;
@@ -181,33 +186,8 @@ export const parity = defineRemedy<typeof params, State>({
     fragmentsSent: 0,
     ...createLatestFragments(n),
   }),
-  carry(state, host, { parts: k, spares: parityCount, headerBytes, gapSeconds }, envelope) {
-    const bytes = Math.ceil(envelope.bytes / k) + headerBytes;
-    const fragment: Fragment = Object.freeze({ messageId: state.sent++, needed: k, envelope, bytes });
-    host.log?.followed(envelope.from, RULES.encode);
-    const count = k + parityCount;
-    const immediate = gapSeconds === 0 ? count : 1;
-    state.fragmentsSent += immediate;
-    host.sendParts(envelope, immediate, fragment, bytes);
-    if (gapSeconds === 0) return;
-    // Reserve a tie-break order for each later fragment, as if all their timers had been set now.
-    const key = state.timers.nextOrder;
-    state.timers.nextOrder += count - 1;
-    state.spacedSends.set(key, { fragment, next: 1, count, startedAt: host.now, gapSeconds });
-    if (enqueue(state.timers, host.now + gapSeconds, key, key)) host.after(-1, FRAGMENT_TIMER, gapSeconds);
-  },
-  wake(state, host) {
-    const { timers, spacedSends } = state;
-    const [key] = timers.keys;
-    const spacedSend = spacedSends.get(key);
-    if (spacedSend === undefined) return;
-    const index = spacedSend.next++;
-    if (spacedSend.next < spacedSend.count)
-      enqueue(timers, spacedSend.startedAt + spacedSend.next * spacedSend.gapSeconds, key, key + index);
-    else spacedSends.delete(key);
-    popDueTimer(timers, host, FRAGMENT_TIMER);
-    if (spacedSend.fragment !== null) sendFragment(state, host, spacedSend.fragment, index);
-  },
+  carry: encodeAndSend,
+  wake: sendNextSpacedFragment,
   receive(state, host, { code }, to, _from, _kind, index, payload) {
     const { messageId, needed, envelope } = payload as Fragment;
     const fragments = state.received.get(messageId)?.fragments ?? [];
@@ -217,12 +197,15 @@ export const parity = defineRemedy<typeof params, State>({
     fragments.push(index);
     recordFragment(state, host, to, messageId, needed);
     state.received.set(messageId, { to, fragments });
-    if (state.received.size > MAX_TRACKED_MESSAGES)
-      state.received.delete(state.received.keys().next().value ?? messageId);
+    if (state.received.size > MAX_TRACKED_MESSAGES) {
+      const [oldestId] = state.received.keys();
+      state.received.delete(oldestId);
+    }
     if (!canDecode(fragments, needed)) return;
     host.log?.followed(to, RULES.decode);
     state.delivered += 1;
-    if (index >= needed) state.recovered += 1;
+    const isParity = index >= needed;
+    if (isParity) state.recovered += 1;
     return host.deliver(envelope);
   },
 
@@ -238,11 +221,51 @@ export const parity = defineRemedy<typeof params, State>({
   },
 });
 
+/** Sends all fragments of a message at once, or with spacing sends the first and schedules the others. */
+function encodeAndSend(state: State, host: Host, values: Values, envelope: Envelope): void {
+  const { parts: dataCount, spares: parityCount, headerBytes, gapSeconds } = values;
+  const bytes = Math.ceil(envelope.bytes / dataCount) + headerBytes;
+  const fragment: Fragment = Object.freeze({ messageId: state.sent++, needed: dataCount, envelope, bytes });
+  host.log?.followed(envelope.from, RULES.encode);
+  const count = dataCount + parityCount;
+  const sentNow = gapSeconds === 0 ? count : 1;
+  state.fragmentsSent += sentNow;
+  host.sendParts(envelope, sentNow, fragment, bytes);
+  if (gapSeconds > 0)
+    startSpacedSend(state, host, { fragment, next: 1, count, startedAt: host.now, gapSeconds });
+}
+
+/**
+ * Timers that are due at the same time fire by sequence number ("order"). A send reserves one number for each
+ * of its later fragments, as if all their timers were set at once. The first number is also the send's key.
+ */
+function startSpacedSend({ timers, spacedSends }: State, host: Host, send: SpacedSend): void {
+  const firstOrder = timers.nextOrder;
+  timers.nextOrder += send.count - 1;
+  spacedSends.set(firstOrder, send);
+  const isEarliest = enqueue(timers, host.now + send.gapSeconds, firstOrder, firstOrder);
+  if (isEarliest) host.after(-1, FRAGMENT_TIMER, send.gapSeconds);
+}
+
+function sendNextSpacedFragment(state: State, host: Host): void {
+  const { timers, spacedSends } = state;
+  const [dueKey] = timers.keys;
+  const send = spacedSends.get(dueKey);
+  if (send === undefined) return;
+  const index = send.next++;
+  if (send.next < send.count) {
+    const reservedOrder = dueKey + index;
+    enqueue(timers, send.startedAt + send.next * send.gapSeconds, dueKey, reservedOrder);
+  } else spacedSends.delete(dueKey);
+  popDueTimer(timers, host, FRAGMENT_TIMER);
+  if (send.fragment !== null) sendFragment(state, host, send.fragment, index);
+}
+
 function sendFragment(state: State, host: Host, fragment: Fragment, index: number): void {
   const { envelope, bytes } = fragment;
   state.fragmentsSent += 1;
-  if (envelope.routed) host.route(envelope.from, envelope.to, 0, index, fragment, bytes);
-  else host.send(envelope.from, envelope.to, 0, index, fragment, bytes);
+  if (envelope.routed) host.route(envelope.from, envelope.to, DATA_FRAGMENT, index, fragment, bytes);
+  else host.send(envelope.from, envelope.to, DATA_FRAGMENT, index, fragment, bytes);
 }
 
 function decoderOf(code: Values['code']) {

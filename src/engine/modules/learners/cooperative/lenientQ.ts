@@ -4,7 +4,7 @@ import { exp } from '../../../math/index.ts';
 import { showCoordination } from '../games/demos.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { epsilonGreedyProbabilities, maxValue, sampleIndex, softmax } from '../shared/actionSelection.ts';
-import type { Context } from '../shared/algorithm.ts';
+import type { Context, Transition } from '../shared/algorithm.ts';
 import { actionProbabilities, agentExploration } from '../shared/exploration.ts';
 import { rlParams } from '../shared/params.ts';
 import { createQTable, qRow, qTableHooks, qTableParams, tables, updateQ } from '../shared/qTable.ts';
@@ -100,6 +100,8 @@ const params = {
   ...rlParams,
 };
 
+type Values = ValuesOf<typeof params>;
+
 export interface LenientQMemory extends TracedTable {
   /** The temperature T of each state–action pair, laid out like `q`. */
   temperatures: Float64Array;
@@ -118,6 +120,9 @@ function meanTemperature({ temperatures, actions }: LenientQMemory, row: number)
 /** The probability of applying an update that lowers Q (Wei & Luke 2016, section 4). */
 export const negativeUpdateProbability = (theta: number, temperature: number): number =>
   1 - exp(-1 / (theta * temperature));
+
+/** Actions that start at a finite Q-value count as tried from the start. */
+const initialTriedFlag = ({ untried }: Values): number => (untried === 'value' ? 1 : 0);
 
 function countUntried({ tried, actions }: LenientQMemory, row: number): number {
   let count = 0;
@@ -178,13 +183,13 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
   ],
   *init(context) {
     const table = yield* createQTable(context);
-    const { warmth, untried } = context.values;
+    const { warmth: initialTemperature } = context.values;
     return {
       ...table,
       trace: [],
       leniency: createMean(),
-      temperatures: yield* filled(new Float64Array(table.q.length), warmth),
-      tried: yield* filled(new Uint8Array(table.q.length), Number(untried === 'value')),
+      temperatures: yield* filled(new Float64Array(table.q.length), initialTemperature),
+      tried: yield* filled(new Uint8Array(table.q.length), initialTriedFlag(context.values)),
     };
   },
   beforeStep: qTableHooks.beforeStep,
@@ -192,19 +197,14 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
     lenientProbabilities(memory, context, agent, state, memory.probabilities);
     return sampleIndex(memory.probabilities, memory.actions, context.host.chance.at(agent));
   },
-  update(memory, context, agent, { state, action, reward, next, terminal }) {
+  update(memory, context, agent, transition) {
     const { values, host } = context;
-    const { q, temperatures, tried, actions } = memory;
-    const index = qRow(memory, agent, state) + action;
-    const nextRow = qRow(memory, agent, next);
-    // If the next state still has an infinite initial value, the target is the reward alone.
-    const futureValue =
-      terminal || countUntried(memory, nextRow) > 0
-        ? 0
-        : agentDiscount(context, agent, values.gamma) * maxValue(q, nextRow, actions);
-    const target = reward + futureValue;
+    const { moderation: theta } = values;
+    const { q, temperatures, tried } = memory;
+    const index = qRow(memory, agent, transition.state) + transition.action;
+    const target = transition.reward + futureValue(memory, context, agent, transition);
     const before = tried[index] ? q[index] : target;
-    const strictness = negativeUpdateProbability(values.moderation, temperatures[index]);
+    const strictness = negativeUpdateProbability(theta, temperatures[index]);
     if (tried[index] === 0) {
       tried[index] = 1;
       q[index] = target;
@@ -212,10 +212,7 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
       updateQ(memory, values, index, target, agent);
     addSample(memory.leniency, 100 * (1 - strictness));
     observeValues(memory, context, agent)?.updated(index, target, before);
-    const diffused = terminal
-      ? temperatures[index]
-      : (1 - values.diffusion) * temperatures[index] + values.diffusion * meanTemperature(memory, nextRow);
-    temperatures[index] = values.cooling * diffused;
+    decayTemperature(memory, values, agent, transition);
     return q[index];
   },
   policy: (memory, context, agent, state, into) => lenientProbabilities(memory, context, agent, state, into),
@@ -225,16 +222,42 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
     qTableHooks.reset(memory, context, agent);
     if (memory.isShared) return;
     const width = memory.states * memory.actions;
-    const { warmth, untried } = context.values;
-    memory.temperatures.fill(warmth, agent * width, (agent + 1) * width);
-    memory.tried.fill(Number(untried === 'value'), agent * width, (agent + 1) * width);
+    const { warmth: initialTemperature } = context.values;
+    memory.temperatures.fill(initialTemperature, agent * width, (agent + 1) * width);
+    memory.tried.fill(initialTriedFlag(context.values), agent * width, (agent + 1) * width);
   },
 });
 
-/** Untried actions come first. After that the selected exploration strategy applies. */
+/** γ max Q(next, ·). It is 0 while the next state has an untried action, whose value is infinite. */
+function futureValue(
+  memory: LenientQMemory,
+  context: Context<Values>,
+  agent: number,
+  { next, terminal }: Transition,
+): number {
+  const nextRow = qRow(memory, agent, next);
+  if (terminal || countUntried(memory, nextRow) > 0) return 0;
+  return agentDiscount(context, agent, context.values.gamma) * maxValue(memory.q, nextRow, memory.actions);
+}
+
+/** T ← δ ((1 − τ) T + τ · the next state's mean T), or T ← δ T at the end of an episode. */
+function decayTemperature(
+  memory: LenientQMemory,
+  { cooling: delta, diffusion: tau }: Values,
+  agent: number,
+  { state, action, next, terminal }: Transition,
+): void {
+  const index = qRow(memory, agent, state) + action;
+  let temperature = memory.temperatures[index];
+  if (!terminal)
+    temperature = (1 - tau) * temperature + tau * meanTemperature(memory, qRow(memory, agent, next));
+  memory.temperatures[index] = delta * temperature;
+}
+
+/** Writes the policy into `into`. Untried actions come first. After that the selected exploration strategy applies. */
 function lenientProbabilities(
   memory: LenientQMemory,
-  context: Context<ValuesOf<typeof params>>,
+  context: Context<Values>,
   agent: number,
   state: number,
   into: Float64Array,
@@ -247,21 +270,23 @@ function lenientProbabilities(
     for (let i = 0; i < actions; i++) into[i] = (1 - tried[row + i]) / untried;
     return;
   }
-  const temperature = values.exploration === 'heat' ? meanTemperature(memory, row) : 0;
   if (exploiting[agent]) {
     const triedValues = Float64Array.from(tried.subarray(row, row + actions), (wasTried, i) =>
       wasTried ? q[row + i] : -Infinity,
     );
-    epsilonGreedyProbabilities(triedValues, 0, actions, 0, into);
-  } else if (values.exploration !== 'heat')
-    actionProbabilities(
-      values,
-      agentExploration(memory.explorationRate, context, agent),
-      q,
-      row,
-      actions,
-      into,
-    );
-  else if (temperature < values.cool) epsilonGreedyProbabilities(q, row, actions, 0, into);
-  else softmax(q, row, actions, values.boldness * temperature, into);
+    greedyProbabilities(triedValues, 0, actions, into);
+  } else if (values.exploration === 'heat') {
+    const { cool: minTemperature, boldness: omega } = values;
+    const temperature = meanTemperature(memory, row);
+    if (temperature < minTemperature) greedyProbabilities(q, row, actions, into);
+    else softmax(q, row, actions, omega * temperature, into);
+  } else {
+    const exploration = agentExploration(memory.explorationRate, context, agent);
+    actionProbabilities(values, exploration, q, row, actions, into);
+  }
+}
+
+function greedyProbabilities(q: Float64Array, row: number, actions: number, into: Float64Array): void {
+  const epsilon = 0;
+  epsilonGreedyProbabilities(q, row, actions, epsilon, into);
 }

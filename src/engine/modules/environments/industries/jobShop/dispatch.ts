@@ -1,3 +1,7 @@
+/**
+ * Runs the shop: idle machines pick their next operation, finished jobs move to their next machine, and lost
+ * transfers and schedules are sent again. With fewer agents than machines, an agent runs several machines.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { OPEN, RIGHT, WORKING } from '../../../../contract/work.ts';
 import { dequeue, earliestTime } from '../../../../math/timeQueue.ts';
@@ -6,17 +10,21 @@ import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
 import { type JobShopState, machineAgent, nextOperation, queuedWork } from './state.ts';
 
-/**
- * Runs the shop: idle machines pick their next operation, finished jobs move to their next machine, and lost
- * transfers and schedules are sent again. All events share one timer.
- */
-
+/** All events share this timer, which is set for the earliest one in `state.events`. */
 const EVENT_TIMER = 0;
+
+const NO_JOB = -1;
+/** The agent that sends each machine its planned order of jobs. */
+const SCHEDULER = 0;
 
 /** Message kinds. */
 const JOB_TRANSFER = 0;
 export const QUEUE_STATUS = 1;
 export const SCHEDULE = 2;
+
+const TRANSFER_BYTES = 256;
+const STATUS_BYTES = 64;
+const BYTES_PER_SCHEDULED_JOB = 16;
 
 /** Event kinds. An event's key is kind + EVENT_KINDS × index, where the index is a machine or a job. */
 const OPERATION_END = 0;
@@ -27,9 +35,13 @@ const EVENT_KINDS = 4;
 
 /** A job or schedule that has not arrived after this many mean network latencies is retransmitted. */
 const TIMEOUT_LATENCIES = 40;
+/** Keeps the timeout positive on a network without latency. */
+const MIN_LATENCY_SECONDS = 0.001;
 
 const retransmitTime = (host: Host): number =>
-  host.now + TIMEOUT_LATENCIES * Math.max(0.001, host.expectedLatencySeconds);
+  host.now + TIMEOUT_LATENCIES * Math.max(MIN_LATENCY_SECONDS, host.expectedLatencySeconds);
+
+const isBusy = ({ currentJob }: JobShopState, machine: number): boolean => currentJob[machine] !== NO_JOB;
 
 function addEvent({ events }: JobShopState, host: Host, time: number, kind: number, index: number): void {
   addDeadline(events, host, EVENT_TIMER, time, kind + EVENT_KINDS * index);
@@ -60,28 +72,29 @@ export function requestDispatch(state: JobShopState, host: Host): void {
 function dispatch(state: JobShopState, host: Host, values: Values): void {
   state.isDispatchPending = false;
   for (let machine = 0; machine < state.shop.machines; machine++) {
-    if (state.currentJob[machine] >= 0 || !host.alive[machineAgent(host, machine)]) continue;
-    const job = selectJob(state, values, machine);
     const agent = machineAgent(host, machine);
-    if (job >= 0) {
+    if (isBusy(state, machine) || !host.alive[agent]) continue;
+    const job =
+      values.rule === 'plan' ? nextPlannedJob(state, machine) : mostUrgentJob(state, values, machine);
+    if (job !== NO_JOB) {
       host.log?.followed(agent, values.rule === 'plan' ? RULES.followPlan : RULES.dispatch);
       startOperation(state, host, values, machine, job);
     } else if (state.queues[machine].length > 0) host.log?.followed(agent, RULES.hold);
   }
 }
 
-/**
- * The job that the dispatching rule selects (lowest index on a tie), or -1 if the machine should stay idle.
- */
-function selectJob(state: JobShopState, { rule }: Values, machine: number): number {
-  const { queues, plannedOrders, hasSchedule, schedulePosition } = state;
-  if (rule === 'plan') {
-    const job = hasSchedule[machine] ? (plannedOrders[machine][schedulePosition[machine]] ?? -1) : -1;
-    return queues[machine].includes(job) ? job : -1;
-  }
-  let best = -1;
+/** The next job in the machine's schedule, or NO_JOB until both the schedule and that job have arrived. */
+function nextPlannedJob(state: JobShopState, machine: number): number {
+  if (!state.hasSchedule[machine]) return NO_JOB;
+  const job = state.plannedOrders[machine][state.schedulePosition[machine]];
+  return state.queues[machine].includes(job) ? job : NO_JOB;
+}
+
+/** The queued job that the dispatching rule ranks first, or NO_JOB. The lowest job number wins a tie. */
+function mostUrgentJob(state: JobShopState, { rule }: Values, machine: number): number {
+  let best = NO_JOB;
   let lowest = Infinity;
-  for (const job of queues[machine]) {
+  for (const job of state.queues[machine]) {
     const priority = priorityIndex(state, rule, machine, job);
     if (priority < lowest || (priority === lowest && job < best)) [best, lowest] = [job, priority];
   }
@@ -96,7 +109,7 @@ function priorityIndex(state: JobShopState, rule: Values['rule'], machine: numbe
   if (rule === 'shortest') return duration;
   if (rule === 'longest') return -duration;
   if (rule === 'most-work-left') return -remainingWork[job];
-  // WINQ: the work in the queue of the job's next machine.
+  // The rule 'least-next' (WINQ): the work that the job's next machine last reported to this one.
   const following = shop.jobs[job][progress[job] + 1];
   return following === undefined ? 0 : reportedWork[machine * shop.machines + following.machine];
 }
@@ -104,7 +117,7 @@ function priorityIndex(state: JobShopState, rule: Values['rule'], machine: numbe
 function startOperation(state: JobShopState, host: Host, values: Values, machine: number, job: number): void {
   const operation = nextOperation(state, job);
   if (operation === undefined) return;
-  if (operation.machine !== machine || state.currentJob[machine] >= 0)
+  if (operation.machine !== machine || isBusy(state, machine))
     host.violate(
       'Machine exclusivity',
       `job ${job + 1} starts on machine ${machine + 1}, which is busy or the wrong machine`,
@@ -123,7 +136,7 @@ function startOperation(state: JobShopState, host: Host, values: Values, machine
 /** Ends the machine's operation, whether completed or interrupted, and records it. */
 function releaseMachine(state: JobShopState, host: Host, machine: number): void {
   const [job, from] = [state.currentJob[machine], state.startedAt[machine]];
-  state.currentJob[machine] = -1;
+  state.currentJob[machine] = NO_JOB;
   state.endsAt[machine] = Infinity;
   state.busySeconds[machine] += host.now - from;
   state.pastOperations.push(Object.freeze({ machine, job, from, to: host.now }));
@@ -132,7 +145,7 @@ function releaseMachine(state: JobShopState, host: Host, machine: number): void 
 
 function finishOperation(state: JobShopState, host: Host, values: Values, machine: number): void {
   // The event is stale if a breakdown interrupted the operation.
-  if (state.endsAt[machine] !== host.now || state.currentJob[machine] < 0) return;
+  if (state.endsAt[machine] !== host.now || !isBusy(state, machine)) return;
   const job = state.currentJob[machine];
   releaseMachine(state, host, machine);
   host.log?.followed(machineAgent(host, machine), RULES.transfer);
@@ -146,7 +159,8 @@ function finishOperation(state: JobShopState, host: Host, values: Values, machin
     finishJob(state, host, job);
     return;
   }
-  const [from, to] = [machineAgent(host, machine), machineAgent(host, next.machine)];
+  const from = machineAgent(host, machine);
+  const to = machineAgent(host, next.machine);
   if (values.transport === 'at-once' || from === to) enqueueAtNextMachine(state, host, values, job);
   else {
     state.inTransit[job] = 1;
@@ -157,6 +171,7 @@ function finishOperation(state: JobShopState, host: Host, values: Values, machin
 function finishJob(state: JobShopState, host: Host, job: number): void {
   host.log?.handedIn(job, RIGHT);
   state.jobsDone += 1;
+  // Every job is released at time 0, so its flow time is the time at which it finishes.
   state.flowSeconds += host.now;
   state.finishedAt = host.now;
   state.lastJob = job;
@@ -169,7 +184,7 @@ function sendJob(state: JobShopState, host: Host, job: number, from: number): vo
   if (next === undefined) return;
   // The message includes the job's progress, so that duplicates of earlier transfers can be recognized.
   const transferId = job + state.shop.jobs.length * state.progress[job];
-  host.route(from, machineAgent(host, next.machine), JOB_TRANSFER, transferId, undefined, 256);
+  host.route(from, machineAgent(host, next.machine), JOB_TRANSFER, transferId, undefined, TRANSFER_BYTES);
   addEvent(state, host, retransmitTime(host), RESEND_JOB, job);
 }
 
@@ -206,7 +221,7 @@ function broadcastQueueStatus(state: JobShopState, host: Host, { rule }: Values,
   const sender = machineAgent(host, machine);
   for (let other = 0; other < machines; other++) {
     if (machineAgent(host, other) === sender) state.reportedWork[other * machines + machine] = work;
-    else if (other < host.n) host.route(sender, other, QUEUE_STATUS, machine, work, 64);
+    else if (other < host.n) host.route(sender, other, QUEUE_STATUS, machine, work, STATUS_BYTES);
   }
 }
 
@@ -223,12 +238,13 @@ export function onQueueStatus(
     state.reportedWork[receiver * machines + machine] = work;
 }
 
-/** Agent 0 is the central scheduler. It sends a machine its job order, and retransmits until it arrives. */
+/** The scheduler sends a machine its job order, and retransmits until it arrives. */
 export function sendSchedule(state: JobShopState, host: Host, { transport }: Values, machine: number): void {
   if (state.hasSchedule[machine]) return;
   const to = machineAgent(host, machine);
-  if (to === 0 || transport === 'at-once') onSchedule(state, host, machine);
-  else host.route(0, to, SCHEDULE, machine, undefined, 16 * state.plannedOrders[machine].length);
+  const bytes = BYTES_PER_SCHEDULED_JOB * state.plannedOrders[machine].length;
+  if (to === SCHEDULER || transport === 'at-once') onSchedule(state, host, machine);
+  else host.route(SCHEDULER, to, SCHEDULE, machine, undefined, bytes);
   if (!state.hasSchedule[machine]) addEvent(state, host, retransmitTime(host), RESEND_SCHEDULE, machine);
 }
 
@@ -241,7 +257,7 @@ export function onSchedule(state: JobShopState, host: Host, machine: number): vo
 export function abortOperations(state: JobShopState, host: Host, agent: number): void {
   for (let machine = agent; machine < state.shop.machines; machine += host.n) {
     const job = state.currentJob[machine];
-    if (job < 0) continue;
+    if (job === NO_JOB) continue;
     releaseMachine(state, host, machine);
     state.queues[machine].unshift(job);
     state.interrupted += 1;

@@ -68,12 +68,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
       label: 'Activity',
       categories: ['idle', 'reviewing benign item', 'reviewing harmful item', 'reviewing expired item'],
       colours: ['grey', 'blue', 'wrong', 'ochre'],
-      read: ({ currentSerial, serial, isHarmful }, host) =>
-        perAgent(host, (agent) => {
-          if (currentSerial[agent] < 0) return 0;
-          const item = currentSerial[agent] % serial.length;
-          return serial[item] === currentSerial[agent] ? 1 + isHarmful[item] : 3;
-        }),
+      read: (state, host) => perAgent(host, (agent) => activityOf(state, agent)),
     },
     { id: 'reviews', label: 'Reviews completed', read: ({ reviews }) => reviews },
   ],
@@ -217,7 +212,9 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
     if (!state.usesArchitecture || state.serial[item] !== answer.serial || state.status[item] !== QUEUED)
       return;
     state.waiting -= 1;
-    resolveItem(state, item, (state.isHarmful[item] === 1) === answer.right);
+    const isHarmful = state.isHarmful[item] === 1;
+    const isJudgedHarmful = answer.right ? isHarmful : !isHarmful;
+    resolveItem(state, item, isJudgedHarmful);
   },
 
   warnings(_host, { reportsBad, reportsGood }) {
@@ -227,6 +224,16 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
   },
   paceSeconds: (values) => Math.min(20, 2000 / values.visits),
 });
+
+/** An index into the categories of the channel 'doing'. */
+function activityOf({ currentSerial, serial, isHarmful }: ModerationState, agent: number): number {
+  const [IDLE, BENIGN, HARMFUL, EXPIRED] = [0, 1, 2, 3];
+  if (currentSerial[agent] < 0) return IDLE;
+  // Items are stored in a ring buffer, where a later upload may have replaced the one under review.
+  const item = currentSerial[agent] % serial.length;
+  if (serial[item] !== currentSerial[agent]) return EXPIRED;
+  return isHarmful[item] ? HARMFUL : BENIGN;
+}
 
 const sampleVisitGap = (host: Host, values: Values): number => host.dice.exponential(1 / values.visits);
 

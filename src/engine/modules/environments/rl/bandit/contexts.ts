@@ -1,11 +1,14 @@
-/** Pictures of a contextual bandit. */
+/**
+ * Pictures of a contextual bandit, as tables with a column per arm. A context is a number: either a row of
+ * the table of arms, or a set of binary features with one bit each.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { PolicyView } from '../../../../contract/play.ts';
 import type { MatrixCell, MatrixRow, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
 import { type Arms, countBinaryFeatures, formatMean } from './arms.ts';
 import type { Values } from './params.ts';
 
-/** The contexts shown are the combinations of these. */
+/** The names of a context's bits, lowest first. */
 const FEATURE_NAMES = ['A', 'B', 'C', 'D'];
 const MAX_CONTEXTS_SHOWN = 1 << FEATURE_NAMES.length;
 
@@ -14,20 +17,70 @@ const ABSENT: SceneStyle = { label: 'Feature absent: not added', colour: 'grey',
 const TOTAL: SceneStyle = { label: '', colour: 'purple' };
 const HIGHEST: SceneStyle = { label: '', colour: 'ochre' };
 
+/** A value for each context and arm, with a row of `armCount` entries per context. */
+interface ArmTable {
+  label: string;
+  valueLabel: string;
+  entries: Float32Array | Float64Array;
+}
+
+/** The true means in every context, beside what the agent has learned. */
+export function contextScenes(arms: Arms, host: Host, values: Values, agent: number): MatrixScene[] {
+  const { contextCount, means, stride } = arms;
+  const shownCount = Math.min(contextCount, MAX_CONTEXTS_SHOWN);
+  const current = arms.context[agent];
+  const draw = (table: ArmTable) => tableScene(table, arms, values, current);
+
+  const truth = draw({
+    label: 'True means',
+    valueLabel: 'Mean reward',
+    entries: means.subarray(agent * stride),
+  });
+  truth.caption =
+    shownCount < contextCount
+      ? `first ${shownCount} of ${contextCount} contexts`
+      : '→ marks the present context';
+
+  const shownContexts = Int32Array.from({ length: shownCount }, (_, context) => context);
+  const view = host.policy(agent, shownContexts);
+  if (view?.values) {
+    const estimates = draw({
+      label: `Agent ${agent}’s estimates`,
+      valueLabel: 'Mean reward',
+      entries: view.values,
+    });
+    const linear = linearScene(host.policy(agent, Int32Array.of(current)), values, current, agent);
+    return linear ? [truth, { ...estimates, main: false }, linear] : [truth, estimates];
+  }
+  if (view?.chances)
+    return [
+      truth,
+      draw({ label: `Agent ${agent}’s policy`, valueLabel: 'Probability', entries: view.chances }),
+    ];
+  return [truth];
+}
+
+const hasFeature = (context: number, bit: number): boolean => ((context >> bit) & 1) === 1;
+
 /** "A+C" for the context whose first and third bits are set. */
 function nameContext(context: number, { contexts }: Values): string {
   if (contexts === 'rows') return String(context + 1);
-  const features = FEATURE_NAMES.filter((_, bit) => (context >> bit) & 1);
+  const features = FEATURE_NAMES.filter((_, bit) => hasFeature(context, bit));
   return features.join('+') || 'None';
 }
 
-function contextScene(
-  label: string,
-  rows: readonly number[][],
+const numberArms = (count: number): string[] => Array.from({ length: count }, (_, arm) => String(arm + 1));
+
+function tableScene(
+  { label, valueLabel, entries }: ArmTable,
+  { armCount, contextCount }: Arms,
   values: Values,
-  valueLabel: string,
-  current: number,
+  currentContext: number,
 ): MatrixScene {
+  const rows = Array.from({ length: Math.min(contextCount, MAX_CONTEXTS_SHOWN) }, (_, context) => ({
+    label: `${context === currentContext ? '→ ' : ''}${nameContext(context, values)}`,
+    cells: markHighest([...entries.subarray(context * armCount, (context + 1) * armCount)]),
+  }));
   return {
     kind: 'matrix',
     label,
@@ -36,20 +89,20 @@ function contextScene(
     ...(values.reward === 'bernoulli' && { valueRange: [0, 1] }),
     rowTitle: values.contexts === 'rows' ? 'Context' : 'Features',
     columnTitle: 'Arm',
-    columns: rows[0].map((_, arm) => String(arm + 1)),
-    rows: rows.map((row, context) => {
-      const best = Math.max(...row);
-      const hasBest = row.some((value) => value < best);
-      return {
-        label: `${context === current ? '→ ' : ''}${nameContext(context, values)}`,
-        cells: row.map((value) => ({
-          value,
-          text: formatMean(value),
-          ...(hasBest && value === best && { mark: 'Highest in its context' }),
-        })),
-      };
-    }),
+    columns: numberArms(armCount),
+    rows,
   };
+}
+
+/** The cells of one context. None is marked if all are equal. */
+function markHighest(row: readonly number[]): MatrixCell[] {
+  const highest = Math.max(...row);
+  const hasLower = row.some((value) => value < highest);
+  return row.map((value) => ({
+    value,
+    text: formatMean(value),
+    ...(hasLower && value === highest && { mark: 'Highest in its context' }),
+  }));
 }
 
 /** How a linear model adds up its rating of each arm in the present context. Null for other learners. */
@@ -59,60 +112,57 @@ function linearScene(
   context: number,
   agent: number,
 ): MatrixScene | null {
-  const features = countBinaryFeatures(values);
-  if (!view?.weights || !view.values || features === 0 || features > FEATURE_NAMES.length) return null;
+  if (!view?.weights || !view.values) return null;
+  const featureCount = countBinaryFeatures(values);
+  if (featureCount === 0 || featureCount > FEATURE_NAMES.length) return null;
   const estimates = [...view.values];
-  const weights = estimates.map((_, arm) => view.weights?.(arm) ?? []);
-  const bounds = view.intervals?.high.every(Number.isFinite) ? [...view.intervals.high] : null;
-  const totals = bounds ?? estimates;
-  const cell = (value: number, style: SceneStyle): MatrixCell => ({ value, text: formatMean(value), style });
-  const terms = ['Base', ...FEATURE_NAMES.slice(0, features).map((name) => `+ Weight ${name}`)];
-  const rows = terms.map((label, feature): MatrixRow => {
-    const isPresent = feature === 0 || ((context >> (feature - 1)) & 1) === 1;
-    return { label, cells: weights.map((arm) => cell(arm[feature], isPresent ? TERM : ABSENT)) };
-  });
-  if (bounds)
-    rows.push({ label: '+ Bonus', cells: bounds.map((bound, arm) => cell(bound - estimates[arm], TERM)) });
-  rows.push({
-    label: bounds ? '= Bound' : '= Estimate',
-    isSummary: true,
-    cells: totals.map((total) => cell(total, total === Math.max(...totals) ? HIGHEST : TOTAL)),
-  });
-  const next = bounds ? '; the highest bound wins' : '';
+  const weightsByArm = estimates.map((_, arm) => view.weights?.(arm) ?? []);
+  const upperBounds = view.intervals?.high.every(Number.isFinite) ? [...view.intervals.high] : null;
+
+  const rows = weightRows(weightsByArm, featureCount, context);
+  if (upperBounds) {
+    const bonuses = upperBounds.map((bound, arm) => styledCell(bound - estimates[arm], TERM));
+    rows.push({ label: '+ Bonus', cells: bonuses }, totalRow('= Bound', upperBounds));
+  } else rows.push(totalRow('= Estimate', estimates));
   return {
     kind: 'matrix',
     label: `Agent ${agent}’s linear model`,
-    caption: `features now: ${nameContext(context, values)}${next}`,
+    caption: `features now: ${nameContext(context, values)}${upperBounds ? '; the highest bound wins' : ''}`,
     main: true,
     columnTitle: 'Arm',
-    columns: estimates.map((_, arm) => String(arm + 1)),
+    columns: numberArms(estimates.length),
     rows,
   };
 }
 
-/** The true means in every context, beside what the agent has learned. */
-export function contextScenes(arms: Arms, host: Host, values: Values, agent: number): MatrixScene[] {
-  const { armCount, contextCount, means, stride } = arms;
-  const contexts = Int32Array.from(
-    { length: Math.min(contextCount, MAX_CONTEXTS_SHOWN) },
-    (_, context) => context,
-  );
-  const toRows = (table: Float32Array | Float64Array): number[][] =>
-    Array.from(contexts, (context) => [...table.subarray(context * armCount, (context + 1) * armCount)]);
-  const current = arms.context[agent];
-  const tabulate = (label: string, table: Float32Array | Float64Array, valueLabel = 'Mean reward') =>
-    contextScene(label, toRows(table), values, valueLabel, current);
-  const truth = tabulate('True means', means.subarray(agent * stride));
-  truth.caption =
-    contexts.length < contextCount
-      ? `first ${contexts.length} of ${contextCount} contexts`
-      : '→ marks the present context';
-  const view = host.policy(agent, contexts);
-  if (!view?.values)
-    return view?.chances
-      ? [truth, tabulate(`Agent ${agent}’s policy`, view.chances, 'Probability')]
-      : [truth];
-  const estimates = tabulate(`Agent ${agent}’s estimates`, view.values);
-  const linear = linearScene(host.policy(agent, Int32Array.of(current)), values, current, agent);
-  return linear ? [truth, { ...estimates, main: false }, linear] : [truth, estimates];
+const styledCell = (value: number, style: SceneStyle): MatrixCell => ({
+  value,
+  text: formatMean(value),
+  style,
+});
+
+/** An arm's weights are its constant term, followed by one weight per feature. */
+function weightRows(
+  weightsByArm: readonly (readonly number[])[],
+  featureCount: number,
+  context: number,
+): MatrixRow[] {
+  const base = { label: 'Base', cells: weightsByArm.map((weights) => styledCell(weights[0], TERM)) };
+  const features = FEATURE_NAMES.slice(0, featureCount).map((name, bit) => {
+    const style = hasFeature(context, bit) ? TERM : ABSENT;
+    return {
+      label: `+ Weight ${name}`,
+      cells: weightsByArm.map((weights) => styledCell(weights[bit + 1], style)),
+    };
+  });
+  return [base, ...features];
+}
+
+function totalRow(label: string, totals: readonly number[]): MatrixRow {
+  const highest = Math.max(...totals);
+  return {
+    label,
+    isSummary: true,
+    cells: totals.map((total) => styledCell(total, total === highest ? HIGHEST : TOTAL)),
+  };
 }
