@@ -1,13 +1,11 @@
-/** The way that each model of gossip learning took from agent to agent, for the picture. */
+/**
+ * Records and draws how gossip learning's models travel from agent to agent. No learner reads these records.
+ */
 import type { Host } from '../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../contract/scene.ts';
 import { formatValue } from '../shared/workings.ts';
 import { agentModel, type ModelState } from './shared/models.ts';
 import { observeRound } from './shared/trace.ts';
-
-/**
- * Records and draws how gossip learning's models travel from agent to agent. No learner reads these records.
- */
 
 export const HOPS_LABEL = 'How the models travel';
 

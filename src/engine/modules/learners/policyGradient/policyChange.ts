@@ -1,4 +1,7 @@
-/** How policy gradient learners show whether an action did better or worse than expected. */
+/**
+ * REINFORCE's picture of its latest update: how the actions of an episode changed the probability of one
+ * watched action. Actor–critic shares the colours of `styleOfChange`.
+ */
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import type { Context } from '../shared/algorithm.ts';
@@ -11,11 +14,6 @@ import {
   textCell,
   workingsScene,
 } from '../shared/workings.ts';
-
-/**
- * REINFORCE's picture of its latest update: how the actions of an episode changed the probability of one
- * watched action. Actor–critic shares the colours of `styleOfChange`.
- */
 
 /** A percentage gets the fewest of these decimal places that show the change to two significant figures. */
 const DECIMALS = [2, 3, 4];

@@ -1,13 +1,11 @@
-/** What learners of values share in showing an agent's latest update, on a grid and in a table under it. */
-import type { Play } from '../../../contract/play.ts';
-import type { GridAnnotation, MatrixCell, SceneStyle } from '../../../contract/scene.ts';
-import type { Context, Transition } from './algorithm.ts';
-import { actionNames, formatValue, MAX_ACTIONS_SHOWN, numberCell, textCell } from './workings.ts';
-
 /**
  * Helpers for pictures of an agent's latest update: observers that record it, marks on the environment's
  * grid, and the cells and captions of a table.
  */
+import type { Play } from '../../../contract/play.ts';
+import type { GridAnnotation, MatrixCell, SceneStyle } from '../../../contract/scene.ts';
+import type { Context, Transition } from './algorithm.ts';
+import { actionNames, formatValue, MAX_ACTIONS_SHOWN, numberCell, textCell } from './workings.ts';
 
 /** Recording costs time in every step, so only the first agents do it. */
 const MAX_AGENTS_RECORDED = 8;

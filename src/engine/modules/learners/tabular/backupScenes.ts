@@ -1,4 +1,4 @@
-/** Pictures of the latest update of Q-learning, SARSA and Expected SARSA. */
+/** Pictures of the latest backup (one-step update) of Q-learning, SARSA and Expected SARSA. */
 import type {
   GridAnnotation,
   MatrixCell,
@@ -22,8 +22,6 @@ import {
 import { qRow, type QTable } from '../shared/qTable.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { actionNames, textCell, workingsScene } from '../shared/workings.ts';
-
-/** Pictures of the latest backup (one-step update) of Q-learning, SARSA and Expected SARSA. */
 
 const BEST = sourceStyle('Best next action (max)');
 const CHOSEN = sourceStyle('Action chosen next');

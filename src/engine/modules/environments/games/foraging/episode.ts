@@ -1,12 +1,10 @@
-/** A still picture of the latest finished episode, with the way that each agent took. No learner reads this. */
-import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
-import type { Field } from './field.ts';
-import { fieldScene } from './scenes.ts';
-
 /**
  * Records the latest finished episode and draws it as a still picture, with each agent's route. No learner
  * reads this.
  */
+import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { Field } from './field.ts';
+import { fieldScene } from './scenes.ts';
 
 export const EPISODE_LABEL = 'A recent episode';
 

@@ -1,12 +1,10 @@
-/** A picture of one finished hunt, with each hunter's route before and after a report. Only recorded runs keep hunts. */
-import type { GridTrail } from '../../../../contract/gridPaths.ts';
-import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
-import { BLIND, type Hunt, type HuntStep, type PursuitState, TOLD } from './state.ts';
-
 /**
  * Records finished hunts (episodes) and draws a typical one: each hunter's route, before and after it learned
  * where the prey is. Only recorded runs keep hunts.
  */
+import type { GridTrail } from '../../../../contract/gridPaths.ts';
+import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
+import { BLIND, type Hunt, type HuntStep, type PursuitState, TOLD } from './state.ts';
 
 /** Finished hunts are kept until they add up to this many steps. */
 const RECENT_STEPS = 1500;

@@ -1,12 +1,10 @@
-/** How the steps of an episode divide by what the hunters knew of the prey. */
-import type { Metric } from '../../../../contract/metric.ts';
-import { percent, ratio } from '../../../../math/ratio.ts';
-import { BLIND, HISTORY_STEPS, latestStepIndex, type PursuitState, SEES, TOLD } from './state.ts';
-
 /**
  * Metrics that split the steps of an episode by what a hunter knew of the prey: nothing, a report, or its own
  * sight.
  */
+import type { Metric } from '../../../../contract/metric.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
+import { BLIND, HISTORY_STEPS, latestStepIndex, type PursuitState, SEES, TOLD } from './state.ts';
 
 export const PHASES = [
   { id: 'stepsBlind', source: BLIND, label: 'Searching blindly', colour: 'grey' },

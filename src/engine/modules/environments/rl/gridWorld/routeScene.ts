@@ -1,4 +1,7 @@
-/** What has been learned in a gridworld, without the values behind it: one route, and what it is compared with. */
+/**
+ * The gridworld's simple picture: one learned route, without Q-values. With a cliff it also shows the recent
+ * falls, for a single agent its first trip, and for a group how many know the way.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
 import { CLIFF } from '../gridMap.ts';
@@ -6,11 +9,6 @@ import { toBoard } from './board.ts';
 import { findTypicalRoute, MAX_AGENTS_SHOWN } from './knownRoutes.ts';
 import { countFalls, RECENT_EPISODES } from './recentFalls.ts';
 import type { GridWorldState } from './state.ts';
-
-/**
- * The gridworld's simple picture: one learned route, without Q-values. With a cliff it also shows the recent
- * falls, for a single agent its first trip, and for a group how many know the way.
- */
 
 /** The first trip is drawn up to this step. */
 const MAX_TRIP_STEPS = 2000;

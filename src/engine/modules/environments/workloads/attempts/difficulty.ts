@@ -1,11 +1,9 @@
-/** Quantiles of a model's success probability over tasks, from a table of its Beta distribution. */
-import { exp, log1p } from '../../../../math/index.ts';
-import { type AttemptModel, betaShape } from '../../../tasks/attemptCurves.ts';
-
 /**
  * Turns a task's rank in difficulty into a model's probability of solving it. Over all tasks this probability
  * has a Beta distribution, whose quantiles are looked up in a table of its CDF over log-odds.
  */
+import { exp, log1p } from '../../../../math/index.ts';
+import { type AttemptModel, betaShape } from '../../../tasks/attemptCurves.ts';
 
 /** The table covers log-odds up to this size. Beyond it, a task is always or never solved. */
 const MAX_LOG_ODDS = 12;

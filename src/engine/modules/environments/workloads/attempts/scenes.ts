@@ -1,4 +1,7 @@
-/** Each model's chance on tasks of every difficulty, with how the attempts at the latest tasks turned out. */
+/**
+ * A plot of each model's success probability against task difficulty, with a dot for each of the latest
+ * tasks.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import type { Answer } from '../../../../contract/task.ts';
@@ -6,11 +9,6 @@ import { successAt } from './difficulty.ts';
 import { modelsOf, type Values } from './params.ts';
 import { presets } from './presets.ts';
 import type { AttemptsState, FinishedTask } from './state.ts';
-
-/**
- * A plot of each model's success probability against task difficulty, with a dot for each of the latest
- * tasks.
- */
 
 const SHOWN_TASKS = 60;
 const CURVE_POINTS = 100;

@@ -1,10 +1,8 @@
-/** The chain of visits that decided a run's time, and what that time was spent on. */
-import type { Run } from './simulate.ts';
-
 /**
  * The critical path of a run: the chain of visits that decided its time. A visit is one execution of a node,
  * with all its parallel copies. `splitTime` says what the time along this path was spent on.
  */
+import type { Run } from './simulate.ts';
 
 /** Seconds that sum to the time of a run. */
 export interface TimeParts {

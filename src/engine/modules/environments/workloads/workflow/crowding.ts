@@ -1,13 +1,11 @@
-/** What a shared server means for a workflow: when its calls take twice as long, and how far that can be trusted. */
-import type { Settings, Values } from './params.ts';
-import { copiesOf, type Plan } from './plan.ts';
-import { MAX_EXTRAPOLATION, serverOf } from './server.ts';
-import { simulateRun } from './simulate.ts';
-
 /**
  * Contention on a shared inference server: the width at which a workflow's calls take twice as long, and
  * warnings where the server's measured figures are extrapolated too far.
  */
+import type { Settings, Values } from './params.ts';
+import { copiesOf, type Plan } from './plan.ts';
+import { MAX_EXTRAPOLATION, serverOf } from './server.ts';
+import { simulateRun } from './simulate.ts';
 
 const SAMPLED_RUNS = 12;
 

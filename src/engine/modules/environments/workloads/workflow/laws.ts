@@ -1,12 +1,10 @@
-/** The linear laws that give a call its tokens and its time. */
-import type { Chance } from '../../../../contract/chance.ts';
-import type { Amount, Law } from '../../../../contract/workflow.ts';
-import { refuse } from './read.ts';
-
 /**
  * A law is the formula for a call's input tokens, output tokens or time: a base plus linear terms, with
  * optional noise. `planLaw` resolves the names in a written law, and `drawLaw` samples it.
  */
+import type { Chance } from '../../../../contract/chance.ts';
+import type { Amount, Law } from '../../../../contract/workflow.ts';
+import { refuse } from './read.ts';
 
 /** Below this coefficient of variation, a factor is taken as constant. */
 const MIN_VARIATION = 1e-6;

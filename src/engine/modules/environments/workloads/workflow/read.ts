@@ -1,4 +1,7 @@
-/** Checks the fields of a workflow. `plan.ts` checks how its nodes connect. */
+/**
+ * Checks the fields of a workflow in JSON against a schema built from small `Check` functions. `plan.ts`
+ * checks how its nodes connect.
+ */
 import { checkValue, isObject, type JsonObject, show } from '../../../../contract/values.ts';
 import {
   assumableFields,
@@ -11,11 +14,6 @@ import {
   START,
   type Workflow,
 } from '../../../../contract/workflow.ts';
-
-/**
- * Checks the fields of a workflow in JSON against a schema built from small `Check` functions. `plan.ts`
- * checks how its nodes connect.
- */
 
 const MAX_AMOUNT = 1e9;
 const MAX_VARIATION = 3;

@@ -1,4 +1,7 @@
-/** How the workers' time divides into computing, being slowed down and waiting. */
+/**
+ * How the workers' time divides into computing, being slowed down and waiting, and the metrics and scaling
+ * studies that are built on this division.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import type { Scaling } from '../../../../contract/scaling.ts';
@@ -7,11 +10,6 @@ import { percent } from '../../../../math/ratio.ts';
 import { federatedScaling } from '../shared/scaling.ts';
 import type { ServerValues } from './params.ts';
 import type { ParameterServerState } from './state.ts';
-
-/**
- * How the workers' time divides into computing, being slowed down and waiting, and the metrics and scaling
- * studies that are built on this division.
- */
 
 /** Counts a whole computation when it starts. */
 export function countComputeTime(
