@@ -1,3 +1,5 @@
+// The pictures of a deployment: a diagram of its services, their queues, and one request's path. Start
+// reading at `deploymentScenes`, which chooses among them.
 import type {
   Queue,
   QueueItem,
@@ -166,38 +168,52 @@ function waitingScene(deployment: Deployment, lengths: readonly Queue[]): Queues
  * calls can time out, and otherwise the diagram of services.
  */
 export function deploymentScenes(deployment: Deployment): Scene[] {
-  const { state, values } = deployment;
+  const { state, values, isMonolith, isPooled } = deployment;
   const queues = state.replicas.map((_, service) => summarizeQueue(deployment, service));
+  const graph = servicesScene(state, queues);
+  const lengths: QueuesScene = { kind: 'queues', label: 'Queues', serverLabel: 'worker', queues };
+  // With deploys or crashes, no scene is marked as main, so that the view shows the outcomes of requests.
+  if (values.deployEverySeconds > 0 || values.crashing > 0) return [graph, lengths];
+
+  const isSharing = values.discipline === 'sharing';
+  const { busy = 0, servers } = queues[0];
+  const workers = isMonolith && !isSharing && servers ? lockScene(deployment, busy, servers) : null;
+  const hasLock = workers !== null && values.lockShare + values.coherency > 0;
+  const hasTimeouts = values.timeoutSeconds > 0;
+  // Under a lock or processor sharing, the time since a job started does not tell how far it has come.
+  const canTrace = !hasLock && !isSharing;
+
+  const scenes: Scene[] = [];
+  if (hasLock)
+    scenes.push(
+      { ...graph, main: false, totals: undefined },
+      { ...workers, main: true, totals: LATENCY },
+      lengths,
+    );
+  else {
+    const diagram = canTrace && !hasTimeouts && !isPooled ? addReplicas(deployment, graph) : graph;
+    scenes.push({ ...diagram, main: !hasTimeouts, totals: LATENCY });
+    if (workers) scenes.push(workers);
+    scenes.push(hasTimeouts ? { ...lengths, caption: describeTimeout(deployment), main: true } : lengths);
+  }
+  if (hasTimeouts) scenes.push(waitingScene(deployment, queues));
+  if (canTrace) scenes.push(requestScene(deployment));
+  return scenes;
+}
+
+function servicesScene(state: DeploymentState, queues: readonly Queue[]): ServicesScene {
   const services = queues.map(({ name, length }, service) => ({
     name,
     agents: [...state.replicas[service]],
     queue: length,
   }));
-  const graph: ServicesScene = {
+  return {
     kind: 'services',
     label: 'Services',
     services: [{ name: 'Clients', agents: [] }, ...services],
     calls: callGraph(state),
   };
-  const lengths: QueuesScene = { kind: 'queues', label: 'Queues', serverLabel: 'worker', queues };
-  // With deploys or crashes, no scene is marked as main, so that the view shows the outcomes of requests.
-  if (values.deployEverySeconds > 0 || values.crashing > 0) return [graph, lengths];
-  const hasTimeouts = values.timeoutSeconds > 0;
-  const { busy = 0, servers } = queues[0];
-  const canLock = deployment.isMonolith && values.discipline !== 'sharing';
-  const workers = canLock && servers ? [lockScene(deployment, busy, servers)] : [];
-  const hasLock = workers.length > 0 && values.lockShare + values.coherency > 0;
-  // Under a lock or processor sharing, the time since a job started does not tell how far it has come.
-  const canTrace = !hasLock && values.discipline !== 'sharing';
-  const showsReplicas = canTrace && !hasTimeouts && !deployment.isPooled;
-  const showsBacklog = hasTimeouts && !hasLock;
-  const diagram = showsReplicas ? addReplicas(deployment, graph) : graph;
-  const caption = `a call that takes over ${values.timeoutSeconds} s ${values.retries > 0 ? 'may be sent again' : 'fails'}`;
-  return [
-    { ...diagram, main: !hasLock && !showsBacklog, totals: hasLock ? undefined : LATENCY },
-    ...workers.map((scene) => (hasLock ? { ...scene, main: true, totals: LATENCY } : scene)),
-    showsBacklog ? { ...lengths, caption, main: true } : lengths,
-    ...(hasTimeouts ? [waitingScene(deployment, queues)] : []),
-    ...(canTrace ? [requestScene(deployment)] : []),
-  ];
 }
+
+const describeTimeout = ({ values }: Deployment): string =>
+  `a call that takes over ${values.timeoutSeconds} s ${values.retries > 0 ? 'may be sent again' : 'fails'}`;

@@ -198,6 +198,7 @@ function startRound(team: Team<Values>, group: Group): void {
   const { host, values, run } = team;
   const { inTurn: hasOneWriter } = team.designValues;
   let roundSeconds = 0;
+  // For the broadcasts of the attempts that have started in this round.
   let reservedTokens = 0;
   // Without tests no step is known to need a retry, so all are revisited equally.
   if (values.spendsBudget && !values.hasTests && group.readyQueue.length === 0)
@@ -210,21 +211,9 @@ function startRound(team: Team<Values>, group: Group): void {
     if (!host.alive[agent]) continue;
     const step = leastStaffedStep(team, group);
     if (step < 0) break;
-    const tokens = attemptTokens(team, agent, step);
     const delay = hasOneWriter ? roundSeconds : 0;
     const seconds = delay + turnsToSeconds(team, agent, run.task.steps[step].work);
-    const canStart =
-      group.attemptsStarted[step] === 0
-        ? canAfford(team, group, tokens, seconds)
-        : canAffordExtra(
-            team,
-            group,
-            step,
-            tokens + broadcastTokens + reservedTokens,
-            seconds + turnsToSeconds(team, agent, values.messageTurns),
-            tokens,
-          );
-    if (!canStart) continue;
+    if (!canAffordAttempt(team, group, agent, step, seconds, broadcastTokens, reservedTokens)) continue;
     reservedTokens += broadcastTokens;
     roundSeconds = Math.max(roundSeconds, delay + startAttempt(team, group, agent, step));
     run.startsAt[agent] += delay;
@@ -237,6 +226,26 @@ function startRound(team: Team<Values>, group: Group): void {
   );
   for (const step of failed) acceptStep(team, group, step);
   if (failed.length > 0) startRound(team, group);
+}
+
+/**
+ * A first attempt need only fit by itself. A further one must also leave room to broadcast the round's
+ * results.
+ */
+function canAffordAttempt(
+  team: Team,
+  group: Group,
+  agent: number,
+  step: number,
+  seconds: number,
+  broadcastTokens: number,
+  reservedTokens: number,
+): boolean {
+  const tokens = attemptTokens(team, agent, step);
+  if (group.attemptsStarted[step] === 0) return canAfford(team, group, tokens, seconds);
+  const totalTokens = tokens + broadcastTokens + reservedTokens;
+  const totalSeconds = seconds + turnsToSeconds(team, agent, team.values.messageTurns);
+  return canAffordExtra(team, group, step, totalTokens, totalSeconds, tokens);
 }
 
 /**
@@ -254,7 +263,8 @@ function leastStaffedStep({ values }: Team, group: Group): number {
   let best = -1;
   for (const step of readyQueue) {
     if (started[step] >= values.maxAttempts) continue;
-    if (best < 0 || (running[step] - running[best] || started[step] - started[best]) < 0) best = step;
+    if (best < 0 || running[step] < running[best]) best = step;
+    else if (running[step] === running[best] && started[step] < started[best]) best = step;
   }
   return best;
 }

@@ -8,6 +8,9 @@ import { OPEN, RIGHT } from '../../../../contract/work.ts';
 import type { Team } from './state.ts';
 import type { Trail } from './trail.ts';
 
+/** `attemptsBefore` is the number of attempts in the trail when the review ended. */
+type Review = Trail['reviews'][number];
+
 const createCause = (
   kind: CauseKind,
   step: number,
@@ -64,59 +67,94 @@ function traceChecks({ attempts, reviews }: Trail, originIndex: number): Cause[]
   const previous = reviews.findLast((one) => one.step === origin.step && one.attemptsBefore <= originIndex);
   if (previous?.isRejected && previous.result === RIGHT) {
     const source = findAuthor(origin.step, RIGHT, previous.attemptsBefore);
-    const reviewer = { ...previous, agent: previous.isByTests ? -1 : previous.agent };
-    causes.push(createCause('falseAlarm', origin.step, reviewer, source));
+    causes.push(createCause('falseAlarm', origin.step, toReviewEvent(previous), source));
   }
   if (origin.hasPassedTests !== null) {
     const kind = origin.hasPassedTests ? 'testsMissed' : 'testsRejected';
     causes.push(createCause(kind, origin.step, { agent: -1, from: origin.to, to: origin.to }, origin.agent));
   }
   for (const review of reviews) {
-    const { step, result, attemptsBefore, isRejected, isByTests } = review;
+    const { step, result, attemptsBefore } = review;
     if (result !== origin.result || attemptsBefore <= originIndex) continue;
-    const source = findAuthor(step, result, attemptsBefore);
-    if (isByTests)
-      causes.push(
-        createCause(isRejected ? 'testsRejected' : 'testsMissed', step, { ...review, agent: -1 }, source),
-      );
-    else causes.push(createCause(isRejected ? 'reviewRejected' : 'reviewMissed', step, review, source));
+    causes.push(
+      createCause(
+        classifyVerdict(review),
+        step,
+        toReviewEvent(review),
+        findAuthor(step, result, attemptsBefore),
+      ),
+    );
   }
   return causes;
 }
 
-function traceError(team: Team, trail: Trail, step: number, error: number, code: number): Cause[] {
-  const { attempts } = trail;
-  const originIndex = findOrigin(trail, error);
-  if (originIndex < 0) return [];
+function classifyVerdict({ isByTests, isRejected }: Review): CauseKind {
+  if (isByTests) return isRejected ? 'testsRejected' : 'testsMissed';
+  return isRejected ? 'reviewRejected' : 'reviewMissed';
+}
+
+/** A review by tests is not attributed to the agent that ran them. */
+const toReviewEvent = ({ agent, from, to, isByTests }: Review): ReplayEvent => ({
+  agent: isByTests ? -1 : agent,
+  from,
+  to,
+});
+
+/** The later attempts that ended in the same error, once for each agent and step. */
+function traceSpread(team: Team, { attempts }: Trail, originIndex: number): Cause[] {
   const origin = attempts[originIndex];
-  const causes = [createCause(origin.cause, origin.step, origin, origin.source)];
-  const carriers = [origin];
+  const causes: Cause[] = [];
+  const wrongAttempts = [origin];
   const seen = new Set([`${origin.agent} ${origin.step}`]);
   for (const attempt of attempts.slice(originIndex + 1)) {
-    const key = `${attempt.agent} ${attempt.step}`;
-    if (attempt.result !== error || seen.has(key)) continue;
+    const { agent, step, result, cause } = attempt;
+    const key = `${agent} ${step}`;
+    if (result !== origin.result || seen.has(key)) continue;
     seen.add(key);
-    if (attempt.cause === 'passedOn')
-      causes.push(createCause('passedOn', attempt.step, attempt, findInputAuthor(team, carriers, attempt)));
-    else if (attempt.cause === 'copied')
-      causes.push(createCause('copied', attempt.step, attempt, attempt.source));
-    else causes.push(createCause('sameError', attempt.step, attempt));
-    carriers.push(attempt);
+    if (cause === 'passedOn')
+      causes.push(createCause(cause, step, attempt, findInputAuthor(team, wrongAttempts, attempt)));
+    else if (cause === 'copied') causes.push(createCause(cause, step, attempt, attempt.source));
+    else causes.push(createCause('sameError', step, attempt));
+    wrongAttempts.push(attempt);
   }
-  const checks = traceChecks(trail, originIndex);
+  return causes;
+}
+
+/** Each agent's first correct attempt at a step that was nevertheless submitted wrong. */
+function findUnusedAttempts(
+  { attempts, reviews }: Trail,
+  step: number,
+  originIndex: number,
+): ReplayAttempt[] {
   // A review that rejects a step discards its earlier results, so they were not outvoted.
-  const discarded = trail.reviews.findLast(
+  const rejection = reviews.findLast(
     (review) => review.step === step && review.isRejected && review.attemptsBefore <= originIndex,
   );
   const correct = attempts
-    .slice(discarded?.attemptsBefore ?? 0)
+    .slice(rejection?.attemptsBefore ?? 0)
     .filter((attempt) => attempt.step === step && attempt.result === RIGHT && attempt.cause !== 'copied');
-  const unused = firstPerAgent(correct).map((attempt) =>
-    createCause(code === CONTAMINATED ? 'spoiled' : 'outvoted', step, attempt),
-  );
-  return [...causes, ...checks, ...unused];
+  return firstPerAgent(correct);
 }
 
+/**
+ * Where a submitted error was made, how it spread, which checks saw it, and which correct results lost to it.
+ */
+function traceError(team: Team, trail: Trail, step: number, error: number, code: number): Cause[] {
+  const originIndex = findOrigin(trail, error);
+  if (originIndex < 0) return [];
+  const origin = trail.attempts[originIndex];
+  const unusedKind = code === CONTAMINATED ? 'spoiled' : 'outvoted';
+  return [
+    createCause(origin.cause, origin.step, origin, origin.source),
+    ...traceSpread(team, trail, originIndex),
+    ...traceChecks(trail, originIndex),
+    ...findUnusedAttempts(trail, step, originIndex).map((attempt) => createCause(unusedKind, step, attempt)),
+  ];
+}
+
+/**
+ * The limit that left a step without a result or, if it was a crash, the agent whose crash most likely did.
+ */
 function traceUnfinished({ host, run }: Team, trail: Trail, step: number, limit: CauseKind): Cause[] {
   const now = { agent: -1, from: host.now, to: host.now };
   if (limit !== 'crash') return [createCause(limit, step, now)];

@@ -90,7 +90,12 @@ function countWishes(hotstuff: HotStuff, agent: number): void {
   if (echoView > replica.wishes[agent] && echoView > replica.view) sendWish(hotstuff, agent, echoView);
 }
 
-export function enterView(hotstuff: HotStuff, agent: number, view: number, notifyLeader = true): void {
+export function enterView(
+  hotstuff: HotStuff,
+  agent: number,
+  view: number,
+  { notifyLeader } = { notifyLeader: true },
+): void {
   const { state, host } = hotstuff;
   const replica = state.replicas[agent];
   replica.view = view;

@@ -38,7 +38,8 @@ export function stopViewTimer({ state, host }: HotStuff, agent: number): void {
 /** A QC proves that a quorum reached its view and, in the chained protocol, that the view is over. */
 export function advanceViewTo(hotstuff: HotStuff, agent: number, qc: QuorumCertificate): void {
   const view = hotstuff.chained ? qc.view + 1 : qc.view;
-  if (view > hotstuff.state.replicas[agent].view) hotstuff.callbacks.enterView(hotstuff, agent, view, false);
+  if (view > hotstuff.state.replicas[agent].view)
+    hotstuff.callbacks.enterView(hotstuff, agent, view, { notifyLeader: false });
 }
 
 /** Keeps the latest unicast and the latest multicast for retransmission. */

@@ -24,7 +24,7 @@ export interface HotStuff {
 
 /** Lets lower-level files call back into the pacemaker and the vote handler without an import cycle. */
 export interface Callbacks {
-  enterView(hotstuff: HotStuff, agent: number, view: number, notifyLeader?: boolean): void;
+  enterView(hotstuff: HotStuff, agent: number, view: number, options?: { notifyLeader: boolean }): void;
   handleVote(hotstuff: HotStuff, agent: number, from: number, vote: Vote): void;
 }
 

@@ -1,3 +1,6 @@
+// Proposing and voting in Basic and Chained HotStuff. A quorum of votes on a block forms a quorum certificate
+// (QC). A block's `justify` is the QC that it carries, and `highQC` is the latest that a replica knows.
+
 import { isMalicious } from '../shared/adversary.ts';
 import { addAgent, createAgentSet } from '../shared/agentSet.ts';
 import { createBatch, type Request } from '../shared/requests.ts';
@@ -50,7 +53,8 @@ export function tryPropose(hotstuff: HotStuff, agent: number): void {
   const hasNewViewQuorum = replica.newViews.some(
     (candidate) => candidate.view === view && candidate.count >= quorum,
   );
-  if (!hasNewViewQuorum && !(chained && highQC.view === view - 1)) return;
+  const hasPreviousQC = chained && highQC.view === view - 1;
+  if (!hasNewViewQuorum && !hasPreviousQC) return;
   const parent = replica.blocks.get(highQC.block);
   const keysOnBranch = parent && requestKeysOnBranch(replica, parent.id);
   if (parent === undefined || !keysOnBranch) {
@@ -62,7 +66,8 @@ export function tryPropose(hotstuff: HotStuff, agent: number): void {
     if (requests.length === values.batch) break;
     if (!keysOnBranch.has(key)) requests.push(request);
   }
-  if (requests.length === 0 && (!chained || keysOnBranch.size === 0)) return;
+  const needsSuccessor = chained && keysOnBranch.size > 0;
+  if (requests.length === 0 && !needsSuccessor) return;
   hotstuff.host.log?.followed(agent, RULES.propose);
   replica.lastProposedView = view;
   const block = createLeaf(parent, view, createBatch(requests), highQC);
@@ -81,7 +86,8 @@ export function handleProposal(hotstuff: HotStuff, agent: number, from: number, 
   storeBlock(hotstuff, agent, block);
   updateHighQC(hotstuff, agent, from, justify);
   if (view > replica.view && justify.view === view - 1)
-    hotstuff.callbacks.enterView(hotstuff, agent, view, false);
+    hotstuff.callbacks.enterView(hotstuff, agent, view, { notifyLeader: false });
+  // The vote must wait until the replica is in the block's view and has its parent.
   if (view !== replica.view || !replica.blocks.has(block.parent)) {
     if (view >= replica.view) replica.deferredProposal = block;
     if (!replica.blocks.has(block.parent)) requestBlock(hotstuff, agent, from, block.parent);
@@ -92,7 +98,7 @@ export function handleProposal(hotstuff: HotStuff, agent: number, from: number, 
   if (!isSafe || !rules.mayVote(replica, messages.PREPARE_PHASE, view)) return;
   host.log?.followed(agent, RULES.vote);
   sendVote(hotstuff, agent, messages.PREPARE_PHASE, block.id, view);
-  if (chained) hotstuff.callbacks.enterView(hotstuff, agent, view + 1, false);
+  if (chained) hotstuff.callbacks.enterView(hotstuff, agent, view + 1, { notifyLeader: false });
 }
 
 /** Signs a vote and sends it to the leader of this view or, in the chained protocol, of the next view. */
@@ -144,7 +150,8 @@ export function handleVote(
   checkQC(hotstuff, agent, qc);
   if (chained) {
     if (qc.view > replica.highQC.view) replica.highQC = qc;
-    if (view + 1 > replica.view) hotstuff.callbacks.enterView(hotstuff, agent, view + 1, false);
+    if (view + 1 > replica.view)
+      hotstuff.callbacks.enterView(hotstuff, agent, view + 1, { notifyLeader: false });
     else tryPropose(hotstuff, agent);
     return;
   }

@@ -158,33 +158,34 @@ function majorityValue(state: State, n: number, m: number, agent: number, path: 
   return 2 * attackVotes > votes ? ATTACK : RETREAT;
 }
 
-/**
- * Decides at every general and checks interactive consistency. IC1: all loyal lieutenants obey the same
- * order. IC2: they obey a loyal commander's order.
- */
 function decideAll(state: State, host: Host, values: Values): void {
   const { n } = host;
   const m = recursionDepth(n, values);
   const order = values.order === 'attack' ? ATTACK : RETREAT;
-
-  let firstLoyal = -1;
   state.done = true;
-  for (let agent = 0; agent < n; agent++) {
+  if (host.alive[0]) state.decided[0] = order;
+  for (let agent = 1; agent < n; agent++) {
     if (!host.alive[agent]) continue;
-    if (agent > 0) host.log?.followed(agent, RULES.decide);
-    state.decided[agent] = agent === 0 ? order : majorityValue(state, n, m, agent, COMMANDER_PATH);
-    if (agent === 0 || host.byzantine[agent] !== HONEST) continue;
-    const decided = state.decided[agent];
-    if (host.byzantine[0] === HONEST && host.alive[0] && decided !== order)
-      state.violation ??= {
-        invariant: 'IC2',
-        text: `the loyal commander orders ${ORDER_NAMES[order]}, but agent ${agent} decides to ${ORDER_NAMES[decided]}.`,
-      };
-    if (firstLoyal >= 0 && decided !== state.decided[firstLoyal])
-      state.violation ??= {
-        invariant: 'IC1',
-        text: `agent ${agent} decides to ${ORDER_NAMES[decided]}, but agent ${firstLoyal} decides the opposite.`,
-      };
-    if (firstLoyal < 0) firstLoyal = agent;
+    host.log?.followed(agent, RULES.decide);
+    state.decided[agent] = majorityValue(state, n, m, agent, COMMANDER_PATH);
   }
+  state.violation ??= findViolation(state, host, order);
+}
+
+/**
+ * Checks interactive consistency. IC1: all loyal lieutenants obey the same order. IC2: they obey a loyal
+ * commander's.
+ */
+function findViolation({ decided }: State, { alive, byzantine }: Host, order: number): State['violation'] {
+  const isLoyal = (agent: number): boolean => alive[agent] === 1 && byzantine[agent] === HONEST;
+  const lieutenants = [...alive.keys()].filter((agent) => agent > 0 && isLoyal(agent));
+  const [first] = lieutenants;
+  for (const agent of lieutenants) {
+    const decision = `agent ${agent} decides to ${ORDER_NAMES[decided[agent]]}`;
+    if (isLoyal(0) && decided[agent] !== order)
+      return { invariant: 'IC2', text: `the loyal commander orders ${ORDER_NAMES[order]}, but ${decision}.` };
+    if (decided[agent] !== decided[first])
+      return { invariant: 'IC1', text: `${decision}, but agent ${first} decides the opposite.` };
+  }
+  return null;
 }

@@ -103,6 +103,12 @@ function countPrepare({ rules }: Pbft, tally: VoteTally, from: number): void {
   tally.prepareCount += 1;
 }
 
+function countCommit({ rules }: Pbft, tally: VoteTally, from: number): void {
+  if (!rules.isNewVote(tally.commits, from)) return;
+  addAgent(tally.commits, from);
+  tally.commitCount += 1;
+}
+
 /** Counts a PREPARE or COMMIT message. */
 export function handleVote(
   pbft: Pbft,
@@ -111,8 +117,7 @@ export function handleVote(
   kind: number,
   { view, sequence, digest }: Vote,
 ): void {
-  const { state, rules } = pbft;
-  const replica = state.replicas[agent];
+  const replica = pbft.state.replicas[agent];
   if (view < replica.view || sequence <= replica.stableCheckpoint.sequence) return;
   const entry = getLogEntry(pbft, agent, sequence);
   if (entry === null) {
@@ -122,10 +127,7 @@ export function handleVote(
   const tally = getTally(pbft, entry, view, digest);
   if (isMalicious(pbft.host, agent)) voteBlindly(pbft, agent, view, sequence, digest, tally);
   if (kind === PREPARE) countPrepare(pbft, tally, from);
-  else if (rules.isNewVote(tally.commits, from)) {
-    addAgent(tally.commits, from);
-    tally.commitCount += 1;
-  }
+  else countCommit(pbft, tally, from);
   if (entry.batch === null) startStatusTimer(pbft, agent);
   else if (replica.active && view === replica.view) checkQuorums(pbft, agent, entry, tally);
 }
@@ -156,10 +158,7 @@ function checkQuorums(pbft: Pbft, agent: number, entry: LogEntry, tally: VoteTal
     sign(state.signatures, n, sequence, commitStatement(view, batch.digest), agent);
     if (!isMalicious(pbft.host, agent))
       multicast(pbft, agent, COMMIT, Object.freeze({ view, sequence, digest: batch.digest }), VOTE_BYTES);
-    if (rules.isNewVote(tally.commits, agent)) {
-      addAgent(tally.commits, agent);
-      tally.commitCount += 1;
-    }
+    countCommit(pbft, tally, agent);
   }
   if (entry.commitCertificate !== null || !rules.isCommitted(entry, tally, quorum)) return;
   pbft.host.log?.followed(agent, RULES.committed);

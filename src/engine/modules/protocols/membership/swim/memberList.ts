@@ -1,3 +1,6 @@
+// Each member's list of the others: how updates change it, and how a suspicion ends in a refutation or a
+// death.
+
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import { announceAlive, enqueueUpdate } from './dissemination.ts';
 import { RULES } from './explanation.ts';
@@ -28,11 +31,7 @@ export function applyUpdate(
 ): void {
   const { member, status, incarnation } = update;
   if (member === agent) {
-    const ownIncarnation = state.incarnation[agent * host.n + agent];
-    if (status === ALIVE) return;
-    if (incarnation >= ownIncarnation) refute(state, host, values, agent, incarnation);
-    // The sender has missed an earlier refutation, so repeat it on the next message.
-    else announceAlive(state, host, agent);
+    answerUpdateAboutSelf(state, host, values, agent, update);
     return;
   }
   const index = agent * host.n + member;
@@ -44,15 +43,26 @@ export function applyUpdate(
     setStatus(state, host, agent, member, ALIVE, incarnation);
     enqueueUpdate(state, agent, update);
   } else if (status === SUSPECT) {
-    if (localStatus === SUSPECT && incarnation === localIncarnation)
-      confirmSuspicion(state, host, values, agent, update);
-    else if (
-      (localStatus === ALIVE && incarnation >= localIncarnation) ||
-      (localStatus === SUSPECT && incarnation > localIncarnation)
-    )
-      startSuspicion(state, host, values, agent, update);
+    if (localStatus === DEAD || incarnation < localIncarnation) return;
+    const isAlreadySuspected = localStatus === SUSPECT && incarnation === localIncarnation;
+    if (isAlreadySuspected) confirmSuspicion(state, host, values, agent, update);
+    else startSuspicion(state, host, values, agent, update);
   } else if (localStatus !== DEAD && incarnation >= localIncarnation) markDead(state, host, agent, update);
   if (state.status[index] !== localStatus) host.log?.followed(agent, RULES.adopt);
+}
+
+function answerUpdateAboutSelf(
+  state: SwimState,
+  host: Host,
+  values: Values,
+  agent: number,
+  { status, incarnation }: MemberUpdate,
+): void {
+  if (status === ALIVE) return;
+  const ownIncarnation = state.incarnation[agent * host.n + agent];
+  if (incarnation >= ownIncarnation) refute(state, host, values, agent, incarnation);
+  // The sender has missed an earlier refutation, so repeat it on the next message.
+  else announceAlive(state, host, agent);
 }
 
 /**

@@ -9,6 +9,7 @@
 // writes from a shared history, and their bytes are not counted.
 
 import { perAgent } from '../../../../contract/channel.ts';
+import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { createHistory } from '../../shared/replicatedLog/history.ts';
 import { type ClientRequest, createRequest, wasApplied } from '../../shared/replicatedLog/sessions.ts';
@@ -17,7 +18,7 @@ import { timeOutAction } from '../../shared/timeOutAction.ts';
 import { primaryBackupDemo } from '../demos.ts';
 import { glyphs, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
-import { params } from './params.ts';
+import { params, type Values } from './params.ts';
 import {
   acknowledgeWrites,
   applyWrites,
@@ -157,26 +158,15 @@ export const primaryBackup = defineProtocol<typeof params, State>({
   },
 
   receive(state, host, values, to, from, kind, value, payload) {
-    if (kind === REQUEST) {
-      handleRequest(state, host, values, to, payload as ClientRequest);
-      return;
-    }
-    const replica = state.replicas[to];
-    const { view, lastAcknowledged } = payload as PrimaryStatus;
-    if (kind === ACK) {
-      if (replica.primary === null || view !== replica.view) return;
-      replica.primary.lastAckAt[from] = host.now;
-      replica.primary.storedBy[from] = Math.max(replica.primary.storedBy[from], value);
-      acknowledgeWrites(state, host, values, to);
-    } else if (view >= replica.view) {
-      // An update includes all earlier writes, and a new primary's state replaces the backup's.
-      if (view > replica.view || value > replica.lastStored) replica.lastStored = value;
-      Object.assign(replica, { view, isCatchingUp: false, primary: null });
-      resetFailoverTimer(state, host, values, to);
-      applyWrites(state, host, to, lastAcknowledged);
+    if (kind === REQUEST) handleRequest(state, host, values, to, payload as ClientRequest);
+    else if (kind === ACK) handleAck(state, host, values, to, from, value, payload as PrimaryStatus);
+    else {
+      const status = payload as PrimaryStatus;
+      if (status.view < state.replicas[to].view) return;
+      followPrimary(state, host, values, to, value, status);
       if (kind === REPLY) return;
       host.log?.followed(to, RULES.store);
-      host.route(to, from, ACK, replica.lastStored, payload, HEADER_BYTES);
+      host.route(to, from, ACK, state.replicas[to].lastStored, status, HEADER_BYTES);
     }
   },
 
@@ -193,3 +183,39 @@ export const primaryBackup = defineProtocol<typeof params, State>({
     resetFailoverTimer(state, host, values, agent);
   },
 });
+
+/** The primary learns that a backup has stored all writes up to `lastStored`. */
+function handleAck(
+  state: State,
+  host: Host,
+  values: Values,
+  agent: number,
+  backup: number,
+  lastStored: number,
+  { view }: PrimaryStatus,
+): void {
+  const { primary, view: ownView } = state.replicas[agent];
+  if (primary === null || view !== ownView) return;
+  primary.lastAckAt[backup] = host.now;
+  primary.storedBy[backup] = Math.max(primary.storedBy[backup], lastStored);
+  acknowledgeWrites(state, host, values, agent);
+}
+
+/** A replica hears from the primary of its own or a later view, whose last write is `lastWrite`. */
+function followPrimary(
+  state: State,
+  host: Host,
+  values: Values,
+  agent: number,
+  lastWrite: number,
+  { view, lastAcknowledged }: PrimaryStatus,
+): void {
+  const replica = state.replicas[agent];
+  // An update includes all earlier writes, and a new primary's state replaces the backup's.
+  if (view > replica.view || lastWrite > replica.lastStored) replica.lastStored = lastWrite;
+  replica.view = view;
+  replica.isCatchingUp = false;
+  replica.primary = null;
+  resetFailoverTimer(state, host, values, agent);
+  applyWrites(state, host, agent, lastAcknowledged);
+}
