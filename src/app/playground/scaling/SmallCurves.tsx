@@ -21,7 +21,9 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   // A run that is not on the stage has no line beside it.
   const curves = document.view.main === 'stage' ? all.filter(({ variant }) => variant.index === 0) : all;
   const charts = smallCurveCharts({ state, setup, curves, hasStage, snapshot }).slice(0, limit);
-  const dotMeaning = hasStage ? 'the runs on the stage so far' : 'the present setting';
+  const dotMeaning = hasStage
+    ? 'the runs on the stage so far, with 95% intervals for success'
+    : 'the present setting';
 
   return charts.map((chart, position) => (
     <div key={chart.y.label} className="playground-tile" aria-busy={isMeasuring} data-outdated={isStale}>

@@ -26,7 +26,7 @@ interface RunFiguresProps {
 
 /** One run's figures over all its tasks. The bar of its score replays a failed task. */
 export function RunFigures({ name, figures, onReplayFailure }: RunFiguresProps): ReactNode {
-  return figures.map(({ value, noun, margin, help, isStale, parts, failures }, index) => {
+  return figures.map(({ value, noun, margin, isTied, help, isStale, parts, failures }, index) => {
     const bar = (
       <span className="stage-bar">
         {parts.map((part, i) => {
@@ -48,6 +48,7 @@ export function RunFigures({ name, figures, onReplayFailure }: RunFiguresProps):
       <div key={index} className="stage-figure" data-stale={isStale}>
         <p title={margin ? `${help} The 95% interval is ${margin}.` : help}>
           <strong>{value}</strong> {noun}
+          {isTied && margin && <span className="stage-margin"> {margin}</span>}
         </p>
         {parts.some(({ kind }) => kind === 'wrong' || kind === 'missing') ? (
           <button

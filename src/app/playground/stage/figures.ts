@@ -2,8 +2,9 @@
  * A run's score and cost on the stage, which is the animated picture of a team, each with the parts that its bar
  * shows.
  */
-import { sort, sum } from 'd3';
+import { range, sort, sum } from 'd3';
 import { formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
+import type { Figure } from '../result/store/figure.ts';
 import type { Snapshot } from '../result/store/snapshot.ts';
 
 /** A relay's score: the share of items that arrive intact. Its bar has no causes of failure. */
@@ -56,6 +57,8 @@ export interface StageFigure {
   noun: string;
   /** "± 3 points", for a percentage whose 95% interval is known. */
   margin?: string;
+  /** It differs from another run's by no more than chance, so its margin is written out. */
+  isTied: boolean;
   help: string;
   isStale: boolean;
   parts: BarPart[];
@@ -111,6 +114,9 @@ function nounOf(id: string, label: string, short: string): string {
   return id === TOKENS ? 'tokens a task' : 'a task';
 }
 
+const areTied = (a: Figure, b: Figure): boolean =>
+  Math.abs(a.value - b.value) <= Math.hypot(a.margin, b.margin);
+
 /** The text and bar of the metric `id` in one run. Bars of amounts share one scale across the first `runs` runs. */
 export function readFigure(
   snapshot: Snapshot,
@@ -121,17 +127,20 @@ export function readFigure(
   const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
   if (!metric) return undefined;
   const { unit, label, short = label, help, better } = metric;
-  const { value, margin, isStale } = snapshot.read(run, id);
+  const figure = snapshot.read(run, id);
+  const { value, margin, isStale } = figure;
+  const others = range(runs)
+    .filter((other) => other !== run)
+    .map((other) => snapshot.read(other, id));
   const read = (other: string): number => snapshot.read(run, other).value;
-  const largest = Math.max(
-    ...Array.from({ length: runs }, (_, other) => snapshot.read(other, id).value || 0),
-  );
+  const largest = Math.max(...[figure, ...others].map((one) => one.value || 0));
   const parts = unit === '%' ? splitPercentage(read, id, better === 'more') : splitAmount(read, id, largest);
   const points = Math.max(1, Math.round(margin));
   return {
     value: formatValue(id, value, unit),
     noun: nounOf(id, label, short),
     margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
+    isTied: others.some((other) => areTied(figure, other)),
     help,
     isStale,
     failures: describeFailures(read, id),

@@ -27,8 +27,8 @@ import { type StageSource, useTallies } from './useTallies.ts';
 import './stage.css';
 
 const EXPORT_WIDTH = 960;
-/** From these heights, a row's figures have room for larger type, and for both bars with captions. */
-const [MEDIUM_ROW, TALL_ROW] = [78, 132];
+/** From these heights, a row's figures have room for larger type and a bar of cost, and for captions. */
+const [MEDIUM_ROW, TALL_ROW] = [88, 132];
 
 export interface StageRun {
   name: string;

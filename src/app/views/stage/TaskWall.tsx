@@ -1,18 +1,17 @@
 import { type CSSProperties, memo, type ReactNode } from 'react';
-import type { Wall, WallBand } from './draw/wall.ts';
+import type { Wall, WallBand, WallBar } from './draw/wall.ts';
 import './wall.css';
 
 /** More handoffs leave no room for a name at each. */
 const MAX_NAMED_HANDOFFS = 5;
 
-function Band({ heading, rows, groups, handoffs = [] }: WallBand): ReactNode {
+function Band({ rows, groups, handoffs = [] }: WallBand): ReactNode {
   const style = {
     '--rows': rows,
     gridTemplateColumns: groups.map(({ columns }) => `minmax(0, ${columns.length}fr)`).join(' '),
   } as CSSProperties;
   return (
     <div className="wall-band" data-has-handoffs={handoffs.length > 0}>
-      {heading && <p className="wall-heading">{heading}</p>}
       <div className="wall-groups" style={style}>
         {groups.map(({ label, tone, isFaint, columns }) => (
           <div key={label} className="wall-group" data-tone={tone} data-is-slim={columns.length < 3}>
@@ -45,11 +44,23 @@ function Band({ heading, rows, groups, handoffs = [] }: WallBand): ReactNode {
   );
 }
 
+function Bar({ value, label, tone, share }: WallBar): ReactNode {
+  return (
+    <div className="wall-bar" data-tone={tone}>
+      <p>
+        <strong>{value}</strong> {label}
+      </p>
+      <span style={{ width: `${100 * share}%` }} />
+    </div>
+  );
+}
+
 /** What happened over many tasks, whichever one is on stage. */
 export const TaskWall = memo(function TaskWall({
   title,
   subtitle,
-  bands,
+  band,
+  bars,
   isStale,
 }: Wall & { isStale: boolean }): ReactNode {
   return (
@@ -57,8 +68,9 @@ export const TaskWall = memo(function TaskWall({
       <p className="wall-title">
         <b>{title}</b> <small>{subtitle}</small>
       </p>
-      {bands.map((band, i) => (
-        <Band key={i} {...band} />
+      {band && <Band {...band} />}
+      {bars?.map((bar, i) => (
+        <Bar key={i} {...bar} />
       ))}
     </section>
   );

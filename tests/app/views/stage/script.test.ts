@@ -153,6 +153,19 @@ it('a debate rings exactly the agents that switched', () => {
     );
 });
 
+it('rows have equal trays, and the areas of discs are in the ratio of their prices', () => {
+  const replays = [attempts('vote', 10), attempts('cascade', 3)].map(
+    (scenario) => runTasks(scenario).replays[0],
+  );
+  const { rows } = planStage([10, 3], replays, { ...WIDE, height: 230 });
+  const [vote, cascade] = rows.map(({ script }) => script as Script);
+  expect(vote.trays[0].cellSize).toBe(cascade.trays[0].cellSize);
+  const [cheap, , strong] = cascade.discs.map(({ radius }) => radius);
+  const { cheapPrice = NaN, strongPrice = NaN } = replays[1].models ?? {};
+  expect(vote.discs[0].radius).toBeCloseTo(cheap);
+  expect((strong / cheap) ** 2).toBeCloseTo(strongPrice / cheapPrice);
+});
+
 it('a crowd has exact counts, and dots in proportion', () => {
   for (const replay of runTasks(attempts('vote', 300)).replays.slice(0, 3)) {
     const { script, plan, lastWords } = stage(replay);

@@ -1,6 +1,6 @@
 import { sum } from 'd3';
 import { expect, it } from 'vitest';
-import { buildWall, type Wall, type WallRow } from '../../../../src/app/views/stage/draw/wall.ts';
+import { buildWall, type WallBand, type WallRow } from '../../../../src/app/views/stage/draw/wall.ts';
 import type { Scenario } from '../../../../src/engine/contract/scenario.ts';
 import { tallyTask } from '../../../../src/worker/session/tally.ts';
 import { drive } from '../../session/helpers.ts';
@@ -23,7 +23,7 @@ function tallyRow(scenario: Scenario): WallRow {
   return { name: 'Run', replay: replays[TASKS - 1], tasks: replays.map(tallyTask) };
 }
 
-const bandOf = (row: WallRow) => (buildWall([row]) as Wall).bands[0];
+const bandOf = (row: WallRow) => buildWall([row])?.band as WallBand;
 const countSolved = ({ tasks }: WallRow): number => tasks.filter(({ isSolved }) => isSolved).length;
 
 it.each([5, 40])(
@@ -55,16 +55,13 @@ it('a perfect checker alone solves the tasks on which a vote passes a right answ
   ]);
 });
 
-it('a debate’s two piles differ by what it gained over a vote on its first answers', () => {
+it('a debate’s two bars differ by what it gained over a vote on its first answers', () => {
   const row = tallyRow(attempts('debate', 3));
-  const { groups } = bandOf(row);
-  const [won, lost] = groups.map(({ label }) => Number.parseInt(label, 10));
+  const bars = buildWall([row])?.bars ?? [];
+  const [won, lost] = bars.map(({ value }) => Number(value));
   expect(Math.min(won, lost)).toBeGreaterThan(0);
   expect(won - lost).toBe(countSolved(row) - row.tasks.filter(({ winsVote }) => winsVote).length);
-  expect(groups.map(({ columns }) => columns.flat().filter(({ state }) => state !== 'none').length)).toEqual([
-    won,
-    lost,
-  ]);
+  expect(bars[0].share / bars[1].share).toBeCloseTo(won / lost);
 });
 
 it('a task that is lost at a handoff goes wrong right after one', () => {
@@ -84,15 +81,18 @@ it('parts go to experts only in a team that has them', () => {
     const population = { id: 'specialists', kinds: 4, generalists };
     return tallyRow(team('centralized', 9, { population, architecture: { giving: 'skill' } }));
   });
-  expect(buildWall(rows)?.bands.map(({ heading }) => heading?.includes('non-experts'))).toEqual([
-    false,
-    true,
-  ]);
+  expect(buildWall(rows)?.bars?.map(({ label }) => label.includes('non-experts'))).toEqual([false, true]);
 });
 
 it('a lone agent and a team of equals have no wall', () => {
   expect(buildWall([tallyRow(attempts('vote', 1))])).toBeUndefined();
   expect(buildWall([tallyRow(team('centralized', 4))])).toBeUndefined();
+});
+
+it('three rows leave no room for a wall', () => {
+  const row = tallyRow(attempts('vote', 3));
+  expect(buildWall([row, row])).toBeDefined();
+  expect(buildWall([row, row, row])).toBeUndefined();
 });
 
 it('tasks are listed from a change up to the one on stage', () => {

@@ -54,6 +54,8 @@ interface Plotted extends Quantity {
   isLowerBetter: boolean;
   /** Whether another mark is too close to the current run's dot for its value to be written. */
   isCrowded: boolean;
+  /** Half of the 95% interval of a run's live value, where the axis is magnified enough to need it. */
+  marginOfRun?(run: number): number;
 }
 
 /** The x-axis that the charts share. `x` is `swept` itself, unless the user plots against a cost. */
@@ -146,6 +148,7 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
   return {
     ...common,
     axis: { label, unit, log: false, ...fitPercentages(shown) },
+    marginOfRun: (run) => (metric ? (inputs.snapshot?.read(run, metric).margin ?? NaN) : NaN),
     isCrowded: others.some((other) => Math.abs(other - current) < CROWDED_POINTS),
   };
 }
@@ -192,6 +195,7 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     series: [...lines, ...dots],
     markers: marksSetting ? [{ x: setting, label: subjectOf(setup).formatSize(setting) }] : [],
     references: y.references,
+    intervalInLegend: false,
     labels: lines.length > 1 ? 'ends' : 'none',
   };
 }
@@ -204,13 +208,19 @@ function largestShownCost(curves: readonly SimulatedCurve[], cost: Quantity): nu
   return max([...firstLine, ...shortestEnds, ...dots]) ?? Infinity;
 }
 
-type Dot = Pick<ChartSeries, 'x' | 'y' | 'valueLabel'>;
+type Dot = Pick<ChartSeries, 'x' | 'y' | 'low' | 'high' | 'valueLabel'>;
 
 function liveDot(run: number, x: Quantity, y: Plotted): Dot {
   const { unit } = y.axis;
   const value = y.ofRun(run);
   const text = unit === '%' ? formatReading(value, unit) : formatQuantity(Number(value.toPrecision(3)), unit);
-  return { x: [x.ofRun(run)], y: [value], valueLabel: run === 0 && !y.isCrowded ? text : undefined };
+  const margin = y.marginOfRun?.(run) ?? NaN;
+  return {
+    x: [x.ofRun(run)],
+    y: [value],
+    ...(margin > 0 && { low: [value - margin], high: [value + margin] }),
+    valueLabel: run === 0 && !y.isCrowded ? text : undefined,
+  };
 }
 
 /** The point of a run's line at its present setting. Its y is NaN if the line does not reach that far. */

@@ -14,9 +14,17 @@ const MAX_DOTS = 64;
 const MIN_DISC_PITCH = 15;
 /** Each voter also has lines to its pile, which would merge. */
 const MIN_VOTER_PITCH = 19;
+/** Where agents have specialties, the letters on the discs have to be read too. */
+const MIN_SPECIALIST_PITCH = 24;
 const MAX_DISC_PITCH = 58;
 const MAX_RADIUS = 19;
-const MAX_DOT_PITCH = 21;
+const MAX_DOT_PITCH = 34;
+/** The radius of a dot, as a share of the distance between dots. */
+const DOT_SHARE = 0.43;
+const MIN_RADIUS = 6;
+/** Where discs show prices, the strong model's is in proportion to this one. */
+const CHEAP_RADIUS = 9.5;
+const MAX_STRONG_RADIUS = 34;
 const CAPTION_HEIGHT = 15;
 
 /** A group of agents placed on the stage. In a crowd they are small dots, without tiles of their own. */
@@ -84,22 +92,28 @@ function addDiscs(
       phases.push({ from, to: resumed ? when(resumed.from) : Infinity, state: 'crashed' });
     }
     const specialty = decides ? -1 : (specialties?.[agent] ?? -1);
-    const name = prefix && radius >= 12 ? `${prefix}${agent}` : '';
+    const name = prefix && !isDot && radius >= 12 ? `${prefix}${agent}` : '';
     const text = specialty >= 0 && radius >= 6 ? skillLetter(specialty) : name;
     const isDishonest = dishonest.includes(agent);
     script.discs.push({ agent, x, y, radius, text, decides, isDot, isDishonest, phases });
   }
 }
 
-/** On a benchmark, an agent with the strong model is larger than one with the cheap model. */
-function sizeByModel({ replay: { models } }: Draft, agent: number, radius: number): number {
-  if (!models) return radius;
-  return models.strong.includes(agent) ? Math.min(26, radius * 1.4) : Math.min(radius, 12);
+/** The radius at which a disc's area shows its agent's price, as far as the rows have room. Undefined if discs show none. */
+function radiusByPrice(draft: Draft, agent: number): number | undefined {
+  const { models } = draft.replay;
+  if (!models || !draft.showsPrices) return undefined;
+  if (!models.strong.includes(agent)) return CHEAP_RADIUS;
+  const priceRatio = models.cheapPrice > 0 ? models.strongPrice / models.cheapPrice : Infinity;
+  const largest = Math.min(draft.isNarrow ? MAX_RADIUS : MAX_STRONG_RADIUS, draft.sharedHeight / 2 - 14);
+  return clamp(CHEAP_RADIUS * Math.sqrt(priceRatio), MIN_RADIUS, largest);
 }
 
 function placeColumn(draft: Draft, agents: readonly number[], box: Rect, options: CastOptions): Cast {
   const pitch = Math.min(draft.replay.steps.length > 1 ? MAX_DISC_PITCH : 40, box.height / agents.length);
-  const radius = clamp(pitch / 2 - 1.5, 6, options.maxRadius ?? (draft.isNarrow ? 13 : MAX_RADIUS));
+  const widest = draft.isNarrow || draft.replay.models ? MAX_TILE / 2 - 1 : MAX_RADIUS;
+  const radius = clamp(pitch / 2 - 1.5, MIN_RADIUS, options.maxRadius ?? widest);
+  const radiusLimit = agents.length === 1 ? Infinity : pitch / 2;
   const x = box.x + box.width / 2;
   const top = clamp(
     draft.axis - (pitch * agents.length) / 2,
@@ -110,12 +124,9 @@ function placeColumn(draft: Draft, agents: readonly number[], box: Rect, options
     agent,
     x,
     y: agents.length === 1 ? draft.axis : (options.heightOf?.(agent) ?? top + (i + 0.5) * pitch),
-    radius:
-      agents.length === 1
-        ? sizeByModel(draft, agent, radius)
-        : Math.min(pitch / 2, sizeByModel(draft, agent, radius)),
+    radius: Math.min(radiusLimit, radiusByPrice(draft, agent) ?? radius),
   }));
-  addDiscs(draft, placed, false, options);
+  addDiscs(draft, placed, draft.showsPrices, options);
   const find = (agent: number) => placed[Math.max(0, agents.indexOf(agent))];
   const [y, bottom] = [placed[0].y - placed[0].radius, placed[placed.length - 1].y + placed[0].radius];
   return {
@@ -144,8 +155,9 @@ function placeCrowd(draft: Draft, agents: readonly number[], room: Rect, options
   const box = captionCrowd(draft, agents.length, room);
   // The price goes under the dots.
   const limit = box.height - (draft.replay.models && agents.length <= MAX_DOTS ? 2 * CAPTION_HEIGHT : 0);
+  const largest = Math.min(MAX_DOT_PITCH, (radiusByPrice(draft, shown[0]) ?? Infinity) / DOT_SHARE);
   const pitchFor = (columns: number): number =>
-    Math.min(MAX_DOT_PITCH, box.width / columns, limit / Math.ceil(shown.length / columns));
+    Math.min(largest, box.width / columns, limit / Math.ceil(shown.length / columns));
   // Of the grids with the largest dots, the narrowest of those with the fewest gaps.
   const [columns] = sort(
     range(1, shown.length + 1),
@@ -160,7 +172,7 @@ function placeCrowd(draft: Draft, agents: readonly number[], room: Rect, options
     agent,
     x: bounds.x + ((i % columns) + 0.5) * pitch,
     y: y + (Math.floor(i / columns) + 0.5) * pitch,
-    radius: pitch * 0.43,
+    radius: pitch * DOT_SHARE,
   }));
   addDiscs(draft, placed, true, options);
   const centre = (agent: number): Point => placed[places.get(agent) ?? 0];
@@ -168,7 +180,7 @@ function placeCrowd(draft: Draft, agents: readonly number[], room: Rect, options
     agents,
     isCrowd: true,
     bounds,
-    tileSize: 17,
+    tileSize: Math.max(17, 0.75 * pitch),
     centre,
     entry: (agent) => ({ x: bounds.x - 2, y: centre(agent).y }),
     exit: (agent) => ({ x: bounds.x + width + 2, y: centre(agent).y }),
@@ -183,6 +195,11 @@ export const columnBox = ({ area }: Draft, x: number, width: number): Rect => ({
   height: area.height,
 });
 
+function minColumnPitch({ replay: { models, specialties } }: Draft): number {
+  if (specialties) return MIN_SPECIALIST_PITCH;
+  return models ? MIN_VOTER_PITCH : MIN_DISC_PITCH;
+}
+
 /** Discs if they fit into the box, and otherwise dots. */
 export function placeAgents(
   draft: Draft,
@@ -190,7 +207,7 @@ export function placeAgents(
   box: Rect,
   options: CastOptions = {},
 ): Cast {
-  const pitch = draft.replay.models ? MIN_VOTER_PITCH : MIN_DISC_PITCH;
+  const pitch = minColumnPitch(draft);
   const place =
     agents.length === 1 || fitsColumn(agents.length, box.height, pitch) ? placeColumn : placeCrowd;
   return place(draft, agents, box, options);
@@ -233,15 +250,16 @@ export function placeRing(draft: Draft, agents: readonly number[], room: Rect): 
 }
 
 /** Names the model and price under agents that all have the same, where there is room. */
-export function labelModel(draft: Draft, { agents, bounds }: Cast): void {
+export function labelModel(draft: Draft, cast: Cast): void {
+  const { agents, bounds, isCrowd, tileSize } = cast;
   const { models } = draft.replay;
-  const y = bounds.y + bounds.height + 12;
+  const tilesEnd = isCrowd ? 0 : cast.centre(agents[agents.length - 1]).y + tileSize / 2;
+  const y = Math.max(bounds.y + bounds.height, tilesEnd) + 12;
   if (!models || y + 6 > draft.area.y + draft.area.height || agents.length > MAX_DOTS) return;
   const strong = agents.filter((agent) => models.strong.includes(agent)).length;
   if (strong > 0 && strong < agents.length) return;
   const price = formatQuantity(strong > 0 ? models.strongPrice : models.cheapPrice, '¢');
-  const cheapName = draft.replay.rule === 'cascade' ? 'cheap, ' : '';
-  const model = strong > 0 ? 'strong, ' : cheapName;
+  const model = strong > 0 ? 'strong, ' : '';
   const at = { x: bounds.x + bounds.width / 2, y: agents.length === 1 ? y : y - 2 };
   addLabel(draft, `${model}${price}${agents.length > 1 ? ' each' : ''}`, at);
 }

@@ -25,8 +25,8 @@ const LIMITS: Partial<Record<CauseKind, string>> = {
 const FATES: readonly [CauseKind, string][] = [
   ['spoiled', 'spoils the right one'],
   ['outvoted', 'outvotes the right one'],
-  ['reviewMissed', 'the check missed it'],
-  ['testsMissed', 'the tests missed it'],
+  ['reviewMissed', 'check missed it'],
+  ['testsMissed', 'tests missed it'],
   ['reviewRejected', 'caught, not repaired'],
   ['testsRejected', 'caught, not repaired'],
 ];
@@ -52,7 +52,7 @@ export function addCrashNote({ replay, when, notes }: Draft, placeOf: (agent: nu
   if (crash) notes.push({ text: 'crashed', tone: 'ink', from: when(crash.at), at: placeOf(crash.agent) });
 }
 
-/** Notes on a failed task's first cause, then on a crash, then on what the error spoiled. `arrivals` has when each step reaches the answer. */
+/** Notes on a failed task's first cause, then on a crash. `arrivals` has when each step reaches the answer. */
 export function addFailureNotes(
   draft: Draft,
   { task, answer }: Pick<Ends, 'task' | 'answer'>,
@@ -84,11 +84,10 @@ export function addFailureNotes(
     }
   }
   addCrashNote(draft, placeOf);
-  addSpreadNote(draft, answer, arrivals);
 }
 
 /** Names the parts that are wrong only because they use a wrong one. */
-function addSpreadNote({ replay, notes }: Draft, answer: Tray, arrivals: ReadonlyMap<number, number>): void {
+export function addSpreadNote({ replay, notes }: Draft, answer: Tray, from: number): void {
   const spoiled = [...replay.steps.keys()].filter((step) => replay.steps[step].code === PROPAGATED);
   const last = spoiled.at(-1);
   if (last === undefined) return;
@@ -97,7 +96,7 @@ function addSpreadNote({ replay, notes }: Draft, answer: Tray, arrivals: Readonl
   notes.push({
     text: `${subject} on an error`,
     tone: 'wrong',
-    from: arrivals.get(last) ?? 0,
+    from,
     at: answer.cells[last],
   });
 }

@@ -163,12 +163,14 @@ function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number):
     const isPale = !decides && (state === 'waiting' || (isBusy && isDot));
     surface.text(text, x, y, {
       fill: isPale ? palette.ink : palette.paper,
-      size: Math.min(14, radius * (text.length > 1 ? 0.95 : 1.5)),
+      size: text.length > 1 ? Math.min(14, radius * 0.95) : Math.min(17, radius * 1.5),
       bold: true,
       anchor: 'middle',
     });
   } else if (state === 'wrong' && radius >= 3)
-    surface.path({ stroke: palette.paper, width: 1.1 }, (path) => cross(path, x, y, radius * 0.36));
+    surface.path({ stroke: palette.paper, width: Math.max(1.1, radius / 7) }, (path) =>
+      cross(path, x, y, radius * 0.36),
+    );
 }
 
 function drawBar(

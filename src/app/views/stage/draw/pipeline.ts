@@ -5,7 +5,7 @@ import { OPEN, RIGHT } from '../../../../engine/contract/work.ts';
 import { formatCount } from '../../../common/format.ts';
 import type { Point } from '../../drawing/draw/surface.ts';
 import { type Cast, columnBox, placeAgents } from './cast.ts';
-import { addFailureNotes, namePart } from './notes.ts';
+import { addFailureNotes, addSpreadNote, namePart } from './notes.ts';
 import { shift } from './routes.ts';
 import { addLabel, addLink, type Draft, moveFrom, resultLook, since, stepText, type Tray } from './script.ts';
 import { addTrays, addWaitingTiles, captionPoint, layOutTray } from './trays.ts';
@@ -174,6 +174,7 @@ export function stagePipeline(draft: Draft): void {
     new Map([...starts].map(([step, own]) => [step, when(min(own, ({ from }) => from) ?? 0)])),
   );
   addFailureNotes(draft, ends, new Map(replay.steps.map((_, step) => [step, ended])), placeOf);
+  addSpreadNote(draft, ends.answer, ended);
   addRejectionNote(draft, placeOf);
 }
 

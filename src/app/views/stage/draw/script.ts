@@ -59,7 +59,7 @@ export interface Disc extends Point {
   text: string;
   /** An orchestrator or a manager. */
   decides: boolean;
-  /** One of a crowd, which takes the colour of its result. */
+  /** It takes the colour of its result, as the dots of a crowd do. */
   isDot: boolean;
   isDishonest: boolean;
   /** The last one that has begun and not ended holds. */
@@ -115,8 +115,16 @@ export interface Script {
   labels: Label[];
 }
 
+/** What all rows have in common, so that equal things have equal sizes. */
+export interface StageScale {
+  /** The height of the lowest row's area. */
+  sharedHeight: number;
+  /** Some agent on the stage has the strong model, so the area of a disc shows its price. */
+  showsPrices: boolean;
+}
+
 /** A script under construction, with the task and the area that it is laid out for. */
-export interface Draft {
+export interface Draft extends StageScale {
   replay: TaskReplay;
   area: Rect;
   /** The y of the horizontal line from the task to the answer. */

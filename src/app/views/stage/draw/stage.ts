@@ -1,5 +1,5 @@
 /** All rows of the stage: on screen, where the page adds the names and figures, and as an exported figure. */
-import { max, sort } from 'd3';
+import { max, min, sort } from 'd3';
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { mix, type Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
@@ -7,7 +7,7 @@ import type { Size, Surface } from '../../drawing/draw/surface.ts';
 import { wrapText } from '../../drawing/draw/text.ts';
 import { paintScript } from './paint.ts';
 import { layOutRows, type StageRow } from './rows.ts';
-import type { Script } from './script.ts';
+import type { Script, StageScale } from './script.ts';
 import { createTiming } from './timing.ts';
 import { durationOf, listMoments, writeScript } from './writeScript.ts';
 
@@ -24,9 +24,14 @@ export function planStage(
   size: Size,
 ): StagePlan {
   const timing = createTiming(replays.filter((replay) => replay !== null));
-  const rows = layOutRows(agents, size).map((row, i) => {
+  const rooms = layOutRows(agents, size);
+  const scale: StageScale = {
+    sharedHeight: min(rooms, ({ area }) => area.height) ?? 0,
+    showsPrices: replays.some((replay) => replay?.models?.strong.length),
+  };
+  const rows = rooms.map((row, i) => {
     const replay = replays[i];
-    return { ...row, script: replay && size.width > 0 ? writeScript(replay, timing, row) : undefined };
+    return { ...row, script: replay && size.width > 0 ? writeScript(replay, timing, row, scale) : undefined };
   });
   const scripts = rows.flatMap(({ script }) => script ?? []);
   return {

@@ -66,11 +66,11 @@ export interface Ends {
 }
 
 export function addTrays(draft: Draft, room?: Size): Ends {
-  const { area, axis, replay, script, isNarrow } = draft;
+  const { area, axis, replay, script, isNarrow, sharedHeight } = draft;
   const count = replay.steps.length;
   const size = room ?? {
     width: area.width * (isNarrow ? 0.21 : 0.17),
-    height: area.height - 2 * CAPTION_ROOM,
+    height: sharedHeight - 2 * CAPTION_ROOM,
   };
   const largest = count === 1 && !isNarrow ? LONE_TILE : MAX_TILE;
   const task = layOutTray(count, area.x, axis, size, largest);
@@ -84,7 +84,7 @@ export function addTrays(draft: Draft, room?: Size): Ends {
   script.trays.push(task, answer);
   addLabel(
     draft,
-    count > 1 && task.width > 70 && !isNarrow ? `Task in ${count} parts` : 'Task',
+    count > 1 && task.width > 62 && !isNarrow ? `Task in ${count} parts` : 'Task',
     captionPoint(task),
   );
   addLabel(draft, 'Answer', captionPoint(answer));

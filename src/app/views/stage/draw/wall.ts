@@ -1,4 +1,7 @@
-/** The data of `TaskWall`, the chart under the stage: a column of cells per task, grouped by why it was solved or failed. */
+/**
+ * The data of `TaskWall`, the chart under the stage: a column of cells per task, grouped by why it was solved or
+ * failed, or a pair of bars.
+ */
 import { mean, range, sort, sum } from 'd3';
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { MAX_TALLIED_PARTS, type PartTally, type TaskTally } from '../../../../worker/session/tally.ts';
@@ -9,8 +12,8 @@ import type { Tone } from './script.ts';
 const MAX_COLUMNS = 28;
 /** More equal answers than this are drawn as one block. */
 const MAX_CELLS = 12;
-const MAX_BANDS = 2;
-const [PILE_WIDTH, PILE_HEIGHT] = [7, 5];
+/** More rows on the stage need the height themselves. */
+const MAX_ROWS = 2;
 
 export interface WallCell {
   state: PartTally['state'] | 'none';
@@ -30,17 +33,27 @@ export interface WallGroup {
 }
 
 export interface WallBand {
-  heading?: string;
   rows: number;
   groups: WallGroup[];
   /** The rows before which the work changes hands. */
   handoffs?: number[];
 }
 
+export interface WallBar {
+  /** Written large, before the label. */
+  value: string;
+  label: string;
+  tone: Tone;
+  /** Its length, from 0 to 1. */
+  share: number;
+}
+
+/** It has either a band or bars. */
 export interface Wall {
   title: string;
   subtitle: string;
-  bands: WallBand[];
+  band?: WallBand;
+  bars?: WallBar[];
 }
 
 export interface WallRow {
@@ -115,31 +128,26 @@ function buildAnswerWall({ name, replay: { agents, rule }, tasks }: WallRow): Wa
   return {
     title: `${name}: all ${formatNumber(agents)} answers`,
     subtitle: describeColumns(tasks.length),
-    bands: [{ rows: agents, groups }],
+    band: { rows: agents, groups },
   };
 }
 
 function buildDebateWall({ name, tasks }: WallRow): Wall {
-  const overturned = [true, false].map(
-    (toRight) => tasks.filter((task) => task.isSolved === toRight && task.winsVote !== toRight).length,
-  );
-  const each = Math.max(1, Math.max(...overturned) / (PILE_WIDTH * PILE_HEIGHT));
-  const groups = (['right', 'wrong'] as const).map((state, i): WallGroup => {
-    const count = Math.round(overturned[i] / each);
-    const cellAt = (place: number): WallCell => ({ state: place < count ? state : 'none', size: 1 });
-    return {
-      label: `${formatNumber(overturned[i])} talked ${state === 'right' ? 'into the right answer' : 'out of it'}`,
-      tone: state,
-      // Both piles have the same width, so that their heights compare.
-      columns: range(PILE_WIDTH).map((column) =>
-        range(PILE_HEIGHT - 1, -1, -1).map((row) => cellAt(row * PILE_WIDTH + column)),
-      ),
-    };
-  });
+  const won = tasks.filter((task) => task.isSolved && !task.winsVote).length;
+  const lost = tasks.filter((task) => !task.isSolved && task.winsVote).length;
+  const longest = Math.max(1, won, lost);
   return {
     title: `${name}: majorities overturned`,
     subtitle: `in ${formatCount(tasks.length, 'task')}`,
-    bands: [{ rows: PILE_HEIGHT, groups }],
+    bars: [
+      {
+        value: formatNumber(won),
+        label: 'talked into the right answer',
+        tone: 'right',
+        share: won / longest,
+      },
+      { value: formatNumber(lost), label: 'talked out of it', tone: 'wrong', share: lost / longest },
+    ],
   };
 }
 
@@ -160,7 +168,7 @@ function buildHandoffWall({ name, replay: { steps, attempts }, tasks }: WallRow)
   return {
     title: `${name}: all ${steps.length} parts`,
     subtitle: describeColumns(tasks.length),
-    bands: [{ rows: steps.length, handoffs, groups: groupTasks(tasks, kinds, countFaults, stackParts) }],
+    band: { rows: steps.length, handoffs, groups: groupTasks(tasks, kinds, countFaults, stackParts) },
   };
 }
 
@@ -170,38 +178,27 @@ function describeAuthors(expertShare: number): string {
 }
 
 function buildSkillWall(rows: readonly WallRow[]): Wall {
-  const kinds: Kind[] = [
-    ['solved', 'right', isSolved],
-    ['failed', 'wrong', always],
-  ];
-  const bands = rows.map(({ name, replay, tasks }): WallBand => {
+  const bars = rows.map(({ name, tasks }): WallBar => {
     const parts = tasks.flatMap((task) => task.parts);
     const matched = mean(parts, ({ isByExpert }) => Number(isByExpert)) ?? 0;
-    const right = mean(parts, ({ state }) => Number(state === 'right')) ?? 0;
-    return {
-      heading: `${name}: ${describeAuthors(matched)}, ${Math.round(100 * right)}% of parts right`,
-      rows: replay.steps.length,
-      groups: groupTasks(tasks, kinds, countFaults, stackParts),
-    };
+    const share = mean(parts, ({ state }) => Number(state === 'right')) ?? 0;
+    const label = `${name} (${describeAuthors(matched)})`;
+    return { value: `${Math.round(100 * share)}%`, label, tone: 'right', share };
   });
-  return {
-    title: `A task needs all ${rows[0].replay.steps.length} parts right`,
-    subtitle: 'a column per task',
-    bands,
-  };
+  return { title: 'Parts right', subtitle: `a task needs all ${rows[0].replay.steps.length}`, bars };
 }
 
 /** The picture follows from the first team's design, never from an outcome. Some designs have none. */
 export function buildWall(rows: readonly WallRow[]): Wall | undefined {
   const teams = rows.filter(({ replay, tasks }) => replay.agents > 1 && tasks.length > 0);
   const first = teams.at(0);
-  if (!first) return undefined;
+  if (!first || rows.length > MAX_ROWS) return undefined;
   const { links, rule, steps, specialties } = first.replay;
   if (steps.length > MAX_TALLIED_PARTS) return undefined;
   if (steps.length > 1) {
     if (links === 'line') return buildHandoffWall(first);
     const skilled = teams.filter(({ replay }) => replay.specialties && replay.steps.length === steps.length);
-    return specialties && rule === undefined ? buildSkillWall(skilled.slice(0, MAX_BANDS)) : undefined;
+    return specialties && rule === undefined ? buildSkillWall(skilled) : undefined;
   }
   if (links !== undefined) return undefined;
   if (rule === 'debate') return buildDebateWall(first);

@@ -6,7 +6,7 @@ import { stageAnswers } from './answers/index.ts';
 import { stageDelegation } from './delegation/index.ts';
 import { stagePipeline } from './pipeline.ts';
 import { placeNotes } from './placeNotes.ts';
-import { type Draft, isAnswer, type Script } from './script.ts';
+import { type Draft, isAnswer, type Script, type StageScale } from './script.ts';
 import { stageShelves } from './shelves.ts';
 import type { Timing } from './timing.ts';
 
@@ -26,10 +26,11 @@ function chooseLayout({ links, rule, steps }: TaskReplay): (draft: Draft) => voi
   return links === 'mesh' || rule === 'join' || steps.length > 1 ? stageShelves : stageAnswers;
 }
 
-export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom): Script {
+export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom, scale: StageScale): Script {
   const { area, noteArea, reserved, isNarrow } = room;
   const results = new Set(replay.attempts.map(({ result }) => result));
   const draft: Draft = {
+    ...scale,
     replay,
     area,
     isNarrow,

@@ -15,11 +15,11 @@ const BYPASS_HEIGHT = 44;
 export function addCascade(draft: Draft, ends: Ends): Cast {
   const { replay, script, axis, area, isNarrow, when } = draft;
   const strongAgent = replay.agents - 1;
-  const cheap = addVoters(draft, ends, range(strongAgent), 0.15, replay.attempts);
+  const cheap = addVoters(draft, ends, range(strongAgent), replay.attempts);
   const answers = addAttempts(draft, cheap, replay.attempts);
-  const pill = addPill(draft, ends.xAt(isNarrow ? 0.58 : 0.56));
+  const pill = addPill(draft, ends.xAt(isNarrow ? 0.58 : 0.54));
   const comparedAt = Math.max(0, ...sendToPill(draft, cheap, answers, pill));
-  const strong = placeAgents(draft, [strongAgent], columnBox(draft, ends.xAt(isNarrow ? 0.75 : 0.8), 40));
+  const strong = placeAgents(draft, [strongAgent], columnBox(draft, ends.xAt(isNarrow ? 0.75 : 0.78), 40));
   labelModel(draft, strong);
   const [escalated] = addAttempts(draft, strong, replay.attempts);
 
@@ -36,15 +36,8 @@ export function addCascade(draft: Draft, ends: Ends): Cast {
     const askedAt = Math.max(comparedAt, when(escalated.attempt.from));
     script.dots.push({ route, ...moveFrom(askedAt, 0.4) });
     script.links.push({ kind: 'used', route, ...since(askedAt + 0.4) });
-    addLabel(draft, isNarrow ? 'no' : 'no: escalate', shift(between, 0, -11), { tone: 'ink', from: askedAt });
-  } else
-    draft.notes.push({
-      text: 'yes: no strong model',
-      tone: 'ink',
-      from: comparedAt,
-      at: bypass[Math.floor(bypass.length / 2)],
-      orAt: pill,
-    });
+    addLabel(draft, 'no', shift(between, 0, -11), { tone: 'ink', from: askedAt });
+  } else addLabel(draft, 'yes', shift(start, -6, -10), { tone: 'ink', anchor: 'end', from: comparedAt });
 
   const finalRoute = escalated ? [deskOf(strong, strongAgent)] : bypass;
   const arrivedAt = submitTile(

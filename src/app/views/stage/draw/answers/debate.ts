@@ -3,9 +3,9 @@ import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { type Cast, columnBox, placeAgents } from '../cast.ts';
 import { shift } from '../routes.ts';
-import { addLabel, type Draft, resultLook, since } from '../script.ts';
+import { addLabel, addLink, type Draft, resultLook, since } from '../script.ts';
 import type { Ends } from '../trays.ts';
-import { addNote, type Answer, BEAT_SECONDS, deskOf, MAX_BAND } from './voters.ts';
+import { addNote, type Answer, BEAT_SECONDS, deskOf, MAX_BAND, portOf } from './voters.ts';
 
 /** Returns each agent's answer after the debate, in a column or crowd of its own. */
 export function addDebate(draft: Draft, ends: Ends, before: Cast, answers: readonly Answer[]): Answer[] {
@@ -20,7 +20,7 @@ export function addDebate(draft: Draft, ends: Ends, before: Cast, answers: reado
   );
 
   // A crowd is drawn a second time. Single agents get a second tile, linked to the answers that they read.
-  const x = ends.xAt(before.isCrowd ? 0.37 : 0.43);
+  const x = ends.xAt(before.isCrowd ? 0.42 : 0.46);
   const after = before.isCrowd
     ? placeAgents(draft, before.agents, columnBox(draft, x, before.bounds.width), { attempts })
     : null;
@@ -37,11 +37,13 @@ export function addDebate(draft: Draft, ends: Ends, before: Cast, answers: reado
       const { agent, result, source } = attempt;
       const entry = shift(placeOf(agent), -size / 2 - 3);
       for (const { port, attempt: read } of answers.filter((one) => one.attempt.agent !== agent)) {
-        script.links.push({ kind: 'read', route: [port, entry], ...since(start) });
+        script.links.push({ kind: 'read', route: [port, entry], from: start, to: end });
         script.dots.push({ route: [port, entry], from: start, to: (start + end) / 2 });
         if (switches.has(agent) && source === read.agent)
-          script.links.push({ kind: 'read', route: [port, entry], width: 4, ...since(end) });
+          script.links.push({ kind: 'read', route: [port, entry], width: 3, ...since(end) });
       }
+      // Afterwards, one line leads to each answer: from the agent that it was adopted from, or from its own.
+      if (!switches.has(agent)) addLink(draft, 'dotted', [portOf(before, agent), entry], since(end));
       const tile = { route: [placeOf(agent)], size, step: 0 };
       script.tiles.push({ ...tile, from: (start + end) / 2, to: end, look: { state: 'working', text: '?' } });
       script.tiles.push({
@@ -60,7 +62,7 @@ export function addDebate(draft: Draft, ends: Ends, before: Cast, answers: reado
       { x: before.isCrowd ? before.bounds.x + before.bounds.width / 2 : deskOf(before, 0).x, y: top },
       { from: start },
     );
-    addLabel(draft, draft.isNarrow ? 'after' : 'after the debate', { x, y: top }, { from: start });
+    addLabel(draft, draft.isNarrow ? 'after' : 'after debate', { x, y: top }, { from: start });
   }
   const earlier = new Map(answers.map(({ attempt }) => [attempt.agent, attempt.result]));
   const misled = [...switches.values()].find(({ agent }) => earlier.get(agent) === RIGHT);

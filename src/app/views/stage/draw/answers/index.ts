@@ -2,13 +2,19 @@
 import { range } from 'd3';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { addCrashNote } from '../notes.ts';
-import type { Draft } from '../script.ts';
+import { addLabel, type Draft } from '../script.ts';
 import { addTrays, addWaitingTiles } from '../trays.ts';
 import { addCascade } from './cascade.ts';
 import { addCheck } from './check.ts';
 import { addDebate } from './debate.ts';
 import { addVote } from './vote.ts';
 import { addAttempts, addNote, addVoters, BEAT_SECONDS } from './voters.ts';
+
+/** Where the piles of a vote start, as a share of the way from the task to the answer. */
+function pileShare({ replay, isNarrow }: Draft): number {
+  if (replay.rule === 'debate') return 0.59;
+  return isNarrow ? 0.42 : 0.39;
+}
 
 export function stageAnswers(draft: Draft): void {
   const { replay, when } = draft;
@@ -18,9 +24,7 @@ export function stageAnswers(draft: Draft): void {
   const first = replay.attempts.filter(({ from }) => from < debatedAt);
   const isDebate = replay.rule === 'debate';
   const cast =
-    replay.rule === 'cascade'
-      ? addCascade(draft, ends)
-      : addVoters(draft, ends, range(replay.agents), isDebate ? 0.09 : 0.13, first);
+    replay.rule === 'cascade' ? addCascade(draft, ends) : addVoters(draft, ends, range(replay.agents), first);
   const placeOf = (agent: number): Point => cast.centre(agent);
   const lie = replay.attempts.find(({ cause }) => cause === 'lie');
   if (lie) addNote(draft, 'lied', 'wrong', when(lie.to), placeOf(lie.agent));
@@ -29,15 +33,15 @@ export function stageAnswers(draft: Draft): void {
   const answers = addAttempts(draft, cast, first);
   if (replay.rule === 'check') return addCheck(draft, ends, cast, answers);
   const final = replay.debates.length > 0 ? addDebate(draft, ends, cast, answers) : answers;
-  const arrived = addVote(draft, ends, cast, final, isDebate ? 0.56 : draft.isNarrow ? 0.42 : 0.38);
+  const arrived = addVote(draft, ends, cast, final, pileShare(draft));
   const unasked = cast.agents.filter((agent) => !first.some((one) => one.agent === agent));
   if (isDebate && replay.debates.length === 0)
-    draft.notes.unshift({
-      text: 'agreed: no debate',
-      tone: 'ink',
-      from: answers[0]?.readyAt ?? 0,
-      at: { x: ends.xAt(0.38), y: draft.axis },
-    });
+    addLabel(
+      draft,
+      'agreed: no debate',
+      { x: ends.xAt(pileShare(draft)), y: draft.axis - 27 },
+      { tone: 'ink', anchor: 'start', from: answers[0]?.readyAt ?? 0 },
+    );
   if (replay.rule === 'lead' && unasked.length > replay.crashes.length)
     addNote(
       draft,

@@ -76,7 +76,7 @@ export function addVote(
 ): number {
   const { replay, area, axis, script, when, isNarrow } = draft;
   const pill = addPill(draft, ends.end.x - (isNarrow ? 10 : 18), ends.end);
-  const tileSize = isNarrow ? 16 : cast.isCrowd ? 19 : Math.min(24, Math.max(cast.tileSize, 20));
+  const tileSize = isNarrow ? 16 : Math.max(cast.tileSize, 20);
   const limit = Math.max(3, Math.min(MAX_PILES, Math.floor((area.height - 20) / (tileSize + 5))));
   const grouped = groupAnswers(answers, replay.steps[0].result, limit);
   const pitch = Math.min(tileSize + 10, (area.height - 8) / Math.max(1, grouped.length));

@@ -7,6 +7,8 @@ import { addLink, type Draft, moveFrom, resultLook, since, type Tone } from '../
 import type { Ends, Pill } from '../trays.ts';
 import type { Delivery } from './piles.ts';
 
+/** Where the agents stand, as a share of the way from the task to the answer. */
+const VOTER_SHARE = 0.15;
 const SEND_SECONDS = 0.8;
 /** A result rests for this long before it moves on, so that it can be read. */
 export const BEAT_SECONDS = 0.35;
@@ -56,16 +58,15 @@ export function addAttempts(draft: Draft, cast: Cast, attempts: readonly ReplayA
   }));
 }
 
-/** Places the agents at `share` of the way from the task to the answer, and links them to the task. */
+/** Places the agents next to the task, and links them to it. */
 export function addVoters(
   draft: Draft,
   ends: Ends,
   agents: readonly number[],
-  share: number,
   attempts: readonly ReplayAttempt[],
 ): Cast {
   const width = (ends.end.x - ends.start.x) * (draft.replay.rule === 'debate' ? 0.19 : 0.26);
-  const cast = placeAgents(draft, agents, columnBox(draft, ends.xAt(share), width), { attempts });
+  const cast = placeAgents(draft, agents, columnBox(draft, ends.xAt(VOTER_SHARE), width), { attempts });
   if (cast.isCrowd) addLink(draft, 'dotted', [ends.start, { x: cast.bounds.x - 2, y: draft.axis }]);
   else for (const agent of agents) addLink(draft, 'dotted', curve(ends.start, cast.entry(agent)));
   labelModel(draft, cast);

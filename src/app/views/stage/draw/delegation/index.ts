@@ -225,5 +225,7 @@ export function stageDelegation(draft: Draft): void {
     scene.keepsResults ? shift(tree.workers.exit(agent), scene.tileSize / 2 + 6) : placeOf(agent),
   );
   addFailureNotes(draft, ends, arrivals, placeOf);
-  draft.notes.push(...sort(scene.rejections.values(), ({ from }) => from).slice(0, 1));
+  // The notes of a failed task are about its failure.
+  if (replay.causes.length === 0)
+    draft.notes.push(...sort(scene.rejections.values(), ({ from }) => from).slice(0, 1));
 }

@@ -6,7 +6,8 @@ import type { Draft, Span } from '../script.ts';
 import type { Tree } from './tree.ts';
 
 const MIN_TILE = 15;
-const GAP = 4;
+/** Leaves room for the rings of two rejected tiles. */
+const GAP = 7;
 const DESK_PLACES = 5;
 const INBOX_COLUMNS = [0, -1, 1, -2, 2, -3];
 
