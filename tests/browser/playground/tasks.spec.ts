@@ -15,7 +15,7 @@ test('1. gossip spreads over a scale-free graph of 200 agents with hubs', { tag:
 }) => {
   await playground.openExample('scale-free-gossip');
   await expect(playground.view.getByRole('img', { name: /200 agents and \d{3} links/ })).toBeVisible();
-  await expect(playground.view.getByRole('list', { name: 'Legend' })).toContainText(/Degree: \d to \d\d/);
+  await expect(playground.view.getByRole('list', { name: 'Legend' })).toContainText(/Neighbours: \d to \d\d/);
   await playground.seek(0.1);
   expect(await playground.lastValue('Coverage')).toBeLessThan(30);
   await playground.seek(1);

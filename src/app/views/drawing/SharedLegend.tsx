@@ -47,13 +47,20 @@ function mergeKeyOf({ label, mark, colour, secondColour, head }: LegendItem): st
   return [mark, mark === 'ramp' ? label.replace(/:[^:]*$/, '') : label].join(' ');
 }
 
+function listLabels(alike: readonly LegendItem[]): string[] {
+  // The views publish their legends at different moments, so one may still name an earlier range.
+  if (alike[0].mark === 'ramp') return [alike[0].label];
+  return [...new Set(alike.map(({ label }) => label))];
+}
+
+/** Types of message that look alike are just "Message", unless several such entries must be told apart. */
 function mergeItems(all: readonly LegendItem[]): LegendItem[] {
-  return groups(all, mergeKeyOf).map(([, alike]) => ({
-    ...alike[0],
-    // The views publish their legends at different moments, so one may still name an earlier range.
-    label:
-      alike[0].mark === 'ramp' ? alike[0].label : [...new Set(alike.map(({ label }) => label))].join(' or '),
-  }));
+  const entries = groups(all, mergeKeyOf).map(([, alike]) => ({ item: alike[0], labels: listLabels(alike) }));
+  const mixed = entries.filter(({ labels }) => labels.length > 1);
+  return entries.map(({ item, labels }) => {
+    const isPlain = item.mark === 'comet' && labels.length > 1 && mixed.length === 1;
+    return { ...item, label: isPlain ? 'Message' : labels.join(' or ') };
+  });
 }
 
 /** Every distinct entry of the views' legends, once. */

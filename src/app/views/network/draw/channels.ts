@@ -45,7 +45,7 @@ export function nodeChannels(data: RunData): NodeChannel[] {
   );
   if (!graph.complete && !channels.some(({ id }) => id === 'degree')) {
     const degrees = new Float32Array(graph.n).map((_, agent) => degree(graph, agent));
-    channels.push({ id: 'degree', label: 'Degree', read: () => degrees });
+    channels.push({ id: 'degree', label: 'Neighbours', read: () => degrees });
   }
   if (graph.groups) channels.push(groupChannel(graph.groups));
   if (!graph.complete) channels.push(connectivityChannel(data));

@@ -222,6 +222,6 @@ export function describeSelection(
     const value = describeGlyph(glyph, agent);
     if (value) lines.add(`${glyph.label}: ${value}`);
   }
-  if (!data.graph.complete) lines.add(`Degree: ${formatNumber(degree(data.graph, agent))}`);
+  if (!data.graph.complete) lines.add(`Neighbours: ${formatNumber(degree(data.graph, agent))}`);
   return [...lines];
 }
