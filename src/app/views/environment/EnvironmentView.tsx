@@ -5,6 +5,7 @@ import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
 import { Memo } from '../drawing/draw/memo.ts';
 import { blankSurface, contains, type Point, type Size } from '../drawing/draw/surface.ts';
 import { measureMinHeight } from './draw/arrange.ts';
+import { dropGenericTitle } from './draw/heading.ts';
 import { alignWithFigures, HeldScenes } from './draw/heldScenes.ts';
 import { drawPanels, overviewPanels } from './draw/layout.ts';
 import type { HitArea, Panel, RunFigures } from './draw/panel.ts';
@@ -108,7 +109,8 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     size,
     paint(element, ratio) {
       const all = allPanels();
-      const panels = shownPanels(all);
+      const isCompared = (peers?.length ?? 0) > 1;
+      const panels = isCompared ? dropGenericTitle(shownPanels(all)) : shownPanels(all);
       const { areas: drawn, ...rest } = drawPanels(
         new CanvasSurface(element, size, ratio),
         palette,

@@ -1,4 +1,5 @@
 /** The title and the caption above a panel. */
+import { capitalize } from '../../../common/format.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import type { Rect, Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, wrapText } from '../../drawing/draw/text.ts';
@@ -26,24 +27,30 @@ function wrapCaption({ caption }: Panel, width: number): string[] {
   return forms.find(({ length }) => length <= MAX_CAPTION_LINES) ?? [];
 }
 
+/** Under a compared run's name, a one-word title of its only panel adds nothing to the caption. */
+export function dropGenericTitle(panels: Panel[]): Panel[] {
+  if (panels.length !== 1) return panels;
+  const [{ title, caption }] = panels;
+  if (!caption || title.includes(' ')) return panels;
+  return [{ ...panels[0], caption: capitalize(caption), isCaptionOnly: true }];
+}
+
 export function headingHeight(panel: Panel, width: number): number {
   if (panel.isUntitled) return 0;
   const lines = wrapCaption(panel, width).length;
+  if (panel.isCaptionOnly) return TITLE_HEIGHT + CAPTION_HEIGHT * Math.max(0, lines - 1);
   return TITLE_HEIGHT + (lines > 0 ? CAPTION_HEIGHT * lines + CAPTION_GAP : 0);
 }
 
 export function drawHeading(surface: Surface, { ink: fill }: Palette, panel: Panel, box: Rect): void {
   if (panel.isUntitled) return;
-  const { title, caption } = panel;
-  const isInline = box.width >= MIN_INLINE_WIDTH;
+  const { title, caption, isCaptionOnly } = panel;
   const y = box.y + TITLE_HEIGHT / 2;
-  writeWithin(surface, box.width, title, box.x, y, { ...TITLE_FONT, fill });
-  const indent = textWidth(title, TITLE_FONT) + 8;
-  if (caption && isInline)
+  if (!isCaptionOnly) writeWithin(surface, box.width, title, box.x, y, { ...TITLE_FONT, fill });
+  const indent = isCaptionOnly ? 0 : textWidth(title, TITLE_FONT) + 8;
+  if (caption && box.width >= MIN_INLINE_WIDTH)
     writeWithin(surface, box.width - indent - CORNER_WIDTH, caption, box.x + indent, y, { fill, size: 13 });
+  const top = isCaptionOnly ? y : y + 1 + CAPTION_HEIGHT;
   for (const [line, text] of wrapCaption(panel, box.width).entries())
-    writeWithin(surface, box.width, text, box.x, y + 1 + (line + 1) * CAPTION_HEIGHT, {
-      ...CAPTION_FONT,
-      fill,
-    });
+    writeWithin(surface, box.width, text, box.x, top + line * CAPTION_HEIGHT, { ...CAPTION_FONT, fill });
 }

@@ -61,6 +61,8 @@ export interface Panel {
   caption?: string;
   /** Drawn without its title and caption. */
   isUntitled?: boolean;
+  /** Drawn with its caption as a sentence in place of its title. */
+  isCaptionOnly?: boolean;
   /** If any panel is main, the overview shows only those. */
   main?: boolean;
   /** A main panel that is left out if the main ones do not all fit. */

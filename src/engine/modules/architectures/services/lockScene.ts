@@ -15,7 +15,7 @@ const formatShare = (share: number): string => `${Math.round(1000 * share) / 10}
 function describeLock({ values, host }: Deployment): string {
   const updates = values.coherency * (host.n - host.down - 1);
   if (values.lockShare + updates === 0) return 'no lock, so nobody waits';
-  const own = `locked for ${formatShare(values.lockShare)} of a request`;
+  const own = `the lock is held for ${formatShare(values.lockShare)} of a request`;
   return updates > 0 ? `${own}, plus ${formatShare(updates)} to update the others` : own;
 }
 

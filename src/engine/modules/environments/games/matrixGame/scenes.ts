@@ -14,7 +14,7 @@ function payoffScene(state: MatrixGameState, values: Values, names: readonly str
   return {
     kind: 'matrix',
     label: 'Payoffs',
-    caption: isShared ? 'the same for both players' : 'row player, column player',
+    caption: isShared ? 'both players earn the same' : 'what the row player and the column player earn',
     valueLabel: 'Pairs that just played it (%)',
     valueRange: [0, 100],
     minWidth: 60 + (isShared ? 36 : 55) * row[0].length,

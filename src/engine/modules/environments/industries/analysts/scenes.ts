@@ -102,8 +102,8 @@ function currentDecision(state: AnalystsState, values: Values): RowScene {
     kind: 'row',
     label: 'Analysts',
     caption: isSequential
-      ? `speak in turn, and each hears the earlier forecasts${ties}`
-      : 'do not hear one another; their reports are pooled',
+      ? `each speaks in turn and hears the earlier forecasts${ties}`
+      : 'none hears another; the reports are pooled',
     aboveLabel: 'Own signal',
     belowLabel: 'Forecast',
     isLinked: isSequential,

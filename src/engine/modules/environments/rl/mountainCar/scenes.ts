@@ -54,7 +54,7 @@ function hillScene(cars: Cars, n: number): PlotScene {
   return {
     kind: 'plot',
     label: 'Hill',
-    caption: 'too steep to climb without a run-up',
+    caption: 'the slope is too steep to climb without a run-up',
     main: true,
     x: { range: [MIN_POSITION, MAX_POSITION] },
     y: { range: [-1.15, 1.6] },

@@ -78,8 +78,10 @@ function listBars(spans: readonly ComputeSpan[], lane: number, start: number, no
 }
 
 function describeSynchronization({ pace, bound }: ServerValues): string {
-  if (pace === 'together') return 'each round waits for the slowest';
-  return pace === 'bounded' ? `none may lead by more than ${bound} updates` : 'none waits for another';
+  if (pace === 'together') return 'each round waits for the slowest worker';
+  return pace === 'bounded'
+    ? `no worker may lead by more than ${bound} updates`
+    : 'no worker waits for another';
 }
 
 /** When each worker computed and waited, up to the present. */
