@@ -306,8 +306,9 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
           (as) => `In this shop, the local rule took ${as} long as the central plan`,
         )(local, central)
       : `After ${local.time}, the local rule had done ${local.text('environment.operations')} of the steps, and the plan ${central.text('environment.operations')}.`,
-  entertainment: inverseRatioOf(
+  entertainment: valuesOf(
     'environment.bad-views',
-    (as) => `If the oldest go first, harmful posts take ${as} large a share of the views`,
+    ([worstFirst, oldestFirst]) =>
+      `Harmful posts get ${worstFirst} of the views, or ${oldestFirst} if the oldest are reviewed first`,
   ),
 };

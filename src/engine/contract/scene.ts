@@ -230,11 +230,8 @@ export interface QueuesScene extends SceneHeading {
   limit?: { at: number; label: string; queues?: number };
   /** What it means that an item is higher in its row, such as "More suspicious". */
   heightLabel?: string;
-  /**
-   * What `size` measures, and the size from which an item fills its row. Without an `axis`, an item is a bar of that
-   * height, on a linear scale by default.
-   */
-  size?: { label: string; unit: string; max: number; scale?: 'log' | 'sqrt' };
+  /** What `size` measures, and the size at which an item's disc is largest. Without an `axis`, larger ones rescale all. */
+  size?: { label: string; unit: string; max: number };
   /** What one server is called, such as "reviewer". With an `axis`, it heads a column with each queue's `busy` ones. */
   serverLabel?: string;
 }

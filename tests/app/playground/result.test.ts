@@ -120,7 +120,7 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   finance: (read) => [inverse(read('environment.losses'))],
   herding: (read) => read('environment.right'),
   manufacturing: (read) => [ratio(read('environment.makespan'))],
-  entertainment: (read) => [inverse(read('environment.bad-views'))],
+  entertainment: (read) => read('environment.bad-views'),
 };
 
 const numbersIn = (sentence: string): number[] =>

@@ -15,6 +15,7 @@ import { record } from '../../../src/engine/open.ts';
 import { RunData } from '../../../src/app/session/runData.ts';
 import type { Size } from '../../../src/app/views/drawing/draw/surface.ts';
 import { textWidth } from '../../../src/app/views/drawing/draw/text.ts';
+import { dropGenericTitle } from '../../../src/app/views/environment/draw/heading.ts';
 import { drawPanels, overviewPanels } from '../../../src/app/views/environment/draw/layout.ts';
 import { environmentPanels } from '../../../src/app/views/environment/draw/panels.ts';
 import { SteadyLegend } from '../../../src/app/views/environment/draw/steadyLegend.ts';
@@ -234,6 +235,62 @@ describe('scenes', () => {
     const filled = (other: Scene[]) => draw([bars(10)], other).paths.find(({ fill }) => fill === 'blue')?.d;
     expect(filled([bars(5)])).toBe(filled([]));
     expect(filled([bars(20)])).not.toBe(filled([]));
+  });
+});
+
+describe('the heading of a compared run', () => {
+  const captioned: Scene = { ...votes(3), main: true, caption: 'the most common answer wins' };
+  function drawCompared(scenes: Scene[]) {
+    const panels = dropGenericTitle(draw(scenes).panels);
+    return capture((surface) => drawPanels(surface, palette, panels, PANE));
+  }
+
+  it('is the caption of its only scene, whose title stays in the description', () => {
+    const { words, result } = drawCompared([captioned]);
+    expect(words).toContain('The most common answer wins');
+    expect(words).not.toContain('Votes');
+    expect(result.description).toMatch(/^Votes\./);
+  });
+
+  it('keeps a title that has several words, no caption or another scene beside it', () => {
+    expect(drawCompared([{ ...captioned, label: 'Latest votes' }]).words).toContain('Latest votes');
+    expect(drawCompared([votes(3)]).words).toContain('Votes');
+    expect(drawCompared([captioned, payoffs('True', 8)]).words).toContain('Votes');
+  });
+});
+
+describe('a review line', () => {
+  const line = (sizes: number[]): QueuesScene => ({
+    kind: 'queues',
+    label: 'Posts',
+    size: { label: 'Views', unit: '', max: 100 },
+    queues: [
+      {
+        name: 'Posts',
+        length: sizes.length,
+        serving: [null],
+        items: sizes.map((size, at) => ({ id: at, name: `Post ${at}`, at, size, style: WRONG })),
+      },
+    ],
+  });
+  const boxesOf = (sizes: number[], other: Scene[] = []) =>
+    draw([line(sizes)], other).result.areas.map(({ rect }) => rect);
+
+  it('has its front on the right, and areas on the scale of the compared runs', () => {
+    const [front, back] = boxesOf([25, 100]);
+    expect(front.x).toBeGreaterThan(back.x);
+    expect(front.width).toBeCloseTo(back.width / 2);
+    expect(boxesOf([25, 100], [line([400])])[1].width).toBeCloseTo(back.width / 2);
+  });
+
+  it('keeps a crowd of small discs clear of a large one', () => {
+    const boxes = boxesOf(range(100).map((at) => (at === 50 ? 100 : 0)));
+    const [large] = boxes.splice(50, 1);
+    expect(boxes).toHaveLength(99);
+    for (const { x, y, width } of boxes) {
+      const shift = (width - large.width) / 2;
+      expect(Math.hypot(x - large.x + shift, y - large.y + shift)).toBeGreaterThan((width + large.width) / 2);
+    }
   });
 });
 

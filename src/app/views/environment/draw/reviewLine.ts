@@ -1,69 +1,128 @@
-/** One queue in the order of service, with a bar for each item, and its servers at the front. */
-import { greatest, groups, max } from 'd3';
-import type { QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
+/** One queue in the order of service, with a disc for each item, and its servers at the front. */
+import { greatest, max, sort, sum } from 'd3';
+import type { Queue, QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
 import { formatCount, formatNumber, formatQuantity, labelWithUnit } from '../../../common/format.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
-import { BLUE, hueColours, resolveColour } from '../../drawing/draw/palette.ts';
+import { BLUE, hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { arrow, circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import { type Disc, listDesks, placeHeld, placeServer, placeWaiting, type RadiusOf } from './queueLayout.ts';
 import { counterparts, countStyles, ScenePainter } from './scenePainter.ts';
 
 type Measure = NonNullable<QueuesScene['size']>;
 
-/** The lines above and below the bars. */
-const HEADER_HEIGHT = 20;
-const FOOTER_HEIGHT = 26;
+/** The lines above and below the discs. */
+const HEADER_HEIGHT = 24;
+const FOOTER_HEIGHT = 22;
 const GAP = 8;
-/** The shares of the width that the servers may take. */
-const MIN_SERVER_SHARE = 0.25;
-const MAX_SERVER_SHARE = 0.55;
-const MIN_PITCH = 9;
-const MAX_PITCH = 24;
-const MIN_BAR_HEIGHT = 8;
-/** How an item's size maps to the height of its bar. */
-const SCALES = {
-  linear: { transform: (size: number) => size, note: '' },
-  log: { transform: Math.log1p, note: ', log scale' },
-  sqrt: { transform: Math.sqrt, note: ', root scale' },
-};
+/** The share of the width that the servers take. */
+const SERVER_SHARE = 0.27;
+const MAX_PITCH = 30;
+/** The bounds of the smallest disc's radius, which grows with the room for each place in line. */
+const DOT_RADII = [3, 5] as const;
+/** The radius of an item of the full size, as a share of the lane's shorter side. */
+const FULL_RADIUS_SHARE = 0.27;
+/** All discs shrink once they would cover more than this share of the lane. */
+const MAX_COVER = 0.36;
 const FONT = { size: 14, bold: true };
 
-interface Bar {
-  item: QueueItem;
-  box: Rect;
+interface Scale {
+  /** From one place in line to the next. */
+  pitch: number;
+  radiusOf: RadiusOf;
 }
 
-/** Divides the line into columns, with the front on the right. Where several items share a column, the largest is shown. */
-function placeWaiting(items: readonly QueueItem[], places: number, line: Rect): [QueueItem, Rect][] {
-  const pitch = clamp(line.width / places, MIN_PITCH, MAX_PITCH);
-  const columns = Math.max(1, Math.floor(line.width / pitch + 1e-9));
-  const columnOf = ({ at }: QueueItem): number => Math.floor(at * Math.min(1, columns / places));
-  return groups(items, columnOf).map(([column, sharing]) => [
-    greatest(sharing, ({ size = 0 }) => size) ?? sharing[0],
-    { ...line, x: line.x + line.width - (column + 1) * pitch, width: 0.8 * pitch },
-  ]);
+const sizeOf = ({ size = 0 }: QueueItem): number => size;
+
+/** One scale for the queues of all compared runs. A disc's area is its item's size, down to a dot. */
+function findScale(queues: readonly Queue[], fullSize: number, lane: Rect): Scale {
+  const places = Math.max(1, ...queues.map(({ length }) => length));
+  const pitch = Math.min(MAX_PITCH, lane.width / places);
+  const largest = max(queues, ({ items = [] }) => max(items, sizeOf)) ?? 0;
+  const total = max(queues, ({ items = [] }) => sum(items, sizeOf)) ?? 0;
+  const fullRadius = FULL_RADIUS_SHARE * Math.min(lane.width, lane.height);
+  const areaPerUnit = Math.min(
+    (Math.PI * fullRadius ** 2) / (Math.max(fullSize, largest) || 1),
+    (MAX_COVER * lane.width * lane.height) / (total || 1),
+  );
+  const dotRadius = clamp(pitch / 3, ...DOT_RADII);
+  return {
+    pitch,
+    radiusOf: (item) => Math.max(dotRadius, Math.sqrt((areaPerUnit * sizeOf(item)) / Math.PI)),
+  };
 }
 
-/** Names the tallest waiting item that has a text. */
-function labelTallest(surface: Surface, { palette }: PanelContext, line: Rect, bars: readonly Bar[]): void {
-  const tallest = greatest(
-    bars.filter(({ item }) => item.text),
-    ({ box }) => box.height,
+/** Writes an item's text above the crowd, with a line down to its disc. */
+function drawCallout(
+  surface: Surface,
+  palette: Palette,
+  lane: Rect,
+  named: Disc,
+  crowd: readonly Disc[],
+): void {
+  const { text = '', style } = named.item;
+  const half = Math.min(lane.width, textWidth(text, FONT)) / 2;
+  const x = clamp(named.x, lane.x + half, lane.x + lane.width - half);
+  const under = crowd.filter((disc) => Math.abs(disc.x - x) <= half + disc.radius);
+  const bottom = Math.max(lane.y, Math.min(named.y, ...under.map((disc) => disc.y - disc.radius)) - GAP);
+  const fill = resolveColour(palette, hueColours[style.colour]);
+  surface.path({ stroke: fill, width: 1.5 }, (path) =>
+    segment(path, named.x, bottom, named.x, named.y - named.radius),
   );
-  if (!tallest?.item.text) return;
-  const { text, style } = tallest.item;
-  const half = Math.min(line.width, textWidth(text, FONT)) / 2;
-  const middle = tallest.box.x + tallest.box.width / 2;
-  const x = clamp(middle, line.x + half, line.x + line.width - half);
-  const under = bars.filter(({ box }) => box.x < x + half && box.x + box.width > x - half);
-  const y = Math.min(...under.map(({ box }) => box.y)) - HEADER_HEIGHT / 2;
-  const fill = style.colour === 'grey' ? palette.soft : resolveColour(palette, hueColours[style.colour]);
-  surface.path({ stroke: fill }, (path) =>
-    segment(path, middle, y + HEADER_HEIGHT / 2 - 2, middle, tallest.box.y),
-  );
-  writeWithin(surface, line.width, text, x, y, { ...FONT, fill, anchor: 'middle' });
+  writeWithin(surface, lane.width, text, x, bottom - HEADER_HEIGHT / 2, { ...FONT, fill, anchor: 'middle' });
+}
+
+/** The servers under their title, each a disc that is hollow while idle. Returns the discs of the items that they hold. */
+function drawServers(
+  surface: Surface,
+  palette: Palette,
+  area: Rect,
+  title: string,
+  serving: NonNullable<Queue['serving']>,
+  { radiusOf }: Scale,
+): Disc[] {
+  surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => roundedRect(path, area, 8));
+  writeWithin(surface, area.width, title, area.x + area.width / 2, area.y + HEADER_HEIGHT / 2 + 1, {
+    ...FONT,
+    fill: palette.ink,
+    anchor: 'middle',
+  });
+  const floor = {
+    x: area.x + GAP / 2,
+    y: area.y + HEADER_HEIGHT,
+    width: Math.max(1, area.width - 1.5 * GAP),
+    height: Math.max(1, area.height - HEADER_HEIGHT - GAP),
+  };
+  return listDesks(serving.length, floor).flatMap((desk, server) => {
+    const item = serving[server];
+    const { x, y, radius } = placeServer(desk);
+    surface.path(item ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) =>
+      circle(path, x, y, radius),
+    );
+    return item ? placeHeld(item, radiusOf, desk) : [];
+  });
+}
+
+/** The queue's length, and an arrow towards its front. */
+function drawFooter(surface: Surface, { ink, soft }: Palette, lane: Rect, text: string): void {
+  const y = lane.y + lane.height + FOOTER_HEIGHT / 2;
+  const [tail, head] = [lane.x + textWidth(text, FONT) + GAP, lane.x + lane.width];
+  writeWithin(surface, lane.width, text, lane.x, y, { ...FONT, fill: ink });
+  if (tail + GAP < head)
+    surface.path({ fill: soft, stroke: soft, width: 1.5 }, (path) => arrow(path, tail, y, head, y, 8));
+}
+
+/** A disc that is wide enough says what it is. */
+const textInside = ({ item: { style }, radius }: Disc): string =>
+  textWidth(style.label, FONT) + 2 * GAP < 2 * radius ? style.label : '';
+
+function toHitArea({ item, x, y, radius }: Disc, { label, unit }: Measure): HitArea {
+  return {
+    rect: { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
+    describe: () => [item.name, item.style.label, `${label}: ${formatQuantity(sizeOf(item), unit)}`],
+  };
 }
 
 function drawReviewLine(
@@ -75,81 +134,44 @@ function drawReviewLine(
 ): DrawnPanel {
   const { palette } = context;
   const [{ items = [], serving = [], servers = serving.length, length }] = scene.queues;
-  // Compared runs share the scales of both axes and the width of the servers' area.
-  const scenes = counterparts(context, scene);
-  const places = Math.max(1, ...scenes.map(({ queues }) => queues[0].length));
-  const shownItems = scenes.flatMap(({ queues: [one] }) => [...(one.items ?? []), ...(one.serving ?? [])]);
-  const fullSize = Math.max(
-    ...scenes.map((one) => one.size?.max ?? 0),
-    max(shownItems, (item) => item?.size) ?? 0,
-  );
-  const serverCount = max(scenes, ({ queues }) => queues[0].serving?.length) ?? 0;
-  const serverAreaWidth = clamp(
-    MIN_PITCH * serverCount + GAP,
-    MIN_SERVER_SHARE * rect.width,
-    MAX_SERVER_SHARE * rect.width,
-  );
-  const serverArea = { ...rect, x: rect.x + rect.width - serverAreaWidth, width: serverAreaWidth };
-  const line = {
+  const serversWidth = SERVER_SHARE * rect.width;
+  const serverArea = { ...rect, x: rect.x + rect.width - serversWidth, width: serversWidth };
+  const lane = {
     x: rect.x,
     y: rect.y + HEADER_HEIGHT,
-    width: Math.max(1, serverArea.x - rect.x - GAP),
-    height: Math.max(MIN_BAR_HEIGHT, rect.height - HEADER_HEIGHT - FOOTER_HEIGHT),
+    width: Math.max(1, rect.width - serversWidth - GAP),
+    height: Math.max(1, rect.height - HEADER_HEIGHT - FOOTER_HEIGHT),
   };
-  const floor = line.y + line.height;
-  const { transform, note } = SCALES[size.scale ?? 'linear'];
-  function toBar([item, column]: [QueueItem, Rect]): Bar {
-    const share = clamp(transform(item.size ?? 0) / transform(fullSize), 0, 1) || 0;
-    const height = MIN_BAR_HEIGHT + share * (line.height - MIN_BAR_HEIGHT);
-    return { item, box: { ...column, y: floor - height, height } };
-  }
-
-  const ink = { ...FONT, fill: palette.ink };
-  const footerY = floor + FOOTER_HEIGHT / 2;
-  const waitingText = `${formatNumber(length)} waiting`;
-  const serversText = formatCount(servers, scene.serverLabel ?? 'server');
-  surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => roundedRect(path, serverArea, 8));
-  writeWithin(
-    surface,
-    serverArea.width,
-    serversText,
-    serverArea.x + serverArea.width / 2,
-    rect.y + HEADER_HEIGHT / 2 + 1,
-    {
-      ...ink,
-      anchor: 'middle',
-    },
+  const scenes = counterparts(context, scene);
+  const fullSize = max(scenes, (one) => one.size?.max) ?? size.max;
+  const scale = findScale(
+    scenes.map(({ queues }) => queues[0]),
+    fullSize,
+    lane,
   );
-  writeWithin(surface, line.width, waitingText, line.x, footerY, ink);
-  const tail = line.x + textWidth(waitingText, FONT) + GAP;
-  if (tail + GAP < line.x + line.width)
-    surface.path({ fill: palette.soft, stroke: palette.soft, width: 1.5 }, (path) =>
-      arrow(path, tail, footerY, line.x + line.width, footerY, 8),
-    );
 
-  const pitch = Math.min(MAX_PITCH, (serverArea.width - GAP) / Math.max(1, serving.length));
-  const served = serving.flatMap((item, server) => {
-    const x = serverArea.x + serverArea.width / 2 + (server - (serving.length - 1) / 2) * pitch;
-    surface.path(item ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) =>
-      circle(path, x, footerY, 0.4 * pitch),
-    );
-    return item ? toBar([item, { ...line, x: x - 0.35 * pitch, width: 0.7 * pitch }]) : [];
-  });
-  const waiting = placeWaiting(items, places, line).map(toBar);
+  const serversText = formatCount(servers, scene.serverLabel ?? 'server');
+  const waitingText = `${formatNumber(length)} waiting`;
+  const held = drawServers(surface, palette, serverArea, serversText, serving, scale);
+  const waiting = placeWaiting(items, scale.radiusOf, scale.pitch, lane);
+  const named = greatest(
+    waiting.filter(({ item }) => item.text),
+    ({ item }) => sizeOf(item),
+  );
   const painter = new ScenePainter(surface, palette);
-  const areas = [...served, ...waiting].map(({ item, box }): HitArea => {
-    painter.drawTile(box, item.style, '');
-    const measure = `${size.label}: ${formatQuantity(item.size ?? 0, size.unit)}`;
-    return { rect: box, describe: () => [item.name, item.style.label, measure] };
-  });
-  labelTallest(surface, context, line, waiting);
-  const axis = `↑ ${size.label}${note}`;
-  writeWithin(surface, line.width, axis, line.x, rect.y + HEADER_HEIGHT / 2, { fill: palette.soft });
+  for (const disc of sort([...held, ...waiting], ({ radius }) => -radius))
+    painter.drawDisc(disc, disc.radius, disc.item.style, disc === named ? '' : textInside(disc));
+  if (named) drawCallout(surface, palette, lane, named, waiting);
+  drawFooter(surface, palette, lane, waitingText);
 
-  const shown = countStyles(waiting.map(({ item }) => item.style));
+  const shown = countStyles(items.map(({ style }) => style));
+  const inOrder = [...held, ...sort(waiting, ({ item }) => item.at)];
   return {
-    areas,
-    legend: painter.legend,
+    areas: inOrder.map((disc) => toHitArea(disc, size)),
+    legend: [
+      ...sort(painter.discLegend, ({ label }) => label),
+      { label: `Area: ${size.label.toLowerCase()}`, mark: 'sizes', colour: palette.soft },
+    ],
     description: `${[serversText, waitingText, shown && `Shown: ${shown}`].filter(Boolean).join('. ')}.`,
     note: serving.length < servers ? `Showing ${serving.length} of ${serversText}.` : '',
   };

@@ -13,6 +13,8 @@ import type { DrawnPanel, HitArea, Panel, PanelContext, RunFigures } from './pan
 const TITLE_HEIGHT = 26;
 const MIN_BAR_HEIGHT = 20;
 const MAX_BAR_HEIGHT = 76;
+/** A bar of one part needs only one line of text. */
+const MAX_PLAIN_BAR_HEIGHT = 24;
 /** The share of a panel's height that the title and the bars take. */
 const HEIGHT_SHARE = 0.38;
 const GAP = 3;
@@ -144,7 +146,8 @@ export function addTotals(context: PanelContext, panel: Panel, totals?: SceneTot
   const { metrics } = context.data.recording;
   const isMeasured = ({ metric }: TotalPart): boolean => !metric || metrics.some(({ id }) => id === metric);
   if (!totals?.bars.flat().every(isMeasured)) return panel;
-  const [least, most] = [MIN_BAR_HEIGHT, MAX_BAR_HEIGHT].map(
+  const isStacked = totals.bars.some((parts) => parts.length > 1);
+  const [least, most] = [MIN_BAR_HEIGHT, isStacked ? MAX_BAR_HEIGHT : MAX_PLAIN_BAR_HEIGHT].map(
     (bar) => TITLE_HEIGHT + bar * totals.bars.length,
   );
   return {

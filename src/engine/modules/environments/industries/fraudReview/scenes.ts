@@ -10,7 +10,7 @@ import type { Alert, FraudReviewState } from './state.ts';
 const FULL_SIZE_SIGMAS = 2;
 
 const FRAUD: SceneStyle = { label: 'Fraudulent payment', colour: 'wrong' };
-const LEGITIMATE: SceneStyle = { label: 'Legitimate payment', colour: 'grey' };
+const LEGITIMATE: SceneStyle = { label: 'Legitimate payment', colour: 'grey', pale: true };
 
 const ORDERS: Record<Values['order'], string> = {
   first: 'oldest go first',
@@ -43,7 +43,7 @@ export function scenes(state: FraudReviewState, { n }: Host, values: Values): Sc
       caption: state.usesArchitecture ? undefined : ORDERS[values.order] + deadline,
       main: !state.usesArchitecture,
       isLabelled: true,
-      size: { label: 'Expected loss', unit: '€', max: fullSize, scale: 'log' },
+      size: { label: 'Expected loss', unit: '€', max: fullSize },
       serverLabel: 'reviewer',
       queues: [
         {

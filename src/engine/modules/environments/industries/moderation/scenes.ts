@@ -9,7 +9,7 @@ const MAX_LIFETIME_SECONDS = 3600;
 const FULL_SIZE_SHARE = 0.2;
 
 const HARMFUL: SceneStyle = { label: 'Harmful post', colour: 'wrong' };
-const BENIGN: SceneStyle = { label: 'Benign post', colour: 'grey' };
+const BENIGN: SceneStyle = { label: 'Benign post', colour: 'grey', pale: true };
 
 const ORDERS: Record<Values['order'], string> = {
   first: 'oldest go first',
@@ -32,8 +32,8 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
     size: itemViews[item],
     style: isHarmful[item] ? HARMFUL : BENIGN,
     text:
-      itemViews[item] > 1
-        ? `${isHarmful[item] ? 'Harmful' : 'Benign'}, seen ${abbreviate(itemViews[item])} times`
+      isHarmful[item] && itemViews[item] > 1
+        ? `Harmful, seen ${abbreviate(itemViews[item])} times`
         : undefined,
   });
   const serving = Array.from(state.currentSerial.subarray(0, MAX_SERVERS), (id): QueueItem | null => {
@@ -51,7 +51,7 @@ export function scenes(state: ModerationState, { n }: Host, values: Values): Sce
       caption: state.usesArchitecture ? undefined : ORDERS[values.order],
       main: !state.usesArchitecture,
       isLabelled: true,
-      size: { label: 'Views', unit: '', max: fullSize, scale: 'sqrt' },
+      size: { label: 'Views', unit: '', max: fullSize },
       serverLabel: 'moderator',
       queues: [
         {

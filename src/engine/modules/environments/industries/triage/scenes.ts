@@ -20,11 +20,13 @@ const OVERDUE: SceneStyle = { label: 'Patient past target', colour: 'wrong', gly
 const TREATING: SceneStyle = { label: 'Treating a patient', colour: 'blue' };
 const GIVING_OPINION: SceneStyle = { label: 'Giving a second opinion', colour: 'purple' };
 const MAX_CLINICIANS = 32;
+/** Well above the highest urgency, so that patients are small discs that stand in line. */
+const FULL_SIZE = 20;
 
 /** The two levels that the picture follows. */
 const EMERGENT: SceneStyle = { label: 'Emergent', colour: 'purple' };
 const LESS_URGENT: SceneStyle = { label: 'Less urgent', colour: 'cyan' };
-const OTHER: SceneStyle = { label: 'Other levels', colour: 'grey' };
+const OTHER: SceneStyle = { label: 'Other levels', colour: 'grey', pale: true };
 const LEVEL_STYLES: readonly SceneStyle[] = [OTHER, EMERGENT, OTHER, LESS_URGENT, OTHER];
 
 const MEAN_WAITS: SceneTotals = {
@@ -74,7 +76,7 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
     caption: state.usesArchitecture ? undefined : CAPTIONS[values.order],
     main: !state.usesArchitecture,
     isLabelled: true,
-    size: { label: 'Urgency', unit: '', max: ACUITY_NAMES.length - 1 },
+    size: { label: 'Urgency', unit: '', max: FULL_SIZE },
     serverLabel: 'clinician',
     queues: [
       {

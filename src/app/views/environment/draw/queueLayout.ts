@@ -1,0 +1,85 @@
+/** Where the discs of a review line stand: the waiting items in a crowd, and each server beside the item that it holds. */
+import { range, sort } from 'd3';
+import type { QueueItem } from '../../../../engine/contract/scene.ts';
+import { clamp, type Point, type Rect } from '../../drawing/draw/surface.ts';
+
+const DISC_GAP = 1.5;
+/** The distance between the heights that a disc tries. */
+const HEIGHT_STEP = 2;
+const MAX_SERVER_RADIUS = 11;
+/** A desk is about this many times as wide as high. */
+const DESK_ASPECT = 2;
+
+export interface Circle extends Point {
+  radius: number;
+}
+
+export interface Disc extends Circle {
+  item: QueueItem;
+}
+
+export type RadiusOf = (item: QueueItem) => number;
+
+function overlaps(a: Circle, b: Circle): boolean {
+  const [dx, dy, apart] = [a.x - b.x, a.y - b.y, a.radius + b.radius + DISC_GAP];
+  return dx * dx + dy * dy < apart * apart;
+}
+
+/** The free height nearest to the middle of the lane. In a full lane, the disc lies over others at its edge. */
+function findFreeHeight(x: number, radius: number, placed: readonly Disc[], lane: Rect): number {
+  const middle = lane.y + lane.height / 2;
+  const reach = Math.max(0, lane.height / 2 - radius);
+  const near = placed.filter((other) => Math.abs(other.x - x) < other.radius + radius + DISC_GAP);
+  const isFree = (y: number): boolean => !near.some((other) => overlaps({ x, y, radius }, other));
+  for (let offset = 0; offset <= reach; offset += HEIGHT_STEP) {
+    if (isFree(middle + offset)) return middle + offset;
+    if (isFree(middle - offset)) return middle - offset;
+  }
+  return middle + reach;
+}
+
+/**
+ * A beeswarm with the front of the queue on the right and `pitch` between places. The largest discs are placed first,
+ * so that they move steadily along the middle.
+ */
+export function placeWaiting(
+  items: readonly QueueItem[],
+  radiusOf: RadiusOf,
+  pitch: number,
+  lane: Rect,
+): Disc[] {
+  const right = lane.x + lane.width;
+  const placed: Disc[] = [];
+  for (const item of sort(items, (one) => -radiusOf(one))) {
+    const radius = radiusOf(item);
+    const x = clamp(right - (item.at + 0.5) * pitch, lane.x + radius, right - radius);
+    placed.push({ item, x, y: findFreeHeight(x, radius, placed, lane), radius });
+  }
+  return placed;
+}
+
+/** A grid with a desk for each server. */
+export function listDesks(count: number, area: Rect): Rect[] {
+  const columns = Math.max(1, Math.round(Math.sqrt((count * area.width) / (DESK_ASPECT * area.height))));
+  const [width, height] = [area.width / columns, area.height / Math.ceil(count / columns)];
+  return range(count).map((desk) => ({
+    x: area.x + (desk % columns) * width,
+    y: area.y + Math.floor(desk / columns) * height,
+    width,
+    height,
+  }));
+}
+
+/** A server sits at the right end of its desk. */
+export function placeServer({ x, y, width, height }: Rect): Circle {
+  const radius = Math.min(MAX_SERVER_RADIUS, 0.4 * height, 0.15 * width);
+  return { x: x + width - radius - DISC_GAP, y: y + height / 2, radius };
+}
+
+/** The item that a server holds touches it, and is no wider than the rest of the desk. */
+export function placeHeld(item: QueueItem, radiusOf: RadiusOf, desk: Rect): Disc {
+  const server = placeServer(desk);
+  const right = server.x - server.radius - DISC_GAP;
+  const radius = clamp((right - desk.x) / 2, 0, radiusOf(item));
+  return { item, x: right - radius, y: server.y, radius };
+}
