@@ -77,12 +77,13 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
     applyEdit(controller, moveItems(items, target - first.time), control).catch(showError);
   }
 
-  function drag({ clientX }: PointerEvent): void {
-    if (pressedX.current === null || !items.some(isMovable)) return;
+  /** The time to which the pointer has dragged the pin, or null if it is not dragging. */
+  function followPointer({ clientX }: PointerEvent): number | null {
+    if (pressedX.current === null || !items.some(isMovable)) return null;
     const pixels = clientX - pressedX.current;
     wasDragged.current ||= Math.abs(pixels) >= DRAG_PIXELS;
-    if (wasDragged.current)
-      setDraggedTime(Math.min(end, snapTime(first.time + (pixels * end) / trackWidth, end)));
+    if (!wasDragged.current) return null;
+    return Math.min(end, snapTime(first.time + (pixels * end) / trackWidth, end));
   }
 
   function endDrag(): void {
@@ -123,9 +124,11 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
       pressedX.current = event.clientX;
       wasDragged.current = false;
     },
-    onPointerMove: drag,
-    onPointerUp() {
-      if (draggedTime !== null) moveTo(draggedTime);
+    onPointerMove: (event: PointerEvent) => setDraggedTime(followPointer(event)),
+    onPointerUp(event: PointerEvent) {
+      // `draggedTime` can lag behind, because React renders pointer moves later than they happen.
+      const target = followPointer(event);
+      if (target !== null) moveTo(target);
       endDrag();
     },
     onPointerCancel: endDrag,
