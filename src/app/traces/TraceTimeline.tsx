@@ -57,13 +57,9 @@ function markBars({ span }: Replay['bars'], spans: readonly number[] = []): Uint
   return marked.size > 0 ? Uint8Array.from(span, (index) => Number(marked.has(index))) : null;
 }
 
-/** Scrolls as little as is needed to show a row. */
-function scrollToRow(scroller: HTMLElement, row: number, rowPixels: number): void {
-  scroller.scrollTop = clamp(
-    scroller.scrollTop,
-    (row + 1) * rowPixels - scroller.clientHeight,
-    row * rowPixels,
-  );
+/** The nearest scroll position at which a row is visible. */
+function scrollTopToShow({ scrollTop, clientHeight }: HTMLElement, row: number, rowPixels: number): number {
+  return clamp(scrollTop, (row + 1) * rowPixels - clientHeight, row * rowPixels);
 }
 
 /** What each agent did over time. The column of names scrolls; the plot zooms and pans. */
@@ -128,8 +124,9 @@ export function TraceTimeline({
 
   const rowPixels = MIN_ROW_HEIGHT * size.scale;
   useEffect(() => {
-    if (scroller.current && selectedRow >= 0) scrollToRow(scroller.current, selectedRow, rowPixels);
-  }, [selectedRow, rowPixels]);
+    const names = scroller.current;
+    if (names && selectedRow >= 0) names.scrollTop = scrollTopToShow(names, selectedRow, rowPixels);
+  }, [scroller, selectedRow, rowPixels]);
 
   const selectBar = (bar: number): void => onSelect(bar < 0 ? null : { kind: 'span', span: bars.span[bar] });
   const onKey = (key: string): boolean => {
