@@ -22,7 +22,7 @@ import { acceptPiggyback, bytesWithPiggyback, createPiggyback, piggybackHooks } 
 import { clearAgent, createSeenSet, type SeenSet } from '../shared/seenSet.ts';
 import type { SetPayload } from '../shared/updateSets.ts';
 import { pushSumDemo } from './demos.ts';
-import { type EstimateHistory, estimateScenes, recordHalf } from './pushSumScene.ts';
+import { type EstimateHistory, estimateScenes, recordReceipt } from './pushSumScene.ts';
 import { averagingScaling } from './scaling.ts';
 import { spectralGap } from './spectralGap.ts';
 
@@ -57,7 +57,10 @@ const params = {
 };
 type Values = ValuesOf<typeof params>;
 
-/** A message's value is s. Its payload is w, on its own if no updates are piggybacked. */
+/**
+ * A message's value is s, and its payload is w. If another module has updates to spread, the payload also
+ * carries those (see shared/piggyback.ts).
+ */
 type PushPayload = number | { readonly w: number; readonly piggyback: SetPayload };
 
 interface Mass {
@@ -119,7 +122,8 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
     {
       kind: 'caption',
       label: 'Sum and weight',
-      read: ({ s, w }, _host, _values, agent) => `sum ${shorten(s[agent])} ÷ weight ${shorten(w[agent])}`,
+      read: ({ s, w }, _host, _values, agent) =>
+        `sum ${roundForCaption(s[agent])} ÷ weight ${roundForCaption(w[agent])}`,
     },
   ],
   scenes: estimateScenes,
@@ -136,13 +140,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
       label: 'Potential',
       unit: 'log₁₀',
       help: 'log₁₀ of Σ (s − w·mean)², relative to its initial value.',
-      read({ s, w, truth }) {
-        const sum = s.reduce(
-          (total, value, agent) => total + (value - w[agent] * truth.mean) * (value - w[agent] * truth.mean),
-          0,
-        );
-        return flooredLog10(truth.disagreement > 0 ? sum / truth.disagreement : 0);
-      },
+      read: measurePotential,
     },
     {
       id: 'mass',
@@ -202,7 +200,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
     const payload = rawPayload as PushPayload;
     const w = readWeight(payload);
     host.log?.followed(to, RULES.add);
-    recordHalf(state, host, to, s, w);
+    recordReceipt(state, host, to, s, w);
     state.s[to] += s;
     state.w[to] += w;
     host.log?.followed(to, RULES.estimate);
@@ -212,32 +210,12 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
     if (typeof payload !== 'number') acceptPiggyback(state.seen, host, to, from, payload.piggyback);
   },
 
-  check(state, host) {
-    // The sums cost O(n), so they are checked only once per n events.
-    if (state.events % host.n !== 0 || hasFalseReports(host)) return;
-    const { s, w, undelivered, addedByWipes, truth } = state;
-    let sumError = undelivered.s - addedByWipes.s - truth.sum;
-    let weightError = undelivered.w - addedByWipes.w - host.n;
-    for (let agent = 0; agent < host.n; agent++) {
-      sumError += s[agent];
-      weightError += w[agent];
-    }
-    if (Math.abs(sumError) > MASS_TOLERANCE * truth.magnitude)
-      host.violate(
-        'Mass conservation',
-        `the total sum, including messages, changed by ${formatNumber(sumError)} from ${formatNumber(truth.sum)}`,
-      );
-    if (Math.abs(weightError) > MASS_TOLERANCE * host.n)
-      host.violate(
-        'Mass conservation',
-        `the total weight, including messages, changed by ${formatNumber(weightError)} from ${host.n}`,
-      );
-  },
+  check: checkMassConservation,
 
   verdict: (state, host) => averagingVerdict(computeEstimates(state), state.truth, host),
 });
 
-const shorten = (value: number): number => Number(value.toPrecision(4));
+const roundForCaption = (value: number): number => Number(value.toPrecision(4));
 
 const readWeight = (payload: PushPayload): number => (typeof payload === 'number' ? payload : payload.w);
 
@@ -263,9 +241,43 @@ function pushHalf(state: PushSumState, host: Host, values: Values, agent: number
   state.events += 1;
   const piggyback = createPiggyback(seen, agent);
   const payload: PushPayload = piggyback === undefined ? w[agent] : Object.freeze({ w: w[agent], piggyback });
+  // A Byzantine agent scales its sum so that the ratio to its weight is the estimate that it wants to report.
   const reportedSum =
     host.byzantine[agent] === HONEST
       ? s[agent]
       : w[agent] * reportedValue(host, agent, peer, s[agent] / w[agent], truth.low, truth.high);
   host.send(agent, peer, PUSH, reportedSum, payload, bytesWithPiggyback(host, piggyback, 2));
+}
+
+/** The paper's potential function, as log₁₀ of its ratio to the initial value. */
+function measurePotential({ s, w, truth }: PushSumState): number {
+  let potential = 0;
+  for (let agent = 0; agent < s.length; agent++) {
+    const error = s[agent] - w[agent] * truth.mean;
+    potential += error * error;
+  }
+  return flooredLog10(truth.disagreement > 0 ? potential / truth.disagreement : 0);
+}
+
+/** The totals of s and of w, over all agents and undelivered messages, must keep their initial values. */
+function checkMassConservation(state: PushSumState, host: Host): void {
+  // The sums cost O(n), so they are checked only once per n events.
+  if (state.events % host.n !== 0 || hasFalseReports(host)) return;
+  const { s, w, undelivered, addedByWipes, truth } = state;
+  let sumError = undelivered.s - addedByWipes.s - truth.sum;
+  let weightError = undelivered.w - addedByWipes.w - host.n;
+  for (let agent = 0; agent < host.n; agent++) {
+    sumError += s[agent];
+    weightError += w[agent];
+  }
+  if (Math.abs(sumError) > MASS_TOLERANCE * truth.magnitude)
+    host.violate(
+      'Mass conservation',
+      `the total sum, including messages, changed by ${formatNumber(sumError)} from ${formatNumber(truth.sum)}`,
+    );
+  if (Math.abs(weightError) > MASS_TOLERANCE * host.n)
+    host.violate(
+      'Mass conservation',
+      `the total weight, including messages, changed by ${formatNumber(weightError)} from ${host.n}`,
+    );
 }

@@ -1,128 +1,157 @@
-// The history of push-sum's estimates, for the picture. No agent reads it.
+// Plots each agent's push-sum estimate against time, with one message drawn large as an example. pushSum.ts
+// reports every message that arrives to `recordReceipt`. The algorithm never reads what is recorded here.
 
 import type { Host } from '../../../contract/host.ts';
-import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../contract/scene.ts';
 import type { GroundTruth } from '../shared/averaging/convergence.ts';
 
 const MAX_SHOWN_AGENTS = 50;
-const MAX_RECEIPTS = 100;
 /** Above this size the picture is omitted, because the shown agents are too small a sample. */
 const MAX_AGENTS = 1000;
-/** The room after the lines for the name of the mean, as a share of their length. */
-const LABEL_MARGIN = 0.25;
+/** An agent's oldest receipts are dropped beyond this number. */
+const MAX_RECEIPTS = 100;
+/** The time axis spans at least this many message latencies. */
+const MIN_LATENCIES_SHOWN = 4;
+/** The space before and after the lines, as shares of their length. The mean's label stands after them. */
+const LEFT_MARGIN = 0.03;
+const RIGHT_MARGIN = 0.25;
+/** The space below and above the initial values, as a share of their range. */
+const VERTICAL_MARGIN = 0.05;
 
 const ESTIMATE: SceneStyle = { label: 'An agent’s estimate', colour: 'blue', pale: true };
-const FOLLOWED: SceneStyle = { label: '', colour: 'blue' };
-const HALF: SceneStyle = { label: 'Half of a neighbour’s sum and weight', colour: 'ochre' };
+const RECEIVER: SceneStyle = { label: '', colour: 'blue' };
+const SENDER: SceneStyle = { label: 'Half of a neighbour’s sum and weight', colour: 'ochre' };
 const MEAN: SceneStyle = { label: '', colour: 'ink' };
 
-/** A half that changed an agent's estimate. All values are ratios of sum to weight. */
+/** The arrival of one message at an agent. An estimate is a sum divided by its weight. */
 interface Receipt {
   time: number;
-  before: number;
+  /** The estimate in the message, which is that of its sender. */
   received: number;
+  /** The receiver's estimate before and after it added the message's sum and weight. */
+  before: number;
   after: number;
 }
 
+/** The part of push-sum's state that the picture uses. */
 export interface EstimateHistory {
   s: Float64Array;
   w: Float64Array;
   truth: GroundTruth;
-  /** By agent, the latest ones. Only a recorded run has them. */
+  /** The latest receipts of each shown agent, oldest first. Absent in studies, which draw nothing. */
   receipts?: Receipt[][];
 }
 
-/** Call it before the agent adds a half with this sum and weight. */
-export function recordHalf(state: EstimateHistory, host: Host, agent: number, s: number, w: number): void {
-  if (!host.log || agent >= MAX_SHOWN_AGENTS || host.n > MAX_AGENTS) return;
-  state.receipts ??= Array.from({ length: MAX_SHOWN_AGENTS }, () => []);
-  const [sum, weight] = [state.s[agent], state.w[agent]];
-  const receipt = { time: host.now, before: sum / weight, received: s / w, after: (sum + s) / (weight + w) };
-  if (state.receipts[agent].push(Object.freeze(receipt)) > MAX_RECEIPTS) state.receipts[agent].shift();
-}
-
-const shorten = (value: number): string => String(Number(value.toPrecision(Math.abs(value) < 10 ? 1 : 2)));
-
-/** An estimate slopes to its new value while the half is in flight. */
-function traceEstimate(receipts: readonly Receipt[], estimate: number, host: Host): PlotLine {
-  const positions: [number, number][] = [];
-  if (receipts.length < MAX_RECEIPTS) positions.push([0, receipts.at(0)?.before ?? estimate]);
-  for (const [index, { time, before, after }] of receipts.entries()) {
-    const previous = receipts[index - 1]?.time ?? 0;
-    // Simultaneous receipts share one slope.
-    if (index > 0 && previous === time) positions.pop();
-    else positions.push([Math.max(previous, time - host.expectedLatencySeconds), before]);
-    positions.push([time, after]);
-  }
-  return { positions: [...positions, [host.now, estimate]], style: ESTIMATE, look: 'thin' };
-}
-
-/**
- * The receipt to draw large: of each agent's first receipt, the one that moved its estimate furthest. An
- * agent is skipped if its first two receipts were simultaneous or its history has been truncated.
- */
-function findExample(histories: readonly Receipt[][]): Receipt | undefined {
-  const move = ({ before, after }: Receipt): number => Math.abs(after - before);
-  return histories
-    .filter((receipts) => receipts.length < MAX_RECEIPTS && receipts[0]?.time !== receipts[1]?.time)
-    .map(([first]) => first)
-    .sort((a, b) => move(b) - move(a))
-    .at(0);
-}
-
-function drawExample({ time, before, received, after }: Receipt, host: Host) {
-  const sentAt = Math.max(0, time - host.expectedLatencySeconds);
-  const toPoint = (name: string, at: [number, number], style: SceneStyle): PlotPoint => ({
-    name,
-    at,
-    style: { ...style, label: '' },
-    text: shorten(at[1]),
-    size: 'large',
-  });
-  const own = toPoint('Own estimate', [sentAt, before], FOLLOWED);
-  const half = toPoint('Neighbour’s estimate', [sentAt, received], HALF);
-  const result = toPoint('New estimate', [time, after], FOLLOWED);
-  const lines: PlotLine[] = [
-    { positions: [own.at, result.at], style: FOLLOWED, look: 'thick' },
-    { positions: [half.at, result.at], style: HALF, look: 'thick' },
-  ];
-  const caption = `${own.text} gets half from a neighbour at ${half.text}, and moves to ${result.text}`;
-  return { lines, points: [own, half, result], caption };
-}
-
-/** A line per agent, with one exchange drawn large. */
 export function estimateScenes(state: EstimateHistory, host: Host): PlotScene[] {
   if (host.n > MAX_AGENTS) return [];
   const { s, w, truth, receipts = [] } = state;
-  const estimates = Array.from(s.subarray(0, MAX_SHOWN_AGENTS), (sum, agent) => sum / w[agent]);
-  const lines = estimates.map((estimate, agent) => traceEstimate(receipts[agent] ?? [], estimate, host));
-  const start = Math.max(...lines.map(({ positions }) => positions[0][0]));
-  const end = Math.max(host.now, start + 4 * host.expectedLatencySeconds) || 1;
-  const receipt = start === 0 ? findExample(receipts) : undefined;
-  const example = receipt && drawExample(receipt, host);
-  const span = truth.high - truth.low || 1;
-  const margin = LABEL_MARGIN * (end - start);
-  const mean: PlotLine = {
+  const estimateLines = Array.from({ length: Math.min(host.n, MAX_SHOWN_AGENTS) }, (_, agent) =>
+    drawEstimateLine(receipts[agent] ?? [], s[agent] / w[agent], host),
+  );
+  const { start, end } = findTimeSpan(estimateLines, host);
+  const leftMargin = LEFT_MARGIN * (end - start);
+  const rightMargin = RIGHT_MARGIN * (end - start);
+  const meanLine: PlotLine = {
     positions: [start, end].map((time) => [time, truth.mean]),
     style: MEAN,
     look: 'dashed',
   };
-  return [
-    {
-      kind: 'plot',
-      label: host.n > MAX_SHOWN_AGENTS ? `Estimates of ${MAX_SHOWN_AGENTS} agents` : 'Estimates',
-      caption: example?.caption,
-      x: { label: 'Time', unit: 's', range: [start - 0.03 * (end - start), end + margin] },
-      y: { label: 'Estimate of the mean', range: [truth.low - 0.05 * span, truth.low + 1.05 * span] },
-      lines: [...lines, mean, ...(example?.lines ?? [])],
-      points: example?.points ?? [],
-      landmarks: [
-        {
-          at: [end + margin / 2, truth.mean],
-          text: `Mean ${Number(truth.mean.toPrecision(3))}`,
-          colour: 'ink',
-        },
-      ],
-    },
-  ];
+  const meanLabel = `Mean ${Number(truth.mean.toPrecision(3))}`;
+  const scene: PlotScene = {
+    kind: 'plot',
+    label: host.n > MAX_SHOWN_AGENTS ? `Estimates of ${MAX_SHOWN_AGENTS} agents` : 'Estimates',
+    x: { label: 'Time', unit: 's', range: [start - leftMargin, end + rightMargin] },
+    y: { label: 'Estimate of the mean', range: padInitialRange(truth) },
+    lines: [...estimateLines, meanLine],
+    points: [],
+    landmarks: [{ at: [end + rightMargin / 2, truth.mean], text: meanLabel, colour: 'ink' }],
+  };
+  // The example is an agent's first receipt, so it is shown only while the plot begins at time 0.
+  const example = start === 0 ? chooseExample(receipts) : undefined;
+  return [example ? addExample(scene, example, host) : scene];
+}
+
+/** Call it before `agent` adds the sum `s` and the weight `w` of a message to its own. */
+export function recordReceipt(state: EstimateHistory, host: Host, agent: number, s: number, w: number): void {
+  if (!host.log || agent >= MAX_SHOWN_AGENTS || host.n > MAX_AGENTS) return;
+  state.receipts ??= Array.from({ length: MAX_SHOWN_AGENTS }, () => []);
+  const before = state.s[agent] / state.w[agent];
+  const after = (state.s[agent] + s) / (state.w[agent] + w);
+  const receipts = state.receipts[agent];
+  receipts.push(Object.freeze({ time: host.now, received: s / w, before, after }));
+  if (receipts.length > MAX_RECEIPTS) receipts.shift();
+}
+
+/** Whether the list is certain to reach back to the start of the run. */
+const isComplete = (receipts: readonly Receipt[]): boolean => receipts.length < MAX_RECEIPTS;
+
+/** One agent's line. It is flat between messages, and slopes to the next estimate while one is in flight. */
+function drawEstimateLine(receipts: readonly Receipt[], currentEstimate: number, host: Host): PlotLine {
+  const positions: PlotPosition[] = [];
+  if (isComplete(receipts)) positions.push([0, receipts.at(0)?.before ?? currentEstimate]);
+  let previousTime: number | undefined;
+  for (const { time, before, after } of receipts) {
+    if (time === previousTime) {
+      // Simultaneous receipts share one slope, so this one replaces the end of the last.
+      positions.pop();
+    } else {
+      const slopeStart = Math.max(previousTime ?? 0, time - host.expectedLatencySeconds);
+      positions.push([slopeStart, before]);
+    }
+    positions.push([time, after]);
+    previousTime = time;
+  }
+  positions.push([host.now, currentEstimate]);
+  return { positions, style: ESTIMATE, look: 'thin' };
+}
+
+/** From the earliest time that all lines cover until now. It is never empty. */
+function findTimeSpan(lines: readonly PlotLine[], host: Host): { start: number; end: number } {
+  const firstTimes = lines.map(({ positions: [[time]] }) => time);
+  const start = Math.max(...firstTimes);
+  const end = Math.max(host.now, start + MIN_LATENCIES_SHOWN * host.expectedLatencySeconds);
+  return { start, end: end === 0 ? 1 : end };
+}
+
+function padInitialRange({ low, high }: GroundTruth): [number, number] {
+  const span = high === low ? 1 : high - low;
+  return [low - VERTICAL_MARGIN * span, low + (1 + VERTICAL_MARGIN) * span];
+}
+
+/** Of the agents' first receipts, the one that moved its estimate furthest. */
+function chooseExample(receiptsByAgent: readonly Receipt[][]): Receipt | undefined {
+  const candidates: Receipt[] = [];
+  for (const receipts of receiptsByAgent) {
+    if (receipts.length === 0 || !isComplete(receipts)) continue;
+    // If two messages arrived together, the agent's line does not show the effect of the first alone.
+    const [first, second] = receipts;
+    if (first.time !== second?.time) candidates.push(first);
+  }
+  const distanceMoved = ({ before, after }: Receipt): number => Math.abs(after - before);
+  return candidates.sort((a, b) => distanceMoved(b) - distanceMoved(a)).at(0);
+}
+
+/** Adds thick lines from the estimates of the receiver and the sender to the receiver's new estimate. */
+function addExample(scene: PlotScene, { time, before, received, after }: Receipt, host: Host): PlotScene {
+  const sentAt = Math.max(0, time - host.expectedLatencySeconds);
+  const own = drawExamplePoint('Own estimate', sentAt, before, RECEIVER);
+  const sender = drawExamplePoint('Neighbour’s estimate', sentAt, received, SENDER);
+  const result = drawExamplePoint('New estimate', time, after, RECEIVER);
+  return {
+    ...scene,
+    caption: `${own.text} gets half from a neighbour at ${sender.text}, and moves to ${result.text}`,
+    lines: [
+      ...(scene.lines ?? []),
+      { positions: [own.at, result.at], style: RECEIVER, look: 'thick' },
+      { positions: [sender.at, result.at], style: SENDER, look: 'thick' },
+    ],
+    points: [own, sender, result],
+  };
+}
+
+function drawExamplePoint(name: string, time: number, estimate: number, style: SceneStyle): PlotPoint {
+  const digits = Math.abs(estimate) < 10 ? 1 : 2;
+  const text = String(Number(estimate.toPrecision(digits)));
+  // An empty label keeps the point out of the legend.
+  return { name, at: [time, estimate], style: { ...style, label: '' }, text, size: 'large' };
 }
