@@ -9,9 +9,10 @@ import { type GossipState, listInformed, soleLiveSlot } from './state.ts';
 /** The maximum number of contacts drawn together. */
 const CHUNK_SIZE = 8192;
 
-/** Scratch space. Nothing is kept between calls. */
+/** Scratch space, in which `callers[i]` contacts `peers[i]`. Nothing is kept between calls. */
 const callers = new Int32Array(CHUNK_SIZE);
 const peers = new Int32Array(CHUNK_SIZE);
+/** The same for the contacts that `sendInGroups` sends together. */
 const groupCallers = new Int32Array(CHUNK_SIZE);
 const groupPeers = new Int32Array(CHUNK_SIZE);
 
@@ -23,6 +24,7 @@ const groupPeers = new Int32Array(CHUNK_SIZE);
 export function contactInBulk(state: GossipState, host: Host, mode: string, fanout: number): void {
   const { graph, n } = host;
   const { seen, informed } = state;
+  // `first` and `end` count words of `informed`, each of which covers 32 agents.
   const wordsPerChunk = Math.floor(CHUNK_SIZE / 32 / fanout);
   for (let first = 0; first < informed.length; first += wordsPerChunk) {
     const end = Math.min(informed.length, first + wordsPerChunk);
@@ -58,11 +60,13 @@ function keepConnected(graph: Graph, count: number): number {
   return kept;
 }
 
+/** Repeats each caller in place. It works backwards, so that no entry is overwritten before it is read. */
 function repeatCallers(count: number, times: number): number {
   for (let i = count * times - 1; i > 0; i--) callers[i] = callers[Math.floor(i / times)];
   return count * times;
 }
 
+/** Fills `peers` with a random neighbour of each caller. */
 function drawPeers({ graph, chance }: Host, count: number): void {
   if (graph.complete) return chance.otherEach(callers, count, peers);
   const { offsets, targets } = graph;
@@ -73,31 +77,31 @@ function drawPeers({ graph, chance }: Host, count: number): void {
   }
 }
 
+/** `bits[agent]` is the agent's set of updates, which is the value of the messages that it pushes. */
 function sendContacts(host: Host, bits: BitArray, mode: string, count: number): void {
   if (mode === 'pull')
     return host.sendMany(callers, peers, count, PULL_REQUEST, 0, wordMessageBytes(host, 0));
-  if (mode !== 'push') return sendInGroups(host, bits, PUSH_PULL, count);
+  if (mode === 'push-pull') return sendInGroups(host, bits, PUSH_PULL, count);
   const slot = soleLiveSlot(host);
   if (slot < 0) return sendInGroups(host, bits, PUSH, count);
-  host.sendMany(callers, peers, count, PUSH, 1 << slot, wordMessageBytes(host, 1 << slot));
+  // Only one update is being spread, so all callers have the same set.
+  const word = 1 << slot;
+  host.sendMany(callers, peers, count, PUSH, word, wordMessageBytes(host, word));
 }
 
 /** Consecutive callers with the same updates share one `sendMany`. Those with none send a pull request. */
 function sendInGroups(host: Host, bits: BitArray, kind: number, count: number): void {
-  for (let next = 0; next < count; ) {
+  let next = 0;
+  while (next < count) {
     const word = bits[callers[next]];
     let size = 0;
-    for (; next < count && bits[callers[next]] === word; next++, size++) {
+    while (next < count && bits[callers[next]] === word) {
       groupCallers[size] = callers[next];
       groupPeers[size] = peers[next];
+      size += 1;
+      next += 1;
     }
-    host.sendMany(
-      groupCallers,
-      groupPeers,
-      size,
-      word === 0 ? PULL_REQUEST : kind,
-      word,
-      wordMessageBytes(host, word),
-    );
+    const groupKind = word === 0 ? PULL_REQUEST : kind;
+    host.sendMany(groupCallers, groupPeers, size, groupKind, word, wordMessageBytes(host, word));
   }
 }

@@ -1,52 +1,23 @@
-import { degree, neighbour } from '../../../../contract/graph.ts';
-import type { Host } from '../../../../contract/host.ts';
-import { integer, type ValuesOf } from '../../../../contract/params.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
-import { contactLoss, mode, periodSeconds, timing } from '../../shared/gossipTiming.ts';
 import { describeUpdateSet } from '../../shared/inspectUpdates.ts';
-import { type BitArray, HEADER_BYTES } from '../../shared/seenSet.ts';
-import {
-  acceptSet,
-  copyWords,
-  copyWordsExcept,
-  isEmpty,
-  sendSet,
-  setMessageBytes,
-  type SetPayload,
-  wordMessageBytes,
-} from '../../shared/updateSets.ts';
 import { gossipDemo } from '../demos.ts';
-import {
-  createExchangeHooks,
-  createExchangeState,
-  type ExchangeState,
-  failedContactsMetric,
-  roundsMetric,
-} from '../exchange.ts';
-import { acceptInBulk } from './bulkReceive.ts';
+import { createExchangeHooks, createExchangeState, failedContactsMetric, roundsMetric } from '../exchange.ts';
+import { receiveInBulk } from './bulkReceive.ts';
 import { contactInBulk } from './bulkRound.ts';
+import { contactPeers, receiveMessage } from './contacts.ts';
 import { RULES } from './explanation.ts';
-import { messages, PULL_REPLY, PULL_REQUEST, PUSH, PUSH_PULL } from './messages.ts';
-import { createInformedSet, type GossipState, isInformed, markInformed, refreshInformed } from './state.ts';
+import { messages, PULL_REQUEST, PUSH_PULL } from './messages.ts';
+import { params, type Values } from './params.ts';
+import {
+  createInformedSet,
+  type GossipState,
+  markInformed,
+  refreshAllInformed,
+  refreshInformedAgent,
+} from './state.ts';
 import { gossipScaling } from '../scaling.ts';
 
-const params = {
-  mode,
-  fanout: integer({
-    label: 'Fanout',
-    help: 'Number of peers each agent contacts per round.',
-    words: 'fan-out',
-    default: 1,
-    min: 1,
-    max: 16,
-    live: true,
-  }),
-  timing,
-  periodSeconds,
-  contactLoss,
-};
-type Values = ValuesOf<typeof params>;
-
+/** The hooks shared with anti-entropy. On a tick of its Poisson clock, a single agent makes its contacts. */
 const exchangeHooks = createExchangeHooks<GossipState, Values>((state, host, values, agent) =>
   contactPeers(state, host, values, agent, agent + 1),
 );
@@ -56,8 +27,7 @@ const exchangeHooks = createExchangeHooks<GossipState, Values>((state, host, val
  * contacts `fanout` random neighbours, drawn with replacement. It pushes all its updates, pulls theirs, or
  * both. Agents never stop; `rumour` is the variant in which they lose interest.
  *
- * `contactPeers` and `receive` are the whole algorithm. bulkRound.ts and bulkReceive.ts are faster
- * equivalents for common cases.
+ * contacts.ts has the whole algorithm. bulkRound.ts and bulkReceive.ts are faster equivalents for common cases.
  */
 export const gossip = defineProtocol<typeof params, GossipState>({
   id: 'gossip',
@@ -92,6 +62,7 @@ export const gossip = defineProtocol<typeof params, GossipState>({
   // different hidden class, which slows down the hooks.
   init: (host) => ({ informed: createInformedSet(host.n), ...createExchangeState(host) }),
 
+  // These three hooks extend the shared ones to keep `state.informed` up to date.
   share(state, host, values, agent, slot) {
     markInformed(state.informed, agent);
     exchangeHooks.share(state, host, values, agent, slot);
@@ -99,100 +70,22 @@ export const gossip = defineProtocol<typeof params, GossipState>({
 
   restart(state, host, values, agent, wiped) {
     exchangeHooks.restart(state, host, values, agent, wiped);
-    refreshInformed(state, agent >> 5, (agent >> 5) + 1);
+    refreshInformedAgent(state, agent);
   },
 
   retired(state, host, values, slot) {
     exchangeHooks.retired(state, host, values, slot);
-    refreshInformed(state);
+    refreshAllInformed(state);
   },
 
   round(state, host, values) {
     state.rounds += 1;
     if (values.mode !== 'push') state.newThisRound.fill(0);
-    if (state.seen.words === 1 && values.contactLoss === 0)
-      contactInBulk(state, host, values.mode, values.fanout);
+    const fitsInOneWord = state.seen.words === 1;
+    if (fitsInOneWord && values.contactLoss === 0) contactInBulk(state, host, values.mode, values.fanout);
     else contactPeers(state, host, values, 0, host.n);
   },
 
-  receive(state, host, values, to, from, kind, value, payload) {
-    const { seen } = state;
-    if (kind !== PULL_REQUEST) {
-      // A set of updates that fits in one word is sent as `value`, with one bit per slot (updateSets.ts).
-      const hasAll = seen.words === 1 && (value & ~seen.bits[to]) === 0;
-      const isNew =
-        !hasAll &&
-        acceptSet(seen, host, to, from, value, payload as SetPayload, roundMarks(state, values)) !== 0;
-      host.log?.followed(to, isNew ? RULES.learn : RULES.ignore);
-      if (isNew) markInformed(state.informed, to);
-      else host.redundant();
-    }
-    if ((kind === PULL_REQUEST || kind === PUSH_PULL) && isInformed(state.informed, to))
-      sendPullReply(state, host, to, from);
-  },
-
-  receiveMany(state, host, values, to, from, value, kind, count) {
-    const isOneWayWord = (kind === PUSH || kind === PULL_REPLY) && state.seen.words === 1;
-    if (isOneWayWord && roundMarks(state, values) === null && acceptInBulk(state, host, to, value, count))
-      return;
-    const { bits } = state.seen;
-    const { log } = host;
-    let redundant = 0;
-    for (let i = 0; i < count; i++)
-      if (isOneWayWord && (value & ~bits[to[i]]) === 0) {
-        log?.followed(to[i], RULES.ignore);
-        redundant += 1;
-      } else gossip.receive?.(state, host, values, to[i], from[i], kind, value, undefined);
-    host.redundant(redundant);
-  },
+  receive: receiveMessage,
+  receiveMany: receiveInBulk,
 });
-
-/** The bits that mark updates as new in this round, or null if no synchronous pull will read them. */
-const roundMarks = ({ newThisRound }: ExchangeState, values: Values): BitArray | null =>
-  values.timing === 'rounds' && values.mode !== 'push' ? newThisRound : null;
-
-/** Replies with the updates that the agent had at the start of the round. */
-function sendPullReply({ seen, newThisRound }: ExchangeState, host: Host, agent: number, peer: number): void {
-  host.log?.followed(agent, RULES.reply);
-  if (seen.words === 1) {
-    const word = seen.bits[agent] & ~newThisRound[agent];
-    if (word !== 0) host.send(agent, peer, PULL_REPLY, word, undefined, wordMessageBytes(host, word));
-    return;
-  }
-  const set = copyWordsExcept(seen, newThisRound, agent);
-  if (!isEmpty(set)) sendSet(host, agent, peer, PULL_REPLY, set, setMessageBytes(host, set[0], set));
-}
-
-/** Each running agent from `first` (inclusive) to `end` contacts `fanout` random neighbours. */
-function contactPeers(state: GossipState, host: Host, values: Values, first: number, end: number): void {
-  const { seen, informed } = state;
-  const { graph, alive } = host;
-  const { fanout, contactLoss: failureRate } = values;
-  const pushes = values.mode !== 'pull';
-  const pulls = values.mode !== 'push';
-  // Consecutive agents usually have the same updates, so the last word and its size are reused.
-  let value = 0;
-  let bytes = HEADER_BYTES;
-  for (let agent = first; agent < end; agent++) {
-    const count = degree(graph, agent);
-    const hasUpdates = pushes && isInformed(informed, agent);
-    if (count === 0 || alive[agent] === 0 || !(hasUpdates || pulls)) continue;
-    const kind = hasUpdates ? (pulls ? PUSH_PULL : PUSH) : PULL_REQUEST;
-    let payload: SetPayload;
-    if (seen.words > 1) {
-      payload = hasUpdates ? copyWords(seen, agent) : undefined;
-      bytes = setMessageBytes(host, 0, payload);
-    } else if (pushes && seen.bits[agent] !== value) {
-      value = seen.bits[agent];
-      bytes = wordMessageBytes(host, value);
-    }
-    host.log?.followed(agent, RULES.contact);
-    state.contacts += fanout;
-    const { chance } = host;
-    for (let i = 0; i < fanout; i++) {
-      const peer = neighbour(graph, agent, chance.at(agent).below(count));
-      if (failureRate > 0 && chance.flip(failureRate)) state.failedContacts += 1;
-      else host.send(agent, peer, kind, value, payload, bytes);
-    }
-  }
-}

@@ -21,11 +21,19 @@ export function markInformed(informed: Int32Array, agent: number): void {
 export const isInformed = (informed: Int32Array, agent: number): boolean =>
   ((informed[agent >> 5] >> agent) & 1) === 1;
 
-/** Clears the bits of agents that no longer have any update, in words `first` (inclusive) to `end`. */
-export function refreshInformed({ seen, informed }: GossipState, first = 0, end = informed.length): void {
-  for (let w = first; w < end; w++)
+/** Clears the agent's bit if it has no update left. */
+export function refreshInformedAgent({ seen, informed }: GossipState, agent: number): void {
+  if (!hasSeenAny(seen, agent)) informed[agent >> 5] &= ~(1 << agent);
+}
+
+/** Clears the bits of all agents that have no update left. */
+export function refreshAllInformed(state: GossipState): void {
+  const { informed } = state;
+  for (let w = 0; w < informed.length; w++) {
+    // Visits the word's set bits, lowest first. `rest & (rest - 1)` clears the lowest.
     for (let rest = informed[w]; rest !== 0; rest &= rest - 1)
-      if (!hasSeenAny(seen, (w << 5) | lowestBit(rest))) informed[w] ^= 1 << lowestBit(rest);
+      refreshInformedAgent(state, (w << 5) | lowestBit(rest));
+  }
 }
 
 /**
@@ -49,7 +57,10 @@ export function listInformed(informed: Int32Array, first: number, end: number, i
   return count;
 }
 
-/** The slot of the only live update, which every informed agent then has. -1 if there are none or several. */
+/**
+ * The index in `host.items` of the only update being spread, which every informed agent then has. -1 if there
+ * are none or several.
+ */
 export function soleLiveSlot({ items: { live } }: Host): number {
   const slot = live.indexOf(1);
   return live.includes(1, slot + 1) ? -1 : slot;

@@ -1,0 +1,20 @@
+import { integer, type ValuesOf } from '../../../../contract/params.ts';
+import { contactLoss, mode, periodSeconds, timing } from '../../shared/gossipTiming.ts';
+
+export const params = {
+  mode,
+  fanout: integer({
+    label: 'Fanout',
+    help: 'Number of peers each agent contacts per round.',
+    words: 'fan-out',
+    default: 1,
+    min: 1,
+    max: 16,
+    live: true,
+  }),
+  timing,
+  periodSeconds,
+  contactLoss,
+};
+
+export type Values = ValuesOf<typeof params>;
