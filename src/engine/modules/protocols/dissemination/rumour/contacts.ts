@@ -1,3 +1,9 @@
+// How rumours travel. In a contact, an agent pushes its hot rumours (those that it still spreads), pulls the
+// peer's, or both. Under a connection limit, the peer must first accept a Connect message. The receiver of a
+// rumour answers with feedback, from which stopping.ts decides when the sender stops.
+//
+// A rumour is identified by its slot in `host.items`.
+
 import type { Host } from '../../../../contract/host.ts';
 import { randomNeighbour } from '../../shared/gossipTiming.ts';
 import { hasSeen, HEADER_BYTES, isCurrent } from '../../shared/seenSet.ts';
@@ -5,6 +11,7 @@ import { RULES } from './explanation.ts';
 import {
   ACCEPT,
   CONNECT,
+  encodeFeedback,
   PULL_FEEDBACK,
   PULL_REPLY,
   PULL_REQUEST,
@@ -13,36 +20,24 @@ import {
   REJECT,
 } from './messages.ts';
 import type { Values } from './params.ts';
-import {
-  countUnnecessaryContact,
-  countUsefulContact,
-  forEachHotRumour,
-  hasHotRumour,
-  infect,
-  isHot,
-  isNewThisRound,
-  type RumourState,
-  slotMask,
-  wordIndex,
-} from './state.ts';
-
-const hasConnectionLimit = (values: Values): boolean =>
-  values.connectionLimit > 0 && values.timing === 'rounds';
-
-/** Whether feedback refers to what the receiver had at the start of the round, instead of at arrival. */
-const usesRoundStart = (values: Values): boolean => values.judged === 'round' && values.timing === 'rounds';
+import { forEachHotRumour, hasHotRumour, infect, isNewThisRound, type RumourState } from './state.ts';
+import { countUnnecessaryContact, judgesByRoundStart } from './stopping.ts';
 
 /** Contacts `fanout` random neighbours, drawn with replacement. */
 export function contactPeers(state: RumourState, host: Host, values: Values, agent: number): void {
   if (values.mode === 'push' && !hasHotRumour(state, agent)) return;
-  if (host.log && values.mode !== 'pull' && hasHotRumour(state, agent)) host.log.followed(agent, RULES.push);
-  if (values.mode !== 'push') host.log?.followed(agent, RULES.pull);
+  if (host.log) {
+    if (values.mode !== 'pull' && hasHotRumour(state, agent)) host.log.followed(agent, RULES.push);
+    if (values.mode !== 'push') host.log.followed(agent, RULES.pull);
+  }
+  const { hunts: retries } = values;
+  const needsConnection = values.connectionLimit > 0 && values.timing === 'rounds';
   for (let i = 0; i < values.fanout; i++) {
     const peer = randomNeighbour(host, agent);
     if (peer < 0) return;
-    if (values.contactLoss > 0 && host.chance.at(agent).flip(values.contactLoss)) state.failedContacts += 1;
-    else if (hasConnectionLimit(values))
-      host.send(agent, peer, CONNECT, values.hunts, undefined, HEADER_BYTES);
+    const hasFailed = values.contactLoss > 0 && host.chance.at(agent).flip(values.contactLoss);
+    if (hasFailed) state.failedContacts += 1;
+    else if (needsConnection) host.send(agent, peer, CONNECT, retries, undefined, HEADER_BYTES);
     else exchangeRumours(state, host, values, agent, peer);
   }
 }
@@ -109,6 +104,7 @@ function sendRumour(
   state.rumoursSent += 1;
   state.lastSentAt[slot] = host.now;
   host.send(from, to, kind, slot, undefined, HEADER_BYTES + host.items.bytes[slot]);
+  // In the blind variant no feedback will come, so every contact counts towards stopping.
   if (values.response === 'blind') countUnnecessaryContact(state, host, values, from, slot);
 }
 
@@ -127,53 +123,12 @@ export function receiveRumour(
 ): void {
   if (!isCurrent(host, slot)) return;
   const isDuplicate = hasSeen(state.seen, to, slot);
-  const wasNeeded = !isDuplicate || (usesRoundStart(values) && isNewThisRound(state, to, slot));
+  const wasMissingAtRoundStart = judgesByRoundStart(values) && isNewThisRound(state, to, slot);
+  const wasNeeded = !isDuplicate || wasMissingAtRoundStart;
   if (isDuplicate) host.redundant();
   else infect(state, host, to, slot, from);
   if (values.response === 'blind') return;
   host.log?.followed(to, RULES.feedback);
-  const feedback = slot * 2 + (wasNeeded ? 1 : 0);
-  host.send(to, from, kind === PUSH ? PUSH_FEEDBACK : PULL_FEEDBACK, feedback, undefined, HEADER_BYTES);
-}
-
-/** Updates the sender's counter. Feedback on pull replies can be deferred to `endRound`. */
-export function receiveFeedback(
-  state: RumourState,
-  host: Host,
-  values: Values,
-  agent: number,
-  kind: number,
-  feedback: number,
-): void {
-  const slot = feedback >> 1;
-  const wasNeeded = (feedback & 1) === 1;
-  if (!isCurrent(host, slot) || !isHot(state, agent, slot)) return;
-  if (kind === PULL_FEEDBACK && usesRoundStart(values))
-    (wasNeeded ? state.pullNeeded : state.pullUnneeded)[wordIndex(state, agent, slot)] |= slotMask(slot);
-  else if (wasNeeded) countUsefulContact(state, host, values, agent, slot);
-  else countUnnecessaryContact(state, host, values, agent, slot);
-}
-
-/**
- * Applies the deferred pull feedback and clears the per-round state. All of an agent's replies with one
- * rumour count as a single contact, which is useful if any recipient needed it (Demers et al. 1987, table 3).
- */
-export function endRound(state: RumourState, host: Host, values: Values): void {
-  for (let agent = 0; agent < host.n; agent++) {
-    const first = agent * state.seen.words;
-    for (let i = first; i < first + state.seen.words; i++) {
-      const needed = state.pullNeeded[i];
-      const unneeded = state.pullUnneeded[i] & ~needed;
-      if ((needed | unneeded) === 0) continue;
-      for (let bit = 0; bit < 32; bit++) {
-        const slot = ((i - first) << 5) + bit;
-        if ((needed >> bit) & 1) countUsefulContact(state, host, values, agent, slot);
-        else if ((unneeded >> bit) & 1) countUnnecessaryContact(state, host, values, agent, slot);
-      }
-      state.pullNeeded[i] = 0;
-      state.pullUnneeded[i] = 0;
-    }
-  }
-  state.newThisRound.fill(0);
-  state.connections.fill(0);
+  const feedbackKind = kind === PUSH ? PUSH_FEEDBACK : PULL_FEEDBACK;
+  host.send(to, from, feedbackKind, encodeFeedback(slot, wasNeeded), undefined, HEADER_BYTES);
 }

@@ -1,16 +1,13 @@
-import { perAgent } from '../../../../contract/channel.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { forEachAlive } from '../../shared/forEachAlive.ts';
 import { roundSeconds, schedulePoissonTick } from '../../shared/gossipTiming.ts';
 import { inspectUpdates } from '../../shared/inspectUpdates.ts';
-import { clearAgent, clearSlot, hasPlainUpdate, hasSeen, newestSlot } from '../../shared/seenSet.ts';
+import { clearAgent, clearSlot, hasSeen } from '../../shared/seenSet.ts';
 import { rumourDemo } from '../demos.ts';
 import {
   contactPeers,
-  endRound,
   exchangeRumours,
   receiveConnect,
-  receiveFeedback,
   receivePullRequest,
   receiveReject,
   receiveRumour,
@@ -26,17 +23,18 @@ import {
   PUSH,
   REJECT,
 } from './messages.ts';
+import { channels, glyphs, metrics, verdict } from './metrics.ts';
 import { params } from './params.ts';
 import {
+  counterIndex,
   createRumourState,
   forEachHotRumour,
-  hasDiedOut,
   infect,
-  isHot,
   loseInterest,
   type RumourState,
 } from './state.ts';
 import { residueScaling } from '../scaling.ts';
+import { applyPullFeedback, receiveFeedback } from './stopping.ts';
 
 const CLOCK_TIMER = 0;
 
@@ -64,89 +62,11 @@ export const rumour = defineProtocol<typeof params, RumourState>({
   inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
   describeMessage,
   timers: ['clock'],
-  channels: [
-    {
-      id: 'role',
-      label: 'State',
-      categories: ['susceptible', 'infective', 'removed'],
-      categoryLabels: () => ['Not reached', 'Spreading', 'Lost interest'],
-      colours: ['grey', 'blue', 'paleBlue'],
-      read(state, host) {
-        const slot = newestSlot(host);
-        return perAgent(host, (agent) => {
-          if (slot < 0 || !hasSeen(state.seen, agent, slot)) return 0;
-          return isHot(state, agent, slot) ? 1 : 2;
-        });
-      },
-    },
-    {
-      id: 'tired',
-      label: 'Unnecessary contacts',
-      read({ unnecessaryContacts }, host) {
-        const slot = newestSlot(host);
-        return perAgent(host, (agent) =>
-          slot < 0 ? 0 : unnecessaryContacts[agent * host.items.capacity + slot],
-        );
-      },
-    },
-  ],
-  glyphs: [
-    {
-      kind: 'number',
-      label: 'Unnecessary contacts',
-      applies: (_state, host, { tiring }) => tiring === 'counter' && hasPlainUpdate(host),
-      read({ seen, unnecessaryContacts }, host, _values, agent) {
-        const slot = newestSlot(host);
-        return hasSeen(seen, agent, slot)
-          ? unnecessaryContacts[agent * host.items.capacity + slot]
-          : undefined;
-      },
-    },
-  ],
+  channels,
+  glyphs,
   rules: RULES,
-  metrics: [
-    {
-      id: 'residue',
-      label: 'Residue',
-      unit: '%',
-      help: 'Percentage of agents that have not received the latest rumour.',
-      better: 'less',
-      primary: true,
-      read(_state, host) {
-        const slot = newestSlot(host);
-        return slot < 0 ? 100 : 100 * (1 - host.items.reached[slot] / host.n);
-      },
-    },
-    {
-      id: 'infective',
-      label: 'Active spreaders',
-      unit: '',
-      help: 'Agents still spreading the latest rumour.',
-      primary: true,
-      read({ infective }, host) {
-        const slot = newestSlot(host);
-        return slot < 0 ? 0 : infective[slot];
-      },
-    },
-    {
-      id: 'traffic',
-      label: 'Traffic',
-      unit: 'messages per agent',
-      help: 'Rumour messages per agent and rumour.',
-      sinceStartOnly: true,
-      read({ rumoursSent }, host) {
-        const slot = newestSlot(host);
-        return slot < 0 ? Number.NaN : rumoursSent / host.n / (host.items.serial[slot] + 1);
-      },
-    },
-    {
-      id: 'refused',
-      label: 'Rejected connections',
-      unit: '',
-      help: 'Contacts rejected by the connection limit.',
-      read: ({ rejectedConnections }) => rejectedConnections,
-    },
-  ],
+  metrics,
+  verdict,
   paceSeconds: (values) => values.periodSeconds,
   roundSeconds,
 
@@ -154,12 +74,15 @@ export const rumour = defineProtocol<typeof params, RumourState>({
 
   start: (_state, host, values, agent) => schedulePoissonTick(host, values, agent, CLOCK_TIMER),
 
+  // A new rumour appears at `agent`. It is identified by its slot in `host.items`, and -1 means no sender.
   share(state, host, _values, agent, slot) {
     if (!hasSeen(state.seen, agent, slot)) infect(state, host, agent, slot, -1);
   },
 
   *round(state, host, values) {
-    endRound(state, host, values);
+    applyPullFeedback(state, host, values);
+    state.newThisRound.fill(0);
+    state.connections.fill(0);
     yield* forEachAlive(host, (agent) => contactPeers(state, host, values, agent));
   },
 
@@ -186,24 +109,13 @@ export const rumour = defineProtocol<typeof params, RumourState>({
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
   },
 
+  // The rumour was discarded, and its slot will be reused for another.
   retired(state, host, _values, slot) {
     const { words } = state.seen;
     for (const bits of [state.seen.bits, state.newThisRound, state.hot, state.pullNeeded, state.pullUnneeded])
       clearSlot({ words, bits }, slot);
     for (let agent = 0; agent < host.n; agent++)
-      state.unnecessaryContacts[agent * host.items.capacity + slot] = 0;
+      state.unnecessaryContacts[counterIndex(host, agent, slot)] = 0;
     state.infective[slot] = 0;
-  },
-
-  verdict(state, host, values) {
-    let text = '';
-    for (let slot = 0; slot < host.items.capacity; slot++) {
-      if (!host.items.live[slot]) continue;
-      const missing = host.n - host.items.reached[slot];
-      if (!hasDiedOut(state, host, values, slot)) return null;
-      if (missing > 0 && text === '')
-        text = `Rumour ${host.items.serial[slot] + 1} died out at ${Math.floor((100 * host.items.reached[slot]) / host.n)}% coverage: ${missing} never received it.`;
-    }
-    return text === '' ? null : { state: 'stalled', text };
   },
 });

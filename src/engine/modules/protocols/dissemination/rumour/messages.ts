@@ -2,11 +2,11 @@ import type { MessageKind } from '../../../../contract/frame.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { fields } from '../../shared/details.ts';
 
-/** Pushes a rumour. The value is its slot, as in PULL_REPLY. */
+/** Pushes a rumour. The value is its slot in `host.items`, as in PULL_REPLY. */
 export const PUSH = 0;
 export const PULL_REQUEST = 1;
 export const PULL_REPLY = 2;
-/** Tells a sender whether its rumour was needed. The value is 2 × slot, plus 1 if it was needed. */
+/** Tells a sender whether its rumour was needed. The value is made by `encodeFeedback`. */
 export const PUSH_FEEDBACK = 3;
 export const PULL_FEEDBACK = 4;
 /** Opens a contact under a connection limit. The value is the number of retries left, as in REJECT. */
@@ -25,8 +25,13 @@ export const messages: readonly MessageKind[] = [
   { id: 'refuse', label: 'Reject', glyph: 'alarm', colour: 'ink' },
 ];
 
+export const encodeFeedback = (slot: number, wasNeeded: boolean): number => 2 * slot + (wasNeeded ? 1 : 0);
+export const feedbackSlot = (feedback: number): number => feedback >> 1;
+export const feedbackSaysNeeded = (feedback: number): boolean => (feedback & 1) === 1;
+
 export function describeMessage(kind: number, value: number): Detail[] {
-  if (kind === PUSH_FEEDBACK || kind === PULL_FEEDBACK) return fields({ 'Already known': value % 2 === 0 });
+  if (kind === PUSH_FEEDBACK || kind === PULL_FEEDBACK)
+    return fields({ 'Already known': !feedbackSaysNeeded(value) });
   if (kind === CONNECT || kind === REJECT) return fields({ 'Retries left': value });
   return fields({ 'Updates carried': kind === PUSH || kind === PULL_REPLY ? 1 : 0 });
 }

@@ -4,9 +4,13 @@ import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
 import { RULES } from './explanation.ts';
 import type { Values } from './params.ts';
 
+/** A message is assumed to have arrived or been lost after this many mean latencies. */
+const MAX_FLIGHT_LATENCIES = 8;
+
 /**
- * For each rumour, an agent is susceptible (not seen), infective (seen and hot) or removed (seen but no
- * longer hot). All bit sets have the layout of `seen.bits`.
+ * For each rumour, an agent is susceptible (has not seen it), infective (is spreading it; the paper calls the
+ * rumour hot) or removed (has seen it, but stopped). A rumour is identified by its slot in `host.items`. Each
+ * bit set has one bit per agent and slot, in the layout of `seen.bits`.
  */
 export interface RumourState {
   seen: SeenSet;
@@ -14,7 +18,7 @@ export interface RumourState {
   newThisRound: Int32Array;
   /** Bit set of the rumours that each agent is spreading. */
   hot: Int32Array;
-  /** The counter of the stopping rule, at agent × capacity + slot. */
+  /** The counter of the stopping rule, at `counterIndex`. */
   unnecessaryContacts: Uint16Array;
   /** Bit sets of the rumours for which a pull reply in the current round was needed, or was not. */
   pullNeeded: Int32Array;
@@ -54,6 +58,10 @@ export function createRumourState(host: Host): RumourState {
   };
 }
 
+export const counterIndex = ({ items }: Host, agent: number, slot: number): number =>
+  agent * items.capacity + slot;
+
+/** The word of a bit set that holds an agent's bit for a rumour. `slotMask` selects the bit. */
 export const wordIndex = ({ seen }: RumourState, agent: number, slot: number): number =>
   agent * seen.words + (slot >> 5);
 
@@ -70,6 +78,7 @@ export function hasHotRumour({ seen, hot }: RumourState, agent: number): boolean
   return false;
 }
 
+/** Visits the set bits of the agent's words, lowest first. `rest & (rest - 1)` clears the lowest. */
 export function forEachHotRumour(
   { seen, hot }: RumourState,
   agent: number,
@@ -86,7 +95,7 @@ export function infect(state: RumourState, host: Host, agent: number, slot: numb
   state.seen.bits[index] |= slotMask(slot);
   state.newThisRound[index] |= slotMask(slot);
   state.hot[index] |= slotMask(slot);
-  state.unnecessaryContacts[agent * host.items.capacity + slot] = 0;
+  state.unnecessaryContacts[counterIndex(host, agent, slot)] = 0;
   state.infective[slot] += 1;
   host.log?.followed(agent, RULES.infect);
   host.learned(agent, slot, from);
@@ -100,39 +109,9 @@ export function loseInterest(state: RumourState, host: Host, agent: number, slot
   if (state.infective[slot] === 0) state.quiescentAt[slot] = host.now;
 }
 
-/**
- * Applies the stopping rule after an unnecessary contact. In the blind variant, every contact counts as one.
- */
-export function countUnnecessaryContact(
-  state: RumourState,
-  host: Host,
-  values: Values,
-  agent: number,
-  slot: number,
-): void {
-  if (!isHot(state, agent, slot)) return;
-  const { tiring: stoppingRule, k } = values;
-  const index = agent * host.items.capacity + slot;
-  const isCoin = stoppingRule === 'coin';
-  if (!isCoin) state.unnecessaryContacts[index] += 1;
-  const stops = isCoin ? host.chance.at(agent).flip(1 / k) : state.unnecessaryContacts[index] >= k;
-  if (!stops) return;
-  host.log?.followed(agent, RULES.stop);
-  loseInterest(state, host, agent, slot);
-}
-
-export function countUsefulContact(
-  state: RumourState,
-  host: Host,
-  values: Values,
-  agent: number,
-  slot: number,
-): void {
-  if (values.reset) state.unnecessaryContacts[agent * host.items.capacity + slot] = 0;
-}
-
 /** Whether no agent is infective and the last message with the rumour has had time to arrive. */
 export function hasDiedOut(state: RumourState, host: Host, values: Values, slot: number): boolean {
   if (state.infective[slot] > 0) return false;
-  return host.now > state.lastSentAt[slot] + Math.max(values.periodSeconds, 8 * host.expectedLatencySeconds);
+  const longestFlight = Math.max(values.periodSeconds, MAX_FLIGHT_LATENCIES * host.expectedLatencySeconds);
+  return host.now > state.lastSentAt[slot] + longestFlight;
 }
