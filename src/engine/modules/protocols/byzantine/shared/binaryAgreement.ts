@@ -51,11 +51,14 @@ export const binaryAgreementParams = {
   }),
 };
 
+/** The only timer of both protocols. */
+const RESEND_TIMER = 0;
+
 const resendSeconds = (host: Host, { repeatDelays }: { repeatDelays: number }): number =>
   repeatDelays * host.expectedLatencySeconds;
 
 export const startResendTimer = (host: Host, values: { repeatDelays: number }, agent: number): void =>
-  host.after(agent, 0, resendSeconds(host, values));
+  host.after(agent, RESEND_TIMER, resendSeconds(host, values));
 
 /** Whether a whole timeout has passed since `lastProgressAt`, with a margin for rounding. */
 export const isResendDue = (host: Host, values: { repeatDelays: number }, lastProgressAt: number): boolean =>
@@ -63,6 +66,7 @@ export const isResendDue = (host: Host, values: { repeatDelays: number }, lastPr
 
 export const COIN_RULE = { when: 'The round is inconclusive', action: 'Flip a coin for your next value.' };
 
+/** The number of rounds that the picture shows, and that `roundEnds` keeps. */
 export const SHOWN_ROUNDS = 4;
 
 /** How an agent came by the value that it has after a round. */
@@ -81,12 +85,16 @@ export interface Decisions {
   decidedInRound: Float64Array;
   /** Each agent's latest rounds, up to the one in which it decided. */
   roundEnds: RoundEnd[][];
+  /** With the round number, determines the common coin. */
   coinSeed: number;
   /** When any agent last completed a step. */
   lastProgressAt: number;
   flips: number;
+  /** The first violation, which the `check` hook reports after the event. */
   violation: { invariant: string; text: string } | null;
 }
+
+export const hasDecided = ({ decided }: Decisions, agent: number): boolean => decided[agent] >= 0;
 
 /** Gives input 1 to a random fraction `ones` of the agents. */
 export function createDecisions(host: Host, ones: number): Decisions {
@@ -117,6 +125,7 @@ export function flipCoin(
   return coin === 'common' ? commonCoin(decisions, round) : host.chance.at(agent).below(2);
 }
 
+/** Keeps an agent's value after a round for the picture and the metrics. Rounds after its decision are left out. */
 export function recordRoundEnd(
   { roundEnds, decided, decidedInRound }: Decisions,
   agent: number,
@@ -129,6 +138,7 @@ export function recordRoundEnd(
   if (ends.length > SHOWN_ROUNDS) ends.shift();
 }
 
+/** One bit of a hash of the seed and the round, which is the same for all agents. 17 is an arbitrary salt. */
 export const commonCoin = ({ coinSeed }: Decisions, round: number): number =>
   mixDigest(mixDigest(coinSeed, round), 17) & 1;
 
