@@ -12,15 +12,17 @@ import {
 import { formatNumber } from '../shared/averaging/formatNumber.ts';
 import { createInitialValues, initialParams } from '../shared/averaging/initial.ts';
 import {
-  advanceRound,
   createRoundState,
+  roundMetrics,
+  type RoundState,
+  valueGlyph,
+} from '../shared/averaging/roundState.ts';
+import {
+  advanceRound,
   listRoundRules,
   receiveValue,
   roundHooks,
-  roundMetrics,
   roundParams,
-  type RoundState,
-  valueGlyph,
 } from '../shared/averaging/rounds.ts';
 import { updateScenes } from '../shared/averaging/scene.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
@@ -28,6 +30,7 @@ import { fields } from '../shared/details.ts';
 import { linearConsensusDemo } from './demos.ts';
 import { averagingScaling } from './scaling.ts';
 
+/** The relative rounding error allowed in the checks. */
 const SUM_TOLERANCE = 1e-9;
 
 const RULES = listRoundRules('Take the weighted mean of your value and those that you have kept.');
@@ -70,7 +73,10 @@ type Values = ValuesOf<typeof params>;
 export interface LinearConsensusState extends RoundState {
   truth: GroundTruth;
   maxDegree: number;
-  /** The sum that the check expects. It is recomputed after any round that need not conserve it. */
+  /**
+   * The sum that the check expects. It is recomputed after any round that need not conserve it, and is NaN from
+   * a change of parameters until then.
+   */
   expectedSum: number;
 }
 
@@ -132,7 +138,11 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
   },
 
   *round(state, host, values, round) {
-    yield* advanceRound(state, host, values.stubborn, round, RULES.update, (_agent, mean) => mean);
+    yield* advanceRound(state, host, round, {
+      stubborn: values.stubborn,
+      description: RULES.update,
+      nextValue: (_agent, mean) => mean,
+    });
     if (!state.wasComplete || values.stubborn > 0 || Number.isNaN(state.expectedSum))
       state.expectedSum = sumValues(state.x);
   },
@@ -158,6 +168,7 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
         'Sum conservation',
         `the sum changed by ${formatNumber(error)} in a round without message loss`,
       );
+    // Only a fixed weight can make a self-weight negative. Otherwise means stay within the initial range.
     if (values.weights === 'fixed') return;
     const slack = SUM_TOLERANCE * (state.high - state.low);
     for (let agent = 0; agent < host.n; agent++)

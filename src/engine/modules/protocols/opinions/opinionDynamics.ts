@@ -5,20 +5,27 @@ import { defineProtocol } from '../../../contract/protocol.ts';
 import { formatNumber } from '../shared/averaging/formatNumber.ts';
 import { createInitialValues, initialParams } from '../shared/averaging/initial.ts';
 import {
-  advanceRound,
   createRoundState,
+  roundMetrics,
+  type RoundState,
+  valueGlyph,
+} from '../shared/averaging/roundState.ts';
+import {
+  advanceRound,
   listRoundRules,
   receiveValue,
   roundHooks,
-  roundMetrics,
   roundParams,
-  type RoundState,
-  valueGlyph,
 } from '../shared/averaging/rounds.ts';
 import { updateScenes } from '../shared/averaging/scene.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
 import { opinionDynamicsDemo } from './demos.ts';
 import { opinionScaling } from './scaling.ts';
+
+/** Agents agree if their opinions differ by at most this fraction of the initial range. */
+const AGREEMENT_TOLERANCE = 1e-6;
+/** Opinions have settled if none changed by more than this fraction of that range in the last round. */
+const SETTLED_TOLERANCE = 1e-9;
 
 const RULES = listRoundRules(
   'Average them with yours. The lower your susceptibility, the nearer you stay to your initial value.',
@@ -148,14 +155,11 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
   *round(state, host, values, round) {
     const { initial } = state;
     state.openness = values.openness;
-    yield* advanceRound(
-      state,
-      host,
-      values.stubborn,
-      round,
-      RULES.update,
-      (agent, mean) => initial[agent] + values.openness * (mean - initial[agent]),
-    );
+    yield* advanceRound(state, host, round, {
+      stubborn: values.stubborn,
+      description: RULES.update,
+      nextValue: (agent, mean) => initial[agent] + values.openness * (mean - initial[agent]),
+    });
   },
 
   inspect: ({ initial }, _host, _values, agent) => [{ label: 'Initial opinion', value: initial[agent] }],
@@ -165,12 +169,12 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
     const { range, mean } = summarize(state, host);
     if (Number.isNaN(range)) return null;
     const scale = state.high - state.low || 1;
-    if (range <= 1e-6 * scale) {
+    if (range <= AGREEMENT_TOLERANCE * scale) {
       const isDeGroot = values.stubborn === 0 && values.openness === 1;
       const prediction = isDeGroot ? ` DeGroot’s theorem predicts ${formatNumber(state.predicted)}.` : '';
       return { state: 'agreed', text: `All agents agree on ${formatNumber(mean)}.${prediction}` };
     }
-    if (state.maxChange > 1e-9 * scale) return null;
+    if (state.maxChange > SETTLED_TOLERANCE * scale) return null;
     return {
       state: 'diverged',
       text: `Opinions settled ${formatNumber(range)} apart: no consensus was reached.`,
@@ -188,6 +192,7 @@ function degreeWeightedMean({ graph }: Host, x: Float64Array): number {
   return totalDegree > 0 ? sum / totalDegree : x[0];
 }
 
+/** Statistics of the running agents' opinions. They are NaN if no agent is running. */
 function summarize({ x }: RoundState, { alive }: Host): { range: number; mean: number; variance: number } {
   let lowest = Infinity;
   let highest = -Infinity;

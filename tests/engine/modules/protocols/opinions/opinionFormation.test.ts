@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { degree, neighbour } from '../../../../../src/engine/contract/graph.ts';
 import { metricValues, verdictOf } from '../../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
-import type { RoundState } from '../../../../../src/engine/modules/protocols/shared/averaging/rounds.ts';
+import type { RoundState } from '../../../../../src/engine/modules/protocols/shared/averaging/roundState.ts';
 import type { PairwiseState } from '../../../../../src/engine/modules/protocols/shared/pairwise/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
 import { layerState } from '../../../../../src/evidence/layerState.ts';

@@ -1,17 +1,18 @@
-import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
-import { degree, neighbour } from '../../../../contract/graph.ts';
-import { HONEST, type Host } from '../../../../contract/host.ts';
-import type { Metric } from '../../../../contract/metric.ts';
-import { integer, number } from '../../../../contract/params.ts';
-import type { Resumable } from '../../../../contract/resumable.ts';
-import { acceptPiggyback, bytesWithPiggyback, createPiggyback, piggybackHooks } from '../piggyback.ts';
-import { clearAgent, createSeenSet, type SeenSet } from '../seenSet.ts';
-import type { SetPayload } from '../updateSets.ts';
-import { reportedValue } from './byzantine.ts';
-
 // Synchronous linear iteration, x ← W x, common to average consensus and opinion dynamics. In every round
 // each agent sends its value to all neighbours, and at the start of the next it takes the weighted mean of
 // those that arrived.
+
+import type { AlgorithmRule } from '../../../../contract/explanation.ts';
+import { degree, neighbour } from '../../../../contract/graph.ts';
+import { HONEST, type Host } from '../../../../contract/host.ts';
+import { integer, number } from '../../../../contract/params.ts';
+import type { Resumable } from '../../../../contract/resumable.ts';
+import { acceptPiggyback, bytesWithPiggyback, createPiggyback, piggybackHooks } from '../piggyback.ts';
+import { clearAgent } from '../seenSet.ts';
+import type { SetPayload } from '../updateSets.ts';
+import { reportedValue } from './byzantine.ts';
+import type { RoundState } from './roundState.ts';
+import { observeUpdates } from './scene.ts';
 
 export const roundParams = {
   stubborn: integer({
@@ -35,6 +36,7 @@ export const roundParams = {
   }),
 };
 
+/** The only kind of message. */
 const VALUE = 0;
 
 const ROUND_RULES = {
@@ -48,155 +50,61 @@ export const listRoundRules = (action: string) => ({
   update: { when: 'The round ends', action },
 });
 
-export const valueGlyph = (label: string): Glyph<RoundState> => ({
-  kind: 'number',
-  label,
-  read: ({ x }, _host, _values, agent) => x[agent],
-});
-
 /** Unstable weights make values diverge. They are clamped here, so that their squares stay finite. */
 const MAX_MAGNITUDE = 1e100;
 
-/** Scenes beside the network need a small run. */
-const MAX_EXPLAINED_AGENTS = 12;
-
-/** The terms of one agent's weighted mean, and the value that it took. */
-export interface RoundUpdate {
-  own: number;
-  /** Σ weight × value and Σ weight over the values received. */
-  weightedSum: number;
-  totalWeight: number;
-  next: number;
+/** How agents turn the weighted mean of a round into their next value. */
+interface UpdateRule {
+  /** Agents below this index never change their value. */
+  stubborn: number;
+  /** The rule in words, which the page highlights. */
+  description: AlgorithmRule;
+  nextValue(agent: number, mean: number): number;
 }
 
-export interface RoundState {
-  /** Each agent's current value. */
-  x: Float64Array;
-  initial: Float64Array;
-  /** The range of the initial values. */
-  low: number;
-  high: number;
-  /** Σ weight × value and Σ weight over the values that each agent has received in this round. */
-  weightedSum: Float64Array;
-  totalWeight: Float64Array;
-  /** When this round started. Messages sent earlier are late and are ignored. */
-  roundStartedAt: number;
-  round: number;
-  /** Messages sent and accepted in this round. */
-  sent: number;
-  received: number;
-  /** Late messages in all rounds. */
-  late: number;
-  /** Whether the network can duplicate this round's messages. */
-  mayDuplicate: boolean;
-  /** If so, the links that have already delivered a value, as to × n + from. */
-  deliveredLinks: Set<number>;
-  /** The largest change of a value in the last round. Infinity before the first update. */
-  maxChange: number;
-  /** Whether every message of the last round arrived in time and all agents were honest. */
-  wasComplete: boolean;
-  /** For the picture: the updates of the last round, by agent. Null unless the run is small and recorded. */
-  updates: Map<number, RoundUpdate> | null;
-  seen: SeenSet;
-}
-
-export function createRoundState(host: Host, x: Float64Array): RoundState {
-  return {
-    x,
-    initial: x.slice(),
-    low: x.reduce((min, value) => Math.min(min, value), Infinity),
-    high: x.reduce((max, value) => Math.max(max, value), -Infinity),
-    weightedSum: new Float64Array(host.n),
-    totalWeight: new Float64Array(host.n),
-    roundStartedAt: 0,
-    round: 0,
-    sent: 0,
-    received: 0,
-    late: 0,
-    mayDuplicate: false,
-    deliveredLinks: new Set(),
-    maxChange: Infinity,
-    wasComplete: true,
-    updates: host.log && host.n <= MAX_EXPLAINED_AGENTS ? new Map() : null,
-    seen: createSeenSet(host),
-  };
-}
-
-export const roundMetrics: readonly Metric<RoundState>[] = [
-  {
-    id: 'moved',
-    label: 'Max change',
-    unit: '',
-    help: 'Largest change of a value in the last round.',
-    read: ({ maxChange }) => (maxChange === Infinity ? 0 : maxChange),
-  },
-  {
-    id: 'late',
-    label: 'Late messages',
-    unit: '',
-    help: 'Values ignored because they arrived after their round.',
-    read: ({ late }) => late,
-  },
-  {
-    id: 'rounds',
-    label: 'Rounds',
-    unit: '',
-    help: 'Averaging rounds started so far.',
-    axis: 'round',
-    read: ({ round }) => round,
-  },
-];
-
-/**
- * Updates every agent from the last round's messages, then sends the new values. An agent gives its own value
- * all the weight that received values did not use, so a lost message adds to its self-weight. `update` maps
- * the weighted mean to the new value, as `rule` describes. Agents below index `stubborn` never change.
- */
-export function* advanceRound(
-  state: RoundState,
-  host: Host,
-  stubborn: number,
-  round: number,
-  rule: AlgorithmRule,
-  update: (agent: number, mean: number) => number,
-): Resumable {
-  const { x, weightedSum, totalWeight } = state;
-  state.maxChange = 0;
-  state.updates?.clear();
-  for (let agent = 0; agent < host.n; agent++) {
-    if (host.alive[agent] && agent >= stubborn && round > 1) {
-      host.log?.followed(agent, rule);
-      const updated = update(agent, weightedSum[agent] + (1 - totalWeight[agent]) * x[agent]);
-      const next = Math.max(-MAX_MAGNITUDE, Math.min(MAX_MAGNITUDE, updated));
-      state.maxChange = Math.max(state.maxChange, Math.abs(next - x[agent]));
-      state.updates?.set(agent, {
-        own: x[agent],
-        weightedSum: weightedSum[agent],
-        totalWeight: totalWeight[agent],
-        next,
-      });
-      x[agent] = next;
-    }
-    weightedSum[agent] = 0;
-    totalWeight[agent] = 0;
-  }
-  if (round === 1) state.maxChange = Infinity;
+/** Updates every agent from the last round's messages, then sends the new values. Rounds count from 1. */
+export function* advanceRound(state: RoundState, host: Host, round: number, rule: UpdateRule): Resumable {
+  if (round > 1) updateValues(state, host, rule);
   state.wasComplete =
     state.received === state.sent && host.byzantine.every((behaviour) => behaviour === HONEST);
-  state.mayDuplicate = host.network('duplication') > 0;
-  state.deliveredLinks.clear();
-  state.roundStartedAt = host.now;
-  state.round = round;
-  state.sent = 0;
-  state.received = 0;
+  resetForRound(state, host, round);
   for (let agent = 0; agent < host.n; agent++) {
     if (host.alive[agent]) sendToNeighbours(state, host, agent);
     yield;
   }
 }
 
+function updateValues(state: RoundState, host: Host, { stubborn, description, nextValue }: UpdateRule): void {
+  const { x, weightedSum, totalWeight } = state;
+  const observer = observeUpdates(state);
+  observer?.began();
+  state.maxChange = 0;
+  for (let agent = stubborn; agent < host.n; agent++) {
+    if (!host.alive[agent]) continue;
+    host.log?.followed(agent, description);
+    // An agent's own value gets all the weight that received values did not use, including that of lost ones.
+    const mean = weightedSum[agent] + (1 - totalWeight[agent]) * x[agent];
+    const next = Math.max(-MAX_MAGNITUDE, Math.min(MAX_MAGNITUDE, nextValue(agent, mean)));
+    observer?.willUpdate(agent, next);
+    state.maxChange = Math.max(state.maxChange, Math.abs(next - x[agent]));
+    x[agent] = next;
+  }
+}
+
+function resetForRound(state: RoundState, host: Host, round: number): void {
+  state.round = round;
+  state.roundStartedAt = host.now;
+  state.weightedSum.fill(0);
+  state.totalWeight.fill(0);
+  state.sent = 0;
+  state.received = 0;
+  state.mayDuplicate = host.network('duplication') > 0;
+  state.deliveredLinks.clear();
+}
+
 function sendToNeighbours(state: RoundState, host: Host, agent: number): void {
   host.log?.followed(agent, ROUND_RULES.send);
+  // If another module has updates to spread, they travel with the value (see ../piggyback.ts).
   const piggyback = createPiggyback(state.seen, agent);
   const bytes = bytesWithPiggyback(host, piggyback, 1);
   const neighbourCount = degree(host.graph, agent);
@@ -204,14 +112,9 @@ function sendToNeighbours(state: RoundState, host: Host, agent: number): void {
   state.sent += neighbourCount;
   for (let k = 0; k < neighbourCount; k++) {
     const to = neighbour(host.graph, agent, k);
-    host.send(
-      agent,
-      to,
-      VALUE,
-      reportedValue(host, agent, to, state.x[agent], state.low, state.high),
-      piggyback,
-      bytes,
-    );
+    // A Byzantine agent may report a false value.
+    const value = reportedValue(host, agent, to, state.x[agent], state.low, state.high);
+    host.send(agent, to, VALUE, value, piggyback, bytes);
   }
 }
 
@@ -250,7 +153,7 @@ export const roundHooks = {
   crash(state: RoundState, _host: Host, _values: unknown, agent: number): void {
     state.weightedSum[agent] = 0;
     state.totalWeight[agent] = 0;
-    // The values that it received are lost, so make sure that this round does not count as complete.
+    // The values that it received are lost. `received` never equals -1, so the round will count as incomplete.
     state.sent = -1;
   },
 

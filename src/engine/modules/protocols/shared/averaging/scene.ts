@@ -1,20 +1,36 @@
+// Records the terms of each agent's latest weighted mean as rounds.ts computes it, and shows them in a table.
+
 import type { Hue } from '../../../../contract/frame.ts';
 import type { MatrixCell, MatrixRow, Scene } from '../../../../contract/scene.ts';
-import type { RoundState, RoundUpdate } from './rounds.ts';
+import type { RoundState, RoundUpdate } from './roundState.ts';
 
-const toCell = (value: number, digits: number, colour: Hue = 'grey'): MatrixCell | null =>
-  Number.isNaN(value)
-    ? null
-    : {
-        value,
-        text: String(Number(value.toPrecision(digits))),
-        style: { label: '', colour, pale: colour === 'grey' },
-      };
+interface UpdateObserver {
+  /** The agents are about to update their values. */
+  began(): void;
+  /** Call it while the agent still has its old value. */
+  willUpdate(agent: number, next: number): void;
+}
 
-const termRow = (label: string, value: number, weight: number): MatrixRow => ({
-  label,
-  cells: [toCell(value, 4), toCell(weight, 3), toCell(value * weight, 4)],
-});
+/** The observer is absent in studies and large runs. */
+export function observeUpdates({
+  updates,
+  x,
+  weightedSum,
+  totalWeight,
+}: RoundState): UpdateObserver | undefined {
+  if (!updates) return undefined;
+  return {
+    began: () => updates.clear(),
+    willUpdate(agent, next) {
+      updates.set(agent, {
+        own: x[agent],
+        weightedSum: weightedSum[agent],
+        totalWeight: totalWeight[agent],
+        next,
+      });
+    },
+  };
+}
 
 /** Stands in for an agent that made no update. NaN gives empty cells, so the table keeps its size. */
 const NO_UPDATE: RoundUpdate = { own: NaN, weightedSum: NaN, totalWeight: NaN, next: NaN };
@@ -42,4 +58,15 @@ export function updateScenes({ updates, initial }: RoundState, agent: number, op
       rows,
     },
   ];
+}
+
+const termRow = (label: string, value: number, weight: number): MatrixRow => ({
+  label,
+  cells: [toCell(value, 4), toCell(weight, 3), toCell(value * weight, 4)],
+});
+
+function toCell(value: number, digits: number, colour: Hue = 'grey'): MatrixCell | null {
+  if (Number.isNaN(value)) return null;
+  const text = String(Number(value.toPrecision(digits)));
+  return { value, text, style: { label: '', colour, pale: colour === 'grey' } };
 }
