@@ -5,7 +5,7 @@ import { Chance } from '../../../../../src/engine/math/chance.ts';
 import { dataTypes } from '../../../../../src/engine/modules/protocols/replication/crdt/dataTypes.ts';
 import { scenes } from '../../../../../src/engine/modules/protocols/replication/crdt/explanation.ts';
 import type { Values } from '../../../../../src/engine/modules/protocols/replication/crdt/params.ts';
-import type { CrdtState } from '../../../../../src/engine/modules/protocols/replication/crdt/replicas.ts';
+import type { CrdtState } from '../../../../../src/engine/modules/protocols/replication/crdt/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
 import { createRandomReplicas } from '../../../../../src/evidence/cases/crdt.ts';
 import { layerState } from '../../../../../src/evidence/layerState.ts';

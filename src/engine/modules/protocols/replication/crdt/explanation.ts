@@ -1,13 +1,17 @@
+// The pictures of the CRDT module: the labels on agents, the latest merge and all version vectors.
+
 import type { Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
-import type { MatrixRow, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type { MatrixRow, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { countsByAgent, EMPTY_VECTOR, getCount, sumCounts } from './counterVector.ts';
 import { dataTypes } from './dataTypes.ts';
 import type { Values } from './params.ts';
-import type { CrdtState, Merge, Replica } from './replicas.ts';
+import type { ReplicatedType } from './replicatedType.ts';
+import type { CrdtState, Merge, Replica } from './state.ts';
 import { sidesScene } from './sidesScene.ts';
 
-const MAX_CAPTION_TERMS = 6;
+/** Up to this many agents, captions list a counter's terms and the latest merge is drawn. */
+const MAX_DETAILED_AGENTS = 6;
 const MAX_SHOWN_REPLICAS = 16;
 
 const CURRENT: SceneStyle = { label: 'Has all of that agent’s updates', colour: 'blue' };
@@ -34,70 +38,73 @@ export const glyphs: Glyph<CrdtState, Values>[] = [
     read({ replicas }, { n }, values, agent) {
       const type = dataTypes[values.kind];
       const replica = replicas[agent];
-      if (type.listTerms && n <= MAX_CAPTION_TERMS) return type.listTerms(replica.data, n).join('+');
+      if (type.listTerms && n <= MAX_DETAILED_AGENTS) return type.listTerms(replica.data, n).join('+');
       const lost = countLost(replica, values);
       return lost > 0 ? `${lost} overwritten` : undefined;
     },
   },
 ];
 
-/** A merge as a column sum: the agent's own version vector, the received one, and their entry-wise maximum. */
-function mergeScene(merge: Merge | null, n: number, kind: Values['kind']): Scene {
-  const { toNumber } = dataTypes[kind];
-  const before = countsByAgent(merge?.local.versionVector ?? EMPTY_VECTOR, n);
-  const row = (label: string, replica?: Replica): MatrixRow => ({
-    label,
-    note: replica && toNumber && `value ${toNumber(replica.data)}`,
-    cells: countsByAgent(replica?.versionVector ?? EMPTY_VECTOR, n).map((count, origin) =>
-      replica ? { style: count > before[origin] ? RECEIVED : KEPT, text: String(count) } : null,
-    ),
-  });
+export function scenes(state: CrdtState, host: Host, values: Values): Scene[] {
+  const type = dataTypes[values.kind];
+  const isSmallGroup = host.n <= MAX_DETAILED_AGENTS;
+  const vectors = { ...versionVectorsScene(state, host.n, type), main: !isSmallGroup };
+  const sides = sidesScene(state, host, values);
+  return isSmallGroup ? [mergeScene(state.latestMerge, host.n, type), vectors, sides] : [vectors, sides];
+}
+
+/** A row's note, if the data type is a counter. */
+const describeValue = (type: ReplicatedType<unknown>, { data }: Replica): string | undefined =>
+  type.toNumber && `value ${type.toNumber(data)}`;
+
+/** A merge in three rows: the agent's own version vector, the received one, and their entry-wise maximum. */
+function mergeScene(merge: Merge | null, n: number, type: ReplicatedType<unknown>): MatrixScene {
+  const countsBefore = countsByAgent(merge?.local.versionVector ?? EMPTY_VECTOR, n);
+  const createRow = (label: string, replica: Replica | undefined): MatrixRow => {
+    if (!replica) return { label, cells: countsBefore.map(() => null) };
+    const cells = countsByAgent(replica.versionVector, n).map((count, origin) => ({
+      style: count > countsBefore[origin] ? RECEIVED : KEPT,
+      text: String(count),
+    }));
+    return { label, note: describeValue(type, replica), cells };
+  };
   return {
     kind: 'matrix',
     label: 'Latest merge',
     caption: merge ? `agent ${merge.from} → agent ${merge.agent} at ${merge.time.toFixed(1)} s` : 'none yet',
     main: true,
     columnTitle: 'Updates by agent',
-    columns: before.map((_, agent) => String(agent)),
+    columns: countsBefore.map((_, agent) => String(agent)),
     rows: [
-      row('Own state', merge?.local),
-      row('Received', merge?.remote),
-      { ...row('Maximum', merge?.merged), isSummary: true, startsGroup: true },
+      createRow('Own state', merge?.local),
+      createRow('Received', merge?.remote),
+      { ...createRow('Maximum', merge?.merged), isSummary: true, startsGroup: true },
     ],
   };
 }
 
-/**
- * The latest merge in a small group, each replica's version vector, and the updates of each side.
- * For a G-Counter of unit increments, the vector is its whole state.
- */
-export function scenes(state: CrdtState, host: Host, values: Values): Scene[] {
-  const { replicas, actors, latestMerge } = state;
-  const { n } = host;
-  const { kind } = values;
+/** One row per replica. For a G-Counter of unit increments, the version vector is its whole state. */
+function versionVectorsScene(
+  { replicas, actors }: CrdtState,
+  n: number,
+  type: ReplicatedType<unknown>,
+): MatrixScene {
   const shown = replicas.slice(0, MAX_SHOWN_REPLICAS);
-  const type = dataTypes[kind];
-  const ownCounts = shown.map(({ versionVector }, agent) => getCount(versionVector, actors[agent]));
-  const rows = shown.map(({ data, versionVector }, agent) => ({
-    label: `Agent ${agent}`,
-    agent,
-    note: type.toNumber && `value ${type.toNumber(data)}`,
-    cells: countsByAgent(versionVector, shown.length).map((count, origin) => ({
-      style: count < ownCounts[origin] ? BEHIND : CURRENT,
-      text: String(count),
+  const updatesMade = shown.map(({ versionVector }, agent) => getCount(versionVector, actors[agent]));
+  return {
+    kind: 'matrix',
+    label: 'Version vectors',
+    caption: n > shown.length ? `The first ${shown.length} of ${n} replicas` : undefined,
+    columnTitle: 'Updates received from agent',
+    columns: shown.map((_, agent) => String(agent)),
+    rows: shown.map((replica, agent) => ({
+      label: `Agent ${agent}`,
+      agent,
+      note: describeValue(type, replica),
+      cells: countsByAgent(replica.versionVector, shown.length).map((count, origin) => ({
+        style: count < updatesMade[origin] ? BEHIND : CURRENT,
+        text: String(count),
+      })),
     })),
-  }));
-  return [
-    ...(n <= MAX_CAPTION_TERMS ? [mergeScene(latestMerge, n, kind)] : []),
-    {
-      kind: 'matrix',
-      label: 'Version vectors',
-      caption: n > shown.length ? `The first ${shown.length} of ${n} replicas` : undefined,
-      main: n > MAX_CAPTION_TERMS,
-      columnTitle: 'Updates received from agent',
-      columns: shown.map((_, agent) => String(agent)),
-      rows,
-    },
-    sidesScene(state, host, values),
-  ];
+  };
 }

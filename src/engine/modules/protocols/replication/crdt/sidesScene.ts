@@ -7,7 +7,7 @@ import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '.
 import { type CounterVector, countsByAgent, getCount, sumCounts } from './counterVector.ts';
 import { dataTypes } from './dataTypes.ts';
 import type { Values } from './params.ts';
-import type { CrdtState, Replica } from './replicas.ts';
+import type { CrdtState, Replica } from './state.ts';
 
 /** If a partition has more sides, the last one drawn holds all remaining agents. */
 const MAX_SIDES = 3;

@@ -1,12 +1,11 @@
-import { perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
-import { percent, ratio } from '../../../../math/ratio.ts';
 import { fields } from '../../shared/details.ts';
 import { partialQuorumDemo } from '../demos.ts';
 import { glyphs, RULES, scenes } from './explanation.ts';
+import { channels, metrics, recordQuorum, recordRead } from './metrics.ts';
 import { params, type Values } from './params.ts';
-import type { QuorumState } from './state.ts';
+import { createQuorumState, type QuorumState } from './state.ts';
 import { scaling } from './scaling.ts';
 
 /** Message kinds. A message's value is a version, and its payload is the number of the operation. */
@@ -59,57 +58,8 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
   rules: RULES,
   scaling,
   timers: ['client'],
-  channels: [
-    {
-      id: 'role',
-      label: 'Replica state',
-      categories: ['never written', 'stale', 'up to date'],
-      colours: ['grey', 'paleBlue', 'blue'],
-      read: ({ version, acknowledged }, host) =>
-        perAgent(host, (agent) => {
-          if (version[agent] === 0) return 0;
-          return version[agent] < acknowledged ? 1 : 2;
-        }),
-    },
-    { id: 'version', label: 'Version', read: ({ version }) => version },
-  ],
-  metrics: [
-    {
-      id: 'stale',
-      label: 'Stale reads',
-      unit: '%',
-      help: 'Percentage of reads that missed the latest acknowledged write.',
-      better: 'less',
-      primary: true,
-      count: ({ reads }) => reads,
-      read: ({ reads, staleReads }) => percent(staleReads, reads),
-    },
-    {
-      id: 'reads',
-      label: 'Reads',
-      unit: '',
-      help: 'Reads answered by a full read quorum.',
-      read: ({ reads }) => reads,
-    },
-    {
-      id: 'given-up',
-      label: 'Timeouts',
-      unit: '',
-      help: 'Reads and writes that did not finish in time.',
-      better: 'less',
-      read: ({ timeouts }) => timeouts,
-    },
-    {
-      id: 'overlap',
-      label: 'Mean replicas in both quorums',
-      short: 'Overlap',
-      unit: '',
-      help: 'Mean number of replicas that a read has in common with the write before it.',
-      better: 'more',
-      count: ({ reads }) => reads,
-      read: ({ reads, overlap }) => ratio(overlap, reads),
-    },
-  ],
+  channels,
+  metrics,
   paceSeconds: (values) => values.periodSeconds / 4,
 
   warnings({ n }, values) {
@@ -119,28 +69,12 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
       : [];
   },
 
-  init: (host) => ({
-    version: new Float64Array(host.n),
-    operation: 0,
-    coordinator: -1,
-    pending: [],
-    newestReply: 0,
-    isReading: false,
-    acknowledged: 0,
-    writeQuorum: [],
-    readQuorum: [],
-    reads: 0,
-    staleReads: 0,
-    overlap: 0,
-    readsByOverlap: new Map(),
-    timeouts: 0,
-    isGuaranteeVoid: false,
-    violation: '',
-  }),
+  init: createQuorumState,
 
   // The client is not an agent, so it uses the global timer, which is that of agent -1.
   begin: (_state, host, values) => host.after(-1, CLIENT_TIMER, values.periodSeconds),
 
+  // The client abandons an unfinished operation, and starts the next.
   wake(state, host, values) {
     host.after(-1, CLIENT_TIMER, values.periodSeconds);
     if (state.pending.length > 0) state.timeouts += 1;
@@ -150,7 +84,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     state.operation += 1;
     state.coordinator = coordinator;
     state.isReading = false;
-    sendToQuorum(state, host, values, WRITE, values.write);
+    sendToQuorum(state, host, values);
   },
 
   receive(state, host, values, to, from, kind, value, payload) {
@@ -162,8 +96,11 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     } else if (kind === READ) {
       host.log?.followed(to, RULES.reply);
       host.route(to, from, READ_REPLY, state.version[to], operation, MESSAGE_BYTES);
-    } else if (operation === state.operation && state.isReading === (kind === READ_REPLY))
-      countReply(state, host, values, from, value);
+    } else {
+      // Replies to an earlier operation, or to the write after the read has begun, are ignored.
+      const awaitedKind = state.isReading ? READ_REPLY : ACK;
+      if (operation === state.operation && kind === awaitedKind) countReply(state, host, values, from, value);
+    }
   },
 
   restart(state, _host, _values, agent, wiped) {
@@ -183,20 +120,16 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
 });
 
 /** Sends the current write or read to a random quorum. If the coordinator is a member, it replies locally. */
-function sendToQuorum(
-  state: QuorumState,
-  host: Host,
-  values: Values,
-  kind: number,
-  quorumSize: number,
-): void {
-  const { coordinator, operation } = state;
+function sendToQuorum(state: QuorumState, host: Host, values: Values): void {
+  const { coordinator, operation, isReading } = state;
+  const kind = isReading ? READ : WRITE;
+  const quorumSize = isReading ? values.read : values.write;
   const quorum = host.dice.sample(host.n, Math.min(quorumSize, host.n));
-  host.log?.followed(coordinator, kind === WRITE ? RULES.write : RULES.read);
-  if (kind === WRITE) state.writeQuorum = Array.from(quorum);
-  state.readQuorum = kind === READ ? Array.from(quorum) : [];
+  host.log?.followed(coordinator, isReading ? RULES.read : RULES.write);
+  recordQuorum(state, quorum);
   state.pending = Array.from(quorum);
   state.newestReply = 0;
+  // Operation number k writes version k, so it is both the message's value and its payload.
   for (const replica of quorum)
     if (replica !== coordinator) host.route(coordinator, replica, kind, operation, operation, MESSAGE_BYTES);
   if (!quorum.includes(coordinator)) return;
@@ -213,17 +146,9 @@ function countReply(state: QuorumState, host: Host, values: Values, replica: num
   if (!state.isReading) {
     state.acknowledged = state.operation;
     state.isReading = true;
-    sendToQuorum(state, host, values, READ, values.read);
+    sendToQuorum(state, host, values);
     return;
   }
-  state.reads += 1;
   host.log?.followed(state.coordinator, RULES.answer);
-  const isStale = state.newestReply < state.acknowledged;
-  const overlap = state.readQuorum.filter((member) => state.writeQuorum.includes(member)).length;
-  state.overlap += overlap;
-  state.readsByOverlap.set(overlap, (state.readsByOverlap.get(overlap) ?? 0) + 1);
-  if (!isStale) return;
-  state.staleReads += 1;
-  if (values.read + values.write > host.n && !state.isGuaranteeVoid)
-    state.violation = `read ${state.reads} returned version ${state.newestReply} although an overlapping quorum acknowledged version ${state.acknowledged}`;
+  recordRead(state, host, values);
 }

@@ -1,3 +1,5 @@
+import type { Host } from '../../../../contract/host.ts';
+
 export interface QuorumState {
   /** The newest version that each replica stores. */
   version: Float64Array;
@@ -12,6 +14,9 @@ export interface QuorumState {
   isReading: boolean;
   /** The latest version that a full write quorum has acknowledged. */
   acknowledged: number;
+
+  // The remaining fields serve the metrics, the check and the picture. The algorithm does not read them.
+
   writeQuorum: number[];
   /** Empty until the write is acknowledged. */
   readQuorum: number[];
@@ -27,3 +32,22 @@ export interface QuorumState {
   /** A violation of quorum intersection for `check` to report, or an empty string. */
   violation: string;
 }
+
+export const createQuorumState = (host: Host): QuorumState => ({
+  version: new Float64Array(host.n),
+  operation: 0,
+  coordinator: -1,
+  pending: [],
+  newestReply: 0,
+  isReading: false,
+  acknowledged: 0,
+  writeQuorum: [],
+  readQuorum: [],
+  reads: 0,
+  staleReads: 0,
+  overlap: 0,
+  readsByOverlap: new Map(),
+  timeouts: 0,
+  isGuaranteeVoid: false,
+  violation: '',
+});

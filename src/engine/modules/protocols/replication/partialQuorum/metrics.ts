@@ -1,0 +1,91 @@
+// Measures how often quorum reads are stale. index.ts reports each quorum and each completed read here, and the
+// algorithm never reads what is recorded.
+
+import { perAgent } from '../../../../contract/channel.ts';
+import type { Host } from '../../../../contract/host.ts';
+import type { Protocol } from '../../../../contract/protocol.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
+import type { params, Values } from './params.ts';
+import type { QuorumState } from './state.ts';
+
+type QuorumProtocol = Protocol<typeof params, QuorumState>;
+
+/** Indices into the categories of the `role` channel. */
+const NEVER_WRITTEN = 0;
+const STALE = 1;
+const UP_TO_DATE = 2;
+
+/** Records the replicas to which the current write or read is being sent. */
+export function recordQuorum(state: QuorumState, quorum: Iterable<number>): void {
+  if (state.isReading) state.readQuorum = [...quorum];
+  else {
+    state.writeQuorum = [...quorum];
+    state.readQuorum = [];
+  }
+}
+
+/** Counts a completed read. If R + W > n, a stale one is a violation of quorum intersection. */
+export function recordRead(state: QuorumState, { n }: Host, values: Values): void {
+  const { readQuorum, writeQuorum, readsByOverlap, newestReply, acknowledged } = state;
+  const overlap = readQuorum.filter((member) => writeQuorum.includes(member)).length;
+  state.reads += 1;
+  state.overlap += overlap;
+  readsByOverlap.set(overlap, (readsByOverlap.get(overlap) ?? 0) + 1);
+  if (newestReply >= acknowledged) return;
+  state.staleReads += 1;
+  if (values.read + values.write > n && !state.isGuaranteeVoid)
+    state.violation = `read ${state.reads} returned version ${newestReply} although an overlapping quorum acknowledged version ${acknowledged}`;
+}
+
+export const channels: QuorumProtocol['channels'] = [
+  {
+    id: 'role',
+    label: 'Replica state',
+    categories: ['never written', 'stale', 'up to date'],
+    colours: ['grey', 'paleBlue', 'blue'],
+    read: ({ version, acknowledged }, host) =>
+      perAgent(host, (agent) => {
+        if (version[agent] === 0) return NEVER_WRITTEN;
+        return version[agent] < acknowledged ? STALE : UP_TO_DATE;
+      }),
+  },
+  { id: 'version', label: 'Version', read: ({ version }) => version },
+];
+
+export const metrics: QuorumProtocol['metrics'] = [
+  {
+    id: 'stale',
+    label: 'Stale reads',
+    unit: '%',
+    help: 'Percentage of reads that missed the latest acknowledged write.',
+    better: 'less',
+    primary: true,
+    count: ({ reads }) => reads,
+    read: ({ reads, staleReads }) => percent(staleReads, reads),
+  },
+  {
+    id: 'reads',
+    label: 'Reads',
+    unit: '',
+    help: 'Reads answered by a full read quorum.',
+    read: ({ reads }) => reads,
+  },
+  {
+    id: 'given-up',
+    label: 'Timeouts',
+    unit: '',
+    help: 'Reads and writes that did not finish in time.',
+    better: 'less',
+    read: ({ timeouts }) => timeouts,
+  },
+  {
+    id: 'overlap',
+    label: 'Mean replicas in both quorums',
+    short: 'Overlap',
+    unit: '',
+    help: 'Mean number of replicas that a read has in common with the write before it.',
+    better: 'more',
+    count: ({ reads }) => reads,
+    read: ({ reads, overlap }) => ratio(overlap, reads),
+  },
+];
