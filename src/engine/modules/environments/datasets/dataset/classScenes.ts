@@ -1,13 +1,11 @@
 /** A task with many classes, class by class: who holds it, who trained it, and how well the model knows it. */
 import type { PlotPoint, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import type { TrainedModels } from '../../../../contract/training.ts';
-import { countClasses, MAX_COUNTED_SAMPLES, measureRecall } from './classCounts.ts';
+import { countClasses, measureRecall } from './classCounts.ts';
 import type { Dataset } from './data.ts';
 import type { DatasetValues } from './params.ts';
 
 const MAX_AGENTS_SHOWN = 24;
-/** If a round has more clients, the last row stands for the rest. */
-const MAX_CLIENT_ROWS = 3;
 /** Counting the samples of more clients in every frame would be slow. */
 const MAX_CLIENTS_COUNTED = 64;
 /** A class is rarely trained if it has had less than this fraction of an even share of the training samples. */
@@ -16,97 +14,77 @@ const RARE_FRACTION = 0.5;
 /** Each class has one unit of width. */
 const BAR_WIDTH = 0.84;
 /** The share of the width that the names of the rows take. */
-const NAMES_SHARE = 0.16;
+const NAMES_SHARE = 0.17;
 /** About this many characters fit under all the bars. */
 const AXIS_CHARACTERS = 48;
-/** Heights, in units in which a bar of 100% reaches from 0 to 1. */
-const [BOTTOM_Y, CLASS_NAME_Y, CLIENTS_Y, CLIENTS_HEIGHT] = [-0.08, -0.09, 1.08, 0.52];
+/** With more classes, a bar has no room for its share. */
+const MAX_LABELLED_CLASSES = 10;
+/** Heights, in units in which a bar of 100% accuracy reaches from 0 to 1. */
+const [BOTTOM_Y, CLASS_NAME_Y, TRAINING_Y, TRAINING_HEIGHT, LABEL_HEIGHT] = [-0.08, -0.1, 1.1, 0.6, 0.16];
+/** A bar of training has its full height at this many even shares, or at the largest share if that is more. */
+const FULL_TRAINING = 2.5;
 
 const HELD: SceneStyle = { label: 'Holds the class', colour: 'grey' };
-const SAMPLES: SceneStyle = { label: 'Data in the latest round', colour: 'ink' };
-const UNTRAINED: SceneStyle = { label: 'No data in the latest round', colour: 'wrong', isMissing: true };
+const TRAINED: SceneStyle = { label: '', colour: 'ink' };
+const RARELY_TRAINED: SceneStyle = { label: '', colour: 'wrong' };
 const RIGHT: SceneStyle = { label: 'Right', colour: 'blue' };
-const WRONG: SceneStyle = { label: '', colour: 'paleGrey' };
-const NEGLECTED: SceneStyle = { label: 'Wrong, and rarely trained so far', colour: 'paleWrong' };
+const WRONG: SceneStyle = { label: 'Wrong', colour: 'paleGrey' };
+const NEGLECTED: SceneStyle = { label: 'Wrong, and rarely trained so far', colour: 'wrong', isMissing: true };
 
 /** An agent's number of samples in each class. */
 type CountSamples = (agent: number) => Float64Array;
+type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
-interface ClientRow {
+interface ClassColumn {
   name: string;
-  /** Each class's share of the row's samples. */
-  shares: number[];
-}
-
-/** Each class's share of the clients' samples, in which a client counts `weigh` times. */
-function measureShares(
-  clients: readonly number[],
-  countSamples: CountSamples,
-  weigh: (client: number) => number = () => 1,
-): number[] {
-  const samples: number[] = [];
-  for (const client of clients)
-    for (const [label, count] of countSamples(client).entries())
-      samples[label] = (samples[label] ?? 0) + weigh(client) * count;
-  const total = samples.reduce((sum, count) => sum + count, 0);
-  return samples.map((count) => count / total);
+  /** The middle of the column. */
+  x: number;
+  /** The share of its test samples that the model gets right. */
+  recall: number;
+  /** Its share of the samples trained on so far, or NaN if that is unknown. */
+  trainedShare: number;
+  isRare: boolean;
 }
 
 /** Each class's share of the samples trained on so far. Empty if no client has trained, or too many have to count. */
 function measureTraining(countSamples: CountSamples, roundsTrained: Int32Array = new Int32Array()): number[] {
   const clients = [...roundsTrained.keys()].filter((agent) => roundsTrained[agent] > 0);
   if (clients.length > MAX_CLIENTS_COUNTED) return [];
-  return measureShares(clients, countSamples, (client) => roundsTrained[client]);
+  const samples: number[] = [];
+  for (const client of clients)
+    for (const [label, count] of countSamples(client).entries())
+      samples[label] = (samples[label] ?? 0) + roundsTrained[client] * count;
+  const total = samples.reduce((sum, count) => sum + count, 0);
+  return samples.map((count) => count / total);
 }
 
-function listClientRows(clients: readonly number[], countSamples: CountSamples): ClientRow[] {
-  if (clients.length > MAX_CLIENTS_COUNTED) return [];
-  const named = clients.length > MAX_CLIENT_ROWS ? clients.slice(0, MAX_CLIENT_ROWS - 1) : clients;
-  const others = clients.slice(named.length);
-  const rows = named.map((client) => ({
-    name: `Client ${client}`,
-    shares: measureShares([client], countSamples),
+/** The most trained class comes first. */
+function listColumns({ classNames }: Dataset, recall: Float64Array, shares: number[]): ClassColumn[] {
+  const labels = [...classNames.keys()];
+  if (shares.length > 0) labels.sort((a, b) => shares[b] - shares[a]);
+  return labels.map((label, place) => ({
+    name: classNames[label],
+    x: place + 0.5,
+    recall: recall[label],
+    trainedShare: shares[label] ?? NaN,
+    isRare: shares[label] < RARE_FRACTION / labels.length,
   }));
-  if (others.length === 0) return rows;
-  return [...rows, { name: `${others.length} others`, shares: measureShares(others, countSamples) }];
 }
 
-/** The height of the middle of a client's row. The first row is at the top. */
-const locateRow = (row: number, rowCount: number): number =>
-  CLIENTS_Y + CLIENTS_HEIGHT * (1 - (row + 0.5) / rowCount);
+const formatShare = (share: number): string => `${Math.round(100 * share)}%`;
 
-/** A tile for each row that holds the class, with an area in proportion to the class's share of the row. */
-function sampleTiles(rows: readonly ClientRow[], label: number, className: string): PlotPoint[] {
-  return rows.flatMap(({ name, shares }, row): PlotPoint[] => {
-    if (!(shares[label] > 0)) return [];
-    const side = BAR_WIDTH * Math.sqrt(shares[label]);
-    return [
-      {
-        name: `${name}: ${Math.round(100 * shares[label])}% of the samples are of class ${className}`,
-        size: 'tile',
-        at: [label + 0.5, locateRow(row, rows.length)],
-        room: [side, (side * CLIENTS_HEIGHT) / rows.length],
-        style: SAMPLES,
-      },
-    ];
-  });
-}
-
-const untrainedTile = (label: number, className: string): PlotPoint => ({
-  name: `No client of the latest round holds class ${className}`,
+/** The size and place of a bar between two heights. */
+const spanColumn = (x: number, from: number, to: number): Pick<PlotPoint, 'size' | 'at' | 'room'> => ({
   size: 'tile',
-  at: [label + 0.5, CLIENTS_Y + CLIENTS_HEIGHT / 2],
-  room: [BAR_WIDTH, CLIENTS_HEIGHT],
-  style: UNTRAINED,
+  at: [x, (from + to) / 2],
+  room: [BAR_WIDTH, to - from],
 });
 
 /** A bar of the class's test samples, with those that the model gets right at the bottom. */
-function accuracyTiles(recall: number, isRare: boolean, label: number, className: string): PlotPoint[] {
+function accuracyTiles({ name, x, recall, isRare }: ClassColumn): PlotPoint[] {
   const part = (from: number, to: number, verdict: string, style: SceneStyle): PlotPoint => ({
-    name: `Class ${className}: ${Math.round(100 * (to - from))}% ${verdict}`,
-    size: 'tile',
-    at: [label + 0.5, (from + to) / 2],
-    room: [BAR_WIDTH, to - from],
+    ...spanColumn(x, from, to),
+    name: `Class ${name}: ${formatShare(to - from)} ${verdict}`,
     style,
   });
   return [
@@ -115,48 +93,57 @@ function accuracyTiles(recall: number, isRare: boolean, label: number, className
   ];
 }
 
-/** The clients of the latest round with the classes that they hold, above the model's accuracy in each class. */
-function accuracyScene(
-  { classNames, classes, offsets }: Dataset,
-  recall: Float64Array,
-  countSamples: CountSamples,
-  { roundsTrained, latestTrainers }: TrainedModels,
-): PlotScene {
-  const clients = latestTrainers ?? [];
-  const rows = listClientRows(clients, countSamples);
-  const trainedShares = measureTraining(countSamples, roundsTrained);
-  // An estimated count can miss a class.
-  const isExact = clients.every((client) => offsets[client + 1] - offsets[client] <= MAX_COUNTED_SAMPLES);
-  const points = classNames.flatMap((className, label) => {
-    const samples = sampleTiles(rows, label, className);
-    const isUntrained = isExact && rows.length > 0 && samples.length === 0;
-    const isRare = trainedShares[label] < RARE_FRACTION / classes;
-    return [
-      ...(isUntrained ? [untrainedTile(label, className)] : samples),
-      ...accuracyTiles(recall[label], isRare, label, className),
-    ];
-  });
-  const namesWidth = (classes * NAMES_SHARE) / (1 - NAMES_SHARE);
-  const rowName = (text: string, y: number) => ({ at: [-0.55 * namesWidth, y] as const, text });
+/** A bar for each class's share of the training, with the share above it. */
+function trainingRow(columns: readonly ClassColumn[]): { bars: PlotPoint[]; labels: Landmark[] } {
+  const known = columns.filter(({ trainedShare }) => trainedShare >= 0);
+  const fullShare = Math.max(FULL_TRAINING / columns.length, columns[0].trainedShare);
+  const topOf = (share: number): number => TRAINING_Y + (TRAINING_HEIGHT * share) / fullShare;
+  const bars = known.map(
+    ({ name, x, trainedShare, isRare }): PlotPoint => ({
+      ...spanColumn(x, TRAINING_Y, topOf(trainedShare)),
+      name: `Class ${name}: ${formatShare(trainedShare)} of the training so far`,
+      style: isRare ? RARELY_TRAINED : TRAINED,
+    }),
+  );
+  const labels = known.map(
+    ({ x, trainedShare, isRare }): Landmark => ({
+      at: [x, topOf(trainedShare) + LABEL_HEIGHT / 2],
+      text: formatShare(trainedShare),
+      ...(isRare && { colour: RARELY_TRAINED.colour }),
+    }),
+  );
+  return { bars, labels: columns.length <= MAX_LABELLED_CLASSES ? labels : [] };
+}
+
+/** How much each class has been trained, above the model's accuracy in it. */
+function accuracyScene(columns: readonly ClassColumn[]): PlotScene {
+  const training = trainingRow(columns);
+  const hasTraining = training.bars.length > 0;
+  const namesWidth = (columns.length * NAMES_SHARE) / (1 - NAMES_SHARE);
+  const namesX = -0.55 * namesWidth;
+  const rowNames: Landmark[] = [
+    { at: [namesX, 0.5], text: 'Accuracy', colour: RIGHT.colour },
+    { at: [namesX, CLASS_NAME_Y], text: 'Class' },
+  ];
+  if (hasTraining)
+    rowNames.push({ at: [namesX, TRAINING_Y + LABEL_HEIGHT], text: 'Training', colour: TRAINED.colour });
+  const classNames = columns.map(
+    ({ name, x }): Landmark => ({
+      at: [x, CLASS_NAME_Y],
+      text: name.slice(0, Math.floor(AXIS_CHARACTERS / columns.length)),
+    }),
+  );
   return {
     kind: 'plot',
     label: 'Accuracy by class',
     main: true,
     showsFigure: true,
     isLabelled: true,
-    x: { range: [-namesWidth, classes] },
-    y: { range: [BOTTOM_Y, latestTrainers ? CLIENTS_Y + CLIENTS_HEIGHT : 1] },
+    x: { range: [-namesWidth, columns.length] },
+    y: { range: [BOTTOM_Y, hasTraining ? TRAINING_Y + TRAINING_HEIGHT + LABEL_HEIGHT / 2 : 1] },
     lines: [],
-    points,
-    landmarks: [
-      ...rows.map(({ name }, row) => rowName(name, locateRow(row, rows.length))),
-      rowName('Accuracy', 0.5),
-      rowName('Class', CLASS_NAME_Y),
-      ...classNames.map((name, label) => ({
-        at: [label + 0.5, CLASS_NAME_Y] as const,
-        text: name.slice(0, Math.floor(AXIS_CHARACTERS / classes)),
-      })),
-    ],
+    points: [...training.bars, ...columns.flatMap(accuracyTiles)],
+    landmarks: [...rowNames, ...classNames, ...training.labels],
   };
 }
 
@@ -166,19 +153,20 @@ export function classScenes(
   values: DatasetValues,
   models: TrainedModels,
 ): Scene[] {
-  const { global, firstTrainer, latestTrainers } = models;
+  const { global, firstTrainer, roundsTrained } = models;
   const countSamples: CountSamples = (agent) => countClasses(data, seconds, values, agent);
   const count = data.offsets.length - 1 - firstTrainer;
   const agents = Array.from({ length: Math.min(count, MAX_AGENTS_SHOWN) }, (_, i) => firstTrainer + i);
   const holdings = agents.map(countSamples);
+  const recall = measureRecall(data, seconds, values, global);
   return [
-    accuracyScene(data, measureRecall(data, seconds, values, global), countSamples, models),
+    accuracyScene(listColumns(data, recall, measureTraining(countSamples, roundsTrained))),
     {
       kind: 'matrix',
       hidesColumns: true,
       label: 'What each agent holds',
       ...(agents.length < count && { caption: `the first ${agents.length} of ${count}` }),
-      main: !latestTrainers,
+      main: !roundsTrained,
       minWidth: 170,
       columns: agents.map((agent) => `Agent ${agent}`),
       rows: data.classNames.map((name, label) => ({

@@ -45,16 +45,11 @@ export function recordRound(
     traceMove(trace, host, { kind: 'merge', agent, from: [rounds + MID_ROUND, update.model[0]], to });
   traceMove(trace, host, { kind: 'global', agent: SERVER, from: [rounds, before], to });
   for (const { from } of updates) state.roundsTrained[from] += 1;
-  state.latestTrainers = updates.map(({ from }) => from);
   if (hasAttackers(host)) recordPoisoning(state, host, attack, updates);
 }
 
 export function listScenes(state: ClientServerState, host: Host, values: ClientValues): Scene[] {
-  const { roundsTrained, latestTrainers } = state;
-  const models = modelScenes(state, host, SERVER, firstClient(host, values), {
-    roundsTrained,
-    latestTrainers,
-  });
+  const models = modelScenes(state, host, SERVER, firstClient(host, values), state.roundsTrained);
   const scenes = withTrace(models, state, host, nameTrace(values));
   return host.training && hasAttackers(host) ? [...scenes, poisoningScene(state, values.attack)] : scenes;
 }

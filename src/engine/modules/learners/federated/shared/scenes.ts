@@ -1,6 +1,5 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene } from '../../../../contract/scene.ts';
-import type { TrainedModels } from '../../../../contract/training.ts';
 import { agentModel, globalModel, type ModelState } from './models.ts';
 import { type TraceNames, traceScene } from './trace.ts';
 
@@ -10,13 +9,13 @@ export const modelScenes = (
   host: Host,
   server = -1,
   firstTrainer = 0,
-  participation: Pick<TrainedModels, 'roundsTrained' | 'latestTrainers'> = {},
+  roundsTrained?: Int32Array,
 ): Scene[] =>
   host.training?.scenes({
     global: globalModel(state, host.n, server),
     globalLabel: server < 0 ? 'Mean of the models' : 'Global model',
     firstTrainer,
-    ...participation,
+    roundsTrained,
     local: (agent) => (agent === server ? null : agentModel(state, agent)),
   }) ?? [];
 
