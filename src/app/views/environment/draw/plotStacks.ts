@@ -118,11 +118,14 @@ function drawStacks(
   { bracket }: PlotScene,
   stacks: readonly PlotStack[],
 ): DrawnPanel {
-  const hasLabels = rect.height >= MIN_LABELLED_HEIGHT || peers.indexOf(data) <= 0;
+  const isLow = rect.height < MIN_LABELLED_HEIGHT;
+  const hasLabels = !isLow || peers.indexOf(data) <= 0;
   const header = hasLabels ? LINE_HEIGHT * (stacks.some(({ note }) => note) ? 2 : 1) + GAP : 0;
   const step = (rect.width + GAP) / stacks.length;
   const size = { width: step - GAP, height: rect.height - header };
-  const boxes = stacks.map((_, index) => ({ x: rect.x + index * step, y: rect.y + header, ...size }));
+  // Labels that serve the pictures below them too stand on top.
+  const [boxesTop, labelsTop] = isLow ? [rect.y + header, rect.y] : [rect.y, rect.y + size.height + GAP];
+  const boxes = stacks.map((_, index) => ({ x: rect.x + index * step, y: boxesTop, ...size }));
   const room = { width: size.width - 2 * PADDING, height: size.height - 2 * PADDING };
   const dots = layOutDots(sum(stacks, countAgents), room);
   const tops = stacks.map((stack, index) => {
@@ -130,7 +133,7 @@ function drawStacks(
       ? mix(palette.paper, resolveColour(palette, hueColours[stack.colour]), 0.09)
       : mix(palette.paper, palette.grid, 0.55);
     surface.path({ fill }, (path) => roundedRect(path, boxes[index], 4));
-    if (hasLabels) drawLabel(surface, palette, stack, boxes[index], rect.y);
+    if (hasLabels) drawLabel(surface, palette, stack, boxes[index], labelsTop);
     return drawPile(surface, palette, stack, boxes[index], dots);
   });
   if (bracket) {

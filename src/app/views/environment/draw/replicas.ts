@@ -1,5 +1,5 @@
 /** The service diagram in detail: every replica with its queue and the requests that it serves. */
-import { greatest, interpolateNumber, max, sum } from 'd3';
+import { greatest, interpolateNumber, max, rollup, sum } from 'd3';
 import type { Replica, ServicesScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE } from '../../drawing/draw/palette.ts';
@@ -20,10 +20,11 @@ const MAX_ROW_HEIGHT = 72;
 const MAX_PROCESS_HEIGHT = 44;
 const MIN_COLUMN_WIDTH = 76;
 /** The share of a service's column that its processes take. Links and queues have the rest. */
-const PROCESS_SHARE = 0.46;
-const TILE_PITCH = 8;
+const PROCESS_SHARE = 0.38;
+const TILE_PITCH = 9;
 const MAX_TILE_HEIGHT = 28;
-const QUEUE_PLACES = 5;
+const QUEUE_PLACES = 4;
+const QUEUE_WIDTH = QUEUE_PLACES * TILE_PITCH;
 const CURVE_STEPS = 12;
 const HEADING_FONT = { size: 13, bold: true, anchor: 'middle' } as const;
 
@@ -40,6 +41,8 @@ interface ServiceBox {
 
 const leftOf = ({ x, y, height }: Rect): Point => ({ x, y: y + height / 2 });
 const rightOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width, y: y + height / 2 });
+/** The back of the queue in front of a process. */
+const entranceOf = (process: Rect): Point => leftOf({ ...process, x: process.x - QUEUE_WIDTH });
 const clientsWidth = ({ width }: Rect): number => clamp(0.12 * width, 46, 66);
 
 /** The height of the tallest column of services with the note under it, or 0 if the scene has no replicas. */
@@ -83,7 +86,7 @@ function layOut(scene: ServicesScene, rect: Rect): ServiceBox[] {
   });
 }
 
-/** Requests line up towards the process. A queue that is too long for its places is a bar with its length. */
+/** Requests line up towards the process, in outlined places. A queue that is too long for its places is a bar with its length. */
 function drawQueue(surface: Surface, { palette }: PanelContext, { replica, process }: ReplicaBox): void {
   const { x, y } = leftOf(process);
   const height = Math.min(MAX_TILE_HEIGHT, process.height);
@@ -94,13 +97,15 @@ function drawQueue(surface: Surface, { palette }: PanelContext, { replica, proce
     height,
   });
   const isLong = replica.queue > QUEUE_PLACES;
+  surface.path({ fill: palette.paper, stroke: palette.muted }, (path) => {
+    for (let place = replica.queue; place < QUEUE_PLACES; place++) roundedRect(path, boxOf(place, 1), 2);
+  });
   surface.path({ fill: palette.muted }, (path) => {
     if (isLong) roundedRect(path, boxOf(0, QUEUE_PLACES), 2);
     else for (let place = 0; place < replica.queue; place++) roundedRect(path, boxOf(place, 1), 2);
   });
   const style = { fill: palette.ink, size: 11, bold: true, anchor: 'middle' } as const;
-  if (isLong && height >= 11)
-    surface.text(formatNumber(replica.queue), x - 2 - (QUEUE_PLACES * TILE_PITCH) / 2, y, style);
+  if (isLong && height >= 11) surface.text(formatNumber(replica.queue), x - 2 - QUEUE_WIDTH / 2, y, style);
 }
 
 function drawProcess(
@@ -164,7 +169,7 @@ function drawRoutes(
   const { palette } = context;
   for (const { from, to } of scene.calls) {
     const sources = from === 0 ? [clients] : boxes[from - 1].rows.map(({ process }) => process);
-    const targets = boxes[to - 1].rows.map(({ process }) => leftOf(process));
+    const targets = boxes[to - 1].rows.map(({ process }) => entranceOf(process));
     const opacity = clamp(3 / Math.sqrt(sources.length * targets.length), 0.25, 0.8);
     for (const source of sources.map(rightOf))
       surface.path({ stroke: palette.muted, opacity }, (path) => {
@@ -182,20 +187,23 @@ function drawRoutes(
     const target = boxes[call.to - 1].rows.find(({ replica }) => replica.agent === to);
     if (!source || !target) continue;
     const [tail, tip] = [0.75 * progress, 0.25 + 0.75 * progress].map((t) =>
-      pointOnLink(rightOf(source.process), leftOf(target.process), t),
+      pointOnLink(rightOf(source.process), entranceOf(target.process), t),
     );
     drawComet(surface, palette.live, tail, tip, 4);
   }
 }
 
-/** Points at the service with the most waiting requests, while replicas of other services have nothing to do. */
+/**
+ * Points at the service with the most waiting requests, while replicas of other services have nothing to do.
+ * Returns whether there is one.
+ */
 function drawImbalance(
   surface: Surface,
   { palette }: PanelContext,
   rect: Rect,
   boxes: ServiceBox[],
   alive: Uint8Array,
-): void {
+): boolean {
   const fullest = greatest(boxes, ({ service }) => service.queue ?? 0);
   const waiting = fullest?.service.queue ?? 0;
   const free = boxes
@@ -204,7 +212,7 @@ function drawImbalance(
       ({ replica }) => alive[replica.agent] && replica.serving.every(({ length }) => length === 0),
     ).length;
   const queued = fullest?.rows.findLast(({ replica }) => replica.queue > 0);
-  if (!queued || waiting < 2 || free === 0) return;
+  if (!queued || waiting < 2 || free === 0) return false;
   const text = `${formatNumber(waiting)} wait here while ${formatCount(free, 'machine')} ${free === 1 ? 'is' : 'are'} free`;
   const style = { fill: palette.ink, bold: true, anchor: 'middle' } as const;
   const half = textWidth(text, style) / 2;
@@ -214,6 +222,22 @@ function drawImbalance(
     segment(path, x, queued.process.y + queued.process.height, x, bottom - NOTE_HEIGHT),
   );
   surface.text(text, clamp(x, rect.x + half, rect.x + rect.width - half), bottom - NOTE_HEIGHT / 2, style);
+  return true;
+}
+
+/** Names the lowest queue of each column. */
+function labelQueues(surface: Surface, { palette }: PanelContext, boxes: ServiceBox[]): void {
+  const processes = boxes.flatMap(({ rows }) => rows.map(({ process }) => process));
+  const bottoms = rollup(
+    processes,
+    (column) => max(column, ({ y, height }) => y + height) ?? 0,
+    ({ x }) => x,
+  );
+  for (const [x, bottom] of bottoms)
+    surface.text('Queue', x - QUEUE_WIDTH / 2, bottom + NOTE_HEIGHT / 2, {
+      ...HEADING_FONT,
+      fill: palette.soft,
+    });
 }
 
 function drawHeadings(
@@ -222,11 +246,15 @@ function drawHeadings(
   { service, modules, rows }: ServiceBox,
   right: number,
 ): void {
-  const { x, y, width } = rows[0].process;
+  const { process } = rows[0];
+  // A single name stands over the queue too.
+  const overhang = modules.length > 1 ? 0 : QUEUE_WIDTH;
+  const [x, y, width] = [process.x - overhang, process.y, process.width + overhang];
   const pitch = width / modules.length;
   const sample = rows.length < service.agents.length ? `, ${rows.length} of ${service.agents.length}` : '';
   // A name that is wider than its box must still end inside the picture.
-  const room = modules.length > 1 ? pitch : Math.min(width / PROCESS_SHARE, 2 * (right - x - width / 2));
+  const room =
+    modules.length > 1 ? pitch : Math.min(process.width / PROCESS_SHARE, 2 * (right - x - width / 2));
   for (const [index, name] of modules.entries())
     writeWithin(
       surface,
@@ -273,7 +301,8 @@ export function drawReplicas(
       return { rect: process, agent: replica.agent, describe };
     }),
   );
-  drawImbalance(surface, context, rect, boxes, alive);
+  const hasNote = drawImbalance(surface, context, rect, boxes, alive);
+  if (!hasNote) labelQueues(surface, context, boxes);
   const legend: LegendItem[] = [
     { label: 'At work', mark: 'box', colour: palette.series[BLUE] },
     { label: 'Free', mark: 'box', colour: palette.grid },
