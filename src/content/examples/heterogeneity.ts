@@ -95,6 +95,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
     suggestion: 'raise Dishonest agents to 40%.',
     action: { set: { 'population.dishonest': 0.4 }, pauseAt: 'quarantine' },
     sliderRanges: { agents: [5, 40], 'population.dishonest': [0.1, 0.8], 'population.skill': [0.4, 1] },
+    hidesLiveChart: true,
     keywords: 'trust score, trust heterogeneity, malicious agents, reputation-weighted voting, quarantine',
     scenario: {
       agents: 10,

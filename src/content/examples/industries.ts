@@ -30,6 +30,7 @@ export const industryExamples: Example[] = defineExamples([
     suggestion: 'raise Agents (the clinicians) to 12.',
     action: { set: { agents: 12 } },
     sliderRanges: { agents: [6, 20], 'environment.perHour': [5, 25], 'environment.readers': [1, 3] },
+    hidesLiveChart: true,
     keywords: 'hospital, emergency department, priority queue, medicine',
     scenario: { agents: 8, network: { id: 'constant', meanSeconds: 10 }, environment: triage },
     label: 'Most urgent first',
@@ -78,6 +79,7 @@ export const industryExamples: Example[] = defineExamples([
     suggestion: 'set Reporting order to “Independent”.',
     action: { set: { 'environment.order': 'at-once' } },
     sliderRanges: { agents: [3, 51], 'environment.precision': [0.5, 0.95], 'network.loss': [0, 0.6] },
+    hidesLiveChart: true,
     keywords: 'information cascade, wisdom of crowds, markets, groupthink',
     scenario: {
       agents: 15,

@@ -58,7 +58,6 @@ export const listAttempts = unlessShort(SUCCESS, 'tasks', (...runs) => {
 
 const RUN_TIME = 'environment.seconds';
 const RUN_COST = 'environment.dollars';
-const FORMULA_TIME = 'environment.expected';
 const FAILED_RUNS = 'environment.failed';
 const FINISHED_RUNS = 'environment.runs';
 
@@ -72,9 +71,6 @@ const workflowDelays: Readonly<Record<string, string>> = {
   'environment.time-retries': 'on retries',
   'environment.time-repeats': 'on repeats',
 };
-
-const timeAndFormula = (run: Reading): string =>
-  run.text(RUN_TIME) + (run.has(FORMULA_TIME) ? ` (formula: ${run.text(FORMULA_TIME)})` : '');
 
 const hasNoRuns = (run: Reading): boolean => run.value(FINISHED_RUNS) === 0;
 const isFailing = (run: Reading): boolean => !hasNoRuns(run) && run.value(FAILED_RUNS) >= NOTABLE_FAILURES;
@@ -95,7 +91,7 @@ export function describeWorkflow(run: Reading): string {
     run.value(largest) > 0 ? `${run.text(largest)} of it ${workflowDelays[largest]}` : 'all of it in calls';
   // Prices may be mere defaults, so the cost is stated only beside its chart.
   const cost = run.isCharted(RUN_COST) ? `, and cost ${run.text(RUN_COST)} each` : '';
-  return `Runs average ${timeAndFormula(run)}, ${share}${cost}.`;
+  return `Runs average ${run.text(RUN_TIME)}, ${share}${cost}.`;
 }
 
 /** For compared workflows, whose times say nothing while some of their runs fail. */

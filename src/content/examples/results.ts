@@ -33,6 +33,10 @@ const STEPS_CORRECT = 'environment.stepsRight';
 const ACCURACY = 'learner.accuracy';
 const MISSED = 'environment.missed';
 const LATENCY = 'environment.sojourn';
+const QUEUEING = 'environment.latency-queueing';
+const ROUTE = 'environment.routeSteps';
+
+const FIRST_TRIP = 'First trip: ';
 
 /** A smaller error is rounding noise, and would need an exponent. */
 const NEGLIGIBLE_ERROR = 1e-5;
@@ -44,6 +48,12 @@ function roundUp(value: number): number {
 }
 
 const isMissingRequests = (run: Reading): boolean => run.has(MISSED) && run.value(MISSED) >= NOTABLE_FAILURES;
+
+function describeLatency(services: Reading, monolith: Reading): string | undefined {
+  const queueing = !isWithinNoise(QUEUEING, services, monolith) && compare(QUEUEING, services, monolith);
+  const queues = queueing ? `, and queue ${queueing} long` : '';
+  return ratioOf(LATENCY, (as) => `Requests take ${as} long as in the monolith${queues}`)(services, monolith);
+}
 
 function describeHubs(run: Reading): string {
   if (run.has(FULL_COVERAGE)) return `The rumour reached everyone in ${run.text(FULL_COVERAGE)}.`;
@@ -67,6 +77,16 @@ function describeTrust(run: Reading): string {
   return `Quarantine now holds ${dishonest} dishonest agents, and ${honest} honest ones.`;
 }
 
+/** The length of the first trip is in the picture of a live run, and in no metric. */
+function describeRoute(run: Reading): string {
+  if (!run.has(ROUTE)) return 'The agent’s best moves do not lead to the goal yet.';
+  const titles = run.scenes.flatMap((scene) => (scene.kind === 'grid' ? (scene.titles ?? []) : []));
+  const firstTrip = titles.find(({ text }) => text.startsWith(FIRST_TRIP))?.text.slice(FIRST_TRIP.length);
+  return firstTrip && run.value('environment.episodes') > 0
+    ? `The agent’s first trip took ${firstTrip}. It has since learned a route of ${run.text(ROUTE)}.`
+    : `The agent has learned a route of ${run.text(ROUTE)}.`;
+}
+
 function describeGroupSizes(...runs: Reading[]): string | undefined {
   const bySize = runs.toSorted((a, b) => Number(a.setting('agents')) - Number(b.setting('agents')));
   const [small, large] = [bySize[0], bySize[bySize.length - 1]];
@@ -77,6 +97,13 @@ function describeGroupSizes(...runs: Reading[]): string | undefined {
     : `After ${large.time}, the rumour had reached ${large.text(COVERAGE)} of the largest group.`;
 }
 
+/** "from 18 to 3.3 min". A unit that both values share is written once. */
+function describeChange(metric: string, before: Reading, after: Reading): string {
+  const [number, unit] = before.text(metric).split(/\s/);
+  const to = after.text(metric);
+  return `from ${to.split(/\s/)[1] === unit ? number : before.text(metric)} to ${to}`;
+}
+
 /** A queue that never reaches a level has no mean wait for it, and is not faster for that. */
 function describeTriage(byUrgency: Reading, inOrder: Reading): string | undefined {
   const levels = { emergent: 'environment.wait-2', 'less urgent': 'environment.wait-4' };
@@ -85,10 +112,9 @@ function describeTriage(byUrgency: Reading, inOrder: Reading): string | undefine
   );
   if (shortages.length > 0) return shortages[0].replace('completed', 'been seen');
   const [emergent, mild] = Object.values(levels).map((metric) =>
-    isWithinNoise(metric, byUrgency, inOrder) ? undefined : compare(metric, byUrgency, inOrder),
+    isWithinNoise(metric, byUrgency, inOrder) ? undefined : describeChange(metric, inOrder, byUrgency),
   );
-  if (emergent && mild)
-    return `With triage, emergent cases wait ${emergent} long, and less urgent ones ${mild} long.`;
+  if (emergent && mild) return `Triage takes emergent waits ${emergent}, and less urgent ones ${mild}.`;
   return valuesOf(
     levels.emergent,
     ([triaged, plain]) => `Emergent cases wait ${triaged} with triage, and ${plain} without`,
@@ -134,11 +160,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
           MISSED,
           ([own, other]) => `${own} of requests fail or are late, against ${other} in the monolith`,
         )(services, monolith)
-      : unlessShort(
-          LATENCY,
-          'requests',
-          ratioOf(LATENCY, (as) => `Requests take ${as} long as in the monolith`),
-        )(services, monolith),
+      : unlessShort(LATENCY, 'requests', describeLatency)(services, monolith),
   'how-far': ratioOf(
     'environment.throughput',
     (as) => `With lock and updates, throughput is ${as} high as with nothing shared`,
@@ -212,10 +234,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   crdts: (counter, lastWriter) =>
     `The G-Counter has lost ${count(counter, 'protocol.lost', 'update')}, and the single total has lost ${bareCount(lastWriter, 'protocol.lost')}.`,
   'shared-learning': ratioOf('environment.optimal', (as) => `Agents that share are right ${as} often`),
-  'q-learning': (run) =>
-    run.has('environment.routeSteps')
-      ? `The agent has learned a route of ${run.text('environment.routeSteps')}.`
-      : 'The agent’s best moves do not lead to the goal yet.',
+  'q-learning': describeRoute,
   'shared-q-learning': ratioOf(
     'environment.episodes',
     (as) => `Agents that share have reached the goal ${as} often`,
@@ -238,7 +257,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
       `SARSA falls off the cliff in ${sarsa} of episodes, and Q-learning in ${qLearning}`,
   ),
   'bandit-strategies': (epsilon, greedy, ...others) =>
-    `Greedy agents pull the best arm ${greedy.text('environment.optimal')} of the time, and the others ${range('environment.optimal', [epsilon, ...others])}.`,
+    `Greedy agents pull the best arm ${greedy.text('environment.optimal')} of the time, and exploring agents ${range('environment.optimal', [epsilon, ...others])}.`,
   'prisoners-dilemma': valuesOf(
     'learner.cooperation',
     ([long, single]) =>

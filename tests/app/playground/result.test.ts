@@ -66,14 +66,13 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   'team-designs': (read) => [...read('environment.allRight').toReversed(), ratio(read('environment.tokens'))],
   // Both spend about as many tokens.
   'sequential-task': (read) => read('environment.allRight').toReversed(),
-  'workflow-patterns': (read) =>
-    ['seconds', 'expected', 'time-slowest'].flatMap((id) => read(`environment.${id}`)),
+  'workflow-patterns': (read) => ['seconds', 'time-slowest'].flatMap((id) => read(`environment.${id}`)),
   'rate-limit': (read) => read('environment.seconds').slice(0, 2),
   'votes-level-off': successAndCost,
   'finding-and-choosing': (read) => read('environment.success'),
   'cheap-or-strong': successAndCost,
   'debate-or-vote': successAndCost,
-  microservices: (read) => [ratio(read('environment.sojourn'))],
+  microservices: (read) => [ratio(read('environment.sojourn')), ratio(read('environment.latency-queueing'))],
   'how-far': (read) => [100 * ratio(read('environment.throughput'))],
   'scale-free-gossip': (read, time) => [time, ...read('environment.informed')],
   'small-world-gossip': (read) => [ratio(read('environment.spread'))],
@@ -115,7 +114,7 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   'erasure-coding': (read, time) => [time, ...read('environment.spread')],
   'self-healing': (read) => read('faults.0.connected'),
   'retry-storm': (read) => read('environment.missed'),
-  // With one seed, a level's waits are within the noise, so the sentence gives no ratios.
+  // With one seed, a level's waits are within the noise, so the sentence states one level.
   healthcare: (read) => read('environment.wait-2'),
   finance: (read) => [inverse(read('environment.losses'))],
   herding: (read) => read('environment.right'),
@@ -175,6 +174,11 @@ describe('the result sentence', () => {
     expect(sentence).toBe(
       `The rumour has reached ${hubs.value}% of the hubs, and ${others.value}% of the other agents.`,
     );
+  });
+
+  it('quotes the first trip through the maze from the picture of a live run', () => {
+    const { sentence, data } = stateLive('q-learning', 600);
+    expect(numbersIn(sentence)).toEqual([515, data.metricAt('environment.routeSteps', 600)]);
   });
 
   it.each([5, 20, 50])('divides the quarantined agents by honesty at %d s', (time) => {

@@ -93,9 +93,11 @@ it('piles up the prisoners by strategy, above what each earns against tit for ta
 });
 
 it('marks the estimate that keeps independent learners from the risky game', () => {
-  const { points, landmarks = [] } = findPlot(watch('value-factorization', 2)(100), 'Choice of game');
+  const { points, lines, landmarks = [] } = findPlot(watch('value-factorization', 2)(100), 'Choice of game');
   const [safe, risky] = points.filter(({ name }) => name.includes('expects'));
   expect(risky.room?.[1]).toBeLessThan(Number(safe.room?.[1]));
+  const heights = lines.flatMap(({ positions }) => positions.map(([, height]) => height));
+  expect(new Set(heights)).toEqual(new Set([safe.room?.[1]]));
   const namesIn = (colour: string): string[] =>
     points.filter(({ style }) => style.colour === colour).map(({ name }) => name);
   expect(namesIn('wrong')).toEqual([expect.stringMatching(/^Risky: 3\.\d too low$/)]);
@@ -111,16 +113,17 @@ it('shows the mean of the updates moving to the poison, and their median staying
       landmarks = [],
     } = findPlot(watch('model-poisoning', run)(12), 'Pull of the poison');
     const listPlaces = (colour: string): number[] =>
-      points.filter(({ style }) => style.colour === colour).map(({ at }) => at[0]);
+      points.filter(({ style }) => style.colour === colour && !style.pale).map(({ at }) => at[0]);
     const [honest, poisoned, course] = ['blue', 'wrong', 'ink'].map(listPlaces);
     expect([honest.length, poisoned.length]).toEqual([9, 3]);
     expect(landmarks.map(({ text }) => text.split(',')[0])).toEqual([
       'Model',
-      'Weights',
+      'Mean weight',
       '3 poisoned',
       '9 honest',
-      ...(run === 1 ? ['Honest start: 0.0'] : []),
+      ...(run === 1 ? ['They started at 0.0', '0', '2', '4', '6'] : ['2', '4', '6', '8', '10']),
     ]);
+    expect(points.filter(({ style }) => style.pale)).toHaveLength(run === 1 ? 9 : 0);
     expect(lines.some(({ look }) => look === 'thick')).toBe(run === 1);
     return { centre: total([...honest, ...poisoned]) / 12, course, weight: Number(points.at(-1)?.text) };
   });
@@ -155,6 +158,15 @@ describe('the learned route', () => {
       `First trip: ${kinds.length - 1} steps`,
       'Learned route: 14 steps',
     ]);
+  });
+
+  it('climbs the values that a lone agent has learned', () => {
+    const { routes = [], values = [], policy = [] } = findGrid(watch('q-learning', 0)(600), 'Learned route');
+    const cells = routes[0].slice(0, -1);
+    const climb = cells.map((cell) => values[cell]);
+    expect(climb.at(-1)).toBeCloseTo(-1);
+    expect(climb).toEqual(climb.toSorted((a, b) => a - b));
+    expect(cells.filter((cell) => policy[cell] >= 0)).toHaveLength(14);
   });
 
   it('is known to the agents that share, while the others still search', () => {
@@ -206,18 +218,16 @@ describe('the classes of federated clients', () => {
     expect(all.length).toBeGreaterThan(3 * few.length);
   });
 
-  it('are marked where neither client of the latest round holds them', () => {
-    const clients = (uneven.landmarks ?? []).flatMap(({ text }) => /^Client (\d+)$/.exec(text)?.[1] ?? []);
-    expect(clients).toHaveLength(2);
-    const { rows, columns } = findMatrix(runs[0], 'What each agent holds');
-    const unheld = [...rows.keys()].filter((label) =>
-      clients.every((client) => !rows[label].cells[columns.indexOf(`Agent ${client}`)]),
+  it('are in the order of their shares of the training, which are far apart if the data is uneven', () => {
+    const [few, all] = [uneven, even].map(({ points }) =>
+      points.flatMap(({ name }) => /(\d+)% of the training/.exec(name)?.[1] ?? []).map(Number),
     );
-    expect(unheld.length).toBeGreaterThan(0);
-    expect(listTiles(uneven, 'No data in the latest round').map(({ at }) => Math.floor(at[0]))).toEqual(
-      unheld,
-    );
-    expect(listTiles(even, 'No data in the latest round')).toEqual([]);
+    for (const shares of [few, all]) {
+      expect(shares).toHaveLength(10);
+      expect(shares).toEqual(shares.toSorted((a, b) => b - a));
+      expect(Math.abs(total(shares) - 100)).toBeLessThanOrEqual(5);
+    }
+    expect(few[0] - few[9]).toBeGreaterThan(2 * (all[0] - all[9]));
   });
 
   it('are mostly wrong where they are rarely trained', () => {

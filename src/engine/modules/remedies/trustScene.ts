@@ -13,6 +13,8 @@ const LOWEST_LABEL = 0.04;
 const DISC_ROOM: PlotPosition = [0.7, 0.1];
 /** Under a lower threshold, the quarantine zone has no room for its name. */
 const MIN_LABELLED_THRESHOLD = 0.08;
+/** The room to the right of the agents for the label of the starting score, as a share of their width. */
+const START_LABEL_SHARE = 0.14;
 
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong', glyph: '×' };
@@ -53,8 +55,10 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
   const share = `${Math.round(100 * below)}%`;
   const shown = standings.slice(0, MAX_AGENTS_SHOWN);
   const hasLabels = shown.length <= MAX_AGENTS_LABELLED;
-  const range = [-0.6, shown.length - 0.4] as const;
+  const startLabelWidth = START_LABEL_SHARE * shown.length;
+  const range = [-0.6, shown.length - 0.4 + startLabelWidth] as const;
   const across = range.map((end): PlotPosition => [end, threshold]);
+  const start = range.map((end): PlotPosition => [end, NEUTRAL]);
   const styles = shown.map(({ isHonest }) => (isHonest ? HONEST : DISHONEST));
   const stems = shown.map(
     ({ score }, agent): PlotLine => ({
@@ -76,21 +80,23 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
     label: 'Trust',
     caption: `wrong results lower it; quarantine is below ${share} of the active agents’ mean`,
     showsFigure: true,
-    x: { label: 'Agent', range, isInteger: true },
+    x: hasLabels ? { label: 'Agent', range, categories: shown.map((_, agent) => String(agent)) } : { range },
     y: { label: 'Trust score', range: [0, 1.05] },
     lines: [
       { positions: across, style: { label: '', colour: 'paleGrey' }, look: 'ground' },
+      { positions: start, style: { label: '', colour: 'grey' } },
       ...stems,
       { positions: across, style: { label: '', colour: 'ink' }, look: 'dashed' },
     ],
     points: shown.map(({ score, isQuarantined }, agent) => ({
-      name: `${styles[agent].label}${isQuarantined ? ', in quarantine' : ''}`,
+      name: `Agent ${agent}, ${styles[agent].label.toLowerCase()}${isQuarantined ? ', in quarantine' : ''}`,
       at: [agent, score],
       style: styles[agent],
       agent,
       ...(hasLabels && { size: 'node', room: DISC_ROOM }),
     })),
     landmarks: [
+      { at: [range[1] - startLabelWidth / 2, NEUTRAL + 0.03], text: `Start: ${NEUTRAL}`, colour: 'ink' },
       ...(threshold < MIN_LABELLED_THRESHOLD ? [] : [zoneLabel]),
       ...(hasLabels ? shown.flatMap(labelAgent) : []),
     ],

@@ -1,5 +1,12 @@
 /** The choice between the two games: a bar for what the learner expects of each, against what it can pay. */
-import type { MatrixRow, MatrixScene, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type {
+  MatrixRow,
+  MatrixScene,
+  PlotLine,
+  PlotPoint,
+  PlotScene,
+  SceneStyle,
+} from '../../../../contract/scene.ts';
 
 /** What most pairs would do if they did not explore. */
 export const GREEDY_CHOICE = 'Greedy choice';
@@ -102,6 +109,19 @@ const choiceTile = ({ name }: Game, column: number, text: string): PlotPoint => 
   style: CHOICE,
 });
 
+/** A line at the estimate for the safe game, which the other must beat. It breaks off at the other's bar. */
+function thresholdLines(games: readonly Game[], scale: Scale): PlotLine[] {
+  const safeGames = games.filter(({ payoffs }) => isCertain(payoffs));
+  if (safeGames.length !== 1) return [];
+  const height = scale(safeGames[0].expected);
+  const otherMiddle = 1.5 - games.indexOf(safeGames[0]);
+  const spans = [
+    [0, otherMiddle - BAR_WIDTH / 2],
+    [otherMiddle + BAR_WIDTH / 2, games.length],
+  ];
+  return spans.map((ends) => ({ positions: ends.map((x) => [x, height]), style: CHOICE }));
+}
+
 /**
  * Builds the picture from the tables of true and learned payoffs in scenes.ts. `majority` says how many pairs play
  * the chosen game, unless all do.
@@ -117,7 +137,7 @@ export function choiceScene(truth: MatrixScene, learned: MatrixScene, majority?:
     isLabelled: true,
     x: { range: [0, games.length] },
     y: { range: [BOTTOM_Y, TOP_Y] },
-    lines: [],
+    lines: thresholdLines(games, scale),
     points: games.flatMap((game, column) => [
       ...shortfallTiles(game, column, scale),
       estimateTile(game, column, scale, game.best === mostPaid),

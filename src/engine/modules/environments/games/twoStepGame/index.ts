@@ -95,7 +95,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
     },
     {
       id: 'greedy',
-      label: 'Greedy return',
+      label: 'Payoff of learned moves',
       unit: '',
       help: 'Mean return over pairs if every agent took its highest-valued action, without exploring.',
       better: 'more',

@@ -25,7 +25,7 @@ const FULL_SIZE = 20;
 
 /** The two levels that the picture follows. */
 const EMERGENT: SceneStyle = { label: 'Emergent', colour: 'purple' };
-const LESS_URGENT: SceneStyle = { label: 'Less urgent', colour: 'cyan' };
+const LESS_URGENT: SceneStyle = { label: 'Less urgent', colour: 'ochre' };
 const OTHER: SceneStyle = { label: 'Other levels', colour: 'grey', pale: true };
 const LEVEL_STYLES: readonly SceneStyle[] = [OTHER, EMERGENT, OTHER, LESS_URGENT, OTHER];
 

@@ -52,7 +52,7 @@ export const findEnclosedCells = (map: GridMap): boolean[] =>
   measureDistances(map, () => ALL_MOVES).map((distance) => distance === Infinity);
 
 /** In each cell, the agent's first best move, or none if it rates all moves equally. */
-function readGreedyMoves(map: GridMap, host: Host, agent: number): (cell: number) => number[] {
+export function readGreedyMoves(map: GridMap, host: Host, agent: number): (cell: number) => number[] {
   const view = host.policy(agent, Int32Array.from(map.cells.keys()));
   const table = view?.values ?? view?.chances;
   return (cell) => {

@@ -1,12 +1,12 @@
 /**
- * The gridworld's simple picture: one learned route, without Q-values. With a cliff it also shows the recent
- * falls, for a single agent its first trip, and for a group how many know the way.
+ * The gridworld's simple picture: one learned route. With a cliff it also shows the recent falls, for a single
+ * agent its first trip and what it has learned in each cell, and for a group how many know the way.
  */
 import type { Host } from '../../../../contract/host.ts';
 import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
-import { CLIFF } from '../gridMap.ts';
+import { CLIFF, DIRECTIONS, type GridMap } from '../gridMap.ts';
 import { toBoard } from './board.ts';
-import { findTypicalRoute, MAX_AGENTS_SHOWN } from './knownRoutes.ts';
+import { findTypicalRoute, MAX_AGENTS_SHOWN, readGreedyMoves } from './knownRoutes.ts';
 import { countFalls, RECENT_EPISODES } from './recentFalls.ts';
 import type { GridWorldState } from './state.ts';
 
@@ -47,11 +47,32 @@ function describeCliff({ map, recentFalls }: GridWorldState, route?: readonly nu
   };
 }
 
-function describeLoneAgent({ firstTrip }: GridWorldState, route?: readonly number[]): Partial<GridScene> {
+/** The value of the first agent's best move in each cell, and the moves along its route, or all until it has one. */
+function describePolicy(map: GridMap, host: Host, route?: readonly number[]): Partial<GridScene> {
+  const cells = Int32Array.from(map.cells.keys());
+  const movesAt = readGreedyMoves(map, host, 0);
+  const actionValues = host.policy(0, cells)?.values;
+  const valueAt = (cell: number): number =>
+    actionValues?.[cell * DIRECTIONS.length + (movesAt(cell)[0] ?? 0)] ?? NaN;
+  const hasArrow = (cell: number): boolean => !route || route.includes(cell);
+  return {
+    moves: DIRECTIONS,
+    policy: cells.map((cell) => (hasArrow(cell) ? (movesAt(cell)[0] ?? -1) : -1)),
+    values: Float32Array.from(cells, valueAt),
+    valueLabel: 'Learned value',
+  };
+}
+
+function describeLoneAgent(
+  { firstTrip, map }: GridWorldState,
+  host: Host,
+  route?: readonly number[],
+): Partial<GridScene> {
   const { cells, steps } = firstTrip;
   return {
     titles: [{ text: `First trip: ${countSteps(steps)}`, colour: 'grey' }, nameRoute(route)],
     trails: [{ cells, styles: cells.map(() => TRIP) }],
+    ...describePolicy(map, host, route),
   };
 }
 
@@ -73,7 +94,7 @@ export function routeScene(
   const route = findTypicalRoute(routes);
   const describe = (): Partial<GridScene> => {
     if (state.map.cells.includes(CLIFF)) return describeCliff(state, route);
-    return host.n === 1 ? describeLoneAgent(state, route) : describeGroup(host, routes);
+    return host.n === 1 ? describeLoneAgent(state, host, route) : describeGroup(host, routes);
   };
   return {
     kind: 'grid',

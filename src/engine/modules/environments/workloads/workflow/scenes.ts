@@ -87,7 +87,8 @@ function describeCall(
   if (state !== 'done') return { state };
   const totalSeconds = span.to - run.readyAt[run.calls[call].visit];
   const waitShare = waitSeconds > 0 ? waitSeconds / totalSeconds : 0;
-  return { state, isCritical: criticalCalls.has(call), waitShare };
+  // While a run is in progress, the Gantt chart marks the slowest copy of the one before it.
+  return { state, isCritical: isOver && criticalCalls.has(call), waitShare };
 }
 
 const edgeKey = (from: number, to: number): string => `${from} ${to}`;

@@ -19,13 +19,19 @@ const INSET = 3.4;
 const MODEL_ROOM = 2.4;
 const LABEL_ROOM = 1.1;
 const MODEL_LABEL_OFFSET = 2.6;
-/** The starting point gets a label once the model is this far from it, so that the label clears the piles. */
+/** The first round's honest updates are drawn once the latest are this far from them, so that the piles stay apart. */
 const START_ROOM = 8;
 /** An arrow ends this far from the model's centre, and its head is this long. */
 const ARROW_GAP = 1.3;
 const ARROW_HEAD = 0.7;
 /** The axis has a label at its middle while the model is at least this far from there. */
 const AXIS_LABEL_ROOM = 5.5;
+/** The axis takes the first of these steps that divides it into few enough intervals. */
+const TICK_STEPS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500];
+const MAX_TICK_INTERVALS = 6;
+/** A tick reaches this far to each side of the axis, and its number stands this far below it. */
+const TICK_LENGTH = 0.3;
+const TICK_LABEL_DROP = 0.75;
 /** The disc sizes to try, largest first. `pitch` is the distance between the centres of two discs. */
 const DISCS = [
   { size: 'node', pitch: 2.1, perRow: 3 },
@@ -37,6 +43,8 @@ const DISCS = [
 const MAX_PILE = 90;
 
 const HONEST: SceneStyle = { label: '', colour: 'blue' };
+const AT_START: SceneStyle = { ...HONEST, pale: true };
+const AXIS: SceneStyle = { label: '', colour: 'grey' };
 const POISONED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
 const GLOBAL: SceneStyle = { label: '', colour: 'ink' };
 
@@ -47,7 +55,7 @@ type Landmark = NonNullable<PlotScene['landmarks']>[number];
 /** The honest or the poisoned updates. `side` is 1 above the axis and −1 below it. */
 interface Pile {
   group: Group;
-  name: 'Honest' | 'Poisoned';
+  name: 'Honest' | 'Poisoned' | 'Round 1: honest';
   style: SceneStyle;
   side: number;
 }
@@ -125,6 +133,36 @@ function pileUp({ group, name, style, side }: Pile, { discs, locate }: Layout): 
   });
 }
 
+/** The round weights on the axis. */
+function listTicks({ least, most }: Layout): number[] {
+  const step = TICK_STEPS.find((candidate) => (most - least) / candidate <= MAX_TICK_INTERVALS);
+  if (!step) return [];
+  const first = Math.ceil(least / step);
+  return Array.from({ length: Math.floor(most / step) - first + 1 }, (_, index) => (first + index) * step);
+}
+
+function axisLines(layout: Layout): PlotLine[] {
+  const { least, most, locate } = layout;
+  const ticks = listTicks(layout).map((weight) => [
+    locate(weight, -TICK_LENGTH),
+    locate(weight, TICK_LENGTH),
+  ]);
+  return [[locate(least), locate(most)], ...ticks].map((positions) => ({ positions, style: AXIS }));
+}
+
+/** The numbers of the ticks that the model and the head of its arrow leave visible. */
+function labelTicks(layout: Layout, global: number): Landmark[] {
+  const { locate } = layout;
+  const isClear = (weight: number): boolean =>
+    Math.abs(locate(weight)[0] - locate(global)[0]) > ARROW_GAP + 2 * ARROW_HEAD;
+  return listTicks(layout)
+    .filter(isClear)
+    .map((weight) => ({
+      at: locate(weight, -TICK_LABEL_DROP),
+      text: formatValue(weight, Number.isInteger(weight) ? 0 : 1),
+    }));
+}
+
 /** An arrow from the model's starting point to its present x, or nothing if they are too close. */
 function arrowLines([from, y]: PlotPosition, to: number): PlotLine[] {
   if (Math.abs(to - from) < ARROW_GAP + ARROW_HEAD) return [];
@@ -155,18 +193,25 @@ function labelModelAndAxis({ least, most, locate }: Layout, start: number, globa
     { at: [x + side * MODEL_LABEL_OFFSET, y], text: 'Model', colour: GLOBAL.colour },
   ];
   if (Math.abs(offCentre) > AXIS_LABEL_ROOM) {
-    const text = `Weights, ${Math.round(least)} to ${Math.round(most)}`;
-    labels.push({ at: locate((least + most) / 2, ARROW_HEAD), text });
+    labels.push({ at: locate((least + most) / 2, LABEL_ROOM), text: 'Mean weight' });
   }
   return labels;
 }
 
-/** The label of the starting point, once the model has moved far enough from it. */
-function labelHonestStart({ locate }: Layout, start: number, global: number): Landmark[] {
-  if (Math.abs(locate(global)[0] - locate(start)[0]) <= START_ROOM) return [];
-  return [
-    { at: locate(start, -LABEL_ROOM), text: `Honest start: ${formatValue(start, 1)}`, colour: HONEST.colour },
-  ];
+/** The honest updates of round 1 in a pale pile, once the latest ones have moved far enough from them. */
+function drawHonestStart(
+  layout: Layout,
+  first: Group,
+  latest: Group,
+): Pick<PlotScene, 'points' | 'landmarks'> {
+  const { locate } = layout;
+  const hasMoved = Math.abs(locate(latest.weight)[0] - locate(first.weight)[0]) > START_ROOM;
+  if (!hasMoved) return { points: [] };
+  // The layout has room for no more discs than the latest round has.
+  const group = { ...first, count: Math.min(first.count, latest.count) };
+  const pile: Pile = { group, name: 'Round 1: honest', style: AT_START, side: -1 };
+  const text = `They started at ${formatValue(first.weight, 1)}`;
+  return { points: pileUp(pile, layout), landmarks: [{ ...labelPile(pile, layout), text }] };
 }
 
 /** `attack` is the value of every weight in a poisoned update. */
@@ -192,7 +237,8 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
   const start = hasHonestStart ? oldest.honest.weight : oldest.global;
   const weights = [0, attack, honest.weight, poisoned.weight, start, ...rounds.map((round) => round.global)];
   const layout = layOut(latest, weights.filter(Number.isFinite));
-  const { least, most, locate } = layout;
+  const { locate } = layout;
+  const honestStart = hasHonestStart ? drawHonestStart(layout, oldest.honest, honest) : undefined;
   const bothPiles: Pile[] = [
     { group: poisoned, name: 'Poisoned', style: POISONED, side: 1 },
     { group: honest, name: 'Honest', style: HONEST, side: -1 },
@@ -208,15 +254,13 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
   };
   return {
     ...scene,
-    lines: [
-      { positions: [locate(least), locate(most)], style: { label: '', colour: 'grey' }, look: 'thin' },
-      ...arrowLines(locate(start), model.at[0]),
-    ],
-    points: [...piles.flatMap((pile) => pileUp(pile, layout)), model],
+    lines: [...axisLines(layout), ...arrowLines(locate(start), model.at[0])],
+    points: [...(honestStart?.points ?? []), ...piles.flatMap((pile) => pileUp(pile, layout)), model],
     landmarks: [
       ...labelModelAndAxis(layout, start, global),
       ...piles.map((pile) => labelPile(pile, layout)),
-      ...(hasHonestStart ? labelHonestStart(layout, start, global) : []),
+      ...(honestStart?.landmarks ?? []),
+      ...labelTicks(layout, global),
     ],
   };
 }
