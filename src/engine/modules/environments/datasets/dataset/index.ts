@@ -1,7 +1,8 @@
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { countClasses, countPredictions } from './classCounts.ts';
 import { createDataset, type Dataset } from './data.ts';
-import { computeAccuracy, computeGradient, computeLoss, findOptimum, getModelShape } from './objective.ts';
+import { findOptimum } from './optimum.ts';
+import { computeAccuracy, computeGradient, computeLoss, getModelShape } from './objective.ts';
 import { selectModel } from './models.ts';
 import { isRegression, params } from './params.ts';
 import { datasetScaling } from './scaling.ts';
@@ -75,7 +76,7 @@ export const dataset = defineEnvironment<typeof params, DatasetState>({
   foretellsNumbers: ({ data }) => data.classes === 0,
   isRegression,
   optimum: ({ data }, host, values, weighAgentsEqually, firstAgent = 0) =>
-    findOptimum(data, host.now, values, weighAgentsEqually, firstAgent),
+    findOptimum(data, host.now, values, { weighAgentsEqually, firstAgent }),
 
   warnings({ n }, values) {
     const warnings: string[] = [];

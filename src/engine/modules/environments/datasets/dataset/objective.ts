@@ -1,26 +1,23 @@
+/**
+ * The training objective on a dataset: the gradient and the loss of a model on one agent's samples, and its
+ * accuracy on the test set. A model is a flat array of weights. The samples of agent i start at `data.offsets[i]`,
+ * and the test set starts at the last offset. `host.worked` is told the number of multiplications.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { type Dataset, readSample } from './data.ts';
-import { NormalEquations } from './leastSquares.ts';
 import { BLOCK_SIZE, LinearBlocks } from './linearBlocks.ts';
-import { type Scratch, createScratch, type ModelShape } from './model.ts';
+import { createScratch, type ModelShape } from './model.ts';
 import { predictClass, selectModel, countOutputs } from './models.ts';
 import type { DatasetValues } from './params.ts';
-import { inChunks, isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
-
-/**
- * The training objective on a dataset: its gradient and loss for one agent, the test accuracy, and the exact
- * optimum.
- */
+import { inChunks, type Resumable } from '../../../../contract/resumable.ts';
 
 /** Accuracy and local loss are evaluated on at most this many samples, taking every k-th of a larger set. */
 const MAX_EVALUATED_SAMPLES = 2000;
-/** Above this many multiplications, the closed-form optimum is too slow and is not computed. */
-const MAX_CLOSED_FORM_OPERATIONS = 100_000_000;
 
-const MAX_CACHED_OPTIMA = 20;
 const OPERATIONS_PER_YIELD = 50_000;
 
-const samplesPerYield = (operationsPerSample: number): number =>
+/** How many samples a long computation handles before it pauses, so that the worker stays responsive. */
+export const samplesPerYield = (operationsPerSample: number): number =>
   Math.ceil(OPERATIONS_PER_YIELD / operationsPerSample);
 
 export function getModelShape(
@@ -57,12 +54,11 @@ export function* computeGradient(
   into.fill(0);
   if (localSize === 0) return;
   host.worked(count * into.length);
-  const sampleAt = (i: number): number =>
-    start + (count === localSize ? i : host.chance.at(agent).below(localSize));
-  // A linear model on unchanging data takes four samples at a time, which is faster. The second loop takes
-  // the rest.
-  const blocks =
-    shape.hidden === 0 && values.drift === 'none' ? new LinearBlocks(data, shape, lossFunction) : null;
+  const isFullBatch = count === localSize;
+  const sampleAt = (i: number): number => start + (isFullBatch ? i : host.chance.at(agent).below(localSize));
+  // A linear model on unchanging data takes four samples at a time, which is faster. The second loop takes the rest.
+  const canUseBlocks = shape.hidden === 0 && values.drift === 'none';
+  const blocks = canUseBlocks ? new LinearBlocks(data, shape, lossFunction) : null;
   yield* inChunks(count, samplesPerYield(into.length), (from, to) => {
     let i = from;
     for (; blocks && i + BLOCK_SIZE <= to; i += BLOCK_SIZE)
@@ -152,69 +148,4 @@ export function computeAccuracy(
   if (data.classes > 0) return correct / count;
   const variance = squares - (sum * sum) / count;
   return variance > 0 ? 1 - squaredError / variance : 0;
-}
-
-const optimumCache = new WeakMap<Dataset, Map<string, Float64Array | null>>();
-
-/**
- * The exact minimizer of the least-squares loss of the agents from `firstAgent` on, from the normal
- * equations. Samples count equally unless `weighAgentsEqually` is set. Null if there is no closed form:
- * another loss, a hidden layer or no unique optimum.
- */
-export function* findOptimum(
-  data: Dataset,
-  seconds: number,
-  values: DatasetValues,
-  weighAgentsEqually: boolean,
-  firstAgent: number,
-): Resumable<Float64Array | null> {
-  const { features, classes } = data;
-  const isLeastSquares = values.model === 'linear' || (classes === 0 && values.model !== 'network');
-  const agents = data.offsets.length - 1;
-  const trainingSize = data.offsets[agents];
-  if (!isLeastSquares || trainingSize * (features + 1) * (features + 1) > MAX_CLOSED_FORM_OPERATIONS)
-    return null;
-  const cache = optimumCache.get(data) ?? new Map<string, Float64Array | null>();
-  optimumCache.set(data, cache);
-  const key = `${values.l2} ${weighAgentsEqually} ${firstAgent} ${values.drift === 'none' ? 0 : seconds}`;
-  const cached = cache.get(key);
-  if (cached !== undefined) return cached;
-  if (cache.size > MAX_CACHED_OPTIMA) cache.clear();
-  const optimum = yield* solveLeastSquares(data, seconds, values, weighAgentsEqually, firstAgent);
-  cache.set(key, optimum);
-  return optimum;
-}
-
-function* solveLeastSquares(
-  data: Dataset,
-  seconds: number,
-  values: DatasetValues,
-  weighAgentsEqually: boolean,
-  firstAgent: number,
-): Resumable<Float64Array | null> {
-  const shape = getModelShape(data, values);
-  const { features, classes, offsets } = data;
-  const agents = offsets.length - 1;
-  const scratch: Scratch = createScratch(shape);
-  const equations = new NormalEquations(features, shape.outputs);
-  const targets = new Float64Array(shape.outputs);
-  let agentsWithData = 0;
-  for (let agent = firstAgent; agent < agents; agent++)
-    agentsWithData += offsets[agent + 1] > offsets[agent] ? 1 : 0;
-  for (let agent = firstAgent; agent < agents; agent++)
-    for (let sample = offsets[agent]; sample < offsets[agent + 1]; sample++) {
-      if (isPauseDue(sample, samplesPerYield((features + 1) * (features + shape.outputs)))) yield;
-      const target = readSample(data, sample, seconds, values, scratch.x);
-      for (let output = 0; output < shape.outputs; output++)
-        targets[output] = classes === 0 ? target : Number(output === target);
-      equations.add(
-        scratch.x,
-        targets,
-        weighAgentsEqually
-          ? 1 / (agentsWithData * (offsets[agent + 1] - offsets[agent]))
-          : 1 / (offsets[agents] - offsets[firstAgent]),
-      );
-    }
-  const into = new Float64Array(shape.outputs * (features + 1));
-  return equations.solve(values.l2, into) ? into : null;
 }
