@@ -5,14 +5,14 @@ import { encodeLink } from '../../content/documents/link.ts';
 import { PROGRAM_ID } from '../../engine/contract/program.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { rejectValue } from '../../input/json.ts';
-import {
-  type CheckProgress,
-  type CheckReport,
-  type CheckSettings,
-  type Counterexample,
-  type PropertyResult,
-  runCheck,
+import type {
+  CheckProgress,
+  CheckReport,
+  CheckSettings,
+  Counterexample,
+  PropertyResult,
 } from '../../programs/check.ts';
+import { runCheck } from '../../programs/runCheck.ts';
 import { patched } from '../../analysis/studies/patched.ts';
 import type { ByPath } from '../../analysis/studies/study.ts';
 import { isProgramFile } from '../../programs/file.ts';

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
 import { wrap } from 'comlink';
 import nodeEndpoint from 'comlink/dist/esm/node-adapter';
-import type { CheckRunner } from '../../programs/check.ts';
+import type { CheckRunner } from '../../programs/runCheck.ts';
 import type { Runner } from '../../analysis/studies/thread.ts';
 import { registeredFiles } from './register.ts';
 import { WatchedThread } from './watchedThread.ts';

@@ -1,4 +1,9 @@
-/** Watches a run, and aims the faults of a strategy at the program's own messages, timers and results. */
+/**
+ * Injects the faults of one trial of Check while it runs. The adversary watches the messages that the program sends
+ * and the results that it reports (milestones), and times crashes, partitions, message faults and new work to
+ * match. The `Strategy` says which of these it uses, and how often. `judge.ts` calls `observe` after every event,
+ * and runs the actions from `takeScheduledAction` at their times.
+ */
 import type { Command } from '../../engine/contract/command.ts';
 import { meanSeconds } from '../../engine/contract/network.ts';
 import { LOST } from '../../engine/kernel/queue/events.ts';
@@ -7,20 +12,21 @@ import { Chance } from '../../engine/math/chance.ts';
 import type { Milestone, ProtocolState } from '../sandbox/module/reports.ts';
 import { MessageFaults, remember, type SentMessage } from './messageFaults.ts';
 import { listTimeouts } from './pilot.ts';
-import {
-  type Arrival,
-  drawReaction,
-  type MessageFault,
-  pick,
-  type Reaction,
-  type Strategy,
-} from './strategy.ts';
+import { drawReaction, type Reaction } from './strategyDraws.ts';
+import { type Arrival, type MessageFault, pick, type Strategy } from './strategy.ts';
 import type { Step } from './trial.ts';
 
 /** An action that is due at a time, whatever the program does. */
-interface Appointment {
+interface ScheduledAction {
   time: number;
   act(): void;
+}
+
+/** A message that is delayed until its receiver restarts, sends or reaches a milestone. */
+interface HeldMessage {
+  /** The recorded command that delays it. `value` is when it was due, and `until` when it arrives. */
+  command: Command;
+  arrival: Arrival;
 }
 
 /** These bound the cost of a trial, and of shrinking it. */
@@ -32,44 +38,39 @@ export class Adversary {
   readonly steps: Step[] = [];
   private readonly world: World;
   private readonly strategy: Strategy;
+  /** The time by which every fault is over. */
   private readonly end: number;
   /** The scenario's own mean latency. */
   private readonly latency: number;
   private readonly chance: Chance;
-  private readonly appointments: Appointment[] = [];
+  private readonly scheduled: ScheduledAction[] = [];
   private readonly reactions = new Map<number | string, Reaction>();
   /** The hash of the latest body, by message type and sender. */
   private readonly latestBodies = new Map<number, number>();
   private readonly messageFaults: MessageFaults;
-  /** Messages that wait for something to happen at their receiver. */
-  private held: { command: Command; arrival: Arrival }[] = [];
+  private held: HeldMessage[] = [];
   /** The state of the world at the previous call of `observe`, from which it tells what is new. */
   private seen = { sent: 0, sequence: 0, milestone: null as Milestone | null };
   private workCount = 0;
 
-  /** The world must have started. Every fault is over by `end`. */
+  /** The world must have started. */
   constructor(world: World, strategy: Strategy, end: number) {
     this.world = world;
     this.strategy = strategy;
     this.end = end;
     this.latency = world.wire.meanSeconds;
     this.chance = new Chance(world.seed, 'adversary');
-    const { chance } = this;
-    this.messageFaults = new MessageFaults(strategy, world.n, chance, () => this.drawTimeout());
+    this.messageFaults = new MessageFaults(strategy, world.n, this.chance, () => this.drawTimeout());
     if (strategy.kinds.includes('delay')) this.slowDown();
     if (strategy.kinds.includes('crash')) this.repeat(strategy.crashTimeouts, () => this.crashSome());
     if (strategy.kinds.includes('partition'))
       this.repeat(strategy.partitionTimeouts, () => this.repartition());
-    for (let i = 0, time = 0; i < strategy.timedWork; i++) {
-      // Some work comes in bursts, so that it is concurrent.
-      time = chance.flip(0.4) ? time + chance.exponential(this.latency) : chance.uniform() * end;
-      this.schedule(time, () => this.addWork(chance.below(world.n)));
-    }
+    this.scheduleWork();
   }
 
-  /** Removes and returns the next appointment. */
-  takeAppointment(): Appointment | undefined {
-    return this.appointments.shift();
+  /** Removes and returns the earliest of the scheduled actions. */
+  takeScheduledAction(): ScheduledAction | undefined {
+    return this.scheduled.shift();
   }
 
   /** Call it after every event. */
@@ -99,15 +100,15 @@ export class Adversary {
     return Math.min(this.end / 2, this.chance.flip(0.7) ? Math.max(...delays) : pick(this.chance, delays));
   }
 
-  /** The time after a delay, or else a moment shortly before the end. */
-  private after(seconds: number, start = this.world.now): number {
+  /** `start + seconds`, but no later than a random moment just before the faults end. */
+  private timeAfter(seconds: number, start = this.world.now): number {
     return Math.min(start + seconds, this.end - 0.01 * this.chance.uniform() * (this.end - start));
   }
 
   private schedule(time: number, act: () => void): void {
     if (!(time < this.end)) return;
-    const later = this.appointments.findIndex((one) => one.time > time);
-    this.appointments.splice(later < 0 ? this.appointments.length : later, 0, { time, act });
+    const later = this.scheduled.findIndex((one) => one.time > time);
+    this.scheduled.splice(later < 0 ? this.scheduled.length : later, 0, { time, act });
   }
 
   /** Repeats an action at random intervals, whose mean is `timeouts` of the program's timeouts. */
@@ -126,13 +127,22 @@ export class Adversary {
     for (const command of step) this.world.addCommand({ ...command });
   }
 
+  private scheduleWork(): void {
+    const { chance, world } = this;
+    let time = 0;
+    for (let i = 0; i < this.strategy.timedWork; i++) {
+      // Some work follows the previous work closely, so that the two are concurrent.
+      time = chance.flip(0.4) ? time + chance.exponential(this.latency) : chance.uniform() * this.end;
+      this.schedule(time, () => this.addWork(chance.below(world.n)));
+    }
+  }
+
+  /** Raises the latency of all links to what the strategy asks for, until the faults end. */
   private slowDown(): void {
     const path = 'network.meanSeconds';
     const usual = this.world.wire.values.meanSeconds;
-    const slow = Math.min(
-      meanSeconds.max,
-      Number((this.strategy.slowness * this.drawTimeout()).toPrecision(2)),
-    );
+    const wanted = this.strategy.slowness * this.drawTimeout();
+    const slow = Math.min(meanSeconds.max, Number(wanted.toPrecision(2)));
     if (typeof usual === 'number' && slow > usual)
       this.issue(
         { time: 0, do: 'set', path, value: slow },
@@ -140,6 +150,12 @@ export class Adversary {
       );
   }
 
+  /** One number for a pair of a message type and a sender. */
+  private keyOf({ type, from }: SentMessage): number {
+    return type * this.world.n + from;
+  }
+
+  /** The messages that were sent since the previous call of `observe`, grouped by type and sender. */
   private groupNewMessages(): Iterable<SentMessage[]> {
     const messages: SentMessage[] = [];
     this.world.queue.forEachMessage(({ meta, from, to, time, serial, value }) => {
@@ -149,17 +165,17 @@ export class Adversary {
     });
     const groups = new Map<number, SentMessage[]>();
     for (const message of messages.sort((a, b) => a.serial - b.serial))
-      remember(groups, message.type * this.world.n + message.from, () => []).push(message);
+      remember(groups, this.keyOf(message), () => []).push(message);
     return groups.values();
   }
 
   /** Handles the messages of one type that an agent has sent in one event. */
   private onSend(messages: readonly SentMessage[]): void {
-    const [{ type, from, value }] = messages;
-    const key = type * this.world.n + from;
-    // A heartbeat or a retransmission repeats its body, and changes little.
-    if (this.latestBodies.get(key) !== value) {
-      this.latestBodies.set(key, value);
+    const [{ type, from, value: bodyHash }] = messages;
+    const key = this.keyOf(messages[0]);
+    // A heartbeat or a retransmission repeats its body, and is not worth a reaction.
+    if (this.latestBodies.get(key) !== bodyHash) {
+      this.latestBodies.set(key, bodyHash);
       this.release('send', from, this.world.now);
       this.react(type, from);
     }
@@ -169,63 +185,85 @@ export class Adversary {
 
   /** Drops, delays or duplicates a message. The command identifies it by its link and the time at which it is due. */
   private disturb({ from, to, time: due }: SentMessage, { fault, arrival }: MessageFault): void {
-    const { world, chance } = this;
-    if (due >= this.end || due === world.now) return;
-    const command: Command = { time: world.now, do: fault, from, to, value: due };
+    const { now } = this.world;
+    if (due >= this.end || due === now) return;
+    const command: Command = { time: now, do: fault, from, to, value: due };
     if (fault === 'drop') return this.issue(command);
-    const lag = chance.exponential(2 * this.latency);
-    let seconds = Infinity;
-    if (arrival === 'soon') seconds = lag;
-    else if (arrival === 'timeout') seconds = 2.5 * this.drawTimeout() * chance.uniform();
-    else if (arrival === 'phase') seconds = Math.max(0, this.messageFaults.phaseEnd - due) + lag;
-    else if (arrival !== 'end') this.held.push({ command, arrival });
-    command.until = this.after(seconds, due);
+    command.until = this.timeAfter(this.drawDelay(arrival, due), due);
+    if (arrival === 'restart' || arrival === 'send' || arrival === 'milestone')
+      this.held.push({ command, arrival });
     this.issue(command);
+  }
+
+  /** The seconds by which a message is late. One that waits for an event is first delayed until the faults end. */
+  private drawDelay(arrival: Arrival, due: number): number {
+    const lag = this.chance.exponential(2 * this.latency);
+    if (arrival === 'soon') return lag;
+    if (arrival === 'timeout') return 2.5 * this.drawTimeout() * this.chance.uniform();
+    if (arrival === 'phase') return Math.max(0, this.messageFaults.phaseEnd - due) + lag;
+    return Infinity;
   }
 
   /** Lets about half of the messages that wait for this event arrive just after it, ahead of any answer to it. */
   private release(event: Arrival, agent: number, time: number): void {
-    const { world, chance } = this;
-    this.held = this.held.filter(({ command, arrival }) => {
-      const { from, to, value: due, until: heldUntil = 0 } = command;
+    const stillHeld: HeldMessage[] = [];
+    for (const message of this.held) {
+      const { command, arrival } = message;
       // The event must come after the message was due, or else the message would not be stale.
-      if (arrival !== event || to !== agent || time <= Number(due) || chance.flip(0.4)) return true;
-      const until = time + chance.exponential(this.latency / 2);
-      if (until >= heldUntil) return false;
-      world.addCommand({ time: world.now, do: 'delay', from, to, value: heldUntil, until });
-      command.until = until;
-      return false;
-    });
+      const isTriggered = arrival === event && command.to === agent && time > Number(command.value);
+      if (!isTriggered || this.chance.flip(0.4)) stillHeld.push(message);
+      else this.bringForward(command, time + this.chance.exponential(this.latency / 2));
+    }
+    this.held = stillHeld;
   }
 
+  /** Makes a held message arrive at `until` if that is earlier, both in this run and in the recorded command. */
+  private bringForward(command: Command, until: number): void {
+    const { from, to, until: heldUntil = 0 } = command;
+    if (until >= heldUntil) return;
+    this.world.addCommand({ time: this.world.now, do: 'delay', from, to, value: heldUntil, until });
+    command.until = until;
+  }
+
+  /** Does what the strategy prescribes when an agent sends this type of message, or reaches this milestone. */
   private react(event: number | string, agent: number): void {
-    const { chance, world } = this;
+    const { chance } = this;
     const reaction = remember(this.reactions, event, () => drawReaction(this.strategy, event));
     if (chance.flip(reaction.workHere)) this.addWork(agent);
-    if (chance.flip(reaction.workElsewhere)) {
-      // A moment later, so that the client can have seen the result.
-      const time = world.now + chance.exponential(this.latency / 10);
-      const others = [...chance.permutation(world.n)].filter((one) => one !== agent);
-      const cutOff = others.find((one) => world.links.blocked(agent, one));
-      const other = (chance.flip(0.6) ? cutOff : undefined) ?? others.at(0) ?? agent;
-      if (time < this.end) this.addWork(other, time);
-    }
+    if (chance.flip(reaction.workElsewhere)) this.addWorkAwayFrom(agent);
     if (chance.flip(reaction.partition)) this.cutOff(agent);
-    if (chance.flip(reaction.crash) && this.messageFaults.isShared(agent)) this.crash(agent);
+    if (chance.flip(reaction.crash) && this.messageFaults.isInBothMajorities(agent)) this.crash(agent);
   }
 
+  /** Gives work to another agent, preferably one that a partition separates from this one. */
+  private addWorkAwayFrom(agent: number): void {
+    const { chance, world } = this;
+    // It comes a moment later, so that the client can have seen the agent's result.
+    const time = world.now + chance.exponential(this.latency / 10);
+    const others = this.shuffleOthers(agent);
+    const unreachable = others.find((one) => world.links.blocked(agent, one));
+    const preferred = chance.flip(0.6) ? unreachable : undefined;
+    if (time < this.end) this.addWork(preferred ?? others.at(0) ?? agent, time);
+  }
+
+  private shuffleOthers(agent: number): number[] {
+    return [...this.chance.permutation(this.world.n)].filter((other) => other !== agent);
+  }
+
+  /** Gives an agent a new update or client request. */
   private addWork(agent: number, time = this.world.now): void {
     if (!this.world.alive[agent] || this.workCount >= this.strategy.maxWork) return;
     this.workCount += 1;
     this.issue({ time, do: 'inject', agent });
   }
 
+  /** Crashes an agent, and restarts it before the faults end. */
   private crash(agent: number): void {
     const { world, chance } = this;
     if (!world.alive[agent]) return;
     const isQuick = chance.flip(this.strategy.quickRestartShare);
     const longest = isQuick ? this.latency / 4 : 3 * this.drawTimeout();
-    const restart = this.after(longest * (0.1 + 0.9 * chance.uniform()));
+    const restart = this.timeAfter(longest * (0.1 + 0.9 * chance.uniform()));
     this.issue({ time: world.now, do: 'crash', agent }, { time: restart, do: 'restart', agent });
     this.release('restart', agent, restart);
   }
@@ -241,12 +279,13 @@ export class Adversary {
   private cutOff(agent: number): void {
     const { chance, world } = this;
     if (world.n < 2) return;
-    const others = [...chance.permutation(world.n)].filter((other) => other !== agent);
-    const side = [agent, ...others.slice(0, chance.below(world.n >> 1))];
+    const others = this.shuffleOthers(agent);
+    const side = [agent, ...others.slice(0, chance.below(Math.floor(world.n / 2)))];
     const groups = Array.from({ length: world.n }, (_, one) => Number(side.includes(one)));
     this.issue({ time: world.now, do: 'partition', groups });
   }
 
+  /** Heals the partition, or makes a new one, which often cuts off the leader. */
   private repartition(): void {
     const { chance, world } = this;
     if (world.links.sides && chance.flip(0.3)) return this.issue({ time: world.now, do: 'heal' });

@@ -1,4 +1,7 @@
-/** Runs one trial and finds the properties that it breaks. */
+/**
+ * Runs one trial of Check and finds the properties that it breaks. A trial has a period of faults and new work, and
+ * then time to settle, after which the program must have met its goals. `judgeTrial` is the entry point.
+ */
 import type { Command } from '../../engine/contract/command.ts';
 import { type ProgramModule, programErrorIn, type ProtocolGoal } from '../../engine/contract/program.ts';
 import type { Resumable } from '../../engine/contract/resumable.ts';
@@ -75,9 +78,11 @@ class TrialRun {
     yield* world.startup.advanceResumable(MAX_WORK);
     const adversary = (this.adversary = new Adversary(world, strategy, end));
     adversary.observe();
-    for (let next = adversary.takeAppointment(); ; next = adversary.takeAppointment()) {
-      if (!(yield* this.advance(next?.time ?? end)) || !next) break;
-      next.act();
+    for (;;) {
+      const action = adversary.takeScheduledAction();
+      const isRunning = yield* this.advance(action?.time ?? end);
+      if (!isRunning || !action) break;
+      action.act();
     }
     this.adversary = null;
     if (world.links.sides && world.now === end) world.addCommand({ time: end, do: 'heal' });
@@ -86,10 +91,12 @@ class TrialRun {
 
   /** Continues until the goals have been met for a moment. Returns false if the run stopped. */
   *awaitGoals(from: number, until: number): Resumable<boolean> {
-    for (let time = from, looks = 0; looks < 2 && time < until; ) {
+    let time = from;
+    let timesMet = 0;
+    while (timesMet < 2 && time < until) {
       time = Math.min(until, time + LOOK_SECONDS);
       if (!(yield* this.advance(time))) return false;
-      looks = this.findUnmetGoals().length === 0 ? looks + 1 : 0;
+      timesMet = this.findUnmetGoals().length === 0 ? timesMet + 1 : 0;
       if (this.world.isIdle) break;
     }
     return true;
@@ -111,6 +118,7 @@ function explainStop({ verdict, now }: World, { properties }: CheckPlan): [strin
     const text = `The run needs more than ${MAX_WORK} events and messages; expected fewer agents or longer timers.`;
     return [ERROR_PROPERTY, { time: now, text }];
   }
+  // The verdict for a broken safety property reads "Name of the property: what happened".
   const [name] = verdict.text.split(': ', 1);
   const id = name.toLowerCase().replace(' ', '-');
   return properties.some((property) => property.id === id)
@@ -118,6 +126,7 @@ function explainStop({ verdict, now }: World, { properties }: CheckPlan): [strin
     : [ERROR_PROPERTY, { time: now, text: programErrorIn(verdict) ?? verdict.text }];
 }
 
+/** Repeats the trial with the baseline learner. Returns a sentence if the program does not beat it by enough. */
 function* compareWithBaseline(
   plan: CheckPlan,
   result: TrialResult,
@@ -141,29 +150,36 @@ function* settle(
   plan: CheckPlan,
   run: TrialRun,
   trial: Trial,
-  calmAt: number,
+  lastFaultAt: number,
 ): Resumable<[string, Failure][] | null> {
   const { world } = run;
   const isDefault = plan.settings.settleSeconds === undefined;
   const { settleSeconds = CHECK_DEFAULTS.settleSeconds } = plan.settings;
-  const end = calmAt + settleSeconds;
+  const end = lastFaultAt + settleSeconds;
   const endsEarly = isDefault && trial.isAimed && plan.goals.length > 0;
-  if (!(yield* endsEarly ? run.awaitGoals(calmAt, end) : run.advance(end))) return null;
-  const time = world.isIdle ? (world.wire.sent > 0 ? run.lastMessageAt : end) : world.now;
+  const isRunning = yield* endsEarly ? run.awaitGoals(lastFaultAt, end) : run.advance(end);
+  if (!isRunning) return null;
+  // A run without further events has been stuck since its last message.
+  const idleSince = world.wire.sent > 0 ? run.lastMessageAt : end;
+  const time = world.isIdle ? idleSince : world.now;
   const ending = world.isIdle
     ? 'No message or timer is left to change that.'
-    : `It is ${settleSeconds} s ${describeCalm(calmAt)}.`;
+    : `It is ${settleSeconds} s ${describeStart(lastFaultAt)}.`;
   const unmet = run.findUnmetGoals();
   if (unmet.length === 0) return [];
-  if (isDefault && !(yield* run.awaitGoals(end, calmAt + MAX_SETTLE_SECONDS)) && world.verdict) return null;
+  if (isDefault) {
+    // A goal that is met late is no failure, unless the user has set the time to settle.
+    const isStillRunning = yield* run.awaitGoals(end, lastFaultAt + MAX_SETTLE_SECONDS);
+    if (!isStillRunning && world.verdict) return null;
+  }
   const remaining = run.findUnmetGoals().map(([goal]) => goal);
   return unmet
     .filter(([goal]) => remaining.includes(goal))
     .map(([goal, text]) => [goal, { time, text: [text, ending, ...(world.graph.warnings ?? [])].join(' ') }]);
 }
 
-const describeCalm = (calmAt: number): string =>
-  calmAt > 0 ? 'after the last fault or new work' : 'after the start';
+const describeStart = (lastFaultAt: number): string =>
+  lastFaultAt > 0 ? 'after the last fault or new work' : 'after the start';
 
 export function* judgeTrial(plan: CheckPlan, { strategy, ...given }: Trial): Resumable<TrialResult> {
   const scenario = scenarioOf(plan, given);
@@ -173,16 +189,17 @@ export function* judgeTrial(plan: CheckPlan, { strategy, ...given }: Trial): Res
   const commands = commandsOf(trial);
   const failures = new Map<string, Failure>();
   const result = { trial, world, scenario, commands, failures };
-  const calmAt = commands.reduce((latest, { time, until = 0 }) => Math.max(latest, time, until), 0);
+  const lastFaultAt = commands.reduce((latest, { time, until = 0 }) => Math.max(latest, time, until), 0);
+  // Budgets do not apply to an aimed trial, whose faults are chosen to do the most harm.
   const { maxLatency, maxMessages, baseline } = trial.isAimed ? ({} as CheckSettings) : plan.settings;
 
-  if (maxLatency !== undefined && (yield* run.advance(calmAt + maxLatency)))
+  if (maxLatency !== undefined && (yield* run.advance(lastFaultAt + maxLatency)))
     for (const [, text] of run.findUnmetGoals())
       failures.set('latency', {
         time: world.now,
-        text: `${text} It is ${maxLatency} s ${describeCalm(calmAt)}.`,
+        text: `${text} It is ${maxLatency} s ${describeStart(lastFaultAt)}.`,
       });
-  const unmet = world.verdict === null ? yield* settle(plan, run, trial, calmAt) : null;
+  const unmet = world.verdict === null ? yield* settle(plan, run, trial, lastFaultAt) : null;
 
   const duplicate = world.notes.find(({ kind, tone }) => kind === 'duplicate' && tone === 'bad');
   if (duplicate) failures.set('duplicates', duplicate);
@@ -190,7 +207,11 @@ export function* judgeTrial(plan: CheckPlan, { strategy, ...given }: Trial): Res
     const text = `The agents send ${world.wire.sent} messages; expected at most ${maxMessages}.`;
     failures.set('messages', { time: run.overBudgetAt, text });
   }
-  if (!unmet) return { ...result, failures: failures.set(...explainStop(world, plan)) };
+  if (!unmet) {
+    const [property, failure] = explainStop(world, plan);
+    failures.set(property, failure);
+    return result;
+  }
 
   for (const [goal, failure] of unmet) failures.set(goal, failure);
   const reply = plan.workload === 'requests' ? findUnexplainedReply(world) : null;

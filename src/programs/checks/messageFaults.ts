@@ -1,16 +1,13 @@
-/** Decides which of a trial's messages are lost, late or duplicated. */
+/**
+ * Decides for the adversary which of a trial's messages are lost, late or duplicated. `strategy.ts` describes the
+ * sources of these faults: rules per message type, a bridge between two majorities, limited broadcasts and noise.
+ */
 import type { Message } from '../../engine/kernel/transport/message.ts';
 import type { Chance } from '../../engine/math/chance.ts';
-import {
-  drawLateness,
-  drawMessageFault,
-  drawMessageRule,
-  drawReach,
-  type MessageFault,
-  type MessageRule,
-  type Strategy,
-} from './strategy.ts';
+import { drawLateness, drawMessageFault, drawMessageRule, drawReach } from './strategyDraws.ts';
+import type { MessageFault, MessageRule, Strategy } from './strategy.ts';
 
+/** `time` is when the message is due, and `value` is the hash of its body. */
 export type SentMessage = Pick<Message, 'from' | 'to' | 'time' | 'serial' | 'value'> & { type: number };
 
 export function remember<K, V>(cache: Map<K, V>, key: K, create: () => V): V {
@@ -25,7 +22,7 @@ export class MessageFaults {
   private readonly agents: number;
   private readonly chance: Chance;
   private readonly drawTimeout: () => number;
-  /** -1 and 1 for the two ends of a bridge, and otherwise 0. */
+  /** By agent: -1 or 1 if it is in only one of a bridge's two majorities, and 0 if it is in both. */
   private readonly sides: number[];
   private readonly rules = new Map<number, MessageRule | null>();
   private readonly linkFaults = new Map<string, MessageFault | null>();
@@ -38,9 +35,10 @@ export class MessageFaults {
     this.chance = chance;
     this.drawTimeout = drawTimeout;
     const minority = strategy.hasBridge ? (agents - 1) >> 1 : 0;
-    this.sides = [...chance.permutation(agents)].map(
-      (place) => Number(place >= agents - minority) - Number(place < minority),
-    );
+    this.sides = [...chance.permutation(agents)].map((place) => {
+      if (place < minority) return -1;
+      return place >= agents - minority ? 1 : 0;
+    });
   }
 
   /** The fault, if any, of each message of one type that an agent has sent in one event. */
@@ -68,15 +66,18 @@ export class MessageFaults {
   }
 
   /** Whether an agent belongs to both majorities. Without a bridge, every agent does. */
-  isShared(agent: number): boolean {
+  isInBothMajorities(agent: number): boolean {
     return this.sides[agent] === 0;
   }
 
+  /** A message between the two sides of a bridge does not arrive before the faults end. */
   private applyBridge({ from, to }: SentMessage): MessageFault | null {
-    const lateness = this.sides[from] * this.sides[to] < 0 ? drawLateness(this.strategy, this.chance) : null;
+    const areOpposite = this.sides[from] * this.sides[to] < 0;
+    const lateness = areOpposite ? drawLateness(this.strategy, this.chance) : null;
     return lateness && { ...lateness, arrival: 'end' };
   }
 
+  /** The fault for each agent, by its id. It is null for the random agents that the broadcast reaches in time. */
   private limitBroadcast(messages: readonly SentMessage[]): (MessageFault | null)[] {
     const { strategy, chance, agents } = this;
     const [{ type, from }] = messages;
@@ -88,12 +89,9 @@ export class MessageFaults {
   }
 
   private applyRule(rule: MessageRule | null, message: SentMessage): MessageFault | null {
-    return (
-      rule &&
-      this.drawInScope(message.type, rule.scope, message, () =>
-        this.chance.flip(rule.probability) ? rule : null,
-      )
-    );
+    if (!rule) return null;
+    const draw = (): MessageFault | null => (this.chance.flip(rule.probability) ? rule : null);
+    return this.drawInScope(message.type, rule.scope, message, draw);
   }
 
   private applyNoise(message: SentMessage): MessageFault | null {
@@ -103,14 +101,15 @@ export class MessageFaults {
     );
   }
 
+  /** Calls `draw` for each message, or once per phase for a link or receiver. `owner` keeps the rules apart. */
   private drawInScope(
     owner: number | string,
     scope: MessageRule['scope'],
     { from, to }: SentMessage,
     draw: () => MessageFault | null,
   ): MessageFault | null {
-    return scope === 'message'
-      ? draw()
-      : remember(this.linkFaults, `${owner} ${scope === 'link' ? from : ''} ${to}`, draw);
+    if (scope === 'message') return draw();
+    const key = scope === 'link' ? `${owner} ${from} ${to}` : `${owner} ${to}`;
+    return remember(this.linkFaults, key, draw);
   }
 }

@@ -1,6 +1,7 @@
 import { atOnce, type Resumable } from '../../engine/contract/resumable.ts';
 import { Chance } from '../../engine/math/chance.ts';
-import type { CheckRequest, CheckRunner, RunOutcome } from '../check.ts';
+import type { CheckRunner, RunOutcome } from '../runCheck.ts';
+import type { CheckRequest } from '../check.ts';
 import { judgeTrial, type TrialResult } from './judge.ts';
 import { complexityOf, tallyOf, workOf } from './measures.ts';
 import { type CheckPlan, planCheck } from './plan.ts';

@@ -1,14 +1,19 @@
 /**
- * The mix of faults in one trial. Each trial leaves out much of what it could do, and does the rest often
- * (Groce et al., Swarm testing, ISSTA 2012): a bug that needs one rare combination is hidden by all others.
+ * Draws the mix of faults for one trial of Check, which `adversary.ts` then applies. Each trial leaves out most kinds
+ * of fault and injects the rest often, because other faults hide a bug that needs one rare combination (Groce et
+ * al., Swarm testing, ISSTA 2012).
+ *
+ * Durations are multiples of the program's own timeout. A milestone is a result that an agent reports, such as
+ * becoming leader. Work is a new update or client request. A reaction is a fault or work that an event triggers.
  */
-import { Chance } from '../../engine/math/chance.ts';
+import type { Chance } from '../../engine/math/chance.ts';
 import type { FaultKind } from '../check.ts';
 import type { CheckPlan } from './plan.ts';
 
 export interface Strategy {
-  /** Determines the rules and reactions. */
+  /** Determines the rule and the reaction of each message type, which `strategyDraws.ts` draws when first needed. */
   seed: number;
+  /** The kinds of fault that this trial uses. */
   kinds: readonly FaultKind[];
   /** The mean latency of all links in the program's timeouts, or 0 for the scenario's own. */
   slowness: number;
@@ -16,7 +21,7 @@ export interface Strategy {
   limitsBroadcasts: boolean;
   /** The share of message types whose broadcasts all reach the same number of agents. */
   fixedReachShare: number;
-  /** Whether two majorities hear nothing of each other, except through the agents that they share. */
+  /** Whether the agents form two majorities that can communicate only through the agents that are in both. */
   hasBridge: boolean;
   /** What happens to messages that go to a single agent. */
   replyRule: MessageRule | null;
@@ -31,22 +36,27 @@ export interface Strategy {
   /** The shares of message types and of milestones that cause a reaction. */
   sendReactionShare: number;
   milestoneReactionShare: number;
-  /** How long the choice of bad links lasts, in timeouts. */
+  /** The mean length of a phase, in timeouts. Within a phase, the same links are faulty. */
   phaseTimeouts: number;
   /** The mean time between crashes and between partitions that nothing triggers, in timeouts. */
   crashTimeouts: number;
   partitionTimeouts: number;
   /** The share of crashes that end before the messages in flight arrive. */
   quickRestartShare: number;
-  /** Updates or requests at random times, and the most of them including those of reactions. */
+  /** The number of updates or requests that arrive at random times. */
   timedWork: number;
+  /** The limit on all updates or requests, including those that reactions add. */
   maxWork: number;
 }
 
-/** When a delayed message or a duplicate arrives. From "restart" on, it is held until that happens at its receiver. */
-const arrivals = ['soon', 'timeout', 'timeout', 'phase', 'restart', 'send', 'send', 'milestone'] as const;
-export type Arrival = (typeof arrivals)[number] | 'end';
+/**
+ * When a delayed message or a duplicate arrives: after a few latencies ("soon"), after about one of the program's
+ * timeouts, when the current phase ends, when its receiver next restarts, sends or reaches a milestone, or when all
+ * faults end.
+ */
+export type Arrival = 'soon' | 'timeout' | 'phase' | 'restart' | 'send' | 'milestone' | 'end';
 
+/** Whether a fault is drawn for each message, or once per phase for all messages on a link or to a receiver. */
 type Scope = 'message' | 'link' | 'receiver';
 
 export interface MessageFault {
@@ -60,18 +70,10 @@ export interface MessageRule extends MessageFault {
   scope: Scope;
 }
 
-/** What follows when an agent sends a type of message or reaches a milestone. All are probabilities. */
-export interface Reaction {
-  crash: number;
-  /** Cuts the agent off from the majority. */
-  partition: number;
-  workHere: number;
-  workElsewhere: number;
-}
-
+/** One of the options, at random. An option is listed several times to make it likelier. */
 export const pick = <T>(chance: Chance, options: readonly T[]): T => options[chance.below(options.length)];
 
-/** The environment keeps 16 updates, and Check would ignore older ones. */
+/** The choices for `maxWork`. Updates stay below the 16 that the environment keeps, since Check ignores older ones. */
 const MAX_WORK = { updates: [2, 4, 8], requests: [8, 16, 32], log: [2, 3, 8, 16, 32] };
 
 /** Each theme provokes one family of bugs, and keeps most other faults out of its way. */
@@ -143,6 +145,7 @@ const themes = {
 
 type Theme = keyof typeof themes;
 
+/** A theme always uses these kinds of fault if the user allows them, and each other kind only sometimes. */
 const NEEDED_KINDS: Record<Theme, readonly FaultKind[]> = {
   quorums: ['delay'],
   duplicates: ['duplication', 'delay'],
@@ -154,21 +157,36 @@ const NEEDED_KINDS: Record<Theme, readonly FaultKind[]> = {
   anything: [],
 };
 
-export function drawStrategy(plan: CheckPlan, chance: Chance): Strategy {
-  const { faults, addsWork, workload, pilot } = plan;
-  // A log or a leader changes hands many times in a run, but a value is decided only once.
-  const takeovers = plan.hasLog ? 12 : 2 * Number(plan.goals.at(-1) !== 'consensus');
-  const weights = {
+/** A log or a leader changes hands many times in a run, but a value is decided only once. */
+function weighTakeovers({ hasLog, goals }: CheckPlan): number {
+  if (hasLog) return 12;
+  return goals.at(-1) === 'consensus' ? 0 : 2;
+}
+
+function drawTheme(plan: CheckPlan, chance: Chance): Theme {
+  const weights: Record<Theme, number> = {
     quorums: 8,
     duplicates: 1,
     staleReplies: 3,
     bridge: 4,
     asynchrony: 2,
     restarts: 2,
-    takeovers,
+    takeovers: weighTakeovers(plan),
     anything: 2,
   };
-  const theme = Object.keys(weights)[chance.categorical(Object.values(weights))] as Theme;
+  return Object.keys(weights)[chance.categorical(Object.values(weights))] as Theme;
+}
+
+/** Whether a rule needs only the kinds of fault that the user allows. */
+function isAllowed({ fault, arrival }: MessageRule, allowed: readonly FaultKind[]): boolean {
+  if (fault === 'duplicate' && !allowed.includes('duplication')) return false;
+  return arrival === 'soon' || allowed.includes('delay');
+}
+
+/** Draws a theme, and lets it override a strategy that has almost no faults. */
+export function drawStrategy(plan: CheckPlan, chance: Chance): Strategy {
+  const { faults, addsWork, workload, pilot } = plan;
+  const theme = drawTheme(plan, chance);
   const kinds = faults.filter(
     (kind) =>
       chance.flip(theme === 'anything' ? 0.6 : 0.35) ||
@@ -199,69 +217,6 @@ export function drawStrategy(plan: CheckPlan, chance: Chance): Strategy {
     maxWork,
     ...themes[theme](chance),
   };
-  const { replyRule } = strategy;
-  const needs = replyRule?.fault === 'duplicate' ? ['duplication'] : [];
-  if (replyRule?.arrival !== 'soon') needs.push('delay');
-  return needs.every((needed) => faults.some((kind) => kind === needed))
-    ? strategy
-    : { ...strategy, replyRule: null };
-}
-
-const MESSAGE_FAULTS = { loss: 'drop', delay: 'delay', duplication: 'duplicate' } as const;
-
-/** Null if the strategy allows no fault of single messages. */
-export function drawMessageFault({ kinds }: Strategy, chance: Chance): MessageFault | null {
-  const faults = kinds.flatMap((kind) =>
-    kind === 'crash' || kind === 'partition' ? [] : MESSAGE_FAULTS[kind],
-  );
-  if (faults.length === 0) return null;
-  return { fault: pick(chance, faults), arrival: kinds.includes('delay') ? pick(chance, arrivals) : 'soon' };
-}
-
-/** What happens to the copies of a broadcast that are not in time. A late one can still do harm, so few are lost. */
-export function drawLateness({ kinds }: Strategy, chance: Chance): MessageFault | null {
-  const isLost = kinds.includes('loss') && (!kinds.includes('delay') || chance.flip(0.25));
-  if (isLost) return { fault: 'drop', arrival: 'end' };
-  const restart = kinds.includes('crash') ? (['restart'] as const) : [];
-  const arrival = pick<Arrival>(chance, ['send', 'send', 'timeout', 'end', ...restart]);
-  return kinds.includes('delay') ? { fault: 'delay', arrival } : null;
-}
-
-/** How many agents a broadcast reaches in time, its sender included. */
-export function drawReach(strategy: Strategy, type: number, agents: number, chance: Chance): number {
-  const majority = (agents >> 1) + 1;
-  const ofType = new Chance(strategy.seed, `reach ${type}`);
-  if (ofType.flip(strategy.fixedReachShare)) return ofType.flip(0.6) ? majority : majority - 1;
-  return chance.flip(0.6) ? majority : pick(chance, [0, majority - 1]);
-}
-
-export function drawMessageRule(strategy: Strategy, type: number): MessageRule | null {
-  if (type === strategy.withheldType)
-    return { fault: 'delay', arrival: 'end', probability: 1, scope: 'message' };
-  const chance = new Chance(strategy.seed, `rule ${type}`);
-  const fault = drawMessageFault(strategy, chance);
-  if (!fault || !chance.flip(strategy.ruleShare)) return null;
-  return {
-    ...fault,
-    probability: pick(chance, [0.3, 0.5, 0.5, 0.7, 1]),
-    scope: pick(chance, ['message', 'message', 'link', 'receiver']),
-  };
-}
-
-/** `event` is a type of message, or the name of a milestone. */
-export function drawReaction(strategy: Strategy, event: number | string): Reaction {
-  const chance = new Chance(strategy.seed, `reaction ${event}`);
-  const isSend = typeof event === 'number';
-  const strikes = chance.flip(isSend ? strategy.sendReactionShare : strategy.milestoneReactionShare);
-  const draw = (isAllowed: boolean, share: number): number =>
-    chance.flip(share) && isAllowed ? pick(chance, isSend ? [0.15, 0.3, 0.6] : [0.4, 0.6, 0.9]) : 0;
-  return {
-    crash: draw(strikes && strategy.kinds.includes('crash'), isSend ? 0.7 : 0.3),
-    partition: draw(
-      strikes && !strategy.hasBridge && strategy.kinds.includes('partition'),
-      isSend ? 0.1 : 0.95,
-    ),
-    workHere: draw(!isSend, event === 'lead' ? 0.9 : 0.4),
-    workElsewhere: draw(!isSend, event === 'reply' ? 0.9 : 0.5),
-  };
+  if (strategy.replyRule && !isAllowed(strategy.replyRule, faults)) strategy.replyRule = null;
+  return strategy;
 }

@@ -1,4 +1,8 @@
-/** One run of a check. Its faults become ordinary commands, so that any trial can be replayed in the Playground. */
+/**
+ * Draws one run of Check, called a trial. A plain trial has faults at random times. In an aimed trial, an adversary
+ * times them by what the program does. Either way the faults become ordinary commands, so that any trial can be
+ * replayed in the Playground.
+ */
 import type { Command } from '../../engine/contract/command.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Resumable } from '../../engine/contract/resumable.ts';
@@ -33,10 +37,15 @@ export interface Trial {
 
 /** The adversary looks at every message in flight, which is too slow with more agents. */
 const MAX_AIMED_AGENTS = 32;
+/** One run in this many is plain, and the others are aimed. */
 const PLAIN_EVERY = 10;
+/** An episode is a crash or a partition with its repair. */
 const MAX_EPISODES = 12;
+/** The updates or requests that a plain trial adds. */
 const PLAIN_WORK = 6;
+/** The choices for a probability of the network. */
 const RATES = [0.05, 0.1, 0.2, 0.3];
+/** The network's parameter for each kind of fault. */
 const RATE_PARAMETERS = { loss: 'loss', duplication: 'duplication', delay: 'reordering' } as const;
 /** Half of the crashes are so short that messages from before them arrive after the restart. */
 const QUICK_RESTART_SECONDS = 0.05;
@@ -44,7 +53,7 @@ const LONGEST_EPISODE_SHARE = 0.4;
 /** How long faults last, in timeouts. A decision falls in the first rounds, but a log's bugs need several leaders. */
 const FAULT_TIMEOUTS = { consensus: [1.5, 2, 3, 5], other: [3, 5, 10, 15] };
 const FAULT_SECONDS = { min: 2, max: 60 };
-/** Afterwards clients retry quickly, so that a correct program does not fail because none found the leader. */
+/** The clients' timeout in seconds once faults end. It is short, so that they soon find the leader. */
 const CALM_CLIENT_TIMEOUT = 0.5;
 
 const roundTime = (seconds: number): number => Math.round(100 * seconds) / 100;
@@ -65,6 +74,7 @@ function drawEpisode(kind: FaultKind, size: number, faultSeconds: number, chance
     ];
   }
   const groups = Array.from({ length: size }, () => chance.below(2));
+  // Neither side may be empty.
   groups[0] = 1 - groups[size - 1];
   return [
     { time: start, do: 'partition', groups },
@@ -98,11 +108,13 @@ export function* drawPlainTrial(plan: CheckPlan, seed: number, agents: number): 
     .filter(([kind]) => kinds.some((one) => one === kind))
     .map(([, key]): [string, number] => [key, pick(chance, RATES)]);
   const episodeKinds = kinds.filter((kind) => kind === 'crash' || kind === 'partition');
-  const steps = Array.from({ length: episodeKinds.length > 0 ? 1 + chance.below(MAX_EPISODES) : 0 }, () =>
+  const episodeCount = episodeKinds.length > 0 ? 1 + chance.below(MAX_EPISODES) : 0;
+  const steps = Array.from({ length: episodeCount }, () =>
     drawEpisode(pick(chance, episodeKinds), size, faultSeconds, chance),
   );
   const { hasMoreWork, addsWork, hasBudget } = plan;
-  for (let i = 0; i < PLAIN_WORK && addsWork && !hasMoreWork && !hasBudget; i++)
+  const workCount = addsWork && !hasMoreWork && !hasBudget ? PLAIN_WORK : 0;
+  for (let i = 0; i < workCount; i++)
     steps.push([
       { time: roundTime(chance.uniform() * faultSeconds), do: 'inject', agent: chance.below(size) },
     ]);
@@ -133,7 +145,7 @@ export function drawAimedTrial(plan: CheckPlan, seed: number, agents: number): T
 export const canAim = ({ pilot }: CheckPlan, agents: number): boolean =>
   pilot !== null && agents <= MAX_AIMED_AGENTS;
 
-/** A budget is a promise about faults at steady rates, so the runs that it applies to are plain. */
+/** Budgets such as `maxMessages` hold only for faults at steady rates, so the runs that test them are plain. */
 export function isAimedRun(plan: CheckPlan, run: number, agents: number): boolean {
   if (!canAim(plan, agents)) return false;
   if (plan.hasBudget) return run >= (plan.settings.runs ?? CHECK_DEFAULTS.runs);

@@ -36,10 +36,9 @@ function findLine(source: string, start: number | undefined, path: readonly stri
   }, start);
 }
 
-function createMachine(): Machine {
-  const runtime = stripTypes(guestSource);
-  return new Machine(runtime.slice(runtime.indexOf('function createRuntime')));
-}
+/** QuickJS evaluates the guest runtime as a script, in which `export` is not allowed. */
+const createMachine = (): Machine =>
+  new Machine(stripTypes(guestSource).replace('export function createRuntime', 'function createRuntime'));
 
 function compile(
   machine: Machine,

@@ -3,9 +3,11 @@
  * a handler acts. A call such as `me.send` only records an effect, which the simulation (the "host") applies once
  * the handler has returned. `abi.ts` describes the numbers and texts that the two exchange.
  *
- * The file is loaded as text and cannot import values, so everything lies within `createRuntime`, in five sections:
- * formatting, effects and their checks, `me`, agents and events, and the setup that ends in the entry point.
- * The checks exist to give errors a line number: a program could tamper with them, so the host repeats them.
+ * The file is loaded as text and cannot import values. `createRuntime` holds everything that shares the runtime's
+ * state: effects and their checks, `me`, agents, and events. The checks exist to give errors a line number: a
+ * program could tamper with them, so the host repeats them.
+ *
+ * The interpreter counts this file's calls and branches, like the program's, as part of a run's work.
  */
 import type { Abi, Boot, Configuration, DeclaredNames, FunctionMarker } from './abi.ts';
 
@@ -15,7 +17,7 @@ type Program = (me: object, agent: (handlers: Fields) => void, console: object) 
 
 interface Agent {
   id: number;
-  /** Null in a complete graph. */
+  /** The ids of its neighbours. Null in a complete graph. */
   links: number[] | null;
   /** The program's own copy of the links, made on first use. */
   neighbours: number[] | null;
@@ -23,21 +25,80 @@ interface Agent {
   handlers: Fields;
 }
 
+// These are taken before the program runs, because it could replace them.
+const { parse, stringify } = JSON;
+const { imul, floor } = Math;
+
+const FUNCTION: FunctionMarker = '[function]';
+const MAX_SHOWN_ITEMS = 40;
+const MAX_SHOWN_DEPTH = 2;
+
+function refuse(problem: string): never {
+  throw new Error(problem);
+}
+
+/** Formats any value for the log, the inspector or an error, to a limited depth and length. */
+function show(value: unknown, depth = 0): string {
+  if (typeof value === 'string') return stringify(value);
+  if (typeof value === 'function') return FUNCTION;
+  if (typeof value !== 'object' || value === null || value instanceof Error) return String(value);
+  if (depth > MAX_SHOWN_DEPTH) return '…';
+  const inner = (item: unknown): string => show(item, depth + 1);
+  if (value instanceof Set) return `Set {${showList(value, inner)}}`;
+  if (value instanceof Map)
+    return `Map {${showList(value, ([key, item]) => `${inner(key)} → ${inner(item)}`)}}`;
+  if (Array.isArray(value) || ArrayBuffer.isView(value)) return `[${showList(value as unknown[], inner)}]`;
+  return `{${showList(Object.entries(value), ([key, item]) => `${key}: ${inner(item)}`)}}`;
+}
+
+function showList<T>(items: Iterable<T>, format: (item: T) => string): string {
+  const shown: string[] = [];
+  for (const item of items) {
+    if (shown.length === MAX_SHOWN_ITEMS) return `${shown.join(', ')}, …`;
+    shown.push(format(item));
+  }
+  return shown.join(', ');
+}
+
+const showBriefly = (value: unknown): string => show(value).slice(0, 60);
+
+/** A replacer for `stringify` that only checks. */
+function refuseNonFinite(_key: string, value: unknown): unknown {
+  if (typeof value === 'number' && !Number.isFinite(value)) refuse(`A body cannot contain ${value}.`);
+  return value;
+}
+
+/** A replacer for `stringify` that keeps the handlers of a declaration, which JSON would leave out. */
+function markFunctions(key: string, value: unknown): unknown {
+  if (typeof value !== 'function') return value ?? null;
+  if (Object.prototype.toString.call(value) === '[object GeneratorFunction]')
+    refuse(`${key} is a generator, whose body would never run. Remove the *, and wait with me.after.`);
+  return FUNCTION;
+}
+
+// Give a helpful error for what a simulation cannot support.
+for (const { prototype } of [Set, Map])
+  Object.defineProperty(prototype, 'toJSON', {
+    value: () => refuse('A body cannot contain a Set or Map. Send an array: [...value].'),
+  });
+const replacements = { Date: 'me.now', setTimeout: 'me.after', setInterval: 'me.after', Promise: 'timers' };
+for (const [name, instead] of Object.entries(replacements))
+  Object.defineProperty(globalThis, name, {
+    get: () => refuse(`${name} is not available in a simulation. Use ${instead}.`),
+  });
+Object.freeze(globalThis);
+
 /**
  * Returns the entry point. The host calls it first with the program, to read what that declares, and then once per
  * event with the event's text. It returns the texts of the effects, one per line.
  */
-export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument: Program | string) => string {
+export function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument: Program | string) => string {
   const { HEADER, EFFECT_SIZE, EVENT, EFFECT, HOOKS, LIMITS } = abi;
   // These are read for every message, and a variable is faster than a property in the interpreter.
   const { event: eventAt, agent: agentAt, index: indexAt, from: fromAt, effects: effectsAt } = HEADER;
   const messageEvent = EVENT.message;
-  const FUNCTION: FunctionMarker = '[function]';
-  const MAX_SHOWN_ITEMS = 40;
   /** Shared with the host: a header that describes the event, followed by the effects. */
   const numbers = new Float64Array(buffer);
-  const { parse, stringify } = JSON;
-  const { imul, floor } = Math;
   const agents: Agent[] = [];
   /** The clients' requests by their id, for `me.request`. */
   const requests: object[] = [];
@@ -55,10 +116,6 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
   let effectCount = 0;
   let texts = '';
 
-  function refuse(problem: string): never {
-    throw new Error(problem);
-  }
-
   /** Mulberry32. The host seeds it for each event from the agent's own stream. */
   function random(): number {
     let bits = (numbers[HEADER.seed] = (numbers[HEADER.seed] + 0x6d2b79f5) | 0);
@@ -66,32 +123,6 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
     bits ^= bits + imul(bits ^ (bits >>> 7), bits | 61);
     return ((bits ^ (bits >>> 14)) >>> 0) / 4294967296;
   }
-
-  // Formatting
-
-  /** Formats any value for the log, the inspector or an error, to a limited depth and length. */
-  function show(value: unknown, depth = 0): string {
-    if (typeof value === 'string') return stringify(value);
-    if (typeof value === 'function') return FUNCTION;
-    if (typeof value !== 'object' || value === null || value instanceof Error) return String(value);
-    if (depth > 2) return '…';
-    const inner = (item: unknown): string => show(item, depth + 1);
-    const list = <T>(items: Iterable<T>, format: (item: T) => string): string => {
-      const shown: string[] = [];
-      for (const item of items) {
-        if (shown.length === MAX_SHOWN_ITEMS) return `${shown.join(', ')}, …`;
-        shown.push(format(item));
-      }
-      return shown.join(', ');
-    };
-    if (value instanceof Set) return `Set {${list(value, inner)}}`;
-    if (value instanceof Map)
-      return `Map {${list(value, ([key, item]) => `${inner(key)} → ${inner(item)}`)}}`;
-    if (Array.isArray(value) || ArrayBuffer.isView(value)) return `[${list(value as unknown[], inner)}]`;
-    return `{${list(Object.entries(value), ([key, item]) => `${key}: ${inner(item)}`)}}`;
-  }
-
-  const showBriefly = (value: unknown): string => show(value).slice(0, 60);
 
   // Effects and their checks
 
@@ -112,7 +143,7 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
   }
 
   /** The position of a name in one of the program's declared lists. The host knows names by their position. */
-  function indexOf(list: keyof DeclaredNames, name: unknown): number {
+  function indexOfDeclared(list: keyof DeclaredNames, name: unknown): number {
     const names = configuration.names[list];
     const index = names.indexOf(name as string);
     if (index >= 0 || isDeclaring) return index;
@@ -123,11 +154,6 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
   function requireNumber(name: string, value: unknown, min = -Infinity): number {
     if (isDeclaring || (Number.isFinite(value) && (value as number) >= min)) return value as number;
     return refuse(`${name}: ${showBriefly(value)}; expected a number${min === 0 ? ', 0 or more' : ''}.`);
-  }
-
-  function refuseNonFinite(_key: string, value: unknown): unknown {
-    if (typeof value === 'number' && !Number.isFinite(value)) refuse(`A body cannot contain ${value}.`);
-    return value;
   }
 
   /** The JSON of a message's body. */
@@ -188,24 +214,24 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
         refuse(`to: ${showBriefly(to)}; expected the id of an agent, as in me.send(to, type, body).`);
       if (!isDeclaring && to !== id && links && !links.includes(to))
         refuse(`Agent ${to} is not a neighbour of agent ${id}; expected one of me.neighbours.`);
-      emit(EFFECT.send, to, indexOf('onMessage', type), encodeBody(body));
+      emit(EFFECT.send, to, indexOfDeclared('onMessage', type), encodeBody(body));
     },
     broadcast(type: unknown, body: unknown, except: unknown): void {
       // The host reads -1 as "skip nobody".
       const skipped = except ?? -1;
       if (skipped !== -1 && !isAgent(skipped))
         refuse(`except: ${showBriefly(except)}; expected the id of one agent.`);
-      emit(EFFECT.broadcast, skipped as number, indexOf('onMessage', type), encodeBody(body));
+      emit(EFFECT.broadcast, skipped as number, indexOfDeclared('onMessage', type), encodeBody(body));
     },
     share: (body: unknown) => emit(EFFECT.share, 0, 0, encodeBody(body)),
     after(seconds: unknown, name: unknown): void {
       const delay = requireNumber('seconds', seconds, 0);
-      emit(EFFECT.after, indexOf('onTimer', name), delay);
+      emit(EFFECT.after, indexOfDeclared('onTimer', name), delay);
     },
-    cancel: (name: unknown) => emit(EFFECT.cancel, indexOf('onTimer', name), 0),
-    colour: (name: unknown) => emit(EFFECT.colour, indexOf('colours', name), 0),
+    cancel: (name: unknown) => emit(EFFECT.cancel, indexOfDeclared('onTimer', name), 0),
+    colour: (name: unknown) => emit(EFFECT.colour, indexOfDeclared('colours', name), 0),
     count: (name: unknown, amount: unknown = 1) =>
-      emit(EFFECT.count, indexOf('metrics', name), requireNumber('amount', amount)),
+      emit(EFFECT.count, indexOfDeclared('metrics', name), requireNumber('amount', amount)),
     deliver: (id: unknown) => emit(EFFECT.deliver, requireNumber('id', id), 0),
     estimate: (value: unknown) => emit(EFFECT.estimate, requireNumber('value', value), 0),
     lead: (term: unknown) => emit(EFFECT.lead, requireNumber('term', term), 0),
@@ -220,7 +246,7 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
   });
   const guestConsole = Object.freeze({ log, info: log, warn: log, error: log, debug: log });
 
-  // Agents and events
+  // Agents
 
   /** Runs the program's top level, whose variables are therefore private to the agent. */
   function createAgent(id: number, { input, links }: Boot, disk: unknown): Agent {
@@ -247,16 +273,12 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
   function readDeclaration(loaded: Program): void {
     program = loaded;
     const { handlers } = createAgent(0, { input: 0, links: [1], keepsDisk: false }, {});
-    const markFunctions = (key: string, value: unknown): unknown => {
-      if (typeof value !== 'function') return value ?? null;
-      if (Object.prototype.toString.call(value) === '[object GeneratorFunction]')
-        refuse(`${key} is a generator, whose body would never run. Remove the *, and wait with me.after.`);
-      return FUNCTION;
-    };
     appendEffect(EFFECT.detail, 0, 0, stringify([handlers, declaredAt], markFunctions));
     agents.length = 0;
     isDeclaring = false;
   }
+
+  // Events
 
   function refuseMissingHandler(name: string): never {
     refuse(`Agent ${current.id} has no handler ${name}; all agents must declare the same.`);
@@ -326,28 +348,14 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
     }
   }
 
-  // Setup: make the globals deterministic, and give a helpful error for what a simulation cannot support.
-
-  Math.random = random;
-  for (const { prototype } of [Set, Map])
-    Object.defineProperty(prototype, 'toJSON', {
-      value: () => refuse('A body cannot contain a Set or Map. Send an array: [...value].'),
-    });
-  const replacements = { Date: 'me.now', setTimeout: 'me.after', setInterval: 'me.after', Promise: 'timers' };
-  for (const [name, instead] of Object.entries(replacements))
-    Object.defineProperty(globalThis, name, {
-      get: () => refuse(`${name} is not available in a simulation. Use ${instead}.`),
-    });
-  Object.freeze(globalThis);
-
-  return (argument) => {
+  function handleCall(argument: Program | string): string {
     effectCount = 0;
     texts = '';
     try {
       if (typeof argument === 'function') readDeclaration(argument);
       else if (numbers[eventAt] !== messageEvent) dispatch(argument);
       else {
-        // Most events are messages, and calls are the interpreter's main cost, so this case makes no others.
+        // Most events are messages, and function calls are the interpreter's main cost, so this case is inlined.
         current = agents[numbers[agentAt]];
         const type = configuration.names.onMessage[numbers[indexAt]];
         const table = current.handlers.onMessage as Record<string, Handler | undefined> | undefined;
@@ -362,5 +370,8 @@ export default function createRuntime(buffer: ArrayBuffer, abi: Abi): (argument:
     }
     numbers[effectsAt] = effectCount;
     return texts;
-  };
+  }
+
+  Math.random = random;
+  return handleCall;
 }

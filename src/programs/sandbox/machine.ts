@@ -1,6 +1,8 @@
 /**
- * One QuickJS instance per thread, shared by all runs. A run owns an image of the instance's memory, which is
- * swapped in when the run has an event. Such an image is also the run's checkpoint, so closures rewind too.
+ * Runs users' programs in one QuickJS instance per thread, which all runs share. A run owns an image: a copy of the
+ * instance's memory. The run whose image is loaded is "resident", and another is swapped in when it has an event.
+ * An image is also the run's checkpoint, so closures rewind too. The `QTS_` functions are the C API of QuickJS, in
+ * which every value is a pointer that must be freed.
  */
 import { LIMITS } from '../limits.ts';
 import { ABI, EFFECT_SIZE, HEADER } from './abi.ts';
@@ -27,6 +29,7 @@ const NUMBER_COUNT = HEADER.size + EFFECT_SIZE * (LIMITS.effectsPerHandler + 1);
 const NAME_ADDRESS = NUMBERS_ADDRESS + 8 * NUMBER_COUNT;
 const TEXT_ADDRESS = NAME_ADDRESS + 32;
 const MAX_TEXT_BYTES = 2 << 20;
+/** A text up to this length is written by a loop, which is faster than a call into the encoder. */
 const MAX_COPIED_LENGTH = 64;
 
 const TOO_MANY_STEPS = `This handler takes more than ${LIMITS.stepsPerHandler / 1e6} million steps. Is there an endless loop?`;
@@ -59,6 +62,7 @@ export class Machine {
   private readonly undefinedValue: number;
   /** The guest runtime's entry point. */
   private readonly entry: number;
+  /** The image before any program is loaded. */
   private readonly blank: Image;
   private resident: ImageOwner | null = null;
   /** Still true at the next call if a watchdog has terminated the previous one. */
@@ -66,7 +70,7 @@ export class Machine {
   private exceededLimit: string | null = null;
   private deadline = 0;
 
-  /** `runtime` is the JavaScript of a function that takes the shared buffer and the ABI. */
+  /** `runtime` is the JavaScript of `guest.ts`, which declares `createRuntime`. */
   constructor(runtime: string) {
     const quickJs = instantiateQuickJs(MEMORY_BYTES, {
       shouldInterrupt: () => this.poll(),
@@ -82,7 +86,9 @@ export class Machine {
     this.context = quickJs.QTS_NewContext(jsRuntime, INTRINSICS);
     this.undefinedValue = quickJs.QTS_GetUndefined();
     const buffer = quickJs.QTS_NewArrayBuffer(this.context, NUMBERS_ADDRESS, 8 * NUMBER_COUNT);
-    const create = this.evaluate(`(buffer) => (${runtime})(buffer, ${JSON.stringify(ABI)})`, 'runtime.js');
+    // The function around the runtime hides its variables from the user's program.
+    const code = `(buffer) => { ${runtime}\nreturn createRuntime(buffer, ${JSON.stringify(ABI)}); }`;
+    const create = this.evaluate(code, 'runtime.js');
     this.entry = this.unwrap(this.apply(create, buffer));
     this.blank = this.readImage();
   }
@@ -108,6 +114,7 @@ export class Machine {
     return this.callEntry(() => this.evaluate(wrapped, FILE_NAME));
   }
 
+  /** Makes the owner resident, after saving the image of the previous one. */
   private enter(owner: ImageOwner): void {
     if (this.isCalling) this.abandonResident();
     if (owner === this.resident) return;
@@ -141,6 +148,7 @@ export class Machine {
     }
   }
 
+  /** Discards the resident run's memory, which an interrupted call may have left inconsistent. */
   private abandonResident(): void {
     if (this.resident) this.resident.image = null;
     this.resident = null;
@@ -193,7 +201,7 @@ export class Machine {
   /** Writes a C string and returns its length in bytes. */
   private writeText(text: string, address: number): number {
     const { bytes } = this;
-    // For a short text, a loop is faster than a call into the encoder.
+    // Try a short text as ASCII first.
     let copied = 0;
     if (text.length <= MAX_COPIED_LENGTH)
       while (copied < text.length && text.charCodeAt(copied) < 128)

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { type CheckRequest, runCheck } from '../../../src/programs/check.ts';
+import { runCheck } from '../../../src/programs/runCheck.ts';
+import type { CheckRequest } from '../../../src/programs/check.ts';
 import { createCheckRunner } from '../../../src/programs/checks/runner.ts';
 import { trialCount } from '../../helpers/sample.ts';
 import { withProtocol } from '../helpers.ts';

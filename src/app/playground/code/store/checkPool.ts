@@ -1,10 +1,5 @@
-import {
-  type CheckProgress,
-  type CheckReport,
-  type CheckRequest,
-  type CheckRunner,
-  runCheck,
-} from '../../../../programs/check.ts';
+import type { CheckProgress, CheckReport, CheckRequest } from '../../../../programs/check.ts';
+import { type CheckRunner, runCheck } from '../../../../programs/runCheck.ts';
 import { startEngineWorker } from '../../../../worker/startEngineWorker.ts';
 import { WorkerConnection } from '../../../../worker/studies/connection.ts';
 
