@@ -1,3 +1,7 @@
+/**
+ * Guesses what kind of data an imported file holds. The hard case is a plain table, which may be the edge list of a
+ * graph or the samples of a dataset. `guessKind` is the entry point.
+ */
 import { isObject } from '../engine/contract/values.ts';
 import { isTargetName } from './dataset/target.ts';
 import { normalizeText } from './decode.ts';
@@ -47,7 +51,10 @@ function detectJsonKind(json: unknown): KindGuess | null {
   return (isObject(json) && Array.isArray(json.nodes)) || isCytoscapeJson(json) ? GRAPH : null;
 }
 
-/** What two columns look like as the endpoints of edges. */
+/**
+ * Whether two columns look like the endpoints of edges, which share names, rarely repeat a pair and have no
+ * fractions.
+ */
 function describePairs(body: readonly string[][], source: number, target: number) {
   const sources = new Set(body.map((cells) => cells[source]));
   const targets = new Set(body.map((cells) => cells[target]));
@@ -64,8 +71,8 @@ function describePairs(body: readonly string[][], source: number, target: number
 function guessFromText(body: readonly string[][], width: number, isDelimited: boolean): KindGuess | null {
   const { sharesNames, hasFewNames, repeatsPairs } = describePairs(body, 0, 1);
   if (body.every((cells) => cells.slice(0, 2).some(isDate))) return DATASET;
-  if (!sharesNames && !repeatsPairs && width <= 3 && 4 * body.filter(isSentence).length >= body.length)
-    return null;
+  const isProse = width <= 3 && 4 * body.filter(isSentence).length >= body.length;
+  if (isProse && !sharesNames && !repeatsPairs) return null;
   if (width === 2) return GRAPH;
   if (sharesNames && !(hasFewNames && repeatsPairs)) return GRAPH;
   if (sharesNames) return width > 4 ? PROBABLY_DATASET : PROBABLY_GRAPH;
@@ -99,9 +106,9 @@ function detectTabularKind(text: string): KindGuess | null {
   }
   if (readAdjacencyMatrix(rows, new GraphBuilder(), createReport())) return GRAPH;
   const names = header ? rows[header.row].cells : undefined;
-  const first = names && isIndexName(names[0]) ? 1 : 0;
-  const body = below.map((cells) => cells.slice(first));
-  const width = fullWidth - first;
+  const indexColumns = names && isIndexName(names[0]) ? 1 : 0;
+  const body = below.map((cells) => cells.slice(indexColumns));
+  const width = fullWidth - indexColumns;
   const isNumberFirst = 2 * body.filter((cells) => cells.slice(0, 2).some(isNumeric)).length > body.length;
   if (names?.some(isTargetName)) {
     const { sharesNames, hasFractions } = describePairs(body, 0, 1);
@@ -114,6 +121,7 @@ function detectTabularKind(text: string): KindGuess | null {
 /** Guesses which kind of data a file holds. Returns null for anything else, such as a scenario or a trace. */
 export function guessKind(text: string, fileName = ''): KindGuess | null {
   const clean = normalizeText(text);
+  // A CSV file of results that this program exported starts with such a comment.
   if (/^"?# \{"+murmuration"/.test(clean)) return null;
   const isJson = /^\s*[{[]/.test(clean);
   try {

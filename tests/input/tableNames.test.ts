@@ -1,7 +1,9 @@
 /** The words by which the readers know a column or a cell, and the near misses that they must leave alone. */
 import { describe, expect, it } from 'vitest';
+import * as kinds from '../../src/input/attempts/columnKinds.ts';
 import * as marks from '../../src/input/attempts/marks.ts';
 import * as attempts from '../../src/input/attempts/names.ts';
+import { maskRunNumbers } from '../../src/input/attempts/runNumbers.ts';
 import * as measurements from '../../src/input/measurements/names.ts';
 import { classifyUnit, isKnownUnit, parseQuantity, unitInName } from '../../src/input/tables/quantity.ts';
 
@@ -78,50 +80,50 @@ it.each<Vocabulary>([
   ['a cost', suits('cost'), 'cost_usd|price|api cost in dollars', 'cost_cents|spent'],
   [
     'a repeat',
-    attempts.isRepeatName,
+    kinds.isRepeatName,
     'run|trial_id|random seed|meta.epoch|sampleIndex|completion_id|response_no|voter',
     'run time|id|run_idea|seed valid',
   ],
   [
     'a setting',
-    attempts.isSettingName,
+    kinds.isSettingName,
     'temperature|config.top_p|effort|reasoning_effort|shot|n_shots|num_fewshot|prompt_version|model_id',
     'prompt|modelling|screenshot',
   ],
-  ['a collection', attempts.isCollectionName, 'dataset|task_name|db_id|meta.subject', 'subtask|tasks done'],
+  ['a collection', kinds.isCollectionName, 'dataset|task_name|db_id|meta.subject', 'subtask|tasks done'],
   [
     'a reply',
-    attempts.isReplyName,
+    kinds.isReplyName,
     'output|raw_response|completions|code_list',
     'output_tokens|exit_code|answer',
   ],
   [
     'a task’s text',
-    attempts.isTaskTextName,
+    kinds.isTaskTextName,
     'question|doc.problem|Prompt|input',
     'question_id|subquestion|system prompt|input_tokens',
   ],
-  ['an input', attempts.isInputName, 'temperature|user prompt|vars|hint', 'variance|prehint'],
+  ['an input', kinds.isInputName, 'temperature|user prompt|vars|hint', 'variance|prehint'],
   [
     'a measurement',
-    attempts.isMeasurementName,
+    kinds.isMeasurementName,
     'latency_ms|token|sec|logprob|errors|finish_reason|time max',
     'max_tokens|time_limit|answer_format|timer|lifetime',
   ],
-  ['an average', attempts.isAverageName, 'acc|pass_rate|exact match', 'accepted|accurate|score'],
+  ['an average', kinds.isAverageName, 'acc|pass_rate|exact match', 'accepted|accurate|score'],
   [
     'a tally',
-    attempts.isTallyName,
+    kinds.isTallyName,
     'votes|vote_count|answer_counts|answers_distribution',
     'upvotes|votes_cast|answers',
   ],
-  ['a request’s status', attempts.isRequestStatusName, 'success|http.status', 'plus_status|results|correct'],
-  ['an error’s column', attempts.isErrorName, 'error|exception_type', 'std_error|error_rate'],
-  ['a crash', attempts.isCrashName, 'failure_mode|exception_info', 'error|no_failure_mode|failure_modes'],
-  ['a vague key', attempts.isVagueKeyName, 'Answer|label', 'gold_answer|answer_key'],
+  ['a request’s status', kinds.isRequestStatusName, 'success|http.status', 'plus_status|results|correct'],
+  ['an error’s column', kinds.isErrorName, 'error|exception_type', 'std_error|error_rate'],
+  ['a crash', kinds.isCrashName, 'failure_mode|exception_info', 'error|no_failure_mode|failure_modes'],
+  ['a vague key', kinds.isVagueKeyName, 'Answer|label', 'gold_answer|answer_key'],
   [
     'a model’s name',
-    (value) => attempts.namesModels([value]),
+    (value) => kinds.namesModels([value]),
     'gpt-4o|Meta-Llama-3|phi3|phi-4|o1|o3-mini',
     `egypt|dolphin|phi-x|o2|o1x|octopus|gpt ${'x'.repeat(97)}`,
   ],
@@ -191,7 +193,7 @@ it.each([
   ['1b|2b', 2],
   ['overrun5|overrun9', 2],
 ])('the files %s are of %d systems', (names, count) => {
-  expect(new Set(attempts.maskRunNumbers(split(names))).size).toBe(count);
+  expect(new Set(maskRunNumbers(split(names))).size).toBe(count);
 });
 
 describe('marks', () => {

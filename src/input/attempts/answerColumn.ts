@@ -10,7 +10,7 @@ import { gradesOf } from './columns.ts';
 import type { ColumnFinder } from './finder.ts';
 import { combine, divides, type Levels } from './levels.ts';
 import { isShortText, isUnmarked } from './marks.ts';
-import { isRepeatName, isReplyName } from './names.ts';
+import { isRepeatName, isReplyName } from './columnKinds.ts';
 
 /** Columns with fewer distinct values are flags. */
 const MIN_DISTINCT_ANSWERS = 3;

@@ -9,7 +9,8 @@ import { type CellTable, cellsOf } from '../tables/cells.ts';
 import type { ColumnFinder } from './finder.ts';
 import { divides, levelsOf } from './levels.ts';
 import { canCompare, compareWithKeys, createGrader, isVerdict, profileMarks } from './marks.ts';
-import { findCandidates, isErrorName, isRequestStatusName, NO_COLUMN, suitsRole, wordsOf } from './names.ts';
+import { isErrorName, isRequestStatusName } from './columnKinds.ts';
+import { findCandidates, NO_COLUMN, suitsRole, wordsOf } from './names.ts';
 
 /** A name with one of these words may be a mark. Such a column is only tried if none has a usual name. */
 const MARK_WORD =

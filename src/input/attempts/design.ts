@@ -10,17 +10,17 @@ import { cellsOf } from '../tables/cells.ts';
 import { type ColumnFinder, findRepeatColumns } from './finder.ts';
 import { combine, countRows, divides, isBalanced, type Levels } from './levels.ts';
 import { profileMarks } from './marks.ts';
+import { maskRunNumbers } from './runNumbers.ts';
 import {
-  ADDED,
   isCollectionName,
   isOutcomeName,
   isQuestionName,
   isRepeatName,
   isSettingName,
   isVagueKeyName,
-  maskRunNumbers,
   namesModels,
-} from './names.ts';
+} from './columnKinds.ts';
+import { ADDED } from './names.ts';
 import { chooseTask } from './taskColumn.ts';
 
 /** Positions of columns. */

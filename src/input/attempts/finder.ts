@@ -6,18 +6,8 @@
 import { columnKey, findColumn, splitColumnNames } from '../delimited.ts';
 import { cellsOf, type CellTable } from '../tables/cells.ts';
 import { combine, type Levels, levelsOf } from './levels.ts';
-import {
-  ADDED,
-  type AttemptColumns,
-  type AttemptRole,
-  findCandidates,
-  isMeasurementName,
-  isOutcomeName,
-  isRepeatName,
-  isReplyName,
-  isSettingName,
-  NO_COLUMN,
-} from './names.ts';
+import { isMeasurementName, isOutcomeName, isRepeatName, isReplyName, isSettingName } from './columnKinds.ts';
+import { ADDED, type AttemptColumns, type AttemptRole, findCandidates, NO_COLUMN } from './names.ts';
 
 /** A guess about a column, and the values of its option that would change it. */
 export interface Doubt {

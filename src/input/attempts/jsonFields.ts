@@ -9,16 +9,8 @@ import { cleanCell } from '../delimited.ts';
 import { type CellRecord, type CellTable, MAX_COLUMNS } from '../tables/cells.ts';
 import { isScalar, objectsIn } from '../tables/json.ts';
 import type { JsonRow, RowSet } from '../tables/rowSets.ts';
-import {
-  ADDED,
-  isErrorName,
-  isResultName,
-  isSettingName,
-  isTallyName,
-  REPEAT_WORDS,
-  suitsRole,
-  wordsOf,
-} from './names.ts';
+import { isErrorName, isResultName, isSettingName, isTallyName, REPEAT_WORDS } from './columnKinds.ts';
+import { ADDED, suitsRole, wordsOf } from './names.ts';
 
 export const MAX_FIELD_DEPTH = 3;
 /** A nested field that fewer of the rows have, such as the name of one test, is no column. */

@@ -11,7 +11,8 @@ import { findRowSets, type JsonRow, type RowSet } from '../tables/rowSets.ts';
 import { MAX_FIELD_DEPTH, namesAttempts, ownFields, tabulate, withContext } from './jsonFields.ts';
 import { parseList } from './listCells.ts';
 import { profileMarks } from './marks.ts';
-import { findCandidates, isTallyName, wordsOf } from './names.ts';
+import { isTallyName } from './columnKinds.ts';
+import { findCandidates, wordsOf } from './names.ts';
 import { addNestedSettings } from './nestedSettings.ts';
 
 const SAMPLE_ROWS = 200;

@@ -13,14 +13,8 @@ import { type Design, findDesign } from './design.ts';
 import { ColumnFinder, type Doubt } from './finder.ts';
 import { isBalanced } from './levels.ts';
 import { createGrader, profileMarks } from './marks.ts';
-import {
-  ADDED,
-  ATTEMPT_ROLES,
-  type AttemptColumns,
-  findCandidates,
-  isRepeatName,
-  TASK_NAMES,
-} from './names.ts';
+import { isRepeatName } from './columnKinds.ts';
+import { ADDED, ATTEMPT_ROLES, type AttemptColumns, findCandidates, TASK_NAMES } from './names.ts';
 import { doubtPooling, numberTasks } from './pooled.ts';
 import { dropLaterRounds } from './repeats.ts';
 import { expandAttempts } from './reshape.ts';

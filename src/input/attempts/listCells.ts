@@ -8,15 +8,8 @@ import { quote } from '../report.ts';
 import { cellsOf, type CellTable } from '../tables/cells.ts';
 import { type Expansion, hasBinaryMark } from './expansion.ts';
 import { canCompare, profileMarks } from './marks.ts';
-import {
-  type AttemptColumns,
-  findCandidates,
-  isReplyName,
-  isTallyName,
-  isVagueKeyName,
-  suitsRole,
-  wordsOf,
-} from './names.ts';
+import { isReplyName, isTallyName, isVagueKeyName } from './columnKinds.ts';
+import { type AttemptColumns, findCandidates, suitsRole, wordsOf } from './names.ts';
 
 /** A quoted string, or a word that Python spells differently from JSON. */
 const PYTHON_LITERAL = /'(?:[^'\\]|\\.)*'?|"(?:[^"\\]|\\.)*"?|True|False|None|nan/g;

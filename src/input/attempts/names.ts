@@ -1,30 +1,37 @@
 /**
- * What the name of a column in a table of attempts says about it. The first half finds the columns for a role,
- * such as the task or the mark, with `findCandidates`. The second half has tests for other kinds of column, such
- * as settings. Names are compared as `columnKey` spells them: in lower case, without separators.
+ * Finds the columns of a table of attempts by their names. A row is one attempt of a model at a task, and a role is
+ * what a column means to the reader. Names are compared as `columnKey` spells them: in lower case, without
+ * separators. `columnKinds.ts` recognizes the columns that have no role.
  */
 import { columnKey } from '../delimited.ts';
 
+/**
+ * `correct` is the mark, which says whether the attempt succeeded. `answer` is what the model gave, and `key` is
+ * the right answer, for a table without marks. `group` separates models and settings.
+ */
 export const ATTEMPT_ROLES = ['task', 'correct', 'answer', 'key', 'group', 'tokens', 'cost'] as const;
 export type AttemptRole = (typeof ATTEMPT_ROLES)[number];
 
 /**
  * A column's name or position from 1 for each role. "none" leaves a role unused. `group` separates models and
- * settings. It and `task` may list several columns with commas. `key` is the right answer, for a table without marks.
+ * settings. It and `task` may list several columns with commas. `key` is the right answer, for a table without
+ * marks.
  */
 export type AttemptColumns = Partial<Record<AttemptRole, string>>;
 
 export const NO_COLUMN = 'none';
 
-/**
- * The columns that the reader adds: an object's key in JSON, a row's position, a file's path with and without
- * its run number, and how many rows so far have the same text.
- */
+/** The names of the columns that the reader adds to those in the file. */
 export const ADDED = {
+  /** An object's key in JSON. */
   entry: 'entry',
+  /** A row's position. */
   row: 'row number',
+  /** The path of the row's file. */
   file: 'source file',
+  /** That path without its run number. */
   series: 'file series',
+  /** How many rows so far have the same text. */
   occurrence: 'occurrence',
 };
 
@@ -39,7 +46,7 @@ export const TASK_NAMES = [
   ...TASK_NOUNS,
 ];
 
-const splitWords = (words: string): string[] => words.split(' ');
+export const splitWords = (words: string): string[] => words.split(' ');
 
 /**
  * The usual names for each role, as `columnKey` spells them, the likeliest first. A plain "answer" comes late,
@@ -124,6 +131,24 @@ const ROLE_WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: re
   cost: { nouns: splitWords('cost usd dollars'), qualifiers: splitWords('total spent spend price api in') },
 };
 
+/** The roles whose candidates are later checked by their cells, so that several uncertain ones do no harm. */
+const CHECKED_ROLES: readonly AttemptRole[] = ['correct', 'task', 'key'];
+
+/** The positions of the columns whose names suit a role, the likeliest first. */
+export function findCandidates(names: readonly string[], role: AttemptRole): number[] {
+  const byWords = findByWords(names, role);
+  const keepsWordMatches = byWords.length === 1 || CHECKED_ROLES.includes(role);
+  const candidates = new Set([
+    ...findByNames(names, USUAL_NAMES[role]),
+    ...(keepsWordMatches ? byWords : []),
+    ...findByNames(names, FALLBACK_NAMES[role] ?? []),
+  ]);
+  return [...candidates].filter((column) => !isRuledOutByPrefix(names[column], role));
+}
+
+export const suitsRole = (name: string, role: AttemptRole): boolean =>
+  findCandidates([name], role).length > 0;
+
 /** The lower-case words of a name such as "task_id" or "taskId". */
 export const wordsOf = (name: string): string[] =>
   name
@@ -131,8 +156,11 @@ export const wordsOf = (name: string): string[] =>
     .map(columnKey)
     .filter(Boolean);
 
-/** "usage.total_tokens" counts as "total_tokens", and "scores.match.value" as "match". */
-const leafOf = (name: string): string =>
+/**
+ * The last part of a dotted name: "usage.total_tokens" gives "total_tokens", and "scores.match.value" gives
+ * "match".
+ */
+export const leafOf = (name: string): string =>
   name
     .replace(/\.value$/, '')
     .split('.')
@@ -172,152 +200,16 @@ function findByWords(names: readonly string[], role: AttemptRole): number[] {
   });
 }
 
-/** The "id" or "name" of a model or a run names no task. */
-const isOfOtherObject = (name: string): boolean =>
-  /(?:^|\.)(?:model|provider|agent|run|response|config|judge|grader)\w{0,12}\.(?:\w{1,30}\.)?(?:id|name|index|uid|uuid)$/i.test(
-    name,
-  );
+/** As in "model.id" or "judge_config.llm.name", which identify something other than a task. */
+const ID_OF_OTHER_OBJECT =
+  /(?:^|\.)(?:model|provider|agent|run|response|config|judge|grader)\w{0,12}\.(?:\w{1,30}\.)?(?:id|name|index|uid|uuid)$/i;
 
-/** The "answer" or "outputs" inside a task's own description are what is expected. */
-const isExpected = (name: string): boolean =>
-  /(?:^|\.)(?:task|question|problem|doc|instance|example|expected|gold|reference|target|ground_?truth)\.(?:answer|output|response)s?$/i.test(
-    name,
-  );
+/** As in "task.answer" or "example.outputs", which hold the expected answer and not the attempt's. */
+const EXPECTED_ANSWER =
+  /(?:^|\.)(?:task|question|problem|doc|instance|example|expected|gold|reference|target|ground_?truth)\.(?:answer|output|response)s?$/i;
 
-/** The positions of the columns whose names suit a role, the likeliest first. */
-export function findCandidates(names: readonly string[], role: AttemptRole): number[] {
-  const byWords = findByWords(names, role);
-  // Several matches by words are kept only for the roles whose candidates are later checked by their contents.
-  const isDecidable = byWords.length === 1 || role === 'correct' || role === 'task' || role === 'key';
-  const all = [
-    ...findByNames(names, USUAL_NAMES[role]),
-    ...(isDecidable ? byWords : []),
-    ...findByNames(names, FALLBACK_NAMES[role] ?? []),
-  ];
-  return [...new Set(all)].filter(
-    (column) =>
-      !(role === 'task' && isOfOtherObject(names[column])) &&
-      !(role === 'answer' && isExpected(names[column])),
-  );
+/** Whether the object in which a field is nested shows that the field does not have the role. */
+function isRuledOutByPrefix(name: string, role: AttemptRole): boolean {
+  if (role === 'task') return ID_OF_OTHER_OBJECT.test(name);
+  return role === 'answer' && EXPECTED_ANSWER.test(name);
 }
-
-export const suitsRole = (name: string, role: AttemptRole): boolean =>
-  findCandidates([name], role).length > 0;
-
-/** Returns a test of the last part of a dotted name, as `columnKey` spells it. */
-const matchesLeaf =
-  (pattern: RegExp) =>
-  (name: string): boolean =>
-    pattern.test(columnKey(leafOf(name)));
-
-/** A column with such a name may only say that the API request worked, and not that the answer was right. */
-export const isRequestStatusName = matchesLeaf(/^(?:success|issuccess|successful|ok|status|result|outcome)$/);
-
-/** With fractions in it, such a column holds averages over many attempts. */
-export const isAverageName = (name: string): boolean =>
-  wordsOf(name).some((word) => /^(?:acc|accuracy|rate|mean|avg|match)$/.test(word));
-
-/** The text of a task, which does not change between its attempts as a prompt may. */
-export const isQuestionName = matchesLeaf(
-  /^(?:question|problem|query|questiontext|problemstatement|dochash)$/,
-);
-
-/** The model's whole reply, and not an answer that was extracted from it. */
-export const isReplyName = matchesLeaf(
-  /^(?:model|raw|llm|actual)?(?:output|response|completion|generation|generatedtext|reply|solution|code)s?(?:list)?$/,
-);
-
-/** The text that a model was given, which several tasks may share. */
-export const isTaskTextName = (name: string): boolean =>
-  isQuestionName(name) || /^(?:prompt|input)$/i.test(name);
-
-const INPUT_WORD =
-  /^(?:prompt|input|instruction|question|query|problem|context|persona|template|hint|paraphrase|var|variable|param|parameter|arg|config|setting|option)s?$/;
-
-/** Something that an attempt was given, and that true repeats share. */
-export const isInputName = (name: string): boolean =>
-  isSettingName(name) || wordsOf(name).some((word) => INPUT_WORD.test(word));
-
-const MODEL_FAMILY =
-  /(?<![a-z])(?:gpt|claude|sonnet|opus|haiku|gemini|gemma|llama|mistral|mixtral|qwen|deepseek|grok|kimi|glm|phi-?\d|o[134](?:-|$))/i;
-
-/** Whether the distinct values of a column are mostly the names of language models. */
-export const namesModels = (values: readonly string[]): boolean =>
-  values.every(({ length }) => length <= 100) &&
-  2 * values.filter((value) => MODEL_FAMILY.test(value)).length > values.length;
-
-/** Names that mean the key in some tables and something else in others. */
-export const isVagueKeyName = (name: string): boolean =>
-  /^(?:answer|correct|solution|label|actual)$/i.test(name);
-
-/** How often each answer was given, as in `{"18": 3, "14": 1}`. */
-export const isTallyName = matchesLeaf(/^(?:votes|(?:vote|answer)s?(?:counts?|dist|distribution))$/);
-
-export const isErrorName = matchesLeaf(
-  /^(?:error|errormessage|errortype|exception|exceptioninfo|exceptiontype|failuremode)$/,
-);
-
-/** Terminal-Bench and Harbor give a trial that crashed no mark, and count it as failed. */
-export const isCrashName = matchesLeaf(/^(?:failuremode|exceptioninfo)$/);
-
-const MEASUREMENT_WORD =
-  /^(?:time|timestamp|date|created|started|ended|latency|duration|elapsed|seconds|secs?|ms|tokens?|cost|usage|length|len|chars|steps|turns|calls|count|reason|status|error|score|reward|confidence|logprobs?|feedback|explanation|reasoning|answer|output|response)$/;
-
-/** Something that is measured or written during an attempt, and so differs between true repeats. */
-export const isMeasurementName = (name: string): boolean =>
-  wordsOf(name).some(
-    (word) => MEASUREMENT_WORD.test(word) || MEASUREMENT_WORD.test(word.replace(/s$/, '')),
-  ) && !/^max|limit|budget|format|style/i.test(leafOf(name));
-
-export const REPEAT_WORDS = splitWords(
-  'run try trial attempt sample seed rs rep repeat repetition replicate epoch rollout iter iteration generation gen',
-);
-
-/** Numbers the attempts at a task. */
-export function isRepeatName(name: string): boolean {
-  const words = wordsOf(leafOf(name)).filter(
-    (word) => !/^(?:id|idx|index|no|nr|num|number|random|i)$/.test(word),
-  );
-  return words.length === 1 && [...REPEAT_WORDS, 'completion', 'response', 'voter'].includes(words[0]);
-}
-
-/** A setting under which a task was attempted. */
-export const isSettingName = matchesLeaf(
-  /^(?:filter|arm|condition|treatment|variant|config|configuration|setting|setup|method|approach|strategy|technique|mode|system|agent|framework|scaffold|harness|solver|provider|model|llm|engine|checkpoint|experiment|policy|pipeline|temp|temperature|topp|topk|maxtokens|(?:reasoning|thinking)?(?:effort|budget)|(?:n|num)?(?:few)?shots?|prompt(?:type|style|variant|version|template|label)|template|quantization|table|fileseries)(?:name|id)?$/,
-);
-
-/** A collection of tasks, within which ids may start again. */
-export const isCollectionName = matchesLeaf(
-  /^(?:dataset|datasource|benchmark|bench|suite|subset|split|subject|category|domain|topic|env|environment|task|tasktype|source|year|exam|contest|competition|language|lang|level|difficulty|db)(?:name|id)?$/,
-);
-
-/** As in "run_3", "seed=42" or "shard-1-of-8". The word is captured. */
-const RUN_NUMBER = new RegExp(
-  `(?<![a-z])(${[...REPEAT_WORDS, 'shard', 'part', 'chunk', 'rank'].join('|')})[ _=-]?\\d{1,12}(?:[_-]of[_-]\\d{1,6})?`,
-  'gi',
-);
-/** A date with a time, as in "2024-05-01T12-30-00", or Unix seconds. */
-const TIMESTAMP =
-  /\d{4}-?\d\d-?\d\d[T_ -]{1,2}\d\d[:_-]?\d\d(?:[:_-]?\d\d(?:\.\d{1,9})?)?|(?<!\d)1\d{9}(?!\d)/g;
-
-/** The names without the parts that only count or date runs, so that the runs of one system are equal. */
-export function maskRunNumbers(names: readonly string[]): string[] {
-  const masked = names.map((name) => name.replace(TIMESTAMP, '*').replace(RUN_NUMBER, '$1*'));
-  // Any other number counts runs if it starts from 0 or 1 without gaps. The pattern matches a number at the end of a
-  // folder or file name, unless it is a decimal, a version, a temperature or a number of shots.
-  const counter = /(?<!\d|\d\.|(?:temp|temperature|\bt|_t|\bv|_v|shots?)[ _=-]?)\d{1,4}(?=$|\/|\.[a-z])/i;
-  const numbers = [...new Set(masked.map((name) => Number(counter.exec(name)?.[0])))].filter((n) => n >= 0);
-  const lowest = numbers.includes(0) ? 0 : 1;
-  const counts = numbers.length > 1 && numbers.every((n) => n < lowest + numbers.length);
-  return counts ? masked.map((name) => name.replace(counter, '*')) : masked;
-}
-
-/** Whether a column holds a result of an attempt, or a total of a whole run such as "n_resolved". */
-export const isOutcomeName = (name: string): boolean =>
-  /resolved|correct|passed|failed|accuracy|success|_ids$/i.test(name) ||
-  isErrorName(name) ||
-  (['correct', 'answer', 'key', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role));
-
-/** Whether a column holds what an attempt produced or used. */
-export const isResultName = (name: string): boolean =>
-  (['correct', 'answer', 'tokens', 'cost'] as const).some((role) => suitsRole(name, role));

@@ -4,7 +4,7 @@ import { cleanCell } from '../delimited.ts';
 import type { CellRecord } from '../tables/cells.ts';
 import { isScalar } from '../tables/json.ts';
 import type { JsonRow, RowSet } from '../tables/rowSets.ts';
-import { isSettingName } from './names.ts';
+import { isSettingName } from './columnKinds.ts';
 
 const MAX_DEPTH = 8;
 

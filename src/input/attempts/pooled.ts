@@ -10,7 +10,6 @@ import type { Design } from './design.ts';
 import { type ColumnFinder, listUndescribed } from './finder.ts';
 import { combine, divides, isBalanced } from './levels.ts';
 import {
-  ADDED,
   isCollectionName,
   isInputName,
   isMeasurementName,
@@ -18,7 +17,8 @@ import {
   isReplyName,
   isTaskTextName,
   isVagueKeyName,
-} from './names.ts';
+} from './columnKinds.ts';
+import { ADDED } from './names.ts';
 
 /** With more values than this, a column "task" is taken to name single tasks. */
 const MAX_KINDS = 30;

@@ -20,7 +20,8 @@ import {
   listFailureKinds,
   normalizeAnswer,
 } from './marks.ts';
-import { type AttemptColumns, type AttemptRole, isAverageName, isCrashName, isErrorName } from './names.ts';
+import { isAverageName, isCrashName, isErrorName } from './columnKinds.ts';
+import type { AttemptColumns, AttemptRole } from './names.ts';
 import { dropReruns, dropRetries } from './repeats.ts';
 
 /** A column such as "accuracy" holds averages if more than this share of its values lie between 0 and 1. */

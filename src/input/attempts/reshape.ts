@@ -12,7 +12,8 @@ import { checkRowCount } from '../tables/rowLimit.ts';
 import { type Expansion, hasBinaryMark } from './expansion.ts';
 import { findLists } from './listCells.ts';
 import { profileMarks } from './marks.ts';
-import { ADDED, type AttemptColumns, findCandidates, isResultName, suitsRole } from './names.ts';
+import { isResultName } from './columnKinds.ts';
+import { ADDED, type AttemptColumns, findCandidates, suitsRole } from './names.ts';
 import { findWideColumns } from './wideColumns.ts';
 
 /** Column names, in the form of `columnKey`, for how many attempts a task had and how many were correct. */

@@ -7,7 +7,8 @@ import { parseJsonOrLines } from '../tables/json.ts';
 import { checkRowCount, checkTextRows, isJsonText, TooManyRowsError } from '../tables/rowLimit.ts';
 import { readTextTable } from '../tables/textTable.ts';
 import { tabulateJson } from './jsonRows.ts';
-import { ADDED, findCandidates, maskRunNumbers, suitsRole } from './names.ts';
+import { maskRunNumbers } from './runNumbers.ts';
+import { ADDED, findCandidates, suitsRole } from './names.ts';
 import { rewriteKnownResults } from './producers.ts';
 import { expandAttempts, MAX_ATTEMPTS } from './reshape.ts';
 

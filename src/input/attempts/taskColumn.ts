@@ -8,7 +8,8 @@ import { isNumeric } from '../numbers.ts';
 import { quote } from '../report.ts';
 import { type ColumnFinder, findRepeatColumns, listUndescribed } from './finder.ts';
 import { countRows, divides, isBalanced } from './levels.ts';
-import { ADDED, isCollectionName, isRepeatName, isSettingName, isTaskTextName, wordsOf } from './names.ts';
+import { isCollectionName, isRepeatName, isSettingName, isTaskTextName } from './columnKinds.ts';
+import { ADDED, wordsOf } from './names.ts';
 
 /**
  * Takes the first column that is named like a task, unless it names a whole collection of tasks or each row. Returns

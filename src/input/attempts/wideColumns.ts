@@ -7,15 +7,8 @@ import { listSome, quote } from '../report.ts';
 import { cellsOf, type CellTable } from '../tables/cells.ts';
 import type { Expansion } from './expansion.ts';
 import { profileMarks } from './marks.ts';
-import {
-  type AttemptColumns,
-  findCandidates,
-  isResultName,
-  namesModels,
-  REPEAT_WORDS,
-  suitsRole,
-  wordsOf,
-} from './names.ts';
+import { isResultName, namesModels, REPEAT_WORDS } from './columnKinds.ts';
+import { type AttemptColumns, findCandidates, suitsRole, wordsOf } from './names.ts';
 
 /** "pass@4" or "pass_at_4", whose number is not that of a run. */
 const PASS_AT_K = /[@^]|pass.?(?:at.?)?\d/i;

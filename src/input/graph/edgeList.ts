@@ -1,3 +1,7 @@
+/**
+ * Reads a graph from plain rows of text. `readTabularGraph` decides whether they are an edge list, with or without
+ * a header, an adjacency list or an adjacency matrix. Whatever is skipped or guessed goes into the import report.
+ */
 import {
   countFilled,
   DELIMITER_NAMES,
@@ -82,7 +86,7 @@ function readWithHeader(
     );
   const ignored = names.filter((name, i) => !columns.includes(i) && !isIndexName(name));
   if (ignored.length > 0) report.warnings.push(`Ignored columns: ${listSome(ignored.map(quote))}.`);
-  checkExtraCells(body, names.length, false, report);
+  checkExtraCells(body, names.length, report);
   const isNote = (row: TextRow): boolean => countFilled(row) === 1 && /: |^total\b/i.test(row.cells[0]);
   const end = body.findLastIndex((row) => !isNote(row)) + 1;
   reportSkipped(report, body.slice(end), 'below the table');
@@ -114,6 +118,7 @@ function readChosenColumns(
 ): void {
   if (chosen.length !== 2)
     throw new RangeError(`columns: ${listSome(chosen.map(quote))}; expected the two endpoint columns`);
+  // -1 means that there is no header, so that the edges start at row 0.
   const headerRow = header?.row ?? (chosen.every(isNumeric) ? -1 : 0);
   const names = rows[headerRow]?.cells ?? numberColumns(rows);
   const columns = chosen.map((name) => findColumn(names, name, 'columns'));
@@ -126,8 +131,8 @@ function readChosenColumns(
 function checkExtraCells(
   rows: readonly TextRow[],
   width: number,
-  allowText: boolean,
   report: ImportReport,
+  { allowText = false } = {},
 ): void {
   const long = rows.filter(({ cells }) => cells.length > width && cells.slice(width).some(Boolean));
   if (long.length === 0) return;
@@ -185,7 +190,7 @@ export function readTabularGraph(
     report.format = 'Adjacency list';
     readAdjacencyList(rows, graph);
   } else {
-    checkExtraCells(rows, 2, delimiter !== ' ', report);
+    checkExtraCells(rows, 2, report, { allowText: delimiter !== ' ' });
     readWithoutHeader(rows, graph, report);
   }
 }

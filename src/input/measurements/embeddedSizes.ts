@@ -6,51 +6,65 @@ import { parseQuantity } from '../tables/quantity.ts';
 
 const MAX_NAME_LENGTH = 500;
 const NUMBER = /(?<![\d.])\d{1,15}(?:\.\d{1,15})?(?![\d])/g;
+/** Captures a word, and the separator after it. */
+const WORD_AT_END = /([A-Za-z][A-Za-z_]{0,30}?)([ :=_-]?)$/;
+const WORD_AT_START = /^[ _-]?([A-Za-z]+)/;
 
 /** A number inside a name. For "threads:4", `name` is "threads", and `at` is the position of the "4". */
-interface Slot {
+interface EmbeddedNumber {
   name: string;
   digits: string;
   at: number;
 }
 
-/** The numbers in a name, each called after the word beside it. */
-function findSlots(text: string): Slot[] {
-  const slots: Slot[] = [];
+/** What a number is called after the words beside it. Null if its digits belong to a word, as in "Sha256". */
+function nameNumber(text: string, digits: string, at: number): string | null {
+  const [, wordBefore = '', separator = ''] = WORD_AT_END.exec(text.slice(Math.max(0, at - 32), at)) ?? [];
+  const wordAfter = WORD_AT_START.exec(text.slice(at + digits.length))?.[1] ?? '';
+  const lastPart = wordBefore.split('_').at(-1) ?? '';
+  const sizeWord = [wordBefore, lastPart, wordAfter].find((word) => sizeNameScore(word) > 0);
+  if (sizeWord !== undefined) return sizeWord;
+  // As in "-T4".
+  const followsFlag = /\s-[A-Za-z]$/.test(text.slice(Math.max(0, at - 3), at));
+  if (wordBefore && !separator && !followsFlag) return null;
+  return /[:= ]/.test(separator) ? wordBefore : 'argument';
+}
+
+/** The numbers in a text. If several get the same name, the later ones are "argument 2", "argument 3" and so on. */
+function findNumbers(text: string): EmbeddedNumber[] {
+  const numbers: EmbeddedNumber[] = [];
   for (const { 0: digits, index: at } of text.slice(0, MAX_NAME_LENGTH).matchAll(NUMBER)) {
-    const [, before = '', separator = ''] =
-      /([A-Za-z][A-Za-z_]{0,30}?)([ :=_-]?)$/.exec(text.slice(Math.max(0, at - 32), at)) ?? [];
-    const after = /^[ _-]?([A-Za-z]+)/.exec(text.slice(at + digits.length))?.[1] ?? '';
-    const sizeWord = [before, before.split('_').at(-1) ?? '', after].find((word) => sizeNameScore(word) > 0);
-    // The digits of "Sha256" belong to the name, and those of "-T4" to a flag.
-    const isFlag = /\s-[A-Za-z]$/.test(text.slice(Math.max(0, at - 3), at));
-    if (before && !separator && !sizeWord && !isFlag) continue;
-    const base = sizeWord ?? (/[:= ]/.test(separator) ? before : 'argument');
-    const earlier = slots.filter(({ name }) => name.replace(/ \d+$/, '') === base).length;
-    slots.push({ name: earlier > 0 ? `${base} ${earlier + 1}` : base, digits, at });
+    const base = nameNumber(text, digits, at);
+    if (base === null) continue;
+    const earlier = numbers.filter(({ name }) => name.replace(/ \d+$/, '') === base).length;
+    numbers.push({ name: earlier > 0 ? `${base} ${earlier + 1}` : base, digits, at });
   }
-  return slots;
+  return numbers;
 }
 
 /** Replaces these numbers with "N". */
-const mask = (text: string, slots: readonly Slot[]): string =>
-  slots.reduceRight((rest, { at, digits }) => `${rest.slice(0, at)}N${rest.slice(at + digits.length)}`, text);
+const mask = (text: string, numbers: readonly EmbeddedNumber[]): string =>
+  numbers.reduceRight(
+    (rest, { at, digits }) => `${rest.slice(0, at)}N${rest.slice(at + digits.length)}`,
+    text,
+  );
 
 /** Gives each number that varies between the names in a column a column of its own. */
 function extractSizes(table: CellTable, column: number): CellTable {
-  const slots = table.rows.map(({ cells }) => findSlots(cells[column] ?? ''));
+  const numbers = table.rows.map(({ cells }) => findNumbers(cells[column] ?? ''));
   const values = new Map<string, Set<string>>();
-  for (const { name, digits } of slots.flat()) values.set(name, (values.get(name) ?? new Set()).add(digits));
+  for (const { name, digits } of numbers.flat())
+    values.set(name, (values.get(name) ?? new Set()).add(digits));
   const varying = [...values]
     .filter(([name, seen]) => seen.size > 1 && !table.names.includes(name))
     .map(([name]) => name);
   checkWidth(varying.length);
   const rows = table.rows.map(({ line, cells }, i) => {
-    const own = slots[i].filter(({ name }) => varying.includes(name));
+    const own = numbers[i].filter(({ name }) => varying.includes(name));
     const kept = table.names.map((_, at) => (at === column ? mask(cells[at] ?? '', own) : (cells[at] ?? '')));
     return {
       line,
-      cells: [...varying.map((name) => own.find((slot) => slot.name === name)?.digits ?? ''), ...kept],
+      cells: [...varying.map((name) => own.find((number) => number.name === name)?.digits ?? ''), ...kept],
     };
   });
   return { ...table, names: [...varying, ...table.names], rows };
@@ -58,17 +72,19 @@ function extractSizes(table: CellTable, column: number): CellTable {
 
 /** Removes the size from a column of names that all repeat it, as hyperfine's commands do. */
 function maskSize(table: CellTable, column: number, size: number): CellTable {
-  const slots = table.rows.map(({ cells }) =>
-    findSlots(cells[column] ?? '').filter(({ digits }) => digits === cells[size]),
+  const numbers = table.rows.map(({ cells }) =>
+    findNumbers(cells[column] ?? '').filter(({ digits }) => digits === cells[size]),
   );
-  if (slots.some((own) => own.length === 0)) return table;
+  if (numbers.some((own) => own.length === 0)) return table;
   // "seq 8 | xargs -P 8" has the size twice in one row, but only one of its numbers is the size in all rows.
-  const shared = slots[0].filter(({ name }) => slots.every((own) => own.some((slot) => slot.name === name)));
-  const isSize = (slot: Slot): boolean =>
-    shared.length === 0 || shared.some(({ name }) => name === slot.name);
+  const shared = numbers[0].filter(({ name }) =>
+    numbers.every((own) => own.some((number) => number.name === name)),
+  );
+  const isSize = (number: EmbeddedNumber): boolean =>
+    shared.length === 0 || shared.some(({ name }) => name === number.name);
   const rows = table.rows.map(({ line, cells }, i) => ({
     line,
-    cells: cells.with(column, mask(cells[column], slots[i].filter(isSize))),
+    cells: cells.with(column, mask(cells[column], numbers[i].filter(isSize))),
   }));
   return { ...table, rows };
 }
@@ -90,8 +106,7 @@ export function separateEmbeddedSizes(table: CellTable): CellTable {
     (column) => sizeNameScore(names[column]) > 0 && isMostly(column, (cell) => /^\d+$/.test(cell)),
   );
   if (sizes.length === 0) return extractSizes(table, named[0]);
-  return named.reduce(
-    (outer, column) => sizes.reduce((inner, size) => maskSize(inner, column, size), outer),
-    table,
-  );
+  let masked = table;
+  for (const column of named) for (const size of sizes) masked = maskSize(masked, column, size);
+  return masked;
 }

@@ -1,8 +1,12 @@
-/** Reads a table or a benchmark tool's output, and chooses what to fit. */
+/**
+ * Reads a user's scaling measurements from a table, a benchmark tool's output or a folder of runs. It splits the
+ * text into cells, parses the columns, and chooses the size (x) and the value (y) to fit. `readMeasurements` is the
+ * entry point.
+ */
 import { columnKey, sampleLines } from '../delimited.ts';
 import { isObject } from '../../engine/contract/values.ts';
 import { countOf, quote, withContext } from '../report.ts';
-import { maskRunNumbers } from '../attempts/names.ts';
+import { maskRunNumbers } from '../attempts/runNumbers.ts';
 import { type CellTable, cellsOf, joinTables, withColumn } from '../tables/cells.ts';
 import { type Choice, chooseReading } from './choose.ts';
 import { type Column, readColumns } from './columns.ts';
@@ -35,6 +39,7 @@ export interface Measurements extends Choice {
 const tools: readonly Tool[] = [hyperfine, googleBenchmark, goBenchmark, jmh, slurm, extraP, serving];
 const MAX_SNIFFED_COLUMNS = 8;
 
+/** The table from the first tool that recognizes its own format. */
 function readWithTool(read: (tool: Tool) => CellTable | null | undefined): CellTable | undefined {
   for (const tool of tools) {
     const table = read(tool);
@@ -47,17 +52,18 @@ const isJson = (text: string): boolean => /^\s*(?:\{|\[\s*\{)/.test(text);
 // oxlint-disable-next-line no-control-regex -- a terminal's colour codes start with the escape character
 const withoutColours = (text: string): string => text.replace(/\u001b\[[\d;]{0,20}[mK]/g, '');
 
+function readJsonCells(json: unknown): CellTable {
+  const output = readWithTool((tool) => tool.readJson?.(json));
+  if (output) return output;
+  // Otherwise the rows are the only list of objects: the document itself, or one of its fields.
+  const candidates = isObject(json) ? Object.values(json) : [json];
+  const lists = candidates.map(objectsIn).filter((list) => list.length > 0);
+  if (lists.length === 1) return tableOfObjects(lists[0]);
+  throw new RangeError('other JSON; expected a list of measurements, or the output of a benchmark tool');
+}
+
 function readCells(text: string): CellTable {
-  if (isJson(text)) {
-    const json = parseJsonOrLines(text);
-    const lists = (isObject(json) ? Object.values(json) : [json])
-      .map(objectsIn)
-      .filter((list) => list.length > 0);
-    const table =
-      readWithTool((tool) => tool.readJson?.(json)) ?? (lists.length === 1 && tableOfObjects(lists[0]));
-    if (table) return table;
-    throw new RangeError('other JSON; expected a list of measurements, or the output of a benchmark tool');
-  }
+  if (isJson(text)) return readJsonCells(parseJsonOrLines(text));
   const lines = text.split('\n');
   const output = readWithTool((tool) => tool.readText?.(lines));
   if (output) return output;
@@ -93,16 +99,15 @@ function readRunFiles(files: readonly RunFile[]): CellTable {
 /** A column such as "Unit" gives the unit of the numbers to its left. */
 function applyUnitColumn(table: CellTable): CellTable {
   const at = table.names.findIndex((name) => /^(?:time)?units?$/.test(columnKey(name)));
-  if (
-    at < 1 ||
-    sizeNameScore(table.names[at - 1]) > 0 ||
-    table.rows.some(({ cells }) => /^\d/.test(cells[at] ?? ''))
-  )
-    return table;
-  const rows = table.rows.map(({ line, cells }) => ({
-    line,
-    cells: cells.toSpliced(at - 1, 2, cells[at - 1] && `${cells[at - 1]} ${cells[at] ?? ''}`.trim()),
-  }));
+  if (at < 1) return table;
+  const followsSize = sizeNameScore(table.names[at - 1]) > 0;
+  const holdsNumbers = table.rows.some(({ cells }) => /^\d/.test(cells[at] ?? ''));
+  if (followsSize || holdsNumbers) return table;
+  const rows = table.rows.map(({ line, cells }) => {
+    const value = cells[at - 1];
+    const withUnit = value && `${value} ${cells[at] ?? ''}`.trim();
+    return { line, cells: cells.toSpliced(at - 1, 2, withUnit) };
+  });
   return { ...table, names: table.names.toSpliced(at, 1), rows };
 }
 
@@ -143,7 +148,7 @@ function findSweptSize(cells: CellTable, valueName: string | undefined): string 
   return cells.sizes?.find((name) => name !== valueName && varies(name));
 }
 
-/** A column such as "1,250" has a twin that reads its commas as decimal marks. */
+/** In a column with cells such as "1,250", the comma may be a decimal mark. Its `twin` is the column read that way. */
 const findDecimalAmbiguity = (option: 'x' | 'y', { twin }: Column): Ambiguity[] =>
   twin ? [{ option, reason: twin.reason, alternatives: [twin.name] }] : [];
 
@@ -183,6 +188,16 @@ export function readMeasurements(
   };
 }
 
+function namesSizeAndQuantity(names: readonly string[]): boolean {
+  // These letters can name a size, but more often something else.
+  const size = names.find((name) => sizeNameScore(name) > 0 && !/^[xcj]$/i.test(name));
+  if (size === undefined || names.length > MAX_SNIFFED_COLUMNS) return false;
+  const suggestsGraphOrDataset = names.some((name) =>
+    /^(?:source|target|from|to|label|class)$/.test(columnKey(name)),
+  );
+  return !suggestsGraphOrDataset && names.some((name) => name !== size && kindFromName(name) !== undefined);
+}
+
 /** Whether a tool wrote the text, or its header names a size and a quantity and suggests no graph or data set. */
 export function looksLikeMeasurements(text: string): boolean {
   try {
@@ -194,14 +209,7 @@ export function looksLikeMeasurements(text: string): boolean {
     if (readWithTool((tool) => tool.readText?.(lines))) return true;
     const table = readTextTable(sampleLines(text).join('\n'));
     if (readWithTool((tool) => tool.readTable?.(table))) return true;
-    const { names } = table;
-    const size = names.find((name) => sizeNameScore(name) > 0 && !/^[xcj]$/i.test(name));
-    return (
-      size !== undefined &&
-      names.length <= MAX_SNIFFED_COLUMNS &&
-      !names.some((name) => /^(?:source|target|from|to|label|class)$/.test(columnKey(name))) &&
-      names.some((name) => name !== size && kindFromName(name) !== undefined)
-    );
+    return namesSizeAndQuantity(table.names);
   } catch {
     // Whichever reader the file is meant for will report what is wrong with it.
     return false;

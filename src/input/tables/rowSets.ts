@@ -17,6 +17,7 @@ export interface RowSet {
   parent?: RowSet;
 }
 
+/** Where a set of rows is within an object. `isKeyed` is true for an object keyed by an id, and false for a list. */
 interface Place {
   path: string[];
   isKeyed: boolean;
@@ -32,6 +33,7 @@ const MAX_FIELDS = 60;
 /** An object that is keyed by an id may also hold plain values, such as a total, if it has this many rows for each. */
 const MIN_ROWS_PER_SCALAR = 5;
 
+/** The objects that a value holds: itself, or the items of a list or of a list of lists. */
 const itemsOf = (value: unknown): JsonObject[] => {
   if (isObject(value)) return [value];
   return Array.isArray(value) ? objectsIn(value.flat()) : [];
@@ -61,6 +63,7 @@ function isKeyed(object: JsonObject): boolean {
   return alike.length > 0.75 * shapes.length;
 }
 
+/** The places within one object that may hold rows, including the object itself. */
 function findPlaces(object: JsonObject, path: string[] = []): Place[] {
   const entries = Object.entries(object);
   const own = isKeyed(object) ? [{ path, isKeyed: true }] : [];
@@ -74,6 +77,7 @@ function findPlaces(object: JsonObject, path: string[] = []): Place[] {
   );
 }
 
+/** The rows at a place within one row. A plain value under an id, such as `true`, becomes `{ result: true }`. */
 function rowsAt(parent: JsonRow, { path, isKeyed: hasEntries }: Place): JsonRow[] {
   const value = path.reduce<unknown>(
     (outer, key) => (isObject(outer) ? outer[key] : undefined),
@@ -108,10 +112,12 @@ export function findRowSets(json: unknown, descends: (set: RowSet) => boolean = 
   const top = (isObject(json) && readFrame(json)) || itemsOf(json);
   const sets: RowSet[] = [{ rows: top.map((object) => ({ object })), path: [] }];
   const depthOf = ({ parent }: RowSet): number => (parent ? 1 + depthOf(parent) : 0);
+  // This is a breadth-first search: the loop also visits the sets that it appends.
   for (const parent of sets) {
     if (depthOf(parent) >= MAX_NESTING) break;
     const places = parent.rows.slice(0, SAMPLE_ROWS).flatMap(({ object }) => findPlaces(object));
-    for (const place of new Map(places.map((one) => [JSON.stringify(one), one])).values()) {
+    const distinctPlaces = new Map(places.map((place) => [JSON.stringify(place), place]));
+    for (const place of distinctPlaces.values()) {
       if (sets.length >= MAX_SETS) return sets;
       const set = { rows: parent.rows.flatMap((row) => rowsAt(row, place)), path: place.path, parent };
       if (descends(set)) sets.push(set);

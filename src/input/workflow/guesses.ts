@@ -19,25 +19,25 @@ export interface Reading extends Routing {
   kind: NodeKind;
 }
 
+/** One line with the text and the distinct items, or no line if there is no item. */
 const listLine = (text: string, items: readonly string[]): string[] =>
   items.length > 0 ? [`${text}: ${[...new Set(items)].join(', ')}.`] : [];
 
+/** Whether a field of the node was guessed. */
 const isMarked = ({ assumed = [] }: WorkflowNode, key: AssumableField): boolean => assumed.includes(key);
 
 function describeArrows(nodes: Workflow['nodes'], flow: Flow, reachable: readonly Reading[]): string[] {
+  // Each optional arrow is listed once, under the first text that fits.
   let arrows = reachable.flatMap(({ name }) =>
     (nodes[name].optional ?? []).map((target) => ({ source: name, target })),
   );
-  /** Each arrow is listed under the first text that fits. */
   function take(text: string, links: typeof arrows): string[] {
     const taken = arrows.filter(({ source, target }) =>
       links.some((link) => link.source === source && link.target === target),
     );
     arrows = arrows.filter((arrow) => !taken.includes(arrow));
-    return listLine(
-      text,
-      taken.map(({ source, target }) => `${source} → ${target}`),
-    );
+    const labels = taken.map(({ source, target }) => `${source} → ${target}`);
+    return listLine(text, labels);
   }
   const followed = arrows.filter(({ source, target }) => listTargets(nodes[source]).includes(target));
   return [
@@ -67,35 +67,41 @@ function listUncopied(nodes: Workflow['nodes'], flow: Flow, reachable: readonly 
   });
 }
 
+/** Each loop whose limit was guessed, as in "review → write (3)". */
+function describeAssumedLoops(name: string, node: WorkflowNode): string[] {
+  if (!isMarked(node, 'loop')) return [];
+  const limited = (node.next ?? []).filter(({ atMost }) => atMost !== undefined);
+  return limited.map(({ to, atMost }) => `${name} → ${to.join(' and ')} (${atMost})`);
+}
+
 export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: readonly Reading[]): string[] {
   const reached = findReached(nodes);
   const reachable = readings.filter(({ name }) => reached.has(name));
-  const named = (text: string, holds: (reading: Reading, node: WorkflowNode) => unknown): string[] =>
+  const listNodes = (text: string, holds: (reading: Reading, node: WorkflowNode) => unknown): string[] =>
     listLine(
       text,
       reachable.filter((reading) => holds(reading, nodes[reading.name])).map(({ name }) => name),
     );
-  const loops = reachable.flatMap(({ name }) =>
-    (isMarked(nodes[name], 'loop') ? (nodes[name].next ?? []) : [])
-      .filter(({ atMost }) => atMost !== undefined)
-      .map(({ to, atMost }) => `${name} → ${to.join(' and ')} (${atMost})`),
-  );
+  const loops = reachable.flatMap(({ name }) => describeAssumedLoops(name, nodes[name]));
   return [
     'The chart leaves the following open. Select a node to change what is marked “Assumed”.',
     ...listLine(
       'Left out, because no path from the start leads there',
       Object.keys(nodes).filter((name) => !reached.has(name)),
     ),
-    ...named('Assumed to be the first node', (_, node) => isMarked(node, 'entry')),
-    ...named('Assumed to take one arrow, not all', ({ guess }) => guess === 'one'),
-    ...named('Assumed to take all arrows in parallel', ({ guess }) => guess === 'all'),
-    ...named(
+    ...listNodes('Assumed to be the first node', (_, node) => isMarked(node, 'entry')),
+    ...listNodes('Assumed to take one arrow, not all', ({ guess }) => guess === 'one'),
+    ...listNodes('Assumed to take all arrows in parallel', ({ guess }) => guess === 'all'),
+    ...listNodes(
       'Assumed to call once per run, and to go on when the nodes that it calls return',
       ({ guess }) => guess === 'calls',
     ),
-    ...named('Assumed to meet the condition on its only arrow always', ({ guess }) => guess === 'always'),
-    ...named('Assumed to take its conditional arrow only sometimes', ({ guess }) => guess === 'sometimes'),
-    ...named(
+    ...listNodes('Assumed to meet the condition on its only arrow always', ({ guess }) => guess === 'always'),
+    ...listNodes(
+      'Assumed to take its conditional arrow only sometimes',
+      ({ guess }) => guess === 'sometimes',
+    ),
+    ...listNodes(
       'Assumed to choose with equal probability',
       ({ next }) => next.length > 1 && next.some(({ p }) => p === undefined),
     ),
@@ -104,16 +110,16 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
       reachable.flatMap(({ thresholds }) => thresholds.map(quote)),
     ),
     ...listLine('Loops, with the most repeats that are assumed', loops),
-    ...named('No link leaves its loop, so the run is assumed to end after the last repeat', (_, node) =>
+    ...listNodes('No link leaves its loop, so the run is assumed to end after the last repeat', (_, node) =>
       runsOut(node),
     ),
     ...describeArrows(nodes, flow, reachable),
-    ...named('Assumed to wait for the paths that meet there', (_, { join }) => join),
-    ...named('Assumed to be model calls', ({ kind }) => kind === 'call'),
-    ...named('Assumed to be tools or people, without tokens', ({ kind }) => kind === 'tool'),
-    ...named('Assumed to be data, tests or terminals, without work', ({ kind }) => kind === 'terminal'),
-    ...named('Assumed to be stores or notes, without work', ({ kind }) => kind === 'store'),
-    ...named('Assumed to run as many copies as the width', (_, { copies }) => copies),
+    ...listNodes('Assumed to wait for the paths that meet there', (_, { join }) => join),
+    ...listNodes('Assumed to be model calls', ({ kind }) => kind === 'call'),
+    ...listNodes('Assumed to be tools or people, without tokens', ({ kind }) => kind === 'tool'),
+    ...listNodes('Assumed to be data, tests or terminals, without work', ({ kind }) => kind === 'terminal'),
+    ...listNodes('Assumed to be stores or notes, without work', ({ kind }) => kind === 'store'),
+    ...listNodes('Assumed to run as many copies as the width', (_, { copies }) => copies),
     ...listLine(
       'Assumed to make no copies, although the label may ask for one per item',
       listUncopied(nodes, flow, reachable),

@@ -1,4 +1,8 @@
-/** Decides which agent each span belongs to. */
+/**
+ * Decides which agent each span belongs to, its owner. A span inherits the agent that the nearest span above it
+ * names, with exceptions for the placeholder names of frameworks. Parents come before their children in `spans`,
+ * and a root has the parent -1. `findAgents` is the entry point.
+ */
 import { CALLING_TOOL, SPAN_NAME_SOURCE, type Span, type SpanRecord } from '../model.ts';
 import { getOrCreate } from '../values.ts';
 import type { Warnings } from '../warnings.ts';
@@ -16,6 +20,7 @@ export interface Agents {
   owners: Owners;
   /** Display names, where they differ from the ids. */
   names: Map<string, string>;
+  /** What identified the agents, such as an attribute's name, for display. */
   sources: Set<string>;
 }
 
@@ -27,7 +32,7 @@ export function findEnclosingTools(spans: readonly Span[]): Int32Array {
   return tools;
 }
 
-/** A name that every model call has, although the trace has several agent spans and none has that name. */
+/** A placeholder name: one that every model call has, although none of the trace's several agent spans has it. */
 function findDefaultName(records: readonly SpanRecord[]): string | undefined {
   const name = records.find(({ kind }) => kind === 'llm')?.agent;
   if (!name || records.some(({ kind, agent }) => kind === 'llm' && agent !== name)) return undefined;
@@ -49,6 +54,7 @@ function findNamesakes(records: readonly SpanRecord[]): Set<string> {
  */
 function findNestedGraphs({ spans, records }: SpanTree): Map<number, string> {
   const names = new Map<number, string>();
+  // For each span, its ancestor (or itself) that is a direct child of the nearest tool span, or -1.
   const graphs = new Int32Array(spans.length).fill(-1);
   for (const [index, { kind, parent }] of spans.entries()) {
     if (parent >= 0) graphs[index] = spans[parent].kind === 'tool' ? index : graphs[parent];

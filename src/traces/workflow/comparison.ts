@@ -23,7 +23,7 @@ const MAX_WIDTHS = 4;
 /** A simulated mean is off if it misses the recorded one by this share, and by this many standard errors. */
 const MAX_MISS = 0.15;
 const MAX_STANDARD_ERRORS = 3;
-/** A 95th percentile needs a reason from this multiple of the slowest recorded run. */
+/** A 95th percentile above this multiple of the slowest recorded run gets an explanation. */
 const FAR_ABOVE = 1.25;
 
 export interface RunTotals {
@@ -52,11 +52,14 @@ function simulateRuns(plan: Plan, settings: Settings): Run[] {
   return range(count).map((serial) => simulateRun(plan, settings, SEED, serial));
 }
 
-/** What a node took in a run, on average. */
+/** A node's seconds and visits per run, and the seconds that it `lost` to failed attempts and their backoff. */
 function measureNode(runs: readonly Run[], node: number): { seconds: number; visits: number; lost: number } {
-  const average = (measure: (run: Run, visit: number) => number): number =>
-    mean(runs, (run) => sum(run.visits, (visit, index) => (visit.node === node ? measure(run, index) : 0))) ??
-    0;
+  /** The mean over the runs of a measure's total over the node's visits. */
+  function average(measure: (run: Run, visit: number) => number): number {
+    const totalOf = (run: Run): number =>
+      sum(run.visits, (visit, index) => (visit.node === node ? measure(run, index) : 0));
+    return mean(runs, totalOf) ?? 0;
+  }
   return {
     seconds: average(({ readyAt, endedAt, seconds }, visit) =>
       Math.max(0, Math.min(endedAt[visit], seconds) - readyAt[visit]),
@@ -92,22 +95,29 @@ function explainTail({ nodes }: Plan, runs: readonly Run[], typical: readonly Ru
   return `${name} takes ${formatDuration(slow.seconds)} instead of ${formatDuration(usual.seconds)}`;
 }
 
+/** The end of a sentence, if the simulated mean is too far from the recorded one. */
 function describeMiss(
   key: 'seconds' | 'tokens',
   simulated: readonly Run[],
   recorded: readonly RunTotals[],
 ): string | undefined {
-  const [got, wanted] = [mean(simulated, (run) => run[key]) ?? 0, mean(recorded, (run) => run[key]) ?? 0];
+  const [simulatedMean, recordedMean] = [
+    mean(simulated, (run) => run[key]) ?? 0,
+    mean(recorded, (run) => run[key]) ?? 0,
+  ];
   // A few runs can agree by chance, so the larger spread counts.
   const spread = Math.max(
     deviation(recorded, (run) => run[key]) ?? 0,
     deviation(simulated, (run) => run[key]) ?? 0,
   );
-  const allowed = Math.max(MAX_MISS * wanted, (MAX_STANDARD_ERRORS * spread) / Math.sqrt(recorded.length));
-  if (Math.abs(got - wanted) <= allowed) return undefined;
+  const allowed = Math.max(
+    MAX_MISS * recordedMean,
+    (MAX_STANDARD_ERRORS * spread) / Math.sqrt(recorded.length),
+  );
+  if (Math.abs(simulatedMean - recordedMean) <= allowed) return undefined;
   return key === 'seconds'
-    ? `take ${formatDuration(got)} on average, and the recorded ones ${formatDuration(wanted)}`
-    : `use ${formatInteger(got)} tokens on average, and the recorded ones ${formatInteger(wanted)}`;
+    ? `take ${formatDuration(simulatedMean)} on average, and the recorded ones ${formatDuration(recordedMean)}`
+    : `use ${formatInteger(simulatedMean)} tokens on average, and the recorded ones ${formatInteger(recordedMean)}`;
 }
 
 /** At most one warning of a mean that is off, and one of a percentile far above every recorded run. */

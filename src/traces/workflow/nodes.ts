@@ -190,7 +190,7 @@ function learnSeconds(observations: readonly Observation[], context: NodeContext
     const widthTerms = isTool || isSeries ? listWidthTerms(observation, context) : [];
     return { value: end - start + delay - slowdown, terms: new Map([...tokenTerms, ...widthTerms]) };
   });
-  const fit = server && !isTool ? shiftTo(server.alone, samples) : fitLaw(samples, true);
+  const fit = server && !isTool ? shiftTo(server.alone, samples) : fitLaw(samples, { isRobust: true });
   const law = withNoise(fit, samples, context);
   // Time that follows the tokens already shrinks with them.
   return law.per ? law : applyWorkRule(law, observations, context);

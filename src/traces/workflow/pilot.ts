@@ -1,4 +1,7 @@
-/** Reads the runs from which a workflow is learned, from the parents, names and times of spans. */
+/**
+ * Reads the pilot: the recorded runs from which a workflow is learned. A run's width is the number of copies in its
+ * fan-out, and a wide node is one whose copies follow the width. `readPilot` is the entry point.
+ */
 import { group, max, rollup } from 'd3';
 import { MAX_CALLS, MAX_NODES, type Workflow } from '../../engine/contract/workflow.ts';
 import { countOf, listSome } from '../../input/report.ts';
@@ -93,8 +96,8 @@ function readServer(traces: readonly Trace[], visits: readonly Visit[]): Pick<Pi
   };
 }
 
-/** The wide nodes whose copies did not all start at once, with the most that did. */
-function findHeldNodes(visits: readonly Visit[], wideNodes: ReadonlySet<string>): Map<string, number> {
+/** The wide nodes whose copies did not all start at once, each with the most copies that ran together. */
+function findLimitedNodes(visits: readonly Visit[], wideNodes: ReadonlySet<string>): Map<string, number> {
   const limits = [...group(visits, ({ node }) => node)].flatMap(([node, own]): [string, number][] => {
     const counts = own.map(({ copies }) => ({
       copies: copies.length,
@@ -107,22 +110,23 @@ function findHeldNodes(visits: readonly Visit[], wideNodes: ReadonlySet<string>)
 }
 
 /**
- * Keeps copies that waited for one another waiting. A limit does that, if no more model calls ever ran at once.
- * Otherwise copies in turn become one call that grows with the width.
+ * Where recorded copies waited for one another, makes the simulated ones wait too. If the same number limited all
+ * model calls, it becomes the concurrency. Otherwise copies that ran in turn become one call that grows with the
+ * width.
  */
-function keepWaiting(pilot: Pilot): Pilot {
+function preserveQueueing(pilot: Pilot): Pilot {
   const { runs, wideNodes, variesWidth, warnings } = pilot;
   const visits = runs.flatMap(visitsOf);
-  const held = findHeldNodes(visits, wideNodes);
-  if (held.size === 0) return pilot;
+  const limited = findLimitedNodes(visits, wideNodes);
+  if (limited.size === 0) return pilot;
   const peak = max(runs, (run) => countConcurrent(callsOf(visitsOf(run))));
   const callsModel = (name: string): boolean =>
     callsOf(visits.filter(({ node }) => node === name)).length > 0;
-  if ([...held].every(([name, limit]) => limit === peak && callsModel(name))) {
-    const warning = `Copies of ${listSome([...held.keys()])} ran ${peak === 1 ? 'one' : `at most ${peak}`} at a time, so the concurrency is ${peak} unless you set another. With 0 they start together, and are assumed to be as fast as now.`;
+  if ([...limited].every(([name, limit]) => limit === peak && callsModel(name))) {
+    const warning = `Copies of ${listSome([...limited.keys()])} ran ${peak === 1 ? 'one' : `at most ${peak}`} at a time, so the concurrency is ${peak} unless you set another. With 0 they start together, and are assumed to be as fast as now.`;
     return { ...pilot, concurrency: peak, warnings: [...warnings, warning] };
   }
-  const series = [...held.keys()].filter((name) => variesWidth && held.get(name) === 1);
+  const series = [...limited.keys()].filter((name) => variesWidth && limited.get(name) === 1);
   for (const visit of visits)
     if (series.includes(visit.node)) {
       visit.copies = [[combineAttempts(attemptsOf([visit]))]];
@@ -154,7 +158,7 @@ export function readPilot(traces: readonly Trace[]): Pilot {
     warnings.push(`Traces without a finished run of the workflow, which are left out: ${omitted}.`);
   warnings.push(...checkRecurrence(runs));
   const wideNodes = findWideNodes(runs);
-  return keepWaiting({
+  return preserveQueueing({
     runs,
     schedule: runs.every(runsInSteps) ? 'steps' : 'eager',
     widths: wideNodes.size > 0 ? [...counts.keys()].toSorted((a, b) => a - b) : [],

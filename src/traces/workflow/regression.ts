@@ -1,4 +1,8 @@
-/** Fits a linear law with positive terms, chosen by the Bayesian information criterion. */
+/**
+ * Linear regression for learning a workflow: a call's seconds or tokens as a constant plus terms such as its input
+ * tokens. No coefficient may be negative, and the terms are chosen stepwise by the Bayesian information criterion
+ * (BIC). `fitLaw` is the entry point.
+ */
 import { least, mean, median, sum } from 'd3';
 import { CholeskyDecomposition, Matrix } from 'ml-matrix';
 import { round } from '../values.ts';
@@ -20,6 +24,7 @@ export interface Sample {
   terms: ReadonlyMap<string, number>;
 }
 
+/** value = base + Σ per[term] × term */
 export interface LinearFit {
   base: number;
   per: Record<string, number>;
@@ -27,14 +32,21 @@ export interface LinearFit {
   isRelative: boolean;
 }
 
-/** Weighted sums of products. Column 0 is the constant. */
+/** The column of the design matrix X that is all ones. Column i + 1 holds term i. */
+const CONSTANT = 0;
+
+/** The weighted sums from which least squares can be solved on any columns of X, with values y and weights W. */
 interface Moments {
+  /** XᵀWX */
   gram: number[][];
+  /** XᵀWy */
   cross: number[];
+  /** yᵀWy */
   squares: number;
   count: number;
 }
 
+/** A fit on some columns of X, with one coefficient for each of them. */
 interface Candidate {
   columns: number[];
   coefficients: number[];
@@ -47,6 +59,7 @@ export const thin = <T>(items: readonly T[], limit: number): T[] =>
     ? [...items]
     : Array.from({ length: limit }, (_, i) => items[Math.floor(((i + 0.5) * items.length) / limit)]);
 
+/** The value that a fit predicts for these terms. */
 export const evaluate = ({ base, per }: Omit<LinearFit, 'isRelative'>, terms: Sample['terms']): number =>
   base + sum(Object.entries(per), ([term, coefficient]) => coefficient * (terms.get(term) ?? 0));
 
@@ -66,27 +79,33 @@ function computeMoments(rows: readonly number[][], values: readonly number[], we
 function fitColumns({ gram, cross, squares, count }: Moments, columns: number[]): Candidate | undefined {
   const cholesky = new CholeskyDecomposition(columns.map((i) => columns.map((j) => gram[i][j])));
   const pivots = cholesky.lowerTriangularMatrix.diag();
-  if (!columns.every((i, at) => pivots[at] ** 2 > COLLINEAR * gram[i][i])) return undefined;
+  const areIndependent = columns.every((column, at) => pivots[at] ** 2 > COLLINEAR * gram[column][column]);
+  if (!areIndependent) return undefined;
   const coefficients = cholesky.solve(Matrix.columnVector(columns.map((i) => cross[i]))).to1DArray();
   if (coefficients.some((coefficient) => coefficient < 0)) return undefined;
   const residual = squares - sum(columns, (i, at) => coefficients[at] * cross[i]);
-  const termCount = columns.filter((i) => i > 0).length;
+  const termCount = columns.filter((column) => column !== CONSTANT).length;
   const bic = count * Math.log(Math.max(residual, EXACT ** 2 * squares)) + termCount * Math.log(count);
   return { columns, coefficients, bic };
 }
 
-/** Adds, drops or swaps one term at a time while that lowers the BIC. The constant stays unless it would be negative. */
+/** The sets of columns that differ from `chosen` by dropping, adding or swapping one. */
+function listNeighbours(chosen: number[], all: readonly number[]): number[][] {
+  const unused = all.filter((column) => !chosen.includes(column));
+  const withOneDropped = chosen.map((_, at) => chosen.toSpliced(at, 1));
+  const withOneAdded = (kept: number[]): number[][] => unused.map((column) => [...kept, column]);
+  return [...withOneDropped, ...withOneAdded(chosen), ...withOneDropped.flatMap(withOneAdded)];
+}
+
+/** Changes one term at a time while that lowers the BIC. The constant stays unless it would be negative. */
 function selectColumns(moments: Moments): Candidate {
-  const all = Array.from({ length: moments.cross.length - 1 }, (_, i) => i + 1);
-  let best: Candidate = fitColumns(moments, [0]) ?? { columns: [0], coefficients: [0], bic: -Infinity };
+  const termColumns = [...moments.cross.keys()].filter((column) => column !== CONSTANT);
+  let best = fitColumns(moments, [CONSTANT]) ?? { columns: [CONSTANT], coefficients: [0], bic: -Infinity };
   for (;;) {
-    const chosen = best.columns.filter((i) => i > 0);
-    const unused = all.filter((i) => !chosen.includes(i));
-    const dropped = chosen.map((_, at) => chosen.toSpliced(at, 1));
-    const extended = [chosen, ...dropped].flatMap((kept) => unused.map((i) => [...kept, i]));
-    const candidates = [...dropped, ...extended]
-      .filter(({ length }) => MIN_SAMPLES_PER_TERM * length <= moments.count)
-      .flatMap((terms) => fitColumns(moments, [0, ...terms]) ?? fitColumns(moments, terms) ?? []);
+    const chosen = best.columns.filter((column) => column !== CONSTANT);
+    const candidates = listNeighbours(chosen, termColumns)
+      .filter((terms) => MIN_SAMPLES_PER_TERM * terms.length <= moments.count)
+      .flatMap((terms) => fitColumns(moments, [CONSTANT, ...terms]) ?? fitColumns(moments, terms) ?? []);
     const next = least(candidates, ({ bic }) => bic);
     if (!next || next.bic >= best.bic - 1e-6) return best;
     best = next;
@@ -98,29 +117,49 @@ const misfit = (residuals: readonly number[], scales: readonly number[]): number
   Math.log(mean(residuals, (residual, i) => Math.abs(residual) / scales[i]) ?? 0) +
   (mean(scales, (scale) => Math.log(scale)) ?? 0);
 
-/** Iteratively reweighted least squares. `isRobust` gives outliers, such as a stalled request, Huber's weights. */
-export function fitLaw(samples: readonly Sample[], isRobust = false): LinearFit {
+/** Weights each sample by the inverse square of its scale, and if `isRobust` an outlier also by Huber's weight. */
+function computeWeights(
+  residuals: readonly number[],
+  scales: readonly number[],
+  isRobust: boolean,
+): number[] {
+  const sizes = residuals.map((residual, n) => Math.abs(residual) / scales[n]);
+  const typicalSize = median(sizes) ?? 0;
+  const outlierLimit = isRobust && typicalSize > 0 ? HUBER_LIMIT * typicalSize : Infinity;
+  return sizes.map((size, n) => Math.min(1, outlierLimit / size) / scales[n] ** 2);
+}
+
+/** Rounds the coefficients, and gives them the names of their terms. */
+function nameCoefficients(
+  { columns, coefficients }: Candidate,
+  names: readonly string[],
+): Omit<LinearFit, 'isRelative'> {
+  let base = 0;
+  const per = new Map<string, number>();
+  for (const [at, column] of columns.entries()) {
+    const coefficient = round(coefficients[at], 4);
+    if (column === CONSTANT) base = coefficient;
+    else per.set(names[column - 1], coefficient);
+  }
+  return { base, per: Object.fromEntries(per) };
+}
+
+/** Iteratively reweighted least squares. `isRobust` limits the influence of outliers, such as a stalled request. */
+export function fitLaw(samples: readonly Sample[], { isRobust = false } = {}): LinearFit {
   const names = [...new Set(samples.flatMap(({ terms }) => [...terms.keys()]))];
   const rows = samples.map(({ terms }) => [1, ...names.map((name) => terms.get(name) ?? 0)]);
   const values = samples.map(({ value }) => value);
-  const smallest = MIN_RELATIVE_SCALE * (mean(values) ?? 0);
-  if (!(smallest > 0)) return { base: 0, per: {}, isRelative: false };
+  const smallestScale = MIN_RELATIVE_SCALE * (mean(values) ?? 0);
+  if (!(smallestScale > 0)) return { base: 0, per: {}, isRelative: false };
   const ones = values.map(() => 1);
   let weights = ones;
   for (let pass = 0; ; pass++) {
-    const { columns, coefficients } = selectColumns(computeMoments(rows, values, weights));
-    const predicted = rows.map((row) => sum(columns, (i, at) => coefficients[at] * row[i]));
+    const fit = selectColumns(computeMoments(rows, values, weights));
+    const predicted = rows.map((row) => sum(fit.columns, (column, at) => fit.coefficients[at] * row[column]));
     const residuals = values.map((value, n) => value - predicted[n]);
-    const isDivisible = predicted.every((value) => value > smallest);
-    const isRelative = isDivisible && misfit(residuals, predicted) < misfit(residuals, ones) - 1e-9;
-    if (pass === REWEIGHTINGS) {
-      const terms = columns.flatMap((i, at) => (i > 0 ? [[names[i - 1], round(coefficients[at], 4)]] : []));
-      const base = columns[0] === 0 ? round(coefficients[0], 4) : 0;
-      return { base, per: Object.fromEntries(terms), isRelative };
-    }
-    const scales = isRelative ? predicted : ones;
-    const sizes = residuals.map((residual, n) => Math.abs(residual) / scales[n]);
-    const limit = (isRobust && HUBER_LIMIT * (median(sizes) ?? 0)) || Infinity;
-    weights = sizes.map((size, n) => Math.min(1, limit / size) / scales[n] ** 2);
+    const canBeRelative = predicted.every((value) => value > smallestScale);
+    const isRelative = canBeRelative && misfit(residuals, predicted) < misfit(residuals, ones) - 1e-9;
+    if (pass === REWEIGHTINGS) return { ...nameCoefficients(fit, names), isRelative };
+    weights = computeWeights(residuals, isRelative ? predicted : ones, isRobust);
   }
 }

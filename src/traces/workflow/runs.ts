@@ -21,6 +21,7 @@ export interface Attempt extends Interval {
   hasTools: boolean;
 }
 
+/** One execution of a workflow's node. It has several copies if the node fans out over items. */
 export interface Visit extends Interval {
   node: string;
   /** The attempts of each copy, in order. */
@@ -46,6 +47,8 @@ export const visitsOf = ({ steps }: RecordedRun): Visit[] => steps.flat();
 
 export const attemptsOf = (visits: readonly Visit[]): Attempt[] =>
   visits.flatMap(({ copies }) => copies.flat());
+
+export const lastAttempt = (copy: readonly Attempt[]): Attempt => copy[copy.length - 1];
 
 export const callsOf = (visits: readonly Visit[]): Span[] =>
   attemptsOf(visits).flatMap(({ modelCalls }) => modelCalls);

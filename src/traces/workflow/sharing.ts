@@ -1,6 +1,8 @@
 /**
- * Detects model calls that slow each other, and learns the law of their server:
- * seconds = c + p·input + a·output + P·(the others' input) + b·crowd.
+ * Detects model calls that slow each other, and learns how their server does so. A call's companions are the calls
+ * that overlap it in time. Its seconds are fitted as a linear function of its own input and output tokens, of its
+ * companions' input tokens (`others`), and of how many companions were writing at each of its output tokens
+ * (`crowd`).
  */
 import { bisectLeft, group, max, median, sum } from 'd3';
 import type { ServerLaw } from '../../engine/modules/environments/workloads/workflow/server.ts';
@@ -13,6 +15,7 @@ import { evaluate, fitLaw, type LinearFit, type Sample, thin } from './regressio
 const MIN_OVERLAP = 0.003;
 /** Calls slow each other if the shared terms lengthen those that had companions by this share. */
 const MIN_SLOWDOWN = 0.1;
+/** How often the speed factors of the files and the fit are updated in turn. */
 const SPEED_FITS = 8;
 /** Fewer calls with companions than this show nothing. */
 const MIN_ACCOMPANIED = 8;
@@ -40,8 +43,9 @@ export interface Load {
   output: number;
   /** The input tokens of its companions: the calls that overlap it. */
   others: number;
-  /** The sum over its output tokens of n − 1, and of √n − 1, if it started together with its companions. */
+  /** The sum of n − 1 over its output tokens, where n calls are writing. All are taken to start together. */
   crowd: number;
+  /** The same sum of √n − 1. */
   rootCrowd: number;
 }
 
@@ -52,7 +56,7 @@ export interface SharedServer {
   /** The most calls that were in progress at once. */
   peak: number;
   loads: Map<Span, Load>;
-  /** 1, or 0.5 for the lower figure. */
+  /** How the slowdown grows with n: 1 for `crowd`, or 0.5 for `rootCrowd`, which gives a lower prediction. */
   exponent: number;
 }
 
@@ -99,12 +103,14 @@ const toSample = ({ seconds, input, output, others, crowd, rootCrowd }: Load, ex
 
 const hasCompanions = ({ terms }: Sample): boolean => Boolean(terms.get('others') || terms.get('crowd'));
 
+/** The seconds of a sample that the fit attributes to its companions. */
 const sharedPart = ({ per }: LinearFit, { terms }: Sample): number =>
   evaluate({ base: 0, per: { others: per.others ?? 0, crowd: per.crowd ?? 0 } }, terms);
 
 /**
- * Each file gets a speed factor, so that a slow spell during one width is not taken for sharing. The factors serve
- * detection only, because they make the law itself unstable.
+ * The share by which calls with companions took longer than they would have alone. Each file gets a speed factor,
+ * so that a slow period of the server is not taken for sharing. The factors serve detection only, because they make
+ * the coefficients unstable.
  */
 function measureSlowdown(calls: readonly Call[], loadOf: (call: Call) => Load, nodes: CallNodes): number {
   const names = [...new Set(calls.map(({ span }) => nodes.get(span)))];
@@ -118,22 +124,22 @@ function measureSlowdown(calls: readonly Call[], loadOf: (call: Call) => Load, n
   const accompanied = samples.filter(hasCompanions);
   if (accompanied.length < MIN_ACCOMPANIED) return 0;
   const files = [...group(samples, ({ file }) => file).values()];
-  let fit = fitLaw(samples, true);
-  for (let pass = 0; pass < SPEED_FITS && files.length > 1; pass++) {
-    const previous = fit;
-    const adjusted = files.flatMap((own) => {
-      const lone = own.filter((sample) => !hasCompanions(sample));
-      const speed =
-        median(
-          lone.length >= MIN_LONE ? lone : own,
-          ({ value, terms }) => value / evaluate(previous, terms),
-        ) || 1;
-      return own.map(({ value, terms }) => ({ value: value / speed, terms }));
-    });
-    fit = fitLaw(adjusted, true);
-  }
+  let fit = fitLaw(samples, { isRobust: true });
+  if (files.length > 1)
+    for (let pass = 0; pass < SPEED_FITS; pass++) {
+      const adjusted = files.flatMap((own) => removeSpeedFactor(own, fit));
+      fit = fitLaw(adjusted, { isRobust: true });
+    }
   const shared = sum(accompanied, (sample) => sharedPart(fit, sample));
   return shared / (sum(accompanied, ({ terms }) => evaluate(fit, terms)) - shared);
+}
+
+/** Divides the seconds of one file's samples by how much slower than the fit they typically are. */
+function removeSpeedFactor(samples: readonly Sample[], fit: LinearFit): Sample[] {
+  const lone = samples.filter((sample) => !hasCompanions(sample));
+  const reference = lone.length >= MIN_LONE ? lone : samples;
+  const factor = median(reference, ({ value, terms }) => value / evaluate(fit, terms)) || 1;
+  return samples.map(({ value, terms }) => ({ value: value / factor, terms }));
 }
 
 /** The models whose calls slow each other, also across runs that overlap in time. */
@@ -157,10 +163,8 @@ export interface ServerFit {
 
 export function fitServer({ loads, peak, exponent }: SharedServer, spans: readonly Span[]): ServerFit {
   const known = spans.flatMap((span) => loads.get(span) ?? []);
-  const fit = fitLaw(
-    thin(known, MAX_FITTED_CALLS).map((load) => toSample(load, exponent)),
-    true,
-  );
+  const samples = thin(known, MAX_FITTED_CALLS).map((load) => toSample(load, exponent));
+  const fit = fitLaw(samples, { isRobust: true });
   const { others = 0, crowd = 0, ...per } = fit.per;
   const toMs = (seconds = 0): number => round(1000 * seconds, 4);
   return {

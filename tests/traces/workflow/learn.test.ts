@@ -196,7 +196,7 @@ it('fits time without a stalled request or an idle term', () => {
     value: 0.5 + i / 10 + (i % 2 ? 0.02 : -0.02) + (i === 30 ? 60 : 0),
     terms: new Map(Object.entries({ output: 10 * i, input: 100 + ((7 * i) % 5) })),
   }));
-  const { base, per } = fitLaw(samples, true);
+  const { base, per } = fitLaw(samples, { isRobust: true });
   expect(base).toBeCloseTo(0.5, 1);
   expect(per).toEqual({ output: expect.closeTo(0.01, 3) });
 });

@@ -1,4 +1,8 @@
-/** Rollouts of the Codex CLI: one file per thread, with lines of `{timestamp, type, payload}`. */
+/**
+ * Reads the session logs ("rollouts") of the Codex CLI: one file per thread, with lines of `{timestamp, type,
+ * payload}`. A thread that was forked or spawned from another may start with a copy of its history, which is left
+ * out.
+ */
 import type { SpanRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
 import {
@@ -73,6 +77,7 @@ function writesUsageFirst(lines: readonly JsonObject[]): boolean {
   return opening.some(usageSignature) && !opening.some(({ type }) => type === 'compacted');
 }
 
+/** Turns the lines of one log into a conversation of model calls, tool calls and user messages. */
 class Rollout {
   readonly conversation: Conversation;
   private readonly recordsUsage: boolean;
@@ -99,6 +104,7 @@ class Rollout {
     }
   }
 
+  /** The model call in progress, or else a new one. */
   private openCall(time: number): SpanRecord {
     this.conversation.advance(time);
     this.call ??= this.conversation.add({
@@ -179,33 +185,43 @@ function countInherited(
 const startsAgent = ({ name, output }: SpanRecord): boolean =>
   name === 'spawn_agent' && (output === undefined || isObject(parseEmbedded(output)));
 
+/** The log of each thread, by its id. */
+function collectLogs(files: Parameters<Reader['read']>[0]): Map<unknown, Log> {
+  const logs = new Map<unknown, Log>();
+  for (const file of files) {
+    const lines = Array.from(matchingObjects([file], codex), ([line]) => line);
+    const meta = asObject(lines.find(({ type }) => type === 'session_meta')?.payload);
+    const id = asString(meta.id) ?? file.path;
+    // Of two copies of a resumed thread, the longer holds the other.
+    if (lines.length > (logs.get(id)?.lines.length ?? 0)) logs.set(id, { id, file: file.path, meta, lines });
+  }
+  return logs;
+}
+
+/** Links a subagent's thread to its parent, and to the tool call that started it. */
+function linkToParent(thread: Thread, parent: Thread): void {
+  const launch = parent.conversation
+    .toolCalls()
+    .find(({ name, output }) => name === 'spawn_agent' && String(output).includes(thread.id));
+  thread.parent = { thread: parent, launch };
+}
+
 export const codex: Reader = {
   format: 'codex',
   matches: (line) => LINE_TYPES.has(line.type) && isObject(line.payload),
   read(files, warnings) {
-    const logs = new Map<unknown, Log>();
-    for (const file of files) {
-      const lines = Array.from(matchingObjects([file], codex), ([line]) => line);
-      const meta = asObject(lines.find(({ type }) => type === 'session_meta')?.payload);
-      const id = asString(meta.id) ?? file.path;
-      // Of two copies of a resumed thread, the longer holds the other.
-      if (lines.length > (logs.get(id)?.lines.length ?? 0))
-        logs.set(id, { id, file: file.path, meta, lines });
-    }
+    const logs = collectLogs(files);
     const threads = new Map<unknown, Thread>();
     for (const log of logs.values()) {
       const { id, file, meta } = log;
       const { conversation } = new Rollout(log, countInherited(log, logs, warnings));
       threads.set(id, { id, file, conversation, name: asString(meta.agent_nickname ?? meta.agent_role) });
     }
-    for (const thread of threads.values()) {
-      const { meta } = logs.get(thread.id) ?? { meta: {} };
-      const parent = threads.get(parentThreadId(meta));
-      const launches = parent?.conversation.toolCalls().filter(({ name }) => name === 'spawn_agent') ?? [];
-      const launch = launches.find(({ output }) => String(output).includes(thread.id));
-      if (parent) thread.parent = { thread: parent, launch };
-    }
     const all = [...threads.values()];
+    for (const thread of all) {
+      const parent = threads.get(parentThreadId(logs.get(thread.id)?.meta ?? {}));
+      if (parent) linkToParent(thread, parent);
+    }
     const spawned = all.flatMap(({ conversation }) => conversation.toolCalls().filter(startsAgent));
     warnings.count(MISSING_SUBAGENTS, spawned.length - all.filter(({ parent }) => parent).length);
     return joinThreads(all);
