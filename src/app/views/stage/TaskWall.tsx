@@ -1,52 +1,16 @@
+import { max, sum } from 'd3';
 import { type CSSProperties, memo, type ReactNode } from 'react';
-import type { Wall, WallBand, WallBar } from './draw/wall.ts';
+import type { Wall, WallBar } from './draw/wall.ts';
 import './wall.css';
 
-/** More handoffs leave no room for a name at each. */
-const MAX_NAMED_HANDOFFS = 5;
-
-function Band({ rows, groups, handoffs = [] }: WallBand): ReactNode {
-  const style = {
-    '--rows': rows,
-    gridTemplateColumns: groups.map(({ columns }) => `minmax(0, ${columns.length}fr)`).join(' '),
-  } as CSSProperties;
-  return (
-    <div className="wall-band" data-has-handoffs={handoffs.length > 0}>
-      <div className="wall-groups" style={style}>
-        {groups.map(({ label, tone, isFaint, columns }) => (
-          <div key={label} className="wall-group" data-tone={tone} data-is-slim={columns.length < 3}>
-            <div className="wall-columns" data-is-faint={isFaint} aria-hidden="true">
-              {columns.map((cells, column) => (
-                <div key={column}>
-                  {cells.map(({ state, hasLetter, size }, row) => (
-                    <span
-                      key={row}
-                      data-state={state}
-                      data-has-letter={hasLetter && !isFaint}
-                      style={{ flexGrow: size }}
-                    />
-                  ))}
-                </div>
-              ))}
-            </div>
-            <p>{label}</p>
-          </div>
-        ))}
-        <div className="wall-handoffs" aria-hidden="true">
-          {handoffs.map((row, i) => (
-            <span key={row} style={{ top: `${(100 * row) / rows}%` }}>
-              {(i === 0 || handoffs.length <= MAX_NAMED_HANDOFFS) && 'handoff'}
-            </span>
-          ))}
-        </div>
-      </div>
-    </div>
-  );
-}
-
-function Bar({ value, label, tone, share }: WallBar): ReactNode {
+function Bar({ value, label, tone, share, tiles }: WallBar): ReactNode {
   return (
     <div className="wall-bar" data-tone={tone}>
+      <div className="wall-tiles" aria-hidden="true">
+        {tiles.map(({ state, text, size }, i) => (
+          <span key={i} data-state={state} data-text={text} style={{ '--size': size } as CSSProperties} />
+        ))}
+      </div>
       <p>
         <strong>{value}</strong> {label}
       </p>
@@ -59,19 +23,21 @@ function Bar({ value, label, tone, share }: WallBar): ReactNode {
 export const TaskWall = memo(function TaskWall({
   title,
   subtitle,
-  band,
   bars,
   isStale,
 }: Wall & { isStale: boolean }): ReactNode {
+  const widestRow = max(bars, ({ tiles }) => sum(tiles, ({ size }) => size)) || 1;
+  const style = { '--tiles': widestRow, '--bars': bars.length } as CSSProperties;
   return (
-    <section className="task-wall" aria-label="Many tasks" data-stale={isStale}>
+    <section className="task-wall" aria-label="Many tasks" data-stale={isStale} style={style}>
       <p className="wall-title">
         <b>{title}</b> <small>{subtitle}</small>
       </p>
-      {band && <Band {...band} />}
-      {bars?.map((bar, i) => (
-        <Bar key={i} {...bar} />
-      ))}
+      <div className="wall-bars">
+        {bars.map((bar, i) => (
+          <Bar key={i} {...bar} />
+        ))}
+      </div>
     </section>
   );
 });

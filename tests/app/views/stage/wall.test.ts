@@ -1,6 +1,11 @@
 import { sum } from 'd3';
 import { expect, it } from 'vitest';
-import { buildWall, type WallBand, type WallRow } from '../../../../src/app/views/stage/draw/wall.ts';
+import {
+  buildWall,
+  type WallBar,
+  type WallRow,
+  type WallTile,
+} from '../../../../src/app/views/stage/draw/wall.ts';
 import type { Scenario } from '../../../../src/engine/contract/scenario.ts';
 import { tallyTask } from '../../../../src/worker/session/tally.ts';
 import { drive } from '../../session/helpers.ts';
@@ -23,41 +28,46 @@ function tallyRow(scenario: Scenario): WallRow {
   return { name: 'Run', replay: replays[TASKS - 1], tasks: replays.map(tallyTask) };
 }
 
-const bandOf = (row: WallRow) => buildWall([row])?.band as WallBand;
+const barsOf = (row: WallRow) => buildWall([row])?.bars ?? [];
+const countTiles = ({ tiles }: WallBar, isCounted: (tile: WallTile) => boolean = () => true): number =>
+  sum(tiles.filter(isCounted), ({ size }) => size);
 const countSolved = ({ tasks }: WallRow): number => tasks.filter(({ isSolved }) => isSolved).length;
 
-it.each([5, 40])(
-  'a vote of %i has a column of all its answers per task, in proportion to its score',
-  (agents) => {
-    const row = tallyRow(attempts('vote', agents));
-    const { groups } = bandOf(row);
-    const [solved, shared] = groups;
-    const columns = groups.flatMap((group) => group.columns);
-    expect(new Set(columns.map((cells) => sum(cells, ({ size }) => size)))).toEqual(new Set([agents]));
-    expect(Math.abs(solved.columns.length - (columns.length * countSolved(row)) / TASKS)).toBeLessThan(1.5);
-    expect(shared.label).toBe('shared mistakes win');
-    for (const cells of shared.columns) {
-      const count = (state: string): number => sum(cells, (cell) => (cell.state === state ? cell.size : 0));
-      expect(count('wrong')).toBeGreaterThanOrEqual(Math.max(2, count('right')));
-    }
-  },
-);
+it.each([5, 40])('a vote of %i counts every task, and shows all answers of a typical one', (agents) => {
+  const row = tallyRow(attempts('vote', agents));
+  const bars = barsOf(row);
+  const [solved, shared] = bars;
+  expect(sum(bars, ({ value }) => Number(value))).toBe(TASKS);
+  expect(Number(solved.value)).toBe(countSolved(row));
+  expect([countTiles(solved), countTiles(shared)]).toEqual([agents, agents]);
+  expect(shared.label).toBe('won by a shared mistake');
+  const right = countTiles(shared, ({ state }) => state === 'right');
+  expect(countTiles(shared, ({ text }) => text === 'a')).toBeGreaterThanOrEqual(Math.max(2, right));
+});
+
+it('the typical task is neither the best nor the worst of its outcome', () => {
+  const { name, replay, tasks } = tallyRow(attempts('vote', 9));
+  const solved = { ...tasks[0], isSolved: true, winsVote: true, parts: [] };
+  const spread = [9, 5, 7].map((right) => ({ ...solved, right, mistakes: [9 - right] }));
+  const [bar] = barsOf({ name, replay, tasks: spread });
+  expect(countTiles(bar, ({ state }) => state === 'right')).toBe(7);
+});
 
 it('a perfect checker alone solves the tasks on which a vote passes a right answer over', () => {
   const vote = tallyRow(attempts('vote', 5));
   const checker = tallyRow(attempts('checker', 5, { sameAnswers: true, testCatches: 1, testAlarms: 0 }));
   const rescued = checker.tasks.filter(({ isSolved, winsVote }) => isSolved && !winsVote);
   expect(rescued).toHaveLength(countSolved(checker) - countSolved(vote));
-  expect(bandOf(checker).groups.map(({ label }) => label)).toEqual([
-    'checker and vote are right',
-    'only the checker',
-    'none right',
+  expect(barsOf(checker).map(({ value, label }) => `${value} ${label}`)).toEqual([
+    `${countSolved(vote)} solved by a vote too`,
+    `${rescued.length} solved only by the checker`,
+    `${TASKS - countSolved(checker)} without a right answer`,
   ]);
 });
 
 it('a debate’s two bars differ by what it gained over a vote on its first answers', () => {
   const row = tallyRow(attempts('debate', 3));
-  const bars = buildWall([row])?.bars ?? [];
+  const bars = barsOf(row);
   const [won, lost] = bars.map(({ value }) => Number(value));
   expect(Math.min(won, lost)).toBeGreaterThan(0);
   expect(won - lost).toBe(countSolved(row) - row.tasks.filter(({ winsVote }) => winsVote).length);
@@ -65,15 +75,14 @@ it('a debate’s two bars differ by what it gained over a vote on its first answ
 });
 
 it('a task that is lost at a handoff goes wrong right after one', () => {
-  const stageChain = (stateLoss: number) =>
-    bandOf(tallyRow(team('chain', 3, { architecture: { stateLoss }, environment: { difficulty: 0.2 } })));
-  const { groups, handoffs } = stageChain(0.5);
-  expect(handoffs).toEqual([2, 4]);
-  const lost = groups.find(({ label }) => label === 'lost at a handoff')?.columns ?? [];
-  expect(new Set(lost.map((cells) => cells.findIndex(({ state }) => state !== 'right')))).toEqual(
-    new Set(handoffs),
-  );
-  expect(stageChain(0).groups.map(({ label }) => label)).not.toContain('lost at a handoff');
+  const findLost = (stateLoss: number) =>
+    barsOf(tallyRow(team('chain', 3, { architecture: { stateLoss }, environment: { difficulty: 0.2 } })))[1];
+  const { label, tiles } = findLost(0.5);
+  const states = tiles.map(({ state }) => state);
+  expect(label).toBe('lost at a handoff');
+  expect([states.indexOf('arrow'), states.lastIndexOf('arrow')]).toEqual([2, 5]);
+  expect(states[states.indexOf('wrong') - 1]).toBe('arrow');
+  expect(findLost(0)).toMatchObject({ value: '0', tiles: [] });
 });
 
 it('parts go to experts only in a team that has them', () => {
@@ -89,10 +98,10 @@ it('a lone agent and a team of equals have no wall', () => {
   expect(buildWall([tallyRow(team('centralized', 4))])).toBeUndefined();
 });
 
-it('three rows leave no room for a wall', () => {
+it('four rows leave no room for a wall', () => {
   const row = tallyRow(attempts('vote', 3));
-  expect(buildWall([row, row])).toBeDefined();
-  expect(buildWall([row, row, row])).toBeUndefined();
+  expect(buildWall([row, row, row])).toBeDefined();
+  expect(buildWall([row, row, row, row])).toBeUndefined();
 });
 
 it('tasks are listed from a change up to the one on stage', () => {

@@ -1,42 +1,25 @@
 /**
- * The data of `TaskWall`, the chart under the stage: a column of cells per task, grouped by why it was solved or
- * failed, or a pair of bars.
+ * The data of `TaskWall`, the chart under the stage. It counts many tasks by why they were solved or failed, and shows
+ * a typical task of each outcome as a row of tiles.
  */
-import { mean, range, sort, sum } from 'd3';
+import { least, max, mean, range, sum } from 'd3';
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { MAX_TALLIED_PARTS, type PartTally, type TaskTally } from '../../../../worker/session/tally.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
 import type { Tone } from './script.ts';
 
-/** Beyond about this many, the tasks are sampled, in proportion to their groups. */
-const MAX_COLUMNS = 28;
-/** More equal answers than this are drawn as one block. */
-const MAX_CELLS = 12;
+/** With more agents than this, equal answers are drawn as one block. */
+const MAX_TILES = 12;
 /** More rows on the stage need the height themselves. */
-const MAX_ROWS = 2;
+const MAX_ROWS = 3;
 
-export interface WallCell {
-  state: PartTally['state'] | 'none';
-  /** As on the stage, equal letters are equal mistakes. */
-  hasLetter?: boolean;
-  /** The number of rows that it spans. */
+export interface WallTile {
+  /** An arrow stands between tiles, for a handoff or a debate. 'none' is an answer that was not asked for. */
+  state: PartTally['state'] | 'none' | 'arrow';
+  /** A part's number, or a mistake's letter. As on the stage, equal letters are equal mistakes. */
+  text?: string;
+  /** Its width, in tiles. */
   size: number;
-}
-
-export interface WallGroup {
-  label: string;
-  tone: Tone;
-  /** Its mistakes are pale, because they are not the ones that the picture is about. */
-  isFaint?: boolean;
-  /** Each from top to bottom. */
-  columns: WallCell[][];
-}
-
-export interface WallBand {
-  rows: number;
-  groups: WallGroup[];
-  /** The rows before which the work changes hands. */
-  handoffs?: number[];
 }
 
 export interface WallBar {
@@ -46,129 +29,153 @@ export interface WallBar {
   tone: Tone;
   /** Its length, from 0 to 1. */
   share: number;
+  /** A typical task among those that the bar counts. */
+  tiles: WallTile[];
 }
 
-/** It has either a band or bars. */
 export interface Wall {
   title: string;
   subtitle: string;
-  band?: WallBand;
-  bars?: WallBar[];
+  bars: WallBar[];
 }
 
+/** A row of the stage: the task that it replays, and the tasks up to that one. */
 export interface WallRow {
   name: string;
   replay: TaskReplay;
   tasks: readonly TaskTally[];
 }
 
-/** A task belongs to the first kind that it matches. */
-type Kind = [label: string, tone: Tone, matches: (task: TaskTally) => boolean, isFaint?: boolean];
-
-const isSolved = (task: TaskTally): boolean => task.isSolved;
-const always = (): boolean => true;
-
-/** Evenly spaced tasks of each kind, in the order of `rank`. */
-function groupTasks(
-  tasks: readonly TaskTally[],
-  kinds: readonly Kind[],
-  rank: (task: TaskTally) => number,
-  toColumn: (task: TaskTally) => WallCell[],
-): WallGroup[] {
-  const each = Math.max(1, tasks.length / MAX_COLUMNS);
-  return kinds
-    .map(([label, tone, , isFaint], kind) => {
-      const own = sort(
-        tasks.filter((task) => kinds.findIndex(([, , matches]) => matches(task)) === kind),
-        rank,
-      );
-      const count = Math.round(own.length / each);
-      const shown = range(count).map((i) => own[Math.floor(((i + 0.5) * own.length) / count)]);
-      return { label, tone, isFaint, columns: shown.map(toColumn) };
-    })
-    .filter(({ columns }) => columns.length > 0);
+/** A task is counted under the first outcome that it matches. */
+interface Outcome {
+  label: string;
+  tone: Tone;
+  matches(task: TaskTally): boolean;
+  /** It has no bar while no task matches. */
+  isOptional?: boolean;
 }
 
-function stackAnswers({ right, mistakes }: TaskTally, agents: number): WallCell[] {
+const isSolved = (task: TaskTally): boolean => task.isSolved;
+const OTHER_FAILURES: Outcome = {
+  label: 'other failures',
+  tone: 'soft',
+  matches: () => true,
+  isOptional: true,
+};
+
+const VOTE_OUTCOMES: readonly Outcome[] = [
+  { label: 'won by the right answer', tone: 'right', matches: isSolved },
+  {
+    label: 'won by a shared mistake',
+    tone: 'wrong',
+    matches: (task) => !task.winsVote && task.mistakes[0] > 1,
+  },
+  OTHER_FAILURES,
+];
+
+const CHECK_OUTCOMES: readonly Outcome[] = [
+  { label: 'solved by a vote too', tone: 'soft', matches: (task) => task.isSolved && task.winsVote },
+  { label: 'solved only by the checker', tone: 'right', matches: isSolved },
+  { label: 'missed by the checker', tone: 'wrong', matches: (task) => task.right > 0, isOptional: true },
+  { label: 'without a right answer', tone: 'wrong', matches: () => true },
+];
+
+const DEBATE_OUTCOMES: readonly Outcome[] = [
+  {
+    label: 'talked into the right answer',
+    tone: 'right',
+    matches: (task) => task.isSolved && !task.winsVote,
+  },
+  { label: 'talked out of it', tone: 'wrong', matches: (task) => !task.isSolved && task.winsVote },
+];
+
+const HANDOFF_OUTCOMES: readonly Outcome[] = [
+  { label: 'solved', tone: 'right', matches: isSolved },
+  { label: 'lost at a handoff', tone: 'wrong', matches: (task) => task.isLostAtHandoff },
+  OTHER_FAILURES,
+];
+
+const ARROW: WallTile = { state: 'arrow', size: 1 };
+
+/** The task that is closest to the mean in its right answers, its shared mistakes and its right parts. */
+function findTypical(tasks: readonly TaskTally[]): TaskTally | undefined {
+  const traits = [
+    ({ right }: TaskTally) => right,
+    ({ mistakes }: TaskTally) => mistakes.at(0) ?? 0,
+    ({ parts }: TaskTally) => parts.filter(({ state }) => state === 'right').length,
+  ];
+  const means = traits.map((trait) => mean(tasks, trait) ?? 0);
+  return least(tasks, (task) => sum(traits, (trait, i) => Math.abs(trait(task) - means[i])));
+}
+
+/** A bar for each outcome. The commonest has the full length. */
+function countOutcomes(
+  tasks: readonly TaskTally[],
+  outcomes: readonly Outcome[],
+  toTiles: (task: TaskTally) => WallTile[],
+): WallBar[] {
+  const outcomeOf = (task: TaskTally): Outcome | undefined => outcomes.find((one) => one.matches(task));
+  const groups = outcomes
+    .map((outcome) => ({ ...outcome, members: tasks.filter((task) => outcomeOf(task) === outcome) }))
+    .filter(({ members, isOptional }) => members.length > 0 || !isOptional);
+  const longest = max(groups, ({ members }) => members.length) || 1;
+  return groups.map(({ label, tone, members }) => {
+    // Failures for mixed reasons have no typical task.
+    const typical = label === OTHER_FAILURES.label ? undefined : findTypical(members);
+    const value = formatNumber(members.length);
+    return { value, label, tone, share: members.length / longest, tiles: typical ? toTiles(typical) : [] };
+  });
+}
+
+/** The answers before any debate: the right ones, the commonest mistake if agents share it, and the rest. */
+function listAnswers({ right, mistakes }: TaskTally, agents: number): WallTile[] {
   const shared = mistakes[0] > 1 ? mistakes[0] : 0;
-  const blocks: WallCell[] = [
-    { state: 'none', size: agents - right - sum(mistakes) },
-    { state: 'spoiled', size: sum(mistakes) - shared },
-    { state: 'wrong', size: shared, hasLetter: true },
+  const blocks: WallTile[] = [
     { state: 'right', size: right },
+    { state: 'wrong', size: shared, text: 'a' },
+    { state: 'wrong', size: sum(mistakes) - shared },
+    { state: 'none', size: agents - right - sum(mistakes) },
   ];
   return blocks
     .filter(({ size }) => size > 0)
-    .flatMap((block) => (agents > MAX_CELLS ? block : range(block.size).map(() => ({ ...block, size: 1 }))));
+    .flatMap((block) => (agents > MAX_TILES ? block : range(block.size).map(() => ({ ...block, size: 1 }))));
 }
 
-const VOTE_KINDS: readonly Kind[] = [
-  ['the right answer wins', 'right', isSolved, true],
-  ['shared mistakes win', 'wrong', ({ winsVote, mistakes }) => !winsVote && mistakes[0] > 1],
-  ['other', 'soft', always, true],
-];
-
-const CHECK_KINDS: readonly Kind[] = [
-  ['checker and vote are right', 'soft', (task) => task.isSolved && task.winsVote, true],
-  ['only the checker', 'right', isSolved],
-  ['missed', 'wrong', ({ right }) => right > 0],
-  ['none right', 'soft', always, true],
-];
-
-const describeColumns = (tasks: number): string =>
-  tasks > MAX_COLUMNS ? `a column per task, sampled from ${formatNumber(tasks)}` : 'a column per task';
-
 function buildAnswerWall({ name, replay: { agents, rule }, tasks }: WallRow): Wall {
-  const groups = groupTasks(
-    tasks,
-    rule === 'check' ? CHECK_KINDS : VOTE_KINDS,
-    ({ right, mistakes }) => (mistakes[0] ?? 0) / agents - right,
-    (task) => stackAnswers(task, agents),
-  );
+  const outcomes = rule === 'check' ? CHECK_OUTCOMES : VOTE_OUTCOMES;
   return {
-    title: `${name}: all ${formatNumber(agents)} answers`,
-    subtitle: describeColumns(tasks.length),
-    band: { rows: agents, groups },
+    title: `${name}: ${formatCount(tasks.length, 'task')}`,
+    subtitle: 'by outcome, with typical answers',
+    bars: countOutcomes(tasks, outcomes, (task) => listAnswers(task, agents)),
   };
 }
 
-function buildDebateWall({ name, tasks }: WallRow): Wall {
-  const won = tasks.filter((task) => task.isSolved && !task.winsVote).length;
-  const lost = tasks.filter((task) => !task.isSolved && task.winsVote).length;
-  const longest = Math.max(1, won, lost);
+function buildDebateWall({ name, replay: { agents }, tasks }: WallRow): Wall {
+  const toTiles = (task: TaskTally): WallTile[] => [
+    ...listAnswers(task, agents),
+    ARROW,
+    { state: task.isSolved ? 'right' : 'wrong', size: 1 },
+  ];
   return {
     title: `${name}: majorities overturned`,
     subtitle: `in ${formatCount(tasks.length, 'task')}`,
-    bars: [
-      {
-        value: formatNumber(won),
-        label: 'talked into the right answer',
-        tone: 'right',
-        share: won / longest,
-      },
-      { value: formatNumber(lost), label: 'talked out of it', tone: 'wrong', share: lost / longest },
-    ],
+    bars: countOutcomes(tasks, DEBATE_OUTCOMES, toTiles),
   };
 }
 
-const stackParts = ({ parts }: TaskTally): WallCell[] => parts.map(({ state }) => ({ state, size: 1 }));
-
-const countFaults = ({ parts }: TaskTally): number => parts.filter(({ state }) => state !== 'right').length;
-
 function buildHandoffWall({ name, replay: { steps, attempts }, tasks }: WallRow): Wall {
   const authors = steps.map((_, step) => attempts.find((attempt) => attempt.step === step)?.agent);
-  const handoffs = range(1, steps.length).filter(
-    (step) => authors[step] !== undefined && authors[step] !== authors[step - 1],
-  );
-  const kinds: Kind[] = [
-    ['solved', 'right', isSolved],
-    ['lost at a handoff', 'wrong', (task) => task.isLostAtHandoff],
-    ['other', 'soft', always, true],
-  ];
+  const followsHandoff = (step: number): boolean =>
+    step > 0 && authors[step] !== undefined && authors[step] !== authors[step - 1];
+  const toTiles = ({ parts }: TaskTally): WallTile[] =>
+    parts.flatMap(({ state }, step) => {
+      const tile = { state, size: 1, text: state === 'wrong' ? undefined : String(step + 1) };
+      return followsHandoff(step) ? [ARROW, tile] : [tile];
+    });
   return {
-    title: `${name}: all ${steps.length} parts`,
-    subtitle: describeColumns(tasks.length),
-    band: { rows: steps.length, handoffs, groups: groupTasks(tasks, kinds, countFaults, stackParts) },
+    title: `${name}: ${formatCount(tasks.length, 'task')}`,
+    subtitle: 'by outcome; an arrow is a handoff',
+    bars: countOutcomes(tasks, HANDOFF_OUTCOMES, toTiles),
   };
 }
 
@@ -180,12 +187,19 @@ function describeAuthors(expertShare: number): string {
 function buildSkillWall(rows: readonly WallRow[]): Wall {
   const bars = rows.map(({ name, tasks }): WallBar => {
     const parts = tasks.flatMap((task) => task.parts);
-    const matched = mean(parts, ({ isByExpert }) => Number(isByExpert)) ?? 0;
+    const expertShare = mean(parts, ({ isByExpert }) => Number(isByExpert)) ?? 0;
     const share = mean(parts, ({ state }) => Number(state === 'right')) ?? 0;
-    const label = `${name} (${describeAuthors(matched)})`;
-    return { value: `${Math.round(100 * share)}%`, label, tone: 'right', share };
+    const typicalParts = findTypical(tasks)?.parts ?? [];
+    return {
+      value: `${Math.round(100 * share)}%`,
+      label: `${name} (${describeAuthors(expertShare)})`,
+      tone: 'right',
+      share,
+      tiles: typicalParts.map(({ state }) => ({ state, size: 1 })),
+    };
   });
-  return { title: 'Parts right', subtitle: `a task needs all ${rows[0].replay.steps.length}`, bars };
+  const subtitle = `with a typical task, which needs all ${rows[0].replay.steps.length}`;
+  return { title: 'Parts right', subtitle, bars };
 }
 
 /** The picture follows from the first team's design, never from an outcome. Some designs have none. */
