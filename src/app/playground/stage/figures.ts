@@ -101,9 +101,9 @@ function formatValue(id: string, value: number, unit: string): string {
   return id === TOKENS ? formatNumber(Number(value.toPrecision(3))) : formatQuantity(value, unit, 2);
 }
 
-/** The parts of the bar of an amount, as shares of the `largest` in any run. */
+/** The parts of the bar of an amount, as shares of the `largest` in any run. Only tokens have parts, and so a bar. */
 function splitAmount(read: (id: string) => number, id: string, largest: number): BarPart[] {
-  if (id !== TOKENS) return [{ kind: 'cost', share: read(id) / largest }];
+  if (id !== TOKENS) return [];
   return TOKEN_PARTS.map(({ kind, metrics }) => ({ kind, share: sum(metrics, read) / largest }));
 }
 

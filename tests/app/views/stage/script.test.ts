@@ -95,9 +95,18 @@ it.each([team('centralized', 4), team('single', 1)])('every result stays beside 
           tile.route.every((at) => at.y === y && at.x > task.x + task.width && at.x < answer.x),
       );
       const made = replay.attempts.filter((attempt) => attempt.agent === agent);
-      expect(beside.map(({ step, look }) => `${step} ${look.state === 'right'}`).sort()).toEqual(
-        made.map(({ step, result }) => `${step} ${result === RIGHT}`).sort(),
+      expect(beside.map(({ step }) => step).sort()).toEqual(made.map(({ step }) => step).sort());
+      for (const { step, look } of beside) {
+        const tries = replay.attempts.filter((attempt) => attempt.step === step);
+        const own = made.filter((attempt) => attempt.step === step);
+        // A result that was redone is pale. Every other one shows whether it is right.
+        if (look.state === 'redoing') expect(tries.length).toBeGreaterThan(1);
+        else expect(own.map(({ result }) => result === RIGHT)).toContain(look.state === 'right');
+      }
+      const redone = made.filter(
+        (attempt) => attempt !== replay.attempts.findLast(({ step }) => step === attempt.step),
       );
+      expect(beside.filter(({ look }) => look.state === 'redoing')).toHaveLength(redone.length);
     }
   }
 });

@@ -10,6 +10,8 @@ const MIN_WIDE_SCENE = 460;
 const NAME_WIDTH = 104;
 const NAME_HEIGHT = 52;
 const NARROW_HEADER = 22;
+/** At this height of a scene, three rows fit on a phone above the chart. */
+const LOW_NARROW_SCENE = 68;
 const COLUMN_GAP = 28;
 const PADDING = 4;
 /** A row gains nothing from more height than this multiple of its preferred height. */
@@ -33,12 +35,11 @@ export const isNarrowStage = (width: number): boolean => width < MIN_WIDE;
 
 export const figuresWidth = (width: number): number => clamp(width * 0.29, 150, 280);
 
-export const minStageHeight = (agents: readonly number[], width: number): number =>
-  sum(agents, (n) =>
-    isNarrowStage(width)
-      ? NARROW_HEADER + clamp(preferredHeight(n) * 0.66, 82, 124)
-      : preferredHeight(n) * 0.56,
-  );
+export function minStageHeight(agents: readonly number[], width: number): number {
+  if (!isNarrowStage(width)) return sum(agents, (n) => preferredHeight(n) * 0.56);
+  if (agents.length > 2) return agents.length * (NARROW_HEADER + LOW_NARROW_SCENE);
+  return sum(agents, (n) => NARROW_HEADER + clamp(preferredHeight(n) * 0.66, 82, 124));
+}
 
 /** `agents` has each run's number of agents. */
 export function layOutRows(agents: readonly number[], { width, height }: Size): StageRow[] {

@@ -25,7 +25,7 @@ interface Scene extends Tree, Places {
   leavesAt: Map<number, number>;
   /** By redo: the rejected tile that travels with its assignment. */
   returning: Map<Job, { look: TileLook; place: Point }>;
-  /** By step: the first rejection of a wrong result. */
+  /** By step: the note on its first rejection. */
   rejections: Map<number, Note>;
 }
 
@@ -117,10 +117,11 @@ function noteRejection(
 ): void {
   const { step, result } = job.attempt;
   const way = redo.assignment.at(-1);
-  if (rejections.has(step) || result === RIGHT) return;
+  if (rejections.has(step)) return;
+  const isFalseAlarm = result === RIGHT;
   rejections.set(step, {
-    text: `${namePart(draft, step)}wrong: ${way ? 'sent back' : 'redone'}`,
-    tone: 'wrong',
+    text: `${namePart(draft, step)}${isFalseAlarm ? 'right, but' : 'wrong:'} ${way ? 'sent back' : 'redone'}`,
+    tone: isFalseAlarm ? 'ink' : 'wrong',
     from: verdictTimeOf(draft, job),
     at: way && !keepsResults ? measureRoute(between(way.recipients[0], way.sender)).pointAt(0.45) : desk,
   });
@@ -154,7 +155,8 @@ function addResult(
   const judged = { ...look, isRinged: isRejected };
   if (scene.keepsResults) {
     if (isMoved) addTile(scene, attempt.step, look, [desk], draft.when(attempt.to), judgedAt);
-    addTile(scene, attempt.step, judged, [desk], isMoved ? judgedAt : until, Infinity);
+    const kept: TileLook = redo ? { state: 'redoing', text: look.text } : judged;
+    addTile(scene, attempt.step, kept, [desk], isMoved ? judgedAt : until, Infinity);
   }
   sendTile(scene, look, report, desk, place);
   addTile(scene, attempt.step, look, [place], arrival, Math.min(judgedAt, until));
@@ -185,6 +187,13 @@ function addStep(scene: Scene, step: number, jobs: readonly Job[]): number {
     from.x < lastStop.x - tileSize ? curve(from, lastStop) : [from],
     settledAt,
   );
+}
+
+/** The note on the earliest mistake that was caught, or else on the earliest false alarm. */
+function chooseRejection({ rejections }: Scene): Note[] {
+  const notes = sort(rejections.values(), ({ from }) => from);
+  const chosen = notes.find(({ tone }) => tone === 'wrong') ?? notes.at(0);
+  return chosen ? [chosen] : [];
 }
 
 export function stageDelegation(draft: Draft): void {
@@ -226,6 +235,5 @@ export function stageDelegation(draft: Draft): void {
   );
   addFailureNotes(draft, ends, arrivals, placeOf);
   // The notes of a failed task are about its failure.
-  if (replay.causes.length === 0)
-    draft.notes.push(...sort(scene.rejections.values(), ({ from }) => from).slice(0, 1));
+  if (replay.causes.length === 0) draft.notes.push(...chooseRejection(scene));
 }
