@@ -161,6 +161,9 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const goalLines = use(ChartGoalsContext)?.lines.filter(
     (line) => line.metric === metric.id && !group[0].live.span?.seconds,
   );
+  // Beside intervals, a shaded gap would look like another one.
+  const comparesTwoRuns =
+    series.length === 2 && series.every(({ colour, low }) => colour !== 'muted' && !low);
   const isZoomed = Boolean(range.x ?? range.y);
   // A zoom that came with the example or lesson is not the user's, so its reset button shows only on hover.
   const { presetRanges = exampleOf(document)?.document.view.ranges } = use(ChartOverridesContext);
@@ -171,6 +174,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
       y={y}
       subtitle={notes.filter(Boolean).join('; ')}
       series={series}
+      shadesGap={comparesTwoRuns}
       labels="ends"
       markers={markers}
       references={goalLines}

@@ -42,6 +42,18 @@ describe('chart', () => {
     expect(second.y - first.y).toBeGreaterThanOrEqual(15);
   });
 
+  it('shades the gap between two lines, unless one has a break', () => {
+    const findGaps = (second: number[]) =>
+      draw([line([1, 2, 3]), line(second)], { shadesGap: true }).paths.filter(
+        ({ fill }) => fill === palette.grid,
+      );
+    const { x, y } = layOut([line([1, 2, 3]), line([1, 1, 1])]);
+    const [gap] = findGaps([1, 1, 1]);
+    const corner = (at: number, value: number) => [x.scale(at), y.scale(value)].map((v) => +v.toFixed(1));
+    expect(gap.d).toContain(`L${corner(2, 3).join()}L${corner(2, 1).join()}`);
+    expect(findGaps([1, NaN, 1])).toEqual([]);
+  });
+
   it('gives simultaneous markers one label, and writes a repeated label once', () => {
     const markers = [
       ...[0, 1, 2].map((agent) => ({ x: 1, label: `Agent ${agent} times out` })),

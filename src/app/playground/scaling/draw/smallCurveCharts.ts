@@ -195,6 +195,7 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     series: [...lines, ...dots],
     markers: marksSetting ? [{ x: setting, label: subjectOf(setup).formatSize(setting) }] : [],
     references: y.references,
+    shadesGap: lines.length === 2,
     intervalInLegend: false,
     labels: lines.length > 1 ? 'ends' : 'none',
   };

@@ -2,7 +2,7 @@
 import { area, curveLinear, curveStepAfter, line, pairs, range } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
+import { clamp, type Point, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { drawAnnotations, drawValueLabels } from './annotations.ts';
@@ -22,6 +22,7 @@ import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
 import type { ChartPoint, ChartSeries } from './types.ts';
 
 const BAND_OPACITY = 0.15;
+const GAP_OPACITY = 0.7;
 /** From the x-axis to the middle of its ticks' labels. */
 const TICK_ROW = TICK_PADDING + 5.5;
 
@@ -101,6 +102,33 @@ function drawInterval(
   );
 }
 
+/** The area between the first two series, as far as both reach. Lines with a break get none. */
+function drawGap(surface: Surface, palette: Palette, layout: ChartLayout): void {
+  const [first, second] = [0, 1].map((series) => listUnbrokenPoints(layout, layout.series[series]));
+  if (first.length < 2 || second.length < 2) return;
+  const left = Math.max(first[0].x, second[0].x);
+  const right = Math.min(first[first.length - 1].x, second[second.length - 1].x);
+  if (right <= left) return;
+  surface.clip({ ...layout.plot, x: left, width: right - left }, () =>
+    surface.path({ fill: palette.grid, opacity: GAP_OPACITY }, (path) => {
+      path.moveTo(first[0].x, first[0].y);
+      for (const { x, y } of [...first, ...second.toReversed()]) path.lineTo(x, y);
+    }),
+  );
+}
+
+/** The corners of a line in pixels, or none if it has a break between its ends. */
+function listUnbrokenPoints(layout: ChartLayout, series: ChartSeries): Point[] {
+  const defined = (i: number): boolean => isDefined(layout, series, i);
+  const column = (i: number): number => layout.x.scale(series.x[i]);
+  const indices = decimate(series.y, (i) => Math.floor(column(i)), defined);
+  const drawn = indices.slice(0, indices.findLastIndex(defined) + 1);
+  if (!drawn.every(defined)) return [];
+  const points = drawn.map((i) => ({ x: column(i), y: layout.y.scale(series.y[i]) }));
+  if (series.mark !== 'step') return points;
+  return points.flatMap((point, i) => (i === 0 ? point : [{ x: point.x, y: points[i - 1].y }, point]));
+}
+
 function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, colour: string): void {
   const columns = Array.from(series.x, (at) => layout.x.scale(at));
   const width = Math.min(MAX_BAR_WIDTH, ...pairs(columns, (left, right) => 0.85 * (right - left)));
@@ -125,7 +153,7 @@ function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, 
     const curve = line<number>(column, row)
       .defined(defined)
       .curve(series.mark === 'step' ? curveStepAfter : curveLinear);
-    const weight = series.faint ? { width: 1, opacity: 0.55 } : { width: series.decoration ? 1.5 : 2 };
+    const weight = series.faint ? { width: 1, opacity: 0.55 } : { width: series.decoration ? 1.5 : 2.5 };
     surface.path({ stroke: style.colour, dash: style.dash, ...weight }, (path) =>
       curve.context(path as CanvasRenderingContext2D)(indices),
     );
@@ -146,6 +174,7 @@ export function drawChart(
 ): void {
   const { plot, series, spec } = layout;
   const styles = series.map((one, i) => seriesStyle(one, i, palette));
+  if (spec.shadesGap) drawGap(surface, palette, layout);
   drawAxes(surface, palette, layout);
   surface.clip({ x: plot.x - 5, y: plot.y - 6, width: plot.width + 11, height: plot.height + 12 }, () => {
     // Every band goes under every line, and the first series is on top.
@@ -153,7 +182,7 @@ export function drawChart(
     for (let i = series.length - 1; i >= 0; i--) drawSeries(surface, layout, series[i], styles[i]);
     series.forEach((one, i) => {
       const at = one.live && positionOf(layout, { series: i, index: lastDefined(layout, one) });
-      if (at) surface.path({ fill: styles[i].colour }, (path) => circle(path, at.x, at.y, 4));
+      if (at) surface.path({ fill: styles[i].colour }, (path) => circle(path, at.x, at.y, 4.5));
     });
   });
   const hasEndLabels = spec.labels === 'ends';

@@ -71,6 +71,8 @@ export interface ChartSpec {
   markers?: readonly { x: number; end?: number; label: string }[];
   /** Horizontal lines, such as a target. */
   references?: readonly { y: number; label: string }[];
+  /** Shades the area between the first two series, which are the lines of two compared runs. */
+  shadesGap?: boolean;
   playhead?: number;
   selected?: ChartPoint | null;
   /** Width of a trailing moving average, in samples. */
