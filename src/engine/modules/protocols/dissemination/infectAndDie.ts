@@ -59,7 +59,7 @@ export const infectAndDie = defineProtocol<typeof params, InfectAndDieState>({
   words: 'probabilistic broadcast, epidemic, virus',
   source:
     'Eugster, Guerraoui, Kermarrec & Massoulié, Epidemic information dissemination, Computer 37(5), 2004.',
-  profile: { hasTimers: false },
+  profile: { sendsMessages: false, hasTimers: false },
   demo: infectAndDieDemo,
   params,
   scaling: residueScaling,
