@@ -33,13 +33,15 @@ export function ExercisePanel({
 }: ExercisePanelProps): ReactNode {
   const controller = useController();
   const editor = useCodeEditor();
-  const [checked, source] = [useCode('checked'), useCode('source')];
+  const checked = useCode('checked');
+  const source = useCode('source');
   const [showsHint, setShowsHint] = useState(false);
   const [hasTried, setTried] = useState(false);
   /** The reader's own program, while the starter or the solution has replaced it. */
-  const [own, setOwn] = useState<string | null>(null);
+  const [savedOwn, setSavedOwn] = useState<string | null>(null);
   const markSolved = useEffectEvent((scenario: Scenario) => {
-    if (source === exercise.solution && own !== null) return;
+    const isShownSolution = source === exercise.solution && savedOwn !== null;
+    if (isShownSolution) return;
     onWork({ kind: 'passed', program: programOf(scenario) });
     onSolved({ scenario, commands: [] });
   });
@@ -63,13 +65,14 @@ export function ExercisePanel({
   });
   const starter = programsOf(document.scenario)[0].source;
   const isOwn = source !== starter && source !== exercise.solution;
+  const canGoBack = !isOwn && savedOwn !== null && savedOwn !== source && savedOwn !== starter;
   function show(program: string): void {
-    if (isOwn || own === null) setOwn(source);
+    if (isOwn || savedOwn === null) setSavedOwn(source);
     if (program === exercise.solution) onWork({ kind: 'sawSolution' });
     editor.show(program);
     controller.setView({ main: 'code' });
   }
-  const action = (label: string, program: string): ReactNode => (
+  const showButton = (label: string, program: string): ReactNode => (
     <button type="button" className="button" onClick={() => show(program)}>
       {label}
     </button>
@@ -105,12 +108,12 @@ export function ExercisePanel({
             Hint
           </button>
         )}
-        {source !== starter && action('Start again', starter)}
+        {source !== starter && showButton('Start again', starter)}
         {hasTried &&
           exercise.solution &&
           source !== exercise.solution &&
-          action('Show a solution', exercise.solution)}
-        {!isOwn && own !== null && own !== source && own !== starter && action('Back to my program', own)}
+          showButton('Show a solution', exercise.solution)}
+        {canGoBack && showButton('Back to my program', savedOwn)}
       </div>
     </div>
   );

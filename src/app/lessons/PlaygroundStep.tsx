@@ -50,6 +50,7 @@ function setupView({ view: { main, compared, time }, scenario }: PlaygroundDocum
   return picture === 'environment' && hasPicture ? picture : 'network';
 }
 
+/** A line for each bound that can be drawn on a metric's chart, and a plot of the reader's attempts. */
 function toChartGoals({ goals }: Challenge, attempts: readonly CheckedAttempt[]): ChartGoals {
   const lines = goals
     .filter(({ kind, since, secret }) => kind === 'metric' && since === undefined && !secret)
@@ -59,6 +60,26 @@ function toChartGoals({ goals }: Challenge, attempts: readonly CheckedAttempt[])
         .map((y) => ({ metric: id, y, label: `Goal: ${formatQuantity(y, unit)}` })),
     );
   return { plot: <AttemptPlot goals={goals} attempts={attempts} />, lines };
+}
+
+/** The paths of the step's controls, and of the sliders that the reader's program declares. Undefined offers all. */
+function useStepControls({ controller, step, document }: PlaygroundStepProps): string[] | undefined {
+  const currentControls = useStore(controller.store, (state) => state.document.view.controls) ?? [];
+  if (!step.controls) return undefined;
+  const programs = step.exercise ? programsOf(document.scenario) : [];
+  const programSliders = currentControls.filter((path) =>
+    programs.some(({ family }) => path.startsWith(`${family}.`)),
+  );
+  return [...new Set([...step.controls, ...programSliders])];
+}
+
+/** The step's views, apart from those that would give away the answer to its prediction. */
+function offeredViews({ step, document, isConcealed, isWaiting }: PlaygroundStepProps): ViewName[] {
+  if (isConcealed) return [step.prediction?.picture ?? setupView(document)];
+  const views = viewNames.filter((view) => step.views?.includes(view) ?? true);
+  // The Scaling tab would answer a prediction about the run before its verdict.
+  const hidesScaling = isWaiting && !isResultMeasured(step);
+  return hidesScaling ? views.filter((view) => view !== 'scaling') : views;
 }
 
 /** A lesson step that runs a scenario: a restricted Playground, with the step's text and its challenge or exercise. */
@@ -71,6 +92,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
     onWork,
     onChecked: (settings, result) => props.onAttempts(withAttempt(attempts, settings, result)),
   });
+  // Opens the step's run, and runs again when the prediction is answered.
   const { value: isOpen, error } = useAsync(String(isConcealed), async () => {
     // A reveal plays on from the moment at which the prediction was asked.
     const play = step.prediction && !isConcealed && !prefersReducedMotion();
@@ -78,10 +100,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
     else if (play) controller.clock.play();
     return true;
   });
-  // The reader's own program may declare sliders.
-  const shownControls = useStore(controller.store, (state) => state.document.view.controls) ?? [];
-  const families = step.exercise ? programsOf(document.scenario).map(({ family }) => `${family}.`) : [];
-  const programSliders = shownControls.filter((path) => families.some((family) => path.startsWith(family)));
+  const controls = useStepControls(props);
   useEffect(() => () => controller.close(), [controller]);
   const { ranges } = document.view;
   const overrides = useMemo(
@@ -122,9 +141,6 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
         )}
       </div>
     );
-  // The Scaling tab would answer a prediction about the run before its verdict.
-  const hidden = isLocked && !isResultMeasured(step) ? 'scaling' : undefined;
-  const views = viewNames.filter((view) => view !== hidden && (step.views?.includes(view) ?? true));
   return (
     <ChartGoalsContext value={step.challenge && !isLocked ? toChartGoals(step.challenge, attempts) : null}>
       <ChartOverridesContext value={overrides}>
@@ -132,8 +148,8 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
           <Playground
             controller={controller}
             sidebar={panel}
-            views={isConcealed ? [step.prediction?.picture ?? setupView(document)] : views}
-            controls={isLocked ? [] : step.controls && [...new Set([...step.controls, ...programSliders])]}
+            views={offeredViews(props)}
+            controls={isLocked ? [] : controls}
             actions={!isLocked && step.actions !== false}
             shortcuts={!isConcealed}
           />

@@ -10,7 +10,7 @@ import type { WorkEvent } from './store/work.ts';
 import { type PlaygroundController } from '../playground/store/controller.ts';
 import { scenarioDifferences } from '../playground/store/differences.ts';
 import { showError } from '../common/store/errors.ts';
-import { isSameValue } from '../playground/store/parameters.ts';
+import { type Catalog, isSameValue } from '../playground/store/parameters.ts';
 import { reviseDocument } from '../playground/store/revise.ts';
 import { formatCount } from '../common/format.ts';
 
@@ -20,6 +20,7 @@ export interface ChallengeState {
   isChecking: boolean;
   hasTried: boolean;
   check(challenge: Challenge): void;
+  /** Shows and checks a solution that the learner found earlier. */
   restore(challenge: Challenge, run: RunSpec): void;
   showSolution(challenge: Challenge): void;
 }
@@ -32,7 +33,17 @@ interface ChallengeListeners {
   onWork(event: WorkEvent): void;
 }
 
-/** Checks the learner's run, and puts the run that was checked on the screen. */
+/** How an attempt differs from the step's own run, such as "20 agents; 2 actions". */
+function describeAttempt(catalog: Catalog, { scenario, actions }: Attempt, start: RunSpec): string {
+  const changes = scenarioDifferences(catalog, scenario, start.scenario).map(({ text }) => text);
+  if (actions.length > 0) changes.push(formatCount(actions.length, 'action'));
+  return changes.join('; ') || 'No changes';
+}
+
+/**
+ * The state of a lesson's challenge, in which the learner changes the run `start` until it meets some goals. Check
+ * simulates the learner's attempt up to the deadline, and also puts that run on the screen.
+ */
 export function useChallenge(
   controller: PlaygroundController,
   step: Step,
@@ -68,9 +79,7 @@ export function useChallenge(
       // At the end of the run, the next change of a slider starts it again.
       if (controller.clock.time === shown.view.duration) controller.store.setState({ reachedDuration: true });
       setChecked({ run: attempt, result });
-      const changes = scenarioDifferences(catalog, attempt.scenario, start.scenario).map(({ text }) => text);
-      if (attempt.actions.length > 0) changes.push(formatCount(attempt.actions.length, 'action'));
-      const settings = changes.join('; ') || 'No changes';
+      const settings = describeAttempt(catalog, attempt, start);
       if (own) onWork({ kind: 'checked', settings, result, changes: own });
       onChecked(settings, result);
       if (own && result.isSolved) onSolved({ scenario: attempt.scenario, commands: attempt.commands });
@@ -83,6 +92,7 @@ export function useChallenge(
     if (!signal.aborted) setChecking(false);
   }
 
+  /** The run with the learner's latest changes, including those that are still being applied. */
   function currentRun(): RunSpec {
     const { draft, document: running, pendingCommands } = controller.state;
     // Pressing Check commits a typed value, which the session has not confirmed yet.

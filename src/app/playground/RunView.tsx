@@ -32,6 +32,7 @@ const renderEditor = (props: EditorProps): ReactNode => <Lazy load={loadEditBar}
 export function useHasEnvironment(): boolean {
   const { data } = useSession();
   const { id } = usePlayground('document').scenario.environment;
+  // The id of the environment that was last seen to have a view.
   const [seenIn, setSeenIn] = useState<string | null>(null);
   const isPresent = useStore(useController().clock.status, ({ time }) => hasEnvironment(data, time));
   if (isPresent && seenIn !== id) setSeenIn(id);
@@ -44,6 +45,7 @@ interface RunViewProps {
   session?: LiveSession;
   /** Its index among the compared runs. */
   run?: number;
+  /** The data of all compared runs, which share their scales. */
   peers?: readonly RunData[];
   compact?: boolean;
   /** The title of the one environment panel to show. */
@@ -70,7 +72,10 @@ function DoneEditing({ finish }: { finish(): void }): ReactNode {
   );
 }
 
-/** Connects one of the shared views to the Playground. */
+/**
+ * Draws a run as a network, a sequence diagram or its environment. It gives those views, which know nothing of the
+ * Playground, the run's data, the selection and the actions that are allowed.
+ */
 export function RunView({
   picture,
   session: other,
@@ -87,9 +92,10 @@ export function RunView({
   const { view } = usePlayground('document');
   const canAct = use(ActionsContext) && isCurrent;
   const canEditScene = !use(FixedScenarioContext) && canAct;
-  const canEdit = use(EditableContext) && isCurrent && !appearance.compact;
+  const canEditNetwork = use(EditableContext) && isCurrent && !appearance.compact;
+  // `finish` is set while the network editor is open.
   const { finish } = useStore(editModeStore);
-  const isEditing = finish !== null && canEdit;
+  const isEditing = finish !== null && canEditNetwork;
   const shared = {
     caption: useCaption(),
     ...appearance,
@@ -98,36 +104,40 @@ export function RunView({
     selection: isCurrent ? selection : undefined,
     onSelect: isCurrent ? controller.select : undefined,
   };
-  const note = useStore(controller.keyEvents.callout);
-  const callout =
-    isCurrent && note?.agent !== undefined
-      ? { agent: note.agent, text: withAgentNames(note.text, session.data.recording.names) }
-      : undefined;
-  const drop = (message: number): Promise<void> => controller.send({ do: 'drop', message }).catch(showError);
-  const inspect: LiveSession['inspect'] = (target) => session.inspect(target);
-  // A panel that was chosen for a comparison is not meant for a single run.
-  const firstPanel = view.subject || !view.compared ? view.panel : undefined;
-  if (picture !== 'network')
+  const keyEvent = useStore(controller.keyEvents.callout);
+  const showsWholeRun = isShowingCounterexample(controller);
+
+  if (picture === 'environment') {
+    // A panel that was chosen for a comparison is not meant for a single run.
+    const firstPanel = view.subject || !view.compared ? view.panel : undefined;
+    const editors = canEditScene ? sceneEditors : undefined;
     return (
-      <WholeRunContext key={picture} value={isShowingCounterexample(controller)}>
-        {picture === 'environment' ? (
-          <Lazy
-            key={firstPanel}
-            load={loadEnvironment}
-            props={{
-              ...shared,
-              run,
-              panel,
-              firstPanel,
-              editTarget,
-              editors: canEditScene ? sceneEditors : undefined,
-            }}
-          />
-        ) : (
-          <Lazy load={loadSequence} props={{ ...shared, inspect, onDrop: canAct ? drop : undefined }} />
-        )}
+      <WholeRunContext key={picture} value={showsWholeRun}>
+        <Lazy
+          key={firstPanel}
+          load={loadEnvironment}
+          props={{ ...shared, run, panel, firstPanel, editTarget, editors }}
+        />
       </WholeRunContext>
     );
+  }
+
+  if (picture === 'sequence') {
+    const inspect: LiveSession['inspect'] = (target) => session.inspect(target);
+    const drop = (message: number): Promise<void> =>
+      controller.send({ do: 'drop', message }).catch(showError);
+    return (
+      <WholeRunContext key={picture} value={showsWholeRun}>
+        <Lazy load={loadSequence} props={{ ...shared, inspect, onDrop: canAct ? drop : undefined }} />
+      </WholeRunContext>
+    );
+  }
+
+  // An important event is described beside the agent at which it happened.
+  const callout =
+    isCurrent && keyEvent?.agent !== undefined
+      ? { agent: keyEvent.agent, text: withAgentNames(keyEvent.text, session.data.recording.names) }
+      : undefined;
   return (
     <NetworkView
       {...shared}

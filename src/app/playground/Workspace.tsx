@@ -19,7 +19,7 @@ import { ResultSentence } from './result/ResultSentence.tsx';
 import { EditReport, RunStatus } from './RunStatus.tsx';
 import { comparedPicture } from './store/presentation.ts';
 import { firstRunView, isPicture, keepRun, tabOf } from './store/views.ts';
-import { usePanels } from './usePanels.ts';
+import { type Panels, usePanels } from './usePanels.ts';
 import { useViews, type Views } from './useViews.ts';
 import { ViewTabs } from './ViewTabs.tsx';
 
@@ -30,7 +30,7 @@ export interface WorkspaceOptions extends ColumnOptions {
   views?: readonly ViewName[];
   /** Gives each of `views` a tab of its own, as an embed's link asks. */
   tabPerView?: boolean;
-  /** The title and description. The result is stated only where there is one. */
+  /** The title and description. Without them, the sentence that states the result is left out too. */
   heading?: ReactNode;
   /** A lesson's text, in place of the heading. */
   sidebar?: ReactNode;
@@ -38,7 +38,7 @@ export interface WorkspaceOptions extends ColumnOptions {
   shortcuts?: boolean;
 }
 
-/** Run, Scaling and Code. Run returns to the view that it had last. */
+/** The tabs Run, Scaling and Code. The Run tab holds several views, and returns to the one that it had last. */
 function Tabs({ offered, main, tabPerView }: Views & { tabPerView?: boolean }): ReactNode {
   const controller = useController();
   const catalog = usePlayground('catalog');
@@ -50,14 +50,14 @@ function Tabs({ offered, main, tabPerView }: Views & { tabPerView?: boolean }): 
   if (tabOf(main) === 'run' && lastView !== main) setLast({ opened, view: main });
   const runView = offered.find((name) => name === lastView) ?? firstRunView(catalog, document, offered);
   const tabs = tabPerView ? offered : [...new Set(offered.map(tabOf))];
-  // A comparison of one run shows that run's picture.
-  const ownTab = offered.includes(main) ? main : 'compare';
+  // `main` is not on offer only if a comparison has a single run, and so shows that run's picture.
+  const tabOfView = offered.includes(main) ? main : 'compare';
   return (
     tabs.length > 1 && (
       <ViewTabs
         className="segments"
         views={tabs}
-        current={tabPerView ? ownTab : tabOf(main)}
+        current={tabPerView ? tabOfView : tabOf(main)}
         onChange={(tab) => controller.setView({ main: tab === 'run' ? runView : tab })}
       />
     )
@@ -83,37 +83,73 @@ function useWorkspaceKeys({ isEnabled, isEditor, toggleEnlarged, closeSheet }: W
   useShortcuts(isEnabled ? keys : null);
 }
 
-/** The left column, the tab row, the picture with its charts, and the playback bar. A narrow box stacks them. */
-export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): ReactNode {
-  const { controls, heading, sidebar, isNarrow, shortcuts = true } = props;
+type WorkspaceProps = WorkspaceOptions & { isNarrow: boolean };
+
+/** Which of the workspace's optional parts are shown, and where. */
+interface Layout {
+  /** False in an embed without controls, which gives the left column's width to the picture. */
+  hasColumn: boolean;
+  /** The sentence that states the run's result. */
+  hasResult: boolean;
+  /** The main view is a network, a sequence diagram or an environment, or a comparison of those. */
+  hasPicture: boolean;
+  /** A narrow screen has one chart under the picture, unless something else needs that space. */
+  hasChartBelow: boolean;
+  /** The status line is in the tab row where charts under the picture leave no row for it. */
+  isStatusInBar: boolean;
+  /** The card about the selection is beside the picture, and not in the left column. */
+  isCardBeside: boolean;
+  /** The tile with what the agents store is under the picture while the rules fill the right column. */
+  isStateBelow: boolean;
+}
+
+function useLayout(
+  { controls, heading, sidebar, isNarrow }: WorkspaceProps,
+  { offered, main }: Views,
+  { rules }: Panels,
+  isSheetOpen: boolean,
+): Layout {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
+  const selection = usePlayground('selection');
+  const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
+  const isStage = picture === 'stage';
+  const showsRules = rules?.isOn === true;
+  // The seed's control is in the playback bar.
+  const hasControls = controls === undefined || controls.some((path) => path !== 'seed');
+  const wantsChart = offered.includes('charts') && (isPicture(picture) || isStage);
+  const isSpaceBelowTaken = isSheetOpen || selection !== null || showsRules;
+  return {
+    hasColumn: isNarrow || sidebar !== undefined || hasControls,
+    hasResult: heading !== undefined && tabOf(main) === 'run',
+    hasPicture: isPicture(picture),
+    hasChartBelow: isNarrow && wantsChart && !isSpaceBelowTaken,
+    isStatusInBar: !isNarrow && (main === 'compare' || isStage),
+    isCardBeside: !isNarrow && picture === 'network',
+    isStateBelow: showsRules,
+  };
+}
+
+/**
+ * Lays out the Playground: the left column of controls, the tab row, the main view, the right column of charts and the
+ * playback bar. A narrow box stacks them.
+ */
+export function Workspace(props: WorkspaceProps): ReactNode {
+  const { controls, heading, sidebar, isNarrow, shortcuts = true } = props;
+  const { example } = usePlayground('document');
   const selection = usePlayground('selection');
   // The full Playground, as opposed to a lesson or an embed that offers only some controls.
   const isEditor = controls === undefined;
   const views = useViews({ allowed: props.views, canWriteCode: isEditor, shortcuts });
   const panels = usePanels(sidebar === undefined && !isNarrow);
   const allParameters = useAllParameters(isNarrow, isEditor && sidebar === undefined);
+  // On a narrow screen, All parameters opens as a sheet over the page.
+  const isSheetOpen = isNarrow && allParameters.isOn;
+  const layout = useLayout(props, views, panels, isSheetOpen);
   // Elements into which the views and the run's status render through portals.
   const [toolbar, setToolbar] = useState<HTMLElement | null>(null);
   const [statusSlot, setStatusSlot] = useState<HTMLElement | null>(null);
   const [menuSlots, menuSlotRefs] = useSlots(emptyViewMenu);
-
-  const { offered, main } = views;
-  const tab = tabOf(main);
-  const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
-  const isStage = picture === 'stage';
-  const hasCharts = offered.includes('charts');
-  // A narrow screen has one chart under the picture, unless something else needs that space.
-  const isSheetOpen = isNarrow && allParameters.isOn;
-  const isChartCovered = isSheetOpen || selection !== null || panels.rules?.isOn;
-  const showsNarrowChart = isNarrow && hasCharts && (isPicture(picture) || isStage) && !isChartCovered;
-  const allowsScenes = props.views?.includes('environment') ?? true;
-  // The rules leave no room for what the agents store in the right column.
-  const isStateBelow = panels.rules?.isOn === true;
-  // Charts under the picture leave no row for the status line.
-  const isStatusInBar = !isNarrow && (main === 'compare' || isStage);
-  const isCardBeside = !isNarrow && picture === 'network';
 
   useWorkspaceKeys({
     isEnabled: shortcuts,
@@ -122,57 +158,61 @@ export function Workspace(props: WorkspaceOptions & { isNarrow: boolean }): Reac
     closeSheet: isSheetOpen ? () => allParameters.set(false) : undefined,
   });
 
+  const { offered, main } = views;
+  const tab = tabOf(main);
+  const allowsScenes = props.views?.includes('environment') ?? true;
   const text = heading ?? sidebar;
-  // An embed without controls gives their column to the picture.
-  const hasColumn = isNarrow || sidebar !== undefined || (controls?.some((path) => path !== 'seed') ?? true);
-  const statesResult = heading !== undefined && tab === 'run';
   const card = selection && tab !== 'scaling' && (
-    <Lazy load={loadCard} props={{ selection, isBeside: isCardBeside }} />
+    <Lazy load={loadCard} props={{ selection, isBeside: layout.isCardBeside }} />
   );
   return (
     <ViewMenuContext value={menuSlots}>
       {isNarrow && (
         <div className="playground-intro">
           {text}
-          {statesResult && <ResultSentence />}
+          {layout.hasResult && <ResultSentence />}
         </div>
       )}
       <div className="playground-column" data-all={allParameters.isOn}>
-        {hasColumn && (
+        {layout.hasColumn && (
           <ControlColumn {...props} allParameters={allParameters}>
             {!isNarrow && text}
           </ControlColumn>
         )}
-        {!isCardBeside && card}
+        {!layout.isCardBeside && card}
       </div>
       <div className="playground-bar">
-        {!hasColumn && text}
+        {!layout.hasColumn && text}
         <Tabs {...views} tabPerView={props.tabPerView} />
-        {isStatusInBar && <div className="playground-status" ref={setStatusSlot} />}
+        {layout.isStatusInBar && <div className="playground-status" ref={setStatusSlot} />}
         <div className="playground-toolbar" ref={setToolbar} />
-        {!hasColumn && <FaultsMenu canAddModules={false} />}
+        {!layout.hasColumn && <FaultsMenu canAddModules={false} />}
         <ViewMenu {...{ views, panels, isEditor, isNarrow }} slotRefs={menuSlotRefs} />
         {isEditor && !isNarrow && tab === 'run' && <CompareMenu main={main} />}
       </div>
-      {!isNarrow && statesResult && <FindingRow key={document.example} />}
+      {!isNarrow && layout.hasResult && <FindingRow key={example} />}
       <div className="playground-centre">
         <EditReport />
         <div className="playground-view" role="tabpanel" aria-label={capitalize(main)}>
           <ErrorBoundary key={main} name={capitalize(main)}>
             <MainView {...{ views, panels, isEditor, isNarrow, toolbar }} />
           </ErrorBoundary>
-          {isPicture(picture) && <HealButton />}
+          {layout.hasPicture && <HealButton />}
         </div>
-        {allowsScenes && isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
-        {isCardBeside && card}
-        {showsNarrowChart && (
+        {allowsScenes && layout.isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
+        {layout.isCardBeside && card}
+        {layout.hasChartBelow && (
           <div className="playground-curve">
             <FrameCharts offered={offered} limit={1} prefersCurve />
           </div>
         )}
-        <RunStatus hasCharts={hasCharts} lineTarget={statusSlot} />
+        <RunStatus hasCharts={offered.includes('charts')} lineTarget={statusSlot} />
       </div>
-      <SidePanels {...{ views, panels, isNarrow }} allowsScenes={allowsScenes} isStateBelow={isStateBelow} />
+      <SidePanels
+        {...{ views, panels, isNarrow }}
+        allowsScenes={allowsScenes}
+        isStateBelow={layout.isStateBelow}
+      />
       {tab !== 'scaling' && (
         <PlaybackBar shortcuts={shortcuts} showsSeed={controls?.includes('seed') ?? false} />
       )}

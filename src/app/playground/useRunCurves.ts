@@ -17,6 +17,7 @@ export interface RunCurves {
   shown: (Curve | null)[];
   /** The current run's own seed, up to the playhead. */
   live: Curve;
+  /** The run before the latest change. */
   previous: Curve | null;
   /** Everything that is known, also beyond the playhead. Axes that cover it hold still. */
   known: Curve[];
@@ -52,7 +53,20 @@ function addPoint({ x, times, y }: Curve, time: number, value: number): void {
   y.push(value);
 }
 
-/** The lines of some charts at the clock's time. */
+/** Whether a curve shows a metric's own value over time, as opposed to a rate or a statistic over a window. */
+const isPlainValue = (curve: Curve, { xAxis, chart }: CurveOptions): boolean =>
+  !xAxis && !curve.span && !chart.startsWith(RATE_PREFIX);
+
+/** Continues a curve at its final value until `time`. `whole` is the same curve, not cut at the playhead. */
+function holdFinalValue(curve: Curve, whole: Curve, time: number): void {
+  const end = whole.times.at(-1);
+  if (end !== undefined && time > end) addPoint(curve, time, curve.y[curve.y.length - 1]);
+}
+
+/**
+ * The lines of some charts at the clock's time. The current run's own seed comes from the live session. Its other
+ * seeds and the pinned runs are simulated ahead in the background, and are cut at the playhead.
+ */
 export function useRunCurves(charts: readonly string[]): RunCurves[] {
   const { clock, background } = useController();
   const { data } = useSession();
@@ -67,32 +81,35 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
   const changes = changeTimes(document);
   return charts.map((chart) => {
     const options: CurveOptions = { chart, xAxis, horizon, window: view.window, minSamples, changes };
-    const complete = runs.map(({ seeds }, run) =>
+    const backgroundCurves = runs.map(({ seeds }, run) =>
       combineCached(seeds, { ...options, chart: chartOfRun(document, run, chart) }),
     );
-    const before =
+    const previous =
       previousRun &&
       combineCached(previousRun.seeds, { ...options, changes: changeTimes({ ...previousRun, pinned: [] }) });
-    const own = curveOf(data.recording, options) ?? { x: [], y: [], times: [] };
-    const live = curveUntil(own, time);
+
+    const ownSeed = curveOf(data.recording, options) ?? { x: [], y: [], times: [] };
+    const live = curveUntil(ownSeed, time);
+    const canExtend = isPlainValue(live, options);
     // Samples get sparse in a long run, so the line ends at the current value.
-    const isPlainValue = !xAxis && !live.span && !chart.startsWith(RATE_PREFIX);
-    if (isPlainValue && data.time <= time && data.time > (live.x.at(-1) ?? 0))
+    if (canExtend && data.time <= time && data.time > (live.x.at(-1) ?? 0))
       addPoint(live, data.time, data.metricAt(chart, data.time));
-    // `mean` is the current run's background curve. It has an interval (`low`) only if there are several seeds.
-    const [mean, ...pinned] = complete.map((curve, run) => {
-      const part = curve && curveUntil(curve, time);
+
+    const [mean, ...pinned] = backgroundCurves.map((whole, run) => {
+      if (!whole) return null;
+      const curve = curveUntil(whole, time);
+      const { seeds } = runs[run];
       // A run that has ended by itself keeps its final value while the others go on.
-      const hasEnded = runs[run].seeds.length === 1 && runs[run].seeds[0].finished;
-      if (part && isPlainValue && hasEnded && time > (curve.times.at(-1) ?? Infinity))
-        addPoint(part, time, part.y[part.y.length - 1]);
-      return part;
+      if (canExtend && seeds.length === 1 && seeds[0].finished) holdFinalValue(curve, whole, time);
+      return curve;
     });
+    // Only a mean over several seeds has an interval. It then takes the place of the live curve.
+    const showsMean = mean?.low !== undefined;
     return {
-      shown: [mean?.low ? mean : live, ...pinned],
+      shown: [showsMean ? mean : live, ...pinned],
       live,
-      previous: before && curveUntil(before, Math.max(time, previousRun.until)),
-      known: [...(mean?.low ? [] : [own]), before, ...complete].filter((curve) => curve !== null),
+      previous: previous && curveUntil(previous, Math.max(time, previousRun.until)),
+      known: [showsMean ? null : ownSeed, previous, ...backgroundCurves].filter((curve) => curve !== null),
     };
   });
 }

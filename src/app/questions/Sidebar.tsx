@@ -15,7 +15,7 @@ import { MoreParameters } from './MoreParameters.tsx';
 
 const CUSTOM: ParameterOption = { value: 'custom', label: 'Custom' };
 
-/** A second guess. Either answer sets the parameter that settles it. */
+/** A yes-or-no question that follows the reader's guess. Either answer sets a parameter so that the page shows the result. */
 function FollowUp(): ReactNode {
   const [{ question, setting }, model] = useQuestion();
   const [answer, setAnswer] = useState('');
@@ -72,8 +72,9 @@ function ChangeList(): ReactNode {
 const numberIn = ({ label }: ParameterOption): number =>
   Number(/\d[\d,.]*/.exec(label)?.[0].replaceAll(',', '') ?? Infinity);
 
-/** Stops in the order of the numbers in their labels, with those such as "None" last. */
+/** A slider's stops in the order of the numbers in their labels, with those such as "None" last. */
 const sortStops = (options: readonly ParameterOption[]): ParameterOption[] =>
+  // Two labels without numbers give NaN, and keep their order.
   options.toSorted((a, b) => Math.sign(numberIn(a) - numberIn(b)) || 0);
 
 /** Adds a stop for the reader's own value, between its neighbours. */
@@ -86,6 +87,7 @@ function withCustomStop(stops: readonly ParameterOption[], value: Value): Parame
 /** A number gets a slider, as in the Playground. Anything else gets a drop-down. */
 function PresetControl({ parameter }: { parameter: Parameter }): ReactNode {
   const [{ setting }, model] = useQuestion();
+  // A value that the reader has set under All parameters overrides the preset.
   const custom = setting.changes?.[parameter.path];
   const value = custom === undefined ? setting.values[parameter.id] : CUSTOM.value;
   const presets = acceptedOptions(parameter).filter(

@@ -1,10 +1,10 @@
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import type { PlaybackClock } from '../session/clock.ts';
 import type { RunData } from '../session/runData.ts';
 import type { TraceTarget } from '../../traces/replay/inspect.ts';
 import type { Replay } from '../../traces/replay/replay.ts';
 import { CanvasSurface } from '../views/drawing/draw/canvasSurface.ts';
-import { clamp, type Point, type Size, type Surface } from '../views/drawing/draw/surface.ts';
+import { clamp, type Point, type Rect, type Size, type Surface } from '../views/drawing/draw/surface.ts';
 import { type ExportableFigure, exportSize } from '../views/export/draw/figure.ts';
 import { formatCount } from '../common/format.ts';
 import {
@@ -15,6 +15,7 @@ import {
   pickBar,
   rowAt,
   rowOfBar,
+  type TimelineFrame,
   timelineFrame,
 } from './draw/frame.ts';
 import { drawTimeline, timelineLegend } from './draw/timeline.ts';
@@ -29,19 +30,21 @@ import { useTimeWindow } from '../views/drawing/useTimeWindow.tsx';
 type TimeWindow = ReturnType<typeof useTimeWindow>;
 
 interface TraceTimelineProps {
+  /** The trace, prepared for playback. Each agent has rows of bars, and a bar shows a span (a call) or a wait. */
   replay: Replay;
   /** The run that sets the time scale: the longer one in a comparison. */
   scaleOf: RunData;
+  /** The width of the longest agent name, which is shared so that timelines line up. */
   nameWidth: number;
   clock: PlaybackClock;
   selection: TraceTarget | null;
   highlightedSpans?: readonly number[];
   heading?: string;
   subheading?: string;
-  /** Renders the timeline of a what-if replay under this one. Both zoom and pan together. */
-  renderReplay?(timeWindow: TimeWindow): ReactNode;
+  /** Renders a what-if timeline (this trace with some calls changed) under this one. Both zoom and pan together. */
+  renderWhatIf?(timeWindow: TimeWindow): ReactNode;
   /** Set if this is a what-if timeline: the recorded one's window, its end in playback time, and the seconds saved. */
-  replayOf?: { timeWindow: TimeWindow; end: number; saved: number };
+  whatIfOf?: { timeWindow: TimeWindow; end: number; saved: number };
   onSelect(target: TraceTarget | null): void;
 }
 
@@ -57,60 +60,105 @@ function markBars({ span }: Replay['bars'], spans: readonly number[] = []): Uint
   return marked.size > 0 ? Uint8Array.from(span, (index) => Number(marked.has(index))) : null;
 }
 
-/** The nearest scroll position at which a row is visible. */
-function scrollTopToShow({ scrollTop, clientHeight }: HTMLElement, row: number, rowPixels: number): number {
-  return clamp(scrollTop, (row + 1) * rowPixels - clientHeight, row * rowPixels);
+const NONE = -1;
+
+/** The indices of what is selected, each of which can be `NONE`. A selected span also has a bar. */
+function locateSelection(
+  replay: Replay,
+  selection: TraceTarget | null,
+): { span: number; agent: number; bar: number } {
+  const span = selection?.kind === 'span' ? selection.span : NONE;
+  return {
+    span,
+    agent: selection?.kind === 'agent' ? selection.agent : NONE,
+    bar: span < 0 ? NONE : replay.bars.span.lastIndexOf(span),
+  };
+}
+
+interface NameScrollerProps {
+  ref: RefObject<HTMLDivElement | null>;
+  label: string;
+  size: Size & { scale: number };
+  /** The area of the bars. The names are to its left. */
+  plot: Rect;
+  rowCount: number;
+  scrolls: boolean;
+  onScroll(): void;
+  /** `y` is measured from the top of row 0. */
+  onPick(y: number): void;
+}
+
+/** A transparent scrolling area over the agents' names. The canvas is painted at its scroll position. */
+function NameScroller({
+  ref,
+  label,
+  size,
+  plot,
+  rowCount,
+  scrolls,
+  onScroll,
+  onPick,
+}: NameScrollerProps): ReactNode {
+  const { scale } = size;
+  return (
+    <div
+      ref={ref}
+      className="traces-rows"
+      role="group"
+      aria-label={label}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling area must be reachable by keyboard
+      tabIndex={scrolls ? 0 : undefined}
+      style={{ top: plot.y * scale, width: plot.x * scale, height: plot.height * scale }}
+      onScroll={onScroll}
+    >
+      <div
+        style={{ height: scrolls ? rowCount * (MIN_ROW_HEIGHT * scale) : '100%' }}
+        onPointerUp={(event) => onPick(pointerPosition(event, size).y)}
+      />
+    </div>
+  );
+}
+
+/** Scrolls as little as is needed to show a row, unless that is `NONE`. */
+function useScrollToRow(scroller: RefObject<HTMLElement | null>, row: number, rowPixels: number): void {
+  useEffect(() => {
+    const element = scroller.current;
+    if (!element || row < 0) return;
+    const rowAtBottom = (row + 1) * rowPixels - element.clientHeight;
+    const rowAtTop = row * rowPixels;
+    element.scrollTo({ top: clamp(element.scrollTop, rowAtBottom, rowAtTop) });
+  }, [scroller, row, rowPixels]);
 }
 
 /** What each agent did over time. The column of names scrolls; the plot zooms and pans. */
-export function TraceTimeline({
-  replay,
-  scaleOf,
-  nameWidth,
-  clock,
-  selection,
-  highlightedSpans,
-  heading = 'Timeline',
-  subheading,
-  renderReplay,
-  replayOf,
-  onSelect,
-}: TraceTimelineProps): ReactNode {
+export function TraceTimeline(props: TraceTimelineProps): ReactNode {
+  const { replay, scaleOf, nameWidth, clock, highlightedSpans, renderWhatIf, whatIfOf, onSelect } = props;
+  const { heading = 'Timeline', subheading } = props;
   const { bars, rows, totals } = replay;
+  const name = whatIfOf ? 'Replayed timeline' : 'Timeline';
+  const selected = locateSelection(replay, props.selection);
   const palette = usePalette();
+  const legend = useMemo(() => timelineLegend(replay, palette), [replay, palette]);
+  const highlighted = useMemo(() => markBars(bars, highlightedSpans), [bars, highlightedSpans]);
+
+  // The visible part: the whole run until the user zooms, and the rows to which the names are scrolled.
   const [plotRef, size] = usePlotSize();
   const canvas = useRef<HTMLCanvasElement>(null);
   const scroller = useRef<HTMLDivElement>(null);
-  const [scheduler] = useState(() => new PaintScheduler());
-  const [hover, setHover] = useState<{ lines: string[]; at: Point } | null>(null);
-  const ownWindow = useTimeWindow({ data: scaleOf, clock }, canvas, Infinity, !replayOf);
-  const timeWindow = replayOf?.timeWindow ?? ownWindow;
-  const name = replayOf ? 'Replayed timeline' : 'Timeline';
-  const legend = useMemo(() => timelineLegend(replay, palette), [replay, palette]);
-  const highlighted = useMemo(() => markBars(bars, highlightedSpans), [bars, highlightedSpans]);
-  // These four are indices, or -1 if there is no such selection.
-  const span = selection?.kind === 'span' ? selection.span : -1;
-  const agent = selection?.kind === 'agent' ? selection.agent : -1;
-  const selectedBar = span < 0 ? -1 : bars.span.lastIndexOf(span);
-  const selectedRow = rowOfBar(replay, selectedBar);
+  const ownWindow = useTimeWindow({ data: scaleOf, clock }, canvas, Infinity, !whatIfOf);
+  const timeWindow = whatIfOf?.timeWindow ?? ownWindow;
+  function getFrame(frameSize: Size = size): TimelineFrame {
+    const scroll = (scroller.current?.scrollTop ?? 0) / size.scale;
+    return timelineFrame(replay, frameSize, timeWindow.read().range, nameWidth, scroll);
+  }
 
-  const getFrame = (frameSize: Size = size) =>
-    timelineFrame(
-      replay,
-      frameSize,
-      timeWindow.read().range,
-      nameWidth,
-      (scroller.current?.scrollTop ?? 0) / size.scale,
-    );
-  const draw = (surface: Surface, frameSize: Size): void =>
-    drawTimeline(surface, getFrame(frameSize), {
-      palette,
-      time: clock.time,
-      span,
-      agent,
-      highlighted,
-      recorded: replayOf,
-    });
+  // The screen and exported images are painted by the same function.
+  function draw(surface: Surface, frameSize: Size): void {
+    const { span, agent } = selected;
+    const marks = { palette, time: clock.time, span, agent, highlighted, recorded: whatIfOf };
+    drawTimeline(surface, getFrame(frameSize), marks);
+  }
+  const [scheduler] = useState(() => new PaintScheduler());
   const { description } = useRunCanvas({
     canvas,
     clock,
@@ -121,23 +169,6 @@ export function TraceTimeline({
       return () => ({ legend: [], description: describeTimeline(name, totals) });
     },
   });
-
-  const rowPixels = MIN_ROW_HEIGHT * size.scale;
-  useEffect(() => {
-    const names = scroller.current;
-    if (names && selectedRow >= 0) names.scrollTop = scrollTopToShow(names, selectedRow, rowPixels);
-  }, [scroller, selectedRow, rowPixels]);
-
-  const selectBar = (bar: number): void => onSelect(bar < 0 ? null : { kind: 'span', span: bars.span[bar] });
-  const onKey = (key: string): boolean => {
-    const bar = key === 'Escape' ? -1 : barByKey(replay, selectedBar, key);
-    if (bar !== undefined) selectBar(bar);
-    return bar !== undefined || timeWindow.onKey(key);
-  };
-  const onHover = (at: Point | null): void => {
-    const bar = at ? pickBar(getFrame(), at) : -1;
-    setHover(at && bar >= 0 ? { lines: describeBar(replay, bar), at } : null);
-  };
   const getFigure = (): ExportableFigure => ({
     title: heading,
     caption: totals.name,
@@ -148,8 +179,31 @@ export function TraceTimeline({
     tables: { Activities: () => barTable(replay) },
   });
 
+  // Selection and the tooltip.
+  useScrollToRow(scroller, rowOfBar(replay, selected.bar), MIN_ROW_HEIGHT * size.scale);
+  const [hover, setHover] = useState<{ lines: string[]; at: Point } | null>(null);
+  const selectBar = (bar: number): void => onSelect(bar < 0 ? null : { kind: 'span', span: bars.span[bar] });
+  function selectAgentAt(y: number): void {
+    const frame = getFrame();
+    const row = rowAt(frame, frame.top + y);
+    if (row) onSelect({ kind: 'agent', agent: row.participant });
+  }
+  /** Returns whether the key was used. */
+  function onKey(key: string): boolean {
+    const bar = key === 'Escape' ? NONE : barByKey(replay, selected.bar, key);
+    if (bar === undefined) return timeWindow.onKey(key);
+    selectBar(bar);
+    return true;
+  }
+  function onHover(at: Point | null): void {
+    const bar = at ? pickBar(getFrame(), at) : NONE;
+    setHover(at && bar >= 0 ? { lines: describeBar(replay, bar), at } : null);
+  }
+
   const { plot } = timelineFrame(replay, size, timeWindow.read().range, nameWidth);
   const scrolls = rows.length * MIN_ROW_HEIGHT > plot.height + 1;
+  // With a what-if timeline, the upper one announces the selection and the lower one has the legend.
+  const announces = selected.bar >= 0 && !whatIfOf;
   const figure = (
     <FigureFrame
       className="traces-timeline"
@@ -162,8 +216,8 @@ export function TraceTimeline({
           {ownWindow.controls}
         </>
       }
-      legend={renderReplay ? [] : legend}
-      announcement={selectedBar < 0 || replayOf ? '' : describeBar(replay, selectedBar).join('. ')}
+      legend={renderWhatIf ? [] : legend}
+      announcement={announces ? describeBar(replay, selected.bar).join('. ') : ''}
       plotRef={plotRef}
       getFigure={getFigure}
     >
@@ -177,26 +231,14 @@ export function TraceTimeline({
         onPick={(at) => selectBar(pickBar(getFrame(), at))}
         onKey={onKey}
       />
-      {/* A transparent scroller over the names. The canvas is painted at its scroll position. */}
-      <div
+      <NameScroller
+        {...{ size, plot, scrolls }}
         ref={scroller}
-        className="traces-rows"
-        role="group"
-        aria-label={`${name} rows`}
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling area must be reachable by keyboard
-        tabIndex={scrolls ? 0 : undefined}
-        style={{ top: plot.y * size.scale, width: plot.x * size.scale, height: plot.height * size.scale }}
+        label={`${name} rows`}
+        rowCount={rows.length}
         onScroll={scheduler.request}
-      >
-        <div
-          style={{ height: scrolls ? rows.length * rowPixels : '100%' }}
-          onPointerUp={(event) => {
-            const frame = getFrame();
-            const row = rowAt(frame, frame.top + pointerPosition(event, size).y);
-            if (row) onSelect({ kind: 'agent', agent: row.participant });
-          }}
-        />
-      </div>
+        onPick={selectAgentAt}
+      />
       {hover && (
         <PlotTooltip at={hover.at} size={size}>
           <TooltipLines lines={hover.lines} />
@@ -207,7 +249,7 @@ export function TraceTimeline({
   return (
     <>
       {figure}
-      {renderReplay?.(timeWindow)}
+      {renderWhatIf?.(timeWindow)}
     </>
   );
 }

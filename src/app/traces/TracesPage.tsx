@@ -64,10 +64,12 @@ function openLink({ hash }: Route): void {
   const query = new URLSearchParams(hash.split('?')[1]);
   const ids = query.get('example')?.split(',', 2);
   const { isUnused, loading } = library.getState();
-  if (!ids && isUnused && !loading && !query.has('live')) {
+  const isFirstPlainVisit = !ids && isUnused && !loading && !query.has('live');
+  if (isFirstPlainVisit) {
     markEntry(false);
     void openSample();
   } else if (!ids) {
+    // Shows the list of traces or the open trace, whichever this history entry had.
     followHistory();
     markEntry(library.getState().choosing === 'open');
   }
@@ -107,6 +109,7 @@ function useDropAndPaste(): boolean {
     const onDrag = (event: DragEvent): void => {
       if (!event.dataTransfer?.types.includes('Files')) return;
       event.preventDefault();
+      // A drag that leaves the window or ends has no related target.
       setDragging(event.type === 'dragover' || event.relatedTarget !== null);
       if (event.type === 'drop') droppedFiles(event.dataTransfer).then(openDropped).catch(reportError);
     };

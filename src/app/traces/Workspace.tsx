@@ -16,7 +16,7 @@ import { useWhatIf } from './whatIf/useWhatIf.ts';
 import { Savings, WhatIfControls } from './whatIf/WhatIfControls.tsx';
 import { WorkflowButton } from './workflow/WorkflowDialog.tsx';
 
-/** A live trace is still growing, so it does not open on a replay. */
+/** The view with which traces open. A live trace is still growing, so it does not open on the what-if replay. */
 function defaultView(traces: readonly ShownTrace[]): TraceView {
   if (listViews(traces).includes('what if') && traces[0].source.origin !== 'live') return 'what if';
   return traces.some(({ replay }) => replay.edges.length > 0) ? 'network' : 'calls';
@@ -28,6 +28,7 @@ const isSameTrace = (a: ShownTrace, b: ShownTrace): boolean =>
 
 function TitleBar({ traces }: { traces: readonly ShownTrace[] }): ReactNode {
   const compares = traces.length > 1;
+  // Whether the latest import has several runs, and so a page that lists them.
   const hasOverview = useStore(library, ({ sources }) => findRunSource(sources) !== undefined);
   const [{ source, replay }] = traces;
   const isSample = !compares && source.origin !== 'file' && source.origin !== 'live';
@@ -55,16 +56,19 @@ function TitleBar({ traces }: { traces: readonly ShownTrace[] }): ReactNode {
   );
 }
 
-/** One trace, or two side by side on one clock. */
+/** The page for open traces: one, or two side by side on one clock, with a side column of details and totals. */
 export function Workspace({ traces }: { traces: readonly ShownTrace[] }): ReactNode {
   const [clock] = useState(() => new PlaybackClock());
   const [chosenView, setView] = useState<TraceView | null>(null);
   const view = chosenView && listViews(traces).includes(chosenView) ? chosenView : defaultView(traces);
-  const changes = useWhatIf(traces[0], view === 'what if');
-  const whatIf = view === 'what if' ? changes : null;
-  const [lastFocus, setFocus] = useState<Focus | null>(null);
-  const focus = lastFocus && traces.some((trace) => isSameTrace(trace, lastFocus.trace)) ? lastFocus : null;
   const [first] = traces;
+  // The user's what-if changes are kept while another view is shown.
+  const whatIfState = useWhatIf(first, view === 'what if');
+  const whatIf = view === 'what if' ? whatIfState : null;
+  // The focus is what the user has selected in one of the traces. It applies only while that trace is shown.
+  const [lastFocus, setFocus] = useState<Focus | null>(null);
+  const isFocusShown = lastFocus !== null && traces.some((trace) => isSameTrace(trace, lastFocus.trace));
+  const focus = isFocusShown ? lastFocus : null;
   return (
     <>
       <TitleBar traces={traces} />

@@ -1,3 +1,4 @@
+/** Formats the value of a parameter with its unit, and parses what the user types in its place. */
 import type { NumberParam, Param, Value } from '../../../engine/contract/params.ts';
 import { singularOf } from '../format.ts';
 
@@ -56,6 +57,7 @@ function suffixFactor(suffix: string, { unit = '', percent }: Unit, current: num
 export function parseQuantity(text: string, quantity: Quantity, current: number): number {
   const typed = text.trim().replace('−', '-');
   if (typed.toLowerCase() === quantity.zeroLabel?.toLowerCase()) return 0;
+  // A number with an optional sign and exponent, and then whatever follows it.
   const [, digits = 'NaN', suffix = ''] = /^([-+]?[\d.,]+(?:e[-+]?\d+)?)\s*(.*)$/i.exec(typed) ?? [];
   // Commas separate thousands in "10,000". Any other comma is a decimal point.
   const hasGroups = /^[-+]?[1-9]\d{0,2}(,\d{3})+(\.\d*)?$/.test(digits);

@@ -1,3 +1,7 @@
+/**
+ * The rows of the Evidence page, which compare simulated results with published ones: their wording, order and
+ * search.
+ */
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { Criterion } from '../../../evidence/judge.ts';
 import type { originLabels } from '../../../evidence/originLabels.ts';
@@ -84,6 +88,7 @@ const symbolNames: Record<string, string> = {
   '2f+2<n': 'whether 2f + 2 < n',
 };
 
+/** The metric in words. "E[x]" becomes "mean x". */
 export const metricName = ({ metric }: EvidenceRow): string =>
   symbolNames[metric] ?? metric.replaceAll(/\bE\[([^\]]+)\]/g, 'mean $1');
 
@@ -91,10 +96,10 @@ export const metricName = ({ metric }: EvidenceRow): string =>
 const isTeamStudy = ({ id, family }: EvidenceRow): boolean =>
   ['paper', 'prediction', 'calibration', 'handoffs'].includes(family) || id.startsWith('ARCHPUB');
 
+/** Sorts by verdict, and within each puts the studies of LLM teams first. */
 export function mismatchesFirst(rows: readonly EvidenceRow[]): EvidenceRow[] {
-  const rank = (row: EvidenceRow): number =>
-    2 * Object.keys(verdictLabels).indexOf(row.verdict) + (isTeamStudy(row) ? 0 : 1);
-  return rows.toSorted((a, b) => rank(a) - rank(b));
+  const rank = ({ verdict }: EvidenceRow): number => Object.keys(verdictLabels).indexOf(verdict);
+  return rows.toSorted((a, b) => rank(a) - rank(b) || Number(isTeamStudy(b)) - Number(isTeamStudy(a)));
 }
 
 const greekLetters: Record<string, string> = {

@@ -24,15 +24,19 @@ function stepFrom({ title, stage }: Capture, catalog: Catalog, replaced?: Step):
   const fresh = newStep(title, stage, catalog);
   if (!replaced) return fresh;
   const { playground, question: _question, design: _design, views, controls, challenge, ...texts } = replaced;
-  if (!choices || Boolean(playground) !== Boolean(stage.playground)) return { ...fresh, ...texts };
+  // A step shows either a Playground or a question, whose views and controls differ.
+  const isSameKind = Boolean(playground) === Boolean(stage.playground);
+  if (!choices || !isSameKind) return { ...fresh, ...texts };
   const kept = controls?.filter((path) => choices.controls.some(({ id }) => id === path));
   return { ...fresh, ...texts, views, controls: kept, challenge };
 }
 
 function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalog }): ReactNode {
   const drafts = useStore(draftStore);
+  // Empty for a new lesson.
   const [draftId, setDraftId] = useState(currentDraftId() ?? '');
   const [newTitle, setNewTitle] = useState(emptyLesson.title);
+  // The index of the step to replace, or null to add one at the end.
   const [replaces, setReplaces] = useState<number | null>(null);
   const [step, setStep] = useState(() => stepFrom(capture, catalog));
   const [error, setError] = useState('');

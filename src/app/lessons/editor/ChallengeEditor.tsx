@@ -73,8 +73,14 @@ function Trial({
   );
 }
 
-function GoalEditor({ goal, onChange }: { goal: Goal; onChange(replacement: Goal[]): void }): ReactNode {
-  const update = (patch: Partial<Goal>): void => onChange([{ ...goal, ...patch }]);
+interface GoalEditorProps {
+  goal: Goal;
+  onChange(goal: Goal): void;
+  onRemove(): void;
+}
+
+function GoalEditor({ goal, onChange, onRemove }: GoalEditorProps): ReactNode {
+  const update = (patch: Partial<Goal>): void => onChange({ ...goal, ...patch });
   return (
     <div className="lesson-editor-goal" role="group" aria-label={goal.label}>
       <LineField label="Label" value={goal.label} onChange={(label) => update({ label })} />
@@ -92,7 +98,7 @@ function GoalEditor({ goal, onChange }: { goal: Goal; onChange(replacement: Goal
         <NumberField label="Increase since (s)" value={goal.since} onChange={(since) => update({ since })} />
       )}
       <Checkbox label="Hide bound" checked={goal.secret === true} onChange={(secret) => update({ secret })} />
-      <IconButton icon={X} label="Remove goal" onClick={() => onChange([])} />
+      <IconButton icon={X} label="Remove goal" onClick={onRemove} />
     </div>
   );
 }
@@ -101,6 +107,7 @@ function GoalEditor({ goal, onChange }: { goal: Goal; onChange(replacement: Goal
 export function ChallengeEditor(props: ChallengeEditorProps): ReactNode {
   const { challenge, document, controls, catalog, onChange } = props;
   const { goals } = challenge;
+  // A run of zero seconds is enough to list the scenario's metrics.
   const { value: series, error } = useAsync('metrics', () => computeSeries(document, 0));
   const groups = series ? listQuantities({ playground: document, controls }, series.metrics, catalog) : [];
   const quantities = groups.flatMap(([, members]) => members);
@@ -117,7 +124,8 @@ export function ChallengeEditor(props: ChallengeEditorProps): ReactNode {
         <GoalEditor
           key={index}
           goal={goal}
-          onChange={(replacement) => update({ goals: goals.toSpliced(index, 1, ...replacement) })}
+          onChange={(changed) => update({ goals: goals.with(index, changed) })}
+          onRemove={() => update({ goals: goals.toSpliced(index, 1) })}
         />
       ))}
       {goals.length < MAX_GOALS && (

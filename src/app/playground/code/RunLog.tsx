@@ -8,7 +8,7 @@ import { useCode, useCodeEditor } from './useCodeEditor.ts';
 
 const REFRESH_MS = 250;
 const MAX_SHOWN_LINES = 100;
-/** Events that come before the lines logged at the same instant. */
+/** The kinds of event that come before the lines logged at the same instant. A fact is a new update to spread. */
 const CAUSES = ['fact', 'restart', 'inject', 'request'];
 
 /** A line that an agent logged, or an event of the timeline, which has a tone. */
@@ -47,11 +47,12 @@ async function readEntries(
   const effects = events.filter(
     ({ kind, text }) => !CAUSES.includes(kind) && !text.startsWith(PROGRAM_ERROR),
   );
-  return [...causes, ...(listsLosses ? listLostMessages(session) : []), ...lines, ...effects].sort(
-    (a, b) => a.time - b.time,
-  );
+  const losses = listsLosses ? listLostMessages(session) : [];
+  // The sort is stable, so entries at the same time keep this order.
+  return [...causes, ...losses, ...lines, ...effects].sort((a, b) => a.time - b.time);
 }
 
+/** The log's entries. They are read again when the run has changed, at most once every `REFRESH_MS`. */
 function useEntries(): Entry[] {
   const session = useSession();
   const family = useCode('family');
@@ -85,8 +86,9 @@ export function RunLog(): ReactNode {
   const { clock } = useController();
   const { data } = useSession();
   const agent = selectedAgent(usePlayground('selection'), data.n);
+  const showsAllAgents = agent < 0;
   const entries = useEntries()
-    .filter((entry) => agent < 0 || (entry.agent ?? agent) === agent)
+    .filter((entry) => showsAllAgents || (entry.agent ?? agent) === agent)
     .slice(-MAX_SHOWN_LINES);
   function goTo(time: number): void {
     clock.pause();
@@ -97,7 +99,7 @@ export function RunLog(): ReactNode {
       <p>
         <b>Log</b>{' '}
         <span className="muted">
-          of {agent < 0 ? 'all agents' : data.agentName(agent)}. Write to it with me.log.
+          of {showsAllAgents ? 'all agents' : data.agentName(agent)}. Write to it with me.log.
         </span>
       </p>
       <div>

@@ -24,11 +24,13 @@ interface PaneProps {
   /** 0 is the current run. */
   index: number;
   picture: Picture;
+  /** The data of all runs on screen, so that their pictures share scales. */
   peers: readonly RunData[];
+  /** Absent until the run has started. */
   session?: LiveSession;
   error?: string;
   editable?: boolean;
-  /** False if the number is in the summary. */
+  /** Whether the heading shows the run's main result. False if `Summary` does. */
   hasNumber: boolean;
 }
 
@@ -36,7 +38,7 @@ function RunPane({ index, picture, peers, session, error, editable, hasNumber }:
   const controller = useController();
   const label = useRunLabels()[index];
   const { panel } = usePlayground('document').view;
-  const followed = useFollowedChanges()[index - 1] ?? [];
+  const followedChanges = useFollowedChanges()[index - 1] ?? [];
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
   const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
   const header = (
@@ -53,7 +55,9 @@ function RunPane({ index, picture, peers, session, error, editable, hasNumber }:
       {hasNumber && <LiveNumber run={index} />}
       <span className="playground-pane-edit" ref={setEditTarget} />
       <div className="playground-figures">
-        {followed.length > 0 && <p className="muted">Follows your change: {followed.join('; ')}</p>}
+        {followedChanges.length > 0 && (
+          <p className="muted">Follows your change: {followedChanges.join('; ')}</p>
+        )}
         <LiveFigures run={index} />
       </div>
     </>
@@ -84,13 +88,14 @@ interface PinnedPaneProps extends PaneProps {
   addPeer(data: RunData): () => void;
 }
 
+/** A pane that simulates a pinned run in a session of its own. */
 function PinnedPane({ run, addPeer, ...pane }: PinnedPaneProps): ReactNode {
   const { session, error } = usePinnedSession(run);
   useEffect(() => session && addPeer(session.data), [session, addPeer]);
   return <RunPane {...pane} session={session} error={error} />;
 }
 
-/** Every run's number, above panes of which only the first are on the screen. */
+/** Every run's main result, for a narrow screen on which only the first panes are visible without scrolling. */
 function Summary({ count }: { count: number }): ReactNode {
   const labels = useRunLabels().slice(0, count);
   return (
@@ -115,7 +120,7 @@ interface CompareViewProps {
   children?: ReactNode;
 }
 
-/** The stage above its charts. */
+/** The Stage view, which draws all runs in one picture, above its charts. */
 export function StageFrame({
   children,
   ...props

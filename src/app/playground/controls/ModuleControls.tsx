@@ -1,3 +1,7 @@
+/**
+ * Controls that choose, add and remove a scenario's modules. A family is a kind of module, such as protocol. A
+ * scenario has a list of faults and of mitigations, and at most one module of any other family.
+ */
 import { X } from 'lucide-react';
 import { type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { type FamilyDescription, findDescription, finderOf } from '../../../engine/contract/description.ts';
@@ -19,7 +23,10 @@ import './moduleOptions.css';
 
 const addLabels = { faults: 'Add fault', remedies: 'Add mitigation' };
 
-/** A demo closes All parameters, and the same family's menu above its sliders then takes over the focus. */
+/**
+ * The family whose picker was last used. Choosing a module can open its demo scenario, which closes All parameters
+ * and so removes that picker. The family's picker among the main controls then takes the keyboard focus.
+ */
 let lastChosen: Family | null = null;
 
 /** Where the browser cannot style a menu's entries, a description follows the name on the same line. */
@@ -69,8 +76,9 @@ export function ModulePicker({ section, scenario }: PickerProps): ReactNode {
   const { family, label } = section;
   const controller = useController();
   const catalog = usePlayground('catalog');
-  // A lesson or an embed keeps the setting that its author chose.
+  // `showModule` can open the module's demo. A lesson or an embed keeps the rest of its author's scenario.
   const apply = use(EditableContext) ? showModule : chooseModule;
+  // The id that was chosen, until its module has loaded.
   const [pending, setPending] = useState<string | null>(null);
   const isList = isListFamily(family);
   const current = isList ? '' : (scenario[family]?.id ?? '');

@@ -1,3 +1,4 @@
+/** The menus that add a chart, choose its metric, and set the window, smoothing, seeds and scales of the charts. */
 import type { ReactNode } from 'react';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { chartMetric, countedNoun } from '../store/curves.ts';
@@ -12,13 +13,13 @@ import { useCharts, useController, usePlayground, useSession } from '../context.
 const smoothingWidths = [1, 5, 10, 25, 50];
 const seedCounts = [1, 5, 10, 30];
 
-/** The numeric channels, if the run keeps their history. */
+/** Charts of the numeric channels (values that each agent has), if the run keeps their history. */
 function ChannelOptions(): ReactNode {
   const { channels, states } = useSession().data.recording;
   const charts = useCharts();
-  const numeric = channels.filter(
-    ({ id, categories }, index) => !categories && channels.findIndex((one) => one.id === id) === index,
-  );
+  const isFirstWithId = (id: string, index: number): boolean =>
+    channels.findIndex((one) => one.id === id) === index;
+  const numeric = channels.filter(({ id, categories }, index) => !categories && isFirstWithId(id, index));
   if (states.count === 0 || numeric.length === 0) return null;
   return (
     <optgroup label="A line per agent">
@@ -41,10 +42,10 @@ function MetricOptions(): ReactNode {
   const charts = useCharts();
   const modules = modulesOf(usePlayground('catalog'), usePlayground('document').scenario);
   const groups = [
-    ...modules.map(({ path, description }) => [path, description.label]),
-    ['world', 'Whole system'],
+    ...modules.map(({ path, description }) => ({ path, name: description.label })),
+    { path: 'world', name: 'Whole system' },
   ];
-  return groups.map(([path, name]) => {
+  return groups.map(({ path, name }) => {
     const options = metrics
       .filter(({ id }) => ownerOf(id) === path)
       .flatMap(({ id, cumulative }) =>
@@ -85,6 +86,7 @@ export function AddChart(): ReactNode {
 /** Multiples of the default window that are offered. */
 const windowFactors = [0.2, 0.5, 1, 2, 5];
 
+/** Chooses the trailing window of the charts. It is described in the unit of the x-axis, which may be a count. */
 function WindowSetting(): ReactNode {
   const controller = useController();
   const { data } = useSession();
@@ -117,32 +119,41 @@ function WindowSetting(): ReactNode {
   );
 }
 
+/** A drop-down list for a whole number among the view's settings, whose default is 1. */
+function CountSetting(props: { name: 'smoothing' | 'seeds'; options: number[]; help: string }): ReactNode {
+  const { name, options, help } = props;
+  const controller = useController();
+  const value = usePlayground('document').view[name] || 1;
+  return (
+    <select
+      className="select"
+      aria-label={capitalize(name)}
+      title={help}
+      value={value}
+      onChange={(event) => controller.setView({ [name]: Number(event.target.value) })}
+    >
+      {[...new Set([...options, value])].map((option) => (
+        <option key={option} value={option}>
+          {capitalize(name)}: {name === 'smoothing' && option === 1 ? 'off' : option}
+        </option>
+      ))}
+    </select>
+  );
+}
+
 /** Settings that all charts share. */
 function SharedSettings(): ReactNode {
   const controller = useController();
   const { view } = usePlayground('document');
+  // Metrics that can take the place of time on the x-axis, such as a count of episodes.
   const counters = useSession().data.recording.metrics.filter(({ id, axis }) => axis || id === view.xAxis);
   const ranges = Object.entries(view.ranges ?? {});
+  // This also removes each chart's own choice of scale, and keeps its limits.
   const setLogScale = (logScale: boolean): void =>
     controller.setView({
       logScale,
       ranges: view.ranges && Object.fromEntries(ranges.map(([chart, { x, y }]) => [chart, { x, y }])),
     });
-  const numberSetting = (key: 'smoothing' | 'seeds', options: number[], help: string): ReactNode => (
-    <select
-      className="select"
-      aria-label={capitalize(key)}
-      title={help}
-      value={view[key] || 1}
-      onChange={(event) => controller.setView({ [key]: Number(event.target.value) })}
-    >
-      {[...new Set([...options, view[key] || 1])].map((option) => (
-        <option key={option} value={option}>
-          {capitalize(key)}: {key === 'smoothing' && option === 1 ? 'off' : option}
-        </option>
-      ))}
-    </select>
-  );
   return (
     <>
       {counters.length > 0 && (
@@ -161,8 +172,16 @@ function SharedSettings(): ReactNode {
         </select>
       )}
       <WindowSetting />
-      {numberSetting('smoothing', smoothingWidths, 'Width of the moving average, in samples')}
-      {numberSetting('seeds', seedCounts, 'Show the mean of several seeds with its 95% confidence interval')}
+      <CountSetting
+        name="smoothing"
+        options={smoothingWidths}
+        help="Width of the moving average, in samples"
+      />
+      <CountSetting
+        name="seeds"
+        options={seedCounts}
+        help="Show the mean of several seeds with its 95% confidence interval"
+      />
       <label>
         <input
           type="checkbox"

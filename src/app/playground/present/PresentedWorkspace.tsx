@@ -40,7 +40,7 @@ function CodeSlide(): ReactNode {
   );
 }
 
-/** `children` are the charts of a stage, which lays them out itself. */
+/** The slide's picture. `children` are charts for the Stage view, which lays them out itself. */
 function MainView({ view, children }: { view: ViewName; children: ReactNode }): ReactNode {
   if (view === 'charts') return <ChartList limit={1} />;
   if (view === 'scaling') return <Lazy load={loadScaling} props={{ editable: false }} />;

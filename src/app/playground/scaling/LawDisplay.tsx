@@ -6,10 +6,14 @@ import { LawChart } from './LawChart.tsx';
 import { LawTable } from './LawTable.tsx';
 import { QuantityChart } from './QuantityChart.tsx';
 
-interface LawDisplayProps extends ComponentProps<typeof LawChart> {
+export interface SecondChart {
   /** A second quantity of the runs. It takes the place of the `parts`. */
   beside?: Pick<ComponentProps<typeof QuantityChart>, 'quantity' | 'designs'>;
+  /** The measure split into its parts. */
   parts?: Omit<ComponentProps<typeof BreakdownChart>, 'x' | 'taken' | 'caption'>;
+}
+
+interface LawDisplayProps extends ComponentProps<typeof LawChart>, SecondChart {
   /** The caption of the second chart. Default: that of the first. */
   method?: string;
   isBusy?: boolean;

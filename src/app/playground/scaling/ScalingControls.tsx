@@ -1,3 +1,4 @@
+/** The controls that choose what the Scaling tab measures, against which parameter, and over what range. */
 import type { ReactNode } from 'react';
 import type { ScalingSettings } from '../../../content/documents/document.ts';
 import { defaultRange, type SweepRange } from '../../views/sweep/store/parameters.ts';
@@ -11,6 +12,8 @@ import { parameterOptions, RangeControls } from '../../views/sweep/RangeControls
 import { costAxisOf } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
 
+const SECONDS_PER_DAY = 86_400;
+
 const seedOptions = (current: number): { value: number; label: string }[] =>
   [...new Set([current, 6, 12, 20, 60])]
     .sort((a, b) => a - b)
@@ -23,8 +26,9 @@ const workOptions = [
   { value: 'total', label: 'Fixed in total' },
   { value: 'per-agent', label: 'Fixed per agent' },
 ] as const;
-const usualRange = { from: undefined, to: undefined, steps: undefined, spacing: undefined };
-const usualForMeasure = {
+// Patches that return settings to their defaults.
+const resetRange = { from: undefined, to: undefined, steps: undefined, spacing: undefined };
+const resetForMeasure = {
   show: undefined,
   axes: undefined,
   breakdown: undefined,
@@ -32,6 +36,7 @@ const usualForMeasure = {
   better: undefined,
 };
 
+/** Returns a function that merges a patch into the document's scaling settings. */
 export function useChangeSettings(): (patch: ScalingSettings) => void {
   const controller = useController();
   return (patch) => controller.setView({ scaling: { ...controller.state.document.view.scaling, ...patch } });
@@ -46,12 +51,14 @@ export function ScalingTitle({ scaling }: { scaling: Scaling }): ReactNode {
   const axes = [agents, ...(cost ? [{ value: cost.id, label: cost.label }] : []), ...otherAxes];
   const { measures, metrics } = variants[0].plan;
   // A metric with the name of a declared measure is listed only while it is the chosen one.
-  const others = metrics.filter(({ id, label }) =>
+  const otherMetrics = metrics.filter(({ id, label }) =>
     measures.every((one) => one.id !== id && (one.label !== label || id === measure.id)),
   );
   function chooseMeasure(id: string): void {
-    const hasOwnAxis = [measure, ...measures.filter((one) => one.id === id)].some(({ against }) => against);
-    change({ measure: id, ...usualForMeasure, ...(hasOwnAxis && { against: undefined, ...usualRange }) });
+    // The x-axis is kept, unless the old or the new measure declares one of its own.
+    const hasOwnAxis = measure.against || measures.some((one) => one.id === id && one.against);
+    const resetAxis = hasOwnAxis ? { against: undefined, ...resetRange } : {};
+    change({ measure: id, ...resetForMeasure, ...resetAxis });
   }
   return (
     <div className="scaling-title">
@@ -68,7 +75,7 @@ export function ScalingTitle({ scaling }: { scaling: Scaling }): ReactNode {
           </option>
         ))}
         <optgroup label="Any metric at the end of a run">
-          {others.map((metric) => (
+          {otherMetrics.map((metric) => (
             <option key={metric.id} value={metric.id}>
               {metricTitle(metric)}
             </option>
@@ -80,7 +87,7 @@ export function ScalingTitle({ scaling }: { scaling: Scaling }): ReactNode {
         className="select"
         aria-label="Against"
         value={cost && cost.id === settings.against ? cost.id : range.path}
-        onChange={({ target }) => change({ against: target.value, axes: undefined, ...usualRange })}
+        onChange={({ target }) => change({ against: target.value, axes: undefined, ...resetRange })}
       >
         {axes.map(({ value, label }) => (
           <option key={value} value={value}>
@@ -113,6 +120,7 @@ function ExperimentSettings({ scaling }: { scaling: Scaling }): ReactNode {
           onChange={(next) => change({ work: next })}
         />
       )}
+      {/* A run ends when a metric reaches a target, or after a set time if the measure has no `until`. */}
       {typeof measure.until === 'object' && (
         <label className="picker inline">
           Target: {measure.until.label}
@@ -137,7 +145,7 @@ function ExperimentSettings({ scaling }: { scaling: Scaling }): ReactNode {
           unit="s"
           scale="log"
           min={0.01}
-          max={Math.max(86_400, seconds)}
+          max={Math.max(SECONDS_PER_DAY, seconds)}
           value={seconds}
           commitOnRelease
           onChange={(next) => change({ seconds: next })}
@@ -167,6 +175,10 @@ export function ExperimentControls({ scaling }: { scaling: Scaling }): ReactNode
   const { mapBy } = scaling.settings;
   const others = scaling.parameters.filter(({ path }) => path !== scaling.range.path);
   const parameter = others.find(({ path }) => path === mapBy?.path);
+  function chooseSecondParameter(chosenPath: string): void {
+    const chosen = others.find(({ path }) => path === chosenPath);
+    change({ mapBy: chosen && defaultRange(chosen) });
+  }
   return (
     <>
       <MenuSelect
@@ -174,14 +186,7 @@ export function ExperimentControls({ scaling }: { scaling: Scaling }): ReactNode
         help="Adds a second parameter, and shows the best design for each pair of values."
         value={parameter?.path ?? ''}
         options={[{ value: '', label: 'Nothing' }, ...parameterOptions(others)]}
-        onChange={(chosen) =>
-          change({
-            mapBy: others
-              .filter(({ path }) => path === chosen)
-              .map(defaultRange)
-              .at(0),
-          })
-        }
+        onChange={chooseSecondParameter}
       />
       {mapBy && parameter && (
         <MenuGroup label="Range of the second parameter">

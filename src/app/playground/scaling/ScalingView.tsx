@@ -20,6 +20,7 @@ export interface ScalingViewProps {
   editable: boolean;
 }
 
+/** The limits of a simulation whose workflow was learned from recorded traces. */
 function LearnedWorkflowNote({ work }: Pick<MeasuredData, 'work'>): ReactNode {
   return (
     <p className="scaling-note muted">
@@ -37,12 +38,14 @@ function LearnedWorkflowNote({ work }: Pick<MeasuredData, 'work'>): ReactNode {
 export function ScalingView({ editable }: ScalingViewProps): ReactNode {
   const { scenario, view } = usePlayground('document');
   const { measured, scaling: chosen = {} } = view;
-  const { scaling, error = scaling?.problem } = useScaling();
-  // With a shipped curve on screen, this readies the workers for the first change.
+  const { scaling, error: setupError } = useScaling();
+  const error = setupError ?? scaling?.problem;
+  // An example's curves are precomputed and need no workers. Starting them early speeds up the first change.
   const isSetUp = scaling !== undefined;
   useEffect(() => {
     if (isSetUp) preloadWorkers();
   }, [isSetUp]);
+  // The user's own data, without the simulation.
   if (measured?.alone)
     return (
       <div className="scaling">
@@ -57,12 +60,15 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
   if (!scaling) return <p role="status">{error ?? 'Measuring…'}</p>;
 
   const { settings, measure, range, parameters, sizeless: whySizeIsIrrelevant } = scaling;
+  // With a second parameter, a map takes the place of the curves.
   const rowParameter = parameters.find(({ path }) => path === settings.mapBy?.path && path !== range.path);
   const isAgainstAgents = range.path === 'agents' && !rowParameter;
   const cost = costAxisOf(scaling.variants[0]);
   const isAgainstCost = cost !== undefined && settings.against === cost.id;
   const overlay = isAgainstAgents && !isAgainstCost ? besideMeasure(measured, measure.id) : undefined;
-  const hasCurve = !error && !(whySizeIsIrrelevant && isAgainstAgents && settings.against === undefined);
+  // Where the number of agents means nothing, it is plotted only if the user asks for it.
+  const isCurvePointless = whySizeIsIrrelevant && isAgainstAgents && settings.against === undefined;
+  const hasCurve = !error && !isCurvePointless;
   const renderResults = (): ReactNode => {
     if (rowParameter && settings.mapBy)
       return <ParameterMap scaling={scaling} rows={settings.mapBy} parameter={rowParameter.param} />;

@@ -103,3 +103,12 @@ export function runDifferences(catalog: Catalog, run: RunSpec, base: RunSpec): D
   }
   return found;
 }
+
+const MAX_SUMMARIZED = 4;
+
+/** "20 agents, Fanout = 3 and 2 more". */
+export function summarizeDifferences(differences: readonly Difference[]): string {
+  const texts = differences.slice(0, MAX_SUMMARIZED).map(({ text }) => text);
+  const rest = differences.length - texts.length;
+  return texts.join(', ') + (rest > 0 ? ` and ${rest} more` : '');
+}

@@ -11,7 +11,7 @@ import {
 } from '../../../engine/contract/scenario.ts';
 import { checkValue } from '../../../engine/contract/values.ts';
 import { commandsWithout, runDifferences, scenarioDifferences } from './differences.ts';
-import { contrastOf, labelAfterChange, reviseLabel } from './runLabels.ts';
+import { contrastOf, labelAfterChange, reviseLabel } from './givenLabels.ts';
 import {
   type Catalog,
   findParameter,

@@ -10,7 +10,7 @@ import {
 import type { Command } from '../../../engine/contract/command.ts';
 import { type Scenario, several, single } from '../../../engine/contract/scenario.ts';
 import { counterpart, scenarioDifferences } from './differences.ts';
-import { labelAfterChange, reviseLabel } from './runLabels.ts';
+import { labelAfterChange, reviseLabel } from './givenLabels.ts';
 import { followRestart } from './linkedRuns.ts';
 import {
   type Catalog,

@@ -27,63 +27,102 @@ async function linkOf(document: PlaygroundDocument): Promise<string | null> {
   return link.length > MAX_LINK_LENGTH ? null : link;
 }
 
-/** Keeps a Playground and the address bar in step. */
+/** How a run stood when the user left for another section. */
+interface SavedPlayback {
+  options: OpenOptions;
+  speed: number;
+}
+
+function savePlayback({ clock, state }: PlaygroundController): SavedPlayback {
+  const { playing, ended, speed } = clock.status.getState();
+  // A run that had ended starts again.
+  const isOver = ended || (state.reachedDuration && !playing);
+  return { options: isOver ? {} : { time: clock.time, play: playing }, speed };
+}
+
+/** Keeps the current run, or opens the document again where the user left it. On a first visit, opens the default. */
+async function resume(controller: PlaygroundController, saved: SavedPlayback | null): Promise<void> {
+  const { session, document, catalog } = controller.state;
+  if (session) {
+    // Cancels the opening of any other document.
+    controller.beginRequest();
+    return;
+  }
+  const isFirstVisit = catalog.length === 0;
+  await controller.open(isFirstVisit ? defaultExample.document : document, saved?.options);
+  if (saved && controller.state.document === document) controller.clock.setSpeed(saved.speed);
+}
+
+/**
+ * Keeps the Playground and the address bar in step. `read` opens the document that an address names, and `watch`
+ * writes the address of each changed document. A document that is too large for a link is stored in the browser, and
+ * the address names that copy. The object outlives the page, so that the user can return to the same run.
+ */
 export class UrlState {
   private readonly controller: PlaygroundController;
   private readonly download: () => void;
-  /** The fragment that stands for the current document, which stays in memory while another section is open. */
+  /** The URL fragment of the current document. Null until one has been read or written. */
   private hash: string | null = null;
-  /** The document that the address stands for, or is being written for. */
-  private written: PlaygroundDocument | null = null;
-  /** The example or file that the current history entry started from. Another one gets its own entry. */
-  private opened: PlaygroundDocument | null = null;
+  /** The document that needs no write, because the address stands for it or is being written. Null forces a write. */
+  private writtenDocument: PlaygroundDocument | null = null;
+  /** The example or file that the current history entry started from. Opening another one adds an entry. */
+  private entryOrigin: PlaygroundDocument | null = null;
   /** The id under which a document that is too large for a link is stored in the browser. */
   private storedId: string | null = null;
-  /** How the run stood when the user left for another section. One that had ended starts again. */
-  private savedPlayback: { options: OpenOptions; speed: number } | null = null;
+  private savedPlayback: SavedPlayback | null = null;
+  /** Nothing is written while an address is being read. */
   private isReading = false;
-  /** Counts reads and departures, so that a read can tell that it has been superseded. */
-  private visit = 0;
+  /** Aborted by the next read, and when the user leaves the Playground. */
+  private latestRead = new AbortController();
 
+  /** `download` saves the document as a file. It is offered where a link cannot hold the document. */
   constructor(controller: PlaygroundController, download: () => void) {
     this.controller = controller;
     this.download = download;
   }
 
-  /** Opens what a fragment names. If it is invalid, the current run stays, or the start page opens. */
+  /** Opens what a fragment names. If it is invalid, the current run stays, or the default example opens. */
   async read(hash: string): Promise<void> {
-    const { controller } = this;
     const { query } = splitFragment(hash);
     const module = query?.get('module');
-    const visit = ++this.visit;
-    const address = hash || 'playground';
-    const isCurrent = address === this.hash;
+    this.latestRead.abort();
+    this.latestRead = new AbortController();
+    const { signal } = this.latestRead;
     this.isReading = true;
     try {
-      if (module) {
-        // Such a link adds a module to the current scenario, whose own address then replaces it.
-        await this.resume();
-        const { revealModule } = await import('./choosing.ts');
-        if (visit !== this.visit) return;
-        await revealModule(controller, module, query?.get('parameter') ?? null);
-        this.written = null;
-      } else {
-        await (isCurrent ? this.resume() : openLink(controller, hash));
-        if (visit !== this.visit) return;
-        if (!isCurrent) this.storedId = null;
-        this.written = controller.state.document;
-        this.hash = address;
-      }
+      if (module) await this.readModuleLink(module, query?.get('parameter') ?? null, signal);
+      else await this.readDocumentLink(hash, signal);
     } catch (error) {
-      if (visit !== this.visit) return;
-      await this.resume().catch(showError);
-      // The address of earlier work is restored, so that a reload does not lose it.
-      this.written = this.hash === null ? controller.state.document : null;
+      if (signal.aborted) return;
+      await resume(this.controller, this.savedPlayback).catch(showError);
+      // The address of earlier work is written again, so that a reload does not lose it.
+      const hasEarlierWork = this.hash !== null;
+      this.writtenDocument = hasEarlierWork ? null : this.controller.state.document;
       showError(`The link could not be opened. ${errorText(error)}`);
     }
-    this.opened = controller.state.opened;
+    this.entryOrigin = this.controller.state.opened;
     this.isReading = false;
     await this.write();
+  }
+
+  /** Adds a module to the current scenario, whose own address then replaces the link. */
+  private async readModuleLink(module: string, parameter: string | null, signal: AbortSignal): Promise<void> {
+    await resume(this.controller, this.savedPlayback);
+    const { revealModule } = await import('./choosing.ts');
+    signal.throwIfAborted();
+    await revealModule(this.controller, module, parameter);
+    this.writtenDocument = null;
+  }
+
+  private async readDocumentLink(hash: string, signal: AbortSignal): Promise<void> {
+    const address = hash || 'playground';
+    const isCurrent = address === this.hash;
+    if (isCurrent) await resume(this.controller, this.savedPlayback);
+    else await openLink(this.controller, hash);
+    signal.throwIfAborted();
+    if (!isCurrent) this.storedId = null;
+    this.writtenDocument = this.controller.state.document;
+    this.hash = address;
   }
 
   /** Writes every change to the address bar until the returned function is called. */
@@ -97,56 +136,41 @@ export class UrlState {
       void this.write();
     };
     const unsubscribe = this.controller.store.subscribe(({ document }, previous) => {
-      if (document !== previous.document)
-        timer ??= setTimeout(flush, Math.max(0, lastWriteAt + WRITE_INTERVAL_MS - Date.now()));
+      if (document === previous.document) return;
+      const delay = Math.max(0, lastWriteAt + WRITE_INTERVAL_MS - Date.now());
+      timer ??= setTimeout(flush, delay);
     });
     return () => {
       unsubscribe();
       flush();
-      this.rememberPlayback();
-      this.visit += 1;
+      if (this.controller.state.session) this.savedPlayback = savePlayback(this.controller);
+      this.latestRead.abort();
     };
-  }
-
-  private rememberPlayback(): void {
-    const { clock, state } = this.controller;
-    if (!state.session) return;
-    const { playing, ended, speed } = clock.status.getState();
-    const isOver = ended || (state.reachedDuration && !playing);
-    this.savedPlayback = { options: isOver ? {} : { time: clock.time, play: playing }, speed };
-  }
-
-  /** Keeps the current run, or opens the document again where the user left it. On a first visit, opens the default. */
-  private async resume(): Promise<void> {
-    const { controller, savedPlayback } = this;
-    const { session, document, catalog } = controller.state;
-    if (session) return void controller.beginRequest();
-    await controller.open(catalog.length > 0 ? document : defaultExample.document, savedPlayback?.options);
-    if (savedPlayback && controller.state.document === document)
-      controller.clock.setSpeed(savedPlayback.speed);
   }
 
   private setHash(hash: string): void {
     const { opened } = this.controller.state;
-    replaceHash(hash, opened !== this.opened);
+    const isNewEntry = opened !== this.entryOrigin;
+    replaceHash(hash, isNewEntry);
     this.hash = hash;
-    this.opened = opened;
+    this.entryOrigin = opened;
   }
 
   private async write(): Promise<void> {
     const { document, session, opened } = this.controller.state;
-    if (this.isReading || !session || document === this.written) return;
-    this.written = document;
-    // Without the code that compresses a link, the document is stored like one that is too large.
+    if (this.isReading || !session || document === this.writtenDocument) return;
+    this.writtenDocument = document;
+    // If the code that compresses a link cannot be loaded, the document is stored like one that is too large.
     const link = await linkOf(document).catch(() => null);
-    if (this.isReading || document !== this.written) return;
+    const isSuperseded = this.isReading || document !== this.writtenDocument;
+    if (isSuperseded) return;
     if (link !== null) {
       dismissNotice(NOTICE_ID);
       this.storedId = null;
       return this.setHash(link);
     }
     // The previous history entry keeps its stored document.
-    if (opened !== this.opened) this.storedId = null;
+    if (opened !== this.entryOrigin) this.storedId = null;
     await this.writeToStorage(document);
   }
 

@@ -8,16 +8,19 @@ import { listChanges } from './wording.ts';
 const SHOWN_SAVINGS = 5;
 const MAX_PARTNERS = 50;
 
+const AS_RECORDED = -1;
+
 /**
- * Runs the calls of the selected agent or tool in parallel, with each other or with one partner's. -1 means
- * neither.
+ * Runs the calls of the selected agent or tool in parallel, with each other or with one partner's. Agents and tools
+ * are indices into `targets`. An entry of `changes.parallel` is `[target]` or `[target, partner]`.
  */
 function ParallelPicker({ options: { targets }, selected, changes, update }: WhatIf): ReactNode {
-  const others = changes.parallel.filter(([first]) => first !== selected);
-  const choose = (partner: number): void => {
-    const parallel = partner < 0 ? others : [...others, [...new Set([selected, partner])]];
+  const ownEntry = changes.parallel.find(([target]) => target === selected);
+  function choose(partner: number): void {
+    const parallel = changes.parallel.filter(([target]) => target !== selected);
+    if (partner !== AS_RECORDED) parallel.push(partner === selected ? [selected] : [selected, partner]);
     update({ changes: { ...changes, parallel } });
-  };
+  }
   return (
     <label
       className="what-if-parallel"
@@ -26,10 +29,10 @@ function ParallelPicker({ options: { targets }, selected, changes, update }: Wha
       If independent
       <select
         className="input"
-        value={changes.parallel.find(([first]) => first === selected)?.at(-1) ?? -1}
+        value={ownEntry?.at(-1) ?? AS_RECORDED}
         onChange={(event) => choose(Number(event.target.value))}
       >
-        <option value={-1}>As recorded</option>
+        <option value={AS_RECORDED}>As recorded</option>
         <option value={selected}>In parallel</option>
         {targets.slice(0, MAX_PARTNERS).map(
           ({ name, kind }, target) =>

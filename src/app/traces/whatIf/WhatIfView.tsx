@@ -55,14 +55,14 @@ export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfView
         subheading={
           humanSeconds > 0 ? `without ${formatDuration(humanSeconds)} of waiting for a human` : undefined
         }
-        renderReplay={(timeWindow) =>
+        renderWhatIf={(timeWindow) =>
           result && (
             <TraceTimeline
               {...shared}
               replay={result.replay}
               heading={`Replayed: ${formatDuration(result.seconds.value - humanSeconds)}`}
               subheading={listChanges(result.changes, targets).join(', ')}
-              replayOf={{ timeWindow, end: run.data.end, saved }}
+              whatIfOf={{ timeWindow, end: run.data.end, saved }}
             />
           )
         }

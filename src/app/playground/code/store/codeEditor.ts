@@ -5,17 +5,18 @@ import { type Program, type ProgramFamily, programsOf } from '../../../../engine
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import type { CheckProgress, CheckReport, CheckRequest, Counterexample } from '../../../../programs/check.ts';
-import { blankStarter, type Starter, starters } from '../../../../programs/starters.ts';
-import { editableFamily, findStarterId } from '../../../../programs/twins.ts';
+import type { Starter } from '../../../../programs/starters.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { isSameValue } from '../../store/parameters.ts';
 import { addProgram } from '../../store/programCatalog.ts';
 import { currentSettings } from '../../store/state.ts';
 import { prefersReducedMotion } from '../../../common/store/motion.ts';
 import { checkInWorkers } from './checkPool.ts';
-import { type Draft, draftStore, findDraft, rememberDraft, saveDraft } from './drafts.ts';
+import { type Draft, draftStore, findDraft } from './drafts.ts';
 import { editors } from './editors.ts';
+import { EditorText } from './editorText.ts';
 import { reviseProgram, starterDocument, withProgram } from './programRun.ts';
+import { findReplacingStarter, suggestStarter } from './starterChoice.ts';
 
 /** A lesson's exercise. Its scenario and check cannot be changed. */
 export interface ExerciseContext {
@@ -28,7 +29,9 @@ export interface CodeState extends Program {
   exercise: ExerciseContext | null;
   /** Why the source in the editor could not be started or checked. */
   error: string | null;
+  /** Set while a check is running. */
   progress: CheckProgress | null;
+  /** The latest finished check, with the source that it examined. */
   checked: { request: CheckRequest; source: string; report: CheckReport } | null;
   /** What is beside the editor. */
   side: 'network' | 'sequence' | 'environment' | 'help';
@@ -39,6 +42,15 @@ const MAX_AGENTS_IN_SEQUENCE = 8;
 
 /** Identifies a program by its source, or a built-in module by the id of the starter that resembles it. */
 const programKey = (family: ProgramFamily, sourceOrId: string): string => `${family} ${sourceOrId}`;
+
+/** The scenario's program, preferably that of `family`. Without any, the starter that resembles its built-in module. */
+function findProgram(scenario: Scenario, family: ProgramFamily): { program: Program; key: string } {
+  const programs = programsOf(scenario);
+  const running = programs.find((one) => one.family === family) ?? programs.at(0);
+  if (running) return { program: running, key: programKey(running.family, running.source) };
+  const starter = suggestStarter(scenario);
+  return { program: starter, key: programKey(starter.family, starter.id) };
+}
 
 const withoutPrograms = (scenario: Scenario): object => ({
   ...scenario,
@@ -61,39 +73,34 @@ export class CodeEditor {
     side: 'network',
   }));
   private readonly controller: PlaygroundController;
-  private draftId = '';
-  /** The source from which the draft's edits started, or which was last run. */
-  private base = '';
-  /** True while the text came from `show`, and so must not overwrite the draft. */
-  private isTextUnsaved = false;
-  /** The `programKey` of what was running when the editor was last filled. Empty before the first time. */
-  private followed = '';
+  private readonly text = new EditorText(this.store);
+  /** The `programKey` of the running program that the text is a version of. Null until the editor is filled. */
+  private runningKey: string | null = null;
   private checking = new AbortController();
-  /** The counterexample on screen, and the document that was checked. */
+  /** The scenario of the counterexample that was last replayed, and the document whose check found it. */
   private replayed: { scenario: Scenario; original: PlaygroundDocument } | null = null;
 
   constructor(controller: PlaygroundController) {
     this.controller = controller;
-    draftStore.subscribe((drafts, previous) => this.syncWithOtherTabs(drafts, previous));
   }
 
   get state(): CodeState {
     return this.store.getState();
   }
 
-  /** The document that Check examines: a counterexample stands for the one from which it was found. */
-  private get original(): PlaygroundDocument {
-    const beforeReplay = this.isReplaying ? this.replayed?.original : undefined;
-    return this.state.exercise?.document ?? beforeReplay ?? this.controller.state.document;
+  private get scenarioOnScreen(): Scenario {
+    return this.controller.state.document.scenario;
   }
+
+  // The text.
 
   /** Fills the editor when another program or module has started, with the user's draft of it if there is one. */
   follow(scenario: Scenario, family = this.state.family): void {
-    const { program, key } = this.findProgram(scenario, family);
-    if (key === this.followed) return;
+    const { program, key } = findProgram(scenario, family);
+    if (key === this.runningKey) return;
     const { id, draft } = this.findDraftOf(program);
-    this.followed = key;
-    this.load({ ...(draft ?? program), base: program.source }, id);
+    this.runningKey = key;
+    this.text.load({ ...(draft ?? program), base: program.source }, id);
   }
 
   /** An exercise always saves under its own id, but restores its draft only when it opens. */
@@ -103,7 +110,7 @@ export class CodeEditor {
       const [id, draft] = findDraft(program.source) ?? [];
       return { id, draft };
     }
-    const isOpening = this.followed === '';
+    const isOpening = this.runningKey === null;
     return {
       id: exercise.draftId,
       draft: isOpening ? draftStore.getState().get(exercise.draftId) : undefined,
@@ -112,41 +119,46 @@ export class CodeEditor {
 
   setExercise(exercise: ExerciseContext | null): void {
     this.cancelCheck();
-    this.followed = '';
+    this.runningKey = null;
     this.replayed = null;
     this.store.setState({ exercise, checked: null, side: 'network' });
-    if (exercise) this.follow(this.controller.state.document.scenario);
+    if (exercise) this.follow(this.scenarioOnScreen);
   }
 
   edit(source: string): void {
-    if (source === this.state.source) return;
-    this.store.setState({ source, error: null });
-    this.isTextUnsaved = false;
-    this.save();
+    this.text.edit(source);
   }
 
   /** Replaces the text without saving it, so that the draft is kept until the user edits this one. */
   show(source: string): void {
-    this.store.setState({ source, error: null });
-    this.isTextUnsaved = true;
+    this.text.showWithoutSaving(source);
   }
+
+  openDraft(id: string, draft: Draft): void {
+    this.text.load(draft, id);
+  }
+
+  /** The text in the editor, if it is the user's and the scenario on screen does not contain it. */
+  get unrunSource(): string | null {
+    const { family, source } = this.state;
+    const { program, key } = findProgram(this.scenarioOnScreen, family);
+    return key === this.runningKey && source !== program.source ? source : null;
+  }
+
+  // Running it.
 
   /** Runs a starter in its own scenario. */
   startFrom(starter: Starter): Promise<boolean> {
-    this.load({ ...starter, base: starter.source });
+    this.text.load({ ...starter, base: starter.source });
     this.store.setState({ checked: null, side: 'network' });
     return this.run(starter);
   }
 
-  /** Runs the source in another role, in a scenario that has that role. */
+  /** Runs the source as another kind of module, such as a learner, in a scenario that has that kind. */
   runAs(family: ProgramFamily): Promise<boolean> {
     this.store.setState({ family, checked: null });
-    this.save();
+    this.text.save();
     return this.run();
-  }
-
-  openDraft(id: string, draft: Draft): void {
-    this.load(draft, id);
   }
 
   /** Resolves to false if the program could not start. The current run then continues. */
@@ -154,7 +166,7 @@ export class CodeEditor {
     const { controller } = this;
     const { family, source } = this.state;
     const program = { family, source };
-    const followed = this.followed;
+    const previousKey = this.runningKey;
     try {
       const catalog = await addProgram(controller.state.catalog, program);
       controller.store.setState({ catalog });
@@ -163,17 +175,36 @@ export class CodeEditor {
         : reviseProgram(catalog, controller.state.document, currentSettings(controller.state), program);
       // A counterexample's timeline ends just after its violation, before a fix could show its effect.
       if (this.isReplaying) document.view = { ...document.view, duration: undefined };
-      this.followed = programKey(family, source);
+      // Set first, so that `follow` does not replace the text when the new document opens.
+      this.runningKey = programKey(family, source);
       await controller.open(document, { isRevision: !starter, play: !prefersReducedMotion() });
-      this.base = source;
-      if (draftStore.getState().has(this.draftId) && !this.isTextUnsaved) this.save();
+      this.text.markAsRun(source);
       this.store.setState({ error: null });
       return true;
     } catch (error) {
-      this.followed = followed;
+      this.runningKey = previousKey;
       this.store.setState({ error: errorText(error).replace(`${family}.source: `, '') });
       return false;
     }
+  }
+
+  /** Runs the edits if they are a new version of the running program. Resolves to whether they are running. */
+  async runEdits(): Promise<boolean> {
+    const running = programsOf(this.scenarioOnScreen);
+    return running.some(({ family }) => family === this.state.family) && (await this.run());
+  }
+
+  /** The starter whose scenario must replace the current one, because that has no place for the program. */
+  findNeededStarter(): Starter | undefined {
+    return findReplacingStarter(this.scenarioOnScreen, this.state.family);
+  }
+
+  // Checking it, and replaying counterexamples.
+
+  /** The document that Check examines. During a replay, that is still the one in which the counterexample was found. */
+  private get documentToCheck(): PlaygroundDocument {
+    const beforeReplay = this.isReplaying ? this.replayed?.original : undefined;
+    return this.state.exercise?.document ?? beforeReplay ?? this.controller.state.document;
   }
 
   /** Runs the source in the editor, and checks it. */
@@ -184,13 +215,15 @@ export class CodeEditor {
     const { family, source, exercise } = this.state;
     this.store.setState({ progress: { done: 0, total: 0, isShrinking: false }, checked: null });
     try {
-      const isRunning = this.controller.state.document.scenario[family]?.source === source;
+      const isRunning = this.scenarioOnScreen[family]?.source === source;
       const hasStarted = isRunning || (await this.run());
       if (!hasStarted || signal.aborted) return;
       const request = this.checkRequest({ family, source }, exercise);
       const report = await checkInWorkers(
         request,
-        (progress) => signal.aborted || this.store.setState({ progress }),
+        (progress) => {
+          if (!signal.aborted) this.store.setState({ progress });
+        },
         signal,
       );
       this.store.setState({ checked: { request, source, report }, error: null });
@@ -205,12 +238,12 @@ export class CodeEditor {
     }
   }
 
-  /** A check of the running program in the original scenario: the exercise's, or that from before a counterexample. */
+  /** A check of the program, with the current values of its sliders, in the scenario of `documentToCheck`. */
   private checkRequest(program: Program, exercise: ExerciseContext | null): CheckRequest {
     const { state } = this.controller;
     const { family } = program;
     const settings = currentSettings(state);
-    const base = this.original === state.document ? settings : this.original.scenario;
+    const base = this.documentToCheck === state.document ? settings : this.documentToCheck.scenario;
     return {
       scenario: withProgram(state.catalog, { ...base, [family]: settings[family] }, program),
       settings: (exercise?.document ?? state.document).view.check ?? {},
@@ -224,7 +257,7 @@ export class CodeEditor {
 
   /** Opens a counterexample of the latest check. Edits that were made since stay in the editor. */
   async replay(counterexample: Counterexample): Promise<void> {
-    const { controller, original } = this;
+    const { controller, documentToCheck: original } = this;
     const { checked, family } = this.state;
     if (!checked) return;
     const { scenario } = counterexample;
@@ -233,7 +266,7 @@ export class CodeEditor {
       checked.request.settings,
       controller.state.document.view,
     );
-    this.followed = programKey(family, checked.source);
+    this.runningKey = programKey(family, checked.source);
     this.replayed = { scenario, original: { ...original, scenario: checked.request.scenario } };
     await controller.open(document);
     const showsMessages = family === 'protocol' && scenario.agents <= MAX_AGENTS_IN_SEQUENCE;
@@ -242,7 +275,7 @@ export class CodeEditor {
 
   /** Returns from a counterexample to the scenario that was checked, with the program that is running now. */
   leaveReplay(): Promise<void> {
-    const { controller, original } = this;
+    const { controller, documentToCheck: original } = this;
     const { family } = this.state;
     const { scenario, view } = controller.state.document;
     this.replayed = null;
@@ -255,75 +288,10 @@ export class CodeEditor {
     });
   }
 
+  /** Whether the scenario on screen is still the counterexample's. Its program may have been edited since. */
   get isReplaying(): boolean {
-    const { scenario } = this.controller.state.document;
-    return (
-      this.replayed !== null &&
-      isSameValue(withoutPrograms(this.replayed.scenario), withoutPrograms(scenario))
-    );
-  }
-
-  /** The text in the editor, if it is the user's and the scenario on screen does not contain it. */
-  get unrunSource(): string | null {
-    const { scenario } = this.controller.state.document;
-    const { family, source } = this.state;
-    const { program, key } = this.findProgram(scenario, family);
-    return key === this.followed && source !== program.source ? source : null;
-  }
-
-  /** Runs the edits if they are a new version of the running program. Resolves to whether they are running. */
-  async runEdits(): Promise<boolean> {
-    const running = programsOf(this.controller.state.document.scenario);
-    return running.some(({ family }) => family === this.state.family) && (await this.run());
-  }
-
-  /** The running program, or else the starter that resembles the built-in module. */
-  private findProgram(scenario: Scenario, family: ProgramFamily): { program: Program; key: string } {
-    const programs = programsOf(scenario);
-    const running = programs.find((one) => one.family === family) ?? programs.at(0);
-    const program = running ?? this.suggestStarter();
-    return { program, key: programKey(program.family, running?.source ?? this.suggestStarter().id) };
-  }
-
-  /** Shows what another tab types into the same draft, so that the next keystroke here does not overwrite it. */
-  private syncWithOtherTabs(drafts: ReadonlyMap<string, Draft>, previous: ReadonlyMap<string, Draft>): void {
-    const draft = drafts.get(this.draftId);
-    if (!draft || draft === previous.get(this.draftId) || draft.source === this.state.source) return;
-    this.isTextUnsaved = false;
-    this.store.setState({ family: draft.family, source: draft.source, error: null });
-  }
-
-  private suggestStarter(family?: ProgramFamily): Starter {
-    const { scenario } = this.controller.state.document;
-    const wanted = family ?? editableFamily(scenario);
-    const candidates = starters.filter((one) => one.family === wanted);
-    return candidates.find(({ id }) => id === findStarterId(scenario)) ?? candidates[0];
-  }
-
-  /** The starter whose scenario must replace the current one, because that has no place for the program. */
-  findNeededStarter(): Starter | undefined {
-    const { family } = this.state;
-    const { scenario } = this.controller.state.document;
-    if (programsOf(scenario).some((one) => one.family === family)) return undefined;
-    const starter = this.suggestStarter(family);
-    const fits =
-      scenario.environment.id === starter.scenario.environment.id && family === editableFamily(scenario);
-    if (fits) return undefined;
-    // The blank protocol's agents are all linked, which suits most programs.
-    return family === 'protocol' && starter.id !== findStarterId(scenario) ? blankStarter : starter;
-  }
-
-  private load({ family, source, base }: Omit<Draft, 'savedAt'>, id = Date.now().toString(36)): void {
-    this.draftId = id;
-    this.base = base;
-    if (!this.state.exercise && draftStore.getState().has(id)) rememberDraft(id, base);
-    this.store.setState({ family, source, error: null });
-  }
-
-  private save(): void {
-    const { family, source } = this.state;
-    saveDraft(this.draftId, { family, source, base: this.base });
-    if (!this.state.exercise) rememberDraft(this.draftId, this.base);
+    if (!this.replayed) return false;
+    return isSameValue(withoutPrograms(this.replayed.scenario), withoutPrograms(this.scenarioOnScreen));
   }
 }
 

@@ -1,4 +1,4 @@
-/** The documents in which an edited program runs. */
+/** Builds the document in which a program from the Code tab runs: its scenario, commands, sliders and charts. */
 import type { PlaygroundDocument, ViewSettings } from '../../../../content/documents/document.ts';
 import { PROGRAM_ID, type Program } from '../../../../engine/contract/program.ts';
 import type { Choice, Scenario } from '../../../../engine/contract/scenario.ts';
@@ -10,7 +10,10 @@ import { reviseDocument } from '../../store/revise.ts';
 
 const MIN_CHARTS = 2;
 
-/** Whether a protocol program has no use for the environment's updates. Only one with `onUpdate` counts duplicates. */
+/**
+ * Whether a protocol program has no use for the updates that the "facts" environment creates for it to spread. A
+ * program that handles them has an `onUpdate` hook, and only then a "duplicates" metric.
+ */
 function ignoresUpdates(catalog: Catalog, scenario: Scenario): boolean {
   const protocol = modulesOf(catalog, scenario).find(({ path }) => path === 'protocol');
   return (
@@ -19,25 +22,27 @@ function ignoresUpdates(catalog: Catalog, scenario: Scenario): boolean {
   );
 }
 
-/**
- * Replaces a module with a program. A slider keeps its value unless the program has changed its default.
- * Updates are created only for a protocol that handles them.
- */
+/** Makes the "facts" environment create updates only if the protocol handles them. */
+function withUpdatesIfHandled(catalog: Catalog, scenario: Scenario): Scenario {
+  const { environment } = scenario;
+  if (environment.id !== 'facts') return scenario;
+  const updates = !ignoresUpdates(catalog, scenario);
+  if (updates === (environment.updates ?? true)) return scenario;
+  return { ...scenario, environment: { ...environment, updates } };
+}
+
+/** Replaces a module with a program. A slider keeps its value unless the program has changed its default. */
 export function withProgram(catalog: Catalog, scenario: Scenario, { family, source }: Program): Scenario {
   const choice: Choice = { id: PROGRAM_ID, source };
   const replaced = { ...scenario, [family]: choice };
   for (const [key, value] of Object.entries(scenario[family] ?? {})) {
-    const [before, after] = [scenario, replaced].map(
-      (one) => findParameter(catalog, one, `${family}.${key}`)?.param,
-    );
-    if (after && isSameValue(before?.default, after.default) && checkValue(after, value, key) === null)
-      choice[key] = value;
+    const oldParam = findParameter(catalog, scenario, `${family}.${key}`)?.param;
+    const newParam = findParameter(catalog, replaced, `${family}.${key}`)?.param;
+    if (!newParam || !isSameValue(oldParam?.default, newParam.default)) continue;
+    const isValid = checkValue(newParam, value, key) === null;
+    if (isValid) choice[key] = value;
   }
-  if (family !== 'protocol' || scenario.environment.id !== 'facts') return replaced;
-  const { environment } = scenario;
-  const updates = !ignoresUpdates(catalog, replaced);
-  if (updates === (environment.updates ?? true)) return replaced;
-  return { ...replaced, environment: { ...environment, updates } };
+  return family === 'protocol' ? withUpdatesIfHandled(catalog, replaced) : replaced;
 }
 
 /** For a protocol that spreads no updates, whose coverage would stay at 0: its own first metric, and its messages. */

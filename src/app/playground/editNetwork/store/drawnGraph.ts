@@ -1,3 +1,7 @@
+/**
+ * The graph that the network editor works on, the edits that the user can make to it, and sentences that report
+ * them.
+ */
 import { leastIndex, range } from 'd3';
 import { degree, type Graph, neighbour } from '../../../../engine/contract/graph.ts';
 
@@ -68,10 +72,14 @@ export function indexAfter(edit: GraphEdit, agent: number): number {
 
 /** Continues the numbering: "Agent 12" after "Agent 11", and "35" if all names are plain numbers. */
 function nextName({ agents }: DrawnGraph): string {
-  const prefix = agents.every(({ name }) => /^\d{1,9}$/.test(name)) ? '' : 'Agent ';
-  const numbers = agents.map(({ name }) => (name.startsWith(prefix) ? name.slice(prefix.length) : ''));
-  const taken = new Set(numbers);
-  let number = Math.max(agents.length, ...numbers.map((text) => (/^\d{1,9}$/.test(text) ? +text + 1 : 0)));
+  const isNumber = (text: string): boolean => /^\d{1,9}$/.test(text);
+  const prefix = agents.every(({ name }) => isNumber(name)) ? '' : 'Agent ';
+  const suffixes = agents
+    .filter(({ name }) => name.startsWith(prefix))
+    .map(({ name }) => name.slice(prefix.length));
+  const taken = new Set(suffixes);
+  const successors = suffixes.filter(isNumber).map((text) => Number(text) + 1);
+  let number = Math.max(agents.length, ...successors);
   while (taken.has(String(number))) number++;
   return prefix + number;
 }

@@ -1,7 +1,7 @@
 /** Parameters and commands refer to agents by index. After an edit they must refer to the same agents, or be dropped. */
 import type { RunSpec } from '../../../../content/documents/document.ts';
 import { type Command, namesMessage } from '../../../../engine/contract/command.ts';
-import type { Value } from '../../../../engine/contract/params.ts';
+import type { NumberParam, Value } from '../../../../engine/contract/params.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import {
   type Catalog,
@@ -11,7 +11,7 @@ import {
   parametersOf,
   withValue,
 } from '../../store/parameters.ts';
-import { type GraphChange, indexAfter, nearestAgent } from './drawnGraph.ts';
+import { type DrawnGraph, type GraphChange, indexAfter, nearestAgent } from './drawnGraph.ts';
 
 const AGENT_FIELDS = ['agent', 'from', 'to'] as const;
 
@@ -21,34 +21,47 @@ interface Renumbered {
   notice?: string;
 }
 
-/**
- * Updates a parameter that holds one agent's index, a list of indices such as "0, 3", or a table with a column per
- * agent.
- */
-function renumberValue({ param, value }: Parameter, { edit, before, after }: GraphChange): Renumbered {
-  const exists = (agent: number): boolean => agent >= 0 && agent < before.agents.length;
-  if (param.kind === 'number' && exists(Number(value))) {
-    const index = indexAfter(edit, Number(value));
-    if (index >= 0) return { value: index };
-    const fallback = Math.min(0, param.default);
-    const name = fallback < 0 ? 'no longer set' : `now ${after.agents[fallback].name}`;
-    return { value: fallback, notice: `“${param.label}” is ${name}.` };
-  }
-  if (param.kind === 'text' && /^[\d\s,]*$/.test(String(value))) {
-    const listed = (String(value).match(/\d+/g) ?? []).map(Number).filter(exists);
-    const kept = listed.map((agent) => indexAfter(edit, agent)).filter((agent) => agent >= 0);
-    if (isSameValue(listed, kept)) return { value };
-    const rest = kept.length > 0 ? 'no longer lists it' : 'is now empty';
-    return {
-      value: kept.join(', '),
-      notice: kept.length < listed.length ? `“${param.label}” ${rest}.` : undefined,
-    };
-  }
+const isAgent = (index: number, { agents }: DrawnGraph): boolean => index >= 0 && index < agents.length;
+
+/** One agent's index. If it is removed, the parameter names agent 0, or nobody if its default is negative. */
+function renumberIndex(param: NumberParam, agent: number, { edit, after }: GraphChange): Renumbered {
+  const index = indexAfter(edit, agent);
+  if (index >= 0) return { value: index };
+  const fallback = Math.min(0, param.default);
+  const name = fallback < 0 ? 'no longer set' : `now ${after.agents[fallback].name}`;
+  return { value: fallback, notice: `“${param.label}” is ${name}.` };
+}
+
+/** A list of indices, such as "0, 3". */
+function renumberList({ param, value }: Parameter, { edit, before }: GraphChange): Renumbered {
+  const numbers = (String(value).match(/\d+/g) ?? []).map(Number);
+  const listed = numbers.filter((agent) => isAgent(agent, before));
+  const kept = listed.map((agent) => indexAfter(edit, agent)).filter((agent) => agent >= 0);
+  if (isSameValue(listed, kept)) return { value };
+  const outcome = kept.length > 0 ? 'no longer lists it' : 'is now empty';
+  return {
+    value: kept.join(', '),
+    notice: kept.length < listed.length ? `“${param.label}” ${outcome}.` : undefined,
+  };
+}
+
+/** A table's row without one agent's column. A short row repeats, so it is first written out to `length` columns. */
+function withoutColumn(row: readonly number[], column: number, length: number): readonly number[] {
+  if (row.length <= 1) return row;
+  return Array.from({ length }, (_, agent) => row[agent % row.length]).toSpliced(column, 1);
+}
+
+/** Updates a parameter that holds one agent's index, a list of indices, or a table with a column per agent. */
+function renumberValue(parameter: Parameter, change: GraphChange): Renumbered {
+  const { param, value } = parameter;
+  const { edit, before } = change;
+  if (param.kind === 'number' && isAgent(Number(value), before))
+    return renumberIndex(param, Number(value), change);
+  const isList = param.kind === 'text' && /^[\d\s,]*$/.test(String(value));
+  if (isList) return renumberList(parameter, change);
   if (param.kind === 'table' && typeof value === 'object' && edit.kind === 'remove') {
-    // A short row repeats, so it is written out before a value is taken from it.
     const length = Math.min(before.agents.length, param.maxColumns);
-    const expand = (row: readonly number[]) => Array.from({ length }, (_, agent) => row[agent % row.length]);
-    return { value: value.map((row) => (row.length > 1 ? expand(row).toSpliced(edit.agent, 1) : row)) };
+    return { value: value.map((row) => withoutColumn(row, edit.agent, length)) };
   }
   return { value };
 }
@@ -81,6 +94,7 @@ function renumberCommand(command: Command, { edit, before }: GraphChange): Comma
     if (result[field] < 0) return null;
   }
   if (!groups) return result;
+  // A partition lists each agent's side. A new agent joins the side of its neighbour.
   result.groups = groups.filter((_, agent) => indexAfter(edit, agent) >= 0);
   if (edit.kind === 'add') result.groups = [...groups, groups[edit.linkTo ?? nearestAgent(before, edit.at)]];
   return result.groups.length > 0 ? result : null;

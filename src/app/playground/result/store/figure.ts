@@ -1,4 +1,4 @@
-/** One metric of one run at one moment, with its noise. */
+/** Measures a figure: the value of one metric of one run at one moment, with its 95% margin of error. */
 import { bisectRight, mean, range, sum } from 'd3';
 import { estimate, wilson } from '../../../../analysis/statistics/interval.ts';
 import { quantile95 } from '../../../../analysis/statistics/tDistribution.ts';
@@ -27,7 +27,7 @@ export interface Figure {
   seeds: number;
   /** Each seed's own value, or NaN. */
   bySeed?: readonly number[];
-  /** Present for a rate, mean or percentile. */
+  /** The period that the value covers. Present for a rate, mean or percentile. */
   span?: Span;
   /** True for a mean since the start that cannot leave out the time before a live change. */
   spansChange?: boolean;
@@ -47,6 +47,7 @@ export interface FigureOptions {
   horizon: number;
   /** Seconds of the trailing window, or 0 for since the start. */
   window: number;
+  /** The times at which a parameter was changed during the run. */
   changes: readonly number[];
   minSamples?: number;
 }
@@ -76,6 +77,7 @@ function batchMargin(window: TrailingWindow, from: number, to: number): number {
   return (quantile95(length - 1) * Math.sqrt((squares * length) / (length - 1))) / weight;
 }
 
+/** One seed's figure. A chart shows the rate of a total, a statistic over a trailing window, or a plain value. */
 function readSeed(seed: SeedSource, chart: string, options: FigureOptions, seedCount: number): SeedReading {
   const { time, horizon, changes, minSamples } = options;
   const { metrics, series, current } = seed;
@@ -90,8 +92,10 @@ function readSeed(seed: SeedSource, chart: string, options: FigureOptions, seedC
     minSamples,
     changes,
   });
-  if (!window)
-    return { ...missingFigure, value: current?.[column] ?? series.values[row * metrics.length + column] };
+  if (!window) {
+    const latestSample = series.values[row * metrics.length + column];
+    return { ...missingFigure, value: current?.[column] ?? latestSample };
+  }
   const { value, from, span } = window.at(row);
   const count = window.count(row) - window.count(from);
   // A weighted mean is not a share of its samples.
@@ -114,24 +118,33 @@ function shareMargin(percent: number, count: number): number {
 }
 
 /**
- * The value at which a chart's line ends. The margin is Student's over the seeds, or for a few seeds that of
- * their batch means. A share's margin is never below Wilson's, since ten successes in ten do not imply certainty.
+ * The margin of the mean over the seeds: Student's, or for a few seeds that of their batch means. `values` are those
+ * of the readings that have one. NaN if it is unknown.
  */
+function marginOverSeeds(readings: readonly SeedReading[], values: number[]): number {
+  const fromBatches = Math.hypot(...readings.map(({ margin }) => margin)) / readings.length;
+  const hasEnoughSeeds = values.length >= MIN_SEEDS_FOR_STUDENT;
+  const isOnlyEstimate = values.length > 1 && Number.isNaN(fromBatches);
+  return hasEnoughSeeds || isOnlyEstimate ? estimate(values).half : fromBatches;
+}
+
+/** The value at which a chart's line ends, over all seeds of a run. */
 export function measureFigure(seeds: readonly SeedSource[], chart: string, options: FigureOptions): Figure {
   if (seeds.length === 0 || !chartMetric(seeds[0].metrics, chart)) return missingFigure;
   const readings = seeds.map((seed) => readSeed(seed, chart, options, seeds.length));
   const [{ span, spansChange, isShare }] = readings;
   const bySeed = readings.map(({ value }) => value);
-  const values = bySeed.filter((value) => !Number.isNaN(value));
   const count = readings.reduce((total, reading) => total + reading.count, 0);
   const figure = { ...missingFigure, count, seeds: seeds.length, bySeed, span, spansChange };
-  if (values.length < (span ? Math.ceil(MIN_SEED_SHARE * seeds.length) : seeds.length)) return figure;
+
+  // A statistic over a window may be missing in some seeds. Any other value is needed from all of them.
+  const values = bySeed.filter((value) => !Number.isNaN(value));
+  const neededSeeds = span ? Math.ceil(MIN_SEED_SHARE * seeds.length) : seeds.length;
+  if (values.length < neededSeeds) return figure;
+
   const value = mean(values) ?? NaN;
-  const pooled = Math.hypot(...readings.map(({ margin }) => margin)) / readings.length;
-  const usesStudent = values.length >= MIN_SEEDS_FOR_STUDENT || (values.length > 1 && Number.isNaN(pooled));
-  const margins = [
-    usesStudent ? estimate(values).half : pooled,
-    isShare ? shareMargin(value, count) : NaN,
-  ].filter(Number.isFinite);
+  // A share's margin is never below Wilson's, since ten successes in ten do not imply certainty.
+  const minMargin = isShare ? shareMargin(value, count) : NaN;
+  const margins = [marginOverSeeds(readings, values), minMargin].filter(Number.isFinite);
   return { ...figure, value, margin: margins.length > 0 ? Math.max(...margins) : NaN };
 }

@@ -1,0 +1,156 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { type CurvePoint, isFinished } from '../../../analysis/studies/scaling/curve.ts';
+import { measureOfMetric } from '../../../analysis/studies/scaling/experiment.ts';
+import type { Subject } from '../../../analysis/studies/scaling/findings.ts';
+import { decideTrend } from '../../../analysis/studies/scaling/trend.ts';
+import { formatTick } from '../../../analysis/studies/sweep/format.ts';
+import { presentingStore } from '../../common/store/presentation.ts';
+import { usePlayground, useSession } from '../context.ts';
+import { exampleOf } from '../store/presentation.ts';
+import { findPartLooks } from './draw/partColours.ts';
+import { type ReferenceLine, sizeAxis } from './LawChart.tsx';
+import { LawDisplay, type SecondChart } from './LawDisplay.tsx';
+import type { measuredCurve } from './measured.ts';
+import { useChangeSettings } from './ScalingControls.tsx';
+import { presentationFor } from './store/axis.ts';
+import { explainCurve, type SimulatedCurve, subjectOf } from './store/reading.ts';
+import { findCost, type PlannedVariant } from './store/setup.ts';
+import type { Scaling } from './useScaling.ts';
+
+/** Whether the cause of the curve's shape and the second chart are shown. If not, a click on "Why?" shows them. */
+export const showsCause = ({ settings }: Scaling): boolean =>
+  settings.breakdown !== 'none' || Boolean(settings.cost);
+
+const hasPoints = ({ points }: SimulatedCurve): boolean => points.length > 0;
+
+/** A declared closed form that the runs do not follow, or that only idealizes them. */
+function referenceOf({ variant: { along }, formula, isFinal }: SimulatedCurve): ReferenceLine | undefined {
+  if (along.formula && isFinal && !formula) return { ...along.formula, note: 'The runs differ from it' };
+  return along.textbook && { ...along.textbook, note: 'Textbook' };
+}
+
+/** The peak of a finished curve, if it is clear enough for the answer to state it. */
+function findPeak(curve: SimulatedCurve, { parameter }: Subject): { n: number; value: number } | undefined {
+  if (!curve.isFinal || curve.points.length < 2 || curve.shape.trend !== 'peaks') return undefined;
+  const trend = decideTrend(curve, !parameter);
+  return trend.kind === 'turns' ? trend : undefined;
+}
+
+/** The horizontal axis, wide enough for the predictions and the user's own measurements. */
+function chartAxis(
+  { axis }: Scaling,
+  axes: Parameters<typeof sizeAxis>[2],
+  curves: readonly SimulatedCurve[],
+  ownPoints: readonly CurvePoint[],
+): ReturnType<typeof sizeAxis> {
+  const sizes = [...axis.values, ...curves.flatMap(({ prediction }) => prediction?.n ?? [])];
+  return {
+    ...sizeAxis(axis.label, sizes, axes),
+    include: [...sizes, ...ownPoints.map(({ n }) => n)],
+    ...(axis.path !== 'agents' && { format: (at: number) => formatTick(axis, at) }),
+  };
+}
+
+/** The declared thresholds, the peak and the sizes without a result that lie within the measured range. */
+function listMarkers(
+  scaling: Scaling,
+  chosen: SimulatedCurve,
+  all: readonly SimulatedCurve[],
+  peakAt: number | undefined,
+): { x: number; label: string }[] {
+  const { path, values } = scaling.axis;
+  // Each label is marked once. The map keeps the last value for a label, which is the chosen curve's if it has one.
+  const thresholds = [...all, chosen].flatMap(({ variant }) => variant.plan.thresholds[path] ?? []);
+  const markerByLabel = new Map(thresholds.map(({ at, label }) => [label, { x: at, label }]));
+  const markers = [...markerByLabel.values()];
+  if (peakAt !== undefined) {
+    const size = subjectOf(scaling).formatSize(path === 'agents' ? Math.round(peakAt) : peakAt);
+    markers.push({ x: peakAt, label: `Peak near ${size}` });
+  }
+  for (const sample of chosen.samples)
+    if (!isFinished(sample)) markers.push({ x: sample.at ?? 0, label: 'No result' });
+  return markers.filter(({ x }) => x >= values[0] && x <= values[values.length - 1]);
+}
+
+interface SimulatedChartsProps {
+  scaling: Scaling;
+  /** One for each run, with its fitted law. */
+  curves: readonly SimulatedCurve[];
+  /** The one of `curves` that is explained. */
+  chosen: SimulatedCurve;
+  /** The user's own measurements. */
+  ownCurve?: ReturnType<typeof measuredCurve>;
+  /** The value that the swept parameter has in the current run. */
+  currentX: number;
+  /** Says how the curves were measured. */
+  method: string;
+  isBusy: boolean;
+  /** `x` is given if a point was clicked, and not just its curve. */
+  onSelect(variant: PlannedVariant, x?: number): void;
+}
+
+/** The chart beside the curves: a cost if one is chosen, else the evidence for the cause, else the measure's parts. */
+function useSecondChart({ scaling, curves, chosen }: SimulatedChartsProps): SecondChart {
+  const { recording } = useSession().data;
+  const changeSettings = useChangeSettings();
+  if (!showsCause(scaling)) return {};
+  const cost = findCost(chosen.variant.plan, scaling.settings);
+  const { quantity: evidence, breakdown, breakdowns } = explainCurve(scaling, chosen, curves);
+  const quantity = cost ? measureOfMetric(cost) : evidence;
+  if (quantity) return { beside: { quantity, designs: curves.filter(hasPoints) } };
+  if (!breakdown) return {};
+  return {
+    parts: {
+      breakdown,
+      value: scaling.measure,
+      looks: findPartLooks(recording),
+      design: curves.length > 1 ? chosen.label : undefined,
+      options: breakdowns,
+      onChoose: (id) => changeSettings({ breakdown: id }),
+    },
+  };
+}
+
+/** The charts of `SimulatedScaling`: the curves with their laws and markers, and a second chart for the cause. */
+export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
+  const { scaling, curves, chosen, ownCurve, currentX, method, isBusy, onSelect } = props;
+  const isPresenting = useStore(presentingStore);
+  const document = usePlayground('document');
+  const secondChart = useSecondChart(props);
+  const { measure, settings, range } = scaling;
+  const { show, axes } = presentationFor(settings, measure, range);
+  const subject = subjectOf(scaling);
+  const isBrief = !showsCause(scaling);
+
+  const drawn = curves.filter(hasPoints);
+  const failing = curves
+    .filter((curve) => curve.failing.length > 0)
+    .map((curve) => ({ label: curve.label, points: curve.failing }));
+  const peak = isBrief ? findPeak(chosen, subject) : undefined;
+
+  function select(index: number, x?: number): void {
+    // The user's own curve comes after the simulated ones, and cannot be chosen.
+    if (index < drawn.length) onSelect(drawn[index].variant, x);
+  }
+
+  return (
+    <LawDisplay
+      {...{ failing, axes, show, subject, method, isBusy }}
+      {...secondChart}
+      curves={ownCurve?.points.length ? [...drawn, ownCurve] : drawn}
+      x={chartAxis(scaling, axes, drawn, ownCurve?.points ?? [])}
+      kind={measure.kind}
+      unit={measure.unit}
+      caption={`${method} Dashes in a curve’s colour are predicted.`}
+      hidesParameters={isPresenting || isBrief}
+      notes={isBrief ? exampleOf(document)?.runNotes : undefined}
+      peak={peak?.value}
+      reference={referenceOf(chosen)}
+      recorded={drawn.map(({ variant }) => variant.along.recorded)}
+      markers={listMarkers(scaling, chosen, curves, show === 'value' ? peak?.n : undefined)}
+      selected={{ curve: drawn.indexOf(chosen), n: currentX }}
+      onSelect={select}
+    />
+  );
+}
