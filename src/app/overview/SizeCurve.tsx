@@ -13,17 +13,20 @@ import { formatCount } from '../common/format.ts';
 /** The axis ends this far above the curve, which leaves room for the value. */
 const HEADROOM = 1.25;
 /** Between these sizes, the current one fits between the labels of the axis's ends. */
-const LABELLED_SIZES = [5, 31];
+const LABELLED_SIZES = { min: 5, max: 31 };
+/** The value's label fits to the right of the dot below the first size, and to its left from the second on. */
+const LABEL_FITS = { rightBelow: 38, leftFrom: 6 };
 
 /** Where the value goes beside the dot: off the curve, and inside the plot at both of its ends. */
 function chooseLabelSide(agents: number, isRising: boolean): 'right' | 'above' | 'left' {
-  if (!isRising && agents < 38) return 'right';
-  return agents < 6 ? 'above' : 'left';
+  if (!isRising && agents < LABEL_FITS.rightBelow) return 'right';
+  return agents < LABEL_FITS.leftFrom ? 'above' : 'left';
 }
 
 interface SizeCurveProps {
   measure: Measure;
   curve: readonly CurvePoint[];
+  /** Measurements of a real system, drawn as dots. */
   recorded: RecordedCurve | null;
   agents: number;
 }
@@ -40,7 +43,13 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
   const solid = curve.filter((point) => point.agents <= lastSolid);
   const dashed = curve.slice(solid.length - 1);
   const pathOf = (part: readonly CurvePoint[]): string => line().curve(curveMonotoneX)(part.map(toXY)) ?? '';
-  const [noun, offset] = measure.countsRewrites ? ['rewrite', 1] : ['agent', 0];
+  const areaUnder = area()
+    .y0(100)
+    .y1(([, top]) => top)
+    .curve(curveMonotoneX);
+  // In a chain of agents, each one after the first rewrites the work, so the axis counts from 0.
+  const noun = measure.countsRewrites ? 'rewrite' : 'agent';
+  const offset = measure.countsRewrites ? 1 : 0;
   const place = (point: CurvePoint): CSSProperties => ({
     left: `${x(point.agents)}%`,
     top: `${y(point.value)}%`,
@@ -56,15 +65,7 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
       <span>{measure.label}</span>
       <div className="overview-plot">
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-          <path
-            className="overview-area"
-            d={
-              area()
-                .y0(100)
-                .y1(([, top]) => top)
-                .curve(curveMonotoneX)(points) ?? ''
-            }
-          />
+          <path className="overview-area" d={areaUnder(points) ?? ''} />
           <path className="overview-guide" d={`M${x(agents)},${y(value)}V100`} />
           <path className="overview-line" d={pathOf(solid)} />
           {dashed.length > 1 && <path className="overview-line extrapolated" d={pathOf(dashed)} />}
@@ -89,7 +90,7 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
       </div>
       <div className="overview-axis">
         <span>{1 - offset}</span>
-        {agents >= LABELLED_SIZES[0] && agents <= LABELLED_SIZES[1] && (
+        {agents >= LABELLED_SIZES.min && agents <= LABELLED_SIZES.max && (
           <b style={{ left: `${x(agents)}%` }}>{agents - offset}</b>
         )}
         <span>{formatCount(MAX_AGENTS - offset, noun)}</span>

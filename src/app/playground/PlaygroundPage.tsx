@@ -56,6 +56,7 @@ function useDroppedFile(): void {
   }, [file, isReady]);
 }
 
+/** The Playground section: the full editor, connected to the address bar, dropped files and keyboard shortcuts. */
 export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   const isStartPage = useStore(controller.store, ({ document }) => document.example === defaultExample.id);
   useEffect(() => {

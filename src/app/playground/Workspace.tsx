@@ -50,7 +50,7 @@ function Tabs({ offered, main, tabPerView }: Views & { tabPerView?: boolean }): 
   if (tabOf(main) === 'run' && lastView !== main) setLast({ opened, view: main });
   const runView = offered.find((name) => name === lastView) ?? firstRunView(catalog, document, offered);
   const tabs = tabPerView ? offered : [...new Set(offered.map(tabOf))];
-  // `main` is not on offer only if a comparison has a single run, and so shows that run's picture.
+  // A comparison of a single run shows that run's picture, which need not be on offer itself.
   const tabOfView = offered.includes(main) ? main : 'compare';
   return (
     tabs.length > 1 && (

@@ -2,6 +2,7 @@ import { type PointerEvent, type ReactNode, useId, useState } from 'react';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { formatTick } from '../../analysis/studies/sweep/format.ts';
 import { allDesigns } from '../../analysis/studies/sweep/sweep.ts';
+import type { Question } from '../../content/questions/question.ts';
 import type { Guess } from './store/guesses.ts';
 import { clamp } from '../views/drawing/draw/surface.ts';
 import { curveAxis, curveSeries } from '../views/sweep/draw/curve.ts';
@@ -22,15 +23,17 @@ function ValueGuess({ comparison, guess, onChange }: GuessInputProps): ReactNode
   const { axis, metric, designs } = question;
   const { at, known, range = [0, 100] } = question.guess;
   const [min, max] = range;
-  const value =
-    guess?.value ?? (metric.logScale ? Number(Math.sqrt(min * max).toPrecision(1)) : (min + max) / 2);
+  const middle = metric.logScale ? Number(Math.sqrt(min * max).toPrecision(1)) : (min + max) / 2;
+  const value = guess?.value ?? middle;
   const setValue = (next: number) => onChange({ at: axis.values.indexOf(at), value: next });
+  // The reader sees the curve of the `known` design, and the baselines, which come after the designs.
   const given = curveSeries(comparison).filter(
     (_, index) => index >= designs.length || designs[index].id === known,
   );
 
   function drag(event: PointerEvent, { y }: ChartGeometry): void {
-    if (event.buttons !== 1) return;
+    const isPrimaryButtonDown = event.buttons === 1;
+    if (!isPrimaryButtonDown) return;
     const pointed = y.invert(event.clientY - event.currentTarget.getBoundingClientRect().top);
     setValue(Number(clamp(pointed, min, max).toPrecision(2)));
   }
@@ -67,25 +70,24 @@ function ValueGuess({ comparison, guess, onChange }: GuessInputProps): ReactNode
   );
 }
 
+/** The answers on offer. `at` is the index of an axis value, and `side` the id of a design. */
+function listChoices(question: Question): { label: string; at: number; side?: string }[] {
+  const { axis, guess } = question;
+  if (guess.kind !== 'design')
+    return axis.values.map((value, at) => ({ label: formatTick(axis, value), at }));
+  return allDesigns(question)
+    .filter(({ unranked }) => !unranked)
+    .map(({ id, label }) => ({ label, at: axis.values.indexOf(guess.at), side: id }));
+}
+
 /** One radio button per design or axis value. */
 function ChoiceGuess({ guess, onChange }: GuessInputProps): ReactNode {
   const [{ question }] = useQuestion();
-  const { axis } = question;
   const name = useId();
-  const isDesign = question.guess.kind === 'design';
-  const choices = isDesign
-    ? allDesigns(question)
-        .filter(({ unranked }) => !unranked)
-        .map(({ id, label }) => ({
-          label,
-          at: axis.values.indexOf(question.guess.at),
-          side: id,
-        }))
-    : axis.values.map((value, at) => ({ label: formatTick(axis, value), at, side: undefined }));
   return (
     <fieldset className="question-choices">
-      <legend className="muted">{isDesign ? 'Design' : axis.label}</legend>
-      {choices.map(({ label, at, side }) => (
+      <legend className="muted">{question.guess.kind === 'design' ? 'Design' : question.axis.label}</legend>
+      {listChoices(question).map(({ label, at, side }) => (
         <label key={label} className="button">
           <input
             type="radio"

@@ -18,6 +18,7 @@ function AddDesign(): ReactNode {
     addedDesign: undefined,
     designs: question.designs.filter(({ id }) => id !== question.addedDesign),
   };
+  // For each module that can be added, a copy of the question whose last design is that module.
   const { value: extended = [] } = useAsync(cacheKey([setting.values, setting.changes]), () =>
     addableDesigns(original, setting),
   );

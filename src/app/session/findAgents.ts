@@ -1,7 +1,12 @@
+/** Finds agents by the names that the user types, and converts between lists of names and lists of indices. */
 import type { RunData } from './runData.ts';
 
 export const listAgentNames = (data: RunData): readonly string[] =>
   data.recording.names ?? Array.from({ length: data.n }, (_, agent) => data.agentName(agent));
+
+const WORD_SEPARATORS = [' ', '-', '_', '.'];
+
+const hasOnlyNumbers = (list: string): boolean => /^[\d\s,]*$/.test(list);
 
 /** Without case, accents and extra spaces. */
 const simplify = (text: string): string =>
@@ -29,8 +34,9 @@ export function searchAgents(names: readonly string[], query: string, limit: num
   for (let agent = 0; agent < names.length && found.length < limit; agent++) {
     if (agent === exact || /^Agent \d+$/.test(names[agent])) continue;
     const name = simplify(names[agent]);
-    if ([' ', '-', '_', '.'].some((separator) => `${separator}${name}`.includes(separator + wanted)))
-      found.push(agent);
+    const startsWord =
+      name.startsWith(wanted) || WORD_SEPARATORS.some((separator) => name.includes(separator + wanted));
+    if (startsWord) found.push(agent);
   }
   return found;
 }
@@ -44,19 +50,23 @@ export function parseAgent(names: readonly string[], typed: string): number {
 
 /** Turns indices such as "0, 3" into names. A role, such as "leader", stays as it is. */
 export function formatAgentList(names: readonly string[], list: string): string {
-  if (!/^[\d\s,]*$/.test(list)) return list;
+  if (!hasOnlyNumbers(list)) return list;
   return (list.match(/\d+/g) ?? []).map((index) => names[Number(index)] ?? index).join(', ');
 }
 
 /** Reverses `formatAgentList`. A single word that names no agent is taken for a role. */
 export function parseAgentList(names: readonly string[], typed: string): string {
-  if (/^\D*$/.test(typed) && !typed.includes(',') && findAgentByName(names, typed) < 0) return typed.trim();
-  const parts = typed.split(/^[\d\s,]*$/.test(typed) ? /[\s,]/ : ',').filter((part) => part.trim() !== '');
+  const isRole = !/[\d,]/.test(typed) && findAgentByName(names, typed) < 0;
+  if (isRole) return typed.trim();
+  // Spaces separate numbers, but can be part of a name.
+  const separator = hasOnlyNumbers(typed) ? /[\s,]/ : ',';
+  const parts = typed.split(separator).filter((part) => part.trim() !== '');
   const agents: number[] = [];
   while (parts.length > 0) {
-    // A name may itself contain commas, so the longest match counts.
-    const last = parts.findLastIndex((_, end) => findAgentByName(names, parts.slice(0, end + 1).join()) >= 0);
-    agents.push(parseAgent(names, parts.splice(0, Math.max(1, last + 1)).join()));
+    // A name may itself contain commas, so the longest run of parts that names an agent is taken.
+    let length = parts.length;
+    while (length > 1 && findAgentByName(names, parts.slice(0, length).join()) < 0) length--;
+    agents.push(parseAgent(names, parts.splice(0, length).join()));
   }
   return agents.join(', ');
 }

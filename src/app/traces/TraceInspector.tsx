@@ -49,57 +49,64 @@ interface TraceInspectorProps {
   onFocus(focus: Focus | null): void;
 }
 
-/** The details of what is selected in a trace. It pauses at that time, and can step through a finding's spans. */
-export function TraceInspector({ focus, isCurrent, clock, onFocus }: TraceInspectorProps): ReactNode {
-  const { trace, target, finding } = focus;
-  const ref = useRef<HTMLDivElement>(null);
+/** Asks the trace's worker for the details of the selection, and pauses the clock at its time. */
+function useInspection({ trace, target }: Focus, clock: PlaybackClock): TraceInspection | null {
   const [inspection, setInspection] = useState<TraceInspection | null>(null);
   useEffect(() => {
-    let wanted = true;
+    let isWanted = true;
     const { connection } = trace.source;
     const show = (result: TraceInspection | null): void => {
-      if (!wanted) return;
+      if (!isWanted) return;
       setInspection(result);
       if (result?.time === undefined) return;
       clock.pause();
       void clock.seek(toPlaybackTime(trace.replay.folds, result.time));
     };
+    // New live data must not replace the trace while the user reads it.
     setFollowing(false);
     connection.guard(connection.remote.inspect(trace.id, target)).then(show, reportError);
     return () => {
-      wanted = false;
+      isWanted = false;
     };
   }, [trace, target, clock]);
+  return inspection;
+}
+
+/**
+ * The details of what is selected in a trace. If that came from a finding of the summary, such as the critical path,
+ * buttons step through the finding's spans.
+ */
+export function TraceInspector({ focus, isCurrent, clock, onFocus }: TraceInspectorProps): ReactNode {
+  const { trace, target, finding } = focus;
+  const ref = useRef<HTMLDivElement>(null);
+  const inspection = useInspection(focus, clock);
   useEffect(() => {
     if (inspection) ref.current?.querySelector('h2')?.scrollIntoView({ block: 'nearest' });
   }, [inspection]);
   if (!inspection) return null;
 
-  const spans = (isCurrent && finding?.spans) || [];
+  const spans = isCurrent && finding ? finding.spans : [];
   const position = target.kind === 'span' ? spans.indexOf(target.span) : -1;
-  const move = (label: string, by: number) => ({
-    label,
-    run: () =>
-      onFocus({
-        ...focus,
-        target: { kind: 'span', span: spans[(position + by + spans.length) % spans.length] },
-      }),
-  });
-  const place =
-    finding && position >= 0
-      ? [
-          {
-            label: finding.label,
-            value: `span ${formatInteger(position + 1)} of ${formatInteger(spans.length)}`,
-          },
-        ]
-      : [];
+  function step(direction: 1 | -1): void {
+    const span = spans[(position + direction + spans.length) % spans.length];
+    onFocus({ ...focus, target: { kind: 'span', span } });
+  }
+  const stepActions = [
+    { label: 'Previous span', run: () => step(-1) },
+    { label: 'Next span', run: () => step(1) },
+  ];
+  const rows = [...inspection.rows];
+  if (finding && position >= 0)
+    rows.unshift({
+      label: finding.label,
+      value: `span ${formatInteger(position + 1)} of ${formatInteger(spans.length)}`,
+    });
   return (
     <div ref={ref}>
       <Inspector
         title={inspection.title}
-        rows={[...place, ...inspection.rows]}
-        actions={spans.length > 1 ? [move('Previous span', -1), move('Next span', 1)] : []}
+        rows={rows}
+        actions={spans.length > 1 ? stepActions : []}
         onClose={() => onFocus(null)}
       >
         {inspection.texts.map(({ label, text }) => (

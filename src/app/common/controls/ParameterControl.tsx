@@ -22,6 +22,10 @@ interface ParameterControlProps<P extends Param = Param> {
   onChange(value: Value): void | Promise<void>;
 }
 
+/**
+ * Cells are separated by spaces, semicolons or a comma and a space. One that is no number stays text, and is
+ * refused later.
+ */
 function parseTable(text: string): (number | string)[][] {
   const rows = text.split('\n').map((line) => line.split(/[\s;]+|,\s/).filter(Boolean));
   return rows

@@ -13,6 +13,7 @@ interface PredictionEditorProps {
   onChange(prediction: Prediction | undefined): void;
 }
 
+/** The form for a step's prediction: a multiple-choice question that the student answers before the run plays. */
 export function PredictionEditor({
   prediction,
   isTimed,

@@ -15,6 +15,10 @@ import { PredictionEditor } from './PredictionEditor.tsx';
 
 const DEFAULT_CHALLENGE_SECONDS = 30;
 
+/**
+ * The form for one step of a draft lesson: its text, views and controls, and any prediction, challenge or
+ * exercise.
+ */
 export function StepEditor({ step, onChange }: { step: Step; onChange(step: Step): void }): ReactNode {
   const { playground, prediction, challenge, exercise } = step;
   const hasProgram = playground !== undefined && programsOf(playground.scenario).length === 1;

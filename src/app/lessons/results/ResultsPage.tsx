@@ -21,6 +21,7 @@ import { StudentTable } from './StudentTable.tsx';
 import '../player.css';
 import './results.css';
 
+/** The progress of running the students' solutions again, or a button that starts it for those still unverified. */
 function Verifying(): ReactNode {
   const state = useStore(classStore);
   const { progress } = state;

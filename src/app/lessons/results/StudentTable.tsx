@@ -50,6 +50,7 @@ interface StudentTableProps {
   verifications: Verifications;
 }
 
+/** The teacher's table of results: a row per student, with their scores and a column for each graded step. */
 export function StudentTable({ lesson, results, verifications }: StudentTableProps): ReactNode {
   const graded = [...lesson.steps.entries()].filter(([, step]) => step.prediction ?? hasTask(step));
   const predictions = lesson.steps.filter(({ prediction }) => prediction).length;

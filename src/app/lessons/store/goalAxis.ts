@@ -1,3 +1,4 @@
+/** Chooses the axes of the plot on which a challenge's attempts are drawn against its goals. */
 import type { Goal } from '../../../content/lessons/lesson.ts';
 
 /** Values that span more than this factor get a logarithmic axis, so that one wild attempt does not hide the rest. */
@@ -22,32 +23,44 @@ export interface GoalAxis {
   target: [number, number];
 }
 
+/** The lowest and highest value to show: the measured ones, and some room on both sides of each bound. */
+function extentToShow(bounds: readonly number[], measured: readonly number[]): readonly number[] {
+  const aroundBounds = bounds.flatMap((bound) => [bound * (1 - MIN_REACH), bound * (1 + MIN_REACH)]);
+  const values = [...aroundBounds, ...measured];
+  return values.some((value) => value !== 0) ? [Math.min(...values), Math.max(...values)] : DEFAULT_RANGE;
+}
+
+/** A tick at every whole number, unless there would be too many. */
+function wholeTicks(from: number, to: number): number[] | undefined {
+  const first = Math.ceil(from);
+  const count = Math.floor(to) - first + 1;
+  return count <= MAX_WHOLE_TICKS ? Array.from({ length: count }, (_, i) => first + i) : undefined;
+}
+
 /** An axis that covers a goal's bounds and the measured values. */
 export function fitGoalAxis(goal: Goal, measured: readonly number[]): GoalAxis {
   const { label, unit, kind } = goal;
   const { atLeast, atMost }: Partial<Goal> = goal.secret ? {} : goal;
   const bounds = [atLeast, atMost].filter((bound) => bound !== undefined);
-  const values = [
-    ...bounds.flatMap((bound) => [bound * (1 - MIN_REACH), bound * (1 + MIN_REACH)]),
-    ...measured,
-  ];
-  const [lowest, highest] = values.some((value) => value !== 0)
-    ? [Math.min(...values), Math.max(...values)]
-    : DEFAULT_RANGE;
-  const log = unit !== '%' && lowest > 0 && highest > MAX_LINEAR_RATIO * lowest;
-  const isCount = kind !== 'metric' && [...bounds, ...measured].every(Number.isInteger);
-  const margin = Math.max(MARGIN * (highest - lowest), isCount || highest === lowest ? 1 : 0);
+  const [lowest, highest] = extentToShow(bounds, measured);
+  const axisOver = (from: number, to: number): Omit<GoalAxis, 'log'> => ({
+    label,
+    unit,
+    domain: [from, to],
+    target: [atLeast ?? from, atMost ?? to],
+  });
+
+  const isWide = lowest > 0 && highest > MAX_LINEAR_RATIO * lowest;
+  if (isWide && unit !== '%') return { ...axisOver(lowest / 2, highest * 2), log: true };
+
+  const values = [...bounds, ...measured];
+  const isCount = kind !== 'metric' && values.every(Number.isInteger);
+  const isShare = unit === '%' && values.every((value) => value <= 100);
+  const minMargin = isCount || highest === lowest ? 1 : 0;
+  const margin = Math.max(MARGIN * (highest - lowest), minMargin);
   // A bound of "at most 0" needs room below zero for its region to be seen.
-  const floor = lowest < 0 || atMost === 0 ? -Infinity : 0;
-  const ceiling =
-    unit === '%' && [...bounds, ...measured].every((value) => value <= 100) ? PERCENT_CEILING : Infinity;
-  const [from, to] = log
-    ? [lowest / 2, highest * 2]
-    : [Math.max(floor, lowest - margin), Math.min(ceiling, highest + margin)];
-  const tickCount = Math.floor(to) - Math.ceil(from) + 1;
-  const ticks =
-    isCount && !log && tickCount <= MAX_WHOLE_TICKS
-      ? Array.from({ length: tickCount }, (_, i) => Math.ceil(from) + i)
-      : undefined;
-  return { label, unit, log, domain: [from, to], ticks, target: [atLeast ?? from, atMost ?? to] };
+  const canBeNegative = lowest < 0 || atMost === 0;
+  const from = canBeNegative ? lowest - margin : Math.max(0, lowest - margin);
+  const to = isShare ? Math.min(PERCENT_CEILING, highest + margin) : highest + margin;
+  return { ...axisOver(from, to), log: false, ticks: isCount ? wholeTicks(from, to) : undefined };
 }

@@ -1,4 +1,4 @@
-/** The file that a student hands in. */
+/** Writes and validates the JSON file in which a student hands in their work on a lesson. */
 import { readCommands } from '../../../content/documents/commands.ts';
 import {
   type FieldRule,
@@ -33,14 +33,17 @@ export interface LessonIdentity {
 export interface StudentResult {
   format: string;
   version: number;
+  /** The revision of the simulation's models with which the student worked. */
   models: number;
   name: string;
   lesson: LessonIdentity;
+  /** How often Start over was pressed. */
   restarts: number;
   /** One per step. */
   steps: readonly StepWork[];
 }
 
+/** A replacer for `JSON.stringify`, so that a hash does not depend on the order of keys. */
 const sortKeys = (_: string, value: unknown): unknown =>
   isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
 

@@ -12,6 +12,7 @@ const MAX_SPREAD = 20;
 
 interface BreakdownChartProps {
   breakdown: Parts;
+  /** The breakdowns among which the user can choose. */
   options?: readonly Parts[];
   x: ChartAxis;
   /** The plotted measure. Without it, the bars show shares. */
@@ -25,35 +26,41 @@ interface BreakdownChartProps {
   onChoose?(id: string): void;
 }
 
-/** Stacked bars that show what a total consists of at each axis value. */
-export function BreakdownChart(props: BreakdownChartProps): ReactNode {
-  const { breakdown, options = [], x, value, taken, looks, design, caption, onChoose } = props;
-  const { busiest, sizes, total, sum } = breakdown;
+/** `sum` says what the parts add up to: the plotted measure, what it lacks of 100%, or something else. */
+function chooseYAxis(
+  breakdown: Parts,
+  measure: BreakdownChartProps['value'],
+): { y: ChartAxis; showsShares: boolean } {
+  const { total, sum } = breakdown;
+  if (sum === 'complement') return { y: { label: capitalize(total), unit: '%' }, showsShares: false };
   const totals = totalsOf(breakdown);
   const isSpread = Math.max(...totals) > MAX_SPREAD * Math.min(...totals.filter((one) => one > 0));
-  function chooseAxis(): ChartAxis {
-    if (sum === 'complement') return { label: capitalize(total), unit: '%' };
-    if (sum === 'measure' && value && !isSpread)
-      return { label: `${value.label}, by part`, unit: value.unit };
-    return { label: `Share of ${total}`, unit: '%', domain: [0, 100] };
-  }
-  const y = chooseAxis();
-  const showsShares = y.domain !== undefined;
+  if (sum === 'measure' && measure && !isSpread)
+    return { y: { label: `${measure.label}, by part`, unit: measure.unit }, showsShares: false };
+  return { y: { label: `Share of ${total}`, unit: '%', domain: [0, 100] }, showsShares: true };
+}
+
+/** Unevenly spaced sizes get a logarithmic axis, so that the bars are about evenly spaced. */
+function needsLogAxis(sizes: readonly number[]): boolean {
+  const gaps = sizes.slice(1).map((size, i) => size - sizes[i]);
+  return sizes[0] > 0 && Math.max(...gaps) > 2 * Math.min(...gaps);
+}
+
+/** Stacked bars that show what a total consists of at each axis value, with a line for the busiest agent if known. */
+export function BreakdownChart(props: BreakdownChartProps): ReactNode {
+  const { breakdown, options = [], x, value, taken, looks, design, caption, onChoose } = props;
+  const { busiest, sizes } = breakdown;
+  const { y, showsShares } = chooseYAxis(breakdown, value);
+  const totals = totalsOf(breakdown);
   const scale = (amounts: readonly number[]): number[] =>
     amounts.map((amount, i) => (showsShares ? (100 * amount) / (totals[i] || 1) : amount));
-  const isLiveColourTaken = breakdown.parts.some(({ label }) => looks?.get(label)?.colour === 'live');
-  const line: ChartSeries[] = busiest
-    ? [
-        {
-          label: 'Busiest agent',
-          colour: isLiveColourTaken ? 'ink' : 'live',
-          mark: 'line+points',
-          x: sizes,
-          y: scale(busiest),
-        },
-      ]
-    : [];
   const parts = breakdown.parts.map((part) => ({ ...part, amounts: scale(part.amounts) }));
+  const lines: ChartSeries[] = [];
+  if (busiest) {
+    const isAccentTaken = parts.some(({ label }) => looks?.get(label)?.colour === 'live');
+    const colour = isAccentTaken ? 'ink' : 'live';
+    lines.push({ label: 'Busiest agent', colour, mark: 'line+points', x: sizes, y: scale(busiest) });
+  }
   const picker = options.length > 1 && (
     <select
       className="select"
@@ -68,15 +75,12 @@ export function BreakdownChart(props: BreakdownChartProps): ReactNode {
       ))}
     </select>
   );
-  // Unevenly spaced sizes get a logarithmic axis, so that the bars are about evenly spaced.
-  const gaps = sizes.slice(1).map((size, i) => size - sizes[i]);
-  const log = sizes[0] > 0 && Math.max(...gaps) > 2 * Math.min(...gaps);
   return (
     <Chart
       subtitle={design}
-      x={{ ...x, log, ticks: sizes, include: undefined }}
+      x={{ ...x, log: needsLogAxis(sizes), ticks: sizes, include: undefined }}
       y={y}
-      series={[...line, ...partSeries({ sizes, parts }, taken, looks)]}
+      series={[...lines, ...partSeries({ sizes, parts }, taken, looks)]}
       labels="direct"
       caption={caption}
       actions={picker}

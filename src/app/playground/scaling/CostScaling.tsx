@@ -15,7 +15,17 @@ import { describeMethod, subjectOf } from './store/reading.ts';
 import type { Scaling } from './useScaling.ts';
 import { useSimulatedCurves } from './useSimulatedCurves.ts';
 
-/** The curves over the number of agents, each point placed at what its runs cost. */
+/**
+ * The multiples of 10 that lie at least 5 points beyond the values. Designs differ by a few points, which an axis from
+ * 0 to 100 would hide.
+ */
+function percentDomain(values: readonly number[]): [number, number] {
+  const from = 10 * Math.floor(Math.min(...values) / 10 - 0.5);
+  const to = 10 * Math.ceil(Math.max(...values) / 10 + 0.5);
+  return [Math.max(0, from), Math.min(100, to)];
+}
+
+/** The Scaling tab with a cost on the x-axis. Each point is one number of agents, placed at what its runs cost. */
 export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMetric }): ReactNode {
   const controller = useController();
   const { shown, isDrawn, measuring } = useSimulatedCurves(scaling);
@@ -27,11 +37,6 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
     .map((curve) => ({ ...curve, points: withCosts(curve, cost.id) }))
     .filter(({ points }) => points.length > 0);
   const means = curves.flatMap(({ points }) => points.map(({ mean }) => mean));
-  // Designs differ by a few points, which an axis from 0 to 100 would hide.
-  const domain = [
-    Math.max(0, 10 * Math.floor(Math.min(...means) / 10 - 0.5)),
-    Math.min(100, 10 * Math.ceil(Math.max(...means) / 10 + 0.5)),
-  ] as const;
   const method = `${describeMethod(shown.scaling, shown.curves)} Each point is one number of agents; results between points are interpolated.`;
   const isFinal = measuring.progress === 1;
   return (
@@ -52,7 +57,7 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
               label: measure.label,
               unit: measure.unit,
               log: isLogY(axes),
-              domain: isLogY(axes) ? undefined : domain,
+              domain: isLogY(axes) ? undefined : percentDomain(means),
             }}
             series={curves.map(({ label, colour, points }) => ({
               label,

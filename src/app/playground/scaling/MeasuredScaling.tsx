@@ -27,7 +27,32 @@ export function TooFewPoints({ curve, data }: { curve: ColouredCurve; data: Meas
   );
 }
 
-/** Measured data without the simulation. */
+/** The name of the x column. Benchmark tools prefix it, as in "parameter_threads" and "Param: threads". */
+const sizeNameOf = ({ x }: MeasuredData): string => x.replace(/^(?:parameter_|Param: )/, '');
+
+function unitOf(data: MeasuredData): string {
+  const { unit = '' } = detailOf(data, data.y);
+  // A name such as "Requests/sec" is its own unit.
+  return unit === data.y ? '' : unit;
+}
+
+/** The names and number formats with which sentences refer to the data's two columns. */
+function subjectOfData(data: MeasuredData): Subject {
+  const sizeName = sizeNameOf(data);
+  const unit = unitOf(data);
+  const nameWithoutUnit = data.y.replace(`(${unit})`, '').replace(`[${unit}]`, '').trim();
+  // A plural name reads as "8 threads", and any other as "n = 8".
+  const isPlural = /^[a-z]+s$/i.test(sizeName);
+  return {
+    label: capitalize(nameWithoutUnit || data.y),
+    better: data.kind === 'rate' || data.kind === 'score' ? 'more' : 'less',
+    format: (value) => formatQuantity(value, unit),
+    formatSize: (n) =>
+      isPlural ? `${formatNumber(n)} ${inSentence(sizeName)}` : `${sizeName} = ${formatNumber(n)}`,
+  };
+}
+
+/** The Scaling tab for the user's own measurements alone: their curves with fitted laws, and the answer in words. */
 export function MeasuredScaling({
   data,
   settings,
@@ -41,26 +66,13 @@ export function MeasuredScaling({
   if (curve.points.length === 0) return <TooFewPoints curve={curve} data={data} />;
   const [breakdown] = measuredBreakdowns(data);
   const { show, axes } = presentationFor(settings, data);
-  // Benchmark tools prefix a parameter's column, as in "parameter_threads" and "Param: threads".
-  const size = data.x.replace(/^(?:parameter_|Param: )/, '');
-  const { unit: written = '' } = detailOf(data, data.y);
-  // A name such as "Requests/sec" is its own unit.
-  const unit = written === data.y ? '' : written;
-  const x = sizeAxis(
-    capitalize(size),
-    curves.flatMap(({ points, prediction }) =>
-      [...points, ...(prediction ? [prediction] : [])].map(({ n }) => n),
-    ),
-    axes,
+  const sizeName = sizeNameOf(data);
+  const unit = unitOf(data);
+  const subject = subjectOfData(data);
+  const sizes = curves.flatMap(({ points, prediction }) =>
+    (prediction ? [...points, prediction] : points).map(({ n }) => n),
   );
-  const subject: Subject = {
-    label: capitalize(data.y.replace(`(${unit})`, '').replace(`[${unit}]`, '').trim() || data.y),
-    better: kind === 'rate' || kind === 'score' ? 'more' : 'less',
-    format: (value) => formatQuantity(value, unit),
-    // A plural name reads as "8 threads", and any other as "n = 8".
-    formatSize: (n) =>
-      /^[a-z]+s$/i.test(size) ? `${formatNumber(n)} ${inSentence(size)}` : `${size} = ${formatNumber(n)}`,
-  };
+  const x = sizeAxis(capitalize(sizeName), sizes, axes);
   const caption = `Measured data from ${data.name}. Lines are fitted; dashes are predicted.`;
   return (
     <>

@@ -44,6 +44,7 @@ export function ParameterMap({ scaling, rows, parameter }: ParameterMapProps): R
     rowValues.flatMap((row) => scalingStudies(scaling, axis.values, row)),
     scaling.isCurrent,
   );
+  // The results are in the order of the studies: row by row, with one for each variant (current or pinned run).
   const comparisons = rowValues.map(({ agents }, index) => {
     const results = measuring.results.slice(index * variants.length, (index + 1) * variants.length);
     return compareDesigns(
@@ -51,11 +52,22 @@ export function ParameterMap({ scaling, rows, parameter }: ParameterMapProps): R
       results.flatMap(({ samples }, i) => deriveSamples(scaling, variants[i], samples, agents)),
     );
   });
+  // The cell and design that were clicked. If the map no longer has them, it falls back to ones that it has.
+  // A design's id is the index of its run, and "0" is the current one.
   const [picked, setPicked] = useState({ row: 0, at: axis.values[0], design: '0' });
   const row = Math.min(picked.row, rowValues.length - 1);
   const column = comparisons[row].columns.find(({ at }) => at === picked.at) ?? comparisons[row].columns[0];
   const design = sweep.designs.some(({ id }) => id === picked.design) ? picked.design : '0';
   const selected = { row, at: column.at, design };
+
+  function runSelected(): void {
+    // The range stays as it is, although it normally follows the parameter's value.
+    const spacing = range.log ? 'log' : 'linear';
+    controller.setView({
+      scaling: { ...settings, against: axis.path, from: range.from, to: range.to, spacing },
+    });
+    runPoint(controller, Number(design), { ...rowValues[row], [axis.path]: column.at });
+  }
 
   return (
     <div className="sweep-results">
@@ -70,23 +82,7 @@ export function ParameterMap({ scaling, rows, parameter }: ParameterMapProps): R
       />
       <div className="sweep-selection">
         <p>{describeColumn(sweep, column)}</p>
-        <button
-          type="button"
-          className="button"
-          onClick={() => {
-            // The range stays as it is, although it normally follows the parameter's value.
-            controller.setView({
-              scaling: {
-                ...settings,
-                against: axis.path,
-                from: range.from,
-                to: range.to,
-                spacing: range.log ? 'log' : 'linear',
-              },
-            });
-            runPoint(controller, Number(design), { ...rowValues[row], [axis.path]: column.at });
-          }}
-        >
+        <button type="button" className="button" onClick={runSelected}>
           Run this point
         </button>
       </div>

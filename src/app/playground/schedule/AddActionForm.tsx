@@ -2,6 +2,7 @@ import { type FormEvent, type ReactNode, useMemo, useState } from 'react';
 import type { Value } from '../../../engine/contract/params.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { roundNoise } from '../../common/store/quantity.ts';
+import type { PlaygroundController } from '../store/controller.ts';
 import { describeCommand } from '../store/markers.ts';
 import { listChoices } from './store/choices.ts';
 import { addCommands, applyEdit } from './store/edits.ts';
@@ -42,6 +43,18 @@ function parseAgent(data: RunData, text: string): number {
   throw new RangeError(`Agent: "${text}"; expected the name of an agent, such as ${data.agentName(0)}.`);
 }
 
+/** The agent and time with which the form starts. Its first action is Crash, which needs a running agent. */
+function suggestTarget(
+  { state, clock }: PlaygroundController,
+  data: RunData,
+): { agent: number; time: number } {
+  const { selection, horizon } = state;
+  const time = snapTime(Math.min(horizon, clock.time + LEAD * horizon), horizon);
+  const alive = data.aliveAt(clock.time);
+  if (selection?.kind === 'agent' && alive[selection.agent]) return { agent: selection.agent, time };
+  return { agent: Math.max(0, alive.indexOf(1)), time };
+}
+
 /** Schedules one action: what, for whom, when and for how long. */
 export function AddActionForm({ takesFocus }: { takesFocus: boolean }): ReactNode {
   const controller = useController();
@@ -49,17 +62,12 @@ export function AddActionForm({ takesFocus }: { takesFocus: boolean }): ReactNod
   const { data } = session;
   const choices = useMemo(() => listChoices(session), [session]);
   const [index, setIndex] = useState(0);
+  // The action's own parameter, such as a slowdown factor. Null stands for its default.
   const [value, setValue] = useState<Value | null>(null);
   const [error, setError] = useState('');
-  const [initial] = useState(() => {
-    const { selection, horizon } = controller.state;
-    const time = snapTime(Math.min(horizon, controller.clock.time + LEAD * horizon), horizon);
-    // The form starts with Crash, which needs a running agent.
-    const alive = data.aliveAt(controller.clock.time);
-    const agent = selection?.kind === 'agent' && alive[selection.agent] ? selection.agent : alive.indexOf(1);
-    return { agent: Math.max(0, agent), time };
-  });
+  const [initial] = useState(() => suggestTarget(controller, data));
   const choice = choices[index];
+  // Whether the action's effect lasts, and so can have a duration. The agent and the times make no difference.
   const canEnd = closingCommand({ ...choice.create(0), time: 0 }, 0) !== undefined;
 
   async function submit(event: FormEvent<HTMLFormElement>): Promise<void> {
@@ -67,7 +75,8 @@ export function AddActionForm({ takesFocus }: { takesFocus: boolean }): ReactNod
     const fields = new FormData(event.currentTarget);
     const read = (name: string): string => String(fields.get(name) ?? '').trim();
     try {
-      const [time, duration] = [parseTime(read('time')), parseDuration(read('duration'))];
+      const time = parseTime(read('time'));
+      const duration = parseDuration(read('duration'));
       const command = {
         time,
         ...choice.create(parseAgent(data, read('agent')), value ?? choice.value?.default),

@@ -79,6 +79,7 @@ export function ScheduleDialog({ chosenKey, onClose }: ScheduleDialogProps): Rea
   const controller = useController();
   const { items, randomFaults } = useSchedule();
   const list = useRef<HTMLDivElement>(null);
+  // A periodic fault has an item for each occurrence, but only one row.
   const occurrencesOf = (item: ScheduledItem): ScheduledItem[] =>
     item.fault ? items.filter(({ fault }) => fault === item.fault) : [item];
   const rows = items.filter((item) => occurrencesOf(item)[0] === item);

@@ -53,10 +53,12 @@ export async function openDataFile(controller: PlaygroundController, request: Im
  * to read a data file differently.
  */
 export async function openFile(controller: PlaygroundController, file: File, path?: string): Promise<void> {
+  // A file whose kind is in doubt goes to the import dialog first.
   const asked = filesToAskAbout.get(file);
   if (filesToAskAbout.delete(file))
     return controller.store.setState({ importRequest: { file, options: {}, ...asked } });
   if (path === undefined) {
+    // The file may be a program, belong to another section (such as a trace or a lesson), or hold measurements.
     if (isProgramFile(file.name))
       return (await import('../code/store/programFile.ts')).openProgramFile(controller, file);
     if (await offerToSections([file])) return;
@@ -77,13 +79,15 @@ export async function openFile(controller: PlaygroundController, file: File, pat
 export async function setText(controller: PlaygroundController, path: string, text: string): Promise<void> {
   const { environment } = currentSettings(controller.state);
   const read = await callEditor(async (editor) => await editor.readPastedText(path, text, environment));
+  // A graph sets the number of agents, and a new table resets the choice of columns. Both restart the run.
   const agents = read?.report.counts.nodes;
-  if (read?.resetsColumns || agents) {
+  if (agents || read?.resetsColumns) {
     const values = { [path]: text, ...(agents ? { agents } : AUTOMATIC_COLUMNS) };
-    const settings = currentSettings(controller.state);
-    await controller.restart(
-      Object.entries(values).reduce((all, [key, value]) => withValue(all, key, value), settings),
-    );
-  } else await controller.setParameter(path, read?.converted ?? text);
+    let scenario = currentSettings(controller.state);
+    for (const [key, value] of Object.entries(values)) scenario = withValue(scenario, key, value);
+    await controller.restart(scenario);
+  } else {
+    await controller.setParameter(path, read?.converted ?? text);
+  }
   if (read) controller.store.setState({ report: describeImport('Read the pasted text.', read.report) });
 }

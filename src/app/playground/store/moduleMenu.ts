@@ -1,12 +1,16 @@
-/** The order and grouping of a module menu. */
+/**
+ * Groups a family's modules by topic for their drop-down menu, with the topics that suit the scenario first. A module's
+ * demo is the scenario in which it is first shown, and also states its topic.
+ */
 import {
   type FamilyDescription,
   finderOf,
   type PartDescription,
 } from '../../../engine/contract/description.ts';
+import type { Demo } from '../../../engine/contract/demo.ts';
 import { type Listing, type ModuleTopic, moduleTopics } from '../../../engine/contract/listing.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
-import { type Catalog, isListFamily, sortedModules, unavailableReason } from './parameters.ts';
+import { type Catalog, type Family, isListFamily, sortedModules, unavailableReason } from './parameters.ts';
 import { findDemo, subjectOf } from './presentation.ts';
 
 export interface MenuGroup {
@@ -15,35 +19,47 @@ export interface MenuGroup {
   modules: PartDescription[];
 }
 
-/** A module's topic, and what a menu says under its name. */
+/** A module's topic, and what a menu says under its name. By default, that is the first clause of its summary. */
 export const listingOf = ({ demo, listing, summary }: PartDescription): Listing =>
   demo ?? listing ?? { tagline: summary.split(/[.;:](?: |$)/)[0] };
 
-/**
- * How well a module suits a scenario: 2 for an alternative to its module, on the same topic; 1 if the module is
- * shown on the scenario's problem, or is a problem for the scenario's kind of agents; otherwise 0. Without a
- * demo, only the scenario's own module rates 1.
- */
+/** How well a module suits a scenario. */
+const FIT = { best: 2, related: 1, none: 0 };
+
+/** The id of the scenario's module of a family, or of the first if it has several. */
+const currentId = (scenario: Scenario, family: Family): string | undefined =>
+  [scenario[family] ?? []].flat().at(0)?.id;
+
+const topicOf = (catalog: Catalog, scenario: Scenario, family: Family): ModuleTopic | undefined =>
+  findDemo(catalog, family, currentId(scenario, family))?.topic;
+
+/** The current environment fits best. Another is related if its demo has the same kind of agents as the scenario. */
+function rateEnvironment(catalog: Catalog, scenario: Scenario, demo: Demo): number {
+  if (findDemo(catalog, 'environment', scenario.environment.id) === demo) return FIT.best;
+  // The subject is the family that the scenario is about, such as its learner.
+  const subject = subjectOf(scenario);
+  const ownTopic = topicOf(catalog, scenario, subject);
+  if (subject === 'environment') return ownTopic === demo.topic ? FIT.related : FIT.none;
+  const demoTopic = findDemo(catalog, subject, demo.scenario[subject]?.id)?.topic;
+  return ownTopic !== undefined && ownTopic === demoTopic ? FIT.related : FIT.none;
+}
+
 function rateFit(
   catalog: Catalog,
   { family }: FamilyDescription,
   scenario: Scenario,
   { id, demo, listing }: PartDescription,
 ): number {
-  const current = [scenario[family] ?? []].flat().at(0);
-  if (!demo) return Number(listing?.topic !== undefined && !isListFamily(family) && id === current?.id);
-  const subject = subjectOf(scenario);
-  const isRelevant = family === subject || family === 'environment';
-  if (family !== 'environment') {
-    if (isRelevant && findDemo(catalog, family, current?.id)?.topic === demo.topic) return 2;
-    return Number((demo.scenario.environment?.id ?? 'facts') === scenario.environment.id);
+  if (!demo) {
+    const isCurrent = !isListFamily(family) && id === currentId(scenario, family);
+    return isCurrent && listing?.topic !== undefined ? FIT.related : FIT.none;
   }
-  if (findDemo(catalog, family, current?.id) === demo) return 2;
-  if (subject === 'environment') return Number(findDemo(catalog, family, current?.id)?.topic === demo.topic);
-  const [own, usual] = [scenario, demo.scenario].map(
-    (one) => findDemo(catalog, subject, one[subject]?.id)?.topic,
-  );
-  return Number(own !== undefined && own === usual);
+  if (family === 'environment') return rateEnvironment(catalog, scenario, demo);
+  const isAlternative = family === subjectOf(scenario) && topicOf(catalog, scenario, family) === demo.topic;
+  if (isAlternative) return FIT.best;
+  // A demo that names no environment has the default one.
+  const demoEnvironment = demo.scenario.environment?.id ?? 'facts';
+  return demoEnvironment === scenario.environment.id ? FIT.related : FIT.none;
 }
 
 /** A family's modules by topic. The topics that suit the scenario come first, and what cannot be chosen comes last. */

@@ -1,4 +1,7 @@
-/** Finds charts that have something to show when a module is combined with another's demo. */
+/**
+ * A demo is the scenario in which a module is first shown, with suitable charts. When the user puts another module
+ * into it, those charts may stay empty or flat. This file finds that out in a short trial run, and picks others.
+ */
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { demoFamilies } from '../../../engine/contract/demo.ts';
 import type { Trial } from '../../../worker/playground/trialRun.ts';
@@ -6,16 +9,21 @@ import { curveOf } from './curves.ts';
 import { type Catalog, modulesOf } from './parameters.ts';
 import { AGENTS_PREFIX, chartsOf, hasChart, initialHorizon } from './presentation.ts';
 
-/** A trial is longer than a demo needs, so that a chart which starts late stays. A heavy one ends early. */
+/**
+ * The length of a trial, in seconds of playback. It is long, so that a chart which starts late is kept. A trial that is
+ * slow to compute ends early, and is ignored if it is shorter than `least`.
+ */
 const PLAYBACK_SECONDS = { wanted: 10, least: 2 };
 /** A line with fewer points does not look like one. */
 const MIN_POINTS = 3;
 
 /** The charts of the modules' own demos, then their primary metrics, then the others. */
 function spareCharts(catalog: Catalog, { scenario }: PlaygroundDocument): string[] {
+  // A protocol only carries the messages of a learner or a team, if there is one.
+  const isProtocolSecondary = Boolean(scenario.learner ?? scenario.architecture);
   const modules = demoFamilies
     .flatMap((family) => modulesOf(catalog, scenario).filter(({ path }) => path === family))
-    .filter(({ family }) => family !== 'protocol' || !(scenario.learner ?? scenario.architecture));
+    .filter(({ family }) => family !== 'protocol' || !isProtocolSecondary);
   const shown = modules.flatMap(({ description }) => description.demo?.view.charts ?? []);
   const others = modules
     .flatMap(({ path, description }) => description.metrics.map((metric) => ({ ...metric, path })))
@@ -37,6 +45,7 @@ export async function findMovingCharts(
   run: (seconds: number) => Promise<Trial | null> | Trial | null,
 ): Promise<string[]> {
   const charts = chartsOf(catalog, document);
+  // `pace` is simulated seconds per second of playback.
   const { pace, start = 0, xAxis, window } = document.view;
   if (pace === undefined) return charts;
   const horizon = initialHorizon(document.view, pace);
@@ -46,9 +55,12 @@ export async function findMovingCharts(
     curveOf(trial, { chart, xAxis, horizon, window })?.y.filter(Number.isFinite) ?? [];
   const hasLine = (chart: string): boolean => valuesOf(chart).length >= MIN_POINTS;
   const moves = (chart: string): boolean => hasLine(chart) && new Set(valuesOf(chart)).size > 1;
-  const kept = charts.filter(
-    (chart, i) => chart.startsWith(AGENTS_PREFIX) || (i === 0 ? hasLine(chart) : moves(chart)),
-  );
+  const kept = charts.filter((chart, index) => {
+    // Charts with a line per agent are not tested.
+    if (chart.startsWith(AGENTS_PREFIX)) return true;
+    return index === 0 ? hasLine(chart) : moves(chart);
+  });
   const spare = spareCharts(catalog, document).filter(moves);
+  // Flat charts stay only if there are too few others.
   return [...new Set([...kept, ...spare, ...charts])].slice(0, charts.length);
 }

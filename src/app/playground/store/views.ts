@@ -1,4 +1,8 @@
-/** How the three tabs and the View menu map to a document's view settings. */
+/**
+ * Maps the tabs (Run, Scaling and Code) and the View menu to a document's view settings. `view.main` names the view on
+ * screen. If that is "compare", the current and pinned runs are side by side, each drawn as `view.compared`.
+ * `offered` is always the views that the page allows and the scenario has something for.
+ */
 import {
   type ComparedPicture,
   type PlaygroundDocument,
@@ -11,6 +15,7 @@ import { pinRun } from './pinning.ts';
 import { comparedPicture, defaultPicture, hasStage } from './presentation.ts';
 
 export type Tab = 'run' | 'scaling' | 'code';
+/** A network, a sequence diagram or an environment. */
 export type Picture = Exclude<ComparedPicture, 'rows' | 'stage'>;
 /** What the Run tab can show. */
 export type RunChoice = ComparedPicture | 'charts';
@@ -29,7 +34,7 @@ export const tabOf = (view: ViewName): Tab => (view === 'scaling' || view === 'c
 export const isPicture = (view: string): view is Picture =>
   view === 'network' || view === 'sequence' || view === 'environment';
 
-/** Whether a view shows one run, and has a form for several. */
+/** Whether a view draws a single run, in a way that can also be used to compare several. */
 const isOneRun = (view: string): view is Picture | 'stage' => isPicture(view) || view === 'stage';
 
 /** The picture of a comparison, for one run on its own. */
@@ -61,10 +66,10 @@ export function viewForChoice(
   offered: readonly ViewName[],
 ): Partial<ViewSettings> {
   if (choice === 'charts') return { main: choice };
-  const staysSingle =
-    isOneRun(mainView(catalog, document, offered)) && offered.some((name) => name === choice);
-  if (choice !== 'rows' && (staysSingle || !canCompare(document, offered))) return { main: choice };
-  return { main: 'compare', compared: choice, panel: undefined };
+  const sideBySide: Partial<ViewSettings> = { main: 'compare', compared: choice, panel: undefined };
+  if (choice === 'rows') return sideBySide;
+  const staysSingle = isOneRun(mainView(catalog, document, offered)) && offered.includes(choice);
+  return canCompare(document, offered) && !staysSingle ? sideBySide : { main: choice };
 }
 
 /** The view with which the Run tab opens when the document starts in another tab. */
@@ -74,9 +79,8 @@ export function firstRunView(
   offered: readonly ViewName[],
 ): ViewName {
   const preferred = canCompare(document, offered) ? 'compare' : singlePicture(catalog, document);
-  return offered.includes(preferred)
-    ? preferred
-    : (offered.find((name) => tabOf(name) === 'run') ?? preferred);
+  if (offered.includes(preferred)) return preferred;
+  return offered.find((name) => tabOf(name) === 'run') ?? preferred;
 }
 
 /** Puts the runs side by side, in the picture that is on screen. */

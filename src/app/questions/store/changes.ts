@@ -1,9 +1,9 @@
+/** The reader's changes to a question's scenario. They are values by path, such as "faults.0.id" or "network.loss". */
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
 import type { Patch, Question, Setting } from '../../../content/questions/question.ts';
 import { type Catalog, valueAtPath } from '../../../content/questions/setting.ts';
+import type { PartDescription } from '../../../engine/contract/description.ts';
 import { formatParamValue } from '../../common/store/quantity.ts';
-
-/** The reader's changes to a question's scenario. They are values by path, such as "faults.0.id" or "network.loss". */
 
 const MAX_LABEL_LENGTH = 40;
 
@@ -22,46 +22,65 @@ export function nextSlot(
   return `${family}.${index}`;
 }
 
-/** Undoes one change. Removing a module also removes its parameters and renumbers those after it. */
-export function withoutChange(changes: Patch, removed: string): Patch {
-  const isModule = removed.endsWith('.id');
-  const [family, slot] = removed.split('.');
-  return Object.fromEntries(
-    Object.entries(changes)
-      .filter(([path]) => (isModule ? !path.startsWith(removed.slice(0, -'id'.length)) : path !== removed))
-      .map(([path, value]) => {
-        const [ownFamily, index, key] = path.split('.');
-        const movesUp = isModule && ownFamily === family && Number(index) > Number(slot);
-        return [movesUp ? `${family}.${Number(index) - 1}.${key}` : path, value];
-      }),
-  );
+/** Removes an added fault or mitigation with its parameters, and renumbers those after it. */
+function withoutModule(changes: Patch, idPath: string): Patch {
+  const prefix = idPath.slice(0, -'id'.length);
+  const [removedFamily, removedIndex] = idPath.split('.');
+  function renumber(path: string): string {
+    const [family, index, key] = path.split('.');
+    const isLater = family === removedFamily && Number(index) > Number(removedIndex);
+    return isLater ? `${family}.${Number(index) - 1}.${key}` : path;
+  }
+  const kept = Object.entries(changes).filter(([path]) => !path.startsWith(prefix));
+  return Object.fromEntries(kept.map(([path, value]) => [renumber(path), value]));
 }
 
-/** The changes in words. An added fault or mitigation is one entry, with its parameters. */
+/** Undoes the change at one path. */
+export function withoutChange(changes: Patch, removed: string): Patch {
+  if (removed.endsWith('.id')) return withoutModule(changes, removed);
+  return Object.fromEntries(Object.entries(changes).filter(([path]) => path !== removed));
+}
+
+/** The path of another key of the same module: "faults.0.id" for "faults.0.atSeconds" and "id". */
+export const siblingPath = (path: string, key: string): string => path.replace(/[^.]+$/, key);
+
+const lastKey = (path: string): string => path.slice(path.lastIndexOf('.') + 1);
+
+const modulesAt = (catalog: Catalog, path: string): readonly PartDescription[] =>
+  catalog.find(({ family }) => family === path.split('.')[0])?.parts ?? [];
+
+/** The name of the module that is chosen at `idPath`, with its time if it is a scheduled fault. */
+function describeModule(catalog: Catalog, changes: Patch, idPath: string): string {
+  const chosen = changes[idPath];
+  const label = modulesAt(catalog, idPath).find(({ id }) => id === chosen)?.label ?? String(chosen);
+  const time = changes[siblingPath(idPath, 'atSeconds')];
+  return time === undefined ? label : `${label} at ${String(time)} s`;
+}
+
+function describeParameter(catalog: Catalog, question: Question, changes: Patch, path: string): string {
+  const key = lastKey(path);
+  const idPath = siblingPath(path, 'id');
+  // The designs may have different modules there. Any that has the parameter can name it.
+  const moduleIds = allDesigns(question).map(
+    ({ patch }) => patch[idPath] ?? changes[idPath] ?? valueAtPath(question.scenario, idPath),
+  );
+  const owner = modulesAt(catalog, path).find(
+    ({ id, params }) => moduleIds.includes(id) && Object.hasOwn(params, key),
+  );
+  const param = owner?.params[key];
+  const text = param ? formatParamValue(param, changes[path]) : String(changes[path]);
+  return `${param?.label ?? path}: ${text.length > MAX_LABEL_LENGTH ? 'custom' : text}`;
+}
+
+/** The changes in words. An added fault or mitigation is one entry, and its parameters have none of their own. */
 export function describeChanges(
   catalog: Catalog,
   question: Question,
   changes: Patch,
 ): { path: string; label: string }[] {
-  return Object.entries(changes).flatMap(([path, value]) => {
-    const keys = path.split('.');
-    const key = keys[keys.length - 1];
-    const idPath = path.replace(/[^.]+$/, 'id');
-    const modules = catalog.find(({ family }) => family === keys[0])?.parts ?? [];
-    if (key === 'id') {
-      const time = changes[path.replace(/id$/, 'atSeconds')];
-      const label = modules.find(({ id }) => id === value)?.label ?? String(value);
-      return { path, label: time === undefined ? label : `${label} at ${String(time)} s` };
-    }
-    // A parameter of an added fault or mitigation has no entry of its own.
-    if (keys.length === 3 && idPath in changes) return [];
-    const ids = allDesigns(question).map(
-      ({ patch }) => patch[idPath] ?? changes[idPath] ?? valueAtPath(question.scenario, idPath),
-    );
-    const param = modules.find(({ id, params }) => ids.includes(id) && Object.hasOwn(params, key))?.params[
-      key
-    ];
-    const text = param ? formatParamValue(param, value) : String(value);
-    return { path, label: `${param?.label ?? path}: ${text.length > MAX_LABEL_LENGTH ? 'custom' : text}` };
+  return Object.keys(changes).flatMap((path) => {
+    if (lastKey(path) === 'id') return { path, label: describeModule(catalog, changes, path) };
+    const isOfAddedModule = path.split('.').length === 3 && siblingPath(path, 'id') in changes;
+    return isOfAddedModule ? [] : { path, label: describeParameter(catalog, question, changes, path) };
   });
 }

@@ -1,7 +1,15 @@
+/** Plans the study behind a question's table of mitigations, which are called remedies in a scenario. */
 import type { Study } from '../../../analysis/studies/study.ts';
 import { allDesigns, type MetricLabel } from '../../../analysis/studies/sweep/sweep.ts';
 import type { Question, Setting } from '../../../content/questions/question.ts';
-import { baseScenario, designsAt, selectedDesign, settingPatch } from '../../../content/questions/setting.ts';
+import {
+  baseScenario,
+  type Catalog,
+  designsAt,
+  selectedDesign,
+  settingPatch,
+} from '../../../content/questions/setting.ts';
+import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { loadCatalog } from '../../views/sweep/store/workers.ts';
 import { nextSlot } from './changes.ts';
 import { resolveSetting } from './scenarios.ts';
@@ -29,27 +37,43 @@ export interface MitigationPlan {
   study: Study;
 }
 
+/** The setting with each mitigation that can run in it and that no design has yet. */
+async function listMitigations(
+  catalog: Catalog,
+  question: Question,
+  setting: Setting,
+  scenario: Scenario,
+): Promise<Alternative[]> {
+  const usedIds = [
+    ...(scenario.remedies ?? []).map(({ id }) => id),
+    ...allDesigns(question).map(({ patch }) => patch['remedies.0.id']),
+  ];
+  const path = nextSlot(question, setting, 'remedies');
+  const alternatives: Alternative[] = [];
+  for (const { id, label } of catalog.find(({ family }) => family === 'remedies')?.parts ?? []) {
+    if (usedIds.includes(id)) continue;
+    const added = { ...setting, changes: { ...setting.changes, [`${path}.id`]: id } };
+    const { problems } = await resolveSetting(question, added);
+    if (problems.length === 0) alternatives.push({ id, label, setting: added });
+  }
+  return alternatives;
+}
+
 /** Compares every alternative that can run with the current design, on the same seeds. */
 export async function planMitigations(question: Question, setting: Setting): Promise<MitigationPlan> {
   const catalog = await loadCatalog();
   const selected = selectedDesign(question, setting);
   const { scenario, metrics } = await resolveSetting(question, setting);
-  const present = [
-    ...(scenario.remedies ?? []).map(({ id }) => id),
-    ...allDesigns(question).map(({ patch }) => patch['remedies.0.id']),
-  ];
+  const otherDesigns = designsAt(question, setting.at).filter((design) => design !== selected);
   const alternatives: Alternative[] = [
     { id: 'current', label: `${selected.label} (current)`, setting },
-    ...designsAt(question, setting.at)
-      .filter((design) => design !== selected)
-      .map(({ id, label }) => ({ id: `design ${id}`, label, setting: { ...setting, design: id } })),
+    ...otherDesigns.map(({ id, label }) => ({
+      id: `design ${id}`,
+      label,
+      setting: { ...setting, design: id },
+    })),
+    ...(await listMitigations(catalog, question, setting, scenario)),
   ];
-  const slot = nextSlot(question, setting, 'remedies');
-  for (const { id, label } of catalog.find(({ family }) => family === 'remedies')?.parts ?? []) {
-    const added = { ...setting, changes: { ...setting.changes, [`${slot}.id`]: id } };
-    if (!present.includes(id) && (await resolveSetting(question, added)).problems.length === 0)
-      alternatives.push({ id, label, setting: added });
-  }
   const measured = costs.filter(
     ({ id }) => id !== question.metric.id && metrics.some((metric) => metric.id === id),
   );
@@ -62,11 +86,13 @@ export async function planMitigations(question: Question, setting: Setting): Pro
       scenario: baseScenario(question, setting),
       vary: {},
       designs: byAlternative((one) => settingPatch(question, one, catalog)),
+      // The id that the question's metric has in each alternative.
       called: byAlternative((one) => selectedDesign(question, one).metric ?? question.metric.id),
       measure: [question.metric, ...measured].map(({ id }) => id),
       seeds: SEEDS,
       seconds: question.seconds,
-      // The smallest possible interval width, so that only an alternative that changes nothing stops early.
+      // Seeds are added until the interval of the difference from `against` is narrower than `until`. With the
+      // smallest possible width, only an alternative that changes nothing stops early.
       against: 'current',
       until: Number.MIN_VALUE,
     },

@@ -11,10 +11,12 @@ import { hasChanges } from './changes.ts';
 import { type Guess, promptedDesign, storeGuess } from './guesses.ts';
 import { findProblems } from './scenarios.ts';
 
+/** The state of a question's page: what its link holds, and what is loaded or entered since. */
 export interface PageState extends QuestionState {
   /** False while the reader is asked to guess. */
   isRevealed: boolean;
   guess: Guess | null;
+  /** The precomputed curves, if the question has any. */
   answers: ShippedAnswers | null;
   /** Empty until something needs it. */
   catalog: Catalog;
@@ -41,6 +43,7 @@ export class QuestionModel {
   readonly store: StoreApi<PageState>;
   /** Runs the designs. It is the question's own, so the user's Playground stays as it is. */
   readonly playground = new PlaygroundController();
+  /** The end of the queue of `editChanges` calls. */
   private edits: Promise<void> = Promise.resolve();
 
   constructor(state: PageState) {
@@ -65,15 +68,18 @@ export class QuestionModel {
     this.update({ isRevealed: true, guess });
   }
 
-  /** Moves to another point. Manual actions survive a change of design, unless they name its links or messages. */
+  /**
+   * Selects another axis value (`at`) or design. If only the design changes, the reader's actions on agents, such as
+   * crashes, are kept. All other actions are dropped.
+   */
   select(point: Partial<Setting>): void {
     const { setting: before, commands } = this.state;
     const setting = { ...before, ...point };
-    const isSameColumn = setting.at === before.at && setting.values === before.values;
-    if (isSameColumn && setting.design === before.design) return;
+    const hasSameValues = setting.at === before.at && setting.values === before.values;
+    if (hasSameValues && setting.design === before.design) return;
     this.update({
       setting,
-      commands: isSameColumn ? commands.filter(({ agent }) => agent !== undefined) : [],
+      commands: hasSameValues ? commands.filter(({ agent }) => agent !== undefined) : [],
     });
   }
 

@@ -1,3 +1,4 @@
+/** Turns a question's link into the model of its page, and loads what that needs. */
 import { splitFragment } from '../../../content/documents/fragment.ts';
 import { isTextReference } from '../../../content/documents/longTexts.ts';
 import { parseQuestionLink, STORED_ELSEWHERE } from '../../../content/documents/questionLink.ts';
@@ -9,7 +10,7 @@ import { type Catalog, presetSettings } from '../../../content/questions/setting
 import { interactiveStudy } from '../../../content/questions/study.ts';
 import { provideSamples } from '../../views/sweep/store/measurements.ts';
 import { loadCatalog } from '../../views/sweep/store/workers.ts';
-import { describeChanges, hasChanges, withoutChange } from './changes.ts';
+import { describeChanges, hasChanges, siblingPath, withoutChange } from './changes.ts';
 import { storedGuess } from './guesses.ts';
 import { QuestionModel } from './model.ts';
 import { loadPlaces, loadText, questionOfPlace } from './savedWork.ts';
@@ -36,6 +37,18 @@ async function loadAnswers(question: Question): Promise<ShippedAnswers | null> {
   }
 }
 
+/** A link holds only references to long texts. Loads those from this browser. Null if one is not stored here. */
+async function withStoredTexts(changes: Patch): Promise<Patch | null> {
+  let loaded = changes;
+  for (const [path, value] of Object.entries(changes)) {
+    if (!isTextReference(value)) continue;
+    const text = await loadText(value);
+    if (text === undefined) return null;
+    loaded = { ...loaded, [path]: text };
+  }
+  return loaded;
+}
+
 /** Loads referenced texts and removes the changes that cannot apply, adding the reasons to `notices`. */
 async function usableChanges(
   catalog: Catalog,
@@ -43,21 +56,19 @@ async function usableChanges(
   setting: Setting,
   notices: string[],
 ): Promise<Patch> {
-  let changes = setting.changes ?? {};
-  for (const [path, value] of Object.entries(changes)) {
-    if (!isTextReference(value)) continue;
-    const text = await loadText(value);
-    if (text === undefined) {
-      notices.push(STORED_ELSEWHERE);
-      return {};
-    }
-    changes = { ...changes, [path]: text };
+  const loaded = await withStoredTexts(setting.changes ?? {});
+  if (!loaded) {
+    notices.push(STORED_ELSEWHERE);
+    return {};
   }
+  let changes: Patch = loaded;
   while (Object.keys(changes).length > 0) {
     const [problem] = await findProblems(question, { ...setting, changes });
     if (!problem) break;
-    const modulePath = problem.path.replace(/[^.]+$/, 'id');
-    if (!(problem.path in changes) && modulePath in changes) {
+    const isChangedValue = problem.path in changes;
+    const modulePath = siblingPath(problem.path, 'id');
+    if (!isChangedValue && modulePath in changes) {
+      // The cause is a module that the link chose.
       const [{ label }] = describeChanges(catalog, question, { [modulePath]: changes[modulePath] });
       notices.push(
         `${label} was left out, because it lacks a parameter or metric that this question compares. You can use it in the Playground.`,
@@ -65,7 +76,8 @@ async function usableChanges(
       changes = withoutChange(changes, modulePath);
     } else {
       notices.push(`${problem.message.replace(/\.$/, '')}. This change was left out.`);
-      changes = problem.path in changes ? withoutChange(changes, problem.path) : {};
+      // If no single change can be blamed, all are dropped.
+      changes = isChangedValue ? withoutChange(changes, problem.path) : {};
     }
   }
   return changes;
@@ -79,9 +91,10 @@ export async function openLink(link: string): Promise<QuestionModel> {
     const place = (await loadPlaces()).find((one) => questionOfPlace(one) === name);
     if (place && !splitFragment(place.address).query?.has('kept')) return openLink(place.address);
   }
+  // The question as it ships. Loading the catalog starts the engine, so that is done only if the link needs it.
   const plain = findQuestion(link, []);
   if (!plain) throw new RangeError(`There is no question “${name.slice(0, 40)}”.`);
-  // Both keys name a design. One that the question lacks may be a module from the catalog.
+  // The keys `rival` and `side` both name a design. One that the question lacks may be a module from the catalog.
   const design = query?.get('rival') ?? query?.get('side') ?? plain.designs[0].id;
   const needsCatalog =
     hasChanges(parseQuestionLink(link, plain).setting) || !allDesigns(plain).some(({ id }) => id === design);

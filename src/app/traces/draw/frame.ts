@@ -1,3 +1,4 @@
+/** The geometry of a trace's timeline, and lookups of its bars. A bar is an index into the columns of `replay.bars`. */
 import { scaleLinear } from 'd3';
 import { traceActivities } from '../../../engine/contract/recording.ts';
 import { formatDuration } from '../../../traces/display.ts';
@@ -17,13 +18,17 @@ import { textWidth } from '../../views/drawing/draw/text.ts';
 import type { DataTable } from '../../views/export/draw/figure.ts';
 import type { TimeRange } from '../../views/timeline/window.ts';
 
-/** The geometry of a trace's timeline, and lookups of its bars. A bar is an index into the columns of `replay.bars`. */
-
 export const MIN_ROW_HEIGHT = 20;
 const MAX_ROW_HEIGHT = 40;
+/** Room for the labels of folds, which are long idle periods that the time axis shortens. */
 const FOLD_LABEL_HEIGHT = 15;
 /** Only the first names are measured to choose the width of their column. */
 const MEASURED_NAMES = 100;
+/** The names take at most this share of the width, plus their padding. */
+const MAX_NAME_SHARE = 0.22;
+const NAME_PADDING = 16;
+const MARGIN = { top: 2, right: 4 };
+/** A pointer picks bars up to this far to its left and right. */
 const PICK_DISTANCE = 5;
 
 export interface TimelineFrame {
@@ -50,12 +55,12 @@ export function timelineFrame(
   scroll = 0,
 ): TimelineFrame {
   const { rows, folds } = replay;
-  const x = Math.ceil(Math.min(nameWidth, 0.22 * size.width)) + 16;
-  const y = folds.length > 0 ? FOLD_LABEL_HEIGHT : 2;
+  const x = Math.ceil(Math.min(nameWidth, MAX_NAME_SHARE * size.width)) + NAME_PADDING;
+  const y = folds.length > 0 ? FOLD_LABEL_HEIGHT : MARGIN.top;
   const plot = {
     x,
     y,
-    width: Math.max(1, size.width - x - 4),
+    width: Math.max(1, size.width - x - MARGIN.right),
     height: Math.max(1, size.height - y - X_AXIS_HEIGHT),
   };
   const rowHeight = clamp(plot.height / rows.length, MIN_ROW_HEIGHT, MAX_ROW_HEIGHT);
@@ -85,8 +90,10 @@ export function pickBar(frame: TimelineFrame, point: Point): number {
   const left = frame.scale.invert(point.x - PICK_DISTANCE);
   const right = frame.scale.invert(point.x + PICK_DISTANCE);
   let best = -1;
-  for (let bar = row.first; bar < row.end && from[bar] <= right; bar++)
-    if (to[bar] >= left && (best < 0 || to[bar] - from[bar] < to[best] - from[best])) best = bar;
+  for (let bar = row.first; bar < row.end && from[bar] <= right; bar++) {
+    const isShortest = best < 0 || to[bar] - from[bar] < to[best] - from[best];
+    if (to[bar] >= left && isShortest) best = bar;
+  }
   return best;
 }
 
@@ -97,13 +104,17 @@ export const rowOfBar = ({ rows }: Replay, bar: number): number =>
 export function barByKey(replay: Replay, current: number, key: string): number | undefined {
   if (!key.startsWith('Arrow')) return undefined;
   const { bars, rows } = replay;
-  let bar = current + (key === 'ArrowLeft' ? -1 : 1);
-  if (key === 'ArrowUp' || key === 'ArrowDown')
-    bar = rows[clamp(rowOfBar(replay, current) + (key === 'ArrowUp' ? -1 : 1), 0, rows.length - 1)].first;
-  while (barKinds[bars.kind[bar]] === 'waiting') bar += key === 'ArrowLeft' ? -1 : 1;
+  const step = key === 'ArrowLeft' ? -1 : 1;
+  let bar = current + step;
+  if (key === 'ArrowUp' || key === 'ArrowDown') {
+    const row = rowOfBar(replay, current) + (key === 'ArrowUp' ? -1 : 1);
+    bar = rows[clamp(row, 0, rows.length - 1)].first;
+  }
+  while (barKinds[bars.kind[bar]] === 'waiting') bar += step;
   return clamp(bar, 0, bars.count - 1);
 }
 
+/** The lines of a bar's tooltip. A trace without timestamps counts steps. */
 export function describeBar({ bars, folds, recording, totals }: Replay, bar: number): string[] {
   const start = toTraceTime(folds, bars.from[bar]);
   const end = toTraceTime(folds, bars.to[bar]);

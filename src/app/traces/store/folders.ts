@@ -1,4 +1,7 @@
-/** Folders that are opened one after another form one import, with a group for each. */
+/**
+ * Opens the files and folders that are given to the Traces page. Folders that are opened one after another form one
+ * import, with a group of runs for each. A file from a folder has its path as its name.
+ */
 import { isTableFileName } from '../../../traces/limits.ts';
 import { askForKind } from '../../common/store/handover.ts';
 import { offerToAttempts } from './handover.ts';
@@ -15,25 +18,28 @@ export function foldersOf(files: readonly File[] = []): string[] {
   return folders.has('') ? [] : [...folders];
 }
 
+const filesIn = (files: readonly File[], folder: string): File[] =>
+  files.filter((file) => folderOf(file) === folder);
+
+const pathInFolder = (file: File): string => file.name.slice(folderOf(file).length);
+
+/** Whether an open folder is another one than `added`: fewer than half of its files recur with the same path and size. */
+function isOtherFolder(open: readonly File[], added: readonly File[]): boolean {
+  const sizes = new Map(added.map((file) => [pathInFolder(file), file.size]));
+  const unchanged = open.filter((file) => sizes.get(pathInFolder(file)) === file.size);
+  return 2 * unchanged.length < open.length;
+}
+
 /** A folder that is opened again replaces its earlier files. Another folder of the same name gets a number. */
 export function joinFolders(earlier: readonly File[], added: readonly File[]): File[] {
   let files = [...earlier];
   for (const folder of foldersOf(added)) {
-    const own = added.filter((file) => folderOf(file) === folder);
-    const sizes = new Map(own.map(({ name, size }) => [name.slice(folder.length), size]));
-    // An open folder of this name is a different one if fewer than half of its files recur with the same path and
-    // size.
-    const isOtherFolder = (name: string): boolean => {
-      const namesake = files.filter((file) => folderOf(file) === name);
-      const unchanged = namesake.filter((file) => sizes.get(file.name.slice(name.length)) === file.size);
-      return 2 * unchanged.length < namesake.length;
-    };
+    const contents = filesIn(added, folder);
     let name = folder;
-    for (let number = 2; isOtherFolder(name); number++) name = `${folder} (${number})`;
-    files = [
-      ...files.filter((file) => folderOf(file) !== name),
-      ...own.map((file) => withPath(file, name + file.name.slice(folder.length))),
-    ];
+    for (let number = 2; isOtherFolder(filesIn(files, name), contents); number++)
+      name = `${folder} (${number})`;
+    const others = files.filter((file) => folderOf(file) !== name);
+    files = [...others, ...contents.map((file) => withPath(file, name + pathInFolder(file)))];
   }
   return files;
 }

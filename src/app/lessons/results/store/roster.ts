@@ -32,34 +32,46 @@ function describeMismatch(title: string, chosen: Lesson | undefined, known: read
 /** Why a file's steps do not fit the lesson that it names, if they do not. That happens only if it was edited. */
 function findMisfit({ steps }: StudentResult, lesson: Lesson): string | undefined {
   if (steps.length !== lesson.steps.length) return `${steps.length} steps; expected ${lesson.steps.length}`;
-  const index = lesson.steps.findIndex(
-    ({ prediction, challenge }, at) =>
-      (steps[at].answer ?? -1) >= (prediction?.options.length ?? 0) ||
-      steps[at].attempts?.some(({ values }) => values.length !== challenge?.goals.length),
-  );
+  const index = lesson.steps.findIndex(({ prediction, challenge }, at) => {
+    const { answer, attempts } = steps[at];
+    const hasUnknownAnswer = answer !== undefined && answer >= (prediction?.options.length ?? 0);
+    const hasOtherGoals = attempts?.some(({ values }) => values.length !== challenge?.goals.length);
+    return hasUnknownAnswer || hasOtherGoals;
+  });
   return index < 0 ? undefined : `step ${index + 1} does not fit the lesson`;
 }
 
-/** Chooses the known lesson that most files belong to, and lists its students. Other files become problems. */
-export function buildRoster(files: readonly ResultFile[], known: readonly Lesson[]): Roster {
+/** The known lesson that most files belong to, with those files. */
+function chooseLesson(
+  files: readonly ResultFile[],
+  known: readonly Lesson[],
+): { lesson?: Lesson; matching: Set<ResultFile> } {
   const candidates = known.map((lesson) => {
     const identity = identifyLesson(lesson);
     return { lesson, matching: new Set(files.filter(({ result }) => belongsTo(result, identity))) };
   });
   const best = greatest(candidates, ({ matching }) => matching.size);
-  const lesson = best?.matching.size ? best.lesson : undefined;
+  return best && best.matching.size > 0 ? best : { matching: new Set() };
+}
+
+/** Lists the students of the lesson that most files belong to. Other files become problems. */
+export function buildRoster(files: readonly ResultFile[], known: readonly Lesson[]): Roster {
+  const { lesson, matching } = chooseLesson(files, known);
   const students: ResultFile[] = [];
   const problems: Problem[] = [];
   const fileByContent = new Map<string, string>();
   const fileByStudent = new Map<string, string>();
+
+  function findRefusal(file: ResultFile, content: string): string | undefined {
+    if (!lesson || !matching.has(file)) return describeMismatch(file.result.lesson.title, lesson, known);
+    const original = fileByContent.get(content);
+    return findMisfit(file.result, lesson) ?? (original && `a duplicate of ${original}`);
+  }
+
   for (const file of files) {
     const { fileName, result } = file;
     const content = JSON.stringify(result);
-    const original = fileByContent.get(content);
-    const refusal =
-      lesson && best?.matching.has(file)
-        ? (findMisfit(result, lesson) ?? (original && `a duplicate of ${original}`))
-        : describeMismatch(result.lesson.title, lesson, known);
+    const refusal = findRefusal(file, content);
     if (refusal) {
       problems.push({ fileName, text: `${refusal}. It is left out.` });
       continue;

@@ -1,4 +1,4 @@
-/** A small diagram of who has recently sent messages to whom. */
+/** Draws the small diagram in each row of the table of runs, which shows who has recently sent messages to whom. */
 import { range } from 'd3';
 import type { RunData } from '../../../session/runData.ts';
 import { NUMBERED_NAME } from '../../../views/drawing/draw/names.ts';
@@ -12,6 +12,11 @@ const MAX_DRAWN_AGENTS = 24;
 const MAX_ARROWED_AGENTS = 8;
 /** A narrower diagram has no room for the name of its top agent. */
 const MIN_NAMED_WIDTH = 80;
+const MAX_HEIGHT = 76;
+const RADIUS = { min: 2, max: 7 };
+const ARROW_HEAD = 4.5;
+/** How far below the bottom row the control point of a link across the whole width lies. */
+const MAX_SAG = 26;
 
 /** The leader, or else the agent that takes part in every exchange; -1 if there is none. */
 function findTop({ recording: { leads }, n }: RunData, edges: readonly WeightedEdge[]): number {
@@ -40,6 +45,54 @@ function placeAgents(count: number, top: number, { x, y, width, height }: Rect):
   });
 }
 
+interface Layout {
+  /** The centre of each agent that is drawn. */
+  places: Point[];
+  radius: number;
+  /** The agent above the others, or -1. */
+  top: number;
+  /** The width of the area in which the centres lie. */
+  width: number;
+}
+
+function layOut(rect: Rect, data: RunData, edges: readonly WeightedEdge[]): Layout {
+  const count = Math.min(data.n, MAX_DRAWN_AGENTS);
+  const radius = clamp(rect.width / (3 * count), RADIUS.min, RADIUS.max);
+  const top = findTop(data, edges);
+  const width = rect.width - 2 * radius;
+  // The area is a little shorter and higher than would fit, which leaves room for the curved links below it.
+  const height = Math.min(rect.height, MAX_HEIGHT) - 2 * radius - 8;
+  const area = { x: rect.x + radius, y: rect.y + (rect.height - height) / 2 - 2, width, height };
+  return { places: placeAgents(count, top, area), radius, top, width };
+}
+
+function drawLink(surface: Surface, palette: Palette, layout: Layout, { from, to }: WeightedEdge): void {
+  const { places, radius, top, width } = layout;
+  const a = places[from];
+  const b = places[to];
+  const isCrowded = places.length > MAX_ARROWED_AGENTS;
+  const style = { stroke: palette.soft, width: isCrowded ? 0.5 : 1.2 };
+  const isWithinBottomRow = top >= 0 && from !== top && to !== top;
+  if (isWithinBottomRow) {
+    // It curves below the agents between its ends.
+    const sag = (MAX_SAG * Math.abs(a.x - b.x)) / width;
+    surface.path(style, (path) => {
+      path.moveTo(a.x, a.y);
+      path.quadraticCurveTo((a.x + b.x) / 2, a.y + sag, b.x, b.y);
+    });
+  } else if (isCrowded) {
+    surface.path(style, (path) => segment(path, a.x, a.y, b.x, b.y));
+  } else {
+    // An arrow starts and ends just outside the agents' circles.
+    const inset = (radius + 1) / Math.hypot(b.x - a.x, b.y - a.y);
+    const dx = inset * (b.x - a.x);
+    const dy = inset * (b.y - a.y);
+    surface.path({ ...style, fill: palette.soft }, (path) =>
+      arrow(path, a.x + dx, a.y + dy, b.x - dx, b.y - dy, ARROW_HEAD),
+    );
+  }
+}
+
 /** Draws up to `MAX_DRAWN_AGENTS` agents inside `rect`, with a link for each of the `edges` between them. */
 export function drawDiagram(
   surface: Surface,
@@ -48,39 +101,20 @@ export function drawDiagram(
   data: RunData,
   edges: readonly WeightedEdge[],
 ): void {
-  const count = Math.min(data.n, MAX_DRAWN_AGENTS);
-  const radius = clamp(rect.width / (3 * count), 2, 7);
-  const top = findTop(data, edges);
-  const [width, height] = [rect.width - 2 * radius, Math.min(rect.height, 76) - 2 * radius - 8];
-  const inner = { x: rect.x + radius, y: rect.y + (rect.height - height) / 2 - 2, width, height };
-  const places = placeAgents(count, top, inner);
-  const line = { stroke: palette.soft, width: count > MAX_ARROWED_AGENTS ? 0.5 : 1.2 };
-  for (const { from, to } of edges) {
-    if (from >= count || to >= count) continue;
-    const [a, b] = [places[from], places[to]];
-    // A link between two agents of the bottom row curves below the agents between them.
-    if (top >= 0 && from !== top && to !== top) {
-      surface.path(line, (path) => {
-        path.moveTo(a.x, a.y);
-        path.quadraticCurveTo((a.x + b.x) / 2, a.y + (26 * Math.abs(a.x - b.x)) / width, b.x, b.y);
-      });
-    } else if (count > MAX_ARROWED_AGENTS) surface.path(line, (path) => segment(path, a.x, a.y, b.x, b.y));
-    else {
-      const gap = (radius + 1) / Math.hypot(b.x - a.x, b.y - a.y);
-      const [dx, dy] = [gap * (b.x - a.x), gap * (b.y - a.y)];
-      surface.path({ ...line, fill: palette.soft }, (path) =>
-        arrow(path, a.x + dx, a.y + dy, b.x - dx, b.y - dy, 4.5),
-      );
-    }
-  }
+  const layout = layOut(rect, data, edges);
+  const { places, radius, top, width } = layout;
+  for (const edge of edges)
+    if (edge.from < places.length && edge.to < places.length) drawLink(surface, palette, layout, edge);
+
+  // The top agent stands out if its name is a role, such as "Orchestrator".
   const name = top >= 0 ? data.agentName(top) : '';
   const hasRole = name !== '' && !NUMBERED_NAME.test(name);
-  places.forEach(({ x, y }, agent) =>
-    surface.path({ fill: agent === top && hasRole ? palette.ink : palette.series[BLUE] }, (path) =>
-      circle(path, x, y, radius),
-    ),
-  );
-  const style = { fill: palette.ink, size: 11 };
-  if (hasRole && rect.width >= MIN_NAMED_WIDTH)
-    writeWithin(surface, width / 2 + 24, name, places[top].x + radius + 5, places[top].y - 2, style);
+  places.forEach(({ x, y }, agent) => {
+    const fill = agent === top && hasRole ? palette.ink : palette.series[BLUE];
+    surface.path({ fill }, (path) => circle(path, x, y, radius));
+  });
+  if (!hasRole || rect.width < MIN_NAMED_WIDTH) return;
+  const maxNameWidth = width / 2 + 24;
+  const { x, y } = places[top];
+  writeWithin(surface, maxNameWidth, name, x + radius + 5, y - 2, { fill: palette.ink, size: 11 });
 }

@@ -1,4 +1,7 @@
-/** While a graph is edited, its agents keep their places on screen instead of being fitted to the view. */
+/**
+ * The geometry of the network editor. The network view normally rescales a graph to fill it. While a graph is edited,
+ * its agents must keep their places instead, so they are positioned on a fixed coordinate system, called the sheet.
+ */
 import { extent, range } from 'd3';
 import type { DrawnGraph, Link } from '../store/drawnGraph.ts';
 import { distanceToSegment, type Point, type Size } from '../../../views/drawing/draw/surface.ts';
@@ -10,6 +13,9 @@ const SIZE_TOLERANCE = 40;
 const MIN_RADIUS = 9;
 /** An agent this far outside the view still counts as on screen. */
 const SCREEN_MARGIN = 20;
+/** A node's radius is at most this share of the typical distance between nodes. */
+const RADIUS_PER_SPACING = 0.38;
+/** A curved link is hit-tested as this many straight segments. */
 const CURVE_SEGMENTS = 8;
 
 /**
@@ -44,13 +50,23 @@ export function placeSheet(sheet: Sheet, { width, height }: Size, camera: Camera
   };
 }
 
-/** Nodes shrink if they were drawn closer together than `fitted` would show them. */
+function spanOf(values: Float32Array): number {
+  const [min = 0, max = 0] = extent(values);
+  return max - min;
+}
+
+/** Reduces the radius of the nodes if the user has drawn them close together. */
 function fitRadius(x: Float32Array, y: Float32Array, radius: number): number {
   if (x.length < 2 || radius <= MIN_RADIUS) return radius;
-  const { spacing } = normalizePlacement(Float32Array.from(range(x.length).flatMap((i) => [x[i], y[i]])));
-  const longer = Math.max(...[x, y].map((axis) => extent(axis)).map(([min = 0, max = 0]) => max - min));
-  return Math.min(radius, Math.max(MIN_RADIUS, 0.38 * spacing * longer));
+  const interleaved = Float32Array.from(range(x.length).flatMap((i) => [x[i], y[i]]));
+  // `spacing` is relative to the longer side of the bounding box.
+  const { spacing } = normalizePlacement(interleaved);
+  const longerSide = Math.max(spanOf(x), spanOf(y));
+  return Math.min(radius, Math.max(MIN_RADIUS, RADIUS_PER_SPACING * spacing * longerSide));
 }
+
+const isInView = (position: number, length: number): boolean =>
+  position > -SCREEN_MARGIN && position < length + SCREEN_MARGIN;
 
 /** `fitted` is the ordinary projection, which supplies the view's size and the largest radius. */
 export function projectOnSheet(
@@ -63,14 +79,7 @@ export function projectOnSheet(
   const { scale, ...centre } = placeSheet(sheet, fitted, camera);
   const x = Float32Array.from(agents, (agent) => centre.x + agent.x * scale);
   const y = Float32Array.from(agents, (agent) => centre.y + agent.y * scale);
-  const onScreen = Uint8Array.from(agents, (_, i) =>
-    Number(
-      x[i] > -SCREEN_MARGIN &&
-        x[i] < width + SCREEN_MARGIN &&
-        y[i] > -SCREEN_MARGIN &&
-        y[i] < height + SCREEN_MARGIN,
-    ),
-  );
+  const onScreen = Uint8Array.from(agents, (_, i) => Number(isInView(x[i], width) && isInView(y[i], height)));
   return {
     width,
     height,
@@ -101,28 +110,41 @@ export function linkAt(
       const start = pointOnEdge(projection, link[0], link[1], i / segments);
       const end = pointOnEdge(projection, link[0], link[1], (i + 1) / segments);
       const distance = distanceToSegment(point, start.x, start.y, end.x, end.y);
-      if (distance < shortest) [nearest, shortest] = [link, distance];
+      if (distance < shortest) {
+        nearest = link;
+        shortest = distance;
+      }
     }
   return nearest;
 }
 
-/** The point around `origin` that is furthest from all agents and inside the view, for an agent added by keyboard. */
-export function findFreePoint({ x, y, width, height, radius }: Projection, origin: Point): Point {
+const SEARCH_RINGS = 8;
+const SEARCH_DIRECTIONS = 12;
+
+const distanceToNearestAgent = ({ x, y }: Projection, point: Point): number =>
+  x.reduce((min, _, i) => Math.min(min, Math.hypot(x[i] - point.x, y[i] - point.y)), Infinity);
+
+/**
+ * Where to put an agent that is added by keyboard. Searches rings around `origin` for the point in the view that is
+ * furthest from all agents, and stops at the first ring that has enough room.
+ */
+export function findFreePoint(projection: Projection, origin: Point): Point {
+  const { width, height, radius } = projection;
   const margin = 2 * radius + 10;
-  const step = Math.max(4 * radius, Math.min(width, height) / Math.sqrt(x.length + 12));
-  // Tries 12 directions on each of up to 8 rings, and stops at the first ring that has enough room.
+  // About the spacing of an even grid with room for a dozen more agents.
+  const ringGap = Math.max(4 * radius, Math.min(width, height) / Math.sqrt(projection.x.length + 12));
+  const enoughClearance = 0.9 * ringGap;
   let best = { point: origin, clearance: -1 };
-  for (let ring = 1; ring <= 8 && best.clearance < 0.9 * step; ring++)
-    for (const turn of range(0, 1, 1 / 12)) {
+  for (let ring = 1; ring <= SEARCH_RINGS && best.clearance < enoughClearance; ring++)
+    for (const turn of range(0, 1, 1 / SEARCH_DIRECTIONS)) {
       const point = {
-        x: origin.x + ring * step * Math.cos(2 * Math.PI * turn),
-        y: origin.y + ring * step * Math.sin(2 * Math.PI * turn),
+        x: origin.x + ring * ringGap * Math.cos(2 * Math.PI * turn),
+        y: origin.y + ring * ringGap * Math.sin(2 * Math.PI * turn),
       };
-      if (Math.min(point.x, point.y, width - point.x, height - point.y) < margin) continue;
-      const clearance = x.reduce(
-        (min, _, i) => Math.min(min, Math.hypot(x[i] - point.x, y[i] - point.y)),
-        Infinity,
-      );
+      const distanceToEdge = Math.min(point.x, point.y, width - point.x, height - point.y);
+      if (distanceToEdge < margin) continue;
+      const clearance = distanceToNearestAgent(projection, point);
+      // Within half a pixel, the earlier point wins.
       if (clearance > best.clearance + 0.5) best = { point, clearance };
     }
   return best.point;

@@ -36,50 +36,69 @@ export function closingCommand({ do: name, agent, from, to }: Command, time: num
 /** A message is identified by its arrival time, so a command that names one cannot move. */
 export const isMovable = ({ commands }: ScheduledItem): boolean => !commands.some(namesMessage);
 
+/** Equal for commands of the same kind on the same agent or link. A link's direction does not count. */
 const targetKey = ({ do: name, agent, from = -1, to = -1 }: Command): string =>
   [name, agent, Math.min(from, to), Math.max(from, to)].join();
 
+const HEAL_ALL_KEY = targetKey({ time: 0, do: 'heal' });
+
+/** The commands of one item. */
 type Group = Pick<ScheduledItem, 'end' | 'closing'> & { commands: Command[] };
+
+/** The effects that have not ended yet, by the `targetKey` of the command that would end each. */
+type OpenEffects = Map<string, Group>;
+
+/** Ends the effects that a command undoes. Returns whether it is the closing command of one, and so no item itself. */
+function endEffects(open: OpenEffects, command: Command): boolean {
+  const key = targetKey(command);
+  const closed = open.get(key);
+  if (closed) {
+    closed.end = command.time;
+    closed.closing = command;
+    open.delete(key);
+  }
+  // Healing the whole network also ends every cut, isolation and slowdown.
+  if (key === HEAL_ALL_KEY)
+    for (const [otherKey, group] of open) {
+      if (group.commands[0].do === 'crash') continue;
+      group.end = command.time;
+      open.delete(otherKey);
+    }
+  return closed !== undefined;
+}
+
+/** Starts a group. If the command's effect lasts, such as a crash, it is added to the open ones. */
+function startGroup(open: OpenEffects, command: Command): Group {
+  const closing = closingCommand(command, Infinity);
+  const group: Group = { commands: [command], end: closing?.time };
+  if (!closing) return group;
+  // A partition or slowdown replaces an earlier one.
+  const earlier = open.get(targetKey(closing));
+  const canReplace = command.do === 'partition' || command.do === 'slow';
+  if (canReplace && earlier?.commands[0].do === command.do) earlier.end = command.time;
+  open.set(targetKey(closing), group);
+  return group;
+}
+
+/** Whether a command comes from the same drag, over a slider or a grid, as the last one of a group. */
+function continuesDrag({ commands }: Group, command: Command, gap: number): boolean {
+  if (command.do !== 'set' && command.do !== 'place') return false;
+  const previous = commands[commands.length - 1];
+  return previous.do === command.do && previous.path === command.path && command.time - previous.time <= gap;
+}
 
 /** Merges the commands of a drag, and pairs each lasting command with the one that ends it. */
 function groupCommands(commands: readonly Command[], gap: number): Group[] {
   const groups: Group[] = [];
-  const openByClosing = new Map<string, Group>();
+  const open: OpenEffects = new Map();
   for (const command of commands) {
-    const open = openByClosing.get(targetKey(command));
-    openByClosing.delete(targetKey(command));
-    // Healing the whole network also ends every cut, isolation and slowdown.
-    if (targetKey(command) === targetKey({ time: 0, do: 'heal' }))
-      endLinkEffects(openByClosing, command.time);
-    if (open) {
-      Object.assign(open, { end: command.time, closing: command });
-      continue;
-    }
-    const latest = groups.at(-1)?.commands;
-    const previous = latest?.at(-1);
-    const isSameControl = previous?.do === command.do && previous.path === command.path;
-    if (isSameControl && ['set', 'place'].includes(command.do) && command.time - previous.time <= gap) {
-      latest?.push(command);
-      continue;
-    }
-    const closing = closingCommand(command, Infinity);
-    const group: Group = { commands: [command], end: closing?.time };
-    // A partition or slowdown replaces an earlier one.
-    const replaced = closing && openByClosing.get(targetKey(closing));
-    if (replaced?.commands[0].do === command.do && ['partition', 'slow'].includes(command.do))
-      replaced.end = command.time;
-    if (closing) openByClosing.set(targetKey(closing), group);
-    groups.push(group);
+    const isClosing = endEffects(open, command);
+    if (isClosing) continue;
+    const latest = groups.at(-1);
+    if (latest && continuesDrag(latest, command, gap)) latest.commands.push(command);
+    else groups.push(startGroup(open, command));
   }
   return groups;
-}
-
-function endLinkEffects(openByClosing: Map<string, Group>, time: number): void {
-  for (const [key, group] of openByClosing) {
-    if (group.commands[0].do === 'crash') continue;
-    group.end = time;
-    openByClosing.delete(key);
-  }
 }
 
 export interface Schedule {
@@ -89,6 +108,7 @@ export interface Schedule {
   randomFaults: string[];
 }
 
+/** Lists a run's items. `horizon` is the length of the timeline in seconds. */
 export function readSchedule(
   catalog: Catalog,
   run: RunSpec,
@@ -113,6 +133,7 @@ export function readSchedule(
     for (const period of periods ?? [])
       items.push({ ...period, label, pastLabel: label, commands: [], fault });
   }
+  // A key is the label and its number among the items with that label.
   const counts = new Map<string, number>();
   const keyed = items.map((item) => {
     counts.set(item.label, (counts.get(item.label) ?? 0) + 1);

@@ -1,3 +1,7 @@
+/**
+ * The advisor page's state, its links and the studies that it runs. The advisor is a question whose scenario is
+ * built from the user's description of a task, so it shares the link format of questions.
+ */
 import { splitFragment } from '../../../../content/documents/fragment.ts';
 import {
   formatQuestionLink,
@@ -41,6 +45,7 @@ export function parseAdvisorLink(link: string): { state: AdvisorState; problems:
   // The link's `work` and `deadline` keys override the values in `task`.
   const parallel = roundNoise(100 * Number(setting.values.work));
   const deadline = roundNoise(inputs.minutes * Number(setting.values.deadline));
+  // `at` is the number of agents.
   const selected = setting.at > 1 ? { design: setting.design, agents: setting.at } : USUAL_TEAM;
   return {
     state: { inputs: { ...inputs, parallel, deadline }, selected, changes: setting.changes },
@@ -60,6 +65,7 @@ export function formatAdvisorLink(state: AdvisorState, page: 'advisor' | 'questi
   return formatQuestionLink({
     ...initialQuestionState(advisorQuestion(state.inputs)),
     setting: settingOf(state),
+    // A link opens the advisor if its panel is "mine".
     panel: page === 'advisor' ? 'mine' : null,
   });
 }
@@ -70,7 +76,10 @@ export const advisorStudy = (state: AdvisorState): Study => ({
   measure: ADVISOR_MEASURES,
 });
 
-/** A team and the single agents: as in `advisorStudy`, and without the fitted losses. */
+/**
+ * Two studies of one team beside the single agents: one as in `advisorStudy`, and one without the losses of
+ * information that were fitted to published results.
+ */
 export function headToHeadStudies(state: AdvisorState, team: Selection): Study[] {
   const { baselines = [] } = advisorQuestion(state.inputs);
   const ids = [team.design, ...baselines.map(({ id }) => id)];

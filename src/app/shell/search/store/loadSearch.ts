@@ -1,3 +1,7 @@
+/**
+ * Builds the function behind the Search dialog. It combines a fixed index of the catalog and the manual with the
+ * commands and agents of the page on screen.
+ */
 import { degree } from '../../../../engine/contract/graph.ts';
 import { listCommands } from '../../../common/commands.ts';
 import { fetchManualPage, manualPages } from '../../../help/store/manual.ts';

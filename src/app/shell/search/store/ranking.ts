@@ -1,4 +1,5 @@
-import MiniSearch from 'minisearch';
+/** Ranks the items of the Search dialog for a query. An item's id is its index. */
+import MiniSearch, { type SearchResult } from 'minisearch';
 import { tokenize } from '../../../../content/gallery/words.ts';
 import type { SearchItem, SearchKind } from './items.ts';
 
@@ -65,25 +66,30 @@ export function createSearch(items: readonly SearchItem[]): Search {
   });
   index.addAll(items.map((item, id) => ({ ...item, id })));
 
+  /** The ids of the items that the words name, best first. */
+  function matchNames(words: readonly string[]): number[] {
+    const scores = items.map(({ kind }, id) => kindWeights[kind] * nameMatch(names[id], words));
+    return [...items.keys()].filter((id) => scores[id] > 0).sort((a, b) => scores[b] - scores[a]);
+  }
+
+  const matchMisspelt = (query: string, words: readonly string[]): SearchResult[] =>
+    index.search(query, {
+      fields: ['title', 'keywords'],
+      fuzzy: allowedEdits,
+      // A misspelt word must still have the right first letter.
+      filter: ({ terms }) => terms.every((term) => words.some(([initial]) => term.startsWith(initial))),
+    });
+
   return (query) => {
     const words = tokenize(query);
     if (words.length === 0) return [];
-    const nameScores = items.map(({ kind }, id) => kindWeights[kind] * nameMatch(names[id], words));
-    const byName = [...items.keys()]
-      .filter((id) => nameScores[id] > 0)
-      .sort((a, b) => nameScores[b] - nameScores[a]);
+    const byName = matchNames(words);
     // Otherwise five questions that share a keyword would hide the example and the module.
     const bestOfEachKind = byName.filter(
       (id) => id === byName.find((other) => items[other].kind === items[id].kind),
     );
-    let byText = index.search(query);
-    if (byName.length + byText.length === 0)
-      byText = index.search(query, {
-        fields: ['title', 'keywords'],
-        fuzzy: allowedEdits,
-        // A misspelt word must still have the right first letter.
-        filter: ({ terms }) => terms.every((term) => words.some(([initial]) => term.startsWith(initial))),
-      });
+    const exact = index.search(query);
+    const byText = byName.length + exact.length > 0 ? exact : matchMisspelt(query, words);
     const relevant = byText.filter(({ score }) => score >= MIN_RELATIVE_SCORE * byText[0].score);
     const ids = new Set<number>([...bestOfEachKind, ...byName, ...relevant.map(({ id }) => id)]);
     return [...ids].slice(0, MAX_RESULTS).map((id) => items[id]);
