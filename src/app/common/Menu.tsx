@@ -25,19 +25,14 @@ export function Menu({ label, name, className = 'button', command, rows, childre
   const button = useRef<HTMLButtonElement>(null);
   const panel = useRef<HTMLDivElement>(null);
   const [isOpen, setOpen] = useState(false);
-  // Search closes first, and returns the focus to where it was.
-  useCommand(
-    command
-      ? {
-          ...command,
-          run: () =>
-            requestAnimationFrame(() => {
-              button.current?.focus();
-              button.current?.click();
-            }),
-        }
-      : null,
-  );
+  function openFromSearch(): void {
+    // Search closes first, and returns the focus to where it was.
+    requestAnimationFrame(() => {
+      button.current?.focus();
+      button.current?.click();
+    });
+  }
+  useCommand(command ? { ...command, run: openFromSearch } : null);
   useLayoutEffect(() => {
     if (isOpen && button.current && panel.current)
       return placeOnDemand(button.current, panel.current, 'bottom-end');

@@ -20,6 +20,7 @@ export function focusMainView(): void {
   document.activeElement?.scrollIntoView({ block: 'nearest' });
 }
 
+/** The focused element, with what identifies the page that it is on. */
 function readFocus() {
   const element = document.activeElement;
   const heading = findHeading();
@@ -46,9 +47,12 @@ export function manageFocus(root: Element): () => void {
     if ((!isLost && !hasNavigated) || !document.hasFocus()) return;
     const heading = findHeading();
     if (!heading) return;
-    if (heading !== last.heading || heading.textContent !== last.title) focusElement(heading);
-    else if (isLost && last.isClosable) focusMainView();
-    else if (hasNavigated) return;
+    const isNewPage = heading !== last.heading || heading.textContent !== last.title;
+    const hasClosedPanel = isLost && last.isClosable;
+    // After a navigation, the old page stays until the new one has loaded. A later mutation will bring that.
+    if (hasNavigated && !isNewPage && !hasClosedPanel) return;
+    if (isNewPage) focusElement(heading);
+    else if (hasClosedPanel) focusMainView();
     remember();
   });
   observer.observe(root, { childList: true, subtree: true });

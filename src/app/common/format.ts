@@ -21,7 +21,9 @@ export function formatCompact(value: number): string {
 /** A measured value for a headline. A percentage is whole from 10%, and reads 100% only if it is complete. */
 export function formatReading(value: number, unit = ''): string {
   if (unit !== '%' || !(value >= 10)) return formatQuantity(value, unit, 2);
-  return formatQuantity(value < 100 - 1e-6 ? Math.min(99, Math.round(value)) : Math.round(value), unit);
+  const isBelow100 = value < 100 - 1e-6;
+  const rounded = Math.round(value);
+  return formatQuantity(isBelow100 ? Math.min(99, rounded) : rounded, unit);
 }
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
@@ -53,6 +55,8 @@ export function formatTime(seconds: number, span: number, digits = 3): string {
 /** A clock reading, with the unit and the number of decimals that suit a timeline of `span` seconds. */
 export function formatClock(seconds: number, span: number): string {
   const { unit, factor } = timelineUnit(span);
-  const decimals = span > 20 ? 2 : 3;
-  return `${(seconds / factor).toFixed(span / factor >= 100 ? 1 : decimals)} ${unit}`;
+  let decimals = 3;
+  if (span > 20) decimals = 2;
+  if (span / factor >= 100) decimals = 1;
+  return `${(seconds / factor).toFixed(decimals)} ${unit}`;
 }

@@ -152,6 +152,7 @@ function symbolGroups(palette: Palette): Record<string, ExplainedSymbol[]> {
   };
 }
 
+/** The Help page that explains the colours and symbols of every view. */
 export function Symbols(): ReactNode {
   const palette = usePalette();
   return (

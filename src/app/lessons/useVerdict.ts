@@ -24,17 +24,18 @@ export interface Verdict {
  * identifies the step on screen.
  */
 export function useVerdict(controller: PlaygroundController, step: Step | undefined, key: string): Verdict {
+  // The step whose verdict is being withheld.
   const [pendingKey, setPendingKey] = useState<string | null>(null);
   const release = useCallback(() => setPendingKey(null), []);
   const isPending = pendingKey === key;
   const isMeasured = step === undefined || isResultMeasured(step);
+  // The simulated time at which the verdict is due. It is known once the step's own run is open.
   const seconds = useStore(controller.store, ({ horizon, opened }) =>
     step && !isMeasured && opened === step.playground ? findVerdictTime(step, horizon) : undefined,
   );
-  useEffect(
-    () => (isPending && seconds !== undefined ? watchForTime(controller, seconds, release) : undefined),
-    [controller, isPending, seconds, release],
-  );
+  useEffect(() => {
+    if (isPending && seconds !== undefined) return watchForTime(controller, seconds, release);
+  }, [controller, isPending, seconds, release]);
   // A question with a page of its own shows its results as soon as it opens.
   const isImmediate = step?.question !== undefined && questionControls(step.question) === null;
   const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);

@@ -1,5 +1,6 @@
 import { Plus, Settings2 } from 'lucide-react';
 import { type ReactNode, use } from 'react';
+import type { MetricInfo } from '../../engine/contract/frame.ts';
 import { chartMetric } from './store/curves.ts';
 import { agentChartId } from './store/presentation.ts';
 import { Lazy } from '../common/Lazy.tsx';
@@ -12,6 +13,14 @@ const loadAgentChart = async () => (await import('./AgentChart.tsx')).AgentChart
 const loadSettings = async () => (await import('./menus/ChartSettings.tsx')).OneChartSettings;
 const loadAddChart = async () => (await import('./menus/ChartSettings.tsx')).AddChart;
 
+/** Describes a chart of a channel (a value that each agent has) like that of a metric, for the settings menu. */
+const channelMetric = (id: string, label: string): MetricInfo => ({
+  id,
+  label,
+  unit: '',
+  help: 'Each agent’s value in the current run.',
+});
+
 /** The document's charts, or at most `limit` of them after the first `from`. */
 export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit?: number }): ReactNode {
   const { metrics, channels } = useSession().data.recording;
@@ -21,14 +30,7 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
   const tiles = charts.map((chart, index) => {
     const channel = channels.findIndex((one) => agentChartId(one) === chart);
     const isPerAgent = channel >= 0;
-    const metric = isPerAgent
-      ? {
-          id: chart,
-          label: channels[channel].label,
-          unit: '',
-          help: 'Each agent’s value in the current run.',
-        }
-      : chartMetric(metrics, chart);
+    const metric = isPerAgent ? channelMetric(chart, channels[channel].label) : chartMetric(metrics, chart);
     if (!metric) return null;
     const menu = (
       <>
@@ -54,6 +56,7 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
       </div>
     );
   });
+  // A lesson's challenge puts the plot of the learner's attempts first.
   const attempts = goals && (
     <div key="attempts" className="playground-tile playground-attempts">
       {goals.plot}

@@ -1,9 +1,11 @@
 import { type ReactNode, use } from 'react';
 import { chartMetric, countedNoun } from './store/curves.ts';
 import { exampleOf } from './store/presentation.ts';
+import type { Span } from '../session/trailingWindow.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
 import { formatQuantity, formatReading } from '../common/format.ts';
 import { ChartOverridesContext, useCharts, usePlayground, useRunLabels, useSession } from './context.ts';
+import type { Snapshot } from './result/store/snapshot.ts';
 import { useSnapshot } from './result/useSnapshot.ts';
 
 interface LiveNumberProps {
@@ -15,32 +17,36 @@ interface LiveNumberProps {
 function useMainFigure(): string | undefined {
   const document = usePlayground('document');
   const example = exampleOf(document);
-  return String(document.view.charts) === String(example?.document.view.charts)
-    ? example?.mainFigure
-    : undefined;
+  const hasOriginalCharts = String(document.view.charts) === String(example?.document.view.charts);
+  return hasOriginalCharts ? example?.mainFigure : undefined;
 }
 
-/** One run's latest value of the example's main figure, or else of the first chart. */
+/** The period that a figure covers, in the unit of the charts' x-axis. That is time, or a counter such as episodes. */
+function describePeriod(snapshot: Snapshot, run: number, span: Span | undefined): string | undefined {
+  const { time, horizon, document } = snapshot;
+  const counter = snapshot.describe(run, document.view.xAxis ?? '');
+  const x = counter ? snapshot.read(run, counter.id).value : time;
+  // `describeSpan` takes chart lines, so the reading is passed as a line of one point.
+  return describeSpan([{ x: [x], times: [time], span }], {
+    horizon,
+    counts: counter && countedNoun(counter),
+  });
+}
+
+/** The large number in a run's heading: the latest value of the example's main figure, or else of the first chart. */
 export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
   const { minSamples } = use(ChartOverridesContext);
-  const metric = [useMainFigure() ?? [], useCharts()]
-    .flat()
-    .flatMap((chart) => chartMetric(metrics, chart) ?? [])
-    .at(0);
+  const mainFigure = useMainFigure();
+  const charts = useCharts();
+  const candidates = mainFigure === undefined ? charts : [mainFigure, ...charts];
+  const metric = candidates.flatMap((chart) => chartMetric(metrics, chart) ?? []).at(0);
   if (!metric) return null;
   const figure = snapshot?.read(run, metric.id, minSamples);
-  const counter = snapshot?.describe(run, snapshot.document.view.xAxis ?? '');
-  // `describeSpan` takes chart lines, so the reading is passed as a line of one point.
-  const line = snapshot && {
-    x: [counter ? snapshot.read(run, counter.id).value : snapshot.time],
-    times: [snapshot.time],
-    span: figure?.span,
-  };
   const method = [
     metric.label,
-    line && describeSpan([line], { horizon: snapshot.horizon, counts: counter && countedNoun(counter) }),
+    snapshot && describePeriod(snapshot, run, figure?.span),
     figure && figure.seeds > 1 && `mean of ${figure.seeds} seeds`,
   ];
   return (

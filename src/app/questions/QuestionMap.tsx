@@ -10,7 +10,10 @@ import { type Measuring, useMeasurements } from '../views/sweep/useMeasurements.
 import { captionOf } from './caption.ts';
 import { useQuestion } from './context.ts';
 
-/** One Curve per value of a parameter. The other rows are measured after the current one. */
+/**
+ * A question's Map tab: a grid with the axis values as columns, and a row for each preset of one parameter. The other
+ * rows are measured after the current one.
+ */
 export function QuestionMap({ measuring: current }: { measuring: Measuring }): ReactNode {
   const [state, model] = useQuestion();
   const { question, setting, catalog, mapRows } = state;
@@ -30,6 +33,9 @@ export function QuestionMap({ measuring: current }: { measuring: Measuring }): R
     label: parameter.label,
   }));
   const isAboutOneDesign = question.headline === 'threshold' || question.headline === 'optimum';
+  // The progress is that of the whole map, which is not finished before the current curve is.
+  const status =
+    current.progress < 1 ? { ...current, progress: Math.min(0.99, measuring.progress) } : measuring;
   return (
     <>
       <SweepMap
@@ -51,13 +57,7 @@ export function QuestionMap({ measuring: current }: { measuring: Measuring }): R
         }
         onSelect={({ row, at, design = setting.design }) => model.select({ ...settings[row], at, design })}
       />
-      <SweepStatus
-        measuring={
-          current.progress < 1 ? { ...current, progress: Math.min(0.99, measuring.progress) } : measuring
-        }
-      >
-        {describeMap(comparisons)} Select a cell for its values.
-      </SweepStatus>
+      <SweepStatus measuring={status}>{describeMap(comparisons)} Select a cell for its values.</SweepStatus>
     </>
   );
 }

@@ -1,3 +1,4 @@
+/** The engine calls agents "Agent 3". These functions put in the names that the user's own graph gives them. */
 import { withAgentNames } from '../../engine/contract/agentNames.ts';
 import type { Detail } from '../../engine/contract/inspection.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
@@ -13,6 +14,7 @@ const namesByGraph = new Map<unknown, readonly string[]>();
 
 export function rememberNames({ topology }: Scenario, { graph }: RunData): void {
   if (!graph.names) return;
+  // A map keeps the order of insertion, so its first key is the least recently used.
   namesByGraph.delete(topology.graph);
   namesByGraph.set(topology.graph, graph.names);
   if (namesByGraph.size > MAX_REMEMBERED_GRAPHS) namesByGraph.delete(namesByGraph.keys().next().value);

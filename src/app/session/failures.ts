@@ -1,4 +1,7 @@
-/** The failed tasks of a run, and the one that its views are explaining. */
+/**
+ * Finds out why a team's task failed, from the recording's tables of tasks, results (`submissions`) and causes. Also
+ * holds the failure that the views are explaining. A piece is a step of a task, numbered across the whole recording.
+ */
 import { bisectLeft, bisectRight, range } from 'd3';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type Cause, causeKinds } from '../../engine/contract/causes.ts';
@@ -23,16 +26,10 @@ export interface Failure {
 export const findTaskRow = ({ tasks }: Recording, piece: number): number =>
   piece < 0 ? -1 : bisectRight(tasks.first, piece) - 1;
 
-/** Why the task that contains a step failed, if it has failed by `until`. */
-export function findFailure(recording: Recording, piece: number, until: number): Failure | undefined {
-  const { tasks, submissions, causes: table } = recording;
-  const task = findTaskRow(recording, piece);
-  if (task < 0) return undefined;
-  const first = tasks.first[task];
-  const start = table.first.indexOf(first, bisectLeft(table.at, tasks.at[task]));
-  if (start < 0 || table.at[start] > until) return undefined;
+/** The causes of one failure, which are consecutive rows from `start`. */
+function readCauses({ causes: table }: Recording, start: number): Cause[] {
   const causes: Cause[] = [];
-  for (let row = start; table.first[row] === first; row++)
+  for (let row = start; table.first[row] === table.first[start]; row++)
     causes.push({
       kind: causeKinds[table.kind[row]],
       agent: table.agent[row],
@@ -41,15 +38,36 @@ export function findFailure(recording: Recording, piece: number, until: number):
       from: table.from[row],
       to: table.to[row],
     });
-  const endedAt = table.at[start];
+  return causes;
+}
+
+/** The steps of a task that were overlooked, or were wrong although their inputs were not to blame. */
+function listFailedSteps({ tasks, submissions }: Recording, task: number, endedAt: number): number[] {
   // A task's results are consecutive rows of `submissions`, one per step.
-  const firstRow = submissions.piece.indexOf(first, bisectLeft(submissions.at, endedAt));
-  const otherSteps = range(firstRow < 0 ? 0 : tasks.steps[task]).filter((step) => {
+  const firstRow = submissions.piece.indexOf(tasks.first[task], bisectLeft(submissions.at, endedAt));
+  if (firstRow < 0) return [];
+  return range(tasks.steps[task]).filter((step) => {
     const result = submissions.result[firstRow + step];
-    const isOwnFailure = result === OVERLOOKED || (isWrong(result) && result !== PROPAGATED);
-    return isOwnFailure && !causes.some((cause) => cause.step === step);
+    return result === OVERLOOKED || (isWrong(result) && result !== PROPAGATED);
   });
-  return { serial: tasks.serial[task], first, startedAt: tasks.at[task], endedAt, causes, otherSteps };
+}
+
+/** Why the task that contains a step failed, if it has failed by `until`. */
+export function findFailure(recording: Recording, piece: number, until: number): Failure | undefined {
+  const task = findTaskRow(recording, piece);
+  if (task < 0) return undefined;
+  const { tasks, causes: table } = recording;
+  const first = tasks.first[task];
+  const startedAt = tasks.at[task];
+  // Causes name their task by its first piece, and are recorded when it ends.
+  const causeRow = table.first.indexOf(first, bisectLeft(table.at, startedAt));
+  if (causeRow < 0 || table.at[causeRow] > until) return undefined;
+  const endedAt = table.at[causeRow];
+  const causes = readCauses(recording, causeRow);
+  const otherSteps = listFailedSteps(recording, task, endedAt).filter(
+    (step) => !causes.some((cause) => cause.step === step),
+  );
+  return { serial: tasks.serial[task], first, startedAt, endedAt, causes, otherSteps };
 }
 
 /** Why the task with a serial number failed, if it has failed by `until`. */
@@ -65,7 +83,8 @@ export function findPreviousFailure(
   later?: Failure | null,
 ): Failure | undefined {
   const { at, first } = recording.causes;
-  const row = (later ? first.indexOf(later.first) : bisectRight(at, until)) - 1;
+  const nextRow = later ? first.indexOf(later.first) : bisectRight(at, until);
+  const row = nextRow - 1;
   return row < 0 ? undefined : findFailure(recording, first[row], until);
 }
 
@@ -85,8 +104,9 @@ export function explainFailure(data: RunData, clock: PlaybackClock, failure: Fai
   store.setState(failure, true);
   if (!failure) return;
   const unsubscribe = clock.status.subscribe(({ playing, time }) => {
-    if (store.getState() === failure && !playing && time >= failure.endedAt) return;
+    const isExplained = store.getState() === failure;
+    if (isExplained && !playing && time >= failure.endedAt) return;
     unsubscribe();
-    if (store.getState() === failure) store.setState(null, true);
+    if (isExplained) store.setState(null, true);
   });
 }

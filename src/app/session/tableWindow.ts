@@ -11,7 +11,11 @@ const columnOf = (rows: Rows, name: string): Float64Array => Reflect.get(rows, n
 const capacityFor = (rows: number): number =>
   Math.ceil(SLACK * Math.max(rows, Math.min(6 * rows, TABLE_WINDOW * SLACK)));
 
-/** The latest rows of one table of a live run, followed by provisional rows that each update replaces. */
+/**
+ * The page's copy of one table of a live run, such as its messages, with a buffer for each column. It keeps only about
+ * the latest `TABLE_WINDOW` rows. In each buffer, rows up to `count` are final and visible, and rows from there up to
+ * `stored` are hidden by a rewind. Provisional rows, which each update replaces, are written from `count` on.
+ */
 export class TableWindow {
   /** The first row of the last returned view that differs from the view before it. */
   firstChanged = 0;
@@ -33,25 +37,34 @@ export class TableWindow {
    * flight. Returns a view of the columns, which is valid until the next call.
    */
   apply(splice: Splice<Rows> | undefined, pending: Rows | undefined): Rows {
-    const buffers = [...this.buffers.values()];
-    // Restores the hidden rows that the previous provisional rows overwrote.
-    this.covered.forEach((rows, column) => buffers[column].set(rows, this.count));
-    const previousCount = this.count;
-    if (splice) this.moveTo(splice.start);
-    this.firstChanged = Math.min(previousCount, this.count);
-    if (splice) {
-      this.writeAtEnd(splice.rows);
-      this.count += splice.rows.count;
-      this.stored = Math.max(this.stored, this.count);
-    }
+    this.restoreCovered();
+    this.firstChanged = this.count;
+    if (splice) this.applySplice(splice);
     if (this.count > TABLE_WINDOW * SLACK) this.evict(this.count - TABLE_WINDOW);
     const count = this.count + (pending?.count ?? 0);
-    this.covered = Array.from(this.buffers.values(), (buffer) =>
-      buffer.slice(this.count, Math.min(count, this.stored)),
-    );
+    this.saveCovered(count);
     if (pending) this.writeAtEnd(pending);
     const columns = [...this.buffers].map(([name, buffer]) => [name, buffer.subarray(0, count)]);
     return { count, ...Object.fromEntries(columns) };
+  }
+
+  private applySplice({ start, rows }: Splice<Rows>): void {
+    this.moveTo(start);
+    this.firstChanged = Math.min(this.firstChanged, this.count);
+    this.writeAtEnd(rows);
+    this.count += rows.count;
+    this.stored = Math.max(this.stored, this.count);
+  }
+
+  /** Copies the hidden rows that provisional rows up to `end` are about to overwrite. */
+  private saveCovered(end: number): void {
+    const coveredEnd = Math.min(end, this.stored);
+    this.covered = Array.from(this.buffers.values(), (buffer) => buffer.slice(this.count, coveredEnd));
+  }
+
+  private restoreCovered(): void {
+    const buffers = [...this.buffers.values()];
+    this.covered.forEach((rows, column) => buffers[column].set(rows, this.count));
   }
 
   /** Makes row `start` of the whole run the next one to write. If it is outside the buffers, they are emptied. */
@@ -63,6 +76,7 @@ export class TableWindow {
     this.count = start - this.offset;
   }
 
+  /** Drops the oldest rows. */
   private evict(rows: number): void {
     for (const buffer of this.buffers.values()) buffer.copyWithin(0, rows, this.stored);
     this.stored -= rows;

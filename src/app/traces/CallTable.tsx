@@ -16,6 +16,7 @@ interface CallTableProps {
 /** Every call in order, sortable to find the slowest or largest. */
 export function CallTable({ replay, selected, onSelect }: CallTableProps): ReactNode {
   const { bars, folds, recording, participants, totals } = replay;
+  // A row is a bar of the timeline, which is an index into the columns of `bars`.
   const rows = useMemo(
     () =>
       [...bars.kind.keys()]

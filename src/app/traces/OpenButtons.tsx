@@ -6,18 +6,17 @@ import { choose, library } from './store/library.ts';
 import { isReadFromFolder } from '../../traces/limits.ts';
 import { Dialog } from '../common/Dialog.tsx';
 
+/** The files of a chosen folder that may be traces, named by their paths. */
+const readableInFolder = (files: readonly File[]): File[] =>
+  files
+    .filter(({ name, size }) => isReadFromFolder(name, size))
+    .map((file) => withPath(file, file.webkitRelativePath));
+
 function FileButton({ label, folder = false }: { label: string; folder?: boolean }): ReactNode {
   const input = useRef<HTMLInputElement>(null);
   const open = (element: HTMLInputElement): void => {
     const files = [...(element.files ?? [])];
-    if (files.length > 0)
-      void openOrJoin(
-        folder
-          ? files
-              .filter(({ name, size }) => isReadFromFolder(name, size))
-              .map((file) => withPath(file, file.webkitRelativePath))
-          : files,
-      );
+    if (files.length > 0) void openOrJoin(folder ? readableInFolder(files) : files);
     element.value = '';
   };
   return (
@@ -74,6 +73,7 @@ function PasteButton(): ReactNode {
   );
 }
 
+/** The three ways to open traces without dragging them: files, a folder and pasted text. */
 export function OpenButtons(): ReactNode {
   const joins = useStore(library, joinsFolders);
   return (

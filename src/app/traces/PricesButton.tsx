@@ -36,18 +36,17 @@ function PriceRow({ charge, pricing }: { charge: Charge; pricing: Pricing }): Re
   );
 }
 
-/** Says where the cost of these bills comes from, and opens their prices for editing. */
-export function PricesButton({ bills }: { bills: readonly Bill[] }): ReactNode {
-  const [isOpen, setOpen] = useState(false);
-  const pricing = toPricing(useStore(priceStore));
-  const charges = bills.flatMap((bill) => bill.charges);
-  const isRecorded = bills.some(({ recordedDollars }) => recordedDollars !== null);
-  if (charges.length === 0) return isRecorded && 'as recorded';
-  const { sources, unpricedModels } = computeCost({ recordedDollars: null, charges }, pricing);
-  const priced = sources.includes('user') ? 'your prices' : `list prices of ${PRICE_TABLE.date}`;
+interface PricesDialogProps {
+  charges: readonly Charge[];
+  pricing: Pricing;
+  onClose(): void;
+}
+
+/** A table with a row of editable prices for each model. */
+function PricesDialog({ charges, pricing, onClose }: PricesDialogProps): ReactNode {
   const models = new Map(charges.map((charge) => [charge.model, charge]));
-  const dialog = isOpen && (
-    <Dialog title="Prices" className="traces-dialog" onClose={() => setOpen(false)}>
+  return (
+    <Dialog title="Prices" className="traces-dialog" onClose={onClose}>
       <p>
         US dollars per million tokens, for calls without a recorded cost. List prices are from{' '}
         {PRICE_TABLE.name} of {PRICE_TABLE.date}, for the provider and date of each call; some rise for long
@@ -72,11 +71,30 @@ export function PricesButton({ bills }: { bills: readonly Bill[] }): ReactNode {
       </table>
     </Dialog>
   );
+}
+
+/**
+ * The words after "Cost" that say where it comes from, such as "at your prices". They open the prices for editing. A
+ * bill has the dollars that a trace recorded, and charges: the tokens that still need a price.
+ */
+export function PricesButton({ bills }: { bills: readonly Bill[] }): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  const pricing = toPricing(useStore(priceStore));
+  const charges = bills.flatMap((bill) => bill.charges);
+  const isRecorded = bills.some(({ recordedDollars }) => recordedDollars !== null);
+  if (charges.length === 0) return isRecorded && 'as recorded';
+  const { sources, unpricedModels } = computeCost({ recordedDollars: null, charges }, pricing);
+  const priced = sources.includes('user') ? 'your prices' : `list prices of ${PRICE_TABLE.date}`;
+  const lacksPrice = unpricedModels.length > 0;
+  const preposition = isRecorded ? 'as recorded, or at ' : 'at ';
+  const dialog = isOpen && (
+    <PricesDialog charges={charges} pricing={pricing} onClose={() => setOpen(false)} />
+  );
   return (
     <>
-      {unpricedModels.length > 0 ? 'needs ' : `${isRecorded ? 'as recorded, or ' : ''}at `}
+      {lacksPrice ? 'needs ' : preposition}
       <button type="button" className="link" title="Edit prices" onClick={() => setOpen(true)}>
-        {unpricedModels.length > 0 ? 'a price' : priced}
+        {lacksPrice ? 'a price' : priced}
       </button>
       {createPortal(dialog, document.body)}
     </>

@@ -28,6 +28,7 @@ function renderCell<T>(column: Column<T>, row: T): ReactNode {
   return column.render?.(row) ?? (typeof value === 'string' ? value : formatInteger(value));
 }
 
+/** A table that sorts by the column whose heading is clicked, and shows its rows a page at a time. */
 export function SortableTable<T>({
   name,
   columns,
@@ -37,6 +38,7 @@ export function SortableTable<T>({
   columns: readonly Column<T>[];
   rows: readonly T[];
 }): ReactNode {
+  // Column -1 keeps the given order. At first, texts sort in ascending order and numbers in descending order.
   const [order, setOrder] = useState({ column: -1, ascending: true });
   const [limit, setLimit] = useState(PAGE_ROWS);
   const sorted = order.column < 0 ? rows : sortRows(rows, columns[order.column], order.ascending ? 1 : -1);

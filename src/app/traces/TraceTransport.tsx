@@ -10,14 +10,26 @@ import { prefersReducedMotion } from '../common/store/motion.ts';
 /** Larger traces open paused, so that the first interaction is not competing with playback. */
 const MAX_AUTOPLAY_SPANS = 5000;
 
+/** A trace's own time at a playback time. One without timestamps has a step for each second of playback. */
 function clockText({ replay }: ShownTrace, time: number): string {
-  const within = Math.min(time, replay.recording.seconds);
-  return replay.totals.startedAt === null
-    ? `step ${Math.min(Math.floor(time) + 1, replay.recording.seconds)}`
-    : formatDuration(toTraceTime(replay.folds, within));
+  const { seconds } = replay.recording;
+  if (replay.totals.startedAt === null) return `step ${Math.min(Math.floor(time) + 1, seconds)}`;
+  return formatDuration(toTraceTime(replay.folds, Math.min(time, seconds)));
 }
 
-/** Plays the shown traces. The clock runs in playback time and displays each trace's own. */
+/** Plays finished traces from the start. A live one jumps to its end while the page is following it. */
+function startPlayback(traces: readonly ShownTrace[], clock: PlaybackClock): void {
+  if (traces.some(({ source }) => source.origin === 'live')) {
+    if (library.getState().following) void clock.seek(clock.status.getState().end);
+    return;
+  }
+  const isSmall = traces.every(({ replay }) => replay.totals.spans <= MAX_AUTOPLAY_SPANS);
+  void clock.seek(0);
+  if (isSmall && !prefersReducedMotion()) clock.play();
+  else clock.pause();
+}
+
+/** The playback bar of the shown traces. Its clock skips long idle periods, but displays each trace's own time. */
 export function TraceTransport({
   traces,
   clock,
@@ -29,12 +41,7 @@ export function TraceTransport({
   useEffect(() => {
     const detachers = traces.map(({ run }) => clock.attach(run));
     clock.setPace(Math.max(...traces.map(({ replay }) => replay.recording.pace ?? 1)));
-    if (traces.every(({ source }) => source.origin !== 'live')) {
-      const isSmall = traces.every(({ replay }) => replay.totals.spans <= MAX_AUTOPLAY_SPANS);
-      void clock.seek(0);
-      if (isSmall && !prefersReducedMotion()) clock.play();
-      else clock.pause();
-    } else if (library.getState().following) void clock.seek(clock.status.getState().end);
+    startPlayback(traces, clock);
     return () => {
       for (const detach of detachers) detach();
     };

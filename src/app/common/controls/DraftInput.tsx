@@ -22,6 +22,7 @@ export function DraftInput(props: DraftInputProps): ReactNode {
   const { name, text, describedBy, rows = 1, onCommit, ...attributes } = props;
   const errorId = useId();
   const [edit, setEdit] = useState<{ base: string; text: string; error?: string } | null>(null);
+  // An edit is dropped if the text from which it started (`base`) is changed from outside.
   const draft = edit?.base === text ? edit : null;
 
   async function commit(): Promise<void> {

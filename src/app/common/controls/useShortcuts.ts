@@ -23,7 +23,9 @@ function isNeededElsewhere(event: KeyboardEvent): boolean {
     event.target instanceof Element && event.target.closest(selector) !== null;
   if (isInside('dialog') || (!hasModifier(event) && isInside('select'))) return true;
   // A text field has no use for Ctrl+O and Ctrl+S, and the browser would apply them to the web page.
-  const isPageKey = /^mod\+[os]$/.test(name) || (/^mod\+(shift\+)?z$/.test(name) && isInside(HAS_NO_DRAFT));
+  const isFileKey = name === 'mod+o' || name === 'mod+s';
+  const isUndoKey = name === 'mod+z' || name === 'mod+shift+z';
+  const isPageKey = isFileKey || (isUndoKey && isInside(HAS_NO_DRAFT));
   if (isInside(TAKES_TEXT) && !isPageKey) return true;
   if (event.key === ' ') return isInside(TAKES_SPACE);
   // Escape closes an open menu, and does nothing else.

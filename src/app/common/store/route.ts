@@ -1,3 +1,4 @@
+/** Routing by URL fragment: which section a fragment names, and how to navigate or rewrite the address. */
 import { createStore } from 'zustand/vanilla';
 
 export type SectionId = 'overview' | 'playground' | 'questions' | 'lessons' | 'traces' | 'evidence';

@@ -1,3 +1,4 @@
+/** The lessons that the user is writing, which are saved in the browser on every change. */
 import { createStore } from 'zustand/vanilla';
 import { MODEL_REVISION } from '../../../content/documents/savedFile.ts';
 import type { Lesson } from '../../../content/lessons/lesson.ts';

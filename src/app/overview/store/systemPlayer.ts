@@ -67,10 +67,14 @@ export class SystemPlayer {
 
   private static updateClocks(): void {
     const isWaiting = [...players].some(({ isOpening }) => isOpening);
-    for (const { shown, isPlaying } of players)
-      shown.getState()?.clock[isPlaying && !isWaiting ? 'play' : 'pause']();
+    for (const { shown, isPlaying } of players) {
+      const clock = shown.getState()?.clock;
+      if (isPlaying && !isWaiting) clock?.play();
+      else clock?.pause();
+    }
   }
 
+  /** Opens runs until the one on screen has the wanted size, which may change meanwhile. */
   private async followAgents(): Promise<void> {
     this.isOpening = true;
     SystemPlayer.updateClocks();

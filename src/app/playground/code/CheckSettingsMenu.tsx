@@ -26,6 +26,9 @@ function Fields(): ReactNode {
     const fields = Object.entries({ ...check, ...patch }).filter(([, value]) => value !== undefined);
     controller.setView({ check: Object.fromEntries(fields) });
   }
+  function toggleFault(toggled: (typeof faultKinds)[number], isOn: boolean): void {
+    change({ faults: faultKinds.filter((kind) => (kind === toggled ? isOn : shown.faults.includes(kind))) });
+  }
   return (
     <div className="code-menu code-settings">
       {faultKinds.map((kind) => (
@@ -34,13 +37,7 @@ function Fields(): ReactNode {
           <input
             type="checkbox"
             checked={shown.faults.includes(kind)}
-            onChange={({ target }) =>
-              change({
-                faults: faultKinds.filter((one) =>
-                  one === kind ? target.checked : shown.faults.includes(one),
-                ),
-              })
-            }
+            onChange={({ target }) => toggleFault(kind, target.checked)}
           />
         </label>
       ))}

@@ -1,4 +1,7 @@
-/** Completion and hover help for `me` and for the fields of `agent({ … })`. */
+/**
+ * Completion and hover help in the code editor. A program declares its handlers in `agent({ … })`, and each handler
+ * acts through the object `me`. Both are described in `programs/api.ts`.
+ */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import { completionPath, javascriptLanguage, scopeCompletionSource } from '@codemirror/lang-javascript';
 import { syntaxTree } from '@codemirror/language';
@@ -41,12 +44,17 @@ function complete(context: CompletionContext, family: ProgramFamily): Completion
   return null;
 }
 
+/** The API entries that a word can name, given its place in the program. */
+function entriesAt(state: EditorState, { from, to }: { from: number; to: number }): readonly ApiEntry[] {
+  const prefix = 'me.';
+  if (state.sliceDoc(Math.max(0, from - prefix.length), from) === prefix) return meMembers;
+  return isAgentField(state, to) ? agentFields : [];
+}
+
 function explain(state: EditorState, position: number): Tooltip | null {
   const word = state.wordAt(position);
   if (!word) return null;
-  const isMember = state.sliceDoc(Math.max(0, word.from - 3), word.from) === 'me.';
-  const entries = isMember ? meMembers : isAgentField(state, word.to) ? agentFields : [];
-  const entry = entries.find(({ name }) => name === state.sliceDoc(word.from, word.to));
+  const entry = entriesAt(state, word).find(({ name }) => name === state.sliceDoc(word.from, word.to));
   if (!entry) return null;
   const dom = Object.assign(document.createElement('div'), { className: 'cm-api-help' });
   dom.append(Object.assign(document.createElement('code'), { textContent: entry.usage }), entry.help);

@@ -11,6 +11,7 @@ import { controlsOf } from '../store/presentation.ts';
 
 const loadAgentField = async () => (await import('../editNetwork/AgentField.tsx')).AgentField;
 
+/** Text parameters that hold data, such as a graph, and can be loaded from a file. */
 const fileParameters = new Set([
   'topology.graph',
   'environment.table',
@@ -44,10 +45,12 @@ export const ParameterField = memo(function ParameterField({
   const controller = useController();
   const takesFile = param.kind === 'text' && fileParameters.has(path);
   const change = async (next: Value): Promise<void> => {
-    if (joinsSliders && param.kind !== 'text' && param.kind !== 'table') keepInView(controller, path);
+    const isTyped = param.kind === 'text' || param.kind === 'table';
+    if (joinsSliders && !isTyped) keepInView(controller, path);
     if (takesFile) return (await import('../store/importing.ts')).setText(controller, path, String(next));
     const applied = controller.setParameter(path, next);
-    return param.kind === 'text' || param.kind === 'table' ? applied : applied.catch(showError);
+    // A text field shows a rejection under itself. Other controls cannot.
+    return isTyped ? applied : applied.catch(showError);
   };
   if (param.refersToAgents && (param.kind === 'number' || param.kind === 'text'))
     return (

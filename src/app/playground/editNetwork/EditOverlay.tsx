@@ -8,11 +8,19 @@ import { edgeLength, type Projection, pointOnEdge } from '../../views/network/dr
 /** The links of a larger complete graph would fill the picture. */
 const MAX_OUTLINED_AGENTS = 24;
 const CROSS_SIZE = 6;
+/** A link may be curved, so it is drawn as this many straight segments. */
+const LINK_SEGMENTS = 8;
+/** The gap between a marked agent and the ring around it. */
+const RING_GAP = 7;
 
 /** An SVG path for a link, between the rims of its agents. */
 function linkPath(projection: Projection, a: number, b: number): string {
-  const rim = Math.min(0.4, projection.radius / edgeLength(projection, a, b));
-  const points = range(9).map((step) => pointOnEdge(projection, a, b, rim + ((1 - 2 * rim) * step) / 8));
+  // The share of the link that lies inside each agent. It is limited, so that close agents still have a link.
+  const hidden = Math.min(0.4, projection.radius / edgeLength(projection, a, b));
+  const visible = 1 - 2 * hidden;
+  const points = range(LINK_SEGMENTS + 1).map((step) =>
+    pointOnEdge(projection, a, b, hidden + (visible * step) / LINK_SEGMENTS),
+  );
   return `M${points.map(({ x, y }) => `${x},${y}`).join('L')}`;
 }
 
@@ -53,7 +61,7 @@ function PendingEdit({ edit, after, shown }: PendingEditProps): ReactNode {
       return <path className="network-pending" d={cross(x, y, CROSS_SIZE)} />;
     }
     case 'remove': {
-      // Behind an earlier edit, the index may not be that of the picture yet.
+      // If the view has not caught up with an earlier edit, the index may name another agent in it.
       if (shown.x.length !== after.x.length + 1) return null;
       return (
         <path
@@ -67,7 +75,10 @@ function PendingEdit({ edit, after, shown }: PendingEditProps): ReactNode {
   }
 }
 
-/** The gesture in progress, the marked agents, and an edit whose run has not started yet. */
+/**
+ * The layer that the network editor draws over the network view: the pointer's trail, the marked agents, and an edit
+ * whose run has not started yet.
+ */
 export function EditOverlay({ editor }: { editor: NetworkEditor }): ReactNode {
   const { tool, trail, marked, pending } = useStore(editor.store);
   const [, redraw] = useReducer((count: number) => count + 1, 0);
@@ -83,7 +94,7 @@ export function EditOverlay({ editor }: { editor: NetworkEditor }): ReactNode {
       )}
       {tool === 'partition' ? <polygon points={points} /> : <polyline points={points} />}
       {marked.map((agent) => (
-        <circle key={agent} cx={x[agent]} cy={y[agent]} r={radius + 7} />
+        <circle key={agent} cx={x[agent]} cy={y[agent]} r={radius + RING_GAP} />
       ))}
       {pending && <PendingEdit edit={pending.edit} after={projection} shown={shown} />}
     </svg>

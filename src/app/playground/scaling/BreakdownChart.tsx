@@ -26,7 +26,7 @@ interface BreakdownChartProps {
   onChoose?(id: string): void;
 }
 
-/** `sum` says what the parts add up to: the plotted measure, what it lacks of 100%, or something else. */
+/** `sum` says what the parts add up to: the plotted measure, what it lacks of 100%, or the agents' capacity. */
 function chooseYAxis(
   breakdown: Parts,
   measure: BreakdownChartProps['value'],

@@ -23,6 +23,7 @@ export interface Scaling extends ScalingSetup {
   isCurrent: boolean;
 }
 
+/** Loaders for the examples' precomputed curves, by path. */
 const shippedFiles = import.meta.glob<ShippedCurves>('../../../content/examples/curves/*.json', {
   import: 'default',
 });
@@ -35,7 +36,7 @@ async function prepare(
 ): Promise<ScalingSetup> {
   const path = `../../../content/examples/curves/${document.example}.json`;
   const loading = path in shippedFiles ? shippedFiles[path]().catch(() => undefined) : undefined;
-  // An example's shipped curves then need no further worker.
+  // An unchanged example is planned in the session's worker. With its precomputed curves, it then needs no other.
   const original = exampleOf(document)?.document;
   const isUnchanged = document.scenario === original?.scenario && document.pinned === original.pinned;
   const service: ScalingService = {

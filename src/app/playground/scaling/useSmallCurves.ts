@@ -1,3 +1,4 @@
+/** The data of the small scaling curve that is drawn among the Run tab's charts, beside the running simulation. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { cacheKey } from '../../../content/documents/longTexts.ts';
@@ -37,8 +38,10 @@ export function useSmallCurves(scaling: Scaling): SmallCurves {
   const isAtRest = useIsAtRest(scaling);
   const options = { isEnabled: isAtRest, isBackground: true };
   const { shown, isDrawn, lastFinal, measuring } = useSimulatedCurves(scaling, options);
-  const { axis, further } = shown.scaling;
   const isFinal = measuring.progress === 1;
+
+  // The slider can reach beyond the Scaling tab's range. Those `further` values are measured afterwards.
+  const { axis, further } = shown.scaling;
   const studies = furtherStudies(shown.scaling);
   const extension = useMeasurements(studies, isAtRest && isFinal && scaling.isCurrent, options);
   const added = extension.results.flatMap(({ samples, progress }) => (progress === 1 ? samples : []));
@@ -48,9 +51,10 @@ export function useSmallCurves(scaling: Scaling): SmallCurves {
     ...result,
     samples: [...result.samples, ...added.filter(({ design }) => design === String(setup.variants[i].index))],
   }));
+  const hasWholeLines = isDrawn || isFinal || lastFinal !== undefined;
   return {
     setup,
-    curves: isDrawn || isFinal || lastFinal ? simulatedCurves(setup, results) : [],
+    curves: hasWholeLines ? simulatedCurves(setup, results) : [],
     isStale: !isDrawn,
     isMeasuring: !isFinal || extension.progress < 1,
   };

@@ -26,6 +26,7 @@ export function ScheduleTrack({ end, onEdit }: ScheduleTrackProps): ReactNode {
   const [width, setWidth] = useState(0);
   // The focused marker keeps its items, so that it does not collect others that it passes.
   const [heldKeys, hold] = useState<readonly string[]>([]);
+  // Subscribing to this index, and not to the time itself, avoids a render on every tick of the clock.
   const lastPast = useStore(useController().clock.status, (status) =>
     items.findLastIndex(({ time }) => time <= status.time),
   );

@@ -5,7 +5,7 @@ const MIN_GAP_MS = 4000;
 /** Each kind of event is read this many times. After that, the wait for its next mention doubles every time. */
 const FREE_MENTIONS = 3;
 
-/** Reduces the events of a run to one sentence every few seconds. Times are real milliseconds. */
+/** Reduces the events of a run to a short text every few seconds, for a screen reader. Times are real milliseconds. */
 export class EventSummary {
   private pending: Note[] = [];
   private readonly kinds = new Map<string, { mentions: number; mutedUntil: number }>();
@@ -27,7 +27,8 @@ export class EventSummary {
   read(now: number): string {
     if (now < this.nextAt || this.pending.length === 0) return '';
     const countMentions = ({ kind }: Note): number => this.kinds.get(kind)?.mentions ?? 0;
-    const chosen = [...new Map(this.pending.map((note) => [note.kind, note])).values()]
+    const latestByKind = new Map(this.pending.map((note) => [note.kind, note]));
+    const chosen = [...latestByKind.values()]
       .sort((a, b) => countMentions(a) - countMentions(b) || b.time - a.time)
       .slice(0, 2)
       .sort((a, b) => a.time - b.time);

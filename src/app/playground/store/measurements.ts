@@ -1,3 +1,4 @@
+/** Reads a file of the user's own measurements, such as throughput by number of threads, into the Scaling tab. */
 import { decodeText } from '../../../input/decode.ts';
 import {
   looksLikeMeasurements,

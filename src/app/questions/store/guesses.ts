@@ -1,3 +1,7 @@
+/**
+ * Before a question shows its answer, the reader guesses a value, a point on the axis or the best design. This
+ * file stores that guess in the browser, and says how good it was.
+ */
 import { type Comparison, resultsOf, type Verdict } from '../../../analysis/studies/sweep/comparison.ts';
 import {
   axisPhrase,
@@ -31,9 +35,8 @@ function readAll(): Record<string, Guess | undefined> {
 
 export function storedGuess({ id, axis }: Question): Guess | null {
   const guess = readAll()[id];
-  return typeof guess?.value === 'number' && typeof guess.at === 'number' && guess.at in axis.values
-    ? guess
-    : null;
+  const isValid = typeof guess?.value === 'number' && typeof guess.at === 'number' && guess.at in axis.values;
+  return isValid ? guess : null;
 }
 
 export function storeGuess({ id }: Question, guess: Guess): void {
@@ -50,17 +53,17 @@ export const promptedDesign = ({ guess, designs }: Question): string => guess.de
 export function describeGuess(question: Question, { at, value, side }: Guess): string {
   const { axis, metric, guess } = question;
   const design = allDesigns(question).find(({ id }) => id === side);
-  return (
-    design?.label ??
-    (guess.kind === 'value' ? formatMetricValue(metric, value) : axisPhrase(axis, axis.values[at]))
-  );
+  if (design) return design.label;
+  return guess.kind === 'value' ? formatMetricValue(metric, value) : axisPhrase(axis, axis.values[at]);
 }
 
-function gradeDesign(side: string, { kind, best }: Verdict): string {
-  const others = best.filter(({ design }) => design.id !== side);
+const outcomeOfBest = { winner: 'did best', tie: 'tied for best', inconclusive: 'were too close to call' };
+
+function gradeDesign(guessedId: string, { kind, best }: Verdict): string {
+  const others = best.filter(({ design }) => design.id !== guessedId);
   const names = listDesigns(others);
-  if (others.length === best.length)
-    return `wrong. ${names} ${{ winner: 'did best', tie: 'tied for best', inconclusive: 'were too close to call' }[kind]}.`;
+  const isAmongBest = others.length < best.length;
+  if (!isAmongBest) return `wrong. ${names} ${outcomeOfBest[kind]}.`;
   if (kind === 'winner') return 'right.';
   return kind === 'tie' ? `it tied with ${names}.` : `too close to call against ${names}.`;
 }
@@ -69,18 +72,20 @@ function gradeDesign(side: string, { kind, best }: Verdict): string {
 export function guessFeedback(question: Question, guess: Guess, comparison: Comparison): string {
   const { axis, metric } = question;
   const { at, verdict } = comparison.columns[guess.at];
-  const design = promptedDesign(question);
-  const place = axisPhrase(axis, at);
   const opening = `You guessed ${describeGuess(question, guess)}`;
+  const withGrade = (grade: string | undefined): string => (grade ? `${opening}: ${grade}.` : `${opening}.`);
+
   if (guess.side !== undefined) {
     if (!verdict) return `${opening}.`;
-    return `${opening} with ${place}: ${gradeDesign(guess.side, verdict)}`;
+    return `${opening} with ${axisPhrase(axis, at)}: ${gradeDesign(guess.side, verdict)}`;
   }
-  const isAboutAxis = question.guess.kind === 'axis';
+  const design = promptedDesign(question);
+  if (question.guess.kind === 'axis') {
+    const range = questionHeadline(question, comparison, design)?.range;
+    return withGrade(range && gradeAgainstRange(at, range));
+  }
   const result = resultsOf(comparison, design).find((one) => one.at === at);
-  const range = isAboutAxis ? questionHeadline(question, comparison, design)?.range : undefined;
-  let grade = range && gradeAgainstRange(at, range);
-  if (!isAboutAxis && result?.unfinished === 0) grade = gradeValue(metric, guess.value, result);
-  const measured = isAboutAxis || !result ? '' : ` The result was ${formatResult(metric, result)}.`;
-  return `${opening}${grade ? `: ${grade}` : ''}.${measured}`;
+  if (!result) return `${opening}.`;
+  const grade = result.unfinished === 0 ? gradeValue(metric, guess.value, result) : undefined;
+  return `${withGrade(grade)} The result was ${formatResult(metric, result)}.`;
 }

@@ -1,3 +1,7 @@
+/**
+ * Keeps the reader's work on questions in IndexedDB: the link and playback position of each (a place), and the
+ * long texts, such as graphs, that a link only refers to.
+ */
 import { del, get, set, update } from 'idb-keyval';
 import { splitFragment } from '../../../content/documents/fragment.ts';
 import { longTextsIn, recentTexts, textReference } from '../../../content/documents/longTexts.ts';
@@ -45,6 +49,7 @@ export const loadPlaces = async (): Promise<SavedPlace[]> => validPlaces(await r
 export const loadText = async (reference: string): Promise<string | undefined> =>
   recentTexts.get(reference) ?? read<string>(reference);
 
+/** Stores a text, moves it to the front of the index, and deletes the least recently used ones beyond `MAX_TEXTS`. */
 async function saveText(text: string): Promise<void> {
   const reference = textReference(text);
   let references = (await get<string[]>(TEXT_INDEX_KEY)) ?? [];

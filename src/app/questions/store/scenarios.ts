@@ -1,3 +1,7 @@
+/**
+ * Builds and validates the scenarios of a question. A setting is the reader's choice of presets, axis value
+ * (`at`), design and further changes.
+ */
 import { longTextsIn } from '../../../content/documents/longTexts.ts';
 import { formatQuestionLink, type QuestionState } from '../../../content/documents/questionLink.ts';
 import { FORMAT_VERSION, MODEL_REVISION } from '../../../content/documents/savedFile.ts';
@@ -14,6 +18,7 @@ import type { ResolvedScenario } from '../../../worker/studies/scenarioService.t
 import { loadCatalog, resolveScenario } from '../../views/sweep/store/workers.ts';
 import { hasChanges } from './changes.ts';
 
+/** The scenario that a setting stands for, with its metrics and any problems, as a worker reports them. */
 export async function resolveSetting(
   question: Question,
   setting: Setting,
@@ -28,6 +33,7 @@ export async function resolveSetting(
 
 /** What keeps any design from running or from being measured. */
 export async function findProblems(question: Question, setting: Setting): Promise<Problem[]> {
+  // Only baselines run at `baselineAt`, so the designs are checked at the first value at which they all run.
   const at = setting.at === question.axis.baselineAt ? sweptValues(question.axis)[0] : setting.at;
   for (const { id, metric = question.metric.id } of allDesigns(question)) {
     const { problems, metrics } = await resolveSetting(question, { ...setting, at, design: id });
@@ -43,6 +49,7 @@ export async function addableDesigns(question: Question, setting: Setting): Prom
   const extended: Question[] = [];
   for (const { family, parts } of await loadCatalog()) {
     if (!comparesFamily(question, family)) continue;
+    // A design that names no module of the family has the scenario's own.
     const original = [question.scenario[family]].flat()[0]?.id;
     const taken = allDesigns(question).flatMap(({ id, patch }) => [id, patch[`${family}.id`] ?? original]);
     for (const module of parts.filter(({ id }) => !taken.includes(id))) {

@@ -1,3 +1,4 @@
+/** Links, embed code and file names for sharing a stage: a Playground document or a question, as it is on screen. */
 import { exampleLink } from '../../../content/documents/exampleLink.ts';
 import { MAX_LINK_LENGTH, splitFragment } from '../../../content/documents/fragment.ts';
 import { encodeLink } from '../../../content/documents/link.ts';
@@ -28,11 +29,14 @@ export function needsLocalData(link: string): boolean {
   );
 }
 
+/** The names and addresses by which a computer refers to itself. */
+const LOCAL_HOST = /(^|\.)localhost$|^127\.[\d.]+$|^\[::1\]$|^0\.0\.0\.0$/;
+
 /** Why a URL may not work for other people. */
 export function linkWarnings(url: string): string[] {
   const { protocol, hostname } = new URL(url.split('#', 1)[0]);
   const warnings: string[] = [];
-  if (protocol === 'file:' || /(^|\.)localhost$|^127\.[\d.]+$|^\[::1\]$|^0\.0\.0\.0$/.test(hostname))
+  if (protocol === 'file:' || LOCAL_HOST.test(hostname))
     warnings.push(
       `This link points to ${hostname || 'a local file'}, so it works only on this computer. Host the app on a web server, or hand out the HTML file.`,
     );
@@ -54,11 +58,13 @@ export const escapeHtml = (text: string): string =>
 export const iframeSnippet = (url: string, title: string): string =>
   `<iframe src="${escapeHtml(url)}" title="${escapeHtml(title)}" width="100%" height="640" allow="fullscreen" loading="lazy"></iframe>`;
 
-export const fileNameOf = (title: string, extension: string): string =>
-  `${
-    title
-      .slice(0, 80)
-      .toLowerCase()
-      .match(/[\p{L}\p{N}]+/gu)
-      ?.join('-') ?? 'murmuration'
-  }.${extension}`;
+const MAX_FILE_NAME_LENGTH = 80;
+
+/** "why-teams-fail.html" for the title "Why teams fail?". */
+export function fileNameOf(title: string, extension: string): string {
+  const words = title
+    .slice(0, MAX_FILE_NAME_LENGTH)
+    .toLowerCase()
+    .match(/[\p{L}\p{N}]+/gu);
+  return `${words?.join('-') ?? 'murmuration'}.${extension}`;
+}

@@ -11,6 +11,7 @@ import { timeTicks } from '../../views/timeline/lanes.ts';
 import type { TimelineFrame } from './frame.ts';
 
 const MIN_TICK_GAP = 50;
+const SECONDS_PER_HOUR = 3600;
 
 /** Ticks at round values of the trace's own time, in the stretches between folds. */
 function foldedTicks(
@@ -19,17 +20,39 @@ function foldedTicks(
 ): { values: number[]; labels: string[]; title: string } {
   const values: number[] = [];
   const labels: string[] = [];
-  const isLong = step >= 1 && toTraceTime(folds, range.to) >= 3600;
   const visible = { start: toTraceTime(folds, range.from), end: toTraceTime(folds, range.to) };
+  const showsHours = step >= 1 && visible.end >= SECONDS_PER_HOUR;
   for (const { start, end } of subtract([visible], folds))
     for (let index = Math.ceil(start / step); index * step <= end; index++) {
-      const value = toPlaybackTime(folds, index * step);
-      if (values.length > 0 && scale(value) - scale(values[values.length - 1]) < MIN_TICK_GAP) continue;
-      if (isLong && scale(range.to) - scale(value) < MIN_TICK_GAP / 2) continue;
+      const traceTime = index * step;
+      const value = toPlaybackTime(folds, traceTime);
+      const previous = values.at(-1);
+      if (previous !== undefined && scale(value) - scale(previous) < MIN_TICK_GAP) continue;
+      // A label with hours is wide, and would be cut off at the right edge.
+      if (showsHours && scale(range.to) - scale(value) < MIN_TICK_GAP / 2) continue;
       values.push(value);
-      labels.push(isLong ? formatClock(index * step) : formatNumber(index * step, 10));
+      labels.push(showsHours ? formatClock(traceTime) : formatNumber(traceTime, 10));
     }
-  return { values, labels, title: isLong ? 'Time (h:min:s)' : 'Time (s)' };
+  return { values, labels, title: showsHours ? 'Time (h:min:s)' : 'Time (s)' };
+}
+
+/** `start` and `end` of a fold are in the trace's own time, and `from` and `to` in playback time. */
+function drawFolds(surface: Surface, { replay, plot, scale, range }: TimelineFrame, palette: Palette): void {
+  const placer = new LabelPlacer(surface, { ...plot, y: 0 });
+  for (const { start, end, from, to } of replay.folds) {
+    if (to < range.from || from > range.to) continue;
+    const left = scale(Math.max(from, range.from));
+    const width = scale(Math.min(to, range.to)) - left;
+    if (width < 1) continue;
+    surface.path({ fill: palette.grid, stroke: palette.muted, dash: [2, 3] }, (path) =>
+      path.rect(left, plot.y, width, plot.height),
+    );
+    placer.place(formatDuration(end - start), left + width / 2, plot.y / 2, {
+      fill: palette.soft,
+      size: 11,
+      anchor: 'middle',
+    });
+  }
 }
 
 /**
@@ -47,19 +70,5 @@ export function drawTimeAxis(surface: Surface, frame: TimelineFrame, palette: Pa
     for (const value of ticks.values) segment(path, scale(value), plot.y, scale(value), plot.y + plot.height);
   });
   drawXAxis(surface, palette, plot, ticks, ticks.title);
-  const placer = new LabelPlacer(surface, { ...plot, y: 0 });
-  for (const { start, end, from, to } of replay.folds) {
-    if (to < range.from || from > range.to) continue;
-    const left = scale(Math.max(from, range.from));
-    const width = scale(Math.min(to, range.to)) - left;
-    if (width < 1) continue;
-    surface.path({ fill: palette.grid, stroke: palette.muted, dash: [2, 3] }, (path) =>
-      path.rect(left, plot.y, width, plot.height),
-    );
-    placer.place(formatDuration(end - start), left + width / 2, plot.y / 2, {
-      fill: palette.soft,
-      size: 11,
-      anchor: 'middle',
-    });
-  }
+  drawFolds(surface, frame, palette);
 }

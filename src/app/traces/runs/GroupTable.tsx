@@ -14,6 +14,7 @@ function spreadColumn(measure: Resource): Column<GroupSummary> {
   };
 }
 
+/** A row of statistics for each group of runs. `isShare` says that the score is a success rate. */
 export function GroupTable({
   groups,
   isShare,

@@ -1,9 +1,8 @@
+/** Recognizes traces and evaluation results among dropped files by their first bytes, and opens them. */
 import { type AttemptRole, findCandidates } from '../../../input/attempts/names.ts';
 import { looksLikeTrace } from '../../../traces/formats.ts';
 import { openEvaluation } from '../../common/store/dialogs.ts';
 import { navigate } from '../../common/store/route.ts';
-
-/** Recognizes traces and evaluation results among dropped files by their first bytes, and opens them. */
 
 const HEAD_BYTES = 262_144;
 const MAX_SNIFFED_FILES = 10;
@@ -12,14 +11,15 @@ const HEADER_CHARACTERS = 50_000;
 const MAX_NAME_LENGTH = 60;
 /** Larger files are parsed as an evaluation only if their start has its column names, or is unreadable zstd. */
 const MAX_UNNAMED_BYTES = 2_000_000;
+/** CSV, TSV, JSON or JSON Lines, possibly compressed. */
+const EVALUATION_FILE_NAME = /\.(?:[ct]sv|jsonl?|ndjson)(?:\.gz|\.zst)?$/i;
 
 /** The start of a file, unpacked. Zero bytes are dropped, which is enough to find ASCII keys in UTF-16. */
 async function readHead(file: File): Promise<string> {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   const isGzip = first === 0x1f && second === 0x8b;
-  const reader = (
-    isGzip ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream()
-  ).getReader();
+  const stream = isGzip ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream();
+  const reader = stream.getReader();
   let head = '';
   for (let chunk = await reader.read(); !chunk.done && head.length < HEAD_BYTES; chunk = await reader.read())
     head += new TextDecoder().decode(chunk.value.subarray(0, HEAD_BYTES));
@@ -41,16 +41,13 @@ function hasAttemptColumns(head: string): boolean {
 
 /** Opens an evaluation's results, in one file or one per run, in a dialog. Returns whether the files were such. */
 export async function offerToAttempts(files: readonly File[]): Promise<boolean> {
-  if (
-    files.length === 0 ||
-    !files.some(({ name }) => /\.(?:[ct]sv|jsonl?|ndjson)(?:\.gz|\.zst)?$/i.test(name))
-  )
-    return false;
+  if (!files.some(({ name }) => EVALUATION_FILE_NAME.test(name))) return false;
   const heads = await readHeads(files);
   if (heads.some((head) => looksLikeTrace(head, { isSure: true }))) return false;
   const isZstd = files.some(({ name }) => name.endsWith('.zst'));
   const size = files.reduce((sum, file) => sum + file.size, 0);
-  if (size > MAX_UNNAMED_BYTES && !isZstd && !heads.some(hasAttemptColumns)) return false;
+  const isWorthParsing = size <= MAX_UNNAMED_BYTES || isZstd || heads.some(hasAttemptColumns);
+  if (!isWorthParsing) return false;
   const { callTraceWorker } = await import('./connection.ts');
   if (!(await callTraceWorker((remote) => remote.holdsEvaluation(files)))) return false;
   openEvaluation(files);

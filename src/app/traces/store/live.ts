@@ -1,3 +1,7 @@
+/**
+ * Receives traces from a running program, through the local receiver that serves this page. While `following` is
+ * on, the page switches to each new trace as it arrives.
+ */
 import { proxy } from 'comlink';
 import { LIVE_PATH } from '../../../traces/live.ts';
 import type { LiveStatus, TraceListing } from '../../../worker/traces/service.ts';
@@ -5,32 +9,36 @@ import { connectTraceWorker } from './connection.ts';
 import { recordInHistory } from './history.ts';
 import { fetchTrace, library, reportError, type ShownTrace, type TraceSource } from './library.ts';
 
+/** The trace again if it is a live one that has grown, and otherwise the same object. */
+async function reloadIfGrown(source: TraceSource, trace: ShownTrace): Promise<ShownTrace> {
+  if (trace.source.origin !== 'live') return trace;
+  const row = source.rows.find(({ id }) => id === trace.id);
+  return row && row.spans !== trace.replay.totals.spans ? fetchTrace(source, row.id) : trace;
+}
+
+const isSameList = (a: readonly ShownTrace[], b: readonly ShownTrace[]): boolean =>
+  a.length === b.length && a.every((trace, index) => trace === b[index]);
+
 /** Reloads the shown live traces that have grown, or switches to the newest while following. */
 async function refresh(source: TraceSource): Promise<void> {
   const { shown, following } = library.getState();
-  const reload = async (trace: ShownTrace): Promise<ShownTrace> => {
-    const row = trace.source.origin === 'live' && source.rows.find(({ id }) => id === trace.id);
-    return row && row.spans !== trace.replay.totals.spans ? fetchTrace(source, row.id) : trace;
-  };
   const newest = following ? source.rows.findLast(({ agents }) => agents > 0) : undefined;
-  const next = await Promise.all(
-    newest && newest.id !== shown[0]?.id ? [fetchTrace(source, newest.id)] : shown.map(reload),
-  );
+  const next =
+    newest && newest.id !== shown[0]?.id
+      ? [await fetchTrace(source, newest.id)]
+      : await Promise.all(shown.map((trace) => reloadIfGrown(source, trace)));
   const state = library.getState();
   // The user may have chosen something else meanwhile.
-  if (
-    state.following !== following ||
-    state.shown.length !== shown.length ||
-    state.shown.some((trace, index) => trace !== shown[index])
-  )
-    return;
-  if (next.some((trace, index) => trace !== shown[index])) library.setState({ shown: next });
+  if (state.following !== following || !isSameList(state.shown, shown)) return;
+  if (!isSameList(next, shown)) library.setState({ shown: next });
+  // Leaves the list of traces, if that is on screen.
   if (newest && state.choosing !== null) {
     library.setState({ choosing: null });
     recordInHistory(false, 'traces?live');
   }
 }
 
+/** Refreshes run one after another. This is the end of their queue. */
 let refreshed = Promise.resolve();
 
 function queueRefresh(): void {

@@ -1,4 +1,7 @@
-/** Learns the workflow of an import of runs, and opens it in the Playground. */
+/**
+ * Learns a workflow from imported runs, and opens it in the Playground. That is the graph of their calls, with laws
+ * (fitted formulas) for each node's time and tokens. A width is a number of parallel copies at a fan-out.
+ */
 import { createStore } from 'zustand/vanilla';
 import { learnedWorkflowDocument } from '../../../content/documents/learnedWorkflow.ts';
 import { encodeLink } from '../../../content/documents/link.ts';

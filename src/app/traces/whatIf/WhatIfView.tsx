@@ -19,7 +19,7 @@ interface WhatIfViewProps {
   onSelect(target: TraceTarget | null): void;
 }
 
-/** The recorded timeline above its replay, on one scale. */
+/** A trace's recorded timeline above a replay with the user's changes, such as a faster tool, on one time scale. */
 export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfViewProps): ReactNode {
   const { replay, run } = trace;
   const result = whatIf?.result;
@@ -27,10 +27,13 @@ export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfView
   const recorded = replay.totals.durationSeconds ?? 0;
   const saved = recorded - (result?.seconds.value ?? recorded);
 
+  /** Selecting an agent or a call also chooses the agent or tool that the what-if controls change. */
   function select(target: TraceTarget | null): void {
     const { targetOfAgent = [], targetOfSpan = [] } = whatIf?.options ?? {};
-    const ofSpan = target?.kind === 'span' ? targetOfSpan[target.span] : -1;
-    const selected = target?.kind === 'agent' ? targetOfAgent[target.agent] : ofSpan;
+    // The index of that agent or tool in `targets`, or -1.
+    let selected = -1;
+    if (target?.kind === 'agent') selected = targetOfAgent[target.agent];
+    if (target?.kind === 'span') selected = targetOfSpan[target.span];
     if (selected >= 0) whatIf?.update({ selected });
     onSelect(target);
   }

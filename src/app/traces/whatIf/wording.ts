@@ -1,9 +1,10 @@
+/** Sentences about a what-if replay of a trace: what the user changed, and how much time that would save. */
 import { formatDuration } from '../../../traces/display.ts';
 import { formatSpread } from '../../../traces/whatIf/describe.ts';
 import type { Changes } from '../../../traces/whatIf/replayer.ts';
 import type { Target } from '../../../traces/whatIf/targets.ts';
 import type { WhatIfResult } from '../../../traces/whatIf/timeline.ts';
-import { formatCount } from '../../common/format.ts';
+import { capitalize, formatCount } from '../../common/format.ts';
 
 /** Differences below this many seconds are within the precision of the clocks. */
 const PRECISION = 0.002;
@@ -37,9 +38,9 @@ export function describeResult(
   const listed = listChanges(changes, targets);
   const total = formatDuration(shown);
   if (listed.length === 0) return `Without a change, the replay takes the recorded ${total}.`;
-  const subject =
-    listed.length > 1 ? 'Together, the changes' : listed[0].replace(/^./, (first) => first.toUpperCase());
+  const subject = listed.length > 1 ? 'Together, the changes' : capitalize(listed[0]);
   const verb = (stem: string): string => (listed.length > 1 ? stem : `${stem}s`);
+  // The replayed time is a range, so the seconds saved are too. A negative saving is a loss.
   const [least, most] = [recorded - high, recorded - low].map((saved) =>
     Math.abs(saved) < PRECISION ? 0 : saved,
   );

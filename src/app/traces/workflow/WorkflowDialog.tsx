@@ -1,3 +1,7 @@
+/**
+ * Shows the workflow that was learned from recorded runs: its graph's nodes, each with laws (fitted formulas) for
+ * its time and tokens. The width is the number of parallel copies where the workflow fans out.
+ */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import {
