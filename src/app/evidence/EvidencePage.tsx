@@ -8,6 +8,10 @@ import { EvidenceList } from './EvidenceList.tsx';
 import { ReportTable } from './ReportTable.tsx';
 import { ValidationChart } from './ValidationChart.tsx';
 
+/**
+ * The Evidence section: how well the team model fits its paper, and every comparison of the engine with a
+ * reference.
+ */
 export function EvidencePage({ hash, visit }: Route): ReactNode {
   usePageTitle('Evidence');
   const [leftOut, setLeftOut] = useState(false);

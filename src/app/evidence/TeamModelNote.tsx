@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { Caveat } from './Caveat.tsx';
 import './report.css';
 
+/** Reminds the reader, beside a result about LLM teams, that it comes from a fitted model. */
 export function TeamModelNote({ isProminent = false }: { isProminent?: boolean }): ReactNode {
   return (
     <p className={isProminent ? undefined : 'report-note'}>

@@ -14,20 +14,30 @@ import { Chart } from '../views/charts/Chart.tsx';
 
 const DOMAIN = [-80, 100] as const;
 
-/** The paper's 16 changes against the simulated ones. A point opens its run in the Playground. */
+function openRun({ series, index }: { series: number; index: number }): void {
+  // The last series is the diagonal.
+  if (series < benchmarks.length)
+    navigate(encodeLink(architectureDocument(benchmarks[series], teamIds[index])));
+}
+
+/**
+ * The 16 changes in success that a paper measured for teams, against the simulated ones. With `leftOut`, each benchmark
+ * is simulated with constants that were fitted to the others. Otherwise a point opens its run in the Playground.
+ */
 export function ValidationChart({ leftOut }: { leftOut: boolean }): ReactNode {
   const series = benchmarks.map(({ id, label }): ChartSeries => {
     const points = results.validation.points.filter(({ benchmark }) => benchmark === id);
-    const fitted = (side: number): number[] =>
-      points.map((point) => point.fitted.mean + side * point.fitted.margin);
+    const fitted = {
+      y: points.map(({ fitted: { mean } }) => mean),
+      low: points.map(({ fitted: { mean, margin } }) => mean - margin),
+      high: points.map(({ fitted: { mean, margin } }) => mean + margin),
+    };
     return {
       label,
       mark: 'points',
       x: points.map(({ measured }) => measured),
       pointLabels: points.map(({ team }) => architectureLabels[team]),
-      ...(leftOut
-        ? { y: points.map((point) => point.leftOut) }
-        : { y: fitted(0), low: fitted(-1), high: fitted(1) }),
+      ...(leftOut ? { y: points.map((point) => point.leftOut) } : fitted),
     };
   });
   return (
@@ -45,14 +55,7 @@ export function ValidationChart({ leftOut }: { leftOut: boolean }): ReactNode {
           ...series,
           { label: 'Perfect agreement', x: DOMAIN, y: DOMAIN, colour: 'soft', dashed: true },
         ]}
-        onSelect={
-          leftOut
-            ? undefined
-            : ({ series: at, index }) => {
-                if (at < benchmarks.length)
-                  navigate(encodeLink(architectureDocument(benchmarks[at], teamIds[index])));
-              }
-        }
+        onSelect={leftOut ? undefined : openRun}
       />
     </div>
   );

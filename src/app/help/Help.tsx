@@ -32,6 +32,7 @@ const referencePages: readonly { id: string; title: string; Page: ComponentType<
   { id: 'glossary', title: 'Glossary', Page: Glossary },
 ];
 
+/** The Help dialog's contents: the list of pages beside the open one. */
 export function Help(location: HelpLocation): ReactNode {
   const { page, anchor } = resolveLocation(location);
   const Page = referencePages.find(({ id }) => id === page)?.Page ?? ManualPage;

@@ -13,6 +13,7 @@ interface ManualLinkProps {
 
 /** Links within the manual stay in Help; all others open a new tab, so that the run is not lost. */
 function ManualLink({ page, href = '', children }: ManualLinkProps): ReactNode {
+  // "page.md", "#anchor" or both.
   const match = /^(?:([\w-]+)\.md)?(?:#(.*))?$/.exec(href);
   const url = new URL(href, new URL(`docs/${page}.md`, location.href)).href;
   if (!match)
@@ -42,6 +43,7 @@ function ManualImage({ src = '', alt = '' }: { src?: string; alt?: string }): Re
   return <img src={`./docs/${src}`} alt={alt} loading="lazy" onError={() => setFailed(true)} />;
 }
 
+/** Fetches a Markdown page of the manual, and shows it in Help. */
 export function ManualPage({ page, anchor }: HelpLocation): ReactNode {
   const [content, setContent] = useState<string | Error | null>(null);
   useEffect(() => {

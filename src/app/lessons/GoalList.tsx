@@ -7,6 +7,7 @@ import { formatQuantity } from '../common/format.ts';
 /** Enough to tell a near miss from the bound. */
 const PRECISE_DIGITS = 6;
 
+/** A goal's bounds in words. A secret goal gives only their direction. */
 export function describeBounds({ atLeast, atMost, unit, secret }: Goal): string {
   const format = (value = 0): string => formatQuantity(value, unit, PRECISE_DIGITS);
   if (atLeast === undefined && atMost === undefined) return 'no bound yet';
@@ -25,6 +26,7 @@ function formatMeasured(value: number, { atLeast, atMost, unit }: Goal): string 
   return looksLikeBound ? formatQuantity(value, unit, PRECISE_DIGITS) : text;
 }
 
+/** A challenge's goals with their bounds. After a check, each also has its measured value and whether it was met. */
 export function GoalList({ goals, result }: { goals: readonly Goal[]; result?: ChallengeResult }): ReactNode {
   return (
     <ul className="lesson-goals" aria-label="Goals">

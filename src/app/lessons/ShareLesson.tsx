@@ -18,6 +18,10 @@ interface ShareLessonProps {
   onClose(): void;
 }
 
+/**
+ * The dialog that shares a lesson as a link or a file: by default the students' copy, which has no teacher's
+ * notes.
+ */
 export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): ReactNode {
   const [startsAtStep, setStartsAtStep] = useState(false);
   const [isForTeacher, setForTeacher] = useState(false);

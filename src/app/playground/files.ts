@@ -1,3 +1,4 @@
+/** The Playground's Save and Open commands. */
 import { encodeFile } from '../../content/documents/savedFile.ts';
 import type { PlaygroundController } from './store/controller.ts';
 import type { PlaygroundState } from './store/state.ts';

@@ -12,8 +12,11 @@ export interface Switch {
 
 /** The optional panels beside the picture. A panel that the run has nothing for is null. */
 export interface Panels {
+  /** The algorithm, rule by rule. */
   rules: Switch | null;
+  /** A small view of what a protocol's agents store. */
   state: Switch | null;
+  /** Hides all panels and charts, which enlarges the picture. */
   enlarged: Switch;
 }
 
@@ -34,8 +37,9 @@ export function usePanels(hasRoom: boolean): Panels {
   const catalog = usePlayground('catalog');
   const opened = usePlayground('opened');
   const example = exampleOf(opened);
-  const chosen = opened.view.subject;
-  const demo = chosen && findDemo(catalog, chosen, opened.scenario[chosen]?.id);
+  // The opened document is an example, the demo of a module, or neither. The first two say which panels start open.
+  const demoFamily = opened.view.subject;
+  const demo = demoFamily && findDemo(catalog, demoFamily, opened.scenario[demoFamily]?.id);
   const subject = subjectOf(usePlayground('document').scenario);
   const rules = useDocumentSwitch(hasRoom && (demo ?? example)?.opensRules === true);
   const state = useDocumentSwitch(!example || example.showsState === true);

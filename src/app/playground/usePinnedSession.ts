@@ -23,6 +23,7 @@ async function openAtClock(spec: RunSpec, clock: PlaybackClock, signal: AbortSig
 export function usePinnedSession({ scenario, commands }: RunSpec): { session?: LiveSession; error?: string } {
   const { clock } = useController();
   const [result, setResult] = useState<{ session?: LiveSession; error?: string }>({});
+  // Keeps one object for as long as the contents are equal, so that the effect does not open the run again.
   const [spec, setSpec] = useState({ scenario, commands });
   if (cacheKey(spec) !== cacheKey({ scenario, commands })) setSpec({ scenario, commands });
   const hasSession = useRef(false);

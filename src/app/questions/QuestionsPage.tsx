@@ -29,6 +29,7 @@ const isGalleryView = (name: string): name is GalleryView => Object.hasOwn(galle
 /** The Examples section: the list, a question, or a question with its own page. */
 export function QuestionsPage(route: Route): ReactNode {
   const { name, query } = splitFragment(route.hash);
+  // Any link with `door=questions` opens the list of questions.
   const page = query?.get('door') === 'questions' ? 'questions' : name;
   const isList = isGalleryView(page);
   const isCustom = Object.hasOwn(customPages, name);

@@ -1,9 +1,10 @@
-/** The commands that need no module's declaration. */
+/** Helpers for the commands that the engine offers in any scenario, such as crashing an agent or cutting a link. */
 import type { Command } from '../../engine/contract/command.ts';
 import { PROGRAM_ID } from '../../engine/contract/program.ts';
 import type { Recording } from '../../engine/contract/recording.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
 
+/** The factor by which the Slow down action multiplies durations. */
 export const SLOWDOWN = 10;
 const NETWORK_COMMANDS = ['cut', 'isolate', 'partition', 'slow'];
 
@@ -13,8 +14,9 @@ export function canTakeEffect(
   command: Pick<Command, 'do' | 'from'>,
 ): boolean {
   if (!actions.includes(command.do)) return false;
-  if (!provides || !NETWORK_COMMANDS.includes(command.do) || scenario?.learner?.id === PROGRAM_ID)
-    return true;
+  if (!NETWORK_COMMANDS.includes(command.do)) return true;
+  // `provides` lists what the run's modules use. Without it, or with a learner that is a program, anything may matter.
+  if (!provides || scenario?.learner?.id === PROGRAM_ID) return true;
   const slowsAgent = command.do === 'slow' && command.from === undefined;
   return provides.includes('messages') || (slowsAgent && provides.includes('timedWork'));
 }

@@ -1,7 +1,9 @@
+/** Rows per block. */
 const BLOCK = 128;
 
 /** Finds the rows whose time interval overlaps a range, by skipping blocks of rows that cannot. */
 export class IntervalIndex {
+  /** By block: the earliest start and the latest end of its rows. */
   private readonly earliest: number[] = [];
   private readonly latest: number[] = [];
   private starts: Float64Array = new Float64Array(0);

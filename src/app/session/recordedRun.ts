@@ -31,8 +31,10 @@ export class RecordedRun implements RunSource {
     ];
     let nearest = direction * Infinity;
     for (const column of columns)
-      for (const at of column)
-        if (direction * (at - time) > 0 && direction * (nearest - at) > 0) nearest = at;
+      for (const at of column) {
+        const isBetween = direction > 0 ? time < at && at < nearest : nearest < at && at < time;
+        if (isBetween) nearest = at;
+      }
     return nearest >= 0 && nearest <= this.data.end ? nearest : null;
   }
 

@@ -1,3 +1,4 @@
+/** An algorithm lists its rules, as in pseudocode, and the engine records when an agent follows (fires) each one. */
 import type { RuleActivity } from '../../engine/contract/explanation.ts';
 import type { PlaybackClock } from './clock.ts';
 import type { LiveSession } from './liveSession.ts';

@@ -21,6 +21,7 @@ export class SeriesRun {
   /** Continues the run to `seconds`. Rejects if it is invalid, and with an `AbortError` after `close`. */
   extend(seconds: number, onProgress?: (partial: MetricSeries) => void): Promise<MetricSeries> {
     const result = this.requests.then(async () => {
+      // The worker may stop short of `seconds`, and is then asked again.
       for (;;) {
         const series = await this.connection.call((service) => service.extendSeries(this.id, seconds));
         if (series.finished || !(series.seconds < seconds)) return series;

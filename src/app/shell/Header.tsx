@@ -14,6 +14,7 @@ interface HeaderProps {
   slotRefs: SlotRefs<keyof HeaderSlots>;
 }
 
+/** The links to the sections, Search and the main menu. The open section fills the slots with its own actions. */
 export function Header({ current, slotRefs: { buttons, phoneRows, rows } }: HeaderProps): ReactNode {
   const playgroundHash = useStore(lastPlaygroundHash);
   const links = (className?: string): ReactNode =>

@@ -9,6 +9,7 @@ interface ExerciseEditorProps {
   onChange(exercise: Exercise | undefined): void;
 }
 
+/** The form for a step's programming exercise: its hint, explanation and solution. */
 export function ExerciseEditor({ exercise, onChange }: ExerciseEditorProps): ReactNode {
   const update = (patch: Exercise): void => onChange({ ...exercise, ...patch });
   return (

@@ -1,3 +1,4 @@
+/** The labelled form fields of the lesson editor. */
 import type { LucideIcon } from 'lucide-react';
 import { type ReactNode, useId } from 'react';
 import { MAX_TEXT_LENGTH, MAX_TITLE_LENGTH } from '../../../content/lessons/lesson.ts';

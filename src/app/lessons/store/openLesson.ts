@@ -1,3 +1,7 @@
+/**
+ * Loads and validates lessons. A lesson's id either names a built-in one, or is the whole lesson packed into a
+ * text.
+ */
 import { invalidField } from '../../../content/documents/fields.ts';
 import { containsProgram } from '../../../engine/contract/program.ts';
 import { type Lesson, toStudentCopy } from '../../../content/lessons/lesson.ts';
@@ -37,7 +41,7 @@ export async function publishDraft(draft: Lesson): Promise<string> {
 
 /** The id of the draft that was published as this packed lesson. */
 export function findSourceDraft(id: string, title: string): string | undefined {
-  return [...draftStore.getState()].find(
-    ([, draft]) => draft.title === title && packLesson(draft) === id,
-  )?.[0];
+  for (const [draftId, draft] of draftStore.getState())
+    if (draft.title === title && packLesson(draft) === id) return draftId;
+  return undefined;
 }

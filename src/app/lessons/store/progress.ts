@@ -1,3 +1,4 @@
+/** How far a reader has got in a lesson, as it is stored in the browser. */
 import type { RunSpec } from '../../../content/documents/document.ts';
 import { originalId, PACKED_PREFIX } from '../../../content/lessons/links.ts';
 import type { CheckedAttempt } from './attempts.ts';

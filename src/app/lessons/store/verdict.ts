@@ -1,3 +1,7 @@
+/**
+ * When a lesson may tell the reader whether a prediction was right (the verdict), and how to wait for or skip to
+ * that.
+ */
 import type { Step } from '../../../content/lessons/lesson.ts';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
 
@@ -8,7 +12,9 @@ const MAX_LAG = 0.02;
 export function isResultMeasured({ playground, views }: Step): boolean {
   if (!playground) return true;
   const { main } = playground.view;
-  return (main && (views?.includes(main) ?? true) ? main : views?.[0]) === 'scaling';
+  const isMainOffered = main && (views?.includes(main) ?? true);
+  const firstView = isMainOffered ? main : views?.[0];
+  return firstView === 'scaling';
 }
 
 /** The simulated second at which the verdict is due: the author's choice, or else the end of the timeline. */

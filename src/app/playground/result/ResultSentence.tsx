@@ -11,13 +11,16 @@ export function ResultSentence({ className = '' }: { className?: string }): Reac
   const catalog = usePlayground('catalog');
   const session = usePlayground('session');
   const snapshot = useSnapshot();
-  const { value: module } = useAsync('sentence', () => import('./store/sentence.ts'));
+  const { value: sentenceModule } = useAsync('sentence', () => import('./store/sentence.ts'));
+  // One example's sentence needs a further computation, which is asynchronous.
   const levelling = useLevelling(snapshot);
-  const stated = snapshot && module ? module.stateResult(catalog, snapshot, levelling.value) : '';
+  const stated =
+    snapshot && sentenceModule ? sentenceModule.stateResult(catalog, snapshot, levelling.value) : '';
   // Null means stale. The last sentence of this session is then shown, dimmed.
   const text = levelling.isCurrent ? stated : null;
   const [last, setLast] = useState({ session, text: '' });
   if (text !== null && (text !== last.text || session !== last.session)) setLast({ session, text });
+  // Lets the announcements for screen readers use the sentence.
   useEffect(() => {
     if (text) shownResults.set(controller, text);
     return () => void shownResults.delete(controller);

@@ -3,9 +3,13 @@ import type { MeasuredData } from '../../../content/documents/document.ts';
 import { formatPercent } from '../../common/format.ts';
 import type { ColouredCurve } from './draw/series.ts';
 
-/** The answer for recorded attempts: the end of their forecast, or of their records if those reach as far. */
+/**
+ * The Scaling tab's answer for the user's own evaluation, in which each task was attempted several times. It states
+ * the share solved at the largest number of attempts: as forecast or, without a forecast, as recorded.
+ */
 export function OwnForecast({ curve, data }: { curve: ColouredCurve; data: MeasuredData }): ReactNode {
-  const [predicted, recorded] = [curve.forecast?.at(-1), curve.points.at(-1)];
+  const predicted = curve.forecast?.at(-1);
+  const recorded = curve.points.at(-1);
   if (!recorded) return null;
   const subject = `In your evaluation, ${data.y.replace(' (%)', '')}`;
   return (

@@ -12,6 +12,7 @@ interface Shown {
   curves: SimulatedCurve[];
 }
 
+/** Earlier curves can stand in for new ones only if they plot the same measure against the same parameter. */
 const plotOf = ({ measure, axis }: Scaling): string => `${measure.id} ${axis.path}`;
 
 interface Simulation {
@@ -24,7 +25,7 @@ interface Simulation {
   measuring: Measuring;
 }
 
-/** Simulates every variant at every axis value. */
+/** Simulates the current and each pinned run at every axis value. Earlier curves stay until new ones can replace them. */
 export function useSimulatedCurves(
   scaling: Scaling,
   { isEnabled = true, isBackground = false } = {},
@@ -33,13 +34,13 @@ export function useSimulatedCurves(
     isBackground,
   });
   const { results, progress } = measuring;
-  const [kept, keep] = useState<{ scaling: Scaling; results: readonly Measurement[] }>();
-  if (progress === 1 && kept?.results !== results) keep({ scaling, results });
+  const [finished, setFinished] = useState<{ scaling: Scaling; results: readonly Measurement[] }>();
+  if (progress === 1 && finished?.results !== results) setFinished({ scaling, results });
   const current = { scaling, results, curves: simulatedCurves(scaling, results) };
   if (progress === 1) return { shown: current, isDrawn: scaling.isCurrent, lastFinal: current, measuring };
   const lastFinal =
-    kept && plotOf(kept.scaling) === plotOf(scaling)
-      ? { ...kept, curves: simulatedCurves(kept.scaling, kept.results) }
+    finished && plotOf(finished.scaling) === plotOf(scaling)
+      ? { ...finished, curves: simulatedCurves(finished.scaling, finished.results) }
       : undefined;
   const isDrawn = current.curves.every(
     ({ samples, isFinal }) => isFinal || samples.length === scaling.axis.values.length,

@@ -5,6 +5,7 @@ export const FOREVER = 'Forever';
 
 function parseSeconds(field: string, text: string, zeroLabel?: string): number {
   try {
+    // The last argument only chooses the unit of a bare number. A large value makes that seconds, not milliseconds.
     return parseQuantity(text, { min: 0, max: MAX_SECONDS, unit: 's', zeroLabel }, MAX_SECONDS);
   } catch (error) {
     throw error instanceof RangeError ? new RangeError(`${field}: ${error.message}.`) : error;

@@ -1,9 +1,10 @@
-/** The commands that outlast a restart. */
+/** When a change of settings restarts the run, decides which of its commands (actions and live changes) are kept. */
 import type { RunSpec } from '../../../content/documents/document.ts';
 import { type Command, namesMessage } from '../../../engine/contract/command.ts';
 import type { Choice, Scenario } from '../../../engine/contract/scenario.ts';
 import { isListFamily, ownerOf } from './parameters.ts';
 
+/** The id of the module that owns the parameter at a path. */
 function moduleAt(scenario: Scenario, path: string): string | undefined {
   const [family, index] = ownerOf(path).split('.');
   const choice = isListFamily(family)

@@ -31,6 +31,7 @@ export function openLoaded(
   const lines = containsProgram(document) ? [CODE_NOTICE, ...notices] : notices;
   const report: Report = { title, lines };
   if (question && !question.edited) {
+    // Registers the long texts, which the question's link only refers to.
     for (const text of question.texts) textReference(text);
     report.link = { label: 'Open as a question', hash: question.link };
   }

@@ -2,6 +2,7 @@ const MAX_ENTRIES = 100;
 /** Changes of one control that are closer than this are undone together. */
 const MERGE_MS = 1000;
 
+/** Undo and redo stacks. Quick changes of one control, such as a slider's drag, count as one step. */
 export class UndoHistory<T> {
   private past: T[] = [];
   private future: T[] = [];

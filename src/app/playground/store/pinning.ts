@@ -1,3 +1,4 @@
+/** Adds, changes and removes pinned runs, which are kept for comparison with the current one. */
 import { MAX_PINNED_RUNS, type PinnedRun } from '../../../content/documents/document.ts';
 import type { PlaygroundController } from './controller.ts';
 import { showError } from '../../common/store/errors.ts';

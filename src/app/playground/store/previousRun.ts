@@ -12,17 +12,22 @@ export interface PreviousRun extends RunSpec {
   until: number;
 }
 
+interface CurrentRun {
+  session: LiveSession | null;
+  document: PlaygroundDocument;
+  /** The length of the timeline in seconds. */
+  horizon: number;
+}
+
 /** The run to draw in grey once the current one is replaced. `seeds` are its background runs, if it has any. */
 export function keepAsPrevious(
-  {
-    session,
-    document,
-    horizon,
-  }: { session: LiveSession | null; document: PlaygroundDocument; horizon: number },
+  { session, document, horizon }: CurrentRun,
   seeds: readonly MetricSeries[],
   older: PreviousRun | null,
 ): PreviousRun | null {
-  if (!session || session.data.end - (document.view.start ?? 0) < MIN_SHARE * horizon) return older;
+  if (!session) return older;
+  const secondsPlayed = session.data.end - (document.view.start ?? 0);
+  if (secondsPlayed < MIN_SHARE * horizon) return older;
   const { recording, end, finished } = session.data;
   const own = { metrics: recording.metrics, series: recording.series, seconds: end, finished };
   const { scenario, commands } = document;

@@ -1,3 +1,4 @@
+/** The entries of a question's Faults menu, and the changes to the scenario that each one makes. */
 import type { Patch } from '../../../content/questions/question.ts';
 
 /** A temporary fault that the reader can add to every run and measurement of a question. */
@@ -59,7 +60,7 @@ export function lastingEffect(question: string, design: string, { id }: FaultPre
   return lastingEffects[`${question} ${design} ${id}`];
 }
 
-/** The changes that add a fault at `slot`. Without `agent`, the fault picks its target at random. */
+/** The changes that add a fault at the path `slot`, such as "faults.1". Without `agent`, the fault picks its target at random. */
 export function faultPatch(
   slot: string,
   preset: FaultPreset,

@@ -1,3 +1,7 @@
+/**
+ * For a question's All parameters panel: which parameters can be edited, and the small study that previews one's
+ * effect.
+ */
 import type { NumberParam } from '../../../engine/contract/params.ts';
 import type { Study } from '../../../analysis/studies/study.ts';
 import { allDesigns } from '../../../analysis/studies/sweep/sweep.ts';
@@ -23,15 +27,14 @@ const PREVIEW_SEEDS = 3;
 export async function editableParameters(model: QuestionModel): Promise<ScenarioParameter[]> {
   const { question, setting } = model.state;
   const [catalog, { scenario }] = await Promise.all([model.loadCatalog(), resolveSetting(question, setting)]);
+  const compoundPresets = question.parameters.filter(({ options }) => options.some(({ patches }) => patches));
   const fixed = new Set([
     question.axis.path,
-    ...question.parameters
-      .filter(({ options }) => options.some(({ patches }) => patches))
-      .map(({ path }) => path),
+    ...compoundPresets.map(({ path }) => path),
     ...Object.keys(selectedDesign(question, setting).patch),
   ]);
-  const isDesignOnly = (path: string) =>
-    path.startsWith('remedies.') && allDesigns(question).some(({ patch }) => 'remedies.0.id' in patch);
+  const comparesMitigations = allDesigns(question).some(({ patch }) => 'remedies.0.id' in patch);
+  const isDesignOnly = (path: string): boolean => comparesMitigations && path.startsWith('remedies.');
   return listParameters(catalog, scenario).filter(({ path }) => !fixed.has(path) && !isDesignOnly(path));
 }
 

@@ -18,7 +18,10 @@ export interface StageChoices {
   suggested: string[];
 }
 
-/** The views and controls that a stage can show or hide. Null if it can only be shown whole. */
+/**
+ * The views and controls that a stage (the Playground document or question in a link, embed or lesson step) can show or
+ * hide. Null if it can only be shown whole.
+ */
 export function stageChoices({ playground, question = '' }: Stage, catalog: Catalog): StageChoices | null {
   if (!playground) {
     const controls = questionControls(question)?.map((control) => ({ ...control, group: 'Question' }));

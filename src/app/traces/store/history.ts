@@ -14,11 +14,12 @@ export function recordInHistory(showsList: boolean, hash: string): void {
   if (sectionOf(location.hash) !== 'traces') return;
   const entry = currentEntry();
   if (showsList && entry === 'opened') return history.back();
-  const opens = !showsList && entry === 'list';
-  if (opens) history.pushState(null, '');
+  const opensFromList = !showsList && entry === 'list';
+  if (opensFromList) history.pushState(null, '');
   replaceHash(hash);
-  const entryOfTrace = opens || entry === 'opened' ? 'opened' : 'trace';
-  const traceEntry = showsList ? 'list' : entryOfTrace;
+  let traceEntry: TraceEntry = 'trace';
+  if (showsList) traceEntry = 'list';
+  else if (opensFromList || entry === 'opened') traceEntry = 'opened';
   history.replaceState({ traceEntry }, '');
 }
 

@@ -1,3 +1,4 @@
+/** The keys of the network editor. */
 import type { Selection } from '../../../views/network/draw/selection.ts';
 import type { NetworkEditor } from './editor.ts';
 import { toggleMark } from './pointer.ts';
@@ -23,24 +24,36 @@ function linkByKey(editor: NetworkEditor, agent: number): void {
   editor.report(from === undefined ? 'Select the other agent and press L again.' : 'Cancelled the link.');
 }
 
-/** Returns whether the key was handled. The view's own keys move the selection. */
+function markForPartition(editor: NetworkEditor, agent: number): void {
+  toggleMark(editor, agent);
+  const isMarked = editor.store.getState().marked.includes(agent);
+  editor.report(`${isMarked ? 'Marked' : 'Unmarked'} ${editor.data.agentName(agent)}.`);
+}
+
+function moveAgent(editor: NetworkEditor, agent: number, [dx, dy]: [number, number]): void {
+  const { x, y } = editor.projection;
+  const point = { x: x[agent] + MOVE_STEP * dx, y: y[agent] + MOVE_STEP * dy };
+  editor.edit({ kind: 'move', agent, to: editor.toPosition(point) });
+}
+
+/**
+ * A adds an agent, Delete removes the selection, L links, and Shift with an arrow moves. The partition tool has only
+ * Enter, which marks an agent. Returns whether the key was handled. The view's own keys move the selection.
+ */
 export function editByKey(editor: NetworkEditor, selection: Selection | null, event: KeyboardEvent): boolean {
   const agent = selection?.kind === 'agent' ? selection.agent : undefined;
+  const hasAgent = agent !== undefined;
   const key = event.key.toLowerCase();
-  const direction = event.shiftKey ? DIRECTIONS[event.key] : undefined;
   if (editor.store.getState().tool === 'partition') {
-    if (key !== 'enter' || agent === undefined) return false;
-    toggleMark(editor, agent);
-    const isMarked = editor.store.getState().marked.includes(agent);
-    editor.report(`${isMarked ? 'Marked' : 'Unmarked'} ${editor.data.agentName(agent)}.`);
-  } else if (key === 'a') editor.addBeside(agent);
+    if (key !== 'enter' || !hasAgent) return false;
+    markForPartition(editor, agent);
+    return true;
+  }
+  const direction = event.shiftKey ? DIRECTIONS[event.key] : undefined;
+  if (key === 'a') editor.addBeside(agent);
   else if (key === 'delete' || key === 'backspace') removeSelection(editor, selection);
-  else if (agent === undefined) return false;
-  else if (key === 'l') linkByKey(editor, agent);
-  else if (direction) {
-    const { x, y } = editor.projection;
-    const point = { x: x[agent] + MOVE_STEP * direction[0], y: y[agent] + MOVE_STEP * direction[1] };
-    editor.edit({ kind: 'move', agent, to: editor.toPosition(point) });
-  } else return false;
+  else if (key === 'l' && hasAgent) linkByKey(editor, agent);
+  else if (direction && hasAgent) moveAgent(editor, agent, direction);
+  else return false;
   return true;
 }

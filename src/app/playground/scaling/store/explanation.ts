@@ -1,3 +1,7 @@
+/**
+ * Chooses the cause that the Scaling tab gives for a curve's shape. Modules declare the candidates: mechanisms,
+ * which are metrics that would account for it, and breakdowns, which split a total into parts.
+ */
 import type { Breakdown, Quantity } from '../../../../engine/contract/scaling.ts';
 import {
   type Cause,
@@ -17,10 +21,10 @@ export interface Explanation {
   found?: Cause;
   /** The same in words, or else empty. */
   cause: string;
-  /** What shows the mechanism, unless that is a part of `breakdown`. */
+  /** The mechanism's metric, to be charted. Absent if it is one of the parts of `breakdown`, which is charted instead. */
   quantity?: Quantity;
   breakdown?: Parts;
-  /** All that add up in these runs. */
+  /** All breakdowns whose parts add up to their total in these runs. */
   breakdowns: Parts[];
 }
 

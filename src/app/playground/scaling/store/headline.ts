@@ -1,3 +1,4 @@
+/** The sentence that states a scaling curve's shape, above the charts of the Scaling tab. */
 import { createCurve, type ScalingCurve } from '../../../../analysis/studies/scaling/curve.ts';
 import { present, type Presentation } from '../../../../analysis/studies/scaling/presentation.ts';
 import { describeShape, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
@@ -33,6 +34,7 @@ function describeSpeedUp(
   });
 }
 
+/** "Raft: throughput falls." A label that has a colon of its own is quoted instead. */
 export const withDesignName = (label: string, sentence: string): string =>
   `${label.includes(':') ? `For “${label}”,` : `${label}:`} ${inSentence(sentence)}`;
 

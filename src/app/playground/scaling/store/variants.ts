@@ -1,3 +1,7 @@
+/**
+ * Which parameters of the current and pinned runs (the variants) the Scaling tab can sweep, and the values they
+ * start from.
+ */
 import type { RunSpec } from '../../../../content/documents/document.ts';
 import { type FamilyDescription, finderOf } from '../../../../engine/contract/description.ts';
 import { integer, type NumberParam } from '../../../../engine/contract/params.ts';

@@ -10,13 +10,28 @@ export interface ActionChoice extends Pick<ActionInfo, 'label' | 'help' | 'value
   create(agent: number, value?: Value): LiveCommand;
 }
 
-/** The actions that can be scheduled in a run. */
+/** A choice for a command that takes an agent, and perhaps a fixed value. */
+const forAgent = (label: string, help: string, name: Command['do'], value?: Value): ActionChoice => ({
+  label,
+  help,
+  create: (agent) => ({ do: name, agent, ...(value !== undefined && { value }) }),
+});
+
+/** A choice for an action that a module declares. Its texts are written for a button, so a final "now" is removed. */
+function forDeclaredAction({ id, label, help, value, injects }: ActionInfo): ActionChoice {
+  return {
+    label: label.replace(/ now$/, ''),
+    help: help.replace(/ now\.$/, '.'),
+    value,
+    create(agent, chosen) {
+      if (injects) return { do: 'inject', agent };
+      return value ? { do: 'act', agent, action: id, value: chosen } : { do: 'act', agent, action: id };
+    },
+  };
+}
+
+/** The actions that can be scheduled in a run: the generic ones that have an effect in it, and its modules' own. */
 export function listChoices({ data, actions }: LiveSession): ActionChoice[] {
-  const forAgent = (label: string, help: string, name: Command['do'], value?: Value): ActionChoice => ({
-    label,
-    help,
-    create: (agent) => ({ do: name, agent, ...(value !== undefined && { value }) }),
-  });
   const generic: ActionChoice[] = [
     forAgent('Crash', 'The agent stops and loses its volatile state.', 'crash'),
     forAgent('Recover', 'A crashed agent starts again.', 'restart'),
@@ -31,18 +46,7 @@ export function listChoices({ data, actions }: LiveSession): ActionChoice[] {
     forAgent('Unfreeze', 'It learns again.', 'freeze', false),
     forAgent('Reset learning', 'It forgets everything that it has learned.', 'forget'),
   ];
-  const declared = actions
-    .filter(({ sets }) => !sets)
-    .map(
-      ({ id, label, help, value, injects }): ActionChoice => ({
-        label: label.replace(/ now$/, ''),
-        help: help.replace(/ now\.$/, '.'),
-        value,
-        create: (agent, chosen) =>
-          injects
-            ? { do: 'inject', agent }
-            : { do: 'act', agent, action: id, ...(value && { value: chosen }) },
-      }),
-    );
+  // An action with `sets` changes a parameter.
+  const declared = actions.filter(({ sets }) => !sets).map(forDeclaredAction);
   return [...generic.filter(({ create }) => canTakeEffect(data.recording, create(0))), ...declared];
 }

@@ -13,10 +13,10 @@ export interface Period {
 /** Reads a fault's parameter at a time, with the live changes made before it. */
 function createReader({ path, choice, description }: ScenarioModule, { commands }: RunSpec) {
   const changes = commands.filter((command) => ownerOf(command.path ?? '') === path);
-  return (key: string, time = 0): unknown =>
-    changes.findLast((command) => command.path === `${path}.${key}` && command.time < time)?.value ??
-    choice[key] ??
-    description.params[key]?.default;
+  return (key: string, time = 0): unknown => {
+    const latest = changes.findLast((command) => command.path === `${path}.${key}` && command.time < time);
+    return latest?.value ?? choice[key] ?? description.params[key]?.default;
+  };
 }
 
 /**
@@ -28,18 +28,22 @@ export function listFaultPeriods(fault: ScenarioModule, run: RunSpec, until: num
   if (!timing) return [];
   const read = createReader(fault, run);
   const schedule = read('law');
-  if (schedule === 'random' || (schedule === 'once' && Number(read('withinSeconds')) > 0)) return null;
+  const hasRandomStart = schedule === 'once' && Number(read('withinSeconds')) > 0;
+  if (schedule === 'random' || hasRandomStart) return null;
   const periods: Period[] = [];
   let time = Number(read('atSeconds'));
   do {
     // For `untilSeconds` and `lastsSeconds`, 0 means no limit.
     const stopTime = Number(read('untilSeconds', time)) || Infinity;
     if (time >= stopTime) break;
-    const end = Math.min(stopTime, time + (Number(read('lastsSeconds', time)) || Infinity));
+    const duration = Number(read('lastsSeconds', time)) || Infinity;
+    const end = Math.min(stopTime, time + duration);
     periods.push({ time, end });
     if (schedule === 'once') break;
     const from = timing === 'start-to-start' ? time : end;
-    time = from + Number(read('betweenSeconds', from)) / (read('each') ? run.scenario.agents : 1);
+    const interval = Number(read('betweenSeconds', from));
+    // With `each`, the interval holds for each agent, so the whole system has faults more often.
+    time = from + (read('each') ? interval / run.scenario.agents : interval);
   } while (time <= until && periods.length < MAX_OCCURRENCES);
   return periods;
 }
