@@ -136,7 +136,7 @@ export const consensusExamples: Example[] = defineExamples([
         spacing: 'linear',
       },
       controls: ['agents', 'protocol.timeoutMin', 'protocol.timeoutMax', 'network.meanSeconds'],
-      pace: 0.25,
+      pace: 0.17,
       duration: 6,
     },
   },

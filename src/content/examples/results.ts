@@ -201,10 +201,14 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
       ? `After ${elections}, no command has been committed yet.`
       : `Finding a leader took ${elections} and ${run.text('protocol.leaderless')}; the servers have committed ${count(run, COMMITTED, 'command')}.`;
   },
-  'raft-figure-8': (cutOff, replicated) =>
-    cutOff.value('protocol.overwritten') + replicated.value('protocol.overwritten') === 0
-      ? 'No entry that reached a majority has been overwritten so far.'
-      : `A majority lost ${count(cutOff, 'protocol.overwritten', 'entry', 'entries')} with the newer entry cut off, and ${bareCount(replicated, 'protocol.overwritten')} with it replicated.`,
+  'raft-figure-8'(cutOff, replicated) {
+    const lost = 'protocol.overwritten';
+    if (replicated.value(lost) > 0)
+      return `A majority lost ${count(cutOff, lost, 'entry', 'entries')} with the newer entry cut off, and ${bareCount(replicated, lost)} with it replicated.`;
+    return cutOff.value(lost) > 0
+      ? 'An entry on a majority was lost, unless a newer entry was replicated too.'
+      : 'No entry that reached a majority has been overwritten so far.';
+  },
   'paxos-duel': (short, long) =>
     short.value(COMMITTED) + long.value(COMMITTED) === 0
       ? `After ${short.time}, no command had been committed with either timeout.`

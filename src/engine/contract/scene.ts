@@ -236,6 +236,15 @@ export interface QueuesScene extends SceneHeading {
   serverLabel?: string;
 }
 
+/** A message's flight, drawn as an arc over a lane. */
+export interface ScheduleFlight {
+  lane: number;
+  from: number;
+  to: number;
+  /** Written over the first flight that has it. */
+  text: string;
+}
+
 export interface Schedule {
   /** Written above the lanes, if the scene has several schedules. */
   label: string;
@@ -250,6 +259,8 @@ export interface Schedule {
   }[];
   /** `lane` is an index into `lanes`. A bar in progress ends at the present. */
   bars: readonly { lane: number; from: number; to: number; style: SceneStyle; text?: string }[];
+  /** If given, even if empty, the bars are lower to leave room for the arcs. */
+  flights?: readonly ScheduleFlight[];
   /** When the schedule was completed. Compared runs also show one another's finish lines. */
   finish?: number;
 }
@@ -308,6 +319,8 @@ export interface PlotPoint {
   style: SceneStyle;
   /** Written in the point if it fits, in place of the style's glyph. */
   text?: string;
+  /** A second line in a tile, under its text, if the tile is high enough. */
+  note?: string;
   /** A `node` of a diagram is large enough for a number. A `tile` is a rectangle that fills its `room`. */
   size?: 'small' | 'large' | 'node' | 'tile';
   /** The width and height available to a node or a tile, in the units of the axes. */

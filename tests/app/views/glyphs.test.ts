@@ -41,6 +41,13 @@ describe('glyphs', () => {
     expect(summary.description).toMatch(new RegExp(`Term: ${term}\\..*Votes: 3 of 5\\.`));
   });
 
+  it('says that the leader timed out first only if it had no rival', () => {
+    const [alone, contested] = [exampleScenario('raft'), raft].map((scenario) => show(scenario, 1).frame);
+    expect([alone, contested].map(({ data }) => data.metricAt('protocol.elections', 1))).toEqual([1, 2]);
+    expect(capture((surface) => drawNetwork(surface, alone)).words).toContain('timed out first');
+    expect(capture((surface) => drawNetwork(surface, contested)).words).toContain('timed out');
+  });
+
   it('empties the shortest arc exactly when the first election starts', () => {
     const { data, seek } = drive(raft);
     const arcs = [...(findGlyph(data.glyphs, 'arc')?.values ?? [])];

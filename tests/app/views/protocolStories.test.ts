@@ -41,6 +41,17 @@ describe('the timeline of servers', () => {
     expect(listBallots(long)).toEqual(['Winning ballot']);
   });
 
+  it('shows replies that come after their ballot has ended, and one in time for the winner', () => {
+    const [short, long] = [0, 1].map((run) => look('paxos-duel', 2, run).ofKind('schedule')[0].schedules[0]);
+    const { bars, flights = [] } = short;
+    expect(flights.length).toBeGreaterThan(5);
+    for (const { lane, from, to, text } of flights) {
+      expect(text).toBe('reply too late');
+      expect(bars.find((bar) => bar.lane === lane && bar.from === from)?.to).toBeLessThan(to);
+    }
+    expect(long.flights?.map(({ text }) => text)).toEqual(['reply in time']);
+  });
+
   it('shows commits during a partition only on the side of the Paxos majority', () => {
     const [paxos, twoPhase] = [0, 1].map((run) => readLanes(look('partition', 4, run)));
     const listCommitting = (lanes: typeof paxos): number[] =>
@@ -89,11 +100,18 @@ describe('Figure 8', () => {
 
   it('erases the majority’s entry only if the newer one is on a minority', () => {
     const [erased, kept] = [0, 1].map((run) => pictureAt(1.6, run));
-    expect(readNotes(erased)).toEqual(['on 3 of 5', 'wins with 4 of 5', 'on 0 of 5']);
-    expect(readNotes(kept)).toEqual(['on 3 of 5', 'has 2 of 5', 'on 3 of 5']);
-    expect(readTexts(erased).slice(-3)).toEqual(['crashed', 'Yes: B is newer than A', 'A overwritten']);
+    expect(readNotes(erased)).toEqual([
+      'on 3 of 5',
+      'wins with 4 of 5',
+      'term 3 beats term 2',
+      'no copy is left',
+    ]);
+    expect(readNotes(kept)).toEqual(['on 3 of 5', 'has 2 of 5', 'term 4 beats term 3', 'on 3 of 5']);
+    expect(readTexts(erased).slice(-3)).toEqual(['crashed', 'Yes: B is newer than A', 'A is lost']);
     expect(readTexts(kept).slice(-3)).toEqual(['crashed', 'No: C is newer than B', 'A still there']);
     expect([listVoters(erased, '✓'), listVoters(erased, '×')]).toEqual([[1, 2, 3, 4], []]);
+    const tiles = kept.points.flatMap(({ style, note }) => (note ? `${style.glyph}: ${note}` : []));
+    expect(new Set(tiles)).toEqual(new Set(['A: term 2', 'B: term 3', 'C: term 4']));
     expect(listVoters(kept, '✓')).toEqual([3, 4]);
     expect(listVoters(kept, '×')).toEqual([1, 2]);
   });

@@ -147,12 +147,15 @@ function drawLine(
   return { label: style.label, mark: 'line', colour, dash };
 }
 
-function describePoint({ x, y, intervalLabel }: PlotScene, { name, at, interval }: PlotPoint): string[] {
+function describePoint(
+  { x, y, intervalLabel }: PlotScene,
+  { name, note, at, interval }: PlotPoint,
+): string[] {
   const place = [x, y].flatMap(({ label, unit, categories }, axis) =>
     label && !categories ? `${label}: ${formatQuantity(at[axis], unit)}` : [],
   );
   const ends = interval?.map((end) => formatQuantity(end, y.unit)).join(' to ');
-  return [name, ...place, ...(ends ? [`${intervalLabel}: ${ends}`] : [])];
+  return [note ? `${name}, ${note}` : name, ...place, ...(ends ? [`${intervalLabel}: ${ends}`] : [])];
 }
 
 function drawPoints(
@@ -174,7 +177,8 @@ function drawPoints(
     const describe = (): string[] => describePoint(scene, point);
     if (point.size === 'tile') {
       const rect = { x: centre.x - width / 2, y: centre.y - height / 2, width, height };
-      painter.drawTile(rect, point.style, point.text);
+      if (point.note) painter.drawNotedTile(rect, point.style, point.note, point.text);
+      else painter.drawTile(rect, point.style, point.text);
       return { rect, agent: point.agent, describe };
     }
     const radius =

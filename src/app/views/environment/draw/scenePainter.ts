@@ -10,6 +10,8 @@ import type { PanelContext } from './panel.ts';
 
 const MISSING_DASH = [3, 2];
 const MIN_TEXT_SIZE = 9;
+const NOTE_SIZE = 13;
+const MIN_NOTED_HEIGHT = 28;
 export const MAX_TEXT_SIZE = 16;
 /** A single character is a mark, which may be larger than text. */
 export const MAX_GLYPH_SIZE = 20;
@@ -88,6 +90,17 @@ export class ScenePainter {
       roundedRect(path, box, Math.min(4, box.height / 6)),
     );
     if (item) drawFittedText(this.surface, text, box, item.secondColour, maxTextSize);
+  }
+
+  /** A tile with a second, smaller line of text, which a low tile leaves out. */
+  drawNotedTile(box: Rect, style: SceneStyle, note: string, text = style.glyph ?? ''): void {
+    if (box.height < MIN_NOTED_HEIGHT) return this.drawTile(box, style, text);
+    this.drawTile(box, style, '');
+    const fill = this.legendItem(style).secondColour;
+    const upper = { ...box, height: 0.66 * box.height };
+    const lower = { ...box, y: box.y + box.height / 2, height: box.height / 2 };
+    drawFittedText(this.surface, text, upper, fill);
+    drawFittedText(this.surface, note, lower, fill, NOTE_SIZE);
   }
 
   /** Without a style, the disc is an empty outline. */

@@ -3,8 +3,8 @@ import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import type { Palette } from '../../drawing/draw/palette.ts';
-import { roundedRect, segment } from '../../drawing/draw/shapes.ts';
+import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth, truncate } from '../../drawing/draw/text.ts';
@@ -19,6 +19,19 @@ const MAX_LANE_HEIGHT = 64;
 const MIN_NAME_HEIGHT = 13;
 const HEADER_FONT = { size: 13, bold: true };
 const BAR_FONT = { size: 12, bold: true };
+
+/** The height of a bar, as a share of its lane. */
+const BAR_SHARE = { plain: 0.8, underFlights: 0.5 };
+/** Lower lanes have no room for flights. */
+const MIN_FLIGHT_LANE_HEIGHT = 24;
+/** A failure whose bar is narrower than this gets a disc of this diameter. */
+const FAILURE_MARK_SIZE = 16;
+
+const showsFlights = ({ flights }: Schedule, { laneHeight }: Lanes): boolean =>
+  flights !== undefined && laneHeight >= MIN_FLIGHT_LANE_HEIGHT;
+
+const measureBarHeight = (schedule: Schedule, lanes: Lanes): number =>
+  lanes.laneHeight * (showsFlights(schedule, lanes) ? BAR_SHARE.underFlights : BAR_SHARE.plain);
 
 const shortenBarText = (text: string | undefined, width: number): string | undefined =>
   text && textWidth(text, BAR_FONT) > width - 12 ? keepNumber(text) : text;
@@ -62,7 +75,7 @@ function drawBars(
 ): HitArea[] {
   return schedule.bars.map(({ lane, from, to, style, text }) => {
     const { name, agent } = schedule.lanes[lane];
-    const bar = barOf(lanes, { agent: lane, from, to }, 0.8 * lanes.laneHeight);
+    const bar = barOf(lanes, { agent: lane, from, to }, measureBarHeight(schedule, lanes));
     // An outline has no fill to hide the lane's line behind its text.
     if (style.isMissing) surface.path({ fill: palette.paper }, (path) => roundedRect(path, bar, 0));
     painter.drawTile(
@@ -77,6 +90,36 @@ function drawBars(
     ];
     return { rect: bar, agent, describe };
   });
+}
+
+/** Marks the failures that ended too soon for their bars to be seen. */
+function drawBriefFailures(painter: ScenePainter, lanes: Lanes, { bars }: Schedule): void {
+  if (lanes.laneHeight < FAILURE_MARK_SIZE) return;
+  for (const { lane, from, to, style } of bars) {
+    const { x, y, width, height } = barOf(lanes, { agent: lane, from, to }, FAILURE_MARK_SIZE);
+    if (style.colour === 'wrong' && style.glyph && width < FAILURE_MARK_SIZE / 2)
+      painter.drawDisc({ x: x + width / 2, y: y + height / 2 }, FAILURE_MARK_SIZE / 2, style);
+  }
+}
+
+function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule: Schedule): void {
+  const colour = resolveColour(palette, hueColours.pink);
+  const barHeight = measureBarHeight(schedule, lanes);
+  const gap = lanes.laneHeight - barHeight;
+  const named = new Set<string>();
+  for (const { lane, from, to, text } of schedule.flights ?? []) {
+    const { x, y, width } = barOf(lanes, { agent: lane, from, to }, barHeight);
+    surface.path({ stroke: colour, width: 2 }, (path) => {
+      path.moveTo(x, y);
+      path.quadraticCurveTo(x + width / 2, y - 0.75 * gap, x + width, y);
+    });
+    surface.path({ fill: colour, stroke: palette.paper, width: 1.5 }, (path) =>
+      circle(path, x + width, y, clamp(width / 8, 2.5, 5.5)),
+    );
+    if (named.has(text)) continue;
+    named.add(text);
+    surface.text(text, x, y - 0.375 * gap - 10, { ...HEADER_FONT, fill: colour, halo: palette.paper });
+  }
 }
 
 function drawSchedules(
@@ -117,6 +160,8 @@ function drawSchedules(
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
     drawLaneNames(surface, palette, lanes, schedule);
     const bars = drawBars(surface, painter, palette, lanes, schedule);
+    drawBriefFailures(painter, lanes, schedule);
+    if (showsFlights(schedule, lanes)) drawFlights(surface, palette, lanes, schedule);
     const style = { ...HEADER_FONT, fill: palette.ink };
     const headerY = top - HEADER_HEIGHT / 2 - 1;
     const heading = schedules.length > 1 ? truncate(schedule.label, rect.width / 2, style) : '';

@@ -168,12 +168,15 @@ function drawLinkGlyph(surface: Surface, frame: NetworkFrame): void {
   const isBlocked = blockedTest(frame.links, frame.data.n);
   const links = listPairs(glyph.pairs).filter(([a, b]) => alive[a] && alive[b] && !isBlocked(a, b));
   const stroke = glyphColour(glyph, palette, palette.soft);
-  const width = clamp(0.24 * projection.radius, 1.5, 4);
-  strokeEdges(surface, frame, links, { stroke, width: glyph.isDirected ? width / 2 : width });
-  if (!glyph.isDirected) return;
+  // A ring's nodes are small, but its middle has room for thick lines.
+  const width = clamp(0.24 * projection.radius, projection.curved ? 3 : 1.5, 4);
+  if (!glyph.isDirected) return strokeEdges(surface, frame, links, { stroke, width });
+  const shaft = clamp(0.12 * projection.radius, 0.75, 4);
+  strokeEdges(surface, frame, links, { stroke, width: shaft });
+  const head = Math.min(18, 6.4 * shaft);
   for (const [from, to] of links) {
     const end = 1 - outerRadius(frame, to) / edgeLength(projection, from, to);
     const [tail, tip] = [end - 0.01, end].map((share) => pointOnEdge(projection, from, to, share));
-    surface.path({ fill: stroke }, (path) => arrow(path, tail.x, tail.y, tip.x, tip.y, 3.2 * width));
+    surface.path({ fill: stroke }, (path) => arrow(path, tail.x, tail.y, tip.x, tip.y, head));
   }
 }

@@ -5,6 +5,7 @@ import { withAgentNames } from '../../../session/agentNames.ts';
 import { distinctShortNames, NUMBERED_NAME, shortName, truncateName } from '../../drawing/draw/names.ts';
 import {
   clamp,
+  FONT_SIZE,
   type Point,
   type Rect,
   type Size,
@@ -22,7 +23,11 @@ const MIN_LABELLED_RADIUS = 8.5;
 const MIN_CAPTIONED_RADIUS = 14;
 /** With more agents, captions abbreviate numbered names to leave room for the state. */
 const MAX_UNCROWDED_AGENTS = 8;
-const LINE_HEIGHT = 15;
+const MIN_LINE_HEIGHT = 15;
+const LINE_GAP = 2;
+/** The font size of a picture's only caption, between nodes of at least this radius. */
+const FOCAL_SIZE = 17;
+const MIN_FOCAL_RADIUS = 26;
 const LABEL_GAP = 5;
 /** A narrower picture has room for the captions only. */
 const MIN_NAMING_WIDTH = 240;
@@ -127,7 +132,7 @@ function listPositions(frame: NetworkFrame, agent: number, { width, height }: Si
   });
 }
 
-/** Writes a text beside a node, and under it a second one in bold. Returns whether there was room. */
+/** Writes a text beside a node, and under it any others in bold. Returns whether there was room. */
 function placeBeside(
   placer: LabelPlacer,
   frame: NetworkFrame,
@@ -139,8 +144,9 @@ function placeBeside(
     .map((text, line) => ({ text, font: { ...style, anchor: 'middle', bold: line > 0 } as const }))
     .filter(({ text }) => text !== '');
   const width = Math.max(...lines.map(({ text, font }) => textWidth(text, font)));
-  const rowOf = ({ y }: Point, line: number): number => y + (line - (lines.length - 1) / 2) * LINE_HEIGHT;
-  const position = listPositions(frame, agent, { width, height: lines.length * LINE_HEIGHT }).find((at) =>
+  const lineHeight = Math.max(MIN_LINE_HEIGHT, (style.size ?? FONT_SIZE) + LINE_GAP);
+  const rowOf = ({ y }: Point, line: number): number => y + (line - (lines.length - 1) / 2) * lineHeight;
+  const position = listPositions(frame, agent, { width, height: lines.length * lineHeight }).find((at) =>
     lines.every(({ text, font }, line) => placer.fits(text, at.x, rowOf(at, line), font)),
   );
   if (!position) return false;
@@ -172,10 +178,19 @@ interface AgentLabeller {
   /** The name, cut to a width. */
   truncated(width: number): string;
   beside(...lines: string[]): boolean;
+  /** As `beside`, in large type. */
+  emphasize(...lines: string[]): boolean;
   inside(text: string): boolean;
 }
 
-/** Writes the name and state beside a node, above its caption, in the longest form that fits. */
+/** Whether one agent alone has a caption, in a picture with room for large type. */
+function hasFocalCaption({ glyphs, alive, projection }: NetworkFrame): boolean {
+  const texts = findGlyph(glyphs, 'caption')?.texts ?? [];
+  const shown = texts.filter((text, agent) => text && alive[agent]);
+  return shown.length === 1 && projection.radius >= MIN_FOCAL_RADIUS;
+}
+
+/** Writes the name and state beside a node, above its caption with a line per clause, in the longest form that fits. */
 function writeCaption(frame: NetworkFrame, label: AgentLabeller, caption: string): void {
   const { data, projection } = frame;
   const { agent, name, short } = label;
@@ -185,6 +200,12 @@ function writeCaption(frame: NetworkFrame, label: AgentLabeller, caption: string
   const brief = NUMBERED_NAME.test(name) ? short : label.truncated(BRIEF_NAME_WIDTH);
   const full = data.n > MAX_UNCROWDED_AGENTS ? brief : label.truncated(FULL_NAME_WIDTH);
   const headings = projection.width < MIN_NAMING_WIDTH ? [] : listHeadings(frame, agent, [full, brief]);
+  const clauses = caption.split('; ');
+  if (clauses.length > 1) {
+    const [heading = ''] = headings;
+    if (hasFocalCaption(frame) && label.emphasize(heading, ...clauses)) return;
+    for (const form of [...headings, '']) if (label.beside(form, ...clauses)) return;
+  }
   // The caption says why the agent acts as it does, so it is the last thing to go.
   const options = caption ? cross(listShorterForms(caption), [...headings, '']) : [];
   for (const [form, heading] of options) if (label.beside(heading, form)) return;
@@ -249,6 +270,7 @@ export function drawNames(surface: Surface, frame: NetworkFrame, agents: number[
       short: shortNames.get(name) ?? name,
       truncated: (room) => truncateName(name, names, room, style),
       beside: (...lines) => placeBeside(placer, frame, agent, lines, style),
+      emphasize: (...lines) => placeBeside(placer, frame, agent, lines, { ...style, size: FOCAL_SIZE }),
       inside: (text) => writeInside(surface, frame, agent, text),
     };
     const kept = needsFullName(name, data.n) && frame.alive[agent] && keptTexts?.[agent];

@@ -1,7 +1,7 @@
 // Each agent's ballots and commits over time, for the picture.
 
 import type { Host } from '../../../../contract/host.ts';
-import type { Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type { Scene, SceneStyle, Schedule, ScheduleFlight } from '../../../../contract/scene.ts';
 import {
   type Activity,
   countReachable,
@@ -56,5 +56,26 @@ function describeRule({ acceptors }: State, host: Host, values: Values): string 
   return `timeout ${[...timeouts].join(' to ')} ms, replies take ${toMilliseconds(roundTrip)} ms`;
 }
 
-export const ballotScenes = (state: State, host: Host, values: Values): Scene[] =>
-  timelineScenes(state.timeline, host, describeRule(state, host, values));
+/** The round trip of each ballot that won, or that ran for a whole timeout and ended before a reply was due. */
+function listRoundTrips({ bars }: Schedule, start: number, host: Host, values: Values): ScheduleFlight[] {
+  const roundTrip = roundTripSeconds(host, values);
+  return bars.flatMap(({ lane, from, to, style }) => {
+    if (from <= start) return [];
+    if (style === WON.style) return { lane, from, to, text: 'reply in time' };
+    const due = from + roundTrip;
+    const hasTimedOut = style === CANCELLED.style && to >= from + values.timeoutMin && to < due;
+    return hasTimedOut && due <= host.now ? { lane, from, to: due, text: 'reply too late' } : [];
+  });
+}
+
+export function ballotScenes(state: State, host: Host, values: Values): Scene[] {
+  const scenes = timelineScenes(state.timeline, host, describeRule(state, host, values));
+  if (values.timeoutMin >= roundTripSeconds(host, values)) return scenes;
+  return scenes.map((scene) => ({
+    ...scene,
+    schedules: scene.schedules.map((schedule) => ({
+      ...schedule,
+      flights: listRoundTrips(schedule, scene.start ?? 0, host, values),
+    })),
+  }));
+}

@@ -17,7 +17,9 @@ const X = { server: 0.03, before: 0.175, newer: 0.325, vote: 0.56, after: 0.865 
 const TILE_WIDTH = 0.125;
 const ROWS_HEIGHT = 0.83;
 /** The heights of the texts above and below the rows. */
-const Y = { heading: 0.985, columnName: 0.84, reason: -0.03 };
+const Y = { heading: 0.985, columnName: 0.84, reason: -0.035, bottom: -0.09 };
+/** Where the arrows before the second and third columns point, and half their height. */
+const ARROW = { toVote: 0.465, toAfter: 0.735, length: 0.035, halfHeight: 0.045 };
 
 const OLD_ENTRY: SceneStyle = { label: 'Old entry', colour: 'blue', glyph: 'A' };
 const RIVAL_ENTRY: SceneStyle = { label: 'Rival entry', colour: 'wrong', glyph: 'B' };
@@ -29,6 +31,7 @@ const GRANTED: SceneStyle = { label: '', colour: RIVAL_ENTRY.colour, glyph: '✓
 const REFUSED: SceneStyle = { label: '', colour: OLD_ENTRY.colour, glyph: '×' };
 const SERVER: SceneStyle = { label: '', colour: 'grey', pale: true };
 const MAJORITY: SceneStyle = { label: '', colour: 'ink' };
+const NEXT_STEP: SceneStyle = { label: '', colour: 'grey' };
 const ROW: SceneStyle = { label: '', colour: 'paleGrey' };
 
 /** One of the picture's three columns. */
@@ -57,13 +60,13 @@ function findConflict(state: State, { n, log }: Host): Conflict | null {
     const [term, terms] = [termAt(leaderLog, index), readTerms(state, index)];
     const isOlderThanRival = term >= 1 && term < rivalTerm;
     if (!isOlderThanRival || 2 * countCopies(terms, term) <= n) continue;
-    const hasNewer = servers.map((server) => lastLogTerm(server.log) > rivalTerm);
+    const lastTerms = servers.map((server) => lastLogTerm(server.log));
     const lastIndex = lastLogIndex(leaderLog);
     return {
       index,
       term,
       terms,
-      hasNewer,
+      lastTerms,
       isNoOp: entryAt(leaderLog, index + 1)?.kind === NO_OP_ENTRY,
       lastIndex,
       leader,
@@ -91,6 +94,9 @@ export function recordWinner({ conflict }: State, agent: number): void {
   if (conflict?.rival === agent) conflict.hasWon = true;
 }
 
+const hasNewerEntry = ({ lastTerms, rival }: Conflict, agent: number): boolean =>
+  lastTerms[agent] > lastTerms[rival];
+
 const rowOf = ({ terms }: Conflict, agent: number): number =>
   ROWS_HEIGHT * (1 - (agent + 0.5) / terms.length);
 
@@ -101,12 +107,14 @@ function createTile(
   agent: number,
   x: number,
   style: SceneStyle,
+  term: number,
   when: string,
 ): PlotPoint {
   return {
     name: `Agent ${agent} ${when}: entry ${style.glyph}`,
     at: [x, rowOf(conflict, agent)],
     style,
+    note: `term ${term}`,
     size: 'tile',
     room: [TILE_WIDTH, measureMarkHeight(conflict)],
     agent,
@@ -117,7 +125,7 @@ function createTile(
 function listEntries(conflict: Conflict, terms: readonly number[], x: number, when: string): PlotPoint[] {
   const styles = { [conflict.term]: OLD_ENTRY, [conflict.terms[conflict.rival]]: RIVAL_ENTRY };
   return terms.flatMap((term, agent) =>
-    term < 1 ? [] : createTile(conflict, agent, x, styles[term] ?? OTHER_ENTRY, when),
+    term < 1 ? [] : createTile(conflict, agent, x, styles[term] ?? OTHER_ENTRY, term, when),
   );
 }
 
@@ -156,13 +164,29 @@ function createRowLine(conflict: Conflict, agent: number): PlotLine {
   };
 }
 
+/** An arrowhead on the middle row, which leads to the next column. */
+function createArrow(tip: number): PlotLine {
+  const [tail, y] = [tip - ARROW.length, ROWS_HEIGHT / 2];
+  return {
+    positions: [
+      [tail, y + ARROW.halfHeight],
+      [tip, y],
+      [tail, y - ARROW.halfHeight],
+    ],
+    style: NEXT_STEP,
+    look: 'thick',
+  };
+}
+
 /** The servers and their logs, up to the leader's crash. */
 function drawBefore(conflict: Conflict): Step {
-  const { term, terms, hasNewer, isNoOp } = conflict;
+  const { term, terms, lastTerms, isNoOp } = conflict;
   const agents = [...terms.keys()];
   const newerEntries = agents
-    .filter((agent) => hasNewer[agent])
-    .map((agent) => createTile(conflict, agent, X.newer, isNoOp ? NO_OP : NEWER_ENTRY, 'before'));
+    .filter((agent) => hasNewerEntry(conflict, agent))
+    .map((agent) =>
+      createTile(conflict, agent, X.newer, isNoOp ? NO_OP : NEWER_ENTRY, lastTerms[agent], 'before'),
+    );
   const note = `on ${countCopies(terms, term)} of ${terms.length}`;
   return {
     lines: [...agents.map((agent) => createRowLine(conflict, agent)), ...ringMajority(conflict, X.before)],
@@ -190,12 +214,17 @@ function createVote(conflict: Conflict, agent: number, isGranted: boolean): Plot
 }
 
 /** Why the servers that hold the old entry, and so decide the election, answered as they did. */
-function explainVotes({ votes, terms, term, hasNewer, hasWon }: Conflict): Step['landmarks'] {
+function explainVotes(conflict: Conflict): Step['landmarks'] {
+  const { votes, terms, term, lastTerms, rival, hasWon } = conflict;
   const at = [X.vote, Y.reason] as const;
-  const isRefused = votes.some((vote, agent) => vote === false && hasNewer[agent]);
-  if (isRefused && !hasWon) return [{ at, text: 'No: C is newer than B', colour: REFUSED.colour }];
+  const refuser = votes.findIndex((vote, agent) => vote === false && hasNewerEntry(conflict, agent));
+  if (refuser >= 0 && !hasWon) {
+    const note = `term ${lastTerms[refuser]} beats term ${lastTerms[rival]}`;
+    return [{ at, text: 'No: C is newer than B', note, colour: REFUSED.colour }];
+  }
+  const note = `term ${lastTerms[rival]} beats term ${term}`;
   const isGranted = votes.some((vote, agent) => vote === true && terms[agent] === term);
-  return isGranted ? [{ at, text: 'Yes: B is newer than A', colour: GRANTED.colour }] : [];
+  return isGranted ? [{ at, text: 'Yes: B is newer than A', note, colour: GRANTED.colour }] : [];
 }
 
 /** The rival's latest election since the leader's crash. */
@@ -205,7 +234,7 @@ function drawElection(conflict: Conflict): Step {
   const absence: Step['landmarks'] =
     votes[leader] === null ? [{ at: [X.vote, rowOf(conflict, leader)], text: 'crashed' }] : [];
   return {
-    lines: [],
+    lines: [createArrow(ARROW.toVote)],
     points: votes.flatMap((vote, agent) => (vote === null ? [] : createVote(conflict, agent, vote))),
     landmarks: [
       { at: [X.vote, Y.heading], text: 'B seeks votes', note, colour: 'ink' },
@@ -221,13 +250,13 @@ function drawAfter(state: State, conflict: Conflict): Step {
   const copies = countCopies(terms, conflict.term);
   const isLost = 2 * copies <= terms.length;
   return {
-    lines: ringMajority(conflict, X.after),
+    lines: [createArrow(ARROW.toAfter), ...ringMajority(conflict, X.after)],
     points: listEntries(conflict, terms, X.after, 'now'),
     landmarks: [
       {
         at: [X.after, Y.heading],
-        text: isLost ? 'A overwritten' : 'A still there',
-        note: `on ${copies} of ${terms.length}`,
+        text: isLost ? 'A is lost' : 'A still there',
+        note: copies === 0 ? 'no copy is left' : `on ${copies} of ${terms.length}`,
         colour: isLost ? RIVAL_ENTRY.colour : OLD_ENTRY.colour,
       },
     ],
@@ -250,7 +279,7 @@ export function conflictScenes(state: State, host: Host): PlotScene[] {
       main: true,
       isLabelled: true,
       x: { range: [0, 1] },
-      y: { range: [2 * Y.reason, 1] },
+      y: { range: [Y.bottom, 1] },
       lines: steps.flatMap(({ lines }) => lines),
       points: steps.flatMap(({ points }) => points),
       landmarks: steps.flatMap(({ landmarks }) => landmarks),

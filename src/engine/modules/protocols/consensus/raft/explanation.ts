@@ -15,6 +15,16 @@ export const RULES = {
   commit: { when: 'A majority stores a new entry', action: 'Commit it.' },
 } satisfies Record<string, AlgorithmRule>;
 
+/** Whether no other server has stood in this one's term or a later one. */
+function isOnlyCandidate({ servers }: State, agent: number): boolean {
+  const term = servers[agent].currentTerm;
+  const rivals = servers.filter(
+    ({ currentTerm, votedFor }, other) =>
+      other !== agent && (currentTerm > term || (currentTerm === term && votedFor === other)),
+  );
+  return rivals.length === 0;
+}
+
 export const glyphs: Glyph<State, Values>[] = [
   {
     kind: 'number',
@@ -25,7 +35,7 @@ export const glyphs: Glyph<State, Values>[] = [
   {
     kind: 'arc',
     label: 'Time to election timeout',
-    colour: 'grey',
+    colour: 'paleBlue',
     read({ servers }, host, { electionTimeoutMax }, agent) {
       const { role, electionTimerSetAt, electionTimeout } = servers[agent];
       if (role === LEADER) return undefined;
@@ -57,16 +67,18 @@ export const glyphs: Glyph<State, Values>[] = [
   {
     kind: 'caption',
     label: 'Election',
-    read({ servers }, { alive }, _values, agent) {
-      const { role, votesGranted, votedFor, leaderId, log } = servers[agent];
+    read(state, { alive }, { preVote }, agent) {
+      const { role, votesGranted, votedFor, leaderId, log } = state.servers[agent];
       const { voters } = latestConfiguration(log);
       const votes = `${votesGranted.size} of ${voters.length} votes`;
+      // An earlier timeout may have ended in a failed pre-vote, which leaves no trace.
+      const cause = !preVote && isOnlyCandidate(state, agent) ? 'timed out first' : 'timed out';
       if (role === LEADER) {
         const running = voters.filter((voter) => alive[voter]).length;
         if (2 * running <= voters.length) return `no majority: ${running} of ${voters.length} up`;
-        return votesGranted.size > 0 ? `won ${votes}` : undefined;
+        return votesGranted.size > 0 ? `${cause}; won ${votes}` : undefined;
       }
-      if (role === CANDIDATE || role === PRE_CANDIDATE) return `timed out; has ${votes}`;
+      if (role === CANDIDATE || role === PRE_CANDIDATE) return `${cause}; has ${votes}`;
       return leaderId < 0 && votedFor >= 0 ? `voted for agent ${votedFor}` : undefined;
     },
   },

@@ -7,12 +7,14 @@ import { entryAt, lastLogIndex, lastLogTerm, latestConfiguration, NO_OP_ENTRY, t
 import { standardRules } from './rules.ts';
 import { CANDIDATE, LEADER, type State } from './state.ts';
 
-const MIN_SHOWN_ENTRIES = 4;
+/** Up to this many entries of several terms get cells that are wide enough for longer texts. */
+const MAX_WIDE_ENTRIES = 4;
+const MIN_SHOWN_ENTRIES = 8;
 const MAX_SHOWN_ENTRIES = 10;
 const MAX_SHOWN_SERVERS = 50;
 
 const TERM_HUES: readonly Hue[] = ['blue', 'purple', 'cyan', 'green', 'ochre'];
-const NO_OP: SceneStyle = { label: 'No-op', colour: 'grey', pale: true };
+const NO_OP: SceneStyle = { label: 'Start of a term', colour: 'grey', pale: true };
 const OVERWRITTEN: SceneStyle = { label: 'Overwritten', colour: 'wrong' };
 const COMPACTED: SceneStyle = { label: 'In a snapshot', colour: 'ink' };
 
@@ -56,7 +58,8 @@ function createCell(state: State, agent: number, index: number, prefix?: string)
       };
   if (lastOverwrite?.index === index && lastOverwrite.servers.includes(agent))
     return { style: OVERWRITTEN, text: `${prefix ?? ''}${lastOverwrite.oldTerm}→${term}` };
-  const plainText = isNoOp ? 'no-op' : undefined;
+  // Terms are left out only while there is one, whose no-op is the first entry.
+  const plainText = isNoOp ? 'start' : undefined;
   const isAtStake =
     !isCommitted &&
     lastOverwrite?.index !== index &&
@@ -157,14 +160,14 @@ function describeRole(
 /** The end of each server's log, with entries coloured by term as in Figures 6 to 8 of the Raft paper. */
 export function scenes(state: State, host: Host): Scene[] {
   const shown = state.servers.slice(0, MAX_SHOWN_SERVERS);
-  const last = Math.max(MIN_SHOWN_ENTRIES, ...shown.map(({ log }) => lastLogIndex(log)));
+  const longest = Math.max(...shown.map(({ log }) => lastLogIndex(log)));
+  const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
+  const hasRoom = hasSeveralTerms && longest <= MAX_WIDE_ENTRIES;
+  const last = hasRoom ? MAX_WIDE_ENTRIES : Math.max(MIN_SHOWN_ENTRIES, longest);
   const count = Math.min(last, MAX_SHOWN_ENTRIES);
   const indices = Array.from({ length: count }, (_, i) => last - count + 1 + i);
-  // With few columns, the cells are wide enough for longer texts.
-  const hasRoom = count === MIN_SHOWN_ENTRIES;
-  const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
   // In a longer log, entries pass through this state too quickly to read about it.
-  const minority = hasRoom && hasSeveralTerms ? describeMinority(state) : undefined;
+  const minority = hasRoom ? describeMinority(state) : undefined;
   const prefix = hasRoom ? 'term ' : '';
   const rows = shown.map((_, agent) => ({
     label: `Agent ${agent}`,
@@ -183,8 +186,7 @@ export function scenes(state: State, host: Host): Scene[] {
       hidesLegend: isPlain,
       main: beforeAndAfter.length === 0,
       rowTitle: hasRoom ? undefined : 'Entry',
-      columnTitle:
-        hasRoom && hasSeveralTerms ? 'Nobody votes for a log that ends in an older term' : undefined,
+      columnTitle: hasRoom ? 'Nobody votes for a log that ends in an older term' : undefined,
       columns: indices.map((index) => (hasRoom ? `Entry ${index}` : String(index))),
       rows,
     },

@@ -97,9 +97,9 @@ interface Overwrite {
 export interface Conflict {
   index: number;
   term: number;
-  /** By server, the term of its entry at `index`, and whether its log ends in a later term than the rival's. */
+  /** By server, the term of its entry at `index`, and that of its last entry. */
   terms: number[];
-  hasNewer: boolean[];
+  lastTerms: number[];
   /** Whether the leader's next entry is a no-op. */
   isNoOp: boolean;
   /** The end of the leader's log. */
