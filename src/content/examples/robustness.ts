@@ -79,6 +79,10 @@ export const robustnessExamples: Example[] = defineExamples([
       'remedies.0.parts': [1, 16],
       'remedies.0.spares': [1, 16],
     },
+    runNotes: {
+      'Erasure coding': 'Many packets per message: a drop loses a fragment',
+      'No error correction': 'One packet per message: a drop loses it all',
+    },
     keywords: 'forward error correction, FEC, erasure coding, robustness',
     scenario: {
       agents: 31,

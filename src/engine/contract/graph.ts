@@ -45,6 +45,13 @@ export function adjacent(graph: Graph, a: number, b: number): boolean {
   return false;
 }
 
+const HUB_RATIO = 3;
+
+/** A hub has at least three times the mean number of links. */
+export function minHubDegree(graph: Graph): number {
+  return Math.max(HUB_RATIO, Math.ceil((HUB_RATIO * 2 * edgeCount(graph)) / graph.n));
+}
+
 /** Number of undirected edges. */
 export function edgeCount(graph: Graph): number {
   return graph.complete ? (graph.n * (graph.n - 1)) / 2 : graph.targets.length / 2;

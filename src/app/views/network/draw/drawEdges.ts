@@ -18,8 +18,12 @@ const MAX_ADDED_LINKS = 2000;
 
 export const cutStyle = (palette: Palette) => ({ stroke: palette.series[ORANGE], dash: [2, 4], width: 1.3 });
 export const slowStyle = (palette: Palette) => ({ stroke: palette.series[OCHRE], dash: [7, 3], width: 1.6 });
-export const repairStyle = (palette: Palette) => ({ stroke: palette.series[GREEN], width: 1.2 });
-export const shortcutStyle = (palette: Palette) => ({ stroke: palette.ink, width: 1.2 });
+export const repairStyle = (palette: Palette) => ({ stroke: palette.series[GREEN], width: 2 });
+/** Shortcuts are grey where a module highlights the links that it has used. */
+export const shortcutStyle = ({ palette, glyphs }: NetworkFrame) => ({
+  stroke: findGlyph(glyphs, 'links') ? palette.muted : palette.ink,
+  width: 1.2,
+});
 export const INDIRECT_DASH = [4, 3];
 
 export function strokeEdges(
@@ -108,15 +112,16 @@ export function drawAddedLinks(surface: Surface, frame: NetworkFrame): void {
   strokeEdges(surface, frame, links, { ...repairStyle(frame.palette), opacity });
 }
 
-/** A cross stays where a message was lost, with a count if there were several and the nodes count no fragments. */
+/** A cross stays where a message was lost, with a count if there were several. Fragments get a small one. */
 function drawLosses(surface: Surface, { losses, projection, palette, glyphs }: NetworkFrame): void {
-  const showsCounts = !findGlyph(glyphs, 'pie')?.isCounted;
+  const areFragments = findGlyph(glyphs, 'pie')?.isCounted;
+  const [size, width] = areFragments ? [2.5, 1.2] : [6, 3];
   for (const { from, to, weight } of losses) {
     const { x, y } = pointOnEdge(projection, from, to, DROP_PROGRESS);
-    surface.path({ stroke: palette.series[ORANGE], width: 1.8 }, (path) => cross(path, x, y, 3.5));
+    surface.path({ stroke: palette.series[ORANGE], width }, (path) => cross(path, x, y, size));
     const side = projection.x[to] < projection.x[from] ? -1 : 1;
     const style = { fill: palette.series[ORANGE], halo: palette.paper, size: 11, anchor: 'middle' } as const;
-    if (showsCounts && weight > 1) surface.text(`${weight}`, x + 9 * side, y - 5, style);
+    if (!areFragments && weight > 1) surface.text(`${weight}`, x + 13 * side, y - 5, style);
   }
 }
 
@@ -144,11 +149,12 @@ export function drawEdges(surface: Surface, frame: NetworkFrame): void {
     else if (!alive[a] || !alive[b]) unused.push([a, b]);
     else (shortcutKeys.has(a * n + b) ? shortcuts : open).push([a, b]);
   });
-  const opacity = edgeOpacity(frame, [...open, ...unused, ...blocked]);
-  strokeEdges(surface, frame, unused, { stroke: palette.muted, opacity: 0.3 * opacity });
+  const opacity = edgeOpacity(frame, [...open, ...blocked]);
+  const unusedOpacity = 0.3 * edgeOpacity(frame, [...open, ...unused, ...blocked]);
+  strokeEdges(surface, frame, unused, { stroke: palette.muted, opacity: unusedOpacity });
   strokeEdges(surface, frame, open, { stroke: palette.muted, opacity });
   const strength = Math.min(1, Math.sqrt(MAX_STRONG_LINKS / shortcuts.length));
-  strokeEdges(surface, frame, shortcuts, { ...shortcutStyle(palette), opacity: 0.7 * strength });
+  strokeEdges(surface, frame, shortcuts, { ...shortcutStyle(frame), opacity: 0.7 * strength });
   strokeEdges(surface, frame, blocked, { ...cutStyle(palette), opacity });
   drawTraffic(surface, frame);
   drawAddedLinks(surface, frame);

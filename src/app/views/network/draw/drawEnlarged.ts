@@ -18,16 +18,18 @@ export function drawEnlarged(surface: Surface, placer: LabelPlacer, frame: Netwo
   const agent = pie?.isCounted ? texts.findIndex((text, one) => text && projection.onScreen[one]) : -1;
   const counts = agent < 0 ? undefined : glyphReading(pie, agent);
   if (!pie || !counts) return;
-  const radius = clamp(projection.height / 9, 14, 34);
-  const lines = wrapText(texts[agent], TEXT_WIDTH, { bold: true });
-  const area = { x: 0, y: 0, width: 2 * radius + GAP + TEXT_WIDTH, height: 2 * radius };
+  const radius = clamp(projection.height / 10, 14, 34);
+  const centre = radius + GAP;
+  const textLeft = centre + radius + GAP;
+  const area = { x: 0, y: 0, width: textLeft + TEXT_WIDTH, height: centre + radius };
   if (placer.taken.some((other) => overlaps(area, other))) return;
-  const centre = radius + 1;
+  const lines = wrapText(texts[agent], TEXT_WIDTH, { bold: true });
   const [x, y] = [projection.x[agent], projection.y[agent]];
   const ring = projection.radius + 3;
   // A leader that would cross the caption starts at its far end.
   const slope = (y - centre) / (x - centre);
-  const crossesCaption = x > area.width && centre + slope * (radius + GAP) < lines.length * LINE_HEIGHT + GAP;
+  const crossesCaption =
+    x > area.width && centre + slope * (radius + GAP) < lines.length * LINE_HEIGHT + 2 * GAP;
   const start = crossesCaption ? area.width + GAP / 2 : centre;
   const share = 1 - ring / Math.hypot(x - start, y - centre);
   surface.path({ stroke: palette.ink, dash: [2, 3] }, (path) =>
@@ -44,7 +46,7 @@ export function drawEnlarged(surface: Surface, placer: LabelPlacer, frame: Netwo
     );
   placer.reserveDisc(centre, centre, radius);
   for (const [line, text] of lines.entries())
-    placer.write(text, 2 * radius + GAP, (line + 0.6) * LINE_HEIGHT, {
+    placer.write(text, textLeft, GAP + (line + 0.6) * LINE_HEIGHT, {
       fill: palette.ink,
       halo: palette.paper,
       bold: true,

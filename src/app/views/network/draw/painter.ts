@@ -6,6 +6,7 @@ import { drawNetworkChain } from '../../failure/networkChain.ts';
 import { drawCallout } from './drawCallout.ts';
 import { drawAddedLinks, drawChangedLinks, drawEdges } from './drawEdges.ts';
 import { drawEnlarged } from './drawEnlarged.ts';
+import { drawHubs } from './drawHubs.ts';
 import { drawHighlights, drawMessageNames, drawMessages } from './drawMarks.ts';
 import { drawNodes } from './drawNodes.ts';
 import { drawSideLabels } from './drawSides.ts';
@@ -22,6 +23,7 @@ function drawLabels(surface: Surface, frame: NetworkFrame, taken: readonly Rect[
   const { width, height } = frame.projection;
   const placer = new LabelPlacer(surface, { x: 0, y: 0, width, height });
   for (const area of taken) placer.reserve(area);
+  drawHubs(surface, frame);
   drawSideLabels(placer, frame);
   drawEnlarged(surface, placer, frame);
   drawMessageNames(placer, frame);

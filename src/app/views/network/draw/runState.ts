@@ -3,13 +3,21 @@ import type { RunData } from '../../../session/runData.ts';
 import { treeLayout } from '../layout/layouts.ts';
 import { MarkSpacing } from './markSpacing.ts';
 import { collectMarks, type MarkOptions, type MessageMark } from './messageMarks.ts';
-import { findHub, graphOfEdges, recentLosses, recentTraffic, type WeightedEdge } from './traffic.ts';
+import {
+  findHub,
+  graphOfEdges,
+  listRepairedEdges,
+  recentLosses,
+  recentTraffic,
+  type WeightedEdge,
+} from './traffic.ts';
 
 /** Seconds of playback at 1× speed for which an edge stays after carrying a message. */
 const TRAFFIC_WINDOW = 12;
 const TRAFFIC_INTERVAL_MS = 250;
 const MAX_TRAFFIC_AGENTS = 1200;
 const MAX_TRAFFIC_LAYOUT_AGENTS = 64;
+const MAX_REPAIR_LAYOUT_AGENTS = 600;
 /** Per frame. The sample grows back slowly after a burst, so that messages do not flicker. */
 const PEAK_DECAY = 0.995;
 
@@ -39,6 +47,7 @@ export class NetworkRunState {
   readonly spacing = new MarkSpacing();
   private trafficAt = -Infinity;
   private layoutEdges = 0;
+  private layoutRepairs = 0;
   private hasTree = false;
   private peakMessages = 0;
   private readonly data: RunData;
@@ -57,6 +66,7 @@ export class NetworkRunState {
   updateTraffic(time: number, pace: number, playing: boolean, fixedEdges?: readonly WeightedEdge[]): void {
     latestStates.set(this.data, this);
     this.adoptTree();
+    this.followRepairs(time);
     const isDue = fixedEdges ? fixedEdges !== this.traffic : this.isTrafficDue(playing);
     if (!isDue) return;
     this.trafficAt = performance.now();
@@ -93,6 +103,17 @@ export class NetworkRunState {
     this.layoutEdges = traffic.length;
     this.layoutGraph = graphOfEdges(data.n, traffic);
     if (!hasElectedLeader(data)) this.hub = findHub(traffic);
+  }
+
+  /** A layout of the original graph would stretch the repair links across the picture. */
+  private followRepairs(time: number): void {
+    const { data } = this;
+    const { graph, n, addedLinks } = data;
+    const isRewound = addedLinks.length === 0 && this.layoutRepairs > 0;
+    const hasGrown = addedLinks.length > RELAYOUT_GROWTH * this.layoutRepairs;
+    if (graph.complete || n > MAX_REPAIR_LAYOUT_AGENTS || !(isRewound || hasGrown)) return;
+    this.layoutRepairs = addedLinks.length;
+    this.layoutGraph = isRewound ? graph : { ...graph, ...graphOfEdges(n, listRepairedEdges(data, time)) };
   }
 
   /** An architecture that links its agents in a tree is laid out by that tree, whatever its traffic. */

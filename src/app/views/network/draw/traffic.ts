@@ -79,6 +79,18 @@ export function findHub(edges: readonly WeightedEdge[]): number {
   return [edges[0].from, edges[0].to].find(touchesEveryEdge) ?? -1;
 }
 
+/** The links between running agents, including added ones. A crashed agent keeps one, to stay beside a neighbour. */
+export function listRepairedEdges(data: RunData, time: number): WeightedEdge[] {
+  const { offsets, targets } = data.graph;
+  const alive = data.aliveAt(time);
+  const pairs = listPairs(data.addedLinks).filter(([a, b]) => alive[a] && alive[b]);
+  for (let agent = 0; agent < data.n; agent++) {
+    const running = targets.subarray(offsets[agent], offsets[agent + 1]).filter((other) => alive[other]);
+    for (const other of alive[agent] ? running : running.subarray(0, 1)) pairs.push([agent, other]);
+  }
+  return pairs.map(([from, to]) => ({ from, to, weight: 1 }));
+}
+
 /** An undirected graph of the edges, for layouts. */
 export function graphOfEdges(n: number, edges: readonly WeightedEdge[]): Graph {
   const neighbours = Array.from({ length: n }, () => new Set<number>());

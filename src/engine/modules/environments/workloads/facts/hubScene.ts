@@ -1,10 +1,8 @@
-import { degree } from '../../../../contract/graph.ts';
+import { degree, minHubDegree } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene } from '../../../../contract/scene.ts';
 import { type ArrivalTimes, readReceivedAt } from './arrivalTimes.ts';
 
-/** A hub has at least this many times the mean number of links. */
-const HUB_RATIO = 3;
 /** The scene is rebuilt in every frame. */
 const MAX_AGENTS = 2000;
 
@@ -16,10 +14,10 @@ interface Tally {
 /** On a graph with hubs: how far the update in `slot` has spread among them, and among the other agents. */
 export function hubScenes(state: ArrivalTimes, { graph, n }: Host, slot: number): Scene[] {
   if (graph.complete || n > MAX_AGENTS || slot < 0) return [];
-  const minHubDegree = Math.max(HUB_RATIO, Math.ceil((HUB_RATIO * graph.targets.length) / n));
+  const hubDegree = minHubDegree(graph);
   const [hubs, others] = [0, 1].map((): Tally => ({ agents: 0, informed: 0 }));
   readReceivedAt(state).forEach((time, agent) => {
-    const tally = degree(graph, agent) >= minHubDegree ? hubs : others;
+    const tally = degree(graph, agent) >= hubDegree ? hubs : others;
     tally.agents += 1;
     if (time < Infinity) tally.informed += 1;
   });
@@ -32,7 +30,7 @@ export function hubScenes(state: ArrivalTimes, { graph, n }: Host, slot: number)
       minor: true,
       showsFigure: true,
       bars: [
-        { label: `Hubs (${minHubDegree}+ links)`, tally: hubs },
+        { label: `Hubs (${hubDegree}+ links)`, tally: hubs },
         { label: 'Other agents', tally: others },
       ].map(({ label, tally }) => ({
         label,
