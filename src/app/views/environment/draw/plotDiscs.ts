@@ -1,8 +1,9 @@
 /** A row of discs that fill from the centre. Compared runs share the scale of their areas. */
 import { max } from 'd3';
 import type { PlotDisc, PlotScene } from '../../../../engine/contract/scene.ts';
-import { formatReading } from '../../../common/format.ts';
+import { formatQuantity, formatReading } from '../../../common/format.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
+import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, mix, type Palette } from '../../drawing/draw/palette.ts';
 import { circle } from '../../drawing/draw/shapes.ts';
 import type { Point, Rect, Surface } from '../../drawing/draw/surface.ts';
@@ -67,6 +68,17 @@ function drawTime(
   );
 }
 
+function explainRings(palette: Palette, discs: readonly PlotDisc[]): LegendItem[] {
+  const step = discs.at(0)?.time?.step;
+  if (step === undefined) return [];
+  const interval = formatQuantity(step, 's');
+  const colour = colourRing(palette, 0);
+  return [
+    { label: `One ring: the agents reached in ${interval}`, mark: 'outline', colour },
+    { label: `One stripe: ${interval}`, mark: 'box', colour },
+  ];
+}
+
 function drawDiscs(
   surface: Surface,
   rect: Rect,
@@ -100,7 +112,7 @@ function drawDiscs(
   });
   return {
     areas,
-    legend: [],
+    legend: explainRings(palette, discs),
     description: discs.map((disc) => `${describeDisc(disc).join(', ')}.`).join(' '),
   };
 }

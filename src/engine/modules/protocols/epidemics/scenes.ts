@@ -1,6 +1,13 @@
 import type { Host } from '../../../contract/host.ts';
-import type { BarsScene, MatrixScene, Scene, SceneStyle } from '../../../contract/scene.ts';
-import { type EpidemicState, susceptibleContactShare, susceptiblePercent } from './compartments.ts';
+import type { BarsScene, MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../contract/scene.ts';
+import {
+  type EpidemicState,
+  INFECTIVE,
+  REMOVED,
+  SUSCEPTIBLE,
+  susceptibleContactShare,
+  susceptiblePercent,
+} from './compartments.ts';
 
 /** The scenes are rebuilt in every frame. */
 const MAX_AGENTS = 5000;
@@ -15,25 +22,31 @@ const STYLES: readonly SceneStyle[] = [
   { label: 'Recovered and immune', colour: 'blue', pale: true },
 ];
 
+/** The infected fill the first columns, so that their width is the height of the curve. */
+const COLUMN_ORDER = [INFECTIVE, REMOVED, SUSCEPTIBLE];
+
 const roundToTenth = (value: number): number => Math.round(10 * value) / 10;
 
 function populationScene(state: EpidemicState, host: Host): MatrixScene {
   const stride = Math.ceil(host.n / MAX_CELLS);
-  const shown = state.compartment.filter((_, agent) => agent % stride === 0);
-  const width = Math.ceil(Math.sqrt(ASPECT_RATIO * shown.length));
-  const columns = Array.from({ length: width }, () => '');
+  const sorted = COLUMN_ORDER.flatMap((wanted) => [...state.compartment.filter((own) => own === wanted)]);
+  const shown = sorted.filter((_, index) => index % stride === 0);
+  const height = Math.ceil(Math.sqrt(shown.length / ASPECT_RATIO));
+  const columns = Array.from({ length: Math.ceil(shown.length / height) }, () => '');
+  const createCell = (index: number): MatrixCell | null =>
+    index < shown.length ? { style: STYLES[shown[index]] } : null;
+  const infected = Math.round((100 * state.infective) / host.n);
+  const shares = `${infected}% are infected now, ${Math.round(susceptiblePercent(state, host))}% still susceptible`;
   return {
     kind: 'matrix',
     label: 'Population',
-    caption: `${Math.round(susceptiblePercent(state, host))}% are still susceptible${stride > 1 ? `; 1 in ${stride} shown` : ''}`,
+    caption: stride > 1 ? `${shares}; 1 in ${stride} shown` : shares,
     main: true,
     minWidth: 120,
     columns,
-    rows: Array.from({ length: Math.ceil(shown.length / width) }, (_, row) => ({
+    rows: Array.from({ length: height }, (_, row) => ({
       label: '',
-      cells: Array.from(shown.subarray(row * width, (row + 1) * width), (compartment) => ({
-        style: STYLES[compartment],
-      })),
+      cells: columns.map((_name, column) => createCell(column * height + row)),
     })),
   };
 }

@@ -23,10 +23,11 @@ const HEADING_HEIGHT = 1.06;
 
 const CRASHED: SceneStyle = { label: '', colour: 'ink', glyph: '×' };
 const UNAWARE: SceneStyle = { label: 'Unaware', colour: 'grey' };
-const AWARE: SceneStyle = { label: 'Suspects or knows', colour: 'blue' };
-const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong' };
+const NOTICED: SceneStyle = { label: 'Noticed', colour: 'wrong' };
+const INFORMED: SceneStyle = { label: 'Was told', colour: 'blue' };
+const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong', pale: true };
 const SILENCE: SceneStyle = { label: 'Ping without an answer', colour: 'wrong' };
-const TOLD: SceneStyle = { label: 'Who told whom', colour: 'blue' };
+const TOLD: SceneStyle = { label: '', colour: 'blue' };
 
 /** A text at a position in the picture. */
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
@@ -137,7 +138,8 @@ function styleMember(
 ): SceneStyle {
   if (agent === crashed) return CRASHED;
   if (suspectedBy[agent] + deadBy[agent] > 0) return ACCUSED;
-  return parents.has(agent) ? AWARE : UNAWARE;
+  if (!parents.has(agent)) return UNAWARE;
+  return parents.get(agent) === crashed ? NOTICED : INFORMED;
 }
 
 function choosePointSize({ n }: Host): PlotPoint['size'] {
