@@ -1,13 +1,23 @@
+/** The autoscaler, which starts spare agents as replicas of busy services and drains those of idle ones. */
 import type { Host } from '../../../contract/host.ts';
-import { DRAINING, type DeploymentState, SERVING, type Deployment, SPARE, STARTING } from './state.ts';
+import {
+  DRAINING,
+  type DeploymentState,
+  isBeingDeployed,
+  SERVING,
+  type Deployment,
+  SPARE,
+  STARTING,
+} from './state.ts';
 import { updateBusyTime } from './station.ts';
-import { isBeingDeployed } from './state.ts';
 import { updateLiveReplicas } from './load.ts';
 
 export const AUTOSCALE_TIMER = 3;
 export const STARTUP_TIMER = 4;
 /** The autoscaler ignores utilization within this fraction of the target, as Kubernetes does. */
 const TOLERANCE = 0.1;
+/** Keeps a rounding error in a whole number of replicas from being rounded up to one more. */
+const EPSILON = 1e-9;
 
 /** Accrues the cost up to now, then changes the number of billed replicas. */
 export function changeBilledReplicas(state: DeploymentState, host: Host, change: number): void {
@@ -43,8 +53,9 @@ function recommendReplicas(deployment: Deployment, service: number): number {
   const live = state.replicas[service].filter((agent) => host.alive[agent]);
   if (live.length === 0) return state.recommendations[service].at(-1)?.count ?? values.fewest;
   const ratio = measureUtilisation(deployment, service, live) / values.targetShare;
-  const proportional = Math.abs(ratio - 1) <= TOLERANCE ? live.length : Math.ceil(live.length * ratio - 1e-9);
-  return Math.max(values.fewest, proportional);
+  const isNearTarget = Math.abs(ratio - 1) <= TOLERANCE;
+  const desired = isNearTarget ? live.length : Math.ceil(live.length * ratio - EPSILON);
+  return Math.max(values.fewest, desired);
 }
 
 /** The mean utilization of the agents since the last check. Starts their next measurement interval. */

@@ -1,4 +1,8 @@
+/** Reads a request's steps as a call graph: a step calls the steps that depend on it. */
 import type { Task } from '../../../contract/task.ts';
+
+/** The step index of a call that covers all steps of its request, as calls to a monolith do. */
+export const WHOLE_TASK = -1;
 
 const FIRST_STEP: readonly number[] = [0];
 export const NO_STEPS: readonly number[] = [];
@@ -26,3 +30,18 @@ export function nextSteps(task: Task, step: number): readonly number[] {
 /** Whether a request can succeed without this step. */
 export const isOptional = ({ requiredSteps = Infinity }: Task, step: number): boolean =>
   step >= requiredSteps;
+
+/** The steps that the client calls. */
+export const entrySteps = (task: Task, isMonolith: boolean): readonly number[] =>
+  isMonolith || task.steps.length === 0 ? [WHOLE_TASK] : nextSteps(task, -1);
+
+export const serviceOfStep = ({ steps }: Task, step: number, serviceCount: number): number =>
+  step === WHOLE_TASK ? 0 : steps[step].skill % serviceCount;
+
+/** In seconds. */
+export function workOfStep({ steps }: Task, step: number): number {
+  if (step !== WHOLE_TASK) return steps[step].work;
+  let total = 0;
+  for (const { work } of steps) total += work;
+  return total;
+}

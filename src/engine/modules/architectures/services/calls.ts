@@ -1,11 +1,29 @@
-import type { Answer, Task } from '../../../contract/task.ts';
-import { LATE, RIGHT, WRONG } from '../../../contract/work.ts';
+/**
+ * The life cycle of a call between services:
+ *
+ * 1. A client's request starts a call to each entry service (`openRequest`).
+ * 2. The caller sends an attempt to one of the service's replicas (`sendAttempt`).
+ * 3. The replica queues the attempt as a job (`onRequest`), which station.ts serves.
+ * 4. After its own work, the job calls its downstream services (`onWorkDone`), and replies when they have.
+ * 5. After a failure or a timeout the caller may retry (`retryOrFail`). Otherwise the call ends (`finishCall`).
+ *
+ * A call from the client, or from an agent to itself, needs no message.
+ */
+import type { Task } from '../../../contract/task.ts';
 import { enqueue } from '../../../math/timeQueue.ts';
 import { sampleBackoff } from '../../remedies/shared/backoff.ts';
 import { hasCapacity } from '../../remedies/shared/capacity.ts';
 import { popDueTimer } from '../../remedies/shared/timers.ts';
 import { breakersAllow, updateBreakers } from './breaker.ts';
-import { isOptional, NO_STEPS, nextSteps } from './callGraph.ts';
+import {
+  entrySteps,
+  isOptional,
+  NO_STEPS,
+  nextSteps,
+  serviceOfStep,
+  WHOLE_TASK,
+  workOfStep,
+} from './callGraph.ts';
 import { RULES } from './explanation.ts';
 import { chooseReplica } from './loadBalancer.ts';
 import {
@@ -18,50 +36,29 @@ import {
   unpackCallId,
   unpackFlag,
 } from './messages.ts';
-import { NO_WORK, traceEnd, traceWork } from './requestScene.ts';
-import {
-  type Call,
-  type CallResult,
-  CLIENT,
-  type Deployment,
-  type Job,
-  type OpenRequest,
-  queueOwner,
-} from './state.ts';
+import { addRequest, closeRequest } from './requests.ts';
+import { traceWork } from './requestScene.ts';
+import { type Call, type CallResult, CLIENT, type Deployment, type Job, queueOwner } from './state.ts';
 import { admitJob } from './station.ts';
 
-/*
- * The life cycle of a call. A request starts a call to each entry service. A call makes one or more attempts,
- * each attempt becomes a job at a replica, and a finished job calls the downstream services before it
- * replies. Callers handle timeouts, retries, backoff, the retry budget, bulkheads and breakers.
- */
-
+/** Indices into the module's `timers`. */
 export const CALL_TIMER = 1;
 export const RESTART_TIMER = 5;
 
 /** Capacity of the retry budget's token bucket, which limits a burst of retries. */
 const MAX_RETRY_TOKENS = 10;
 
-/** Used in place of a callee when a bulkhead or breaker blocks the attempt. */
-const SHORT_CIRCUITED = -2;
+/** The `parentJobId` of a client's call. Ids start at 1. */
+const NO_PARENT_JOB = 0;
 
-/** Starts a client request by calling every step that has no dependencies. */
+type Outcome = 'succeeded' | 'failed';
+
+// The caller sends a call.
+
 export function openRequest(deployment: Deployment, task: Task): void {
-  const { state, host, isMonolith } = deployment;
-  // Step -1 stands for the whole task, which a monolith runs as one job.
-  const entrySteps = isMonolith || task.steps.length === 0 ? [-1] : nextSteps(task, -1);
-  state.latestTask = task;
-  state.requests.set(task.serial, {
-    task,
-    work: NO_WORK,
-    openedAt: host.now,
-    pendingCalls: entrySteps.length,
-    attempts: 0,
-    failed: false,
-    isDegraded: false,
-    logId: host.log?.pieces([NO_STEPS]) ?? -1,
-  });
-  for (const step of entrySteps) startCall(deployment, task, step, 0, CLIENT);
+  const steps = entrySteps(task, deployment.isMonolith);
+  addRequest(deployment, task, steps.length);
+  for (const step of steps) startCall(deployment, task, step, NO_PARENT_JOB, CLIENT);
 }
 
 function startCall(
@@ -72,7 +69,7 @@ function startCall(
   caller: number,
 ): void {
   const { state, host, values } = deployment;
-  const service = step < 0 ? 0 : task.steps[step].skill % state.serviceCount;
+  const service = serviceOfStep(task, step, state.serviceCount);
   const call: Call = {
     id: state.nextId++,
     task,
@@ -87,6 +84,7 @@ function startCall(
     sentAt: host.now,
   };
   state.calls.set(call.id, call);
+  // Each new call earns a fraction of a retry.
   if (values.retryBudget > 0)
     state.retryTokens[service] = Math.min(MAX_RETRY_TOKENS, state.retryTokens[service] + values.retryBudget);
   sendAttempt(deployment, call);
@@ -94,38 +92,59 @@ function startCall(
 
 /** Sends the call's next attempt. It fails at once if it is blocked or the service has no live replica. */
 function sendAttempt(deployment: Deployment, call: Call): void {
-  const { state, host, values, isMonolith } = deployment;
-  const { service, caller } = call;
   call.attempt += 1;
-  call.sentAt = host.now;
-  const slot = bulkheadSlot(deployment, call);
-  const isBulkheadFull = !isMonolith && !hasCapacity(values.bulkhead, state.callsInFlight[slot]);
-  const callee =
-    isBulkheadFull || !breakersAllow(deployment, call)
-      ? SHORT_CIRCUITED
-      : chooseReplica(deployment, service, call.task.without);
-  if (callee < 0) {
-    if (callee === SHORT_CIRCUITED) state.shortCircuits += 1;
-    else updateBreakers(deployment, call, false);
-    retryOrFinish(deployment, call, false, null);
+  call.sentAt = deployment.host.now;
+  if (isBulkheadFull(deployment, call) || !breakersAllow(deployment, call)) {
+    deployment.state.shortCircuits += 1;
+    retryOrFail(deployment, call, null);
     return;
   }
+  const callee = chooseReplica(deployment, call.service, call.task.without);
+  if (callee < 0) {
+    updateBreakers(deployment, call, false);
+    retryOrFail(deployment, call, null);
+  } else sendToReplica(deployment, call, callee);
+}
+
+function sendToReplica(deployment: Deployment, call: Call, callee: number): void {
+  const { state, host, values } = deployment;
+  const { caller } = call;
   host.log?.followed(caller, RULES.route);
   state.attempts += 1;
   if (call.attempt > 1) state.retries += 1;
   const request = state.requests.get(call.task.serial);
   if (request) request.attempts += 1;
-  state.callsInFlight[slot] += 1;
+
+  state.callsInFlight[bulkheadIndex(deployment, call)] += 1;
   call.isInFlight = true;
   call.callee = callee;
-  if (values.timeoutSeconds > 0 && canRetry(deployment, call))
-    setCallTimer(deployment, call, host.patience(caller, callee, values.timeoutSeconds), false);
+  if (values.timeoutSeconds > 0 && usesRetries(deployment, call)) {
+    // Mitigations may adapt the timeout.
+    const timeoutSeconds = host.patience(caller, callee, values.timeoutSeconds);
+    setCallTimer(deployment, call, timeoutSeconds, 'timeout');
+  }
+
   if (caller === CLIENT || caller === callee) onRequest(deployment, callee, caller, call.id, call);
   else {
     const payload: RequestPayload = { task: call.task, step: call.step, attempt: call.attempt };
     host.route(caller, callee, REQUEST, call.id, payload, MESSAGE_BYTES);
   }
 }
+
+/** A bulkhead limits the attempts in flight from one caller to one service. */
+const isBulkheadFull = (deployment: Deployment, call: Call): boolean =>
+  !deployment.isMonolith &&
+  !hasCapacity(deployment.values.bulkhead, deployment.state.callsInFlight[bulkheadIndex(deployment, call)]);
+
+/** The call's index in `callsInFlight`. */
+const bulkheadIndex = ({ state, host }: Deployment, { caller, service }: Call): number =>
+  (caller === CLIENT ? host.n : caller) * state.serviceCount + service;
+
+/** Whether the caller uses timeouts and retries. For external clients this is optional. */
+const usesRetries = ({ values }: Deployment, call: Call): boolean =>
+  call.caller !== CLIENT || values.clientRetries;
+
+// The callee serves an attempt.
 
 /** Queues an attempt as a job at the callee, or rejects it if the queue is full. */
 export function onRequest(
@@ -136,9 +155,7 @@ export function onRequest(
   { task, step, attempt }: RequestPayload,
 ): void {
   const { state, host } = deployment;
-  let work = 0;
-  if (step >= 0) work = task.steps[step].work;
-  else for (const part of task.steps) work += part.work;
+  const work = workOfStep(task, step);
   const job: Job = {
     id: state.nextId++,
     callId,
@@ -157,7 +174,7 @@ export function onRequest(
     failed: false,
     isDegraded: false,
   };
-  state.offeredSeconds[step < 0 ? 0 : task.steps[step].skill % state.serviceCount] += work;
+  state.offeredSeconds[serviceOfStep(task, step, state.serviceCount)] += work;
   host.log?.followed(agent, RULES.admit);
   if (admitJob(deployment, agent, job)) return;
   state.rejected += 1;
@@ -170,12 +187,12 @@ export function onWorkDone(deployment: Deployment, job: Job): void {
   const { values, host } = deployment;
   const { task, step } = job;
   if (host.log) traceWork(deployment, job);
-  const ranLastStep = step < 0 || step === task.steps.length - 1;
+  const ranLastStep = step === WHOLE_TASK || step === task.steps.length - 1;
   if (values.crashing > 0 && ranLastStep && host.dice.uniform() < values.crashing) {
     crashOnJob(deployment, job);
     return;
   }
-  const next = step < 0 ? NO_STEPS : nextSteps(task, step);
+  const next = step === WHOLE_TASK ? NO_STEPS : nextSteps(task, step);
   if (next.length === 0) {
     if (values.failing > 0) drawErrors(deployment, job);
     reply(deployment, job, 0);
@@ -193,18 +210,19 @@ function crashOnJob(deployment: Deployment, job: Job): void {
   state.jobs.delete(job.id);
   host.crash(agent);
   host.after(agent, RESTART_TIMER, values.deploySeconds);
-  onAttemptEnded(deployment, job.callId, job.attempt, false, null);
+  onJobLost(deployment, job);
 }
 
 /** Each leaf of the call graph can fail. A monolith runs them all, and survives an error in an optional one. */
 function drawErrors({ host, values }: Deployment, job: Job): void {
   const { task } = job;
-  if (job.step >= 0 || task.steps.length === 0) {
+  if (job.step !== WHOLE_TASK || task.steps.length === 0) {
     job.failed = host.dice.uniform() < values.failing;
     return;
   }
   for (let step = 0; step < task.steps.length; step++) {
-    if (nextSteps(task, step).length > 0 || host.dice.uniform() >= values.failing) continue;
+    const isLeaf = nextSteps(task, step).length === 0;
+    if (!isLeaf || host.dice.uniform() >= values.failing) continue;
     if (isOptional(task, step)) job.isDegraded = true;
     else job.failed = true;
   }
@@ -217,71 +235,75 @@ function reply(deployment: Deployment, job: Job, retrySeconds: number): void {
   const result: CallResult = { serviceSeconds, queueSeconds, retrySeconds, isDegraded };
   state.jobs.delete(job.id);
   host.log?.followed(agent, RULES.reply);
-  if (caller === CLIENT || caller === agent) onAttemptEnded(deployment, callId, attempt, !job.failed, result);
+  const outcome = job.failed ? 'failed' : 'succeeded';
+  if (caller === CLIENT || caller === agent) onAttemptEnded(deployment, callId, attempt, outcome, result);
   else host.route(agent, caller, REPLY, pack(callId, attempt, !job.failed), result, MESSAGE_BYTES);
 }
 
+// The caller handles the end of an attempt.
+
+/** `value` is the reply's call id, attempt and success, as `pack` combines them. */
 export function onReply(deployment: Deployment, value: number, result: CallResult): void {
-  onAttemptEnded(deployment, unpackCallId(value), unpackAttempt(value), unpackFlag(value), result);
+  const outcome = unpackFlag(value) ? 'succeeded' : 'failed';
+  onAttemptEnded(deployment, unpackCallId(value), unpackAttempt(value), outcome, result);
 }
 
-/** Handles the end of an attempt, unless it has already timed out. `result` is null if the callee crashed. */
-export function onAttemptEnded(
+/** The job's agent has crashed, which its caller sees at once as a broken connection. */
+export function onJobLost(deployment: Deployment, { callId, attempt }: Job): void {
+  onAttemptEnded(deployment, callId, attempt, 'failed', null);
+}
+
+/** `result` is null if no reply came. */
+function onAttemptEnded(
   deployment: Deployment,
   callId: number,
   attempt: number,
-  ok: boolean,
+  outcome: Outcome,
   result: CallResult | null,
 ): void {
   const { state, host } = deployment;
   const call = state.calls.get(callId);
+  // The caller has already given up on this attempt.
   if (call === undefined || call.attempt !== attempt || !call.isInFlight) {
     host.redundant();
     return;
   }
-  reportAttempt(deployment, call, ok, true);
-  retryOrFinish(deployment, call, ok, result);
+  reportAttempt(deployment, call, outcome);
+  if (outcome === 'succeeded') finishCall(deployment, call, outcome, result);
+  else retryOrFail(deployment, call, result);
 }
 
-/** Frees an attempt's bulkhead slot and reports its outcome to the mitigations. */
-function reportAttempt(deployment: Deployment, call: Call, ok: boolean, gotReply: boolean): void {
+/** Ends the attempt in flight and reports its outcome to the mitigations. */
+function reportAttempt(deployment: Deployment, call: Call, outcome: Outcome | 'timedOut'): void {
   const { state, host } = deployment;
+  const ok = outcome === 'succeeded';
   clearInFlight(deployment, call);
   // The quarantine mitigation asks for results by setting `without`.
   if (call.task.without) state.judged.push({ agent: call.callee, right: Number(ok), wrong: Number(!ok) });
-  host.waited(call.caller, call.callee, host.now - call.sentAt, gotReply);
+  host.waited(call.caller, call.callee, host.now - call.sentAt, outcome !== 'timedOut');
   updateBreakers(deployment, call, ok);
 }
 
-/** Whether the caller uses timeouts and retries. For external clients this is optional. */
-const canRetry = ({ values }: Deployment, call: Call): boolean =>
-  call.caller !== CLIENT || values.clientRetries;
-
-const bulkheadSlot = ({ state, host }: Deployment, { caller, service }: Call): number =>
-  (caller === CLIENT ? host.n : caller) * state.serviceCount + service;
-
-/** Marks the current attempt as ended and frees its bulkhead slot. */
+/** Marks the current attempt as ended, which makes room in its bulkhead. */
 export function clearInFlight(deployment: Deployment, call: Call): void {
   call.isInFlight = false;
-  deployment.state.callsInFlight[bulkheadSlot(deployment, call)] -= 1;
+  deployment.state.callsInFlight[bulkheadIndex(deployment, call)] -= 1;
 }
 
-/** Retries a failed attempt if the retry limit and budget allow it, and otherwise ends the call. */
-function retryOrFinish(deployment: Deployment, call: Call, ok: boolean, result: CallResult | null): void {
+/** After a failed attempt, retries if the retry limit and budget allow it, and otherwise fails the call. */
+function retryOrFail(deployment: Deployment, call: Call, result: CallResult | null): void {
   const { state, values, host } = deployment;
-  const shouldRetry =
-    !ok &&
-    call.attempt <= values.retries &&
-    canRetry(deployment, call) &&
-    (values.retryBudget === 0 || state.retryTokens[call.service] >= 1);
-  if (!shouldRetry) {
-    finishCall(deployment, call, ok, result);
+  const hasRetriesLeft = usesRetries(deployment, call) && call.attempt <= values.retries;
+  const isWithinBudget = values.retryBudget === 0 || state.retryTokens[call.service] >= 1;
+  if (!hasRetriesLeft || !isWithinBudget) {
+    finishCall(deployment, call, 'failed', result);
     return;
   }
   host.log?.followed(call.caller, RULES.retry);
   if (values.retryBudget > 0) state.retryTokens[call.service] -= 1;
   if (values.backoffSeconds === 0) sendAttempt(deployment, call);
-  else setCallTimer(deployment, call, sampleBackoff(host.dice, values.backoffSeconds, call.attempt), true);
+  else
+    setCallTimer(deployment, call, sampleBackoff(host.dice, values.backoffSeconds, call.attempt), 'backoff');
 }
 
 /**
@@ -289,22 +311,26 @@ function retryOrFinish(deployment: Deployment, call: Call, ok: boolean, result: 
  * step only degrades the response. Of parallel calls, the last to end is on the critical path, so only its
  * times count.
  */
-function finishCall(deployment: Deployment, call: Call, ok: boolean, result: CallResult | null): void {
+function finishCall(deployment: Deployment, call: Call, outcome: Outcome, result: CallResult | null): void {
   const { state, host } = deployment;
   state.calls.delete(call.id);
   const parent =
-    call.parentJobId > 0 ? state.jobs.get(call.parentJobId) : state.requests.get(call.task.serial);
+    call.parentJobId === NO_PARENT_JOB
+      ? state.requests.get(call.task.serial)
+      : state.jobs.get(call.parentJobId);
   if (parent === undefined) return;
   parent.pendingCalls -= 1;
-  if (ok) parent.isDegraded ||= result?.isDegraded === true;
+  if (outcome === 'succeeded') parent.isDegraded ||= result?.isDegraded === true;
   else if (isOptional(call.task, call.step)) parent.isDegraded = true;
   else parent.failed = true;
   if (parent.pendingCalls > 0) return;
 
+  // Without a reply, all of the call's time was lost. With one, the time before its last attempt was.
   const retrySeconds =
     result === null ? host.now - call.startedAt : call.sentAt - call.startedAt + result.retrySeconds;
-  if ('openedAt' in parent) {
-    closeRequest(deployment, call.task, parent, result, retrySeconds);
+  const isRequest = 'openedAt' in parent;
+  if (isRequest) {
+    closeRequest(deployment, parent, result, retrySeconds);
     return;
   }
   parent.serviceSeconds += result?.serviceSeconds ?? 0;
@@ -312,47 +338,16 @@ function finishCall(deployment: Deployment, call: Call, ok: boolean, result: Cal
   reply(deployment, parent, retrySeconds);
 }
 
-function closeRequest(
+/** All calls share one queue of timers, and the module's CALL_TIMER is set for the earliest. */
+function setCallTimer(
   { state, host }: Deployment,
-  task: Task,
-  request: OpenRequest,
-  result: CallResult | null,
-  retrySeconds: number,
+  call: Call,
+  seconds: number,
+  kind: 'timeout' | 'backoff',
 ): void {
-  const { serial } = task;
-  const right = !request.failed;
-  state.requests.delete(serial);
-  state.completed += 1;
-  if (state.deploying >= 0) {
-    state.completedInDeploy += 1;
-    state.failedInDeploy += right ? 0 : 1;
-  }
-  if (host.log) {
-    const timeliness = host.now <= task.deadline ? RIGHT : LATE;
-    const outcome = right ? timeliness : WRONG;
-    host.log.handedIn(request.logId, outcome);
-    traceEnd(state, request, host.now, outcome);
-  }
-  const service = result?.serviceSeconds ?? 0;
-  const queueing = result?.queueSeconds ?? 0;
-  const network = Math.max(0, host.now - request.openedAt - service - queueing - retrySeconds);
-  const answer: Answer = {
-    serial,
-    right,
-    partial: Number(right),
-    turns: request.attempts,
-    tokens: 0,
-    isDegraded: request.isDegraded,
-    latency: { service, queueing, network },
-  };
-  if (task.without) answer.judged = state.judged.splice(0);
-  if (!right) answer.cut = 'error';
-  host.answer(answer);
-}
-
-function setCallTimer({ state, host }: Deployment, call: Call, seconds: number, isBackoff: boolean): void {
-  const key = pack(call.id, call.attempt, isBackoff);
-  if (enqueue(state.callTimers, host.now + seconds, key)) host.after(-1, CALL_TIMER, seconds);
+  const key = pack(call.id, call.attempt, kind === 'backoff');
+  const isEarliest = enqueue(state.callTimers, host.now + seconds, key);
+  if (isEarliest) host.after(-1, CALL_TIMER, seconds);
 }
 
 /** Handles the earliest timer: either a backoff has elapsed or an attempt has timed out. */
@@ -366,7 +361,7 @@ export function onCallTimer(deployment: Deployment): void {
   else if (call.isInFlight) {
     host.log?.followed(call.caller, RULES.timeout);
     state.timeouts += 1;
-    reportAttempt(deployment, call, false, false);
-    retryOrFinish(deployment, call, false, null);
+    reportAttempt(deployment, call, 'timedOut');
+    retryOrFail(deployment, call, null);
   }
 }

@@ -1,3 +1,7 @@
+/**
+ * The values by which the views can colour or size agents (channels). A pooled monolith has only station 0, so
+ * its agents all read from that one, and agent i stands for the station's running job i.
+ */
 import { type Channel, perAgent } from '../../../contract/channel.ts';
 import { SERVICE_COLOURS, serviceLegend } from './names.ts';
 import type { DeploymentValues } from './params.ts';
@@ -27,6 +31,7 @@ const serviceRole: DeploymentChannel = {
   read: ({ serviceOf }, host) => perAgent(host, (agent) => Math.max(0, serviceOf[agent]) % SERVICE_COLOURS),
 };
 
+/** The categories of `lockChannel`. */
 const [IDLE, WORKING, HOLDING, WAITING] = [0, 1, 2, 3];
 
 const lockChannel: DeploymentChannel = {
@@ -36,10 +41,10 @@ const lockChannel: DeploymentChannel = {
   colours: ['paleGrey', 'blue', 'ink', 'grey'],
   read({ stations, lockedBy, lockQueue }, host, { layout }) {
     const waiting = new Set(lockQueue);
-    const stateOf = (job?: number): number => {
-      if (job === undefined) return IDLE;
-      if (job === lockedBy) return HOLDING;
-      return waiting.has(job) ? WAITING : WORKING;
+    const stateOf = (jobId?: number): number => {
+      if (jobId === undefined) return IDLE;
+      if (jobId === lockedBy) return HOLDING;
+      return waiting.has(jobId) ? WAITING : WORKING;
     };
     return perAgent(host, (agent) =>
       stateOf(layout === 'pooled' ? stations[0].running[agent] : stations[agent].running[0]),
@@ -62,10 +67,6 @@ const progressChannel: DeploymentChannel = {
     }),
 };
 
-/**
- * The values by which the views can colour agents. A pooled monolith has only station 0, so its agents all
- * read from that one.
- */
 export const deploymentChannels = (isMonolith: boolean): DeploymentChannel[] => [
   isMonolith ? monolithRole : serviceRole,
   {

@@ -1,5 +1,6 @@
+/** What happens to jobs, calls and costs when a machine crashes or restarts. */
 import { changeBilledReplicas, STARTUP_TIMER } from './autoscaler.ts';
-import { clearInFlight, onAttemptEnded } from './calls.ts';
+import { clearInFlight, onJobLost } from './calls.ts';
 import { updateLiveReplicas } from './load.ts';
 import { type Deployment, type Job, SPARE, STARTING } from './state.ts';
 import { dropAllJobs } from './station.ts';
@@ -9,6 +10,7 @@ export function onCrash(deployment: Deployment, agent: number): void {
   const { state, host, isPooled } = deployment;
   if (state.status[agent] !== SPARE) changeBilledReplicas(state, host, -1);
   updateLiveReplicas(deployment);
+  // `host.crash` calls this function again for each of the other machines.
   if (state.isPropagating) return;
   if (isPooled) {
     state.isPropagating = true;
@@ -51,5 +53,5 @@ export function failJobs(deployment: Deployment, agent: number, jobs: readonly J
     state.blastRadiusSum += new Set(affected.map(({ task }) => task.serial)).size / state.requests.size;
   }
   for (const job of affected) state.jobs.delete(job.id);
-  for (const job of affected) onAttemptEnded(deployment, job.callId, job.attempt, false, null);
+  for (const job of affected) onJobLost(deployment, job);
 }

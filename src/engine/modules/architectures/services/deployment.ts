@@ -54,6 +54,7 @@ export function defineDeployment<P extends Params>(
   const architecture = defineArchitecture<DeploymentParams, DeploymentState>({
     ...(entry as unknown as Entry<DeploymentParams>),
     messages: isMonolith ? [...messages, UPDATE] : messages,
+    // In the order of SERVICE_TIMER, CALL_TIMER, DEPLOY_TIMER, AUTOSCALE_TIMER, STARTUP_TIMER and RESTART_TIMER.
     timers: ['service', 'alarm', 'deploy', 'look', 'started', 'restart'],
     channels: deploymentChannels(isMonolith),
     glyphs,
@@ -71,17 +72,7 @@ export function defineDeployment<P extends Params>(
       if (values.deployEverySeconds > 0) host.after(-1, DEPLOY_TIMER, values.deployEverySeconds);
     },
     offered: (state, host, values, task) => openRequest(toDeployment(state, host, values), task),
-    wake(state, host, values, agent, timer) {
-      const deployment = toDeployment(state, host, values);
-      if (timer === SERVICE_TIMER) {
-        const job = completeJob(deployment, deployment.isPooled ? 0 : agent);
-        if (job !== null) onWorkDone(deployment, job);
-      } else if (timer === CALL_TIMER) onCallTimer(deployment);
-      else if (timer === DEPLOY_TIMER) advanceDeploy(deployment);
-      else if (timer === AUTOSCALE_TIMER) autoscale(deployment);
-      else if (timer === STARTUP_TIMER) onReplicaStarted(deployment, agent);
-      else if (timer === RESTART_TIMER) host.restart(agent);
-    },
+    wake: (state, host, values, agent, timer) => onTimer(toDeployment(state, host, values), agent, timer),
     receive(state, host, values, to, from, kind, value, payload) {
       const deployment = toDeployment(state, host, values);
       if (kind === REQUEST) onRequest(deployment, to, from, value, payload as RequestPayload);
@@ -92,18 +83,32 @@ export function defineDeployment<P extends Params>(
     },
     crash: (state, host, values, agent) => onCrash(toDeployment(state, host, values), agent),
     restart: (state, host, values, agent) => onRestart(toDeployment(state, host, values), agent),
-    verdict(state, host, values) {
-      const deployment = toDeployment(state, host, values);
-      const service = findOverloadedService(deployment);
-      if (service < 0) return null;
-      const name = isMonolith ? 'The monolith' : state.serviceNames[service];
-      return {
-        state: 'diverged',
-        text: `${name} is overloaded: its offered load is ρ = ${offeredLoad(deployment, service).toFixed(2)} ≥ 1, so its queue keeps growing.`,
-      };
-    },
+    verdict: (state, host, values) => overloadVerdict(toDeployment(state, host, values)),
     warnings: ({ n }, values, scenario, modules) =>
       deploymentWarnings(n, values, isMonolith, scenario, modules),
   });
   return architecture as unknown as Architecture<P, DeploymentState>;
+}
+
+function onTimer(deployment: Deployment, agent: number, timer: number): void {
+  if (timer === SERVICE_TIMER) {
+    const stationIndex = deployment.isPooled ? 0 : agent;
+    const job = completeJob(deployment, stationIndex);
+    if (job !== null) onWorkDone(deployment, job);
+  } else if (timer === CALL_TIMER) onCallTimer(deployment);
+  else if (timer === DEPLOY_TIMER) advanceDeploy(deployment);
+  else if (timer === AUTOSCALE_TIMER) autoscale(deployment);
+  else if (timer === STARTUP_TIMER) onReplicaStarted(deployment, agent);
+  else if (timer === RESTART_TIMER) deployment.host.restart(agent);
+}
+
+/** Reports the run as diverged if some service's queue grows without bound. */
+function overloadVerdict(deployment: Deployment): { state: 'diverged'; text: string } | null {
+  const service = findOverloadedService(deployment);
+  if (service < 0) return null;
+  const name = deployment.isMonolith ? 'The monolith' : deployment.state.serviceNames[service];
+  return {
+    state: 'diverged',
+    text: `${name} is overloaded: its offered load is ρ = ${offeredLoad(deployment, service).toFixed(2)} ≥ 1, so its queue keeps growing.`,
+  };
 }

@@ -2,6 +2,7 @@
 import type { Hue } from '../../../contract/frame.ts';
 import type { SceneStyle, Schedule, ScheduleScene } from '../../../contract/scene.ts';
 import { LATE, RIGHT, WRONG } from '../../../contract/work.ts';
+import { WHOLE_TASK } from './callGraph.ts';
 import { serviceName } from './names.ts';
 import type {
   Deployment,
@@ -37,11 +38,12 @@ export const NO_WORK: readonly WorkSpan[] = [];
  * through all steps of its request in order.
  */
 export function listWork({ state, host, isMonolith }: Deployment, job: Job, endsAt: number): WorkSpan[] {
-  const steps = job.step < 0 ? job.task.steps : [job.task.steps[job.step]];
+  const steps = job.step === WHOLE_TASK ? job.task.steps : [job.task.steps[job.step]];
   const spans: WorkSpan[] = [];
   let from = endsAt - job.serviceSeconds;
   for (const { skill, work } of steps) {
-    if (work === 0 || (spans.length > 0 && from > host.now)) continue;
+    const isYetToStart = spans.length > 0 && from > host.now;
+    if (work === 0 || isYetToStart) continue;
     const to = from + (job.serviceSeconds * work) / job.work;
     spans.push({
       service: isMonolith ? skill : skill % state.serviceCount,
@@ -56,11 +58,13 @@ export function listWork({ state, host, isMonolith }: Deployment, job: Job, ends
 export const listRunning = ({ jobs }: DeploymentState, station: Station): { job: Job; endsAt: number }[] =>
   station.running.map((id, index) => ({ job: jobs.get(id) as Job, endsAt: station.endsAt[index] }));
 
+/** Adds the work of a job that has just finished to its request's history. */
 export function traceWork(deployment: Deployment, job: Job): void {
   const request = deployment.state.requests.get(job.task.serial);
   if (request) request.work = [...request.work, ...listWork(deployment, job, deployment.host.now)];
 }
 
+/** Keeps the history of a request that has just been answered. */
 export function traceEnd(
   { endedRequests }: DeploymentState,
   { task, work }: OpenRequest,
@@ -85,31 +89,41 @@ function listTraces(deployment: Deployment): RequestTrace[] {
       const trace = open.get(job.task.serial);
       if (trace) trace.work = [...trace.work, ...listWork(deployment, job, endsAt)];
     }
-  const ended = state.endedRequests.slice(open.size - SHOWN_REQUESTS);
+  const freeRows = SHOWN_REQUESTS - open.size;
+  const ended = state.endedRequests.slice(-freeRows);
   return [...ended, ...open.values()].sort((a, b) => a.task.serial - b.task.serial);
 }
 
+/** One request's row: its lifetime, the work on top of that, its outcome at the right edge, and its deadline. */
+function listBars(
+  { host, values }: Deployment,
+  { task, work, end }: RequestTrace,
+  lane: number,
+  { horizon, span }: { horizon: number; span: number },
+): Schedule['bars'][number][] {
+  const { arrivedAt, deadline } = task;
+  const bars = [{ lane, from: arrivedAt, to: end?.at ?? host.now, style: WAITING }];
+  for (const { service, from, to } of work) {
+    const style = {
+      label: serviceName(values, service),
+      colour: SERVICE_HUES[service % SERVICE_HUES.length],
+    };
+    bars.push({ lane, from, to, style });
+  }
+  if (end)
+    bars.push({ lane, from: horizon - OUTCOME_SHARE * span, to: horizon, style: OUTCOMES[end.result] });
+  if (deadline <= host.now)
+    bars.push({ lane, from: deadline, to: deadline + DEADLINE_SHARE * span, style: DEADLINE });
+  return bars;
+}
+
 export function requestScene(deployment: Deployment): ScheduleScene {
-  const { host, values } = deployment;
   const traces = listTraces(deployment);
   const start = traces.at(0)?.task.arrivedAt ?? 0;
-  const span = (host.now - start) / (1 - OUTCOME_SHARE - GAP_SHARE) || 1;
+  // The time axis continues past the present, to make room for the column of outcomes.
+  const span = (deployment.host.now - start) / (1 - OUTCOME_SHARE - GAP_SHARE) || 1;
   const horizon = start + span;
-  const bars = traces.flatMap(({ task: { arrivedAt, deadline }, work, end }, lane): Schedule['bars'] => [
-    { lane, from: arrivedAt, to: end?.at ?? host.now, style: WAITING },
-    ...work.map(({ service, from, to }) => ({
-      lane,
-      from,
-      to,
-      style: { label: serviceName(values, service), colour: SERVICE_HUES[service % SERVICE_HUES.length] },
-    })),
-    ...(end
-      ? [{ lane, from: horizon - OUTCOME_SHARE * span, to: horizon, style: OUTCOMES[end.result] }]
-      : []),
-    ...(deadline <= host.now
-      ? [{ lane, from: deadline, to: deadline + DEADLINE_SHARE * span, style: DEADLINE }]
-      : []),
-  ]);
+  const bars = traces.flatMap((trace, lane) => listBars(deployment, trace, lane, { horizon, span }));
   const lanes = traces.map(({ task }) => ({ name: `Request ${task.serial + 1}` }));
   return {
     kind: 'schedule',

@@ -16,16 +16,17 @@ function percentOfCapacity(deployment: Deployment, seconds: number): number {
 
 function lockWaitPercent(deployment: Deployment): number {
   const { state, host } = deployment;
-  const ongoing = state.lockQueue.reduce(
+  const ongoingWaitSeconds = state.lockQueue.reduce(
     (sum, id) => sum + host.now - (state.jobs.get(id)?.lockRequestedAt ?? host.now),
     0,
   );
-  return percentOfCapacity(deployment, state.lockWaitSeconds + ongoing);
+  return percentOfCapacity(deployment, state.lockWaitSeconds + ongoingWaitSeconds);
 }
 
 const coherencyPercent = (deployment: Deployment): number =>
   percentOfCapacity(deployment, deployment.state.coherencySeconds);
 
+/** The disjoint uses of machine time. Each is a metric and a part of the breakdown. */
 const parts = [
   {
     id: 'time-working',
@@ -76,11 +77,12 @@ export const machineTimeMetrics = (
  * value analysis of the machine-repair model (Reiser & Lavenberg, J. ACM 27(2), 1980).
  */
 function machineRepairThroughput(workers: number, parallelSeconds: number, lockSeconds: number): number {
-  let [throughput, queueLength] = [0, 0];
+  let throughput = 0;
+  let queueLength = 0;
   for (let active = 1; active <= workers; active++) {
-    const atLock = lockSeconds * (1 + queueLength);
-    throughput = active / (parallelSeconds + atLock);
-    queueLength = throughput * atLock;
+    const secondsAtLock = lockSeconds * (1 + queueLength);
+    throughput = active / (parallelSeconds + secondsAtLock);
+    queueLength = throughput * secondsAtLock;
   }
   return throughput;
 }
@@ -96,12 +98,14 @@ function lockFormula(values: DeploymentValues, scenario: Scenario): Formula | un
     architecture?.id === 'monolith' && layout === 'pooled' && discipline !== 'sharing' && workers > 0;
   const isClosed = environment.arrivals === 'closed' && environment.distribution === 'exponential';
   if (!isPooled || !isClosed || faults.length > 0) return undefined;
+  // The environment's `services` parameter lists the mean seconds of work at each service.
   const work = (environment.services as number[][]).flat().reduce((sum, seconds) => sum + seconds, 0);
   return {
     label: lockShare + coherency > 0 ? 'the machine-repair formula' : 'n ÷ service time',
     at(n) {
       const lockSeconds = work * (lockShare + coherency * (n - 1));
       const throughput = machineRepairThroughput(n * workers, work * (1 - lockShare), lockSeconds);
+      // By Little's law, throughput × think time is the number of users who are thinking.
       const inSystem = Number(environment.users) - throughput * Number(environment.thinkSeconds);
       return inSystem >= MIN_BACKLOG * n * workers ? throughput : Number.NaN;
     },

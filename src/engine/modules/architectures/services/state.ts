@@ -1,3 +1,4 @@
+/** The state of the monolith and microservices architectures. An agent is a machine that runs one replica. */
 import type { TimeQueue } from '../../../math/timeQueue.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { Judged, Task } from '../../../contract/task.ts';
@@ -6,6 +7,7 @@ import { serviceName } from './names.ts';
 import type { DeploymentValues } from './params.ts';
 import { allocateMachines, initialReplicas, machineDemand, memoryPerCopy, workersThatFit } from './sizing.ts';
 
+/** The `caller` of a call that comes from outside the system. */
 export const CLIENT = -1;
 
 /** Replica statuses. Only serving replicas get calls, and all but spares are billed. */
@@ -18,7 +20,7 @@ export const DRAINING = 3;
 export interface Call {
   id: number;
   task: Task;
-  /** The index of the task's step, or -1 for the whole task (in a monolith). */
+  /** The index of the task's step, or WHOLE_TASK in a monolith. */
   step: number;
   service: number;
   /** The job that made this call, or 0 if the client did. */
@@ -76,6 +78,7 @@ export interface Station {
    */
   queue: (Job | null)[];
   head: number;
+  /** The ids of the jobs in service. */
   running: number[];
   /**
    * Each running job's completion time in seconds or, under processor sharing, its target attained service.
@@ -216,24 +219,35 @@ export interface Deployment {
 export const isAutoscaled = ({ autoscale, layout }: DeploymentValues): boolean =>
   autoscale && layout !== 'pooled';
 
+/** Divides the agents among the services, in consecutive ranges. Those that are not needed yet are spares. */
+function placeReplicas(
+  host: Host,
+  values: DeploymentValues,
+  workersPerReplica: readonly number[],
+): Pick<DeploymentState, 'serviceOf' | 'status' | 'replicas'> {
+  const demand = machineDemand(host, values, workersPerReplica);
+  const machineCounts = allocateMachines(host.n, workersPerReplica.length, demand);
+  const serviceOf = new Int32Array(host.n).fill(-1);
+  const status = new Uint8Array(host.n).fill(SPARE);
+  const replicas: number[][] = [];
+  let firstAgent = 0;
+  for (const [service, machines] of machineCounts.entries()) {
+    const serving = isAutoscaled(values)
+      ? Math.min(machines, initialReplicas(host, values, demand?.[service]))
+      : machines;
+    replicas.push(Array.from({ length: serving }, (_, i) => firstAgent + i));
+    serviceOf.fill(service, firstAgent, firstAgent + serving);
+    status.fill(SERVING, firstAgent, firstAgent + serving);
+    firstAgent += machines;
+  }
+  return { serviceOf, status, replicas };
+}
+
 export function createState(host: Host, values: DeploymentValues, isMonolith: boolean): DeploymentState {
   const serviceCount = isMonolith ? 1 : Math.min(values.services, host.n);
   const memory = memoryPerCopy(values, host.demand?.meanWork.length ?? serviceCount, serviceCount);
   const workersPerReplica = memory.map((size) => workersThatFit(values, size));
-  const demand = machineDemand(host, values, workersPerReplica);
-  const serviceOf = new Int32Array(host.n).fill(-1);
-  const status = new Uint8Array(host.n).fill(SPARE);
-  let firstAgent = 0;
-  const replicas = allocateMachines(host.n, serviceCount, demand).map((machines, service) => {
-    const serving = isAutoscaled(values)
-      ? Math.min(machines, initialReplicas(host, values, demand?.[service]))
-      : machines;
-    const agents = Array.from({ length: serving }, (_, i) => firstAgent + i);
-    serviceOf.fill(service, firstAgent, firstAgent + serving);
-    status.fill(SERVING, firstAgent, firstAgent + serving);
-    firstAgent += machines;
-    return agents;
-  });
+  const { serviceOf, status, replicas } = placeReplicas(host, values, workersPerReplica);
   return {
     stations:
       values.layout === 'pooled'

@@ -1,3 +1,11 @@
+/**
+ * A station is one queue with its workers. It serves jobs first come first served, last come first served, or
+ * by processor sharing. One timer per station fires at its next completion. In a monolith, the last part of
+ * each job can be a critical section under a global lock, whose holder may also have to update the others.
+ *
+ * Under processor sharing, all jobs run at once and progress equally fast. The station therefore keeps one
+ * clock of attained service, and a job ends when that clock has advanced by the job's service time.
+ */
 import { hasCapacity } from '../../remedies/shared/capacity.ts';
 import { UPDATE } from './messages.ts';
 import {
@@ -9,13 +17,9 @@ import {
   type Station,
 } from './state.ts';
 
-/*
- * A station is one queue with its workers. It serves jobs first come first served, last come first served, or
- * by processor sharing. One timer per station fires at its next completion. In a monolith, the last part of
- * each job can be a critical section under a global lock, whose holder may also have to update the others.
- */
-
 export const SERVICE_TIMER = 0;
+/** The value of `lockedBy` while no job holds the lock. Ids start at 1. */
+const NO_JOB = 0;
 /** A queue is compacted once it starts with more emptied entries than this, and they are over half of it. */
 const MAX_EMPTY_ENTRIES = 1024;
 
@@ -44,7 +48,7 @@ export function admitJob(deployment: Deployment, stationIndex: number, job: Job)
     startJob(deployment, station, job);
     scheduleNextCompletion(deployment, stationIndex, station);
   } else {
-    if (station.queue.length - station.head === 0) compactQueue(station);
+    if (station.queue.length === station.head) compactQueue(station);
     station.queue.push(job);
   }
   return true;
@@ -119,15 +123,14 @@ export function resumeStation(deployment: Deployment, stationIndex: number): voi
   scheduleNextCompletion(deployment, stationIndex, station);
 }
 
+/** Counts the work that the first `count` running jobs have had so far as lost. */
 function countLostWork(deployment: Deployment, station: Station, count: number): void {
   const { state } = deployment;
   const progress = deployment.values.discipline === 'sharing' ? station.attainedService : deployment.host.now;
   for (let i = 0; i < count; i++) {
     const remaining = station.endsAt[i] - progress;
-    state.lostSeconds += Math.max(
-      0,
-      serviceSeconds(deployment, state.jobs.get(station.running[i]) as Job) - remaining,
-    );
+    const job = state.jobs.get(station.running[i]) as Job;
+    state.lostSeconds += Math.max(0, serviceSeconds(deployment, job) - remaining);
   }
 }
 
@@ -168,6 +171,7 @@ function compactQueue(station: Station): void {
   station.head = 0;
 }
 
+/** With a lock, the job's first completion is the end of the part that needs no lock. */
 function startJob(deployment: Deployment, station: Station, job: Job): void {
   const parallelFraction = deployment.isMonolith ? 1 - deployment.values.lockShare : 1;
   deployment.state.jobs.set(job.id, job);
@@ -188,7 +192,7 @@ function requestLock(deployment: Deployment, station: Station, index: number, jo
   const { state, host } = deployment;
   job.isInCriticalSection = true;
   job.lockRequestedAt = host.now;
-  if (state.lockedBy === 0) acquireLock(deployment, job);
+  if (state.lockedBy === NO_JOB) acquireLock(deployment, job);
   else {
     state.lockQueue.push(job.id);
     station.endsAt[index] = Infinity;
@@ -202,11 +206,12 @@ function acquireLock(deployment: Deployment, job: Job): Station {
   state.lockedBy = job.id;
   state.lockWaitSeconds += host.now - job.lockRequestedAt;
   const seconds = serviceSeconds(deployment, job);
-  const updateSeconds = seconds * values.coherency * (host.n - host.down - 1);
+  const otherLiveAgents = host.n - host.down - 1;
+  const updateSeconds = seconds * values.coherency * otherLiveAgents;
+  const updatesFrom = host.now + seconds * values.lockShare;
   state.coherencySeconds += updateSeconds;
-  station.endsAt[station.running.indexOf(job.id)] = host.now + seconds * values.lockShare + updateSeconds;
-  if (updateSeconds > 0)
-    logUpdates(deployment, job.agent, host.now + seconds * values.lockShare, updateSeconds);
+  station.endsAt[station.running.indexOf(job.id)] = updatesFrom + updateSeconds;
+  if (updateSeconds > 0) logUpdates(deployment, job.agent, updatesFrom, updateSeconds);
   return station;
 }
 
@@ -220,8 +225,8 @@ function logUpdates({ host, isPooled }: Deployment, holder: number, from: number
 /** Hands the lock to the next job. The caller sets the timer of `current`, the station that released it. */
 function releaseLock(deployment: Deployment, current: Station): void {
   const { state } = deployment;
-  state.lockedBy = 0;
-  const next = state.jobs.get(state.lockQueue.shift() ?? 0);
+  state.lockedBy = NO_JOB;
+  const next = state.jobs.get(state.lockQueue.shift() ?? NO_JOB);
   if (next === undefined) return;
   const station = acquireLock(deployment, next);
   if (station !== current) scheduleNextCompletion(deployment, next.agent, station);
@@ -244,6 +249,7 @@ function removeAt({ running, endsAt }: Station, index: number): void {
   endsAt.pop();
 }
 
+/** -1 if there are no values. */
 function indexOfMin(values: readonly number[]): number {
   let min = values.length === 0 ? -1 : 0;
   for (let i = 1; i < values.length; i++) if (values[i] < values[min]) min = i;

@@ -73,27 +73,36 @@ export const chain: typeof pipeline = {
     scenario.environment.shape === 'relay' ? relayScaling(values, scenario) : teamScaling(values, scenario),
 };
 
-/** Runs the current stage and any steps that earlier stages skipped, then hands off. */
+/** Runs the current stage and any steps that earlier stages skipped, then hands off. Agent i has stage i. */
 function advancePipeline(team: Team<PipelineValues>, group: Group): void {
-  const { host, values, run } = team;
+  const { host, run } = team;
   const stepCount = run.task.steps.length;
   const stages = Math.min(host.n, stepCount);
   const [current] = group.members;
   const next = eligibleAgents(host, run.task).find((agent) => agent > current && agent < stages);
+  const isLastStage = next === undefined;
   if (host.alive[current]) {
-    const lastStep =
-      next === undefined ? stepCount - 1 : Math.floor(((current + 1) * stepCount) / stages) - 1;
+    const stageEnd = isLastStage ? stepCount : Math.floor(((current + 1) * stepCount) / stages);
+    const lastStep = stageEnd - 1;
     startNextAttempt(team, group, current, 0, lastStep);
-    if (run.activeTurns > 0 || startStageReview(team, group, current, lastStep, next === undefined)) return;
+    if (run.activeTurns > 0) return;
+    if (startStageReview(team, group, current, lastStep, isLastStage)) return;
   }
-  if (next === undefined) return;
+  if (isLastStage) return;
   group.members = [next];
-  if (!host.alive[current]) return advancePipeline(team, group);
+  // A crashed agent hands nothing off, so the next one starts at once.
+  if (host.alive[current]) startHandoff(team, group, current, next);
+  else advancePipeline(team, group);
+}
+
+/** Sends all results so far to the next agent, if that is affordable. */
+function startHandoff(team: Team, group: Group, sender: number, recipient: number): void {
+  const { host, values, run } = team;
   const finished = [...run.task.steps.keys()].filter((step) => mostCommon(group.votes, step) !== OPEN);
-  const seconds = turnsToSeconds(team, current, values.messageTurns);
+  const seconds = turnsToSeconds(team, sender, values.messageTurns);
   if (!canAfford(team, group, reportTokens(team, finished.length), seconds)) return;
-  sendResults(team, group, current, [next], finished, seconds);
-  host.log?.followed(current, RULES.handoff);
-  for (const agent of [current, next]) logCommunication(team, agent, host.now, host.now + seconds);
-  scheduleTurnEnd(team, current, seconds);
+  sendResults(team, group, sender, [recipient], finished, seconds);
+  host.log?.followed(sender, RULES.handoff);
+  for (const agent of [sender, recipient]) logCommunication(team, agent, host.now, host.now + seconds);
+  scheduleTurnEnd(team, sender, seconds);
 }

@@ -183,6 +183,7 @@ function sampleShortestQueue(state: PoolState, host: Host, values: Values, task:
   let shortest = -1;
   for (let i = 0; i < values.choices; i++) {
     let candidate = host.dice.below(host.n);
+    // Listing the workers is slow, so it is done only if the first draw is not one.
     if (!isWorker(host, values, candidate) || task.without?.includes(candidate)) {
       const workers = eligibleAgents(host, task).filter((agent) => isWorker(host, values, agent));
       if (workers.length === 0) return -1;
@@ -193,6 +194,7 @@ function sampleShortestQueue(state: PoolState, host: Host, values: Values, task:
   return shortest;
 }
 
+/** The agent as a team of one, so that the shared team functions can run its task. */
 function bindTeam(state: PoolState, host: Host, values: Values, agent: number): Team<Values> {
   const { totals, reputation, effort, runs, common } = state;
   return {
@@ -211,13 +213,16 @@ function dispatchTasks(state: PoolState, host: Host, values: Values): void {
   const isIdle = (agent: number): boolean => isWorker(host, values, agent) && state.runs[agent] === null;
   for (;;) {
     const owner = liveAgents(host).find((agent) => isIdle(agent) && state.agentQueues[agent].length > 0);
-    const queue = owner === undefined ? state.sharedQueue : state.agentQueues[owner];
-    const [task] = queue;
+    if (owner !== undefined) {
+      startTask(state, host, values, owner, state.agentQueues[owner].shift() as Task);
+      continue;
+    }
+    const [task] = state.sharedQueue;
     if (task === undefined) return;
     const idle = eligibleAgents(host, task).filter(isIdle);
-    if (owner === undefined && idle.length === 0) return;
-    queue.shift();
-    startTask(state, host, values, owner ?? chooseIdleWorker(state, host, values, idle, task), task);
+    if (idle.length === 0) return;
+    state.sharedQueue.shift();
+    startTask(state, host, values, chooseIdleWorker(state, host, values, idle, task), task);
   }
 }
 
@@ -230,16 +235,11 @@ function chooseIdleWorker(
   { steps }: Task,
 ): number {
   if (dispatch !== 'able' && dispatch !== 'learned') return idle[0];
-  const scores = idle.map((agent) =>
-    steps.reduce(
-      (sum, { skill }) =>
-        sum +
-        (dispatch === 'able'
-          ? agentSkill(host.traits, agent, skill)
-          : sampleAccuracy(reputation, host, skill, agent)),
-      0,
-    ),
-  );
+  const skillOf = (agent: number, skillType: number): number =>
+    dispatch === 'able'
+      ? agentSkill(host.traits, agent, skillType)
+      : sampleAccuracy(reputation, host, skillType, agent);
+  const scores = idle.map((agent) => steps.reduce((sum, { skill }) => sum + skillOf(agent, skill), 0));
   return idle[scores.indexOf(Math.max(...scores))];
 }
 
@@ -262,7 +262,8 @@ function submitIfFinished(state: PoolState, team: Team<Values>, agent: number): 
   const answer = submitAnswer(team, soloDesign);
   state.runs[agent] = null;
   recordFinish(state.dispatches, host, agent);
-  if (values.signOffSeconds === 0 || !host.alive[APPROVER] || host.n === 1) return host.answer(answer);
+  const needsApproval = values.signOffSeconds > 0 && host.alive[APPROVER] && host.n > 1;
+  if (!needsApproval) return host.answer(answer);
   state.approvalQueue.push(answer);
   if (state.approvalQueue.length === 1) scheduleApproval(state, host, values);
 }

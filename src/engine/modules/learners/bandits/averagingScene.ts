@@ -1,6 +1,7 @@
-/** A picture of an agent's latest consensus step in cooperative UCB. No learner reads these records. */
+/** Tables of cooperative UCB's messages and of an agent's latest consensus step. No learner reads these records. */
 import { degree } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
+import type { Detail } from '../../../contract/inspection.ts';
 import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
@@ -11,6 +12,7 @@ const MAX_AGENTS_RECORDED = 64;
 const MAX_MESSAGES_SHOWN = 4;
 /** With more neighbours, the rows would be too thin to read at every step. */
 const MAX_NEIGHBOURS_SHOWN = 2;
+const MAX_ESTIMATES_SHOWN = 50;
 
 const RECEIVED: SceneStyle = { label: '', colour: 'pink', pale: true };
 const RESULT: SceneStyle = { label: '', colour: 'purple', pale: true };
@@ -103,22 +105,37 @@ export function coopUcbScene(
   { host, play, values }: Context<{ mixing: number }>,
   agent: number,
 ): MatrixScene | null {
-  const own = host.policy(agent, Int32Array.of(0))?.counts;
-  if (!own || memory.actions > MAX_ACTIONS_SHOWN) return null;
+  const ownPulls = host.policy(agent, Int32Array.of(0))?.counts;
+  if (!ownPulls || memory.actions > MAX_ACTIONS_SHOWN) return null;
   const averaging = memory.averagings.at(agent);
   if (averaging && values.mixing > 0 && degree(host.graph, agent) <= MAX_NEIGHBOURS_SHOWN)
     return averagingScene(averaging, agent, actionNames(play));
   const neighbours = values.mixing === 0 ? 0 : degree(host.graph, agent);
   const row = rowIndex(memory, agent, 0);
   const group = memory.groupSize[agent];
-  const pooled = Array.from(own, (_, arm) => Math.round(group * memory.count[row + arm]));
+  // `count` estimates the pulls per agent.
+  const pooled = Array.from(ownPulls, (_, arm) => Math.round(group * memory.count[row + arm]));
   return workingsScene({
     label: `Pulls that agent ${agent} knows of`,
     caption: `it averages counts and rewards with ${neighbours} ${neighbours === 1 ? 'neighbour' : 'neighbours'}`,
     columns: actionNames(play),
     rows: [
-      { label: 'Its own', cells: Array.from(own, (pulls) => textCell(String(pulls))) },
+      { label: 'Its own', cells: Array.from(ownPulls, (pulls) => textCell(String(pulls))) },
       { label: `Estimate for all ${group}`, cells: pooled.map((pulls) => textCell(String(pulls))) },
     ],
   });
+}
+
+/** A message for the inspector. Its first half holds pull counts, and its second half reward sums. */
+export function describeEstimates(estimates: Readonly<Float64Array>): Detail[] {
+  const width = estimates.length / 2;
+  const counts = estimates.subarray(0, Math.min(width, MAX_ESTIMATES_SHOWN));
+  const rows = Array.from(counts, (pulls, i) => [
+    i + 1,
+    pulls,
+    pulls > 0 ? estimates[width + i] / pulls : 'untried',
+  ]);
+  return [
+    { label: 'Estimates by context and arm', columns: ['Entry', 'Pulls per agent', 'Mean reward'], rows },
+  ];
 }

@@ -15,11 +15,15 @@ import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 import {
   coopUcbScene,
   createAveragingLog,
+  describeEstimates,
   type ObservedAveraging,
   observeAveraging,
 } from './averagingScene.ts';
 
-const MAX_ESTIMATES_SHOWN = 50;
+/** The only kind of message: an index into `messages`. */
+const ESTIMATES = 0;
+/** A smaller pull count is raised to this before dividing, so that an untried arm has the mean 0. */
+const MIN_COUNT = 1e-9;
 
 const params = {
   mixing: number({
@@ -117,7 +121,8 @@ export function explorationBonus(
 ): number {
   const logTime = log(Math.max(1, time));
   const factor = (2 * gamma) / (1 - (eta * eta) / 16);
-  return sigma * Math.sqrt((((factor * (count + Math.sqrt(logTime))) / (agents * count)) * logTime) / count);
+  const groupFactor = (factor * (count + Math.sqrt(logTime))) / (agents * count);
+  return sigma * Math.sqrt((groupFactor * logTime) / count);
 }
 
 /**
@@ -139,6 +144,19 @@ function applyConsensusStep(memory: CoopUcbMemory, host: Host, agent: number, we
   memory.receivedMessages[agent] = 0;
 }
 
+/** A liar negates its rewards. The result is a typed array, because a frozen plain one would box every number. */
+function encodeEstimates(memory: CoopUcbMemory, agent: number, isLying: boolean): Estimates {
+  const width = memory.states * memory.actions;
+  const estimates = new Float64Array(2 * width);
+  for (let i = 0; i < width; i++) {
+    const sum = memory.sum[agent * width + i];
+    estimates[i] = memory.count[agent * width + i];
+    estimates[width + i] = isLying ? negate(sum) : sum;
+  }
+  return estimates;
+}
+
+/** Writes each arm's mean reward plus its exploration bonus into `scores`. */
 function computeUpperBounds(
   memory: CoopUcbMemory,
   { values }: Context<Values>,
@@ -195,18 +213,7 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
   params,
   rules: RULES,
   messages: [{ id: 'estimates', label: 'Reward estimates', glyph: 'payload', colour: 'pink' }],
-  describeMessage(_kind, _value, payload) {
-    const estimates = payload as Estimates;
-    const width = estimates.length / 2;
-    const rows = Array.from(estimates.subarray(0, Math.min(width, MAX_ESTIMATES_SHOWN)), (pulls, i) => [
-      i + 1,
-      pulls,
-      pulls > 0 ? estimates[width + i] / pulls : 'untried',
-    ]);
-    return [
-      { label: 'Estimates by context and arm', columns: ['Entry', 'Pulls per agent', 'Mean reward'], rows },
-    ];
-  },
+  describeMessage: (_kind, _value, payload) => describeEstimates(payload as Estimates),
   init({ play, host }) {
     const states = play.stateCount();
     const actions = play.actionCount();
@@ -240,7 +247,7 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
     const row = rowIndex(memory, agent, state);
     if (context.exploiting[agent]) {
       for (let arm = 0; arm < memory.actions; arm++)
-        memory.scores[arm] = memory.sum[row + arm] / Math.max(memory.count[row + arm], 1e-9);
+        memory.scores[arm] = memory.sum[row + arm] / Math.max(memory.count[row + arm], MIN_COUNT);
       return argmax(memory.scores, 0, memory.actions);
     }
     // As in the paper, each agent first pulls every arm once, in order.
@@ -258,37 +265,23 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
   },
   *sendMessages(memory, { host, actions, values }) {
     if (values.mixing === 0) return;
-    const width = memory.states * memory.actions;
     for (let agent = 0; agent < host.n; agent++) {
       yield;
       if (actions[agent] < 0 || !host.alive[agent]) continue;
-      // Never modified after sending. A frozen plain array would box every number.
-      const estimates = new Float64Array(2 * width);
-      const isLying = shouldLie(host, agent);
-      for (let i = 0; i < width; i++) {
-        const sum = memory.sum[agent * width + i];
-        estimates[i] = memory.count[agent * width + i];
-        estimates[width + i] = isLying ? negate(sum) : sum;
-      }
+      const estimates = encodeEstimates(memory, agent, shouldLie(host, agent));
       host.log?.followed(agent, RULES.send);
-      host.sendAround(agent, -1, 0, 0, estimates, estimates.length * 8);
+      host.sendAround(agent, -1, ESTIMATES, 0, estimates, estimates.byteLength);
     }
   },
   receive(memory, { host, time }, to, from, payload) {
     const estimates = payload as Estimates;
     const width = memory.states * memory.actions;
     for (let i = 0; i < width; i++) {
+      const sum = estimates[width + i];
       memory.receivedCount[to * width + i] += estimates[i];
-      memory.receivedSum[to * width + i] += estimates[width + i];
-      if (isBounded(estimates[width + i])) continue;
-      checkDivergence(
-        host,
-        'Cooperative UCB',
-        to,
-        time,
-        `the estimate received from agent ${from}`,
-        estimates[width + i],
-      );
+      memory.receivedSum[to * width + i] += sum;
+      if (!isBounded(sum))
+        checkDivergence(host, 'Cooperative UCB', to, time, `the estimate received from agent ${from}`, sum);
     }
     memory.receivedMessages[to] += 1;
     observeAveraging(memory, host, to)?.received(from, estimates);

@@ -1,6 +1,8 @@
 import { choice, integer, number, type ValuesOf } from '../../../contract/params.ts';
+import type { MatrixScene } from '../../../contract/scene.ts';
 import { log } from '../../../math/index.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
+import type { Context, Transition } from '../shared/algorithm.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { BONUS_LABEL } from '../shared/sampleAverages.ts';
@@ -74,6 +76,7 @@ interface Memory {
 /** An action whose discounted count is at most this is treated as untried. */
 const MIN_WEIGHT = 1e-9;
 
+/** An action's exploration bonus is √(this / its pulls). `values.width` is ξ. */
 function bonusNumerator(
   memory: Memory,
   values: ValuesOf<typeof params>,
@@ -142,37 +145,22 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
     const numerator = bonusNumerator(memory, values, agent, state);
     for (let i = 0; i < actions; i++) {
       const pulls = weight[row + i];
-      if (pulls <= MIN_WEIGHT) {
-        if (!exploiting[agent]) return i;
-        upperBounds[i] = 0;
-      } else upperBounds[i] = sum[row + i] / pulls + (exploiting[agent] ? 0 : Math.sqrt(numerator / pulls));
+      const isUntried = pulls <= MIN_WEIGHT;
+      if (isUntried && !exploiting[agent]) return i;
+      const bonus = exploiting[agent] ? 0 : Math.sqrt(numerator / pulls);
+      upperBounds[i] = isUntried ? 0 : sum[row + i] / pulls + bonus;
     }
     return argmaxRandomTies(upperBounds, 0, actions, host.chance.at(agent));
   },
-  update(memory, { values }, agent, { state, action, reward }) {
-    const { weight, sum, actions, stateVisits, states, windowActions, windowRewards } = memory;
-    const row = rowIndex(memory, agent, state);
-    const stateIndex = agent * states + state;
-    if (values.memory === 'discount')
-      for (let i = 0; i < actions; i++) {
-        weight[row + i] *= values.discount;
-        sum[row + i] *= values.discount;
-      }
-    else {
-      const slot = stateIndex * values.window + (stateVisits[stateIndex] % values.window);
-      if (stateVisits[stateIndex] >= values.window) {
-        // Remove the pull that leaves the window.
-        weight[row + windowActions[slot]] -= 1;
-        sum[row + windowActions[slot]] =
-          weight[row + windowActions[slot]] === 0 ? 0 : sum[row + windowActions[slot]] - windowRewards[slot];
-      }
-      windowActions[slot] = action;
-      windowRewards[slot] = reward;
-    }
-    weight[row + action] += 1;
-    sum[row + action] += reward;
-    stateVisits[stateIndex] += 1;
-    return sum[row + action];
+  update(memory, { values }, agent, step) {
+    const { weight, sum, stateVisits, states } = memory;
+    const row = rowIndex(memory, agent, step.state);
+    if (values.memory === 'discount') discountPulls(memory, row, values.discount);
+    else slideWindow(memory, agent, step, values.window);
+    weight[row + step.action] += 1;
+    sum[row + step.action] += step.reward;
+    stateVisits[agent * states + step.state] += 1;
+    return sum[row + step.action];
   },
   actionValues({ weight, sum, states, actions }, _context, agent, state, into) {
     const row = rowIndex({ states, actions }, agent, state);
@@ -187,31 +175,65 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
       return [mean, mean + Math.sqrt(bonusNumerator(memory, values, agent, state) / memory.weight[index])];
     },
   },
-  scene(memory, { play, values }, agent, observations) {
-    if (memory.actions > MAX_ACTIONS_SHOWN) return null;
-    const row = rowIndex(memory, agent, observations[agent]);
-    const counts = [...memory.weight.subarray(row, row + memory.actions)];
-    const isWindow = values.memory === 'window';
-    return workingsScene({
-      label: `What agent ${agent} remembers`,
-      caption: isWindow ? `only its last ${values.window} pulls count` : 'old pulls fade',
-      columns: actionNames(play),
-      rows: [
-        {
-          label: isWindow ? 'Pulls in window' : 'Discounted pulls',
-          cells: counts.map((count) => numberCell(count)),
-        },
-        {
-          label: isWindow ? 'Mean in window' : 'Discounted mean',
-          cells: counts.map((count, arm) =>
-            count > MIN_WEIGHT ? numberCell(memory.sum[row + arm] / count) : textCell('untried'),
-          ),
-        },
-      ],
-    });
-  },
+  scene: rememberedPullsScene,
   reset(memory, _context, agent) {
     clearAgentRows(agent, memory.states * memory.actions, memory.weight, memory.sum);
     clearAgentRows(agent, memory.states, memory.stateVisits);
   },
 });
+
+/** D-UCB: lowers the weight of all earlier pulls in a state. */
+function discountPulls({ weight, sum, actions }: Memory, row: number, discount: number): void {
+  for (let i = 0; i < actions; i++) {
+    weight[row + i] *= discount;
+    sum[row + i] *= discount;
+  }
+}
+
+/** SW-UCB: stores a pull in its state's window. If the window is full, its oldest pull stops counting. */
+function slideWindow(
+  memory: Memory,
+  agent: number,
+  { state, action, reward }: Transition,
+  size: number,
+): void {
+  const { weight, sum, windowActions, windowRewards } = memory;
+  const stateIndex = agent * memory.states + state;
+  const pulls = memory.stateVisits[stateIndex];
+  const position = stateIndex * size + (pulls % size);
+  if (pulls >= size) {
+    const expired = rowIndex(memory, agent, state) + windowActions[position];
+    weight[expired] -= 1;
+    // An action without pulls must not keep a rounding error as its sum.
+    sum[expired] = weight[expired] === 0 ? 0 : sum[expired] - windowRewards[position];
+  }
+  windowActions[position] = action;
+  windowRewards[position] = reward;
+}
+
+function rememberedPullsScene(
+  memory: Memory,
+  { play, values }: Context<ValuesOf<typeof params>>,
+  agent: number,
+  observations: Int32Array,
+): MatrixScene | null {
+  if (memory.actions > MAX_ACTIONS_SHOWN) return null;
+  const row = rowIndex(memory, agent, observations[agent]);
+  const counts = [...memory.weight.subarray(row, row + memory.actions)];
+  const meanCells = counts.map((count, arm) =>
+    count > MIN_WEIGHT ? numberCell(memory.sum[row + arm] / count) : textCell('untried'),
+  );
+  const isWindow = values.memory === 'window';
+  return workingsScene({
+    label: `What agent ${agent} remembers`,
+    caption: isWindow ? `only its last ${values.window} pulls count` : 'old pulls fade',
+    columns: actionNames(play),
+    rows: [
+      {
+        label: isWindow ? 'Pulls in window' : 'Discounted pulls',
+        cells: counts.map((count) => numberCell(count)),
+      },
+      { label: isWindow ? 'Mean in window' : 'Discounted mean', cells: meanCells },
+    ],
+  });
+}

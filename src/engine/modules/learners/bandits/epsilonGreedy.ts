@@ -1,4 +1,5 @@
 import { number, type ValuesOf } from '../../../contract/params.ts';
+import type { MatrixScene } from '../../../contract/scene.ts';
 import { argmaxRandomTies, epsilonGreedyProbabilities } from '../shared/actionSelection.ts';
 import { type Context, type RlRules, stepsSinceReset } from '../shared/algorithm.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
@@ -104,25 +105,33 @@ export const epsilonGreedy = defineRlLearner<typeof params, Memory>({
       agentEpsilon(memory, context, agent),
       into,
     ),
-  scene(memory, context, agent, observations) {
-    const { actions, mean } = memory;
-    if (actions > MAX_ACTIONS_SHOWN) return null;
-    const epsilon = agentEpsilon(memory, context, agent);
-    const greedy = new Float64Array(actions);
-    epsilonGreedyProbabilities(mean, rowIndex(memory, agent, observations[agent]), actions, 0, greedy);
-    const percent = (chance: number) => textCell(`${Number((100 * chance).toFixed(1))}%`);
-    return workingsScene({
-      label: 'Chance of each choice',
-      caption: `it explores with probability ε = ${Number(epsilon.toFixed(3))}`,
-      columns: actionNames(context.play),
-      rows: [
-        {
-          label: 'Exploit: 1 − ε',
-          cells: Array.from(greedy, (share) => (share > 0 ? percent((1 - epsilon) * share) : null)),
-        },
-        { label: `Explore: ε ÷ ${actions}`, cells: Array.from(greedy, () => percent(epsilon / actions)) },
-      ],
-    });
-  },
+  scene: choiceScene,
   reset: (memory, _context, agent) => resetSampleAverages(memory, agent),
 });
+
+/** A table of each action's probability, split into exploitation and exploration. */
+function choiceScene(
+  memory: Memory,
+  context: Context<ValuesOf<typeof params>>,
+  agent: number,
+  observations: Int32Array,
+): MatrixScene | null {
+  const { actions, mean } = memory;
+  if (actions > MAX_ACTIONS_SHOWN) return null;
+  const epsilon = agentEpsilon(memory, context, agent);
+  const greedy = new Float64Array(actions);
+  epsilonGreedyProbabilities(mean, rowIndex(memory, agent, observations[agent]), actions, 0, greedy);
+  const percent = (chance: number) => textCell(`${Number((100 * chance).toFixed(1))}%`);
+  return workingsScene({
+    label: 'Chance of each choice',
+    caption: `it explores with probability ε = ${Number(epsilon.toFixed(3))}`,
+    columns: actionNames(context.play),
+    rows: [
+      {
+        label: 'Exploit: 1 − ε',
+        cells: Array.from(greedy, (share) => (share > 0 ? percent((1 - epsilon) * share) : null)),
+      },
+      { label: `Explore: ε ÷ ${actions}`, cells: Array.from(greedy, () => percent(epsilon / actions)) },
+    ],
+  });
+}

@@ -39,8 +39,11 @@ const params = {
 interface Memory {
   actions: number;
   features: number;
-  /** The row length of A⁻¹: `features`, or 0 if only its diagonal is stored. */
-  stride: number;
+  /**
+   * Whether each state is its own feature. Then x has a single 1, at the index of the state, so A⁻¹ is diagonal
+   * and only its diagonal is stored.
+   */
+  isDiagonal: boolean;
   /** A⁻¹ by agent and action, where A = I + Σ x xᵀ over the observed feature vectors x. */
   inverse: Float64Array;
   /** b = Σ reward · x by agent and action. */
@@ -52,12 +55,6 @@ interface Memory {
   inverseTimesX: Float64Array;
 }
 
-/**
- * Whether each state is its own feature. Then x has a single 1, at the index of the state, and A⁻¹ is
- * diagonal.
- */
-const isDiagonal = ({ stride }: Memory): boolean => stride === 0;
-
 /** With more features than this, each state becomes its own feature and A⁻¹ is diagonal. */
 const MAX_FEATURES = 64;
 
@@ -66,14 +63,22 @@ const limitFeatures = (play: Play): Play =>
   play.features !== null && play.features.count() <= MAX_FEATURES ? play : { ...play, features: null };
 
 /** The number of stored entries of one A⁻¹. */
-const matrixSize = ({ features, stride }: Pick<Memory, 'features' | 'stride'>): number =>
-  features * Math.max(1, stride);
+const matrixSize = ({ features, isDiagonal }: Pick<Memory, 'features' | 'isDiagonal'>): number =>
+  isDiagonal ? features : features * features;
+
+/** Where the A⁻¹ of an agent's action starts in `inverse`. */
+const inverseOffset = (memory: Memory, agent: number, action: number): number =>
+  (agent * memory.actions + action) * matrixSize(memory);
+
+/** Where the b of an agent's action starts in `b`. */
+const bOffset = ({ actions, features }: Memory, agent: number, action: number): number =>
+  (agent * actions + action) * features;
 
 /** Writes A⁻¹x into `inverseTimesX`, and returns xᵀA⁻¹x. x is 1 at the `active` features and 0 elsewhere. */
 function multiplyByInverse(memory: Memory, agent: number, action: number): number {
-  const { inverse, features, actions, active, inverseTimesX } = memory;
-  const offset = (agent * actions + action) * matrixSize(memory);
-  if (isDiagonal(memory)) {
+  const { inverse, features, active, inverseTimesX } = memory;
+  const offset = inverseOffset(memory, agent, action);
+  if (memory.isDiagonal) {
     const [index] = active.indices;
     inverseTimesX[index] = inverse[offset + index];
     return inverseTimesX[index];
@@ -95,33 +100,48 @@ function estimateRewards(memory: Memory, { play }: Context<unknown>, agent: numb
   for (let action = 0; action < actions; action++) {
     deviation[action] = Math.sqrt(Math.max(0, multiplyByInverse(memory, agent, action)));
     mean[action] = 0;
-    const offset = (agent * actions + action) * features;
-    if (isDiagonal(memory)) mean[action] = inverseTimesX[state] * b[offset + state];
+    const offset = bOffset(memory, agent, action);
+    if (memory.isDiagonal) mean[action] = inverseTimesX[state] * b[offset + state];
     else for (let i = 0; i < features; i++) mean[action] += inverseTimesX[i] * b[offset + i];
   }
 }
 
 /** The ridge weights θ̂ = A⁻¹b of an action. */
 function readWeights(memory: Memory, agent: number, action: number): number[] {
-  const { inverse, b, features, stride, actions } = memory;
-  const model = agent * actions + action;
-  const offset = model * matrixSize(memory);
-  const sums = [...b.subarray(model * features, (model + 1) * features)];
-  if (isDiagonal(memory)) return sums.map((sum, i) => inverse[offset + i] * sum);
-  return sums.map((_, i) =>
-    sums.reduce((weight, sum, j) => weight + inverse[offset + i * stride + j] * sum, 0),
-  );
+  const { inverse, features } = memory;
+  const offset = inverseOffset(memory, agent, action);
+  const b = [...memory.b.subarray(bOffset(memory, agent, action), bOffset(memory, agent, action + 1))];
+  if (memory.isDiagonal) return b.map((entry, i) => inverse[offset + i] * entry);
+  return b.map((_, i) => b.reduce((sum, entry, j) => sum + inverse[offset + i * features + j] * entry, 0));
+}
+
+/**
+ * Adds x xᵀ to A, for the `active` features x of `state`, by the Sherman–Morrison formula:
+ * (A + x xᵀ)⁻¹ = A⁻¹ − A⁻¹x xᵀA⁻¹ / (1 + xᵀA⁻¹x).
+ */
+function updateInverse(memory: Memory, agent: number, action: number, state: number): void {
+  const { inverse, features, inverseTimesX } = memory;
+  const variance = multiplyByInverse(memory, agent, action);
+  const offset = inverseOffset(memory, agent, action);
+  if (memory.isDiagonal) {
+    inverse[offset + state] -= (variance * variance) / (1 + variance);
+    return;
+  }
+  for (let i = 0; i < features; i++)
+    for (let j = 0; j < features; j++)
+      inverse[offset + i * features + j] -= (inverseTimesX[i] * inverseTimesX[j]) / (1 + variance);
 }
 
 /** Sets A⁻¹ to the identity and b to 0, for every action. */
 function resetAgent(memory: Memory, agent: number): void {
-  const { inverse, b, features, stride, actions } = memory;
-  const size = matrixSize(memory);
-  inverse.fill(isDiagonal(memory) ? 1 : 0, agent * actions * size, (agent + 1) * actions * size);
-  b.fill(0, agent * actions * features, (agent + 1) * actions * features);
-  if (!isDiagonal(memory))
-    for (let action = 0; action < actions; action++)
-      for (let i = 0; i < features; i++) inverse[(agent * actions + action) * size + i * stride + i] = 1;
+  const { inverse, b, features, actions, isDiagonal } = memory;
+  b.fill(0, bOffset(memory, agent, 0), bOffset(memory, agent + 1, 0));
+  inverse.fill(isDiagonal ? 1 : 0, inverseOffset(memory, agent, 0), inverseOffset(memory, agent + 1, 0));
+  if (isDiagonal) return;
+  for (let action = 0; action < actions; action++) {
+    const offset = inverseOffset(memory, agent, action);
+    for (let i = 0; i < features; i++) inverse[offset + i * features + i] = 1;
+  }
 }
 
 /**
@@ -167,12 +187,12 @@ export const linUcb = defineRlLearner<typeof params, Memory>({
     const actions = play.actionCount();
     const limited = limitFeatures(play);
     const features = featureCount(limited);
-    const stride = limited.features === null ? 0 : features;
+    const isDiagonal = limited.features === null;
     const memory: Memory = {
       actions,
       features,
-      stride,
-      inverse: new Float64Array(host.n * actions * matrixSize({ features, stride })),
+      isDiagonal,
+      inverse: new Float64Array(host.n * actions * matrixSize({ features, isDiagonal })),
       b: new Float64Array(host.n * actions * features),
       active: createFeatureBuffer(limited),
       mean: new Float64Array(actions),
@@ -190,29 +210,21 @@ export const linUcb = defineRlLearner<typeof params, Memory>({
     estimateRewards(memory, context, agent, state);
     const { mean, deviation, actions } = memory;
     const chance = host.chance.at(agent);
+    if (exploiting[agent]) return argmaxRandomTies(mean, 0, actions, chance);
     // Each estimate is replaced by its score: an upper confidence bound or a posterior sample.
-    if (!exploiting[agent])
-      for (let i = 0; i < actions; i++)
-        mean[i] =
-          values.rule === 'ucb'
-            ? mean[i] + values.width * deviation[i]
-            : chance.normal(mean[i], values.width * deviation[i]);
+    for (let i = 0; i < actions; i++) {
+      const uncertainty = values.width * deviation[i];
+      mean[i] = values.rule === 'ucb' ? mean[i] + uncertainty : chance.normal(mean[i], uncertainty);
+    }
     return argmaxRandomTies(mean, 0, actions, chance);
   },
   update(memory, { play }, agent, { state, action, reward }) {
-    const { inverse, b, features, actions, active, inverseTimesX } = memory;
+    const { b, active } = memory;
     readFeatures(limitFeatures(play), state, active);
-    const variance = multiplyByInverse(memory, agent, action);
-    // Sherman & Morrison: (A + x xᵀ)⁻¹ = A⁻¹ − A⁻¹x xᵀA⁻¹ / (1 + xᵀA⁻¹x).
-    const offset = (agent * actions + action) * matrixSize(memory);
-    if (isDiagonal(memory)) inverse[offset + state] -= (variance * variance) / (1 + variance);
-    else
-      for (let i = 0; i < features; i++)
-        for (let j = 0; j < features; j++)
-          inverse[offset + i * features + j] -= (inverseTimesX[i] * inverseTimesX[j]) / (1 + variance);
+    updateInverse(memory, agent, action, state);
     let newValue = 0;
     for (let k = 0; k < active.count; k++) {
-      const index = (agent * actions + action) * features + active.indices[k];
+      const index = bOffset(memory, agent, action) + active.indices[k];
       b[index] += reward;
       newValue = b[index];
     }

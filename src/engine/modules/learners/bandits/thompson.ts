@@ -1,4 +1,5 @@
-import { choice, number } from '../../../contract/params.ts';
+import type { Chance } from '../../../contract/chance.ts';
+import { choice, number, type ValuesOf } from '../../../contract/params.ts';
 import { argmaxRandomTies } from '../shared/actionSelection.ts';
 import type { RlRules } from '../shared/algorithm.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
@@ -80,6 +81,21 @@ function normalPosterior({ count, mean }: SampleAverages, noise: number, index: 
   return { mean: (mean[index] * count[index]) / precision, deviation: noise / Math.sqrt(precision) };
 }
 
+/** Draws a plausible mean reward for the action at `index` in the tables. */
+function samplePosterior(
+  memory: ThompsonMemory,
+  { belief: prior, deviation: noise }: ValuesOf<typeof params>,
+  index: number,
+  chance: Chance,
+): number {
+  if (prior === 'normal') {
+    const { mean, deviation } = normalPosterior(memory, noise, index);
+    return chance.normal(mean, deviation);
+  }
+  const successes = memory.successes[index];
+  return chance.beta(1 + successes, 1 + memory.count[index] - successes);
+}
+
 /**
  * Thompson sampling. The agent samples each action's mean reward from its Beta or normal posterior and takes
  * the action with the highest sample.
@@ -121,12 +137,7 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
     let best = 0;
     let bestSample = -Infinity;
     for (let i = 0; i < memory.actions; i++) {
-      const pulls = memory.count[row + i];
-      const successes = memory.successes[row + i];
-      const normal = values.belief === 'normal' && normalPosterior(memory, values.deviation, row + i);
-      const sample = normal
-        ? chance.normal(normal.mean, normal.deviation)
-        : chance.beta(1 + successes, 1 + pulls - successes);
+      const sample = samplePosterior(memory, values, row + i, chance);
       observer?.sampled(i, sample);
       if (sample > bestSample) {
         bestSample = sample;

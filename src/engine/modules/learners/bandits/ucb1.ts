@@ -53,6 +53,18 @@ const RULES = {
   update: { when: 'The reward arrives', action: 'Add it to the option’s mean, which narrows its bound.' },
 } satisfies RlRules;
 
+/** The first untried action if `rank` is 0, the second if it is 1, and so on. -1 if there are too few. */
+function findUntried({ count, actions }: SampleAverages, row: number, rank: number): number {
+  let passed = 0;
+  for (let action = 0; action < actions; action++) {
+    if (count[row + action] !== 0) continue;
+    if (passed === rank) return action;
+    passed += 1;
+  }
+  return -1;
+}
+
+/** c ln t, where `width` is c. An action's exploration bonus is √(this / its pulls). */
 const bonusNumerator = (memory: SampleAverages, width: number, agent: number, state: number): number =>
   width * log(memory.stateVisits[agent * memory.states + state] + 1);
 
@@ -88,8 +100,8 @@ export const ucb1 = defineRlLearner<typeof params, SampleAverages>({
     for (let i = 0; i < actions; i++) if (count[row + i] === 0) untried += 1;
     host.log?.followed(agent, untried > 0 ? RULES.tryEach : RULES.bound);
     if (untried > 0) {
-      let skip = values.untried === 'at random' && untried > 1 ? host.chance.at(agent).below(untried) : 0;
-      for (let i = 0; i < actions; i++) if (count[row + i] === 0 && skip-- === 0) return i;
+      const rank = values.untried === 'at random' && untried > 1 ? host.chance.at(agent).below(untried) : 0;
+      return findUntried(memory, row, rank);
     }
     const numerator = bonusNumerator(memory, values.width, agent, state);
     let best = 0;

@@ -14,7 +14,7 @@ import {
 import { rlParams } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
-import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
+import { rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
 import { actionNames, formatValue, MAX_ACTIONS_SHOWN, numberCell, textCell } from '../shared/workings.ts';
 
@@ -157,7 +157,6 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
   reset(memory, { values }, agent) {
     const width = memory.states * memory.actions;
     memory.q.fill(values.firstValue, agent * width * memory.actions, (agent + 1) * width * memory.actions);
-    clearAgentRows(agent, width, memory.counts);
     memory.counts.fill(1, agent * width, (agent + 1) * width);
   },
   startWarnings: ({ partner }) =>
@@ -166,13 +165,18 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
       : [],
 });
 
+/** The partner's action in this step. It counts as 0 if there is no partner or it did not act. */
 function partnerAction({ play, actions }: Context<unknown>, agent: number): number {
   const partner = play.partner?.(agent) ?? -1;
   return partner < 0 ? 0 : Math.max(0, actions[partner]);
 }
 
+/** In pixels. */
+const ROW_LABEL_WIDTH = 60;
+const COLUMN_WIDTH = 65;
 const PARTNER_SHARE: SceneStyle = { label: 'Partner’s past actions', colour: 'ochre', pale: true };
 
+/** A table of Q for each pair of actions, with the partner's frequencies below and the expected values beside it. */
 function jointValuesScene(
   memory: JointActionMemory,
   { play }: Context<unknown>,
@@ -193,7 +197,7 @@ function jointValuesScene(
     label: `Agent ${agent}’s joint-action values`,
     caption: 'weighted by how often its partner takes each action',
     main: true,
-    minWidth: 60 + 65 * (actions + 1),
+    minWidth: ROW_LABEL_WIDTH + COLUMN_WIDTH * (actions + 1),
     rowTitle: 'It plays',
     columnTitle: 'Its partner plays',
     columns: [...names, 'Expected'],

@@ -64,6 +64,14 @@ export interface DistillationMemory extends ObservedLessons {
 const isStudent = ({ host, values }: Context<{ students: number }>, agent: number): boolean =>
   agent >= host.n - values.students && agent > 0;
 
+/** Moves a state to the end of a list of recent states, and drops the oldest if the list is too long. */
+function recordVisit(visited: number[], state: number): void {
+  const position = visited.indexOf(state);
+  if (position >= 0) visited.splice(position, 1);
+  visited.push(state);
+  if (visited.length > MAX_SHARED_STATES) visited.shift();
+}
+
 /** Σ p ln(p/q) in nats (Rusu et al. 2016, equation 3). */
 function klDivergence(p: ArrayLike<number>, q: ArrayLike<number>): number {
   let sum = 0;
@@ -170,11 +178,7 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
   },
   update(memory, context, agent, { state, action, reward, next, terminal }) {
     if (isStudent(context, agent)) return 0;
-    const visited = memory.visited[agent];
-    const before = visited.indexOf(state);
-    if (before >= 0) visited.splice(before, 1);
-    visited.push(state);
-    if (visited.length > MAX_SHARED_STATES) visited.shift();
+    recordVisit(memory.visited[agent], state);
     const discount = agentDiscount(context, agent, context.values.gamma);
     const futureValue = terminal
       ? 0
@@ -200,15 +204,17 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
   applyPolicy(memory, context, agent, message) {
     if (!isStudent(context, agent)) return 0;
     const step = agentLearningRate(context, agent, context.values.studentStep);
+    // The caller checks this for divergence.
     let largestValue = 0;
     const observer = observeLesson(memory, context, agent);
     for (let index = 0; index < message.length; index += memory.actions + 1) {
-      const row = qRow(memory, agent, message[index]);
+      const state = message[index];
+      const row = qRow(memory, agent, state);
       const target = message.slice(index + 1, index + 1 + memory.actions);
       const loss = distill(memory.q, row, target, step, memory.probabilities);
       memory.loss[agent] = loss;
       addSample(memory.divergence, loss);
-      observer?.taught(message[index], target, loss);
+      observer?.taught(state, target, loss);
       largestValue = Math.max(largestValue, loss, ...memory.q.subarray(row, row + memory.actions));
     }
     return largestValue;

@@ -2,20 +2,21 @@ import { number, type ValuesOf } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
 import { type Context, stepsSinceReset } from '../shared/algorithm.ts';
-import { updateLearningRates } from '../shared/learningRate.ts';
+import { timeBasedStepSize, updateLearningRates } from '../shared/learningRate.ts';
 import { rlParams } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { explorationDecayParams, scheduledValue } from '../shared/schedule.ts';
+import { rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { BIASED_PENNIES, showStrategies } from './demos.ts';
 import { worstCaseScene } from './worstCase.ts';
 import { solveZeroSum } from './zeroSum.ts';
 
-const { alpha, gamma, firstValue, stepSize, stepDecay, stepSpan, leastStep } = qTableParams;
+const { alpha, gamma, firstValue, stepDecay, stepSpan, leastStep } = qTableParams;
 const params = {
   alpha,
-  stepSize: { ...stepSize, options: stepSize.options.filter(({ value }) => !value.startsWith('visits')) },
+  stepSize: timeBasedStepSize,
   stepDecay,
   stepSpan,
   leastStep,
@@ -46,6 +47,18 @@ export interface MinimaxQMemory {
   value: Float64Array;
   learningRates: Float64Array;
   probabilities: Float64Array;
+}
+
+/** An agent's Q-values in a state, indexed by own action × opponentActions + the opponent's action. */
+function payoffMatrix(memory: MinimaxQMemory, agent: number, state: number): Float64Array {
+  const start = rowIndex(memory, agent, state) * memory.opponentActions;
+  return memory.q.subarray(start, start + memory.actions * memory.opponentActions);
+}
+
+/** The opponent's action in this step. It counts as 0 if there is no opponent or it did not act. */
+function opponentAction({ play, actions }: Context<unknown>, agent: number): number {
+  const opponent = play.partner?.(agent) ?? -1;
+  return opponent < 0 ? 0 : Math.max(0, actions[opponent]);
 }
 
 const agentEpsilon = (context: Context<ValuesOf<typeof params>>, agent: number): number => {
@@ -124,64 +137,57 @@ export const minimaxQ = defineRlLearner<typeof params, MinimaxQMemory>({
     const { host } = context;
     const chance = host.chance.at(agent);
     if (chance.flip(agentEpsilon(context, agent))) return chance.below(memory.actions);
-    const row = (agent * memory.states + state) * memory.actions;
+    const row = rowIndex(memory, agent, state);
     memory.probabilities.set(memory.policy.subarray(row, row + memory.actions));
     return sampleIndex(memory.probabilities, memory.actions, chance);
   },
   update(memory, context, agent, { state, action, reward, next, terminal }) {
-    const { play, actions: jointAction, values } = context;
-    const { states, actions, opponentActions, q, policy, value } = memory;
-    const partner = play.partner?.(agent) ?? -1;
-    const opponentAction = opponentActions === 1 || partner < 0 ? 0 : Math.max(0, jointAction[partner]);
-    const stateIndex = agent * states + state;
-    const index = (stateIndex * actions + action) * opponentActions + opponentAction;
-    const futureValue = terminal
-      ? 0
-      : agentDiscount(context, agent, values.gamma) * value[agent * states + next];
-    q[index] += memory.learningRates[agent] * (reward + futureValue - q[index]);
-    if (!Number.isFinite(q[index])) return q[index];
-    const solution = solveZeroSum(
-      q.subarray(stateIndex * actions * opponentActions, (stateIndex + 1) * actions * opponentActions),
-      actions,
-      opponentActions,
-    );
-    policy.set(solution.row, stateIndex * actions);
-    value[stateIndex] = solution.value;
-    return q[index];
+    const { states, actions, opponentActions, policy, value } = memory;
+    const payoffs = payoffMatrix(memory, agent, state);
+    const index = action * opponentActions + opponentAction(context, agent);
+    const discount = agentDiscount(context, agent, context.values.gamma);
+    const futureValue = terminal ? 0 : discount * value[agent * states + next];
+    payoffs[index] += memory.learningRates[agent] * (reward + futureValue - payoffs[index]);
+    // A diverged game cannot be solved. The caller reports it.
+    if (!Number.isFinite(payoffs[index])) return payoffs[index];
+    const solution = solveZeroSum(payoffs, actions, opponentActions);
+    policy.set(solution.row, rowIndex(memory, agent, state));
+    value[agent * states + state] = solution.value;
+    return payoffs[index];
   },
   policy(memory, context, agent, state, into) {
-    const row = (agent * memory.states + state) * memory.actions;
+    const row = rowIndex(memory, agent, state);
     const epsilon = agentEpsilon(context, agent);
     for (let i = 0; i < memory.actions; i++)
       into[i] = (1 - epsilon) * memory.policy[row + i] + epsilon / memory.actions;
   },
-  actionValues({ states, actions, opponentActions, q }, _context, agent, state, into) {
-    for (let i = 0; i < actions; i++) {
-      const offset = ((agent * states + state) * actions + i) * opponentActions;
+  // An action's value is its worst case.
+  actionValues(memory, _context, agent, state, into) {
+    const { actions, opponentActions, q } = memory;
+    for (let action = 0; action < actions; action++) {
+      const offset = (rowIndex(memory, agent, state) + action) * opponentActions;
       let worst = q[offset];
-      for (let o = 1; o < opponentActions; o++) worst = Math.min(worst, q[offset + o]);
-      into[i] = worst;
+      for (let reply = 1; reply < opponentActions; reply++) worst = Math.min(worst, q[offset + reply]);
+      into[action] = worst;
     }
   },
   stateValue: ({ states, value }, _context, agent, state) => value[agent * states + state],
-  scene({ states, actions, q, policy, value }, { play }, agent, observations) {
+  scene(memory, { play }, agent, observations) {
     if (play.partner === null) return null;
-    const state = agent * states + observations[agent];
+    const state = observations[agent];
+    const row = rowIndex(memory, agent, state);
     return worstCaseScene(play, agent, {
-      q: q.subarray(state * actions * actions, (state + 1) * actions * actions),
-      policy: [...policy.subarray(state * actions, (state + 1) * actions)],
-      value: value[state],
+      q: payoffMatrix(memory, agent, state),
+      policy: [...memory.policy.subarray(row, row + memory.actions)],
+      value: memory.value[agent * memory.states + state],
     });
   },
-  reset(memory, { values }, agent) {
-    const { states, actions, opponentActions } = memory;
-    memory.q.fill(
-      values.firstValue,
-      agent * states * actions * opponentActions,
-      (agent + 1) * states * actions * opponentActions,
-    );
-    memory.policy.fill(1 / actions, agent * states * actions, (agent + 1) * states * actions);
-    memory.value.fill(values.firstValue, agent * states, (agent + 1) * states);
+  reset({ states, actions, opponentActions, q, policy, value }, { values }, agent) {
+    const policyWidth = states * actions;
+    const qWidth = policyWidth * opponentActions;
+    q.fill(values.firstValue, agent * qWidth, (agent + 1) * qWidth);
+    policy.fill(1 / actions, agent * policyWidth, (agent + 1) * policyWidth);
+    value.fill(values.firstValue, agent * states, (agent + 1) * states);
   },
   startWarnings: ({ partner }) =>
     partner === null ? ['This environment has no opponents, so minimax-Q reduces to Q-learning.'] : [],

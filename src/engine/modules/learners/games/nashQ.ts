@@ -3,17 +3,16 @@ import { filled } from '../../../contract/resumable.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { agentExploration, explorationParams, scheduledExploration } from '../shared/exploration.ts';
-import { updateLearningRates } from '../shared/learningRate.ts';
+import { timeBasedStepSize, updateLearningRates } from '../shared/learningRate.ts';
 import { rlParams } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { actionNames, formatValue, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
 import { chooseEquilibrium, type Equilibrium, type Selection } from './bimatrix.ts';
-import { formatShare } from './cells.ts';
 import { showStrategies } from './demos.ts';
+import { stageGameScene } from './nashQScene.ts';
 
-const { alpha, gamma, firstValue, stepSize, stepDecay, stepSpan, leastStep } = qTableParams;
+const { alpha, gamma, firstValue, stepDecay, stepSpan, leastStep } = qTableParams;
 // Nash-Q always explores ε-greedily, so it has no choice of strategy, no temperature and no condition on ε.
 const {
   exploration,
@@ -39,7 +38,7 @@ const params = {
     live: true,
   }),
   alpha,
-  stepSize: { ...stepSize, options: stepSize.options.filter(({ value }) => !value.startsWith('visits')) },
+  stepSize: timeBasedStepSize,
   stepDecay,
   stepSpan,
   leastStep,
@@ -58,11 +57,13 @@ interface Memory {
   own: Float64Array;
   other: Float64Array;
   explorationRate: number;
+  /** By agent. */
   learningRate: Float64Array;
+  /** Scratch space for one agent's strategy. */
   probabilities: Float64Array;
 }
 
-/** The index in `own` and `other` of a joint action in a state. */
+/** The index in `own` and `other` of a joint action in a state. `reply` is the opponent’s action. */
 const jointIndex = (memory: Memory, agent: number, state: number, action: number, reply: number): number =>
   ((agent * memory.states + state) * memory.actions + action) * memory.actions + reply;
 
@@ -70,6 +71,23 @@ const jointIndex = (memory: Memory, agent: number, state: number, action: number
 const withEpsilonGreedy = <V extends Values>(context: Context<V>) => ({
   ...context,
   values: { ...context.values, exploration: exploration.default, temperature: 1 },
+});
+
+/** The payoff matrices that an agent has learned for a state, with itself as the row player. */
+function stageGame(memory: Memory, agent: number, state: number): { own: Float64Array; other: Float64Array } {
+  const start = jointIndex(memory, agent, state, 0, 0);
+  const end = start + memory.actions * memory.actions;
+  return { own: memory.own.subarray(start, end), other: memory.other.subarray(start, end) };
+}
+
+const transpose = (matrix: Float64Array, size: number): Float64Array =>
+  Float64Array.from(matrix, (_, index) => matrix[(index % size) * size + Math.floor(index / size)]);
+
+const swapPlayers = ({ row, column, rowPayoff, columnPayoff }: Equilibrium): Equilibrium => ({
+  row: column,
+  column: row,
+  rowPayoff: columnPayoff,
+  columnPayoff: rowPayoff,
 });
 
 /**
@@ -82,28 +100,14 @@ function stageEquilibrium(
   agent: number,
   state: number,
 ): Equilibrium {
-  const { actions, own, other } = memory;
-  const offset = jointIndex(memory, agent, state, 0, 0);
-  const mine = own.subarray(offset, offset + actions * actions);
-  const theirs = other.subarray(offset, offset + actions * actions);
+  const { actions } = memory;
+  const { own, other } = stageGame(memory, agent, state);
   const partner = play.partner?.(agent) ?? -1;
   if (partner < 0 || agent < partner)
-    return chooseEquilibrium(mine, theirs, actions, actions, values.selection);
-  const transpose = (table: Float64Array): Float64Array =>
-    Float64Array.from(table, (_, index) => table[(index % actions) * actions + Math.floor(index / actions)]);
-  const opponentView = chooseEquilibrium(
-    transpose(theirs),
-    transpose(mine),
-    actions,
-    actions,
-    values.selection,
-  );
-  return {
-    row: opponentView.column,
-    column: opponentView.row,
-    rowPayoff: opponentView.columnPayoff,
-    columnPayoff: opponentView.rowPayoff,
-  };
+    return chooseEquilibrium(own, other, actions, actions, values.selection);
+  const rowPayoffs = transpose(other, actions);
+  const columnPayoffs = transpose(own, actions);
+  return swapPlayers(chooseEquilibrium(rowPayoffs, columnPayoffs, actions, actions, values.selection));
 }
 
 /**
@@ -212,7 +216,8 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
     const { own, other, learningRate } = memory;
     for (let agent = 0; agent < host.n; agent++) {
       const partner = play.partner?.(agent) ?? -1;
-      if (joint.action[agent] < 0 || frozen[agent] || partner < 0 || joint.action[partner] < 0) continue;
+      const haveBothActed = joint.action[agent] >= 0 && partner >= 0 && joint.action[partner] >= 0;
+      if (!haveBothActed || frozen[agent]) continue;
       const index = jointIndex(memory, agent, joint.state[agent], joint.action[agent], joint.action[partner]);
       let ownFuture = 0;
       let otherFuture = 0;
@@ -244,24 +249,10 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
   },
   stateValue: (memory, context, agent, state) => stageEquilibrium(memory, context, agent, state).rowPayoff,
   scene(memory, context, agent, observations) {
-    const { actions, own, other } = memory;
-    if (actions > MAX_ACTIONS_SHOWN || context.play.partner === null) return null;
-    const { row, column } = stageEquilibrium(memory, context, agent, observations[agent]);
-    const names = actionNames(context.play);
-    return workingsScene({
-      label: `The game as agent ${agent} has learned it`,
-      caption: 'both payoffs, and the equilibrium mix',
-      columns: names.map((name, action) => `${name} ${formatShare(column[action])}`),
-      rows: names.map((name, action) => {
-        const offset = jointIndex(memory, agent, observations[agent], action, 0);
-        return {
-          label: `${name} ${formatShare(row[action])}`,
-          cells: names.map((_, i) =>
-            textCell(`${formatValue(own[offset + i], 1)}, ${formatValue(other[offset + i], 1)}`),
-          ),
-        };
-      }),
-    });
+    if (context.play.partner === null) return null;
+    const state = observations[agent];
+    const equilibrium = stageEquilibrium(memory, context, agent, state);
+    return stageGameScene(context.play, agent, stageGame(memory, agent, state), equilibrium);
   },
   reset({ states, actions, own, other }, { values }, agent) {
     const width = states * actions * actions;

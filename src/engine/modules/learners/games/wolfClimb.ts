@@ -6,10 +6,10 @@ import { rowIndex } from '../shared/tableLayout.ts';
 import { actionNames, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 /**
- * One segment of the plotted path, about `STRETCH_STEPS` long. A position is [step, probability of the first
+ * One segment of the plotted path, about `SEGMENT_STEPS` long. A position is [step, probability of the first
  * action in percent].
  */
-interface Stretch {
+interface Segment {
   from: PlotPosition;
   to: PlotPosition;
   /** The number of updates in which the agent was winning, minus those in which it was losing. */
@@ -22,11 +22,11 @@ export interface ObservedClimb {
   policy: Float64Array;
   average: Float64Array;
   /** How agent 0's policy in the first state has moved, oldest first. */
-  climb: Stretch[];
+  climb: Segment[];
 }
 
-const STRETCH_STEPS = 25;
-const MAX_STRETCHES = 400;
+const SEGMENT_STEPS = 25;
+const MAX_SEGMENTS = 400;
 
 const WINNING: SceneStyle = { label: 'Mostly winning: small steps', colour: 'green' };
 const LOSING: SceneStyle = { label: 'Mostly losing: large steps', colour: 'wrong' };
@@ -34,15 +34,16 @@ const LOSING: SceneStyle = { label: 'Mostly losing: large steps', colour: 'wrong
 const SLOW = textCell('Winning: slow', { label: '', colour: 'green', pale: true });
 const FAST = textCell('Losing: fast', { label: '', colour: 'wrong', pale: true });
 
+/** Observes agent 0 only, and extends its path after each update in the first state. */
 export const observeClimb = defineObserver(
   ({ climb, policy }: ObservedClimb, { time }: Context<unknown>) => ({
     climbed(state: number, isWinning: boolean): void {
       if (state !== 0) return;
       const at: PlotPosition = [time, 100 * policy[0]];
       let last = climb.at(-1);
-      if (!last || last.to[0] - last.from[0] >= STRETCH_STEPS) {
+      if (!last || last.to[0] - last.from[0] >= SEGMENT_STEPS) {
         last = { from: last?.to ?? at, to: at, lead: 0 };
-        if (climb.push(last) > MAX_STRETCHES) climb.shift();
+        if (climb.push(last) > MAX_SEGMENTS) climb.shift();
       }
       last.to = at;
       last.lead += isWinning ? 1 : -1;
@@ -51,9 +52,10 @@ export const observeClimb = defineObserver(
   1,
 );
 
-function climbScene(climb: readonly Stretch[], action: string): PlotScene {
-  const first = climb.at(0)?.from[0] ?? 0;
-  const now = climb.at(-1)?.to;
+function climbScene(climb: readonly Segment[], action: string): PlotScene {
+  const firstStep = climb.at(0)?.from[0] ?? 0;
+  const latest = climb.at(-1)?.to;
+  const lastStep = Math.max(latest?.[0] ?? 0, firstStep + SEGMENT_STEPS);
   const lines = climb.map(
     ({ from, to, lead }): PlotLine => ({ positions: [from, to], style: lead > 0 ? WINNING : LOSING }),
   );
@@ -62,10 +64,12 @@ function climbScene(climb: readonly Stretch[], action: string): PlotScene {
     label: 'Agent 0’s policy',
     caption: 'it changes faster while losing',
     main: true,
-    x: { label: 'Step', range: [first, Math.max(now?.[0] ?? 0, first + STRETCH_STEPS)] },
+    x: { label: 'Step', range: [firstStep, lastStep] },
     y: { label: `Probability of ${action}`, unit: '%', range: [0, 100] },
     lines,
-    points: now ? [{ name: 'Agent 0', at: now, style: { label: '', colour: 'ink' }, size: 'small' }] : [],
+    points: latest
+      ? [{ name: 'Agent 0', at: latest, style: { label: '', colour: 'ink' }, size: 'small' }]
+      : [],
   };
 }
 
@@ -73,8 +77,9 @@ export const createWolfPictures = <M extends ObservedClimb>(
   expectedValue: (memory: M, policy: Float64Array, row: number) => number,
 ) => ({
   scene(memory: M, { play }: Context<unknown>, shown: number, observations: Int32Array): Scene | Scene[] {
+    // The shown agent and its partner, if they have acted.
     const agents = [shown, play.partner?.(shown) ?? -1].filter((agent) => observations[agent] >= 0);
-    const steps = workingsScene({
+    const table = workingsScene({
       label: 'Win or learn fast',
       caption: 'winning means beating your own average policy',
       columns: ['Value of policy', 'Value of average', 'Policy step'],
@@ -91,7 +96,7 @@ export const createWolfPictures = <M extends ObservedClimb>(
       }),
     });
     return memory.states === 1 && play.partner
-      ? [climbScene(memory.climb, actionNames(play)[0]), steps]
-      : steps;
+      ? [climbScene(memory.climb, actionNames(play)[0]), table]
+      : table;
   },
 });

@@ -56,6 +56,7 @@ const params = {
 export interface WolfPhcMemory extends ObservedClimb {
   states: number;
   actions: number;
+  /** Q, the policy π and the mean of all policies so far, by agent, state and action. */
   q: Float64Array;
   policy: Float64Array;
   average: Float64Array;
@@ -136,16 +137,14 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
   },
   update(memory, context, agent, { state, action, reward, next, terminal }) {
     const { values } = context;
-    const { q, policy, average, visits, actions, states } = memory;
+    const { q, policy, average, actions } = memory;
     const row = rowIndex(memory, agent, state);
     const futureValue = terminal
       ? 0
       : agentDiscount(context, agent, values.gamma) * maxValue(q, rowIndex(memory, agent, next), actions);
     q[row + action] +=
       agentLearningRate(context, agent, values.alpha) * (reward + futureValue - q[row + action]);
-    visits[agent * states + state] += 1;
-    for (let i = 0; i < actions; i++)
-      average[row + i] += (policy[row + i] - average[row + i]) / visits[agent * states + state];
+    updateAveragePolicy(memory, agent, state);
     const isWinning = expectedValue(memory, policy, row) > expectedValue(memory, average, row);
     addSample(memory.losingSteps, isWinning ? 0 : 100);
     updatePolicy(memory, row, agentLearningRate(context, agent, isWinning ? values.winning : values.losing));
@@ -172,6 +171,16 @@ export const wolfPhc = defineRlLearner<typeof params, WolfPhcMemory>({
   },
 });
 
+function updateAveragePolicy(memory: WolfPhcMemory, agent: number, state: number): void {
+  const { policy, average, visits, actions, states } = memory;
+  const row = rowIndex(memory, agent, state);
+  const stateIndex = agent * states + state;
+  visits[stateIndex] += 1;
+  for (let i = 0; i < actions; i++)
+    average[row + i] += (policy[row + i] - average[row + i]) / visits[stateIndex];
+}
+
+/** Σ π(a) Q(a), in the state whose entries start at `row`. */
 function expectedValue({ q, actions }: WolfPhcMemory, policy: Float64Array, row: number): number {
   let sum = 0;
   for (let i = 0; i < actions; i++) sum += policy[row + i] * q[row + i];

@@ -76,7 +76,8 @@ const params = {
   ...rlParams,
 };
 
-/** A stored step is three numbers: state, action and reward. */
+/** A stored step is three numbers, at these positions. */
+const [STATE, ACTION, REWARD] = [0, 1, 2];
 const STEP_LENGTH = 3;
 
 export interface ReinforceMemory extends ObservedEpisodes {
@@ -94,6 +95,7 @@ export interface ReinforceMemory extends ObservedEpisodes {
   probabilities: Float64Array;
 }
 
+/** The preferences of all actions in a state, in the scratch space. Leaves the state's features in `active`. */
 function computePreferences(
   memory: ReinforceMemory,
   { play }: Context<unknown>,
@@ -111,6 +113,7 @@ function computePreferences(
 const baselineValue = ({ baseline, features, active }: ReinforceMemory, agent: number): number =>
   sumWeights(baseline, agent * features, 1, 0, active);
 
+/** Sets the last action's weight for every feature. */
 function setInitialBias(memory: ReinforceMemory, bias: number, agent: number): void {
   const { theta, actions, features } = memory;
   for (let f = 0; f < features; f++) theta[(agent * features + f) * actions + actions - 1] = bias;
@@ -198,9 +201,8 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
   update(memory, context, agent, { state, action, reward, done }) {
     const episode = memory.episode[agent];
     episode.push(state, action, reward);
-    return done || episode.length >= STEP_LENGTH * context.values.longest
-      ? updateFromEpisode(memory, context, agent)
-      : 0;
+    const isTooLong = episode.length >= STEP_LENGTH * context.values.longest;
+    return done || isTooLong ? updateFromEpisode(memory, context, agent) : 0;
   },
   policy(memory, context, agent, state, into) {
     const preference = computePreferences(memory, context, agent, state);
@@ -231,6 +233,30 @@ function firstStatePolicy(memory: ReinforceMemory, context: Context<unknown>, ag
   return memory.probabilities;
 }
 
+/** The discounted return G that follows each step of an episode. */
+function computeReturns(episode: readonly number[], discount: number): Float64Array {
+  const returns = new Float64Array(episode.length / STEP_LENGTH);
+  let sum = 0;
+  for (let t = returns.length - 1; t >= 0; t--) {
+    sum = episode[STEP_LENGTH * t + REWARD] + discount * sum;
+    returns[t] = sum;
+  }
+  return returns;
+}
+
+/** Adds `change` to the baseline of the state whose features are in `active`, divided evenly among them. */
+function moveBaseline({ baseline, features, active }: ReinforceMemory, agent: number, change: number): void {
+  addToWeights(baseline, agent * features, 1, 0, active, change / active.count);
+}
+
+/** θ ← θ + `step` ∇ ln π(action), in the state whose features and policy are in the scratch space. */
+function followScore(memory: ReinforceMemory, agent: number, action: number, step: number): void {
+  const { theta, features, actions, active, probabilities } = memory;
+  const offset = agent * features * actions;
+  for (let other = 0; other < actions; other++)
+    addToWeights(theta, offset, actions, other, active, step * softmaxScore(probabilities, action, other));
+}
+
 /**
  * Applies θ ← θ + α γᵗ (G − v̂) ∇ ln π for each step of the stored episode, then clears it. Returns the
  * preference of largest magnitude, or NaN, for the divergence check.
@@ -241,46 +267,30 @@ function updateFromEpisode(
   agent: number,
 ): number {
   const { values } = context;
-  const { actions, features, theta, baseline, active, probabilities } = memory;
   const episode = memory.episode[agent];
-  const steps = episode.length / STEP_LENGTH;
   const discount = agentDiscount(context, agent, values.gamma);
-  const returns = new Float64Array(steps);
-  let sum = 0;
-  for (let t = steps - 1; t >= 0; t--) {
-    const reward = episode[STEP_LENGTH * t + 2];
-    sum = reward + discount * sum;
-    returns[t] = sum;
-  }
+  const returns = computeReturns(episode, discount);
   const actorStep = agentLearningRate(context, agent, values.actorStep);
   const criticStep = agentLearningRate(context, agent, values.criticStep);
-  const hasBaseline = values.baseline === 'state';
   const observer = observeEpisode(memory, context, agent, firstStatePolicy);
   let cumulativeDiscount = 1;
   let largestPreference = 0;
-  for (let t = 0; t < steps; t++) {
-    const state = episode[STEP_LENGTH * t];
-    const action = episode[STEP_LENGTH * t + 1];
+  for (let t = 0; t < returns.length; t++) {
+    const state = episode[STEP_LENGTH * t + STATE];
+    const action = episode[STEP_LENGTH * t + ACTION];
     const preference = computePreferences(memory, context, agent, state);
     let advantage = returns[t];
-    if (hasBaseline) {
+    if (values.baseline === 'state') {
       advantage -= baselineValue(memory, agent);
-      addToWeights(baseline, agent * features, 1, 0, active, (criticStep * advantage) / active.count);
+      moveBaseline(memory, agent, criticStep * advantage);
     }
-    softmax(preference, 0, actions, 1, probabilities);
-    for (let i = 0; i < actions; i++)
-      addToWeights(
-        theta,
-        agent * features * actions,
-        actions,
-        i,
-        active,
-        actorStep * cumulativeDiscount * advantage * softmaxScore(probabilities, action, i),
-      );
+    softmax(preference, 0, memory.actions, 1, memory.probabilities);
+    followScore(memory, agent, action, actorStep * cumulativeDiscount * advantage);
     cumulativeDiscount *= discount;
+    // The negated comparison also holds for NaN.
     for (const value of preference)
       if (!(Math.abs(value) <= Math.abs(largestPreference))) largestPreference = value;
-    observer?.stepped(action, advantage, probabilities);
+    observer?.stepped(action, advantage, memory.probabilities);
   }
   memory.episode[agent] = [];
   return largestPreference;

@@ -1,3 +1,4 @@
+/** Schedules by which a learning rate decays: with time, or with the visits to each table entry. */
 import { choice, integer, number, type ValuesOf } from '../../../contract/params.ts';
 import { type Context, stepsSinceReset } from './algorithm.ts';
 import { type Schedule, scheduledValue, schedules } from './schedule.ts';
@@ -58,6 +59,9 @@ export const learningRateParams = {
   }),
 };
 
+/** Replaces the `stepSize` parameter in learners that do not count visits. */
+export const timeBasedStepSize = { ...learningRateParams.stepSize, options: [...schedules] };
+
 export type LearningRateValues = ValuesOf<typeof learningRateParams> & { alpha: number };
 
 export const usesVisitCounts = ({ stepSize }: LearningRateValues): boolean =>
@@ -74,13 +78,13 @@ export const visitLearningRate = ({ stepSize }: LearningRateValues, visits: numb
 export function updateLearningRates(rates: Float64Array, context: Context<LearningRateValues>): void {
   const { stepSize, alpha, leastStep, stepSpan, stepDecay } = context.values;
   const options = { initial: alpha, min: leastStep, horizon: stepSpan, factor: stepDecay };
-  const factors = context.host.traits.stepSize;
+  const traitFactors = context.host.traits.stepSize;
   let rate = 1;
   for (let agent = 0; agent < rates.length; agent++) {
     // The schedule depends only on the steps since a reset, so consecutive agents usually share its value.
     const needsEvaluation = agent === 0 || context.resetAt[agent] !== context.resetAt[agent - 1];
     if (needsEvaluation && stepSize !== 'visits' && stepSize !== 'visits-root')
       rate = scheduledValue(stepSize, options, stepsSinceReset(context, agent));
-    rates[agent] = factors[agent] === 1 ? rate : agentLearningRate(context, agent, rate);
+    rates[agent] = traitFactors[agent] === 1 ? rate : agentLearningRate(context, agent, rate);
   }
 }

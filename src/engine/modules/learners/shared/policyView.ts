@@ -1,3 +1,4 @@
+/** Reads what an algorithm has learned into the tables that the views show. Used by `defineRlLearner`. */
 import type { PolicyView } from '../../../contract/learner.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
 import type { JointValues } from '../../../contract/play.ts';
@@ -19,45 +20,57 @@ export function createPolicyView<P extends RlParams & Params, M>(
 ): PolicyView {
   const actions = context.play.actionCount();
   const stateCount = context.play.stateCount();
-  const row = new Float64Array(actions);
-  // Builds a states × actions table. `readRow` must write the numbers of one state into `row`.
-  const tabulate = (readRow: (state: number) => void): Float32Array => {
-    const into = new Float32Array(states.length * actions).fill(Number.NaN);
+  const isValid = (state: number): boolean => state >= 0 && state < stateCount;
+  // Builds a states × actions table. `readRow` writes the numbers of one state into `row`.
+  const tabulate = (readRow: (state: number, row: Float64Array) => void): Float32Array => {
+    const table = new Float32Array(states.length * actions).fill(Number.NaN);
+    const row = new Float64Array(actions);
     states.forEach((state, i) => {
-      if (state < 0 || state >= stateCount) return;
-      readRow(state);
-      into.set(row, i * actions);
+      if (!isValid(state)) return;
+      readRow(state, row);
+      table.set(row, i * actions);
     });
-    return into;
+    return table;
   };
-  const view: PolicyView = {
-    actions,
-    chances: algorithm.policy
-      ? tabulate((state) => algorithm.policy?.(memory, context, agent, state, row))
-      : null,
-    values: algorithm.actionValues
-      ? tabulate((state) => algorithm.actionValues?.(memory, context, agent, state, row))
-      : null,
-  };
+
+  const view: PolicyView = { actions, chances: null, values: null };
+  if (algorithm.policy)
+    view.chances = tabulate((state, row) => algorithm.policy?.(memory, context, agent, state, row));
+  if (algorithm.actionValues)
+    view.values = tabulate((state, row) => algorithm.actionValues?.(memory, context, agent, state, row));
   if (algorithm.stateValue)
-    view.worth = Float32Array.from(states, (state) =>
-      state < 0 || state >= stateCount
-        ? Number.NaN
-        : (algorithm.stateValue?.(memory, context, agent, state) ?? Number.NaN),
-    );
-  if (stateCount === 1)
-    view.counts = tabulate(() => row.set(actionCounts.subarray(agent * actions, (agent + 1) * actions)));
+    view.worth = Float32Array.from(states, (state) => {
+      if (!isValid(state)) return Number.NaN;
+      return algorithm.stateValue?.(memory, context, agent, state) ?? Number.NaN;
+    });
+  if (stateCount === 1) {
+    const ownCounts = actionCounts.subarray(agent * actions, (agent + 1) * actions);
+    view.counts = tabulate((_state, row) => row.set(ownCounts));
+  }
   const strategy = readStrategy(algorithm.strategy, view);
   if (strategy) view.strategy = strategy;
+
+  if (states.length !== 1 || !isValid(states[0])) return view;
+  return { ...view, ...describeUncertainty(algorithm, memory, context, agent, states[0]) };
+}
+
+/** The intervals, posteriors and weights behind the action values of one state, if the algorithm has any. */
+function describeUncertainty<P extends RlParams & Params, M>(
+  algorithm: RlAlgorithm<P, M>,
+  memory: M,
+  context: Context<ValuesOf<P>>,
+  agent: number,
+  state: number,
+): Pick<PolicyView, 'intervals' | 'posterior' | 'weights'> {
   const { interval } = algorithm;
-  const [onlyState] = states;
-  if (states.length !== 1 || onlyState < 0 || onlyState >= stateCount) return view;
-  if (interval) {
-    const ends = Array.from(row, (_, action) => interval.read(memory, context, agent, onlyState, action));
-    const [low, high] = [0, 1].map((end) => tabulate(() => row.set(ends.map((pair) => pair[end]))));
-    view.intervals = { label: interval.label, low, high };
-  }
-  return { ...view, ...algorithm.describeEstimates?.(memory, context, agent, onlyState) };
+  const estimates = algorithm.describeEstimates?.(memory, context, agent, state) ?? {};
+  if (!interval) return estimates;
+  const bounds = Array.from({ length: context.play.actionCount() }, (_, action) =>
+    interval.read(memory, context, agent, state, action),
+  );
+  const low = Float32Array.from(bounds, ([lower]) => lower);
+  const high = Float32Array.from(bounds, ([, upper]) => upper);
+  return { intervals: { label: interval.label, low, high }, ...estimates };
 }
 
 /** The mixed strategy to draw, if any. `RlAlgorithm.strategy` describes the kinds and the default. */

@@ -1,3 +1,4 @@
+/** The table of action values that tabular learners share: its parameters, its update and default hooks. */
 import { choice, number, type ValuesOf } from '../../../contract/params.ts';
 import { filled, type Resumable } from '../../../contract/resumable.ts';
 import type { Context } from './algorithm.ts';
@@ -42,6 +43,7 @@ export const qTableParams = {
   ...explorationParams,
 };
 
+/** The parameter of learners whose agents can share one table. */
 export const tables = choice({
   label: 'Q-table',
   help: 'Whether each agent has its own table or all use the same one.',
@@ -142,10 +144,10 @@ export const qTableHooks = {
       table.probabilities,
     );
   },
-  /** At ε = 1, even the best action is taken by chance. */
+  /** True at ε = 1, when even the best action is taken by chance. Undefined leaves it to the action values. */
   hasExplored(table: QTable, context: Context<QTableValues>, agent: number): true | undefined {
     const rate = agentExploration(table.explorationRate, context, agent);
-    return (context.values.exploration === 'epsilon' && rate === 1) || undefined;
+    return context.values.exploration === 'epsilon' && rate === 1 ? true : undefined;
   },
   policy(
     table: QTable,

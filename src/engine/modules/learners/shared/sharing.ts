@@ -1,3 +1,8 @@
+/**
+ * How reinforcement learners share experience. An agent publishes an item (an observation, transitions or its
+ * policy), the scenario's protocol spreads it, and each agent that it reaches learns from it. The simulator holds
+ * a fixed number of items at a time, each in a slot, so a sender may have to wait (see sendWindow.ts).
+ */
 import type { AlgorithmRule } from '../../../contract/explanation.ts';
 import type { LatencyInfo } from '../../../contract/module.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
@@ -36,7 +41,8 @@ interface Instance<P extends RlParams & Params, M> {
 export function sharingSlots(values: unknown, n: number, host?: LatencyInfo, scenario?: Scenario): number {
   const { shares, shareEvery = 1, roundSeconds } = commonValues(values);
   if (shares === 'nothing') return 1;
-  // Sightings are useless after a few steps, so they need not outlive a long transit.
+  // Shared observations ('sensation', or sightings) are useless after a few steps, so they need not outlive a
+  // long transit.
   if (shares === 'sensation') return requiredSlots(n, roundSeconds);
   const interval = shares === 'policy' ? shareEvery * roundSeconds : roundSeconds;
   return requiredSlots(n, interval, host, forwardingSeconds(n, host, scenario));
@@ -80,6 +86,7 @@ export function* shareWithPeers<P extends RlParams & Params, M>(
     return;
   }
   if (shares === 'policy' && (time + 1) % shareEvery === 0) yield* startPolicyExchange(instance, context);
+  // Sending resumes with the agent that had to wait last time, so that none starves.
   const { firstSender } = window;
   for (let i = 0; i < host.n; i++) {
     const agent = (firstSender + i) % host.n;
@@ -118,14 +125,10 @@ function sharePolicy<P extends RlParams & Params, M>(
   agent: number,
 ): void {
   const { host, time } = context;
-  if (algorithm.encodePolicy)
-    shareEncodedPolicy(
-      window,
-      host,
-      agent,
-      algorithm.encodePolicy(memory, context, agent, shouldLie(host, agent)),
-    );
-  else if (algorithm.sharedTable) shareTable(window, host, agent, algorithm.sharedTable(memory), time);
+  if (algorithm.encodePolicy) {
+    const policy = algorithm.encodePolicy(memory, context, agent, shouldLie(host, agent));
+    shareEncodedPolicy(window, host, agent, policy);
+  } else if (algorithm.sharedTable) shareTable(window, host, agent, algorithm.sharedTable(memory), time);
 }
 
 /** Learns from an item. `origin` is the agent that created it, not the one that forwarded it. */

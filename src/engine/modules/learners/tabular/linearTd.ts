@@ -16,7 +16,7 @@ import {
   readFeatures,
   sumWeights,
 } from '../shared/features.ts';
-import { updateLearningRates } from '../shared/learningRate.ts';
+import { timeBasedStepSize, updateLearningRates } from '../shared/learningRate.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
@@ -26,7 +26,8 @@ import { linearTdPictures, type ObservedWeights, observeWeights } from './linear
 import { createSelections } from './onPolicy.ts';
 import { observeSelection } from './selectionLog.ts';
 
-const { alpha, gamma, firstValue: _unused, stepSize, ...otherParams } = qTableParams;
+// Weights always start at 0, so there is no initial value. The other parameters keep their order in the form.
+const { alpha, gamma, firstValue: _firstValue, stepSize: _stepSize, ...otherParams } = qTableParams;
 const params = {
   target: choice({
     label: 'TD target',
@@ -51,62 +52,30 @@ const params = {
     ...alpha,
     help: 'Fraction of the TD error applied per update, divided evenly among the active features.',
   },
-  stepSize: { ...stepSize, options: stepSize.options.filter(({ value }) => !value.startsWith('visits')) },
+  stepSize: timeBasedStepSize,
   gamma,
   ...otherParams,
   ...rlParams,
   shares: sharingParam('experience', 'episode'),
 };
-type Values = ExplorationValues & { gamma: number };
+type Values = ExplorationValues & { gamma: number; target: string };
+
+/** In place of a next action A′ that has not been selected. */
+const NO_ACTION = -1;
 
 export interface LinearTdMemory extends ObservedWeights {
   actions: number;
   features: number;
   /** Weights by agent, feature and action. */
   weights: Float64Array;
-  /** A′, which SARSA selected during the last update, or -1. */
+  /** A′, which SARSA selected during the last update, or NO_ACTION. */
   nextAction: Int32Array;
   learningRates: Float64Array;
   explorationRate: number;
+  /** Scratch space for one state: its features that are 1, and its actions' values and probabilities. */
   active: ActiveFeatures;
-  /** Scratch space for one state. */
   actionValues: Float64Array;
   probabilities: Float64Array;
-}
-
-/** q̂(s, a) is the sum of action a's weights over the active features of s. */
-function computeActionValues(
-  memory: LinearTdMemory,
-  { play }: Context<unknown>,
-  agent: number,
-  state: number,
-): Float64Array {
-  const { weights, actions, features, active, actionValues } = memory;
-  readFeatures(play, state, active);
-  for (let i = 0; i < actions; i++)
-    actionValues[i] = sumWeights(weights, agent * features * actions, actions, i, active);
-  return actionValues;
-}
-
-function sampleFromPolicy(
-  memory: LinearTdMemory,
-  context: Context<Values>,
-  agent: number,
-  state: number,
-): number {
-  const actionValues = computeActionValues(memory, context, agent, state);
-  const explorationRate = agentExploration(memory.explorationRate, context, agent);
-  const action = sampleAction(
-    context.values,
-    explorationRate,
-    actionValues,
-    0,
-    memory.actions,
-    context.host.chance.at(agent),
-    memory.probabilities,
-  );
-  observeSelection(memory, context, agent)?.selected(action, actionValues);
-  return action;
 }
 
 /**
@@ -159,9 +128,7 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
       label: 'Weights trained',
       unit: '%',
       help: 'Share of the first agent’s weights that updates have moved from 0. Each serves all states that have its feature.',
-      read: ({ weights, features, actions }) =>
-        (100 * weights.subarray(0, features * actions).filter((weight) => weight !== 0).length) /
-        (features * actions),
+      read: percentTrained,
     },
   ],
   init(context) {
@@ -188,82 +155,131 @@ export const linearTd = defineRlLearner<typeof params, LinearTdMemory>({
     updateLearningRates(memory.learningRates, context);
   },
   selectAction(memory, context, agent, state) {
-    const nextAction = memory.nextAction[agent];
-    memory.nextAction[agent] = -1;
-    return nextAction >= 0 ? nextAction : sampleFromPolicy(memory, context, agent, state);
+    const selected = memory.nextAction[agent];
+    memory.nextAction[agent] = NO_ACTION;
+    return selected === NO_ACTION ? sampleFromPolicy(memory, context, agent, state) : selected;
   },
   update(memory, context, agent, step) {
-    const isSampled = context.values.target === 'sarsa' && !step.terminal;
-    const nextAction = isSampled ? sampleFromPolicy(memory, context, agent, step.next) : -1;
-    // After a truncation, A′ is sampled only for the target.
+    // SARSA's target needs the next action, so it is selected here and taken in the next step.
+    const needsNextAction = context.values.target === 'sarsa' && !step.terminal;
+    const nextAction = needsNextAction ? sampleFromPolicy(memory, context, agent, step.next) : NO_ACTION;
+    // If a time limit has ended the episode, that action is never taken.
     if (!step.done) memory.nextAction[agent] = nextAction;
     return semiGradientUpdate(memory, context, agent, step, nextAction);
   },
   // A shared transition does not include the peer's next action, so SARSA uses the greedy one.
-  updateFromPeer: (memory, context, agent, step) => semiGradientUpdate(memory, context, agent, step, -1),
+  updateFromPeer: (memory, context, agent, step) =>
+    semiGradientUpdate(memory, context, agent, step, NO_ACTION),
   policy(memory, context, agent, state, into) {
-    const actionValues = computeActionValues(memory, context, agent, state);
-    actionProbabilities(
-      context.values,
-      agentExploration(memory.explorationRate, context, agent),
-      actionValues,
-      0,
-      memory.actions,
-      into,
-    );
+    computePolicy(memory, context, agent, computeActionValues(memory, context, agent, state), into);
   },
   actionValues(memory, context, agent, state, into) {
     into.set(computeActionValues(memory, context, agent, state));
   },
   ...linearTdPictures,
   interrupt(memory, agent) {
-    memory.nextAction[agent] = -1;
+    memory.nextAction[agent] = NO_ACTION;
   },
   reset(memory, _context, agent) {
-    const width = memory.features * memory.actions;
-    memory.weights.fill(0, agent * width, (agent + 1) * width);
-    memory.nextAction[agent] = -1;
+    memory.weights.fill(0, firstWeight(memory, agent), firstWeight(memory, agent + 1));
+    memory.nextAction[agent] = NO_ACTION;
   },
   startWarnings: ({ features }) =>
     features === null ? ['States share no features in this environment, so learning is tabular.'] : [],
 });
 
 /**
- * w ← w + α [r + γ q̂(s′, a′) − q̂(s, a)] ∇q̂(s, a). Returns the new q̂(s, a). If `nextAction` is -1, the
- * target uses the expected or the maximum next value.
+ * w ← w + α [r + γ q̂(s′, a′) − q̂(s, a)] ∇q̂(s, a). The gradient is 1 for the weights of action a and the active
+ * features of s, and α is divided among them. Returns the new q̂(s, a).
  */
 function semiGradientUpdate(
   memory: LinearTdMemory,
-  context: Context<Values & { target: string }>,
+  context: Context<Values>,
   agent: number,
   step: Transition,
   nextAction: number,
 ): number {
   const { state, action, reward, next, terminal } = step;
-  const { values, play } = context;
-  let futureValue = 0;
-  if (!terminal) {
-    const actionValues = computeActionValues(memory, context, agent, next);
-    if (nextAction >= 0) futureValue = actionValues[nextAction];
-    else if (values.target === 'expected') {
-      actionProbabilities(
-        values,
-        agentExploration(memory.explorationRate, context, agent),
-        actionValues,
-        0,
-        memory.actions,
-        memory.probabilities,
-      );
-      for (let i = 0; i < memory.actions; i++) futureValue += memory.probabilities[i] * actionValues[i];
-    } else futureValue = Math.max(...actionValues);
-  }
-  const discount = agentDiscount(context, agent, values.gamma);
-  const { weights, features, actions, active } = memory;
-  const offset = agent * features * actions;
-  readFeatures(play, state, active);
+  const { weights, actions, active } = memory;
+  const nextValue = terminal ? 0 : bootstrapValue(memory, context, agent, next, nextAction);
+  const target = reward + agentDiscount(context, agent, context.values.gamma) * nextValue;
+
+  const offset = firstWeight(memory, agent);
+  readFeatures(context.play, state, active);
   const estimate = sumWeights(weights, offset, actions, action, active);
-  const change = memory.learningRates[agent] * (reward + discount * futureValue - estimate);
+  const change = memory.learningRates[agent] * (target - estimate);
   addToWeights(weights, offset, actions, action, active, change / active.count);
-  observeWeights(memory, context, agent)?.updated(step, futureValue, estimate, estimate + change);
+  observeWeights(memory, context, agent)?.updated(step, nextValue, estimate, estimate + change);
   return estimate + change;
+}
+
+/** The next state's value: that of `nextAction` (SARSA), the policy's mean (Expected SARSA) or the maximum. */
+function bootstrapValue(
+  memory: LinearTdMemory,
+  context: Context<Values>,
+  agent: number,
+  next: number,
+  nextAction: number,
+): number {
+  const actionValues = computeActionValues(memory, context, agent, next);
+  if (nextAction !== NO_ACTION) return actionValues[nextAction];
+  if (context.values.target !== 'expected') return Math.max(...actionValues);
+  const { probabilities } = memory;
+  computePolicy(memory, context, agent, actionValues, probabilities);
+  let expected = 0;
+  for (let action = 0; action < memory.actions; action++)
+    expected += probabilities[action] * actionValues[action];
+  return expected;
+}
+
+/** The index in `weights` at which an agent's weights start. */
+const firstWeight = ({ features, actions }: LinearTdMemory, agent: number): number =>
+  agent * features * actions;
+
+/** q̂(s, a) for every action: the sum of its weights over the active features of s. Returns scratch space. */
+function computeActionValues(
+  memory: LinearTdMemory,
+  { play }: Context<unknown>,
+  agent: number,
+  state: number,
+): Float64Array {
+  const { weights, actions, active, actionValues } = memory;
+  const offset = firstWeight(memory, agent);
+  readFeatures(play, state, active);
+  for (let action = 0; action < actions; action++)
+    actionValues[action] = sumWeights(weights, offset, actions, action, active);
+  return actionValues;
+}
+
+/** Writes the probability with which the agent takes each action, given their values. */
+function computePolicy(
+  memory: LinearTdMemory,
+  context: Context<Values>,
+  agent: number,
+  actionValues: Float64Array,
+  into: Float64Array,
+): void {
+  const explorationRate = agentExploration(memory.explorationRate, context, agent);
+  actionProbabilities(context.values, explorationRate, actionValues, 0, memory.actions, into);
+}
+
+function sampleFromPolicy(
+  memory: LinearTdMemory,
+  context: Context<Values>,
+  agent: number,
+  state: number,
+): number {
+  const { actions, probabilities } = memory;
+  const actionValues = computeActionValues(memory, context, agent, state);
+  const rate = agentExploration(memory.explorationRate, context, agent);
+  const chance = context.host.chance.at(agent);
+  const action = sampleAction(context.values, rate, actionValues, 0, actions, chance, probabilities);
+  observeSelection(memory, context, agent)?.selected(action, actionValues);
+  return action;
+}
+
+/** The percentage of agent 0's weights that are not 0. */
+function percentTrained(memory: LinearTdMemory): number {
+  const weights = memory.weights.subarray(0, firstWeight(memory, 1));
+  return (100 * weights.filter((weight) => weight !== 0).length) / weights.length;
 }

@@ -147,8 +147,12 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   },
 });
 
+/** Where a step is stored in the agent's ring buffer of `n` entries. Position 0 is the oldest step. */
+const bufferIndex = ({ oldest }: Memory, n: number, agent: number, position: number): number =>
+  agent * n + ((oldest[agent] + position) % n);
+
 function bufferStep(memory: Memory, n: number, agent: number, { state, action, reward }: Transition): void {
-  const index = agent * n + ((memory.oldest[agent] + memory.buffered[agent]) % n);
+  const index = bufferIndex(memory, n, agent, memory.buffered[agent]);
   memory.qIndices[index] = qRow(memory, agent, state) + action;
   memory.rewards[index] = reward;
   memory.buffered[agent] += 1;
@@ -165,10 +169,11 @@ function updateOldest(
   const discount = agentDiscount(context, agent, values.gamma);
   const n = values.stepsBack;
   const { buffered, oldest, rewards, qIndices } = memory;
+  // The return is built from the newest reward backwards: G ← r + γ G.
   let target = futureValue;
-  for (let k = buffered[agent] - 1; k >= 0; k--)
-    target = rewards[agent * n + ((oldest[agent] + k) % n)] + discount * target;
-  const qIndex = qIndices[agent * n + oldest[agent]];
+  for (let position = buffered[agent] - 1; position >= 0; position--)
+    target = rewards[bufferIndex(memory, n, agent, position)] + discount * target;
+  const qIndex = qIndices[bufferIndex(memory, n, agent, 0)];
   oldest[agent] = (oldest[agent] + 1) % n;
   buffered[agent] -= 1;
   addSample(memory.nStepReturn, target);
@@ -178,6 +183,7 @@ function updateOldest(
   return after;
 }
 
+/** At the end of an episode, updates all buffered steps. Returns the last updated value. */
 function flushBuffer(
   memory: Memory,
   context: Context<QTableValues & { stepsBack: number }>,

@@ -112,14 +112,7 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
     memory.traces[index] = 1;
     const learningRate = learningRateAt(memory, values, index, agent);
     observeTrace(memory, context, agent)?.applying(tdError, learningRate, isCut ? state : -1, done);
-    const kept: number[] = [];
-    for (const entry of memory.activeTraces[agent]) {
-      memory.q[entry] += learningRate * tdError * memory.traces[entry];
-      memory.traces[entry] *= discount * values.lambda;
-      if (memory.traces[entry] >= MIN_TRACE) kept.push(entry);
-      else memory.traces[entry] = 0;
-    }
-    memory.activeTraces[agent] = kept;
+    updateAlongTraces(memory, agent, learningRate * tdError, discount * values.lambda);
     if (done) clearTraces(memory, agent);
     return memory.q[index];
   },
@@ -133,6 +126,23 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
   },
   interrupt: clearTraces,
 });
+
+/** Adds `change` to every value in proportion to its trace, and then multiplies the traces by `decay`. */
+function updateAlongTraces(
+  { q, traces, activeTraces }: Memory,
+  agent: number,
+  change: number,
+  decay: number,
+): void {
+  const kept: number[] = [];
+  for (const entry of activeTraces[agent]) {
+    q[entry] += change * traces[entry];
+    traces[entry] *= decay;
+    if (traces[entry] >= MIN_TRACE) kept.push(entry);
+    else traces[entry] = 0;
+  }
+  activeTraces[agent] = kept;
+}
 
 function clearTraces({ traces, activeTraces }: Memory, agent: number): void {
   for (const entry of activeTraces[agent]) traces[entry] = 0;

@@ -14,9 +14,16 @@ const MIN_TRACE_SHOWN = 0.005;
 const TRACE: SceneStyle = { label: 'Trace, with its strength', colour: 'ochre' };
 const CUT: SceneStyle = { label: 'Exploring cut the trace', colour: 'cyan' };
 
+/** A state–action pair and its eligibility. */
+interface TraceEntry {
+  state: number;
+  action: number;
+  trace: number;
+}
+
 interface TraceUpdate {
-  /** The entries that the TD error reached, each with its eligibility at the time. */
-  applied: { state: number; action: number; trace: number }[];
+  /** The entries that the TD error reached, before their traces decayed. */
+  applied: TraceEntry[];
   tdError: number;
   learningRate: number;
   /** The state in which exploring last cut the trace in this episode, or -1. */
@@ -49,28 +56,28 @@ export const observeTrace = defineObserver((memory: ObservedTraces, _context: Co
   },
 }));
 
-const listWeakestFirst = ({ applied }: TraceUpdate): TraceUpdate['applied'] =>
+const listWeakestFirst = ({ applied }: TraceUpdate): TraceEntry[] =>
   applied.filter(({ trace }) => trace >= MIN_TRACE_SHOWN).sort((a, b) => a.trace - b.trace);
 
 function markTrace(update: TraceUpdate): GridAnnotation {
-  // A state shows only the strongest of its actions' traces.
-  const strongest = new Map(
-    listWeakestFirst(update).map(({ state, action, trace }) => [
-      state,
-      markAction(state, action, TRACE, { weight: trace, text: formatValue(trace) }),
-    ]),
+  // A state shows only the strongest of its actions' traces, which replaces the weaker ones in the map.
+  const strongest = new Map<number, TraceEntry>();
+  for (const entry of listWeakestFirst(update)) strongest.set(entry.state, entry);
+  const marks = [...strongest.values()].flatMap(({ state, action, trace }) =>
+    markAction(state, action, TRACE, { weight: trace, text: formatValue(trace) }),
   );
-  const cut = update.cutAt < 0 ? [] : [{ state: update.cutAt, style: CUT }];
-  return { marks: [...[...strongest.values()].flat(), ...cut] };
+  if (update.cutAt >= 0) marks.push({ state: update.cutAt, style: CUT });
+  return { marks };
 }
 
 /** The latest actions of the trace, and what the TD error added to their values. */
 function traceScene(play: Play, update: TraceUpdate): MatrixScene {
   const { applied, tdError, learningRate, cutAt } = update;
   const entries = listWeakestFirst(update).slice(-MAX_ENTRIES_SHOWN);
+  // The table has a fixed width, and a short trace is aligned to its right.
   const emptyColumns = MAX_ENTRIES_SHOWN - entries.length;
   const names = actionNames(play);
-  const listCells = (read: (entry: TraceUpdate['applied'][number]) => MatrixCell): (MatrixCell | null)[] => [
+  const listCells = (read: (entry: TraceEntry) => MatrixCell): (MatrixCell | null)[] => [
     ...Array<null>(emptyColumns).fill(null),
     ...entries.map(read),
   ];

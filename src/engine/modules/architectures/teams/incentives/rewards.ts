@@ -45,7 +45,7 @@ export function computeRewards(
   teamSize: number,
   random: Chance,
 ): number[] {
-  const { members, steps, hasResult, hasCorrectResult } = contributions;
+  const { members, steps, hasResult } = contributions;
   if (incentive === 'wage')
     return members.map((agent) => steps.filter((_, step) => hasResult(agent, step)).length);
   const valueOf = (coalition: readonly number[]): number => coalitionValue(contributions, coalition);
@@ -53,14 +53,25 @@ export function computeRewards(
   if (incentive === 'team') return members.map(() => total / teamSize);
   if (incentive === 'difference')
     return members.map((agent) => total - valueOf(members.filter((other) => other !== agent)));
+  return shapleyRewards(contributions, random);
+}
+
+/** Each member's Shapley value. It is 0 for a member without a correct result, so those are left out. */
+function shapleyRewards(contributions: Contributions, random: Chance): number[] {
+  const { members, steps, hasCorrectResult } = contributions;
   const contributors = members.filter((agent) => steps.some((_, step) => hasCorrectResult(agent, step)));
+  // The two algorithms describe a coalition differently: by a bit or by a flag for each contributor.
+  const valueOfBits = (bits: number): number => {
+    const coalition = contributors.filter((_, i) => (bits & (1 << i)) !== 0);
+    return bits === 0 ? 0 : coalitionValue(contributions, coalition);
+  };
+  const valueOfFlags = (isPresent: ArrayLike<number>): number => {
+    const coalition = contributors.filter((_, i) => isPresent[i] === 1);
+    return coalitionValue(contributions, coalition);
+  };
   const values =
     contributors.length <= MAX_EXACT_CONTRIBUTORS
-      ? shapleyValues(contributors.length, (mask) =>
-          mask === 0 ? 0 : valueOf(contributors.filter((_, i) => (mask & (1 << i)) !== 0)),
-        )
-      : sampledShapley(random, contributors.length, SAMPLED_ORDERS, (isPresent) =>
-          valueOf(contributors.filter((_, i) => isPresent[i] === 1)),
-        );
+      ? shapleyValues(contributors.length, valueOfBits)
+      : sampledShapley(random, contributors.length, SAMPLED_ORDERS, valueOfFlags);
   return members.map((agent) => values[contributors.indexOf(agent)] ?? 0);
 }

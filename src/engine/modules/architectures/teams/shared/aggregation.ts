@@ -14,39 +14,46 @@ import { logActivity, scheduleTurnEnd, startAttempt } from './turn.ts';
 /** If there are several answers, one agent spends a final turn on merging them and on one missing step. */
 export function startAggregation(team: Team): void {
   const { host, values, run } = team;
-  const { blockedBy, task } = run;
-  const { steps } = task;
   run.isAggregating = true;
   run.groups.unshift(...run.earlierGroups.splice(0));
-  const [aggregator] = eligibleAgents(host, task);
+  const [aggregator] = eligibleAgents(host, run.task);
   if (aggregator === undefined || run.groups.length === 1) return;
   // Only the Independent design lacks the parameter for passes.
   if (values.passes === undefined) sendAnswersTo(team, aggregator);
   host.log?.followed(aggregator, RULES.aggregate);
+
+  const { blockedBy } = run;
   const merged = mergeGroups(team);
   run.attemptShare = 1;
-  const isCovered = (step: number) =>
-    mostCommon(merged.votes, step) !== OPEN || merged.overlooked.includes(step);
-  const missing = steps.findIndex(({ needs }, step) => !isCovered(step) && needs.every(isCovered));
-  const seconds = turnsToSeconds(team, aggregator, 1);
-  const tokens = turnTokens(team, run.contextSize[aggregator]);
-  const canAttempt = (step: number): boolean =>
-    canAfford(
-      team,
-      merged,
-      attemptTokens(team, aggregator, step),
-      turnsToSeconds(team, aggregator, steps[step].work),
-    );
-  if (missing >= 0 && canAttempt(missing))
-    scheduleTurnEnd(team, aggregator, startAttempt(team, merged, aggregator, missing));
-  else if (canAfford(team, merged, tokens, seconds)) {
-    merged.spent += tokens;
-    run.usage.inputTokens += tokens - values.outputTokens;
-    logActivity(team, aggregator, LISTENING, -1, host.now, host.now + seconds, tokens, OPEN);
-    scheduleTurnEnd(team, aggregator, seconds);
-  }
+  if (!attemptMissingStep(team, merged, aggregator)) startMergingTurn(team, merged, aggregator);
   // Metrics report the limit that stopped the members, whatever happened in this turn.
   run.blockedBy = blockedBy;
+}
+
+/** Attempts the first step that has its inputs but no result, if that is affordable. Returns whether it did. */
+function attemptMissingStep(team: Team, group: Group, aggregator: number): boolean {
+  const { steps } = team.run.task;
+  const isCovered = (step: number) =>
+    mostCommon(group.votes, step) !== OPEN || group.overlooked.includes(step);
+  const missing = steps.findIndex(({ needs }, step) => !isCovered(step) && needs.every(isCovered));
+  if (missing < 0) return false;
+  const tokens = attemptTokens(team, aggregator, missing);
+  const seconds = turnsToSeconds(team, aggregator, steps[missing].work);
+  if (!canAfford(team, group, tokens, seconds)) return false;
+  scheduleTurnEnd(team, aggregator, startAttempt(team, group, aggregator, missing));
+  return true;
+}
+
+/** Charges one turn for merging the answers, if that is affordable. It changes no result. */
+function startMergingTurn(team: Team, group: Group, aggregator: number): void {
+  const { host, values, run } = team;
+  const seconds = turnsToSeconds(team, aggregator, 1);
+  const tokens = turnTokens(team, run.contextSize[aggregator]);
+  if (!canAfford(team, group, tokens, seconds)) return;
+  group.spent += tokens;
+  run.usage.inputTokens += tokens - values.outputTokens;
+  logActivity(team, aggregator, LISTENING, -1, host.now, host.now + seconds, tokens, OPEN);
+  scheduleTurnEnd(team, aggregator, seconds);
 }
 
 function sendAnswersTo(team: Team, aggregator: number): void {
@@ -95,8 +102,9 @@ function concatenateAnswers({ host, values, run }: Team, groups: readonly Group[
     let result = OPEN;
     for (const { votes } of passed.length > 0 ? passed : groups) {
       const next = mostCommon(votes, step);
+      const isWrong = next !== OPEN && next !== RIGHT;
       if (result === OPEN) result = next;
-      else if (result === RIGHT && next !== OPEN && next !== RIGHT && host.dice.uniform() < contamination) {
+      else if (result === RIGHT && isWrong && host.dice.uniform() < contamination) {
         result = next;
         run.causes[step] = CONTAMINATED;
       }

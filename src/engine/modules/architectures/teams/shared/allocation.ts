@@ -44,6 +44,7 @@ export type AssignmentRule = (
   workers: { id: number; busy: boolean; wait: number; skill: number }[],
 ) => number;
 
+/** `giving` is the allocation method. `assign` replaces it if a user's program allocates the steps. */
 type Values = TeamValues & { giving: Allocation; dividesChains: boolean; assign?: AssignmentRule };
 
 export function isAnyIdle({ host: { alive }, run: { busy } }: Team, agents: readonly number[]): boolean {
@@ -116,6 +117,7 @@ function findBestBidder(team: Team, candidates: readonly number[], step: number)
   let highestBid = -Infinity;
   for (const agent of candidates) {
     const turns = 1 + secondsUntilReady(team, agent) / team.values.turnSeconds;
+    // Even certain success would not beat the best bid.
     const cannotWin = turns > 0 && 1 / turns <= highestBid;
     if (cannotWin || !alive[agent]) continue;
     const bid = attemptSuccessProbability(team, agent, step) / turns;
@@ -160,18 +162,10 @@ export function collectBids(team: Team<Values>, group: Group): void {
   const { host, values, run } = team;
   if (team.designValues.giving !== 'bids') return;
   group.spent += biddingTokens(team, group);
+  const tokensPerBid = values.messageTurns * values.outputTokens;
   for (const agent of group.members) {
     if (!host.alive[agent]) continue;
-    logActivity(
-      team,
-      agent,
-      LISTENING,
-      -1,
-      host.now,
-      host.now,
-      values.messageTurns * values.outputTokens,
-      OPEN,
-    );
+    logActivity(team, agent, LISTENING, -1, host.now, host.now, tokensPerBid, OPEN);
     const seconds = turnsToSeconds(team, agent, values.messageTurns);
     recordMessage(team, { kind: BID, from: agent, to: run.orchestrator, steps: [], seconds });
     // Logging the bid has replaced the step that the agent is still working on.

@@ -1,3 +1,4 @@
+/** The model of an LLM agent's errors: whether an attempt at a step is right and, if not, which error it makes. */
 import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
 import { PROPAGATED, STATE_LOST } from '../../../../contract/results.ts';
 import { OPEN, RIGHT, WRONG } from '../../../../contract/work.ts';
@@ -18,6 +19,8 @@ import type { Trail } from './trail.ts';
  */
 const FIRST_ERROR = RIGHT + 1;
 
+const typicalError = (step: number): number => FIRST_ERROR + step;
+
 const createUniqueError = ({ run }: Team): number => FIRST_ERROR + run.task.steps.length + run.uniqueErrors++;
 
 /** The code under which a step's result is recorded: OPEN, RIGHT or the cause of the error. */
@@ -33,11 +36,11 @@ function recordCause({ run }: Team, step: number, code: number, cause: Trail['la
 /** The draw that decides this attempt together with others. Null if the attempt is independent. */
 function findSharedDraw(team: Team, group: Group, step: number): number | null {
   const { run } = team;
+  const correlated = commonDrawsFor(team, step);
+  if (correlated) return correlated.success;
+  // Agents that split one attempt at a parallel step share its luck.
   const isJoint = run.attemptShare < 1 && run.roles[step] !== 'sequential';
-  return (
-    commonDrawsFor(team, step)?.success ??
-    (isJoint ? jointDrawFor(team, step, group.attemptsStarted[step]) : null)
-  );
+  return isJoint ? jointDrawFor(team, step, group.attemptsStarted[step]) : null;
 }
 
 /**
@@ -65,23 +68,30 @@ export function drawResult(
       recordCause(team, step, PROPAGATED, 'passedOn');
       return input;
     }
-    if (run.results[resultIndex(run, agent, need)] !== input) isSecondHand = true;
+    const ownResult = run.results[resultIndex(run, agent, need)];
+    if (ownResult !== input) isSecondHand = true;
   }
   if (run.stateLost[step]) {
     recordCause(team, step, STATE_LOST, 'stateLost');
-    return FIRST_ERROR + step;
+    return typicalError(step);
   }
+
   const random = host.chance.at(agent);
   const handoffLoss = run.handoffLoss ?? values.handoffLoss;
-  const lacksInput = (isSecondHand && random.uniform() < handoffLoss) || factSource === 'missing';
+  const misreadsInput = isSecondHand && random.uniform() < handoffLoss;
   const sharedDraw = findSharedDraw(team, group, step);
-  if (!lacksInput && (sharedDraw ?? random.uniform()) < attemptSuccessProbability(team, agent, step))
-    return RIGHT;
-  const inputCause = factSource === 'missing' ? 'missingFact' : 'misreadInput';
-  recordCause(team, step, WRONG, lacksInput ? inputCause : 'error');
-  if (sharedDraw !== null) return FIRST_ERROR + step;
+  if (factSource === 'missing') recordCause(team, step, WRONG, 'missingFact');
+  else if (misreadsInput) recordCause(team, step, WRONG, 'misreadInput');
+  else {
+    const draw = sharedDraw ?? random.uniform();
+    if (draw < attemptSuccessProbability(team, agent, step)) return RIGHT;
+    recordCause(team, step, WRONG, 'error');
+  }
+
+  // Attempts that fail together make the same error.
+  if (sharedDraw !== null) return typicalError(step);
   // Two errors are identical only if both are the typical one, hence the square root.
-  return random.uniform() < sqrt(values.sameError) ? FIRST_ERROR + step : createUniqueError(team);
+  return random.uniform() < sqrt(values.sameError) ? typicalError(step) : createUniqueError(team);
 }
 
 /** The probability that an agent gets a step right, given correct inputs. */
@@ -90,13 +100,9 @@ export function attemptSuccessProbability(team: Team, agent: number, step: numbe
   const definition = team.run.task.steps[step];
   // Crowding rises from 0 to 1 as the context goes from half full to full.
   const crowding = (contextSizeFor(team, agent, step) / traits.memory[agent] - 0.5) / 0.5;
-  return successProbability(
-    definition,
-    agentSkill(traits, agent, definition.skill) -
-      skillPenalty(team.run.effortLevel[agent]) -
-      splitPenalty(team, step),
-    Math.min(1, Math.max(0, crowding)),
-  );
+  const fullSkill = agentSkill(traits, agent, definition.skill);
+  const skill = fullSkill - skillPenalty(team.run.effortLevel[agent]) - splitPenalty(team, step);
+  return successProbability(definition, skill, Math.min(1, Math.max(0, crowding)));
 }
 
 /** The skill lost on a sequential step because the agent spends only a share of an attempt on it. */

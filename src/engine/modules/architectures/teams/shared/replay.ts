@@ -1,4 +1,4 @@
-/** Turns the trail of a finished task into what the stage replays. */
+/** Turns the record of a finished task (its trail) into the animation that the team view (the stage) replays. */
 import type { Cause } from '../../../../contract/causes.ts';
 import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
 import type { ReplayStep, TaskReplay } from '../../../../contract/replay.ts';
@@ -35,17 +35,19 @@ export function createReplay<V extends TeamValues>(
   const crashed = new Set(trail.crashes.map(({ agent }) => agent));
   const downThroughout = agents.filter((agent) => !host.alive[agent] && !crashed.has(agent));
   const hasSpecialties = host.traits.skills > 1 && host.n <= MAX_SPECIALISTS;
+  // Agent 0 is the root, and counts as its own manager.
+  const managerOf = (agent: number): number =>
+    agent === 0 ? 0 : (design.managerOf?.(agent, host.n, designValues) ?? 0);
+  const structure = run.isSolo ? undefined : design.structure?.(designValues);
   return {
-    ...(!run.isSolo && design.structure?.(designValues)),
+    ...structure,
     ...outcome,
     serial: run.task.serial,
     startedAt: run.startedAt,
     endedAt: host.now,
     agents: host.n,
     orchestrator: run.isSolo ? -1 : run.orchestrator,
-    managers:
-      design.managerOf &&
-      agents.map((agent) => (agent && design.managerOf?.(agent, host.n, designValues)) ?? 0),
+    managers: design.managerOf && agents.map(managerOf),
     specialties: hasSpecialties ? agents.map((agent) => findSpecialty(host, agent)) : undefined,
     models: models && {
       strong: agents.filter((agent) => oddsOf(team, models, agent) === models.strong),

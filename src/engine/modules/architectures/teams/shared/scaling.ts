@@ -1,3 +1,4 @@
+/** What the Scaling view offers for a team: breakdowns, explanations of a curve's shape, and a closed form. */
 import type { Value } from '../../../../contract/params.ts';
 import type { Breakdown, Formula, Mechanism, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
@@ -45,28 +46,39 @@ export const teamBreakdowns: readonly Breakdown[] = [
   },
 ];
 
-/** The error rate in percent, if equal and honest agents vote on tasks of one step and one difficulty. */
-function voteFormula(values: Record<string, Value>, scenario: Scenario): Formula | undefined {
+/** Whether equal and honest agents take one unweighted vote, on tasks of one step and one difficulty. */
+function isPlainVote(values: Record<string, Value>, scenario: Scenario): boolean {
   const { architecture, environment, population, faults = [], remedies = [] } = scenario;
-  const isVote =
-    architecture?.id === 'independent' &&
-    values.voting === 'alike' &&
-    !values.tests &&
-    values.tries !== 'all';
-  const isPlain =
-    population?.id === 'alike' &&
-    !population.dishonest &&
-    !population.selfish &&
-    faults.length + remedies.length === 0;
-  if (!isVote || !isPlain || environment.steps !== 1 || environment.spread !== 0) return undefined;
+  const isUnweighted = architecture?.id === 'independent' && values.voting === 'alike';
+  const hasOneAttemptEach = !values.tests && values.tries !== 'all';
+  const hasEqualAgents = population?.id === 'alike' && !population.dishonest && !population.selfish;
+  const hasEqualTasks = environment.steps === 1 && environment.spread === 0;
+  const isUndisturbed = faults.length + remedies.length === 0;
+  return isUnweighted && hasOneAttemptEach && hasEqualAgents && hasEqualTasks && isUndisturbed;
+}
+
+/** The error rate of a plain vote, in percent. On correlated tasks, the vote is as good as one agent. */
+function voteFormula(values: Record<string, Value>, scenario: Scenario): Formula | undefined {
+  if (!isPlainVote(values, scenario)) return undefined;
+  const { environment, population } = scenario;
   const step = { difficulty: Number(environment.difficulty), tools: Number(environment.tools) };
-  const p = successProbability(step, Number(population.skill), 0);
+  const p = successProbability(step, Number(population?.skill), 0);
   const correlation = Number(values.correlation);
   return {
     label: 'the multinomial formula for a plurality vote',
     at: (n) => 100 * (correlation * (1 - p) + (1 - correlation) * voteError(n, p, Number(values.sameError))),
   };
 }
+
+const dilutedReward: Mechanism = {
+  text: 'Effort costs a worker the same, but what it earns is split among all',
+  explains: 'falls',
+  shows: 'falls',
+  label: 'Reward per agent',
+  unit: '%',
+  metric: 'environment.stepsRight',
+  isPerAgent: true,
+};
 
 const effortMeasure = ({ incentive }: Record<string, Value>): ScalingMeasure => ({
   id: 'effort',
@@ -78,20 +90,7 @@ const effortMeasure = ({ incentive }: Record<string, Value>): ScalingMeasure => 
   set: { 'environment.limit': LEARNING_TASKS },
   until: 'verdict',
   laws: ['constant'],
-  mechanisms:
-    incentive === 'team'
-      ? [
-          {
-            text: 'Effort costs a worker the same, but what it earns is split among all',
-            explains: 'falls',
-            shows: 'falls',
-            label: 'Reward per agent',
-            unit: '%',
-            metric: 'environment.stepsRight',
-            isPerAgent: true,
-          },
-        ]
-      : [],
+  mechanisms: incentive === 'team' ? [dilutedReward] : [],
 });
 
 const deadline = {
@@ -116,10 +115,11 @@ const limits: readonly Mechanism[] = [
 
 export function teamScaling(values: Record<string, Value>, scenario: Scenario): Scaling {
   const error = voteFormula(values, scenario);
+  const canFreeRide = Number(values.effortCost) > 0 && scenario.population?.selfish;
   return {
     breakdowns: teamBreakdowns,
     refine: { 'environment.stepsRight': { mechanisms: limits } },
-    measures: Number(values.effortCost) > 0 && scenario.population?.selfish ? [effortMeasure(values)] : [],
+    measures: canFreeRide ? [effortMeasure(values)] : [],
     // A second voter never changes the result, so even sizes would make the curve a staircase.
     sizeForm: error && { step: 2, offset: 1 },
     formulas: error && { error, success: { ...error, at: (n) => 100 - error.at(n) } },

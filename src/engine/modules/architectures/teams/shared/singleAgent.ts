@@ -47,6 +47,7 @@ export const soloParams = {
   }),
 };
 
+/** A reviewer's detection and false positive rates, and the share of the former that a self-review reaches. */
 type Values = TeamValues & {
   catches?: number;
   falseAlarms?: number;
@@ -69,7 +70,8 @@ export const soloDesign: Design<Values> = {
     } else {
       const step = team.run.currentStep[agent];
       finishSoloAttempt(team, group, agent);
-      if (team.designValues.tries === 'reading' && startSelfReview(team, group, agent, step)) return;
+      const usesSelfReview = team.designValues.tries === 'reading';
+      if (usesSelfReview && startSelfReview(team, group, agent, step)) return;
     }
     startNextAttempt(team, group, agent);
   },
@@ -86,32 +88,31 @@ export function startNextAttempt(
   reservedTokens = 0,
   lastStep = Infinity,
 ): void {
-  const { hasTests, spendsBudget } = team.values;
   const { readyQueue } = group;
   for (;;) {
     const index = readyQueue.findIndex((step) => step <= lastStep);
     if (index < 0) return;
     const step = readyQueue[index];
-    const tokens = attemptTokens(team, agent, step);
-    const seconds = turnsToSeconds(team, agent, attemptTurns(team, step));
-    const isFirstAttempt = group.attemptsStarted[step] === 0;
-    const canStart = isFirstAttempt
-      ? canAfford(
-          team,
-          group,
-          readingTokens(team, agent) + tokens + reservedTokens,
-          readingSeconds(team, agent) + seconds,
-        )
-      : (hasTests || spendsBudget) &&
-        hasAttemptsLeft(team, group, step) &&
-        canAffordExtra(team, group, step, tokens + reservedTokens, seconds, tokens);
-    if (canStart) {
+    if (canAttempt(team, group, agent, step, reservedTokens)) {
       scheduleTurnEnd(team, agent, startAttempt(team, group, agent, step));
       return;
     }
-    if (isFirstAttempt) dequeueAt(group, index);
+    if (group.attemptsStarted[step] === 0) dequeueAt(group, index);
     else acceptStep(team, group, step);
   }
+}
+
+/** A first attempt only has to be affordable. A retry must also be allowed by the stopping rule. */
+function canAttempt(team: Team, group: Group, agent: number, step: number, reservedTokens: number): boolean {
+  const tokens = attemptTokens(team, agent, step);
+  const seconds = turnsToSeconds(team, agent, attemptTurns(team, step));
+  if (group.attemptsStarted[step] === 0) {
+    const totalTokens = readingTokens(team, agent) + tokens + reservedTokens;
+    return canAfford(team, group, totalTokens, readingSeconds(team, agent) + seconds);
+  }
+  const usesRetries = team.values.hasTests || team.values.spendsBudget;
+  if (!usesRetries || !hasAttemptsLeft(team, group, step)) return false;
+  return canAffordExtra(team, group, step, tokens + reservedTokens, seconds, tokens);
 }
 
 /** Finishes the attempt, and accepts the step if it passed its tests. */

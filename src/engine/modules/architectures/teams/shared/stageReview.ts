@@ -76,7 +76,8 @@ export function startStageReview(
 ): boolean {
   const { host, values, run } = team;
   const { checks: reviewPoint, reader: reviewerKind } = team.designValues;
-  if (values.hasTests || reviewPoint === 'never' || (reviewPoint === 'end' && !isLastStage)) return false;
+  const isDue = reviewPoint === 'handover' || (reviewPoint === 'end' && isLastStage);
+  if (values.hasTests || !isDue) return false;
   const steps = unreviewedSteps(team, group, lastStep);
   const reviewer = reviewerKind === 'colleague' ? findColleague(team, author) : author;
   if (steps.length === 0 || reviewer === undefined) return false;
@@ -100,23 +101,36 @@ export function startStageReview(
 
 /** A rejection at a handoff returns the stage to its author. At the end, it restarts the whole pipeline. */
 export function finishStageReview(team: Team<PipelineValues>, group: Group, reviewer: number): void {
-  const { host, values, designValues, run } = team;
+  const { host, designValues, run } = team;
   const lastStep = run.reviewing[reviewer];
   run.reviewing[reviewer] = -1;
   const steps = unreviewedSteps(team, group, lastStep);
   group.firstUnreviewed = lastStep + 1;
   const isCorrect = steps.every((step) => mostCommon(group.votes, step) === RIGHT);
-  const [detectionRate, falsePositiveRate] = {
-    author: [designValues.catches * designValues.ownCatches, designValues.falseAlarms],
-    colleague: [designValues.catches, designValues.falseAlarms],
-    tests: [values.testDetectionRate, values.testFalsePositiveRate],
-  }[designValues.reader];
+  const { detectionRate, falsePositiveRate } = reviewerRates(team);
   const verdict = {
     isRejected: isRejected(host.chance.at(reviewer), isCorrect, detectionRate, falsePositiveRate),
     isByTests: designValues.reader === 'tests',
   };
   for (const step of steps) logVerdict(team, group, reviewer, step, verdict);
-  if (!verdict.isRejected) return;
+  if (verdict.isRejected) reopenSteps(team, group, steps);
+}
+
+/** The probabilities that the reviewer rejects wrong work and correct work. */
+function reviewerRates({ values, designValues }: Team<PipelineValues>): {
+  detectionRate: number;
+  falsePositiveRate: number;
+} {
+  const { reader: reviewerKind, catches, ownCatches, falseAlarms } = designValues;
+  if (reviewerKind === 'tests')
+    return { detectionRate: values.testDetectionRate, falsePositiveRate: values.testFalsePositiveRate };
+  const detectionRate = reviewerKind === 'author' ? catches * ownCatches : catches;
+  return { detectionRate, falsePositiveRate: falseAlarms };
+}
+
+/** Discards the results of rejected steps and queues the steps again. */
+function reopenSteps(team: Team<PipelineValues>, group: Group, steps: readonly number[]): void {
+  const { host, designValues, run } = team;
   for (const step of steps) {
     clearVotes(group.votes, step);
     group.attemptsStarted[step] = 0;

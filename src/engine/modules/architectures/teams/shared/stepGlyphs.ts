@@ -11,6 +11,7 @@ interface TaskInProgress {
 /** Whether an agent's attempt at a step, by default its current one, checks the result of a peer. */
 export type PeerCheckTest<V> = (run: TaskRun, values: V, agent: number, step?: number) => boolean;
 
+/** A `PeerCheckTest` for one agent. */
 type IsCheck = (step: number) => boolean;
 
 /** The latest thing that an agent has finished in this task. */
@@ -28,9 +29,11 @@ function describeLatest(
   if (orchestrator < 0) return `did ${step}`;
   if (isCheck(attempt.step)) return `checked ${step}`;
   if (groups.at(0)?.accepted[attempt.step]) return `${step} accepted`;
-  return `${owners[attempt.step] === agent ? 'reported' : 'redid'} ${step}`;
+  const madeFirstAttempt = owners[attempt.step] === agent;
+  return madeFirstAttempt ? `reported ${step}` : `redid ${step}`;
 }
 
+/** What an agent is doing or, if it is idle, what it did last. */
 function describeWork(run: TaskRun, agent: number, isCheck: IsCheck): string | undefined {
   const step = run.currentStep[agent];
   if (isCheck(step)) return `step ${step + 1} of Agent ${run.owners[step]}`;

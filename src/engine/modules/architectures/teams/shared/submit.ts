@@ -1,3 +1,4 @@
+/** The end of a task: `submitAnswer` picks each step's result, scores it, and updates totals and reputations. */
 import { CONTAMINATED, OVERLOOKED, STATE_LOST } from '../../../../contract/results.ts';
 import { type Answer, inTime, type Judged } from '../../../../contract/task.ts';
 import { OPEN, RIGHT } from '../../../../contract/work.ts';
@@ -16,6 +17,37 @@ import { BUDGET, DEADLINE, resultIndex, type Team } from './state.ts';
 import { addUsage, busySeconds, type FailureCause } from './totals.ts';
 import { trimLoggedTime } from './turn.ts';
 
+/** Builds the answer from the most common result of each step, and adds the task to the totals. */
+export function submitAnswer<V extends TeamValues>(team: Team<V>, design: Design<V>): Answer {
+  const { host, values, run, totals } = team;
+  const { task } = run;
+  const stepCount = task.steps.length;
+  const submission = collectResults(team);
+  const { results, done, correct, overlooked } = submission;
+  const judged = updateReputations(team, results);
+  payRewards(team, results);
+  const seconds = host.now - run.startedAt;
+  for (let agent = run.firstAgent; agent < run.firstAgent + run.agentCount; agent++)
+    trimLoggedTime(team, agent);
+  addToTotals(team, submission, seconds);
+  const failure = findFailure(team, submission);
+  if (failure) totals.failures[failure] += 1;
+  logReplay(team, design, submission, failure !== undefined);
+  host.log?.followed(findSubmitter(team), RULES.submit);
+  const answer: Answer = {
+    serial: task.serial,
+    right: correct === stepCount,
+    partial: correct / stepCount,
+    turns: seconds / values.turnSeconds,
+    tokens: run.groups.reduce((sum, { spent }) => sum + spent, 0),
+  };
+  if (done + overlooked < stepCount) answer.cut = findLimit(team);
+  // The quarantine mitigation asks for each agent's results by setting `without`.
+  if (task.without) answer.judged = judged;
+  if (run.modelAttempts) answer.attempts = run.modelAttempts;
+  return answer;
+}
+
 /** The orchestrator, or else the first agent that was still on the task. -1 if there is none. */
 const findSubmitter = ({ run }: Team): number =>
   run.orchestrator >= 0 ? run.orchestrator : (run.groups[0]?.members[0] ?? -1);
@@ -25,10 +57,12 @@ interface Submission {
   results: number[];
   /** For each step: OPEN, RIGHT, OVERLOOKED or the cause of its error. */
   codes: number[];
-  /** Numbers of steps: with a result, with the right one, wrong after a wrong input, and in nobody's plan. */
+  /** The number of steps that have a result. */
   done: number;
   correct: number;
+  /** The number of steps that are wrong and have a wrong input. */
   propagated: number;
+  /** The number of steps that are in nobody's plan. */
   overlooked: number;
 }
 
@@ -102,36 +136,6 @@ function logReplay<V extends TeamValues>(
   const steps = results.map((result, i) => ({ skill: run.task.steps[i].skill, result, code: codes[i] }));
   host.log?.failed(run.logOffset, causes);
   host.log?.finished(createReplay(team, design, run.trail, { steps, causes }));
-}
-
-/** Builds the answer from the most common result of each step, and adds the task to the totals. */
-export function submitAnswer<V extends TeamValues>(team: Team<V>, design: Design<V>): Answer {
-  const { host, values, run, totals } = team;
-  const { task } = run;
-  const stepCount = task.steps.length;
-  const submission = collectResults(team);
-  const { results, done, correct, overlooked } = submission;
-  const judged = updateReputations(team, results);
-  payRewards(team, results);
-  const seconds = host.now - run.startedAt;
-  for (let agent = run.firstAgent; agent < run.firstAgent + run.agentCount; agent++)
-    trimLoggedTime(team, agent);
-  addToTotals(team, submission, seconds);
-  const failure = findFailure(team, submission);
-  if (failure) totals.failures[failure] += 1;
-  logReplay(team, design, submission, failure !== undefined);
-  host.log?.followed(findSubmitter(team), RULES.submit);
-  const answer: Answer = {
-    serial: task.serial,
-    right: correct === stepCount,
-    partial: correct / stepCount,
-    turns: seconds / values.turnSeconds,
-    tokens: run.groups.reduce((sum, { spent }) => sum + spent, 0),
-  };
-  if (done + overlooked < stepCount) answer.cut = findLimit(team);
-  if (task.without) answer.judged = judged;
-  if (run.modelAttempts) answer.attempts = run.modelAttempts;
-  return answer;
 }
 
 /**

@@ -1,4 +1,8 @@
-/** The actions that all designs are built from: reading the task, attempting a step and sending results. */
+/**
+ * The actions that all designs are built from: reading the task, attempting a step, sending results and
+ * reviewing. Each is charged to the group's token budget and counted in `run.usage`. Recorded runs also keep it in
+ * `host.log`, for the timeline, and in `run.trail`, for the replay of the task.
+ */
 import { STATE_LOST } from '../../../../contract/results.ts';
 import { LISTENING, OPEN, RIGHT, UNDERSTANDING, WORKING } from '../../../../contract/work.ts';
 import { castVote, mostCommon } from '../../../remedies/shared/vote.ts';
@@ -71,31 +75,23 @@ export function startAttempt(team: Team, group: Group, agent: number, step: numb
   return run.endsAt[agent] - host.now;
 }
 
-/** Draws the result of the agent's attempt and adds it to the votes. Returns true if it passed its tests. */
+/**
+ * Draws the result of the agent's attempt and adds it to the votes. Returns true if it passed its tests.
+ * `isAssigned` means that an orchestrator assigned the step.
+ */
 export function finishAttempt(team: Team, group: Group, agent: number, isAssigned = false): boolean {
   const { host, values, run, totals } = team;
   const step = run.currentStep[agent];
+  // A mitigation may execute the attempt several times and choose one result.
   let executions = 0;
   const ownResult = host.execute(agent, () => {
     executions += 1;
     return drawResult(team, group, agent, step, isAssigned);
   });
-  // Refunds the executions that were reserved for a mitigation but not needed.
-  const refund = run.pendingTokens[agent] * (1 - executions / host.timesAtMost);
-  const tokens = run.pendingTokens[agent] - refund;
-  run.pendingTokens[agent] = 0;
-  group.spent -= refund;
-  run.usage.inputTokens += tokens - executions * attemptTurns(team, step) * values.outputTokens;
+  const tokens = settleAttemptTokens(team, group, agent, executions);
 
   const result = run.isSolo ? ownResult : reportedResult(team, agent, step, ownResult);
-  const hasPassed =
-    values.hasTests &&
-    !isRejected(
-      values.testsUseModuleStream ? host.dice : host.chance.at(agent),
-      result === RIGHT,
-      values.testDetectionRate,
-      values.testFalsePositiveRate,
-    );
+  const hasPassed = values.hasTests && passesTests(team, agent, result);
   if (values.hasTests && !hasPassed) repeatHandoff(team, step);
   run.results[resultIndex(run, agent, step)] = result;
   const weight = voteWeight(team, agent, step);
@@ -120,6 +116,26 @@ export function finishAttempt(team: Team, group: Group, agent: number, isAssigne
   return hasPassed;
 }
 
+/**
+ * An attempt is charged in advance for the most executions that a mitigation may make. Refunds those that were
+ * not needed, and returns the tokens spent.
+ */
+function settleAttemptTokens(team: Team, group: Group, agent: number, executions: number): number {
+  const { host, values, run } = team;
+  const refund = run.pendingTokens[agent] * (1 - executions / host.timesAtMost);
+  const tokens = run.pendingTokens[agent] - refund;
+  const outputTokens = executions * attemptTurns(team, run.currentStep[agent]) * values.outputTokens;
+  run.pendingTokens[agent] = 0;
+  group.spent -= refund;
+  run.usage.inputTokens += tokens - outputTokens;
+  return tokens;
+}
+
+function passesTests({ host, values }: Team, agent: number, result: number): boolean {
+  const random = values.testsUseModuleStream ? host.dice : host.chance.at(agent);
+  return !isRejected(random, result === RIGHT, values.testDetectionRate, values.testFalsePositiveRate);
+}
+
 /** The weight of the vote for the agent's current result. */
 export function voteWeight({ reputation, values, run }: Team, agent: number, step: number): number {
   if (run.results[resultIndex(run, agent, step)] === NO_ANSWER) return 0;
@@ -136,7 +152,8 @@ export function abortAttempt(team: Team, group: Group, agent: number): void {
   const { host, run } = team;
   const step = run.currentStep[agent];
   if (step < 0) return;
-  const [from, to] = [Math.min(host.now, run.startsAt[agent]), Math.min(host.now, run.endsAt[agent])];
+  const from = Math.min(host.now, run.startsAt[agent]);
+  const to = Math.min(host.now, run.endsAt[agent]);
   const tokens = run.pendingTokens[agent];
   run.pendingTokens[agent] = 0;
   run.usage.inputTokens += tokens - host.timesAtMost * attemptTurns(team, step) * team.values.outputTokens;
@@ -199,12 +216,14 @@ export function logActivity(
 ): void {
   let usageType = activity;
   if (activity === WORKING) {
-    // Agents that split an attempt each make one part of the first.
-    if (run.attemptsEnded[step] >= Math.round(1 / run.attemptShare)) usageType = REWORK;
+    // Every attempt at a step after the first is rework. If agents split an attempt, the first has several parts.
+    const partsPerAttempt = Math.round(1 / run.attemptShare);
+    if (run.attemptsEnded[step] >= partsPerAttempt) usageType = REWORK;
     run.attemptsEnded[step] += 1;
   }
   run.usage.tokens[usageType] += tokens;
   run.usage.seconds[usageType] += to - from;
+  // If the activity is cut short, `trimLoggedTime` takes back the rest.
   if (to > host.now) {
     run.loggedUntil[agent] = to;
     run.loggedActivity[agent] = usageType;

@@ -1,3 +1,8 @@
+/**
+ * The updates of COMA's actors and critic, with either signal of credit: the counterfactual advantage or the
+ * team's TD error (central-V). The critic is a table, in which a key identifies a team's joint observation s and
+ * joint action u. That key is the sum of one part per member (see critic.ts).
+ */
 import { addSample, type RunningMean } from '../../shared/runningMean.ts';
 import { argmaxRandomTies, sampleIndex, softmax } from '../../shared/actionSelection.ts';
 import type { Context, JointTransition, ValueCheck } from '../../shared/algorithm.ts';
@@ -5,11 +10,6 @@ import { rowIndex } from '../../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../../shared/traits.ts';
 import { positionInTeam, teamReward } from '../teams.ts';
 import { addKey, type Critic, memberKey, removeKey, valueIndex } from './critic.ts';
-
-/**
- * The updates of COMA's actors and critic, with either signal of credit: the counterfactual advantage or the
- * team's TD error (central-V).
- */
 
 export type Values = { credit: string; actorStep: number; criticStep: number; gamma: number; tables: string };
 
@@ -46,11 +46,8 @@ export function advantage(
 ): number {
   const { critic, actions, probabilities } = memory;
   softmax(memory.preference, actorRow(memory, member.agent, member.state), actions, 1, probabilities);
-  const others = removeKey(
-    critic,
-    key,
-    memberKey(critic, team, member.position, member.state, member.action),
-  );
+  const ownPart = memberKey(critic, team, member.position, member.state, member.action);
+  const others = removeKey(critic, key, ownPart);
   let baseline = 0;
   for (let i = 0; i < actions; i++) {
     const alternative = addKey(critic, others, memberKey(critic, team, member.position, member.state, i));
@@ -77,14 +74,9 @@ export function jointKey(
 ): number {
   let key = 0;
   for (const agent of members) {
-    const part = memberKey(
-      critic,
-      team,
-      positionInTeam(play, team, agent),
-      state[agent],
-      action ? action[agent] : 0,
-    );
-    key = addKey(critic, key, part);
+    const position = positionInTeam(play, team, agent);
+    const ownAction = action ? action[agent] : 0;
+    key = addKey(critic, key, memberKey(critic, team, position, state[agent], ownAction));
   }
   return key;
 }
@@ -165,12 +157,8 @@ export const updateCounterfactual: TeamUpdate = (memory, context, joint, members
     if (frozen[agent]) continue;
     const state = joint.state[agent];
     const action = joint.action[agent];
-    const credit = advantage(memory, team, key, {
-      agent,
-      position: positionInTeam(play, team, agent),
-      state,
-      action,
-    });
+    const position = positionInTeam(play, team, agent);
+    const credit = advantage(memory, team, key, { agent, position, state, action });
     addSample(memory.creditSize, Math.abs(credit));
     const step = agentLearningRate(context, agent, values.actorStep) * credit;
     checkValue(agent, updatePolicy(memory, actorRow(memory, agent, state), action, step));
@@ -196,14 +184,7 @@ export const updateCentralV: TeamUpdate = (memory, context, joint, members, team
     if (frozen[agent]) continue;
     const row = actorRow(memory, agent, joint.state[agent]);
     softmax(memory.preference, row, memory.actions, 1, memory.probabilities);
-    checkValue(
-      agent,
-      updatePolicy(
-        memory,
-        row,
-        joint.action[agent],
-        agentLearningRate(context, agent, values.actorStep) * tdError,
-      ),
-    );
+    const step = agentLearningRate(context, agent, values.actorStep) * tdError;
+    checkValue(agent, updatePolicy(memory, row, joint.action[agent], step));
   }
 };

@@ -56,6 +56,9 @@ const params = {
   ...rlParams,
 };
 
+/** Whether the critic values states only, and all actors follow its TD error. */
+const isCentralV = ({ credit }: { credit: string }): boolean => credit === 'surprise';
+
 /**
  * COMA. Each agent has a softmax actor on its own observation, and a centralized critic values the team's
  * joint observation and action. An actor's gradient is scaled by its counterfactual advantage (see
@@ -107,7 +110,7 @@ export const coma = defineRlLearner<typeof params, ComaMemory>({
       actions,
       isShared,
       preference: new Float64Array((isShared ? 1 : host.n) * states * actions),
-      critic: createCritic(states, values.credit === 'surprise' ? 1 : actions, teams, teamSize(play, host.n)),
+      critic: createCritic(states, isCentralV(values) ? 1 : actions, teams, teamSize(play, host.n)),
       pending: new Int32Array(teams).fill(-1),
       reward: new Float64Array(teams),
       discount: new Float64Array(teams),
@@ -117,7 +120,7 @@ export const coma = defineRlLearner<typeof params, ComaMemory>({
   },
   selectAction: sampleActor,
   updateJoint(memory, context, joint, checkValue) {
-    const updateTeam = context.values.credit === 'surprise' ? updateCentralV : updateCounterfactual;
+    const updateTeam = isCentralV(context.values) ? updateCentralV : updateCounterfactual;
     for (const { members, team } of activeTeams(context.play, joint, context.frozen))
       updateTeam(memory, context, joint, members, team, checkValue);
   },

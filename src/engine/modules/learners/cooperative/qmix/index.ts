@@ -4,7 +4,7 @@ import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
 import { showTwoStepGame } from '../../games/demos.ts';
 import { addSample, createMean, type RunningMean } from '../../shared/runningMean.ts';
 import { maxValue } from '../../shared/actionSelection.ts';
-import type { Context } from '../../shared/algorithm.ts';
+import type { Context, JointTransition, ValueCheck } from '../../shared/algorithm.ts';
 import { rlParams } from '../../shared/params.ts';
 import { tabulateJointActions } from '../../shared/policyView.ts';
 import {
@@ -176,37 +176,9 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
   },
   metrics: [teamErrorMetric],
   init: createMemory,
-  *updateJoint(memory, context, { state, action, reward, next }, checkValue) {
-    const { play, values, frozen } = context;
-    for (const { members, team } of activeTeams(play, { action }, frozen)) {
-      let target = teamReward(members, reward);
-      const continuing = members.filter((agent) => next[agent] >= 0);
-      if (continuing.length > 0) {
-        let discount = 0;
-        for (const agent of continuing)
-          discount += agentDiscount(context, agent, values.gamma) / continuing.length;
-        target += discount * (yield* jointValue(memory, play, team, continuing, next, null));
-      }
-      const { agentValues, gradient, activations } = memory;
-      const features = loadMixerInputs(memory, play, team, members, state, action);
-      const tdError = target - (yield* forward(memory.mixers[team], features, agentValues, activations));
-      addSample(memory.teamError, Math.abs(tdError));
-      const squaredNorm = backpropagate(memory.mixers[team], features, agentValues, activations, gradient);
-      // Dividing by the squared gradient norm moves Q_tot by α × tdError to first order, however steep the
-      // mixer is.
-      const step = tdError / squaredNorm;
-      for (const agent of members) {
-        if (frozen[agent]) continue;
-        const index = qRow(memory, agent, state[agent]) + action[agent];
-        memory.q[index] +=
-          learningRateAt(memory, values, index, agent) *
-          step *
-          gradient.values[positionInTeam(play, team, agent)];
-        checkValue(agent, memory.q[index]);
-      }
-      yield* applyGradient(memory.mixers[team], features, gradient, values.alpha * step);
-      checkValue(members[0], activations.value);
-    }
+  *updateJoint(memory, context, joint, checkValue) {
+    for (const { members, team } of activeTeams(context.play, joint, context.frozen))
+      yield* updateTeam(memory, context, joint, members, team, checkValue);
   },
   scene(memory, { play, host }, agent, observations) {
     const pair = readPair(memory, play, agent, observations);
@@ -222,3 +194,46 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
     return { method: 'as a nonlinear mix of a pair’s two values', values };
   },
 });
+
+/** One gradient step on a team's TD error, for the members' Q-values and then for the mixer. */
+function* updateTeam(
+  memory: QmixMemory,
+  context: Context<ValuesOf<typeof params>>,
+  { state, action, reward, next }: JointTransition,
+  members: readonly number[],
+  team: number,
+  checkValue: ValueCheck,
+): Resumable {
+  const { play, values, frozen } = context;
+  const { agentValues, gradient, activations } = memory;
+  const mixer = memory.mixers[team];
+
+  let target = teamReward(members, reward);
+  const continuing = members.filter((agent) => next[agent] >= 0);
+  if (continuing.length > 0) {
+    const bestNextValue = yield* jointValue(memory, play, team, continuing, next, null);
+    target += meanDiscount(context, continuing) * bestNextValue;
+  }
+  const features = loadMixerInputs(memory, play, team, members, state, action);
+  const tdError = target - (yield* forward(mixer, features, agentValues, activations));
+  addSample(memory.teamError, Math.abs(tdError));
+
+  // Dividing by the squared gradient norm moves Q_tot by α × tdError to first order, however steep the mixer is.
+  const squaredNorm = backpropagate(mixer, features, agentValues, activations, gradient);
+  const step = tdError / squaredNorm;
+  for (const agent of members) {
+    if (frozen[agent]) continue;
+    const index = qRow(memory, agent, state[agent]) + action[agent];
+    const derivative = gradient.values[positionInTeam(play, team, agent)];
+    memory.q[index] += learningRateAt(memory, values, index, agent) * step * derivative;
+    checkValue(agent, memory.q[index]);
+  }
+  yield* applyGradient(mixer, features, gradient, values.alpha * step);
+  checkValue(members[0], activations.value);
+}
+
+function meanDiscount(context: Context<{ gamma: number }>, agents: readonly number[]): number {
+  let mean = 0;
+  for (const agent of agents) mean += agentDiscount(context, agent, context.values.gamma) / agents.length;
+  return mean;
+}

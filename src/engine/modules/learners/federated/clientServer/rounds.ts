@@ -1,3 +1,8 @@
+/**
+ * The synchronous rounds of FedAvg and SCAFFOLD. The server sends the global model to a sample of clients, each
+ * trains it and replies, and the next round begins by aggregating the replies that have arrived. What a client
+ * computes is up to the `ClientAlgorithm`. `clientServerHooks`, at the end, connects all this to the simulator.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
@@ -33,22 +38,41 @@ function* serverRound(
   algorithm: ClientAlgorithm,
 ): Resumable {
   if (state.sampledCount > 0) state.onTimeFraction = state.received.length / state.sampledCount;
-  if (state.received.length > 0) {
-    // Sorting makes the floating-point result independent of the order of arrival.
-    const updates = state.received.sort((a, b) => a.from - b.from);
-    state.updateSpread = measureSpread(updates);
-    const [before] = agentModel(state, SERVER);
-    aggregate(state, host, values, updates);
-    if (host.log) recordRound(state, host, values, updates, before);
-    host.log?.followed(SERVER, RULES.aggregate);
-    algorithm.afterAggregation?.(updates);
-    state.rounds += 1;
-    checkModelDivergence(host, algorithm.name, state, SERVER);
-  }
+  if (state.received.length > 0) updateGlobalModel(state, host, values, algorithm);
   state.received = [];
   state.sampledCount = 0;
   if (!host.alive[SERVER] || !host.training) return;
   yield* sendRequests(state, host, values, algorithm);
+}
+
+function updateGlobalModel(
+  state: ClientServerState,
+  host: Host,
+  values: ClientValues,
+  algorithm: ClientAlgorithm,
+): void {
+  // Sorting makes the floating-point result independent of the order of arrival.
+  const updates = state.received.sort((a, b) => a.from - b.from);
+  state.updateSpread = measureSpread(updates);
+  const [firstWeightBefore] = agentModel(state, SERVER);
+  aggregate(state, host, values, updates);
+  if (host.log) recordRound(state, host, values, updates, firstWeightBefore);
+  host.log?.followed(SERVER, RULES.aggregate);
+  algorithm.afterAggregation?.(updates);
+  state.rounds += 1;
+  checkModelDivergence(host, algorithm.name, state, SERVER);
+}
+
+/** The clients of a round, in ascending order. Those without data have nothing to contribute and are left out. */
+function sampleClients(host: Host, values: ClientValues): number[] {
+  const first = firstClient(host, values);
+  const clientCount = host.n - first;
+  const count = countSampled(values, clientCount);
+  const sampled =
+    count === clientCount
+      ? Array.from({ length: clientCount }, (_, i) => first + i)
+      : Array.from(host.dice.sample(clientCount, count), (i) => first + i).sort((a, b) => a - b);
+  return sampled.filter((client) => host.training?.weight(client) !== 0);
 }
 
 function* sendRequests(
@@ -57,15 +81,7 @@ function* sendRequests(
   values: ClientValues,
   algorithm: ClientAlgorithm,
 ): Resumable {
-  const first = firstClient(host, values);
-  const clientCount = host.n - first;
-  const count = countSampled(values, clientCount);
-  const sampled =
-    count === clientCount
-      ? Array.from({ length: clientCount }, (_, i) => first + i)
-      : Array.from(host.dice.sample(clientCount, count), (i) => first + i).sort((a, b) => a - b);
-  // Clients without data have nothing to contribute.
-  const clients = sampled.filter((client) => host.training?.weight(client) !== 0);
+  const clients = sampleClients(host, values);
   state.sampledCount = clients.length;
   state.attempt += 1;
   host.log?.followed(SERVER, RULES.sample);
@@ -112,6 +128,7 @@ function* trainAndReply(
   request: TrainingRequest,
 ): Resumable {
   state.activeRequests[client] = null;
+  // Training encodes the update, which adds its size to `state.bytes`.
   const bytesBefore = state.bytes;
   const update = Object.freeze({ ...(yield* algorithm.train(client, request)), attempt: request.attempt });
   const bytes = state.bytes - bytesBefore;
@@ -135,13 +152,15 @@ function onUpdate(
   round: number,
   update: ClientReply,
 ): void {
-  if (round !== state.rounds || update.attempt !== state.attempt || state.lastReplyRound[from] === round)
-    return;
+  const isLate = round !== state.rounds || update.attempt !== state.attempt;
+  const isDuplicate = state.lastReplyRound[from] === round;
+  if (isLate || isDuplicate) return;
   state.lastReplyRound[from] = round;
   state.received.push({ from, update });
   host.log?.followed(SERVER, RULES.collect);
 }
 
+/** Replaces the global model with the aggregate. A mean may weight the clients by their numbers of samples. */
 function aggregate(
   state: ClientServerState,
   host: Host,
@@ -161,10 +180,11 @@ function aggregate(
   if (!(total > 0)) return;
   into.fill(0);
   let maxWeight = 0;
-  models.forEach((model, i) => {
+  for (let i = 0; i < models.length; i++) {
+    const model = models[i];
     maxWeight = Math.max(maxWeight, weights[i]);
     for (let d = 0; d < into.length; d++) into[d] += weights[i] * model[d];
-  });
+  }
   for (let d = 0; d < into.length; d++) into[d] /= total;
   addServerNoise(host, values, maxWeight / total, into);
 }

@@ -14,6 +14,7 @@ import { describeWeights } from '../shared/inspect.ts';
 import { trainingMetrics } from '../shared/metrics.ts';
 import {
   agentModel,
+  agentVector,
   aggregateModels,
   applyCommand,
   checkModelDivergence,
@@ -27,6 +28,7 @@ import { federatedScaling } from '../shared/scaling.ts';
 import { modelScenes, withTrace } from '../shared/scenes.ts';
 import { observeRound, type TraceNames } from '../shared/trace.ts';
 
+/** Indices into `messages`. All but MODEL belong to CHOCO-SGD. */
 const MODEL = 0;
 const DELTA = 1;
 const RESYNC_REQUEST = 2;
@@ -45,6 +47,7 @@ const TRACE_NAMES: TraceNames = {
   moves: { merge: 'A neighbour’s model, averaged in', keep: 'Own model', train: 'Gradient step on own data' },
 };
 
+// There is always one gradient step per round.
 const { localSteps: _unused, ...sgdParams } = trainingParams;
 
 const params = {
@@ -152,15 +155,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
     }
     for (let agent = 0; agent < host.n; agent++) {
       if (!host.alive[agent] || sampleDropout(host, values, agent)) continue;
-      const isUncompressed = values.compression === 'none';
-      const current = isUncompressed ? agentModel(state, agent) : publishDelta(state, host, values, agent);
-      const model = Object.freeze(Array.from(reportedModel(host, values, agent, current)));
-      const neighbourCount = degree(host.graph, agent);
-      const bytes = updateBytes(state, values);
-      const version = isUncompressed ? round : state.publishedVersion[agent];
-      state.bytes += neighbourCount * bytes;
-      host.log?.followed(agent, RULES.send);
-      host.sendAround(agent, -1, isUncompressed ? MODEL : DELTA, version, model, bytes);
+      sendModel(state, host, values, agent, round);
       yield;
     }
   },
@@ -168,10 +163,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   // A delta's payload is the resulting public copy, which a receiver with all earlier deltas could compute.
   receive(state, host, values, to, from, kind, version, payload) {
     if (kind === RESYNC_REQUEST) {
-      const copy = Object.freeze(Array.from(reportedModel(host, values, to, publicCopy(state, to))));
-      const bytes = state.dimension * BYTES_PER_NUMBER;
-      state.bytes += bytes;
-      host.send(to, from, FULL_COPY, state.publishedVersion[to], copy, bytes);
+      sendFullCopy(state, host, values, to, from);
       return;
     }
     if (kind === DELTA) {
@@ -190,28 +182,39 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   warnings: (host) => missingDataWarnings(host, 'Decentralized SGD'),
 });
 
+/** Sends an agent's model to its neighbours or, with compression, the change in its public copy. */
+function sendModel(state: State, host: Host, values: Values, agent: number, round: number): void {
+  const isCompressed = values.compression !== 'none';
+  const current = isCompressed ? publishDelta(state, host, values, agent) : agentModel(state, agent);
+  const model = Object.freeze(Array.from(reportedModel(host, values, agent, current)));
+  const bytes = updateBytes(state, values);
+  state.bytes += degree(host.graph, agent) * bytes;
+  host.log?.followed(agent, RULES.send);
+  if (isCompressed) host.sendAround(agent, -1, DELTA, state.publishedVersion[agent], model, bytes);
+  else host.sendAround(agent, -1, MODEL, round, model, bytes);
+}
+
+/** Sends an agent's whole public copy to a neighbour that has missed a delta. */
+function sendFullCopy(state: State, host: Host, values: Values, agent: number, neighbour: number): void {
+  const copy = Object.freeze(Array.from(reportedModel(host, values, agent, publicCopy(state, agent))));
+  const bytes = state.dimension * BYTES_PER_NUMBER;
+  state.bytes += bytes;
+  host.send(agent, neighbour, FULL_COPY, state.publishedVersion[agent], copy, bytes);
+}
+
 /** x ← W x − η ∇f(x) for all agents at once. The weight of a missing neighbour stays with the agent. */
 function* averageAndDescend(state: State, host: Host, values: Values): Resumable {
   const { models, dimension } = state;
   const next = models.slice();
   for (let agent = 0; agent < host.n; agent++) {
-    const inbox = [...state.inbox[agent]]
-      .map(([from, model]) => ({ from, model }))
-      .sort((a, b) => a.from - b.from);
     if (!host.alive[agent]) continue;
-    state.inbox[agent].clear();
+    const inbox = emptyInbox(state, agent);
     if (state.frozen[agent]) continue;
     host.log?.followed(agent, RULES.average);
     const own = agentModel(state, agent);
-    const into = next.subarray(agent * dimension, (agent + 1) * dimension);
-    if (values.merging === 'mean') {
-      const mixing = values.compression === 'none' ? 1 : values.mixing;
-      const base = values.compression === 'none' ? own : publicCopy(state, agent);
-      for (const { from, model } of inbox) {
-        const weight = mixing / (1 + Math.max(degree(host.graph, agent), degree(host.graph, from)));
-        for (let d = 0; d < dimension; d++) into[d] += weight * (model[d] - base[d]);
-      }
-    } else aggregateModels(values, [own, ...inbox.map(({ model }) => model)], into);
+    const into = agentVector(next, dimension, agent);
+    if (values.merging === 'mean') mixWithNeighbours(state, host, values, agent, inbox, into);
+    else aggregateModels(values, [own, ...inbox.map(({ model }) => model)], into);
     const observer = observeRound(state.trace, host, agent, state.rounds, own);
     observer?.merged(inbox, into);
     if (host.now >= state.busyUntil[agent]) yield* addGradientStep(state, host, values, agent, own, into);
@@ -220,6 +223,39 @@ function* averageAndDescend(state: State, host: Host, values: Values): Resumable
   }
   models.set(next);
   for (let agent = 0; agent < host.n; agent++) checkModelDivergence(host, 'Decentralized SGD', state, agent);
+}
+
+interface ReceivedModel {
+  from: number;
+  model: Float64Array;
+}
+
+/** Returns the models by sender, so that the floating-point result does not depend on the order of arrival. */
+function emptyInbox({ inbox }: State, agent: number): ReceivedModel[] {
+  const received = Array.from(inbox[agent], ([from, model]) => ({ from, model }));
+  inbox[agent].clear();
+  return received.sort((a, b) => a.from - b.from);
+}
+
+/**
+ * Adds Σ w (neighbour's model − own model) to `into`, with the Metropolis weight w = 1 / (1 + the larger degree).
+ * CHOCO-SGD compares the public copies instead, and scales the sum by its consensus step size.
+ */
+function mixWithNeighbours(
+  state: State,
+  { graph }: Host,
+  values: Values,
+  agent: number,
+  received: readonly ReceivedModel[],
+  into: Float64Array,
+): void {
+  const isCompressed = values.compression !== 'none';
+  const stepSize = isCompressed ? values.mixing : 1;
+  const own = isCompressed ? publicCopy(state, agent) : agentModel(state, agent);
+  for (const { from, model } of received) {
+    const weight = stepSize / (1 + Math.max(degree(graph, agent), degree(graph, from)));
+    for (let d = 0; d < into.length; d++) into[d] += weight * (model[d] - own[d]);
+  }
 }
 
 /** Adds −η ∇f(own) to `into`, clipped and noised if privacy is on. */

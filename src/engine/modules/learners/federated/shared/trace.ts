@@ -1,4 +1,7 @@
-/** The recent history of the first weight of the agents' models, for the picture. No learner reads it. */
+/**
+ * A plot of how the first weight of each agent's model has moved in the latest rounds. Learners record the moves
+ * in a list (the trace) and never read it.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 
@@ -87,6 +90,8 @@ export interface TraceNames {
   moves: Partial<Record<MoveKind, string>>;
 }
 
+const TRAINED: SceneStyle = { label: '', colour: 'blue' };
+
 /** In drawing order. */
 const LOOKS: readonly { kind: MoveKind; colour: SceneStyle['colour']; look?: PlotLine['look'] }[] = [
   { kind: 'keep', colour: 'grey', look: 'thin' },
@@ -108,13 +113,31 @@ function weightRange(moves: readonly Move[]): [number, number] {
 
 /** A point after each training. Each agent's latest point is labelled with the agent's id. */
 function markTraining(trainings: readonly Move[]): PlotPoint[] {
-  const latest = new Set(new Map(trainings.map((move) => [move.agent, move])).values());
-  return trainings.map((move) => ({
-    name: `Agent ${move.agent}`,
-    at: move.to,
-    style: { label: '', colour: 'blue', ...(latest.has(move) && { glyph: String(move.agent) }) },
-    ...(latest.has(move) ? { agent: move.agent } : { size: 'small' }),
-  }));
+  const latestOfAgent = new Map(trainings.map((move) => [move.agent, move]));
+  return trainings.map((move): PlotPoint => {
+    const { agent, to } = move;
+    const point = { name: `Agent ${agent}`, at: to };
+    if (move !== latestOfAgent.get(agent)) return { ...point, style: TRAINED, size: 'small' };
+    return { ...point, style: { ...TRAINED, glyph: String(agent) }, agent };
+  });
+}
+
+/** The range of the weight axis, centred on the moves that are shown. */
+function weightAxisRange(shown: readonly Move[], all: readonly Move[]): [number, number] {
+  const [shownMin, shownMax] = weightRange(shown);
+  const [overallMin, overallMax] = weightRange(all);
+  const span = Math.max(shownMax - shownMin, MIN_SPAN_SHARE * (overallMax - overallMin)) || 1;
+  const middle = (shownMin + shownMax) / 2;
+  return [middle - AXIS_REACH * span, middle + AXIS_REACH * span];
+}
+
+function listLines(moves: readonly Move[], names: TraceNames['moves']): PlotLine[] {
+  return LOOKS.flatMap(({ kind, colour, look }) => {
+    const style = { label: names[kind] ?? '', colour };
+    return moves
+      .filter((move) => move.kind === kind)
+      .map(({ from, to }) => ({ positions: [from, to], style, look }));
+  });
 }
 
 export function traceScene(
@@ -125,10 +148,6 @@ export function traceScene(
 ): PlotScene {
   const finite = trace.filter(({ from, to }) => Number.isFinite(from[1] + to[1]));
   const moves = finite.filter(({ to }) => to[0] > x.range[0]);
-  const [least, most] = weightRange(moves);
-  const [lowest, highest] = weightRange(finite);
-  const span = Math.max(most - least, MIN_SPAN_SHARE * (highest - lowest)) || 1;
-  const middle = (least + most) / 2;
   return {
     kind: 'plot',
     label,
@@ -136,17 +155,9 @@ export function traceScene(
     x,
     y: {
       label: dimension === 1 ? 'Model parameter x' : `First of ${dimension} model weights`,
-      range: [middle - AXIS_REACH * span, middle + AXIS_REACH * span],
+      range: weightAxisRange(moves, finite),
     },
-    lines: LOOKS.flatMap(({ kind, colour, look }) =>
-      moves
-        .filter((move) => move.kind === kind)
-        .map(({ from, to }) => ({
-          positions: [from, to],
-          style: { label: names[kind] ?? '', colour },
-          look,
-        })),
-    ),
+    lines: listLines(moves, names),
     points: markTraining(moves.filter(({ kind }) => kind === 'train')),
   };
 }

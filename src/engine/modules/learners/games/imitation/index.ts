@@ -71,6 +71,15 @@ function clearMatch(match: MatchRecord): void {
   match.points = 0;
 }
 
+/** Counts a move for the metrics. An intended defection exploits if the agent always defects, and else retaliates. */
+function countMove(memory: ImitationMemory, agent: number, intended: number, move: number): void {
+  memory.moves += 1;
+  if (move === COOPERATE) memory.cooperativeMoves += 1;
+  if (intended === COOPERATE) return;
+  if (memory.strategy[agent] === DEFECTOR) memory.exploitations += 1;
+  else memory.retaliations += 1;
+}
+
 /** Adds up the finished matches in which both players used tit for tat. */
 function countMutualMatches(memory: ImitationMemory, play: Play): void {
   const { strategy, matches, hasFinished } = memory;
@@ -89,15 +98,15 @@ function finishMatches(memory: ImitationMemory, { host, play, values, frozen }: 
   countMutualMatches(memory, play);
   const next = [...memory.strategy];
   for (let agent = 0; agent < host.n; agent++) {
-    if (!hasFinished[agent] || frozen[agent] || !host.alive[agent] || degree(host.graph, agent) === 0)
-      continue;
+    const canImitate = hasFinished[agent] && !frozen[agent] && host.alive[agent];
+    if (!canImitate || degree(host.graph, agent) === 0) continue;
     const rng = host.chance.at(agent);
-    const model = neighbour(host.graph, agent, rng.below(degree(host.graph, agent)));
+    const peer = neighbour(host.graph, agent, rng.below(degree(host.graph, agent)));
     host.log?.followed(agent, RULES.compare);
-    const lead = hasFinished[model] ? meanPoints(matches[model]) - meanPoints(matches[agent]) : 0;
+    const lead = hasFinished[peer] ? meanPoints(matches[peer]) - meanPoints(matches[agent]) : 0;
     if (lead <= 0) continue;
     host.log?.followed(agent, RULES.imitate);
-    if (rng.flip(Math.min(1, values.imitation * lead))) next[agent] = memory.strategy[model];
+    if (rng.flip(Math.min(1, values.imitation * lead))) next[agent] = memory.strategy[peer];
   }
   if (host.log) recordMatches(memory, play, next);
   memory.strategy = next;
@@ -166,12 +175,9 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
   selectAction(memory, { host, play, values, exploiting }, agent, state) {
     const intended = chooseMove(memory.strategy[agent], state, play.stateCount());
     const errs = !exploiting[agent] && values.mistakes > 0 && host.chance.at(agent).flip(values.mistakes);
+    // The moves are 0 and 1, but an unsuitable environment may have only one action.
     const move = Math.min(errs ? 1 - intended : intended, play.actionCount() - 1);
-    memory.moves += 1;
-    if (move === COOPERATE) memory.cooperativeMoves += 1;
-    if (intended === COOPERATE) return move;
-    if (memory.strategy[agent] === DEFECTOR) memory.exploitations += 1;
-    else memory.retaliations += 1;
+    countMove(memory, agent, intended, move);
     return move;
   },
   update(memory, context, agent, { action, reward, done }) {
