@@ -1,14 +1,16 @@
+/**
+ * Calls are guarded by the Circuit breaker mitigation, through the host. Saved scenarios can also enable a
+ * built-in breaker with `breakerShare`, which counts only errors and timeouts.
+ */
 import { allowRequest, recordOutcome } from '../../remedies/breaker/circuit.ts';
 import { pack } from './messages.ts';
 import type { Call, Deployment } from './state.ts';
 
-/*
- * Calls are guarded by the Circuit breaker mitigation, through the host. Saved scenarios can also enable a
- * built-in breaker with `breakerShare`, which counts only errors and timeouts.
- */
-
 const hasBuiltInBreaker = ({ isMonolith, values }: Deployment): boolean =>
   !isMonolith && values.breakerShare > 0;
+
+/** The number by which the mitigation matches the end of an attempt to its start. */
+const attemptKey = (callId: number, attempt: number): number => pack(callId, attempt, false);
 
 /** Whether every breaker allows the call's current attempt. */
 export function breakersAllow(deployment: Deployment, { id, attempt, service }: Call): boolean {
@@ -18,7 +20,7 @@ export function breakersAllow(deployment: Deployment, { id, attempt, service }: 
     !allowRequest(state.circuits[service], host.now, values.breakerSeconds)
   )
     return false;
-  return host.beginCall(pack(id, attempt, false), service, state.serviceNames[service]);
+  return host.beginCall(attemptKey(id, attempt), service, state.serviceNames[service]);
 }
 
 /** Records the outcome of an attempt that the breakers allowed. */
@@ -28,7 +30,7 @@ export function updateBreakers(
   ok: boolean,
 ): void {
   const { state, host, values } = deployment;
-  host.endCall(pack(id, attempt, false), ok);
+  host.endCall(attemptKey(id, attempt), ok);
   if (!hasBuiltInBreaker(deployment)) return;
   const { breakerShare: threshold, breakerSeconds: openSeconds } = values;
   const transition = recordOutcome(state.circuits[service], sentAt, host.now, ok, threshold, openSeconds);

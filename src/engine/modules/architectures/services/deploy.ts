@@ -1,3 +1,7 @@
+/**
+ * Deploys, which restart replicas all at once or one after another (rolling). `state.deploying` is the agent that
+ * is down in a rolling deploy, 0 during one that stops all, and -1 between deploys.
+ */
 import { failJobs } from './crashes.ts';
 import { jobsOnInstance, queueOwner, type Deployment, isInScope } from './state.ts';
 import { updateBusyTime, evictJobs, resumeStation, SERVICE_TIMER } from './station.ts';
@@ -22,6 +26,7 @@ export function advanceDeploy(deployment: Deployment): void {
   if (values.deployEverySeconds > 0) host.after(-1, DEPLOY_TIMER, values.deployEverySeconds);
 }
 
+/** The first call stops every replica in scope, and the second restarts them. */
 function replaceAll(deployment: Deployment): void {
   const { state, host } = deployment;
   const isFinishing = state.deploying >= 0;
@@ -62,8 +67,11 @@ function replaceNextInstance(deployment: Deployment): void {
   if (previous >= 0) host.restart(previous);
   if (next >= 0) host.crash(next);
   state.isPropagating = false;
-  const evicted =
-    next < 0 ? [] : evictJobs(deployment, station, jobsOnInstance(station.running.length, next, host.n));
+  if (next < 0) {
+    resumeStation(deployment, 0);
+    return;
+  }
+  const evicted = evictJobs(deployment, station, jobsOnInstance(station.running.length, next, host.n));
   resumeStation(deployment, 0);
-  if (next >= 0) failJobs(deployment, next, evicted);
+  failJobs(deployment, next, evicted);
 }

@@ -42,7 +42,7 @@ import { deploymentWarnings } from './warnings.ts';
  */
 export function defineDeployment<P extends Params>(
   entry: Entry<P>,
-  isMonolith: boolean,
+  { isMonolith }: { isMonolith: boolean },
 ): Architecture<P, DeploymentState> {
   const toDeployment = (state: DeploymentState, host: Host, values: DeploymentValues): Deployment => ({
     state,

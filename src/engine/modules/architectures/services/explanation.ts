@@ -1,3 +1,4 @@
+/** What the views show of a deployment: its rules in plain words, and the marks (glyphs) on each agent. */
 import type { AlgorithmRule, Glyph } from '../../../contract/explanation.ts';
 import type { DeploymentValues } from './params.ts';
 import { type DeploymentState, jobsOnInstance } from './state.ts';
@@ -32,8 +33,9 @@ export const glyphs: Glyph<DeploymentState, DeploymentValues>[] = [
     label: 'Calls waiting',
     read({ stations }, _host, { layout }, agent) {
       // A pooled monolith has one queue, which is shown at its first instance.
-      const station = layout === 'pooled' && agent > 0 ? undefined : stations[agent];
-      return (station && station.queue.length - station.head) || undefined;
+      if (layout === 'pooled' && agent > 0) return undefined;
+      const waiting = stations[agent].queue.length - stations[agent].head;
+      return waiting > 0 ? waiting : undefined;
     },
   },
 ];

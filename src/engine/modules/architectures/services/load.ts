@@ -1,3 +1,4 @@
+/** Measures of how busy the services are: offered load, utilization, and whether one is overloaded. */
 import { percent } from '../../../math/ratio.ts';
 import { countJobs, type Deployment, isAutoscaled, SPARE, STARTING } from './state.ts';
 
@@ -34,10 +35,10 @@ export function updateLiveReplicas({ state, host }: Deployment): void {
 export function utilisation(deployment: Deployment): number {
   const { state, host, values } = deployment;
   let busy = 0;
-  for (const station of state.stations)
-    busy +=
-      station.busySeconds +
-      Math.min(station.workers, station.running.length) * (host.now - station.updatedAt);
+  for (const { busySeconds, workers, running, updatedAt } of state.stations) {
+    const sinceUpdate = Math.min(workers, running.length) * (host.now - updatedAt);
+    busy += busySeconds + sinceUpdate;
+  }
   const available = billedSeconds(deployment) * Math.max(1, values.workers);
   return percent(busy, available);
 }
@@ -57,15 +58,16 @@ function countServiceJobs(deployment: Deployment, service: number): number {
 /** The first service with ρ ≥ 1 and a long queue, or -1 if there is none. */
 export function findOverloadedService(deployment: Deployment): number {
   const { state, host } = deployment;
-  // The autoscaler may still add enough replicas.
-  if (state.completed + state.requests.size < MIN_REQUESTS || canScaleUp(deployment)) return -1;
+  const hasEnoughRequests = state.completed + state.requests.size >= MIN_REQUESTS;
+  // A closed loop has no arrival rate, and its queues are bounded by the number of users.
+  const isClosedLoop = host.demand?.rate === null;
+  if (!hasEnoughRequests || isClosedLoop || canScaleUp(deployment)) return -1;
   for (let service = 0; service < state.serviceCount; service++) {
     const workers = state.liveReplicas[service] * state.workersPerReplica[service];
     const isOverloaded =
       offeredLoad(deployment, service) >= 1 &&
       countServiceJobs(deployment, service) > OVERLOAD_JOBS_PER_WORKER * workers;
-    // A closed loop has no arrival rate, and its queues are bounded by the number of users.
-    if (isOverloaded) return host.demand?.rate === null ? -1 : service;
+    if (isOverloaded) return service;
   }
   return -1;
 }

@@ -9,21 +9,31 @@ export function chooseReplica(deployment: Deployment, service: number, excluded?
   if (isPooled) return host.alive[queueOwner(deployment)] ? 0 : -1;
   const all = state.replicas[service];
   const replicas = excluded === undefined ? all : withoutExcluded(deployment, all, excluded);
+  if (values.routing === 'round-robin') return nextInRotation(deployment, service, replicas);
+  if (values.routing === 'shortest') return shortestOfSample(deployment, replicas);
+  return randomLiveReplica(deployment, replicas);
+}
+
+/** Round-robin, skipping crashed replicas. */
+function nextInRotation({ state, host }: Deployment, service: number, replicas: readonly number[]): number {
   const count = replicas.length;
-  if (values.routing === 'round-robin') {
-    for (let i = 0; i < count; i++) {
-      const agent = replicas[state.nextReplica[service] % count];
-      state.nextReplica[service] = (state.nextReplica[service] + 1) % count;
-      if (host.alive[agent]) return agent;
-    }
-    return -1;
+  for (let i = 0; i < count; i++) {
+    const agent = replicas[state.nextReplica[service] % count];
+    state.nextReplica[service] = (state.nextReplica[service] + 1) % count;
+    if (host.alive[agent]) return agent;
   }
+  return -1;
+}
+
+/** The power of d choices: of `choices` random replicas, the one with the fewest jobs. */
+function shortestOfSample(deployment: Deployment, replicas: readonly number[]): number {
+  const { stations } = deployment.state;
   let best = randomLiveReplica(deployment, replicas);
-  if (values.routing === 'shortest' && best >= 0)
-    for (let i = 1; i < values.choices; i++) {
-      const other = randomLiveReplica(deployment, replicas);
-      if (countJobs(state.stations[other]) < countJobs(state.stations[best])) best = other;
-    }
+  if (best < 0) return -1;
+  for (let i = 1; i < deployment.values.choices; i++) {
+    const other = randomLiveReplica(deployment, replicas);
+    if (countJobs(stations[other]) < countJobs(stations[best])) best = other;
+  }
   return best;
 }
 

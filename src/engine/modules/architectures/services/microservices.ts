@@ -21,5 +21,5 @@ export const microservices = defineDeployment(
     demo: microservicesDemo,
     params: microservicesParams,
   },
-  false,
+  { isMonolith: false },
 );

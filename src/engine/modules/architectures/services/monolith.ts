@@ -20,5 +20,5 @@ export const monolith = defineDeployment(
     demo: monolithDemo,
     params: monolithParams,
   },
-  true,
+  { isMonolith: true },
 );

@@ -1,3 +1,4 @@
+/** Warnings about settings of a monolith or of microservices, shown before the run starts. */
 import type { Entry } from '../../../contract/entry.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import type { DeploymentValues } from './params.ts';
@@ -10,7 +11,8 @@ function canLoseMessages(
   modules: readonly Entry[],
 ): boolean {
   const { network, faults = [], remedies = [] } = scenario ?? {};
-  if (remedies.some(({ id }) => id === 'repeat')) return false;
+  const hasRetransmission = remedies.some(({ id }) => id === 'repeat');
+  if (hasRetransmission) return false;
   const hasCrashes =
     values.deployEverySeconds > 0 || values.crashing > 0 || faults.some(({ id }) => id === 'crash');
   return hasCrashes || Number(network?.loss) > 0 || modules.some(({ profile }) => profile?.dropsMessages);
@@ -25,6 +27,13 @@ const limitsRetries = (
   capacity > 0 ||
   breakerShare > 0 ||
   (scenario?.remedies ?? []).some(({ id }) => id === 'breaker' || id === 'shed');
+
+/** The GB that a copy of the largest service needs. The environment lists one service time per step. */
+function largestCopyMemory(values: DeploymentValues, serviceCount: number, scenario?: Scenario): number {
+  const serviceTimes = scenario?.environment.services;
+  const stepCount = Array.isArray(serviceTimes) ? (serviceTimes[0]?.length ?? 0) : 0;
+  return Math.max(...memoryPerCopy(values, stepCount, serviceCount));
+}
 
 export function deploymentWarnings(
   n: number,
@@ -47,10 +56,7 @@ export function deploymentWarnings(
     warnings.push('With unlimited workers, autoscaling has no utilization to measure.');
   if (!isMonolith && values.timeoutSeconds === 0 && canLoseMessages(values, scenario, modules))
     warnings.push('Without a timeout, a caller waits forever if its message is lost.');
-
-  const serviceTimes = scenario?.environment.services;
-  const stepCount = Array.isArray(serviceTimes) ? (serviceTimes[0]?.length ?? 0) : 0;
-  const memory = Math.max(...memoryPerCopy(values, stepCount, isMonolith ? 1 : Math.min(values.services, n)));
+  const memory = largestCopyMemory(values, isMonolith ? 1 : Math.min(values.services, n), scenario);
   if (values.machineMemory > 0 && memory > values.machineMemory)
     warnings.push(
       `A copy needs ${Number(memory.toPrecision(6))} GB, but an agent has ${values.machineMemory} GB. Each agent runs one copy anyway.`,

@@ -37,10 +37,9 @@ export const hybrid = defineTeam<typeof params>(
   {
     ...createOrchestratedDesign({ chooseReviewer: ({ run }) => run.orchestrator, rules: ['peerCheck'] }),
     isPeerCheck({ currentStep, groups, owners }, { tests, peerChecks }, agent, step = currentStep[agent]) {
+      if (tests || step < 0) return false;
       // The owner makes a step's first attempt, and the next `peerChecks` attempts by others are checks.
-      return (
-        !tests && step >= 0 && owners[step] !== agent && groups[0].attemptsStarted[step] <= 1 + peerChecks
-      );
+      return owners[step] !== agent && groups[0].attemptsStarted[step] <= 1 + peerChecks;
     },
   },
 );

@@ -65,7 +65,9 @@ export const independent = defineTeam(
 /** Only as many agents take part as can each afford to read the task and attempt one step. */
 function affordableMembers(team: Team, agents: readonly number[]): readonly number[] {
   const minTokens = (1 + team.values.readingTurns) * turnTokens(team, 0);
-  return agents.slice(0, Math.max(1, Math.floor((taskBudget(team) - turnTokens(team, 1)) / minTokens)));
+  const aggregationTokens = turnTokens(team, 1);
+  const affordable = Math.floor((taskBudget(team) - aggregationTokens) / minTokens);
+  return agents.slice(0, Math.max(1, affordable));
 }
 
 /** An agent's share of the tokens for the final turn, assuming a context with one more result than now. */

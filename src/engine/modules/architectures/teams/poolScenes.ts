@@ -32,7 +32,9 @@ export const createDispatches = ({ log, n }: Host): Dispatches =>
 
 export function recordDispatch(dispatches: Dispatches, host: Host, agent: number, task: Task): void {
   const own = dispatches.at(agent);
-  if (own && own.push({ task, from: host.now }) > KEPT_TASKS_PER_AGENT) own.shift();
+  if (!own) return;
+  own.push({ task, from: host.now });
+  if (own.length > KEPT_TASKS_PER_AGENT) own.shift();
 }
 
 export function recordFinish(dispatches: Dispatches, host: Host, agent: number): void {
@@ -51,9 +53,12 @@ const queueRow = (label: string, queue: readonly Task[]): MatrixRow => ({
 });
 
 function queueScene({ sharedQueue, agentQueues }: PoolPicture, hasOwnQueues: boolean): MatrixScene {
-  const ownRows = agentQueues
-    .slice(0, hasOwnQueues ? SHOWN_AGENTS : 0)
-    .map((queue, agent) => ({ ...queueRow(`Agent ${agent}`, queue), agent }));
+  const rows: MatrixRow[] = [];
+  // With per-agent queues, the shared one holds only tasks that no agent could take.
+  if (!hasOwnQueues || sharedQueue.length > 0) rows.push(queueRow('Shared', sharedQueue));
+  if (hasOwnQueues)
+    for (const [agent, queue] of agentQueues.slice(0, SHOWN_AGENTS).entries())
+      rows.push({ ...queueRow(`Agent ${agent}`, queue), agent });
   return {
     kind: 'matrix',
     label: 'Queue',
@@ -62,10 +67,7 @@ function queueScene({ sharedQueue, agentQueues }: PoolPicture, hasOwnQueues: boo
       : 'new tasks join on the right; an idle agent takes the first',
     main: true,
     columns: Array.from({ length: SHOWN_PLACES }, (_, place) => (place === 0 ? 'Next' : `${place + 1}`)),
-    rows: [
-      ...(hasOwnQueues && sharedQueue.length === 0 ? [] : [queueRow('Shared', sharedQueue)]),
-      ...ownRows,
-    ],
+    rows,
   };
 }
 

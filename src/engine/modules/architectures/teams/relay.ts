@@ -19,7 +19,9 @@ import { teamParams } from './shared/params.ts';
 import type { Team } from './shared/state.ts';
 import type { Totals } from './shared/totals.ts';
 
+/** The number of tasks in a scaling study. */
 const ITEMS = 200;
+/** The condition for showing the parameters that a preset model replaces. */
 const forOwnNumbers = { key: 'handoffModel', is: ['custom'] };
 
 export const relayParams = {
@@ -95,7 +97,9 @@ const intactMeasure: ScalingMeasure = {
 function isUnchecked(values: Record<string, Value>, scenario: Scenario): boolean {
   const { environment, population, faults = [], remedies = [] } = scenario;
   const hasPerfectSteps = population?.skill === 1 && environment.difficulty === 0 && environment.spread === 0;
-  const hasChecks = values.tests || values.checks !== 'never' || values.again !== 1 || values.tries === 'all';
+  const hasReviews = values.checks !== 'never';
+  const hasRepeats = values.again !== 1 || values.tries === 'all';
+  const hasChecks = values.tests || hasReviews || hasRepeats;
   return hasPerfectSteps && !hasChecks && values.stateLoss === 0 && faults.length + remedies.length === 0;
 }
 

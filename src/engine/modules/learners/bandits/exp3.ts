@@ -124,6 +124,7 @@ export const exp3 = defineRlLearner<typeof params, Exp3Memory>({
       : [],
 });
 
+/** (1 − γ) × the action's share of the weights + γ / actions. */
 function exp3Probabilities(
   memory: Exp3Memory,
   gamma: number,
@@ -145,5 +146,7 @@ function hasRewardsOutsideUnitInterval(environment: Choice | undefined): boolean
       ? [environment.payoffs as number[][]]
       : Object.values(games[environment.game as GameId].payoffs);
   const isOutside = tables.some((rows) => rows.some((row) => row.some((payoff) => payoff < 0 || payoff > 1)));
-  return isOutside || (environment.game === 'own' && environment.column === 'opposite');
+  // In a custom zero-sum game, the column player earns the negated payoffs.
+  const isNegated = environment.game === 'own' && environment.column === 'opposite';
+  return isOutside || isNegated;
 }

@@ -74,17 +74,15 @@ export const hystereticQ = defineRlLearner<typeof params, Memory>({
   update(table, context, agent, { state, action, reward, next, terminal }) {
     const { values } = context;
     const index = qRow(table, agent, state) + action;
-    const futureValue = terminal
-      ? 0
-      : agentDiscount(context, agent, values.gamma) *
-        maxValue(table.q, qRow(table, agent, next), table.actions);
-    const target = reward + futureValue;
+    const nextValue = terminal ? 0 : maxValue(table.q, qRow(table, agent, next), table.actions);
+    const target = reward + agentDiscount(context, agent, values.gamma) * nextValue;
     const before = table.q[index];
     const tdError = target - before;
-    table.q[index] +=
-      (tdError >= 0
+    const learningRate =
+      tdError >= 0
         ? learningRateAt(table, values, index, agent)
-        : agentLearningRate(context, agent, values.beta)) * tdError;
+        : agentLearningRate(context, agent, values.beta);
+    table.q[index] += learningRate * tdError;
     addSample(table.optimism, -tdError);
     observeValues(table, context, agent)?.updated(index, target, before);
     return table.q[index];

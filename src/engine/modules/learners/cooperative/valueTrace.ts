@@ -1,4 +1,4 @@
-/** The latest updates of agent 0, which show how a learner treats good and bad outcomes. */
+/** A plot of agent 0's latest updates (the trace), which shows how hysteretic and lenient learners treat bad rewards. */
 import type { Play } from '../../../contract/play.ts';
 import type { PlotPosition, PlotScene, SceneStyle } from '../../../contract/scene.ts';
 import { argmax } from '../shared/actionSelection.ts';
@@ -23,6 +23,8 @@ export interface TracedTable extends QTable {
 }
 
 const MIN_STEPS_SHOWN = 50;
+/** The space above and below the plotted values, as a share of their range. */
+const MARGIN_SHARE = 0.08;
 
 export const GOOD_OUTCOME: SceneStyle = { label: 'Good reward', colour: 'green' };
 
@@ -32,11 +34,21 @@ export const defineValueObserver = (length: number) =>
     ({ trace, q }: TracedTable, { time: step }: Context<unknown>) => ({
       /** Call it after the entry `index` has moved from `before` towards `target`. */
       updated(index: number, target: number, before: number): void {
-        if (trace.push({ step, index, target, before, after: q[index] }) > length) trace.shift();
+        trace.push({ step, index, target, before, after: q[index] });
+        if (trace.length > length) trace.shift();
       },
     }),
     1,
   );
+
+/** A range that holds all targets and values, and at least 0 to 1. */
+function rewardRange(trace: readonly TracedUpdate[]): [number, number] {
+  const numbers = trace.flatMap(({ target, after }) => [target, after]);
+  const low = Math.min(0, ...numbers);
+  const high = Math.max(1, ...numbers);
+  const margin = MARGIN_SHARE * (high - low);
+  return [low - margin, high + margin];
+}
 
 /** The rewards of agent 0's best action, and the value that it has learned from them. */
 export function traceScene(
@@ -46,11 +58,10 @@ export function traceScene(
   styleOf: (update: TracedUpdate) => SceneStyle,
 ): PlotScene {
   const action = argmax(q, 0, actions);
+  // The table starts with agent 0's values in the only state, so there an entry's index is its action.
   const updates = trace.filter(({ index }) => index === action);
-  const [first, last] = [trace.at(0)?.step ?? 0, trace.at(-1)?.step ?? 0];
-  const numbers = trace.flatMap(({ target, after }) => [target, after]);
-  const [low, high] = [Math.min(0, ...numbers), Math.max(1, ...numbers)];
-  const margin = 0.08 * (high - low);
+  const first = trace.at(0)?.step ?? 0;
+  const last = trace.at(-1)?.step ?? 0;
   const path = updates.flatMap(({ step, before, after }): PlotPosition[] => [
     [step, before],
     [step, after],
@@ -61,7 +72,7 @@ export function traceScene(
     caption,
     main: true,
     x: { label: 'Step', range: [first, Math.max(last, first + MIN_STEPS_SHOWN)] },
-    y: { label: 'Reward', range: [low - margin, high + margin] },
+    y: { label: 'Reward', range: rewardRange(trace) },
     lines: [{ positions: [...path, [last, q[action]]], style: { label: 'Learned value', colour: 'ink' } }],
     points: updates.map((update) => ({
       name: styleOf(update).label,

@@ -79,13 +79,12 @@ export const vdn = defineRlLearner<typeof params, QTable & { teamError: RunningM
       }
     }
   },
-  jointValues: (table, _context, first, second, state) => ({
-    method: 'as the sum of a pair’s two values',
-    values: tabulateJointActions(
-      table.actions,
-      (own, other) => table.q[qRow(table, first, state) + own] + table.q[qRow(table, second, state) + other],
-    ),
-  }),
+  jointValues(table, _context, first, second, state) {
+    const firstRow = qRow(table, first, state);
+    const secondRow = qRow(table, second, state);
+    const sum = (own: number, other: number): number => table.q[firstRow + own] + table.q[secondRow + other];
+    return { method: 'as the sum of a pair’s two values', values: tabulateJointActions(table.actions, sum) };
+  },
   scene(table, { play, host }, agent, observations) {
     const pair = readPair(table, play, agent, observations);
     return pair

@@ -1,3 +1,7 @@
+/**
+ * Nash equilibria of a two-player game, for Nash-Q. As arguments, `row` and `column` are the two players' payoff
+ * matrices, both indexed by the row player's action × columns + the column player's action.
+ */
 import { solveZeroSum } from './zeroSum.ts';
 
 /** A Nash equilibrium of a two-player game: both strategies and their expected payoffs. */
@@ -20,10 +24,20 @@ const pureStrategy = (size: number, action: number): Float64Array => {
   return probabilities;
 };
 
-/**
- * The pure equilibria in row-major order, followed by the mixed one of a 2 × 2 game. `row` and `column`
- * are the payoff matrices, both rows × columns.
- */
+/** Whether the row player gains by switching from action i, while the column player keeps action j. */
+function canRowImprove(row: Float64Array, rows: number, columns: number, i: number, j: number): boolean {
+  for (let other = 0; other < rows; other++)
+    if (row[other * columns + j] > row[i * columns + j] + TOLERANCE) return true;
+  return false;
+}
+
+function canColumnImprove(column: Float64Array, columns: number, i: number, j: number): boolean {
+  for (let other = 0; other < columns; other++)
+    if (column[i * columns + other] > column[i * columns + j] + TOLERANCE) return true;
+  return false;
+}
+
+/** The pure equilibria in row-major order, followed by the mixed one of a 2 × 2 game. */
 export function equilibria(
   row: Float64Array,
   column: Float64Array,
@@ -33,18 +47,14 @@ export function equilibria(
   const found: Equilibrium[] = [];
   for (let i = 0; i < rows; i++)
     for (let j = 0; j < columns; j++) {
+      if (canRowImprove(row, rows, columns, i, j) || canColumnImprove(column, columns, i, j)) continue;
       const index = i * columns + j;
-      let isStable = true;
-      for (let k = 0; k < rows; k++) if (row[k * columns + j] > row[index] + TOLERANCE) isStable = false;
-      for (let k = 0; k < columns; k++)
-        if (column[i * columns + k] > column[index] + TOLERANCE) isStable = false;
-      if (isStable)
-        found.push({
-          row: pureStrategy(rows, i),
-          column: pureStrategy(columns, j),
-          rowPayoff: row[index],
-          columnPayoff: column[index],
-        });
+      found.push({
+        row: pureStrategy(rows, i),
+        column: pureStrategy(columns, j),
+        rowPayoff: row[index],
+        columnPayoff: column[index],
+      });
     }
   if (rows === 2 && columns === 2) {
     const mixed = mixedEquilibrium(row, column);

@@ -41,6 +41,7 @@ export interface FictitiousPlayMemory {
   actions: number;
   /** Counts of the opponent’s actions by agent and state, including the prior. */
   counts: Float64Array;
+  /** Scratch space for one state. */
   expected: Float64Array;
   probabilities: Float64Array;
   /** Agent 0’s latest action, and how many times in a row it has taken it. */
@@ -113,8 +114,7 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
     return sampleIndex(memory.probabilities, memory.actions, chance);
   },
   update(memory, { play, actions }, agent, { state, action }) {
-    if (agent === 0)
-      memory.streak = { action, length: action === memory.streak.action ? memory.streak.length + 1 : 1 };
+    if (agent === 0) extendStreak(memory.streak, action);
     const partner = play.partner?.(agent) ?? -1;
     const other = partner < 0 ? -1 : actions[partner];
     if (other < 0) return 0;
@@ -139,6 +139,12 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
     payoff === null ? ['This environment has no payoff matrix, so fictitious play acts at random.'] : [],
 });
 
+function extendStreak(streak: FictitiousPlayMemory['streak'], action: number): void {
+  streak.length = action === streak.action ? streak.length + 1 : 1;
+  streak.action = action;
+}
+
+/** Writes each action's expected payoff against the opponent's counted actions. */
 function expectedPayoffs(
   memory: FictitiousPlayMemory,
   { play }: Context<unknown>,
@@ -157,6 +163,7 @@ function expectedPayoffs(
   }
 }
 
+/** A table of the opponent's counted actions, and of what each own action earns against them. */
 function reasoningScene(
   memory: FictitiousPlayMemory,
   context: Context<unknown>,

@@ -10,6 +10,24 @@ export interface ZeroSumSolution {
 /** Smaller tableau entries count as 0. Payoffs are rescaled to [1, 2], so this can be absolute. */
 const TOLERANCE = 1e-12;
 
+/** The simplex tableau of a game with `rows` × `columns` payoffs. */
+interface Tableau {
+  rows: number;
+  columns: number;
+  /**
+   * Row-major: one row per constraint, then the objective row. A row holds the coefficients of y, those of the
+   * slack variables, and the right-hand side.
+   */
+  cells: Float64Array;
+  /** The length of a row. */
+  width: number;
+  /** The basic variable of each constraint, at first its slack variable. */
+  basis: Int32Array;
+  /** A payoff x is stored as 1 + (x − min) / range. */
+  min: number;
+  range: number;
+}
+
 /**
  * Solves a zero-sum game exactly by the simplex method (von Neumann 1928; Dantzig 1951). `payoffs` is the row
  * player's matrix, rows × columns. With positive payoffs A, the column player's strategy maximizes Σy subject
@@ -17,6 +35,15 @@ const TOLERANCE = 1e-12;
  * finite.
  */
 export function solveZeroSum(payoffs: Float64Array, rows: number, columns: number): ZeroSumSolution {
+  const tableau = createTableau(payoffs, rows, columns);
+  for (;;) {
+    const entering = findEnteringVariable(tableau);
+    if (entering < 0) return readSolution(tableau);
+    pivot(tableau, findLeavingRow(tableau, entering), entering);
+  }
+}
+
+function createTableau(payoffs: Float64Array, rows: number, columns: number): Tableau {
   let min = Infinity;
   let max = -Infinity;
   for (let index = 0; index < rows * columns; index++) {
@@ -26,49 +53,40 @@ export function solveZeroSum(payoffs: Float64Array, rows: number, columns: numbe
     max = Math.max(max, payoffs[index]);
   }
   const range = max - min > 0 ? max - min : 1;
-  // The tableau is row-major: one row per constraint, then the objective row. A row holds the coefficients of y,
-  // those of the slack variables, and the right-hand side.
+
   const width = columns + rows + 1;
-  const rightSide = width - 1;
-  const objectiveRow = rows * width;
-  const tableau = new Float64Array((rows + 1) * width);
-  // The basic variable of each constraint, at first its slack variable.
+  const cells = new Float64Array((rows + 1) * width);
   const basis = new Int32Array(rows);
   for (let i = 0; i < rows; i++) {
-    for (let j = 0; j < columns; j++) tableau[i * width + j] = 1 + (payoffs[i * columns + j] - min) / range;
-    tableau[i * width + columns + i] = 1;
-    tableau[i * width + rightSide] = 1;
-    basis[i] = columns + i;
+    for (let j = 0; j < columns; j++) cells[i * width + j] = 1 + (payoffs[i * columns + j] - min) / range;
+    const slackVariable = columns + i;
+    cells[i * width + slackVariable] = 1;
+    cells[rightSideIndex(width, i)] = 1;
+    basis[i] = slackVariable;
   }
-  for (let j = 0; j < columns; j++) tableau[objectiveRow + j] = 1;
-  for (;;) {
-    // The first variable that can raise the objective enters the basis. If none can, the solution is optimal.
-    let entering = 0;
-    while (entering < rightSide && tableau[objectiveRow + entering] <= TOLERANCE) entering += 1;
-    if (entering === rightSide) break;
-    const leavingRow = findLeavingRow(tableau, basis, rows, width, entering);
-    pivot(tableau, rows, width, leavingRow, entering);
-    basis[leavingRow] = entering;
-  }
-  return readSolution(tableau, basis, rows, columns, min, range);
+  for (let j = 0; j < columns; j++) cells[rows * width + j] = 1;
+  return { rows, columns, cells, width, basis, min, range };
+}
+
+const rightSideIndex = (width: number, row: number): number => (row + 1) * width - 1;
+
+/** The first variable that can raise the objective, or -1 if the solution is optimal. */
+function findEnteringVariable({ cells, rows, columns, width }: Tableau): number {
+  for (let variable = 0; variable < columns + rows; variable++)
+    if (!(cells[rows * width + variable] <= TOLERANCE)) return variable;
+  return -1;
 }
 
 /** The minimum ratio test. Ties go to the lowest-numbered variable (Bland's rule). */
-function findLeavingRow(
-  tableau: Float64Array,
-  basis: Int32Array,
-  rows: number,
-  width: number,
-  entering: number,
-): number {
+function findLeavingRow({ cells, basis, rows, width }: Tableau, entering: number): number {
   let best = -1;
-  let min = Infinity;
+  let minRatio = Infinity;
   for (let i = 0; i < rows; i++) {
-    const coefficient = tableau[i * width + entering];
+    const coefficient = cells[i * width + entering];
     if (coefficient <= TOLERANCE) continue;
-    const ratio = tableau[i * width + width - 1] / coefficient;
-    if (ratio < min || (ratio === min && basis[i] < basis[best])) {
-      min = ratio;
+    const ratio = cells[rightSideIndex(width, i)] / coefficient;
+    if (ratio < minRatio || (ratio === minRatio && basis[i] < basis[best])) {
+      minRatio = ratio;
       best = i;
     }
   }
@@ -76,14 +94,16 @@ function findLeavingRow(
   return best;
 }
 
-function pivot(tableau: Float64Array, rows: number, width: number, row: number, column: number): void {
-  const pivotValue = tableau[row * width + column];
-  for (let j = 0; j < width; j++) tableau[row * width + j] /= pivotValue;
+/** Makes `entering` the basic variable of `row`, and eliminates it from all other rows. */
+function pivot({ cells, basis, rows, width }: Tableau, row: number, entering: number): void {
+  const pivotValue = cells[row * width + entering];
+  for (let j = 0; j < width; j++) cells[row * width + j] /= pivotValue;
   for (let i = 0; i <= rows; i++) {
-    const factor = tableau[i * width + column];
+    const factor = cells[i * width + entering];
     if (i === row || factor === 0) continue;
-    for (let j = 0; j < width; j++) tableau[i * width + j] -= factor * tableau[row * width + j];
+    for (let j = 0; j < width; j++) cells[i * width + j] -= factor * cells[row * width + j];
   }
+  basis[row] = entering;
 }
 
 /**
@@ -91,26 +111,18 @@ function pivot(tableau: Float64Array, rows: number, width: number, row: number, 
  * row under the slack variables. The value of the rescaled game is 1 / Σy, and `min` and `range` undo the
  * rescaling.
  */
-function readSolution(
-  tableau: Float64Array,
-  basis: Int32Array,
-  rows: number,
-  columns: number,
-  min: number,
-  range: number,
-): ZeroSumSolution {
-  const width = columns + rows + 1;
+function readSolution({ cells, basis, rows, columns, width, min, range }: Tableau): ZeroSumSolution {
   const row = new Float64Array(rows);
   const column = new Float64Array(columns);
-  let sum = 0;
+  let rowSum = 0;
   for (let i = 0; i < rows; i++) {
-    if (basis[i] < columns) column[basis[i]] = tableau[i * width + width - 1];
-    row[i] = Math.max(0, -tableau[rows * width + columns + i]);
-    sum += row[i];
+    if (basis[i] < columns) column[basis[i]] = cells[rightSideIndex(width, i)];
+    row[i] = Math.max(0, -cells[rows * width + columns + i]);
+    rowSum += row[i];
   }
   let columnSum = 0;
   for (const probability of column) columnSum += probability;
-  for (let i = 0; i < rows; i++) row[i] /= sum;
+  for (let i = 0; i < rows; i++) row[i] /= rowSum;
   for (let j = 0; j < columns; j++) column[j] /= columnSum;
-  return { value: min + range * (1 / sum - 1), row, column };
+  return { value: min + range * (1 / rowSum - 1), row, column };
 }

@@ -1,3 +1,4 @@
+/** Ways to select an action from one row of a table: the `count` values that start at `offset`. */
 import type { Chance } from '../../../contract/chance.ts';
 import { exp } from '../../../math/index.ts';
 
@@ -30,8 +31,12 @@ export function argmaxRandomTies(table: Float64Array, offset: number, count: num
     } else if (difference === 0) ties += 1;
   }
   if (ties === 1) return best;
-  let skip = chance.below(ties);
-  for (let i = best; i < count; i++) if (table[offset + i] === max && skip-- === 0) return i;
+  let tiesToSkip = chance.below(ties);
+  for (let i = best; i < count; i++) {
+    if (table[offset + i] !== max) continue;
+    if (tiesToSkip === 0) return i;
+    tiesToSkip -= 1;
+  }
   return best;
 }
 

@@ -1,3 +1,4 @@
+/** What a user can do to a learning agent during a run: make it lie, or change how selfish it is. */
 import type { AgentAction } from '../../../contract/action.ts';
 import type { Host } from '../../../contract/host.ts';
 import { honestyActions, selfishnessActions } from '../../actions/traitActions.ts';

@@ -23,6 +23,7 @@ export const rlChannels: readonly Channel<RlState<unknown>>[] = [
       'other action',
     ],
     colours: ['grey', ...ACTION_COLOURS, ...ACTION_COLOURS, 'ink'],
+    // Actions are numbered from 0, and -1 means that the agent did not act.
     read: ({ actions }) => actions.map((action) => Math.min(COLOURED_ACTIONS + 1, action + 1)),
   },
   {

@@ -1,3 +1,7 @@
+/**
+ * What the views show of any reinforcement learner: the rule that an agent followed, and the glyphs on its
+ * node.
+ */
 import type { Glyph } from '../../../contract/explanation.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
@@ -5,11 +9,6 @@ import { maxValue } from './actionSelection.ts';
 import type { Context, RlAlgorithm } from './algorithm.ts';
 import type { RlParams } from './params.ts';
 import type { RlState } from './state.ts';
-
-/**
- * What the views show of any reinforcement learner: the rule that an agent followed, and the glyphs on its
- * node.
- */
 
 /** With more states, reading every agent's table in each frame is too slow. */
 const MAX_GLYPH_STATES = 200;
@@ -60,15 +59,25 @@ export function createRlGlyphs<P extends RlParams & Params, M>(
       read(state, host, values, agent) {
         const context = createContext(state, host, values);
         if (context === null || state.memory === null) return undefined;
-        const states = context.play.stateCount();
-        const row = new Float64Array(context.play.actionCount());
-        let preferred = 0;
-        for (let at = 0; at < states; at++) {
-          algorithm.actionValues?.(state.memory, context, agent, at, row);
-          if (row.some((value) => value !== row[0])) preferred += 1;
-        }
-        return preferred / states;
+        return shareOfStatesLearned(algorithm, state.memory, context, agent);
       },
     },
   ];
+}
+
+/** The share of states in which the agent's action values are not all equal. */
+function shareOfStatesLearned<P extends RlParams & Params, M>(
+  algorithm: RlAlgorithm<P, M>,
+  memory: M,
+  context: Context<ValuesOf<P>>,
+  agent: number,
+): number {
+  const states = context.play.stateCount();
+  const row = new Float64Array(context.play.actionCount());
+  let learned = 0;
+  for (let state = 0; state < states; state++) {
+    algorithm.actionValues?.(memory, context, agent, state, row);
+    if (row.some((value) => value !== row[0])) learned += 1;
+  }
+  return learned / states;
 }

@@ -1,3 +1,4 @@
+/** Linear function approximation over binary features. A state's active features are those that are 1. */
 import type { Play } from '../../../contract/play.ts';
 
 /** A reusable buffer for the active binary features of one state. */

@@ -1,3 +1,4 @@
+/** The metrics that every reinforcement learner has. */
 import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import { log2 } from '../../../math/index.ts';
@@ -41,22 +42,7 @@ export const createRlMetrics = <M, V>(
     unit: 'bit',
     help: 'Mean of −Σ p log₂ p over agents’ action probabilities, or over their action frequencies if the learner has no explicit policy.',
     intermittent: true,
-    read(state, host, values) {
-      const policy = createPolicyReader(state, host, values);
-      const probabilities = new Float64Array(state.actionCounts.length / host.n);
-      let acted = 0;
-      let entropy = 0;
-      for (let agent = 0; agent < host.n; agent++) {
-        if (state.actions[agent] < 0) continue;
-        acted += 1;
-        if (policy) policy(agent, probabilities);
-        else
-          for (let i = 0; i < probabilities.length; i++)
-            probabilities[i] = state.actionCounts[agent * probabilities.length + i] / state.stepCounts[agent];
-        entropy += entropyBits(probabilities);
-      }
-      return ratio(entropy, acted);
-    },
+    read: (state, host, values) => meanEntropy(state, host.n, createPolicyReader(state, host, values)),
   },
   {
     id: 'heard',
@@ -74,6 +60,30 @@ export const createRlMetrics = <M, V>(
     read: ({ time }) => time,
   },
 ];
+
+/** Over the agents that acted in the latest step. */
+function meanEntropy(state: RlState<unknown>, n: number, readPolicy: PolicyReader | null): number {
+  const probabilities = new Float64Array(state.actionCounts.length / n);
+  let acted = 0;
+  let entropy = 0;
+  for (let agent = 0; agent < n; agent++) {
+    if (state.actions[agent] < 0) continue;
+    acted += 1;
+    if (readPolicy) readPolicy(agent, probabilities);
+    else readActionFrequencies(state, agent, probabilities);
+    entropy += entropyBits(probabilities);
+  }
+  return ratio(entropy, acted);
+}
+
+function readActionFrequencies(
+  { actionCounts, stepCounts }: RlState<unknown>,
+  agent: number,
+  into: Float64Array,
+): void {
+  for (let action = 0; action < into.length; action++)
+    into[action] = actionCounts[agent * into.length + action] / stepCounts[agent];
+}
 
 /** Entries that are not positive, including NaN, count as 0. */
 function entropyBits(probabilities: Float64Array): number {

@@ -1,3 +1,4 @@
+/** Sharing of observations: an agent tells the others what it sees (a sighting), which extends what they observe. */
 import type { Host } from '../../../contract/host.ts';
 import type { Play } from '../../../contract/play.ts';
 import { SHARING_RULES } from './rules.ts';

@@ -16,7 +16,8 @@ export interface PeerCounts {
 
 /** Pass 0 agents if nothing is shared. */
 export function createPeerCounts(n: number): PeerCounts {
-  const capacity = n < 2 ? 0 : n <= MAX_EXACT_AGENTS ? n - 1 : SKETCH_SIZE;
+  const peers = Math.max(0, n - 1);
+  const capacity = n <= MAX_EXACT_AGENTS ? peers : SKETCH_SIZE;
   return { capacity, peer: new Int32Array(n * capacity).fill(-1), count: new Float64Array(n * capacity) };
 }
 
@@ -35,6 +36,7 @@ export function countPeerUpdates(
       return;
     }
   }
+  // All entries are in use, so the new peer takes over the smallest count.
   let rarest = offset;
   for (let index = offset + 1; index < offset + capacity; index++)
     if (count[index] < count[rarest]) rarest = index;

@@ -1,4 +1,4 @@
-// Observes where a peer's table changes an agent's best action, for the picture. No learner reads this.
+/** Marks on the grid the states in which a peer's table has just changed an agent's best action (its lessons). */
 import type { GridAnnotation, SceneStyle } from '../../../contract/scene.ts';
 import type { Context } from './algorithm.ts';
 import { isRecorded } from './latestUpdate.ts';
@@ -15,7 +15,8 @@ export type PeerLessons = (Map<number, number> | undefined)[];
 function listBestActions(table: Float64Array, actions: number): number[] {
   return Array.from({ length: table.length / actions }, (_, state) => {
     const first = state * actions;
-    let [best, isTied] = [0, true];
+    let best = 0;
+    let isTied = true;
     for (let action = 1; action < actions; action++) {
       if (table[first + action] !== table[first]) isTied = false;
       if (table[first + action] > table[first + best]) best = action;

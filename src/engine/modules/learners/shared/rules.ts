@@ -1,3 +1,4 @@
+/** Rules that several learners list. A rule is a step of the algorithm in plain words, which lights up when followed. */
 import type { AlgorithmRule } from '../../../contract/explanation.ts';
 import type { RlRules } from './algorithm.ts';
 

@@ -1,8 +1,8 @@
 /**
- * Shared items live in a fixed number of slots, and a message that arrives after its slot was reused is
- * discarded. To prevent that, a learner requests enough slots for everything that can be in transit. If they
- * still run out, because latency was raised during the run or the slot limit was reached, agents wait to
- * send.
+ * Flow control for what learners share. The simulator keeps each shared item (a transition, table or
+ * observation) in a ring buffer of slots, and discards a message that arrives after its slot was reused. To
+ * prevent that, a learner requests enough slots for everything that can be in transit. If they still run out,
+ * because latency was raised during the run or the slot limit was reached, agents wait to send.
  */
 import type { Graph } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
@@ -13,6 +13,8 @@ import { log2 } from '../../../math/index.ts';
 
 const MAX_SLOTS = 4096;
 const MIN_SLOTS_PER_AGENT = 4;
+/** An item is given twice its mean transit time, plus this many mean latencies. */
+const TAIL_MARGIN = 10;
 
 export interface SendWindow {
   /** An upper bound on the hops between two agents. */
@@ -38,15 +40,21 @@ export const createSendWindow = ({ graph }: LatencyInfo): SendWindow => ({
 });
 
 /** How long an item can be in transit. With random latency, this is a far tail of the sum over all hops. */
-const maxTransitSeconds = (host: LatencyInfo, hops: number): number =>
-  Math.min(hops * host.longestLatencySeconds, (2 * hops + 10) * host.expectedLatencySeconds);
+function maxTransitSeconds(host: LatencyInfo, hops: number): number {
+  const worstCase = hops * host.longestLatencySeconds;
+  const farTail = (2 * hops + TAIL_MARGIN) * host.expectedLatencySeconds;
+  return Math.min(worstCase, farTail);
+}
 
 /**
  * The time for a periodic protocol, such as gossip, to forward an item to all agents. 0 for other protocols.
  */
 export function forwardingSeconds(n: number, host?: LatencyInfo, scenario?: Scenario): number {
   const period = scenario?.protocol.periodSeconds;
-  return host && typeof period === 'number' ? period * (estimateMaxHops(host.graph) + 2 * log2(n)) : 0;
+  if (!host || typeof period !== 'number') return 0;
+  // Gossip needs about one period per hop, plus a number that grows with log n.
+  const periods = estimateMaxHops(host.graph) + 2 * log2(n);
+  return period * periods;
 }
 
 /** The slots needed if each of `n` agents creates an item every `intervalSeconds`. */
@@ -64,7 +72,8 @@ export function requiredSlots(
 /** False if a new item would replace one that may still be in transit. */
 export function canSend({ maxHops, nextSlot }: SendWindow, host: Host): boolean {
   const { live, reached, bornAt } = host.items;
-  if (!live[nextSlot] || reached[nextSlot] >= host.n) return true;
+  const hasReachedAll = reached[nextSlot] >= host.n;
+  if (!live[nextSlot] || hasReachedAll) return true;
   return host.now - bornAt[nextSlot] > maxTransitSeconds(host, maxHops);
 }
 

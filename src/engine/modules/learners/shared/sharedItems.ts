@@ -1,3 +1,4 @@
+/** The encodings of what learners share through the protocol, and the functions that send each kind. */
 import type { Host } from '../../../contract/host.ts';
 import { createTransition, type Transition } from './algorithm.ts';
 import { SHARING_RULES } from './rules.ts';
@@ -10,6 +11,7 @@ import { sendItem, type SendWindow } from './sendWindow.ts';
 const TRANSITION_LENGTH = 5;
 const REWARD_OFFSET = 2;
 const BYTES_PER_TRANSITION = 16;
+const BYTES_PER_NUMBER = 8;
 /** Longer episodes are shared in parts of this many transitions. */
 const MAX_EPISODE_TRANSITIONS = 1000;
 
@@ -68,7 +70,7 @@ export function shareTable(
   const own = tables.slice(agent * width, (agent + 1) * width);
   const table = shouldLie(host, agent) ? own.map(negate) : own;
   host.log?.followed(agent, SHARING_RULES.sendPolicy);
-  sendItem(window, host, agent, { table, step, largest: largestMagnitude(table) }, width * 8);
+  sendItem(window, host, agent, { table, step, largest: largestMagnitude(table) }, width * BYTES_PER_NUMBER);
 }
 
 /** Shares the output of an algorithm's `encodePolicy`, unless it is empty. */
@@ -80,5 +82,5 @@ export function shareEncodedPolicy(
 ): void {
   if (policy.length === 0) return;
   host.log?.followed(agent, SHARING_RULES.sendPolicy);
-  sendItem(window, host, agent, { policy }, policy.length * 8);
+  sendItem(window, host, agent, { policy }, policy.length * BYTES_PER_NUMBER);
 }

@@ -46,7 +46,8 @@ export function* takeSnapshot(
     yield;
   }
   snapshots.push({ data: Object.freeze({ step, tables }), mergedCount: new Int32Array(host.n) });
-  if (snapshots.length > Math.ceil(host.items.capacity / host.n) + 1) snapshots.shift();
+  const exchangesInTransit = Math.ceil(host.items.capacity / host.n);
+  if (snapshots.length > exchangesInTransit + 1) snapshots.shift();
 }
 
 /**

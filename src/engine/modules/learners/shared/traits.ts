@@ -1,8 +1,9 @@
+/** How an agent's individual traits, which the population sets, change its learning rate, discount and reward. */
 import type { Play } from '../../../contract/play.ts';
 import { discountOf, type Traits } from '../../../contract/traits.ts';
 import type { Context } from './algorithm.ts';
 
-/** Scales a learning rate by the agent's trait. Scaling never raises it above 1. */
+/** Scales a learning rate by the agent's trait. The result is at most 1, unless `rate` itself is larger. */
 export function agentLearningRate(
   { host }: Pick<Context<unknown>, 'host'>,
   agent: number,

@@ -1,3 +1,4 @@
+/** Helpers for the small tables that show a learner's calculation (its workings): cells, numbers and names. */
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 
@@ -14,6 +15,7 @@ export const numberCell = (value: number, isStressed = false): MatrixCell => ({
 
 export const textCell = (text: string, style = PLAIN): MatrixCell => ({ text, style });
 
+/** With a typographic minus sign. Rounding first keeps a tiny negative value from showing as “−0.00”. */
 export const formatValue = (value: number, digits = 2): string =>
   Number(value.toFixed(digits)).toFixed(digits).replace('-', '−');
 

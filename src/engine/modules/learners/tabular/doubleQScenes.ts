@@ -33,15 +33,16 @@ export const observeUpdate = defineObserver(
   (memory: ObservedTables, context: Context<{ gamma: number }>, agent) => ({
     /** Call it before the new value `after` is stored. */
     updating(step: Transition, updatesFirst: boolean, nextAction: number, after: number): void {
-      const tables = updatesFirst ? [memory.q1, memory.q2] : [memory.q2, memory.q1];
-      const [pickedFrom, nextValues] = tables.map((table) =>
-        step.terminal ? [] : readRow(memory, table, qRow(memory, agent, step.next)),
-      );
+      const updated = updatesFirst ? memory.q1 : memory.q2;
+      const other = updatesFirst ? memory.q2 : memory.q1;
+      const nextRow = qRow(memory, agent, step.next);
+      const pickedFrom = step.terminal ? [] : readRow(memory, updated, nextRow);
+      const nextValues = step.terminal ? [] : readRow(memory, other, nextRow);
       const update = {
         ...step,
         discount: agentDiscount(context, agent, context.values.gamma),
         nextValue: step.terminal ? 0 : nextValues[nextAction],
-        before: tables[0][qRow(memory, agent, step.state) + step.action],
+        before: updated[qRow(memory, agent, step.state) + step.action],
         after,
       };
       memory.backups[agent] = { ...update, nextAction, nextValues, pickedFrom, updatesFirst };
@@ -54,15 +55,16 @@ export const doubleQPictures = {
     const backup = backups[agent];
     if (!backup || !fitsTable(actions)) return null;
     const { updatesFirst, pickedFrom, nextValues, nextAction, terminal } = backup;
-    const cells = [valueCells(pickedFrom, nextAction, PICKED), valueCells(nextValues, nextAction, VALUED)];
+    const pickingCells = terminal ? blankCells(actions) : valueCells(pickedFrom, nextAction, PICKED);
+    const valuingCells = terminal ? blankCells(actions) : valueCells(nextValues, nextAction, VALUED);
     return workingsScene({
       label: `Table ${updatesFirst ? 1 : 2}`,
       caption: describeUpdate(play, backup),
       columns: actionNames(play),
-      rows: (updatesFirst ? cells : cells.toReversed()).map((row, table) => ({
-        label: `Next Q, table ${table + 1}`,
-        cells: terminal ? blankCells(actions) : row,
-      })),
+      rows: [
+        { label: 'Next Q, table 1', cells: updatesFirst ? pickingCells : valuingCells },
+        { label: 'Next Q, table 2', cells: updatesFirst ? valuingCells : pickingCells },
+      ],
     });
   },
   annotateGrid({ backups }: ObservedTables, _context: unknown, agent: number): GridAnnotation | null {

@@ -3,10 +3,13 @@ import type { Host } from '../../../../contract/host.ts';
 
 /** As fractions of full effort. */
 const EFFORT_LEVELS = [0.2, 0.6, 1] as const;
+/** An index into `EFFORT_LEVELS`, like every `level` in this file. */
 export const FULL_EFFORT = EFFORT_LEVELS.length - 1;
 /** The skill lost at zero effort. */
 const MAX_SKILL_PENALTY = 0.3;
+/** The probability of trying a random level. */
 const EPSILON = 0.1;
+/** The weight of the latest task in the moving averages of utility and cost. */
 const MIN_STEP_SIZE = 0.05;
 /** The number of tasks over which the Effort metric is averaged. */
 const METRIC_WINDOW = 100;
@@ -65,7 +68,9 @@ export function weighFullEffort(
 }
 
 export function recordFullCost({ fullCost }: EffortLearner, agent: number, cost: number): void {
-  fullCost[agent] += (fullCost[agent] === 0 ? 1 : MIN_STEP_SIZE) * (cost - fullCost[agent]);
+  const isFirstSample = fullCost[agent] === 0;
+  const stepSize = isFirstSample ? 1 : MIN_STEP_SIZE;
+  fullCost[agent] += stepSize * (cost - fullCost[agent]);
 }
 
 /** The agent's level for one task. An unselfish agent always makes the full effort. */
@@ -97,11 +102,12 @@ export function updateUtility(
   level: number,
   observed: number,
 ): void {
-  const index = agent * EFFORT_LEVELS.length + level;
+  const offset = agent * EFFORT_LEVELS.length;
+  const index = offset + level;
   trials[index] += 1;
   const stepSize = Math.min(1, Math.max(1 / trials[index], MIN_STEP_SIZE * host.traits.stepSize[agent]));
   utility[index] += stepSize * (observed - utility[index]);
-  const tasks = EFFORT_LEVELS.reduce((sum, _, other) => sum + trials[index - level + other], 0);
+  const tasks = EFFORT_LEVELS.reduce((sum, _, other) => sum + trials[offset + other], 0);
   recent[agent] += (EFFORT_LEVELS[level] - recent[agent]) / Math.min(tasks, METRIC_WINDOW);
 }
 

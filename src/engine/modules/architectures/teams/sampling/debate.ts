@@ -15,11 +15,17 @@ export function startDebate(team: Team, group: Group, agents: readonly number[],
   const { host, values, run } = team;
   const { models, work } = run.task.steps[step];
   const tokens = work * turnTokens(team, agents.length * values.summarySize);
-  const flight = values.messageTurns * values.turnSeconds;
+  const flightSeconds = values.messageTurns * values.turnSeconds;
   let longest = 0;
   for (const agent of agents) {
     if (agent !== agents[0])
-      recordMessage(team, { kind: RESULT, from: agents[0], to: agent, steps: [step], seconds: flight });
+      recordMessage(team, {
+        kind: RESULT,
+        from: agents[0],
+        to: agent,
+        steps: [step],
+        seconds: flightSeconds,
+      });
     if (models) chargeCall(team, models, agent);
     const seconds = turnsToSeconds(team, agent, work);
     group.spent += tokens;
@@ -45,11 +51,13 @@ export function finishDebate(
   const correct = answers.filter(({ result }) => result === RIGHT);
   const wrong = answers.filter(({ result }) => result !== RIGHT && result !== OPEN && result !== NO_ANSWER);
   const correctWeight = designValues.persuasion * correct.length;
-  if (correctWeight + wrong.length === 0) return;
+  const totalWeight = correctWeight + wrong.length;
+  if (totalWeight === 0) return;
   clearVotes(votes, step);
   for (const { agent, result: previous } of answers) {
     // `host.dice` leaves the agents' random streams alone, so their first answers match a plain vote's.
-    const side = host.dice.uniform() * (correctWeight + wrong.length) < correctWeight ? correct : wrong;
+    const adoptsCorrect = host.dice.uniform() * totalWeight < correctWeight;
+    const side = adoptsCorrect ? correct : wrong;
     const source = side[host.dice.below(side.length)];
     const result = reportedResult(team, agent, step, source.result);
     run.results[resultIndex(run, agent, step)] = result;

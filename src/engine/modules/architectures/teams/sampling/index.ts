@@ -65,10 +65,13 @@ function handIn(team: Team<Values>, group: Group, agent: number): void {
   if (run.activeTurns === 0) scheduleTurnEnd(team, WHOLE_TEAM, seconds);
 }
 
+/** -1 if all steps are decided. */
+const firstUndecided = ({ accepted }: Group): number => accepted.indexOf(0);
+
 /** Continues with the first undecided step, until some turn is in progress or the task is done. */
 function proceed(team: Team<Values>, group: Group): void {
   const agents = group.members.filter((agent) => team.host.alive[agent]);
-  for (let step = group.accepted.indexOf(0); step >= 0; step = group.accepted.indexOf(0)) {
+  for (let step = firstUndecided(group); step >= 0; step = firstUndecided(group)) {
     if (team.run.isDebating) finishDebate(team, group, agents, step);
     else if (startTurns(team, group, agents, step)) return;
     acceptStep(team, group, step);

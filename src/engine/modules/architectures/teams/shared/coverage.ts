@@ -1,3 +1,4 @@
+/** Omissions: the parallel subtasks that agents fail to notice when they read a task, and so never attempt. */
 import type { Workload } from '../../../../contract/task.ts';
 import { agentSkill, meanErrorRate } from '../../../tasks/success.ts';
 import { commonDrawsFor } from './correlation.ts';
@@ -21,8 +22,8 @@ export function planSubtasks(team: Team, group: Group, readers: readonly number[
   const { steps, workload } = run.task;
   if (workload === undefined || values.overlook === 0 || readers.length === 0) return;
   if (run.trail) for (const reader of readers) run.trail.planners.push(reader);
-  // The steps of a generated task share their tool count, so the probability changes only with skill.
-  let lastSkill = Number.NaN;
+  // One reader's probability is cached until the skill changes. A generated task's steps share their tool count.
+  let cachedSkill = Number.NaN;
   let missedByOne = 0;
   for (let step = 0; step < steps.length; step++) {
     if (run.roles[step] !== 'parallel') continue;
@@ -30,18 +31,21 @@ export function planSubtasks(team: Team, group: Group, readers: readonly number[
     const draw = common?.overlook ?? host.dice.uniform();
     // No reader's probability exceeds `overlook`.
     if (draw >= values.overlook) continue;
-    // With a common draw, the best reader decides. Otherwise the readers overlook independently.
+    // The step is overlooked if the draw is below the probability that all readers miss it. With a common draw,
+    // that is the best reader's. Otherwise the readers overlook independently.
     let missedByAll = 1;
     for (let i = 0; i < readers.length && draw < missedByAll; i++) {
       const skill = agentSkill(host.traits, readers[i], steps[step].skill);
-      if (skill !== lastSkill)
+      if (skill !== cachedSkill) {
+        cachedSkill = skill;
         missedByOne = overlookProbability(values.overlook, workload, steps[step].tools, skill);
-      lastSkill = skill;
+      }
       missedByAll = common ? Math.min(missedByAll, missedByOne) : missedByAll * missedByOne;
     }
     // A plan always has at least one step.
     if (draw < missedByAll && group.overlooked.length < steps.length - 1) group.overlooked.push(step);
   }
+  // Accepting an overlooked step unblocks the steps that depend on it.
   for (const step of group.overlooked) if (steps[step].needs.length === 0) acceptStep(team, group, step);
 }
 

@@ -10,7 +10,7 @@ const tasks = { id: 'tasks', arrivals: 'one', steps: 8, parallelShare: 1 };
 /** Tests are off, so that the design's own reviews and votes must find the errors. */
 const untested = { budget: 1000, tests: false };
 
-/** The stage has a pace of its own, so the run can go fast enough for its score to settle. */
+/** The team view (the stage) replays tasks at a pace of its own, so the run can go fast enough for its score to settle. */
 const view = {
   main: 'stage',
   charts: ['environment.allRight', 'environment.tokens'],

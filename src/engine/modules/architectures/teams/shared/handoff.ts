@@ -3,7 +3,7 @@
  * off if another agent continues from that state, and each handoff has one chance of losing it.
  */
 import { toggle } from '../../../../contract/params.ts';
-import type { Team } from './state.ts';
+import type { TaskRun, Team } from './state.ts';
 
 export const stageParams = {
   dividesChains: toggle({
@@ -34,20 +34,27 @@ export function findStageOwner({ run }: Team, workers: readonly number[], step: 
 
 /** Called when an attempt starts. The first one makes the agent the step's owner and draws any handoff. */
 export function takeOverStep({ host, values, run }: Team, agent: number, step: number): void {
-  // Independent agents each keep their own state.
-  if (run.isSolo || run.groups.length > 1 || run.stateLost[step] !== null) return;
+  // A single agent and independent agents keep their own state.
+  if (run.isSolo || run.groups.length > 1) return;
+  const isAlreadyDrawn = run.stateLost[step] !== null;
+  if (isAlreadyDrawn) return;
   run.owners[step] = agent;
-  const handedOver =
-    run.roles[step] === 'sequential'
-      ? run.task.steps[step].needs.find(
-          (need) => run.roles[need] !== 'parallel' && run.owners[need] >= 0 && run.owners[need] !== agent,
-        )
-      : undefined;
-  const isHandoff = handedOver !== undefined;
+  const previousOwner = findPreviousOwner(run, agent, step);
+  const isHandoff = previousOwner >= 0;
   if (isHandoff) run.usage.handoffs += 1;
-  if (run.trail) run.trail.handoffSources[step] = isHandoff ? run.owners[handedOver] : -1;
+  if (run.trail) run.trail.handoffSources[step] = previousOwner;
   // Voters and reviewers work from the same incomplete report, so the draw holds for all later attempts.
   run.stateLost[step] = isHandoff && host.dice.uniform() < values.stateLoss;
+}
+
+/** Another agent whose state a sequential step continues from, or -1 if there is none. */
+function findPreviousOwner({ roles, owners, task }: TaskRun, agent: number, step: number): number {
+  if (roles[step] !== 'sequential') return -1;
+  for (const need of task.steps[step].needs) {
+    const owner = owners[need];
+    if (roles[need] !== 'parallel' && owner >= 0 && owner !== agent) return owner;
+  }
+  return -1;
 }
 
 /** A failed test reveals lost state, so the next attempt gets a new handoff. */

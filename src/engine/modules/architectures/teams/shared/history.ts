@@ -52,8 +52,8 @@ export function addToHistory({ ballots }: History, team: Team): void {
   for (let step = 0; step < steps.length; step++) {
     const byAgent = Array.from({ length }, (_, agent) => run.results[resultIndex(run, agent, step)]);
     const name = steps.length === 1 ? `Task ${serial + 1}` : `Task ${serial + 1}, step ${step + 1}`;
-    const odds = steps[step].models;
-    const models = odds && byAgent.map((_, agent) => describeModel(team, odds, agent));
+    const stepModels = steps[step].models;
+    const models = stepModels && byAgent.map((_, agent) => describeModel(team, stepModels, agent));
     const winner = mostCommon(votes, step);
     const [most, second] = topCounts(votes, step);
     const isTie = most > 0 && most === second;

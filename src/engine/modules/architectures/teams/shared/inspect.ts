@@ -1,3 +1,4 @@
+/** What the inspector and the node colours show of one agent's work on the current task. */
 import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { OVERLOOKED, PROPAGATED, resultLabels, STATE_LOST } from '../../../../contract/results.ts';
@@ -6,6 +7,7 @@ import type { Totals } from './totals.ts';
 import { type Group, resultIndex, RECEIVED_RESULT, type TaskRun } from './state.ts';
 
 const MAX_ROWS = 50;
+/** The result codes that an attempt can have, in the order of the channel's categories. */
 const attemptResults = [OPEN, RIGHT, WRONG, STATE_LOST, PROPAGATED];
 
 export const lastResultChannel = {

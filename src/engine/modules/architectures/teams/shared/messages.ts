@@ -1,3 +1,4 @@
+/** The messages between the agents of a team. They are counted and drawn, but do not pass through the network. */
 import type { MessageKind } from '../../../../contract/frame.ts';
 import type { Team } from './state.ts';
 import { addMessage } from './trail.ts';

@@ -18,13 +18,13 @@ export function oddsOf({ run }: Team, models: StepModels, agent: number): Attemp
   return models[models.use];
 }
 
-/** Charges one call of the agent's model to the task, and returns the task's account. */
+/** Charges one call of the agent's model to the task, and returns the task's tally of calls. */
 export function chargeCall(team: Team, models: StepModels, agent: number): ModelAttempts {
   team.run.modelAttempts ??= { calls: 0, cost: 0, isFound: false, count: 0, correct: 0, wrongAnswers: [] };
-  const made = team.run.modelAttempts;
-  made.calls += 1;
-  made.cost += oddsOf(team, models, agent).price;
-  return made;
+  const tally = team.run.modelAttempts;
+  tally.calls += 1;
+  tally.cost += oddsOf(team, models, agent).price;
+  return tally;
 }
 
 /** Draws the result of one attempt. `createError` numbers a wrong answer that nobody has given yet. */
@@ -35,16 +35,16 @@ export function drawModelResult(
   createError: (team: Team) => number,
 ): number {
   const { success, noAnswer, sameError } = oddsOf(team, models, agent);
-  const made = chargeCall(team, models, agent);
+  const tally = chargeCall(team, models, agent);
   const random = team.host.chance.at(agent);
-  made.count += 1;
+  tally.count += 1;
   if (random.uniform() < success) {
-    made.correct += 1;
-    made.isFound = true;
+    tally.correct += 1;
+    tally.isFound = true;
     return RIGHT;
   }
   if (random.uniform() < noAnswer) return NO_ANSWER;
-  const { wrongAnswers } = made;
+  const { wrongAnswers } = tally;
   // A Chinese restaurant process: each earlier wrong answer has weight 1, and a new one `errorDiversity`.
   const position = Math.floor(random.uniform() * (wrongAnswers.length + errorDiversity(sameError)));
   const answer = position < wrongAnswers.length ? wrongAnswers[position] : createError(team);

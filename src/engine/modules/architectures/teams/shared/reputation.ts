@@ -45,5 +45,6 @@ export function logOddsWeight(reputation: Reputation, skillType: number, agent: 
 
 export function recordResult(reputation: Reputation, skillType: number, agent: number, result: number): void {
   if (result === OPEN) return;
-  (result === RIGHT ? reputation.correct : reputation.wrong)[countIndex(reputation, skillType, agent)] += 1;
+  const counts = result === RIGHT ? reputation.correct : reputation.wrong;
+  counts[countIndex(reputation, skillType, agent)] += 1;
 }

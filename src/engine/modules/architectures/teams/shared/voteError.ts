@@ -31,10 +31,10 @@ export function voteError(n: number, p: number, sameError: number): number {
     for (let same = 0; right + same <= n; same++) {
       const others = n - right - same;
       const wins = winProbability(n, right, same);
-      if (wins < 1)
-        error +=
-          (1 - wins) *
-          exp(lgamma(n + 1) + logTerm(p, right) + logTerm(typical, same) + logTerm(unique, others));
+      if (wins === 1) continue;
+      const logProbability =
+        lgamma(n + 1) + logTerm(p, right) + logTerm(typical, same) + logTerm(unique, others);
+      error += (1 - wins) * exp(logProbability);
     }
   return error;
 }

@@ -15,12 +15,12 @@ export function creditScene(
   observations: Int32Array,
 ): Scene | null {
   const { play, actions, frozen, values } = context;
+  // Central-V ('surprise') has no counterfactual advantages.
   if (values.credit === 'surprise') return null;
-  const own = [...activeTeams(play, { action: actions }, frozen)].find(({ members }) =>
-    members.includes(shown),
-  );
-  if (!own) return null;
-  const { members, team } = own;
+  const teams = [...activeTeams(play, { action: actions }, frozen)];
+  const shownTeam = teams.find(({ members }) => members.includes(shown));
+  if (!shownTeam) return null;
+  const { members, team } = shownTeam;
   const key = jointKey(memory.critic, context, team, members, observations, actions);
   const value = memory.critic.value[valueIndex(memory.critic, team, key)];
   // The scratch space in `memory` is part of the simulation's state, which a view must not change.

@@ -1,3 +1,4 @@
+/** Krum and Multi-Krum trust the models that lie closest to others. There are m models, of which f may be malicious. */
 import type { AggregationRule } from './rule.ts';
 
 /** Krum's guarantee holds only if 2f + 2 < m. */

@@ -1,13 +1,12 @@
+/**
+ * What the views say about federated rounds: the list of rules, the labels of the trace of models, and which
+ * messages are drawn as poisoned.
+ */
 import type { AlgorithmRule, SentMessage } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { isAlwaysLying } from '../shared/unreliableAgents.ts';
 import type { TraceNames } from '../shared/trace.ts';
 import { type ClientReply, type ClientUpdate, UPDATE } from './state.ts';
-
-/**
- * What the views say about federated rounds: the list of rules, the labels of the trace of models, and which
- * messages are drawn as poisoned.
- */
 
 export const RULES = {
   sample: { when: 'A round starts', action: 'The server sends the global model to a sample of clients.' },

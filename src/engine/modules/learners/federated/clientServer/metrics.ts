@@ -1,3 +1,4 @@
+/** The node colourings (channels), metrics and agent names that FedAvg and SCAFFOLD share. */
 import { type Channel, perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
@@ -9,12 +10,12 @@ import { isAlwaysLying } from '../shared/unreliableAgents.ts';
 import { countSampled, firstClient, type Sampling } from './params.ts';
 import { type ClientServerState, type ReceivedUpdate, SERVER } from './state.ts';
 
-/** The node colourings (channels), metrics and agent names that FedAvg and SCAFFOLD share. */
+/** The categories of the role channel. */
+const [CLIENT_ROLE, SERVER_ROLE, BYZANTINE_ROLE] = [0, 1, 2];
 
-/** An index into the categories of the role channel. */
 function roleOf({ byzantine }: Host, agent: number): number {
-  if (byzantine[agent]) return 2;
-  return agent === SERVER ? 1 : 0;
+  if (byzantine[agent]) return BYZANTINE_ROLE;
+  return agent === SERVER ? SERVER_ROLE : CLIENT_ROLE;
 }
 
 export const clientChannels: readonly Channel<ClientServerState>[] = [

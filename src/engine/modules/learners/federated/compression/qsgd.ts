@@ -7,7 +7,7 @@ const bitsPerCoordinate = (levels: number): number => {
   return bits;
 };
 
-/** The bound on E‖Q(v) − v‖² / ‖v‖²: min(d / s², √d / s) (Lemma 3.1). */
+/** The bound on E‖Q(v) − v‖² / ‖v‖² for d coordinates and s levels: min(d / s², √d / s) (Lemma 3.1). */
 export const varianceBound = (d: number, levels: number): number =>
   Math.min(d / (levels * levels), Math.sqrt(d) / levels);
 
@@ -25,15 +25,16 @@ export const qsgd: Compressor = {
     let squares = 0;
     for (const x of vector) squares += x * x;
     const norm = Math.sqrt(squares);
+    if (!(norm > 0)) {
+      into.fill(0);
+      return;
+    }
     for (let d = 0; d < vector.length; d++) {
-      if (!(norm > 0)) {
-        into[d] = 0;
-        continue;
-      }
       const exact = (Math.abs(vector[d]) / norm) * levels;
       const low = Math.min(levels, Math.floor(exact));
       const level = low + (chance.uniform() < exact - low ? 1 : 0);
-      into[d] = ((vector[d] < 0 ? -1 : 1) * norm * level) / levels;
+      const sign = vector[d] < 0 ? -1 : 1;
+      into[d] = (sign * norm * level) / levels;
     }
   },
 };

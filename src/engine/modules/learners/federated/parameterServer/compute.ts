@@ -1,3 +1,6 @@
+/**
+ * How a worker receives a model and starts training on it. worker.ts continues when the compute timer fires.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { agentModel, agentVector } from '../shared/models.ts';
 import { computeSeconds } from '../shared/unreliableAgents.ts';
@@ -5,10 +8,6 @@ import type { ServerValues } from './params.ts';
 import { COMPUTE_TIMER, type ParameterServerState, PULL_TIMER, SERVER } from './state.ts';
 import { observeWorker } from './timeline.ts';
 import { countComputeTime } from './timeUse.ts';
-
-/**
- * How a worker receives a model and starts training on it. worker.ts continues when the compute timer fires.
- */
 
 /** The copy of the global model that the worker is training from. */
 export const baseModel = (state: ParameterServerState, agent: number): Float64Array =>

@@ -1,3 +1,4 @@
+/** The messages that a worker sends to the parameter server: a push of its update, and a pull of the model. */
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { difference, encodeUpdate } from '../shared/encodeUpdate.ts';
@@ -27,6 +28,7 @@ export function* trainAndPush(
     agentModel(state, agent).set(model);
     checkModelDivergence(host, 'Parameter server', state, agent);
   }
+  // `encodeUpdate` adds the update's size to `state.bytes`.
   const bytesBefore = state.bytes;
   const sentModel = encodeUpdate(state, host, values, agent, base, model);
   const bytes = state.bytes - bytesBefore;

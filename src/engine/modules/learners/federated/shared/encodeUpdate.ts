@@ -1,3 +1,4 @@
+/** What happens to a trained model on its way to the server: poisoning, privacy noise and compression. */
 import type { Host } from '../../../../contract/host.ts';
 import type { CompressionValues } from '../compression/compressor.ts';
 import { selectCompressor } from '../compression/index.ts';

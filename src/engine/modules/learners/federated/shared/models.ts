@@ -43,6 +43,7 @@ export function createModelState(host: Host): ModelState {
     busyUntil: new Float64Array(n),
     trace: [],
   };
+  // `begin` writes the initial weights.
   for (let agent = 0; agent < n; agent++) host.training?.begin(agentModel(state, agent));
   return state;
 }

@@ -116,7 +116,8 @@ export const compressionParams = {
   }),
 };
 
-const noiseParams = (is: readonly string[]) => ({
+/** The parameters of the noise, which are shown if `privacy` is one of `modes`. */
+const noiseParams = (modes: readonly string[]) => ({
   clip: number({
     label: 'Clipping norm C',
     help: 'Maximum L2 norm of an agent’s update, which bounds the influence of its data.',
@@ -125,7 +126,7 @@ const noiseParams = (is: readonly string[]) => ({
     max: 100,
     scale: 'log',
     live: true,
-    when: { key: 'privacy', is },
+    when: { key: 'privacy', is: modes },
   }),
   noise: number({
     label: 'Noise multiplier σ',
@@ -134,7 +135,7 @@ const noiseParams = (is: readonly string[]) => ({
     min: 0.1,
     max: 100,
     scale: 'log',
-    when: { key: 'privacy', is },
+    when: { key: 'privacy', is: modes },
   }),
   delta: number({
     label: 'Privacy parameter δ',
@@ -144,7 +145,7 @@ const noiseParams = (is: readonly string[]) => ({
     max: 0.1,
     scale: 'log',
     live: true,
-    when: { key: 'privacy', is },
+    when: { key: 'privacy', is: modes },
   }),
 });
 

@@ -1,3 +1,4 @@
+/** What the Scaling view offers for every learner that trains one model on distributed data. */
 import type { Value } from '../../../../contract/params.ts';
 import type { Scaling, ScalingMeasure, ScalingTarget } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
@@ -29,12 +30,23 @@ const LOSS_MEASURES: readonly ScalingMeasure[] = [
   },
 ];
 
-/** The path of the parameter that counts the attackers, and its value. Null if the scenario has none. */
-export function findAttackers({ faults = [] }: Scenario): { path: string; count: number } | null {
+/** The largest value of the parameters that count attackers. */
+const MAX_ATTACKERS = 1000;
+
+/** The fault that makes agents poison their updates. */
+export interface Attackers {
+  faultIndex: number;
+  /** The path of the parameter that counts them, such as "faults.0.liars", and its value. */
+  path: string;
+  count: number;
+}
+
+export function findAttackers({ faults = [] }: Scenario): Attackers | null {
   const index = faults.findIndex(
     ({ id, behaviour }) => id === 'byzantine' && (behaviour === 'lying' || behaviour === 'equivocating'),
   );
-  return index < 0 ? null : { path: `faults.${index}.liars`, count: Number(faults[index].liars) };
+  if (index < 0) return null;
+  return { faultIndex: index, path: `faults.${index}.liars`, count: Number(faults[index].liars) };
 }
 
 /** Keeps the share of attackers, and the share that the aggregation rule is set to tolerate. */
@@ -42,7 +54,7 @@ function fixAttackerShare(values: Values, scenario: Scenario): Scaling['fixed'] 
   const attackers = findAttackers(scenario);
   if (attackers === null) return undefined;
   const scale = (count: number, n: number): number =>
-    Math.min(1000, Math.round((count * n) / scenario.agents));
+    Math.min(MAX_ATTACKERS, Math.round((count * n) / scenario.agents));
   return {
     label: 'the share of attackers',
     at: (n) => ({

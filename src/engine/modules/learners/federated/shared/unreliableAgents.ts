@@ -2,6 +2,9 @@
 import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
 import type { StragglerValues, TrainingValues } from './params.ts';
 
+/** Keeps the compute time of an agent of speed 0 finite. */
+const MIN_SPEED = 1e-6;
+
 export const isAlwaysLying = ({ byzantine }: Host, agent: number): boolean =>
   byzantine[agent] === LYING || byzantine[agent] === EQUIVOCATING;
 
@@ -35,4 +38,4 @@ export const computeSeconds = (
   { stepSeconds }: StragglerValues,
   agent: number,
   steps: number,
-): number => (steps * stepSeconds) / Math.max(1e-6, host.traits.speed[agent]);
+): number => (steps * stepSeconds) / Math.max(MIN_SPEED, host.traits.speed[agent]);

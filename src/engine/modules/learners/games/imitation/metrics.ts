@@ -1,3 +1,4 @@
+/** The metrics of the imitation learner, and what the Scaling view offers for it. */
 import type { Metric } from '../../../../contract/metric.ts';
 import type { Value } from '../../../../contract/params.ts';
 import type { Mechanism, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
@@ -70,7 +71,7 @@ export const imitationMetrics: readonly ImitationMetric[] = [
   },
 ];
 
-const ECHO: Mechanism = {
+const RETALIATION: Mechanism = {
   text: 'A mistake sets off retaliation, so reciprocators lose their lead over defectors',
   explains: 'falls',
   shows: 'falls',
@@ -95,11 +96,15 @@ export function imitationScaling(values: Readonly<Record<string, Value>>, scenar
   const { measures = [] } = reinforcementScaling(values, scenario);
   const { game, pairs, remembers, matchRounds } = scenario.environment;
   const isRepeated = pairs === 'matches' && remembers === true && Number(matchRounds) > 1;
-  const echoes = game === 'prisoners-dilemma' && isRepeated && Number(values.defectors) > 0;
+  const mistakesHelpDefectors = game === 'prisoners-dilemma' && isRepeated && Number(values.defectors) > 0;
   return {
     sizes: [12, 384],
+    // Agents play in pairs, so their number is even.
     sizeForm: { step: 2, offset: 0 },
-    measures: [{ ...INTENDED_COOPERATION, mechanisms: echoes ? [ECHO] : [] }, ...measures],
+    measures: [
+      { ...INTENDED_COOPERATION, mechanisms: mistakesHelpDefectors ? [RETALIATION] : [] },
+      ...measures,
+    ],
     breakdowns: [
       {
         id: 'defections',

@@ -1,3 +1,4 @@
+/** The fixed strategies of a repeated game in which each player cooperates (C) or defects (D). */
 import type { Hue } from '../../../../contract/frame.ts';
 import { integer } from '../../../../contract/params.ts';
 
@@ -36,17 +37,21 @@ export const STRATEGIES: readonly Strategy[] = [
   { key: 'grim', label: 'Grim trigger', colour: 'purple', moves: 'CCDDD' },
   { key: 'winStay', label: 'Win-stay', colour: 'ochre', moves: 'CCDDC' },
 ];
+/** Indices into `STRATEGIES`. */
 export const DEFECTOR = 0;
 export const TIT_FOR_TAT = 2;
 
 /** `state` is the observation of a two-action matrix game with memory. Any other counts as a first round. */
 export function chooseMove(strategy: number, state: number, stateCount: number): number {
   const { moves } = STRATEGIES[strategy];
-  return moves[stateCount === moves.length ? state : 0] === 'C' ? COOPERATE : DEFECT;
+  const hasMemory = stateCount === moves.length;
+  const move = hasMemory ? moves[state] : moves[0];
+  return move === 'C' ? COOPERATE : DEFECT;
 }
 
 /** Divides the agents among the strategies in proportion to their weights, or equally if all are 0. */
 export function assignStrategies(values: Record<Strategy['key'], number>, n: number): number[] {
+  // Each strategy is listed as often as its weight, and the agents take evenly spaced entries of the list.
   const weighted = STRATEGIES.flatMap(({ key }, strategy) => Array<number>(values[key]).fill(strategy));
   const pool = weighted.length > 0 ? weighted : [...STRATEGIES.keys()];
   return Array.from({ length: n }, (_, agent) => pool[Math.floor(((agent + 0.5) * pool.length) / n)]);
