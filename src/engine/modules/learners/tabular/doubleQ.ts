@@ -96,10 +96,11 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
   policy: qTableHooks.policy,
   actionValues: qTableHooks.actionValues,
   ...doubleQPictures,
-  reset(memory, { values }, agent) {
+  reset(memory, context, agent) {
+    qTableHooks.reset(memory, context, agent);
     if (memory.isShared) return;
     const width = memory.states * memory.actions;
-    for (const table of [memory.q, memory.q1, memory.q2])
-      table.fill(values.firstValue, agent * width, (agent + 1) * width);
+    for (const table of [memory.q1, memory.q2])
+      table.fill(context.values.firstValue, agent * width, (agent + 1) * width);
   },
 });

@@ -78,6 +78,20 @@ describe('the freeze, exploit and forget commands', () => {
     expect(learnedValues(world, 3)).toBe(other);
   });
 
+  it.each(['q-learning', 'double-q'])('forget restarts the 1/visits learning rate of one %s agent', (id) => {
+    const world = openCheckedWorld(createScenario({ id, stepSize: 'visits' }));
+    const countVisits = (agent: number): number => {
+      const { visits, states, actions } = learnerMemory<QTable>(world);
+      const width = states * actions;
+      return visits.subarray(agent * width, (agent + 1) * width).reduce((sum, count) => sum + count, 0);
+    };
+    world.advance(20.2);
+    expect(countVisits(1)).toBe(21);
+    world.addCommand({ time: 20.3, do: 'forget', agent: 1 });
+    world.advance(20.4);
+    expect([countVisits(1), countVisits(3)]).toEqual([0, 21]);
+  });
+
   it('forget restores a replicator’s randomly drawn initial strategy', () => {
     const scenario = createScenario({ id: 'replicator' }, { id: 'matrix-game', game: 'rock-paper-scissors' });
     const world = openCheckedWorld(scenario);
