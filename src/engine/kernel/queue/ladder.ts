@@ -7,16 +7,20 @@ import type { Message } from '../transport/message.ts';
 import { CurrentBucket } from './currentBucket.ts';
 import type { SavedRecords } from './eventRecords.ts';
 
-/** List indices: the current bucket, the overflow beyond the last bucket, the FIFO lane, then the buckets. */
+/**
+ * Indices of the paged lists: the current bucket, the events beyond the last bucket, the FIFO lane of
+ * `EventQueue`, and from `FIRST_BUCKET` on the buckets of the future.
+ */
 const CURRENT = 0;
 const OVERFLOW = 1;
 export const LANE = 2;
-const BUCKETS = 3;
+const FIRST_BUCKET = 3;
 /** Fewer events than this need no buckets. */
 const MIN_BUCKETED = 64;
-/** The initial and the minimum target size of a bucket, and the minimum number of buckets. */
+/** The initial and the minimum value of `targetBucketSize`. */
 const INITIAL_BUCKET_SIZE = 1024;
 const MIN_BUCKET_SIZE = 64;
+/** The number of buckets is a power of two, so that a bit mask wraps a position around the ring. */
 const MIN_BUCKETS = 8;
 /** The buckets span this multiple of the median waiting time. */
 const SPAN = 8;
@@ -24,13 +28,18 @@ const SPAN = 8;
 const REBUILD_FACTOR = 32;
 /** Sample size for estimating the median waiting time. */
 const SAMPLE_SIZE = 64;
-/** Events moved between yields, and the queue size from which a rebuild must be resumable. */
+/** Events moved between yields. */
 const CHUNK = 16_384;
+/** From this many events on, a rebuild is slow enough that it must be able to yield. */
 const LARGE_QUEUE = 100_000;
 
 /**
  * A ladder queue (after Tang, Goh & Thng 2005). Future events wait unsorted in time buckets, and only the
  * current bucket is sorted. This gives constant cost per event and sequential memory access.
+ *
+ * A time is located by its position, (time - start) ÷ bucket width, whose whole part numbers its bucket. The
+ * buckets form a ring that covers the positions after the current one, and later events wait in an overflow
+ * list. A rebuild chooses the width and number of the buckets anew. A slot is the index of an event's record.
  *
  * Each class of the queue extends the one before: `EventContents`, `EventRecords`, `PagedLists`, `Ladder`,
  * `EventQueue`, `MessageQueue`.
@@ -41,23 +50,24 @@ export class Ladder extends PagedLists {
   private waiting = 0;
   private maxWaiting = MIN_BUCKETED;
   private minWaiting = 0;
-  /** The target bucket size. */
-  private bucketEvents = INITIAL_BUCKET_SIZE;
+  /** The number of events that a rebuild aims to put in one bucket. */
+  private targetBucketSize = INITIAL_BUCKET_SIZE;
   /**
-   * Rises with each event added to an already sorted bucket, and falls by one for every four events sorted.
+   * Measures how many events miss the fast sort because the buckets are too wide. It rises by one for each event
+   * added to an already sorted bucket, and falls by one for every four events sorted.
    */
   private lateInserts = 0;
-  /** Buckets form a ring. A time's position is (time - start) × inverseWidth, or NaN before the first rebuild. */
   private bucketCount = MIN_BUCKETS;
+  /** The time at position 0, and 1 ÷ the bucket width in seconds. Both are NaN before the first rebuild. */
   private start = NaN;
   private inverseWidth = NaN;
   /** The positions of the current bucket and of the earliest overflow event. */
-  private cursor = 0;
+  private currentPosition = 0;
   private overflowPosition = Infinity;
 
   constructor() {
     super();
-    this.makeLists(BUCKETS + this.bucketCount);
+    this.makeLists(FIRST_BUCKET + this.bucketCount);
   }
 
   /** Adds an event. The returned slot is valid until the next event is added. */
@@ -71,7 +81,10 @@ export class Ladder extends PagedLists {
     return slot;
   }
 
-  /** `put` for the first `count` staged messages, whose contents are reserved. It fills in their slots. */
+  /**
+   * `put` for a batch: the first `count` messages in the buffers of staged.ts, whose contents are already
+   * stored. It writes their slots to `staged.slots`.
+   */
   putStaged(count: number): void {
     this.makeRoom(count);
     const { start, inverseWidth } = this;
@@ -93,11 +106,14 @@ export class Ladder extends PagedLists {
   /** Adds an event to the current bucket's heap. If that happens too often, narrower buckets are scheduled. */
   private addToCurrent(slot: number): void {
     this.current.add(slot);
-    if (this.minWaiting === 0 || this.bucketEvents === MIN_BUCKET_SIZE || ++this.lateInserts < this.waiting)
-      return;
-    this.bucketEvents /= 4;
-    // A `maxWaiting` of 0 forces a rebuild.
-    this.lateInserts = this.maxWaiting = 0;
+    const usesBuckets = this.minWaiting !== 0;
+    if (!usesBuckets || this.targetBucketSize === MIN_BUCKET_SIZE) return;
+    this.lateInserts += 1;
+    if (this.lateInserts < this.waiting) return;
+    this.targetBucketSize /= 4;
+    this.lateInserts = 0;
+    // Any number of events exceeds this bound, which forces a rebuild.
+    this.maxWaiting = 0;
   }
 
   /** The slot of the first event, or -1. */
@@ -118,29 +134,34 @@ export class Ladder extends PagedLists {
     this.current.pop();
   }
 
+  /** The list for an event at this position. It also keeps `overflowPosition` up to date. */
   private listAt(position: number): number {
-    // If half of all events are simultaneous, their position is NaN and later positions are infinite.
-    if (!(position >= this.cursor + 1)) return CURRENT;
-    if (position < this.cursor + this.bucketCount) return BUCKETS + (position & (this.bucketCount - 1));
+    // The negation sends NaN to the current bucket. Positions are NaN before the first rebuild, and also for the
+    // earliest events if half of all events are simultaneous, because the bucket width is then 0.
+    if (!(position >= this.currentPosition + 1)) return CURRENT;
+    if (position < this.currentPosition + this.bucketCount)
+      return FIRST_BUCKET + (position & (this.bucketCount - 1));
     if (position < this.overflowPosition) this.overflowPosition = position;
     return OVERFLOW;
   }
 
   /** Sorts the next non-empty bucket and returns the slot of its first event. */
   *nextBucket(): Resumable<number> {
-    for (let steps = 0; ; steps++) {
-      if (steps > this.bucketCount || this.waiting < this.minWaiting || this.waiting > this.maxWaiting)
-        yield* this.rebuild();
-      else if (this.cursor + 2 > this.overflowPosition) yield* this.redistributeOverflow();
-      this.cursor += 1;
-      const rest = this.sortBucket(BUCKETS + (this.cursor & (this.bucketCount - 1)));
-      if (rest >= 0) yield* this.forEachSlot(rest, (slot) => this.addToCurrent(slot));
+    for (let emptyBuckets = 0; ; emptyBuckets++) {
+      const isRingEmpty = emptyBuckets > this.bucketCount;
+      const isWrongSize = this.waiting < this.minWaiting || this.waiting > this.maxWaiting;
+      const endOfNextBucket = this.currentPosition + 2;
+      if (isRingEmpty || isWrongSize) yield* this.rebuild();
+      else if (endOfNextBucket > this.overflowPosition) yield* this.redistributeOverflow();
+      this.currentPosition += 1;
+      const firstUnsorted = this.sortBucket(FIRST_BUCKET + (this.currentPosition & (this.bucketCount - 1)));
+      if (firstUnsorted >= 0) yield* this.forEachSlot(firstUnsorted, (slot) => this.addToCurrent(slot));
       const first = this.current.first();
       if (first >= 0) return first;
     }
   }
 
-  /** Returns the first event that did not fit the sort buffer, or -1. */
+  /** Makes a bucket the current one. Returns its first event that did not fit the sort buffer, or -1. */
   private sortBucket(bucket: number): number {
     const count = this.listFrom(this.detach(bucket), slots);
     this.makeKeys(count);
@@ -149,9 +170,11 @@ export class Ladder extends PagedLists {
     return count > 0 ? this.after(slots[count - 1]) : -1;
   }
 
+  /** Computes the radix sort key of each event in `slots` from how far into the current bucket it lies. */
   private makeKeys(count: number): void {
-    const { start, inverseWidth, cursor } = this;
-    for (let i = 0; i < count; i++) keys[i] = keyOf((this.time(slots[i]) - start) * inverseWidth - cursor, i);
+    const { start, inverseWidth, currentPosition } = this;
+    for (let i = 0; i < count; i++)
+      keys[i] = keyOf((this.time(slots[i]) - start) * inverseWidth - currentPosition, i);
   }
 
   /** Visits a list from a slot on. `each` may move its event. */
@@ -159,6 +182,7 @@ export class Ladder extends PagedLists {
     for (let slot = this.visitChunk(first, each); slot >= 0; slot = this.visitChunk(slot, each)) yield;
   }
 
+  /** Visits up to `CHUNK` events, and returns the slot to continue from, or -1 at the end of the list. */
   private visitChunk(first: number, each: (slot: number) => void): number {
     let slot = first;
     for (let left = CHUNK; slot >= 0 && left > 0; left--) {
@@ -172,18 +196,21 @@ export class Ladder extends PagedLists {
   /** Resizes the buckets and redistributes all events. */
   private *rebuild(): Resumable {
     this.current.takeAll((slot) => this.move(slot, OVERFLOW));
-    for (let bucket = 0; bucket < this.bucketCount; bucket++) this.join(BUCKETS + bucket, OVERFLOW);
+    for (let bucket = 0; bucket < this.bucketCount; bucket++) this.join(FIRST_BUCKET + bucket, OVERFLOW);
     const { waiting } = this;
-    const isMany = waiting >= MIN_BUCKETED;
-    this.maxWaiting = isMany ? waiting * REBUILD_FACTOR : MIN_BUCKETED;
+    const usesBuckets = waiting >= MIN_BUCKETED;
+    this.maxWaiting = usesBuckets ? waiting * REBUILD_FACTOR : MIN_BUCKETED;
     // Rounded, because storing a fraction in an integer field would discard compiled code.
-    this.minWaiting = isMany ? Math.ceil(waiting / REBUILD_FACTOR) : 0;
+    this.minWaiting = usesBuckets ? Math.ceil(waiting / REBUILD_FACTOR) : 0;
     this.bucketCount = MIN_BUCKETS;
-    while (this.bucketCount * this.bucketEvents < (waiting * SPAN) / 2) this.bucketCount *= 2;
-    this.makeLists(BUCKETS + this.bucketCount);
-    const seconds = yield* this.measureSpread();
-    this.inverseWidth = isMany ? this.bucketCount / SPAN / seconds : 0;
-    this.cursor = -1;
+    // Half of the events lie within the median waiting time, which is 1 ÷ `SPAN` of the buckets.
+    while (this.bucketCount * this.targetBucketSize < (waiting * SPAN) / 2) this.bucketCount *= 2;
+    this.makeLists(FIRST_BUCKET + this.bucketCount);
+    const medianWait = yield* this.measureSpread();
+    // Without buckets, every event has position 0.
+    this.inverseWidth = usesBuckets ? this.bucketCount / SPAN / medianWait : 0;
+    // The next bucket to be sorted is then the one at position 0.
+    this.currentPosition = -1;
     yield* this.redistributeOverflow();
   }
 
@@ -198,7 +225,8 @@ export class Ladder extends PagedLists {
       if (time < this.start) this.start = time;
       if (count++ % stride === 0) sample.push(time);
     });
-    return sample.sort((a, b) => a - b)[sample.length >> 1] - this.start;
+    const medianTime = sample.sort((a, b) => a - b)[sample.length >> 1];
+    return medianTime - this.start;
   }
 
   /** Moves overflow events into the buckets that now cover them. */
