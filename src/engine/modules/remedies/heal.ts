@@ -7,6 +7,9 @@ import { defineRemedy } from '../../contract/remedy.ts';
 import type { Scaling } from '../../contract/scaling.ts';
 import type { Scenario } from '../../contract/scenario.ts';
 
+/** The only message kind. */
+const ENVELOPE = 0;
+
 const RULES = {
   send: { when: 'You know of no crash at the receiver', action: 'Send over the usual link.' },
   reroute: {
@@ -85,19 +88,22 @@ export const heal = defineRemedy<typeof params, State>({
     sent: 0,
     rerouted: 0,
   }),
+  // Every message of the other modules passes through this hook, wrapped in an envelope.
   carry(state, host, { noticeSeconds: repairDelay }, envelope) {
     const { from, routed, bytes } = envelope;
     state.sent += 1;
-    const needsRepair =
-      !routed && !host.graph.complete && host.now >= state.crashedAt[envelope.to] + repairDelay;
-    const to = needsRepair ? successor(repairRing(state, host, envelope.to), from) : envelope.to;
-    if (routed) return host.route(from, to, 0, 0, envelope, bytes);
-    if (to !== envelope.to) {
-      host.log?.followed(from, RULES.reroute);
-      state.rerouted += 1;
-      state.newLinks.add(Math.min(from, to) * host.n + Math.max(from, to));
-    } else host.log?.followed(from, RULES.send);
-    host.send(from, to, 0, 0, to === envelope.to ? envelope : Object.freeze({ ...envelope, to }), bytes);
+    // A routed message already takes a path around crashed agents.
+    if (routed) return host.route(from, envelope.to, ENVELOPE, 0, envelope, bytes);
+    const isCrashNoticed = !host.graph.complete && host.now >= state.crashedAt[envelope.to] + repairDelay;
+    const to = isCrashNoticed ? successor(repairRing(state, host, envelope.to), from) : envelope.to;
+    if (to === envelope.to) {
+      host.log?.followed(from, RULES.send);
+      return host.send(from, to, ENVELOPE, 0, envelope, bytes);
+    }
+    host.log?.followed(from, RULES.reroute);
+    state.rerouted += 1;
+    state.newLinks.add(Math.min(from, to) * host.n + Math.max(from, to));
+    host.send(from, to, ENVELOPE, 0, Object.freeze({ ...envelope, to }), bytes);
   },
   receive: (_state, host, _values, _to, _from, _kind, _value, envelope) => host.deliver(envelope as Envelope),
 
@@ -128,11 +134,14 @@ function healingScaling(_values: unknown, { faults = [] }: Scenario, path: strin
 
 /** The connected group of crashed agents that contains `agent`, and its live neighbours in index order. */
 function findCrashedGroup({ graph, alive }: Host, agent: number): { group: Set<number>; ring: number[] } {
-  const [group, liveNeighbours] = [new Set([agent]), new Set<number>()];
+  const group = new Set([agent]);
+  const liveNeighbours = new Set<number>();
+  // A breadth-first search: the loop also visits the agents that it adds to the set.
   for (const crashed of group)
     for (let k = 0; k < degree(graph, crashed); k++) {
       const other = neighbour(graph, crashed, k);
-      (alive[other] === 1 ? liveNeighbours : group).add(other);
+      if (alive[other] === 1) liveNeighbours.add(other);
+      else group.add(other);
     }
   return { group, ring: [...liveNeighbours].toSorted((a, b) => a - b) };
 }
@@ -145,7 +154,10 @@ function repairRing({ rings }: State, host: Host, agent: number): readonly numbe
   return ring;
 }
 
-/** An agent links to its successor in a ring once it has noticed the crash of a neighbour inside that ring. */
+/**
+ * The links to draw, as a flat list of pairs. An agent links to its successor in a ring once it has noticed
+ * the crash of a neighbour inside that ring.
+ */
 function listRepairLinks({ crashedAt }: State, host: Host, repairDelay: number): number[] {
   const { graph, alive, now } = host;
   if (graph.complete || host.down === 0) return [];

@@ -124,15 +124,18 @@ export const hedge = defineRemedy<typeof params, State>({
     }
     request.inFlight -= 1;
     request.tokens += answer.tokens;
-    // After a failure, wait for the other copies or, if none is left, send a new one.
+    // `cut` is the reason for a failure. After one, wait for the other copies or, if none is left, send a new one.
     if (answer.cut !== undefined && request.inFlight > 0) return;
-    if ((answer.cut === 'crash' || answer.cut === 'error') && request.copiesSent <= values.more)
-      return sendHedge(state, host, values, request);
+    const isRetryable = answer.cut === 'crash' || answer.cut === 'error';
+    if (isRetryable && hasHedgesLeft(request, values)) return sendHedge(state, host, values, request);
     request.isAnswered = true;
     if (copyNumber > 1) state.hedgeWins += 1;
     host.answer({ ...answer, serial: request.task.serial, tokens: request.tokens });
   },
 });
+
+/** The first copy is the original request, and `more` hedges may follow it. */
+const hasHedgesLeft = ({ copiesSent }: Request, { more }: Values): boolean => copiesSent <= more;
 
 function sendHedge(state: State, host: Host, values: Values, request: Request): void {
   state.hedges += 1;
@@ -146,8 +149,10 @@ function sendCopy(state: State, host: Host, values: Values, request: Request): v
   request.inFlight += 1;
   state.copies.set(serial, { request, copyNumber: request.copiesSent, sentAt: host.now });
   // An adaptive timeout needs a first response, so there is no hedging until then.
-  const seconds = request.copiesSent > values.more ? Infinity : currentTimeout(values, state.rtt, Infinity);
-  if (seconds < Infinity && enqueue(state.timers, host.now + seconds, serial))
-    host.after(-1, HEDGE_TIMER, seconds);
+  const seconds = hasHedgesLeft(request, values) ? currentTimeout(values, state.rtt, Infinity) : Infinity;
+  if (seconds < Infinity) {
+    const isEarliest = enqueue(state.timers, host.now + seconds, serial);
+    if (isEarliest) host.after(-1, HEDGE_TIMER, seconds);
+  }
   host.offer(Object.freeze({ ...request.task, serial }));
 }

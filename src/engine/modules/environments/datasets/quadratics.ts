@@ -48,6 +48,13 @@ const params = {
   }),
 };
 
+type Values = ValuesOf<typeof params>;
+
+/** An agent's a and b. Each parameter is a table of one row, which is repeated to cover all agents. */
+const curvatureOf = ({ curvature }: Values, agent: number): number =>
+  curvature[0][agent % curvature[0].length];
+const targetOf = ({ target }: Values, agent: number): number => target[0][agent % target[0].length];
+
 /**
  * Agent i has the scalar loss aᵢ(x − bᵢ)² / 2, with Gaussian noise on its gradient. The agents' minimizers
  * differ, and every result has a closed form, which makes client drift easy to check.
@@ -107,9 +114,7 @@ export const quadratics = defineEnvironment<typeof params, null>({
     into[0] = values.start;
   },
   gradient(_state, host, values, agent, model, into) {
-    const [a] = values.curvature;
-    const [b] = values.target;
-    into[0] = a[agent % a.length] * (model[0] - b[agent % b.length]);
+    into[0] = curvatureOf(values, agent) * (model[0] - targetOf(values, agent));
     if (values.noise > 0) into[0] += values.noise * host.chance.at(agent).normal(0, 1);
   },
   loss: (_state, _host, values, agent, model) => localLoss(values, agent, model[0]),
@@ -121,77 +126,88 @@ export const quadratics = defineEnvironment<typeof params, null>({
 });
 
 /** The minimizer of the summed loss, Σ ab / Σ a. Null if every curvature is 0. */
-function findMinimizer(
-  firstAgent: number,
-  n: number,
-  { curvature: [a], target: [b] }: ValuesOf<typeof params>,
-): number | null {
+function findMinimizer(firstAgent: number, n: number, values: Values): number | null {
   let curvatureSum = 0;
   let weightedSum = 0;
   for (let agent = firstAgent; agent < n; agent++) {
-    curvatureSum += a[agent % a.length];
-    weightedSum += a[agent % a.length] * b[agent % b.length];
+    curvatureSum += curvatureOf(values, agent);
+    weightedSum += curvatureOf(values, agent) * targetOf(values, agent);
   }
   return curvatureSum > 0 ? weightedSum / curvatureSum : null;
 }
 
-function localLoss(
-  { curvature: [a], target: [b] }: ValuesOf<typeof params>,
-  agent: number,
-  x: number,
-): number {
-  const error = x - b[agent % b.length];
-  return (a[agent % a.length] * error * error) / 2;
+function localLoss(values: Values, agent: number, x: number): number {
+  const error = x - targetOf(values, agent);
+  return (curvatureOf(values, agent) * error * error) / 2;
 }
 
-/** Each agent's model on its own loss, and the global model on the mean of all losses. */
-function lossScene(n: number, values: ValuesOf<typeof params>, models: TrainedModels): PlotScene {
-  const { firstTrainer, global, globalLabel } = models;
-  const count = n - firstTrainer;
-  const best = findMinimizer(firstTrainer, n, values) ?? values.start;
-  let [curvature, least] = [0, 0];
-  for (let agent = firstTrainer; agent < n; agent++) {
-    curvature += values.curvature[0][agent % values.curvature[0].length] / count;
-    least += localLoss(values, agent, best) / count;
+type Loss = (x: number) => number;
+type Range = [left: number, right: number];
+
+/** The mean loss of the agents from `firstAgent` on, which is a parabola too, and its minimizer. */
+function findMeanLoss(firstAgent: number, n: number, values: Values): { meanLoss: Loss; best: number } {
+  const count = n - firstAgent;
+  const best = findMinimizer(firstAgent, n, values) ?? values.start;
+  let curvature = 0;
+  let minimum = 0;
+  for (let agent = firstAgent; agent < n; agent++) {
+    curvature += curvatureOf(values, agent) / count;
+    minimum += localLoss(values, agent, best) / count;
   }
-  const meanLoss = (x: number): number => least + (curvature * (x - best) * (x - best)) / 2;
-  const places = [values.start, ...values.target[0]];
-  const [left, right] = [Math.min(...places) - 1, Math.max(...places) + 1];
-  const top = 1.15 * Math.max(meanLoss(values.start), 2 * least) || 1;
-  const sample = (loss: (x: number) => number): PlotPosition[] =>
-    Array.from({ length: CURVE_SEGMENTS + 1 }, (_, segment) => {
-      const x = left + ((right - left) * segment) / CURVE_SEGMENTS;
-      return [x, loss(x)];
-    });
+  return { meanLoss: (x) => minimum + (curvature * (x - best) * (x - best)) / 2, best };
+}
+
+const sampleCurve = (loss: Loss, [left, right]: Range): PlotPosition[] =>
+  Array.from({ length: CURVE_SEGMENTS + 1 }, (_, segment) => {
+    const x = left + ((right - left) * segment) / CURVE_SEGMENTS;
+    return [x, loss(x)];
+  });
+
+/** The loss curves of the first agents that train, and their local models as points on them. */
+function plotAgents(
+  n: number,
+  values: Values,
+  models: TrainedModels,
+  range: Range,
+): { lines: PlotLine[]; points: PlotPoint[] } {
+  const { firstTrainer } = models;
   const lines: PlotLine[] = [];
   const points: PlotPoint[] = [];
   for (let agent = firstTrainer; agent < Math.min(n, firstTrainer + MAX_AGENTS_PLOTTED); agent++) {
-    const loss = (x: number): number => localLoss(values, agent, x);
+    const loss: Loss = (x) => localLoss(values, agent, x);
     const colour = AGENT_COLOURS[agent % AGENT_COLOURS.length];
-    lines.push({
-      positions: sample(loss),
-      style: { label: '', colour },
-      look: 'thin',
-    });
+    lines.push({ positions: sampleCurve(loss, range), style: { label: '', colour }, look: 'thin' });
     const x = models.local(agent)?.[0];
-    if (x !== undefined)
-      points.push({
-        name: `Agent ${agent}`,
-        at: [x, loss(x)],
-        style: { label: '', colour, glyph: String(agent) },
-        agent,
-      });
+    if (x === undefined) continue;
+    points.push({
+      name: `Agent ${agent}`,
+      at: [x, loss(x)],
+      style: { label: '', colour, glyph: String(agent) },
+      agent,
+    });
   }
+  return { lines, points };
+}
+
+/** Each agent's model on its own loss, and the global model on the mean of all losses. */
+function lossScene(n: number, values: Values, models: TrainedModels): PlotScene {
+  const { firstTrainer, global, globalLabel } = models;
+  const { meanLoss, best } = findMeanLoss(firstTrainer, n, values);
+  const startAndTargets = [values.start, ...values.target[0]];
+  const range: Range = [Math.min(...startAndTargets) - 1, Math.max(...startAndTargets) + 1];
+  // The y axis leaves 15% of room above the initial loss or twice the lowest. It ends at 1 if both are 0.
+  const top = 1.15 * Math.max(meanLoss(values.start), 2 * meanLoss(best)) || 1;
+  const { lines, points } = plotAgents(n, values, models, range);
   return {
     kind: 'plot',
     label: 'Loss surface',
     caption: 'each numbered model lies on that agent’s own loss',
     main: true,
-    x: { label: 'Model parameter x', range: [left, right] },
+    x: { label: 'Model parameter x', range },
     y: { label: 'Loss', range: [0, top] },
     lines: [
       ...lines,
-      { positions: sample(meanLoss), style: { label: 'Mean loss', colour: 'green' } },
+      { positions: sampleCurve(meanLoss, range), style: { label: 'Mean loss', colour: 'green' } },
       {
         positions: [
           [best, 0],

@@ -13,6 +13,7 @@ const NON_TERMINAL_STATES = 3;
 const SWITCHED_STATE = 1;
 const ACTION_LEFT = 0;
 const ACTION_RIGHT = 1;
+/** The metric and the plot read the policies of this many agents. */
 const MAX_AGENTS_READ = 24;
 
 const params = {
@@ -90,6 +91,7 @@ export const corridor = defineEnvironment<typeof params, State>({
   perform(state, host, values, actions, rewards, done) {
     for (let agent = 0; agent < host.n; agent++) {
       if (actions[agent] < 0) continue;
+      // In the switched state, Left moves right and Right moves left.
       const movesRight = (actions[agent] === ACTION_RIGHT) !== (state.position[agent] === SWITCHED_STATE);
       const next = Math.max(0, state.position[agent] + (movesRight ? 1 : -1));
       const isTerminal = next === NON_TERMINAL_STATES;
@@ -133,15 +135,23 @@ const readChances = (host: Host): number[] =>
     host.policy(agent, Int32Array.of(0)),
   ).flatMap((view) => view?.chances?.[ACTION_RIGHT] ?? []);
 
+/** The p that minimizes `expectedSteps`: about 59%. */
+const BEST_CHANCE = 2 - Math.SQRT2;
+/** How far the line and the label of the best policy reach above the curve, in steps. */
+const BEST_LINE_RISE = 15;
+const BEST_LABEL_RISE = 21;
+
+/** The point of the curve for probability p, which is clamped because the curve is infinite at 0 and 1. */
+const locate = (p: number): PlotPosition => [100 * p, expectedSteps(Math.min(0.999, Math.max(0.001, p)))];
+
 /** Places each agent on the curve of expected episode lengths, if the learner has action probabilities. */
 function policyScenes(host: Host): PlotScene[] {
-  const locate = (p: number): PlotPosition => [100 * p, expectedSteps(Math.min(0.999, Math.max(0.001, p)))];
   const style = { label: 'Agent', colour: 'pink' } as const;
   const points = readChances(host).map(
     (chance, agent): PlotPoint => ({ name: `Agent ${agent}`, at: locate(chance), style, agent }),
   );
   if (points.length === 0) return [];
-  const [best, fewest] = locate(2 - Math.SQRT2);
+  const [bestPercent, fewestSteps] = locate(BEST_CHANCE);
   return [
     {
       kind: 'plot',
@@ -156,15 +166,17 @@ function policyScenes(host: Host): PlotScene[] {
         },
         {
           positions: [
-            [best, 0],
-            [best, fewest + 15],
+            [bestPercent, 0],
+            [bestPercent, fewestSteps + BEST_LINE_RISE],
           ],
           style: { label: '', colour: 'green' },
           look: 'dashed',
         },
       ],
       points,
-      landmarks: [{ at: [best, fewest + 21], text: `Best: ${Math.round(best)}%` }],
+      landmarks: [
+        { at: [bestPercent, fewestSteps + BEST_LABEL_RISE], text: `Best: ${Math.round(bestPercent)}%` },
+      ],
     },
   ];
 }

@@ -1,3 +1,5 @@
+/** Maps of gridworlds: their text format, the built-in maps, and the effect of a move. */
+
 /** Cell kinds. An empty cell is 0. */
 export const WALL = 1;
 export const START = 2;
@@ -26,6 +28,7 @@ export const DIRECTIONS: readonly (readonly [number, number])[] = [
 
 export const DIRECTION_NAMES = ['Up', 'Right', 'Down', 'Left'];
 
+/** Rows are separated by line breaks or slashes. */
 const splitRows = (text: string): string[] =>
   text
     .split(/[\n/]/)
@@ -111,7 +114,9 @@ export function transition(
   const reached = isInside && cells[target] !== WALL ? target : cell;
   const falls = cells[reached] === CLIFF;
   const done = cells[reached] === GOAL;
-  const reward = falls ? rewards.fall : done ? rewards.goal : rewards.step;
+  let reward = rewards.step;
+  if (falls) reward = rewards.fall;
+  else if (done) reward = rewards.goal;
   // With a single literal, the compiler need not allocate the result.
   return { next: falls ? map.start : reached, reward, done, cliff: falls ? reached : -1 };
 }

@@ -11,6 +11,8 @@ import { meanReturn, recordStep, returnMetrics, type Returns, createReturns } fr
 
 /** The error is averaged over this many agents at most, because it is read at every sample. */
 const MAX_AGENTS_MEASURED = 8;
+/** With more states, their points are drawn small. */
+const MAX_LARGE_POINTS = 30;
 
 const params = {
   states: integer({
@@ -118,11 +120,13 @@ export const randomWalk = defineEnvironment<typeof params, State>({
 
 const trueValue = (state: number, states: number): number => (state + 1) / (states + 1);
 
+/** An agent's estimate of the value of each state, or zeros if its learner has none. */
 function readValues(host: Host, states: number, agent: number): number[] {
   const all = Int32Array.from({ length: states }, (_, state) => state);
   const view = host.policy(agent, all);
-  // There is one action, so its value is the state's.
-  return [...(view?.worth ?? view?.values ?? new Float32Array(states))];
+  // `worth` holds state values. Action values serve as well, because there is only one action.
+  const stateValues = view?.worth ?? view?.values;
+  return [...(stateValues ?? new Float32Array(states))];
 }
 
 function measureError(host: Host, states: number): number {
@@ -139,8 +143,9 @@ function measureError(host: Host, states: number): number {
 /** The chain, with a cell for each end. */
 function chainScene(position: Int32Array, states: number): GridScene {
   const cells = new Uint8Array(states + 2);
-  cells[0] = 1;
-  cells[states + 1] = 2;
+  const cellKinds = ['floor', 'left end', 'right end'];
+  cells[0] = cellKinds.indexOf('left end');
+  cells[states + 1] = cellKinds.indexOf('right end');
   return {
     kind: 'grid',
     label: 'States',
@@ -149,7 +154,7 @@ function chainScene(position: Int32Array, states: number): GridScene {
     width: states + 2,
     height: 1,
     cells,
-    cellKinds: ['floor', 'left end', 'right end'],
+    cellKinds,
     styles: {
       'left end': { label: 'Ends with reward 0', colour: 'grey', glyph: '0' },
       'right end': { label: 'Ends with reward 1', colour: 'green', glyph: '+1' },
@@ -189,6 +194,6 @@ const valuesScene = (host: Host, states: number, agent: number): PlotScene => ({
     name: `State ${state + 1}`,
     at: [state, value],
     style: { label: 'Estimate', colour: 'purple' },
-    ...(states > 30 && { size: 'small' }),
+    ...(states > MAX_LARGE_POINTS && { size: 'small' }),
   })),
 });

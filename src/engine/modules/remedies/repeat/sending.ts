@@ -1,3 +1,7 @@
+/**
+ * The sender's side of automatic repeat request (ARQ): the sliding window, timeouts and acknowledgements.
+ * Each ordered pair of agents has its own `Sender`, stored under the `key` from × n + to.
+ */
 import type { Host } from '../../../contract/host.ts';
 import type { Envelope } from '../../../contract/envelope.ts';
 import { earliestTime, enqueue } from '../../../math/timeQueue.ts';
@@ -36,7 +40,8 @@ export function queueMessage(state: State, host: Host, values: Values, envelope:
 
 /** Transmits pending messages until the window is full. */
 function fillWindow(state: State, host: Host, values: Values, key: number, sender: Sender): void {
-  const windowSize = values.scheme === 'wait' ? 1 : values.window;
+  const isStopAndWait = values.scheme === 'wait';
+  const windowSize = isStopAndWait ? 1 : values.window;
   while (sender.sent < Math.min(windowSize, sender.pending.length))
     transmit(state, host, values, key, sender, sender.sent++);
 }
@@ -62,8 +67,8 @@ function transmit(
   message.timeoutAt = message.sentAt + retransmitTimeout(host, values, sender, message);
   message.transmissions += 1;
   if (kind === RETRANSMISSION) state.retransmissions += 1;
-  if (enqueue(state.timers, message.timeoutAt, key))
-    host.after(-1, RETRANSMIT_TIMER, message.timeoutAt - host.now);
+  const isEarliest = enqueue(state.timers, message.timeoutAt, key);
+  if (isEarliest) host.after(-1, RETRANSMIT_TIMER, message.timeoutAt - host.now);
 }
 
 /**
@@ -78,9 +83,9 @@ function retransmitTimeout(
   const seconds = currentTimeout(values, rtt, initialTimeout(host));
   const jitter =
     values.backoffSeconds > 0 ? sampleBackoff(host.dice, values.backoffSeconds, timeouts + 1) : 0;
-  return (
-    jitter + (values.patience === 'fixed' ? seconds : seconds * (1 << Math.min(MAX_DOUBLINGS, timeouts)))
-  );
+  if (values.patience === 'fixed') return jitter + seconds;
+  const doublings = Math.min(MAX_DOUBLINGS, timeouts);
+  return jitter + seconds * (1 << doublings);
 }
 
 /** Handles the earliest deadline by retransmitting the messages that have timed out. */
@@ -118,6 +123,7 @@ export function onAck(state: State, host: Host, values: Values, key: number, ack
   // & Partridge 1987).
   if (acked?.transmissions === 1 && !acked.isAcked) addRttSample(sender.rtt, host.now - acked.sentAt);
   if (acked !== undefined && values.scheme === 'selective') acked.isAcked = true;
+  // An Ack is also cumulative: it covers everything before the number that the receiver expects next.
   for (let index = 0; index < Math.min(ack.nextExpected - base, pending.length); index++)
     pending[index].isAcked = true;
   let ackedCount = 0;

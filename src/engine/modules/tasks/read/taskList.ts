@@ -86,11 +86,8 @@ function readStep(raw: unknown, path: string, stepCount: number): Step {
     const value = fields[key] ?? STEP_DEFAULTS[key];
     const [min, max] = STEP_RANGES[key];
     const isInteger = key === 'skill' || key === 'tools';
-    if (
-      typeof value !== 'number' ||
-      !(value >= min && value <= max) ||
-      (isInteger && !Number.isInteger(value))
-    )
+    const isInRange = typeof value === 'number' && value >= min && value <= max;
+    if (!isInRange || (isInteger && !Number.isInteger(value)))
       throw new RangeError(
         `${path}.${key}: ${show(value)}; expected a ${isInteger ? 'whole ' : ''}number from ${min} to ${max}`,
       );

@@ -67,15 +67,25 @@ function describeValue(value: unknown): string {
   return typeof value === 'string' ? quote(value) : JSON.stringify(value);
 }
 
+const isName = (value: unknown): value is string | number =>
+  typeof value === 'string' || typeof value === 'number';
+
+const isIndexBelow = (value: unknown, n: number): value is number =>
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < n;
+
+/** A node or an endpoint is an object with an `id` or `key`, or else is the id itself. */
+const readId = (value: unknown): unknown => (isObject(value) ? (value.id ?? value.key) : value);
+
+/** A node's name is its id, or else its `name`, or else its index. `usesIndices` means that no node has an id. */
 function* readNames(nodes: readonly unknown[]): Resumable<{ names: NameIndex; usesIndices: boolean }> {
   const names = new NameIndex();
   let withId = 0;
   for (let i = 0; i < nodes.length; i++) {
     if (isPauseDue(i, ITEMS_PER_YIELD)) yield;
     const node = nodes[i];
-    const id = isObject(node) ? (node.id ?? node.key) : node;
+    const id = readId(node);
     const name = isObject(node) ? (id ?? node.name ?? i) : id;
-    if (typeof name !== 'string' && typeof name !== 'number') {
+    if (!isName(name)) {
       throw new Error(`nodes[${i}].id: found ${describeValue(name)}, expected a text or a number`);
     }
     if (names.find(String(name)) >= 0) {
@@ -88,18 +98,10 @@ function* readNames(nodes: readonly unknown[]): Resumable<{ names: NameIndex; us
 }
 
 function resolveEndpoint(value: unknown, path: string, names: NameIndex, usesIndices: boolean): number {
-  const endpoint = isObject(value) ? (value.id ?? value.key) : value;
+  const endpoint = readId(value);
   const n = names.list.length;
-  if (
-    usesIndices &&
-    typeof endpoint === 'number' &&
-    Number.isInteger(endpoint) &&
-    endpoint >= 0 &&
-    endpoint < n
-  )
-    return endpoint;
-  const index =
-    typeof endpoint === 'string' || typeof endpoint === 'number' ? names.find(String(endpoint)) : -1;
+  if (usesIndices && isIndexBelow(endpoint, n)) return endpoint;
+  const index = isName(endpoint) ? names.find(String(endpoint)) : -1;
   if (index >= 0) return index;
   const expected = usesIndices ? `a node index from 0 to ${n - 1}` : `the id of one of the ${n} nodes`;
   throw new Error(`${path}: found ${describeValue(endpoint)}, expected ${expected}`);
@@ -129,7 +131,7 @@ function* readGroups(nodes: readonly unknown[]): Resumable<number[] | null> {
   for (const [i, node] of nodes.entries()) {
     if (isPauseDue(i, ITEMS_PER_YIELD)) yield;
     const group = getAttribute(node, 'group');
-    if (typeof group !== 'string' && typeof group !== 'number') return null;
+    if (!isName(group)) return null;
     groups.push(names.intern(String(group)));
   }
   return groups;

@@ -1,3 +1,4 @@
+/** Builds the dataset of a run, and reads its samples with concept drift applied. */
 import type { Chance } from '../../../../contract/chance.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { copied, inChunks, isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
@@ -39,12 +40,7 @@ export function* createDataset(host: Host, values: DatasetValues): Resumable<Dat
       ? yield* loadTableSamples(values)
       : yield* generateSamples(values.source, n, values, random);
   const { rows, classes } = raw;
-  const testSize =
-    values.source === 'table'
-      ? Math.min(rows - 1, Math.max(1, Math.round(values.heldOut * rows)))
-      : SYNTHETIC_TEST_SIZE;
-  const shuffled = values.source === 'table' ? yield* permutationResumable(random, rows) : range(rows);
-  const trainingRows = shuffled.subarray(testSize);
+  const { testRows, trainingRows } = yield* splitOffTestSet(rows, values, random);
   const samples = yield* encodeOneHot(raw, trainingRows);
   const { features } = samples;
   const trainingTargets = yield* gather(samples.y, trainingRows);
@@ -55,7 +51,7 @@ export function* createDataset(host: Host, values: DatasetValues): Resumable<Dat
     sourceRows[i] = trainingRows[order[i]];
     if (isPauseDue(i, ROWS_PER_YIELD)) yield;
   }
-  sourceRows.set(shuffled.subarray(0, testSize), rows - testSize);
+  sourceRows.set(testRows, trainingRows.length);
   const data = {
     features,
     classes,
@@ -75,6 +71,20 @@ export function* createDataset(host: Host, values: DatasetValues): Resumable<Dat
   return Object.freeze(data);
 }
 
+/** The first rows become the test set. Those of a table are shuffled first, because it may be sorted. */
+function* splitOffTestSet(
+  rows: number,
+  { source, heldOut }: DatasetValues,
+  random: Chance,
+): Resumable<{ testRows: Int32Array; trainingRows: Int32Array }> {
+  const isTable = source === 'table';
+  const testSize = isTable
+    ? Math.min(rows - 1, Math.max(1, Math.round(heldOut * rows)))
+    : SYNTHETIC_TEST_SIZE;
+  const order = isTable ? yield* permutationResumable(random, rows) : range(rows);
+  return { testRows: order.subarray(0, testSize), trainingRows: order.subarray(testSize) };
+}
+
 /** The training samples in agent order, and where each agent's share of them starts. */
 function* splitAcrossAgents(
   { dice: random, n }: Host,
@@ -91,6 +101,7 @@ function* splitAcrossAgents(
     random,
   );
   if (values.split !== 'one') return { order, offsets };
+  // Agent 0 holds all the samples.
   return { order, offsets: offsets.map((_, agent) => (agent === 0 ? 0 : order.length)) };
 }
 
@@ -201,6 +212,7 @@ function* standardizeColumn(matrix: Float64Array, column: number, width: number,
   });
 }
 
+/** `count` random unit vectors, as the rows of a matrix. */
 function sampleDirections(count: number, features: number, random: Chance): Float64Array {
   const into = new Float64Array(count * features);
   for (let c = 0; c < count; c++) {

@@ -1,3 +1,7 @@
+/**
+ * Divides the training rows among the agents, with unequal amounts (quantity skew) and unequal class
+ * proportions (label skew).
+ */
 import type { Chance } from '../../../../contract/chance.ts';
 import { copied, isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { quickselect } from './quickselect.ts';
@@ -49,9 +53,8 @@ function sampleLocalSizes(
   const exact = weights.map((weight) => (distributable * weight) / total);
   const result = Int32Array.from(exact, (share) => minimum + Math.floor(share));
   let remaining = rows - result.reduce((sum, size) => sum + size, 0);
-  const order = Array.from(weights, (_, agent) => agent).sort(
-    (a, b) => exact[b] - Math.floor(exact[b]) - (exact[a] - Math.floor(exact[a])) || a - b,
-  );
+  const remainders = exact.map((share) => share - Math.floor(share));
+  const order = Array.from(weights.keys()).sort((a, b) => remainders[b] - remainders[a] || a - b);
   for (let i = 0; remaining > 0; i = (i + 1) % agents, remaining--) result[order[i]] += 1;
   return result;
 }
@@ -76,18 +79,7 @@ export function* partitionRows(
   const shuffled = yield* permutationResumable(random, rows);
   yield;
   if (alpha === Infinity) return { order: shuffled, offsets };
-  const stacks = {
-    sizes: new Int32Array(strataCount),
-    top: new Int32Array(strataCount),
-    next: new Int32Array(rows),
-  };
-  for (let i = 0; i < rows; i++) {
-    const row = shuffled[i];
-    stacks.next[row] = stacks.top[strata[row]];
-    stacks.top[strata[row]] = row;
-    stacks.sizes[strata[row]] += 1;
-    if (isPauseDue(i, ROWS_PER_YIELD)) yield;
-  }
+  const stacks = yield* stackByStratum(shuffled, strata, strataCount);
   const order = new Int32Array(rows);
   const weights = new Float64Array(strataCount);
   for (let agent = 0; agent < agents; agent++) {
@@ -106,8 +98,24 @@ export function* partitionRows(
  */
 interface RowStacks {
   sizes: Int32Array;
+  /** Per stratum: its top row. */
   top: Int32Array;
+  /** Per row: the row below it. */
   next: Int32Array;
+}
+
+function* stackByStratum(rows: Int32Array, strata: Int32Array, strataCount: number): Resumable<RowStacks> {
+  const sizes = new Int32Array(strataCount);
+  const top = new Int32Array(strataCount);
+  const next = new Int32Array(rows.length);
+  for (let i = 0; i < rows.length; i++) {
+    const row = rows[i];
+    next[row] = top[strata[row]];
+    top[strata[row]] = row;
+    sizes[strata[row]] += 1;
+    if (isPauseDue(i, ROWS_PER_YIELD)) yield;
+  }
+  return { sizes, top, next };
 }
 
 /**

@@ -1,3 +1,7 @@
+/**
+ * The grid of level-based foraging and its rules: placing agents and food, moving, and loading (collecting)
+ * food. A cell is row × size + column.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { DIRECTIONS } from '../../rl/gridMap.ts';
 import type { Values } from './params.ts';
@@ -35,11 +39,17 @@ export function distance(size: number, a: number, b: number): number {
 /** Index of the food item in a cell, or -1. */
 const foodAt = (field: Field, cell: number): number => field.food.indexOf(cell);
 
-/** Starts an episode with new levels and positions. Agents share cells only if there are too few. */
+/** Starts an episode with new levels and positions. */
 export function resetField(field: Field, host: Host, values: Values): void {
-  const { size, levels, together: forceCooperation } = values;
-  const { level, food, foodLevel, cell } = field;
-  for (let agent = 0; agent < level.length; agent++) level[agent] = 1 + host.dice.below(levels);
+  const { level } = field;
+  for (let agent = 0; agent < level.length; agent++) level[agent] = 1 + host.dice.below(values.levels);
+  placeFood(field, host, values);
+  placeAgents(field, host, values.size);
+}
+
+/** Every item is light enough for the strongest agents together. */
+function placeFood(field: Field, host: Host, { size, together: forceCooperation }: Values): void {
+  const { level, food, foodLevel } = field;
   const strongest = Int32Array.from(level).sort().reverse().slice(0, MAX_LOADERS);
   const maxFoodLevel = strongest.reduce((sum, value) => sum + value, 0);
   food.fill(-1);
@@ -51,6 +61,11 @@ export function resetField(field: Field, host: Host, values: Values): void {
     foodLevel[i] = forceCooperation ? maxFoodLevel : 1 + host.dice.below(maxFoodLevel);
     field.totalFoodLevel += foodLevel[i];
   }
+}
+
+/** Puts the agents on cells without food. They share cells only if there are too few. */
+function placeAgents(field: Field, host: Host, size: number): void {
+  const { cell } = field;
   const free: number[] = [];
   for (let position = 0; position < size * size; position++)
     if (foodAt(field, position) < 0) free.push(position);
@@ -77,6 +92,7 @@ function findFoodCell({ food }: Field, host: Host, size: number): number {
 export function moveAgents(field: Field, size: number, moves: Int32Array): void {
   const { cell } = field;
   const targets = new Int32Array(cell.length);
+  // Per cell: how many agents want to enter it, counted up to 2 so that a byte cannot overflow.
   const claims = new Uint8Array(size * size);
   const occupied = new Uint8Array(size * size);
   for (let agent = 0; agent < cell.length; agent++) occupied[cell[agent]] = 1;
@@ -114,13 +130,13 @@ export function loadFood(
   let collected = 0;
   for (let i = 0; i < food.length; i++) {
     if (food[i] < 0) continue;
-    let sum = 0;
+    let loadersLevel = 0;
     for (let agent = 0; agent < cell.length; agent++)
-      if (loads[agent] && distance(size, cell[agent], food[i]) === 1) sum += level[agent];
-    if (sum < foodLevel[i]) continue;
+      if (loads[agent] && distance(size, cell[agent], food[i]) === 1) loadersLevel += level[agent];
+    if (loadersLevel < foodLevel[i]) continue;
     for (let agent = 0; agent < cell.length; agent++) {
       if (!loads[agent] || distance(size, cell[agent], food[i]) !== 1) continue;
-      rewards[agent] += (level[agent] * foodLevel[i]) / (sum * totalFoodLevel);
+      rewards[agent] += (level[agent] * foodLevel[i]) / (loadersLevel * totalFoodLevel);
       succeeded[agent] = 1;
     }
     food[i] = -1;

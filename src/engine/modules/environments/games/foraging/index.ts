@@ -4,6 +4,7 @@
  * summary (see observation.ts), so that tabular learners can be used.
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import type { Host } from '../../../../contract/host.ts';
 import { percent } from '../../../../math/ratio.ts';
 import { beginStep, endStep, EPISODE_LABEL, type Episodes, episodeScene } from './episode.ts';
 import { type Field, createField, loadFood, resetField, moveAgents } from './field.ts';
@@ -138,11 +139,13 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
   sense: ({ field }, _host, values, agent) => observe(field, values, agent, field.cell[agent]),
   truncatedState: ({ truncatedAt }, _host, _values, agent) => truncatedAt[agent],
   featureCount: (_state, _host, values) => countFeatures(values),
+  // One active feature per part of the observation, which with 'fellow' includes the nearest other agent.
   featuresAtMost: (_state, _host, values) => (values.senses === 'fellow' ? 3 : 2),
   features: (_state, _host, values, observation, out) => writeFeatures(values, observation, out),
 
   perform(state, host, values, actions, rewards, done) {
     const { field, activity } = state;
+    // Per agent: 1 if it tries to load, and its direction or -1 if it does not move.
     const loads = new Uint8Array(host.n);
     const moves = new Int32Array(host.n).fill(-1);
     for (let agent = 0; agent < host.n; agent++) {
@@ -158,8 +161,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
     state.collectedThisEpisode += loadFood(field, values.size, loads, rewards, values.penalty);
     moveAgents(field, values.size, moves);
     state.episodeStep += 1;
-    const isCleared = field.food.every((cell) => cell < 0);
-    const isOver = isCleared || state.episodeStep >= values.steps;
+    const isOver = countRemainingFood(field) === 0 || state.episodeStep >= values.steps;
     for (let agent = 0; agent < host.n; agent++) {
       const loadOutcome = rewards[agent] > 0 ? LOADED : FAILED_TO_LOAD;
       activity[agent] = loads[agent] ? loadOutcome : MOVED;
@@ -168,11 +170,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
       recordStep(state, agent, rewards[agent], isOver);
     }
     endStep(state.shownEpisodes, field, rewards, isOver);
-    if (!isOver) return;
-    for (let agent = 0; agent < host.n; agent++)
-      state.truncatedAt[agent] = isCleared ? -1 : observe(field, values, agent, field.cell[agent]);
-    finishEpisode(state, values);
-    resetField(field, host, values);
+    if (isOver) finishEpisode(state, host, values);
   },
 
   inspect: ({ field, episodeStep }, _host, _values, agent) => [
@@ -191,13 +189,22 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
   ],
 });
 
-function finishEpisode(state: ForagingState, { food }: Values): void {
+function countRemainingFood({ food }: Field): number {
+  let count = 0;
+  for (const cell of food) if (cell >= 0) count += 1;
+  return count;
+}
+
+/** Adds the episode to the totals and starts the next one. */
+function finishEpisode(state: ForagingState, host: Host, values: Values): void {
+  const { field } = state;
+  const remaining = countRemainingFood(field);
+  for (let agent = 0; agent < host.n; agent++)
+    state.truncatedAt[agent] = remaining === 0 ? -1 : observe(field, values, agent, field.cell[agent]);
   state.finished += 1;
   state.collected += state.collectedThisEpisode;
-  state.spawned += Math.min(
-    food,
-    state.collectedThisEpisode + state.field.food.filter((cell) => cell >= 0).length,
-  );
+  state.spawned += Math.min(values.food, state.collectedThisEpisode + remaining);
   state.collectedThisEpisode = 0;
   state.episodeStep = 0;
+  resetField(field, host, values);
 }

@@ -1,3 +1,4 @@
+/** The pictures of foraging: the grid, and the latest attempts to load (collect) a food item. */
 import type { GridScene, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
 import { distance, type Field } from './field.ts';
 
@@ -9,7 +10,7 @@ export interface Attempt {
 
 const TRYING: SceneStyle = { label: 'Tried to load', colour: 'ochre' };
 const TOO_FAR: SceneStyle = { label: 'Tried out of reach', colour: 'grey' };
-/** By an agent's last step. */
+/** The style of an agent, indexed by its `activity` in the last step. */
 export const ACTIVITIES: readonly SceneStyle[] = [
   { label: 'Moving', colour: 'blue' },
   TRYING,
@@ -35,7 +36,8 @@ export function recordAttempts(attempts: Attempt[], field: Field, size: number, 
     const last = attempts.at(-1);
     const isRepeat = last?.needed === attempt.needed && totalLevel(last) === totalLevel(attempt);
     if (levels.length === 0 || (isRepeat && !isSuccess(attempt))) return;
-    if (attempts.push(attempt) > ATTEMPTS_SHOWN) attempts.shift();
+    attempts.push(attempt);
+    if (attempts.length > ATTEMPTS_SHOWN) attempts.shift();
   });
 }
 

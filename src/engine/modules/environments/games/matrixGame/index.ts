@@ -5,14 +5,27 @@
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
-import type { ScalingMeasure } from '../../../../contract/scaling.ts';
-import type { Payoffs } from '../../../../math/matrixGames.ts';
+import type { Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import { metrics } from './metrics.ts';
-import { params } from './params.ts';
+import { params, type Values } from './params.ts';
 import { nameActions, findSymmetry, resolvePayoffs } from './payoffs.ts';
 import { matrixGameScenes } from './scenes.ts';
-import { agentPayoff, type MatrixGameState, pairAgents, pairAtRandom } from './state.ts';
+import {
+  agentPayoff,
+  createState,
+  haveSameShape,
+  type MatrixGameState,
+  NO_HISTORY,
+  pairAtRandom,
+  replacePayoffs,
+} from './state.ts';
 import { recordStrategies } from './strategies.ts';
+
+/** The categories of the role channel. */
+const [UNPAIRED, ROW_PLAYER, COLUMN_PLAYER] = [0, 1, 2];
+
+/** The parameters that determine the payoffs. */
+const PAYOFF_KEYS = new Set(['game', 'payoffs', 'column', 'columnPayoffs']);
 
 const EXPLOITABILITY: ScalingMeasure = {
   id: 'exploitability',
@@ -56,68 +69,24 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
       categories: ['unpaired', 'row player', 'column player'],
       colours: ['grey', 'purple', 'ochre'],
       read: ({ partner, isRow }, host) =>
-        perAgent(host, (agent) => (partner[agent] < 0 ? 0 : 2 - isRow[agent])),
+        perAgent(host, (agent) => {
+          if (partner[agent] < 0) return UNPAIRED;
+          return isRow[agent] ? ROW_PLAYER : COLUMN_PLAYER;
+        }),
     },
   ],
   metrics,
-  warnings({ n }, values) {
-    const warnings: string[] = [];
-    if (n % 2 === 1) warnings.push('agents: the number is odd, so one agent has no partner.');
-    if (
-      values.game === 'own' &&
-      values.column === 'symmetric' &&
-      values.payoffs.length !== values.payoffs[0].length
-    )
-      warnings.push(
-        'environment.payoffs: a symmetric game needs a square matrix, so both players receive the same payoffs instead.',
-      );
-    const { payoffs, columnPayoffs } = values;
-    const hasSameShape =
-      payoffs.length === columnPayoffs.length && payoffs[0].length === columnPayoffs[0].length;
-    if (values.game === 'own' && values.column === 'separate' && !hasSameShape)
-      warnings.push(
-        'environment.columnPayoffs: its shape differs from that of the row player’s payoffs, so its last row and column are repeated or the rest is ignored.',
-      );
-    return warnings;
-  },
-
+  warnings: ({ n }, values) => listWarnings(n, values),
   scenes: matrixGameScenes,
+  scaling: matrixGameScaling,
 
-  scaling: (values) => ({
-    sizeForm: { step: 2, offset: 0 },
-    // The mean payoff of a zero-sum game is 0 at every step, so it has no learning curve.
-    ...(findSymmetry(values) === 'opposite' && {
-      measures: values.pairs === 'fixed' && !values.remembers ? [EXPLOITABILITY] : [],
-      refine: { payoff: { against: undefined } },
-    }),
-  }),
-
-  init(host, values) {
-    const { row, column } = resolvePayoffs(values);
-    const actionCount = Math.max(row.length, row[0].length);
-    const state: MatrixGameState = {
-      row: copyMatrix(row),
-      column: copyMatrix(column),
-      actionCount,
-      partner: new Int32Array(host.n).fill(-1),
-      isRow: new Uint8Array(host.n),
-      observation: new Int32Array(host.n),
-      jointCounts: new Float64Array(actionCount * actionCount),
-      latestJointCounts: new Float64Array(actionCount * actionCount),
-      matchRound: 0,
-      trail: [],
-    };
-    for (let agent = 0; agent + 1 < host.n; agent += 2) pairAgents(state, agent, agent + 1);
-    return state;
-  },
+  init: (host, values) => createState(host.n, resolvePayoffs(values)),
 
   changed(state, host, values, key) {
-    const { row, column } = resolvePayoffs(values);
-    if (!['game', 'payoffs', 'column', 'columnPayoffs'].includes(key)) return;
-    if (row.length === state.row.length && row[0].length === state.row[0].length) {
-      Object.assign(state, { row: copyMatrix(row), column: copyMatrix(column) });
-      host.note('payoffs', 'Payoffs changed.', undefined, 'command');
-    } else
+    if (!PAYOFF_KEYS.has(key)) return;
+    const isReplaced = replacePayoffs(state, resolvePayoffs(values));
+    if (isReplaced) host.note('payoffs', 'Payoffs changed.', undefined, 'command');
+    else
       host.note(
         'payoffs',
         'The new game has a different size, so it applies after a restart.',
@@ -128,39 +97,82 @@ export const matrixGame = defineEnvironment<typeof params, MatrixGameState>({
 
   actionCount: ({ actionCount }) => actionCount,
   actionNames: ({ actionCount }, _host, values) => nameActions(values, actionCount),
+  // With memory, there is one state for the first round and one for each previous joint action.
   stateCount: ({ actionCount }, _host, values) => (values.remembers ? 1 + actionCount * actionCount : 1),
+  // An agent's observation, or -1 for an agent that never gets a partner and so does not act.
   sense: (state, _host, values, agent) =>
     values.pairs === 'fixed' && state.partner[agent] < 0 ? -1 : state.observation[agent],
   partner: (state, _host, _values, agent) => state.partner[agent],
   payoff: (state, _host, _values, agent, action, partnerAction) =>
     agentPayoff(state, agent, action, partnerAction),
 
+  // One round: every pair plays the game once.
   perform(state, host, values, actions, rewards, done) {
     if (host.log) recordStrategies(state, host, values);
     const playsMatches = values.pairs === 'matches';
-    if (values.pairs === 'random' || (playsMatches && state.matchRound === 0))
-      pairAtRandom(state, host, actions);
+    const startsMatch = playsMatches && state.matchRound === 0;
+    if (values.pairs === 'random' || startsMatch) pairAtRandom(state, host, actions);
     if (playsMatches) state.matchRound += 1;
-    const isLastRound = playsMatches ? state.matchRound >= values.matchRounds : !values.remembers;
-    const { jointCounts, latestJointCounts } = state;
-    latestJointCounts.fill(0);
-    for (let agent = 0; agent < host.n; agent++) {
-      const partner = state.partner[agent];
-      const action = actions[agent];
-      if (action < 0) continue;
-      done[agent] = Number(isLastRound);
-      rewards[agent] = 0;
-      if (partner < 0 || actions[partner] < 0) continue;
-      rewards[agent] = agentPayoff(state, agent, action, actions[partner]);
-      const jointAction = action * state.actionCount + actions[partner];
-      if (values.remembers) state.observation[agent] = 1 + jointAction;
-      if (state.isRow[agent]) latestJointCounts[jointAction] += 1;
-    }
-    for (let i = 0; i < jointCounts.length; i++) jointCounts[i] += latestJointCounts[i];
-    if (!isLastRound) return;
+    playRound(state, values, actions, rewards);
+    // Outside matches, each round is an episode, except that with memory the episode never ends.
+    const endsEpisode = playsMatches ? state.matchRound >= values.matchRounds : !values.remembers;
+    for (let agent = 0; agent < host.n; agent++) if (actions[agent] >= 0) done[agent] = Number(endsEpisode);
+    if (!endsEpisode) return;
     state.matchRound = 0;
-    state.observation.fill(0);
+    state.observation.fill(NO_HISTORY);
   },
 });
 
-const copyMatrix = (matrix: Payoffs['row']): number[][] => matrix.map((payoffs) => [...payoffs]);
+/** Pays each agent, and counts the joint actions. An action of -1 means that the agent does not play. */
+function playRound(
+  state: MatrixGameState,
+  { remembers }: Values,
+  actions: Int32Array,
+  rewards: Float64Array,
+): void {
+  const { jointCounts, latestJointCounts } = state;
+  latestJointCounts.fill(0);
+  for (let agent = 0; agent < state.partner.length; agent++) {
+    const partner = state.partner[agent];
+    const action = actions[agent];
+    if (action < 0) continue;
+    rewards[agent] = 0;
+    if (partner < 0 || actions[partner] < 0) continue;
+    rewards[agent] = agentPayoff(state, agent, action, actions[partner]);
+    const jointAction = action * state.actionCount + actions[partner];
+    if (remembers) state.observation[agent] = 1 + jointAction;
+    // A game is counted once, from the row player's side.
+    if (state.isRow[agent]) latestJointCounts[jointAction] += 1;
+  }
+  for (let i = 0; i < jointCounts.length; i++) jointCounts[i] += latestJointCounts[i];
+}
+
+function matrixGameScaling(values: Values): Scaling {
+  const evenSizes: Scaling = { sizeForm: { step: 2, offset: 0 } };
+  const isZeroSum = findSymmetry(values) === 'opposite';
+  if (!isZeroSum) return evenSizes;
+  const hasExploitability = values.pairs === 'fixed' && !values.remembers;
+  return {
+    ...evenSizes,
+    measures: hasExploitability ? [EXPLOITABILITY] : [],
+    // The mean payoff of a zero-sum game is 0 at every step, so it has no learning curve.
+    refine: { payoff: { against: undefined } },
+  };
+}
+
+function listWarnings(n: number, { game, column, payoffs, columnPayoffs }: Values): string[] {
+  const warnings: string[] = [];
+  if (n % 2 === 1) warnings.push('agents: the number is odd, so one agent has no partner.');
+  const isCustomGame = game === 'own';
+  if (!isCustomGame) return warnings;
+  const isSquare = payoffs.length === payoffs[0].length;
+  if (column === 'symmetric' && !isSquare)
+    warnings.push(
+      'environment.payoffs: a symmetric game needs a square matrix, so both players receive the same payoffs instead.',
+    );
+  if (column === 'separate' && !haveSameShape(payoffs, columnPayoffs))
+    warnings.push(
+      'environment.columnPayoffs: its shape differs from that of the row player’s payoffs, so its last row and column are repeated or the rest is ignored.',
+    );
+  return warnings;
+}

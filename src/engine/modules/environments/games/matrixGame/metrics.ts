@@ -1,3 +1,4 @@
+/** Metrics of a matrix game. Throughout, i is the row player's action and j the column player's. */
 import type { Metric } from '../../../../contract/metric.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import { lookUpPayoff, type MatrixGameState } from './state.ts';
@@ -23,21 +24,26 @@ function meanOverLatestGames(
   return ratio(sum, games);
 }
 
-/** What the two players together would gain if each switched alone to a best response (NashConv). */
-function sumDeviationGains({ row, column }: MatrixGameState, [first, second]: readonly number[][]): number {
-  const gain = (
-    own: readonly number[],
-    other: readonly number[],
-    payoff: (a: number, b: number) => number,
-  ): number => {
-    const expected = own.map((_, a) => other.reduce((sum, share, b) => sum + share * payoff(a, b), 0));
-    return Math.max(0, Math.max(...expected) - expected.reduce((sum, value, a) => sum + own[a] * value, 0));
-  };
-  return (
-    gain(first, second, (i, j) => lookUpPayoff(row, i, j)) +
-    gain(second, first, (j, i) => lookUpPayoff(column, i, j))
+/** What a player would gain by switching from its mixed strategy to a best response to the other's. */
+function deviationGain(
+  own: readonly number[],
+  other: readonly number[],
+  payoff: (action: number, otherAction: number) => number,
+): number {
+  const actionPayoffs = own.map((_, action) =>
+    other.reduce((sum, share, otherAction) => sum + share * payoff(action, otherAction), 0),
   );
+  const currentPayoff = actionPayoffs.reduce((sum, value, action) => sum + own[action] * value, 0);
+  return Math.max(0, Math.max(...actionPayoffs) - currentPayoff);
 }
+
+/** What the two players together would gain if each switched alone to a best response (NashConv). */
+const sumDeviationGains = (
+  { row, column }: MatrixGameState,
+  [rowStrategy, columnStrategy]: readonly number[][],
+): number =>
+  deviationGain(rowStrategy, columnStrategy, (i, j) => lookUpPayoff(row, i, j)) +
+  deviationGain(columnStrategy, rowStrategy, (j, i) => lookUpPayoff(column, i, j));
 
 export const metrics: readonly Metric<MatrixGameState, Values>[] = [
   {
@@ -96,6 +102,9 @@ export const metrics: readonly Metric<MatrixGameState, Values>[] = [
     short: 'First action',
     unit: '%',
     help: 'The share of the first action, such as Heads or Rock, in the strategy of agent 0, if pairs are fixed.',
-    read: (_state, host, values) => 100 * (readPairs(host, values, 1).at(0)?.[0][0] ?? NaN),
+    read(_state, host, values) {
+      const rowStrategy = readPairs(host, values, 1).at(0)?.[0];
+      return 100 * (rowStrategy?.[0] ?? NaN);
+    },
   },
 ];

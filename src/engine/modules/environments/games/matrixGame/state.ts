@@ -1,4 +1,11 @@
+/** The state of a matrix game: its payoffs, who is paired with whom, and what has been played. */
 import type { Host } from '../../../../contract/host.ts';
+import type { Payoffs } from '../../../../math/matrixGames.ts';
+
+type Matrix = Payoffs['row'];
+
+/** The observation of an agent that remembers no round. */
+export const NO_HISTORY = 0;
 
 export interface MatrixGameState {
   /** Payoffs of the row player and the column player, both indexed by [row action][column action]. */
@@ -10,7 +17,7 @@ export interface MatrixGameState {
   partner: Int32Array;
   /** 1 for row players. */
   isRow: Uint8Array;
-  /** Per agent: 1 + own last action × actionCount + partner's last action, or 0 if there is no history. */
+  /** Per agent: 1 + own last action × actionCount + partner's last action, or `NO_HISTORY`. */
   observation: Int32Array;
   /** Games played by all pairs, indexed by row action × actionCount + column action. */
   jointCounts: Float64Array;
@@ -22,11 +29,39 @@ export interface MatrixGameState {
   trail: number[][][];
 }
 
-export function pairAgents(
-  { partner, isRow }: MatrixGameState,
-  rowPlayer: number,
-  columnPlayer: number,
-): void {
+const copyMatrix = (matrix: Matrix): number[][] => matrix.map((payoffs) => [...payoffs]);
+
+export const haveSameShape = (a: Matrix, b: Matrix): boolean =>
+  a.length === b.length && a[0].length === b[0].length;
+
+/** Agents start in the pairs 0 and 1, 2 and 3, and so on. */
+export function createState(n: number, { row, column }: Payoffs): MatrixGameState {
+  const actionCount = Math.max(row.length, row[0].length);
+  const state: MatrixGameState = {
+    row: copyMatrix(row),
+    column: copyMatrix(column),
+    actionCount,
+    partner: new Int32Array(n).fill(-1),
+    isRow: new Uint8Array(n),
+    observation: new Int32Array(n),
+    jointCounts: new Float64Array(actionCount * actionCount),
+    latestJointCounts: new Float64Array(actionCount * actionCount),
+    matchRound: 0,
+    trail: [],
+  };
+  for (let agent = 0; agent + 1 < n; agent += 2) pairAgents(state, agent, agent + 1);
+  return state;
+}
+
+/** Returns false and changes nothing if the new game has a different size. */
+export function replacePayoffs(state: MatrixGameState, { row, column }: Payoffs): boolean {
+  if (!haveSameShape(row, state.row)) return false;
+  state.row = copyMatrix(row);
+  state.column = copyMatrix(column);
+  return true;
+}
+
+function pairAgents({ partner, isRow }: MatrixGameState, rowPlayer: number, columnPlayer: number): void {
   partner[rowPlayer] = columnPlayer;
   partner[columnPlayer] = rowPlayer;
   isRow[rowPlayer] = 1;
@@ -43,7 +78,7 @@ export function pairAtRandom(state: MatrixGameState, host: Host, actions: Int32A
 }
 
 /** Looks up a payoff. If the matrix is not square, an action out of range counts as the player's last one. */
-export function lookUpPayoff(matrix: readonly (readonly number[])[], i: number, j: number): number {
+export function lookUpPayoff(matrix: Matrix, i: number, j: number): number {
   const payoffs = matrix[Math.min(i, matrix.length - 1)];
   return payoffs[Math.min(j, payoffs.length - 1)];
 }

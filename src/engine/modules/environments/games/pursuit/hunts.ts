@@ -4,7 +4,9 @@
  */
 import type { GridTrail } from '../../../../contract/gridPaths.ts';
 import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
-import { BLIND, type Hunt, type HuntStep, type PursuitState, TOLD } from './state.ts';
+import { locatePrey } from './knowledge.ts';
+import type { PursuitRules } from './rules.ts';
+import { BLIND, type Hunt, MAX_HUNTERS_DRAWN, type PursuitState, TOLD } from './state.ts';
 
 /** Finished hunts are kept until they add up to this many steps. */
 const RECENT_STEPS = 1500;
@@ -18,9 +20,13 @@ export const SIGHTING: SceneStyle = { label: 'Sighting passed on', colour: 'pink
 const ALONE: SceneStyle = { label: 'Hunter on its own', colour: SEARCHING.colour };
 const REPORTED: SceneStyle = { label: 'Hunter after a report of the prey', colour: INFORMED.colour };
 
-export function addHuntStep({ hunt }: PursuitState, step: HuntStep): void {
+/** Call it before the hunters move. */
+export function recordHuntStep(state: PursuitState, rules: PursuitRules): void {
+  const { hunt } = state;
+  const cells = [...state.cells.subarray(0, Math.min(state.hunters, MAX_HUNTERS_DRAWN))];
+  const knowledge = cells.map((_, hunter) => locatePrey(state, rules, hunter).source);
   hunt.length += 1;
-  hunt.steps.push(step);
+  hunt.steps.push({ cells, knowledge });
   if (hunt.steps.length > MAX_STEPS_DRAWN) hunt.steps.shift();
 }
 

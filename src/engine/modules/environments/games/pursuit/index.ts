@@ -8,13 +8,19 @@ import { defineEnvironment } from '../../../../contract/environment.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import { DIRECTIONS } from '../../rl/gridMap.ts';
 import { recordStep, returnMetrics, createReturns } from '../../rl/episodeReturns.ts';
-import { finishHunt } from './hunts.ts';
-import { countKnowledge, knowledgeMetrics, reportsMetric } from './knowledge.ts';
+import { finishHunt, recordHuntStep } from './hunts.ts';
+import {
+  countKnowledge,
+  knowledgeMetrics,
+  recordCapture,
+  recordKnowledge,
+  reportsMetric,
+} from './knowledge.ts';
 import { countStates, nearestVisiblePrey, observe, observeWithReport } from './observation.ts';
 import { params } from './params.ts';
 import { countHunters, markCaptors, nextCell, repositionAll, repositionCaptors } from './rules.ts';
 import { pursuitScaling } from './scaling.ts';
-import { pursuitScenes, recordCapture, recordHuntStep, recordKnowledge } from './scenes.ts';
+import { pursuitScenes } from './scenes.ts';
 import { HISTORY_STEPS, MAX_HUNTERS_SHOWN, type PursuitState, TOLD } from './state.ts';
 
 const [, , episodeCount] = returnMetrics;

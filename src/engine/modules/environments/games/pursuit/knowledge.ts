@@ -1,16 +1,62 @@
 /**
- * Metrics that split the steps of an episode by what a hunter knew of the prey: nothing, a report, or its own
- * sight.
+ * What each hunter knows of the prey: nothing, a report, or its own sight. It is recorded in every step for
+ * the pictures, and for the metrics that split the steps of an episode by it.
  */
 import type { Metric } from '../../../../contract/metric.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
-import { BLIND, HISTORY_STEPS, latestStepIndex, type PursuitState, SEES, TOLD } from './state.ts';
+import { nearestVisiblePrey } from './observation.ts';
+import { isInCaptureRange, type PursuitRules } from './rules.ts';
+import { BLIND, CAPTURES, HISTORY_STEPS, latestStepIndex, type PursuitState, SEES, TOLD } from './state.ts';
 
 export const PHASES = [
   { id: 'stepsBlind', source: BLIND, label: 'Searching blindly', colour: 'grey' },
   { id: 'stepsTold', source: TOLD, label: 'Following a report', colour: 'pink' },
   { id: 'stepsSeeing', source: SEES, label: 'Prey in sight', colour: 'blue' },
 ] as const;
+
+export interface Knowledge {
+  /** `SEES`, `TOLD` or `BLIND`. */
+  source: number;
+  /** Where the hunter believes the prey is, or -1 if it is `BLIND`. */
+  preyCell: number;
+}
+
+export function locatePrey(state: PursuitState, rules: PursuitRules, hunter: number): Knowledge {
+  const { cells, hunters, reportedCells } = state;
+  const seen = nearestVisiblePrey(rules, cells, hunters, hunter);
+  if (seen >= 0) return { source: SEES, preyCell: seen };
+  let reported = reportedCells[hunter];
+  if (rules.senses === 'shared')
+    for (let scout = 0; scout < hunters && reported < 0; scout++)
+      reported = nearestVisiblePrey(rules, cells, hunters, scout);
+  return { source: reported < 0 ? BLIND : TOLD, preyCell: reported };
+}
+
+/** Adds what each hunter knows to its history. Call it before the hunters move. */
+export function recordKnowledge(state: PursuitState, rules: PursuitRules): void {
+  const { history } = state;
+  state.stepsSinceCapture += 1;
+  // Drops every hunter's oldest step. It lands on the previous hunter's latest step, which the loop overwrites.
+  history.copyWithin(0, 1);
+  for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
+    history[latestStepIndex(hunter)] = locatePrey(state, rules, hunter).source;
+}
+
+/**
+ * Notes the captured prey's cell, and marks the captors in the history. Call it before the agents are
+ * repositioned.
+ */
+export function recordCapture(state: PursuitState, rules: PursuitRules): void {
+  const { history, captors, cells, hunters } = state;
+  const captorsNeeded = rules.captors === 'two' ? 2 : 1;
+  const isCaptured = (preyCell: number): boolean =>
+    cells.filter((cell, agent) => captors[agent] && isInCaptureRange(rules, cell, preyCell)).length >=
+    captorsNeeded;
+  state.captureCell = cells.subarray(hunters).find(isCaptured) ?? -1;
+  state.stepsSinceCapture = 0;
+  for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
+    if (captors[hunter]) history[latestStepIndex(hunter)] = CAPTURES;
+}
 
 /**
  * Adds the latest step to the episode's counts, as a mean over the hunters in `history`. Call it before

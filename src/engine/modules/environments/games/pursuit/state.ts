@@ -10,11 +10,14 @@ export const CAPTURES = 4;
 export const HISTORY_STEPS = 30;
 export const MAX_HUNTERS_SHOWN = 8;
 
+/** With more hunters, their arrows and trails hide the grid. */
+export const MAX_HUNTERS_DRAWN = 12;
+
 /** The index in `history` of a hunter's latest step. */
 export const latestStepIndex = (hunter: number): number => (hunter + 1) * HISTORY_STEPS - 1;
 
 /** Where each of the first hunters stood before a step, and what it knew. */
-export interface HuntStep {
+interface HuntStep {
   cells: readonly number[];
   knowledge: readonly number[];
 }

@@ -43,6 +43,7 @@ export function startRound(state: AnalystsState, host: Host, values: Values): vo
   state.hasReported.fill(0);
   state.bestReport = 0;
   state.bestPrecision = -1;
+  // The running analysts in random order.
   state.sequence = Array.from(host.dice.sample(host.n, host.n)).filter((agent) => host.alive[agent]);
   if (state.sequence.length === 0) {
     finishRound(state, host, values);
@@ -173,7 +174,8 @@ export function onTimeout(state: AnalystsState, host: Host, values: Values): voi
 function finishRound(state: AnalystsState, host: Host, values: Values): void {
   const estimate = groupForecast(state, host, values);
   const stockIsGood = state.truth > 0;
-  const isCorrect = estimate !== 0 && estimate > 0 === stockIsGood;
+  // An estimate of 0 is undecided, and counts as wrong.
+  const isCorrect = stockIsGood ? estimate > 0 : estimate < 0;
   if (values.evidence === 'normal') state.squaredError += (estimate - state.truth) * (estimate - state.truth);
   if (endsInCascade(state, values)) {
     state.cascades += 1;

@@ -14,7 +14,10 @@ export const REVIEW_TIMER = 2;
 
 /** An expired fraudulent payment above this amount, in euros, is shown on the timeline. */
 const NOTABLE_LOSS = 1000;
-/** The skill at which a reviewer has the d′ given by the `skill` parameter. */
+/**
+ * The skill at which a reviewer has the d′ given by the `skill` parameter. d′ is the distance between the
+ * mean evidence for fraudulent and for honest payments, in standard deviations.
+ */
 const REFERENCE_SKILL = 0.5;
 
 const sigmoid = (logOdds: number): number => 1 / (1 + exp(-logOdds));
@@ -61,6 +64,7 @@ export function screenPayment(state: FraudReviewState, host: Host, values: Value
 
 export const expectedLoss = ({ logOdds, amount }: Alert): number => sigmoid(logOdds) * amount;
 
+/** The alert with the lowest rank is reviewed first. */
 function queueRank({ order }: Values, alert: Alert): number {
   if (order === 'first') return alert.raisedAt;
   if (order === 'newest') return -alert.raisedAt;
@@ -111,6 +115,7 @@ export function startReviews(state: FraudReviewState, host: Host, values: Values
     const alert = state.alerts.get(job) as Alert;
     startService(state.servers, agent, host.now);
     host.log?.followed(agent, RULES.review);
+    // NaN marks an alert that is in review, and matches no entry in the queue.
     alert.rank = Number.NaN;
     state.waiting -= 1;
     state.currentAlert[agent] = job;
@@ -127,7 +132,8 @@ export function finishReview(state: FraudReviewState, host: Host, values: Values
   markIdle(state.servers, agent, host.now);
   if (alert !== undefined) {
     const { skill, skills } = host.traits;
-    const dPrime = (values.skill * Math.max(0, skill[agent * skills])) / REFERENCE_SKILL;
+    const firstSkill = skill[agent * skills];
+    const dPrime = (values.skill * Math.max(0, firstSkill)) / REFERENCE_SKILL;
     const evidence = host.chance.at(agent).normal(alert.isFraud ? dPrime / 2 : -dPrime / 2, 1);
     const pFraud = sigmoid(alert.logOdds + dPrime * evidence);
     const isDeclined = pFraud * alert.amount > (1 - pFraud) * values.alarmCost;

@@ -84,14 +84,7 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
 
   init(host, values) {
     const state = createState(loadShop(forRun(values, host.seed)));
-    const { machines } = state.shop;
-    if (host.traits.skills >= machines && machines > 1) return state;
-    // Each machine becomes a skill, so that even under an architecture only its own agent can operate it.
-    host.traits.skills = machines;
-    host.traits.skill = new Float64Array(host.n * machines).fill(-CERTAIN_SKILL);
-    for (let machine = 0; machine < machines; machine++)
-      for (let agent = machine % host.n; agent < host.n; agent += machines)
-        host.traits.skill[agent * machines + machine] = CERTAIN_SKILL;
+    assignMachineSkills(host, state.shop.machines);
     return state;
   },
 
@@ -101,7 +94,8 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
       if (offerToArchitecture(state, host, values, job)) state.usesArchitecture = true;
       else enqueueAtNextMachine(state, host, values, job);
     });
-    // Without an architecture nothing else writes to the activity log, so a job's index is its number there.
+    // Registers the jobs as the activity log's steps ("pieces"), which have no dependencies. Without an
+    // architecture nothing else writes to the log, so a job keeps its index there.
     if (!state.usesArchitecture) host.log?.pieces(jobs.map(() => []));
     if (state.usesArchitecture || values.rule !== 'plan') return;
     const { orders, makespan } = yield* planByAnnealing(state.shop, host.dice, values.moves);
@@ -140,28 +134,13 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
   },
 
   verdict(state, host, values) {
-    const { jobs } = state.shop;
-    if (state.jobsDone < jobs.length) return null;
-    const { units, isOptimum } = referenceMakespan(forRun(values, host.seed));
-    const makespan = state.finishedAt / values.unitSeconds;
+    if (state.jobsDone < state.shop.jobs.length) return null;
     if (state.operationsDone < state.operations)
       return {
         state: 'failed',
         text: `The team completed only ${state.operationsDone} of ${state.operations} operations.`,
       };
-    if (makespan < units - 1e-6)
-      return {
-        state: 'done',
-        text: `All ${jobs.length} jobs finished sooner than a job shop can, because team workers are not tied to machines.`,
-      };
-    const gapText =
-      units > 0
-        ? `, with a makespan ${((100 * (makespan - units)) / units).toFixed(0)}% above ${isOptimum ? 'the optimum' : 'the lower bound'}`
-        : '';
-    return {
-      state: 'done',
-      text: `All ${jobs.length} jobs finished${gapText}.`,
-    };
+    return { state: 'done', text: describeFinishedRun(state, host, values) };
   },
 
   warnings(host, values) {
@@ -176,6 +155,29 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
 
   paceSeconds: (values) => values.unitSeconds * Math.max(1, referenceMakespan(values).units / 40),
 });
+
+/** Each machine becomes a skill, so that even under an architecture only its own agent can operate it. */
+function assignMachineSkills({ traits, n }: Host, machines: number): void {
+  // A population that already has a skill for each machine keeps its own.
+  if (traits.skills >= machines && machines > 1) return;
+  traits.skills = machines;
+  traits.skill = new Float64Array(n * machines).fill(-CERTAIN_SKILL);
+  for (let machine = 0; machine < machines; machine++)
+    for (let agent = machine % n; agent < n; agent += machines)
+      traits.skill[agent * machines + machine] = CERTAIN_SKILL;
+}
+
+/** Compares the makespan with the optimum, or with a lower bound if the optimum is unknown. */
+function describeFinishedRun(state: JobShopState, host: Host, values: Values): string {
+  const finished = `All ${state.shop.jobs.length} jobs finished`;
+  const { units: reference, isOptimum } = referenceMakespan(forRun(values, host.seed));
+  const makespan = state.finishedAt / values.unitSeconds;
+  if (makespan < reference - 1e-6)
+    return `${finished} sooner than a job shop can, because team workers are not tied to machines.`;
+  if (reference === 0) return `${finished}.`;
+  const gapPercent = ((100 * (makespan - reference)) / reference).toFixed(0);
+  return `${finished}, with a makespan ${gapPercent}% above ${isOptimum ? 'the optimum' : 'the lower bound'}.`;
+}
 
 /**
  * Offers a job as a chain of steps, each of which needs the skill of its machine. Returns false if the

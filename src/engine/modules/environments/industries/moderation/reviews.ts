@@ -15,7 +15,10 @@ import {
   QUEUED,
 } from './state.ts';
 
-/** The review queue: suspicious items are flagged, ranked, and then removed or cleared by a moderator. */
+/**
+ * The review queue: suspicious items are flagged, ranked, and then removed or cleared by a moderator. An
+ * `item` is an index into a ring buffer of the latest uploads, and a `serial` numbers all uploads of the run.
+ */
 
 export const VISIT_TIMER = 0;
 export const UPLOAD_TIMER = 1;
@@ -51,6 +54,10 @@ function enqueueItem(state: ModerationState, host: Host, values: Values, item: n
   enqueueJob(state.servers, state.rank[item], item);
 }
 
+/**
+ * The item with the lowest rank is reviewed first: the oldest, the likeliest to be harmful, or the one with
+ * the most expected harmful views per second.
+ */
 function queueRank(state: ModerationState, host: Host, values: Values, item: number): number {
   if (values.order === 'first') return host.now;
   const probability = harmProbability(state, values, item);
@@ -83,6 +90,7 @@ function refreshItems(state: ModerationState, host: Host, values: Values, from: 
 
 /** Assigns queued items to idle reviewers. */
 export function startReviews(state: ModerationState, host: Host, values: Values): void {
+  // Re-ranking leaves an item's old entry in the queue. Such entries are skipped.
   const isCurrent = (item: number, rank: number): boolean =>
     state.status[item] === QUEUED && state.rank[item] === rank;
   for (;;) {

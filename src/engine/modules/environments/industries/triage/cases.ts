@@ -4,7 +4,10 @@ import { atOnce, isPauseDue, type Resumable } from '../../../../contract/resumab
 import { forEachLine } from '../../../../parsing/lines.ts';
 import { CachedParser } from '../../../../parsing/reader.ts';
 
-/** Class 0 is sick and class 1 is healthy. */
+/** The class labels in the file. */
+const SICK = 0;
+const HEALTHY = 1;
+
 export interface PatientData {
   features: number;
   classNames: readonly [string, string];
@@ -35,61 +38,84 @@ function* parsePatientData(text: string): Resumable<PatientData> {
   yield* forEachLine(text, /\r?\n/, (line) => {
     if (line.trim() !== '') lines.push(line);
   });
-  const header = (lines[0] ?? '').split(',').map((cell) => cell.trim());
-  if (header.length !== 4)
-    throw new RangeError(
-      `patients: line 1: ${header.length} fields; expected rows, features and two names of classes`,
-    );
-  const count = parseHeaderCount(header[0], 'rows', 4);
-  const features = parseHeaderCount(header[1], 'features', 1);
+  const { count, features, classNames } = parseHeader(lines[0] ?? '');
   if (lines.length - 1 !== count)
     throw new RangeError(
       `patients: line ${lines.length}: ${lines.length - 1} patients in the file; expected ${count} (is it truncated?)`,
     );
+  // Indexed by class. Rows are stored one after another in a flat list.
   const trainingRows: number[][] = [[], []];
   const classCounts = [0, 0];
   const rows: number[] = [];
   const sick: number[] = [];
   for (let i = 1; i < lines.length; i++) {
     if (isPauseDue(i, Math.ceil(NUMBERS_PER_CHUNK / features))) yield;
-    const fields = lines[i].split(',');
-    if (fields.length !== features + 1)
-      throw new RangeError(
-        `patients: line ${i + 1}: ${fields.length} fields; expected ${features} features and a class`,
-      );
-    const values = fields.map((cell, field) => {
-      const value = Number(cell);
-      if (cell.trim() === '' || !Number.isFinite(value))
-        throw new RangeError(
-          `patients: line ${i + 1}: field ${field + 1}: ${cell.trim() || 'nothing'}; expected a number`,
-        );
-      return value;
-    });
-    const label = values.pop();
-    if (label !== 0 && label !== 1)
-      throw new RangeError(`patients: line ${i + 1}: class: ${label}; expected 0 or 1`);
+    const { values, label } = parsePatient(lines[i], i + 1, features);
     // The rows of each class alternate between the training set and the held-out set.
     const isTraining = classCounts[label]++ % 2 === 0;
-    for (const value of values) (isTraining ? trainingRows[label] : rows).push(value);
-    if (!isTraining) sick.push(1 - label);
+    const destination = isTraining ? trainingRows[label] : rows;
+    for (const value of values) destination.push(value);
+    if (!isTraining) sick.push(Number(label === SICK));
   }
-  if (classCounts[0] < 3 || classCounts[1] < 3)
+  if (classCounts[SICK] < 3 || classCounts[HEALTHY] < 3)
     throw new RangeError(
-      `patients: ${classCounts[0]} sick and ${classCounts[1]} well; expected at least three of each`,
+      `patients: ${classCounts[SICK]} sick and ${classCounts[HEALTHY]} well; expected at least three of each`,
     );
-  const [sickModel, healthyModel] = [
-    yield* fitGaussians(trainingRows[0], features),
-    yield* fitGaussians(trainingRows[1], features),
-  ];
+  const sickModel = yield* fitGaussians(trainingRows[SICK], features);
+  const healthyModel = yield* fitGaussians(trainingRows[HEALTHY], features);
   return {
     features,
-    classNames: [header[2], header[3]],
+    classNames,
     rows: new Float64Array(rows),
     sick: new Uint8Array(sick),
-    priorLogOdds: log(trainingRows[0].length / trainingRows[1].length),
+    priorLogOdds: log(trainingRows[SICK].length / trainingRows[HEALTHY].length),
     means: [sickModel.means, healthyModel.means],
     variances: [sickModel.variances, healthyModel.variances],
   };
+}
+
+/** The first line has the numbers of patients and of features, and the names of the two classes. */
+function parseHeader(line: string): { count: number; features: number; classNames: [string, string] } {
+  const cells = line.split(',').map((cell) => cell.trim());
+  if (cells.length !== 4)
+    throw new RangeError(
+      `patients: line 1: ${cells.length} fields; expected rows, features and two names of classes`,
+    );
+  return {
+    count: parseHeaderCount(cells[0], 'rows', 4),
+    features: parseHeaderCount(cells[1], 'features', 1),
+    classNames: [cells[2], cells[3]],
+  };
+}
+
+function parseHeaderCount(cell: string, field: string, min: number): number {
+  const value = Number(cell);
+  if (cell === '' || !Number.isInteger(value) || value < min)
+    throw new RangeError(
+      `patients: line 1: ${field}: ${cell || 'nothing'}; expected a whole number from ${min}`,
+    );
+  return value;
+}
+
+/** Every further line has one patient's features, followed by the class. */
+function parsePatient(
+  line: string,
+  lineNumber: number,
+  features: number,
+): { values: number[]; label: number } {
+  const where = `patients: line ${lineNumber}`;
+  const fields = line.split(',');
+  if (fields.length !== features + 1)
+    throw new RangeError(`${where}: ${fields.length} fields; expected ${features} features and a class`);
+  const values = fields.map((cell, field) => {
+    const value = Number(cell);
+    if (cell.trim() === '' || !Number.isFinite(value))
+      throw new RangeError(`${where}: field ${field + 1}: ${cell.trim() || 'nothing'}; expected a number`);
+    return value;
+  });
+  const label = values.pop();
+  if (label !== SICK && label !== HEALTHY) throw new RangeError(`${where}: class: ${label}; expected 0 or 1`);
+  return { values, label };
 }
 
 /** The mean and variance of each feature over the training rows of one class. */
@@ -122,10 +148,10 @@ export function logLikelihoodRatio(
   let sum = 0;
   for (let i = first; i < features; i += stride) {
     const x = rows[row * features + i];
-    const sickResidual = x - means[0][i];
-    const healthyResidual = x - means[1][i];
-    const sickVariance = variances[0][i];
-    const healthyVariance = variances[1][i];
+    const sickResidual = x - means[SICK][i];
+    const healthyResidual = x - means[HEALTHY][i];
+    const sickVariance = variances[SICK][i];
+    const healthyVariance = variances[HEALTHY][i];
     sum +=
       0.5 *
       (log(healthyVariance / sickVariance) +
@@ -133,13 +159,4 @@ export function logLikelihoodRatio(
         (sickResidual * sickResidual) / sickVariance);
   }
   return sum;
-}
-
-function parseHeaderCount(cell: string, field: string, min: number): number {
-  const value = Number(cell);
-  if (cell === '' || !Number.isInteger(value) || value < min)
-    throw new RangeError(
-      `patients: line 1: ${field}: ${cell || 'nothing'}; expected a whole number from ${min}`,
-    );
-  return value;
 }

@@ -82,16 +82,7 @@ export const metrics: readonly Metric<TriageState, Values>[] = [
     weight: (_state, { now }) => now,
     read: ({ servers }, { n, now }) => utilizationPercent(servers, n, now),
   },
-  ...Array.from({ length: LEVELS }, (_, i) => ({
-    id: `wait-${i + 1}`,
-    label: `Wait of ${ACUITY_NAMES[i].slice(2).toLowerCase()} cases`,
-    short: `${ACUITY_NAMES[i].slice(2)} wait`,
-    unit: 'min',
-    help: `Mean wait of patients who arrived at acuity level ${i + 1}.`,
-    better: 'less' as const,
-    count: ({ seen }: TriageState) => seen[i],
-    read: ({ seen, waitSeconds }: TriageState) => ratio(waitSeconds[i], seen[i]) / 60,
-  })),
+  ...Array.from({ length: LEVELS }, (_, levelIndex) => waitMetric(levelIndex)),
   {
     id: 'helped',
     label: 'Timely and correct',
@@ -105,6 +96,22 @@ export const metrics: readonly Metric<TriageState, Values>[] = [
     read: (state, host, values) => successPercent(state.timelyAndCorrect, countFailures(state, host, values)),
   },
 ];
+
+/** The mean wait at one acuity level. `levelIndex` counts from 0, and the levels on screen from 1. */
+function waitMetric(levelIndex: number): Metric<TriageState, Values> {
+  // An acuity name starts with its level's digit and a space.
+  const name = ACUITY_NAMES[levelIndex].slice(2);
+  return {
+    id: `wait-${levelIndex + 1}`,
+    label: `Wait of ${name.toLowerCase()} cases`,
+    short: `${name} wait`,
+    unit: 'min',
+    help: `Mean wait of patients who arrived at acuity level ${levelIndex + 1}.`,
+    better: 'less',
+    count: ({ seen }) => seen[levelIndex],
+    read: ({ seen, waitSeconds }) => ratio(waitSeconds[levelIndex], seen[levelIndex]) / 60,
+  };
+}
 
 const successPercent = (successes: number, failures: number): number =>
   percent(successes, successes + failures);

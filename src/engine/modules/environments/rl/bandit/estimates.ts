@@ -9,6 +9,7 @@ import type { Values } from './params.ts';
 const MAX_ARMS_LABELLED = 6;
 /** Half the width of an arm's marks. Arms are 1 apart. */
 const HALF_WIDTH = 0.35;
+const VIOLIN_HALF_WIDTH = 0.8 * HALF_WIDTH;
 const POSTERIOR_SEGMENTS = 100;
 /** A posterior is drawn where its density is at least this share of the peak. */
 const MIN_DENSITY = 0.005;
@@ -16,7 +17,8 @@ const MIN_DENSITY = 0.005;
 const TRUE_MEAN: SceneStyle = { label: 'True mean', colour: 'ink' };
 const BELIEF: SceneStyle = { label: 'Belief', colour: 'purple' };
 
-type Range = readonly [number, number];
+type Range = readonly [bottom: number, top: number];
+/** The part of the plot that depends on the kind of learner. */
 type Marks = Pick<PlotScene, 'caption' | 'lines' | 'points' | 'intervalLabel' | 'landmarks'>;
 
 /** Leaves room above the means for the bonus of an uncertain arm. */
@@ -45,6 +47,7 @@ function placePoints(
   }));
 }
 
+/** Each arm's estimate with its confidence interval, and the upper bound as a label above it. */
 function markBounds(
   estimates: Float32Array,
   { label, low, high }: NonNullable<PolicyView['intervals']>,
@@ -54,12 +57,12 @@ function markBounds(
     (point, arm): PlotPoint =>
       Number.isFinite(high[arm]) ? { ...point, interval: [low[arm], high[arm]] } : point,
   );
-  const gap = 0.07 * (top - bottom);
-  const landmarks = points.flatMap(({ interval }, arm) =>
-    interval && points.length <= MAX_ARMS_LABELLED
-      ? [{ at: [arm, Math.min(top, interval[1] + gap)] as const, text: formatMean(interval[1]) }]
-      : [],
-  );
+  const labelGap = 0.07 * (top - bottom);
+  const landmarks = points.flatMap(({ interval }, arm) => {
+    if (!interval || points.length > MAX_ARMS_LABELLED) return [];
+    const [, upperBound] = interval;
+    return [{ at: [arm, Math.min(top, upperBound + labelGap)] as const, text: formatMean(upperBound) }];
+  });
   return {
     caption: 'estimate + bonus for uncertainty = upper bound',
     lines: [],
@@ -67,6 +70,25 @@ function markBounds(
     intervalLabel: label,
     landmarks,
   };
+}
+
+/** A closed outline around x = `centre`, whose width at each height is proportional to the density there. */
+function outlineViolin(
+  centre: number,
+  heights: readonly number[],
+  logDensities: readonly number[],
+): PlotPosition[] {
+  const peak = Math.max(...logDensities);
+  const right: PlotPosition[] = [];
+  const left: PlotPosition[] = [];
+  for (const [i, height] of heights.entries()) {
+    const density = exp(logDensities[i] - peak);
+    if (density >= MIN_DENSITY) {
+      right.push([centre + VIOLIN_HALF_WIDTH * density, height]);
+      left.push([centre - VIOLIN_HALF_WIDTH * density, height]);
+    }
+  }
+  return [...right, ...left.reverse(), ...right.slice(0, 1)];
 }
 
 /** A violin plot of each arm's posterior, all scaled to the same width, with the latest samples as points. */
@@ -77,15 +99,8 @@ function markPosteriors(posterior: NonNullable<PolicyView['posterior']>, [bottom
     (_, i) => bottom + ((top - bottom) * (i + 0.5)) / POSTERIOR_SEGMENTS,
   );
   const lines = Array.from(samples, (_, arm): PlotLine => {
-    const logs = heights.map((height) => posterior.logDensity(arm, height));
-    const peak = Math.max(...logs);
-    const side = heights.flatMap((height, i) => {
-      const density = exp(logs[i] - peak);
-      return density >= MIN_DENSITY ? [{ height, reach: 0.8 * HALF_WIDTH * density }] : [];
-    });
-    const right = side.map(({ height, reach }): PlotPosition => [arm + reach, height]);
-    const left = side.map(({ height, reach }): PlotPosition => [arm - reach, height]).reverse();
-    return { positions: [...right, ...left, ...right.slice(0, 1)], style: BELIEF, look: 'thin' };
+    const logDensities = heights.map((height) => posterior.logDensity(arm, height));
+    return { positions: outlineViolin(arm, heights, logDensities), style: BELIEF, look: 'thin' };
   });
   const points = samples.every(Number.isFinite)
     ? placePoints(samples, 'Sample', samples, 'Highest sample')
@@ -99,7 +114,7 @@ function markLearned({ posterior, intervals }: PolicyView, estimates: Float32Arr
   return { lines: [], points: placePoints(estimates, 'Estimate', estimates, 'Highest estimate') };
 }
 
-/** `estimates` are the view's action values. */
+/** `means` are the arms' true means, and `estimates` the action values in the agent's policy `view`. */
 export function estimatesScene(
   means: readonly number[],
   values: Values,

@@ -181,6 +181,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
   actionCount: ({ armCount }) => armCount,
   actionNames: ({ armCount }) => Array.from({ length: armCount }, (_, arm) => nameArm(arm)),
   stateCount: ({ contextCount }) => contextCount,
+  // An agent observes only its context.
   sense: ({ context }, _host, _values, agent) => context[agent],
   featureCount: ({ contextCount }, _host, values) =>
     values.contexts === 'bits' ? 1 + countBinaryFeatures(values) : contextCount,
@@ -198,29 +199,14 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
   },
 
   perform(state, host, values, actions, rewards, done) {
-    const { armCount, means, regret, hasPulled, fixedArmReward, expectedReward } = state;
     for (let agent = 0; agent < host.n; agent++) {
       const arm = actions[agent];
       if (arm < 0) continue;
-      const first = firstArmIndex(state, agent);
-      const blocked = blockedArm(state, agent);
-      let bestMean = -Infinity;
-      for (let i = 0; i < armCount; i++) {
-        const mean = i === blocked ? 0 : means[first + i];
-        bestMean = Math.max(bestMean, mean);
-        if (fixedArmReward.length > 0) fixedArmReward[agent * armCount + i] += mean;
-      }
-      const mean = arm === blocked ? 0 : means[first + arm];
+      const mean = scorePull(state, agent, arm);
       rewards[agent] = sampleReward(host, values, agent, mean);
+      // Every pull is an episode of its own.
       done[agent] = 1;
-      regret[agent] += bestMean - mean;
-      if (!hasPulled[agent * armCount + arm]) state.firstPullRegret += bestMean - mean;
-      hasPulled[agent * armCount + arm] = 1;
-      expectedReward[agent] += mean;
-      state.pulls += 1;
       observePull(state, host, agent, arm, rewards[agent]);
-      state.choseBest[agent] = mean === bestMean ? 1 : 0;
-      state.optimalPulls += state.choseBest[agent];
       finishPull(state, host, agent, arm);
     }
     state.steps += 1;
@@ -241,6 +227,29 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       );
   },
 });
+
+/** Adds a pull to the regret and the other totals, and returns the true mean of the pulled arm. */
+function scorePull(state: BanditState, agent: number, arm: number): number {
+  const { armCount, means, regret, hasPulled, fixedArmReward, expectedReward } = state;
+  const first = firstArmIndex(state, agent);
+  // An adversary sets the mean of one arm to 0.
+  const blocked = blockedArm(state, agent);
+  let bestMean = -Infinity;
+  for (let i = 0; i < armCount; i++) {
+    const armMean = i === blocked ? 0 : means[first + i];
+    bestMean = Math.max(bestMean, armMean);
+    if (fixedArmReward.length > 0) fixedArmReward[agent * armCount + i] += armMean;
+  }
+  const mean = arm === blocked ? 0 : means[first + arm];
+  regret[agent] += bestMean - mean;
+  if (!hasPulled[agent * armCount + arm]) state.firstPullRegret += bestMean - mean;
+  hasPulled[agent * armCount + arm] = 1;
+  expectedReward[agent] += mean;
+  state.pulls += 1;
+  state.choseBest[agent] = mean === bestMean ? 1 : 0;
+  state.optimalPulls += state.choseBest[agent];
+  return mean;
+}
 
 const totalRegret = ({ regret }: BanditState): number => regret.reduce((sum, one) => sum + one, 0);
 

@@ -1,3 +1,4 @@
+/** Chooses the pictures of the bandit, and records the pulls that they show. */
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { blockedArm, formatMean, readMeans } from './arms.ts';
@@ -31,6 +32,7 @@ export function observePull(state: PulledArms, host: Host, agent: number, arm: n
   const isCrowdObserved = host.n <= MAX_AGENTS_OBSERVED;
   if (!hasHistory && !isCrowdObserved) return;
   const view = host.policy(agent, Int32Array.of(state.context[agent]));
+  // Action values, or action probabilities for a learner that has no values.
   const scores = view?.values ?? view?.chances;
   const isExploratory = scores?.some((score) => score > scores[arm]) ?? false;
   state.isExploring[agent] = Number(isCrowdObserved && isExploratory);
@@ -41,17 +43,20 @@ export function observePull(state: PulledArms, host: Host, agent: number, arm: n
   const best = Math.max(...means);
   // A learner that tracks its uncertainty tries a new arm on purpose, even while the estimates are tied.
   const isFirstTry = view?.intervals !== undefined && state.pullCounts[agent * state.armCount + arm] === 1;
+  // Against an adversary, no arm stays the best.
+  const isAdversarial = state.recentPulls.length > 0;
   recordPull(state.histories[agent], {
     step: state.steps + 1,
     arm,
     reward,
-    isBest: means.map((mean) => mean === best && state.recentPulls.length === 0),
+    isBest: means.map((mean) => mean === best && !isAdversarial),
     blocked: blockedArm(state, agent),
     isExploratory: view?.values ? isExploratory || isFirstTry : null,
     chances: view?.chances ?? null,
   });
 }
 
+/** How often each of the first agents has pulled each arm. */
 function pullsScene(state: PulledArms, host: Host): MatrixScene {
   const { armCount, pullCounts } = state;
   const showsMeans = hasCommonMeans(state);
@@ -79,6 +84,7 @@ function pullsScene(state: PulledArms, host: Host): MatrixScene {
   };
 }
 
+/** What one agent has learned, in the form that its learner offers: action values or probabilities. */
 function learnedScenes(state: PulledArms, host: Host, values: Values, agent: number): Scene[] {
   if (state.contextCount > 1) return contextScenes(state, host, values, agent);
   const view = host.policy(agent, Int32Array.of(0));
@@ -88,19 +94,24 @@ function learnedScenes(state: PulledArms, host: Host, values: Values, agent: num
 
 /** What `agent` has learned and pulled, what the others pull, and the true means. */
 export function banditScenes(state: PulledArms, host: Host, values: Values, agent: number): Scene[] {
-  const means = readMeans(state, agent);
-  const best = Math.max(...means);
   const learned = learnedScenes(state, host, values, agent);
-  const history = learned.length > 0 ? state.histories.at(agent) : undefined;
-  const rows = means.map((mean, arm) => [arm + 1, mean, best - mean]);
+  const hasLearned = learned.length > 0;
+  const history = hasLearned ? state.histories.at(agent) : undefined;
   const hasContexts = state.contextCount > 1;
-  return [
-    ...learned,
-    ...(history
-      ? [{ ...historyScene(history, state.armCount, agent), main: !hasContexts, yields: true }]
-      : []),
-    { ...pullsScene(state, host), main: !history && !hasContexts, yields: learned.length > 0 },
+  // The view opens with the `main` scenes, but leaves out one that `yields` if it is short of room.
+  const scenes = [...learned];
+  if (history)
+    scenes.push({ ...historyScene(history, state.armCount, agent), main: !hasContexts, yields: true });
+  scenes.push(
+    { ...pullsScene(state, host), main: !history && !hasContexts, yields: hasLearned },
     crowdScene(state, host),
-    { kind: 'table', label: 'Arms', columns: ['Arm', 'True mean', 'Gap Δ'], rows },
-  ];
+    meansTable(readMeans(state, agent)),
+  );
+  return scenes;
+}
+
+function meansTable(means: readonly number[]): Scene {
+  const best = Math.max(...means);
+  const rows = means.map((mean, arm) => [arm + 1, mean, best - mean]);
+  return { kind: 'table', label: 'Arms', columns: ['Arm', 'True mean', 'Gap Δ'], rows };
 }

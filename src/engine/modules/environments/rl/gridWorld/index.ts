@@ -29,6 +29,9 @@ import { convergenceMetrics, createConvergence, updateConvergence } from './conv
 /** Two tilings of 2 × 2 tiles, for learners that use function approximation. */
 const TILINGS = 2;
 
+/** The categories of the position channel. */
+const [EN_ROUTE, AT_START, BESIDE_CLIFF] = [0, 1, 2];
+
 const loadMap = (values: Values): GridMap =>
   parseMap(values.board === 'own' ? values.map : boards[values.board].map);
 
@@ -115,7 +118,10 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       help: 'Steps from the start to a goal under the first agent’s greedy actions, while they lead to one.',
       better: 'less',
       intermittent: true,
-      read: ({ map }, host) => (followGreedyPolicy(map, host, 0)?.length ?? NaN) - 1,
+      read({ map }, host) {
+        const cells = followGreedyPolicy(map, host, 0);
+        return cells ? cells.length - 1 : NaN;
+      },
     },
     {
       id: 'fallRate',
@@ -172,6 +178,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
         state.falls += 1;
         state.recentFalls.current[agent] = result.cliff;
       }
+      // In a recorded run, `log.stands` notes each cell that the agent visits.
       if (log && state.steps[agent] === 0) log.stands(agent, map.start);
       log?.stands(agent, result.next);
       if (log && n === 1) recordFirstTrip(state, result.next);
@@ -200,7 +207,9 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   },
 
   board: ({ map, cell }) => toBoard(map, cell),
+  // The user has painted one cell of the map.
   place(state, host, _values, index, kind) {
+    // The edited map, or the reason why the edit is refused.
     const map = editCell(state.map, index, kind);
     const where = `column ${(index % state.map.width) + 1}, row ${Math.floor(index / state.map.width) + 1}`;
     if (typeof map === 'string') {
@@ -225,10 +234,9 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       : null,
 });
 
-/** An index into the categories of the position channel. */
 function classifyPosition(map: GridMap, cell: number): number {
-  if (cell === map.start) return 1;
-  return isBesideCliff(map, cell) ? 2 : 0;
+  if (cell === map.start) return AT_START;
+  return isBesideCliff(map, cell) ? BESIDE_CLIFF : EN_ROUTE;
 }
 
 function isBesideCliff(map: GridMap, cell: number): boolean {

@@ -1,3 +1,4 @@
+/** The scaling study of repeated attempts at a benchmark: success and cost against the number of attempts. */
 import type { Breakdown, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
 import {
@@ -47,11 +48,17 @@ const misses: Breakdown = {
   ],
 };
 
+const CURVES = {
+  vote: { name: 'vote', formulaLabel: 'the formula for a vote', probability: voteProbability },
+  pass: { name: 'pass@N', formulaLabel: 'the formula for pass@N', probability: passProbability },
+};
+
 /** Which closed form the team's success follows: a plurality vote, pass@N (a perfect checker), or none. */
 function curveOf({ architecture, population, faults = [], remedies = [] }: Scenario): 'vote' | 'pass' | null {
   if (faults.length + remedies.length > 0 || population?.dishonest) return null;
   const { strategy, testCatches, testAlarms } = architecture ?? { id: '' };
-  if (strategy === 'checker') return testCatches === 1 && testAlarms === 0 ? 'pass' : null;
+  const isCheckerPerfect = testCatches === 1 && testAlarms === 0;
+  if (strategy === 'checker' && isCheckerPerfect) return 'pass';
   return strategy === 'vote' ? 'vote' : null;
 }
 
@@ -66,25 +73,24 @@ function findPlateau(model: AttemptModel): { y: number; label: string } | undefi
  * errors, and the recorded results of the real LLM.
  */
 function references(values: Values, scenario: Scenario): Scaling {
-  const curve = curveOf(scenario);
-  if (curve === null || values.model === 'mixed') return {};
+  const curveId = curveOf(scenario);
+  if (curveId === null || values.model === 'mixed') return {};
+  const { name, formulaLabel, probability } = CURVES[curveId];
   const model = modelsOf(values)[values.model];
-  const probability = curve === 'vote' ? voteProbability : passProbability;
-  const lineOf = (label: string, of: AttemptModel) => ({
-    success: { label, at: (n: number) => 100 * probability(of, n) },
-  });
-  const formulas = lineOf(curve === 'vote' ? 'the formula for a vote' : 'the formula for pass@N', model);
-  if (model.correlation === 0) return { formulas };
+  const formula = { label: formulaLabel, at: (n: number) => 100 * probability(model, n) };
+  if (model.correlation === 0) return { formulas: { success: formula } };
+  const plateau = curveId === 'vote' ? () => findPlateau(model) : undefined;
+  const independent = { ...model, correlation: 0 };
   const preset = values.preset === 'custom' ? undefined : presets[values.preset];
-  const real = preset?.[values.model];
-  const plateau = curve === 'vote' ? () => findPlateau(model) : undefined;
+  const realModel = preset?.[values.model];
   return {
-    formulas: { success: { ...formulas.success, plateau } },
-    textbook: lineOf('Independent errors', { ...model, correlation: 0 }),
-    recorded: real && {
+    formulas: { success: { ...formula, plateau } },
+    textbook: { success: { label: 'Independent errors', at: (n) => 100 * probability(independent, n) } },
+    recorded: realModel && {
       success: {
-        label: `${real.name}, ${curve === 'vote' ? 'vote' : 'pass@N'}`,
-        at: (n) => real[curve][preset.sizes.indexOf(n)] ?? Number.NaN,
+        label: `${realModel.name}, ${name}`,
+        // NaN at a size for which nothing was recorded.
+        at: (n) => realModel[curveId][preset.sizes.indexOf(n)] ?? Number.NaN,
       },
     },
   };

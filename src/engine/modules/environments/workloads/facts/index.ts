@@ -22,6 +22,8 @@ import { params } from './params.ts';
 import { spreadingScaling } from './scaling.ts';
 import type { FactsState } from './state.ts';
 
+type Values = ValuesOf<typeof params>;
+
 const NEXT_UPDATE_TIMER = 0;
 
 const rumourActions: readonly AgentAction[] = [
@@ -39,6 +41,7 @@ const rumourActions: readonly AgentAction[] = [
 /**
  * The dissemination workload. Updates appear at random agents, by default as a Poisson process, and are handed
  * to the protocol's `share`. The environment measures how many agents each update reaches, and how quickly.
+ * An update is an entry of `host.items`, and its slot is its index there.
  */
 export const facts = defineEnvironment<typeof params, FactsState>({
   id: 'facts',
@@ -65,6 +68,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
         for (let agent = 0; agent < receivedAt.length; agent++) {
           const isInformed = receivedAt[agent] < Infinity;
           const isLongInformed = receivedAt[agent] < since;
+          // 0, 1 or 2, in the order of `categories`.
           categories[agent] = Number(isInformed) + Number(isLongInformed);
         }
         return categories;
@@ -118,6 +122,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
 
   inject: (state, host, values, agent) => atOnce(createUpdate(state, host, values, agent)),
 
+  // An agent has received an update for the first time. `from` is -1 at the update's source.
   learned(state, host, _values, agent, slot, from) {
     const { items, now } = host;
     recordArrival(state, agent, slot === state.newestSlot, now);
@@ -130,6 +135,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     if (items.reached[slot] === host.n) recordFullCoverage(state, host, agent, slot);
   },
 
+  // The same for a batch of agents, none of which is the source.
   learnedMany(state, host, _values, agents, count, slot) {
     const { items, now } = host;
     recordArrivals(state, agents.subarray(0, count), slot === state.newestSlot, now);
@@ -155,11 +161,14 @@ export const facts = defineEnvironment<typeof params, FactsState>({
   awaitedAgent: (state, _host, values) => (isCreationFinished(state, values) ? firstUninformed(state) : -1),
 });
 
-const scheduleUpdate = (host: Host, { regular, meanSeconds }: ValuesOf<typeof params>): void =>
+const scheduleUpdate = (host: Host, { regular, meanSeconds }: Values): void =>
   host.after(-1, NEXT_UPDATE_TIMER, regular ? meanSeconds : host.dice.exponential(meanSeconds));
 
-const isCreationFinished = ({ created }: FactsState, { own, limit }: ValuesOf<typeof params>): boolean =>
-  created > 0 && (own > 0 || (limit > 0 && created >= limit));
+/** Whether every update of the run exists: all were created at the start, or the limit has been reached. */
+function isCreationFinished({ created }: FactsState, { own: sourceFraction, limit }: Values): boolean {
+  if (created === 0) return false;
+  return sourceFraction > 0 || (limit > 0 && created >= limit);
+}
 
 /** `number` counts from 1. */
 function nameItem({ isEpidemic }: Host, number: number): string {
@@ -179,12 +188,7 @@ function recordFullCoverage(state: FactsState, host: Host, lastAgent: number, sl
   host.note('known to all', text, lastAgent, host.isEpidemic ? 'neutral' : 'good');
 }
 
-function* createUpdate(
-  state: FactsState,
-  host: Host,
-  values: ValuesOf<typeof params>,
-  agent: number,
-): Resumable {
+function* createUpdate(state: FactsState, host: Host, values: Values, agent: number): Resumable {
   state.created += 1;
   const slot = host.items.create(agent, null, values.bytes);
   state.newestSlot = slot;

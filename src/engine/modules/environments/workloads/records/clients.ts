@@ -10,6 +10,7 @@ import { type Operation, type RecordCommand, SHOWN_COMMANDS, type State } from '
 export const ARRIVAL_TIMER = 0;
 export const TIMEOUT_TIMER = 1;
 
+/** A command's key packs its client and its sequence number, which is below this, into one number. */
 const SEQUENCES_PER_CLIENT = 0x1_0000_0000;
 
 const commandKey = (client: number, sequence: number): number => client * SEQUENCES_PER_CLIENT + sequence;
@@ -63,9 +64,14 @@ function sendAttempt(state: State, host: Host, values: Values, operation: Operat
   if (state.pending.size === 0) host.after(-1, TIMEOUT_TIMER, values.timeoutSeconds);
   state.pending.set(commandKey(client, sequence), { operation, deadline: host.now + values.timeoutSeconds });
   // An agent that has applied the command since the first attempt responds immediately.
-  if (operation.index >= 0 && state.lastIndex[agent] >= operation.index) {
+  const isApplied = operation.index >= 0 && state.lastIndex[agent] >= operation.index;
+  if (isApplied) {
     if (host.alive[agent]) respond(state, host, operation);
-  } else if (!host.agree(agent, operation.command) && host.alive[agent]) state.isUnsupported = true;
+    return;
+  }
+  const isAccepted = host.agree(agent, operation.command);
+  // A running agent refuses a command only if the protocol is not one for consensus.
+  if (!isAccepted && host.alive[agent]) state.isUnsupported = true;
 }
 
 /** A random agent other than `agent`, unless it is the only one. */

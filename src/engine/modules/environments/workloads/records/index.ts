@@ -184,8 +184,7 @@ export const records = defineEnvironment<typeof params, State>({
         text: 'This protocol cannot order commands. Choose a consensus protocol such as Raft.',
       };
     if (values.limit === 0 || state.arrived < values.limit || state.pending.size > 0) return null;
-    let highest = 0;
-    for (let agent = 0; agent < host.n; agent++) highest = Math.max(highest, state.applied[agent]);
+    const highest = maxApplied(state.applied);
     for (let agent = 0; agent < host.n; agent++)
       if (host.alive[agent] && state.applied[agent] < highest) return null;
     const divergent = countDivergent(state, host, values.keys);

@@ -13,7 +13,7 @@ const LIMIT_FACTOR = 5;
 const MAX_MISSED_PERCENT = 5;
 /** A run lasts this many times a request's work, so that an overload of 10% builds a visible queue. */
 const RUN_FACTOR = 50;
-/** The search for the highest load starts at this many busy seconds per machine and second. */
+/** The search for the highest load starts at this utilization of the machines. */
 const FIRST_SEARCH_LOAD = 0.55;
 
 /** Recovery from a spike is measured between these fractions of the machines' capacity. */
@@ -46,6 +46,7 @@ function throughputMeasure(values: Values): ScalingMeasure {
       until: 4 * RUN_FACTOR * Math.max(work, thinkSeconds / 10),
     };
   }
+  // The default limit is rounded to milliseconds, because it appears in the help text.
   const limit = deadlineSeconds || Math.round(1000 * LIMIT_FACTOR * work) / 1000;
   return {
     ...common,
@@ -91,11 +92,15 @@ const perMachineMeasure = (values: Values): ScalingMeasure => ({
 
 /** Goodput after a traffic spike, against the normal request rate. A retry storm can keep it low. */
 function recoveryMeasure(values: Values, { agents, architecture }: Scenario): ScalingMeasure {
-  const capacity = ((values.forEach ? 1 : agents) * (Number(architecture?.workers) || 1)) / workOf(values);
+  // With `forEach`, the request rate is per machine, and so the capacity must be too.
+  const machines = values.forEach ? 1 : agents;
+  const workersPerMachine = Number(architecture?.workers) || 1;
+  const capacity = (machines * workersPerMachine) / workOf(values);
   const [from, to] = [LOADS.from, LOADS.to].map((load) => Number((load * capacity).toPrecision(2)));
   const spikeEnd = values.spikeStartSeconds + values.spikeSeconds;
   // The last full window then begins after the spike.
   const until = Math.ceil(spikeEnd + 2 * windowSeconds({ ...values, rate: from }, agents));
+  const hasUnbudgetedRetries = Number(architecture?.retries) > 0 && architecture?.retryBudget === 0;
   const retryStorm = {
     text: 'Retries of timed-out calls keep the services overloaded',
     shows: 'rises',
@@ -115,13 +120,12 @@ function recoveryMeasure(values: Values, { agents, architecture }: Scenario): Sc
     seeds: 6,
     laws: [],
     against: { path: 'environment.rate', from, to, steps: 5 },
-    mechanisms:
-      Number(architecture?.retries) > 0 && architecture?.retryBudget === 0
-        ? [
-            { ...retryStorm, explains: 'turns' },
-            { ...retryStorm, explains: 'falls' },
-          ]
-        : [],
+    mechanisms: hasUnbudgetedRetries
+      ? [
+          { ...retryStorm, explains: 'turns' },
+          { ...retryStorm, explains: 'falls' },
+        ]
+      : [],
   };
 }
 
@@ -130,11 +134,10 @@ export function requestScaling(values: Values, scenario: Scenario): Scaling {
   const latency = { unit: 's', kind: 'time', breakdown: 'latency' } as const;
   const help = 'At the scenario’s own load.';
   return {
-    sizes: values.arrivals === 'closed' ? [1, 64] : [3, 36],
-    work:
-      values.arrivals === 'closed'
-        ? { path: 'environment.users', isPerAgent: false }
-        : { path: 'environment.rate', isPerAgent: values.forEach },
+    sizes: isOpen ? [3, 36] : [1, 64],
+    work: isOpen
+      ? { path: 'environment.rate', isPerAgent: values.forEach }
+      : { path: 'environment.users', isPerAgent: false },
     breakdowns: [
       {
         id: 'latency',

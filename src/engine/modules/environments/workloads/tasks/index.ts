@@ -5,7 +5,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { givenTasks } from '../../../tasks/given.ts';
-import { inTime, type Task } from '../../../../contract/task.ts';
+import { type Answer, inTime, type Task } from '../../../../contract/task.ts';
 import { tasksDemo } from '../demos.ts';
 import { clearComplexityCache } from './complexity.ts';
 import { drawSteps, drawValue, type Values } from './generate.ts';
@@ -70,7 +70,7 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
       host.note('unfit', state.fileProblem, undefined, 'bad');
       return;
     }
-    const initialTasks = values.arrivals === 'one' ? values.atOnce : values.burst;
+    const initialTasks = isClosedLoop(values) ? values.atOnce : values.burst;
     for (let i = 0; i < initialTasks; i++) {
       arrive(state, host, values);
       yield 1;
@@ -78,7 +78,7 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
     scheduleNextArrival(state, host, values);
   },
   wake(state, host, values) {
-    const count = values.arrivals === 'one' ? state.pendingArrivals : values.burst;
+    const count = isClosedLoop(values) ? state.pendingArrivals : values.burst;
     state.pendingArrivals = 0;
     // A single arrival is the common case, and avoids the cost of a generator.
     if (count !== 1) return arriveInBurst(state, host, values, count);
@@ -101,22 +101,12 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
     const task = state.open.get(answer.serial);
     if (!task) return;
     state.open.delete(answer.serial);
-    const isOnTime = inTime(host.now, task.deadline);
-    state.answered += 1;
-    state.solved += answer.right && isOnTime ? 1 : 0;
-    state.late += isOnTime ? 0 : 1;
-    state.undetectedFailures += answer.right || answer.cut !== undefined ? 0 : 1;
-    state.valueEarned += answer.right && isOnTime ? task.value : 0;
-    state.valueAnswered += task.value;
-    state.correctShareSum += answer.partial;
-    state.turns += answer.turns;
-    state.tokens += answer.tokens;
-    state.secondsSum += host.now - task.arrivedAt;
+    scoreAnswer(state, task, answer, host.now);
     // The next task comes from a timer, so that a team that answers instantly cannot recurse without end.
     state.pendingArrivals += 1;
     // After an instant answer the clock must advance, or the run would never leave this moment.
     const delay = host.now > task.arrivedAt ? 0 : values.meanSeconds;
-    if (values.arrivals === 'one') host.after(-1, ARRIVAL_TIMER, delay);
+    if (isClosedLoop(values)) host.after(-1, ARRIVAL_TIMER, delay);
   },
 
   verdict(state, _host, values) {
@@ -138,6 +128,26 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
   warnings: () => [],
 });
 
+/** In a closed loop, the next task arrives when one is answered. */
+const isClosedLoop = ({ arrivals }: Values): boolean => arrivals === 'one';
+
+function scoreAnswer(state: TasksState, task: Task, answer: Answer, now: number): void {
+  const isOnTime = inTime(now, task.deadline);
+  if (answer.right && isOnTime) {
+    state.solved += 1;
+    state.valueEarned += task.value;
+  }
+  if (!isOnTime) state.late += 1;
+  // `cut` is the reason why the team stopped early, so without one it believes the task to be complete.
+  if (!answer.right && answer.cut === undefined) state.undetectedFailures += 1;
+  state.answered += 1;
+  state.valueAnswered += task.value;
+  state.correctShareSum += answer.partial;
+  state.turns += answer.turns;
+  state.tokens += answer.tokens;
+  state.secondsSum += now - task.arrivedAt;
+}
+
 const percentCorrect = ({ correctShareSum, answered }: TasksState): number =>
   Math.round((100 * correctShareSum) / answered);
 
@@ -154,12 +164,9 @@ function* arriveInBurst(state: TasksState, host: Host, values: Values, count: nu
 }
 
 /** The interval grows with the burst size, so that the mean arrival rate stays the same. */
-function scheduleNextArrival(
-  state: TasksState,
-  host: Host,
-  { arrivals, meanSeconds, burst, limit }: Values,
-): void {
-  if (arrivals === 'one' || (limit > 0 && state.offered >= limit)) return;
+function scheduleNextArrival(state: TasksState, host: Host, values: Values): void {
+  const { arrivals, meanSeconds, burst, limit } = values;
+  if (isClosedLoop(values) || (limit > 0 && state.offered >= limit)) return;
   const mean = meanSeconds * burst;
   host.after(-1, ARRIVAL_TIMER, arrivals === 'regular' ? mean : host.dice.exponential(mean));
 }

@@ -6,12 +6,12 @@ import { dividesWork, maxWidth, type Plan, usesWidth } from './plan.ts';
 
 /**
  * The scaling study of a workflow: its time, tokens and cost against its width, or against the failure rate
- * if no node depends on the width.
+ * if no node depends on the width. The width is the number of agents, and so of parallel copies of a node.
  */
 
 const RUNS = 60;
 const MAX_SHOWN_WIDTH = 64;
-/** Call times that vary less are nearly normal, and the slowest of n then grows more slowly than log n. */
+/** Call times that vary less than this are nearly normal, so the slowest of n grows more slowly than log n. */
 const MIN_LOG_VARIATION = 0.5;
 const experiment = {
   set: { 'environment.limit': RUNS, 'environment.periodSeconds': 0 },
@@ -24,7 +24,7 @@ const experiment = {
 /** A run that fails ends early, and so looks fast and cheap. */
 const failures = { label: 'runs', metric: 'environment.failed' } as const;
 
-const time = {
+const timeDefaults = {
   unit: 's',
   kind: 'time',
   laws: [],
@@ -32,7 +32,7 @@ const time = {
   ...experiment,
 } as const;
 /** Copies that each read a plan for all copies add a quadratic term to the linear one, and no single law fits. */
-const cost = { kind: 'cost', laws: [], failures, ...experiment } as const;
+const costDefaults = { kind: 'cost', laws: [], failures, ...experiment } as const;
 
 const measures: readonly ScalingMeasure[] = [
   {
@@ -41,17 +41,23 @@ const measures: readonly ScalingMeasure[] = [
     help: `Mean of ${RUNS} runs. A failed run counts until it fails.`,
     metric: 'environment.seconds',
     breakdown: 'run-time',
-    ...time,
+    ...timeDefaults,
   },
-  { id: 'median', label: 'Median time', help: `Of ${RUNS} runs.`, metric: 'environment.p50', ...time },
-  { id: 'p95', label: 'p95 time', help: `Of ${RUNS} runs.`, metric: 'environment.p95', ...time },
+  {
+    id: 'median',
+    label: 'Median time',
+    help: `Of ${RUNS} runs.`,
+    metric: 'environment.p50',
+    ...timeDefaults,
+  },
+  { id: 'p95', label: 'p95 time', help: `Of ${RUNS} runs.`, metric: 'environment.p95', ...timeDefaults },
   {
     id: 'tokens',
     label: 'Tokens per run',
     unit: '',
     help: `Mean input and output tokens of ${RUNS} runs.`,
     metric: 'environment.tokens',
-    ...cost,
+    ...costDefaults,
   },
   {
     id: 'cost',
@@ -59,7 +65,7 @@ const measures: readonly ScalingMeasure[] = [
     unit: '$',
     help: `Mean price of ${RUNS} runs.`,
     metric: 'environment.dollars',
-    ...cost,
+    ...costDefaults,
   },
   {
     id: 'failed',
@@ -74,26 +80,28 @@ const measures: readonly ScalingMeasure[] = [
   },
 ];
 
-const breakdownOf = ({ whenFull, server }: Values): Breakdown => ({
-  id: 'run-time',
-  label: 'Where the time goes',
-  total: 'time per run',
-  metric: 'environment.seconds',
-  parts: [
-    { metric: 'environment.time-calls', label: 'Calls', colour: 'blue' },
-    { metric: 'environment.time-repeats', label: 'Repeats', colour: 'cyan' },
-    { metric: 'environment.time-slowest', label: 'Waiting for the slowest copy', colour: 'paleGrey' },
-    ...(server === 'provider'
-      ? []
-      : ([
-          { metric: 'environment.time-sharing', label: 'Slowed by other calls', colour: 'paleBlue' },
-        ] as const)),
-    whenFull === 'queue'
-      ? { metric: 'environment.time-queueing', label: 'Queueing', colour: 'grey' }
-      : { metric: 'environment.time-queueing', label: 'Backoff after a 429', colour: 'grey' },
-    { metric: 'environment.time-retries', label: 'Retries', colour: 'wrong' },
-  ],
-});
+function breakdownOf({ whenFull, server }: Values): Breakdown {
+  const sharing = {
+    metric: 'environment.time-sharing',
+    label: 'Slowed by other calls',
+    colour: 'paleBlue',
+  } as const;
+  const waitLabel = whenFull === 'queue' ? 'Queueing' : 'Backoff after a 429';
+  return {
+    id: 'run-time',
+    label: 'Where the time goes',
+    total: 'time per run',
+    metric: 'environment.seconds',
+    parts: [
+      { metric: 'environment.time-calls', label: 'Calls', colour: 'blue' },
+      { metric: 'environment.time-repeats', label: 'Repeats', colour: 'cyan' },
+      { metric: 'environment.time-slowest', label: 'Waiting for the slowest copy', colour: 'paleGrey' },
+      ...(server === 'provider' ? [] : [sharing]),
+      { metric: 'environment.time-queueing', label: waitLabel, colour: 'grey' },
+      { metric: 'environment.time-retries', label: 'Retries', colour: 'wrong' },
+    ],
+  };
+}
 
 /**
  * The width to mark on the curve: where a shared server doubles the latency, or else the concurrency limit.
@@ -105,8 +113,31 @@ function thresholdsOf(plan: Plan, values: Values, widest: number): Scaling['thre
   return concurrency > 0 ? { agents: { at: concurrency, label: 'Concurrency limit' } } : {};
 }
 
-export function workflowScaling(values: Values): Scaling {
+/** The axes on which the time is plotted against the width, and the growth laws that may be fitted to it. */
+function chooseTimeFit(plan: Plan, values: Values, widest: number): Pick<ScalingMeasure, 'axes' | 'laws'> {
   const { concurrency, tokensPerMinute, requestsPerMinute, server, variation } = values;
+  // On a shared server, the time is a linear term plus a power of the width, which no single law fits.
+  if (server !== 'provider') return { axes: 'linear', laws: [] };
+  // A limit makes the time linear in the width, which would look exponential over a logarithmic axis.
+  const hasLimit = concurrency + tokensPerMinute + requestsPerMinute > 0;
+  const axes = hasLimit ? 'linear' : 'log-x';
+  const isNearlyNormal = !hasLimit && variation > 0 && variation < MIN_LOG_VARIATION;
+  const crossesLimit = concurrency > 1 && concurrency < widest;
+  // For divided work, Amdahl's law would promise a limit, but the wait for the slowest copy keeps growing.
+  if (dividesWork(plan) || crossesLimit || isNearlyNormal) return { axes, laws: [] };
+  return { axes, laws: ['constant', 'log', 'linear'] };
+}
+
+/** The closed form of the time against the width, if the workflow has one. */
+function formulasOf(plan: Plan, values: Values, widest: number): Scaling['formulas'] {
+  const secondsAt = (width: number): number => expectedSeconds(plan, { ...values, width });
+  if (Number.isNaN(secondsAt(widest))) return {};
+  const { concurrency } = values;
+  const subject = concurrency > 0 ? `n calls, ${concurrency} at a time` : 'the slowest of n calls';
+  return { time: { label: `the formula for ${subject}`, at: secondsAt } };
+}
+
+export function workflowScaling(values: Values): Scaling {
   const plan = planOf(values);
   const common = { isExclusive: true, breakdowns: [breakdownOf(values)] };
   if (!usesWidth(plan)) {
@@ -118,27 +149,17 @@ export function workflowScaling(values: Values): Scaling {
     };
   }
   const widest = Math.max(2, Math.min(MAX_SHOWN_WIDTH, maxWidth(plan)));
-  const at = (width: number): number => expectedSeconds(plan, { ...values, width });
-  // A limit makes the time linear in the width, which would look exponential over a logarithmic axis.
-  const isShared = server !== 'provider';
-  const axes = isShared || concurrency + tokensPerMinute + requestsPerMinute > 0 ? 'linear' : 'log-x';
-  const isNearlyNormal = axes === 'log-x' && variation > 0 && variation < MIN_LOG_VARIATION;
-  const crossesLimit = concurrency > 1 && concurrency < widest;
-  // No law is fitted to divided work: Amdahl's would promise a limit, but the wait for the slowest copy keeps
-  // growing. On a shared server, the time is a linear term plus a power of the width, which no single law fits.
-  const hasNoLaw = dividesWork(plan) || isShared || crossesLimit || isNearlyNormal;
-  const laws: ScalingMeasure['laws'] = hasNoLaw ? [] : ['constant', 'log', 'linear'];
-  const label = `the formula for ${concurrency > 0 ? `n calls, ${concurrency} at a time` : 'the slowest of n calls'}`;
+  const timeFit = chooseTimeFit(plan, values, widest);
   const serverLimits = describeServerLimits(values, widest);
   return {
     ...common,
-    measures: measures.map((measure) =>
-      measure.kind === 'time'
-        ? { ...measure, axes, laws, ...(serverLimits && { help: `${measure.help} ${serverLimits}` }) }
-        : measure,
-    ),
+    measures: measures.map((measure) => {
+      if (measure.kind !== 'time') return measure;
+      const help = serverLimits ? `${measure.help} ${serverLimits}` : measure.help;
+      return { ...measure, ...timeFit, help };
+    }),
     sizes: [1, widest],
-    formulas: Number.isNaN(at(widest)) ? {} : { time: { label, at } },
+    formulas: formulasOf(plan, values, widest),
     thresholds: thresholdsOf(plan, values, widest),
   };
 }
