@@ -1,4 +1,4 @@
-/** Actions that change one agent's traits. A module declares those whose trait it reads. */
+/** Actions with which the user changes one agent's traits during a run. A module lists those that affect it. */
 import type { AgentAction } from '../../contract/action.ts';
 import { HONEST, type Host } from '../../contract/host.ts';
 import { number } from '../../contract/params.ts';
@@ -21,7 +21,7 @@ export const setSkill: AgentAction = {
     max: 1,
     step: 0.01,
   }),
-  // A job shop uses skills to say which machines an agent is, and a benchmark's models have no skill.
+  // A job shop uses skills to say which machines an agent runs, and a benchmark's models have no skill.
   applies: (_state, _host, _values, { environment }) =>
     environment.id !== 'job-shop' && environment.id !== 'attempts',
   read: (_state, host, _values, agent) => meanSkill(host, agent),

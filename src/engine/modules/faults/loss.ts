@@ -38,8 +38,10 @@ interface LinkState {
 }
 
 export interface LossState {
+  /** The state of the `networkWide` fault, which this one wraps. */
   networkWide: unknown;
   seed: number;
+  /** By from × n + to. */
   links: Map<number, LinkState>;
 }
 
@@ -63,10 +65,13 @@ export const loss = defineFault<typeof params, LossState>({
   wake: (state, host, values, agent, timer, value) =>
     networkWide.wake?.(state.networkWide, host, values, agent, timer, value),
 
+  // With bursts per link, the kernel asks `letsArrive` about every message.
   heedsMessages: ({ eachLink }) => eachLink,
   letsArrive(state, host, values, from, to) {
     const lossValues = values as unknown as Values;
-    return !isInBurst(state, lossValues, from * host.n + to, host.now) || !host.dice.flip(lossValues.share);
+    const isDropped =
+      isInBurst(state, lossValues, from * host.n + to, host.now) && host.dice.flip(lossValues.share);
+    return !isDropped;
   },
 }) as unknown as Fault;
 
@@ -86,6 +91,7 @@ function isInBurst({ links, seed }: LossState, values: Values, key: number, now:
     links.set(key, link);
   }
   if (now < link.nextChangeAt) return link.isBad;
+  // State must be plain data, so a link stores only its generator's words. A new generator advances them in place.
   const dice = new Chance(seed, '');
   dice.words = link.generatorState;
   while (link.nextChangeAt <= now) {

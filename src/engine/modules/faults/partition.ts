@@ -2,7 +2,7 @@ import { choice, toggle } from '../../contract/params.ts';
 import type { Host } from '../../contract/host.ts';
 import { partitionScaling } from './partitionScaling.ts';
 import { defineNetworkFault } from './schedule/network.ts';
-import { selectTargets, targetParams } from './schedule/targets.ts';
+import { findNamedAgents, targetParams } from './schedule/targets.ts';
 
 /** `links.partition` encodes a blocked direction as fromSide × 65536 + toSide. */
 const BLOCK_0_TO_1 = 1;
@@ -55,6 +55,7 @@ export const partition = defineNetworkFault({
     const blockedPairs = oneWay ? new Set([host.dice.flip(0.5) ? BLOCK_0_TO_1 : BLOCK_1_TO_0]) : null;
     host.links.partition(assignSides(host, partitionType, named), blockedPairs);
     host.note('partition', `Network partitioned${oneWay ? ' in one direction' : ''}.`, undefined, 'bad');
+    // There is no earlier setting for `recover` to restore.
     return 0;
   },
   recover(host) {
@@ -73,8 +74,10 @@ function assignSides(host: Host, partitionType: string, named: string): Int32Arr
   };
   if (partitionType === 'groups' && graph.groups) return graph.groups.slice();
   if (partitionType === 'one') return isolate([dice.below(n)]);
-  if (partitionType === 'named') return isolate(selectTargets(host, { who: 'named', named, domains: 0 }, n));
-  if (partitionType === 'minority')
-    return isolate(dice.sample(n, 1 + dice.below(Math.max(1, Math.floor((n - 1) / 2)))));
+  if (partitionType === 'named') return isolate(findNamedAgents(host, named));
+  if (partitionType === 'minority') {
+    const largestMinority = Math.max(1, Math.floor((n - 1) / 2));
+    return isolate(dice.sample(n, 1 + dice.below(largestMinority)));
+  }
   return side.map(() => dice.below(2));
 }

@@ -11,20 +11,15 @@ const PERMANENT_SECONDS = 10;
  * the usual first leader, stays on its side of the partition.
  */
 function keepMinority(named: string, agents: number, path: string): Scaling['fixed'] {
-  const listed = new Set(
-    named
-      .match(/\d+/g)
-      ?.map(Number)
-      .filter((agent) => agent < agents),
-  );
+  const indices = (named.match(/\d+/g) ?? []).map(Number);
+  const listed = new Set(indices.filter((agent) => agent < agents));
   if (listed.size === 0 || 2 * listed.size >= agents) return undefined;
   return {
     label: 'the minority that is cut off',
     at(n) {
-      const count = Math.max(
-        1,
-        Math.min(MAX_NAMED, Math.floor((n - 1) / 2), Math.round((listed.size * n) / agents)),
-      );
+      const sameShare = Math.round((listed.size * n) / agents);
+      const largestMinority = Math.floor((n - 1) / 2);
+      const count = Math.max(1, Math.min(sameShare, largestMinority, MAX_NAMED));
       const first = listed.has(0) ? 0 : n - count;
       return { [`${path}.named`]: Array.from({ length: count }, (_, i) => first + i).join(',') };
     },

@@ -1,7 +1,7 @@
 import type { WorldMetric } from '../../contract/metric.ts';
 import { percent, ratio } from '../../math/ratio.ts';
 
-/** The metrics that every simulation has, in display order. */
+/** The metrics that every simulation has, in display order. `wire` is the transport that carries messages. */
 export const metrics: readonly WorldMetric[] = [
   {
     id: 'in-flight',
@@ -104,6 +104,7 @@ export const metrics: readonly WorldMetric[] = [
     better: 'more',
     read: ({ outages, now, alive }) => 100 * (1 - ratio(outages.secondsUntil(now), now * alive.length)),
   },
+  // `outages.falls` counts crashes, and `outages.returns` counts restarts.
   {
     id: 'timeToFailure',
     label: 'Mean time to failure',

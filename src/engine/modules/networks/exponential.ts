@@ -13,6 +13,7 @@ export const exponential: Network<typeof params> = {
   source: 'The memoryless delay of asynchronous analyses; Boyd et al., IEEE Trans. IT 52(6), 2006.',
   params,
   draw: (values, chance) => chance.exponential(values.meanSeconds),
+  // Turns a batch of uniform numbers into latencies in place, by the inverse of the distribution function.
   quantiles({ meanSeconds: mean }, numbers, count) {
     for (let i = 0; i < count; i++) numbers[i] = mean * (0 - log(1 - numbers[i]));
   },

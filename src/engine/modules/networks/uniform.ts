@@ -29,6 +29,7 @@ export const uniform: Network<typeof params> = {
   source: 'Uniform distribution.',
   params,
   draw: (values, chance) => quantile(values, chance.uniform()),
+  // Turns a batch of uniform numbers into latencies in place.
   quantiles(values, numbers, count) {
     for (let i = 0; i < count; i++) numbers[i] = quantile(values, numbers[i]);
   },

@@ -62,6 +62,7 @@ export const specialists = definePopulation<typeof params, null>({
         perAgent({ n }, (agent) => {
           const skill = traits.skill.subarray(agent * kinds, (agent + 1) * kinds);
           const best = skill.indexOf(Math.max(...skill));
+          // Category 0 is a generalist, and the specialties follow it.
           return skill.every((value) => value === skill[best]) ? 0 : 1 + best;
         }),
     },

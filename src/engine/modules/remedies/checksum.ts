@@ -81,17 +81,19 @@ export const checksum = defineRemedy<typeof params, State>({
   ],
 
   init: () => ({ lastCrashAt: new Map(), nacks: 0, recovered: 0, corruptedHeaders: 0 }),
+  // Every message of the other modules passes through this hook, wrapped in an envelope.
   carry: (_state, host, values, envelope) => sendPacket(host, values, DATA, envelope),
   receive(state, host, values, to, _from, kind, _value, payload) {
     const { envelope } = payload as Packet;
     if (kind === NACK) {
-      if (envelope.sentAt >= (state.lastCrashAt.get(to) ?? 0))
-        sendPacket(host, values, RETRANSMISSION, envelope);
+      const stillHasMessage = envelope.sentAt >= (state.lastCrashAt.get(to) ?? 0);
+      if (stillHasMessage) sendPacket(host, values, RETRANSMISSION, envelope);
       return;
     }
     if (kind === RETRANSMISSION) state.recovered += 1;
     return host.deliver(envelope);
   },
+  // Called instead of `receive` for a message with bit errors, at the positions in `flipped`.
   garbled(state, host, values, _to, _from, _kind, payload, flipped) {
     const { envelope, headerBytes } = payload as Packet;
     if (flipped.some((bit) => bit < 8 * headerBytes)) {

@@ -1,16 +1,20 @@
-// Shows the fragments that each agent has of its latest erasure-coded message. No agent reads this.
-
+/**
+ * The erasure coding mitigation's marks on the network view: the fragments that each agent has of its latest
+ * message. They never affect a result. Fragments are numbered, with the k data fragments first and parity
+ * after them.
+ */
 import { type Glyph, MAX_CAPTIONED_AGENTS } from '../../contract/explanation.ts';
 import type { Host } from '../../contract/host.ts';
 
-/** An agent's fragments stay in the picture until others get fragments this many mean latencies later. */
+/** An agent's fragments are hidden once they are this many mean latencies older than the newest of any agent. */
 const SHOWN_LATENCIES = 8;
 
 export interface LatestFragments {
-  /** The message for which each agent last kept a fragment, its k, and when that was. */
+  /** Per agent: the message of its latest fragment (or -1), the k fragments needed to decode it, and the time. */
   latestMessage: Float64Array;
   latestNeeded: Uint8Array;
   latestAt: Float64Array;
+  /** When any agent last kept a fragment. */
   lastArrivalAt: number;
 }
 
@@ -55,6 +59,9 @@ function countFragments(
   return [data, fragments.length - data, Math.max(0, needed - fragments.length)];
 }
 
+/**
+ * `decoderOf` gives, for the chosen code, the test of whether some fragments are enough to rebuild a message.
+ */
 export const createGlyphs = <Code>(
   decoderOf: (code: Code) => (fragments: readonly number[], needed: number) => boolean,
 ): Glyph<State, { code: Code }>[] => [

@@ -21,18 +21,18 @@ export const MAX_VOTERS = 256;
 /** Probabilities are kept this far from 0 and 1, where the distributions are undefined. */
 const MARGIN = 0.001;
 
-const interior = (p: number): number => Math.min(1 - MARGIN, Math.max(MARGIN, p));
+const clampProbability = (p: number): number => Math.min(1 - MARGIN, Math.max(MARGIN, p));
 const logBeta = (a: number, b: number): number => lgamma(a) + lgamma(b) - lgamma(a + b);
 const logChoose = (n: number, k: number): number => lgamma(n + 1) - lgamma(k + 1) - lgamma(n - k + 1);
 
 /** The parameters a and b of the Beta distribution of a task's success probability. */
 export function betaShape({ accuracy, correlation }: AttemptModel): [a: number, b: number] {
-  const sum = 1 / interior(correlation) - 1;
-  return [sum * interior(accuracy), sum * (1 - interior(accuracy))];
+  const sum = 1 / clampProbability(correlation) - 1;
+  return [sum * clampProbability(accuracy), sum * (1 - clampProbability(accuracy))];
 }
 
 /** θ of the process: after k wrong answers to a task, the next is a new one with probability θ / (k + θ). */
-export const errorDiversity = (sameError: number): number => 1 / interior(sameError) - 1;
+export const errorDiversity = (sameError: number): number => 1 / clampProbability(sameError) - 1;
 
 function binomial(n: number, k: number, p: number): number {
   if (p === 0 || p === 1) return Number(k === p * n);
@@ -51,7 +51,8 @@ function correctProbability(model: AttemptModel, n: number, correct: number): nu
  * It sums Ewens' sampling formula over the partitions with no larger group, and splits ties evenly.
  */
 function winProbabilities(correct: number, maxWrong: number, theta: number): number[] {
-  // The total weight of the partitions of k answers: of all, and of those whose groups are all below `correct`.
+  // A partition divides the wrong answers into groups of equal ones. Index k holds the total weight of the
+  // partitions of k answers: of all of them, and of those whose groups are all smaller than `correct`.
   const all = [1];
   const smaller = [1];
   for (let k = 1; k <= maxWrong; k++) {
@@ -63,6 +64,7 @@ function winProbabilities(correct: number, maxWrong: number, theta: number): num
   return all.map((total, wrong) => {
     let wins = 0;
     let weight = 1;
+    // If `tied` groups have exactly `correct` answers, the correct answer wins 1 in `tied` + 1 times.
     for (let tied = 0; tied * correct <= wrong; tied++) {
       wins += (weight * smaller[wrong - tied * correct]) / (tied + 1);
       weight *= theta / correct / (tied + 1);

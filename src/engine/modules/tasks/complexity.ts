@@ -1,3 +1,4 @@
+/** Measures how complex a task is from the dependency graph and difficulty of its steps. */
 import { log2 } from '../../math/index.ts';
 import { successProbability } from './success.ts';
 import type { Step } from '../../contract/task.ts';
@@ -26,6 +27,8 @@ export function* measureComplexity(
   meanSkill: (skillType: number) => number,
 ): Resumable<Complexity> {
   const n = steps.length;
+  // Per step: the steps on the longest chain that ends in it, and 1 for each earlier step on which it depends,
+  // directly or not.
   const chainLength = new Int32Array(n);
   const dependsOn: Uint8Array[] = [];
   let longest = 1;

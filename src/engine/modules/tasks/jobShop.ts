@@ -1,4 +1,4 @@
-import type { JobShop } from './read/jobShop.ts';
+import type { JobShop, Operation } from './read/jobShop.ts';
 
 /** How an idle machine chooses among its waiting operations. */
 export type DispatchRule = 'first' | 'shortest' | 'most-work-left';
@@ -16,25 +16,31 @@ export interface ShopSchedule {
  */
 export function scheduleByRule({ machines, jobs }: JobShop, rule: DispatchRule): ShopSchedule {
   const starts = jobs.map(() => [] as number[]);
+  // When each job's latest operation ends, and when each machine becomes free.
   const readyAt = new Float64Array(jobs.length);
   const freeAt = new Float64Array(machines);
   const workLeft = Float64Array.from(jobs, (job) => job.reduce((sum, { duration }) => sum + duration, 0));
   const operations = jobs.reduce((sum, job) => sum + job.length, 0);
+  const nextOperation = (job: number): Operation => jobs[job][starts[job].length];
+  // The lowest value goes first.
   const priority = (job: number): number => {
-    if (rule === 'shortest') return jobs[job][starts[job].length].duration;
+    if (rule === 'shortest') return nextOperation(job).duration;
     return rule === 'most-work-left' ? -workLeft[job] : readyAt[job];
   };
   for (let done = 0; done < operations; done++) {
     let best = -1;
     let bestAt = Infinity;
-    jobs.forEach((job, i) => {
-      const next = job[starts[i].length];
-      if (next === undefined) return;
-      const startAt = Math.max(readyAt[i], freeAt[next.machine]);
-      if (startAt < bestAt || (startAt === bestAt && priority(i) < priority(best)))
-        [best, bestAt] = [i, startAt];
-    });
-    const { machine, duration } = jobs[best][starts[best].length];
+    // Finds the job whose next operation can start first.
+    for (let job = 0; job < jobs.length; job++) {
+      if (starts[job].length === jobs[job].length) continue;
+      const startAt = Math.max(readyAt[job], freeAt[nextOperation(job).machine]);
+      const winsTie = startAt === bestAt && priority(job) < priority(best);
+      if (startAt < bestAt || winsTie) {
+        best = job;
+        bestAt = startAt;
+      }
+    }
+    const { machine, duration } = nextOperation(best);
     starts[best].push(bestAt);
     readyAt[best] = bestAt + duration;
     freeAt[machine] = bestAt + duration;

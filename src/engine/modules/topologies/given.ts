@@ -68,6 +68,7 @@ function* buildFromText(source: string, requested: number): Resumable<Graph> {
   builtGraphs.set(parsed, graph);
   if (graph.n === requested) return graph;
   const mismatch = `The custom graph has ${formatAgents(graph.n)}, which overrides the ${requested} in the scenario.`;
+  // It goes after the parser's warnings, and before those about the graph's links.
   return { ...graph, warnings: (graph.warnings ?? []).toSpliced(parsed.warnings.length, 0, mismatch) };
 }
 
@@ -84,9 +85,17 @@ function* countDirectedEdges({ edges: { sources, targets, length } }: ParsedGrap
 }
 
 function* buildGraph(parsed: ParsedGraph): Resumable<Graph> {
-  const n = parsed.names.length;
+  const graph = yield* parsed.edges.graph(parsed.names.length);
+  const warnings = [...parsed.warnings, ...(yield* describeDroppedEdges(parsed, graph))];
+  graph.names = parsed.names;
+  if (parsed.positions) graph.positions = fitUnitSquare(new Float32Array(parsed.positions));
+  if (parsed.groups) graph.groups = new Int32Array(parsed.groups);
+  return yield* withWarnings(graph, warnings);
+}
+
+/** Warnings about the listed edges that the graph lacks: self-loops, reverse directions and duplicates. */
+function* describeDroppedEdges(parsed: ParsedGraph, graph: Graph): Resumable<string[]> {
   const { sources, targets, length } = parsed.edges;
-  const graph = yield* parsed.edges.graph(n);
   let loops = 0;
   yield* inChunks(length, EDGES_PER_YIELD, (from, to) => {
     for (let e = from; e < to; e++) if (sources[e] === targets[e]) loops++;
@@ -94,15 +103,12 @@ function* buildGraph(parsed: ParsedGraph): Resumable<Graph> {
   const merged = length - loops - edgeCount(graph);
   const twoWay = merged > 0 ? (yield* countDirectedEdges(parsed)) - edgeCount(graph) : 0;
   const duplicates = merged - twoWay;
-  const warnings = [...parsed.warnings];
+  const warnings: string[] = [];
   if (loops > 0) warnings.push(`Ignored ${loops} ${loops === 1 ? 'link' : 'links'} from an agent to itself.`);
   if (twoWay > 0)
     warnings.push(
       `${twoWay} ${twoWay === 1 ? 'link is' : 'links are'} listed in both directions and counted once.`,
     );
   if (duplicates > 0) warnings.push(`Merged ${duplicates} duplicate ${duplicates === 1 ? 'link' : 'links'}.`);
-  graph.names = parsed.names;
-  if (parsed.positions) graph.positions = fitUnitSquare(new Float32Array(parsed.positions));
-  if (parsed.groups) graph.groups = new Int32Array(parsed.groups);
-  return yield* withWarnings(graph, warnings);
+  return warnings;
 }

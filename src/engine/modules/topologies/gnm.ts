@@ -40,7 +40,8 @@ export const gnm: Topology<typeof params> = {
     if (!byDegree && requested > pairs)
       warnings.push(`${formatAgents(n)} form ${pairs} pairs, so there are ${pairs} edges, not ${requested}.`);
     checkEdgeCount(`topology.${byDegree ? 'meanDegree' : 'edges'}`, m);
-    const edges = yield* m * 2 <= pairs ? sampleEdges(n, m, chance) : sampleComplement(n, pairs - m, chance);
+    const isSparse = m * 2 <= pairs;
+    const edges = isSparse ? yield* sampleEdges(n, m, chance) : yield* sampleComplement(n, pairs - m, chance);
     const graph = yield* edges.graph(n);
     return yield* withWarnings(graph, warnings);
   },

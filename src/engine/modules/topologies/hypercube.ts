@@ -6,6 +6,10 @@ import type { Topology } from '../../contract/topology.ts';
 
 const params = {};
 
+/** How each square of the layout differs from the one around it: a rotation in radians, and a scale. */
+const ROTATION_PER_BIT = 0.2;
+const SHRINK_FACTOR = 0.38;
+
 /** Links agents whose indices differ in one bit. The number of agents is rounded to a power of two. */
 export const hypercube: Topology<typeof params> = {
   id: 'hypercube',
@@ -50,10 +54,10 @@ function nestedSquaresLayout(size: number, dimension: number): Float32Array {
     for (let bit = 0; bit < dimension; bit += 2) {
       const xBit = (i >> bit) & 1;
       const yBit = (i >> (bit + 1)) & 1;
-      const angle = 0.2 * bit;
+      const angle = ROTATION_PER_BIT * bit;
       x += length * (xBit * cos(angle) - yBit * sin(angle));
       y += length * (xBit * sin(angle) + yBit * cos(angle));
-      length *= 0.38;
+      length *= SHRINK_FACTOR;
     }
     positions[2 * i] = x;
     positions[2 * i + 1] = y;

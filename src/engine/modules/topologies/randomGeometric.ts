@@ -60,26 +60,42 @@ function radiusForProbability(probability: number): number {
   return high;
 }
 
-/** Buckets the agents into cells at least one radius wide, so that only adjacent cells need searching. */
+/** A square grid of cells over the unit square, in row-major order, with the agents sorted by cell. */
+interface CellGrid {
+  cellsPerSide: number;
+  /** The cell of each agent. */
+  cells: Int32Array;
+  /** The agents of cell c are in `members` from index cellStarts[c] up to, but excluding, cellStarts[c + 1]. */
+  cellStarts: Int32Array;
+  members: Int32Array;
+}
+
+/** A counting sort into cells that are at least one radius wide. There are at most about n of them. */
+function sortIntoCells(n: number, positions: Float32Array, radius: number): CellGrid {
+  const cellsPerSide = Math.max(1, Math.min(Math.floor(1 / Math.max(radius, 1e-9)), Math.ceil(Math.sqrt(n))));
+  const cellCount = cellsPerSide * cellsPerSide;
+  const toCell = (coordinate: number) => Math.min(cellsPerSide - 1, Math.floor(coordinate * cellsPerSide));
+  const cellStarts = new Int32Array(cellCount + 1);
+  const cells = new Int32Array(n);
+  for (let i = 0; i < n; i++) {
+    cells[i] = toCell(positions[2 * i + 1]) * cellsPerSide + toCell(positions[2 * i]);
+    cellStarts[cells[i] + 1]++;
+  }
+  for (let cell = 0; cell < cellCount; cell++) cellStarts[cell + 1] += cellStarts[cell];
+  const members = new Int32Array(n);
+  const cursor = cellStarts.slice(0, cellCount);
+  for (let i = 0; i < n; i++) members[cursor[cells[i]]++] = i;
+  return { cellsPerSide, cells, cellStarts, members };
+}
+
+/** Compares each agent only with those in the 3 × 3 cells around it. `expected` is the expected number of edges. */
 function* linkWithinRadius(
   n: number,
   positions: Float32Array,
   radius: number,
   expected: number,
 ): Resumable<Graph> {
-  const cellsPerSide = Math.max(1, Math.min(Math.floor(1 / Math.max(radius, 1e-9)), Math.ceil(Math.sqrt(n))));
-  const toCell = (coordinate: number) => Math.min(cellsPerSide - 1, Math.floor(coordinate * cellsPerSide));
-  // A counting sort: the agents of cell c are members[cellStarts[c]] up to, but excluding, cellStarts[c + 1].
-  const cellStarts = new Int32Array(cellsPerSide * cellsPerSide + 1);
-  const cells = new Int32Array(n);
-  for (let i = 0; i < n; i++) {
-    cells[i] = toCell(positions[2 * i + 1]) * cellsPerSide + toCell(positions[2 * i]);
-    cellStarts[cells[i] + 1]++;
-  }
-  for (let cell = 0; cell < cellsPerSide * cellsPerSide; cell++) cellStarts[cell + 1] += cellStarts[cell];
-  const members = new Int32Array(n);
-  const cursor = cellStarts.slice(0, cellsPerSide * cellsPerSide);
-  for (let i = 0; i < n; i++) members[cursor[cells[i]]++] = i;
+  const { cellsPerSide, cells, cellStarts, members } = sortIntoCells(n, positions, radius);
   const edges = new EdgeList(expected * 1.1 + 64);
   for (let a = 0; a < n; a++) {
     if (isPauseDue(a, 64)) yield;

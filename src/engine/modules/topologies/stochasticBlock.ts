@@ -53,8 +53,11 @@ export const stochasticBlock: Topology<typeof params> = {
     const pInside = edgeProbability((values.inside * n) / 2, pairsInside);
     const pOutside = edgeProbability((values.outside * n) / 2, pairs - pairsInside);
     const expected = pInside * pairsInside + pOutside * (pairs - pairsInside);
-    checkEdgeCount('topology.inside', expected + 6 * Math.sqrt(expected));
-    const edges = new EdgeList(expected + 6 * Math.sqrt(expected) + 16);
+    // Allow six standard deviations above the mean, so that sampling does not hit the limit.
+    const edgeBound = expected + 6 * Math.sqrt(expected);
+    checkEdgeCount('topology.inside', edgeBound);
+    const edges = new EdgeList(edgeBound + 16);
+    // Each agent (a row) is paired with the earlier ones: first those of its own cluster, then all before that.
     const ownClusterStart = (row: number) => clusterStarts[groups[row]];
     const visit = (a: number, b: number) => edges.push(a, b);
     yield* visitRandomPairs(n, pInside, chance, ownClusterStart, (row) => row, visit);

@@ -1,3 +1,7 @@
+/**
+ * The bookkeeping of episodes that all episodic environments share, and its metrics. A return is the sum of
+ * an episode's rewards.
+ */
 import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import type { ScalingMeasure } from '../../../contract/scaling.ts';

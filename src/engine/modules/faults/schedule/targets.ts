@@ -66,21 +66,28 @@ export function selectTargets(
       return rankByDegree(graph).slice(0, count);
     case 'region':
       return nearestAgents(host, dice.below(n), count);
-    case 'domain': {
-      const groups = domains === 0 ? graph.groups : undefined;
-      const domainCount = groups ? groups.reduce((max, group) => Math.max(max, group + 1), 1) : domains || 1;
-      const failedDomain = dice.below(domainCount);
-      const domainOf = (agent: number): number => groups?.[agent] ?? Math.floor((agent * domainCount) / n);
-      return Array.from({ length: n }, (_, agent) => agent).filter(
-        (agent) => domainOf(agent) === failedDomain,
-      );
-    }
+    case 'domain':
+      return sampleFailureDomain(host, domains);
     case 'named':
-      // Either a list of indices, such as "0, 3", or the name of a role.
-      return /^[\d\s,]*$/.test(named)
-        ? [...new Set((named.match(/\d+/g) ?? []).map(Number))].filter((agent) => agent < n)
-        : agentsInRole(host, named.trim());
+      return findNamedAgents(host, named);
   }
+}
+
+/** The agents of a random domain. Domains are equal ranges of indices, or the graph's groups if `domains` is 0. */
+function sampleFailureDomain({ n, dice, graph }: Host, domains: number): number[] {
+  const groups = domains === 0 ? graph.groups : undefined;
+  const domainCount = groups ? groups.reduce((max, group) => Math.max(max, group + 1), 1) : domains || 1;
+  const failedDomain = dice.below(domainCount);
+  const domainOf = (agent: number): number => groups?.[agent] ?? Math.floor((agent * domainCount) / n);
+  return Array.from({ length: n }, (_, agent) => agent).filter((agent) => domainOf(agent) === failedDomain);
+}
+
+/** `named` is either a list of indices, such as "0, 3", or the name of a role. */
+export function findNamedAgents(host: Host, named: string): number[] {
+  const isList = /^[\d\s,]*$/.test(named);
+  if (!isList) return agentsInRole(host, named.trim());
+  const indices = (named.match(/\d+/g) ?? []).map(Number);
+  return [...new Set(indices)].filter((agent) => agent < host.n);
 }
 
 /** A graph never changes, so it is sorted once and not for every fault. */

@@ -98,10 +98,10 @@ export function sampleFaultDuration(
   host: Clock,
   { law: schedule, lastsSeconds, untilSeconds }: Timing,
 ): number {
-  const drawn =
-    schedule === 'random' && lastsSeconds > 0 ? host.dice.exponential(lastsSeconds) : lastsSeconds;
   const remaining = untilSeconds > 0 ? Math.max(0, untilSeconds - host.now) : Infinity;
-  return Math.min(remaining, lastsSeconds === 0 ? Infinity : drawn);
+  const isPermanent = lastsSeconds === 0;
+  if (isPermanent) return remaining;
+  return Math.min(remaining, schedule === 'random' ? host.dice.exponential(lastsSeconds) : lastsSeconds);
 }
 
 export const hasScheduleEnded = ({ now }: Clock, { untilSeconds }: Timing): boolean =>

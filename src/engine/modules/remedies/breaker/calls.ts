@@ -1,3 +1,6 @@
+/**
+ * Circuit breakers for service calls: one per service. A bulkhead limits its concurrent calls to `places`.
+ */
 import type { Host } from '../../../contract/host.ts';
 import { enqueue } from '../../../math/timeQueue.ts';
 import { hasCapacity } from '../shared/capacity.ts';

@@ -37,7 +37,9 @@ export function recordOutcome(
   openSeconds: number,
 ): 'opened' | 'closed' | null {
   const isOpen = circuit.openUntil > 0;
-  if (isOpen ? startedAt <= circuit.changedAt : startedAt < circuit.changedAt) return null;
+  // A call that started at the very moment of a change was allowed before an opening, but after a closing.
+  const predatesChange = isOpen ? startedAt <= circuit.changedAt : startedAt < circuit.changedAt;
+  if (predatesChange) return null;
   if (isOpen && ok) {
     circuit.openUntil = 0;
     circuit.failureRate = 0;

@@ -63,9 +63,11 @@ export const breaker = defineRemedy<typeof params, State>({
     return host.deliver(payload as Envelope);
   },
   wake(state, host, values, _agent, timer) {
+    // Either timer means a failure: a call has become slow, or an Ack is overdue.
+    const ok = false;
     if (timer === SLOW_CALL_TIMER)
-      endCall(state, host, values, popDueTimer(state.slowCallTimers, host, timer), false);
-    else onAckOrTimeout(state, host, values, popDueTimer(state.ackTimers, host, ACK_TIMER), false);
+      endCall(state, host, values, popDueTimer(state.slowCallTimers, host, timer), ok);
+    else onAckOrTimeout(state, host, values, popDueTimer(state.ackTimers, host, ACK_TIMER), ok);
   },
   crash: (state, host, _values, agent) => resetLinks(state, host, agent),
 

@@ -1,3 +1,7 @@
+/**
+ * Circuit breakers for plain messages: one per directed link, stored under the `key` from × n + to. Each
+ * message is acknowledged, and a missing Ack counts as a failure.
+ */
 import type { Envelope } from '../../../contract/envelope.ts';
 import type { Host } from '../../../contract/host.ts';
 import { enqueue } from '../../../math/timeQueue.ts';

@@ -108,6 +108,7 @@ export const correct = defineRemedy<typeof params, State>({
   ],
 
   init: () => ({ sent: 0, overheadBytes: 0, corrected: 0, detected: 0, miscorrected: 0 }),
+  // Every message of the other modules passes through this hook, wrapped in an envelope.
   carry(state, host, values, envelope) {
     const bytes = selectCodec(values).encodedBytes(contentBytes(envelope.bytes));
     state.sent += 1;
@@ -116,6 +117,7 @@ export const correct = defineRemedy<typeof params, State>({
     else host.send(envelope.from, envelope.to, 0, 0, envelope, bytes);
   },
   receive: (_state, host, _values, _to, _from, _kind, _value, envelope) => host.deliver(envelope as Envelope),
+  // Called instead of `receive` for a message with bit errors, at the positions in `flipped`.
   garbled(state, host, values, _to, _from, _kind, payload, flipped) {
     const envelope = payload as Envelope;
     const outcome = selectCodec(values).decode(contentBytes(envelope.bytes), flipped);

@@ -71,6 +71,7 @@ export const repeat = defineRemedy<typeof params, State>({
 
   /** A crash discards the agent's send and receive state. Reception resumes at the sender's window base. */
   crash({ senders, receivers }, { n }, _values, agent) {
+    // A key is from × n + to.
     for (const key of senders.keys()) if (Math.floor(key / n) === agent) senders.delete(key);
     for (const key of receivers.keys()) if (key % n === agent) receivers.delete(key);
   },

@@ -10,6 +10,7 @@ export function corruptionWarnings(
   const { faults = [] } = scenario ?? {};
   if (!faults.some((fault) => fault.id === 'garbled'))
     return ['This scenario has no message corruption, so this mitigation only adds overhead.'];
+  // A mitigation with a `carry` hook wraps messages, and only the outermost wrapper sees their bit errors.
   const lastCarrier = modules.findLast((module) => 'carry' in module)?.id;
   return lastCarrier === undefined || lastCarrier === id
     ? []

@@ -99,6 +99,7 @@ class PartialGraph {
 /** Pairs all points. Returns false if it gets stuck and no edge switch helps. */
 function* tryPairing(partial: PartialGraph, chance: Chance): Resumable<boolean> {
   const { n, degree } = partial;
+  // Each point is stored as the agent that it belongs to. The first `unpaired` of them are still free.
   const points = new Int32Array(n * degree);
   for (let point = 0; point < points.length; point++) points[point] = Math.floor(point / degree);
   let unpaired = points.length;
@@ -115,6 +116,7 @@ function* tryPairing(partial: PartialGraph, chance: Chance): Resumable<boolean> 
     if (isSuitable) partial.addEdge(a, b);
     else if (!switchEdge(partial, a, b, chance)) return false;
     rejections = 0;
+    // Removes both points by moving the last unpaired ones into their places, the higher place first.
     points[Math.max(i, j)] = points[--unpaired];
     points[Math.min(i, j)] = points[--unpaired];
   }
@@ -128,7 +130,8 @@ function switchEdge(partial: PartialGraph, a: number, b: number, chance: Chance)
   for (let step = 0; step < neighbours.length; step++) {
     const slot = start + step < neighbours.length ? start + step : start + step - neighbours.length;
     const x = Math.floor(slot / degree);
-    if (slot - x * degree >= partial.degrees[x]) continue;
+    const isSlotEmpty = slot - x * degree >= partial.degrees[x];
+    if (isSlotEmpty) continue;
     const y = neighbours[slot];
     if (!partial.isSuitable(a, x) || !partial.isSuitable(b, y)) continue;
     partial.replaceNeighbour(x, y, a);

@@ -29,6 +29,7 @@ export function* visitRandomPairs(
     } else {
       if (isPauseDue(row)) yield;
       row++;
+      // The rest of the gap carries over into the next row.
       if (row < n) column = start(row) + (column - rowEnd);
     }
   }

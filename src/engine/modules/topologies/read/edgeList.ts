@@ -16,7 +16,7 @@ const EXPECTED = 'expected two names such as "1 2" (a third column may be a weig
  */
 export function* readEdgeList(text: string): Resumable<ParsedGraph> {
   const names = new NameIndex();
-  // Allocate for the worst case, because growing would copy millions of edges without yielding.
+  // Allocate for the worst case, 4 characters per edge, because growing would copy millions of edges without yielding.
   const edges = new EdgeList(text.length / 4);
   let weighted = 0;
   let hasSeenData = false;
@@ -26,13 +26,14 @@ export function* readEdgeList(text: string): Resumable<ParsedGraph> {
     const isHeaderLine = !hasSeenData && isHeader(tokens);
     hasSeenData = true;
     if (isHeaderLine) return;
-    if (tokens.length > 3 || (tokens.length === 3 && !Number.isFinite(Number(tokens[2])))) {
+    const hasWeight = tokens.length === 3 && Number.isFinite(Number(tokens[2]));
+    if (tokens.length > 2 && !hasWeight) {
       throw new Error(`line ${lineNumber}: found ${quote(line.trim())}, ${EXPECTED}`);
     }
     const source = names.intern(tokens[0]);
     if (tokens.length === 1) return;
     edges.push(source, names.intern(tokens[1]));
-    if (tokens.length === 3) weighted++;
+    if (hasWeight) weighted++;
   });
   if (names.list.length === 0) throw new Error(`line 1: found no edges, ${EXPECTED}`);
   const warnings =

@@ -1,3 +1,4 @@
+/** Generators of the synthetic datasets. */
 import type { Chance } from '../../../../contract/chance.ts';
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { cos, sin } from '../../../../math/index.ts';
@@ -65,9 +66,11 @@ function* twoMoons({ rows, noise }: GeneratorOptions, random: Chance): Resumable
     const label = random.below(2);
     const angle = PI * random.uniform();
     samples.y[row] = label;
-    samples.x[2 * row] = (label === 0 ? cos(angle) : 1 - cos(angle)) - 0.5 + noise * random.normal(0, 1);
-    samples.x[2 * row + 1] =
-      (label === 0 ? sin(angle) : 0.5 - sin(angle)) - 0.25 + noise * random.normal(0, 1);
+    // The second moon is the first turned upside down. The offsets 0.5 and 0.25 centre the pair on the origin.
+    const x = label === 0 ? cos(angle) : 1 - cos(angle);
+    const y = label === 0 ? sin(angle) : 0.5 - sin(angle);
+    samples.x[2 * row] = x - 0.5 + noise * random.normal(0, 1);
+    samples.x[2 * row + 1] = y - 0.25 + noise * random.normal(0, 1);
   }
   return samples;
 }

@@ -1,3 +1,7 @@
+/**
+ * Loss functions. Each returns the loss of one sample, and overwrites `scores` with the loss's derivative
+ * with respect to each score.
+ */
 import { exp, log, log1p } from '../../../../math/index.ts';
 import type { LossFunction } from './model.ts';
 
@@ -23,12 +27,13 @@ export const oneHotSquaredLoss: LossFunction = (scores, target) => {
 export const logisticLoss: LossFunction = (scores, target, needsLoss) => {
   let sum = 0;
   for (let c = 0; c < scores.length; c++) {
-    const label = scores.length === 1 ? target : c === target ? 1 : 0;
+    const label = scores.length === 1 ? target : Number(c === target);
     const z = scores[c];
     const expNegAbs = exp(-Math.abs(z));
     // Computes ln(1 + e^z) - label × z without overflow for either sign of z.
     if (needsLoss) sum += Math.max(0, z) + log1p(expNegAbs) - label * z;
-    scores[c] = (z >= 0 ? 1 / (1 + expNegAbs) : expNegAbs / (1 + expNegAbs)) - label;
+    const sigmoid = z >= 0 ? 1 / (1 + expNegAbs) : expNegAbs / (1 + expNegAbs);
+    scores[c] = sigmoid - label;
   }
   return sum;
 };

@@ -14,27 +14,7 @@ export interface EncodedSamples extends Samples {
 export function* encodeOneHot(samples: Samples, trainingRows: Int32Array): Resumable<EncodedSamples> {
   const { rows, features, x, categories } = samples;
   if (!categories?.some(Boolean)) return { ...samples, isIndicator: samples.columns.map(() => false) };
-  const columns: string[] = [];
-  const isIndicator: boolean[] = [];
-  // The output column of each numeric column, or of each category of a categorical one (-1 if unseen).
-  const outputs: (number | number[])[] = [];
-  for (const [f, name] of samples.columns.entries()) {
-    const addColumn = (label: string): number => {
-      isIndicator.push(label !== name);
-      return columns.push(label) - 1;
-    };
-    const names = categories[f];
-    if (!names) {
-      outputs.push(addColumn(name));
-      continue;
-    }
-    const isSeen = new Uint8Array(names.length);
-    for (let i = 0; i < trainingRows.length; i++) {
-      isSeen[x[trainingRows[i] * features + f]] = 1;
-      if (isPauseDue(i, 64 * ROWS_PER_YIELD)) yield;
-    }
-    outputs.push(names.map((category, code) => (isSeen[code] ? addColumn(`${name} = ${category}`) : -1)));
-  }
+  const { columns, isIndicator, outputs } = yield* fitEncoding(samples, trainingRows);
   const width = columns.length;
   if (width > MAX_COLUMNS || rows * width > MAX_CELLS)
     throw new RangeError(
@@ -51,4 +31,40 @@ export function* encodeOneHot(samples: Samples, trainingRows: Int32Array): Resum
     if (isPauseDue(row, ROWS_PER_YIELD)) yield;
   }
   return { ...samples, features: width, x: encoded, columns, isIndicator };
+}
+
+interface Encoding {
+  /** Per output column: its name, and whether it is a 0/1 indicator of a category. */
+  columns: string[];
+  isIndicator: boolean[];
+  /** Per input column: its output column if it is numeric, or else that of each category (-1 if unseen). */
+  outputs: (number | number[])[];
+}
+
+function* fitEncoding(samples: Samples, trainingRows: Int32Array): Resumable<Encoding> {
+  const { features, x, categories } = samples;
+  const encoding: Encoding = { columns: [], isIndicator: [], outputs: [] };
+  const addColumn = (label: string, kind: 'number' | 'indicator'): number => {
+    encoding.columns.push(label);
+    encoding.isIndicator.push(kind === 'indicator');
+    return encoding.columns.length - 1;
+  };
+  for (const [f, name] of samples.columns.entries()) {
+    const categoryNames = categories?.[f];
+    if (!categoryNames) {
+      encoding.outputs.push(addColumn(name, 'number'));
+      continue;
+    }
+    const isSeen = new Uint8Array(categoryNames.length);
+    for (let i = 0; i < trainingRows.length; i++) {
+      isSeen[x[trainingRows[i] * features + f]] = 1;
+      if (isPauseDue(i, 64 * ROWS_PER_YIELD)) yield;
+    }
+    encoding.outputs.push(
+      categoryNames.map((category, code) =>
+        isSeen[code] ? addColumn(`${name} = ${category}`, 'indicator') : -1,
+      ),
+    );
+  }
+  return encoding;
 }

@@ -24,10 +24,8 @@ export const mlpPredictor: Predictor = {
     const outputLayerStart = hidden * (features + 1);
     const gain = activation === 'relu' ? 2 : 1;
     for (let w = 0; w < into.length; w++) {
-      const fanIn = w < outputLayerStart ? features : hidden;
-      into[w] = mlpPredictor.isBias(w, shape)
-        ? 0
-        : Math.sqrt((w < outputLayerStart ? gain : 1) / fanIn) * chance.normal(0, 1);
+      const variance = w < outputLayerStart ? gain / features : 1 / hidden;
+      into[w] = mlpPredictor.isBias(w, shape) ? 0 : Math.sqrt(variance) * chance.normal(0, 1);
     }
   },
   forward(weights, { features, outputs, hidden, activation }, scratch) {
@@ -43,7 +41,7 @@ export const mlpPredictor: Predictor = {
     addLayerGradient(into, outputLayerStart, scratch.hidden, hidden, scratch.scores, scale);
     for (let h = 0; h < hidden; h++) {
       const activated = scratch.hidden[h];
-      const derivative = activation === 'relu' ? (activated > 0 ? 1 : 0) : 1 - activated * activated;
+      const derivative = activation === 'relu' ? Number(activated > 0) : 1 - activated * activated;
       if (derivative === 0) continue;
       let upstream = 0;
       for (let output = 0; output < outputs; output++)

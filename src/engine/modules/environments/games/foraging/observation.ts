@@ -6,7 +6,8 @@ import type { Values } from './params.ts';
  * teammate direction. The last part is left out if agents observe only food.
  */
 
-/** The nearest item can be loaded alone, with the agents next to it, or not yet. */
+/** Load states: the nearest item can be loaded (collected) alone, with the agents next to it, or not yet. */
+const [CAN_LOAD_ALONE, CAN_LOAD_TOGETHER, TOO_HEAVY] = [0, 1, 2];
 const LOAD_STATES = 3;
 /** The nearest teammate is out of sight or in one of eight directions. */
 const BEARINGS = 9;
@@ -72,7 +73,6 @@ function nearestFood({ food }: Field, values: Values, position: number): number 
   return best;
 }
 
-/** 0 if the agent can load the item alone, 1 if it can with the agents next to the item, otherwise 2. */
 function loadState(
   { level, cell, food, foodLevel }: Field,
   size: number,
@@ -80,13 +80,14 @@ function loadState(
   position: number,
   item: number,
 ): number {
-  if (level[agent] >= foodLevel[item]) return 0;
+  if (level[agent] >= foodLevel[item]) return CAN_LOAD_ALONE;
+  // The agent's own level always counts. If it is next to the item, the loop adds it.
   let sum = distance(size, position, food[item]) === 1 ? 0 : level[agent];
   for (let other = 0; other < cell.length; other++) {
     const otherPosition = other === agent ? position : cell[other];
     if (distance(size, otherPosition, food[item]) === 1) sum += level[other];
   }
-  return sum >= foodLevel[item] ? 1 : 2;
+  return sum >= foodLevel[item] ? CAN_LOAD_TOGETHER : TOO_HEAVY;
 }
 
 /** Direction of the nearest teammate from 1 to 8, or 0 if none is visible. */
@@ -108,5 +109,6 @@ function teammateDirection({ cell }: Field, values: Values, agent: number, posit
   const bearing = (dy + 1) * 3 + dx + 1;
   // Two agents share a cell only on an overcrowded grid.
   if (bearing === OWN_CELL) return 0;
+  // The other eight cells are numbered from 1.
   return bearing < OWN_CELL ? bearing + 1 : bearing;
 }

@@ -2,12 +2,14 @@
 import type { PlotLine, PlotPosition, SceneStyle } from '../../../../contract/scene.ts';
 import type { MatrixGameState } from './state.ts';
 
-const FIELD: SceneStyle = { label: 'Payoff gradient', colour: 'grey' };
+const GRID_STYLE: SceneStyle = { label: 'Payoff gradient', colour: 'grey' };
 /** Positions and lengths are in percentage points. */
-const FIELD_POSITIONS = [8, 22, 36, 50, 64, 78, 92];
-const FIELD_LENGTH = 9;
-const PLAYER_LENGTH = 45;
+const GRID_POSITIONS = [8, 22, 36, 50, 64, 78, 92];
+const GRID_ARROW_LENGTH = 9;
+const PLAYER_ARROW_LENGTH = 45;
 const HEAD_LENGTH = 2.5;
+/** Half the width of an arrow's head, relative to its length. */
+const HEAD_SPREAD = 0.6;
 
 /** What each player gains by its first action over its second. */
 function findGradient({ row, column }: MatrixGameState, [x, y]: PlotPosition): PlotPosition {
@@ -20,18 +22,20 @@ function findGradient({ row, column }: MatrixGameState, [x, y]: PlotPosition): P
 
 /** An arrow from a position along (dx, dy), as one polyline: the shaft, then the two sides of its head. */
 function traceArrow([x, y]: PlotPosition, dx: number, dy: number): PlotPosition[] {
-  const head = HEAD_LENGTH / Math.max(HEAD_LENGTH, Math.sqrt(dx * dx + dy * dy));
-  const tip = [x + dx, y + dy] as const;
+  const headShare = HEAD_LENGTH / Math.max(HEAD_LENGTH, Math.sqrt(dx * dx + dy * dy));
+  const [tipX, tipY] = [x + dx, y + dy];
+  const tip: PlotPosition = [tipX, tipY];
+  // A step back along the shaft, plus `side` times that step at a right angle to it.
   const barb = (side: number): PlotPosition => [
-    tip[0] - head * (dx + side * dy),
-    tip[1] - head * (dy - side * dx),
+    tipX - headShare * (dx + side * dy),
+    tipY - headShare * (dy - side * dx),
   ];
-  return [[x, y], tip, barb(0.6), tip, barb(-0.6)];
+  return [[x, y], tip, barb(HEAD_SPREAD), tip, barb(-HEAD_SPREAD)];
 }
 
 /**
  * A grid of small arrows for the gradient, and one long arrow per player for its component at the position
- * `pair`.
+ * `pair`, which is the current strategies of the two players.
  */
 export function gradientLines(
   state: MatrixGameState,
@@ -45,16 +49,16 @@ export function gradientLines(
   if (steepest === 0) return [];
   const scaled = (at: PlotPosition, length: number): number[] =>
     findGradient(state, at).map((slope) => (length * slope) / steepest);
-  const field = FIELD_POSITIONS.flatMap((x) =>
-    FIELD_POSITIONS.map((y): PlotLine => {
-      const [dx, dy] = scaled([x, y], FIELD_LENGTH);
-      return { positions: traceArrow([x - dx / 2, y - dy / 2], dx, dy), style: FIELD, look: 'thin' };
+  const gridArrows = GRID_POSITIONS.flatMap((x) =>
+    GRID_POSITIONS.map((y): PlotLine => {
+      const [dx, dy] = scaled([x, y], GRID_ARROW_LENGTH);
+      return { positions: traceArrow([x - dx / 2, y - dy / 2], dx, dy), style: GRID_STYLE, look: 'thin' };
     }),
   );
-  const [dx, dy] = scaled(pair, PLAYER_LENGTH);
-  const own = [traceArrow(pair, dx, 0), traceArrow(pair, 0, dy)].map((positions, player) => ({
+  const [dx, dy] = scaled(pair, PLAYER_ARROW_LENGTH);
+  const playerArrows = [traceArrow(pair, dx, 0), traceArrow(pair, 0, dy)].map((positions, player) => ({
     positions,
     style: { ...players[player], label: `${players[player].label}’s part` },
   }));
-  return [...field, ...own];
+  return [...gridArrows, ...playerArrows];
 }

@@ -1,4 +1,7 @@
-/** A hunter's observation encodes the offset to a prey as a number from 1, with 0 for "nothing visible". */
+/**
+ * A hunter's observation encodes the offset to a prey as a number from 1, with 0 for "nothing visible".
+ * `cells` holds each agent's cell: first those of the `hunters`, and then those of the prey.
+ */
 import { displacement, type PursuitRules } from './rules.ts';
 
 /** The number of offsets within the vision range, plus one for "not visible". */
@@ -31,11 +34,10 @@ export function observe(rules: PursuitRules, cells: Int32Array, hunters: number,
   const prey = nearestVisiblePrey(rules, cells, hunters, agent);
   const preyOffset = prey < 0 ? 0 : encodeLocalOffset(rules, cells[agent], prey);
   if (rules.senses === 'prey') return preyOffset;
+  // With 'both', the observation also has the offset to the nearest other hunter.
   const partner = findNearest(rules, cells, cells[agent], 0, hunters, (other) => other !== agent);
-  return (
-    preyOffset * countLocalOffsets(rules) +
-    (partner < 0 ? 0 : encodeLocalOffset(rules, cells[agent], cells[partner]))
-  );
+  const partnerOffset = partner < 0 ? 0 : encodeLocalOffset(rules, cells[agent], cells[partner]);
+  return preyOffset * countLocalOffsets(rules) + partnerOffset;
 }
 
 /** The offset from this hunter to the nearest prey that any hunter can see. */

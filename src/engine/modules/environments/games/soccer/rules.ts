@@ -1,3 +1,8 @@
+/**
+ * The rules of Littman's two-player grid soccer, and its encoding as a state index. A cell is row × `COLUMNS`
+ * + column.
+ */
+
 export const ROWS = 4;
 export const COLUMNS = 5;
 export const CELLS = ROWS * COLUMNS;
@@ -73,6 +78,6 @@ export function decodeState(state: number, player: Player): Game {
   const hasBall = state % 2 === 1;
   return {
     cells: player === 0 ? [ownCell, opponentCell] : [opponentCell, ownCell],
-    ball: hasBall === (player === 0) ? 0 : 1,
+    ball: hasBall ? player : opponent(player),
   };
 }

@@ -1,3 +1,7 @@
+/**
+ * The pictures of one pair's game of soccer: the field, and the probabilities of each player's next move.
+ * `first` is the agent that is the pair's player 0.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { GridArrow, GridScene, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
 import { COLUMNS, encodeState, type Game, GOAL_ROWS, MOVE_NAMES, MOVES, type Player, ROWS } from './rules.ts';
@@ -27,29 +31,29 @@ function findCellKind(cell: number): string {
   return column === 0 ? 'left goal' : 'right goal';
 }
 
-const placeOf = (cell: number): number => Math.floor(cell / COLUMNS) * WIDTH + (cell % COLUMNS) + 1;
+/** Converts a cell of the rules to a cell of the drawn field, which is wider. */
+const drawnCellOf = (cell: number): number => Math.floor(cell / COLUMNS) * WIDTH + (cell % COLUMNS) + 1;
 
 const chancesOf = (game: Game, host: Host, first: number, player: Player): Float32Array | undefined =>
   host.policy(first + player, Int32Array.of(encodeState(game, player)))?.chances ?? undefined;
 
 function likelyMoves(game: Game, host: Host, first: number, player: Player): GridArrow[] {
   const chances = chancesOf(game, host, first, player);
-  const from = placeOf(game.cells[player]);
+  if (!chances) return [];
+  const from = drawnCellOf(game.cells[player]);
   return MOVES.flatMap(([dx, dy], action) => {
     const to = from + dy * WIDTH + dx;
     const isOnField = to >= 0 && to < WIDTH * ROWS && findCellKind(to) !== 'outside';
-    return chances && chances[action] > MIN_MOVE_CHANCE && isOnField
-      ? [{ from, to, style: LIKELY_MOVE }]
-      : [];
+    return chances[action] > MIN_MOVE_CHANCE && isOnField ? [{ from, to, style: LIKELY_MOVE }] : [];
   });
 }
 
-/** Every pair has its own field, so only one pair is placed. `first` is its first agent. */
+/** Every pair has its own field, so only one pair is placed. A place of -1 hides an agent. */
 export function fieldScene(game: Game, host: Host, first: number): GridScene {
   const places = new Int32Array(host.n).fill(-1);
   const agentStyles = new Array<SceneStyle | undefined>(first).fill(undefined);
   game.cells.forEach((cell, player) => {
-    places[first + player] = placeOf(cell);
+    places[first + player] = drawnCellOf(cell);
     agentStyles[first + player] = { ...PLAYERS[player], glyph: game.ball === player ? '●' : '' };
   });
   return {

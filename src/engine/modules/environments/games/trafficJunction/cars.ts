@@ -12,7 +12,7 @@ const FLAG_COMBINATIONS = 8;
 /** Car state by agent. */
 export interface Cars {
   size: number;
-  /** Arm × 3 + route of each agent's car, or -1 outside. */
+  /** Each car's index into `pathsFor`: its road of entry (arm) × `ROUTES` + its route, or -1 outside. */
   path: Int32Array;
   /** Position along the path. */
   position: Int32Array;

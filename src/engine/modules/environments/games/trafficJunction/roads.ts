@@ -1,3 +1,4 @@
+/** The routes that a car can take through the junction, and their number. */
 const RIGHT_TURN = 0;
 export const STRAIGHT = 1;
 const LEFT_TURN = 2;

@@ -1,3 +1,7 @@
+/**
+ * The pictures of the traffic junction: the roads with their cars, and how often cars brake in each
+ * situation.
+ */
 import type { BarsScene, GridArrow, GridScene, SceneStyle } from '../../../../contract/scene.ts';
 import { type Cars, cellOf, findSituation, nextCell, pathsFor, type Situation, SITUATIONS } from './cars.ts';
 import { type History, KEPT_DECISIONS } from './history.ts';
@@ -36,6 +40,14 @@ function findHeading(path: Int32Array, position: number): string {
   return offset > 0 ? '↓' : '↑';
 }
 
+/** Undefined for an agent whose car is outside the junction. */
+function styleCar({ size, path, position, collided, braked }: Cars, agent: number): SceneStyle | undefined {
+  if (path[agent] < 0) return undefined;
+  if (collided[agent]) return COLLIDED;
+  const glyph = findHeading(pathsFor(size)[path[agent]], position[agent]);
+  return { ...(braked[agent] ? BRAKING : DRIVING), glyph };
+}
+
 /** An arrow from each car to its next cell, unless that is free. */
 function listConflicts(cars: Cars): GridArrow[] {
   const paths = pathsFor(cars.size);
@@ -63,15 +75,8 @@ export function junctionScene(cars: Cars, { steps, collidedAt }: History, { coll
     cellKinds: CELL_KINDS,
     styles: CELL_STYLES,
     places: cars.path.map((_, agent) => cellOf(cars, paths, agent)),
-    agentStyles: Array.from(cars.path, (path, agent) => {
-      if (path < 0) return undefined;
-      if (cars.collided[agent]) return COLLIDED;
-      return {
-        ...(cars.braked[agent] ? BRAKING : DRIVING),
-        glyph: findHeading(paths[path], cars.position[agent]),
-      };
-    }),
-    // A car would cover an arrow into its cell.
+    agentStyles: Array.from(cars.path, (_, agent) => styleCar(cars, agent)),
+    // A car would cover an arrow into its cell, so an occupied cell is marked instead.
     arrows: conflicts.filter(({ style }) => style !== SITUATION_STYLES.occupied),
     marks: conflicts.flatMap(({ to, style }) =>
       style === SITUATION_STYLES.occupied ? { cell: to, style } : [],

@@ -1,3 +1,7 @@
+/**
+ * The rules of the two-step game. In the first step, player 1's action selects game A or game B. In the
+ * second, both players act in that game and share its payoff.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { table, type ValuesOf } from '../../../../contract/params.ts';
 

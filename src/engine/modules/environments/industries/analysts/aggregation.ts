@@ -42,6 +42,7 @@ export function groupForecast(state: AnalystsState, host: Host, values: Values):
   const { evidence: signalType, order, combine, prior } = values;
   const { weightedSum, totalWeight } = state;
   const priorPrecision = 1 / (prior * prior);
+  // Dividing by the precision of the signals plus that of the prior, whose mean is 0, gives the posterior mean.
   if (order === 'sequence')
     return signalType === 'binary' ? lastForecast(state) : weightedSum / (totalWeight + priorPrecision);
   if (combine === 'best') return state.bestReport;

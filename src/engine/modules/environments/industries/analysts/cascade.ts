@@ -51,8 +51,8 @@ export function forecastBinary(state: AnalystsState, host: Host, values: Values,
 /**
  * Whether a cascade is under way, or the last forecast has started one that the next analyst would follow.
  */
-export const endsInCascade = (state: AnalystsState, values: Values): boolean =>
-  state.cascadeStart >= 0 ||
-  (values.order === 'sequence' &&
-    values.evidence === 'binary' &&
-    Math.abs(state.publicLogOdds) > signalLogOdds(values) + TIE_TOLERANCE);
+export function endsInCascade(state: AnalystsState, values: Values): boolean {
+  if (state.cascadeStart >= 0) return true;
+  const canCascade = values.order === 'sequence' && values.evidence === 'binary';
+  return canCascade && Math.abs(state.publicLogOdds) > signalLogOdds(values) + TIE_TOLERANCE;
+}

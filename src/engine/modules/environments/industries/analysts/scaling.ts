@@ -1,3 +1,7 @@
+/**
+ * The scaling study of the analysts: group accuracy against their number, with its exact formula and its
+ * explanation.
+ */
 import type { Formula, Mechanism, Scaling } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
 import { logBinomialProbability } from '../../../../math/distributions/probability.ts';
@@ -64,6 +68,7 @@ export function analystsScaling(values: Values, scenario: Scenario): Scaling {
   const canCascade = values.order === 'sequence' && values.evidence === 'binary';
   return {
     sizes: [3, 49],
+    // Odd sizes only, so that a vote cannot tie.
     sizeForm: { step: 2, offset: 1 },
     formulas: formula ? { 'environment.right': formula } : undefined,
     refine: {

@@ -1,3 +1,4 @@
+/** The job shop instance of a run: a classic benchmark, a random instance or the user's own. */
 import { atOnce } from '../../../../contract/resumable.ts';
 import { Chance } from '../../../../math/chance.ts';
 import { makespanLowerBound } from '../../../tasks/jobShop.ts';

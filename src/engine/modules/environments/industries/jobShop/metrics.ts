@@ -102,10 +102,14 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
 const lastJobWork = ({ shop, lastJob }: JobShopState): number =>
   (shop.jobs[lastJob] ?? []).reduce((sum, { duration }) => sum + duration, 0);
 
-/** Under an architecture, the progress of a job is unknown until it ends. */
+/**
+ * When the last job would finish if no job had to wait again. Under an architecture, the progress of a job is
+ * unknown until it ends.
+ */
 function earliestFinish(state: JobShopState, now: number, unitSeconds: number): number {
   if (state.jobsDone === state.shop.jobs.length) return state.finishedAt;
   if (state.usesArchitecture) return now;
+  // A job's remaining work includes all of its current operation, so it counts from that operation's start.
   const resumesAt = new Float64Array(state.shop.jobs.length).fill(now);
   state.currentJob.forEach((job, machine) => {
     if (job >= 0) resumesAt[job] = state.startedAt[machine];

@@ -1,3 +1,7 @@
+/**
+ * Splits the views of harmful items by the stage of review that the item was in, as metrics and in the
+ * scaling study.
+ */
 import type { Metric } from '../../../../contract/metric.ts';
 import type { Scaling } from '../../../../contract/scaling.ts';
 import { percent } from '../../../../math/ratio.ts';

@@ -71,8 +71,12 @@ export function nextAssignment(
   host: Host,
   isCurrent: (job: number, rank: number) => boolean,
 ): { agent: number; job: number } | null {
-  while (idleServers.keys.length > 0 && !(isIdle[idleServers.keys[0]] && host.alive[idleServers.keys[0]]))
+  // Index 0 of a heap is its first entry. In `jobs`, the "time" of an entry is its rank.
+  while (idleServers.keys.length > 0) {
+    const agent = idleServers.keys[0];
+    if (isIdle[agent] && host.alive[agent]) break;
     dequeue(idleServers);
+  }
   if (idleServers.keys.length === 0) return null;
   while (jobs.keys.length > 0 && !isCurrent(jobs.keys[0], jobs.times[0])) dequeue(jobs);
   if (jobs.keys.length === 0) return null;

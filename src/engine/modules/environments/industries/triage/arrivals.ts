@@ -1,3 +1,4 @@
+/** New patients: when they arrive, their acuity and condition, and their admission. */
 import type { Host } from '../../../../contract/host.ts';
 import type { Step } from '../../../../contract/task.ts';
 import { ARRIVAL_TIMER, enqueuePatient, startTreatments, valueAtLevel } from './care.ts';
@@ -24,11 +25,25 @@ export function scheduleNextArrival(host: Host, values: Values): void {
 
 /** Samples a patient, who joins the queue or becomes a task for the architecture. */
 export function admitPatient(state: TriageState, host: Host, values: Values): void {
+  const patient = samplePatient(host, values, state.arrivals++);
+  state.patients.set(patient.id, patient);
+  state.waiting += 1;
+  host.log?.followed(-1, RULES.arrive);
+  if (offerToArchitecture(host, values, patient)) state.usesArchitecture = true;
+  // An architecture may have answered already, which discharges the patient.
+  if (!state.patients.has(patient.id)) return;
+  // Registers the patient in the activity log as one step ("piece") without dependencies.
+  if (!state.usesArchitecture) patient.logId = host.log?.pieces([[]]) ?? -1;
+  enqueuePatient(state, host, values, patient);
+  if (!state.usesArchitecture) startTreatments(state, host, values);
+}
+
+function samplePatient(host: Host, values: Values, id: number): Patient {
   const level = sampleLevel(host, values);
   const data = values.cases.trim() === '' ? null : loadPatientData(values);
   const row = data === null ? -1 : host.dice.below(data.sick.length);
-  const patient: Patient = {
-    id: state.arrivals++,
+  return {
+    id,
     level,
     arrivalLevel: level,
     arrivedAt: host.now,
@@ -48,14 +63,6 @@ export function admitPatient(state: TriageState, host: Host, values: Values): vo
     requestedClinicians: [],
     logId: -1,
   };
-  state.patients.set(patient.id, patient);
-  state.waiting += 1;
-  host.log?.followed(-1, RULES.arrive);
-  if (offerToArchitecture(host, values, patient)) state.usesArchitecture = true;
-  if (!state.patients.has(patient.id)) return;
-  if (!state.usesArchitecture) patient.logId = host.log?.pieces([[]]) ?? -1;
-  enqueuePatient(state, host, values, patient);
-  if (!state.usesArchitecture) startTreatments(state, host, values);
 }
 
 function sampleLevel(host: Host, { shares }: Values): number {

@@ -51,11 +51,10 @@ export function chooseConsultants(
 ): number[] {
   const count = Math.min(readers - 1, host.n - 1);
   if (count === 0) return [];
-  const sampled = host.dice.sample(
-    host.n - 1,
-    refer === 'anyone' ? count : Math.min(host.n - 1, Math.max(count, REFERRAL_CANDIDATES)),
-  );
-  const colleagues = Array.from(sampled, (k) => (k < agent ? k : k + 1));
+  const candidateCount =
+    refer === 'anyone' ? count : Math.min(host.n - 1, Math.max(count, REFERRAL_CANDIDATES));
+  // Samples among the other agents, so ids from this one on are shifted up by one.
+  const colleagues = Array.from(host.dice.sample(host.n - 1, candidateCount), (k) => (k < agent ? k : k + 1));
   if (refer === 'anyone') return colleagues;
   const { skill, skills } = host.traits;
   return colleagues

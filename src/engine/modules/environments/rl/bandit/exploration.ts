@@ -31,10 +31,8 @@ export function describeExploration({ pulls, early, recent }: Exploration): stri
   if (pulls === 0) return undefined;
   const formatShare = (count: number, limit: number) =>
     `${Math.round((100 * count) / Math.min(pulls, limit))}%`;
-  const lately = formatShare(
-    recent.reduce((sum, explored) => sum + explored, 0),
-    RECENT_PULLS,
-  );
+  const recentCount = recent.reduce((sum, explored) => sum + explored, 0);
+  const lately = formatShare(recentCount, RECENT_PULLS);
   return pulls <= RECENT_PULLS
     ? `Explored in ${lately} of pulls`
     : `Explored ${formatShare(early, EARLY_PULLS)} at first, ${lately} lately`;

@@ -1,3 +1,4 @@
+/** Detects when each agent has learned a near-optimal route, and measures how long that took. */
 import type { Metric } from '../../../../contract/metric.ts';
 import { GOAL, type GridMap, transition, DIRECTIONS } from '../gridMap.ts';
 import type { Returns } from '../episodeReturns.ts';
@@ -50,6 +51,20 @@ export function updateConvergence(convergence: Convergence, agent: number, retur
   episodesToConverge[agent] = returns.episodes[agent];
 }
 
+/** The mean over agents of a count at the time they converged, or of the count so far if they have not. */
+function meanUntilConverged(
+  { stepsToConverge }: Convergence,
+  atConvergence: Float64Array,
+  soFar: (agent: number) => number,
+): number {
+  let sum = 0;
+  for (let agent = 0; agent < stepsToConverge.length; agent++) {
+    const hasConverged = stepsToConverge[agent] >= 0;
+    sum += hasConverged ? atConvergence[agent] : soFar(agent);
+  }
+  return sum / stepsToConverge.length;
+}
+
 export const convergenceMetrics: readonly Metric<Returns & { convergence: Convergence }>[] = [
   {
     id: 'stepsToKnow',
@@ -57,11 +72,12 @@ export const convergenceMetrics: readonly Metric<Returns & { convergence: Conver
     unit: 'steps',
     help: 'Mean steps per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their steps so far.',
     better: 'less',
-    read: ({ convergence: { stepsToConverge }, totalSteps, steps }) =>
-      stepsToConverge.reduce(
-        (sum, count, agent) => sum + (count < 0 ? totalSteps[agent] + steps[agent] : count),
-        0,
-      ) / stepsToConverge.length,
+    read: ({ convergence, totalSteps, steps }) =>
+      meanUntilConverged(
+        convergence,
+        convergence.stepsToConverge,
+        (agent) => totalSteps[agent] + steps[agent],
+      ),
   },
   {
     id: 'walksToKnow',
@@ -69,10 +85,7 @@ export const convergenceMetrics: readonly Metric<Returns & { convergence: Conver
     unit: '',
     help: 'Mean episodes per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their episodes so far.',
     better: 'less',
-    read: ({ convergence: { stepsToConverge, episodesToConverge }, episodes }) =>
-      stepsToConverge.reduce(
-        (sum, count, agent) => sum + (count < 0 ? episodes[agent] : episodesToConverge[agent]),
-        0,
-      ) / stepsToConverge.length,
+    read: ({ convergence, episodes }) =>
+      meanUntilConverged(convergence, convergence.episodesToConverge, (agent) => episodes[agent]),
   },
 ];

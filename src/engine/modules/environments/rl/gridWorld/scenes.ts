@@ -12,12 +12,12 @@ export const UNREACHABLE_GOAL = 'No route leads from the start to a goal. Erase 
 
 function describeRewards({ cells }: GridMap, values: Values): string {
   const { step, goal, fall } = values.board === 'own' ? values : boards[values.board];
-  const parts = [
-    (step !== 0 || goal === 0) && `${step} per step`,
-    goal !== step && `${goal} at the goal`,
-    cells.includes(CLIFF) && `${fall} for a fall`,
-  ];
-  return `reward ${parts.filter(Boolean).join(', ').replaceAll('-', '−')}`;
+  const parts: string[] = [];
+  // A step reward of 0 is mentioned only if the goal gives nothing either.
+  if (step !== 0 || goal === 0) parts.push(`${step} per step`);
+  if (goal !== step) parts.push(`${goal} at the goal`);
+  if (cells.includes(CLIFF)) parts.push(`${fall} for a fall`);
+  return `reward ${parts.join(', ').replaceAll('-', '−')}`;
 }
 
 /**
@@ -32,7 +32,9 @@ function describeRoutes(
 ): string {
   const hasCliff = map.cells.includes(CLIFF);
   const shown = Math.min(host.n, MAX_AGENTS_SHOWN);
-  if (!hasCliff && host.n > 2 && host.actionScores(0, map.start))
+  const isGroupInMaze = !hasCliff && host.n > 2;
+  // A learner without action scores has no greedy routes to count.
+  if (isGroupInMaze && host.actionScores(0, map.start))
     return `${routes.length} of ${shown < host.n ? 'the first ' : ''}${shown} agents know the way`;
   if (routes.length === 0) return describeRewards(map, values);
   const steps = Math.round(routes.reduce((sum, route) => sum + route.length - 1, 0) / routes.length);
@@ -57,21 +59,18 @@ export function gridWorldScenes(state: GridWorldState, host: Host, values: Value
     caption: describeRoutes(state, host, values, routes),
     main: true,
     ...toBoard(map, cell),
+    // The learner's state for each cell, whose value is drawn there. -1 draws none.
     states: Int32Array.from(map.cells, (_, index) => (isBlocked(map, index) ? -1 : index)),
     moves: DIRECTIONS,
     routes,
-    ...(host.n > 1 && { valueLabel: `Agent ${agent}’s values` }),
-    ...(hasCliff && {
-      counts: {
-        label: 'Cliff, with recent falls',
-        values: countFalls(recentFalls, map.cells.length),
-      },
-    }),
-    ...(convergence.shortestPath === Infinity && {
-      caption: 'no route leads to a goal',
-      warning: UNREACHABLE_GOAL,
-    }),
   };
+  if (host.n > 1) grid.valueLabel = `Agent ${agent}’s values`;
+  if (hasCliff)
+    grid.counts = { label: 'Cliff, with recent falls', values: countFalls(recentFalls, map.cells.length) };
+  if (convergence.shortestPath === Infinity) {
+    grid.caption = 'no route leads to a goal';
+    grid.warning = UNREACHABLE_GOAL;
+  }
   const route = { ...routeScene(state, host, routesByAgent), warning: grid.warning };
   return [grid, ...knownRouteScenes(map, episodes, host), route];
 }

@@ -15,7 +15,7 @@ export interface Cars {
   trail: [position: number, velocity: number][];
 }
 
-/** sin 3x, whose slope gives the pull of gravity. */
+/** The height of the hill is sin 3x, written as a cosine. Its slope gives the pull of gravity. */
 export const heightAt = (position: number): number => cos(3 * position - Math.PI / 2);
 
 /** Kinetic plus potential energy. It is 0 at rest at the bottom of the valley. */

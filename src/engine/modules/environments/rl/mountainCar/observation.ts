@@ -1,3 +1,7 @@
+/**
+ * Turns a car's continuous position and velocity into a state index: a cell of a grid with position across
+ * and velocity up.
+ */
 import type { PlotPosition } from '../../../../contract/scene.ts';
 import type { Tiling } from '../tiles.ts';
 import { GOAL_POSITION, MAX_SPEED, MIN_POSITION } from './cars.ts';

@@ -27,6 +27,7 @@ const IDLE_SECONDS = 1;
 
 const isFinished = ({ answered }: Totals, { limit }: Values): boolean => limit > 0 && answered >= limit;
 
+/** Draws how hard the next task is for each model, and returns the task's only step. */
 function drawStep(state: AttemptsState, host: Host, values: Values): Step {
   const { cheap, strong, modelCorrelation: correlation } = modelsOf(values);
   state.rank = (state.rank + GOLDEN_RATIO) % 1;
@@ -45,6 +46,7 @@ function drawStep(state: AttemptsState, host: Host, values: Values): Step {
     cheap: oddsOf(cheap, state.cheapTable, state.rank, values.price),
     strong: oddsOf(strong, state.strongTable, state.strongRank, values.strongPrice),
   };
+  // Only `models` decides whether an attempt succeeds, and not `difficulty`.
   return { needs: [], skill: 0, difficulty: 0.5, work: 1, tools: 1, evidence: 1, models };
 }
 

@@ -27,6 +27,8 @@ export interface ArrivalTimes {
   informedBelow: number;
 }
 
+const isLog = (arrivals: ArrivalLog | ArrivalTable): arrivals is ArrivalLog => 'count' in arrivals;
+
 /** A recorded run starts with the table, because its channels read it in every frame. */
 export function createArrivals(n: number, isRecorded: boolean): ArrivalLog | ArrivalTable {
   const times = new Float64Array(n).fill(Infinity);
@@ -53,7 +55,7 @@ export const readTable = (state: ArrivalTimes): ArrivalTable => ({
 });
 
 export function readReceivedAt({ arrivals }: ArrivalTimes): Float64Array {
-  if (!('count' in arrivals)) return arrivals.receivedAt;
+  if (!isLog(arrivals)) return arrivals.receivedAt;
   const { agents, times, count } = arrivals;
   const receivedAt = new Float64Array(agents.length).fill(Infinity);
   for (let i = 0; i < count; i++) receivedAt[agents[i]] = times[i];
@@ -61,19 +63,21 @@ export function readReceivedAt({ arrivals }: ArrivalTimes): Float64Array {
 }
 
 export function readReceivedCount({ arrivals }: ArrivalTimes): Uint32Array {
-  if (!('count' in arrivals)) return arrivals.receivedCount;
+  if (!isLog(arrivals)) return arrivals.receivedCount;
   const receivedCount = new Uint32Array(arrivals.agents.length);
   incrementAll(receivedCount, arrivals.agents, arrivals.count);
   return receivedCount;
 }
 
-const convertToTable = (state: ArrivalTimes): ArrivalTable =>
-  'count' in state.arrivals ? (state.arrivals = readTable(state)) : state.arrivals;
+function convertToTable(state: ArrivalTimes): ArrivalTable {
+  if (isLog(state.arrivals)) state.arrivals = readTable(state);
+  return state.arrivals;
+}
 
 export function recordArrival(state: ArrivalTimes, agent: number, isNewest: boolean, now: number): void {
   const { arrivals } = state;
   markInformed(state, agent);
-  if ('count' in arrivals && isNewest && arrivals.count < arrivals.agents.length) {
+  if (isLog(arrivals) && isNewest && arrivals.count < arrivals.agents.length) {
     arrivals.agents[arrivals.count] = agent;
     arrivals.times[arrivals.count++] = now;
     return;
@@ -92,9 +96,10 @@ export function recordArrivals(
 ): void {
   const { arrivals } = state;
   for (let i = 0; i < agents.length; i++) markInformed(state, agents[i]);
-  if ('count' in arrivals && isNewest && arrivals.count + agents.length <= arrivals.agents.length) {
+  if (isLog(arrivals) && isNewest && arrivals.count + agents.length <= arrivals.agents.length) {
     arrivals.agents.set(agents, arrivals.count);
-    arrivals.times.fill(now, arrivals.count, (arrivals.count += agents.length));
+    arrivals.times.fill(now, arrivals.count, arrivals.count + agents.length);
+    arrivals.count += agents.length;
     return;
   }
   const { receivedAt, receivedCount } = convertToTable(state);
@@ -105,7 +110,7 @@ export function recordArrivals(
 /** Resets the arrival times when a new update becomes the newest. */
 export function resetArrivalTimes(state: ArrivalTimes): void {
   const { arrivals } = state;
-  if ('count' in arrivals)
+  if (isLog(arrivals))
     state.arrivals = { receivedAt: arrivals.times.fill(Infinity), receivedCount: readReceivedCount(state) };
   else arrivals.receivedAt.fill(Infinity);
 }

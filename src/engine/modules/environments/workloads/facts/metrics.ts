@@ -4,6 +4,10 @@ import { log } from '../../../../math/index.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import type { FactsState } from './state.ts';
 
+/**
+ * The time that the newest update took to reach half of the agents, or has taken so far, divided by the
+ * number of doublings in it.
+ */
 function doublingSeconds({ newestSlot, halfSeconds }: FactsState, { items, now, n }: Host): number {
   if (newestSlot < 0) return Number.NaN;
   // Before the first doubling, the time so far is a lower bound.

@@ -20,35 +20,13 @@ function describeCommand({ command: { key, write }, result }: AppliedCommand): M
 
 /** A column per replica: the latest commands as it applied them, above the values that it now holds. */
 export function scenes(state: State, host: Host, { keys }: Values): Scene[] {
-  const { recent, registers, lastIndex } = state;
   const replicas = Array.from({ length: Math.min(host.n, MAX_SHOWN_REPLICAS) }, (_, agent) => agent);
-  const first = Math.max(0, ...replicas.map((agent) => lastIndex[agent] + 1 - SHOWN_COMMANDS));
-  const commands = Array.from({ length: SHOWN_COMMANDS }, (_, i): MatrixRow => {
-    const applied = replicas.map((agent) => recent[agent].find(({ index }) => index === first + i));
-    const command = applied.find(Boolean)?.command;
-    const status = command ? (isPending(state, command) ? ' pending' : ' done') : '';
-    return {
-      label: `#${first + i + 1}${status}`,
-      cells: applied.map((one) => (one ? describeCommand(one) : null)),
-    };
-  });
-  const store = Array.from(
-    { length: Math.min(keys, MAX_SHOWN_KEYS) },
-    (_, key): MatrixRow => ({
-      label: `Value of k${key}`,
-      startsGroup: key === 0,
-      cells: replicas.map((agent) => {
-        const value = registers[agent * keys + key];
-        const isBehind = replicas.some(
-          (other) => lastIndex[other] > lastIndex[agent] && registers[other * keys + key] !== value,
-        );
-        return {
-          style: { label: '', colour: hueOf(key) },
-          value,
-          mark: isBehind ? 'Out of date' : undefined,
-        };
-      }),
-    }),
+  const firstIndex = Math.max(0, ...replicas.map((agent) => state.lastIndex[agent] + 1 - SHOWN_COMMANDS));
+  const commandRows = Array.from({ length: SHOWN_COMMANDS }, (_, i) =>
+    commandRow(state, replicas, firstIndex + i),
+  );
+  const valueRows = Array.from({ length: Math.min(keys, MAX_SHOWN_KEYS) }, (_, key) =>
+    valueRow(state, replicas, keys, key),
   );
   return [
     {
@@ -57,7 +35,37 @@ export function scenes(state: State, host: Host, { keys }: Values): Scene[] {
       caption: 'each replica applies the same writes and reads in the same order',
       rowTitle: 'Command',
       columns: replicas.map((agent) => `Agent ${agent}${host.alive[agent] ? '' : ', down'}`),
-      rows: [...commands, ...store],
+      rows: [...commandRows, ...valueRows],
     },
   ];
+}
+
+/** The command that each replica has applied at one position of the total order. */
+function commandRow(state: State, replicas: readonly number[], position: number): MatrixRow {
+  const applied = replicas.map((agent) => state.recent[agent].find(({ index }) => index === position));
+  const command = applied.find(Boolean)?.command;
+  let label = `#${position + 1}`;
+  if (command) label += isPending(state, command) ? ' pending' : ' done';
+  return { label, cells: applied.map((one) => (one ? describeCommand(one) : null)) };
+}
+
+/** Each replica's value of one key. It is out of date if a replica that is further ahead has another. */
+function valueRow(
+  { registers, lastIndex }: State,
+  replicas: readonly number[],
+  keys: number,
+  key: number,
+): MatrixRow {
+  const valueAt = (agent: number): number => registers[agent * keys + key];
+  const isOutOfDate = (agent: number): boolean =>
+    replicas.some((other) => lastIndex[other] > lastIndex[agent] && valueAt(other) !== valueAt(agent));
+  return {
+    label: `Value of k${key}`,
+    startsGroup: key === 0,
+    cells: replicas.map((agent) => ({
+      style: { label: '', colour: hueOf(key) },
+      value: valueAt(agent),
+      mark: isOutOfDate(agent) ? 'Out of date' : undefined,
+    })),
+  };
 }

@@ -1,3 +1,7 @@
+/**
+ * Metrics of a workflow. A run is one execution of the whole workflow, and a 429 is a provider's rejection of
+ * a call over its rate limit.
+ */
 import type { Metric } from '../../../../contract/metric.ts';
 import { percentile } from '../requests/percentiles.ts';
 import type { Totals, WorkflowState } from './state.ts';

@@ -37,6 +37,7 @@ export const stepSeconds = ({ stepMs, slowdownMs, slowdownExponent }: ServerLaw,
   (stepMs + slowdownMs * (pow(calls, slowdownExponent) - 1)) / 1000;
 
 export interface Work {
+  /** Tokens that the server reads and writes. */
   input: number;
   output: number;
   /** Spent outside the server, so that it delays no other call. */
@@ -51,16 +52,22 @@ export interface Work {
 export function divideWork(values: Values, call: { input: number; output: number; seconds: number }): Work {
   const { prefillMs, stepMs } = serverOf(values) ?? { prefillMs: 0, stepMs: 0 };
   const { input, output, seconds } = call;
-  const served = (prefillMs * input + stepMs * output) / 1000;
-  const hasOwnTime = served === 0 || (served <= seconds && !presetOf(values));
-  if (hasOwnTime) return { input, output, ownSeconds: seconds - served };
-  return { input: (input * seconds) / served, output: (output * seconds) / served, ownSeconds: 0 };
+  const serverSeconds = (prefillMs * input + stepMs * output) / 1000;
+  const hasOwnTime = serverSeconds === 0 || (serverSeconds <= seconds && !presetOf(values));
+  if (hasOwnTime) return { input, output, ownSeconds: seconds - serverSeconds };
+  return {
+    input: (input * seconds) / serverSeconds,
+    output: (output * seconds) / serverSeconds,
+    ownSeconds: 0,
+  };
 }
 
+/** Tracks when the calls in progress end. Time is counted in decoding steps, which all calls take together. */
 export class Server {
   private readonly law: ServerLaw;
-  /** By the number of steps after which each call is complete. */
+  /** The calls in progress. Each one's "time" in this queue is the value of `steps` at which it is complete. */
   private readonly calls = createTimeQueue();
+  /** The decoding steps taken so far, including a fraction of the current one. */
   private steps = 0;
   /** The time at which `steps` holds. It lies ahead while a prompt is read. */
   private time = 0;
@@ -69,13 +76,19 @@ export class Server {
     this.law = law;
   }
 
-  private step(): number {
-    return stepSeconds(this.law, this.calls.times.length);
+  private get callCount(): number {
+    return this.calls.times.length;
   }
 
+  private secondsPerStep(): number {
+    return stepSeconds(this.law, this.callCount);
+  }
+
+  /** Starts a call: brings `steps` up to date, and then pauses all calls while the prompt is read. */
   admit(call: number, { input, output }: Work, now: number): void {
     if (now > this.time) {
-      if (this.calls.times.length > 0 && this.step() > 0) this.steps += (now - this.time) / this.step();
+      if (this.callCount > 0 && this.secondsPerStep() > 0)
+        this.steps += (now - this.time) / this.secondsPerStep();
       this.time = now;
     }
     this.time += (this.law.prefillMs * input) / 1000;
@@ -84,8 +97,8 @@ export class Server {
 
   /** When the next call is complete, unless another is admitted first. Infinity if the server is idle. */
   nextEnd(): number {
-    if (this.calls.times.length === 0) return Infinity;
-    return this.time + Math.max(0, earliestTime(this.calls) - this.steps) * this.step();
+    if (this.callCount === 0) return Infinity;
+    return this.time + Math.max(0, earliestTime(this.calls) - this.steps) * this.secondsPerStep();
   }
 
   /** Advances to `nextEnd`, and returns that call. */

@@ -5,6 +5,7 @@ import { checkSize, type Plan } from './plan.ts';
 import { type Execution, execute } from './provider.ts';
 import { BACKOFF_STREAM, STREAMS, type Unrolled, unroll } from './unroll.ts';
 
+/** Prices are in dollars per million tokens. */
 const TOKENS_PER_PRICE = 1e6;
 
 export interface Run extends Unrolled, Execution {
@@ -18,12 +19,15 @@ export interface Run extends Unrolled, Execution {
 export function simulateRun(plan: Plan, settings: Settings, seed: number, serial: number): Run {
   checkSize(plan, settings.width);
   const chance = new Chance(seed, `workflow ${serial}`, STREAMS);
+  // First the branches and calls of the run are drawn. Then they are timed under the provider's limits.
   const { visits, calls } = unroll(plan, settings, chance);
   const execution = execute(plan, { visits, calls }, settings, chance.at(BACKOFF_STREAM));
   let tokens = 0;
   let cost = 0;
   for (const { call, kind, to, fails } of execution.spans) {
-    if (kind !== 'attempt' || fails || to > execution.seconds) continue;
+    // An attempt that is still in progress when its run fails is not charged.
+    const hasSucceeded = kind === 'attempt' && !fails && to <= execution.seconds;
+    if (!hasSucceeded) continue;
     const { visit, input, output } = calls[call];
     const { price } = plan.nodes[visits[visit].node].written;
     tokens += input + output;
