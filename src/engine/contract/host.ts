@@ -194,6 +194,9 @@ export interface Host {
   network(key: string): number;
 }
 
+/** In place of an agent, it means the module or the system as a whole, as in `host.after(NO_AGENT, …)`. */
+export const NO_AGENT = -1;
+
 export const HONEST = 0;
 export const SILENT = 1;
 export const EQUIVOCATING = 2;

@@ -1,4 +1,5 @@
 import { number } from '../../contract/params.ts';
+import { NO_AGENT } from '../../contract/host.ts';
 import { defineFault } from '../../contract/fault.ts';
 import { shortestPathLoads } from '../../math/graphs/load.ts';
 
@@ -47,7 +48,7 @@ export const cascade = defineFault<typeof params, { initialLoads: Float64Array }
     return { initialLoads: graph.complete ? new Float64Array(0) : yield* shortestPathLoads(graph, alive) };
   },
   crash: ({ initialLoads }, host, { shiftSeconds }) => {
-    if (initialLoads.length > 0) host.after(-1, REDISTRIBUTE_TIMER, shiftSeconds);
+    if (initialLoads.length > 0) host.after(NO_AGENT, REDISTRIBUTE_TIMER, shiftSeconds);
   },
   *wake({ initialLoads }, host, { spare: tolerance }) {
     const loads = yield* shortestPathLoads(host.graph, host.alive);

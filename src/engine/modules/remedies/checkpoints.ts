@@ -1,4 +1,4 @@
-import type { Host } from '../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../contract/host.ts';
 import { number, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import type { Task } from '../../contract/task.ts';
@@ -248,7 +248,7 @@ function failOver(state: State, host: Host, { spareSeconds }: Values, progress: 
   if (spareSeconds === 0) return resumeTask(state, host, serial);
   // One timer serves all waiting tasks. It belongs to the module (agent -1), and is set for the earliest.
   const isEarliest = enqueue(state.timers, host.now + spareSeconds, serial);
-  if (isEarliest) host.after(-1, FAILOVER_TIMER, spareSeconds);
+  if (isEarliest) host.after(NO_AGENT, FAILOVER_TIMER, spareSeconds);
 }
 
 /** Resubmits a task that awaits failover. Does nothing if it has already resumed. */

@@ -1,4 +1,4 @@
-import type { Host } from '../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../contract/host.ts';
 import { integer, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import type { Task } from '../../contract/task.ts';
@@ -152,7 +152,7 @@ function sendCopy(state: State, host: Host, values: Values, request: Request): v
   const seconds = hasHedgesLeft(request, values) ? currentTimeout(values, state.rtt, Infinity) : Infinity;
   if (seconds < Infinity) {
     const isEarliest = enqueue(state.timers, host.now + seconds, serial);
-    if (isEarliest) host.after(-1, HEDGE_TIMER, seconds);
+    if (isEarliest) host.after(NO_AGENT, HEDGE_TIMER, seconds);
   }
   host.offer(Object.freeze({ ...request.task, serial }));
 }

@@ -1,5 +1,5 @@
 import type { Envelope } from '../../contract/envelope.ts';
-import type { Host } from '../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../contract/host.ts';
 import type { FullName } from '../../contract/metric.ts';
 import { choice, integer, number, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
@@ -244,7 +244,7 @@ function startSpacedSend({ timers, spacedSends }: State, host: Host, send: Space
   timers.nextOrder += send.count - 1;
   spacedSends.set(firstOrder, send);
   const isEarliest = enqueue(timers, host.now + send.gapSeconds, firstOrder, firstOrder);
-  if (isEarliest) host.after(-1, FRAGMENT_TIMER, send.gapSeconds);
+  if (isEarliest) host.after(NO_AGENT, FRAGMENT_TIMER, send.gapSeconds);
 }
 
 function sendNextSpacedFragment(state: State, host: Host): void {

@@ -1,4 +1,5 @@
 import { integer } from '../../contract/params.ts';
+import { NO_AGENT } from '../../contract/host.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import { hasCapacity } from './shared/capacity.ts';
 
@@ -62,7 +63,7 @@ export const shed = defineRemedy<typeof params, State>({
     }
     state.rejected += 1;
     state.pendingRejections.push(task.serial);
-    host.after(-1, REJECT_TIMER, 0);
+    host.after(NO_AGENT, REJECT_TIMER, 0);
   },
   wake({ pendingRejections }, host) {
     for (const serial of pendingRejections.splice(0))

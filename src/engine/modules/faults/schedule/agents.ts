@@ -1,6 +1,6 @@
 import type { Entry } from '../../../contract/entry.ts';
 import type { Fault } from '../../../contract/fault.ts';
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import { integer, number, type Params, toggle, type ValuesOf } from '../../../contract/params.ts';
 import { type TimeQueue, earliestTime, createTimeQueue, enqueue, dequeue } from '../../../math/timeQueue.ts';
@@ -84,7 +84,7 @@ export function defineAgentFault<P extends Params>({
 
     init: () => ({ scheduled: new Set(), ends: createTimeQueue(), affected: new Set() }),
     begin: (_state, host, values) =>
-      host.after(-1, INJECT_TIMER, sampleFirstDelay(host, values, rateMultiplier(host, values))),
+      host.after(NO_AGENT, INJECT_TIMER, sampleFirstDelay(host, values, rateMultiplier(host, values))),
 
     wake(state, host, values, agent, timer) {
       const faultValues = values as unknown as ValuesOf<P>;
@@ -95,7 +95,7 @@ export function defineAgentFault<P extends Params>({
       }
       if (hasScheduleEnded(host, values)) return;
       const interval = sampleInterval(host, values, rateMultiplier(host, values));
-      if (interval < Infinity) host.after(-1, INJECT_TIMER, interval);
+      if (interval < Infinity) host.after(NO_AGENT, INJECT_TIMER, interval);
       const targets = selectNewTargets(state, host, values);
       if (targets.length === 0) return;
       const seconds = sampleFaultDuration(host, values);

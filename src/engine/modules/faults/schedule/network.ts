@@ -1,6 +1,6 @@
 import type { Entry } from '../../../contract/entry.ts';
 import { defineFault, type Fault } from '../../../contract/fault.ts';
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
 import {
   sampleFirstDelay,
@@ -36,18 +36,18 @@ export function defineNetworkFault<P extends Params>(spec: NetworkFaultSpec<P>):
     timing: 'end-to-start',
     timers: ['strike', 'pass'],
     init: () => ({ previous: 0 }),
-    begin: (_state, host, values) => host.after(-1, INJECT_TIMER, sampleFirstDelay(host, values)),
+    begin: (_state, host, values) => host.after(NO_AGENT, INJECT_TIMER, sampleFirstDelay(host, values)),
     wake(state, host, values, _agent, timer) {
       if (timer === RECOVER_TIMER) {
         recover(host, state.previous);
         const interval = sampleInterval(host, values);
-        if (interval < Infinity) host.after(-1, INJECT_TIMER, interval);
+        if (interval < Infinity) host.after(NO_AGENT, INJECT_TIMER, interval);
         return;
       }
       if (hasScheduleEnded(host, values)) return;
       state.previous = inject(host, values as unknown as ValuesOf<P>);
       const seconds = sampleFaultDuration(host, values);
-      if (seconds < Infinity) host.after(-1, RECOVER_TIMER, seconds);
+      if (seconds < Infinity) host.after(NO_AGENT, RECOVER_TIMER, seconds);
     },
   });
   return fault as unknown as Fault;

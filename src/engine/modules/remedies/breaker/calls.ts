@@ -1,7 +1,7 @@
 /**
  * Circuit breakers for service calls: one per service. A bulkhead limits its concurrent calls to `places`.
  */
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import { enqueue } from '../../../math/timeQueue.ts';
 import { hasCapacity } from '../shared/capacity.ts';
 import { allowRequest, createCircuit, recordOutcome } from './circuit.ts';
@@ -32,7 +32,7 @@ export function beginCall(
   state.allowed += 1;
   state.calls.set(call, { service, startedAt: host.now });
   if (enqueue(state.slowCallTimers, host.now + values.slowCallSeconds, call))
-    host.after(-1, SLOW_CALL_TIMER, values.slowCallSeconds);
+    host.after(NO_AGENT, SLOW_CALL_TIMER, values.slowCallSeconds);
   return true;
 }
 

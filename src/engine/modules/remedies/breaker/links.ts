@@ -3,7 +3,7 @@
  * message is acknowledged, and a missing Ack counts as a failure.
  */
 import type { Envelope } from '../../../contract/envelope.ts';
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import { enqueue } from '../../../math/timeQueue.ts';
 import { hasCapacity } from '../shared/capacity.ts';
 import { addRttSample, createRttEstimate } from '../shared/roundTrip.ts';
@@ -37,7 +37,7 @@ export function sendGuarded(state: State, host: Host, values: Values, envelope: 
   const sentAt = host.now + host.backlogSeconds(envelope.from);
   state.unacked.set(serial, { key, startedAt: host.now, sentAt });
   const timeoutAt = sentAt + currentTimeout(values, link.rtt, initialTimeout(host));
-  if (enqueue(state.ackTimers, timeoutAt, serial)) host.after(-1, ACK_TIMER, timeoutAt - host.now);
+  if (enqueue(state.ackTimers, timeoutAt, serial)) host.after(NO_AGENT, ACK_TIMER, timeoutAt - host.now);
 }
 
 export function sendData(host: Host, envelope: Envelope, serial = UNTRACKED, headerBytes = 0): void {

@@ -2,7 +2,7 @@
  * The sender's side of automatic repeat request (ARQ): the sliding window, timeouts and acknowledgements.
  * Each ordered pair of agents has its own `Sender`, stored under the `key` from × n + to.
  */
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Envelope } from '../../../contract/envelope.ts';
 import { earliestTime, enqueue } from '../../../math/timeQueue.ts';
 import { popDueTimer } from '../shared/timers.ts';
@@ -68,7 +68,7 @@ function transmit(
   message.transmissions += 1;
   if (kind === RETRANSMISSION) state.retransmissions += 1;
   const isEarliest = enqueue(state.timers, message.timeoutAt, key);
-  if (isEarliest) host.after(-1, RETRANSMIT_TIMER, message.timeoutAt - host.now);
+  if (isEarliest) host.after(NO_AGENT, RETRANSMIT_TIMER, message.timeoutAt - host.now);
 }
 
 /**

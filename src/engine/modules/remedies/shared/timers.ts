@@ -1,4 +1,4 @@
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import { type TimeQueue, earliestTime, dequeue } from '../../../math/timeQueue.ts';
 
 /**
@@ -8,6 +8,6 @@ import { type TimeQueue, earliestTime, dequeue } from '../../../math/timeQueue.t
 export function popDueTimer(queue: TimeQueue, host: Host, timer: number): number {
   const key = dequeue(queue);
   const next = earliestTime(queue);
-  if (next < Infinity) host.after(-1, timer, Math.max(0, next - host.now));
+  if (next < Infinity) host.after(NO_AGENT, timer, Math.max(0, next - host.now));
   return key;
 }

@@ -4,7 +4,7 @@
  * report independently to an aggregator. Unlike in the papers, forecasts travel over the simulated network,
  * and analysts can crash or lie.
  */
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Step } from '../../../../contract/task.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
@@ -169,7 +169,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
   scaling: analystsScaling,
 
   init: (host) => createState(host.n),
-  begin: (_state, host) => host.after(-1, ROUND_TIMER, 0),
+  begin: (_state, host) => host.after(NO_AGENT, ROUND_TIMER, 0),
   wake(state, host, values, agent, timer) {
     if (timer === ANALYSIS_TIMER) onAnalysisDone(state, host, values, agent);
     else if (timer === TIMEOUT_TIMER) onTimeout(state, host, values);
@@ -186,7 +186,8 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
   changed(state, host, values, key) {
     // The grid would show decisions of the old order under the caption of the new one.
     if (key === 'order') state.pastDecisions = [];
-    if (key === 'limit' && !state.isOpen && hasRoundsLeft(state, values)) host.after(-1, ROUND_TIMER, 0);
+    if (key === 'limit' && !state.isOpen && hasRoundsLeft(state, values))
+      host.after(NO_AGENT, ROUND_TIMER, 0);
   },
   answered(state, host, values, answer) {
     if (!state.usesArchitecture || answer.serial !== state.round) return;

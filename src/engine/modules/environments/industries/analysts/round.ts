@@ -1,5 +1,5 @@
 /** One round is one group decision: sampling the signals, collecting the forecasts and scoring the result. */
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { addReport, forecastGaussian, groupForecast } from './aggregation.ts';
 import { endsInCascade, forecastBinary } from './cascade.ts';
 import type { Values } from './params.ts';
@@ -31,7 +31,7 @@ export function startRound(state: AnalystsState, host: Host, values: Values): vo
   state.isOpen = true;
   state.startedAt = host.now;
   sampleSignals(state, host, values);
-  host.log?.followed(-1, RULES.signal);
+  host.log?.followed(NO_AGENT, RULES.signal);
   state.forecast.fill(SILENT);
   state.overruledSignal.fill(0);
   state.publicLogOdds = 0;
@@ -60,7 +60,7 @@ function startAnalysis(host: Host, values: Values, agent: number): void {
 
 function resetTimeout(host: Host, values: Values): void {
   const latency = Math.max(0.001, host.expectedLatencySeconds);
-  host.after(-1, TIMEOUT_TIMER, TIMEOUT_ANALYSES * values.thinkSeconds + TIMEOUT_LATENCIES * latency);
+  host.after(NO_AGENT, TIMEOUT_TIMER, TIMEOUT_ANALYSES * values.thinkSeconds + TIMEOUT_LATENCIES * latency);
 }
 
 /** The analyst reports its signal to the aggregator, or makes its forecast and passes the turn on. */
@@ -182,9 +182,9 @@ function finishRound(state: AnalystsState, host: Host, values: Values): void {
     state.wrongCascades += isCorrect ? 0 : 1;
   }
   state.signalsUsed += countSignalsUsed(state, values);
-  host.log?.followed(-1, RULES.decide);
+  host.log?.followed(NO_AGENT, RULES.decide);
   rememberDecision(state, estimate);
-  host.cancel(-1, TIMEOUT_TIMER);
+  host.cancel(NO_AGENT, TIMEOUT_TIMER);
   recordDecision(state, host, values, isCorrect);
 }
 
@@ -202,5 +202,5 @@ export function recordDecision(state: AnalystsState, host: Host, values: Values,
   state.decisions += 1;
   state.correctDecisions += isCorrect ? 1 : 0;
   state.decisionSeconds += host.now - state.startedAt;
-  if (hasRoundsLeft(state, values)) host.after(-1, ROUND_TIMER, values.pauseSeconds);
+  if (hasRoundsLeft(state, values)) host.after(NO_AGENT, ROUND_TIMER, values.pauseSeconds);
 }

@@ -1,5 +1,5 @@
 /** The life of an alert: it is raised, waits in the queue, and is then reviewed or expires. */
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { exp, log } from '../../../../math/index.ts';
 import { dequeue, earliestTime } from '../../../../math/timeQueue.ts';
 import { addDeadline, rearmTimer } from '../shared/deadlines.ts';
@@ -55,7 +55,7 @@ export function screenPayment(state: FraudReviewState, host: Host, values: Value
     rank: 0,
   };
   state.alerts.set(id, alert);
-  host.log?.followed(-1, RULES.hold);
+  host.log?.followed(NO_AGENT, RULES.hold);
   state.alertsRaised += 1;
   state.trueAlerts += isFraud ? 1 : 0;
   state.waiting += 1;
@@ -93,7 +93,7 @@ function expireAlert(state: FraudReviewState, host: Host, alert: Alert): void {
   state.alerts.delete(alert.id);
   state.waiting -= 1;
   state.expired += 1;
-  host.log?.followed(-1, RULES.settle);
+  host.log?.followed(NO_AGENT, RULES.settle);
   if (!alert.isFraud) return;
   state.expiredLoss += alert.amount;
   if (alert.amount > NOTABLE_LOSS)

@@ -4,7 +4,7 @@
  * unreviewed.
  */
 import { perAgent } from '../../../../contract/channel.ts';
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Step } from '../../../../contract/task.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
@@ -217,7 +217,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
 });
 
 function scheduleNextPayment(host: Host, { rate }: Values): void {
-  host.after(-1, PAYMENT_TIMER, host.dice.exponential(1 / rate));
+  host.after(NO_AGENT, PAYMENT_TIMER, host.dice.exponential(1 / rate));
 }
 
 function onPayment(state: FraudReviewState, host: Host, values: Values): void {

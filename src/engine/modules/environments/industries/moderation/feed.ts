@@ -1,4 +1,4 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { log } from '../../../../math/index.ts';
 import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
@@ -43,7 +43,7 @@ export function* rankFeed(state: ModerationState, host: Host, values: Values): R
   if (values.ranking === 'chance') selection.fixedScores = yield* sampleRandomScores(state, host);
   yield* inChunks(size, ITEMS_PER_CHUNK, (from, to) => scanNewestFirst(state, values, selection, from, to));
   state.feed = selection.items;
-  host.log?.followed(-1, RULES.rank);
+  host.log?.followed(NO_AGENT, RULES.rank);
 }
 
 function* sampleRandomScores({ status }: ModerationState, { dice }: Host): Resumable<Float64Array> {

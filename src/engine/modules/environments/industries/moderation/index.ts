@@ -4,7 +4,7 @@
  * reviewer, and a flagged item keeps collecting views until one of them removes it.
  */
 import { perAgent } from '../../../../contract/channel.ts';
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
@@ -172,7 +172,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
     if (!state.usesArchitecture) startReviews(state, host, values);
     scheduleNextVisit(host, values);
     scheduleNextUpload(host, values);
-    host.after(-1, REFRESH_TIMER, REFRESH_SECONDS);
+    host.after(NO_AGENT, REFRESH_TIMER, REFRESH_SECONDS);
   },
   wake(state, host, values, agent, timer) {
     if (timer === VISIT_TIMER) onVisit(state, host, values);
@@ -238,7 +238,7 @@ function activityOf({ currentSerial, serial, isHarmful }: ModerationState, agent
 const sampleVisitGap = (host: Host, values: Values): number => host.dice.exponential(1 / values.visits);
 
 function scheduleNextVisit(host: Host, values: Values): void {
-  host.after(-1, VISIT_TIMER, sampleVisitGap(host, values));
+  host.after(NO_AGENT, VISIT_TIMER, sampleVisitGap(host, values));
 }
 
 /** Most visits report nothing and are followed by another visit, which then needs no timer. */
@@ -249,14 +249,14 @@ function onVisit(state: ModerationState, host: Host, values: Values): void {
     gap = sampleVisitGap(host, values);
     reportedItems = simulateVisit(state, host, values);
   } while (reportedItems.length === 0 && host.skipAhead(gap));
-  host.after(-1, VISIT_TIMER, gap);
+  host.after(NO_AGENT, VISIT_TIMER, gap);
   if (reportedItems.length === 0) return;
   for (const item of reportedItems) flagIfSuspicious(state, host, values, item);
   if (!state.usesArchitecture) startReviews(state, host, values);
 }
 
 function scheduleNextUpload(host: Host, values: Values): void {
-  if (values.uploads > 0) host.after(-1, UPLOAD_TIMER, host.dice.exponential(1 / values.uploads));
+  if (values.uploads > 0) host.after(NO_AGENT, UPLOAD_TIMER, host.dice.exponential(1 / values.uploads));
 }
 
 function onUpload(state: ModerationState, host: Host, values: Values): void {
@@ -265,7 +265,7 @@ function onUpload(state: ModerationState, host: Host, values: Values): void {
 }
 
 function* onRefresh(state: ModerationState, host: Host, values: Values): Resumable {
-  host.after(-1, REFRESH_TIMER, REFRESH_SECONDS);
+  host.after(NO_AGENT, REFRESH_TIMER, REFRESH_SECONDS);
   yield* refreshQueue(state, host, values);
   yield* rankFeed(state, host, values);
   if (!state.usesArchitecture) startReviews(state, host, values);

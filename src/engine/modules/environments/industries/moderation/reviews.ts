@@ -1,4 +1,4 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Step } from '../../../../contract/task.ts';
 import { inChunks, type Resumable } from '../../../../contract/resumable.ts';
 import { endService, enqueueJob, markIdle, nextAssignment, startService } from '../shared/serverPool.ts';
@@ -41,7 +41,7 @@ export function flagIfSuspicious(state: ModerationState, host: Host, values: Val
   if (state.status[item] !== UNFLAGGED || harmProbability(state, values, item) < values.reviewFrom) return;
   state.status[item] = QUEUED;
   state.waiting += 1;
-  host.log?.followed(-1, RULES.flag);
+  host.log?.followed(NO_AGENT, RULES.flag);
   // Set before the offer, because the architecture may answer synchronously.
   state.usesArchitecture = true;
   if (!offerToArchitecture(state, host, values, item)) state.usesArchitecture = false;

@@ -1,5 +1,5 @@
 /** New patients: when they arrive, their acuity and condition, and their admission. */
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Step } from '../../../../contract/task.ts';
 import { ARRIVAL_TIMER, enqueuePatient, startTreatments, valueAtLevel } from './care.ts';
 import { loadPatientData } from './cases.ts';
@@ -20,7 +20,7 @@ export function meanTreatmentMinutes({ shares, minutes }: Values): number {
 }
 
 export function scheduleNextArrival(host: Host, values: Values): void {
-  host.after(-1, ARRIVAL_TIMER, host.dice.exponential(3600 / values.perHour));
+  host.after(NO_AGENT, ARRIVAL_TIMER, host.dice.exponential(3600 / values.perHour));
 }
 
 /** Samples a patient, who joins the queue or becomes a task for the architecture. */
@@ -28,7 +28,7 @@ export function admitPatient(state: TriageState, host: Host, values: Values): vo
   const patient = samplePatient(host, values, state.arrivals++);
   state.patients.set(patient.id, patient);
   state.waiting += 1;
-  host.log?.followed(-1, RULES.arrive);
+  host.log?.followed(NO_AGENT, RULES.arrive);
   if (offerToArchitecture(host, values, patient)) state.usesArchitecture = true;
   // An architecture may have answered already, which discharges the patient.
   if (!state.patients.has(patient.id)) return;

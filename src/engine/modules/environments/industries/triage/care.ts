@@ -2,7 +2,7 @@
  * A patient's stay: waiting, treatment, second opinions and discharge. Each agent is a clinician. Acuity level 0
  * is the most urgent.
  */
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { LATE, LISTENING, OPEN, RIGHT, WORKING, WRONG } from '../../../../contract/work.ts';
 import { dequeue, earliestTime } from '../../../../math/timeQueue.ts';
 import { addDeadline, rearmTimer } from '../shared/deadlines.ts';
@@ -59,7 +59,7 @@ export function handleDueDeadlines(state: TriageState, host: Host, values: Value
 
 /** The patient becomes one level more acute, or dies if already at the most acute level. */
 function deteriorate(state: TriageState, host: Host, values: Values, patient: Patient): void {
-  host.log?.followed(-1, RULES.deteriorate);
+  host.log?.followed(NO_AGENT, RULES.deteriorate);
   // Only a patient's first deterioration is counted.
   if (patient.level === patient.arrivalLevel) state.deteriorated += 1;
   if (patient.level === 0) {

@@ -3,7 +3,7 @@
  * `tasks/attemptCurves.ts`, with the numbers of real LLMs, and does not depend on the agents' skill.
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { AttemptOdds, Step } from '../../../../contract/task.ts';
 import { normalCdf, normalQuantile, sqrt } from '../../../../math/index.ts';
 import type { AttemptModel } from '../../../tasks/attemptCurves.ts';
@@ -103,7 +103,7 @@ export const attempts = defineEnvironment<typeof params, AttemptsState>({
     state.seconds += host.now - state.arrivedAt;
     if (host.log) rememberTask(state, values, answer);
     if (!isFinished(state, values))
-      host.after(-1, ARRIVAL_TIMER, host.now > state.arrivedAt ? 0 : IDLE_SECONDS);
+      host.after(NO_AGENT, ARRIVAL_TIMER, host.now > state.arrivedAt ? 0 : IDLE_SECONDS);
   },
   verdict: (state, _host, values) =>
     isFinished(state, values)

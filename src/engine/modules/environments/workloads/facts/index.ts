@@ -1,6 +1,6 @@
 import type { AgentAction } from '../../../../contract/action.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { ValuesOf } from '../../../../contract/params.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
 import { MAX_SESSION_AGENTS } from '../../../../contract/session.ts';
@@ -162,7 +162,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
 });
 
 const scheduleUpdate = (host: Host, { regular, meanSeconds }: Values): void =>
-  host.after(-1, NEXT_UPDATE_TIMER, regular ? meanSeconds : host.dice.exponential(meanSeconds));
+  host.after(NO_AGENT, NEXT_UPDATE_TIMER, regular ? meanSeconds : host.dice.exponential(meanSeconds));
 
 /** Whether every update of the run exists: all were created at the start, or the limit has been reached. */
 function isCreationFinished({ created }: FactsState, { own: sourceFraction, limit }: Values): boolean {

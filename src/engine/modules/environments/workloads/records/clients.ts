@@ -1,4 +1,4 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Values } from './params.ts';
 import { type Operation, type RecordCommand, SHOWN_COMMANDS, type State } from './state.ts';
 
@@ -61,7 +61,7 @@ function sendAttempt(state: State, host: Host, values: Values, operation: Operat
   const { client, sequence } = operation.command;
   operation.agent = agent;
   operation.attempts += 1;
-  if (state.pending.size === 0) host.after(-1, TIMEOUT_TIMER, values.timeoutSeconds);
+  if (state.pending.size === 0) host.after(NO_AGENT, TIMEOUT_TIMER, values.timeoutSeconds);
   state.pending.set(commandKey(client, sequence), { operation, deadline: host.now + values.timeoutSeconds });
   // An agent that has applied the command since the first attempt responds immediately.
   const isApplied = operation.index >= 0 && state.lastIndex[agent] >= operation.index;
@@ -97,7 +97,7 @@ export function retryTimedOut(state: State, host: Host, values: Values): void {
     sendAttempt(state, host, values, operation, drawOtherAgent(host, operation.agent));
   }
   const [first] = state.pending.values();
-  if (first) host.after(-1, TIMEOUT_TIMER, Math.max(0, first.deadline - host.now));
+  if (first) host.after(NO_AGENT, TIMEOUT_TIMER, Math.max(0, first.deadline - host.now));
 }
 
 /** Applies a committed command at an agent, and responds if the client is waiting at that agent. */

@@ -4,6 +4,7 @@
 // The calls and replies are recorded, so that tests can check them for linearizability.
 
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { NO_AGENT } from '../../../../contract/host.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { recordsDemo } from '../demos.ts';
 import {
@@ -134,7 +135,8 @@ export const records = defineEnvironment<typeof params, State>({
 
   init: createState,
 
-  begin: (_state, host, values) => host.after(-1, ARRIVAL_TIMER, host.dice.exponential(1 / values.rate)),
+  begin: (_state, host, values) =>
+    host.after(NO_AGENT, ARRIVAL_TIMER, host.dice.exponential(1 / values.rate)),
 
   wake(state, host, values, _agent, timer) {
     if (timer === TIMEOUT_TIMER) {
@@ -145,7 +147,7 @@ export const records = defineEnvironment<typeof params, State>({
     const agent =
       values.originSkew > 0 ? host.dice.zipf(host.n, values.originSkew) - 1 : host.dice.below(host.n);
     submit(state, host, values, agent);
-    host.after(-1, ARRIVAL_TIMER, host.dice.exponential(1 / values.rate));
+    host.after(NO_AGENT, ARRIVAL_TIMER, host.dice.exponential(1 / values.rate));
   },
 
   actions: [

@@ -1,4 +1,4 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Answer, Step, Task } from '../../../../contract/task.ts';
 import { isPauseDue } from '../../../../contract/resumable.ts';
@@ -9,8 +9,6 @@ import { params, totalArrivalRate, type Values } from './params.ts';
 import { recordLatency } from './percentiles.ts';
 import { requestScaling } from './scaling.ts';
 
-/** In place of an agent, it gives a timer to the module itself. */
-const MODULE = -1;
 const ARRIVAL_TIMER = 0;
 const THINK_TIMER = 1;
 const SPIKE_TIMER = 2;
@@ -69,7 +67,7 @@ export const requests = defineEnvironment<typeof params, RequestState>({
         if (isPauseDue(user)) yield;
       }
     else scheduleArrival(host, values);
-    if (values.spikeFactor !== 1) host.after(MODULE, SPIKE_TIMER, values.spikeStartSeconds);
+    if (values.spikeFactor !== 1) host.after(NO_AGENT, SPIKE_TIMER, values.spikeStartSeconds);
   },
 
   wake(state, host, values, _agent, timer, value) {
@@ -147,19 +145,19 @@ function paceSeconds(values: Values): number {
 }
 
 function scheduleArrival(host: Host, values: Values): void {
-  host.after(MODULE, ARRIVAL_TIMER, sampleInterarrivalTime(host, values));
+  host.after(NO_AGENT, ARRIVAL_TIMER, sampleInterarrivalTime(host, values));
 }
 
 /** One timer serves all thinking users. It is set for the one who finishes first. */
 function scheduleNextUser({ thinking }: RequestState, host: Host): void {
   const time = earliestTime(thinking);
-  if (time < Infinity) host.after(MODULE, THINK_TIMER, Math.max(0, time - host.now));
+  if (time < Infinity) host.after(NO_AGENT, THINK_TIMER, Math.max(0, time - host.now));
 }
 
 function handleSpikeTimer(host: Host, values: Values, timerValue: number): void {
   if (timerValue === SPIKE_END) host.note('spike', 'Traffic spike ended.');
   else {
-    host.after(MODULE, SPIKE_TIMER, values.spikeSeconds, SPIKE_END);
+    host.after(NO_AGENT, SPIKE_TIMER, values.spikeSeconds, SPIKE_END);
     host.note('spike', `Traffic spike started: ${values.spikeFactor}× the normal rate.`);
   }
   // The rate has changed, so the pending arrival is drawn again.
@@ -218,7 +216,7 @@ function startThinking(state: RequestState, host: Host, values: Values): void {
   const seconds = host.dice.exponential(values.thinkSeconds);
   // Users are alike, so they all have the key 0.
   const isEarliest = enqueue(state.thinking, host.now + seconds, 0);
-  if (isEarliest) host.after(MODULE, THINK_TIMER, seconds);
+  if (isEarliest) host.after(NO_AGENT, THINK_TIMER, seconds);
 }
 
 function submitRequest(state: RequestState, host: Host, values: Values): void {

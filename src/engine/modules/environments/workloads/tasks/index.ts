@@ -2,7 +2,7 @@
  * The workload of LLM teams. Tasks arrive in an open or closed loop and are offered to the architecture,
  * whose answers are scored here. Each task is a dependency graph of steps, generated or read from a file.
  */
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { givenTasks } from '../../../tasks/given.ts';
 import { type Answer, inTime, type Task } from '../../../../contract/task.ts';
@@ -106,7 +106,7 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
     state.pendingArrivals += 1;
     // After an instant answer the clock must advance, or the run would never leave this moment.
     const delay = host.now > task.arrivedAt ? 0 : values.meanSeconds;
-    if (isClosedLoop(values)) host.after(-1, ARRIVAL_TIMER, delay);
+    if (isClosedLoop(values)) host.after(NO_AGENT, ARRIVAL_TIMER, delay);
   },
 
   verdict(state, _host, values) {
@@ -168,7 +168,7 @@ function scheduleNextArrival(state: TasksState, host: Host, values: Values): voi
   const { arrivals, meanSeconds, burst, limit } = values;
   if (isClosedLoop(values) || (limit > 0 && state.offered >= limit)) return;
   const mean = meanSeconds * burst;
-  host.after(-1, ARRIVAL_TIMER, arrivals === 'regular' ? mean : host.dice.exponential(mean));
+  host.after(NO_AGENT, ARRIVAL_TIMER, arrivals === 'regular' ? mean : host.dice.exponential(mean));
 }
 
 function offerTask(state: TasksState, host: Host, values: Values): void {

@@ -3,7 +3,7 @@
  * apply to each run alone, so a run is computed whole when it starts, and the clock then plays it.
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { recordLatency } from '../requests/percentiles.ts';
 import { noTime, splitTime, type TimeParts } from './criticalPath.ts';
 import { expectedSeconds } from './expected.ts';
@@ -68,11 +68,11 @@ function endRun(state: WorkflowState, host: Host, values: Values): void {
   const { periodSeconds } = values;
   if (periodSeconds === 0) {
     const pause = Math.max(MIN_PAUSE_SECONDS, PAUSE_SHARE * run.seconds);
-    return host.after(-1, START_TIMER, pause, state.serial + 1);
+    return host.after(NO_AGENT, START_TIMER, pause, state.serial + 1);
   }
   // A run is numbered by its period, so that compared simulations show the same run at the same time.
   const serial = Math.ceil((host.now + MIN_PAUSE_SECONDS) / periodSeconds);
-  host.after(-1, START_TIMER, Math.max(0, serial * periodSeconds - host.now), serial);
+  host.after(NO_AGENT, START_TIMER, Math.max(0, serial * periodSeconds - host.now), serial);
 }
 
 export const workflow = defineEnvironment<typeof params, WorkflowState>({
@@ -138,14 +138,14 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
       rejections: 0,
     };
   },
-  begin: ({ run }, host) => host.after(-1, END_TIMER, run.seconds),
+  begin: ({ run }, host) => host.after(NO_AGENT, END_TIMER, run.seconds),
   wake(state, host, values, _agent, timer, serial) {
     if (timer === END_TIMER) return endRun(state, host, values);
     state.run = drawRun(state.plan, host, values, serial);
     state.serial = serial;
     state.startedAt = host.now;
     state.isRunning = true;
-    host.after(-1, END_TIMER, state.run.seconds);
+    host.after(NO_AGENT, END_TIMER, state.run.seconds);
   },
   verdict: (state, _host, values) =>
     isFinished(state, values)
