@@ -148,11 +148,11 @@ describe('the learned route', () => {
   it('lies over the first trip of a lone agent, from the start to the goal', () => {
     const {
       titles = [],
-      trails = [],
+      trail = [],
       cells,
       cellKinds,
     } = findGrid(watch('q-learning', 0)(600), 'Learned route');
-    const kinds = trails[0].cells.map((cell) => cellKinds[cells[cell]]);
+    const kinds = trail.map((cell) => cellKinds[cells[cell]]);
     expect([kinds[0], kinds.indexOf('goal')]).toEqual(['start', kinds.length - 1]);
     expect(titles.map(({ text }) => text)).toEqual([
       `First trip: ${kinds.length - 1} steps`,
@@ -179,28 +179,26 @@ describe('the learned route', () => {
   });
 });
 
-it('shows a hunt of about the mean length, which ends with two hunters at the prey', () => {
+it('shows the first sighting of a hunt of about the mean length, and a tile for each step', () => {
   const [talking, silent] = [0, 1].map((run) => findGrid(watch('predator-prey', run)(810), 'A typical hunt'));
-  for (const { places, cells, width } of [talking, silent]) {
-    const prey = cells.indexOf(1);
-    const measure = (cell: number): number =>
-      Math.abs((cell % width) - (prey % width)) +
-      Math.abs(Math.floor(cell / width) - Math.floor(prey / width));
-    expect(places.filter((cell) => measure(cell) <= 1).length).toBeGreaterThanOrEqual(2);
-  }
-  const [short, long] = [talking, silent].map(({ titles = [], trails = [] }) => {
-    const length = Number(/\d+/.exec(titles[0].text));
-    expect(trails[0].cells.length - 1).toBeLessThanOrEqual(length);
-    return length;
+  const [short, long] = [talking, silent].map(({ steps, cells, cellKinds, places, width }) => {
+    const prey = cells.indexOf(cellKinds.indexOf('prey'));
+    const isBesidePrey = (cell: number): boolean =>
+      Math.abs((cell % width) - (prey % width)) <= 1 &&
+      Math.abs(Math.floor(cell / width) - Math.floor(prey / width)) <= 1;
+    expect(places.some(isBesidePrey)).toBe(true);
+    expect(steps?.title).toBe(`Hunt: ${steps?.styles.length} steps`);
+    return steps?.styles.length ?? NaN;
   });
   expect(long).toBeGreaterThan(2 * short);
-  expect(talking.titles?.[1].text).toMatch(/^\d hunters were told$/);
-  expect(silent.titles?.[1].text).toBe('Nobody was told');
-  const [told, alone] = [talking, silent].map(({ agentStyles = [] }) =>
-    agentStyles.map((style) => style?.colour),
-  );
-  expect(told).toContain('blue');
-  expect(alone).toEqual(['grey', 'grey', 'grey', 'grey']);
+  const { arrows = [], places, agentStyles = [] } = talking;
+  expect(arrows.length).toBeGreaterThan(1);
+  expect(talking.titles?.[0].text).toBe(`A sighting: ${arrows.length} hunters are told`);
+  for (const { from, to } of arrows) expect([...places]).toEqual(expect.arrayContaining([from, to]));
+  expect(agentStyles.map((style) => style?.colour)).toEqual(['blue', 'blue', 'blue', 'blue']);
+  expect(silent.titles?.[0].text).toBe('A sighting: nobody is told');
+  expect(silent.arrows).toEqual([]);
+  expect(silent.agentStyles?.map((style) => style?.colour)).toContain('grey');
 });
 
 describe('the classes of federated clients', () => {

@@ -9,7 +9,16 @@ import { textColourOn } from '../../network/draw/encoding.ts';
 import { type TileStyle, tileLegendItem } from '../../timeline/activities.ts';
 import { drawArrows, drawRoutes } from './gridLines.ts';
 import { drawMarks, highlight } from './gridMarks.ts';
-import { drawFalls, drawTitles, drawTrails, FALL_ROWS, TITLES_HEIGHT } from './gridPaths.ts';
+import {
+  drawFalls,
+  drawSteps,
+  drawTitles,
+  drawTrail,
+  FALL_ROWS,
+  fitTitles,
+  STEPS_SHARE,
+  TITLES_HEIGHT,
+} from './gridPaths.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 import { MAX_GLYPH_SIZE, MAX_TEXT_SIZE, ScenePainter } from './scenePainter.ts';
 
@@ -135,7 +144,7 @@ function drawGreedyAction(
   );
 }
 
-/** Draws the cells in three layers: their fills, the trails and routes, then their texts and greedy actions. */
+/** Draws the cells in three layers: their fills, the trail and routes, then their texts and greedy actions. */
 function drawCells(
   surface: Surface,
   context: PanelContext,
@@ -157,7 +166,7 @@ function drawCells(
     return fill;
   });
 
-  const trailLegend = drawTrails(surface, palette, scene, boxes);
+  drawTrail(surface, palette, scene, boxes);
   const onRoute = drawRoutes(surface, palette, scene, boxes);
 
   const textColours = new Map(
@@ -207,7 +216,7 @@ function drawCells(
   legend.push(...valueScale.legend);
   if (scene.policy && scene.moves && hasGreedyArrow)
     legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
-  return [...legend, ...trailLegend];
+  return legend;
 }
 
 /** A disc's radius and the place of its centre, as shares of the cell. It leaves a name or an arrow visible. */
@@ -220,7 +229,7 @@ function placeDisc(
   if (scene.titles)
     return NAMED_KINDS.includes(scene.cellKinds[scene.cells[cell]])
       ? { share: 0.22, offset: 0.94 }
-      : { share: 0.33, offset: 0.5 };
+      : { share: 0.38, offset: 0.5 };
   const share = isStyled ? 0.4 : (scene.policy ? 0.17 : 0.24) * (agents > 1 ? 1.3 : 1);
   return { share, offset: scene.policy ? 0.82 : 0.5 };
 }
@@ -261,18 +270,23 @@ function drawAgents(
 }
 
 const countRows = ({ height, falls }: GridScene): number => height + (falls ? FALL_ROWS : 0);
+const countColumns = ({ width, steps }: GridScene): number => width * (steps ? 1 + STEPS_SHARE : 1);
 const measureTitles = ({ titles }: GridScene): number => (titles ? TITLES_HEIGHT : 0);
 
 /** The distance from one cell to the next, including the gap. */
 const measurePitch = (scene: GridScene, { width, height }: Size): number =>
-  Math.min(MAX_CELL_SIZE, width / scene.width, Math.max(1, height - measureTitles(scene)) / countRows(scene));
+  Math.min(
+    MAX_CELL_SIZE,
+    width / countColumns(scene),
+    Math.max(1, height - measureTitles(scene)) / countRows(scene),
+  );
 
 function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: GridScene): DrawnPanel {
   const { width, height } = scene;
   const pitch = measurePitch(scene, rect);
   const size = pitch < 6 ? pitch : pitch - clamp(pitch / 20, 1, 3);
   const grid = {
-    x: rect.x + (rect.width - pitch * width) / 2,
+    x: rect.x + (rect.width - pitch * countColumns(scene)) / 2,
     y: rect.y + measureTitles(scene),
     width: pitch * width,
     height: pitch * height,
@@ -287,7 +301,8 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   legend.push(...drawArrows(surface, context.palette, scene, boxes));
   legend.push(...drawMarks(surface, context.palette, scene, boxes));
   legend.push(...drawFalls(surface, context.palette, scene, grid));
-  drawTitles(surface, context.palette, scene, { ...rect, y: grid.y });
+  legend.push(...drawSteps(surface, context, scene, grid, fitTitles(rect)));
+  drawTitles(surface, context.palette, scene, scene.steps ? grid : { ...rect, y: grid.y }, fitTitles(rect));
   const { agentLabel = 'Agent', routes = [] } = scene;
   const route =
     routes.length > 0 ? ` The first learned route has ${formatCount(routes[0].length - 1, 'step')}.` : '';
@@ -310,7 +325,9 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   const learned = scene.policy
     ? ` ${scene.policy.filter((action) => action >= 0).length} have a greedy action.`
     : '';
-  const titles = (scene.titles ?? []).map(({ text }) => `${text}. `).join('');
+  const titles = [...(scene.titles ?? []).map(({ text }) => text), scene.steps?.title]
+    .flatMap((title) => (title ? `${title}. ` : []))
+    .join('');
   return {
     legend,
     description:
@@ -336,11 +353,11 @@ export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
   isUntitled: scene.titles !== undefined,
   minHeight: measureTitles(scene) + Math.min(240, (isWide(scene) ? 40 : 28) * countRows(scene)),
-  minWidth: isWide(scene) ? undefined : 20 * scene.width,
+  minWidth: isWide(scene) ? undefined : 20 * countColumns(scene),
   maxHeight: measureTitles(scene) + MAX_CELL_SIZE * countRows(scene),
   fill(room) {
     const pitch = measurePitch(scene, room);
-    return { width: pitch * scene.width, height: measureTitles(scene) + pitch * countRows(scene) };
+    return { width: pitch * countColumns(scene), height: measureTitles(scene) + pitch * countRows(scene) };
   },
   draw: (surface, rect) => drawGrid(surface, rect, context, scene),
   table: () => ({

@@ -49,7 +49,7 @@ export function drawRoutes(
 export function drawArrows(
   surface: Surface,
   palette: Palette,
-  { arrows = [] }: GridScene,
+  { arrows = [], titles }: GridScene,
   boxes: readonly Rect[],
 ): LegendItem[] {
   const size = boxes[0].width;
@@ -57,8 +57,8 @@ export function drawArrows(
   for (const { from, to, style } of arrows) {
     if (from === to) continue;
     const [[x0, y0], [x1, y1]] = [from, to].map((cell) => findCentre(boxes[cell]));
-    // The arrow stops short of the centre, where the cell has its glyph.
-    const share = 1 - (0.3 * size) / Math.hypot(x1 - x0, y1 - y0);
+    // The arrow stops short of the centre, where the cell has its glyph or, under titles, a large disc.
+    const share = 1 - ((titles ? 0.45 : 0.3) * size) / Math.hypot(x1 - x0, y1 - y0);
     const colour = resolveColour(palette, hueColours[style.colour]);
     surface.path({ stroke: colour, fill: colour, width: clamp(size / 12, 1, 3) }, (path) =>
       arrow(path, x0, y0, x0 + share * (x1 - x0), y0 + share * (y1 - y0), clamp(size / 4, 4, 12)),

@@ -1,26 +1,46 @@
-/** Extras of a grid scene: titles above it, the agents' trails on it, and under it a disc for each fall off a cliff. */
-import { range, sum } from 'd3';
+/**
+ * Extras of a grid scene: titles above it, an agent's trail on it, beside it a tile for each step of an episode, and
+ * under it a disc for each fall off a cliff.
+ */
+import { max, range, sum } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
-import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
+import {
+  clamp,
+  type Font,
+  type Point,
+  type Rect,
+  type Size,
+  type Surface,
+} from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { ScenePainter } from './scenePainter.ts';
+import type { PanelContext } from './panel.ts';
+import { counterparts, ScenePainter } from './scenePainter.ts';
 
 export const TITLES_HEIGHT = 26;
 const TITLE_GAP = 16;
 /** The height of the piles of falls, in cells. */
 export const FALL_ROWS = 3;
-/** A curved trail misses a cell's centre by up to this share of the cell, so that repeated visits stay apart. */
+/** A trail misses a cell's centre by up to this share of the cell, so that repeated visits stay apart. */
 const SCATTER = 0.3;
 /** A longer trail has a thinner line. */
 const MAX_BOLD_STEPS = 100;
-/** The width of a straight trail, as a share of a cell. */
-const BAND_SHARE = 0.2;
+/** The widths of the tiles of steps and of the gap before them, as shares of the grid's. */
+const [TILES_SHARE, TILES_GAP_SHARE] = [0.56, 0.06];
+export const STEPS_SHARE = TILES_SHARE + TILES_GAP_SHARE;
+const MIN_TILES_PER_ROW = 5;
 
-export function drawTitles(surface: Surface, palette: Palette, { titles = [] }: GridScene, grid: Rect): void {
-  const font = { size: grid.width < 400 ? 14 : 17, bold: true };
+export const fitTitles = ({ width }: Size): Font => ({ size: width < 400 ? 14 : 17, bold: true });
+
+export function drawTitles(
+  surface: Surface,
+  palette: Palette,
+  { titles = [] }: GridScene,
+  grid: Rect,
+  font: Font,
+): void {
   const widths = titles.map(({ text }) => textWidth(text, font) + TITLE_GAP);
   for (const [index, { text, colour }] of titles.entries()) {
     const room = (grid.width * widths[index]) / sum(widths);
@@ -35,51 +55,69 @@ const scatter = (step: number, ratio: number): number => 2 * ((step * ratio) % 1
 
 const halfway = (a: Point, b: Point): Point => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
 
-export function drawTrails(
+export function drawTrail(
   surface: Surface,
   palette: Palette,
-  { trails = [], cellKinds, cells: kinds }: GridScene,
+  { trail = [], cellKinds, cells: kinds }: GridScene,
   boxes: readonly Rect[],
-): LegendItem[] {
+): void {
+  if (trail.length === 0) return;
   const size = boxes[0].width;
-  const legend = new Map<string, LegendItem>();
-  for (const [trail, { cells, styles, isStraight }] of trails.entries()) {
-    const points = cells.map((cell, step): Point => {
-      const reach = isStraight || step === 0 || step === cells.length - 1 ? 0 : SCATTER * size;
-      const phase = step * step + 17 * trail;
-      return {
-        x: boxes[cell].x + size / 2 + reach * scatter(phase, Math.SQRT2),
-        y: boxes[cell].y + size / 2 + reach * scatter(phase, Math.PI),
-      };
-    });
-    // Where the pieces of two steps join. After a fall, or across the border of a torus, the line breaks off.
-    const findJoint = (step: number, other: number): Point => {
-      const [own, next] = [boxes[cells[step]], boxes[cells[other] ?? cells[step]]];
-      const isAdjacent = Math.hypot(own.x - next.x, own.y - next.y) < 2 * size;
-      return isAdjacent ? halfway(points[step], points[other] ?? points[step]) : points[step];
+  const points = trail.map((cell, step): Point => {
+    const reach = step === 0 || step === trail.length - 1 ? 0 : SCATTER * size;
+    return {
+      x: boxes[cell].x + size / 2 + reach * scatter(step * step, Math.SQRT2),
+      y: boxes[cell].y + size / 2 + reach * scatter(step * step, Math.PI),
     };
-    const curveWidth = cells.length > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
-    const width = isStraight ? BAND_SHARE * size : curveWidth;
-    for (const [hue, label] of new Map(styles.map((style) => [style.colour, style.label]))) {
-      const colour = resolveColour(palette, hueColours[hue]);
-      surface.path({ stroke: colour, width }, (path) => {
-        for (const [step, { x, y }] of points.entries()) {
-          const kind = cellKinds[kinds[cells[step]]];
-          const isLast = step === cells.length - 1;
-          const wouldCoverLabel = kind === 'prey' || ((isStraight || isLast) && kind !== 'floor');
-          if (styles[step].colour !== hue || wouldCoverLabel) continue;
-          const [from, to] = [findJoint(step, step - 1), findJoint(step, step + 1)];
-          path.moveTo(from.x, from.y);
-          if (isStraight) {
-            path.lineTo(x, y);
-            path.lineTo(to.x, to.y);
-          } else path.quadraticCurveTo(x, y, to.x, to.y);
-        }
-      });
-      if (label) legend.set(label, { label, mark: 'line', colour });
+  });
+  // Where the pieces of two steps join. After a jump, the line breaks off.
+  const findJoint = (step: number, other: number): Point => {
+    const [own, next] = [boxes[trail[step]], boxes[trail[other] ?? trail[step]]];
+    const isAdjacent = Math.hypot(own.x - next.x, own.y - next.y) < 2 * size;
+    return isAdjacent ? halfway(points[step], points[other] ?? points[step]) : points[step];
+  };
+  const endsOnLabel = cellKinds[kinds[trail[trail.length - 1]]] !== 'floor';
+  const drawn = endsOnLabel ? points.slice(0, -1) : points;
+  const width = trail.length > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
+  surface.path({ stroke: palette.muted, width }, (path) => {
+    for (const [step, { x, y }] of drawn.entries()) {
+      const [from, to] = [findJoint(step, step - 1), findJoint(step, step + 1)];
+      path.moveTo(from.x, from.y);
+      path.quadraticCurveTo(x, y, to.x, to.y);
     }
+  });
+}
+
+/** The fewest square tiles per row at which all of them fit. */
+function countTilesPerRow(tiles: number, { width, height }: Size): number {
+  let perRow = MIN_TILES_PER_ROW;
+  while (perRow < tiles && (Math.ceil(tiles / perRow) * width) / perRow > height) perRow += 1;
+  return perRow;
+}
+
+export function drawSteps(
+  surface: Surface,
+  context: PanelContext,
+  scene: GridScene,
+  grid: Rect,
+  font: Font,
+): LegendItem[] {
+  if (!scene.steps) return [];
+  const { title, styles } = scene.steps;
+  const area = { ...grid, x: grid.x + (1 + TILES_GAP_SHARE) * grid.width, width: TILES_SHARE * grid.width };
+  const longest = max(counterparts(context, scene), ({ steps }) => steps?.styles.length) ?? 0;
+  const perRow = countTilesPerRow(longest, area);
+  const pitch = area.width / perRow;
+  const painter = new ScenePainter(surface, context.palette);
+  for (const [step, style] of styles.entries()) {
+    const [x, y] = [area.x + (step % perRow) * pitch, area.y + Math.floor(step / perRow) * pitch];
+    painter.drawTile({ x, y, width: 0.88 * pitch, height: 0.88 * pitch }, style);
   }
-  return [...legend.values()];
+  writeWithin(surface, area.width, title, area.x, area.y - TITLES_HEIGHT / 2, {
+    ...font,
+    fill: context.palette.ink,
+  });
+  return painter.legend;
 }
 
 /** A disc for each fall, hanging from the grid's lower edge. They shrink if a pile would not fit. */

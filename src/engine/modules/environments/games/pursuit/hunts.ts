@@ -1,104 +1,126 @@
 /**
- * Records finished hunts (episodes) and draws a typical one: each hunter's route, before and after it learned
- * where the prey is. Only recorded runs keep hunts.
+ * Records finished hunts (episodes) and draws a typical one: the moment of its first sighting, with the hunters that
+ * are told, and a tile for each of its steps. Only recorded runs keep hunts.
  */
-import type { GridTrail } from '../../../../contract/gridPaths.ts';
+import type { GridSteps } from '../../../../contract/gridPaths.ts';
 import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
 import { locatePrey } from './knowledge.ts';
-import type { PursuitRules } from './rules.ts';
-import { BLIND, type Hunt, MAX_HUNTERS_DRAWN, type PursuitState, TOLD } from './state.ts';
+import { canSee, type PursuitRules } from './rules.ts';
+import {
+  BLIND,
+  type Hunt,
+  type HuntStep,
+  MAX_HUNTERS_DRAWN,
+  type PursuitState,
+  SEES,
+  TOLD,
+} from './state.ts';
 
 /** Finished hunts are kept until they add up to this many steps. */
 const RECENT_STEPS = 1500;
 /** Only the end of a longer hunt is drawn. */
 const MAX_STEPS_DRAWN = 300;
+const CELL_KINDS = ['floor', 'prey', 'in sight'];
 
 export const INFORMED: SceneStyle = { label: 'Informed hunter', colour: 'blue', glyph: '!' };
 export const SEARCHING: SceneStyle = { label: 'Searching hunter', colour: 'grey', glyph: '?' };
 export const SIGHTING: SceneStyle = { label: 'Sighting passed on', colour: 'pink' };
 
-const ALONE: SceneStyle = { label: 'Hunter on its own', colour: SEARCHING.colour };
-const REPORTED: SceneStyle = { label: 'Hunter after a report of the prey', colour: INFORMED.colour };
+const JOINT_STEP: SceneStyle = { label: 'Step with two or more informed', colour: 'blue' };
+const OTHER_STEP: SceneStyle = { label: 'Other step', colour: 'grey' };
 
 /** Call it before the hunters move. */
 export function recordHuntStep(state: PursuitState, rules: PursuitRules): void {
   const { hunt } = state;
   const cells = [...state.cells.subarray(0, Math.min(state.hunters, MAX_HUNTERS_DRAWN))];
-  const knowledge = cells.map((_, hunter) => locatePrey(state, rules, hunter).source);
+  const known = cells.map((_, hunter) => locatePrey(state, rules, hunter));
+  const seenCell = known.find(({ source }) => source === SEES)?.preyCell ?? -1;
   hunt.length += 1;
-  hunt.steps.push({ cells, knowledge });
+  hunt.steps.push({ cells, knowledge: known.map(({ source }) => source), seenCell });
   if (hunt.steps.length > MAX_STEPS_DRAWN) hunt.steps.shift();
 }
 
-/** Call it before hunters and prey are placed anew. */
+/** Call it after a capture. */
 export function finishHunt(state: PursuitState): void {
-  const { hunt, hunts, cells, captureCell } = state;
-  const ends = [...cells.subarray(0, hunt.steps[0].cells.length)];
+  const { hunt, hunts } = state;
   // Frozen, so that checkpoints share it.
-  hunts.push(Object.freeze({ ...hunt, ends, captureCell }));
+  hunts.push(Object.freeze(hunt));
   while (hunts.length > 1 && countSteps(hunts) > RECENT_STEPS) hunts.shift();
   state.hunt = { length: 0, steps: [] };
 }
 
 const countSteps = (hunts: readonly Hunt[]): number => hunts.reduce((sum, { length }) => sum + length, 0);
 
-/** The latest of the hunts whose length is nearest to the mean. */
+/** The first step with a sighting, or -1. The last one does not count, because a report takes a step to arrive. */
+const findSighting = ({ steps }: Hunt): number =>
+  steps.slice(0, -1).findIndex(({ seenCell }) => seenCell >= 0);
+
+/** The latest of the hunts whose length is nearest to the mean, among those with a sighting if there are any. */
 function findTypicalHunt(hunts: readonly Hunt[]): Hunt | undefined {
   const mean = countSteps(hunts) / hunts.length;
-  const gaps = hunts.map(({ length }) => Math.abs(length - mean));
-  return hunts.at(gaps.lastIndexOf(Math.min(...gaps)));
+  const sighted = hunts.filter((hunt) => findSighting(hunt) >= 0);
+  const candidates = sighted.length > 0 ? sighted : hunts;
+  const gaps = candidates.map(({ length }) => Math.abs(length - mean));
+  return candidates.at(gaps.lastIndexOf(Math.min(...gaps)));
 }
 
-function describeReports({ steps, ends }: Hunt): { text: string; colour: SceneStyle['colour'] } {
-  const told = ends.filter((_, hunter) => steps.some(({ knowledge }) => knowledge[hunter] === TOLD)).length;
-  if (told === 0) return { text: 'Nobody was told', colour: SEARCHING.colour };
-  return { text: told === 1 ? '1 hunter was told' : `${told} hunters were told`, colour: INFORMED.colour };
+function titleSighting(told: number): GridScene['titles'] {
+  if (told === 0) return [{ text: 'A sighting: nobody is told', colour: SEARCHING.colour }];
+  const hunters = told === 1 ? '1 hunter is' : `${told} hunters are`;
+  return [{ text: `A sighting: ${hunters} told`, colour: SIGHTING.colour }];
 }
 
-/**
- * A hunter's route. It changes colour at the first step at which some hunter has had a report and this one
- * knows where the prey is.
- */
-function traceHunter({ steps, ends }: Hunt, hunter: number): GridTrail {
-  const firstReport = steps.findIndex(({ knowledge }) => knowledge.includes(TOLD));
-  const informedFrom = steps.findIndex(
-    ({ knowledge }, step) => firstReport >= 0 && step >= firstReport && knowledge[hunter] !== BLIND,
-  );
-  const route = [...steps.map(({ cells }) => cells[hunter]), ends[hunter]];
-  // Consecutive steps in one cell are reduced to the last of them.
-  const moves = [...route.keys()].filter((step) => route[step] !== route[step + 1]);
+/** The hunters at a sighting, with an arrow to each that is told of it in this step or the next. */
+function describeSighting(rules: PursuitRules, step: HuntStep, next: HuntStep): Partial<GridScene> {
+  const { cells, knowledge, seenCell } = step;
+  const scoutCell = cells[knowledge.indexOf(SEES)];
+  const isTold = (hunter: number): boolean =>
+    knowledge[hunter] === TOLD || (knowledge[hunter] === BLIND && next.knowledge[hunter] === TOLD);
+  const toldCells = cells.filter((_, hunter) => isTold(hunter));
+  const kindOf = (cell: number): string => {
+    if (cell === seenCell) return 'prey';
+    return canSee(rules, scoutCell, cell) ? 'in sight' : 'floor';
+  };
   return {
-    cells: moves.map((step) => route[step]),
-    styles: moves.map((step) => (informedFrom >= 0 && step >= informedFrom ? REPORTED : ALONE)),
+    titles: titleSighting(toldCells.length),
+    cells: Uint8Array.from({ length: rules.size * rules.size }, (_, cell) =>
+      CELL_KINDS.indexOf(kindOf(cell)),
+    ),
+    places: Int32Array.from(cells),
+    agentStyles: knowledge.map((source, hunter) =>
+      source === SEES || isTold(hunter) ? INFORMED : SEARCHING,
+    ),
+    arrows: toldCells.map((to) => ({ from: scoutCell, to, style: SIGHTING })),
   };
 }
 
-export function huntScene({ hunts }: PursuitState, size: number): GridScene {
+function describeSteps({ length, steps }: Hunt): GridSteps {
+  const countInformed = ({ knowledge }: HuntStep): number =>
+    knowledge.filter((source) => source !== BLIND).length;
+  return {
+    title: `Hunt: ${length} ${length === 1 ? 'step' : 'steps'}`,
+    styles: steps.map((step) => (countInformed(step) >= 2 ? JOINT_STEP : OTHER_STEP)),
+  };
+}
+
+export function huntScene({ hunts }: PursuitState, rules: PursuitRules): GridScene {
+  const { size } = rules;
+  const hunt = findTypicalHunt(hunts);
   const field: GridScene = {
     kind: 'grid',
     label: 'A typical hunt',
-    titles: [{ text: 'No capture yet', colour: 'grey' }],
+    titles: [{ text: hunt ? 'No sighting in time to report' : 'No capture yet', colour: 'grey' }],
     width: size,
     height: size,
     cells: new Uint8Array(size * size),
-    cellKinds: ['floor', 'prey'],
+    cellKinds: CELL_KINDS,
+    styles: { 'in sight': { label: '', colour: 'blue', pale: true } },
     places: new Int32Array(),
     agentStyles: [],
     placeable: [],
+    steps: hunt ? describeSteps(hunt) : { title: '', styles: [] },
   };
-  const hunt = findTypicalHunt(hunts);
-  if (!hunt) return field;
-  const { length, ends, captureCell } = hunt;
-  const trails = ends.map((_, hunter) => traceHunter(hunt, hunter));
-  return {
-    ...field,
-    titles: [
-      { text: `A typical hunt: ${length} ${length === 1 ? 'step' : 'steps'}`, colour: 'ink' },
-      describeReports(hunt),
-    ],
-    cells: field.cells.map((_, cell) => Number(cell === captureCell)),
-    places: Int32Array.from(ends),
-    agentStyles: trails.map(({ styles }) => styles.at(-1)),
-    trails,
-  };
+  const sighting = hunt ? findSighting(hunt) : -1;
+  if (!hunt || sighting < 0) return field;
+  return { ...field, ...describeSighting(rules, hunt.steps[sighting], hunt.steps[sighting + 1]) };
 }

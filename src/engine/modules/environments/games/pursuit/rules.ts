@@ -44,6 +44,9 @@ export function displacement(rules: PursuitRules, from: number, to: number): [nu
   ];
 }
 
+export const canSee = (rules: PursuitRules, from: number, to: number): boolean =>
+  displacement(rules, from, to).every((offset) => Math.abs(offset) <= rules.depth);
+
 /**
  * Sets `captors` to 1 for each hunter that takes part in a capture. Returns whether any prey was captured.
  */

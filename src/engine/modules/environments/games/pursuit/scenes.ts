@@ -2,7 +2,7 @@
 import type { GridArrow, GridMark, GridScene, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
 import { huntScene, INFORMED, SEARCHING, SIGHTING } from './hunts.ts';
 import { type Knowledge, locatePrey } from './knowledge.ts';
-import { displacement, type PursuitRules } from './rules.ts';
+import { canSee, type PursuitRules } from './rules.ts';
 import {
   BLIND,
   CAPTURES,
@@ -31,7 +31,7 @@ export const pursuitScenes = (
 ): [GridScene, MatrixScene, GridScene] => [
   fieldScene(state, rules),
   historyScene(state),
-  huntScene(state, rules.size),
+  huntScene(state, rules),
 ];
 
 function fieldScene(state: PursuitState, rules: PursuitRules): GridScene {
@@ -60,11 +60,9 @@ function fieldScene(state: PursuitState, rules: PursuitRules): GridScene {
 /** For each cell of the grid, an index into `CELL_KINDS`. */
 function classifyCells({ cells, hunters }: PursuitState, rules: PursuitRules): Uint8Array {
   const hunterCells = [...new Set(cells.subarray(0, hunters))];
-  const canSee = (from: number, to: number): boolean =>
-    displacement(rules, from, to).every((offset) => Math.abs(offset) <= rules.depth);
   const kinds = new Uint8Array(rules.size * rules.size);
   for (let cell = 0; cell < kinds.length; cell++)
-    if (hunterCells.some((from) => canSee(from, cell))) kinds[cell] = CELL_KINDS.indexOf('in sight');
+    if (hunterCells.some((from) => canSee(rules, from, cell))) kinds[cell] = CELL_KINDS.indexOf('in sight');
   for (const preyCell of cells.subarray(hunters)) kinds[preyCell] = CELL_KINDS.indexOf('prey');
   return kinds;
 }

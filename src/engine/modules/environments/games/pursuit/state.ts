@@ -10,25 +10,24 @@ export const CAPTURES = 4;
 export const HISTORY_STEPS = 30;
 export const MAX_HUNTERS_SHOWN = 8;
 
-/** With more hunters, their arrows and trails hide the grid. */
+/** With more hunters, their arrows hide the grid. */
 export const MAX_HUNTERS_DRAWN = 12;
 
 /** The index in `history` of a hunter's latest step. */
 export const latestStepIndex = (hunter: number): number => (hunter + 1) * HISTORY_STEPS - 1;
 
 /** Where each of the first hunters stood before a step, and what it knew. */
-interface HuntStep {
+export interface HuntStep {
   cells: readonly number[];
   knowledge: readonly number[];
+  /** Where the first of them that saw a prey saw it, or -1. */
+  seenCell: number;
 }
 
 export interface Hunt {
   /** Its number of steps, of which `steps` holds the last. */
   length: number;
   steps: HuntStep[];
-  /** Where the hunters and the prey were at the capture. */
-  ends: readonly number[];
-  captureCell: number;
 }
 
 export interface PursuitState extends Returns {
@@ -46,7 +45,7 @@ export interface PursuitState extends Returns {
   captureCell: number;
   stepsSinceCapture: number;
   /** For scenes, in recorded runs: the hunt in progress, and the latest finished ones. */
-  hunt: Pick<Hunt, 'length' | 'steps'>;
+  hunt: Hunt;
   hunts: Hunt[];
   /** Steps by what a hunter knew, averaged over the hunters in `history`: in this episode, and in completed ones. */
   episodeKnowledge: Float64Array;

@@ -13,7 +13,6 @@ import type { GridWorldState } from './state.ts';
 /** The first trip is drawn up to this step. */
 const MAX_TRIP_STEPS = 2000;
 
-const TRIP: SceneStyle = { label: '', colour: 'grey' };
 const AGENT: SceneStyle = { label: 'Agent', colour: 'blue' };
 const KNOWING: SceneStyle = { label: 'Knows the way', colour: 'blue' };
 const SEARCHING: SceneStyle = { label: 'Still searching', colour: 'grey' };
@@ -71,7 +70,7 @@ function describeLoneAgent(
   const { cells, steps } = firstTrip;
   return {
     titles: [{ text: `First trip: ${countSteps(steps)}`, colour: 'grey' }, nameRoute(route)],
-    trails: [{ cells, styles: cells.map(() => TRIP) }],
+    trail: cells,
     ...describePolicy(map, host, route),
   };
 }
