@@ -1,3 +1,6 @@
+/**
+ * Estimates the memory that a large scenario needs, so that it can be refused before it exhausts the memory.
+ */
 import type { Graph } from './contract/graph.ts';
 import type { Resumable } from './contract/resumable.ts';
 import type { Scenario } from './contract/scenario.ts';
@@ -71,7 +74,7 @@ function* measureState(
   return size;
 }
 
-/** Extrapolates sizes measured at 1, 2 and 3 times `PROBE_AGENTS`. */
+/** Extrapolates sizes measured at 1, 2 and 3 times `PROBE_AGENTS`, linearly or with a quadratic term. */
 function extrapolate([small, medium, large]: number[], agents: number): number {
   const slope = medium - small;
   const curvature = large - medium - slope;
@@ -92,7 +95,9 @@ export function* checkStateSize(scenario: Scenario, graph: GraphSize, budget: St
   const objects = sizes.map((size) => size.objects);
   const messages = sizes.map((size) => size.messages);
   // Bursts are noisy, and only those that involve most pairs of agents matter.
-  const isAllToAll = messages[0] > (PROBE_AGENTS * PROBE_AGENTS) / 4 && messages[1] > 3 * messages[0];
+  const reachesManyPairs = messages[0] > (PROBE_AGENTS * PROBE_AGENTS) / 4;
+  const growsQuadratically = messages[1] > 3 * messages[0];
+  const isAllToAll = reachesManyPairs && growsQuadratically;
   const burstBytes = (agents: number): number =>
     isAllToAll ? BYTES_PER_MESSAGE * extrapolate(messages, agents) : 0;
   const isTooLarge = (agents: number): boolean =>

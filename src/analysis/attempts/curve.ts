@@ -24,50 +24,60 @@ function binomials(n: number, last: number): Float64Array<ArrayBuffer> {
 }
 
 /**
- * By the number of failed attempts drawn, up to `room`: the ways to draw them so that no wrong answer has more than
- * `votes`. A way in which t answers have exactly that many counts 1/(t + 1).
+ * Counts the draws of failed attempts that a correct answer with `votes` votes wins. Entry d of the result is
+ * the number of ways to draw d of the `failed` attempts so that no wrong answer gets more votes. A way in which
+ * t wrong answers tie with the correct one counts 1/(t + 1). `wrongCounts` says how often each wrong answer was
+ * recorded.
  */
 function countWinningDraws(
-  wrong: readonly number[],
+  wrongCounts: readonly number[],
   failed: number,
   votes: number,
-  room: number,
+  maxDrawn: number,
 ): Float64Array {
-  const rivals = wrong.filter((count) => count >= votes);
-  const maxTies = Math.min(rivals.length, Math.floor(room / votes));
-  const byTies = range(maxTies + 1).map(() => new Float64Array(room + 1));
-  byTies[0] = binomials(failed - sum(rivals), room);
+  // Only these answers were recorded often enough to tie or win.
+  const rivals = wrongCounts.filter((count) => count >= votes);
+  const maxTies = Math.min(rivals.length, Math.floor(maxDrawn / votes));
+  // byTies[t][d] counts the ways to draw d attempts with t ties. It starts with the attempts that belong to no
+  // rival, and then takes in one rival at a time.
+  const byTies = range(maxTies + 1).map(() => new Float64Array(maxDrawn + 1));
+  byTies[0] = binomials(failed - sum(rivals), maxDrawn);
   for (const count of rivals) {
     const choices = binomials(count, votes);
     // Both loops descend, so that a way is extended by this answer only once.
     for (let ties = maxTies; ties >= 0; ties--)
-      for (let drawn = room; drawn >= ties * votes; drawn--) {
+      for (let drawn = maxDrawn; drawn >= ties * votes; drawn--) {
         const ways = byTies[ties][drawn];
         if (ways === 0) continue;
-        for (let i = 1; i <= votes && drawn + i <= room; i++)
+        for (let i = 1; i <= votes && drawn + i <= maxDrawn; i++)
           byTies[i === votes ? ties + 1 : ties][drawn + i] += ways * choices[i];
       }
   }
   return byTies[0].map((_, drawn) => sum(byTies, (ways, ties) => ways[drawn] / (ties + 1)));
 }
 
-/** Probabilities by n. */
+/** One task's probabilities of success, indexed by the number of attempts drawn. */
 function taskCurves({ attempts, correct, wrongAnswers }: TaskTally, hasAnswers: boolean) {
   const last = Math.min(attempts, MAX_CURVE_ATTEMPTS);
-  const [all, right, failing] = [attempts, correct, attempts - correct].map((n) => binomials(n, last));
+  const failed = attempts - correct;
+  const allDraws = binomials(attempts, last);
+  const correctDraws = binomials(correct, last);
+  const failedDraws = binomials(failed, last);
   const wins = new Float64Array(last + 1);
-  const wrong = [...wrongAnswers.values()];
-  for (let votes = 1; hasAnswers && votes <= Math.min(correct, last); votes++)
-    for (const [drawn, ways] of countWinningDraws(wrong, attempts - correct, votes, last - votes).entries())
-      wins[votes + drawn] += right[votes] * ways;
+  const wrongCounts = [...wrongAnswers.values()];
+  const maxVotes = hasAnswers ? Math.min(correct, last) : 0;
+  for (let votes = 1; votes <= maxVotes; votes++)
+    for (const [drawn, ways] of countWinningDraws(wrongCounts, failed, votes, last - votes).entries())
+      wins[votes + drawn] += correctDraws[votes] * ways;
   return {
-    vote: wins.map((ways, n) => Math.min(1, ways / all[n])),
-    pass: failing.map((ways, n) => 1 - ways / all[n]),
+    vote: wins.map((ways, n) => Math.min(1, ways / allDraws[n])),
+    pass: failedDraws.map((ways, n) => 1 - ways / allDraws[n]),
   };
 }
 
 /** One point for every n up to 64 that some task has. */
 export function recordedCurve(tasks: readonly TaskTally[], hasAnswers: boolean): CurvePoint[] {
+  // Tasks with the same counts have the same curves, which are computed once.
   const patternOf = ({ attempts, correct, wrongAnswers }: TaskTally): string =>
     [attempts, correct, ...[...wrongAnswers.values()].toSorted((a, b) => a - b)].join();
   const patterns = groups(tasks, patternOf).map(([, alike]) => ({

@@ -17,20 +17,30 @@ const LEVEL_VOTE = 64;
 /** Spending may exceed the budget by this factor, so that a price ratio of 9.9 buys ten attempts. */
 const OVERSPEND = 1.05;
 
-/** In percent. `margin` is half of the 90% interval. */
+/** What one model achieves with the attempts that it can afford. */
 interface Entry {
   report: ModelReport;
+  /** The number of attempts. */
   n: number;
+  /** The tasks solved, in percent, and half of the 90% interval. */
   value: number;
   margin: number;
+  /** False if the value is a forecast. */
   isRecorded: boolean;
 }
 
-/** Undefined if neither the records nor the forecast reach so many attempts. */
-function enter(report: ModelReport, kind: Selection, affordable: number): Entry | undefined {
-  const forecast = report.forecast.flatMap(({ n, [kind]: value }) => (value ? { n, ...value } : []));
+/**
+ * A model's result by majority vote, or by "pass", where one correct attempt is enough. Undefined if neither the
+ * records nor the forecast reach so many attempts.
+ */
+function resultWith(report: ModelReport, kind: Selection, affordable: number): Entry | undefined {
+  const forecast = report.forecast.flatMap((point) => {
+    const estimate = point[kind];
+    return estimate ? [{ n: point.n, ...estimate }] : [];
+  });
   const most = forecast.at(-1)?.n ?? 1;
-  if (affordable > most && (kind === 'pass' || most < LEVEL_VOTE)) return undefined;
+  const hasLevelledOff = kind !== 'pass' && most >= LEVEL_VOTE;
+  if (affordable > most && !hasLevelledOff) return undefined;
   const n = Math.min(affordable, most);
   if (most === 1) {
     const value = report.curve[0].pass;
@@ -55,22 +65,29 @@ function enter(report: ModelReport, kind: Selection, affordable: number): Entry 
 /** The verdict between the best two. Empty unless all models have costs, and enough attempts at enough of the same tasks. */
 export function describeEqualCost({ models, sharesTasks }: AttemptsReport): string {
   const costs = models.flatMap(({ cost }) => cost || []);
-  if (!sharesTasks || models.length < 2 || costs.length < models.length || !models.every(hasEnoughTasks))
-    return '';
-  const affordable = costs.map((cost) => Math.floor((OVERSPEND * Math.max(...costs)) / cost));
+  const areComparable = sharesTasks && models.length >= 2 && models.every(hasEnoughTasks);
+  if (!areComparable || costs.length < models.length) return '';
+  const budget = OVERSPEND * Math.max(...costs);
+  const affordable = costs.map((cost) => Math.floor(budget / cost));
   const canVote = models.every(({ curve }, i) => affordable[i] === 1 || curve[0].vote !== null);
   const kind = canVote ? 'vote' : 'pass';
-  const entries = models.flatMap(
-    (report, i) => enter(report, affordable[i] > 1 ? kind : 'pass', affordable[i]) ?? [],
-  );
+  const entries = models
+    .map((report, i) => resultWith(report, affordable[i] > 1 ? kind : 'pass', affordable[i]))
+    .filter((entry) => entry !== undefined);
   if (entries.length < models.length) return '';
   const [best, next] = entries.toSorted((a, b) => b.value - a.value);
-  const [first, second] = [best, next].map(({ report }) => quote(report.model));
-  const verdict =
-    best.value - next.value > Math.hypot(best.margin, next.margin)
-      ? `${first} does best`
-      : `${first} and ${second} are too close to call`;
-  const describe = ({ report, n, value, isRecorded }: Entry): string =>
-    `${quote(report.model)} ${isRecorded ? 'solves' : 'is forecast to solve'} ${formatScore(value)} with ${n === 1 ? 'one attempt' : nameSelection(kind, n)}${describeCost(report, n)}`;
-  return `On the same budget${canVote ? '' : ' and with a perfect checker'}, ${verdict}: ${describe(best)}, and ${describe(next)}.`;
+  const condition = canVote ? 'On the same budget' : 'On the same budget and with a perfect checker';
+  return `${condition}, ${describeLead(best, next)}: ${describeEntry(best, kind)}, and ${describeEntry(next, kind)}.`;
+}
+
+function describeLead(best: Entry, next: Entry): string {
+  const first = quote(best.report.model);
+  if (best.value - next.value > Math.hypot(best.margin, next.margin)) return `${first} does best`;
+  return `${first} and ${quote(next.report.model)} are too close to call`;
+}
+
+function describeEntry({ report, n, value, isRecorded }: Entry, kind: Selection): string {
+  const verb = isRecorded ? 'solves' : 'is forecast to solve';
+  const attempts = n === 1 ? 'one attempt' : nameSelection(kind, n);
+  return `${quote(report.model)} ${verb} ${formatScore(value)} with ${attempts}${describeCost(report, n)}`;
 }

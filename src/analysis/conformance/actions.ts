@@ -1,3 +1,4 @@
+/** Conformance checks for a module's actions, which a user can make a single agent take during a run. */
 import type { ActionOffer } from '../../engine/contract/action.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import type { Module } from '../../engine/contract/module.ts';
@@ -21,12 +22,14 @@ const MAX_SECONDS = 3600;
 /** The shares of a run at which an action is tried. */
 const MOMENTS = [0, 0.001, 0.02, 0.11, 0.37];
 
+/** A run of `until` seconds in which one action is taken. */
 interface Trial {
   scenario: Scenario;
   until: number;
   command: Command;
 }
 
+/** A value for the action that differs from the agent's current one. */
 function chooseValue({ value, current }: ActionOffer): Pick<Command, 'value'> {
   if (!value) return {};
   const options =
@@ -64,11 +67,14 @@ function runWith({ scenario, until }: Trial, command: Command): World {
 
 const observe = (world: World): string => JSON.stringify([world.digest.toString(), readOutputs(world)]);
 
-/** Healing an intact network does nothing, but counts as an event like any command. */
+/**
+ * Compares with a run that heals the intact network instead, which does nothing but counts as an event too.
+ */
 const hasEffect = (trial: Trial): boolean =>
   observe(runWith(trial, trial.command)) !==
   observe(runWith(trial, { time: trial.command.time, do: 'heal' }));
 
+/** The run must be the same if the command is given live, after a rewind, or before a snapshot is restored. */
 function checkReplay(trial: Trial): void {
   const { scenario, until, command } = trial;
   const expected = fingerprint(runWith(trial, command));

@@ -2,7 +2,7 @@
 import { findInCatalog } from '../../engine/catalog.ts';
 import { type Demo, type DemoFamily, demoFamilies, demoScenario } from '../../engine/contract/demo.ts';
 import type { Learner } from '../../engine/contract/learner.ts';
-import type { Value } from '../../engine/contract/params.ts';
+import type { Params, Value } from '../../engine/contract/params.ts';
 import type { Layer } from '../../engine/kernel/host/layer.ts';
 import { metricReaders } from '../../engine/kernel/outcome.ts';
 import type { AnyModule } from '../../engine/kernel/parts.ts';
@@ -12,6 +12,7 @@ import { openWorld } from '../../engine/open.ts';
 import { type ConformanceCheck, expectSame, expectThat } from './check.ts';
 
 const MAX_TAGLINE_LENGTH = 60;
+const CAPITALIZED_WITHOUT_STOP = /^[\p{Lu}\d].*[^.\s]$/u;
 const MIN_CONTROLS = 3;
 const MAX_CONTROLS = 5;
 const MIN_RULES = 2;
@@ -51,17 +52,31 @@ function demoCheck(says: string, check: (subject: Subject) => void): Conformance
   };
 }
 
+/** Whether the page shows a control for a path such as "protocol.fanout" in this run. */
 function hasControl(world: World, path: string): boolean {
   if (path === 'agents') return true;
   const owner = path.slice(0, path.lastIndexOf('.'));
   const key = path.slice(owner.length + 1);
-  const layer = world.layers.find((one) => one.path === owner);
-  const fixed = owner === 'topology' || owner === 'network' ? owner : undefined;
-  const values = (layer?.values ?? (fixed && world.scenario[fixed])) as Record<string, Value> | undefined;
-  const params = (layer?.module ?? (fixed && findInCatalog(fixed, world.scenario[fixed].id)))?.params;
-  const param = params?.[key];
-  if (!param || !values || param.superseded) return false;
-  return !param.when || param.when.is.some((value) => value === values[param.when?.key ?? '']);
+  const module = findOwner(world, owner);
+  const param = module?.params[key];
+  if (!module || !param || param.superseded) return false;
+  // A parameter with `when` is shown only for certain values of another one.
+  const { when } = param;
+  return !when || when.is.some((value) => value === module.values[when.key]);
+}
+
+/** The parameters and values of the module at a path. The topology and the network are not layers. */
+function findOwner(
+  world: World,
+  path: string,
+): { params: Params; values: Record<string, Value> } | undefined {
+  if (path === 'topology' || path === 'network') {
+    const values = world.scenario[path];
+    const entry = findInCatalog(path, values.id);
+    return entry && { params: entry.params, values };
+  }
+  const layer = world.layers.find((one) => one.path === path);
+  return layer && { params: layer.module.params, values: layer.values as Record<string, Value> };
 }
 
 function ownLayer(world: World, family: DemoFamily): Layer {
@@ -74,7 +89,7 @@ export const demoChecks: readonly ConformanceCheck[] = [
   moduleCheck('has a tagline for the menus', ({ demo, listing }) => {
     const tagline = (demo ?? listing)?.tagline ?? 'nothing';
     expectThat(
-      tagline.length <= MAX_TAGLINE_LENGTH && /^[\p{Lu}\d].*[^.\s]$/u.test(tagline),
+      tagline.length <= MAX_TAGLINE_LENGTH && CAPITALIZED_WITHOUT_STOP.test(tagline),
       `tagline: ${tagline}; expected at most ${MAX_TAGLINE_LENGTH} characters, a capital first letter and no full stop`,
     );
   }),
@@ -131,11 +146,10 @@ export const demoChecks: readonly ConformanceCheck[] = [
       environment,
     );
     const { measures = [], refine = {}, sizeless } = scaling ?? {};
+    const hasMeasure = demo.view.scaling !== undefined || measures.length > 0;
+    const hasRefinement = Object.keys(refine).length > 0;
     expectThat(
-      demo.view.scaling !== undefined ||
-        measures.length > 0 ||
-        Object.keys(refine).length > 0 ||
-        sizeless !== undefined,
+      hasMeasure || hasRefinement || sizeless !== undefined,
       'scaling: nothing; expected a measure in `scaling` or in the demo, a refinement of one, or a reason why size means nothing',
     );
   }),

@@ -1,4 +1,4 @@
-/** A mean or share of nothing has no value. Only built-in modules must pass this check. */
+/** Checks that a mean or share of nothing is NaN, and not 0. Only built-in modules must pass this check. */
 import type { Command } from '../../engine/contract/command.ts';
 import { demoFamilies, demoScenario } from '../../engine/contract/demo.ts';
 import type { Entry } from '../../engine/contract/entry.ts';
@@ -49,14 +49,15 @@ function readEmptyMetrics(family: Family, entry: Entry): Reading[] {
   const scenario = demoFamily && entry.demo ? demoScenario(demoFamily, entry.id, entry.demo) : base;
   // The first command of this environment arrives after time 0, so nothing has happened yet.
   const idle = { ...base, ...(family !== 'environment' && { environment: { id: 'records' } }) };
+  const isOverPastEvents = ({ count, sinceStartOnly, period }: Metric) =>
+    !count && (sinceStartOnly || period);
+  const atStart = readOwnMetrics(openWorld(scenario), entry);
+  const whileIdle = readOwnMetrics(openWorld(idle), entry);
+  const withAllCrashed = readOwnMetrics(openWithAllCrashed(scenario), entry);
   return [
-    ...readOwnMetrics(openWorld(scenario), entry).filter(({ isEmpty }) => isEmpty),
-    ...readOwnMetrics(openWorld(idle), entry).filter(
-      ({ metric, isEmpty }) => isEmpty || (!metric.count && (metric.sinceStartOnly || metric.period)),
-    ),
-    ...readOwnMetrics(openWithAllCrashed(scenario), entry).filter(
-      ({ metric, isEmpty }) => isEmpty || OVER_RUNNING_AGENTS.test(metric.help),
-    ),
+    ...atStart.filter(({ isEmpty }) => isEmpty),
+    ...whileIdle.filter(({ metric, isEmpty }) => isEmpty || isOverPastEvents(metric)),
+    ...withAllCrashed.filter(({ metric, isEmpty }) => isEmpty || OVER_RUNNING_AGENTS.test(metric.help)),
   ];
 }
 

@@ -1,5 +1,9 @@
+/**
+ * Conformance checks that a module runs at the extremes of its parameters, with few agents, and with any
+ * other module.
+ */
 import { catalog } from '../../engine/catalog.ts';
-import type { Value } from '../../engine/contract/params.ts';
+import type { Params, Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { metricReaders } from '../../engine/kernel/outcome.ts';
 import { expectSame, expectThat, type ConformanceCheck } from './check.ts';
@@ -10,16 +14,16 @@ import { MAX_WORK, readOutputs, openCheckedWorld } from './worlds.ts';
 function findProblem(scenario: Scenario, events = MAX_WORK): string | null {
   try {
     const world = openCheckedWorld(scenario);
-    const canLapse = metricReaders(world).map(({ source }) => source?.metric.intermittent);
-    let before: number[] = [];
+    const isIntermittent = metricReaders(world).map(({ source }) => source?.metric.intermittent);
+    let hadValue: boolean[] = [];
     for (let stop = 1; stop <= 3; stop++) {
       world.advance(10 * stop, events / 3);
-      const { channels: shown, metrics: measured } = readOutputs(world);
-      if (shown.some(Number.isNaN)) return 'a channel is NaN';
+      const { channels, metrics } = readOutputs(world);
+      if (channels.some(Number.isNaN)) return 'a channel is NaN';
       // A metric may start as NaN, but only an intermittent one may return to it.
-      if (measured.some((now, i) => !canLapse[i] && Number.isNaN(now) && !Number.isNaN(before[i] ?? now)))
-        return 'a metric became NaN';
-      before = measured;
+      const hasValue = metrics.map((value) => !Number.isNaN(value));
+      if (hadValue.some((had, i) => had && !hasValue[i] && !isIntermittent[i])) return 'a metric became NaN';
+      hadValue = hasValue;
     }
     return null;
   } catch (error) {
@@ -30,6 +34,16 @@ function findProblem(scenario: Scenario, events = MAX_WORK): string | null {
 /** Whether an error names the field and what was expected. */
 const namesField = (problem: string): boolean =>
   /^RangeError: (agents|[a-z]+(\.\w+)+): .*expected/.test(problem);
+
+/** Every parameter at the first, or at the last, of its boundary values. */
+function extremeValues(params: Params, extreme: 'lowest' | 'highest'): Record<string, Value> {
+  const values: Record<string, Value> = {};
+  for (const [key, param] of Object.entries(params)) {
+    const value = boundaryValues(param).at(extreme === 'lowest' ? 0 : -1);
+    if (value !== undefined) values[key] = value;
+  }
+  return values;
+}
 
 export const rangeChecks: readonly ConformanceCheck[] = [
   {
@@ -48,12 +62,8 @@ export const rangeChecks: readonly ConformanceCheck[] = [
   {
     says: 'runs with all parameters at one extreme, or names the field that is too large',
     check(family, entry) {
-      const wrong = [0, -1].flatMap((end) => {
-        const all: Record<string, Value> = {};
-        for (const [key, param] of Object.entries(entry.params)) {
-          const value = boundaryValues(param).at(end);
-          if (value !== undefined) all[key] = value;
-        }
+      const wrong = (['lowest', 'highest'] as const).flatMap((extreme) => {
+        const all = extremeValues(entry.params, extreme);
         const found = findProblem(scenarioWith(family, entry.id, all));
         return found === null || namesField(found) ? [] : `${JSON.stringify(all)}: ${found}`;
       });
@@ -76,14 +86,14 @@ export const rangeChecks: readonly ConformanceCheck[] = [
     says: 'runs with every module of the other families',
     check(family, entry) {
       const own = scenarioWith(family, entry.id)[family];
-      const wrong = (Object.keys(catalog) as Family[])
-        .filter((other) => other !== family)
-        .flatMap((other) =>
-          [...catalog[other].keys()].flatMap((id) => {
-            const found = findProblem({ ...base, ...scenarioWith(other, id), [family]: own }, 600);
-            return found === null ? [] : `${other} ${id}: ${found}`;
-          }),
-        );
+      const wrong: string[] = [];
+      for (const other of Object.keys(catalog) as Family[]) {
+        if (other === family) continue;
+        for (const id of catalog[other].keys()) {
+          const found = findProblem({ ...base, ...scenarioWith(other, id), [family]: own }, 600);
+          if (found !== null) wrong.push(`${other} ${id}: ${found}`);
+        }
+      }
       expectSame(wrong, [], 'modules that it does not run with');
     },
   },

@@ -1,3 +1,6 @@
+/**
+ * Conformance checks that run a module: it must be deterministic, replayable and restorable from a snapshot.
+ */
 import type { Command } from '../../engine/contract/command.ts';
 import type { Entry } from '../../engine/contract/entry.ts';
 import { degree, neighbour } from '../../engine/contract/graph.ts';
@@ -15,6 +18,9 @@ import {
   restoreWorld,
   openCheckedWorld,
 } from './worlds.ts';
+
+/** The work allowed in each call when a run is advanced "event by event". */
+const EVENTS_PER_CALL = 7;
 
 /** Runs a scenario to a time in one call. */
 function runUntil(scenario: Scenario, until: number, commands: readonly Command[] = []): World {
@@ -46,12 +52,14 @@ function sampleCommands(world: World, family: Family, entry: Entry, until: numbe
   Object.entries(entry.params).forEach(([key, param], i) => {
     const value = boundaryValues(param).at(-1);
     if (!param.live || value === undefined || checkValue(param, value, key) !== null) return;
-    commands.push({ time: until * (0.3 + (i % 10) / 20), do: 'set', path: `${owner}.${key}`, value });
+    // The changes are spread over ten moments, from 30% to 75% of the run.
+    const progress = 0.3 + (i % 10) / 20;
+    commands.push({ time: until * progress, do: 'set', path: `${owner}.${key}`, value });
   });
   return commands.sort((a, b) => a.time - b.time);
 }
 
-/** A check on short runs of a small scenario that contains the module. */
+/** A check on short runs of a small scenario that contains the module. `until` is their length in seconds. */
 const runCheck = (
   says: string,
   check: (scenario: Scenario, until: number, makeCommands: () => Command[]) => void,
@@ -100,7 +108,8 @@ export const runChecks: readonly ConformanceCheck[] = [
     for (let i = 1; i < 200; i++) stepped.advance((until * i) / 200);
     stepped.advance(until);
     const events = openCheckedWorld(scenario);
-    while (!events.advance(until, 7) && events.verdict === null);
+    let hasArrived = events.advance(until, EVENTS_PER_CALL);
+    while (!hasArrived && events.verdict === null) hasArrived = events.advance(until, EVENTS_PER_CALL);
     const expected = fingerprint(runUntil(scenario, until));
     expectRun(stepped, expected, '200 steps');
     expectRun(events, expected, 'event by event');

@@ -1,3 +1,4 @@
+/** Least-squares fits, linear and nonlinear, and the confidence intervals of their parameters. */
 import { levenbergMarquardt } from 'ml-levenberg-marquardt';
 import { inverse, Matrix, solve } from 'ml-matrix';
 import { quantile95 } from './tDistribution.ts';
@@ -18,6 +19,7 @@ export interface Observation {
 
 export type Model = (parameters: readonly number[], x: number) => number;
 
+/** The step of numerical derivatives, as a fraction of the parameter. */
 const RELATIVE_STEP = 1e-6;
 
 /** Scales each column to a length of 1, because terms such as 1 and n³ differ by many orders of magnitude. */
@@ -60,16 +62,23 @@ const SCANS = 5;
 
 /** The positive value in a range at which `cost` is least, by ever finer scans, since it may have several minima. */
 export function minimize(cost: (value: number) => number, from: number, to: number): number {
-  let [low, high, best] = [from, to, from];
+  let low = from;
+  let high = to;
+  let best = from;
   for (let scan = 0; scan < SCANS; scan++) {
     const ratio = (high / low) ** (1 / SCAN_STEPS);
-    let least = Infinity;
+    let leastCost = Infinity;
     for (let i = 0; i <= SCAN_STEPS; i++) {
       const value = low * ratio ** i;
-      const found = cost(value);
-      if (found < least) [least, best] = [found, value];
+      const costOfValue = cost(value);
+      if (costOfValue < leastCost) {
+        leastCost = costOfValue;
+        best = value;
+      }
     }
-    [low, high] = [Math.max(from, best / ratio), Math.min(to, best * ratio)];
+    // The next scan covers one step on either side of the best value.
+    low = Math.max(from, best / ratio);
+    high = Math.min(to, best * ratio);
   }
   return best;
 }
@@ -107,7 +116,8 @@ export function createIntervals(
   return (quantity) => {
     const gradient = Matrix.rowVector(gradientOf(quantity)).divRowVector(lengths);
     const spread = Math.abs(gradient.mmul(covariance).dot(gradient));
-    const [value, half] = [quantity(parameters), quantile * Math.sqrt(variance * spread)];
+    const value = quantity(parameters);
+    const half = quantile * Math.sqrt(variance * spread);
     return { value, low: value - half, high: value + half };
   };
 }

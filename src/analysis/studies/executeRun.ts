@@ -1,3 +1,4 @@
+/** Simulates one run of a study, which is one design at one point with one seed, and reads its metrics. */
 import type { Resumable } from '../../engine/contract/resumable.ts';
 import { withAgentNames } from '../../engine/contract/agentNames.ts';
 import { agentNames } from '../../engine/kernel/recording/descriptions.ts';
@@ -13,13 +14,14 @@ import { readMetrics } from './metrics.ts';
 import { patched } from './patched.ts';
 import { scenarioOf } from './plan.ts';
 import { searchHighest } from './search.ts';
-import { namesFor, type Row, type Run, type Study } from './study.ts';
+import { namesFor, type Row, type Run, type Search, type Study } from './study.ts';
 import { programErrorIn, programsOf } from '../../engine/contract/program.ts';
 
 /** The default time limit, in simulated seconds. */
 const MAX_SECONDS = 3600;
 /** Work between checks of the stop conditions. Rows depend on it, so it is counted and not timed. */
 const CHUNK = 1000;
+/** The values of `Row.ended` for a run that did not finish its work. */
 const UNFINISHED = ['time', 'events', 'failed', 'violated', 'diverged'];
 
 const scenarioCache = new WeakMap<Study, Map<string, Scenario>>();
@@ -47,31 +49,40 @@ export function* executeRun(
   onWarning?: (warning: string) => void,
 ): Resumable<Row> {
   const scenario = { ...(yield* scenarioFor(study, run)), seed: run.seed };
-  const { search } = study;
-  const outcome = search
-    ? yield* searchHighest(search, function* (value) {
-        const tried = yield* simulate(
-          study,
-          yield* completing(patched(scenario, { [search.path]: value })),
-          isLate,
-        );
-        const read = yield* readMetrics(tried.world, [search.metric]);
-        return read[search.metric] <= search.atMost ? tried : null;
-      })
+  const outcome = study.search
+    ? yield* simulateHighest(study, study.search, scenario, isLate)
     : yield* simulate(study, scenario, isLate);
   const names = namesFor(study, run.design);
   const hasValues = outcome !== null && !(study.finishedOnly && UNFINISHED.includes(outcome.ended));
   const read = hasValues ? yield* readMetrics(outcome.world, names) : {};
-  const warn = (text: string): void =>
-    onWarning?.(withAgentNames(text, outcome && agentNames(outcome.world)));
-  for (const warning of outcome?.world.warnings ?? []) warn(warning);
-  const violation = outcome?.world.verdict;
-  if (violation && programsOf(scenario).length > 0) warn(violation.text);
+  if (outcome && onWarning) for (const warning of listWarnings(outcome.world, scenario)) onWarning(warning);
   return {
     ...run,
     ended: outcome?.ended ?? 'failed',
     measures: Object.fromEntries(study.measure.map((name, i) => [name, read[names[i]] ?? Number.NaN])),
   };
+}
+
+/** The run's warnings, and the violated invariant if a user's program took part. */
+function listWarnings(world: World, scenario: Scenario): string[] {
+  const warnings = [...world.warnings];
+  if (world.verdict && programsOf(scenario).length > 0) warnings.push(world.verdict.text);
+  return warnings.map((text) => withAgentNames(text, agentNames(world)));
+}
+
+/** The run with the highest value of a parameter that keeps a metric within its limit. Null if none does. */
+function simulateHighest(
+  study: Study,
+  search: Search,
+  scenario: Scenario,
+  isLate?: () => boolean,
+): Resumable<Outcome | null> {
+  return searchHighest(search, function* (value) {
+    const candidate = yield* completing(patched(scenario, { [search.path]: value }));
+    const outcome = yield* simulate(study, candidate, isLate);
+    const metrics = yield* readMetrics(outcome.world, [search.metric]);
+    return metrics[search.metric] <= search.atMost ? outcome : null;
+  });
 }
 
 function* simulate(study: Study, scenario: Scenario, isLate?: () => boolean): Resumable<Outcome> {
@@ -107,15 +118,17 @@ function* advanceToEnd(
   let chunkEnd = nextChunkEnd();
   for (;;) {
     const until = Math.min(end, monitor?.next ?? end);
-    // Only a verdict or the event limit can end a run between two simultaneous messages.
-    const isExact = stopsAtVerdict || world.handled > 0.9 * maxEvents - 2 * CHUNK;
+    // Only a verdict or the event limit can end a run between two simultaneous messages. While neither can
+    // occur, the cheaper check once per chunk gives the same result.
+    const isNearEventLimit = world.handled > 0.9 * maxEvents - 2 * CHUNK;
+    const stopCheck = stopsAtVerdict || isNearEventLimit ? 'verdict' : 'chunk';
     const hasArrived = yield* advanceResumable(
       world,
       until,
       chunkEnd - world.handled,
       isSettled,
       isLate,
-      isExact ? 'verdict' : 'chunk',
+      stopCheck,
     );
     yield;
     if (world.verdict !== null) return false;

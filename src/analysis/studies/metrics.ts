@@ -1,3 +1,4 @@
+/** Lists the metrics that a study can measure, resolves their names, and reads them from a run. */
 import type { catalog } from '../../engine/catalog.ts';
 import { legacyMetric } from '../../engine/scenario/legacyMetrics.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
@@ -41,6 +42,9 @@ export function studyMetricsOf(scenario: Scenario): Map<string, Measure> {
   return new Map([...metricsOf(scenario), ...counts]);
 }
 
+/** Only the ids of `messageCounts` contain a colon. */
+const isMessageCount = (id: string): boolean => id.includes(':');
+
 /** The metrics in a name: one, or the numerator and denominator of a ratio such as "world.sent/protocol.committed". */
 export const termsOf = (name: string): string[] => name.split('/', 2);
 
@@ -51,10 +55,10 @@ export function resolveMetricId(name: string, all: readonly string[]): string {
   if (found.length === 1) return found[0];
   const legacy = legacyMetric(name, all);
   if (legacy) return legacy.name;
-  const why = found.length === 0 ? 'unknown metric' : 'ambiguous metric';
-  throw new RangeError(
-    `measure: ${name}; ${why}; expected one of ${(found.length ? found : all.filter((id) => !id.includes(':'))).join(', ')}`,
-  );
+  if (found.length > 1)
+    throw new RangeError(`measure: ${name}; ambiguous metric; expected one of ${found.join(', ')}`);
+  const choices = all.filter((id) => !isMessageCount(id));
+  throw new RangeError(`measure: ${name}; unknown metric; expected one of ${choices.join(', ')}`);
 }
 
 /** Whether a full or short metric id exists. */
@@ -64,7 +68,7 @@ export const hasMetric = (name: string, all: readonly string[]): boolean =>
 /** Reads metrics by the names given. A metric that is missing or has no value yet is NaN. */
 export function* readMetrics(world: World, wanted: readonly string[]): Resumable<Record<string, number>> {
   const all = new Map(metricReaders(world).map(({ info, read }) => [info.id, read]));
-  if (wanted.some((name) => name.includes(':')))
+  if (wanted.some(isMessageCount))
     for (const { metric, read } of messageCounts(world.scenario)) all.set(metric, () => read(world));
   const ids = [...all.keys()];
   function* readTerm(term: string): Resumable<number> {

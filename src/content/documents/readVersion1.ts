@@ -2,7 +2,7 @@
 import type { Command } from '../../engine/contract/command.ts';
 import { type Choice, type Scenario, single, type SingleFamily } from '../../engine/contract/scenario.ts';
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
-import { validateCommand } from '../../engine/kernel/commands.ts';
+import { validateCommand } from '../../engine/kernel/validateCommand.ts';
 import { openWorld } from '../../engine/open.ts';
 import { parseScenario } from '../../engine/scenario/parse.ts';
 import { acceptsValue, findModule, upgradeChoice, upgradeCommands } from '../../engine/scenario/upgrade.ts';

@@ -13,6 +13,7 @@ import type { Layer } from './host/layer.ts';
 import { finishHook } from './transport/deliver.ts';
 import type { WorldContext } from './worldContext.ts';
 
+/** An action with the layer, or module instance, that declares it. */
 interface BoundAction {
   layer: Layer;
   action: AgentAction;
@@ -41,8 +42,10 @@ function applicableActions(world: WorldContext): BoundAction[] {
   for (const bound of declaredActions(world)) {
     const { id, needsHook } = bound.action;
     const { state, host, values } = bound.layer;
-    if (byId.has(id) || (needsHook && !world.layers.some(({ module }) => module[needsHook]))) continue;
-    if (bound.action.applies?.(state, host, values, world.scenario) !== false) byId.set(id, bound);
+    const lacksHook = needsHook && !world.layers.some(({ module }) => module[needsHook]);
+    if (byId.has(id) || lacksHook) continue;
+    const applies = bound.action.applies?.(state, host, values, world.scenario) ?? true;
+    if (applies) byId.set(id, bound);
   }
   return [...byId.values()];
 }
@@ -66,18 +69,30 @@ export function offerActions(world: WorldContext, agent: number): ActionOffer[] 
     }));
 }
 
-/** The tags of the agents that have taken actions, among the commands that have been applied. */
+/** The ids of the actions that each agent has taken. */
+function actionsByAgent(applied: readonly Command[]): Map<number, Set<string>> {
+  const byAgent = new Map<number, Set<string>>();
+  for (const { action, agent = 0 } of applied) {
+    if (action === undefined) continue;
+    const taken = byAgent.get(agent) ?? new Set();
+    byAgent.set(agent, taken.add(action));
+  }
+  return byAgent;
+}
+
+/** A tag is a short label beside an agent, which shows the lasting effect of the actions that it has taken. */
 export function readTags(world: WorldContext, applied: readonly Command[]): AgentTag[] {
-  const takenByAgent = new Map<number, Set<string | undefined>>();
-  for (const { action, agent = 0 } of applied)
-    if (action !== undefined) takenByAgent.set(agent, (takenByAgent.get(agent) ?? new Set()).add(action));
+  const takenByAgent = actionsByAgent(applied);
   if (takenByAgent.size === 0) return [];
   const actions = applicableActions(world);
   return [...takenByAgent].flatMap(([agent, taken]) => {
-    const tags = actions.flatMap(({ layer, action }) => {
-      const text = taken.has(action.id) && action.tag?.(layer.state, layer.host, layer.values, agent);
-      return text ? [{ text, harmful: action.harmful }] : [];
-    });
+    const tags = actions
+      .filter(({ action }) => taken.has(action.id))
+      .map(({ layer, action }) => ({
+        text: action.tag?.(layer.state, layer.host, layer.values, agent),
+        harmful: action.harmful,
+      }))
+      .filter(({ text }) => text);
     const text = tags.map((tag) => tag.text).join(', ');
     return text ? [{ agent, text, harmful: tags.some(({ harmful }) => harmful) }] : [];
   });

@@ -3,7 +3,10 @@ import type { Value } from '../contract/params.ts';
 
 type Values = Readonly<Record<string, Value>>;
 
-/** Returns the current parameters that replace a value, none if it has no successor, or null if it was never valid. */
+/**
+ * Takes an old parameter's value and all the values written for its module. Returns the current parameters that
+ * replace it, `{}` if it has no successor, or null if the value was never valid.
+ */
 type LegacyRule = (value: unknown, choice: Readonly<Record<string, unknown>>) => Values | null;
 type Rules = Readonly<Record<string, LegacyRule>>;
 
@@ -11,7 +14,7 @@ type Rules = Readonly<Record<string, LegacyRule>>;
 const removed = (...keys: string[]): Rules => Object.fromEntries(keys.map((key) => [key, () => ({})]));
 
 /** A rule that looks up the old value in `successors`. */
-const options =
+const mapValues =
   (successors: Readonly<Record<string, Values>>): LegacyRule =>
   (value) =>
     Object.hasOwn(successors, String(value)) ? successors[String(value)] : null;
@@ -22,17 +25,18 @@ const clamped =
   (value) =>
     typeof value === 'number' && value > max && value <= formerMax ? { [key]: max } : null;
 
-const teamRules: Rules = {
+/** The rules that all team architectures share. */
+const commonTeamRules: Rules = {
   ...removed('turnLaw', 'notice', 'finishing', 'iterations', 'patienceSeconds', 'fading', 'forgetting'),
   ...removed('inputPrice', 'outputPrice', 'effortCost'),
-  // Budgets are always in tokens now, and the largest one stands in for "no limit".
-  budgetIn: options({ turns: {}, tokens: {}, none: { budget: 10_000 } }),
+  // Current budgets are in tokens, and the largest one stands in for "no limit".
+  budgetIn: mapValues({ turns: {}, tokens: {}, none: { budget: 10_000 } }),
   messageContext: (value) =>
     typeof value === 'number' && value >= 0 ? { report: Math.min(value, 1) } : null,
-  incentive: options({ none: { incentive: 'wage' }, team: {}, difference: {}, shapley: {} }),
+  incentive: mapValues({ none: { incentive: 'wage' }, team: {}, difference: {}, shapley: {} }),
 };
 
-const voting = options({
+const upgradeVoting = mapValues({
   majority: { voting: 'alike' },
   mean: { voting: 'alike' },
   trimmed: { voting: 'alike' },
@@ -42,19 +46,35 @@ const voting = options({
   eigentrust: { voting: 'record' },
 });
 
-const votingRules: Rules = { ...teamRules, ...removed('possibleResults', 'verified'), voting };
-
-/** How results were merged and how votes were weighted used to be two parameters. */
-const merging: LegacyRule = (value, choice) => {
-  const vote = voting(choice.voting, choice) ?? { voting: choice.voting === 'record' ? 'record' : 'alike' };
-  return options({ concatenate: { voting: 'concatenate' }, vote, first: {} })(value, choice);
+const votingRules: Rules = {
+  ...commonTeamRules,
+  ...removed('possibleResults', 'verified'),
+  voting: upgradeVoting,
 };
 
+/** Combines the old parameters `merging` and `voting` into the current `voting`. */
+const upgradeMerging: LegacyRule = (value, choice) => {
+  const fallback = { voting: choice.voting === 'record' ? 'record' : 'alike' };
+  const vote = upgradeVoting(choice.voting, choice) ?? fallback;
+  const rule = mapValues({ concatenate: { voting: 'concatenate' }, vote, first: {} });
+  return rule(value, choice);
+};
+
+const assigningToDispatch = mapValues({
+  turn: { dispatch: 'free' },
+  skill: { dispatch: 'able' },
+  learned: { dispatch: 'learned' },
+});
+
+/** A pool's old `assigning` is dropped if its `dispatch` is "choices", which takes precedence. */
+const upgradePoolAssigning: LegacyRule = (value, choice) =>
+  choice.dispatch === 'choices' ? {} : assigningToDispatch(value, choice);
+
 const orchestratorRules: Rules = {
-  ...teamRules,
+  ...commonTeamRules,
   ...removed('rounds', 'learner', 'methods', 'haste', 'pricing', 'shading', 'talk'),
-  review: options({ true: {}, false: { catches: 0, falseAlarms: 0 } }),
-  assigning: options({
+  review: mapValues({ true: {}, false: { catches: 0, falseAlarms: 0 } }),
+  assigning: mapValues({
     turn: { giving: 'turn' },
     skill: { giving: 'skill' },
     optimal: { giving: 'skill' },
@@ -68,9 +88,9 @@ const orchestratorRules: Rules = {
 export const legacyParameters: Readonly<Record<string, Rules | undefined>> = {
   'environment.tasks': removed('ambiguity'),
   'environment.blobs': { features: clamped('features', 64, 200), samples: clamped('samples', 2000, 10_000) },
-  'architecture.single': teamRules,
-  'architecture.chain': teamRules,
-  'architecture.independent': { ...votingRules, merging },
+  'architecture.single': commonTeamRules,
+  'architecture.chain': commonTeamRules,
+  'architecture.independent': { ...votingRules, merging: upgradeMerging },
   'architecture.decentralized': {
     ...votingRules,
     ...removed('debateRounds', 'catches', 'preTrusted', 'preTrustWeight', 'talk'),
@@ -79,22 +99,15 @@ export const legacyParameters: Readonly<Record<string, Rules | undefined>> = {
   'architecture.hierarchy': orchestratorRules,
   'architecture.hybrid': { ...orchestratorRules, ...removed('peerRounds', 'peers') },
   'architecture.pool': {
-    ...teamRules,
+    ...commonTeamRules,
     ...removed('learner', 'methods', 'haste'),
-    dispatch: options({ queue: { dispatch: 'free' }, choices: { dispatch: 'lines' } }),
-    assigning: (value, choice) =>
-      choice.dispatch === 'choices'
-        ? {}
-        : options({
-            turn: { dispatch: 'free' },
-            skill: { dispatch: 'able' },
-            learned: { dispatch: 'learned' },
-          })(value, choice),
+    dispatch: mapValues({ queue: { dispatch: 'free' }, choices: { dispatch: 'lines' } }),
+    assigning: upgradePoolAssigning,
   },
   'faults.crash': {
-    // A duration of 0 used to mean an immediate restart, and now means a permanent crash.
-    downSeconds: options({ 0: { lastsSeconds: 1e-6 } }),
-    returns: options({ true: {}, false: { lastsSeconds: 0 } }),
+    // A `downSeconds` of 0 means an immediate restart, but a `lastsSeconds` of 0 means a permanent crash.
+    downSeconds: mapValues({ 0: { lastsSeconds: 1e-6 } }),
+    returns: mapValues({ true: {}, false: { lastsSeconds: 0 } }),
   },
-  'faults.partition': { how: options({ 'one-way': { how: 'random', oneWay: true } }) },
+  'faults.partition': { how: mapValues({ 'one-way': { how: 'random', oneWay: true } }) },
 };

@@ -1,8 +1,10 @@
+/** Validates the JSON of a scenario. A choice is its entry for one module: the id and the parameter values. */
 import { catalog } from '../catalog.ts';
+import type { Entry } from '../contract/entry.ts';
 import { migrate } from './migrate.ts';
 import { type Choice, type Scenario, several, type SeveralFamily, single } from '../contract/scenario.ts';
 import { currentKey, findModule, upgradeScenario } from './upgrade.ts';
-import { checkText, checkValue, fill, show } from '../contract/values.ts';
+import { checkText, checkValue, fill, isObject, type JsonObject, show } from '../contract/values.ts';
 import { atOnce, type Resumable } from '../contract/resumable.ts';
 import { findProgramProblem, isProgram, resolveModule } from '../programs.ts';
 
@@ -37,10 +39,16 @@ export function* parsing(written: unknown): Resumable<Parsed> {
   const json = upgradeScenario(migrate(written), notices);
   const problems: Problem[] = [];
   const report: Report = (path, message) => problems.push({ path, message });
-  if (typeof json !== 'object' || json === null || Array.isArray(json))
+  if (!isObject(json))
     return { ok: false, problems: [{ path: '', message: `scenario: ${show(json)}; expected an object` }] };
-  const given = json as Record<string, unknown>;
-  checkPlainFields(given, report);
+  checkPlainFields(json, report);
+  const scenario = yield* parseModules(json, report);
+  if (problems.length > 0) return { ok: false, problems };
+  return { ok: true, scenario: scenario as unknown as Scenario, ...(notices.length > 0 && { notices }) };
+}
+
+/** A copy of the scenario with all defaults filled in. It is valid only if nothing is reported. */
+function* parseModules(given: JsonObject, report: Report): Resumable<JsonObject> {
   const scenario: Record<string, unknown> = { version: 1, seed: given.seed, agents: given.agents };
   if (given.title !== undefined) scenario.title = given.title;
   for (const family of single) {
@@ -56,9 +64,7 @@ export function* parsing(written: unknown): Resumable<Parsed> {
       'remedies',
       `remedies: ${count('remedies')} mitigations and ${count('faults')} faults; expected at most ${MAX_FAULTS_AND_REMEDIES} in total`,
     );
-  return problems.length > 0
-    ? { ok: false, problems }
-    : { ok: true, scenario: scenario as unknown as Scenario, ...(notices.length > 0 && { notices }) };
+  return scenario;
 }
 
 /** Reports unknown fields, and checks those that name no module. */
@@ -93,11 +99,11 @@ function* parseChoice(
   given: unknown,
   report: Report,
 ): Resumable<Choice | null> {
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) {
+  if (!isObject(given)) {
     report(path, `${path}: ${show(given)}; expected an object with an id`);
     return null;
   }
-  const { id, ...written } = given as Record<string, unknown>;
+  const { id, ...written } = given;
   if (isProgram(family, id)) {
     const problem = findProgramProblem(family, written.source, `${path}.source`);
     if (problem !== null) {
@@ -116,19 +122,29 @@ function* parseChoice(
   const values = Object.fromEntries(
     Object.entries(written).map(([key, value]) => [currentKey(entry.params, key), value]),
   );
+  yield* checkParameters(entry, path, values, report);
+  return { id: entry.id, ...fill(entry.params, values) };
+}
+
+function* checkParameters(
+  { id, params }: Entry,
+  modulePath: string,
+  values: JsonObject,
+  report: Report,
+): Resumable {
   for (const [key, value] of Object.entries(values)) {
-    if (!Object.hasOwn(entry.params, key)) {
-      report(
-        `${path}.${key}`,
-        `${path}.${key}: ${entry.id} has no such parameter; expected one of ${Object.keys(entry.params).join(', ') || 'none'}`,
-      );
+    const path = `${modulePath}.${key}`;
+    if (!Object.hasOwn(params, key)) {
+      const known = Object.keys(params).join(', ') || 'none';
+      report(path, `${path}: ${id} has no such parameter; expected one of ${known}`);
       continue;
     }
-    const [param, at] = [entry.params[key], `${path}.${key}`];
-    const problem = param.kind === 'text' ? yield* checkText(param, value, at) : checkValue(param, value, at);
-    if (problem !== null) report(at, problem);
+    const param = params[key];
+    // A text can be a whole file, so its check is resumable.
+    const problem =
+      param.kind === 'text' ? yield* checkText(param, value, path) : checkValue(param, value, path);
+    if (problem !== null) report(path, problem);
   }
-  return { id: entry.id, ...fill(entry.params, values) };
 }
 
 /** The scenario with all defaults filled in. Throws a RangeError that lists every problem. */

@@ -1,4 +1,8 @@
-/** Replaces the parameters of earlier releases by their successors. Anything invalid is left for the parser. */
+/**
+ * Keeps old links and files working: replaces the parameters of earlier releases by their successors, by the
+ * rules in `legacyParameters.ts`. A choice is a scenario's entry for one module, such as `{ id: 'raft', … }`.
+ * The input is not yet validated, and anything invalid is left for the parser to report.
+ */
 import { catalog } from '../catalog.ts';
 import type { Command } from '../contract/command.ts';
 import type { Entry } from '../contract/entry.ts';
@@ -9,7 +13,7 @@ import { legacyParameters } from './legacyParameters.ts';
 
 type Family = keyof typeof catalog;
 
-/** A module by its current or former id. */
+/** A module by its current id, or by its former one, `was`. */
 export function findModule(family: Family, id: unknown): Entry | undefined {
   if (typeof id !== 'string') return undefined;
   return catalog[family].get(id) ?? [...catalog[family].values()].find(({ was }) => was === id);
@@ -32,31 +36,38 @@ export function upgradeChoice(
   const module = findModule(family, choice.id);
   if (!module) return choice;
   let upgraded = choice;
-  for (const [key, rule] of Object.entries(legacyParameters[`${family}.${String(choice.id)}`] ?? {})) {
+  for (const [key, rule] of Object.entries(rulesFor(family, String(choice.id)))) {
     const value = choice[key];
     if (value === undefined || acceptsValue(module.params, key, value)) continue;
     const replacement = rule(value, choice);
     if (!replacement) continue;
+    // Modules share rules, so a rule may name parameters that this module lacks.
     const successors = Object.entries(replacement).filter(([name, next]) =>
       acceptsValue(module.params, name, next),
     );
-    const others = Object.entries(upgraded).filter(
-      ([name]) => name !== key && !Object.hasOwn(replacement, currentKey(module.params, name)),
-    );
-    upgraded = Object.fromEntries([...others, ...successors]);
-    const described = successors.map(([name, next]) => `${path}.${name} = ${show(next)}`).join(' and ');
-    const outcome = described
-      ? `was replaced by ${described}`
-      : 'is no longer part of the model and was ignored';
-    notices.push(`${path}.${key} = ${show(value)} ${outcome}.`);
+    const isReplaced = (name: string): boolean =>
+      name === key || Object.hasOwn(replacement, currentKey(module.params, name));
+    const kept = Object.entries(upgraded).filter(([name]) => !isReplaced(name));
+    upgraded = Object.fromEntries([...kept, ...successors]);
+    notices.push(`${path}.${key} = ${show(value)} ${describeReplacement(path, successors)}.`);
   }
   return upgraded;
+}
+
+/** The rule for each outdated parameter of a module. */
+const rulesFor = (family: Family, id: string) => legacyParameters[`${family}.${id}`] ?? {};
+
+function describeReplacement(path: string, successors: readonly [string, Value][]): string {
+  if (successors.length === 0) return 'is no longer part of the model and was ignored';
+  const settings = successors.map(([name, value]) => `${path}.${name} = ${show(value)}`);
+  return `was replaced by ${settings.join(' and ')}`;
 }
 
 /** Upgrades every module of a scenario, without filling in defaults. */
 export function upgradeScenario<T>(scenario: T, notices: string[]): T {
   if (!isObject(scenario)) return scenario;
   const upgraded: JsonObject = {};
+  // A scenario has one module of each family in `single`, and a list for each in `several`.
   for (const family of single) {
     const choice = scenario[family];
     if (isObject(choice)) upgraded[family] = upgradeChoice(family, family, choice, notices);
@@ -71,43 +82,62 @@ export function upgradeScenario<T>(scenario: T, notices: string[]): T {
   return { ...scenario, ...upgraded };
 }
 
-/** The module that owns a parameter path such as "faults.0.returns". */
-function locate(
-  scenario: unknown,
-  path: string,
-): { family: Family; module: Entry; owner: string; key: string } | null {
-  const [, owner, name, index, key] = /^((\w+)(?:\.(\d+))?)\.(\w+)$/.exec(path) ?? [];
-  const family = [...single, ...several].find((candidate) => candidate === name);
-  if (!family || !isObject(scenario)) return null;
-  const slot = scenario[family];
-  const choice: unknown = Array.isArray(slot) ? slot[Number(index)] : slot;
-  const module = isObject(choice) && findModule(family, choice.id);
+/** Matches "protocol.fanout", or "faults.0.returns" with an index into a list of modules. */
+const PARAMETER_PATH = /^(?<owner>(?<familyName>\w+)(?:\.(?<index>\d+))?)\.(?<key>\w+)$/;
+
+interface LocatedParameter {
+  family: Family;
+  module: Entry;
+  /** The path of the module, such as "faults.0". */
+  owner: string;
+  /** The parameter's name as written, such as "returns". */
+  key: string;
+}
+
+/** Finds the module of the scenario that a parameter path refers to. Null if there is none. */
+function locateParameter(scenario: unknown, path: string): LocatedParameter | null {
+  const parts = PARAMETER_PATH.exec(path)?.groups;
+  if (!parts || !isObject(scenario)) return null;
+  const { owner, familyName, index, key } = parts;
+  const family = [...single, ...several].find((candidate) => candidate === familyName);
+  if (!family) return null;
+  const choiceOrList = scenario[family];
+  const choice: unknown = Array.isArray(choiceOrList) ? choiceOrList[Number(index)] : choiceOrList;
+  if (!isObject(choice)) return null;
+  const module = findModule(family, choice.id);
   return module ? { family, module, owner, key } : null;
 }
 
 /** Whether a path names a parameter that one of the scenario's modules had in an earlier release. */
 export function isLegacyParameter(scenario: unknown, path: string): boolean {
-  const found = locate(scenario, path);
-  return (
-    found !== null && Object.hasOwn(legacyParameters[`${found.family}.${found.module.id}`] ?? {}, found.key)
-  );
+  const found = locateParameter(scenario, path);
+  return found !== null && Object.hasOwn(rulesFor(found.family, found.module.id), found.key);
 }
 
-/** Upgrades `set` commands. One whose parameter has no live successor is dropped with a notice. */
+/** Upgrades the `set` commands, and leaves the others as they are. */
 export function upgradeCommands(
   scenario: unknown,
   commands: readonly Command[],
   notices: string[],
 ): Command[] {
   return commands.flatMap((command) => {
-    const found = command.do === 'set' ? locate(scenario, command.path ?? '') : null;
-    if (!found) return [command];
-    const { family, module, owner, key } = found;
-    const choice = { id: module.id, [key]: command.value };
-    const upgraded = upgradeChoice(family, owner, choice, notices);
-    if (upgraded === choice) return [{ ...command, path: `${owner}.${currentKey(module.params, key)}` }];
-    const live = Object.keys(upgraded).filter((name) => module.params[name]?.live);
-    if (live.length === 0) notices.push(`Commands that set ${command.path} during the run were removed.`);
-    return live.map((name) => ({ ...command, path: `${owner}.${name}`, value: upgraded[name] as Value }));
+    const parameter = command.do === 'set' ? locateParameter(scenario, command.path ?? '') : null;
+    return parameter ? upgradeSetCommand(command, parameter, notices) : [command];
   });
+}
+
+/** One command for each successor that is live, which means that it may change during a run. */
+function upgradeSetCommand(
+  command: Command,
+  { family, module, owner, key }: LocatedParameter,
+  notices: string[],
+): Command[] {
+  // The command is upgraded like a choice that sets only this parameter.
+  const choice = { id: module.id, [key]: command.value };
+  const upgraded = upgradeChoice(family, owner, choice, notices);
+  const isAtMostRenamed = upgraded === choice;
+  if (isAtMostRenamed) return [{ ...command, path: `${owner}.${currentKey(module.params, key)}` }];
+  const liveKeys = Object.keys(upgraded).filter((name) => module.params[name]?.live);
+  if (liveKeys.length === 0) notices.push(`Commands that set ${command.path} during the run were removed.`);
+  return liveKeys.map((name) => ({ ...command, path: `${owner}.${name}`, value: upgraded[name] as Value }));
 }

@@ -13,10 +13,12 @@ const MAX_FIELDS = 12;
 export class MessageContents {
   private readonly world: World;
   private readonly serials = new Float64Array(CAPACITY).fill(NaN);
+  /** Each packs a message's layer and kind into one integer. */
   private readonly metas = new Int32Array(CAPACITY);
   private readonly values = new Float64Array(CAPACITY);
   private readonly sizes = new Float64Array(CAPACITY);
   private readonly payloads: unknown[] = Array.from({ length: CAPACITY });
+  /** These count all entries ever added. An entry's index in the arrays is its count modulo `CAPACITY`. */
   private oldest = 0;
   private next = 0;
   private payloadBytes = 0;
@@ -29,6 +31,7 @@ export class MessageContents {
     this.add(serial, meta, value, payload, bytes);
   }
 
+  /** For a direct message, which bypasses the network and has a negative serial number. */
   keepText(serial: number, text: string): void {
     this.add(serial, 0, 0, text, text.length);
   }
@@ -65,6 +68,10 @@ export class MessageContents {
     if (payload !== undefined) this.payloadBytes += size;
   }
 
+  /**
+   * The module's own description, or else the value and simple fields of the payload. A mitigation may wrap
+   * another module's message in an envelope, which is then described too.
+   */
   private detailsOf(layer: number, kind: number, value: number, payload: unknown): Detail[] {
     const { module, values } = this.world.layers[layer];
     const own = module.describeMessage?.(kind, value, payload, values);

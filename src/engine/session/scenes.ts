@@ -1,29 +1,39 @@
 import type { GridAnnotation, GridScene, Scene } from '../contract/scene.ts';
 import type { PolicyView } from '../contract/learner.ts';
 import { clone } from '../kernel/clone.ts';
+import type { Layer } from '../kernel/host/layer.ts';
 import type { World } from '../kernel/world.ts';
 
-/** Copies of all modules' scenes. Grids show the values and policy of `agent`. */
+/** Copies of the scenes, or pictures, that the modules draw. Grids show the values and policy of `agent`. */
 export function readScenes(world: World, agent: number): Scene[] {
-  const [protocolScenes, ...others] = world.layers.map(({ module, state, host, values }): Scene[] => {
-    if (module.scenes) return module.scenes(state, host, values, agent);
-    return module.board ? [{ ...module.board(state, host, values), kind: 'grid', label: module.label }] : [];
-  });
-  // Under a learner or an architecture, the protocol only carries messages, so its pictures give way.
-  const scenes =
-    world.scenario.learner || world.scenario.architecture
-      ? [...others.flat(), ...protocolScenes.map((scene) => ({ ...scene, main: false, minor: true }))]
-      : [...protocolScenes, ...others.flat()];
+  const scenes = clone(collectScenes(world, agent));
   const lastMain = scenes.findLastIndex(({ main, isFooter }) => main && !isFooter);
-  return clone(scenes)
+  // A fallback is a main scene only if no later module has one.
+  return scenes
     .map((scene, index) => (scene.isFallback && index < lastMain ? { ...scene, main: false } : scene))
     .map((scene) => (scene.kind === 'grid' ? withPolicy(world, scene, agent) : scene));
+}
+
+/** The scenes of all modules in the order in which they are shown. The protocol is the first layer. */
+function collectScenes({ layers, scenario }: World, agent: number): Scene[] {
+  const [protocolScenes, ...byOtherLayer] = layers.map((layer) => scenesOf(layer, agent));
+  const otherScenes = byOtherLayer.flat();
+  if (!scenario.learner && !scenario.architecture) return [...protocolScenes, ...otherScenes];
+  // Under a learner or an architecture, the protocol only carries messages, so its scenes come last.
+  return [...otherScenes, ...protocolScenes.map((scene) => ({ ...scene, main: false, minor: true }))];
+}
+
+/** A module without scenes of its own shows its board, if it has one. */
+function scenesOf({ module, state, host, values }: Layer, agent: number): Scene[] {
+  if (module.scenes) return module.scenes(state, host, values, agent);
+  return module.board ? [{ ...module.board(state, host, values), kind: 'grid', label: module.label }] : [];
 }
 
 /** Adds the learner’s value and preferred action to each cell of a grid. */
 function withPolicy(world: World, grid: GridScene, agent: number): GridScene {
   const learner = world.layer('learner');
   if (!grid.states || !learner) return grid;
+  // Cells without a state, such as walls, hold -1. The view has one row for each of the others.
   const states = grid.states.filter((state) => state >= 0);
   const view = learner.module.policy?.(learner.state, learner.host, learner.values, agent, states);
   if (!view) return grid;
@@ -32,14 +42,17 @@ function withPolicy(world: World, grid: GridScene, agent: number): GridScene {
   let row = 0;
   for (const [cell, state] of grid.states.entries()) {
     if (state < 0) continue;
-    policy[cell] = greedyAction(view, row);
-    values[cell] = view.worth?.[row] ?? view.values?.[row * view.actions + Math.max(0, policy[cell])] ?? NaN;
+    const action = greedyAction(view, row);
+    const actionValue = view.values?.[row * view.actions + Math.max(0, action)];
+    policy[cell] = action;
+    values[cell] = view.worth?.[row] ?? actionValue ?? NaN;
     row += 1;
   }
   const annotation = learner.module.annotateGrid?.(learner.state, learner.host, learner.values, agent);
   return { ...grid, values, policy, ...(annotation && placeAnnotation(grid, grid.states, annotation)) };
 }
 
+/** Moves the learner's marks from states to the cells that show them, and adds its caption. */
 function placeAnnotation(
   grid: GridScene,
   states: Int32Array,
@@ -53,7 +66,7 @@ function placeAnnotation(
   };
 }
 
-/** -1 if all actions are rated equally. */
+/** The action with the highest value, or else probability, in a row of the view. -1 if all are equal. */
 function greedyAction({ values, chances, actions }: PolicyView, row: number): number {
   const ratings = (values ?? chances)?.subarray(row * actions, (row + 1) * actions);
   if (!ratings || ratings.every((rating) => rating === ratings[0])) return -1;

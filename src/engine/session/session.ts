@@ -5,7 +5,7 @@ import type { Recording } from '../contract/recording.ts';
 import type { CurrentState, LiveCommand, SessionUpdate } from '../contract/session.ts';
 import { errorText } from '../contract/values.ts';
 import { readTags } from '../kernel/actions.ts';
-import { validateCommand } from '../kernel/commands.ts';
+import { validateCommand } from '../kernel/validateCommand.ts';
 import { EventTimes } from '../kernel/recording/eventTimes.ts';
 import { portableDrop } from '../kernel/transport/inFlight.ts';
 import { verdictOf } from '../kernel/outcome.ts';

@@ -16,8 +16,9 @@ export const architectureCases: Translator = (testCase, effort) => {
   if (testCase.family !== 'tasks') return null;
   const { scenario } = testCase;
   if (Array.isArray(scenario.turns)) {
-    const [single, ...others] = scenario.turns as number[];
-    return { value: [single, ...others].map((turns) => overheadPercent(turns, single)), reps: 1 };
+    // The first entry is that of the single agent.
+    const turns = scenario.turns as number[];
+    return { value: turns.map((count) => overheadPercent(count, turns[0])), reps: 1 };
   }
   if (!(textOf(scenario.architecture) in architectureComplexity)) return null;
   return 'iterations_per_agent' in scenario
@@ -53,28 +54,37 @@ function simulate(id: ArchitectureId, seed: number): { turns: number; tokens: nu
   };
 }
 
-const ranks = (values: readonly number[]): number[] =>
-  values.map((value) => values.filter((other) => other < value).length);
+/** Columns in a row of figures. The others are error amplification and successes per 1000 tokens. */
+const TURNS = 0;
+const OVERHEAD = 1;
+const SUCCESS = 4;
+
+/** One row of figures per architecture, in the order of the paper's. */
+function simulateRows(seed: number): number[][] {
+  const results = architectureIds.map((id) => simulate(id, seed));
+  const [single] = results;
+  return results.map(({ turns, tokens, success }) => {
+    const errorAmplification = (1 - success) / (1 - single.success);
+    const successesPer1000Tokens = (1000 * success) / tokens;
+    return [turns, overheadPercent(turns, single.turns), errorAmplification, successesPer1000Tokens, success];
+  });
+}
+
+/** The number of rows that have a lower value in a column than the row at `index`. */
+const rankOf = (rows: readonly number[][], index: number, column: number): number =>
+  rows.filter((row) => row[column] < rows[index][column]).length;
 
 /** Compares an architecture's success rate, and its rank in turns and overhead, with the published ones. */
 function compareWithPublished({ scenario, expected }: Case, { seed }: Effort): Outcome {
   const index = architectureIds.findIndex((id) => id === scenario.architecture);
   const published = architectureIds.map((id, i) => (i === index ? toNumbers(expected) : publishedRow(id)));
-  const simulated = architectureIds.map((id) => simulate(id, seed));
-  const value = simulated.map(({ turns, tokens, success }) => [
-    turns,
-    overheadPercent(turns, simulated[0].turns),
-    (1 - success) / (1 - simulated[0].success),
-    (1000 * success) / tokens,
-    success,
-  ]);
-  const inOrder = [0, 1].every((column) => {
-    const rankIn = (rows: readonly (readonly number[])[]) => ranks(rows.map((row) => row[column]))[index];
-    return rankIn(published) === rankIn(value);
-  });
-  const successGap = Math.abs(simulated[index].success - published[index][4]);
+  const simulated = simulateRows(seed);
+  const inOrder = [TURNS, OVERHEAD].every(
+    (column) => rankOf(published, index, column) === rankOf(simulated, index, column),
+  );
+  const successGap = Math.abs(simulated[index][SUCCESS] - published[index][SUCCESS]);
   return {
-    value: value[index],
+    value: simulated[index],
     reps: BENCHMARK_RUNS,
     inOrder: inOrder && successGap <= SUCCESS_TOLERANCE,
     criteria: ['Rank only', 'Rank only', 'Not compared', 'Not compared', `Within ${SUCCESS_TOLERANCE}`],

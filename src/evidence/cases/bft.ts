@@ -10,7 +10,7 @@ import { countMessages } from '../../engine/modules/protocols/byzantine/oralMess
 import { maxFaulty } from '../../engine/modules/protocols/byzantine/shared/quorums.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { numberIn, textOf } from '../summary.ts';
+import { meanOf, numberIn, textOf } from '../summary.ts';
 import type { Effort, Outcome, Translator } from '../types.ts';
 import type { State as HotStuffState } from '../../engine/modules/protocols/byzantine/hotstuff/state.ts';
 import type { State as OralState } from '../../engine/modules/protocols/byzantine/oralMessages/state.ts';
@@ -75,14 +75,10 @@ function messageGrowthExponent(sizes: readonly number[], seed: number): Outcome 
   const runs = sizes.map((n) => runOneRequest(n, seed));
   const x = sizes.map(Math.log);
   const y = runs.map(({ messages }) => Math.log(messages));
-  const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
-  const [meanX, meanY] = [mean(x), mean(y)];
-  let products = 0;
-  let squares = 0;
-  x.forEach((xi, i) => {
-    products += (xi - meanX) * (y[i] - meanY);
-    squares += (xi - meanX) ** 2;
-  });
+  const meanX = meanOf(x).value;
+  const meanY = meanOf(y).value;
+  const products = x.reduce((sum, xi, i) => sum + (xi - meanX) * (y[i] - meanY), 0);
+  const squares = x.reduce((sum, xi) => sum + (xi - meanX) ** 2, 0);
   return { value: products / squares, reps: sizes.length, scenario: runs[0].scenario };
 }
 
@@ -93,6 +89,7 @@ function hotstuffMessagesPerView(n: number, chained: boolean, seed: number): Out
     layerState<HotStuffState>(runToCompletion(isolatedRequests(n, seed, protocol, limit))),
   );
   let messages = 0;
+  // WISH messages only synchronize views.
   afterTwo.sent.forEach((count, kind) => {
     if (kind !== REQUEST && kind !== REPLY && kind !== WISH) messages += count - afterOne.sent[kind];
   });
@@ -109,6 +106,7 @@ function hotstuffMessagesPerView(n: number, chained: boolean, seed: number): Out
   };
 }
 
+/** The messages of Lamport's OM(m) among n generals, by the formula and as sent in the engine. */
 function oralMessages(n: number, m: number, seed: number): Outcome {
   const scenario = {
     version: 1,
@@ -154,12 +152,13 @@ function countConflicts(scenario: Fields, { seed }: Effort): Outcome {
   const sizes = (Array.isArray(scenario.n) ? scenario.n : [scenario.n]).map(Number);
   const seeds = Number(scenario.seeds ?? 1000);
   const faultDescription = textOf(scenario.byzantine);
-  const extra = /f\s*\+\s*1/.test(faultDescription) ? 1 : 0;
+  // The description has a form such as "f = 1" or "f + 1".
+  const beyondBound = /f\s*\+\s*1/.test(faultDescription) ? 1 : 0;
   const statedF = /f\s*=\s*\d/.test(faultDescription) ? numberIn(faultDescription, 'f') : Number.NaN;
   let value = 0;
   for (const n of sizes)
     for (let r = 0; r < seeds; r++) {
-      const liars = (Number.isNaN(statedF) ? maxFaulty(n) : statedF) + extra;
+      const liars = (Number.isNaN(statedF) ? maxFaulty(n) : statedF) + beyondBound;
       if (violatesSafety(byzantineScenario(n, liars, seed + r), 12)) value += 1;
     }
   const reps = sizes.length * seeds;

@@ -1,38 +1,41 @@
 import type { Json } from '../experiments/learning/runs.ts';
-import { numberIn, textOf } from '../summary.ts';
+import { numberInOr, textOf } from '../summary.ts';
 
 export type Matrix = number[][];
 
 export const isMatrix = (value: unknown): value is Matrix => Array.isArray(value) && Array.isArray(value[0]);
 
-/** Translates a case's common-payoff matrix or game name into an environment and both players' payoffs. */
-export function parseGame(scenario: Json): { environment: Json; row: Matrix; column: Matrix } | null {
-  const customGame = (payoffs: Matrix, column: 'common' | 'symmetric' | 'opposite') => ({
-    environment: { id: 'matrix-game', game: 'own', payoffs, column },
-    row: payoffs,
-    column:
-      column === 'common'
-        ? payoffs
-        : payoffs[0].map((_, j) => payoffs.map((cells) => (column === 'opposite' ? -cells[j] : cells[j]))),
-  });
+export interface Game {
+  /** The scenario's environment that plays this game. */
+  environment: Json;
+  /** Each player's payoffs, by the row player's action and then the column player's. */
+  row: Matrix;
+  column: Matrix;
+}
+
+/** A game from the row player's payoffs. The column player's are the same, or follow from their transpose. */
+function customGame(payoffs: Matrix, kind: 'common' | 'symmetric' | 'opposite'): Game {
+  const environment = { id: 'matrix-game', game: 'own', payoffs, column: kind };
+  if (kind === 'common') return { environment, row: payoffs, column: payoffs };
+  const sign = kind === 'opposite' ? -1 : 1;
+  const column = payoffs[0].map((_, j) => payoffs.map((cells) => sign * cells[j]));
+  return { environment, row: payoffs, column };
+}
+
+/** The game that a case gives as a common-payoff matrix or by name. Null if the name is unknown. */
+export function parseGame(scenario: Json): Game | null {
   if (isMatrix(scenario.game)) return customGame(scenario.game, 'common');
   if (isMatrix(scenario.payoff)) return customGame(scenario.payoff, 'common');
   const text = textOf(scenario.game).toLowerCase();
-  const parameter = (name: string, fallback: number) => {
-    const found = numberIn(text, name);
-    return Number.isNaN(found) ? fallback : found;
-  };
   if (/prisoner|^pd\b/.test(text)) {
-    const [t, r, p, s] = [
-      parameter('\\bt', 5),
-      parameter('\\br', 3),
-      parameter('\\bp', 1),
-      parameter('\\bs', 0),
-    ];
+    const temptation = numberInOr(text, '\\bt', 5);
+    const reward = numberInOr(text, '\\br', 3);
+    const punishment = numberInOr(text, '\\bp', 1);
+    const sucker = numberInOr(text, '\\bs', 0);
     return customGame(
       [
-        [r, s],
-        [t, p],
+        [reward, sucker],
+        [temptation, punishment],
       ],
       'symmetric',
     );
@@ -91,7 +94,7 @@ export function parseGame(scenario: Json): { environment: Json; row: Matrix; col
       'common',
     );
   if (/penalty/.test(text)) {
-    const k = Number(scenario.k ?? parameter('k', -10));
+    const k = Number(scenario.k ?? numberInOr(text, 'k', -10));
     return customGame(
       [
         [10, 0, k],

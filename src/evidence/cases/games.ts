@@ -1,11 +1,15 @@
+/**
+ * Runs the bundled cases on two-player matrix games. A case describes its learner, dynamics and metric in
+ * free text, from which regular expressions pick the words that matter.
+ */
 import type { World } from '../../engine/kernel/world.ts';
 import type { ReplicatorMemory } from '../../engine/modules/learners/games/replicator.ts';
 import { openWorld } from '../../engine/open.ts';
 import { greedyAction, type Json, learnerMemory, rlScenario } from '../experiments/learning/runs.ts';
-import { numberIn, textOf } from '../summary.ts';
+import { numberInOr, textOf } from '../summary.ts';
 import { additiveProjection, greedyJointAction, twoStepAdditiveChoice } from '../theory/additiveValues.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
-import { isMatrix, parseGame } from './gameSpecs.ts';
+import { type Game, isMatrix, parseGame } from './gameSpecs.ts';
 
 /** Plays before the greedy joint action is read, if a case gives no number. */
 const DEFAULT_PLAYS = 2000;
@@ -13,7 +17,9 @@ const DEFAULT_PLAYS = 2000;
 const PAIRS_PER_WORLD = 500;
 /** The sampling interval of a replicator orbit. */
 const SAMPLE_SECONDS = 0.01;
+/** How far from the equilibrium at 0.5 an "infinitesimal" orbit starts. */
 const SMALL_ORBIT_RADIUS = 1e-3;
+const DEFAULT_INITIAL_FRACTION = 0.9;
 const SECONDS_TO_SETTLE = 60;
 
 /** Matrix game cases: what learners converge to, replicator orbits, and additive value factorization. */
@@ -28,6 +34,7 @@ export const gameCases: Translator = (testCase, effort) => {
   return null;
 };
 
+/** The learner module that a case names, with Boltzmann exploration. Null if the name is unknown. */
 function parseLearner(scenario: Json): Json | null {
   const text = textOf(scenario.learner).toLowerCase();
   const common = {
@@ -45,95 +52,115 @@ function parseLearner(scenario: Json): Json | null {
   return null;
 }
 
-/**
- * The fraction of pairs whose greedy joint action is the one that the metric names, or else an optimal one.
- */
-function convergenceCase({ scenario, metric }: Case, effort: Effort): Outcome | null {
+/** The actions of the prisoner's dilemma by the names that a metric may use. */
+const ACTIONS: Record<string, number> = { cooperate: 0, c: 0, defect: 1, d: 1 };
+/** Matches the two action names in a text such as "= (defect, defect)". */
+const JOINT_ACTION = /=\s*\(?(\w+)\s*,\s*(\w+)\)?/;
+
+type JointActionTest = (rowAction: number, columnAction: number) => boolean;
+
+/** Tests for the joint action that the metric names, or else for one with the highest total payoff. */
+function parseTarget(metric: string, { row, column }: Game): JointActionTest {
+  const named = JOINT_ACTION.exec(metric.toLowerCase());
+  if (named && named[1] in ACTIONS) {
+    const [, rowName, columnName] = named;
+    return (i, j) => i === ACTIONS[rowName] && j === ACTIONS[columnName];
+  }
+  const totals = row.map((payoffs, i) => payoffs.map((payoff, j) => payoff + column[i][j]));
+  const bestTotal = Math.max(...totals.flat());
+  return (i, j) => totals[i][j] === bestTotal;
+}
+
+/** The fraction of pairs of learners whose greedy joint action, after training, is the target. */
+function convergenceCase({ scenario, metric }: Case, { reps, seed }: Effort): Outcome | null {
   const game = parseGame(scenario);
   const learner = parseLearner(scenario);
   if (game === null || learner === null) return null;
-  const { row, column } = game;
   const plays = Number(scenario.T ?? DEFAULT_PLAYS);
-  const bestTotal = Math.max(...row.flatMap((cells, i) => cells.map((x, j) => x + column[i][j])));
-  const names: Record<string, number> = { cooperate: 0, c: 0, defect: 1, d: 1 };
-  const named = /=\s*\(?(\w+)\s*,\s*(\w+)\)?/.exec(metric.toLowerCase());
-  const isTarget = (i: number, j: number): boolean =>
-    named && named[1] in names
-      ? i === names[named[1]] && j === names[named[2]]
-      : row[i][j] + column[i][j] === bestTotal;
+  const isTarget = parseTarget(metric, game);
   let matches = 0;
-  for (let first = 0; first < effort.reps; first += PAIRS_PER_WORLD) {
-    const pairs = Math.min(PAIRS_PER_WORLD, effort.reps - first);
-    const world = openWorld(rlScenario(game.environment, learner, 2 * pairs, effort.seed + first), [], {
-      checks: false,
-    });
+  for (let done = 0; done < reps; done += PAIRS_PER_WORLD) {
+    const pairs = Math.min(PAIRS_PER_WORLD, reps - done);
+    const batch = rlScenario(game.environment, learner, 2 * pairs, seed + done);
+    const world = openWorld(batch, [], { checks: false });
+    // There is one play per second from time 0. Agents 2k and 2k + 1 play each other.
     world.advance(plays - 0.5);
     for (let pair = 0; pair < pairs; pair++)
       if (isTarget(greedyAction(world, 2 * pair), greedyAction(world, 2 * pair + 1))) matches += 1;
   }
-  const value = matches / effort.reps;
+  const value = matches / reps;
   const sd = Math.sqrt(value * (1 - value));
   return {
     value,
-    reps: effort.reps,
+    reps,
     sd,
-    se: sd / Math.sqrt(effort.reps),
-    scenario: rlScenario(game.environment, learner, 2, effort.seed),
+    se: sd / Math.sqrt(reps),
+    scenario: rlScenario(game.environment, learner, 2, seed),
   };
 }
 
+/** For each population, the fraction that plays the first action at the start. */
+function parseInitialFractions(scenario: Json, dynamics: string): number[] {
+  if (/infinitesimal/.test(dynamics)) return [0.5 + SMALL_ORBIT_RADIUS, 0.5];
+  if (Array.isArray(scenario.x0)) return scenario.x0.map(Number);
+  return [Number(scenario.x0 ?? numberInOr(dynamics, 'x0', DEFAULT_INITIAL_FRACTION))];
+}
+
+/** Replicator dynamics in a game with two actions. */
 function replicatorCase({ scenario, metric }: Case, dynamics: string): Outcome | null {
   const game = parseGame(scenario);
-  if (game === null) return null;
+  if (game === null || game.row.length !== 2) return null;
+  const initial = parseInitialFractions(scenario, dynamics);
+  if (!initial.every((x) => x >= 0 && x <= 1)) return null;
   const hasTwoPopulations = /two/.test(dynamics) || /pennies/.test(textOf(scenario.game));
-  const parsedStart = numberIn(dynamics, 'x0');
-  const isSmallOrbit = /infinitesimal/.test(dynamics);
-  const x0 = isSmallOrbit
-    ? [0.5 + SMALL_ORBIT_RADIUS, 0.5]
-    : Array.isArray(scenario.x0)
-      ? scenario.x0.map(Number)
-      : [Number(scenario.x0 ?? (Number.isNaN(parsedStart) ? 0.9 : parsedStart))];
-  if (game.row.length !== 2 || x0.some((x) => !(x >= 0 && x <= 1))) return null;
-  const engineScenario = rlScenario(
-    game.environment,
-    {
-      id: 'replicator',
-      population: hasTwoPopulations ? 'two' : 'one',
-      start: x0.map((x) => [x, 1 - x]),
-      roundSeconds: SAMPLE_SECONDS,
-      substeps: 1,
-    },
-    2,
-    1,
-  );
-  const world = openWorld(engineScenario, [], { checks: false });
-  const frequencies = (): [number, number] => {
-    const { strategies } = learnerMemory<ReplicatorMemory>(world);
-    return [strategies[0], strategies[2]];
+  const learner = {
+    id: 'replicator',
+    population: hasTwoPopulations ? 'two' : 'one',
+    start: initial.map((x) => [x, 1 - x]),
+    roundSeconds: SAMPLE_SECONDS,
+    substeps: 1,
   };
-  if (/period/.test(metric))
-    return { value: measurePeriod(world, frequencies), reps: 1, scenario: engineScenario };
+  const engineScenario = rlScenario(game.environment, learner, 2, 1);
+  const world = openWorld(engineScenario, [], { checks: false });
+  return { value: measureOrbit(world, metric), reps: 1, scenario: engineScenario };
+}
+
+/** The fractions of the first population (x) and of the second (y) that play the first action. */
+function readFractions(world: World): { x: number; y: number } {
+  // Each population has one entry per action.
+  const { strategies } = learnerMemory<ReplicatorMemory>(world);
+  return { x: strategies[0], y: strategies[2] };
+}
+
+/** The orbit's period, the product that matching pennies conserves, or else the final x. */
+function measureOrbit(world: World, metric: string): number {
+  if (metric.includes('period')) return measurePeriod(world);
   world.advance(SECONDS_TO_SETTLE);
-  const [x, y] = frequencies();
-  if (/x\(1-x\)y\(1-y\)/.test(metric))
-    return { value: x * (1 - x) * y * (1 - y), reps: 1, scenario: engineScenario };
-  return { value: x, reps: 1, scenario: engineScenario };
+  const { x, y } = readFractions(world);
+  return metric.includes('x(1-x)y(1-y)') ? x * (1 - x) * y * (1 - y) : x;
 }
 
 /** The time between two upward crossings of 0.5, interpolated between samples. */
-function measurePeriod(world: World, frequencies: () => [number, number]): number {
+function measurePeriod(world: World): number {
   const crossings: number[] = [];
   let previous = Number.NaN;
   for (let k = 0; crossings.length < 2 && k < SECONDS_TO_SETTLE / SAMPLE_SECONDS; k++) {
     // Stop midway between steps, so that exactly one more has run.
     world.advance((k + 0.5) * SAMPLE_SECONDS);
-    const [x] = frequencies();
-    if (previous < 0.5 && x >= 0.5) crossings.push((k - (x - 0.5) / (x - previous)) * SAMPLE_SECONDS);
+    const { x } = readFractions(world);
+    if (previous < 0.5 && x >= 0.5) {
+      const stepsAgo = (x - 0.5) / (x - previous);
+      crossings.push((k - stepsAgo) * SAMPLE_SECONDS);
+    }
     previous = x;
   }
   return crossings[1] - crossings[0];
 }
 
+/**
+ * What a value decomposition network (VDN) learns: the closest sum of one value per agent to the joint
+ * payoffs. It is computed, not simulated.
+ */
 function additiveCase({ scenario, metric }: Case): Outcome | null {
   if (isMatrix(scenario.payoff)) {
     const fitted = additiveProjection(scenario.payoff);

@@ -11,73 +11,101 @@ import { buildCaseGraph, parseGraphSpec, type GraphSpec } from './graphs.ts';
 
 const MAX_ROUNDS = 200_000;
 
+/** Matches a case's `stubborn` text. The groups are the agent, its value and the value of the others. */
+const STUBBORN = /node (\d+) keeps value (-?[\d.]+), others start at (-?[\d.]+)/;
+/** Matches a cut link such as "(3, 4)". */
+const CUT_LINK = /\((\d+),\s*(\d+)\)/g;
+
+type Fields = Case['scenario'];
+
+/** What the runs of one case have in common. */
+interface Setup {
+  graphSpec: GraphSpec;
+  weights: 'metropolis' | 'maximum-degree';
+  seed: number;
+}
+
 /**
  * Linear consensus: eigenvalues of the weight matrix, states after n rounds, and limits with cuts or stubborn
- * agents.
+ * agents. The case describes its graph, weights and cuts in free text.
  */
 export function linearConsensusCase({ scenario, metric }: Case, { seed }: Effort): Outcome | null {
   const description = `${scenario.protocol ?? ''} ${scenario.graph ?? ''} ${scenario.weights ?? ''}`;
-  const graphSpec =
-    parseGraphSpec(
-      scenario,
-      String(scenario.graph ?? /(?:ring|complete|star|hypercube)\s?\d*/.exec(description)?.[0] ?? ''),
-    ) ?? parseGraphSpec({}, description.replace(/weights.*/i, ''));
+  const graphSpec = parseGraph(scenario, description);
   if (graphSpec === null) return null;
-  const weights = /metropolis/i.test(description) ? 'metropolis' : 'maximum-degree';
-  const graph = buildCaseGraph(graphSpec, seed);
-  const matrix = weights === 'metropolis' ? metropolisWeights(graph) : maximumDegreeWeights(graph);
+  const setup: Setup = {
+    graphSpec,
+    weights: /metropolis/i.test(description) ? 'metropolis' : 'maximum-degree',
+    seed,
+  };
   if (/second-largest eigenvalue modulus/.test(metric))
-    return {
-      value: secondLargestModulus(matrix).value,
-      reps: 1,
-      ...measureContraction(graphSpec, weights, seed),
-    };
+    return { value: secondLargestModulus(weightMatrix(setup)).value, reps: 1, ...measureContraction(setup) };
   if (/^lambda_2$/.test(metric))
     return {
-      value: secondLargestEigenvalue(matrix).value,
+      value: secondLargestEigenvalue(weightMatrix(setup)).value,
       reps: 1,
-      ...measureContraction(graphSpec, weights, seed),
+      ...measureContraction(setup),
     };
-  const stubborn = /node (\d+) keeps value (-?[\d.]+), others start at (-?[\d.]+)/.exec(
-    String(scenario.stubborn ?? ''),
-  );
-  const initialParams = stubborn
-    ? { initial: 'one', high: Number(stubborn[2]), low: Number(stubborn[3]), stubborn: 1 }
-    : parseInitialValues(String(scenario.x0 ?? ''));
-  const scenarioToRun = {
-    version: 1,
-    seed,
-    ...graphSpec,
-    network,
-    protocol: { id: 'linear-consensus', weights, periodSeconds: 1, ...initialParams },
-    environment,
-  };
-  const cuts = Array.from(description.matchAll(/\((\d+),\s*(\d+)\)/g), ([, from, to]) => ({
+
+  const scenarioToRun = consensusScenario(setup, parseStart(scenario));
+  const world = openWorld(scenarioToRun, parseCuts(description));
+  const value = measureState(world, metric, Number(scenario.rounds));
+  return value === null ? null : { value, reps: 1, scenario: scenarioToRun };
+}
+
+/** The graph from the case's `graph` field, or else from a name and size anywhere in its description. */
+function parseGraph(scenario: Fields, description: string): GraphSpec | null {
+  const mentioned = /(?:ring|complete|star|hypercube)\s?\d*/.exec(description)?.[0];
+  const named = parseGraphSpec(scenario, String(scenario.graph ?? mentioned ?? ''));
+  return named ?? parseGraphSpec({}, description.replace(/weights.*/i, ''));
+}
+
+/** The protocol's parameters for the initial values. A stubborn agent never changes its value. */
+function parseStart(scenario: Fields): Fields {
+  const stubborn = STUBBORN.exec(String(scenario.stubborn ?? ''));
+  if (!stubborn) return parseInitialValues(String(scenario.x0 ?? ''));
+  return { initial: 'one', high: Number(stubborn[2]), low: Number(stubborn[3]), stubborn: 1 };
+}
+
+const parseCuts = (description: string): Command[] =>
+  Array.from(description.matchAll(CUT_LINK), ([, from, to]) => ({
+    time: 0,
+    do: 'cut',
     from: Number(from),
     to: Number(to),
   }));
-  const commands: Command[] = cuts.map((link) => ({ time: 0, do: 'cut', ...link }));
-  const world = openWorld(scenarioToRun, commands);
+
+function weightMatrix({ graphSpec, weights, seed }: Setup) {
+  const graph = buildCaseGraph(graphSpec, seed);
+  return weights === 'metropolis' ? metropolisWeights(graph) : maximumDegreeWeights(graph);
+}
+
+const consensusScenario = ({ graphSpec, weights, seed }: Setup, start: Fields) => ({
+  version: 1,
+  seed,
+  ...graphSpec,
+  network,
+  protocol: { id: 'linear-consensus', weights, periodSeconds: 1, ...start },
+  environment,
+});
+
+/** The agents' values after some rounds, or their limit, as the metric asks. Null for any other metric. */
+function measureState(world: World, metric: string, rounds: number): number | number[] | null {
   const state = layerState<LinearConsensusState>(world);
   if (/state vector/.test(metric)) {
-    world.advance(Number(scenario.rounds) + LATENCY_SECONDS / 2);
-    return { value: Array.from(state.x), reps: 1, scenario: scenarioToRun };
+    world.advance(rounds + LATENCY_SECONDS / 2);
+    return Array.from(state.x);
   }
   if (!/limit/.test(metric)) return null;
-  for (let round = 1; round <= MAX_ROUNDS && (round < 3 || state.maxChange > 1e-9); round++)
+  for (let round = 1; round <= MAX_ROUNDS; round++) {
     world.advance(round + LATENCY_SECONDS / 2);
-  if (/halves|parts|components/.test(metric))
-    return {
-      value: componentRepresentatives(world).map((agent) => state.x[agent]),
-      reps: 1,
-      scenario: scenarioToRun,
-    };
+    const isMoving = round < 2 || state.maxChange > 1e-9;
+    if (!isMoving) break;
+  }
+  const { x } = state;
+  if (/halves|parts|components/.test(metric)) return componentRepresentatives(world).map((agent) => x[agent]);
   // The value farthest from that of agent 0, the stubborn agent.
-  const farthest = state.x.reduce(
-    (worst, value) => (Math.abs(value - state.x[0]) > Math.abs(worst - state.x[0]) ? value : worst),
-    state.x[0],
-  );
-  return { value: farthest, reps: 1, scenario: scenarioToRun };
+  return x.reduce((worst, value) => (Math.abs(value - x[0]) > Math.abs(worst - x[0]) ? value : worst), x[0]);
 }
 
 /** The lowest-numbered agent of each connected component that remains after the cuts. */
@@ -89,19 +117,8 @@ function componentRepresentatives(world: World): number[] {
 }
 
 /** The simulated asymptotic contraction of the error per round, to compare with the eigenvalue. */
-function measureContraction(
-  graphSpec: GraphSpec,
-  weights: string,
-  seed: number,
-): Pick<Outcome, 'engine' | 'scenario'> {
-  const scenarioToRun = {
-    version: 1,
-    seed,
-    ...graphSpec,
-    network,
-    protocol: { id: 'linear-consensus', weights, periodSeconds: 1, initial: 'random' },
-    environment,
-  };
+function measureContraction(setup: Setup): Pick<Outcome, 'engine' | 'scenario'> {
+  const scenarioToRun = consensusScenario(setup, { initial: 'random' });
   const world = openWorld(scenarioToRun, [], { checks: false });
   const { x, truth } = layerState<LinearConsensusState>(world);
   const disagreement = (): number => Math.sqrt(x.reduce((sum, value) => sum + (value - truth.mean) ** 2, 0));
@@ -111,6 +128,7 @@ function measureContraction(
   for (let round = 1; round <= 3000; round++) {
     world.advance(round + LATENCY_SECONDS / 2);
     const after = disagreement();
+    // Rounding errors would dominate any further ratio.
     if (after < 1e-10 * initial) break;
     const next = after / before;
     const hasConverged = Math.abs(next - ratio) < 1e-9;

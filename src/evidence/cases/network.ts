@@ -12,18 +12,21 @@ import { spectralRadius } from '../theory/graphs/spectrum.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { buildCaseGraph, parseGraphSpec, createGraphScenario, type GraphSpec } from './graphs.ts';
 
-type Measure = (graph: Graph, seed: number, fields: Record<string, unknown>) => number;
+/** `fields` is the scenario of the case, and `metric` its text for what is measured. */
+type Measure = (graph: Graph, seed: number, fields: Record<string, unknown>, metric: string) => number;
 
+/** Stands in for n → ∞. */
 const LIMIT_AGENTS = 200_000;
 /** The maximum number of graphs sampled for a case whose tolerance is not statistical. */
 const MAX_GRAPHS = 400;
 
-/**
- * Measures that are averaged over random graphs. The degree share is read in `networkCases`, which knows the
- * degree.
- */
+/** Measures that are averaged over `reps` random graphs, by the pattern of a case's metric. */
 const sampledMeasures: { pattern: RegExp; read: Measure; reps?: number }[] = [
-  { pattern: /^P\(degree\s*=\s*\d+\)/, read: () => Number.NaN, reps: 300 },
+  {
+    pattern: /^P\(degree\s*=\s*\d+\)/,
+    read: (graph, _seed, _fields, metric) => degreeShare(graph, numberIn(metric, 'degree')),
+    reps: 300,
+  },
   { pattern: /^power-law exponent/, read: (graph, _seed, fields) => fitExponent(graph, fields), reps: 20 },
   { pattern: /^giant component fraction/, read: giantFraction, reps: 20 },
   { pattern: /^P\(connected\)/, read: (graph) => (isConnected(graph) ? 1 : 0) },
@@ -46,16 +49,13 @@ export const networkCases: Translator = (testCase, effort) => {
   if (/^critical/.test(metric) && !('n' in scenario)) graphSpec.agents = LIMIT_AGENTS;
   const exact = measureDeterministic(graphSpec, metric, effort.seed);
   if (exact !== null) return { value: exact, reps: 1, scenario: createGraphScenario(graphSpec, effort.seed) };
-  const relative = /^([CL])\(p\) ?\/ ?\1\(0\)/.exec(metric);
-  if (relative)
-    return measureRelativeToRing(graphSpec, relative[1] === 'C' ? meanClustering : pathLength, effort);
+  if (/^C\(p\) ?\/ ?C\(0\)/.test(metric)) return measureRelativeToRing(graphSpec, meanClustering, effort);
+  if (/^L\(p\) ?\/ ?L\(0\)/.test(metric)) return measureRelativeToRing(graphSpec, pathLength, effort);
   const measure = sampledMeasures.find(({ pattern }) => pattern.test(metric));
   if (!measure) return null;
-  const degree = /^P\(degree\s*=\s*(\d+)\)/.exec(metric);
-  const read: Measure = degree ? (graph) => degreeShare(graph, Number(degree[1])) : measure.read;
   const count = countGraphs(testCase, measure.reps ?? 0, effort);
   const values = replicate(count, effort.seed, (seed) =>
-    read(buildCaseGraph(graphSpec, seed), seed, scenario),
+    measure.read(buildCaseGraph(graphSpec, seed), seed, scenario, metric),
   );
   return { ...meanOf(values), scenario: createGraphScenario(graphSpec, effort.seed) };
 };

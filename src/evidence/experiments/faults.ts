@@ -1,105 +1,185 @@
+/** Compares the fault modules with published results on burst loss, percolation, attacks and cascades. */
 import { exp } from '../../engine/math/index.ts';
 import { openWorld } from '../../engine/open.ts';
 import { meanOf, replicate } from '../summary.ts';
-import type { Case, Outcome, Experiment } from '../types.ts';
+import type { Experiment, Outcome } from '../types.ts';
 
-type CaseDescription = Pick<Case, 'scenario' | 'metric' | 'expected' | 'tol' | 'kind' | 'source'>;
+// Gilbert's channel alternates between a good state without loss and a bad state, the burst.
+const LOSS_IN_BURST = 0.5;
+const MEAN_GAP_SECONDS = 10;
+const MEAN_BURST_SECONDS = 5;
+const BURST_PROBABILITY = MEAN_BURST_SECONDS / (MEAN_GAP_SECONDS + MEAN_BURST_SECONDS);
+/** The probability of a burst one second after a moment within a burst. */
+const BURST_PERSISTENCE =
+  BURST_PROBABILITY + (1 - BURST_PROBABILITY) * exp(-(1 / MEAN_GAP_SECONDS + 1 / MEAN_BURST_SECONDS));
+const CHANNEL_SECONDS = 40_000;
+const CHANNEL_REPS = 10;
 
-const defineExperiment = (
-  family: string,
-  id: string,
-  description: CaseDescription,
-  run: Experiment['run'],
-): Experiment => ({
-  id: `STORM-${id}`,
-  family,
-  how: description.tol.type === 'order' ? 'order' : 'engine',
-  ...description,
-  run,
-});
+/** The fraction of agents that do not crash in the percolation experiment. */
+const SURVIVING = 0.5;
+/** A broadcast that reaches no more than this fraction started outside the giant component. */
+const MAX_SMALL_COMPONENT = 0.1;
+/** Long enough for a broadcast or a cascade to end. */
+const SPREAD_SECONDS = 100;
 
-/** The loss probability during a burst, and the mean seconds between and within bursts. */
-const [share, between, lasts] = [0.5, 10, 5];
-const badStateProbability = lasts / (between + lasts);
-/** Two agents that exchange a heartbeat every second. */
-const heartbeatPair = {
+const scaleFree = { id: 'barabasi-albert', links: 2 };
+/** Agents crash at one moment and never restart. */
+const permanentCrash = { id: 'crash', law: 'once', lastsSeconds: 0 };
+
+export const faultCases: readonly Experiment[] = [
+  {
+    id: 'STORM-loss-mean',
+    family: 'reliab',
+    how: 'engine',
+    scenario: { loss_in_bursts: LOSS_IN_BURST, between: MEAN_GAP_SECONDS, lasts: MEAN_BURST_SECONDS },
+    metric: 'share of messages lost',
+    expected: LOSS_IN_BURST * BURST_PROBABILITY,
+    tol: { type: 'abs', value: 0.004 },
+    kind: 'closed',
+    source: 'h·P(bad): Gilbert, Capacity of a burst-noise channel, Bell System Technical Journal 39, 1960',
+    run: ({ seed }) => averageLossRate('overall', seed),
+  },
+  {
+    id: 'STORM-loss-burst',
+    family: 'reliab',
+    how: 'engine',
+    scenario: {
+      loss_in_bursts: LOSS_IN_BURST,
+      between: MEAN_GAP_SECONDS,
+      lasts: MEAN_BURST_SECONDS,
+      messages_every: 1,
+    },
+    metric: 'P(lost | previous message lost)',
+    expected: LOSS_IN_BURST * BURST_PERSISTENCE,
+    tol: { type: 'abs', value: 0.01 },
+    kind: 'closed',
+    source: 'h·(P(bad) + P(good)·e^(−t(1/between + 1/lasts))): Gilbert 1960, with exponential burst lengths',
+    run: ({ seed }) => averageLossRate('afterLoss', seed),
+  },
+  {
+    id: 'STORM-percolation',
+    family: 'network',
+    how: 'engine',
+    scenario: { graph: 'random regular, degree 4', left: SURVIVING },
+    metric: 'share of all agents reached by a broadcast',
+    expected: giantComponentFraction(SURVIVING, 4),
+    tol: { type: 'abs', value: 0.01 },
+    kind: 'closed',
+    source: 'Callaway, Newman, Strogatz & Watts, Physical Review Letters 85, 2000',
+    run: ({ seed }) => measurePercolation(seed),
+  },
+  {
+    id: 'STORM-attack',
+    family: 'network',
+    how: 'order',
+    scenario: { graph: 'Barabási–Albert', agents: 400, failed: 40 },
+    metric: 'share of agents reached by a broadcast',
+    expected: ['hubs fail', 'random agents fail'],
+    tol: { type: 'order' },
+    kind: 'published',
+    source: 'Albert, Jeong & Barabási, Error and attack tolerance of complex networks, Nature 406, 2000',
+    run: ({ seed: firstSeed }) =>
+      checkIncreasing(
+        { firstSeed, reps: 40 },
+        {
+          'hubs fail': (seed) => broadcastReach(seed, 400, scaleFree, { who: 'connected', many: 40 }),
+          'random agents fail': (seed) => broadcastReach(seed, 400, scaleFree, { many: 40 }),
+        },
+      ),
+  },
+  {
+    id: 'STORM-cascade',
+    family: 'network',
+    how: 'order',
+    scenario: { agents: 200, spare_capacity: 0.3, initial_failures: 1 },
+    metric: 'share of agents that survive a cascade',
+    expected: ['a hub fails first', 'a random agent fails first'],
+    tol: { type: 'order' },
+    kind: 'published',
+    source: 'Motter & Lai, Cascade-based attacks on complex networks, Physical Review E 66, 2002',
+    run: ({ seed: firstSeed }) =>
+      checkIncreasing(
+        { firstSeed, reps: 10 },
+        {
+          'a hub fails first': (seed) => cascadeSurvival(seed, 'connected'),
+          'a random agent fails first': (seed) => cascadeSurvival(seed, 'random'),
+        },
+      ),
+  },
+];
+
+/** Two agents that exchange a heartbeat every second over a channel with bursts of loss. */
+const burstScenario = (seed: number) => ({
   version: 1,
-  seed: 1,
+  seed,
   agents: 2,
   topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.01 },
   protocol: { id: 'heartbeat', periodSeconds: 1 },
   environment: { id: 'facts', limit: 1 },
-  faults: [{ id: 'loss', share, betweenSeconds: between, lastsSeconds: lasts }],
-};
+  faults: [
+    { id: 'loss', share: LOSS_IN_BURST, betweenSeconds: MEAN_GAP_SECONDS, lastsSeconds: MEAN_BURST_SECONDS },
+  ],
+});
 
-/** The loss rate of agent 0's messages: overall, and directly after a lost message. */
-function measureLoss(seed: number): [number, number] {
-  const world = openWorld({ ...heartbeatPair, seed }, [], { checks: false });
-  const [all, afterLoss] = [
-    { sent: 0, lost: 0 },
-    { sent: 0, lost: 0 },
-  ];
-  let wasLost = false;
-  world.onArrival = ({ from }, lost) => {
-    if (from !== 0) return;
-    for (const count of wasLost ? [all, afterLoss] : [all]) {
-      count.sent += 1;
-      count.lost += lost ? 1 : 0;
-    }
-    wasLost = lost;
-  };
-  world.advance(40_000);
-  return [all.lost / all.sent, afterLoss.lost / afterLoss.sent];
+interface LossRates {
+  overall: number;
+  /** Among the messages that directly follow a lost one. */
+  afterLoss: number;
 }
 
-const runGilbertChannel =
-  (which: 0 | 1): Experiment['run'] =>
-  ({ seed }) => ({
-    ...meanOf(replicate(10, seed, (replicateSeed) => measureLoss(replicateSeed)[which])),
-    scenario: { ...heartbeatPair, seed },
-  });
+/** The loss rates of agent 0's messages in one run. */
+function measureLoss(seed: number): LossRates {
+  const world = openWorld(burstScenario(seed), [], { checks: false });
+  const isLost: boolean[] = [];
+  world.onArrival = ({ from }, lost) => {
+    if (from === 0) isLost.push(lost);
+  };
+  world.advance(CHANNEL_SECONDS);
+  const isLostAfterLoss = isLost.filter((_, i) => i > 0 && isLost[i - 1]);
+  const rateOf = (flags: boolean[]): number => flags.filter(Boolean).length / flags.length;
+  return { overall: rateOf(isLost), afterLoss: rateOf(isLostAfterLoss) };
+}
 
-const scaleFree = { id: 'barabasi-albert', links: 2 };
-const randomRegular = { id: 'random-regular' };
+function averageLossRate(rate: keyof LossRates, firstSeed: number): Outcome {
+  const rates = replicate(CHANNEL_REPS, firstSeed, (seed) => measureLoss(seed)[rate]);
+  return { ...meanOf(rates), scenario: burstScenario(firstSeed) };
+}
 
-/** The fraction of all agents that a broadcast reaches after the crashes. */
-function broadcastReach(seed: number, agents: number, topology: object, crash: object): number {
-  const world = openWorld(
-    {
-      version: 1,
-      seed,
-      agents,
-      topology,
-      protocol: { id: 'flooding' },
-      network: { id: 'constant', meanSeconds: 0.1 },
-      environment: { id: 'facts', limit: 1, origin: agents - 1 },
-      faults: [{ id: 'crash', law: 'once', lastsSeconds: 0, ...crash }],
-    },
-    [],
-    { checks: false },
-  );
-  world.advance(100);
+/**
+ * The fraction of all agents that a broadcast reaches after some have crashed. `many` is their number, or
+ * their fraction if it is below 1. They are chosen at random, or by degree if `who` is "connected".
+ */
+function broadcastReach(
+  seed: number,
+  agents: number,
+  topology: object,
+  crash: { many: number; who?: 'connected' },
+): number {
+  const scenario = {
+    version: 1,
+    seed,
+    agents,
+    topology,
+    protocol: { id: 'flooding' },
+    network: { id: 'constant', meanSeconds: 0.1 },
+    environment: { id: 'facts', limit: 1, origin: agents - 1 },
+    faults: [{ ...permanentCrash, ...crash }],
+  };
+  const world = openWorld(scenario, [], { checks: false });
+  world.advance(SPREAD_SECONDS);
+  // The broadcast is the run's only item.
   return world.items.reached[0] / agents;
 }
 
-/** The fraction of agents that survive the cascade after one crash. */
-function cascadeSurvival(seed: number, who: string): number {
-  const world = openWorld({
-    version: 1,
-    seed,
-    agents: 200,
-    topology: scaleFree,
-    protocol: { id: 'flooding' },
-    network: { id: 'constant' },
-    environment: { id: 'facts', limit: 1 },
-    faults: [
-      { id: 'crash', law: 'once', lastsSeconds: 0, who },
-      { id: 'cascade', spare: 0.3 },
-    ],
-  });
-  world.advance(100);
-  return 1 - world.outages.down / world.n;
+function measurePercolation(firstSeed: number): Outcome {
+  const reaches = replicate(20, firstSeed, (seed) =>
+    broadcastReach(seed, 4000, { id: 'random-regular' }, { many: 1 - SURVIVING }),
+  );
+  return {
+    ...meanOf(reaches.filter((reach) => reach > MAX_SMALL_COMPONENT)),
+    reading: 'Counts runs whose broadcast starts in the giant component.',
+  };
 }
 
 /**
@@ -111,112 +191,37 @@ function giantComponentFraction(q: number, d: number): number {
   for (let i = 0; i < 1000; i++) u = 1 - q + q * u ** (d - 1);
   return q * (1 - u ** d);
 }
-const SURVIVING = 0.5;
 
-/** Measures each variant and checks that the means increase in the given order, which is the source's. */
-function compareOrder(
-  seed: number,
-  reps: number,
-  runs: readonly (readonly [string, (seed: number) => number])[],
-): Outcome {
-  const values = runs.map(([, run]) => meanOf(replicate(reps, seed, run)).value);
-  return {
-    value: values,
-    reps,
-    inOrder: values.every((value, i) => i === 0 || value > values[i - 1]),
-    reading: runs.map(([name], i) => `${name}: ${values[i].toFixed(2)}`).join('; '),
-  };
+/** The fraction of agents that survive the cascade after the best connected agent, or a random one, crashes. */
+function cascadeSurvival(seed: number, who: 'connected' | 'random'): number {
+  const world = openWorld({
+    version: 1,
+    seed,
+    agents: 200,
+    topology: scaleFree,
+    protocol: { id: 'flooding' },
+    network: { id: 'constant' },
+    environment: { id: 'facts', limit: 1 },
+    faults: [
+      { ...permanentCrash, who },
+      { id: 'cascade', spare: 0.3 },
+    ],
+  });
+  world.advance(SPREAD_SECONDS);
+  return 1 - world.outages.down / world.n;
 }
 
-/** Burst loss, percolation, targeted attacks and cascades. */
-export const stormCases: readonly Experiment[] = [
-  defineExperiment(
-    'reliab',
-    'loss-mean',
-    {
-      scenario: { loss_in_bursts: share, between, lasts },
-      metric: 'share of messages lost',
-      expected: share * badStateProbability,
-      tol: { type: 'abs', value: 0.004 },
-      kind: 'closed',
-      source: 'h·P(bad): Gilbert, Capacity of a burst-noise channel, Bell System Technical Journal 39, 1960',
-    },
-    runGilbertChannel(0),
-  ),
-  defineExperiment(
-    'reliab',
-    'loss-burst',
-    {
-      scenario: { loss_in_bursts: share, between, lasts, messages_every: 1 },
-      metric: 'P(lost | previous message lost)',
-      expected: share * (badStateProbability + (1 - badStateProbability) * exp(-(1 / between + 1 / lasts))),
-      tol: { type: 'abs', value: 0.01 },
-      kind: 'closed',
-      source:
-        'h·(P(bad) + P(good)·e^(−t(1/between + 1/lasts))): Gilbert 1960, with exponential burst lengths',
-    },
-    runGilbertChannel(1),
-  ),
-  defineExperiment(
-    'network',
-    'percolation',
-    {
-      scenario: { graph: 'random regular, degree 4', left: SURVIVING },
-      metric: 'share of all agents reached by a broadcast',
-      expected: giantComponentFraction(SURVIVING, 4),
-      tol: { type: 'abs', value: 0.01 },
-      kind: 'closed',
-      source: 'Callaway, Newman, Strogatz & Watts, Physical Review Letters 85, 2000',
-    },
-    ({ seed }) => {
-      const runs = replicate(20, seed, (replicateSeed) =>
-        broadcastReach(replicateSeed, 4000, randomRegular, { many: 1 - SURVIVING }),
-      );
-      // A broadcast that starts in a small component stays in it.
-      return {
-        ...meanOf(runs.filter((share) => share > 0.1)),
-        reading: 'Counts runs whose broadcast starts in the giant component.',
-      };
-    },
-  ),
-  defineExperiment(
-    'network',
-    'attack',
-    {
-      scenario: { graph: 'Barabási–Albert', agents: 400, failed: 40 },
-      metric: 'share of agents reached by a broadcast',
-      expected: ['hubs fail', 'random agents fail'],
-      tol: { type: 'order' },
-      kind: 'published',
-      source: 'Albert, Jeong & Barabási, Error and attack tolerance of complex networks, Nature 406, 2000',
-    },
-    ({ seed }) =>
-      compareOrder(seed, 40, [
-        [
-          'hubs fail',
-          (replicateSeed) => broadcastReach(replicateSeed, 400, scaleFree, { who: 'connected', many: 40 }),
-        ],
-        [
-          'random agents fail',
-          (replicateSeed) => broadcastReach(replicateSeed, 400, scaleFree, { many: 40 }),
-        ],
-      ]),
-  ),
-  defineExperiment(
-    'network',
-    'cascade',
-    {
-      scenario: { agents: 200, spare_capacity: 0.3, initial_failures: 1 },
-      metric: 'share of agents that survive a cascade',
-      expected: ['a hub fails first', 'a random agent fails first'],
-      tol: { type: 'order' },
-      kind: 'published',
-      source: 'Motter & Lai, Cascade-based attacks on complex networks, Physical Review E 66, 2002',
-    },
-    ({ seed }) =>
-      compareOrder(seed, 10, [
-        ['a hub fails first', (replicateSeed) => cascadeSurvival(replicateSeed, 'connected')],
-        ['a random agent fails first', (replicateSeed) => cascadeSurvival(replicateSeed, 'random')],
-      ]),
-  ),
-];
+/** Averages each named variant over the same seeds, and checks that the means increase in the order given. */
+function checkIncreasing(
+  { firstSeed, reps }: { firstSeed: number; reps: number },
+  variants: Record<string, (seed: number) => number>,
+): Outcome {
+  const means = Object.values(variants).map((run) => meanOf(replicate(reps, firstSeed, run)).value);
+  const readings = Object.keys(variants).map((name, i) => `${name}: ${means[i].toFixed(2)}`);
+  return {
+    value: means,
+    reps,
+    inOrder: means.every((mean, i) => i === 0 || mean > means[i - 1]),
+    reading: readings.join('; '),
+  };
+}

@@ -12,7 +12,7 @@ type Settings = Record<string, unknown>;
 
 const ITEMS = 10_000;
 const CODING_TASKS = 1000;
-/** All lie beyond the edits that the fit saw. */
+/** The numbers of rewrites at which results are compared. All lie beyond the six that the fit saw. */
 const COMPARED_REWRITES = [8, 12, 16, 20];
 const common = { family: 'handoffs', how: 'engine', kind: 'published' } as const;
 
@@ -70,30 +70,30 @@ const relayCases = Object.entries(relayModels).map(
   }),
 );
 
-/** Runs solved by teams of each size, as [agents, solved, runs]. */
+/** The measured results: for tasks of so many steps, the runs that teams of each size solved. */
 const CODING_TEAMS = [
   {
     steps: 4,
     teams: [
-      [2, 55, 60],
-      [4, 59, 60],
-      [8, 58, 60],
+      { agents: 2, solved: 55, runs: 60 },
+      { agents: 4, solved: 59, runs: 60 },
+      { agents: 8, solved: 58, runs: 60 },
     ],
   },
   {
     steps: 8,
     teams: [
-      [2, 9, 10],
-      [4, 19, 20],
-      [8, 0, 10],
+      { agents: 2, solved: 9, runs: 10 },
+      { agents: 4, solved: 19, runs: 20 },
+      { agents: 8, solved: 0, runs: 10 },
     ],
   },
   {
     steps: 16,
     teams: [
-      [4, 20, 20],
-      [8, 19, 20],
-      [16, 30, 30],
+      { agents: 4, solved: 20, runs: 20 },
+      { agents: 8, solved: 19, runs: 20 },
+      { agents: 16, solved: 30, runs: 30 },
     ],
   },
 ];
@@ -105,16 +105,16 @@ const codingCases = CODING_TEAMS.map(
     scenario: {
       model: 'Claude Sonnet 4.6',
       steps,
-      points: teams.map(([agents, solved, runs]) => `${agents} agents (${solved} of ${runs} runs)`),
+      points: teams.map(({ agents, solved, runs }) => `${agents} agents (${solved} of ${runs} runs)`),
     },
     metric: 'chains of functions solved by coding agents that share files (%)',
-    expected: teams.map(([, solved, runs]) => Number(((100 * solved) / runs).toFixed(1))),
+    expected: teams.map(({ solved, runs }) => Number(((100 * solved) / runs).toFixed(1))),
     // Each measured rate rests on 10 to 60 runs.
     tol: { type: 'abs', value: 15 },
     source: 'Destefanis and Aste, arXiv:2608.16801 (giuseppedestefanis/when-agents-coordinate, CC BY 4.0)',
     run({ seed }) {
       const environment = { shape: 'chain', steps, limit: CODING_TASKS };
-      const scenarios = teams.map(([agents]) =>
+      const scenarios = teams.map(({ agents }) =>
         scenarioOf(agents, environment, { id: 'decentralized' }, seed),
       );
       return {

@@ -10,7 +10,7 @@ import { handoffCases } from './handoffs.ts';
 import { learningCases } from './learning/index.ts';
 import { paperCases } from './paper.ts';
 import { rumourOwnCases } from './rumour.ts';
-import { stormCases } from './faults.ts';
+import { faultCases } from './faults.ts';
 import { remedyCases } from './remedies.ts';
 import { teamCases } from './teams.ts';
 import { turnCases } from './turns.ts';
@@ -31,7 +31,7 @@ export const experiments: readonly Experiment[] = [
   ...marlCases,
   ...paperCases,
   ...curveCases,
-  ...stormCases,
+  ...faultCases,
   ...remedyCases,
   ...checkpointCases,
 ];

@@ -18,14 +18,19 @@ const defineExperiment = (
   how: Case['how'] = 'engine',
 ): Experiment => ({ id: `TEAM-${id}`, family: 'teams', how, ...description, run });
 
+const DIFFICULTY = 0.45;
+
+interface Team {
+  agents: number;
+  tasks: number;
+  /** The independent steps of each task. */
+  steps: number;
+  population: Settings;
+  architecture: Settings;
+}
+
 /** A team on a closed loop of equally difficult tasks. */
-const teamScenario = (
-  agents: number,
-  limit: number,
-  steps: number,
-  population: Settings,
-  architecture: Settings,
-): Settings => ({
+const teamScenario = ({ agents, tasks, steps, population, architecture }: Team): Settings => ({
   version: 1,
   agents,
   topology: { id: 'complete' },
@@ -35,7 +40,7 @@ const teamScenario = (
     id: 'tasks',
     arrivals: 'one',
     shape: 'apart',
-    limit,
+    limit: tasks,
     steps,
     difficulty: DIFFICULTY,
     spread: 0,
@@ -51,7 +56,6 @@ function runToEnd(scenario: Settings, seed: number): World {
   return world;
 }
 
-const DIFFICULTY = 0.45;
 /** Inverts the engine's logistic success curve, whose steepness is 8. */
 const skillForAccuracy = (p: number): number => DIFFICULTY + log(p / (1 - p)) / 8;
 
@@ -59,17 +63,25 @@ const skillForAccuracy = (p: number): number => DIFFICULTY + log(p / (1 - p)) / 
 const JURY = [0.9, 0.9, 0.6, 0.6, 0.6];
 const JURY_TASKS = 8000;
 
+/** Votes count equally ("alike"), or by the log-odds of each juror's record of correct answers ("record"). */
+type Voting = 'alike' | 'record';
+
 /**
  * Yes-or-no questions, so all wrong answers are identical. The budget pays for one 400-token answer per juror
  * and for the final vote.
  */
-const juryScenario = (limit: number, voting: string): Settings =>
-  teamScenario(
-    JURY.length,
-    limit,
-    1,
-    { id: 'classes', experts: 2, expertSkill: skillForAccuracy(0.9), noviceSkill: skillForAccuracy(0.6) },
-    {
+const juryScenario = (tasks: number, voting: Voting): Settings =>
+  teamScenario({
+    agents: JURY.length,
+    tasks,
+    steps: 1,
+    population: {
+      id: 'classes',
+      experts: 2,
+      expertSkill: skillForAccuracy(0.9),
+      noviceSkill: skillForAccuracy(0.6),
+    },
+    architecture: {
       id: 'independent',
       voting,
       tests: false,
@@ -80,9 +92,9 @@ const juryScenario = (limit: number, voting: string): Settings =>
       contextTokens: 0,
       budget: 2.4,
     },
-  );
+  });
 
-function measureJury(voting: 'alike' | 'record', seed: number): Outcome {
+function measureJury(voting: Voting, seed: number): Outcome {
   const scenario = juryScenario(JURY_TASKS, voting);
   const value = metricValues(runToEnd(scenario, seed))['environment.allRight'] / 100;
   const weights = JURY.map((p) => (voting === 'alike' ? 1 : Math.log(p / (1 - p))));
@@ -101,17 +113,20 @@ const OBSERVED_TASKS = 20;
 function noviceReputation(seed: number): number {
   const world = runToEnd(juryScenario(OBSERVED_TASKS, 'record'), seed);
   const { reputation } = layerState<TeamState>(world, 'architecture');
-  return expectedAccuracy(
-    reputation,
-    0,
-    world.traits.skill.findIndex((skill) => skill < skillForAccuracy(0.7)),
-  );
+  const novice = world.traits.skill.findIndex((skill) => skill < skillForAccuracy(0.7));
+  return expectedAccuracy(reputation, 0, novice);
 }
 
 /** Compares selfish agents' effort under three reward schemes. */
 function compareIncentives(seed: number): Outcome {
   const scenario = (incentive: string): Settings =>
-    teamScenario(7, 1000, 6, { id: 'alike', skill: 0.8, selfish: 1 }, { id: 'centralized', incentive });
+    teamScenario({
+      agents: 7,
+      tasks: 1000,
+      steps: 6,
+      population: { id: 'alike', skill: 0.8, selfish: 1 },
+      architecture: { id: 'centralized', incentive },
+    });
   const [team, difference, shapley] = ['team', 'difference', 'shapley'].map(
     (incentive) => metricValues(runToEnd(scenario(incentive), seed))['architecture.effort'],
   );

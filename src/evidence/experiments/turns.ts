@@ -11,14 +11,16 @@ const TASKS = 4000;
 /** Inverts the engine's logistic success curve, whose steepness is 8, at a difficulty of 0.5. */
 const skillForAccuracy = (p: number): number => 0.5 + log(p / (1 - p)) / 8;
 
-/** Agents with step accuracy p, identical steps, lossless handoffs and an ample budget. */
-const teamScenario = (
-  seed: number,
-  agents: number,
-  p: number,
-  environment: Settings,
-  architecture: Settings,
-): Settings => ({
+interface Team {
+  agents: number;
+  /** The probability that an agent gets a step right. */
+  accuracy: number;
+  environment: Settings;
+  architecture: Settings;
+}
+
+/** A team with identical steps, lossless handoffs and an ample budget. */
+const teamScenario = (seed: number, { agents, accuracy, environment, architecture }: Team): Settings => ({
   version: 1,
   seed,
   agents,
@@ -35,7 +37,7 @@ const teamScenario = (
     limit: TASKS,
     ...environment,
   },
-  population: { id: 'alike', skill: skillForAccuracy(p), memory: 1000 },
+  population: { id: 'alike', skill: skillForAccuracy(accuracy), memory: 1000 },
   architecture: {
     budget: 10_000,
     tries: 'all',
@@ -47,48 +49,54 @@ const teamScenario = (
   },
 });
 
-function measure(scenario: Settings, metric: FullName, reading: string, factor = 1): Outcome {
+/** Runs all tasks and reads a metric. The success rate is converted from percent to a fraction. */
+function measure(scenario: Settings, metric: FullName, reading: string): Outcome {
+  const factor = metric === 'environment.allRight' ? 0.01 : 1;
   const world = openWorld(scenario, [], { checks: false });
   world.advance(1e9, Infinity, () => verdictOf(world).state !== 'running');
   return { value: metricValues(world)[metric] * factor, reps: TASKS, scenario, reading };
 }
 
-const P = 0.7;
+const STEP_ACCURACY = 0.7;
 const DETECTION_RATE = 0.8;
 const FALSE_POSITIVE_RATE = 0.05;
 const STEPS = 4;
 /** The probability that an attempt passes its test, whether it is correct or not. */
-const PASS_PROBABILITY = P * (1 - FALSE_POSITIVE_RATE) + (1 - P) * (1 - DETECTION_RATE);
-const TASK_SUCCESS = ((P * (1 - FALSE_POSITIVE_RATE)) / PASS_PROBABILITY) ** STEPS;
+const PASS_PROBABILITY =
+  STEP_ACCURACY * (1 - FALSE_POSITIVE_RATE) + (1 - STEP_ACCURACY) * (1 - DETECTION_RATE);
+const TASK_SUCCESS = ((STEP_ACCURACY * (1 - FALSE_POSITIVE_RATE)) / PASS_PROBABILITY) ** STEPS;
 const retryScenario = (seed: number): Settings =>
-  teamScenario(
-    seed,
-    1,
-    P,
-    { steps: STEPS },
-    { id: 'single', testCatches: DETECTION_RATE, testAlarms: FALSE_POSITIVE_RATE },
-  );
+  teamScenario(seed, {
+    agents: 1,
+    accuracy: STEP_ACCURACY,
+    environment: { steps: STEPS },
+    architecture: { id: 'single', testCatches: DETECTION_RATE, testAlarms: FALSE_POSITIVE_RATE },
+  });
 
 /** A pipeline whose tests accept every result. */
 const pipelineScenario = (seed: number): Settings =>
-  teamScenario(
-    seed,
-    STEPS,
-    P,
-    { shape: 'chain', steps: STEPS },
-    { id: 'chain', testCatches: 0, testAlarms: 0 },
-  );
+  teamScenario(seed, {
+    agents: STEPS,
+    accuracy: STEP_ACCURACY,
+    environment: { shape: 'chain', steps: STEPS },
+    architecture: { id: 'chain', testCatches: 0, testAlarms: 0 },
+  });
 
 const SERVERS = 4;
-const RATE = 3;
+const ARRIVAL_RATE = 3;
 const poolScenario = (seed: number): Settings =>
-  teamScenario(
-    seed,
-    SERVERS,
-    0.98,
-    { arrivals: 'poisson', meanSeconds: 1 / RATE, steps: 1, workLaw: 'exponential', limit: 20 * TASKS },
-    { id: 'pool', testCatches: 0, testAlarms: 0 },
-  );
+  teamScenario(seed, {
+    agents: SERVERS,
+    accuracy: 0.98,
+    environment: {
+      arrivals: 'poisson',
+      meanSeconds: 1 / ARRIVAL_RATE,
+      steps: 1,
+      workLaw: 'exponential',
+      limit: 20 * TASKS,
+    },
+    architecture: { id: 'pool', testCatches: 0, testAlarms: 0 },
+  });
 
 const defineExperiment = (
   id: string,
@@ -113,7 +121,7 @@ const statisticalTolerance = (sd: number): Case['tol'] => ({
 });
 const RETRY_SETTINGS = {
   steps: STEPS,
-  step_success: P,
+  step_success: STEP_ACCURACY,
   test_catches: DETECTION_RATE,
   test_fails_right: FALSE_POSITIVE_RATE,
 };
@@ -124,7 +132,7 @@ export const turnCases: readonly Experiment[] = [
     'redo-success',
     {
       scenario: RETRY_SETTINGS,
-      metric: 'P(all steps correct)',
+      metric: 'STEP_ACCURACY(all steps correct)',
       expected: TASK_SUCCESS,
       tol: statisticalTolerance(Math.sqrt(TASK_SUCCESS * (1 - TASK_SUCCESS))),
       source: '(p(1 − a)/(p(1 − a) + (1 − p)(1 − c)))^k: geometric retries until a test passes',
@@ -134,7 +142,6 @@ export const turnCases: readonly Experiment[] = [
         retryScenario(seed),
         'environment.allRight',
         'One agent retries each independent step until it passes its test. No step is overlooked.',
-        0.01,
       ),
   ),
   defineExperiment(
@@ -151,10 +158,10 @@ export const turnCases: readonly Experiment[] = [
   defineExperiment(
     'chain-success',
     {
-      scenario: { links: STEPS, step_success: P },
-      metric: 'P(correct)',
-      expected: P ** STEPS,
-      tol: statisticalTolerance(Math.sqrt(P ** STEPS * (1 - P ** STEPS))),
+      scenario: { links: STEPS, step_success: STEP_ACCURACY },
+      metric: 'STEP_ACCURACY(correct)',
+      expected: STEP_ACCURACY ** STEPS,
+      tol: statisticalTolerance(Math.sqrt(STEP_ACCURACY ** STEPS * (1 - STEP_ACCURACY ** STEPS))),
       source: 'p^k',
     },
     (seed) =>
@@ -162,15 +169,14 @@ export const turnCases: readonly Experiment[] = [
         pipelineScenario(seed),
         'environment.allRight',
         'A pipeline without review is correct only if every stage is.',
-        0.01,
       ),
   ),
   defineExperiment(
     'pool-erlang',
     {
-      scenario: { servers: SERVERS, arrivals: RATE, service: 1 },
+      scenario: { servers: SERVERS, arrivals: ARRIVAL_RATE, service: 1 },
       metric: 'mean time from arrival to answer',
-      expected: 1 + meanQueueWait(SERVERS, RATE, 1),
+      expected: 1 + meanQueueWait(SERVERS, ARRIVAL_RATE, 1),
       tol: { type: 'abs', value: 0.05 },
       source: 'M/M/c, Erlang C; Kleinrock, Queueing Systems I, 1975, section 3.4',
     },

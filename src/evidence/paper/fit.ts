@@ -1,3 +1,7 @@
+/**
+ * Fits the engine's three team constants to the paper's results. Simulating every candidate would be too
+ * slow, so the engine runs on a 3 × 3 × 3 grid and the search interpolates between those results.
+ */
 import { runTasks } from './runTasks.ts';
 import { architectureScenario, type TeamConstants } from '../../content/advisor/teamScenario.ts';
 import { type ArchitectureId, type Benchmark, teamIds } from '../../content/questions/architecture/paper.ts';
@@ -35,6 +39,7 @@ export function measureSurface(benchmark: Benchmark): ResponseSurface {
     known.set(key, value);
     return value;
   };
+  // The change in success against a single agent, in %, at tables[team][overlook][stateLoss][splitLoss].
   const tables = teamIds.map((team) =>
     GRID.overlook.map((overlook) => {
       const single = success('single', { overlook, stateLoss: 0, splitLoss: 0 });
@@ -58,6 +63,7 @@ export function measureSurface(benchmark: Benchmark): ResponseSurface {
   };
 }
 
+/** Evenly spaced values from the lowest to the highest value of a constant's grid. */
 function candidates([low, , high]: readonly number[], step: number): number[] {
   return Array.from({ length: Math.round((high - low) / step) + 1 }, (_, i) =>
     Number((low + i * step).toFixed(2)),

@@ -1,3 +1,8 @@
+/**
+ * Measures how well the engine reproduces the paper's changes in success. A cell is one team architecture on
+ * one benchmark. The engine has three fitted constants, so it is also scored with each benchmark left out of
+ * the fit.
+ */
 import { type DesignRuns, runDesign } from './runDesign.ts';
 import { estimateMean } from './estimate.ts';
 import { architectureScenario, type TeamConstants } from '../../content/advisor/teamScenario.ts';
@@ -57,11 +62,12 @@ const listCells = (among: readonly Benchmark[]) =>
     teamIds.map((team) => ({ benchmark, team, measured: benchmark.changes[team] })),
   );
 
+/** Predicts a cell's change in success, in %, from the results of the `training` benchmarks. */
 type Predict = (benchmark: Benchmark, team: TeamId, training: readonly Benchmark[]) => number;
 
-function score(predict: Predict, leaveOut: boolean): Score {
+function score(predict: Predict, mode: 'fitted' | 'leftOut'): Score {
   const cells = listCells(benchmarks).map(({ benchmark, team, measured }) => {
-    const training = benchmarks.filter((other) => !leaveOut || other !== benchmark);
+    const training = mode === 'fitted' ? benchmarks : benchmarks.filter((other) => other !== benchmark);
     return { measured, predicted: predict(benchmark, team, training) };
   });
   const sameSign = cells.filter(({ measured, predicted }) => measured * predicted > 0);
@@ -91,18 +97,15 @@ const straightLine: Predict = (benchmark, team, training) => {
 
 /** Runs the engine on the paper's 16 cells, fitted and with each benchmark left out, and scores it beside trivial predictors. */
 export function validate(seed = 1): Validation {
-  const engine: Predict = (benchmark, team, training) =>
-    simulateChange(
-      benchmark,
-      team,
-      seed,
-      training.includes(benchmark) ? undefined : leftOutConstants[benchmark.id],
-    ).mean;
-  const predictors: [string, number, Predict][] = [
-    ['This simulation', 3, engine],
-    ['No change', 0, () => 0],
-    ['Mean of each architecture', 4, architectureMean],
-    ['Straight line in decomposability', 3, straightLine],
+  const engine: Predict = (benchmark, team, training) => {
+    const using = training.includes(benchmark) ? undefined : leftOutConstants[benchmark.id];
+    return simulateChange(benchmark, team, seed, using).mean;
+  };
+  const predictors: { label: string; constantCount: number; predict: Predict }[] = [
+    { label: 'This simulation', constantCount: 3, predict: engine },
+    { label: 'No change', constantCount: 0, predict: () => 0 },
+    { label: 'Mean of each architecture', constantCount: 4, predict: architectureMean },
+    { label: 'Straight line in decomposability', constantCount: 3, predict: straightLine },
   ];
   return {
     points: listCells(benchmarks).map(({ benchmark, team, measured }) => ({
@@ -112,11 +115,11 @@ export function validate(seed = 1): Validation {
       fitted: simulateChange(benchmark, team, seed),
       leftOut: engine(benchmark, team, []),
     })),
-    predictors: predictors.map(([label, count, predict]) => ({
+    predictors: predictors.map(({ label, constantCount, predict }) => ({
       label,
-      constants: count,
-      fitted: score(predict, false),
-      leftOut: score(predict, true),
+      constants: constantCount,
+      fitted: score(predict, 'fitted'),
+      leftOut: score(predict, 'leftOut'),
     })),
   };
 }

@@ -1,38 +1,43 @@
+/** The force-directed layout of the network view. Node i is at `positions[2 * i]`, `positions[2 * i + 1]`. */
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY, range } from 'd3';
 import { type Adjacency, type Component, splitComponents } from './adjacency.ts';
 import { fillDisc } from './disc.ts';
 import { choosePivots, pivotMds } from './pivots.ts';
 import { minimizeStress } from './stress.ts';
 
-/** The force-directed layout of the network view. Node i is at `positions[2 * i]`, `positions[2 * i + 1]`. */
-
 /** d3-force is too slow for larger graphs. */
 const MAX_FORCE_NODES = 1200;
 const MAX_FORCE_EDGES = 20_000;
 const LINK_LENGTH = 30;
+/** A component on a ring is given this multiple of its radius, which leaves gaps around it. */
+const COMPONENT_PADDING = 1.15;
 /** The nodes of a small graph are drawn large, so they are spread more evenly. */
 const MAX_SMALL_NODES = 64;
 
+/** A component's area is proportional to its number of nodes. */
 const radiusOf = ({ n }: Component): number => 0.62 * Math.sqrt(n);
 
 /** Centres for components: the largest in the middle, the others on rings around it. */
 function packComponents(components: readonly Component[]): [number, number][] {
-  let outerEdge = radiusOf(components[0]);
+  const [largest, ...others] = components;
+  const centres: [number, number][] = [[0, 0]];
+  let outerEdge = radiusOf(largest);
   let ringRadius = 0;
-  // Infinity makes the second component start the first ring.
+  // The angle up to which the current ring is filled. Infinity makes the second component start the first ring.
   let angle = Infinity;
-  return components.map((component, i) => {
-    if (i === 0) return [0, 0];
-    const radius = 1.15 * radiusOf(component);
-    if (angle + (2 * radius) / ringRadius > 2 * Math.PI) {
+  for (const component of others) {
+    const radius = COMPONENT_PADDING * radiusOf(component);
+    const isRingFull = angle + (2 * radius) / ringRadius > 2 * Math.PI;
+    if (isRingFull) {
       ringRadius = outerEdge + radius;
       outerEdge = ringRadius + radius;
       angle = 0;
     }
     const middle = angle + radius / ringRadius;
     angle = middle + radius / ringRadius;
-    return [ringRadius * Math.cos(middle), ringRadius * Math.sin(middle)];
-  });
+    centres.push([ringRadius * Math.cos(middle), ringRadius * Math.sin(middle)]);
+  }
+  return centres;
 }
 
 /** Positions centred on the origin, within the component's radius. */
@@ -44,13 +49,19 @@ function layOutComponent(component: Component): Float32Array {
   minimizeStress(component, pivots, positions);
   // A large graph with a small diameter has no flat shape: stress alone leaves a blur with a crowded centre.
   if (n > MAX_FORCE_NODES && pivots.diameter < 0.7 * Math.sqrt(n)) fillDisc(component, positions);
-  // Centres and scales the result. Even indices hold x, and odd ones y.
+  return fitInCircle(positions, radiusOf(component));
+}
+
+/** Centres the positions on the origin, and scales them so that the farthest lies at `radius`. */
+function fitInCircle(positions: Float32Array, radius: number): Float32Array {
+  const n = positions.length / 2;
+  // Even indices hold x, and odd ones y.
   const mean = [0, 0];
   for (let i = 0; i < 2 * n; i++) mean[i % 2] += positions[i] / n;
   let farthest = 1e-6;
   for (let i = 0; i < 2 * n; i += 2)
     farthest = Math.max(farthest, Math.hypot(positions[i] - mean[0], positions[i + 1] - mean[1]));
-  return positions.map((value, i) => ((value - mean[i % 2]) * radiusOf(component)) / farthest);
+  return positions.map((value, i) => ((value - mean[i % 2]) * radius) / farthest);
 }
 
 /** Refines the positions in place with d3-force, which keeps nodes from overlapping. */
@@ -64,7 +75,10 @@ function applyForces({ n, offsets, targets }: Adjacency, positions: Float32Array
       Array.from(targets.subarray(offsets[source], offsets[source + 1]), (target) => ({ source, target })),
     )
     .filter(({ source, target }) => source < target);
-  const room = n <= MAX_SMALL_NODES ? 26 : 11;
+  const minRadius = n <= MAX_SMALL_NODES ? 26 : 11;
+  // Nodes with more links get more room.
+  const collisionRadius = (node: number): number =>
+    minRadius + 1.5 * Math.sqrt(offsets[node + 1] - offsets[node]);
   const ticks = n > 400 ? 70 : 140;
   forceSimulation(nodes)
     .stop()
@@ -72,7 +86,7 @@ function applyForces({ n, offsets, targets }: Adjacency, positions: Float32Array
     .force('charge', forceManyBody().strength(-70))
     .force(
       'collide',
-      forceCollide((_, i) => room + 1.5 * Math.sqrt(offsets[i + 1] - offsets[i])),
+      forceCollide((_, i) => collisionRadius(i)),
     )
     .force('x', forceX().strength(0.05))
     .force('y', forceY().strength(0.06))

@@ -1,3 +1,7 @@
+/**
+ * Decides which modules can work together, for the Playground's menus. That follows from the profile that
+ * each module declares, and from the hooks that it implements.
+ */
 import { catalog } from '../../engine/catalog.ts';
 import { demoFamilies, demoScenario } from '../../engine/contract/demo.ts';
 import type { Profile } from '../../engine/contract/profile.ts';
@@ -5,8 +9,6 @@ import type { Scenario, SingleFamily } from '../../engine/contract/scenario.ts';
 import type { AnyModule } from '../../engine/kernel/parts.ts';
 import { isProgram } from '../../engine/programs.ts';
 import type { Family } from './availability.ts';
-
-/** Which modules can work together. That follows from their profiles and from which hooks they implement. */
 
 /** What an environment asks of the agents. */
 export type Workload = 'updates' | 'commands' | 'actions' | 'training' | 'tasks';
@@ -23,6 +25,10 @@ export function moduleOf(family: Family, id: string): AnyModule {
 
 export const moduleProfile = (family: Family, id: string): Profile => moduleOf(family, id).profile ?? {};
 
+/**
+ * Each workload has a hook of its own: `perform` is a reinforcement learning step, `answered` takes a task's
+ * result.
+ */
 export function workloadOf(environment: string): Workload {
   const { perform, gradient, answered, committed } = moduleOf('environment', environment);
   if (perform) return 'actions';
@@ -45,7 +51,9 @@ export function learnerFits(learner: string, environment: string): boolean {
   const { problem } = moduleProfile('learner', learner);
   if (problem === undefined) return perform !== undefined;
   if (problem === moduleProfile('environment', environment).problem) return true;
-  return (problem === 'bandit' || problem === 'matrixGame' ? payoff : partner) !== undefined;
+  // A learner made for another problem still works if the environment has the hook that it relies on.
+  const needsPayoff = problem === 'bandit' || problem === 'matrixGame';
+  return needsPayoff ? payoff !== undefined : partner !== undefined;
 }
 
 const isDeployment = (architecture?: string): boolean =>
@@ -62,6 +70,7 @@ export function architectureFits(architecture: string, environment: string): boo
 export function protocolFits(protocol: string, { environment, learner }: Scenario): boolean {
   const { share, agree } = moduleOf('protocol', protocol);
   const workload = workloadOf(environment.id);
+  // `agree` is the hook of consensus protocols, and `share` that of dissemination protocols.
   if (workload === 'commands') return agree !== undefined;
   if (workload === 'updates') return share !== undefined || agree === undefined;
   const isShared =

@@ -1,3 +1,6 @@
+/**
+ * Reads the files and pasted text that a user gives the Playground: saved runs, graphs, tables and workflows.
+ */
 import type { LoadedDocument, ViewSettings } from '../../content/documents/document.ts';
 import { loadText } from '../../content/documents/load.ts';
 import { MAX_FILE_BYTES } from '../../content/documents/savedFile.ts';
@@ -39,16 +42,20 @@ export async function openFile(
   options: ImportOptions = {},
 ): Promise<LoadedDocument | ImportedScenario> {
   const text = await readFileText(file);
-  const isWorkflow = !options.kind && !kindOfPath(path) && isDirectedFlowchart(normalizeText(text));
-  const kind = isWorkflow ? 'workflow' : (options.kind ?? kindOfPath(path) ?? undefined);
+  const requestedKind = options.kind ?? kindOfPath(path) ?? undefined;
+  // A flowchart could be a workflow or a network. Unless the user has said which, arrows mean a workflow.
+  const isWorkflow = !requestedKind && isDirectedFlowchart(normalizeText(text));
+  const kind = isWorkflow ? 'workflow' : requestedKind;
   const imported = withContext(file.name, () => importFile(text, file.name, { ...options, kind }));
+  // A file that holds no data must be a saved document.
   if (!imported) return withCurrentNames(loadText(text, file.name));
   if (isWorkflow)
     imported.report.warnings.push('To read it as a network of agents, choose Graph in the import options.');
   // A dropped graph runs gossip. One chosen as the topology's file joins whatever is running.
   const isGossip = current.environment.id === 'facts' && spreadsUpdates(current.protocol.id);
-  const base = imported.kind !== 'graph' || kindOfPath(path) === 'graph' || isGossip ? current : undefined;
-  const scenario = scenarioWithData(imported, base);
+  const isDroppedGraph = imported.kind === 'graph' && kindOfPath(path) !== 'graph';
+  const startsAfresh = isDroppedGraph && !isGossip;
+  const scenario = scenarioWithData(imported, startsAfresh ? undefined : current);
   return {
     scenario,
     report: imported.report,

@@ -2,7 +2,7 @@ import type { Command } from '../../engine/contract/command.ts';
 import type { Recording } from '../../engine/contract/recording.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { validateCommand } from '../../engine/kernel/commands.ts';
+import { validateCommand } from '../../engine/kernel/validateCommand.ts';
 import { Recorder } from '../../engine/kernel/recording/recorder.ts';
 import { openWorld, partsOf } from '../../engine/open.ts';
 

@@ -3,7 +3,14 @@
  * "topology" (the choice of module), "network.loss" (a value) or "faults.crash" (a whole fault or mitigation).
  */
 import type { Value } from '../../engine/contract/params.ts';
-import { type Choice, type Scenario, several, single } from '../../engine/contract/scenario.ts';
+import {
+  type Choice,
+  type Scenario,
+  several,
+  type SeveralFamily,
+  single,
+  type SingleFamily,
+} from '../../engine/contract/scenario.ts';
 import type { Family } from './availability.ts';
 import { moduleOf } from './compatibility.ts';
 
@@ -24,18 +31,34 @@ export function findUserSettings(scenario: Scenario, presets: readonly Scenario[
   const numbers = (['agents', 'seed'] as const).filter((field) =>
     presets.every((preset) => preset[field] !== scenario[field]),
   );
-  const modules = single.flatMap((family) => {
-    const choice = scenario[family];
-    if (!choice) return [];
-    const others = presets.map((preset) => preset[family]);
-    const values = changedKeys(family, choice, others).map((key) => `${family}.${key}`);
-    return others.some((other) => other?.id === choice.id) ? values : [family, ...values];
-  });
-  const listed = several.flatMap((family) => {
-    const others = presets.flatMap((preset) => preset[family] ?? []);
-    const isPreset = (choice: Choice): boolean =>
-      others.some((other) => other.id === choice.id && changedKeys(family, choice, [other]).length === 0);
-    return (scenario[family] ?? []).filter((choice) => !isPreset(choice)).map(({ id }) => `${family}.${id}`);
-  });
-  return [...numbers, ...modules, ...listed];
+  return [
+    ...numbers,
+    ...single.flatMap((family) => findModuleSettings(family, scenario, presets)),
+    ...several.flatMap((family) => findAddedModules(family, scenario, presets)),
+  ];
+}
+
+/** For a family with one module: its changed values, and the family itself if no preset has that module. */
+function findModuleSettings(
+  family: SingleFamily,
+  scenario: Scenario,
+  presets: readonly Scenario[],
+): string[] {
+  const choice = scenario[family];
+  if (!choice) return [];
+  const presetChoices = presets.map((preset) => preset[family]);
+  const values = changedKeys(family, choice, presetChoices).map((key) => `${family}.${key}`);
+  const isPresetModule = presetChoices.some((other) => other?.id === choice.id);
+  return isPresetModule ? values : [family, ...values];
+}
+
+/** The faults or mitigations that no preset has with the same values. */
+function findAddedModules(family: SeveralFamily, scenario: Scenario, presets: readonly Scenario[]): string[] {
+  const presetChoices = presets.flatMap((preset) => preset[family] ?? []);
+  const isPreset = (choice: Choice): boolean =>
+    presetChoices.some(
+      (other) => other.id === choice.id && changedKeys(family, choice, [other]).length === 0,
+    );
+  const added = (scenario[family] ?? []).filter((choice) => !isPreset(choice));
+  return added.map(({ id }) => `${family}.${id}`);
 }

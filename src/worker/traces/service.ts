@@ -30,7 +30,12 @@ import { readPilot } from '../../traces/workflow/pilot.ts';
 import { hasWorkflow } from '../../traces/workflow/trees.ts';
 import { type AttemptsResult, holdsEvaluation, reportAttempts } from './attempts.ts';
 
+/**
+ * Live listings are at least this far apart, and at least this multiple of the time that the last one took.
+ */
 const MIN_UPDATE_MS = 300;
+const UPDATE_PAUSE_FACTOR = 8;
+/** Progress is reported in steps of this fraction. */
 const PROGRESS_STEP = 0.05;
 
 export interface TraceListing {
@@ -120,7 +125,7 @@ export class TraceService {
       const started = performance.now();
       timer = undefined;
       onListing(this.rebuild(live.records()));
-      delay = Math.max(MIN_UPDATE_MS, 8 * (performance.now() - started));
+      delay = Math.max(MIN_UPDATE_MS, UPDATE_PAUSE_FACTOR * (performance.now() - started));
     };
     events.addEventListener('open', () => onStatus('connected'));
     events.addEventListener('error', () =>

@@ -28,7 +28,10 @@ export function namePower({ parameters: { b } }: LawFit): string | undefined {
   return NAMED_POWERS.find(([, exponent]) => isNear(exponent))?.[0];
 }
 
-const nameLaw = (fit: LawFit): string => (fit.law === 'power' && namePower(fit)) || fit.label;
+function nameLaw(fit: LawFit): string {
+  const usualName = fit.law === 'power' ? namePower(fit) : undefined;
+  return usualName ?? fit.label;
+}
 
 /** The name of the best law, or why there is none. */
 export function describeVerdict({ fits, verdict, rivals }: ScalingFit): string {
@@ -43,38 +46,63 @@ export function describeParameters(
   { fits: [best], verdict, exponent }: ScalingFit,
   formatValue: (value: number) => string = formatNumber,
 ): string[] {
-  const { law, formula, parameters, peak, plateau, plateauInterval } = best;
-  if (verdict === 'none' || law === 'constant') return [];
-  const limit =
-    plateau !== undefined && plateauInterval
-      ? [`limit ${formatBounded({ value: plateau, ...plateauInterval }, formatValue)}`]
-      : [];
-  const turn = (name: string): string[] =>
-    peak ? [`${name} at n = ${formatBounded({ ...peak, value: peak.n })}`] : limit;
-  if (law === 'turning') return turn('least');
-  if (law === 'amdahl') return [`serial share α ${formatBounded(parameters.alpha, formatPercent)}`, ...limit];
-  if (law === 'plateau') return [...limit, `knee at n = ${formatBounded(parameters.knee)}`];
-  if (law === 'exponential')
-    return [`${formatBounded(parameters.b, (b) => formatNumber(Math.exp(b)))} times per agent`];
-  if (law === 'log') {
-    const { value, low, high } = parameters.a;
-    const [step, least, most] = [value, low, high].map((a) => formatValue(a * Math.LN2));
-    return [`${step} per doubling of n (${least} to ${most})`];
+  if (verdict === 'none') return [];
+  const { law, formula, parameters } = best;
+  const limit = describeLimit(best, formatValue);
+  switch (law) {
+    case 'constant':
+      return [];
+    case 'turning':
+      return describeTurn(best, 'least') ?? limit;
+    case 'amdahl':
+      return [`serial share α ${formatBounded(parameters.alpha, formatPercent)}`, ...limit];
+    case 'plateau':
+      return [...limit, `knee at n = ${formatBounded(parameters.knee)}`];
+    case 'exponential':
+      return [`${formatBounded(parameters.b, (b) => formatNumber(Math.exp(b)))} times per agent`];
+    case 'log': {
+      const { value, low, high } = parameters.a;
+      const [step, least, most] = [value, low, high].map((a) => formatValue(a * Math.LN2));
+      return [`${step} per doubling of n (${least} to ${most})`];
+    }
+    case 'usl': {
+      // A law for times describes the throughput behind them, and its formula starts by converting that.
+      const peakName = formula.startsWith('γ') ? 'peak' : 'most throughput';
+      return [
+        `contention α ${formatBounded(parameters.alpha)}`,
+        `coherency β ${formatBounded(parameters.beta)}`,
+        ...(describeTurn(best, peakName) ?? limit),
+      ];
+    }
+    case 'power':
+    case 'linear':
+      return exponent ? describeExponent(best, exponent) : limit;
+    default:
+      return exponent && limit.length === 0 ? describeExponent(best, exponent) : limit;
   }
-  if (law === 'power' && exponent) {
+}
+
+/** A phrase for the level that a law approaches, or none if it has no such level. */
+function describeLimit(
+  { plateau, plateauInterval }: LawFit,
+  formatValue: (value: number) => string,
+): string[] {
+  if (plateau === undefined || !plateauInterval) return [];
+  return [`limit ${formatBounded({ value: plateau, ...plateauInterval }, formatValue)}`];
+}
+
+const describeTurn = ({ peak }: LawFit, name: string): string[] | undefined =>
+  peak && [`${name} at n = ${formatBounded({ ...peak, value: peak.n })}`];
+
+/** `slope` is the measured slope on logarithmic axes. */
+function describeExponent({ law, parameters }: LawFit, slope: Bounded): string[] {
+  if (law === 'power') {
     // The wider interval of the slope allows for an exponent that is still changing.
-    const [{ value }, half] = [parameters.b, (exponent.high - exponent.low) / 2];
+    const { value } = parameters.b;
+    const half = (slope.high - slope.low) / 2;
     return [`exponent ${formatBounded({ value, low: value - half, high: value + half }, formatExponent)}`];
   }
   // A large constant flattens a line on logarithmic axes, and its exponent would then seem to contradict the law.
-  if (law === 'linear' && exponent && Math.abs(exponent.value - 1) > NEAR_POWER) return [];
-  if (law !== 'usl')
-    return limit.length === 0 && exponent ? [`exponent ${formatBounded(exponent, formatExponent)}`] : limit;
-  // A law for times describes the throughput behind them, and its formula starts by converting that.
-  const peakName = formula.startsWith('γ') ? 'peak' : 'most throughput';
-  return [
-    `contention α ${formatBounded(parameters.alpha)}`,
-    `coherency β ${formatBounded(parameters.beta)}`,
-    ...turn(peakName),
-  ];
+  if (law === 'linear' && Math.abs(slope.value - 1) > NEAR_POWER) return [];
+  return [`exponent ${formatBounded(slope, formatExponent)}`];
 }

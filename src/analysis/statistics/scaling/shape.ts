@@ -78,6 +78,7 @@ function findTurn(points: readonly Point[], sign: number, freedom: number): Poin
   return ends.every(isBeyond) ? best : undefined;
 }
 
+/** The first size from which the values stay level to the end. */
 function findLevelSize(points: readonly Point[]): number | undefined {
   const last = points[points.length - 1];
   const isLevelFrom = (start: number): boolean => {
@@ -86,12 +87,13 @@ function findLevelSize(points: readonly Point[]): number | undefined {
     const tolerance = LEVEL * Math.abs(level);
     const { change, error } = fitChange(stretch);
     const paceBefore = Math.abs(level - points[0].mean) / start;
-    return (
-      stretch.every(({ mean, error }) => Math.abs(mean - level) <= tolerance + 3 * error) &&
-      // Noise excuses only so much, or any noisy curve would end level.
-      Math.abs(change) <= tolerance + Math.min(tolerance, 2 * error) &&
-      Math.abs(change) / (stretch.length - 1) <= MAX_LEVEL_PACE * paceBefore
+    const staysNearLevel = stretch.every(
+      ({ mean, error }) => Math.abs(mean - level) <= tolerance + 3 * error,
     );
+    // Noise excuses only so much, or any noisy curve would end level.
+    const hasNoSlope = Math.abs(change) <= tolerance + Math.min(tolerance, 2 * error);
+    const hasSlowed = Math.abs(change) / (stretch.length - 1) <= MAX_LEVEL_PACE * paceBefore;
+    return staysNearLevel && hasNoSlope && hasSlowed;
   };
   // The stretch must span a third of the axis, or the last two of many close sizes would do.
   const latest = last.n - (last.n - points[0].n) / 3;
@@ -101,18 +103,23 @@ function findLevelSize(points: readonly Point[]): number | undefined {
 export function shapeOfSizes(sizes: readonly Size[]): Shape {
   if (sizes.length < 2) return { trend: 'unclear' };
   const points = toPoints(sizes);
+  // Without repeats, the degrees of freedom are nominal, as the noise is estimated from the curve itself.
   const freedom = countRepeats(sizes) || 2 * sizes.length;
-  const [peak, dip] = [1, -1].map((sign) => findTurn(points, sign, freedom));
+  const peak = findTurn(points, 1, freedom);
+  const dip = findTurn(points, -1, freedom);
   const turn = peak ?? dip;
   if (peak && dip) return { trend: 'unclear' };
   if (turn) return { trend: peak ? 'peaks' : 'dips', turn: { n: turn.n, value: turn.mean } };
 
   const { change, error } = fitChange(points);
-  const half = quantile95(freedom) * error;
+  const margin = quantile95(freedom) * error;
   const typical = meanOf(points.map(({ mean }) => Math.abs(mean)));
-  const between = points[points.length - 1].mean - points[0].mean;
-  if (Math.abs(change) <= half || Math.abs(between) <= LEVEL * typical || change * between < 0)
-    return { trend: Math.abs(change) + half <= MAX_FLAT * typical ? 'flat' : 'unclear' };
+  const changeOfEnds = points[points.length - 1].mean - points[0].mean;
+  const isWithinNoise = Math.abs(change) <= margin;
+  const areEndsLevel = Math.abs(changeOfEnds) <= LEVEL * typical;
+  const doEndsDisagree = change * changeOfEnds < 0;
+  if (isWithinNoise || areEndsLevel || doEndsDisagree)
+    return { trend: Math.abs(change) + margin <= MAX_FLAT * typical ? 'flat' : 'unclear' };
   const levelFrom = findLevelSize(points);
   return { trend: change > 0 ? 'rises' : 'falls', ...(levelFrom !== undefined && { levelFrom }) };
 }

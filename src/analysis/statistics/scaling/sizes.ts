@@ -1,3 +1,7 @@
+/**
+ * Groups measurements by size and estimates their noise, for the code that finds a curve's shape and fits
+ * laws.
+ */
 import { meanOf } from '../interval.ts';
 
 /** More sizes than this are pooled with their neighbours, which bounds the time that a fit takes. */

@@ -1,3 +1,4 @@
+/** Finds where the results of a study change along its axis. A point's `side` is the name of its design. */
 import type { Value } from '../../../engine/contract/params.ts';
 import type { Point } from '../point.ts';
 import { difference } from '../../statistics/interval.ts';
@@ -20,26 +21,38 @@ export function bordersOf(
   values: readonly Value[],
   better: 'more' | 'less' = 'more',
 ): Border[] {
-  // A baseline competes at every axis value.
-  const at = (value: Value) =>
-    points.filter((point) => point.at === value || !values.includes(point.at as Value));
+  // A baseline lies off the axis, and competes at every value.
+  const isBaseline = (point: Point): boolean => !values.includes(point.at as Value);
+  const winners = values.map((value) =>
+    winnerOf(
+      points.filter((point) => point.at === value || isBaseline(point)),
+      better,
+    ),
+  );
   const borders: Border[] = [];
   for (let i = 1; i < values.length; i++) {
     const [from, to] = [values[i - 1], values[i]];
-    const winners = [from, to].map((value) => winnerOf(at(value), better));
-    const [before, after] = winners;
+    const [before, after] = [winners[i - 1], winners[i]];
     if (before && after && before !== after)
       borders.push({ from, to, kind: 'border', sides: [before, after] });
-    for (const { side, mean, half } of points.filter((point) => point.at === from)) {
-      const curve = points.filter((point) => point.side === side).map((point) => point.mean);
-      const range = Math.max(...curve) - Math.min(...curve);
-      const next = points.find((point) => point.side === side && point.at === to);
-      const step = next ? Math.abs(next.mean - mean) : 0;
-      if (values.length > 2 && next && step > Math.hypot(half, next.half) && step >= CLIFF * range)
-        borders.push({ from, to, kind: 'cliff', sides: [side, side] });
-    }
+    // With two values, the only step is always the whole range.
+    if (values.length <= 2) continue;
+    for (const point of points)
+      if (point.at === from && isCliff(points, point, to))
+        borders.push({ from, to, kind: 'cliff', sides: [point.side, point.side] });
   }
   return borders;
+}
+
+/** Whether a design's metric takes a large and significant step from `point` to the axis value `to`. */
+function isCliff(points: readonly Point[], point: Point, to: Value): boolean {
+  const curve = points.filter(({ side }) => side === point.side);
+  const next = curve.find(({ at }) => at === to);
+  if (!next) return false;
+  const means = curve.map(({ mean }) => mean);
+  const range = Math.max(...means) - Math.min(...means);
+  const step = Math.abs(next.mean - point.mean);
+  return step > Math.hypot(point.half, next.half) && step >= CLIFF * range;
 }
 
 /** The design that is significantly better than every other, if there is one. */

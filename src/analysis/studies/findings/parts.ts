@@ -1,3 +1,9 @@
+/**
+ * Explains the difference between two designs by ablation. `partsStudy` builds designs with every subset of
+ * the mechanisms switched off, and `partsOf` turns their results into each mechanism's contribution. A subset
+ * is a bit mask, in which bit k says that mechanism k is on.
+ */
+import type { Value } from '../../../engine/contract/params.ts';
 import { completeScenario } from '../../../engine/scenario/parse.ts';
 import { shapleyValues } from '../../../engine/math/shapley.ts';
 import { bootstrap, type Interval } from '../../statistics/bootstrap.ts';
@@ -22,7 +28,15 @@ export interface Part extends Interval {
   label: string;
 }
 
-const nameOf = (second: boolean, on: number): string => `${second ? 'second' : 'first'} ${on}`;
+const designName = (side: 'first' | 'second', subset: number): string => `${side} ${subset}`;
+
+/** The settings that switch a mechanism off, except those that the scenario lacks or already has. */
+function switchesFor(scenario: unknown, { off }: Mechanism): [path: string, value: Value][] {
+  return Object.entries(off).filter(([path, value]) => {
+    const current = valueAt(scenario, path);
+    return current !== undefined && current !== value;
+  });
+}
 
 /** Builds the ablation for the first six mechanisms that are active in either design. */
 export function partsStudy(
@@ -30,46 +44,59 @@ export function partsStudy(
   [first, second]: readonly [ByPath, ByPath],
   mechanisms: readonly Mechanism[] = known,
 ): Parts {
-  const pair = [first, second].map((patch) => ({ patch, whole: completeScenario(patched(scenario, patch)) }));
-  const offIn = (whole: unknown, { off }: Mechanism): [string, ByPath[string]][] =>
-    Object.entries(off).filter(
-      ([path, value]) => ![undefined, value].includes(valueAt(whole, path) as never),
-    );
-  const used = mechanisms
-    .filter((mechanism) => pair.some(({ whole }) => offIn(whole, mechanism).length > 0))
-    .slice(0, MAX_MECHANISMS);
+  const sides = [
+    { side: 'first', patch: first, complete: completeScenario(patched(scenario, first)) },
+    { side: 'second', patch: second, complete: completeScenario(patched(scenario, second)) },
+  ] as const;
+  const isActive = (mechanism: Mechanism): boolean =>
+    sides.some(({ complete }) => switchesFor(complete, mechanism).length > 0);
+  const used = mechanisms.filter(isActive).slice(0, MAX_MECHANISMS);
   const designs: Record<string, ByPath> = {};
-  for (let on = 0; on < 1 << used.length; on++)
-    pair.forEach(({ patch, whole }, i) => {
-      const off = used.filter((_, k) => (on & (1 << k)) === 0).flatMap((one) => offIn(whole, one));
-      designs[nameOf(i === 1, on)] = { ...patch, ...Object.fromEntries(off) };
-    });
+  for (let subset = 0; subset < 2 ** used.length; subset++) {
+    const switchedOff = used.filter((_, k) => (subset & (1 << k)) === 0);
+    for (const { side, patch, complete } of sides) {
+      const switches = switchedOff.flatMap((mechanism) => switchesFor(complete, mechanism));
+      designs[designName(side, subset)] = { ...patch, ...Object.fromEntries(switches) };
+    }
+  }
   return { mechanisms: used, designs };
 }
+
+/** One seed's value of the measure, by the name of the design. */
+type SeedResults = Map<string, number>;
+
+function groupBySeed(rows: readonly Row[], measure: string): SeedResults[] {
+  const bySeed = new Map<number, SeedResults>();
+  for (const { seed, design, measures } of rows) {
+    if (!bySeed.has(seed)) bySeed.set(seed, new Map());
+    bySeed.get(seed)?.set(design, measures[measure]);
+  }
+  return [...bySeed.values()];
+}
+
+/** The second design's result less the first's, with only the mechanisms of `subset` on. */
+const gapWith = (results: SeedResults, subset: number): number =>
+  Number(results.get(designName('second', subset))) - Number(results.get(designName('first', subset)));
 
 /**
  * Attributes second minus first to the mechanisms by Shapley values per seed, with bootstrap intervals. The
  * contributions sum to the difference and are sorted by size.
  */
 export function partsOf({ mechanisms }: Parts, rows: readonly Row[], measure: string): Part[] {
-  const bySeed = new Map<number, Map<string, number>>();
-  for (const { seed, design, measures } of rows) {
-    if (!bySeed.has(seed)) bySeed.set(seed, new Map());
-    bySeed.get(seed)?.set(design, measures[measure]);
-  }
-  const seeds = [...bySeed.values()].filter((of) => of.size === 2 << mechanisms.length);
-  const gap = (of: Map<string, number>, on: number): number =>
-    Number(of.get(nameOf(true, on))) - Number(of.get(nameOf(false, on)));
-  const shares = seeds.map((of) => shapleyValues(mechanisms.length, (on) => gap(of, on)));
+  const designCount = 2 * 2 ** mechanisms.length;
+  const completeSeeds = groupBySeed(rows, measure).filter((results) => results.size === designCount);
+  const sharesBySeed = completeSeeds.map((results) =>
+    shapleyValues(mechanisms.length, (subset) => gapWith(results, subset)),
+  );
   const parts = mechanisms.map(({ id, label }, i) => ({
     mechanism: id,
     label,
-    ...bootstrap(shares.map((share) => share[i])),
+    ...bootstrap(sharesBySeed.map((shares) => shares[i])),
   }));
   const rest = {
     mechanism: 'rest',
     label: 'how the work is divided',
-    ...bootstrap(seeds.map((of) => gap(of, 0))),
+    ...bootstrap(completeSeeds.map((results) => gapWith(results, 0))),
   };
   return [...parts, rest].sort((a, b) => Math.abs(b.mean) - Math.abs(a.mean));
 }

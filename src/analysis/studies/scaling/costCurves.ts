@@ -26,17 +26,20 @@ export const withCosts = (
     .filter(({ cost }) => cost > 0)
     .sort((a, b) => a.cost - b.cost);
 
-interface Standing {
+interface ResultAtCost {
   label: string;
   mean: number;
   /** Half of the 95% interval. */
-  reach: number;
+  margin: number;
   /** No size has this cost. */
   isInterpolated: boolean;
 }
 
-/** Between two sizes, this is what a design gets by using each for a share of the tasks. */
-function standingAt({ label, points }: CostCurve, cost: number): Standing {
+/**
+ * A design's result at any cost in its range. Between two sizes, it is what the design gets by using each
+ * size for a share of the tasks.
+ */
+function resultAt({ label, points }: CostCurve, cost: number): ResultAtCost {
   const next = points.findIndex((point) => point.cost >= cost);
   const [below, above] = [points[Math.max(0, next - 1)], points[next]];
   const share = above.cost > below.cost ? (cost - below.cost) / (above.cost - below.cost) : 1;
@@ -45,17 +48,27 @@ function standingAt({ label, points }: CostCurve, cost: number): Standing {
   return {
     label,
     mean: between(({ mean }) => mean),
-    reach: between(({ mean, high }) => high - mean || 0),
+    margin: between(({ mean, high }) => high - mean || 0),
     isInterpolated: share < 1,
   };
 }
 
-const isAhead = (a: Standing, b: Standing): boolean => a.mean - b.mean > Math.hypot(a.reach, b.reach);
+const isAhead = (a: ResultAtCost, b: ResultAtCost): boolean =>
+  a.mean - b.mean > Math.hypot(a.margin, b.margin);
 
 const formatPoints = (gap: number): string => `${gap} ${gap === 1 ? 'point' : 'points'}`;
 
-/** The designs, best first, at each simulated cost that all of them cover. */
-function rankAtEqualCosts(curves: readonly CostCurve[]): { cost: number; ranked: Standing[]; gap: number }[] {
+/** All designs at one cost. */
+interface Ranking {
+  cost: number;
+  /** Best first. */
+  ranked: ResultAtCost[];
+  /** The lead of the best over the worst, in percentage points. */
+  gap: number;
+}
+
+/** A ranking at each simulated cost that all designs cover, cheapest first. */
+function rankAtEqualCosts(curves: readonly CostCurve[]): Ranking[] {
   const from = Math.max(...curves.map(({ points }) => points[0].cost));
   const to = Math.min(...curves.map(({ points }) => points[points.length - 1].cost));
   return curves
@@ -63,7 +76,7 @@ function rankAtEqualCosts(curves: readonly CostCurve[]): { cost: number; ranked:
     .filter((cost) => cost >= from && cost <= to)
     .sort((a, b) => a - b)
     .map((cost) => {
-      const ranked = curves.map((curve) => standingAt(curve, cost)).sort((a, b) => b.mean - a.mean);
+      const ranked = curves.map((curve) => resultAt(curve, cost)).sort((a, b) => b.mean - a.mean);
       return { cost, ranked, gap: ranked[0].mean - ranked[ranked.length - 1].mean };
     });
 }
@@ -79,30 +92,41 @@ export function describeAtEqualCost(
     const [first, last] = [curves[0].points[0], curves[0].points[curves[0].points.length - 1]];
     return `${label} ${conjugate(label, 'move')} from ${describePoint(first)} to ${describePoint(last)}.`;
   }
-  const columns = rankAtEqualCosts(curves);
-  if (columns.length === 0) {
+  const rankings = rankAtEqualCosts(curves);
+  if (rankings.length === 0) {
     const ends = curves.map(
       (curve) => `${describePoint(curve.points[curve.points.length - 1])} for “${curve.label}”`,
     );
     return `No cost is common to all designs. At their most costly: ${ends.join(', ')}.`;
   }
-  const clear = columns.filter(({ ranked }) => isAhead(ranked[0], ranked[ranked.length - 1]));
+  const clear = rankings.filter(({ ranked }) => isAhead(ranked[0], ranked[ranked.length - 1]));
   if (clear.length === 0) {
-    const widest = Math.max(1, Math.ceil(Math.max(...columns.map(({ gap }) => gap))));
-    return `At equal cost up to ${formatCost(columns[columns.length - 1].cost)}, no design is clearly ahead: they stay within ${formatPoints(widest)} of each other.`;
+    const widest = Math.max(1, Math.ceil(Math.max(...rankings.map(({ gap }) => gap))));
+    return `At equal cost up to ${formatCost(rankings[rankings.length - 1].cost)}, no design is clearly ahead: they stay within ${formatPoints(widest)} of each other.`;
   }
+  return describeWidestGap(clear, format, formatCost);
+}
+
+/** `clear` holds the rankings in which the best design is significantly ahead of the worst. */
+function describeWidestGap(
+  clear: readonly Ranking[],
+  format: Subject['format'],
+  formatCost: (cost: number) => string,
+): string {
   const widestGap = Math.max(...clear.map(({ gap }) => gap));
   const [{ cost, ranked }] = clear.filter(({ gap }) => gap >= widestGap - NEAR_BEST);
-  const values = ranked
-    .map((one) => `${format(one.mean)} for “${one.label}”${one.isInterpolated ? ' (interpolated)' : ''}`)
-    .join(', ');
-  const other = clear.find(
-    ({ ranked: [best, next] }) => best.label !== ranked[0].label && isAhead(best, next),
-  );
-  const reversal = other ? ` At ${formatCost(other.cost)}, “${other.ranked[0].label}” is ahead.` : '';
   const [first, second] = ranked;
-  const tie = isAhead(first, second) ? '' : ` “${first.label}” and “${second.label}” tie within the noise.`;
-  return `At an equal cost of ${formatCost(cost)}: ${values}.${tie}${reversal}`;
+  const values = ranked.map(
+    ({ label, mean, isInterpolated }) =>
+      `${format(mean)} for “${label}”${isInterpolated ? ' (interpolated)' : ''}`,
+  );
+  const sentences = [`At an equal cost of ${formatCost(cost)}: ${values.join(', ')}.`];
+  if (!isAhead(first, second)) sentences.push(`“${first.label}” and “${second.label}” tie within the noise.`);
+  const reversal = clear.find(
+    ({ ranked: [best, next] }) => best.label !== first.label && isAhead(best, next),
+  );
+  if (reversal) sentences.push(`At ${formatCost(reversal.cost)}, “${reversal.ranked[0].label}” is ahead.`);
+  return sentences.join(' ');
 }
 
 /** The cheapest way to come close to the best result. It is not called that if a cheaper one misses only within the noise. */

@@ -1,4 +1,7 @@
-/** The shape that may be stated for a curve. It is stricter than the one that selects laws to fit. */
+/**
+ * Decides which shape may be stated for a curve of values against size. It starts from `shapeOfSizes`, which
+ * selects the laws to fit, and demands more evidence. `sign` is 1 for a rising curve and -1 for a falling one.
+ */
 import { difference, estimate, meanOf } from '../../statistics/interval.ts';
 import { type Shape, shapeOfSizes } from '../../statistics/scaling/shape.ts';
 import { type Measurement, poolSizes, type Size } from '../../statistics/scaling/sizes.ts';
@@ -31,21 +34,51 @@ const MAX_PAIRED_CHANGE = 0.1;
 /** From this many seeds on, it is hardly chance if all of them move the same way. */
 const MIN_UNANIMOUS = 6;
 
+export function findCurveShape(measurements: readonly Measurement[]): CurveShape {
+  const sizes = poolSizes(measurements);
+  const shape = shapeOfSizes(sizes);
+  if (sizes.length < 2 || shape.turn) return shape;
+
+  const lacksTrend = shape.trend === 'flat' || shape.trend === 'unclear';
+  const trend = lacksTrend ? (findTrendOfEnds(sizes) ?? findDrift(sizes)) : shape.trend;
+  const sign = trend === 'rises' ? 1 : -1;
+  const isPaired = shareSeeds(sizes);
+  if (trend === undefined || (isPaired && !isConfirmed(sizes, sign))) {
+    const isFlat = shape.trend === 'flat' || (isPaired && isFlatBySeed(sizes));
+    return { trend: isFlat ? 'flat' : 'unclear' };
+  }
+
+  const rebound = findRebound(sizes, sign);
+  if (rebound) return { trend, rebound };
+  return {
+    trend,
+    detour: findDetour(sizes, sign),
+    levelFrom: findLevelSize(sizes, shape.levelFrom ?? Infinity),
+    steadyUntil: findKnee(sizes),
+  };
+}
+
+/** Whether every step from one mean to the next has the sign of `direction`. */
+const isMonotonic = (means: readonly number[], direction: number): boolean =>
+  means.slice(1).every((mean, i) => (mean - means[i]) * direction > 0);
+
 const meansOf = (sizes: readonly Size[]): number[] => sizes.map(({ mean }) => mean);
+
+/** Half of the 95% interval of the difference between the means of two independent samples. */
+const unpairedMargin = (first: readonly number[], second: readonly number[]): number =>
+  Math.hypot(estimate(first).half, estimate(second).half);
 
 /** Whether two means differ at the 95% level. Sizes share their seeds, so equally many values are paired. */
 function differSignificantly({ values: first }: Size, { values: second }: Size): boolean {
-  const { mean, half } =
-    first.length === second.length
-      ? difference(first, second)
-      : {
-          mean: meanOf(first) - meanOf(second),
-          half: Math.hypot(estimate(first).half, estimate(second).half),
-        };
-  return Math.abs(mean) > half;
+  if (first.length === second.length) {
+    const paired = difference(first, second);
+    return Math.abs(paired.mean) > paired.half;
+  }
+  return Math.abs(meanOf(first) - meanOf(second)) > unpairedMargin(first, second);
 }
 
-function isStill(stretch: readonly Size[], start: number): boolean {
+/** Whether the last sizes of a curve have stopped changing. `start` is the curve's first mean. */
+function isLevel(stretch: readonly Size[], start: number): boolean {
   const means = meansOf(stretch);
   const level = meanOf(means);
   const change = Math.abs(level - start);
@@ -55,8 +88,7 @@ function isStill(stretch: readonly Size[], start: number): boolean {
     Math.abs(last.mean - size.mean) > tolerance && differSignificantly(size, last);
   // Steps that all go the same way need not be significant one by one.
   const keepsGoing =
-    means.slice(1).every((mean, i) => (mean - means[i]) * (level - start) > 0) &&
-    Math.abs(last.mean - means[0]) > MAX_DRIFT.ofLevel * Math.abs(level);
+    isMonotonic(means, level - start) && Math.abs(last.mean - means[0]) > MAX_DRIFT.ofLevel * Math.abs(level);
   return (
     !keepsGoing &&
     Math.max(...means) - Math.min(...means) <= MAX_SPREAD * change &&
@@ -67,9 +99,10 @@ function isStill(stretch: readonly Size[], start: number): boolean {
 
 /** The first size, from `earliest` on, after which the values do not move. */
 function findLevelSize(sizes: readonly Size[], earliest: number): number | undefined {
-  return sizes.slice(0, -1).find(({ n }, i) => n >= earliest && isStill(sizes.slice(i), sizes[0].mean))?.n;
+  return sizes.slice(0, -1).find(({ n }, i) => n >= earliest && isLevel(sizes.slice(i), sizes[0].mean))?.n;
 }
 
+/** The last size up to which the means are steady, if they change much faster after it. */
 function findKnee(sizes: readonly Size[]): number | undefined {
   const [first, last] = [sizes[0], sizes[sizes.length - 1]];
   const slopeOf = (from: Size, to: Size): number => Math.abs(to.mean - from.mean) / (to.n - from.n);
@@ -106,18 +139,19 @@ function findDetour(sizes: readonly Size[], sign: number): CurveShape['detour'] 
     : undefined;
 }
 
+/** Whether every size has the same seeds, and enough of them to compare sizes seed by seed. */
 const shareSeeds = (sizes: readonly Size[]): boolean =>
   sizes.every(({ values }) => values.length > 2 && values.length === sizes[0].values.length);
 
-/** The line through all sizes takes their noise as independent and alike, so the seeds must confirm its trend. */
+/**
+ * Whether paired seeds bear out a trend: one of the last two sizes has moved significantly from the first, or
+ * every seed has moved. The line that found the trend assumes independent, equal noise, which may not hold.
+ */
 function isConfirmed(sizes: readonly Size[], sign: number): boolean {
   const [first] = sizes;
   const movesTo = (size: Size): boolean =>
     sign * (size.mean - first.mean) >
-    Math.min(
-      difference(size.values, first.values).half,
-      Math.hypot(estimate(size.values).half, estimate(first.values).half),
-    );
+    Math.min(difference(size.values, first.values).half, unpairedMargin(size.values, first.values));
   const { values } = sizes[sizes.length - 1];
   const isUnanimous = values.every((value, seed) => sign * (value - first.values[seed]) > 0);
   return sizes.slice(-2).some(movesTo) || (isUnanimous && values.length >= MIN_UNANIMOUS);
@@ -130,10 +164,11 @@ function isFlatBySeed([first, ...others]: readonly Size[]): boolean {
   });
 }
 
+/** The trend from the first size to the last, if they differ both clearly and significantly. */
 function findTrendOfEnds(sizes: readonly Size[]): Shape['trend'] | undefined {
   const [first, last] = [sizes[0], sizes[sizes.length - 1]];
   const change = last.mean - first.mean;
-  const noise = Math.hypot(estimate(first.values).half, estimate(last.values).half);
+  const noise = unpairedMargin(first.values, last.values);
   const least = MIN_END_CHANGE * Math.max(Math.abs(first.mean), Math.abs(last.mean));
   if (Math.abs(change) <= Math.max(noise, least)) return undefined;
   return change > 0 ? 'rises' : 'falls';
@@ -145,28 +180,8 @@ function findDrift(sizes: readonly Size[]): Shape['trend'] | undefined {
   const change = means[means.length - 1] - means[0];
   const isDrifting =
     means.length >= MIN_DRIFT_SIZES &&
-    means.slice(1).every((mean, i) => (mean - means[i]) * change > 0) &&
+    isMonotonic(means, change) &&
     Math.abs(change) > MAX_DRIFT.ofLevel * Math.abs(means[0]);
   if (!isDrifting || !shareSeeds(sizes)) return undefined;
   return change > 0 ? 'rises' : 'falls';
-}
-
-export function findCurveShape(measurements: readonly Measurement[]): CurveShape {
-  const sizes = poolSizes(measurements);
-  const shape = shapeOfSizes(sizes);
-  if (sizes.length < 2 || shape.turn) return shape;
-  const isSteady = shape.trend === 'flat' || shape.trend === 'unclear';
-  const trend = isSteady ? (findTrendOfEnds(sizes) ?? findDrift(sizes)) : shape.trend;
-  const sign = trend === 'rises' ? 1 : -1;
-  const isPaired = shareSeeds(sizes);
-  if (trend === undefined || (isPaired && !isConfirmed(sizes, sign)))
-    return { trend: shape.trend === 'flat' || (isPaired && isFlatBySeed(sizes)) ? 'flat' : 'unclear' };
-  const rebound = findRebound(sizes, sign);
-  if (rebound) return { trend, rebound };
-  return {
-    trend,
-    detour: findDetour(sizes, sign),
-    levelFrom: findLevelSize(sizes, shape.levelFrom ?? Infinity),
-    steadyUntil: findKnee(sizes),
-  };
 }

@@ -13,6 +13,7 @@ export interface ScalingPlan extends Pick<Scaling, 'sizeForm' | 'sizeless'> {
   /** Every metric of the scenario. Any of them can be measured at the end of a run. */
   metrics: SweepMetric[];
   sizes: readonly [number, number];
+  /** The parameter that sets the amount of work, such as the arrival rate, with its current value. */
   work?: Omit<ScaledParameter, 'factor' | 'exponent'> & { label: string; isPerAgent: boolean; value: number };
   /** What the modules know about metrics that are not among `measures`, by id. */
   refinements: NonNullable<Scaling['refine']>;
@@ -37,6 +38,11 @@ const MAX_DURATIONS = 5;
 /** Runs that wait for a value to settle are abandoned after this many quiet periods. */
 const MAX_QUIET_PERIODS = 25;
 const CHECKS_PER_DURATION = 100;
+/** Runs that wait for a verdict get this many times the scenario's duration, and at least an hour. */
+const VERDICT_DURATIONS = 100;
+const MIN_VERDICT_SECONDS = 3600;
+/** The time limit of runs that wait for a level that a module declares. */
+const MAX_DECLARED_LEVEL_SECONDS = 100_000;
 /** Bounds the time spent on runs that never finish, such as gossip to a crashed agent. */
 const MAX_EVENTS = 1_500_000;
 const MAX_EVENTS_PER_AGENT = 300;
@@ -51,10 +57,15 @@ export function findMeasure(
   return declared ?? (metric && { ...measureOfMetric(metric), ...refinements[id] });
 }
 
-export function measureOfMetric({ id, label, unit, better }: SweepMetric): ScalingMeasure {
-  const isTime = unit === 's' || unit === 'min';
-  const kind =
-    unit === '1/s' ? 'rate' : isTime ? 'time' : better === 'less' && unit !== '%' ? 'cost' : 'score';
+function kindOfMetric({ unit, better }: SweepMetric): ScalingMeasure['kind'] {
+  if (unit === '1/s') return 'rate';
+  if (unit === 's' || unit === 'min') return 'time';
+  return better === 'less' && unit !== '%' ? 'cost' : 'score';
+}
+
+export function measureOfMetric(metric: SweepMetric): ScalingMeasure {
+  const { id, label, unit, better } = metric;
+  const kind = kindOfMetric(metric);
   const help = 'Read at the end of each run.';
   return { id, label, unit, help, kind, better, metric: id as ScalingMeasure['metric'] };
 }
@@ -79,7 +90,10 @@ export const betterOf = ({ better, kind }: ScalingMeasure): 'more' | 'less' =>
 export const boundsOf = ({ bounds, unit }: ScalingMeasure): ScalingMeasure['bounds'] =>
   bounds ?? (unit === '%' ? { min: 0, max: 100 } : undefined);
 
-/** Makes the work parameter follow the number of agents, unless it already counts the way that is wanted. */
+/**
+ * The rule that holds the work fixed per agent (`isPerAgent`) or in total as agents are added. Undefined if
+ * the work parameter already counts that way.
+ */
 export function scaleWork(
   { work }: ScalingPlan,
   agents: number,
@@ -110,6 +124,10 @@ export interface Experiment {
   skipsUnfinished?: boolean;
 }
 
+/**
+ * The fields of a study that end each run: after a fixed time, once a value settles, at a verdict or at a
+ * level.
+ */
 function stoppingRule({ measure, seconds, target, vary, scenario }: Experiment): Partial<Study> {
   const { until, metric, quietSeconds = seconds } = measure;
   if (until === undefined || typeof until === 'number') return { seconds: until ?? seconds };
@@ -121,17 +139,15 @@ function stoppingRule({ measure, seconds, target, vary, scenario }: Experiment):
       settle: { measure: metric, seconds: quietSeconds },
       maxSeconds: MAX_QUIET_PERIODS * quietSeconds,
     };
-  if (until === 'verdict')
-    return { ...limits, maxSeconds: measure.maxSeconds ?? Math.max(3600, 100 * seconds) };
+  if (until === 'verdict') {
+    const maxSeconds = measure.maxSeconds ?? Math.max(MIN_VERDICT_SECONDS, VERDICT_DURATIONS * seconds);
+    return { ...limits, maxSeconds };
+  }
   const reach = { measure: until.metric, [until.direction]: target ?? until.value, after: until.after };
   // A declared level may take any time to reach. One found by a trial run takes about the duration.
-  return until.value === undefined
-    ? {
-        ...limits,
-        reach: { ...reach, every: seconds / CHECKS_PER_DURATION },
-        maxSeconds: MAX_DURATIONS * seconds,
-      }
-    : { ...limits, reach, maxSeconds: 100_000 };
+  if (until.value !== undefined) return { ...limits, reach, maxSeconds: MAX_DECLARED_LEVEL_SECONDS };
+  const every = seconds / CHECKS_PER_DURATION;
+  return { ...limits, reach: { ...reach, every }, maxSeconds: MAX_DURATIONS * seconds };
 }
 
 export function scalingStudy(design: string, experiment: Experiment): Study {

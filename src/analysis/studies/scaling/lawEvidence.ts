@@ -13,7 +13,7 @@ const CLEARLY_WORSE = 2;
 /** A law that misses by less than this fraction is not doubted because an impossible one misses by less still. */
 const SMALL_ERROR = 0.05;
 /** Laws are rivals only if they predict differently at this multiple of the largest size. */
-const REACH = 4;
+const EXTRAPOLATION_FACTOR = 4;
 /** Predictions within this fraction of each other agree. */
 const SAME_PREDICTION = 0.15;
 /** A limit may miss the level that the points have reached by this fraction, besides their noise. */
@@ -34,18 +34,19 @@ export function weighRivals(
   const [best] = fit.fits;
   if (fit.verdict !== 'clear' || best.law === 'constant') return fit;
   const hasLimit = best.plateau !== undefined;
-  const isKnown = !hasLimit && possible?.filter((law) => law !== 'constant').length === 1;
-  const beyond = REACH * points[points.length - 1].n;
+  const isFixedByTheory = !hasLimit && possible?.filter((law) => law !== 'constant').length === 1;
+  const beyond = EXTRAPOLATION_FACTOR * points[points.length - 1].n;
   const predicted = best.predict(beyond);
   // Near a limit, what matters is small beside the value, but not beside its change.
   const scale = Math.min(Math.abs(predicted), hasLimit ? Math.abs(predicted - points[0].mean) : Infinity);
-  const fitsWell = ({ error }: LawFit): boolean =>
-    isKnown ? best.error > Math.max(SMALL_ERROR, CLEARLY_WORSE * error) : error < CLEARLY_WORSE * best.error;
+  const fitsWellEnough = ({ error }: LawFit): boolean => {
+    if (isFixedByTheory) return best.error > Math.max(SMALL_ERROR, CLEARLY_WORSE * error);
+    return error < CLEARLY_WORSE * best.error;
+  };
+  const predictsOtherwise = (other: LawFit): boolean =>
+    Math.abs(other.predict(beyond) - predicted) > SAME_PREDICTION * scale;
   const rivals = references.filter(
-    (other) =>
-      other.law !== best.law &&
-      fitsWell(other) &&
-      Math.abs(other.predict(beyond) - predicted) > SAME_PREDICTION * scale,
+    (other) => other.law !== best.law && fitsWellEnough(other) && predictsOtherwise(other),
   );
   if (rivals.length === 0) return fit;
   const ids = rivals.map(({ law }) => law);
@@ -55,21 +56,31 @@ export function weighRivals(
 
 /** Why a curve's best law is not named, although the fit found no rival. */
 export function findDoubt(curve: ScalingCurve, law: LawFit): 'few sizes' | 'shape' | undefined {
+  if (curve.points.length < MIN_LAW_SIZES) return 'few sizes';
+  return suitsShape(curve, law) ? undefined : 'shape';
+}
+
+/** Whether a law agrees with what the points show by themselves. */
+function suitsShape(curve: ScalingCurve, { law, plateau }: LawFit): boolean {
   const { points, shape } = curve;
-  if (points.length < MIN_LAW_SIZES) return 'few sizes';
-  if (law.law === 'constant')
-    return shape.trend === 'flat' && points.some(({ mean }) => mean !== 0) ? undefined : 'shape';
+  if (law === 'constant') return shape.trend === 'flat' && points.some(({ mean }) => mean !== 0);
   const hasTrend = shape.trend !== 'flat' && shape.trend !== 'unclear';
-  if (!hasTrend || shape.steadyUntil !== undefined || shape.rebound || shape.detour) return 'shape';
+  const isIrregular = shape.steadyUntil !== undefined || shape.rebound || shape.detour;
+  if (!hasTrend || isIrregular) return false;
+  return plateau === undefined || suitsLimit(curve, plateau);
+}
+
+/** A law's limit must match the level that the curve has reached, or lie well ahead of a curve that still moves. */
+function suitsLimit(curve: ScalingCurve, limit: number): boolean {
+  const [before, last] = curve.points.slice(-2);
+  const noise = last.high - last.mean;
   const level = levelOf(curve);
-  if (law.plateau === undefined) return undefined;
-  const [before, { mean, high }] = points.slice(-2);
-  if (level === undefined) {
-    const step = mean - before.mean;
-    return Math.abs(step) > high - mean && (law.plateau - mean) / step < MIN_REMAINDER ? 'shape' : undefined;
-  }
-  const tolerance = Math.max(LIMIT_TOLERANCE * Math.abs(level), high - mean || 0);
-  return Math.abs(law.plateau - level) <= tolerance ? undefined : 'shape';
+  if (level !== undefined)
+    return Math.abs(limit - level) <= Math.max(LIMIT_TOLERANCE * Math.abs(level), noise || 0);
+  const lastStep = last.mean - before.mean;
+  const isMoving = Math.abs(lastStep) > noise;
+  const isLimitTooNear = (limit - last.mean) / lastStep < MIN_REMAINDER;
+  return !(isMoving && isLimitTooNear);
 }
 
 /** The law that may be stated for a curve, if there is one. */

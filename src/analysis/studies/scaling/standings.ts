@@ -11,7 +11,7 @@ interface Entry {
   label: string;
   mean: number;
   /** Half of the 95% interval. */
-  reach: number;
+  margin: number;
   /** By seed. */
   values: readonly number[];
 }
@@ -29,8 +29,12 @@ export interface Standings {
   /** The axis value at which the designs are compared. */
   n: number;
   /**
-   * Why there: it is the run's own value, the last shared one, or they differ most there, or nowhere. At the
-   * "clearest" value they differ most among those without a tie, but the gap at another value may be as wide.
+   * Why they are compared there:
+   * - "current": it is the run's own value.
+   * - "last": it is the last value at which all have a result.
+   * - "widest": they differ most there.
+   * - "clearest": it has the widest significant gap, but the gap at another value may be as wide.
+   * - "nowhere": they tie at every value.
    */
   place: 'current' | 'last' | 'widest' | 'clearest' | 'nowhere';
   /** Best first. The designs within a rank tie. */
@@ -56,18 +60,18 @@ function entryAt({ label, points, measurements }: ScalingCurve, at: number): Ent
   const values = measurements.filter(([n]) => n === at).map(([, value]) => value);
   return points
     .filter(({ n }) => n === at)
-    .map((point) => ({ label, mean: point.mean, reach: reachOf(point), values }));
+    .map((point) => ({ label, mean: point.mean, margin: reachOf(point), values }));
 }
 
-/** Whether two results differ beyond their noise, if they are compared at `places` axis values. */
-function differ(a: Entry, b: Entry, places: number): boolean {
+/** Whether two results differ beyond their noise, if they are compared at `comparisons` axis values. */
+function differ(a: Entry, b: Entry, comparisons: number): boolean {
   const gap = Math.abs(a.mean - b.mean);
   const larger = Math.max(Math.abs(a.mean), Math.abs(b.mean));
   const freedom = Math.min(a.values.length, b.values.length) - 1;
   if (gap <= MIN_LEAD * larger || freedom < 1) return false;
-  if (gap > Math.hypot(a.reach, b.reach)) return true;
-  // Any of the places could show a difference by chance (Bonferroni's correction).
-  const widening = studentQuantile(1 - 0.025 / places, freedom) / quantile95(freedom);
+  if (gap > Math.hypot(a.margin, b.margin)) return true;
+  // Any of the comparisons could show a difference by chance (Bonferroni's correction).
+  const widening = studentQuantile(1 - 0.025 / comparisons, freedom) / quantile95(freedom);
   return gap > Math.max(MIN_PAIRED_LEAD * larger, widening * difference(a.values, b.values).half);
 }
 
@@ -97,21 +101,64 @@ export function findCrossings(a: ScalingCurve, b: ScalingCurve, better: Better):
   const widest = Math.max(...gaps.map(({ gap }) => Math.abs(gap)));
   const clear = gaps.filter(({ gap, isClear }) => isClear && Math.abs(gap) > MIN_GAP * widest);
   return clear.slice(1).flatMap((after, i) => {
-    if (after.gap > 0 === clear[i].gap > 0) return [];
-    const [ahead, behind] = after.gap > 0 === (better === 'more') ? [a, b] : [b, a];
-    return [{ from: clear[i].n, to: after.n, ahead: ahead.label, behind: behind.label }];
+    const before = clear[i];
+    const wasHigher = before.gap > 0;
+    const isHigher = after.gap > 0;
+    if (isHigher === wasHigher) return [];
+    const isBetter = better === 'more' ? isHigher : !isHigher;
+    const [ahead, behind] = isBetter ? [a, b] : [b, a];
+    return [{ from: before.n, to: after.n, ahead: ahead.label, behind: behind.label }];
   });
 }
 
 /** A design joins the rank before it unless it differs from one of that rank's members. */
-function rank(entries: readonly Entry[], better: Better, places: number): Entry[][] {
+function rank(entries: readonly Entry[], better: Better, comparisons: number): Entry[][] {
   const ranks: Entry[][] = [];
   for (const entry of entries.toSorted((a, b) => (better === 'more' ? b.mean - a.mean : a.mean - b.mean))) {
     const previous = ranks.at(-1);
-    if (previous?.every((other) => !differ(other, entry, places))) previous.push(entry);
+    if (previous?.every((other) => !differ(other, entry, comparisons))) previous.push(entry);
     else ranks.push([entry]);
   }
   return ranks;
+}
+
+/** All designs, ranked, at one axis value. */
+interface Ranking {
+  n: number;
+  ranks: Entry[][];
+  /** The highest mean less the lowest. */
+  spread: number;
+  /** The combined noise of the means. */
+  margin: number;
+  /** `spread`, or 0 if all designs tie. */
+  gap: number;
+}
+
+function rankAtEachValue(curves: readonly ScalingCurve[], better: Better): Ranking[] {
+  const columns = columnsOf(curves);
+  return columns.map(({ n, entries }) => {
+    const ranks = rank(entries, better, columns.length);
+    const means = entries.map(({ mean }) => mean);
+    const spread = Math.max(...means) - Math.min(...means);
+    const margin = Math.hypot(...entries.map((entry) => entry.margin));
+    return { n, ranks, spread, margin, gap: ranks.length > 1 ? spread : 0 };
+  });
+}
+
+/** The ranking that shows the designs' differences best, and the reason for choosing it. */
+function chooseRanking(
+  rankings: readonly Ranking[],
+  current?: number,
+): { chosen: Ranking; place: Standings['place'] } {
+  const last = rankings[rankings.length - 1];
+  const widest = rankings.reduce((a, b) => (b.gap >= a.gap ? b : a));
+  if (widest.gap === 0) return { chosen: last, place: 'nowhere' };
+  const own = rankings.find(({ n, gap }) => n === current && gap >= WIDE_ENOUGH.current * widest.gap);
+  if (own) return { chosen: own, place: own === last ? 'last' : 'current' };
+  if (last.gap >= WIDE_ENOUGH.last * widest.gap) return { chosen: last, place: 'last' };
+  const mayBeAsWide = (other: Ranking): boolean =>
+    other !== widest && widest.gap - other.spread <= Math.hypot(widest.margin, other.margin);
+  return { chosen: widest, place: rankings.some(mayBeAsWide) ? 'clearest' : 'widest' };
 }
 
 /** Undefined unless several designs have a result at the same axis value. `current` is the run's own value. */
@@ -120,30 +167,13 @@ export function compareDesigns(
   better: Better,
   current?: number,
 ): Standings | undefined {
-  const columns = columnsOf(curves).map(({ n, entries }, _, all) => {
-    const ranks = rank(entries, better, all.length);
-    const means = entries.map(({ mean }) => mean);
-    const spread = Math.max(...means) - Math.min(...means);
-    const reach = Math.hypot(...entries.map((entry) => entry.reach));
-    return { n, ranks, spread, reach, gap: ranks.length > 1 ? spread : 0 };
-  });
-  const last = columns.at(-1);
-  if (curves.length < 2 || !last) return undefined;
-  const shared = columns.map(({ n }) => n);
-  const widest = columns.reduce((a, b) => (b.gap >= a.gap ? b : a));
-  if (widest.gap === 0) return { n: last.n, place: 'nowhere', ranks: last.ranks, shared };
-  const own = columns.find(({ n, gap }) => n === current && gap >= WIDE_ENOUGH.current * widest.gap);
-  const chosen = own ?? (last.gap >= WIDE_ENOUGH.last * widest.gap ? last : widest);
-  const hasRival = columns.some(
-    (other) => other !== widest && widest.gap - other.spread <= Math.hypot(widest.reach, other.reach),
-  );
-  const otherwise = hasRival ? 'clearest' : 'widest';
-  return {
-    n: chosen.n,
-    place: chosen === last ? 'last' : own ? 'current' : otherwise,
-    ranks: chosen.ranks,
-    shared,
-    tiesFrom: shared.at(columns.findLastIndex(({ gap }) => gap > 0) + 1),
-    crossing: curves.slice(1).flatMap((other) => findCrossings(curves[0], other, better))[0],
-  };
+  const rankings = rankAtEachValue(curves, better);
+  if (curves.length < 2 || rankings.length === 0) return undefined;
+  const { chosen, place } = chooseRanking(rankings, current);
+  const shared = rankings.map(({ n }) => n);
+  const standings = { n: chosen.n, place, ranks: chosen.ranks, shared };
+  if (place === 'nowhere') return standings;
+  const lastUntied = rankings.findLastIndex(({ gap }) => gap > 0);
+  const crossings = curves.slice(1).flatMap((other) => findCrossings(curves[0], other, better));
+  return { ...standings, tiesFrom: shared.at(lastUntied + 1), crossing: crossings[0] };
 }

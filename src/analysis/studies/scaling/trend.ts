@@ -2,11 +2,11 @@
 import { meanOf } from '../../statistics/interval.ts';
 import type { LawFit } from '../../statistics/scaling/fit.ts';
 import type { LawId } from '../../statistics/scaling/laws.ts';
-import { type CurvePoint, levelOf, type ScalingCurve } from './curve.ts';
+import { type CurvePoint, type FormulaLine, levelOf, type ScalingCurve } from './curve.ts';
 import { valueAt } from './formula.ts';
 import { clearLaw } from './lawEvidence.ts';
 
-/** All but the first three rise or fall, as the curve's shape says. */
+/** What is said about a curve. Except for the first three kinds, it also rises or falls, as its shape says. */
 export type Trend =
   | { kind: 'steady'; level: number }
   | { kind: 'unclear' }
@@ -17,10 +17,14 @@ export type Trend =
   /** Slow up to `n`, the last size within a declared threshold, and faster from there up to `until`. */
   | { kind: 'steepens'; n: number; value: number; until: CurvePoint }
   | ({ kind: 'levelsOff' } & Level)
+  /** A fitted law tends to a limit that the points have not reached. */
   | { kind: 'approaches'; limit: number }
+  /** Goes to `value` and partly back ("rebounds"), or to `value` in the opposite direction first ("detours"). */
   | { kind: 'rebounds' | 'detours'; n: number; value: number }
+  /** Nothing is known but the direction. */
   | { kind: 'moves' };
 
+/** The value that a curve keeps from the axis value `from` on. */
 interface Level {
   level: number;
   from: number;
@@ -35,26 +39,31 @@ const MIN_STEEPENING = 1.5;
 /** These laws have a name in terms of n only. */
 const LAWS_OF_SIZE: readonly LawId[] = ['nlogn', 'quadratic', 'cubic', 'power'];
 
+/** The highest value of a formula, or the lowest with a `sign` of -1. */
+function findExtreme({ x, y }: FormulaLine, sign: number): { n: number; value: number } {
+  return x
+    .map((n, i) => ({ n, value: y[i] }))
+    .filter(({ value }) => Number.isFinite(value))
+    .reduce((a, b) => (sign * b.value > sign * a.value ? b : a));
+}
+
 /** The highest or lowest point: of the formula or law if that lies among the points, or else as measured. */
 function locateTurn(curve: ScalingCurve, measured: { n: number; value: number }): typeof measured {
   const { points, shape, formula } = curve;
   const sign = shape.trend === 'peaks' ? 1 : -1;
-  const modelled = formula
-    ? formula.x
-        .map((n, i) => ({ n, value: formula.y[i] }))
-        .filter(({ value }) => Number.isFinite(value))
-        .reduce((a, b) => (sign * b.value > sign * a.value ? b : a))
-    : clearLaw(curve)?.peak;
+  const modelled = formula ? findExtreme(formula, sign) : clearLaw(curve)?.peak;
   const isInside = modelled && modelled.n > points[0].n && modelled.n < points[points.length - 1].n;
   return isInside ? { n: modelled.n, value: modelled.value } : measured;
 }
 
+/** Whether the fitted law may be named as the curve's trend. */
 function isLawOfGrowth({ law }: LawFit, { shape }: ScalingCurve, isAgainstSize: boolean): boolean {
   // A falling line or logarithm must bend before it reaches zero.
   if (law === 'linear' || law === 'log') return shape.trend === 'rises';
   return law === 'exponential' || (isAgainstSize && LAWS_OF_SIZE.includes(law));
 }
 
+/** Where the curve levels off. `isBottleneck` means that the fitted law has a hard limit. */
 function findLevel(curve: ScalingCurve, isBottleneck: boolean): Level | undefined {
   const { points, formula, shape } = curve;
   const [from, level] = [shape.levelFrom, levelOf(curve)];
@@ -67,6 +76,7 @@ function findLevel(curve: ScalingCurve, isBottleneck: boolean): Level | undefine
   return Math.abs(change) > MAX_LEVEL_CHANGE * largest ? undefined : { level, from };
 }
 
+/** The law's limit, if it lies beyond the last point and is known well enough. */
 function findLimit({ points }: ScalingCurve, { plateau, plateauInterval }: LawFit): number | undefined {
   if (plateau === undefined || !plateauInterval) return undefined;
   const isAhead = (plateau - points[points.length - 1].mean) / (plateau - points[0].mean) > 0;
@@ -74,6 +84,7 @@ function findLimit({ points }: ScalingCurve, { plateau, plateauInterval }: LawFi
   return isAhead && isSure ? plateau : undefined;
 }
 
+/** The trend "steepens", if the curve changes much faster just beyond its declared threshold. */
 function findSteepening({ points, threshold = -Infinity }: ScalingCurve): Trend | undefined {
   const knee = points.findLastIndex(({ n }) => n <= threshold);
   const end = points.length - 1;
@@ -95,7 +106,7 @@ function locateKnee({ formula }: ScalingCurve, measured: number): number {
   return change > 0 ? formula.x[change - 1] : measured;
 }
 
-/** The curve must have at least two points. */
+/** The curve must have at least two points. `isAgainstSize` means that its axis is the number of agents. */
 export function decideTrend(curve: ScalingCurve, isAgainstSize: boolean): Trend {
   const { points, shape } = curve;
   const meanUpTo = (end: number): number =>
@@ -109,12 +120,12 @@ export function decideTrend(curve: ScalingCurve, isAgainstSize: boolean): Trend 
   const law = clearLaw(curve);
   if (law && isLawOfGrowth(law, curve, isAgainstSize)) return { kind: 'law', law };
   // A parameter may end long before a law reaches its limit.
-  const limited = isAgainstSize && law?.plateau !== undefined ? law : undefined;
-  const end = findLevel(curve, limited?.law === 'plateau');
+  const lawWithLimit = isAgainstSize && law?.plateau !== undefined ? law : undefined;
+  const end = findLevel(curve, lawWithLimit?.law === 'plateau');
   if (shape.steadyUntil !== undefined)
     return { kind: 'knee', n: locateKnee(curve, shape.steadyUntil), level: meanUpTo(shape.steadyUntil), end };
   if (end) return { kind: 'levelsOff', ...end };
-  const limit = limited && findLimit(curve, limited);
+  const limit = lawWithLimit && findLimit(curve, lawWithLimit);
   if (limit !== undefined) return { kind: 'approaches', limit };
   return findSteepening(curve) ?? { kind: 'moves' };
 }

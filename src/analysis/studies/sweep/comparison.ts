@@ -1,6 +1,8 @@
+/** Decides, at each axis value of a sweep, whether one design wins, several tie, or the runs cannot tell. */
 import { difference, type Estimate, estimate, meanOf } from '../../statistics/interval.ts';
 import { allDesigns, type DesignLabel, type Sample, type Sweep, type SweepMetric } from './sweep.ts';
 
+/** Unless a metric sets its own margin, means tie within this fraction of the smaller one. */
 const RELATIVE_MARGIN = 0.1;
 
 /**
@@ -61,6 +63,7 @@ export function tieMargin(metric: SweepMetric, a: number, b: number): number {
   return metric.margin ?? RELATIVE_MARGIN * Math.min(Math.abs(a), Math.abs(b));
 }
 
+/** Whether each run may give just 0% or 100%, which needs an interval for proportions. */
 const mayBeBinary = ({ unit, averaged }: SweepMetric): boolean => unit === '%' && !averaged;
 
 export const direction = (metric: SweepMetric): number => (metric.better === 'more' ? 1 : -1);
@@ -85,8 +88,10 @@ export function summarizeSample(sweep: Sweep, design: DesignLabel, at: number, s
 /** A tie needs the whole confidence interval inside the margin, so a wide interval is never a tie. */
 export function measureLead(metric: SweepMetric, first: Result, second: Result): Lead {
   if (first.unfinished > 0 || second.unfinished > 0) {
-    const relation = first.unfinished === 0 ? 'ahead' : second.unfinished === 0 ? 'behind' : 'unknown';
-    return { first, second, relation, mean: relation === 'ahead' ? Infinity : -Infinity, half: 0 };
+    // A design that finishes every run is ahead of one that does not.
+    if (first.unfinished === 0) return { first, second, relation: 'ahead', mean: Infinity, half: 0 };
+    const relation = second.unfinished === 0 ? 'behind' : 'unknown';
+    return { first, second, relation, mean: -Infinity, half: 0 };
   }
   const paired = difference(first.values, second.values, mayBeBinary(metric));
   const lead = { first, second, mean: direction(metric) * paired.mean, half: paired.half };
@@ -113,12 +118,14 @@ function judge(metric: SweepMetric, results: readonly Result[]): Verdict {
     .filter((other) => other !== leader)
     .map((other) => measureLead(metric, leader, other));
   const close = leads.filter(({ relation }) => relation !== 'ahead');
-  const isTie = close.every(({ relation }) => relation === 'tied');
+  const unresolved = close.filter(({ relation }) => relation !== 'tied').map(({ second }) => second);
+  let kind: Verdict['kind'] = 'winner';
+  if (close.length > 0) kind = unresolved.length === 0 ? 'tie' : 'inconclusive';
   return {
-    kind: close.length === 0 ? 'winner' : isTie ? 'tie' : 'inconclusive',
+    kind,
     leader,
     best: results.filter((result) => result === leader || close.some(({ second }) => second === result)),
-    unresolved: close.filter(({ relation }) => relation !== 'tied').map(({ second }) => second),
+    unresolved,
     lead: leads.reduce((closest, lead) => (lead.mean < closest.mean ? lead : closest)),
   };
 }
@@ -128,9 +135,10 @@ export function compareDesigns(sweep: Sweep, samples: readonly Sample[]): Compar
   const columns = axis.values.map((at): Column => {
     const designs = at === axis.baselineAt ? baselines : allDesigns(sweep);
     const results = designs.flatMap((design) => {
-      const sample = samples.find(
-        (one) => one.design === design.id && (one.at === at || one.at === null || baselines.includes(design)),
-      );
+      // A baseline, or a design that the axis does not affect, has one sample for all axis values.
+      const appliesHere = (one: Sample): boolean =>
+        one.at === at || one.at === null || baselines.includes(design);
+      const sample = samples.find((one) => one.design === design.id && appliesHere(one));
       return sample ? [summarizeSample(sweep, design, at, sample)] : [];
     });
     const isComplete = results.length === designs.length;

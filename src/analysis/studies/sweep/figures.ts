@@ -4,12 +4,13 @@ import { type Comparison, measureLead, type Result } from './comparison.ts';
 import { axisPhrase, formatMetricValue, listDesigns } from './format.ts';
 import type { Sweep, SweepMetric } from './sweep.ts';
 
+/** Two values that differ by less than this fraction are quoted with all their digits. */
 const CLOSE_SHARE = 0.25;
 
 /** Two significant digits below 100. A percentage just short of 100 keeps its decimal. */
 export function formatRoughly(metric: SweepMetric, value: number): string {
-  const isExact = Math.abs(value) >= (metric.unit === '%' ? 99 : 100);
-  return formatMetricValue(metric, isExact ? value : Number(value.toPrecision(2)));
+  const keepsDigits = Math.abs(value) >= (metric.unit === '%' ? 99 : 100);
+  return formatMetricValue(metric, keepsDigits ? value : Number(value.toPrecision(2)));
 }
 
 /** Two values, with more digits if rounding would distort their difference. */
@@ -72,6 +73,7 @@ export function quoteSpread({ sweep, columns }: Comparison, at?: number): string
   return `${metric.label} ranged from ${low} to ${high} with ${axisPhrase(axis, column.at)}.`;
 }
 
+/** How a design did against two others, as the end of a sentence. Undefined if the data cannot tell. */
 function placeBeside(metric: SweepMetric, other: Result, pair: readonly Result[]): string | undefined {
   const relations = pair.map((result) => measureLead(metric, other, result).relation);
   if (relations.every((relation) => relation === 'ahead')) return 'did better than both';

@@ -1,3 +1,6 @@
+/**
+ * Puts a comparison of designs into sentences: one verdict, one axis value, or a whole Map of two parameters.
+ */
 import type { Column, Comparison, Verdict } from './comparison.ts';
 import { axisPhrase, formatDifference, formatLead, formatResult, listDesigns } from './format.ts';
 import { allDesigns, type Sweep, type SweepMetric } from './sweep.ts';
@@ -52,7 +55,10 @@ export function describeMap(rows: readonly Comparison[]): string {
 export function describeSeeds({ columns }: Comparison): string {
   const results = columns.flatMap((column) => column.results);
   if (results.length === 0) return '';
-  const range = (counts: number[]) => [...new Set([Math.min(...counts), Math.max(...counts)])].join(' to ');
+  const range = (counts: number[]): string => {
+    const [least, most] = [Math.min(...counts), Math.max(...counts)];
+    return least === most ? String(least) : `${least} to ${most}`;
+  };
   const reported = range(results.map(({ values }) => values.length));
   const selecting = range(results.map(({ values, sample }) => sample.outcomes.length - values.length));
   return `Simulated: mean and 95% confidence interval of ${reported} seeds; best chosen on ${selecting} others.`;

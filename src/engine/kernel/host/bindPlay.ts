@@ -1,12 +1,15 @@
 import type { Layer } from './layer.ts';
 import type { Play } from '../../contract/play.ts';
 
-/** Binds `Play` to the layer that has a `perform` hook. Null if none has. */
+/**
+ * Builds `host.play`, through which learners use the reinforcement learning environment. Each member calls the
+ * environment's hook with its state, host and values. Null if no layer has `perform`, the hook for a step.
+ */
 export function bindPlay(layers: readonly Layer[]): Play | null {
   const layer = layers.find(({ module }) => module.perform !== undefined);
   if (!layer) return null;
   const { module, host, values } = layer;
-  const { partner, payoff, features, sighting } = module;
+  const { partner, payoff } = module;
   // `layer.state` is read on each call, because loading a snapshot replaces it.
   return {
     actionCount: () => module.actionCount?.(layer.state, host, values) ?? 1,
@@ -20,22 +23,34 @@ export function bindPlay(layers: readonly Layer[]): Play | null {
     payoff: payoff
       ? (agent, own, other) => payoff.call(module, layer.state, host, values, agent, own, other)
       : null,
-    features: features
-      ? {
-          count: () => module.featureCount?.(layer.state, host, values) ?? 0,
-          most: () => module.featuresAtMost?.(layer.state, host, values) ?? 1,
-          of: (at, into) => features.call(module, layer.state, host, values, at, into),
-        }
-      : null,
-    sights: sighting
-      ? {
-          count: () => module.sightCount?.(layer.state, host, values) ?? 0,
-          sighting: (agent) => sighting.call(module, layer.state, host, values, agent),
-          senseWith: (agent, seen) =>
-            module.senseWith?.(layer.state, host, values, agent, seen) ??
-            module.sense?.(layer.state, host, values, agent) ??
-            0,
-        }
-      : null,
+    features: bindFeatures(layer),
+    sights: bindSights(layer),
+  };
+}
+
+/** The feature vectors of states, for function approximation. Null if the environment has none. */
+function bindFeatures(layer: Layer): Play['features'] {
+  const { module, host, values } = layer;
+  const { features } = module;
+  if (!features) return null;
+  return {
+    count: () => module.featureCount?.(layer.state, host, values) ?? 0,
+    most: () => module.featuresAtMost?.(layer.state, host, values) ?? 1,
+    of: (at, into) => features.call(module, layer.state, host, values, at, into),
+  };
+}
+
+/** The observations that agents can share with each other. Null if the environment has none. */
+function bindSights(layer: Layer): Play['sights'] {
+  const { module, host, values } = layer;
+  const { sighting } = module;
+  if (!sighting) return null;
+  return {
+    count: () => module.sightCount?.(layer.state, host, values) ?? 0,
+    sighting: (agent) => sighting.call(module, layer.state, host, values, agent),
+    senseWith(agent, seen) {
+      const combined = module.senseWith?.(layer.state, host, values, agent, seen);
+      return combined ?? module.sense?.(layer.state, host, values, agent) ?? 0;
+    },
   };
 }

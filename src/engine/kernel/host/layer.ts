@@ -30,10 +30,12 @@ export class Layer {
   readonly host: Host;
   readonly hooks: EventHooks;
   state: unknown = null;
-  private readonly timers: number;
+  /** The number of timers that each agent has. */
+  private readonly timerCount: number;
   /**
-   * The order of each timer's pending event, or 0, at (agent + 1) × timers + timer. Agents' entries are
-   * allocated on first use.
+   * For each timer, the `order` (a unique number) of its pending event, or 0 if it has none. A cancelled event
+   * stays in the queue, and is ignored because its order differs. See `armedIndex` for the layout. The
+   * module's own timers come first, and the agents' entries are allocated on first use.
    */
   private armed: Float64Array;
   /** One random stream per agent, read as `chance`. */
@@ -53,24 +55,26 @@ export class Layer {
     this.module = part;
     this.hooks = eventHooksOf(part);
     this.values = copyValues(part.params, choice);
-    this.timers = part.timers?.length ?? 0;
-    this.armed = new Float64Array(this.timers);
+    this.timerCount = part.timers?.length ?? 0;
+    this.armed = new Float64Array(this.timerCount);
     this.bank = new RandomStreams(core.seed, path, core.n);
     this.single = new RandomStreams(core.seed, `${path}/dice`);
     this.host = hostOf(this);
   }
 
+  /** How many items, the updates being spread, the module needs room for at once. */
   requiredSlots(scenario: Scenario): number {
     return this.module.slots?.(this.values, this.core.n, this.host, scenario) ?? 1;
   }
 
   /** Runs the `begin` hook and schedules the first round. */
   *begin(): Resumable {
-    const { module, state, host, values, core } = this;
+    const { module, state, host, values } = this;
     yield* module.begin?.(state, host, values) ?? [];
-    if (this.period() > 0) core.queue.push(ROUND, 0, metaOf(this.index, 0, undefined), 0, 0, 1, false);
+    if (this.period() > 0) this.scheduleRound(1, 0);
   }
 
+  /** The seconds between rounds, or 0 if the module has no rounds. */
   period(): number {
     return this.module.roundSeconds?.(this.values) ?? 0;
   }
@@ -81,17 +85,12 @@ export class Layer {
   }
 
   private endRound(round: number): void {
-    const { core } = this;
     // Added, not multiplied, so that a message whose latency equals the period arrives just before the next round.
-    core.queue.push(
-      ROUND,
-      core.now + this.period(),
-      metaOf(this.index, 0, undefined),
-      0,
-      0,
-      round + 1,
-      false,
-    );
+    this.scheduleRound(round + 1, this.core.now + this.period());
+  }
+
+  private scheduleRound(round: number, time: number): void {
+    this.core.queue.push(ROUND, time, metaOf(this.index, 0, undefined), 0, 0, round, false);
   }
 
   check(): void {
@@ -114,7 +113,7 @@ export class Layer {
   /** Sets a timer, replacing its pending event. Agent -1 is the module itself. */
   arm(agent: number, timer: number, delaySeconds: number, value: number): void {
     const { core } = this;
-    if (!(delaySeconds >= 0)) this.refuse(timer, delaySeconds);
+    if (!(delaySeconds >= 0)) this.rejectDelay(timer, delaySeconds);
     const delay =
       agent >= 0 && core.allocatedSkew !== null ? delaySeconds * core.allocatedSkew[agent] : delaySeconds;
     timerEvent.meta = TIMER | metaOf(this.index, timer, undefined);
@@ -124,17 +123,17 @@ export class Layer {
     core.queue.pushMessage(timerEvent, false);
     const at = this.armedIndex(agent, timer);
     if (at >= this.armed.length)
-      this.armed = copyInto(this.armed, new Float64Array((core.n + 1) * this.timers));
+      this.armed = copyInto(this.armed, new Float64Array((core.n + 1) * this.timerCount));
     this.armed[at] = timerEvent.order;
   }
 
-  private refuse(timer: number, delaySeconds: number): never {
+  private rejectDelay(timer: number, delaySeconds: number): never {
     const { id, timers } = this.module;
     throw new RangeError(`${id}: timer "${timers?.[timer]}" set to ${delaySeconds} s; expected 0 or more`);
   }
 
   private armedIndex(agent: number, timer: number): number {
-    return (agent + 1) * this.timers + timer;
+    return (agent + 1) * this.timerCount + timer;
   }
 
   cancel(agent: number, timer: number): void {

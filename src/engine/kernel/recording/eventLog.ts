@@ -26,6 +26,15 @@ export interface TaskStep {
   at: number;
 }
 
+/** What an agent is working on. The fields are those of the `activities` table. */
+interface OpenActivity {
+  account: number;
+  piece: number;
+  from: number;
+  to: number;
+}
+
+/** The parts of the `Recorder` that the log needs. */
 interface Owner {
   readonly world: World;
   readonly messages: MessageLog;
@@ -38,12 +47,15 @@ export interface SavedEventLog {
   steps: readonly TaskStep[];
   stepCount: number;
   links: readonly LinkState[];
-  openActivities: Map<number, readonly number[]>;
+  openActivities: Map<number, OpenActivity>;
   commandNumbers: Map<unknown, number>;
   commandCount: number;
 }
 
-/** Collects what modules and the kernel report during a recorded run. */
+/**
+ * Writes what modules and the kernel report during a recorded run into tables. The methods are documented in
+ * `WorkLog` and `KernelLog`. A piece is the number of a task step, and an account is a type of activity.
+ */
 export class EventLog implements WorkLog, KernelLog {
   readonly tables = {
     activities: activityTable(),
@@ -63,7 +75,9 @@ export class EventLog implements WorkLog, KernelLog {
   onFinished: ((replay: TaskReplay) => void) | null = null;
   private readonly owner: Owner;
   private stepCount = 0;
-  private openActivities = new Map<number, readonly number[]>();
+  /** By agent. */
+  private openActivities = new Map<number, OpenActivity>();
+  /** Committed commands can be any value, so the table holds a number for each. */
   private commandNumbers = new Map<unknown, number>();
   private commandCount = 0;
 
@@ -90,7 +104,7 @@ export class EventLog implements WorkLog, KernelLog {
   }
 
   started(agent: number, account: number, piece: number, until: number, from = this.now): void {
-    this.openActivities.set(agent, [account, piece, from, until]);
+    this.openActivities.set(agent, { account, piece, from, to: until });
   }
 
   did(
@@ -150,6 +164,7 @@ export class EventLog implements WorkLog, KernelLog {
   committed(agent: number, place: number, command: unknown): void {
     const number = this.commandNumbers.get(command) ?? this.commandCount++;
     this.commandNumbers.set(command, number);
+    // Forgets the older half.
     if (this.commandNumbers.size > MAX_COMMANDS)
       this.commandNumbers = new Map([...this.commandNumbers].slice(MAX_COMMANDS / 2));
     this.tables.committed.add(agent, place, number, this.now);
@@ -167,12 +182,14 @@ export class EventLog implements WorkLog, KernelLog {
   linksChanged(): void {
     const { links, n, now } = this.owner.world;
     const limit = Math.min(MAX_LINK_STATES, Math.ceil(MAX_PARTITION_ENTRIES / n));
-    this.links = [...this.links.filter(({ at }) => at < now), links.stateAt(now)].slice(-limit);
+    // Of several changes at one time, only the last is kept.
+    const earlier = this.links.filter(({ at }) => at < now);
+    this.links = [...earlier, links.stateAt(now)].slice(-limit);
   }
 
   activitiesInProgress(): Recording['activities'] {
     const table = activityTable();
-    for (const [agent, [account, piece, from, to]] of this.openActivities)
+    for (const [agent, { account, piece, from, to }] of this.openActivities)
       if (to >= this.now) table.add(agent, account, piece, from, to, 0, OPEN);
     return table.take();
   }

@@ -8,7 +8,10 @@ import type { Message } from '../transport/message.ts';
 import { kindOffsets } from './descriptions.ts';
 import type { World } from '../world.ts';
 
-/** Per metric sample. The sampling rate follows recent peaks, so that it does not change within every round. */
+/**
+ * The remembered peak of messages in flight shrinks by this factor at each metric sample. Sampling follows
+ * this peak, so that it does not change within every round.
+ */
 const PEAK_DECAY = 0.98;
 
 const messageTable = () => new Table('from', 'to', 'sentAt', 'endedAt', 'kind', 'lost', 'wrong', 'serial');
@@ -27,7 +30,10 @@ export interface SavedMessageLog {
   departures: Map<number, number>;
 }
 
-/** Records messages as they end, and lists those in flight. With too many in flight, it records a sample. */
+/**
+ * Records messages as they end, and lists those in flight. With too many in flight, it records only one in
+ * every `sampling` messages, where `sampling` is a power of two.
+ */
 export class MessageLog {
   readonly table = messageTable();
   readonly kinds: readonly MessageKind[];
@@ -37,6 +43,7 @@ export class MessageLog {
   onText: ((serial: number, text: string) => void) | null = null;
   private readonly world: World;
   private readonly maxInFlight: number;
+  /** By layer: the index of its first message kind in `kinds`. */
   private readonly offsets: number[];
   /** Scratch space for `inFlight`. */
   private readonly pending = messageTable();
@@ -65,8 +72,11 @@ export class MessageLog {
     text?: string,
     wrong = false,
   ): void {
-    const serial = -++this.directCount;
-    this.table.add(from, to, sentAt, endedAt, kind ? this.kinds.indexOf(kind) : -1, 0, wrong ? 1 : 0, serial);
+    this.directCount += 1;
+    const serial = -this.directCount;
+    const kindIndex = kind ? this.kinds.indexOf(kind) : -1;
+    const lost = 0;
+    this.table.add(from, to, sentAt, endedAt, kindIndex, lost, wrong ? 1 : 0, serial);
     if (text) this.onText?.(serial, text);
   }
 
@@ -114,12 +124,14 @@ export class MessageLog {
     const { wire, layers } = this.world;
     const { meta, from, to, sentAt, time, serial } = message;
     const layer = layerOf(meta);
-    const kind =
-      this.offsets[layer] + (layers[layer].module.drawnKind?.(toSentMessage(message)) ?? kindOf(meta));
+    const kindInLayer = layers[layer].module.drawnKind?.(toSentMessage(message)) ?? kindOf(meta);
+    const kind = this.offsets[layer] + kindInLayer;
+    // A message that waited for bandwidth is drawn from the time at which it left its sender.
     const departure = wire.departures?.size ? (wire.departures.get(serial) ?? sentAt) : sentAt;
     table.add(from, to, departure, time, kind, lost ? 1 : 0, this.isWrong(message) ? 1 : 0, serial);
   }
 
+  /** Whether a message carries false content: as its module says, or else because its sender is dishonest. */
   private isWrong(message: Message): boolean {
     const { wire, byzantine, layers } = this.world;
     const { module, state, host, values } = layers[layerOf(message.meta)];

@@ -16,10 +16,14 @@ import { supportedCommands, agentNames, type ChannelReader, channelReaders } fro
 import { advanceResumable } from '../advanceResumable.ts';
 import { World } from '../world.ts';
 
+/** These channels count terms, views or rounds. They are recorded as often as categorical ones. */
 const periodCounterIds = new Set(Object.values(periodCounters).flat());
 
+/** The length of a recording that is given none and reaches no verdict. */
 const MAX_SECONDS = 3600;
-/** The limit on a single event's work is counted from the end of a chunk of this much work. */
+/**
+ * A recording advances by this much work at a time. The limit on one event's work restarts with each chunk.
+ */
 const CHUNK = 250;
 
 export interface RecorderOptions {
@@ -52,6 +56,7 @@ export class Recorder {
   readonly keepsAgentHistory: boolean;
   private readonly denseCategories: boolean;
   private readonly provides: Parts['provides'];
+  /** The last recorded values of each channel. A channel is a quantity with one value per agent. */
   private channelValues: Float32Array[] = [];
 
   constructor(
@@ -121,18 +126,7 @@ export class Recorder {
     const texts = new Map<number, string>();
     this.messages.onText = (serial, text) => texts.set(serial, text);
     const empty = yield* this.describe();
-    const hasEnded = (): boolean => {
-      const { state } = verdictOf(world);
-      if (seconds === undefined) return state !== 'running' || world.isIdle;
-      return !['running', 'stalled', 'diverged'].includes(state);
-    };
-    let complete = false;
-    while (!complete && world.handled < maxWork) {
-      const work = Math.min(CHUNK, maxWork - world.handled);
-      complete =
-        (yield* advanceResumable(world, seconds ?? MAX_SECONDS, work, hasEnded, isLate)) ||
-        world.verdict !== null;
-    }
+    const complete = yield* this.runToEnd(seconds, maxWork, isLate);
     yield;
     yield* this.recordChannels(true);
     const recording: Recording = {
@@ -151,6 +145,26 @@ export class Recorder {
     if (texts.size > 0)
       recording.messageTexts = Array.from(recording.messages.serial, (serial) => texts.get(serial) ?? '');
     return recording;
+  }
+
+  /** Returns false if `maxWork` was used up before the run ended. */
+  private *runToEnd(
+    seconds: number | undefined,
+    maxWork: number,
+    isLate?: () => boolean,
+  ): Resumable<boolean> {
+    const { world } = this;
+    const hasEnded = (): boolean => {
+      const { state } = verdictOf(world);
+      if (seconds === undefined) return state !== 'running' || world.isIdle;
+      return !['running', 'stalled', 'diverged'].includes(state);
+    };
+    while (world.handled < maxWork) {
+      const work = Math.min(CHUNK, maxWork - world.handled);
+      const hasArrived = yield* advanceResumable(world, seconds ?? MAX_SECONDS, work, hasEnded, isLate);
+      if (hasArrived || world.verdict !== null) return true;
+    }
+    return false;
   }
 
   /** Everything but the tables' rows. */
@@ -187,6 +201,7 @@ export class Recorder {
     }
   }
 
+  /** Adds a row for each agent whose value differs from the last one recorded, which starts as 0. */
   private recordChanges(channel: number, values: Float32Array): void {
     const previous = this.channelValues[channel];
     for (let agent = 0; agent < values.length; agent++)

@@ -1,3 +1,8 @@
+/**
+ * Delivers a batch, which is a run of similar messages that arrive at the same time and share one slot of the
+ * event queue. Where that cannot change the result, many of them go to the module's `receiveMany` hook in one
+ * call.
+ */
 import { atOnce } from '../../contract/resumable.ts';
 import { type Batch, markLost } from '../queue/batches.ts';
 import { deliverMessage } from './deliver.ts';
@@ -6,7 +11,7 @@ import { isSampled, Message } from './message.ts';
 import type { StopCheck } from '../stopCheck.ts';
 import type { WorldContext } from '../worldContext.ts';
 
-/** Keeps a time slice short. */
+/** The most messages delivered in one call, which keeps a time slice short. */
 const MAX_CHUNK = 4096;
 
 /** Scratch space. Nothing is kept between calls. */
@@ -30,7 +35,10 @@ function bulkCount(world: WorldContext, slot: number, limit: number, check: Stop
     return 0;
   const batch = queue.batchAt(slot);
   const count = Math.min(limit, MAX_CHUNK, batch.count - batch.head);
-  if (check === 'chunk' || (batch.isIdeal && !world.links.touched && world.onArrival === null)) return count;
+  // `check` says how often the caller must be able to stop: see `StopCheck`.
+  if (check === 'chunk') return count;
+  const isFaultFreeAndUnobserved = batch.isIdeal && !world.links.touched && world.onArrival === null;
+  if (isFaultFreeAndUnobserved) return count;
   if (check === 'message' || !module.maxReplies || !layersByHook.canLearnInBulk) return 0;
   // Replies count as work, and only the chunk's last message may use up `limit`.
   const affordable = Math.ceil(limit / (1 + module.maxReplies(kindOf(meta))));
@@ -75,22 +83,12 @@ function deliverInBulk(world: WorldContext, slot: number, count: number): void {
   const { module, state, host, values } = world.layers[layerOf(meta)];
   const to = batch.to.subarray(start, end);
   const from = batch.from.subarray(start, end);
-  if (batch.values === null)
-    module.receiveMany?.(state, host, values, to, from, batch.value, kindOf(meta), arrived);
+  const kind = kindOf(meta);
+  // `receiveMany` takes one value for all messages.
+  if (batch.values === null) module.receiveMany?.(state, host, values, to, from, batch.value, kind, arrived);
   else
     for (let i = 0; i < arrived; i++)
-      atOnce(
-        module.receive?.(
-          state,
-          host,
-          values,
-          to[i],
-          from[i],
-          kindOf(meta),
-          batch.values[start + i],
-          undefined,
-        ),
-      );
+      atOnce(module.receive?.(state, host, values, to[i], from[i], kind, batch.values[start + i], undefined));
   if (isEmpty) queue.batches.release(batchId);
 }
 

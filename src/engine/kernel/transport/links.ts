@@ -6,7 +6,7 @@ import { clone } from '../clone.ts';
 /** Entries of the shortest-path cache: 200 MB, enough for all pairs of 10,000 agents. */
 const MAX_CACHED_HOPS = 100_000_000;
 
-/** Cuts, slowdowns and partitions. `touched` is a cheap test for whether there are any. */
+/** The state of the network's links: which are cut or slowed, and how the agents are partitioned. */
 export class Links {
   readonly graph: Graph;
   /** Latency factor by from × n + to. 0 means cut. */
@@ -18,9 +18,13 @@ export class Links {
   /** Latency factor on all links of an agent. */
   agentFactors = new Map<number, number>();
   isolated = new Set<number>();
+  /** Whether any link is cut, slowed or partitioned. If not, senders can skip all other tests. */
   touched = false;
   onChange: (() => void) | null = null;
-  /** Cached hop counts from an agent, and to it under the key -1 - agent. Cleared when a link changes. */
+  /**
+   * Cached hop counts by agent, where 0 means no path. The key `agent` holds the paths from it, and the key
+   * `-1 - agent` those to it. Cleared when a link changes.
+   */
   private hops = new Map<number, Uint16Array>();
 
   constructor(graph: Graph) {
@@ -103,42 +107,44 @@ export class Links {
   distance(from: number, to: number): number {
     if (!this.touched && adjacent(this.graph, from, to)) return 1;
     if (this.graph.complete) return this.blocked(from, to) ? 0 : 1;
-    return this.hopsOf(from, false)[to];
+    return this.hopsOf(from, 'outgoing')[to];
   }
 
   /** Whether two agents can reach each other. Searches are cached by the first argument. */
   joins(one: number, other: number): boolean {
     if (this.graph.complete) return !this.blocked(one, other) && !this.blocked(other, one);
-    return this.hopsOf(one, false)[other] > 0 && this.hopsOf(one, true)[other] > 0;
+    return this.hopsOf(one, 'outgoing')[other] > 0 && this.hopsOf(one, 'incoming')[other] > 0;
   }
 
-  private hopsOf(agent: number, isBack: boolean): Uint16Array {
-    const key = isBack ? -1 - agent : agent;
-    let row = this.hops.get(key);
-    if (row === undefined) {
-      row = this.search(agent, isBack);
+  private hopsOf(agent: number, direction: 'outgoing' | 'incoming'): Uint16Array {
+    const isIncoming = direction === 'incoming';
+    const key = isIncoming ? -1 - agent : agent;
+    let counts = this.hops.get(key);
+    if (counts === undefined) {
+      counts = this.search(agent, isIncoming);
       if (this.hops.size * this.graph.n > MAX_CACHED_HOPS) this.hops.clear();
-      this.hops.set(key, row);
+      this.hops.set(key, counts);
     }
-    return row;
+    return counts;
   }
 
-  private search(from: number, isBack: boolean): Uint16Array {
+  /** Counts hops by breadth-first search over working links, against their direction if `isIncoming`. */
+  private search(from: number, isIncoming: boolean): Uint16Array {
     const { graph } = this;
-    const row = new Uint16Array(graph.n);
+    const counts = new Uint16Array(graph.n);
     const queue = [from];
     for (let head = 0; head < queue.length && queue.length < graph.n; head++) {
       const agent = queue[head];
       const count = degree(graph, agent);
       for (let k = 0; k < count; k++) {
         const next = neighbour(graph, agent, k);
-        if (next === from || row[next] !== 0) continue;
-        if (isBack ? this.blocked(next, agent) : this.blocked(agent, next)) continue;
-        row[next] = row[agent] + 1;
+        if (next === from || counts[next] !== 0) continue;
+        if (isIncoming ? this.blocked(next, agent) : this.blocked(agent, next)) continue;
+        counts[next] = counts[agent] + 1;
         queue.push(next);
       }
     }
-    return row;
+    return counts;
   }
 
   save(): SavedLinks {

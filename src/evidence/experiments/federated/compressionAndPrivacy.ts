@@ -26,14 +26,14 @@ function measureQsgd(
 ): { variance: number; largestBias: number; exact: number } {
   const vector = normalVector(d, 3);
   const chance = new Chance(seed, 'rounding');
-  const into = new Float64Array(d);
+  const compressed = new Float64Array(d);
   const sum = new Float64Array(d);
   const squares = new Float64Array(d);
   let variance = 0;
   for (let draw = 0; draw < DRAWS; draw++) {
-    qsgd.compress(vector, { compression: 'qsgd', kept: 1, levels }, chance, into);
+    qsgd.compress(vector, { compression: 'qsgd', kept: 1, levels }, chance, compressed);
     for (let i = 0; i < d; i++) {
-      const error = into[i] - vector[i];
+      const error = compressed[i] - vector[i];
       sum[i] += error;
       squares[i] += error * error;
       variance += error * error;
@@ -55,13 +55,18 @@ function measureQsgd(
  * The largest relative squared error of top-k, over random vectors and the worst case of equal coordinates.
  */
 function largestTopKError(d: number, k: number): number {
-  const into = new Float64Array(d);
+  const compressed = new Float64Array(d);
   const errors = [
     new Float64Array(d).fill(1),
     ...Array.from({ length: 200 }, (_, seed) => normalVector(d, seed)),
   ].map((vector) => {
-    topK.compress(vector, { compression: 'top-k', kept: k / d, levels: 1 }, new Chance(1, 'none'), into);
-    return squaredNorm(vector.map((x, i) => x - into[i])) / squaredNorm(vector);
+    topK.compress(
+      vector,
+      { compression: 'top-k', kept: k / d, levels: 1 },
+      new Chance(1, 'none'),
+      compressed,
+    );
+    return squaredNorm(vector.map((x, i) => x - compressed[i])) / squaredNorm(vector);
   });
   return Math.max(...errors);
 }
@@ -78,22 +83,19 @@ const privateFedAvg = (noise: number, delta: number) => ({
 
 /** Compression and privacy, against their bounds. */
 export const compressionAndPrivacyCases: readonly Experiment[] = [
-  ...[
-    [64, 1],
-    [64, 4],
-    [64, 16],
-  ].flatMap(([d, levels]): Experiment[] => {
+  ...[1, 4, 16].flatMap((levels): Experiment[] => {
+    const d = 64;
     const scenario = { compression: 'QSGD', d, s: levels, vector: 'normal' };
     return [
       {
-        ...federatedCase(
-          `QSGD-bound-${d}-${levels}`,
+        ...federatedCase({
+          id: `QSGD-bound-${d}-${levels}`,
           scenario,
-          'E‖Q(v) − v‖² / ‖v‖² ≤ min(d/s², √d/s)',
-          Math.min(d / levels ** 2, Math.sqrt(d) / levels),
-          { type: 'le' },
-          QSGD,
-        ),
+          metric: 'E‖Q(v) − v‖² / ‖v‖² ≤ min(d/s², √d/s)',
+          expected: Math.min(d / levels ** 2, Math.sqrt(d) / levels),
+          tol: { type: 'le' },
+          source: QSGD,
+        }),
         run: ({ seed }) => ({
           value: measureQsgd(d, levels, seed).variance,
           reps: DRAWS,
@@ -101,27 +103,27 @@ export const compressionAndPrivacyCases: readonly Experiment[] = [
         }),
       },
       {
-        ...federatedCase(
-          `QSGD-unbiased-${d}-${levels}`,
+        ...federatedCase({
+          id: `QSGD-unbiased-${d}-${levels}`,
           scenario,
-          'largest deviation of the mean of Q(v) from v, in standard errors',
-          0,
-          { type: 'le', value: 4.5 },
-          `${QSGD}: E Q(v) = v`,
-        ),
+          metric: 'largest deviation of the mean of Q(v) from v, in standard errors',
+          expected: 0,
+          tol: { type: 'le', value: 4.5 },
+          source: `${QSGD}: E Q(v) = v`,
+        }),
         run: ({ seed }) => ({ value: measureQsgd(d, levels, seed).largestBias, reps: DRAWS }),
       },
     ];
   }),
   {
-    ...federatedCase(
-      'QSGD-variance-64-4',
-      { compression: 'QSGD', d: 64, s: 4 },
-      'E‖Q(v) − v‖² / ‖v‖² against Σ p (1 − p) / s², as a ratio',
-      1,
-      { type: 'abs', value: 0.02 },
-      `${QSGD}: each level is a Bernoulli(p) draw`,
-    ),
+    ...federatedCase({
+      id: 'QSGD-variance-64-4',
+      scenario: { compression: 'QSGD', d: 64, s: 4 },
+      metric: 'E‖Q(v) − v‖² / ‖v‖² against Σ p (1 − p) / s², as a ratio',
+      expected: 1,
+      tol: { type: 'abs', value: 0.02 },
+      source: `${QSGD}: each level is a Bernoulli(p) draw`,
+    }),
     run({ seed }) {
       const { variance, exact } = measureQsgd(64, 4, seed);
       return { value: variance / exact, reps: DRAWS };
@@ -129,26 +131,27 @@ export const compressionAndPrivacyCases: readonly Experiment[] = [
   },
   ...[1, 6, 32].map(
     (k): Experiment => ({
-      ...federatedCase(
-        `TOPK-contraction-64-${k}`,
-        { compression: 'top-k', d: 64, k },
-        'largest ‖x − C(x)‖² / ‖x‖²',
-        1 - k / 64,
-        { type: 'abs', value: 1e-12 },
-        'Stich, Cordonnier & Jaggi, NeurIPS 2018, eq. 7: a k-contraction, with equality where all coordinates are equal',
-      ),
+      ...federatedCase({
+        id: `TOPK-contraction-64-${k}`,
+        scenario: { compression: 'top-k', d: 64, k },
+        metric: 'largest ‖x − C(x)‖² / ‖x‖²',
+        expected: 1 - k / 64,
+        tol: { type: 'abs', value: 1e-12 },
+        source:
+          'Stich, Cordonnier & Jaggi, NeurIPS 2018, eq. 7: a k-contraction, with equality where all coordinates are equal',
+      }),
       run: () => ({ value: largestTopKError(64, k), reps: 201 }),
     }),
   ),
   {
-    ...federatedCase(
-      'QSGD-bytes',
-      { compression: 'QSGD', d: 36, s: 4, clients: 9 },
-      'bytes uploaded to the server per round',
-      9 * (8 + 18),
-      { type: 'exact' },
-      'one length of 8 bytes and 36 signs and levels of 4 bits: ⌈log₂(2s + 1)⌉',
-    ),
+    ...federatedCase({
+      id: 'QSGD-bytes',
+      scenario: { compression: 'QSGD', d: 36, s: 4, clients: 9 },
+      metric: 'bytes uploaded to the server per round',
+      expected: 9 * (8 + 18),
+      tol: { type: 'exact' },
+      source: 'one length of 8 bytes and 36 signs and levels of 4 bits: ⌈log₂(2s + 1)⌉',
+    }),
     run() {
       const scenario = federatedScenario(
         10,
@@ -156,6 +159,7 @@ export const compressionAndPrivacyCases: readonly Experiment[] = [
         { id: 'dataset' },
       );
       const world = openWorld(scenario);
+      // By then each of the 9 clients has received 36 weights of 8 bytes, and has sent its first update.
       world.advance(0.15);
       const downloadBytes = 9 * 36 * 8;
       return { value: world.wire.bytes - downloadBytes, reps: 1, scenario };
@@ -164,19 +168,19 @@ export const compressionAndPrivacyCases: readonly Experiment[] = [
   // The expected values come from minimizing T α / 2σ² + ln(1/δ) / (α − 1) over α numerically, outside this
   // code.
   ...[
-    [100, 5, 1e-5, 11.597051824376164],
-    [1, 1, 1e-5, 5.298525912188081],
-    [50, 10, 1e-6, 3.9669221888498387],
+    { rounds: 100, sigma: 5, delta: 1e-5, expected: 11.597051824376164 },
+    { rounds: 1, sigma: 1, delta: 1e-5, expected: 5.298525912188081 },
+    { rounds: 50, sigma: 10, delta: 1e-6, expected: 3.9669221888498387 },
   ].map(
-    ([rounds, sigma, delta, expected]): Experiment => ({
-      ...federatedCase(
-        `GAUSS-epsilon-T${rounds}-s${sigma}`,
-        { mechanism: 'Gaussian', releases: rounds, sigma, delta },
-        'ε',
+    ({ rounds, sigma, delta, expected }): Experiment => ({
+      ...federatedCase({
+        id: `GAUSS-epsilon-T${rounds}-s${sigma}`,
+        scenario: { mechanism: 'Gaussian', releases: rounds, sigma, delta },
+        metric: 'ε',
         expected,
-        { type: 'abs', value: 1e-9 },
-        'Mironov, Rényi differential privacy, CSF 2017: min over α of T α / 2σ² + ln(1/δ) / (α − 1)',
-      ),
+        tol: { type: 'abs', value: 1e-9 },
+        source: 'Mironov, Rényi differential privacy, CSF 2017: min over α of T α / 2σ² + ln(1/δ) / (α − 1)',
+      }),
       run() {
         const scenario = federatedScenario(4, privateFedAvg(sigma, delta), quadratics);
         return {

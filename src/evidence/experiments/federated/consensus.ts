@@ -34,27 +34,31 @@ function contraction(agents: number, topology: Json, rounds: number): { value: n
 const SOURCE =
   'Lian et al., NeurIPS 2017, assumption 1 (spectral gap); Xiao & Boyd, Systems & Control Letters 53, 2004: the factor is |λ₂(W)|';
 
-function contractionCase(
-  name: string,
-  agents: number,
-  topology: Json,
-  factor: number,
-  eigenvalue: string,
-  rounds: number,
-): Experiment {
+interface Spectrum {
+  /** The topology's id. */
+  name: string;
+  agents: number;
+  /** |λ₂(W)|, and the expression that gives it. */
+  factor: number;
+  eigenvalue: string;
+  /** The rounds after which the faster modes have decayed. */
+  rounds: number;
+}
+
+function contractionCase({ name, agents, factor, eigenvalue, rounds }: Spectrum): Experiment {
   const scenario = { graph: `${name} n=${agents}`, weights: 'Metropolis', lambda2: eigenvalue };
   const metric = 'contraction of the consensus distance per round, without gradients';
   return {
-    ...federatedCase(
-      `DPSGD-contraction-${name}-${agents}`,
+    ...federatedCase({
+      id: `DPSGD-contraction-${name}-${agents}`,
       scenario,
       metric,
-      factor,
-      { type: 'abs', value: 1e-6 },
-      SOURCE,
-    ),
+      expected: factor,
+      tol: { type: 'abs', value: 1e-6 },
+      source: SOURCE,
+    }),
     run: () => ({
-      ...contraction(agents, topology, rounds),
+      ...contraction(agents, { id: name }, rounds),
       reps: 1,
       reading: `run in the engine: noise for ${NOISY_SECONDS} rounds, then ${rounds} rounds of averaging alone`,
     }),
@@ -63,22 +67,20 @@ function contractionCase(
 
 /** Decentralized SGD reaches consensus at the rate given by the spectral gap. */
 export const consensusCases: readonly Experiment[] = [
-  contractionCase(
-    'ring',
-    16,
-    { id: 'ring' },
-    (1 + 2 * Math.cos(Math.PI / 8)) / 3,
-    '(1 + 2 cos(2π/16)) / 3',
-    200,
-  ),
-  contractionCase(
-    'torus',
-    36,
-    { id: 'torus' },
-    (3 + 2 * Math.cos(Math.PI / 3)) / 5,
-    '(3 + 2 cos(2π/6)) / 5',
-    60,
-  ),
-  contractionCase('hypercube', 16, { id: 'hypercube' }, 3 / 5, '1 − 2/5', 20),
-  contractionCase('complete', 16, { id: 'complete' }, 0, '0', 0),
+  contractionCase({
+    name: 'ring',
+    agents: 16,
+    factor: (1 + 2 * Math.cos(Math.PI / 8)) / 3,
+    eigenvalue: '(1 + 2 cos(2π/16)) / 3',
+    rounds: 200,
+  }),
+  contractionCase({
+    name: 'torus',
+    agents: 36,
+    factor: (3 + 2 * Math.cos(Math.PI / 3)) / 5,
+    eigenvalue: '(3 + 2 cos(2π/6)) / 5',
+    rounds: 60,
+  }),
+  contractionCase({ name: 'hypercube', agents: 16, factor: 3 / 5, eigenvalue: '1 − 2/5', rounds: 20 }),
+  contractionCase({ name: 'complete', agents: 16, factor: 0, eigenvalue: '0', rounds: 0 }),
 ];

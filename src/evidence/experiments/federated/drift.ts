@@ -5,24 +5,27 @@ import type { Json } from '../learning/runs.ts';
 import { federatedCase, federatedScenario, metricAfter, modelState, quadratics } from './runs.ts';
 
 const SECONDS = 4000;
-const A = [1, 4, 0.5, 2];
-const B = [0, 1, -2, 3];
+/** Client i minimizes ½ aᵢ (x − bᵢ)². These are the curvatures a and the targets b of `quadratics`. */
+const CURVATURES = [1, 4, 0.5, 2];
+const TARGETS = [0, 1, -2, 3];
+/** The learning rate η. */
 const RATE = 0.1;
 
 /** FedAvg's fixed point with K local steps on quadratics: Σ (1 − (1 − ηa)^K) b / Σ (1 − (1 − ηa)^K). */
 function fedAvgFixedPoint(steps: number): number {
-  const weights = A.map((a) => 1 - (1 - RATE * a) ** steps);
+  const weights = CURVATURES.map((a) => 1 - (1 - RATE * a) ** steps);
   return (
-    weights.reduce((sum, weight, i) => sum + weight * B[i], 0) /
+    weights.reduce((sum, weight, i) => sum + weight * TARGETS[i], 0) /
     weights.reduce((sum, weight) => sum + weight, 0)
   );
 }
 
 /** FedProx's fixed point if clients solve their proximal problems exactly. */
 const fedProxFixedPoint = (mu: number): number =>
-  A.reduce((sum, a, i) => sum + (a * B[i]) / (a + mu), 0) / A.reduce((sum, a) => sum + a / (a + mu), 0);
+  CURVATURES.reduce((sum, a, i) => sum + (a * TARGETS[i]) / (a + mu), 0) /
+  CURVATURES.reduce((sum, a) => sum + a / (a + mu), 0);
 
-/** Σ a b / Σ a. */
+/** The minimum of the sum of all objectives: Σ a b / Σ a. */
 const OPTIMUM = 9 / 7.5;
 
 function runToFixedPoint(learner: Json, seconds = SECONDS): { value: number; reps: number; scenario: Json } {
@@ -31,6 +34,7 @@ function runToFixedPoint(learner: Json, seconds = SECONDS): { value: number; rep
     { weights: 'uniform', rate: RATE, serverTrains: true, ...learner },
     quadratics,
   );
+  // SCAFFOLD has no such parameter.
   if (learner.id === 'scaffold') delete (scenario.learner as Json).weights;
   const world = openWorld(scenario);
   world.advance(seconds);
@@ -62,81 +66,83 @@ const data = 'least squares on label-skewed data (α = 0.3), full gradients';
 /** Client drift: FedAvg, FedProx and SCAFFOLD against the centralized optimum. */
 export const driftCases: readonly Experiment[] = [
   ...[2, 20].map((steps) => ({
-    ...federatedCase(
-      `FEDAVG-K${steps}-engine`,
-      { algorithm: 'FedAvg', a: A, b: B, local_steps: steps, lr: RATE },
-      'fixed point',
-      fedAvgFixedPoint(steps),
-      { type: 'abs' as const, value: 1e-9 },
-      FEDAVG,
-    ),
+    ...federatedCase({
+      id: `FEDAVG-K${steps}-engine`,
+      scenario: { algorithm: 'FedAvg', a: CURVATURES, b: TARGETS, local_steps: steps, lr: RATE },
+      metric: 'fixed point',
+      expected: fedAvgFixedPoint(steps),
+      tol: { type: 'abs', value: 1e-9 },
+      source: FEDAVG,
+    }),
     run: () => runToFixedPoint({ id: 'fedavg', localSteps: steps }),
   })),
   ...[1, 5, 20].map((steps) => ({
-    ...federatedCase(
-      `SCAFFOLD-K${steps}`,
-      { algorithm: 'SCAFFOLD, option II', a: A, b: B, local_steps: steps, lr: RATE },
-      'fixed point: the optimum',
-      OPTIMUM,
-      { type: 'abs' as const, value: 1e-9 },
-      SCAFFOLD,
-    ),
+    ...federatedCase({
+      id: `SCAFFOLD-K${steps}`,
+      scenario: { algorithm: 'SCAFFOLD, option II', a: CURVATURES, b: TARGETS, local_steps: steps, lr: RATE },
+      metric: 'fixed point: the optimum',
+      expected: OPTIMUM,
+      tol: { type: 'abs', value: 1e-9 },
+      source: SCAFFOLD,
+    }),
     run: () => runToFixedPoint({ id: 'scaffold', localSteps: steps }),
   })),
   ...[0.5, 5].map((mu) => ({
-    ...federatedCase(
-      `FEDPROX-mu${mu}`,
-      { algorithm: 'FedProx, local problems solved', a: A, b: B, mu },
-      'fixed point',
-      fedProxFixedPoint(mu),
-      { type: 'abs' as const, value: 1e-9 },
-      'Li et al., FedProx, MLSys 2020, eq. 2: each client goes to (ab + μx) / (a + μ), and the mean has its fixed point at Σ ab/(a+μ) / Σ a/(a+μ)',
-    ),
+    ...federatedCase({
+      id: `FEDPROX-mu${mu}`,
+      scenario: { algorithm: 'FedProx, local problems solved', a: CURVATURES, b: TARGETS, mu },
+      metric: 'fixed point',
+      expected: fedProxFixedPoint(mu),
+      tol: { type: 'abs', value: 1e-9 },
+      source:
+        'Li et al., FedProx, MLSys 2020, eq. 2: each client goes to (ab + μx) / (a + μ), and the mean has its fixed point at Σ ab/(a+μ) / Σ a/(a+μ)',
+    }),
     run: () => runToFixedPoint({ id: 'fedavg', localSteps: 300, proximal: mu }, 600),
   })),
   {
-    ...federatedCase(
-      'FEDAVG-central',
-      { algorithm: 'FedAvg, one local step, weights by samples', data },
-      'distance from the centralized least-squares solution',
-      0,
-      { type: 'abs', value: 1e-9 },
-      'McMahan et al., AISTATS 2017: with one full-batch step per round FedAvg is gradient descent on all data',
-    ),
+    ...federatedCase({
+      id: 'FEDAVG-central',
+      scenario: { algorithm: 'FedAvg, one local step, weights by samples', data },
+      metric: 'distance from the centralized least-squares solution',
+      expected: 0,
+      tol: { type: 'abs', value: 1e-9 },
+      source:
+        'McMahan et al., AISTATS 2017: with one full-batch step per round FedAvg is gradient descent on all data',
+    }),
     run: () => distanceFromOptimum({ id: 'fedavg', localSteps: 1, rate: 0.2 }, SECONDS),
   },
   {
-    ...federatedCase(
-      'FEDAVG-central-K20',
-      { algorithm: 'FedAvg, 20 local steps', data },
-      'distance from the centralized least-squares solution: not 0',
-      0,
-      { type: 'ge', value: 0.05 },
-      FEDAVG,
-    ),
+    ...federatedCase({
+      id: 'FEDAVG-central-K20',
+      scenario: { algorithm: 'FedAvg, 20 local steps', data },
+      metric: 'distance from the centralized least-squares solution: not 0',
+      expected: 0,
+      tol: { type: 'ge', value: 0.05 },
+      source: FEDAVG,
+    }),
     run: () => distanceFromOptimum({ id: 'fedavg', localSteps: 20, rate: 0.2, weights: 'uniform' }, SECONDS),
   },
   {
-    ...federatedCase(
-      'SCAFFOLD-central-K20',
-      { algorithm: 'SCAFFOLD, 20 local steps', data },
-      'distance from the centralized least-squares solution',
-      0,
-      { type: 'abs', value: 1e-9 },
-      SCAFFOLD,
-    ),
+    ...federatedCase({
+      id: 'SCAFFOLD-central-K20',
+      scenario: { algorithm: 'SCAFFOLD, 20 local steps', data },
+      metric: 'distance from the centralized least-squares solution',
+      expected: 0,
+      tol: { type: 'abs', value: 1e-9 },
+      source: SCAFFOLD,
+    }),
     run: () => distanceFromOptimum({ id: 'scaffold', localSteps: 20, rate: 0.05 }, SECONDS),
   },
   {
-    ...federatedCase(
-      'FEDAVG-fewer-rounds',
-      { algorithm: 'FedAvg', local_steps: [1, 5, 20], data: '4 Gaussian clusters, IID split' },
-      'rounds to 95% accuracy more than halve with each increase in local steps',
-      true,
-      { type: 'exact' },
-      'McMahan et al., AISTATS 2017, table 2: more computation by clients, fewer rounds',
-      'order',
-    ),
+    ...federatedCase({
+      id: 'FEDAVG-fewer-rounds',
+      scenario: { algorithm: 'FedAvg', local_steps: [1, 5, 20], data: '4 Gaussian clusters, IID split' },
+      metric: 'rounds to 95% accuracy more than halve with each increase in local steps',
+      expected: true,
+      tol: { type: 'exact' },
+      source: 'McMahan et al., AISTATS 2017, table 2: more computation by clients, fewer rounds',
+      how: 'order',
+    }),
     run: fewerRounds,
   },
 ];

@@ -4,7 +4,7 @@ import type { World } from '../../../engine/kernel/world.ts';
 import type { ModelState } from '../../../engine/modules/learners/federated/shared/models.ts';
 import { openWorld } from '../../../engine/open.ts';
 import { layerState } from '../../layerState.ts';
-import type { Case, Tolerance } from '../../types.ts';
+import type { Case } from '../../types.ts';
 import type { Json } from '../learning/runs.ts';
 
 /** Agents on a complete graph with a latency of 0.1 s. */
@@ -43,22 +43,14 @@ export function metricAfter(scenario: Json, seconds: number, id: FullName): numb
   return metricValues(world)[id];
 }
 
-export const federatedCase = (
-  id: string,
-  scenario: Json,
-  metric: string,
-  expected: Case['expected'],
-  tol: Tolerance,
-  source: string,
-  how: Case['how'] = 'engine',
-): Case => ({
-  id,
+type CaseFields = Pick<Case, 'id' | 'scenario' | 'metric' | 'expected' | 'tol' | 'source'> & {
+  how?: Case['how'];
+};
+
+/** Fills in the fields that all federated learning cases share. */
+export const federatedCase = ({ how = 'engine', ...fields }: CaseFields): Case => ({
+  ...fields,
   family: 'fed',
-  scenario,
-  metric,
-  expected,
-  tol,
   kind: 'closed',
-  source,
   how,
 });

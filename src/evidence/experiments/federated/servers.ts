@@ -38,15 +38,16 @@ function toleratedAttackers(merging: string): number {
   return AGENTS - 1;
 }
 
+/** The breakdown point of an aggregation rule, which the learner's parameter `merging` selects. */
 const breakdownCase = (merging: string, expected: number, source: string): Experiment => ({
-  ...federatedCase(
-    `BREAKDOWN-engine-${merging}`,
-    { merging, n: AGENTS, attack: `all attackers send ${ATTACK_VALUE}` },
-    'Byzantine clients tolerated with a bounded model',
+  ...federatedCase({
+    id: `BREAKDOWN-engine-${merging}`,
+    scenario: { merging, n: AGENTS, attack: `all attackers send ${ATTACK_VALUE}` },
+    metric: 'Byzantine clients tolerated with a bounded model',
     expected,
-    { type: 'exact' },
+    tol: { type: 'exact' },
     source,
-  ),
+  }),
   run: () => ({
     value: toleratedAttackers(merging),
     reps: 1,
@@ -108,14 +109,14 @@ export const serverCases: readonly Experiment[] = [
     'the centre is the coordinate-wise median (Yin et al. 2018), and each attacker moves it by at most the median distance',
   ),
   {
-    ...federatedCase(
-      'BREAKDOWN-engine-krum',
-      { merging: 'krum', n: AGENTS, attack: `all attackers send ${ATTACK_VALUE}` },
-      'Byzantine clients tolerated with a bounded model, at least',
-      8,
-      { type: 'ge' },
-      'Blanchard et al., NeurIPS 2017: 2f + 2 < n',
-    ),
+    ...federatedCase({
+      id: 'BREAKDOWN-engine-krum',
+      scenario: { merging: 'krum', n: AGENTS, attack: `all attackers send ${ATTACK_VALUE}` },
+      metric: 'Byzantine clients tolerated with a bounded model, at least',
+      expected: 8,
+      tol: { type: 'ge' },
+      source: 'Blanchard et al., NeurIPS 2017: 2f + 2 < n',
+    }),
     run: () => ({
       value: toleratedAttackers('krum'),
       reps: 1,
@@ -125,27 +126,33 @@ export const serverCases: readonly Experiment[] = [
   },
   ...[4, 12].map(
     (agents): Experiment => ({
-      ...federatedCase(
-        `PS-staleness-${agents}`,
-        { algorithm: 'asynchronous SGD', workers: agents, speeds: 'equal' },
-        'mean staleness',
-        agents - 1,
-        { type: 'abs', value: 0.05 },
-        'Zhang, Gupta, Lian & Liu, IJCAI 2016: with λ equal workers each update waits for λ − 1 others',
-      ),
+      ...federatedCase({
+        id: `PS-staleness-${agents}`,
+        scenario: { algorithm: 'asynchronous SGD', workers: agents, speeds: 'equal' },
+        metric: 'mean staleness',
+        expected: agents - 1,
+        tol: { type: 'abs', value: 0.05 },
+        source:
+          'Zhang, Gupta, Lian & Liu, IJCAI 2016: with λ equal workers each update waits for λ − 1 others',
+      }),
       run: () => measureStaleness(agents),
     }),
   ),
   ...[0, 3].map(
     (bound): Experiment => ({
-      ...federatedCase(
-        `SSP-bound-${bound}`,
-        { algorithm: 'stale synchronous parallel', s: bound, workers: 8, speeds: 'log-normal, σ = 1' },
-        'maximum lead of an active worker over the slowest, in updates',
-        bound,
-        { type: 'exact' },
-        'Ho et al., NeurIPS 2013: at most s clocks apart; the fastest uses all of it',
-      ),
+      ...federatedCase({
+        id: `SSP-bound-${bound}`,
+        scenario: {
+          algorithm: 'stale synchronous parallel',
+          s: bound,
+          workers: 8,
+          speeds: 'log-normal, σ = 1',
+        },
+        metric: 'maximum lead of an active worker over the slowest, in updates',
+        expected: bound,
+        tol: { type: 'exact' },
+        source: 'Ho et al., NeurIPS 2013: at most s clocks apart; the fastest uses all of it',
+      }),
       run: () => ({ value: largestLead(bound), reps: 1, reading: 'checked after every event for 60 s' }),
     }),
   ),

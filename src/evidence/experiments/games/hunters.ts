@@ -1,3 +1,4 @@
+import { meanOf, replicate } from '../../summary.ts';
 import type { Experiment } from '../../types.ts';
 import { defineExperiment, episodeReturns, type Json, rlScenario, startWorld } from '../learning/runs.ts';
 
@@ -14,100 +15,103 @@ const tanLearner = (overrides: Json): Json => ({
 });
 const randomPolicy = { id: 'q-learning', epsilon: 1 };
 
-/** The mean steps to capture over trials `from` to `to`, with one world per replicate. */
-function captureTime(
-  environment: Json,
-  learner: Json,
-  agents: number,
-  [from, to]: readonly [number, number],
-  reps: number,
-  seed: number,
-  isGreedy = false,
-): { value: number; sd: number; scenario: Json } {
-  const values: number[] = [];
-  for (let r = 0; r < reps; r++) {
-    const world = startWorld(rlScenario({ id: 'pursuit', ...environment }, learner, agents, seed + r));
-    const { episodes, totalSteps } = episodeReturns(world);
-    world.advance(3e6, Infinity, () => episodes[0] >= from - 1);
-    if (isGreedy) world.addCommand({ time: world.now, do: 'exploit' });
-    const before = totalSteps[0];
-    world.advance(3e6, Infinity, () => episodes[0] >= to);
-    values.push((totalSteps[0] - before) / (to - from + 1));
-  }
-  const value = values.reduce((sum, x) => sum + x, 0) / reps;
-  const sd = Math.sqrt(values.reduce((sum, x) => sum + (x - value) ** 2, 0) / Math.max(1, reps - 1));
-  return { value, sd, scenario: rlScenario({ id: 'pursuit', ...environment }, learner, agents, seed) };
+interface Hunt {
+  /** The hunters share one prey. */
+  hunters: number;
+  learner: Json;
+  /** Parameters of the pursuit environment. */
+  environment?: Json;
+  /** The first and the last trial that count. A trial ends with a capture. */
+  trials: { from: number; to: number };
+  /** Turns exploration off for the trials that count. */
+  isGreedy?: boolean;
+  reps: number;
 }
 
-const tableCase = (
-  table: 1 | 3,
-  id: string,
-  metric: string,
-  expected: number,
-  tol: Experiment['tol'],
-  note: string,
-  setup: Json,
-  run: (seed: number) => { value: number; sd: number; scenario: Json },
-  reps: number,
-): Experiment =>
+const MAX_SECONDS = 3e6;
+
+const huntScenario = ({ hunters, learner, environment }: Hunt, seed: number): Json =>
+  rlScenario({ id: 'pursuit', ...environment }, learner, hunters + 1, seed);
+
+/** The mean number of steps to a capture in one run. */
+function stepsToCapture(hunt: Hunt, seed: number): number {
+  const { from, to } = hunt.trials;
+  const world = startWorld(huntScenario(hunt, seed));
+  const { episodes, totalSteps } = episodeReturns(world);
+  world.advance(MAX_SECONDS, Infinity, () => episodes[0] >= from - 1);
+  if (hunt.isGreedy) world.addCommand({ time: world.now, do: 'exploit' });
+  const before = totalSteps[0];
+  world.advance(MAX_SECONDS, Infinity, () => episodes[0] >= to);
+  return (totalSteps[0] - before) / (to - from + 1);
+}
+
+function captureTime(hunt: Hunt, firstSeed: number) {
+  const steps = replicate(hunt.reps, firstSeed, (seed) => stepsToCapture(hunt, seed));
+  return { ...meanOf(steps), scenario: huntScenario(hunt, firstSeed) };
+}
+
+interface TableCase extends Pick<Experiment, 'id' | 'metric' | 'expected' | 'tol'> {
+  /** The number of the paper's table. */
+  table: 1 | 3;
+  note: string;
+  setup: Json;
+  hunt: Hunt;
+}
+
+const tableCase = ({ table, hunt, ...description }: TableCase): Experiment =>
   defineExperiment({
-    id,
+    ...description,
     family: 'games',
-    metric,
-    expected,
-    tol,
     source: `${PAPER}, table ${table}`,
-    note,
-    setup,
-    run(seed) {
-      const { value, sd, scenario } = run(seed);
-      return { value, reps, sd, se: sd / Math.sqrt(reps), scenario };
-    },
+    run: (seed) => captureTime(hunt, seed),
   });
 
 const MOVE_ORDER_NOTE =
   'hunters move first, then prey, walls block, and capture is checked after each move, which is the order that gives the random hunter’s figure';
 
-/** After a capture, only the rewarded hunters are repositioned. */
-const REPOSITION_CAPTORS = { anew: 'captors' };
+/** The paper's test after training. After a capture, only the rewarded hunters are repositioned. */
+const testPhase = {
+  learner: tanLearner({}),
+  environment: { anew: 'captors' },
+  trials: { from: 2001, to: 3000 },
+  isGreedy: true,
+  reps: 10,
+};
 const TEST_PHASE_NOTE =
   'trials 2001 to 3000 without exploration, as the paper tests after convergence; after a capture only rewarded hunters are repositioned';
 
 /** Tan's hunters: alone, in independent pairs, and sharing what they learn. */
 export const hunterCases: readonly Experiment[] = [
-  tableCase(
-    1,
-    'TAN-table1-random-2',
-    'steps of two random hunters to capture one prey, depth 4',
-    56.47,
-    { type: 'rel', value: 0.05 },
-    `${MOVE_ORDER_NOTE}; the simulated value is the mean of 4000 episodes. The paper used a few hundred trials; with 200, its standard error of 4 steps would cover the difference`,
-    { hunters: 2, prey: 1, policy: 'random' },
-    (seed) => captureTime({}, randomPolicy, 3, [1, 400], 10, seed),
-    10,
-  ),
-  tableCase(
-    1,
-    'TAN-table1-learning-1',
-    'steps of one learning hunter to capture after training, depth 4',
-    25.32,
-    { type: 'rel', value: 0.2 },
-    `${MOVE_ORDER_NOTE}; ${TEST_PHASE_NOTE}. The paper reports this figure for training, and none for the test; where it has both they differ little. With exploration on, the engine needs 50 steps, which an independent simulation gives too (TAN-1h-late, 50.7)`,
-    { hunters: 1, prey: 1, policy: 'Q-learning' },
-    (seed) => captureTime(REPOSITION_CAPTORS, tanLearner({}), 2, [2001, 3000], 10, seed, true),
-    10,
-  ),
-  tableCase(
-    3,
-    'TAN-table3-tested-2',
-    'steps of two independent learning hunters to capture in the test after training, depth 4',
-    11.53,
-    { type: 'rel', value: 0.2 },
-    `${MOVE_ORDER_NOTE}; ${TEST_PHASE_NOTE}. In training the paper has 12.21; the engine needs 25 steps with exploration on, which nothing in the text explains`,
-    { hunters: 2, prey: 1, policy: 'Q-learning' },
-    (seed) => captureTime(REPOSITION_CAPTORS, tanLearner({}), 3, [2001, 3000], 10, seed, true),
-    10,
-  ),
+  tableCase({
+    table: 1,
+    id: 'TAN-table1-random-2',
+    metric: 'steps of two random hunters to capture one prey, depth 4',
+    expected: 56.47,
+    tol: { type: 'rel', value: 0.05 },
+    note: `${MOVE_ORDER_NOTE}; the simulated value is the mean of 4000 episodes. The paper used a few hundred trials; with 200, its standard error of 4 steps would cover the difference`,
+    setup: { hunters: 2, prey: 1, policy: 'random' },
+    hunt: { hunters: 2, learner: randomPolicy, trials: { from: 1, to: 400 }, reps: 10 },
+  }),
+  tableCase({
+    table: 1,
+    id: 'TAN-table1-learning-1',
+    metric: 'steps of one learning hunter to capture after training, depth 4',
+    expected: 25.32,
+    tol: { type: 'rel', value: 0.2 },
+    note: `${MOVE_ORDER_NOTE}; ${TEST_PHASE_NOTE}. The paper reports this figure for training, and none for the test; where it has both they differ little. With exploration on, the engine needs 50 steps, which an independent simulation gives too (TAN-1h-late, 50.7)`,
+    setup: { hunters: 1, prey: 1, policy: 'Q-learning' },
+    hunt: { ...testPhase, hunters: 1 },
+  }),
+  tableCase({
+    table: 3,
+    id: 'TAN-table3-tested-2',
+    metric: 'steps of two independent learning hunters to capture in the test after training, depth 4',
+    expected: 11.53,
+    tol: { type: 'rel', value: 0.2 },
+    note: `${MOVE_ORDER_NOTE}; ${TEST_PHASE_NOTE}. In training the paper has 12.21; the engine needs 25 steps with exploration on, which nothing in the text explains`,
+    setup: { hunters: 2, prey: 1, policy: 'Q-learning' },
+    hunt: { ...testPhase, hunters: 2 },
+  }),
   defineExperiment({
     id: 'TAN-sharing-order',
     family: 'games',
@@ -120,11 +124,14 @@ export const hunterCases: readonly Experiment[] = [
     note: 'the figure’s curves differ at first and converge after a few hundred trials',
     setup: { hunters: 2, prey: 1, policies: ['apart', 'same policy', 'episodes'] },
     run(seed) {
-      const [independent, sharedTable, sharedEpisodes] = [
-        {},
-        { tables: 'common' },
-        { shares: 'episode' },
-      ].map((overrides) => captureTime({}, tanLearner(overrides), 3, [1, 100], 60, seed));
+      const trainWith = (sharing: Json) =>
+        captureTime(
+          { hunters: 2, learner: tanLearner(sharing), trials: { from: 1, to: 100 }, reps: 60 },
+          seed,
+        );
+      const independent = trainWith({});
+      const sharedTable = trainWith({ tables: 'common' });
+      const sharedEpisodes = trainWith({ shares: 'episode' });
       const inOrder = sharedTable.value < independent.value && sharedEpisodes.value < independent.value;
       return {
         value: inOrder,

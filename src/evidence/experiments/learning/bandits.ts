@@ -2,23 +2,36 @@ import type { Command } from '../../../engine/contract/command.ts';
 import { metricValues } from '../../../engine/kernel/outcome.ts';
 import { ucbRegretBound } from '../../../engine/modules/environments/rl/bandit/theory.ts';
 import { exp3Gamma, exp3RegretBound, laiRobbinsConstant } from '../../theory/bandits.ts';
-import type { Experiment } from '../../types.ts';
+import type { Experiment, Outcome } from '../../types.ts';
 import { defineExperiment, type Json, rlScenario, startWorld } from './runs.ts';
 
-/** The mean regret of independent agents after `steps` steps. */
-function meanRegret(
-  environment: Json,
-  learner: Json,
-  steps: number,
-  seed: number,
-  agents = 100,
-  commands: Command[] = [],
-): number {
+interface Trial {
+  /** The parameters of the bandit environment. */
+  environment: Json;
+  steps: number;
+  seed: number;
+  /** Each agent is an independent replicate. */
+  agents: number;
+  commands?: Command[];
+}
+
+/** The mean regret of a learner at the end of a trial. There is one step per second from time 0. */
+function meanRegret(learner: Json, { environment, steps, seed, agents, commands = [] }: Trial): number {
   const world = startWorld(rlScenario({ id: 'bandit', ...environment }, learner, agents, seed), commands);
   world.advance(steps - 0.5);
   return metricValues(world)['environment.regret'];
 }
 
+/** EXP3's regret against the best fixed arm after 5000 steps, for which its γ is tuned. */
+function measureExp3(means: number[], adversary: Json, seed: number): Outcome {
+  const learner = { id: 'exp3', gamma: exp3Gamma(means.length, 5000) };
+  const scenario = rlScenario({ id: 'bandit', arms: [means], ...adversary }, learner, 100, seed);
+  const world = startWorld(scenario);
+  world.advance(4999.5);
+  return { value: metricValues(world)['environment.weakRegret'], reps: 100, scenario };
+}
+
+/** The mean reward of each arm. */
 const arms = [0.7, 0.5, 0.5, 0.4];
 
 /** Slope of regret against ln t over the last nine tenths of the steps. */
@@ -61,7 +74,10 @@ export const regretCases: readonly Experiment[] = [
       kind: 'bound',
       source: 'Auer, Cesa-Bianchi & Fischer, Machine Learning 47, 2002, theorem 1',
       setup: { arms, learner: 'UCB1', steps },
-      run: (seed) => ({ value: meanRegret({ arms: [arms] }, { id: 'ucb1' }, steps, seed), reps: 100 }),
+      run: (seed) => ({
+        value: meanRegret({ id: 'ucb1' }, { environment: { arms: [arms] }, steps, seed, agents: 100 }),
+        reps: 100,
+      }),
     }),
   ),
   defineExperiment({
@@ -74,17 +90,7 @@ export const regretCases: readonly Experiment[] = [
     kind: 'bound',
     source: 'Auer, Cesa-Bianchi, Freund & Schapire, SIAM J. Computing 32, 2002, corollary 3.2',
     setup: { arms: [1, 0.8, 0.8], learner: 'EXP3', gamma: 'tuned to 5000 steps' },
-    run(seed) {
-      const scenario = rlScenario(
-        { id: 'bandit', arms: [[1, 0.8, 0.8]], change: 'spite' },
-        { id: 'exp3', gamma: exp3Gamma(3, 5000) },
-        100,
-        seed,
-      );
-      const world = startWorld(scenario);
-      world.advance(4999.5);
-      return { value: metricValues(world)['environment.weakRegret'], reps: 100, scenario };
-    },
+    run: (seed) => measureExp3([1, 0.8, 0.8], { change: 'spite' }, seed),
   }),
   defineExperiment({
     id: 'EXP3-bound-rotation',
@@ -95,24 +101,20 @@ export const regretCases: readonly Experiment[] = [
     kind: 'bound',
     source: 'Auer, Cesa-Bianchi, Freund & Schapire 2002, corollary 3.2',
     setup: { arms, learner: 'EXP3', gamma: 'tuned to 5000 steps' },
-    run(seed) {
-      const scenario = rlScenario(
-        { id: 'bandit', arms: [arms] },
-        { id: 'exp3', gamma: exp3Gamma(4, 5000) },
-        100,
-        seed,
-      );
-      const world = startWorld(scenario);
-      world.advance(4999.5);
-      return { value: metricValues(world)['environment.weakRegret'], reps: 100, scenario };
-    },
+    run: (seed) => measureExp3(arms, {}, seed),
   }),
-  ...(
-    [
-      ['SW', { memory: 'window', window: 1214, width: 0.6 }, 'window τ = 4 √(T ln T)'],
-      ['D', { memory: 'discount', discount: 0.9975, width: 0.6 }, 'discount γ = 1 − 1/(4 √T)'],
-    ] as const
-  ).map(([name, overrides, tuning]) =>
+  ...[
+    {
+      name: 'SW',
+      overrides: { memory: 'window', window: 1214, width: 0.6 },
+      tuning: 'window τ = 4 √(T ln T)',
+    },
+    {
+      name: 'D',
+      overrides: { memory: 'discount', discount: 0.9975, width: 0.6 },
+      tuning: 'discount γ = 1 − 1/(4 √T)',
+    },
+  ].map(({ name, overrides, tuning }) =>
     defineExperiment({
       id: `GM11-${name}-UCB`,
       family: 'bandit',
@@ -126,15 +128,9 @@ export const regretCases: readonly Experiment[] = [
       setup: { arms: 'switching', learner: `${name}-UCB`, T: 10_000 },
       run(seed) {
         const environment = { arms: switching(0.4) };
-        const forgetting = meanRegret(
-          environment,
-          { id: 'discounted-ucb', ...overrides },
-          10_000,
-          seed,
-          40,
-          switches,
-        );
-        const plain = meanRegret(environment, { id: 'ucb1', width: 0.5 }, 10_000, seed, 40, switches);
+        const trial = { environment, steps: 10_000, seed, agents: 40, commands: switches };
+        const forgetting = meanRegret({ id: 'discounted-ucb', ...overrides }, trial);
+        const plain = meanRegret({ id: 'ucb1', width: 0.5 }, trial);
         return {
           value: forgetting < plain,
           inOrder: forgetting < plain,
@@ -167,8 +163,9 @@ export const regretCases: readonly Experiment[] = [
         ],
         contexts: 'bits',
       };
-      const linear = meanRegret(environment, { id: 'lin-ucb', width: 0.5 }, 3000, seed, 50);
-      const perContext = meanRegret(environment, { id: 'ucb1' }, 3000, seed, 50);
+      const trial = { environment, steps: 3000, seed, agents: 50 };
+      const linear = meanRegret({ id: 'lin-ucb', width: 0.5 }, trial);
+      const perContext = meanRegret({ id: 'ucb1' }, trial);
       return {
         value: linear < perContext,
         inOrder: linear < perContext,

@@ -86,13 +86,18 @@ const mazeScenario = (planning: number, seed: number): Json =>
  * The first episode whose mean length is at most 1.5 times that of episodes 40 to 50 with 50 planning steps.
  */
 function episodesToLearn(planning: number, seed: number): number {
-  const threshold = 1.5 * meanBetween(learningCurve(startWorld(mazeScenario(50, seed)), 50), 40, 50);
-  return (
-    learningCurve(startWorld(mazeScenario(planning, seed)), 50).findIndex((steps) => steps <= threshold) + 1
-  );
+  const episodeLengths = (steps: number) => learningCurve(startWorld(mazeScenario(steps, seed)), 50);
+  const threshold = 1.5 * meanBetween(episodeLengths(50), 40, 50);
+  return episodeLengths(planning).findIndex((length) => length <= threshold) + 1;
 }
 
-const planningCase = (planning: number, expected: number, lo: number, hi: number): Experiment =>
+/** `planning` is the number of planning steps, and `lo` to `hi` the accepted number of episodes. */
+const planningCase = ({
+  planning,
+  expected,
+  lo,
+  hi,
+}: Record<'planning' | 'expected' | 'lo' | 'hi', number>): Experiment =>
   defineExperiment({
     id: `SB-8.2-planning-${planning}`,
     family: 'games',
@@ -115,9 +120,24 @@ function firstEpisode(seed: number): Outcome {
 }
 
 const dynaCases: readonly Experiment[] = [
-  planningCase(0, 25, 15, 35),
-  planningCase(5, 5, 4, 7),
-  planningCase(50, 3, 2, 4),
+  planningCase({
+    planning: 0,
+    expected: 25,
+    lo: 15,
+    hi: 35,
+  }),
+  planningCase({
+    planning: 5,
+    expected: 5,
+    lo: 4,
+    hi: 7,
+  }),
+  planningCase({
+    planning: 50,
+    expected: 3,
+    lo: 2,
+    hi: 4,
+  }),
   defineExperiment({
     id: 'SB-8.2-first',
     family: 'games',

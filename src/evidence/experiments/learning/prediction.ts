@@ -42,17 +42,17 @@ function errorCurve(world: World): Float64Array {
   const { episodes } = episodeReturns(world);
   const recorded = new Int32Array(world.n);
   const { q } = learnerMemory<QTable>(world);
-  world.advance(1e5, Infinity, () => {
-    let finished = true;
+  // Called after every event. It records each agent that has just ended an episode, and stops when all are done.
+  const recordErrors = (): boolean => {
     for (let agent = 0; agent < world.n; agent++) {
-      if (recorded[agent] < episodes[agent]) {
-        if (recorded[agent] < EPISODES) errors[recorded[agent]] += rmsError(q, agent) / world.n;
-        recorded[agent] += 1;
-      }
-      if (recorded[agent] < EPISODES) finished = false;
+      const episode = recorded[agent];
+      if (episode >= episodes[agent]) continue;
+      if (episode < EPISODES) errors[episode] += rmsError(q, agent) / world.n;
+      recorded[agent] += 1;
     }
-    return finished;
-  });
+    return recorded.every((count) => count >= EPISODES);
+  };
+  world.advance(1e5, Infinity, recordErrors);
   return errors;
 }
 
@@ -141,12 +141,13 @@ function compareWithValueIteration(id: string, seed: number): Outcome {
   const { q } = learnerMemory<QTable>(world);
   let largestError = 0;
   for (let state = 0; state < process.states; state++) {
+    // The agent acts only in empty cells and at the start.
     if (map.cells[state] !== 0 && state !== map.start) continue;
-    for (let action = 0; action < 4; action++)
-      largestError = Math.max(
-        largestError,
-        Math.abs(q[state * 4 + action] - actionValue(process, values, state, action, 0.9)),
-      );
+    for (let action = 0; action < process.actions; action++) {
+      const learned = q[state * process.actions + action];
+      const exact = actionValue(process, values, state, action, 0.9);
+      largestError = Math.max(largestError, Math.abs(learned - exact));
+    }
   }
   return { value: largestError, reps: 1, scenario };
 }

@@ -4,8 +4,16 @@ import type { Experiment } from '../../types.ts';
 import { defineExperiment, type Json, rlScenario, rlState, startWorld } from './runs.ts';
 
 const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
+/** Each agent plays a bandit problem of its own. */
 const PROBLEMS = 2000;
-const testbed = { id: 'bandit', arms: [new Array(10).fill(0)], spread: 1, reward: 'gaussian', deviation: 1 };
+const ARMS = 10;
+const testbed = {
+  id: 'bandit',
+  arms: [new Array(ARMS).fill(0)],
+  spread: 1,
+  reward: 'gaussian',
+  deviation: 1,
+};
 const epsilonGreedy = (epsilon: number): Json => ({ id: 'epsilon-greedy', epsilon });
 /** `width` is inside the square root, so it equals c² for the book's c. */
 const ucbLearner: Json = { id: 'ucb1', width: 4, untried: 'at random' };
@@ -23,7 +31,7 @@ function runTestbed(learner: Json, steps: number, seed: number): Curves {
   const world = startWorld(scenario);
   const { means } = layerState<BanditState>(world, 'environment');
   const bestArm = Int32Array.from({ length: PROBLEMS }, (_, agent) => {
-    const agentMeans = means.subarray(10 * agent, 10 * agent + 10);
+    const agentMeans = means.subarray(ARMS * agent, ARMS * (agent + 1));
     return agentMeans.indexOf(Math.max(...agentMeans));
   });
   const reward = new Float64Array(steps);
@@ -33,7 +41,7 @@ function runTestbed(learner: Json, steps: number, seed: number): Curves {
     const { actions } = rlState(world);
     for (let agent = 0; agent < PROBLEMS; agent++) {
       // The arm's true mean has the same expectation as the sampled reward, with less noise.
-      reward[k] += means[10 * agent + actions[agent]] / PROBLEMS;
+      reward[k] += means[ARMS * agent + actions[agent]] / PROBLEMS;
       if (actions[agent] === bestArm[agent]) optimal[k] += 1 / PROBLEMS;
     }
   }
@@ -43,15 +51,14 @@ function runTestbed(learner: Json, steps: number, seed: number): Curves {
 /** The mean over the last 50 steps. */
 const finalValue = (curve: Float64Array): number => curve.subarray(-50).reduce((sum, x) => sum + x, 0) / 50;
 
-const figure22Case = (
-  id: string,
-  metric: string,
-  expected: number,
-  tol: Experiment['tol'],
-  learner: Json,
-  curve: 'reward' | 'optimal',
-  note: string,
-): Experiment =>
+interface Figure22Case extends Pick<Experiment, 'id' | 'metric' | 'expected' | 'tol'> {
+  learner: Json;
+  curve: 'reward' | 'optimal';
+  note: string;
+}
+
+/** A case that reads the end of one curve in the book's figure 2.2. */
+const figure22Case = ({ id, metric, expected, tol, learner, curve, note }: Figure22Case): Experiment =>
   defineExperiment({
     id,
     family: 'bandit',
@@ -69,33 +76,33 @@ const figure22Case = (
 
 /** The 10-armed testbed of Sutton & Barto's second chapter. */
 export const testbedCases: readonly Experiment[] = [
-  figure22Case(
-    'SB-2.2-greedy-reward',
-    'reward per step of the greedy method at step 1000',
-    1,
-    { type: 'band', lo: 0.95, hi: 1.1 },
-    epsilonGreedy(0),
-    'reward',
-    'text below the figure: "a reward-per-step of only about 1, compared with the best possible of about 1.55" (1.54 in other printings); "about 1" is read as 0.95 to 1.1',
-  ),
-  figure22Case(
-    'SB-2.2-greedy-optimal',
-    'share of problems in which the greedy method ends on the best arm',
-    1 / 3,
-    { type: 'band', lo: 0.3, hi: 0.4 },
-    epsilonGreedy(0),
-    'optimal',
-    'text: "found the optimal action in only approximately one-third of the tasks"; read as 0.30 to 0.40',
-  ),
-  figure22Case(
-    'SB-2.2-eps0.1-optimal-most',
-    'optimal action rate of ε = 0.1 at step 1000',
-    0.91,
-    { type: 'le' },
-    epsilonGreedy(0.1),
-    'optimal',
-    'text: "it never selected that action more than 91% of the time", which is 1 − ε + ε/10',
-  ),
+  figure22Case({
+    id: 'SB-2.2-greedy-reward',
+    metric: 'reward per step of the greedy method at step 1000',
+    expected: 1,
+    tol: { type: 'band', lo: 0.95, hi: 1.1 },
+    learner: epsilonGreedy(0),
+    curve: 'reward',
+    note: 'text below the figure: "a reward-per-step of only about 1, compared with the best possible of about 1.55" (1.54 in other printings); "about 1" is read as 0.95 to 1.1',
+  }),
+  figure22Case({
+    id: 'SB-2.2-greedy-optimal',
+    metric: 'share of problems in which the greedy method ends on the best arm',
+    expected: 1 / 3,
+    tol: { type: 'band', lo: 0.3, hi: 0.4 },
+    learner: epsilonGreedy(0),
+    curve: 'optimal',
+    note: 'text: "found the optimal action in only approximately one-third of the tasks"; read as 0.30 to 0.40',
+  }),
+  figure22Case({
+    id: 'SB-2.2-eps0.1-optimal-most',
+    metric: 'optimal action rate of ε = 0.1 at step 1000',
+    expected: 0.91,
+    tol: { type: 'le' },
+    learner: epsilonGreedy(0.1),
+    curve: 'optimal',
+    note: 'text: "it never selected that action more than 91% of the time", which is 1 − ε + ε/10',
+  }),
   defineExperiment({
     id: 'SB-2.2-order',
     family: 'bandit',
