@@ -1,3 +1,7 @@
+/**
+ * Describes the catalog's modules as plain data, which the worker sends to the page for its menus and
+ * controls.
+ */
 import { catalog, sections } from './catalog.ts';
 import { describeAction } from './contract/action.ts';
 import type { FamilyDescription, PartDescription } from './contract/description.ts';
@@ -11,15 +15,20 @@ import { findProgramProblem, resolveModule } from './programs.ts';
 
 /** Describes every module in the catalog, by family. */
 export const describe = (): FamilyDescription[] =>
-  sections.map((section) => ({ ...section, parts: [...catalog[section.family].values()].map(partOf) }));
+  sections.map((section) => ({
+    ...section,
+    parts: [...catalog[section.family].values()].map(describeModule),
+  }));
 
-const partOf = (entry: Entry): PartDescription => {
+function describeModule(entry: Entry): PartDescription {
   const { id, label, summary, words = '', params, profile, demo, listing } = entry;
-  const metrics = ((entry as Partial<Module>).metrics ?? []).map((metric) => describeMetric(metric));
-  const plain = Object.entries(params).map(([key, param]) => [key, plainParam(param)]);
-  const actions = (entry as Partial<Module>).actions?.map(describeAction);
-  const messages = (entry as Partial<Module>).messages?.map((kind) => kind.label);
+  // Topologies and networks are entries without these fields, and only faults have a timing.
+  const module = entry as Partial<Module>;
   const { timing } = entry as Partial<Fault>;
+  const metrics = (module.metrics ?? []).map((metric) => describeMetric(metric));
+  const actions = module.actions?.map(describeAction);
+  const messages = module.messages?.map((kind) => kind.label);
+  const plain = Object.entries(params).map(([key, param]) => [key, plainParam(param)]);
   return {
     id,
     label,
@@ -34,14 +43,14 @@ const partOf = (entry: Entry): PartDescription => {
     ...(actions && { actions }),
     ...(timing && { timing }),
   };
-};
+}
 
 /** Describes a program without its source, which has an editor and no control. Throws a RangeError if it is invalid. */
 export function describeProgram(family: ProgramFamily, source: string): PartDescription {
   const problem = findProgramProblem(family, source, `${family}.source`);
   if (problem !== null) throw new RangeError(problem);
   const module = resolveModule(family, { id: PROGRAM_ID, source }) as ProgramModule;
-  const description = partOf(module);
+  const description = describeModule(module);
   const { source: _source, ...params } = description.params;
   return { ...description, params, sliders: module.sliders };
 }

@@ -2,6 +2,7 @@
 import { cross, extent, max, range, rollups, sum } from 'd3';
 import { exp, lgamma, log } from '../../engine/math/index.ts';
 
+/** A point of the posterior: the distribution Beta(a, b), and its probability. */
 export interface BetaNode {
   a: number;
   b: number;
@@ -11,7 +12,10 @@ export interface BetaNode {
 
 type Range = readonly [low: number, high: number];
 
-/** The logit of the mean has a prior that is uniform in the mean, and ln(a + b) a normal one around 0. */
+/**
+ * The grid's axes are the logit of the mean, a / (a + b), and the logarithm of the size, a + b. The prior is
+ * uniform in the mean, and normal around 0 in the log size.
+ */
 const LOGIT_RANGE: Range = [-6, 6];
 const LOG_SIZE_RANGE: Range = [-3.5, 4.5];
 const LOG_SIZE_DEVIATION = 1.5;
@@ -25,6 +29,7 @@ const stepOf = ([low, high]: Range): number => (high - low) / GRID_STEPS;
 
 const gridOver = (span: Range): number[] => range(GRID_STEPS + 1).map((i) => span[0] + i * stepOf(span));
 
+/** The part of a range that holds the kept grid values, with a margin of one step. */
 function narrow(span: Range, kept: readonly number[]): Range {
   const [low = span[0], high = span[1]] = extent(kept);
   return [Math.max(span[0], low - stepOf(span)), Math.min(span[1], high + stepOf(span))];
@@ -53,24 +58,30 @@ export function fitBeta(counts: readonly (readonly [hits: number, misses: number
     const logPrior = log(mean * (1 - mean)) - (z * z) / 2;
     return { logit, logSize, a, b, logWeight: logPrior + ofHits(a) + ofMisses(b) - ofTotals(size) };
   };
-  let [logits, logSizes] = [LOGIT_RANGE, LOG_SIZE_RANGE];
-  for (let pass = 1; ; pass++) {
-    const grid = cross(gridOver(logits), gridOver(logSizes), evaluate);
-    const best = max(grid, ({ logWeight }) => logWeight) ?? 0;
-    const kept = grid
-      .map((node) => ({ ...node, weight: exp(node.logWeight - best) }))
-      .filter(({ weight }) => weight > NEGLIGIBLE_WEIGHT);
-    if (pass === GRID_PASSES) {
-      const total = sum(kept, ({ weight }) => weight);
-      return kept.map(({ a, b, weight }) => ({ a, b, weight: weight / total }));
-    }
+  let logits = LOGIT_RANGE;
+  let logSizes = LOG_SIZE_RANGE;
+  let nodes = keepLikely(cross(gridOver(logits), gridOver(logSizes), evaluate));
+  for (let pass = 1; pass < GRID_PASSES; pass++) {
     logits = narrow(
       logits,
-      kept.map(({ logit }) => logit),
+      nodes.map(({ logit }) => logit),
     );
     logSizes = narrow(
       logSizes,
-      kept.map(({ logSize }) => logSize),
+      nodes.map(({ logSize }) => logSize),
     );
+    nodes = keepLikely(cross(gridOver(logits), gridOver(logSizes), evaluate));
   }
+  const total = sum(nodes, ({ weight }) => weight);
+  return nodes.map(({ a, b, weight }) => ({ a, b, weight: weight / total }));
+}
+
+/** Gives each node its weight relative to the largest, and drops the negligible ones. */
+function keepLikely<Node extends { logWeight: number }>(
+  grid: readonly Node[],
+): (Node & { weight: number })[] {
+  const best = max(grid, ({ logWeight }) => logWeight) ?? 0;
+  return grid
+    .map((node) => ({ ...node, weight: exp(node.logWeight - best) }))
+    .filter(({ weight }) => weight > NEGLIGIBLE_WEIGHT);
 }

@@ -15,15 +15,20 @@ export interface MessageCount {
   read(world: World): number;
 }
 
-/** Copies made by the network were never sent, so they are taken out of the redundant messages. */
-const useful = ({ wire, redundant }: World): number =>
-  Math.max(0, Math.min(wire.sent, wire.delivered - redundant));
-/** Messages still in flight when a run has reached its verdict were not needed, so they count as redundant. */
-const undelivered = (world: World): number =>
-  Math.min(
-    world.wire.sent - useful(world),
-    world.wire.dropped + (hasVerdict(world) ? 0 : world.wire.inFlight),
-  );
+/**
+ * The messages that were delivered and carried new information. The network can duplicate messages, so more may
+ * be delivered than were sent.
+ */
+function useful({ wire, redundant }: World): number {
+  return Math.max(0, Math.min(wire.sent, wire.delivered - redundant));
+}
+
+function undelivered(world: World): number {
+  const { sent, dropped, inFlight } = world.wire;
+  // Messages still in flight when a run has reached its verdict were not needed, so they count as redundant.
+  const stillAwaited = hasVerdict(world) ? 0 : inFlight;
+  return Math.min(sent - useful(world), dropped + stillAwaited);
+}
 
 export const countsByOutcome: readonly MessageCount[] = [
   { metric: 'world.sent:useful', label: 'Useful', read: useful },

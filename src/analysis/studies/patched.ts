@@ -1,7 +1,7 @@
 import { catalog } from '../../engine/catalog.ts';
 import { checkValue, show } from '../../engine/contract/values.ts';
 import type { ByPath } from './study.ts';
-import { PROGRAM_ID, programFamilies } from '../../engine/contract/program.ts';
+import { PROGRAM_ID, programFamilies, type ProgramFamily } from '../../engine/contract/program.ts';
 
 type Json = Record<string, unknown>;
 
@@ -22,26 +22,39 @@ export function patched(scenario: unknown, given: ByPath): Json {
   const paths = Object.keys(values).sort((a, b) => Number(b.endsWith('.id')) - Number(a.endsWith('.id')));
   for (const path of paths) {
     const keys = path.split('.');
-    const last = keys.pop() ?? '';
-    let at = copy;
-    for (const [i, key] of keys.entries()) {
-      // Missing containers are created, as for "faults.0.id".
-      const there = Object.hasOwn(at, key) ? at[key] : undefined;
-      at[key] = isObject(there) ? copyOf(there) : /^\d+$/.test(keys[i + 1]) ? [] : {};
-      at = at[key] as Json;
-    }
-    if (last === 'id' && at.id !== values[path]) dropUnsupportedParameters(at, keys[0], values[path]);
-    at[last] = values[path];
+    const lastKey = keys.pop() ?? '';
+    const parent = copyAlongPath(copy, keys);
+    const replacesModule = lastKey === 'id' && parent.id !== values[path];
+    if (replacesModule) dropUnsupportedParameters(parent, keys[0], values[path]);
+    parent[lastKey] = values[path];
   }
   return copy;
 }
 
+/**
+ * Replaces each object along a path by a copy, and returns the last one, which can then be changed. Missing
+ * objects are created, and missing lists too, as for "faults.0".
+ */
+function copyAlongPath(root: Json, keys: readonly string[]): Json {
+  let parent = root;
+  for (const [i, key] of keys.entries()) {
+    const child = Object.hasOwn(parent, key) ? parent[key] : undefined;
+    const isNextAnIndex = /^\d+$/.test(keys[i + 1]);
+    if (isObject(child)) parent[key] = copyOf(child);
+    else parent[key] = isNextAnIndex ? [] : {};
+    parent = parent[key] as Json;
+  }
+  return parent;
+}
+
 /** Setting a path such as "protocol.source" selects a program, unless the module has such a parameter. */
 function impliedProgramIds(scenario: Json, values: ByPath): ByPath {
+  const hasSourceParameter = (family: ProgramFamily): boolean => {
+    const id = String(valueAt(scenario, `${family}.id`));
+    return catalog[family].get(id)?.params.source !== undefined;
+  };
   const families = programFamilies.filter(
-    (family) =>
-      `${family}.source` in values &&
-      !catalog[family].get(String(valueAt(scenario, `${family}.id`)))?.params.source,
+    (family) => `${family}.source` in values && !hasSourceParameter(family),
   );
   return Object.fromEntries(families.map((family) => [`${family}.id`, PROGRAM_ID]));
 }

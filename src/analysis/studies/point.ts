@@ -8,6 +8,7 @@ export interface Point {
   at: Value | undefined;
   /** The value of the second varied path. */
   row: Value | undefined;
+  /** The name of the design. */
   side: string;
   seeds: number;
   /** Seeds without a value for the first metric, if any. The mean excludes them. */
@@ -26,7 +27,12 @@ export interface Point {
   over?: Estimate & { means: Readonly<Record<string, number>> };
 }
 
-/** Summarizes the rows of one cell, which must not be empty. `base` has the rows of the reference design. */
+const NO_ESTIMATE: Estimate = { mean: Number.NaN, half: Number.NaN };
+
+/**
+ * Summarizes the rows of one design at one point, which must not be empty. `shares` lists the metrics that are
+ * percentages, and `base` has the rows of the reference design.
+ */
 export function pointOf(
   study: Study,
   rows: readonly Row[],
@@ -47,9 +53,7 @@ export function pointOf(
     seeds: rows.length,
     ...(missed > 0 ? { missed } : {}),
     ...(violated > 0 ? { violated } : {}),
-    ...(reached.length > 0
-      ? estimate(reached, shares.includes(measure[0]))
-      : { mean: Number.NaN, half: Number.NaN }),
+    ...(reached.length > 0 ? estimate(reached, shares.includes(measure[0])) : NO_ESTIMATE),
     means: Object.fromEntries(measure.map((id) => [id, meanOf(rows.map(({ measures }) => measures[id]))])),
     outcomes,
     ...(base.length > 0 && { over: pairedDifference(study, rows, shares, base) }),
@@ -62,19 +66,18 @@ function pairedDifference(
   shares: readonly string[],
   base: readonly Row[],
 ): Point['over'] {
-  const [outcome] = measure;
-  const pairs = rows.slice(0, base.length).map((row, i) => [row.measures, base[i].measures] as const);
-  const both = pairs.filter((pair) => pair.every((one) => Number.isFinite(one[outcome])));
-  return {
-    ...(both.length > 0
-      ? difference(
-          both.map(([own]) => own[outcome]),
-          both.map(([, other]) => other[outcome]),
-          shares.includes(outcome),
-        )
-      : { mean: Number.NaN, half: Number.NaN }),
-    means: Object.fromEntries(
-      measure.map((id) => [id, meanOf(pairs.map(([own, other]) => own[id] - other[id]))]),
-    ),
-  };
+  const [first] = measure;
+  // Both lists are in the order of the seeds.
+  const pairs = rows
+    .slice(0, base.length)
+    .map((row, i) => ({ own: row.measures, reference: base[i].measures }));
+  const complete = pairs.filter(
+    ({ own, reference }) => Number.isFinite(own[first]) && Number.isFinite(reference[first]),
+  );
+  const ownValues = complete.map(({ own }) => own[first]);
+  const referenceValues = complete.map(({ reference }) => reference[first]);
+  const gap =
+    complete.length > 0 ? difference(ownValues, referenceValues, shares.includes(first)) : NO_ESTIMATE;
+  const meanGap = (id: string): number => meanOf(pairs.map(({ own, reference }) => own[id] - reference[id]));
+  return { ...gap, means: Object.fromEntries(measure.map((id) => [id, meanGap(id)])) };
 }

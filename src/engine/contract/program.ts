@@ -70,15 +70,19 @@ const MAX_SEARCH_DEPTH = 5;
 export function containsProgram(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null || depth > MAX_SEARCH_DEPTH) return false;
   const fields = value as Record<string, Partial<Choice> | undefined>;
-  const namesProgram = (family: ProgramFamily): boolean =>
-    `${family}.source` in fields || [fields[family]?.id, fields[`${family}.id`]].flat().includes(PROGRAM_ID);
-  return (
-    programFamilies.some(namesProgram) || Object.values(value).some((one) => containsProgram(one, depth + 1))
-  );
+  const namesProgram = (family: ProgramFamily): boolean => {
+    if (`${family}.source` in fields) return true;
+    // A study gives the id by its path, alone or in a list of values to vary.
+    const ids = [fields[family]?.id, fields[`${family}.id`]].flat();
+    return ids.includes(PROGRAM_ID);
+  };
+  if (programFamilies.some(namesProgram)) return true;
+  return Object.values(value).some((inner) => containsProgram(inner, depth + 1));
 }
 
 /** The message of the error that stopped a program, or null if the run has another verdict. */
-export const programErrorIn = (verdict: Verdict | null): string | null =>
-  verdict?.state === 'violated' && verdict.text.startsWith(`${PROGRAM_ERROR}: `)
-    ? verdict.text.slice(PROGRAM_ERROR.length + 2)
-    : null;
+export function programErrorIn(verdict: Verdict | null): string | null {
+  const prefix = `${PROGRAM_ERROR}: `;
+  if (verdict?.state !== 'violated' || !verdict.text.startsWith(prefix)) return null;
+  return verdict.text.slice(prefix.length);
+}

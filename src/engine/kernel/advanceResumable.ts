@@ -11,7 +11,11 @@ const MANY_AGENTS = 10_000;
 
 /**
  * The resumable form of `world.advance`, with identical results. It yields wherever a hook yields, and
- * between events when `isLate` returns true.
+ * between events when `isLate` returns true. Returns false if `maxWork` was used up first.
+ *
+ * It calls the synchronous `world.advance` in a loop, and makes it return early for three reasons: a hook has
+ * yielded, the outbox holds messages that were too many to send at once, or a yield is due between two events.
+ * Work is counted in `world.handled`, and the outbox starts to hold messages when that reaches `deferFrom`.
  */
 export function* advanceResumable(
   world: World,
@@ -23,8 +27,10 @@ export function* advanceResumable(
 ): Resumable<boolean> {
   const workLimit = world.handled + maxWork;
   world.eventWorkLimit = workLimit + world.options.maxWorkPerEvent;
-  if (!world.startup.isOver && !(yield* runAndFlush(world, world.startup.advanceResumable(maxWork))))
-    return false;
+  if (!world.startup.isOver) {
+    const hasStarted = yield* runAndFlush(world, world.startup.advanceResumable(maxWork));
+    if (!hasStarted) return false;
+  }
   const { queue } = world;
   const { outbox } = world.wire;
   const interval = world.n < MANY_AGENTS ? CLOCK_INTERVAL : LARGE_CLOCK_INTERVAL;
@@ -47,7 +53,8 @@ export function* advanceResumable(
   const shouldReturn = (): boolean => {
     // `stop` must not see a half-finished event.
     if (paused.restOfHook !== null) return true;
-    if (world.handled < checkAt && !world.isIdle && !queue.needsNextBucket) return stopsExactly && stop();
+    const isCheckDue = world.handled >= checkAt || world.isIdle || queue.needsNextBucket;
+    if (!isCheckDue) return stopsExactly && stop();
     return outbox.held.length > 0 || stop() || isYieldDue();
   };
   for (;;) {
@@ -59,10 +66,12 @@ export function* advanceResumable(
     const hasArrived = world.advance(until, workLimit - world.handled, shouldReturn, check);
     world.onPause = atOnce;
     outbox.deferFrom = Infinity;
-    if (paused.restOfHook || outbox.held.length > 0) {
+    const isEventUnfinished = paused.restOfHook !== null || outbox.held.length > 0;
+    if (!isEventUnfinished && !paused.isBetweenEvents) return hasArrived;
+    if (isEventUnfinished) {
       yield* paused.restOfHook ? runAndFlush(world, paused.restOfHook) : world.wire.flush();
       if (stop()) return true;
-    } else if (!paused.isBetweenEvents) return hasArrived;
+    }
     paused.restOfHook = null;
     paused.isBetweenEvents = false;
     yield;

@@ -7,6 +7,8 @@ const UNESCAPED = /[ !#-[\]-\uffff]*/y;
 const ESCAPE = /\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/y;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 const LITERAL = /true|false|null/y;
+/** Characters that an error message quotes. */
+const EXCERPT_LENGTH = 24;
 
 /**
  * A resumable `JSON.parse` (RFC 8259). Throws a RangeError that names the line, what was found and what was
@@ -14,20 +16,23 @@ const LITERAL = /true|false|null/y;
  */
 export function* readJson(text: string): Resumable<unknown> {
   const scanner = new JsonScanner(text);
-  for (let lastYield = 0; ; ) {
+  let lastYield = 0;
+  for (;;) {
     const expected = scanner.step();
-    if (expected !== null) {
-      const line = yield* forEachLine(text.slice(0, scanner.position), /\n/);
-      const [rest] = text.slice(scanner.position, scanner.position + 24).split(/[\r\n]/);
-      const found =
-        scanner.position >= text.length ? 'the end of the text' : JSON.stringify(rest || 'a line break');
-      throw new RangeError(`line ${line}: found ${found}, expected ${expected}`);
-    }
+    if (expected !== null) throw new RangeError(yield* describeError(text, scanner.position, expected));
     if (scanner.containers.length === 0) return scanner.values[0];
     if (scanner.position < lastYield + CHARACTERS_PER_YIELD) continue;
     lastYield = scanner.position;
     yield;
   }
+}
+
+function* describeError(text: string, position: number, expected: string): Resumable<string> {
+  // Without a callback, `forEachLine` only counts the lines.
+  const line = yield* forEachLine(text.slice(0, position), /\n/);
+  const [excerpt] = text.slice(position, position + EXCERPT_LENGTH).split(/[\r\n]/);
+  const found = position >= text.length ? 'the end of the text' : JSON.stringify(excerpt || 'a line break');
+  return `line ${line}: found ${found}, expected ${expected}`;
 }
 
 /**
@@ -48,22 +53,30 @@ class JsonScanner {
   /** Advances to the start of the next value. Returns what was expected on a syntax error, otherwise null. */
   step(): string | null {
     const { containers, values } = this;
-    if (
-      containers.at(-1)?.closer === '}' &&
-      !(this.consume('"') && this.consumeString() && this.consume(':'))
-    )
-      return 'a name in double quotes and a colon';
+    const isInObject = containers.at(-1)?.closer === '}';
+    if (isInObject && !this.consumeName()) return 'a name in double quotes and a colon';
     const closer = this.consumeOpener();
+    if (closer === null) return this.consumeScalar() ?? this.closeContainers();
+    containers.push({ closer, valuesStart: values.length });
+    const isEmpty = this.peek() === closer;
+    return isEmpty ? this.closeContainers() : null;
+  }
+
+  /** Reads the name of an object's member, and the colon after it. */
+  private consumeName(): boolean {
+    return this.consume('"') && this.consumeString() && this.consume(':');
+  }
+
+  /** Reads a string, number or literal. Returns null, or what was expected. */
+  private consumeScalar(): string | null {
+    if (this.consume('"'))
+      return this.consumeString() ? null : 'a text that ends in a double quote on its line';
     const start = this.position;
-    if (closer !== null) {
-      containers.push({ closer, valuesStart: values.length });
-      if (this.peek() !== closer) return null;
-    } else if (this.consume('"')) {
-      if (!this.consumeString()) return 'a text that ends in a double quote on its line';
-    } else if (this.consumePattern(NUMBER)) values.push(Number(this.text.slice(start, this.position)));
-    else if (this.consumePattern(LITERAL)) values.push(JSON.parse(this.text.slice(start, this.position)));
+    if (this.consumePattern(NUMBER)) this.values.push(Number(this.text.slice(start, this.position)));
+    else if (this.consumePattern(LITERAL))
+      this.values.push(JSON.parse(this.text.slice(start, this.position)));
     else return 'a value (an object, a list, a text in double quotes, a number, true, false or null)';
-    return this.closeContainers();
+    return null;
   }
 
   /** Consumes an opening bracket, if there is one, and returns the bracket that will close it. */
@@ -72,6 +85,10 @@ class JsonScanner {
     return this.consume('[') ? ']' : null;
   }
 
+  /**
+   * After a value: closes every container that ends here, up to the next comma. Returns null, or what was
+   * expected.
+   */
   private closeContainers(): string | null {
     const { containers, values } = this;
     for (; containers.length > 0; containers.pop()) {

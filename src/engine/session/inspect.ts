@@ -39,8 +39,11 @@ function statusOf({ alive, byzantine, graph, links, wire }: World, agent: number
 
 /** The learner's values and action probabilities in the agent's current state. */
 function actionValues({ module, state, host, values }: Layer, agent: number): Detail[] {
-  const current = module.policy ? (host.play?.sense(agent) ?? -1) : -1;
-  const view = current < 0 ? null : module.policy?.(state, host, values, agent, Int32Array.of(current));
+  if (!module.policy) return [];
+  // `sense` gives the agent's observation, which is the number of a state.
+  const current = host.play?.sense(agent) ?? -1;
+  if (current < 0) return [];
+  const view = module.policy(state, host, values, agent, Int32Array.of(current));
   if (!view) return [];
   const candidates = { 'Q-value': view.values, Probability: view.chances, Visits: view.counts };
   const columns = Object.entries(candidates).flatMap(([label, cells]) => (cells ? [{ label, cells }] : []));

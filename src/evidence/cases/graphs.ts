@@ -40,39 +40,52 @@ export function parseGraphSpec(
   text: string = String(fields.graph ?? ''),
 ): GraphSpec | null {
   const description = text.toLowerCase();
-  const toSpec = (agents: number, topology: Choice): GraphSpec | null =>
-    agents >= 1 ? { agents, topology } : null;
+  const spec = parseRandomGraph(fields, description) ?? parseFixedGraph(fields, description);
+  // The size is NaN if the case gives none.
+  return spec !== null && spec.agents >= 1 ? spec : null;
+}
+
+/** Watts–Strogatz ("WS"), Barabási–Albert ("BA") and Erdős–Rényi ("ER" or "G(n, p)") graphs. */
+function parseRandomGraph(fields: CaseFields, description: string): GraphSpec | null {
+  const agents = findNumber(fields, description, 'n');
   if (/\bws\b|watts/.test(description)) {
+    const eachSide = findNumber(fields, description, 'k') / 2;
     const rewired = findNumber(fields, description, 'p', 'rewired');
-    return toSpec(findNumber(fields, description, 'n'), {
-      id: 'watts-strogatz',
-      eachSide: findNumber(fields, description, 'k') / 2,
-      rewired: Number.isNaN(rewired) ? 0 : rewired,
-    });
+    return {
+      agents,
+      topology: { id: 'watts-strogatz', eachSide, rewired: Number.isNaN(rewired) ? 0 : rewired },
+    };
   }
   if (/\bba\b|barab/.test(description))
-    return toSpec(findNumber(fields, description, 'n'), {
-      id: 'barabasi-albert',
-      links: findNumber(fields, description, 'm'),
-    });
-  if (/\ber\b|erd|g\(n/.test(description)) {
-    const n = findNumber(fields, description.replace('g(n,p)', '').replace('g(n, p)', ''), 'n');
-    const meanDegree = findNumber(fields, description, 'mean_degree');
-    if (!Number.isNaN(meanDegree))
-      return toSpec(Number.isNaN(n) ? 10000 : n, { id: 'gnp', by: 'mean-degree', meanDegree });
-    return toSpec(n, {
-      id: 'gnp',
-      by: 'probability',
-      probability: findNumber(fields, description.replace(/g\(n, ?p\)/, ''), 'p'),
-    });
-  }
-  const cube = /hypercube\s?(\d+)/.exec(description);
-  if (cube) return toSpec(2 ** Number(cube[1]), { id: 'hypercube' });
+    return { agents, topology: { id: 'barabasi-albert', links: findNumber(fields, description, 'm') } };
+  return /\ber\b|erd|g\(n/.test(description) ? parseErdosRenyi(fields, description) : null;
+}
+
+function parseErdosRenyi(fields: CaseFields, description: string): GraphSpec {
+  // The letters in the name "G(n, p)" must not be taken for parameters.
+  const parameters = description.replace(/g\(n, ?p\)/, '');
+  const n = findNumber(fields, parameters, 'n');
+  const meanDegree = findNumber(fields, description, 'mean_degree');
+  if (!Number.isNaN(meanDegree))
+    return { agents: Number.isNaN(n) ? 10000 : n, topology: { id: 'gnp', by: 'mean-degree', meanDegree } };
+  return {
+    agents: n,
+    topology: { id: 'gnp', by: 'probability', probability: findNumber(fields, parameters, 'p') },
+  };
+}
+
+/** Graphs without randomness, such as "hypercube 4" (by dimension), "torus 6x6" and "ring of 20". */
+function parseFixedGraph(fields: CaseFields, description: string): GraphSpec | null {
+  const dimension = /hypercube\s?(\d+)/.exec(description)?.[1];
+  if (dimension) return { agents: 2 ** Number(dimension), topology: { id: 'hypercube' } };
   const lattice = /(grid|torus)\s?(\d+)\s?[x×]\s?(\d+)/.exec(description);
-  if (lattice)
-    return toSpec(Number(lattice[2]) * Number(lattice[3]), { id: lattice[1], columns: Number(lattice[3]) });
+  if (lattice) {
+    const [, id, rows, columns] = lattice;
+    return { agents: Number(rows) * Number(columns), topology: { id, columns: Number(columns) } };
+  }
   for (const [keyword, id] of Object.entries(TOPOLOGY_BY_KEYWORD))
-    if (description.includes(keyword)) return toSpec(findSize(fields, description, keyword), { id });
+    if (description.includes(keyword))
+      return { agents: findSize(fields, description, keyword), topology: { id } };
   return null;
 }
 
@@ -87,24 +100,11 @@ const TOPOLOGY_BY_KEYWORD: Record<string, string> = {
 };
 
 /** Builds the same graph as the engine would for a scenario with this seed. */
-export function buildCaseGraph({ agents, topology }: GraphSpec, seed: number): Graph {
-  const scenario = completeScenario({
-    version: 1,
-    seed,
-    agents,
-    topology,
-    network: { id: 'constant' },
-    protocol: { id: 'gossip' },
-    environment: { id: 'facts', limit: 1 },
-  });
-  const entry = catalog.topology.get(topology.id) as Topology;
-  return atOnce(
-    entry.build(
-      entry.size?.(agents, scenario.topology) ?? agents,
-      scenario.topology,
-      new Chance(seed, 'topology'),
-    ),
-  );
+export function buildCaseGraph(spec: GraphSpec, seed: number): Graph {
+  const { topology } = completeScenario(createGraphScenario(spec, seed));
+  const entry = catalog.topology.get(spec.topology.id) as Topology;
+  const n = entry.size?.(spec.agents, topology) ?? spec.agents;
+  return atOnce(entry.build(n, topology, new Chance(seed, 'topology')));
 }
 
 /** A scenario that displays the graph, for the link beside a measurement. */

@@ -1,3 +1,7 @@
+/**
+ * A test bench for the reliability cases: one agent streams messages to another through the engine's real
+ * mitigations, such as automatic repeat request (ARQ) and error-correcting codes.
+ */
 import { atOnce } from '../../engine/contract/resumable.ts';
 import type { Envelope } from '../../engine/contract/envelope.ts';
 import { defineProtocol } from '../../engine/contract/protocol.ts';
@@ -70,6 +74,7 @@ const dataLoss = (loss: number) =>
     ...metadata,
     messages,
     init: () => null,
+    // `carry` intercepts every outgoing message. Its copy is sent with a flag that says whether to drop it.
     carry(_state, host, _values, envelope) {
       const isLost = envelope.kind !== ACK && host.dice.uniform() < loss;
       host.send(envelope.from, envelope.to, 0, isLost ? 1 : 0, envelope, envelope.bytes);

@@ -11,6 +11,7 @@ import {
 } from '../../engine/modules/environments/games/soccer/rules.ts';
 
 const MAX_SWEEPS = 2000;
+const ACTIONS = MOVES.length;
 
 /** Probabilities that the fixed player wins, loses and draws a game. */
 export interface GameResults {
@@ -22,7 +23,18 @@ export interface GameResults {
 interface Outcome {
   /** The challenger's next state. */
   next: number;
+  /** 0 for the fixed player, 1 for the challenger, and negative if there was no goal. */
   scorer: Scorer;
+}
+
+/** The game as the challenger sees it. States are encoded from its side. */
+interface Match {
+  /** The states in which the players stand on different cells. */
+  states: readonly number[];
+  drawProbability: number;
+  /** The fixed player's action probabilities. */
+  fixedPolicyAt(this: void, state: number): Float64Array;
+  outcomesOf(this: void, state: number, challengerAction: number, fixedAction: number): readonly Outcome[];
 }
 
 /** The two equally likely outcomes of a joint action, one for each move order. The challenger is player 1. */
@@ -34,6 +46,7 @@ function listOutcomes(state: number, challengerAction: number, fixedAction: numb
   });
 }
 
+/** A state's number packs both players' cells and, in its lowest bit, who has the ball. */
 const hasDistinctCells = (state: number): boolean =>
   Math.floor(state / 2 / CELLS) !== Math.floor(state / 2) % CELLS;
 
@@ -42,34 +55,50 @@ const hasDistinctCells = (state: number): boolean =>
  * 0's action probabilities by state and action. A step without a goal ends in a draw with `drawProbability`.
  */
 export function evaluateAgainstBestResponse(policy: Float64Array, drawProbability: number): GameResults {
-  const actions = MOVES.length;
+  const match = createMatch(policy, drawProbability);
+  return evaluateMatch(match, findBestResponse(match));
+}
+
+function createMatch(policy: Float64Array, drawProbability: number): Match {
+  const states = Array.from({ length: STATE_COUNT }, (_, state) => state).filter(hasDistinctCells);
+  // Outcomes by state, challenger's action and fixed player's action.
+  const outcomes: Outcome[][][][] = [];
+  for (const state of states)
+    outcomes[state] = MOVES.map((_, own) => MOVES.map((_move, fixed) => listOutcomes(state, own, fixed)));
+  return {
+    states,
+    drawProbability,
+    fixedPolicyAt(challengerState) {
+      const state = encodeState(decodeState(challengerState, 1), 0);
+      return policy.subarray(state * ACTIONS, (state + 1) * ACTIONS);
+    },
+    outcomesOf: (state, challengerAction, fixedAction) => outcomes[state][challengerAction][fixedAction],
+  };
+}
+
+/** The challenger's expected result of an action, where a win counts 1 and a loss -1. */
+function actionValue(match: Match, values: Float64Array, state: number, action: number): number {
+  const probabilities = match.fixedPolicyAt(state);
+  let value = 0;
+  for (let fixedAction = 0; fixedAction < ACTIONS; fixedAction++)
+    for (const { next, scorer } of match.outcomesOf(state, action, fixedAction)) {
+      const goalValue = scorer === 1 ? 1 : -1;
+      const result = scorer < 0 ? (1 - match.drawProbability) * values[next] : goalValue;
+      value += (probabilities[fixedAction] / 2) * result;
+    }
+  return value;
+}
+
+/** The challenger's best action in each state, by value iteration. */
+function findBestResponse(match: Match): Int32Array {
   const values = new Float64Array(STATE_COUNT);
   const bestResponse = new Int32Array(STATE_COUNT);
-  const fixedPolicyAt = (challengerState: number): Float64Array => {
-    const state = encodeState(decodeState(challengerState, 1), 0);
-    return policy.subarray(state * actions, (state + 1) * actions);
-  };
-  const states = Array.from({ length: STATE_COUNT }, (_, state) => state).filter(hasDistinctCells);
-  const outcomes = new Map(
-    states.map((state) => [
-      state,
-      Array.from({ length: actions * actions }, (_, joint) =>
-        listOutcomes(state, Math.floor(joint / actions), joint % actions),
-      ),
-    ]),
-  );
   for (let sweep = 0; sweep < MAX_SWEEPS; sweep++) {
     let maxChange = 0;
-    for (const state of states) {
-      const probabilities = fixedPolicyAt(state);
+    for (const state of match.states) {
       let best = -Infinity;
-      for (let action = 0; action < actions; action++) {
-        let value = 0;
-        for (let fixedAction = 0; fixedAction < actions; fixedAction++)
-          for (const { next, scorer } of outcomes.get(state)?.[action * actions + fixedAction] ?? [])
-            value +=
-              (probabilities[fixedAction] / 2) *
-              (scorer < 0 ? (1 - drawProbability) * values[next] : scorer === 1 ? 1 : -1);
+      for (let action = 0; action < ACTIONS; action++) {
+        const value = actionValue(match, values, state, action);
         if (value > best + 1e-12) {
           best = value;
           bestResponse[state] = action;
@@ -80,17 +109,14 @@ export function evaluateAgainstBestResponse(policy: Float64Array, drawProbabilit
     }
     if (maxChange < 1e-10) break;
   }
-  return evaluateMatch(fixedPolicyAt, bestResponse, drawProbability, outcomes);
+  return bestResponse;
 }
 
 /** Propagates the state distribution from kick-off until almost all games have ended. */
 function evaluateMatch(
-  fixedPolicyAt: (state: number) => Float64Array,
+  { fixedPolicyAt, outcomesOf, drawProbability }: Match,
   bestResponse: Int32Array,
-  drawProbability: number,
-  outcomes: ReadonlyMap<number, Outcome[][]>,
 ): GameResults {
-  const actions = MOVES.length;
   const results: GameResults = { won: 0, lost: 0, drawn: 0 };
   let distribution = new Float64Array(STATE_COUNT);
   for (const ball of [0, 1] as const) distribution[encodeState(kickOff(ball), 1)] += 0.5;
@@ -100,9 +126,8 @@ function evaluateMatch(
     for (let state = 0; state < STATE_COUNT; state++) {
       if (distribution[state] === 0) continue;
       const probabilities = fixedPolicyAt(state);
-      for (let fixedAction = 0; fixedAction < actions; fixedAction++)
-        for (const { next, scorer } of outcomes.get(state)?.[bestResponse[state] * actions + fixedAction] ??
-          []) {
+      for (let fixedAction = 0; fixedAction < ACTIONS; fixedAction++)
+        for (const { next, scorer } of outcomesOf(state, bestResponse[state], fixedAction)) {
           const mass = (distribution[state] * probabilities[fixedAction]) / 2;
           if (scorer === 0) results.won += mass;
           else if (scorer === 1) results.lost += mass;

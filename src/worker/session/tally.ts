@@ -1,4 +1,7 @@
-/** What happened inside a team on each of its recent tasks. The stage shows many beside the one that it replays. */
+/**
+ * Summarizes what happened inside a team on one task. The stage, which is the view that replays a team's
+ * work, shows such summaries for many recent tasks. A part is one step of a task.
+ */
 import type { TaskReplay } from '../../engine/contract/replay.ts';
 import { CONTAMINATED, PROPAGATED } from '../../engine/contract/results.ts';
 import { OPEN, RIGHT, WRONG } from '../../engine/contract/work.ts';
@@ -24,13 +27,16 @@ export interface TaskTally {
 export const MAX_TALLIED_PARTS = 8;
 
 /** The number of agents that first gave each answer. Of equally common answers, the earliest comes first. */
-function countVotes({ attempts, debates }: TaskReplay): [result: number, votes: number][] {
+function countVotes({ attempts, debates }: TaskReplay): { result: number; count: number }[] {
   const debatedAt = debates.at(0)?.to ?? Infinity;
-  const first = attempts.filter(({ from }) => from < debatedAt);
+  const beforeDebate = attempts.filter(({ from }) => from < debatedAt);
+  // An agent's last attempt replaces its earlier ones.
+  const resultByAgent = new Map(beforeDebate.map(({ agent, result }) => [agent, result]));
   const votes = new Map<number, number>();
-  for (const result of new Map(first.map((attempt) => [attempt.agent, attempt.result])).values())
+  // A result is RIGHT or the number of a specific mistake. OPEN and WRONG name no answer.
+  for (const result of resultByAgent.values())
     if (result !== OPEN && result !== WRONG) votes.set(result, (votes.get(result) ?? 0) + 1);
-  return [...votes].sort(([, a], [, b]) => b - a);
+  return Array.from(votes, ([result, count]) => ({ result, count })).sort((a, b) => b.count - a.count);
 }
 
 function stateOfPart(result: number, code: number): PartTally['state'] {
@@ -52,9 +58,9 @@ export function tallyTask(replay: TaskReplay): TaskTally {
   return {
     isSolved: causes.length === 0,
     isLostAtHandoff: causes.at(0)?.kind === 'stateLost',
-    right: votes.find(([result]) => result === RIGHT)?.[1] ?? 0,
-    mistakes: votes.filter(([result]) => result !== RIGHT).map(([, count]) => count),
-    winsVote: votes.at(0)?.[0] === RIGHT,
+    right: votes.find(({ result }) => result === RIGHT)?.count ?? 0,
+    mistakes: votes.filter(({ result }) => result !== RIGHT).map(({ count }) => count),
+    winsVote: votes.at(0)?.result === RIGHT,
     parts: steps.length > MAX_TALLIED_PARTS ? [] : tallyParts(replay),
   };
 }

@@ -30,13 +30,21 @@ export interface SeekRequest {
   awaited?: AwaitedRule;
 }
 
-/** Builds a session's updates, and spaces them so that they take a small share of a large run's time. */
+/**
+ * Builds the updates that the page gets from a session, and spaces them so that they take a small share of a large
+ * run's time. Every update has the new rows of the recording. Only some have the agents' current state, such as
+ * scenes and channels, because that is slow to read.
+ */
 export class Updater {
   readonly session: Session;
   private readonly timer: Timer;
-  private budget = MIN_BUDGET_MS;
+  /** The real time that the next request may spend simulating. */
+  private budgetMs = MIN_BUDGET_MS;
+  /** The real time from which an update includes the agents' state again. */
   private stateDueAt = 0;
+  /** Whether the latest request ran out of budget before its simulated time. */
   private isBehind = false;
+  /** Whether that was so when the state was last read. */
   private wasStateReadBehind = false;
   private focus = 0;
   /** The time of the latest jump. Playback that starts meanwhile asks for the same time until the run is there. */
@@ -58,10 +66,11 @@ export class Updater {
     if (!playing) this.jumpTime = time;
     // A jump or rewind gets the longest budget: every update on the way waits for a page that may be busy.
     const isJump = time === this.jumpTime || time < session.world.now;
-    yield* session.seek(time, isJump ? MAX_BUDGET_MS : this.budget);
+    yield* session.seek(time, isJump ? MAX_BUDGET_MS : this.budgetMs);
     this.isBehind = session.world.now < time;
     // State from the middle of a jump must not be shown as that of its end.
-    return yield* this.update(!this.isBehind && (!playing || this.wasStateReadBehind));
+    const needsState = !this.isBehind && (!playing || this.wasStateReadBehind);
+    return yield* this.update(needsState);
   }
 
   /** Does some work on the session, such as a step or a command, and returns an update with the agents' state. */
@@ -75,8 +84,9 @@ export class Updater {
     const began = timer.now();
     const update = yield* session.update();
     const built = timer.now();
-    this.budget = Math.min(MAX_BUDGET_MS, Math.max(MIN_BUDGET_MS, WORK_PER_UPDATE * (built - began)));
-    if (needsState || built >= this.stateDueAt || (update.finished && update.time >= update.end)) {
+    this.budgetMs = Math.min(MAX_BUDGET_MS, Math.max(MIN_BUDGET_MS, WORK_PER_UPDATE * (built - began)));
+    const isAtEnd = update.finished && update.time >= update.end;
+    if (needsState || isAtEnd || built >= this.stateDueAt) {
       update.current = yield* session.currentState(this.focus);
       this.stateDueAt = built + this.pauseAfterState(timer.now() - built);
       this.wasStateReadBehind = this.isBehind;
@@ -90,6 +100,7 @@ export class Updater {
   }
 }
 
+/** The buffers of all typed arrays within a value, which are moved to the page instead of copied. */
 function buffersOf(value: unknown): ArrayBuffer[] {
   if (ArrayBuffer.isView(value)) return [value.buffer as ArrayBuffer];
   return typeof value === 'object' && value !== null ? Object.values(value).flatMap(buffersOf) : [];

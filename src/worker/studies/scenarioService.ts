@@ -1,3 +1,7 @@
+/**
+ * What the page asks of the worker when it prepares a study: validation, the metrics on offer, and trial
+ * runs.
+ */
 import type { RunSpec } from '../../content/documents/document.ts';
 import type { ScalingMeasure, ScalingTarget } from '../../engine/contract/scaling.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
@@ -83,8 +87,10 @@ function findTarget(
     world.advance(((i + 1) * seconds) / TRIAL_READINGS, MAX_EVENTS / TRIAL_READINGS);
     return atOnce(readMetrics(world, [metric]))[metric];
   }).filter(Number.isFinite);
-  const [first, last] = [readings[0], meanOf(readings.slice(-TRIAL_READINGS / 5))];
-  if (!(direction === 'atLeast' ? last > first : last < first)) return null;
+  const first = readings[0];
+  const last = meanOf(readings.slice(-TRIAL_READINGS / 5));
+  const hasImproved = direction === 'atLeast' ? last > first : last < first;
+  if (!hasImproved) return null;
   return Number((first + TARGET_SHARE * (last - first)).toPrecision(3));
 }
 

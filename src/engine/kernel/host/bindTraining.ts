@@ -2,11 +2,16 @@ import type { Training } from '../../contract/training.ts';
 import type { Layer } from './layer.ts';
 import { atOnce, resultOf } from '../../contract/resumable.ts';
 
-/** Binds `Training` to the layer that has a `gradient` hook. Null if none has. */
+/**
+ * Builds `host.training`, through which learners use the training data. Each member calls the environment's
+ * hook with its state, host and values, and has a default if that is missing. Null if no layer has a
+ * `gradient` hook.
+ */
 export function bindTraining(layers: readonly Layer[]): Training | null {
   const layer = layers.find(({ module }) => module.gradient !== undefined);
   if (!layer) return null;
   const { module, host, values } = layer;
+  // The resumable form of `gradient`. `layer.state` is read on each call, because loading a snapshot replaces it.
   const findingGradient: Training['findingGradient'] = (agent, model, into) =>
     module.gradient?.(layer.state, host, values, agent, model, into);
   return {

@@ -19,8 +19,12 @@ export const INT_SHIFT = 3;
 const CACHE_SIZE = 64;
 
 /**
- * Interned, reference-counted event contents. Timers and the messages of a round often have equal contents,
- * which are stored once. Index 0 marks a free slot.
+ * Stores the contents of queued events: the value, size, payload and `meta`, which packs the event's type, module
+ * and kind. Timers and the messages of a round often have equal contents, so each is stored once, with a
+ * reference count. An event refers to its content by index. Index 0 is never used, and marks a free event slot.
+ *
+ * `contentFloats` and `contentInts` are two views of one buffer. Field F of content c is at
+ * `(c << FLOAT_SHIFT) | F` in the first, or at `(c << INT_SHIFT) | F` in the second.
  */
 export class EventContents {
   protected contentFloats = new Float64Array(0);
@@ -128,17 +132,17 @@ export class EventContents {
   protected saveContents(): SavedContents {
     const { firstFreeContent, contentCount, payloads } = this;
     return {
-      unused: firstFreeContent,
-      contentFloats: this.contentInts.slice(0, contentCount << INT_SHIFT),
+      firstFreeContent,
+      records: this.contentInts.slice(0, contentCount << INT_SHIFT),
       payloads: payloads.slice(),
     };
   }
 
-  protected loadContents({ unused, contentFloats, payloads }: SavedContents): void {
-    this.firstFreeContent = unused;
-    this.contentCount = contentFloats.length >> INT_SHIFT;
-    while (this.contentInts.length < contentFloats.length) atOnce(this.growContents());
-    this.contentInts.set(contentFloats);
+  protected loadContents({ firstFreeContent, records, payloads }: SavedContents): void {
+    this.firstFreeContent = firstFreeContent;
+    this.contentCount = records.length >> INT_SHIFT;
+    while (this.contentInts.length < records.length) atOnce(this.growContents());
+    this.contentInts.set(records);
     this.payloads.length = 0;
     for (const payload of payloads) this.payloads.push(payload);
     this.recent.fill(0);
@@ -146,8 +150,7 @@ export class EventContents {
 }
 
 export interface SavedContents {
-  unused: number;
-  /** The packed records. */
-  contentFloats: Int32Array;
+  firstFreeContent: number;
+  records: Int32Array;
   payloads: unknown[];
 }

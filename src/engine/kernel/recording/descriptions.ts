@@ -1,3 +1,4 @@
+/** Lists what a run's modules offer to the views: channels (one value per agent), commands and agent names. */
 import { learnerCommands } from '../../contract/command.ts';
 import type { ChannelInfo } from '../../contract/frame.ts';
 import { type Resumable, resultOf } from '../../contract/resumable.ts';
@@ -11,8 +12,8 @@ export interface ChannelReader {
 
 /** The channels of all layers, protocol first. Duplicate labels and ids get their module's name. */
 export function channelReaders({ layers }: World): ChannelReader[] {
-  const all = layers.flatMap(({ module }) => module.channels ?? []);
-  const [ids, labels] = [new Set<string>(), all.map(({ label }) => label)];
+  const labels = layers.flatMap(({ module }) => module.channels ?? []).map(({ label }) => label);
+  const ids = new Set<string>();
   return layers.flatMap((layer) =>
     (layer.module.channels ?? []).map((channel) => {
       const { read: _read, categoryLabels, ...info } = channel;
@@ -32,13 +33,14 @@ export function channelReaders({ layers }: World): ChannelReader[] {
 
 /** The commands that this simulation supports, besides `set`. */
 export function supportedCommands({ layers }: World): string[] {
-  const can = (step: 'inject' | 'hand' | 'place') => layers.some(({ module }) => module[step] !== undefined);
-  return [
-    ...['crash', 'restart', 'cut', 'isolate', 'heal', 'slow', 'partition', 'drop'],
-    ...(can('inject') ? ['inject'] : []),
-    ...(can('place') ? ['place'] : []),
-    ...(can('hand') ? learnerCommands : []),
-  ];
+  const hasHook = (hook: 'inject' | 'hand' | 'place') =>
+    layers.some(({ module }) => module[hook] !== undefined);
+  const commands = ['crash', 'restart', 'cut', 'isolate', 'heal', 'slow', 'partition', 'drop'];
+  if (hasHook('inject')) commands.push('inject');
+  if (hasHook('place')) commands.push('place');
+  // `hand` is the hook through which a learner receives its commands.
+  if (hasHook('hand')) commands.push(...learnerCommands);
+  return commands;
 }
 
 /** The index of each layer's first message kind in the combined list. */

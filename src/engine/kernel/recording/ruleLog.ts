@@ -1,4 +1,9 @@
+/**
+ * A module can list its algorithm as rules, the lines of pseudocode that the page highlights. A rule fires
+ * when an agent follows it. Rules are numbered across all modules of a run.
+ */
 import type { AlgorithmRule, RuleActivity, RuleGroup } from '../../contract/explanation.ts';
+import type { Layer } from '../host/layer.ts';
 import type { World } from '../world.ts';
 
 /** The rules that an agent followed at one instant are the bits of a 32-bit word. Later rules are not listed. */
@@ -7,8 +12,10 @@ const MAX_RULES = 32;
 const MAX_TRACKED_AGENTS = 10_000;
 
 export interface SavedRuleLog {
+  /** By agent: the bit set of the rules that it followed at its latest time, and that time. */
   agentRules: Int32Array;
   agentTimes: Float64Array;
+  /** By rule: the agent and the time of its latest firing. The time is NaN if it has never fired. */
   ruleAgents: Int32Array;
   ruleTimes: Float64Array;
 }
@@ -33,16 +40,7 @@ export class RuleLog {
 
   constructor(world: World) {
     this.world = world;
-    for (const { path, module, values } of world.layers) {
-      const unlisted = Object.values(module.rules ?? {}).filter(
-        (rule) => !this.listed.includes(rule) && applies(rule, values),
-      );
-      const rules = unlisted.slice(0, MAX_RULES - this.listed.length).map((rule) => {
-        const index = this.listed.push(rule) - 1;
-        return { when: rule.when, action: rule.action, index };
-      });
-      if (rules.length > 0) this.groups.push({ path, label: module.label, rules });
-    }
+    for (const layer of world.layers) this.listRules(layer);
     const agents = this.listed.length > 0 && world.n <= MAX_TRACKED_AGENTS ? world.n : 0;
     this.state = {
       agentRules: new Int32Array(agents),
@@ -50,6 +48,18 @@ export class RuleLog {
       ruleAgents: new Int32Array(this.listed.length),
       ruleTimes: new Float64Array(this.listed.length).fill(NaN),
     };
+  }
+
+  /** Numbers the rules of a module that apply with its parameter values, and adds them as one group. */
+  private listRules({ path, module, values }: Layer): void {
+    const first = this.listed.length;
+    const added = Object.values(module.rules ?? {})
+      .filter((rule) => !this.listed.includes(rule) && applies(rule, values))
+      .slice(0, MAX_RULES - first);
+    if (added.length === 0) return;
+    this.listed.push(...added);
+    const rules = added.map(({ when, action }, i) => ({ when, action, index: first + i }));
+    this.groups.push({ path, label: module.label, rules });
   }
 
   add(agent: number, rule: AlgorithmRule): void {
@@ -60,7 +70,8 @@ export class RuleLog {
     ruleAgents[index] = agent;
     ruleTimes[index] = now;
     if (agent >= 0 && agent < agentRules.length) {
-      agentRules[agent] = (agentTimes[agent] === now ? agentRules[agent] : 0) | (1 << index);
+      const followedNow = agentTimes[agent] === now ? agentRules[agent] : 0;
+      agentRules[agent] = followedNow | (1 << index);
       agentTimes[agent] = now;
     }
     const { awaited } = this;

@@ -35,30 +35,35 @@ export function decodeReedSolomon(codeword: Uint8Array, checks: number): number 
   const errorCount = locator.length - 1;
   if (2 * errorCount > checks) return -1;
   const locatorHighFirst = locator.toReversed();
-  const evaluator = syndromes
-    .map((_, i) =>
-      locator
-        .slice(0, i + 1)
-        .reduce((sum, coefficient, j) => sum ^ multiply(coefficient, syndromes[i - j]), 0),
-    )
-    .toReversed();
+  const evaluator = findErrorEvaluator(syndromes, locator);
   const errors: [index: number, error: number][] = [];
   // Chien search: the roots of the locator are the inverses of the error locations.
   for (let index = 0; index < codeword.length; index++) {
     const power = codeword.length - 1 - index;
     const inverse = alphaPower(-power);
     if (evaluate(locatorHighFirst, inverse) !== 0) continue;
-    // Forney's formula (1965). In characteristic 2, only the odd terms of the locator survive
-    // differentiation.
-    const derivative = locator.reduce(
-      (sum, coefficient, j) => (j % 2 ? sum ^ multiply(coefficient, alphaPower(-power * (j - 1))) : sum),
-      0,
-    );
-    errors.push([index, multiply(alphaPower(power), divide(evaluate(evaluator, inverse), derivative))]);
+    // Forney's formula (1965) gives the error's value.
+    const quotient = divide(evaluate(evaluator, inverse), derivativeAt(locator, -power));
+    errors.push([index, multiply(alphaPower(power), quotient)]);
   }
   if (errors.length !== errorCount) return -1;
   for (const [index, error] of errors) codeword[index] ^= error;
   return errorCount;
+}
+
+/** The coefficient of xⁱ in the product of two polynomials, both with the lowest power first. */
+const productCoefficient = (a: readonly number[], b: readonly number[], i: number): number =>
+  a.reduce((sum, coefficient, j) => sum ^ multiply(coefficient, b[i - j] ?? 0), 0);
+
+/** The error evaluator polynomial, highest power first: locator × syndromes, modulo x^checks. */
+const findErrorEvaluator = (syndromes: readonly number[], locator: readonly number[]): number[] =>
+  syndromes.map((_, i) => productCoefficient(locator, syndromes, i)).toReversed();
+
+/** The locator's derivative at α^exponent. In characteristic 2, only its odd terms survive differentiation. */
+function derivativeAt(locator: readonly number[], exponent: number): number {
+  let sum = 0;
+  for (let j = 1; j < locator.length; j += 2) sum ^= multiply(locator[j], alphaPower(exponent * (j - 1)));
+  return sum;
 }
 
 /** The generator polynomial Π (x − αⁱ) for i < checks, highest power first. */
@@ -83,10 +88,7 @@ function findErrorLocator(syndromes: readonly number[]): number[] {
   let shift = 1;
   let previousDiscrepancy = 1;
   for (let i = 0; i < syndromes.length; i++) {
-    const discrepancy = locator.reduce(
-      (sum, coefficient, j) => sum ^ multiply(coefficient, syndromes[i - j] ?? 0),
-      0,
-    );
+    const discrepancy = productCoefficient(locator, syndromes, i);
     if (discrepancy === 0) {
       shift += 1;
       continue;

@@ -24,6 +24,10 @@ export function poisson(source: RandomSource, mean: number): number {
   return k;
 }
 
+/**
+ * Transformed rejection with squeeze. The constants, and the names a, b, u and v, are the paper's. `edge` is
+ * its uₛ and `squeeze` its vᵣ, which together accept most draws without a logarithm.
+ */
 function poissonByRejection(source: RandomSource, mean: number): number {
   const b = 0.931 + 2.53 * Math.sqrt(mean);
   const a = -0.059 + 0.02483 * b;
@@ -65,6 +69,7 @@ function binomialWithSmallP(source: RandomSource, n: number, p: number): number 
   return k;
 }
 
+/** The same method as `poissonByRejection`, with the paper's constants for the binomial distribution. */
 function binomialByRejection(source: RandomSource, n: number, p: number): number {
   const deviation = Math.sqrt(n * p * (1 - p));
   const b = 1.15 + 2.53 * deviation;

@@ -37,18 +37,24 @@ export function* lanczos(operator: SymmetricOperator, options: LanczosOptions): 
   let converged = false;
   let nextCheck = 2;
   let norm = 0;
-  yield* iterate(operator, options.withoutConstant, (alpha, beta) => {
+  // Extends the tridiagonal matrix by one row, and returns whether to go on.
+  const addRow = (alpha: number, beta: number): boolean => {
     diagonal.push(alpha);
     offDiagonal.push(beta);
     norm = Math.max(norm, Math.abs(alpha) + beta);
     const steps = diagonal.length;
-    const exhausted = beta <= 1e-14 * norm;
-    if (!exhausted && steps < nextCheck && steps < limit) return true;
+    // A β of about 0 means that the Krylov subspace is invariant, so its Ritz values are exact.
+    const isExhausted = beta <= 1e-14 * norm;
+    // A convergence test costs more than a step, so it is made only after about 10% more steps.
+    const isCheckDue = isExhausted || steps >= nextCheck || steps >= limit;
+    if (!isCheckDue) return true;
     nextCheck = Math.ceil(steps * 1.1) + 2;
     estimate = extremeRitzValue(diagonal, offDiagonal, options.end);
-    converged = exhausted || estimate.residual <= Math.max(relative * Math.abs(estimate.value), 1e-13 * norm);
+    const tolerance = Math.max(relative * Math.abs(estimate.value), 1e-13 * norm);
+    converged = isExhausted || estimate.residual <= tolerance;
     return !converged && steps < limit;
-  });
+  };
+  yield* iterate(operator, options.withoutConstant, addRow);
   const vector = options.vector
     ? yield* computeEigenvector(operator, options, diagonal, offDiagonal, estimate.value)
     : null;

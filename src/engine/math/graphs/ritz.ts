@@ -40,29 +40,12 @@ export function ritzVector(
   for (let i = 0; i < size; i++) norm = Math.max(norm, Math.abs(diagonal[i]) + offDiagonal[i]);
   // For an extreme eigenvalue all pivots except the twist's are positive, but tiny ones can round to 0 or
   // less.
-  const minPivot = 2.220446049250313e-16 * Math.max(norm, 1e-290);
-  const topDownPivots = new Float64Array(size);
-  const bottomUpPivots = new Float64Array(size);
-  for (let i = 0; i < size; i++) {
-    topDownPivots[i] =
-      i === 0
-        ? shifted[0]
-        : shifted[i] - (offDiagonal[i - 1] * offDiagonal[i - 1]) / Math.max(minPivot, topDownPivots[i - 1]);
-  }
-  for (let i = size - 1; i >= 0; i--) {
-    bottomUpPivots[i] =
-      i === size - 1
-        ? shifted[i]
-        : shifted[i] - (offDiagonal[i] * offDiagonal[i]) / Math.max(minPivot, bottomUpPivots[i + 1]);
-  }
+  const minPivot = Number.EPSILON * Math.max(norm, 1e-290);
+  const { topDownPivots, bottomUpPivots } = factorize(shifted, offDiagonal, minPivot);
+  // The twist is the row at which the two factorizations join with the smallest pivot.
+  const joinedPivot = (i: number): number => Math.abs(topDownPivots[i] + bottomUpPivots[i] - shifted[i]);
   let twist = 0;
-  for (let i = 1; i < size; i++) {
-    if (
-      Math.abs(topDownPivots[i] + bottomUpPivots[i] - shifted[i]) <
-      Math.abs(topDownPivots[twist] + bottomUpPivots[twist] - shifted[twist])
-    )
-      twist = i;
-  }
+  for (let i = 1; i < size; i++) if (joinedPivot(i) < joinedPivot(twist)) twist = i;
   const vector = new Float64Array(size);
   vector[twist] = 1;
   for (let i = twist - 1; i >= 0; i--)
@@ -74,6 +57,17 @@ export function ritzVector(
   const scale = 1 / Math.sqrt(squares);
   for (let i = 0; i < size; i++) vector[i] *= scale;
   return vector;
+}
+
+/** The pivots of Gaussian elimination on a tridiagonal matrix, starting from its first row and from its last. */
+function factorize(diagonal: Float64Array, offDiagonal: Numbers, minPivot: number) {
+  const topDownPivots = diagonal.slice();
+  for (let i = 1; i < diagonal.length; i++)
+    topDownPivots[i] -= (offDiagonal[i - 1] * offDiagonal[i - 1]) / Math.max(minPivot, topDownPivots[i - 1]);
+  const bottomUpPivots = diagonal.slice();
+  for (let i = diagonal.length - 2; i >= 0; i--)
+    bottomUpPivots[i] -= (offDiagonal[i] * offDiagonal[i]) / Math.max(minPivot, bottomUpPivots[i + 1]);
+  return { topDownPivots, bottomUpPivots };
 }
 
 /** The smallest eigenvalue of sign × matrix, by bisection with a Sturm sequence test. */

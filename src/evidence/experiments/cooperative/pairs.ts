@@ -1,3 +1,7 @@
+/**
+ * Trains pairs of agents by value factorization (VDN or QMIX), and reads the joint values Q_tot that they
+ * learn.
+ */
 import type { Play } from '../../../engine/contract/play.ts';
 import { atOnce } from '../../../engine/contract/resumable.ts';
 import { jointValue, type QmixMemory } from '../../../engine/modules/learners/cooperative/qmix/index.ts';
@@ -54,14 +58,15 @@ export function trainPairs(environment: Json, learner: Json, steps: number, seed
   const agentValue = (table: QTable, agent: number, state: number, action: number): number =>
     table.q[(agent * table.states + state) * table.actions + action];
   const value = (pair: number, state: number, a: number, b: number): number => {
-    const team = 2 * pair;
+    const [first, second] = [2 * pair, 2 * pair + 1];
+    // VDN adds the agents' values, and QMIX passes them through its mixing network.
     if (learner.id !== 'qmix')
-      return agentValue(memory, team, state, a) + agentValue(memory, team + 1, state, b);
+      return agentValue(memory, first, state, a) + agentValue(memory, second, state, b);
     const states = new Int32Array(world.n).fill(state);
     const actions = new Int32Array(world.n);
-    actions[team] = a;
-    actions[team + 1] = b;
-    return atOnce(jointValue(memory, play, team, [team, team + 1], states, actions));
+    actions[first] = a;
+    actions[second] = b;
+    return atOnce(jointValue(memory, play, first, [first, second], states, actions));
   };
   return { actions: memory.actions, value, scenario: createScenario(environment, learner, 2, seed) };
 }
@@ -89,14 +94,16 @@ export function greedyPayoff(
   table: readonly (readonly number[])[],
   payoffs: readonly (readonly number[])[],
 ): number {
-  let best: [number, number] = [0, 0];
-  table.forEach((cells, a) =>
-    cells.forEach((value, b) => {
-      if (value > table[best[0]][best[1]]) best = [a, b];
-    }),
-  );
-  return payoffs[best[0]][best[1]];
+  const values = table.flat();
+  return payoffs.flat()[values.indexOf(Math.max(...values))];
 }
+
+/** In the first step, the first agent chooses game A (action 0), which always pays the same, or game B. */
+const GAME_A_PAYOFF = 7;
+const GAME_B_PAYOFFS = [
+  [0, 1],
+  [1, 8],
+];
 
 /** The mean return of the pairs' greedy policies in the two-step game. */
 export function twoStepReturn(pairs: TrainedPairs): number {
@@ -104,13 +111,7 @@ export function twoStepReturn(pairs: TrainedPairs): number {
   for (let pair = 0; pair < PAIRS; pair++) {
     const [chosen] = greedyJointAction(pairs, pair, STATE_1);
     const [a, b] = greedyJointAction(pairs, pair, STATE_2B);
-    sum +=
-      chosen === 0
-        ? 7
-        : [
-            [0, 1],
-            [1, 8],
-          ][a][b];
+    sum += chosen === 0 ? GAME_A_PAYOFF : GAME_B_PAYOFFS[a][b];
   }
   return sum / PAIRS;
 }

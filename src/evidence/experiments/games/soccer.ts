@@ -37,6 +37,7 @@ function trainBySelfPlay(id: string, seed: number): { world: World; policy: Floa
   const key = `${id} ${seed}`;
   const cached = trainingCache.get(key);
   if (cached) return cached;
+  // Steps are at whole seconds, so both of these times lie just after the last training step.
   const world = startWorld(selfPlay(id, seed), [{ time: STEPS - 0.4, do: 'exploit' }]);
   world.advance(STEPS - 0.3);
   const layer = world.layer('learner');
@@ -53,13 +54,14 @@ function trainBySelfPlay(id: string, seed: number): { world: World; policy: Floa
 const winPercentage = ({ won, lost }: GameResults): number =>
   won + lost > 0 ? (100 * won) / (won + lost) : 0;
 
-const challengerCase = (
-  id: string,
-  name: string,
-  expected: number,
-  tol: Experiment['tol'],
-  note: string,
-): Experiment =>
+interface ChallengerCase extends Pick<Experiment, 'expected' | 'tol'> {
+  learner: string;
+  /** The paper's name: QQ is Q-learning trained against itself, and MM the same for minimax-Q. */
+  name: 'QQ' | 'MM';
+  note: string;
+}
+
+const challengerCase = ({ learner, name, expected, tol, note }: ChallengerCase): Experiment =>
   defineExperiment({
     id: `LITTMAN-${name}-challenger`,
     family: 'games',
@@ -70,12 +72,12 @@ const challengerCase = (
     note: `${note}; the challenger here is the exact best response, where the paper trains one by Q-learning`,
     setup: { game: 'soccer 4 × 5', learner: name, challenger: 'best response', draw: DRAW_PROBABILITY },
     run(seed) {
-      const record = evaluateAgainstBestResponse(trainBySelfPlay(id, seed).policy, DRAW_PROBABILITY);
+      const record = evaluateAgainstBestResponse(trainBySelfPlay(learner, seed).policy, DRAW_PROBABILITY);
       const percent = (x: number): string => (100 * x).toFixed(1);
       return {
         value: winPercentage(record),
         reps: 1,
-        scenario: selfPlay(id, seed),
+        scenario: selfPlay(learner, seed),
         reading: `won ${percent(record.won)} %, lost ${percent(record.lost)} %, drawn ${percent(record.drawn)} % of all games`,
       };
     },
@@ -86,32 +88,38 @@ function winRateAgainstRandom(id: string, seed: number): number {
   const { world } = trainBySelfPlay(id, seed);
   const { won, lost } = layerState<SoccerState>(world, 'environment');
   // Continue in the trained world, with learning frozen and the second player acting at random.
-  const before = [won[0], lost[0]];
+  const before = { won: won[0], lost: lost[0] };
   const time = world.now;
   world.addCommand({ time, do: 'set', path: 'environment.draw', value: DRAW_PROBABILITY });
   world.addCommand({ time, do: 'set', path: 'learner.epsilon', value: 1 });
   world.addCommand({ time, do: 'freeze' });
   world.addCommand({ time, do: 'exploit', agent: 1, value: false });
   world.advance(time + 20_000);
-  return (100 * (won[0] - before[0])) / (won[0] - before[0] + lost[0] - before[1]);
+  const wins = won[0] - before.won;
+  const losses = lost[0] - before.lost;
+  return (100 * wins) / (wins + losses);
 }
 
 /** Littman's soccer: policies learned by self-play, tested against random players and best responses. */
 export const soccerCases: readonly Experiment[] = [
-  challengerCase('q-learning', 'QQ', 0, { type: 'le', value: 5 }, 'the table: 0.0 %'),
-  challengerCase(
-    'minimax-q',
-    'MM',
-    37.5,
-    { type: 'band', lo: 30, hi: 50 },
-    'the table: 37.5 %; read as 30 to 50',
-  ),
-  ...(
-    [
-      ['minimax-q', 'MM', 99.3],
-      ['q-learning', 'QQ', 99.5],
-    ] as const
-  ).map(([id, name, expected]) =>
+  challengerCase({
+    learner: 'q-learning',
+    name: 'QQ',
+    expected: 0,
+    tol: { type: 'le', value: 5 },
+    note: 'the table: 0.0 %',
+  }),
+  challengerCase({
+    learner: 'minimax-q',
+    name: 'MM',
+    expected: 37.5,
+    tol: { type: 'band', lo: 30, hi: 50 },
+    note: 'the table: 37.5 %; read as 30 to 50',
+  }),
+  ...[
+    { id: 'minimax-q', name: 'MM', expected: 99.3 },
+    { id: 'q-learning', name: 'QQ', expected: 99.5 },
+  ].map(({ id, name, expected }) =>
     defineExperiment({
       id: `LITTMAN-${name}-random`,
       family: 'games',

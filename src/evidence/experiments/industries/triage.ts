@@ -7,15 +7,28 @@ const NO_DETERIORATION = [[0, 0, 0, 0, 0]];
 /** The default percentage of patients at each acuity level. */
 const ACUITY_MIX = [5, 14, 46, 25, 10];
 
-function measureTriage(
-  values: Record<string, unknown>,
-  agents: number,
-  hours: number,
-  seed: number,
-  ids: readonly string[],
-): Outcome {
-  return averageMetrics(industryScenario({ id: 'triage', ...values }, agents, seed), hours * HOUR, ids);
+interface Clinic {
+  clinicians: number;
+  hours: number;
+  /** Parameters of the triage environment. Patients never deteriorate, as the closed forms assume. */
+  values: Record<string, unknown>;
 }
+
+function measureTriage(
+  { clinicians, hours, values }: Clinic,
+  metrics: readonly string[],
+  seed: number,
+): Outcome {
+  const environment = { id: 'triage', ...values, worseMinutes: NO_DETERIORATION };
+  return averageMetrics(industryScenario(environment, clinicians, seed), hours * HOUR, metrics);
+}
+
+const oneClinician: Clinic = { clinicians: 1, hours: 40_000, values: { perHour: 1.8, separation: 0 } };
+const sixClinicians: Clinic = {
+  clinicians: 6,
+  hours: 8000,
+  values: { perHour: 16.2, minutes: [[20]], separation: 0 },
+};
 
 const WAIT_METRICS = [1, 2, 3, 4, 5].map((level) => `wait-${level}`);
 const ratesPerMinute = (perHour: number) => ACUITY_MIX.map((share) => (perHour / 60) * (share / 100));
@@ -38,14 +51,7 @@ export const triageCases: readonly Experiment[] = [
     kind: 'closed form',
     source: `${COBHAM}, one channel: W_k = Σλ_iE[S_i²]/2 / ((1 − σ_(k−1))(1 − σ_k)).`,
     how: 'engine',
-    run: ({ seed }) =>
-      measureTriage(
-        { perHour: 1.8, worseMinutes: NO_DETERIORATION, separation: 0 },
-        1,
-        40_000,
-        seed,
-        WAIT_METRICS,
-      ),
+    run: ({ seed }) => measureTriage(oneClinician, WAIT_METRICS, seed),
   },
   {
     id: 'domains-triage-cobham-many',
@@ -57,14 +63,7 @@ export const triageCases: readonly Experiment[] = [
     kind: 'closed form',
     source: `${COBHAM}, several channels: W_k = C(c, a)E[S]/c / ((1 − σ_(k−1))(1 − σ_k)).`,
     how: 'engine',
-    run: ({ seed }) =>
-      measureTriage(
-        { perHour: 16.2, minutes: [[20]], worseMinutes: NO_DETERIORATION, separation: 0 },
-        6,
-        8000,
-        seed,
-        WAIT_METRICS,
-      ),
+    run: ({ seed }) => measureTriage(sixClinicians, WAIT_METRICS, seed),
   },
   {
     id: 'domains-triage-first-come',
@@ -78,13 +77,8 @@ export const triageCases: readonly Experiment[] = [
       'Kleinrock, A conservation law for a wide class of queueing disciplines, Naval Research Logistics Quarterly 12, 1965.',
     how: 'engine',
     run: ({ seed }) => {
-      const outcome = measureTriage(
-        { perHour: 16.2, minutes: [[20]], order: 'first', worseMinutes: NO_DETERIORATION, separation: 0 },
-        6,
-        8000,
-        seed,
-        WAIT_METRICS,
-      );
+      const clinic = { ...sixClinicians, values: { ...sixClinicians.values, order: 'first' } };
+      const outcome = measureTriage(clinic, WAIT_METRICS, seed);
       return { ...outcome, value: overallMeanWait(outcome.value as number[]) };
     },
   },
@@ -101,31 +95,37 @@ function overallMeanWait(waits: readonly number[]): number {
 /** Two or three unbiased clinicians with d′ = 2. Each has the sensitivity s = Φ(1) = 0.841345. */
 function secondOpinionCases(): Experiment[] {
   const s = 0.8413447460685429;
-  const rows: [combine: string, metric: string, readers: number, expected: number, source: string][] = [
-    [
-      'any',
-      'sensitivity of two readers, positive if either is',
-      2,
-      1 - (1 - s) * (1 - s),
-      '1 − (1 − s)²: independent double reading.',
-    ],
-    ['all', 'sensitivity of two readers, positive if both are', 2, s * s, 's²: independent double reading.'],
-    [
-      'majority',
-      'sensitivity of three readers by majority',
-      3,
-      s * s * (3 - 2 * s),
-      's³ + 3s²(1 − s): Condorcet, Essai, 1785.',
-    ],
-    [
-      'evidence',
-      'sensitivity of two readers with pooled evidence',
-      2,
-      0.9213503964748575,
-      'Φ(√2): d′ of independent observations adds in squares, Green & Swets 1966, chapter 9.',
-    ],
+  const rules = [
+    {
+      combine: 'any',
+      readers: 2,
+      metric: 'sensitivity of two readers, positive if either is',
+      expected: 1 - (1 - s) * (1 - s),
+      source: '1 − (1 − s)²: independent double reading.',
+    },
+    {
+      combine: 'all',
+      readers: 2,
+      metric: 'sensitivity of two readers, positive if both are',
+      expected: s * s,
+      source: 's²: independent double reading.',
+    },
+    {
+      combine: 'majority',
+      readers: 3,
+      metric: 'sensitivity of three readers by majority',
+      expected: s * s * (3 - 2 * s),
+      source: 's³ + 3s²(1 − s): Condorcet, Essai, 1785.',
+    },
+    {
+      combine: 'evidence',
+      readers: 2,
+      metric: 'sensitivity of two readers with pooled evidence',
+      expected: 0.9213503964748575,
+      source: 'Φ(√2): d′ of independent observations adds in squares, Green & Swets 1966, chapter 9.',
+    },
   ];
-  return rows.map(([combine, metric, readers, expected, source]) => ({
+  return rules.map(({ combine, readers, metric, expected, source }) => ({
     id: `domains-readers-${combine}`,
     family: 'domains',
     scenario: { readers, combine, separation: 2, prevalence: 0.5 },
@@ -135,22 +135,17 @@ function secondOpinionCases(): Experiment[] {
     kind: 'closed form',
     source,
     how: 'engine',
-    run: ({ seed }) =>
-      measureTriage(
-        {
-          perHour: 60,
-          minutes: [[1]],
-          readMinutes: 0.5,
-          worseMinutes: NO_DETERIORATION,
-          readers,
-          combine,
-          separation: 2,
-          prevalence: 0.5,
-        },
-        6,
-        200,
-        seed,
-        ['sensitivity'],
-      ),
+    run({ seed }) {
+      const values = {
+        perHour: 60,
+        minutes: [[1]],
+        readMinutes: 0.5,
+        readers,
+        combine,
+        separation: 2,
+        prevalence: 0.5,
+      };
+      return measureTriage({ clinicians: 6, hours: 200, values }, ['sensitivity'], seed);
+    },
   }));
 }

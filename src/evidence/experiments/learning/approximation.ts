@@ -43,6 +43,7 @@ const carCases: readonly Experiment[] = [
 
 /** The mean return of a frozen policy that moves right with probability p. */
 function fixedPolicyReturn(p: number, seed: number): number {
+  // The learner's `lean` is the initial log-odds of moving right.
   const lean = Math.log(p / (1 - p));
   const scenario = rlScenario(
     { id: 'corridor' },
@@ -56,13 +57,23 @@ function fixedPolicyReturn(p: number, seed: number): number {
   return sum(totalReturn) / sum(episodes);
 }
 
+/** The book's REINFORCE. It starts by moving right with probability 0.05, whose log-odds are -2.94. */
+const reinforceScenario = (settings: Json, seed: number): Json =>
+  rlScenario(
+    { id: 'corridor' },
+    { id: 'reinforce', gamma: 1, lean: -2.94, longest: 100_000, ...settings },
+    100,
+    seed,
+  );
+
+const WITH_BASELINE = { actorStep: 1 / 512, criticStep: 1 / 64 };
+const WITHOUT_BASELINE = { actorStep: 1 / 8192, baseline: 'none' };
+
 const corridorCases: readonly Experiment[] = [
-  ...(
-    [
-      ['right', 0.95, -44],
-      ['left', 0.05, -82],
-    ] as const
-  ).map(([direction, p, expected]) =>
+  ...[
+    { direction: 'right', p: 0.95, expected: -44 },
+    { direction: 'left', p: 0.05, expected: -82 },
+  ].map(({ direction, p, expected }) =>
     defineExperiment({
       id: `SB-13.1-${direction}`,
       family: 'games',
@@ -85,15 +96,8 @@ const corridorCases: readonly Experiment[] = [
     note: 'text: the optimal policy "achieves a value of about −11.6", and with a good step size "the total reward per episode approaches the optimal value"; read as within 0.9 below it. α of the policy 2⁻⁹, of the baseline 2⁻⁶, as printed beside the curve',
     setup: { world: 'short corridor', algorithm: 'REINFORCE with baseline' },
     run(seed) {
-      const learner = {
-        id: 'reinforce',
-        actorStep: 1 / 512,
-        criticStep: 1 / 64,
-        gamma: 1,
-        lean: -2.94,
-        longest: 100_000,
-      };
-      const scenario = rlScenario({ id: 'corridor' }, learner, 100, seed);
+      const scenario = reinforceScenario(WITH_BASELINE, seed);
+      // Each step has a reward of -1, so the return is the negated length of an episode.
       return {
         value: -meanBetween(learningCurve(startWorld(scenario), 1000), 900, 1000),
         reps: 100,
@@ -112,19 +116,8 @@ const corridorCases: readonly Experiment[] = [
     note: 'mean return over the first 500 episodes; α 2⁻⁹ with the baseline, 2⁻¹³ without, the best of each in the book',
     setup: { world: 'short corridor', algorithm: 'REINFORCE', baseline: [true, false] },
     run(seed) {
-      const common = { id: 'reinforce', gamma: 1, lean: -2.94, longest: 100_000 };
-      const scenario = rlScenario(
-        { id: 'corridor' },
-        { ...common, actorStep: 1 / 512, criticStep: 1 / 64 },
-        100,
-        seed,
-      );
-      const without = rlScenario(
-        { id: 'corridor' },
-        { ...common, actorStep: 1 / 8192, baseline: 'none' },
-        100,
-        seed,
-      );
+      const scenario = reinforceScenario(WITH_BASELINE, seed);
+      const without = reinforceScenario(WITHOUT_BASELINE, seed);
       const [withBaseline, withoutBaseline] = [scenario, without].map((variant) =>
         meanBetween(learningCurve(startWorld(variant), 500), 0, 500),
       );

@@ -3,14 +3,7 @@ import { parseMap } from '../../../engine/modules/environments/rl/gridMap.ts';
 import type { QTable } from '../../../engine/modules/learners/shared/qTable.ts';
 import { actionValue, gridProcess, optimalValues } from '../../theory/valueIteration.ts';
 import type { Experiment, Outcome } from '../../types.ts';
-import {
-  defineExperiment,
-  episodeReturns,
-  type Json,
-  learnerMemory,
-  rlScenario,
-  startWorld,
-} from './runs.ts';
+import { defineExperiment, type Json, learnerMemory, meanByEpisode, rlScenario, startWorld } from './runs.ts';
 
 const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 const EPISODES = 100;
@@ -38,22 +31,8 @@ function rmsError(q: Float64Array, agent: number): number {
 
 /** The RMS error after each of the first 100 episodes, averaged over agents. */
 function errorCurve(world: World): Float64Array {
-  const errors = new Float64Array(EPISODES);
-  const { episodes } = episodeReturns(world);
-  const recorded = new Int32Array(world.n);
   const { q } = learnerMemory<QTable>(world);
-  // Called after every event. It records each agent that has just ended an episode, and stops when all are done.
-  const recordErrors = (): boolean => {
-    for (let agent = 0; agent < world.n; agent++) {
-      const episode = recorded[agent];
-      if (episode >= episodes[agent]) continue;
-      if (episode < EPISODES) errors[episode] += rmsError(q, agent) / world.n;
-      recorded[agent] += 1;
-    }
-    return recorded.every((count) => count >= EPISODES);
-  };
-  world.advance(1e5, Infinity, recordErrors);
-  return errors;
+  return meanByEpisode(world, EPISODES, (agent) => rmsError(q, agent));
 }
 
 /** Small enough for value iteration and full exploration. */

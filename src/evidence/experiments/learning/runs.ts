@@ -1,3 +1,7 @@
+/**
+ * Helpers with which the reinforcement learning experiments set up runs and read what the agents have
+ * learned.
+ */
 import type { Command } from '../../../engine/contract/command.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { Returns } from '../../../engine/modules/environments/rl/episodeReturns.ts';
@@ -61,26 +65,33 @@ export const sum = (values: ArrayLike<number>): number => {
 /** The run is abandoned if its episodes have not ended by this time. */
 const MAX_SECONDS = 3e6;
 
+/**
+ * Runs the world until every agent has ended `count` episodes. `read` is called whenever an agent has just ended
+ * one, and the result holds its mean over the agents for each episode.
+ */
+export function meanByEpisode(world: World, count: number, read: (agent: number) => number): Float64Array {
+  const means = new Float64Array(count);
+  const recorded = new Int32Array(world.n);
+  const { episodes } = episodeReturns(world);
+  const isComplete = (): boolean => recorded.every((done) => done >= count);
+  // The stop condition is called after every event, so it can watch for episodes that end.
+  world.advance(MAX_SECONDS, Infinity, () => {
+    for (let agent = 0; agent < world.n; agent++) {
+      const episode = recorded[agent];
+      if (episode >= episodes[agent]) continue;
+      if (episode < count) means[episode] += read(agent) / world.n;
+      recorded[agent] += 1;
+    }
+    return isComplete();
+  });
+  if (!isComplete()) throw new RangeError(`not all agents finish ${count} episodes`);
+  return means;
+}
+
 /** Runs the world and returns the length of each of the first `count` episodes, averaged over agents. */
 export function learningCurve(world: World, count: number): Float64Array {
-  const steps = new Float64Array(count);
-  const recorded = new Int32Array(world.n);
-  const { episodes, lastSteps } = episodeReturns(world);
-  const recordEpisodes = (): boolean => {
-    let finished = true;
-    for (let agent = 0; agent < world.n; agent++) {
-      if (recorded[agent] < episodes[agent]) {
-        if (recorded[agent] < count) steps[recorded[agent]] += lastSteps[agent] / world.n;
-        recorded[agent] += 1;
-      }
-      if (recorded[agent] < count) finished = false;
-    }
-    return finished;
-  };
-  world.advance(MAX_SECONDS, Infinity, recordEpisodes);
-  if (!recorded.every((episodes) => episodes >= count))
-    throw new RangeError(`not all agents finish ${count} episodes`);
-  return steps;
+  const { lastSteps } = episodeReturns(world);
+  return meanByEpisode(world, count, (agent) => lastSteps[agent]);
 }
 
 /** The mean of the entries from `from` up to but excluding `to`. */

@@ -45,12 +45,14 @@ export function percolation(graph: Graph, order: Int32Array): Percolation {
   const findRoot = (agent: number): number => {
     let node = agent;
     while (parent[node] >= 0) {
+      // Path halving: each visited node skips to its grandparent.
       if (parent[parent[node]] >= 0) parent[node] = parent[parent[node]];
       node = parent[node];
     }
     return node;
   };
   let largest = 0;
+  // The sum of the squared sizes of all components. Merging sizes a and b adds 2ab to it.
   let squares = 0;
   for (let removed = n - 1; removed >= 0; removed--) {
     const agent = order[removed];
