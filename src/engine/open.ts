@@ -1,3 +1,7 @@
+/**
+ * The engine's entry points: they turn a scenario into a running simulation (`World`) or a recording. Its
+ * `Parts` are the graph, the network and one layer for each module.
+ */
 import { catalog, findInCatalog } from './catalog.ts';
 import type { Command } from './contract/command.ts';
 import type { Network } from './contract/network.ts';

@@ -1,28 +1,33 @@
+/**
+ * Finds which cells of a study are compared with each other. A cell is one design at one point, given by its
+ * index.
+ */
+import { group } from 'd3';
 import type { Cell } from './study.ts';
 
 /**
- * For each cell, the cells it is compared with, including itself: those at the same point, and the baselines
- * (`isBaseline`) that fix the axis `path` and so apply to the whole row.
+ * For each cell, the cells it is compared with, including itself. Those are the cells at the same point, and the
+ * baselines in its row. A row holds the cells that differ only in the value of `axisPath`. A baseline fixes that
+ * value, so it is compared with its whole row.
  */
 export function comparisonGroups(
   cells: readonly Cell[],
   isBaseline: readonly boolean[],
-  path?: string,
+  axisPath?: string,
 ): number[][] {
-  const keyOf = ({ values }: Cell, without?: string): string =>
-    JSON.stringify(Object.entries(values).filter(([path]) => path !== without));
-  const [points, rows] = [new Map<string, number[]>(), new Map<string, number[]>()];
-  const add = (map: Map<string, number[]>, key: string, cell: number) =>
-    map.set(key, [...(map.get(key) ?? []), cell]);
-  cells.forEach((cell, i) => {
-    if (!isBaseline[i]) add(points, keyOf(cell), i);
-    add(rows, keyOf(cell, path), i);
-  });
-  return cells.map((cell, i) => {
-    const row = rows.get(keyOf(cell, path)) ?? [];
-    return isBaseline[i]
-      ? row
-      : [...(points.get(keyOf(cell)) ?? []), ...row.filter((one) => isBaseline[one])];
+  const pointKey = (i: number): string => JSON.stringify(Object.entries(cells[i].values));
+  const rowKey = (i: number): string =>
+    JSON.stringify(Object.entries(cells[i].values).filter(([path]) => path !== axisPath));
+  const indices = [...cells.keys()];
+  const byPoint = group(
+    indices.filter((i) => !isBaseline[i]),
+    pointKey,
+  );
+  const byRow = group(indices, rowKey);
+  return indices.map((i) => {
+    const row = byRow.get(rowKey(i)) ?? [];
+    if (isBaseline[i]) return row;
+    return [...(byPoint.get(pointKey(i)) ?? []), ...row.filter((other) => isBaseline[other])];
   });
 }
 

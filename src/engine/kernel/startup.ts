@@ -16,7 +16,10 @@ export class Startup {
   private readonly world: StartingWorld;
   /** A yielded number is work done besides sending messages, and marks a point where the limit is checked. */
   private readonly steps: Resumable;
-  /** The value of `world.handled` at which the current call returns. */
+  /**
+   * The value of `world.handled` at which the current call returns. That counter sees only messages, so other
+   * work lowers the limit instead.
+   */
   private limit = Infinity;
 
   constructor(world: StartingWorld, commands: readonly Command[]) {
@@ -37,7 +40,11 @@ export class Startup {
     while (!this.isOver) {
       if (this.world.handled >= this.limit) return false;
       let step = this.steps.next();
-      for (; !step.done && step.value === undefined; step = this.steps.next()) yield;
+      // A step without a number is only a chance to pause, at which the limit must not end the call.
+      while (!step.done && step.value === undefined) {
+        yield;
+        step = this.steps.next();
+      }
       if (step.done) this.isOver = true;
       else this.limit -= Number(step.value);
       yield;
@@ -55,6 +62,7 @@ export class Startup {
       yield* layer.begin();
     }
     for (const command of commands) world.addCommand(command);
+    // The first sample event is due at time 0.
     if (world.options.samples) world.queue.push(SAMPLE, 0, 0, 0, 0, 0, false);
   }
 

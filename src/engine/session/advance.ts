@@ -5,6 +5,7 @@ import type { World } from '../kernel/world.ts';
 /** These limits keep a session within a browser tab's memory, and end a run in which time stops advancing. */
 export const MAX_MESSAGES_IN_FLIGHT = 4_000_000;
 const MAX_WORK_PER_INSTANT = 50_000_000;
+/** The most work done in one call of `advanceResumable`. */
 const CHUNK = 20_000;
 
 /** Real time, supplied by the caller. It decides when to pause and take checkpoints, and never affects results. */
@@ -40,7 +41,7 @@ export function* advanceSlice(
   yield* finishInstant(world, timer);
 }
 
-/** Starts the modules without handling any event. */
+/** Starts the modules without handling any event, by advancing to a time before 0. */
 export const startModules = (world: World, timer: Timer): Resumable => advanceWithinLimits(world, -1, timer);
 
 /** Handles every event that is due at the current time. */

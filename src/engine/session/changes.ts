@@ -9,9 +9,11 @@ import type { Recorder } from '../kernel/recording/recorder.ts';
 
 /** Finds what is new in a list that is only ever appended to or replaced. */
 class ListChanges<T> {
+  /** The list at the previous call, and its length then. It may have grown since. */
   private sent: readonly T[] = [];
   private length = 0;
 
+  /** The entries from the first changed index on, or null if nothing has changed since the previous call. */
   take(list: readonly T[]): Splice<T[]> | null {
     const shared = Math.min(this.length, list.length);
     let start = list === this.sent ? shared : 0;
@@ -23,7 +25,10 @@ class ListChanges<T> {
   }
 }
 
-/** Tracks what the page already has. Table rows are handed over and not kept in the worker. */
+/**
+ * Works out what a session's next update must carry, by tracking what the page already has. Table rows are
+ * handed over and not kept in the worker.
+ */
 export class Changes {
   private readonly recorder: Recorder;
   private readonly steps = new ListChanges<TaskStep>();
@@ -33,7 +38,9 @@ export class Changes {
   private links: readonly LinkState[] | null = null;
   /** For each table, the index in the whole run of its first row. */
   private starts = tableNames.map(() => 0);
+  /** After a rewind, even an empty table is sent, so that the page drops its later rows. */
   private wasRestored = true;
+  /** The run's event count at the previous update. */
   private events = 0;
 
   constructor(recorder: Recorder) {

@@ -3,7 +3,7 @@ import type { TaskReplay } from '../contract/replay.ts';
 /** The oldest tasks are dropped beyond this many events, which take about 20 MB. */
 const MAX_EVENTS = 200_000;
 
-const countEvents = ({
+function countEvents({
   steps,
   readings,
   attempts,
@@ -11,11 +11,10 @@ const countEvents = ({
   messages,
   managers,
   crashes,
-}: TaskReplay): number =>
-  [steps, readings, attempts, reviews, messages, managers ?? [], crashes].reduce(
-    (sum, { length }) => sum + length,
-    0,
-  );
+}: TaskReplay): number {
+  const lists = [steps, readings, attempts, reviews, messages, managers ?? [], crashes];
+  return lists.reduce((sum, list) => sum + list.length, 0);
+}
 
 /**
  * The latest finished tasks of a live run. They are no part of a checkpoint: a rewind leaves them in place, and

@@ -1,5 +1,5 @@
 import { Chance } from '../../engine/math/chance.ts';
-import { nextBits, WORDS_PER_STREAM } from '../../engine/math/sfc32.ts';
+import { nextBits } from '../../engine/math/sfc32.ts';
 import { meanOf, numberIn } from '../summary.ts';
 import type { Translator } from '../types.ts';
 
@@ -7,10 +7,8 @@ import type { Translator } from '../types.ts';
 export const chanceCases: Translator = ({ scenario, metric }, { seed }) => {
   const generator = String(scenario.generator ?? '');
   if (/^sfc32\b/i.test(generator)) {
-    const state = new Int32Array(WORDS_PER_STREAM);
-    ['a', 'b', 'c', 'd'].forEach((name, i) => {
-      state[i] = numberIn(generator, `\\b${name}`) | 0;
-    });
+    // The case gives the four words of the state as "a=…, b=…", and asks for the "first N" outputs.
+    const state = Int32Array.from(['a', 'b', 'c', 'd'], (name) => numberIn(generator, `\\b${name}`) | 0);
     const count = numberIn(metric, 'first');
     return { value: Array.from({ length: count }, () => nextBits(state, 0) >>> 0), reps: 1 };
   }

@@ -11,14 +11,15 @@ function colludersTrustShare({ scenario }: Case): number {
   const colluders = Number(scenario.colluders);
   const leak = Number(scenario.honest_trust_leak);
   const honest = n - colluders;
-  const equalShare = (size: number, excludesSelf: boolean) => 1 / (excludesSelf ? size - 1 : size);
-  const local = Array.from({ length: n }, (_, i) =>
-    Array.from({ length: n }, (__, j) => {
-      if (i === j) return 0;
-      if (i >= honest) return j >= honest ? equalShare(colluders, true) : 0;
-      return j >= honest ? leak * equalShare(colluders, false) : (1 - leak) * equalShare(honest, true);
-    }),
-  );
+  // The first peers are honest. Each peer divides its trust evenly within a group, without itself.
+  const localTrust = (from: number, to: number): number => {
+    if (from === to) return 0;
+    const isToColluder = to >= honest;
+    if (from >= honest) return isToColluder ? 1 / (colluders - 1) : 0;
+    return isToColluder ? leak * (1 / colluders) : (1 - leak) * (1 / (honest - 1));
+  };
+  const peers = Array.from({ length: n }, (_, peer) => peer);
+  const local = peers.map((from) => peers.map((to) => localTrust(from, to)));
   const preTrusted = Array.from({ length: numberIn(String(scenario.pre_trusted)) }, (_, i) => i);
   return eigenTrust(local, preTrusted, Number(scenario.alpha))
     .slice(honest)

@@ -1,7 +1,10 @@
+/**
+ * The layout of a large graph with a small diameter. It alternates between pulling neighbours together and
+ * spreading all nodes evenly. Node i is at `positions[2 * i]`, `positions[2 * i + 1]`, and its neighbours are
+ * `targets[offsets[i]]` up to `targets[offsets[i + 1] - 1]`.
+ */
 import { quickselect, randomLcg } from 'd3';
 import type { Adjacency } from './adjacency.ts';
-
-/** The layout of a large graph with a small diameter. Node i is at `positions[2 * i]`, `positions[2 * i + 1]`. */
 
 const ROUNDS = 5;
 const SMOOTHING_STEPS = 24;
@@ -12,6 +15,7 @@ const SHORTCUT_WEIGHT = 0.02;
 /** Edges that close a triangle hold a cluster together. The others are shortcuts and count for little. */
 function edgeWeights({ n, offsets, targets }: Adjacency): Float32Array {
   const weights = new Float32Array(targets.length).fill(SHORTCUT_WEIGHT);
+  // Marks the neighbours of the current node with that node's number.
   const neighbourOf = new Int32Array(n).fill(-1);
   for (let node = 0; node < n; node++) {
     for (let edge = offsets[node]; edge < offsets[node + 1]; edge++) neighbourOf[targets[edge]] = node;
@@ -47,7 +51,10 @@ function gatherNeighbours(
   }
 }
 
-/** Gives each node an equal share of a rectangle by repeatedly splitting the nodes at their median. */
+/**
+ * Gives each node an equal share of the rectangle from `min` to `max`, both [x, y], by repeatedly splitting
+ * the nodes at their median along the longer side.
+ */
 function spreadEvenly(positions: Float32Array, nodes: Int32Array, min: number[], max: number[]): void {
   if (nodes.length === 1) {
     positions[2 * nodes[0]] = (min[0] + max[0]) / 2;

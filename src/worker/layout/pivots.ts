@@ -1,3 +1,7 @@
+/**
+ * Pivot multidimensional scaling (MDS), which gives the force layout its initial positions. It approximates
+ * the distances between all nodes by those to a few pivot nodes.
+ */
 import { randomLcg } from 'd3';
 import { type Adjacency, breadthFirst } from './adjacency.ts';
 
@@ -22,6 +26,7 @@ export function choosePivots(graph: Adjacency, count: number): Pivots {
     pivots.nodes.push(next);
     pivots.hops.push(hops);
     pivots.diameter = Math.max(pivots.diameter, hops[order[order.length - 1]]);
+    // The next pivot is the node that is farthest from its nearest pivot.
     next = 0;
     for (let i = 0; i < graph.n; i++) {
       nearest[i] = Math.min(nearest[i], hops[i]);
@@ -91,6 +96,7 @@ export function pivotMds(n: number, pivots: Pivots): Float32Array {
     rows.forEach((row, pivot) => {
       for (let i = 0; i < n; i++) coordinates[i] += row[i] * vector[pivot];
     });
+    // The coordinates have the length of a singular value. Classical MDS scales an axis by its square root.
     const scale = pivots.diameter * (n / rows.length / (dot(coordinates, coordinates) || 1)) ** 0.25;
     // The jitter separates nodes that are equally far from every pivot.
     for (let i = 0; i < n; i++) positions[2 * i + axis] = coordinates[i] * scale + 0.2 * (random() - 0.5);

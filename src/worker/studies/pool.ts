@@ -74,8 +74,11 @@ export class StudyPool {
       this.connections.slice(0, count).map(({ remote }) => remote),
       { ...options, known },
     );
-    this.cache.set(key, await this.connections.reduce((call, connection) => connection.guard(call), work));
-    for (const old of [...this.cache.keys()].slice(0, -MAX_CACHED_STUDIES)) this.cache.delete(old);
+    // Each guard rejects the work if its worker stops.
+    const guarded = this.connections.reduce((call, connection) => connection.guard(call), work);
+    this.cache.set(key, await guarded);
+    const oldestKeys = [...this.cache.keys()].slice(0, -MAX_CACHED_STUDIES);
+    for (const old of oldestKeys) this.cache.delete(old);
   }
 
   private close(): void {

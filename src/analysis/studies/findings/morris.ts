@@ -22,13 +22,14 @@ export function walksWithin(ranges: Ranges, walks: number, chance: Chance): ByPa
   const paths = Object.keys(ranges);
   const points: ByPath[] = [];
   for (let walk = 0; walk < walks; walk++) {
-    const at = paths.map(() => chance.below(LEVELS) / (LEVELS - 1));
-    const point = (): ByPath =>
-      Object.fromEntries(paths.map((path, i) => [path, valueWithin(ranges[path], at[i])]));
-    points.push(point());
+    // Each parameter's position within its range, from 0 to 1.
+    const positions = paths.map(() => chance.below(LEVELS) / (LEVELS - 1));
+    const currentPoint = (): ByPath =>
+      Object.fromEntries(paths.map((path, i) => [path, valueWithin(ranges[path], positions[i])]));
+    points.push(currentPoint());
     for (const i of chance.permutation(paths.length)) {
-      at[i] += at[i] < 0.5 ? STEP : -STEP;
-      points.push(point());
+      positions[i] += positions[i] < 0.5 ? STEP : -STEP;
+      points.push(currentPoint());
     }
   }
   return points;
@@ -42,23 +43,23 @@ export function effectsOf(ranges: Ranges, points: readonly ByPath[], outcomes: r
   const paths = Object.keys(ranges);
   const effects = new Map<string, number[]>(paths.map((path) => [path, []]));
   for (let i = 1; i < points.length; i++) {
-    if (i % (paths.length + 1) === 0) continue;
+    const startsWalk = i % (paths.length + 1) === 0;
+    if (startsWalk) continue;
     const moved = paths.find((path) => points[i][path] !== points[i - 1][path]);
     if (moved === undefined) continue;
     const { from, to } = ranges[moved];
-    const by = (Number(points[i][moved]) - Number(points[i - 1][moved])) / (to - from);
-    effects.get(moved)?.push((outcomes[i] - outcomes[i - 1]) / by);
+    const stepSize = (Number(points[i][moved]) - Number(points[i - 1][moved])) / (to - from);
+    effects.get(moved)?.push((outcomes[i] - outcomes[i - 1]) / stepSize);
   }
   return [...effects]
-    .filter(([, own]) => own.length > 0)
-    .map(([path, own]) => {
-      const mean = own.reduce((sum, one) => sum + one, 0) / own.length;
-      const squares = own.reduce((sum, one) => sum + (one - mean) * (one - mean), 0);
-      return {
-        path,
-        ...bootstrap(own.map(Math.abs)),
-        spread: Math.sqrt(squares / Math.max(1, own.length - 1)),
-      };
-    })
+    .filter(([, values]) => values.length > 0)
+    .map(([path, values]) => summarizeEffects(path, values))
     .sort((a, b) => b.mean - a.mean);
+}
+
+function summarizeEffects(path: string, effects: readonly number[]): Effect {
+  const mean = effects.reduce((sum, effect) => sum + effect, 0) / effects.length;
+  const squares = effects.reduce((sum, effect) => sum + (effect - mean) * (effect - mean), 0);
+  const spread = Math.sqrt(squares / Math.max(1, effects.length - 1));
+  return { path, ...bootstrap(effects.map(Math.abs)), spread };
 }

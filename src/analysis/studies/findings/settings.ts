@@ -1,3 +1,5 @@
+/** Samples parameter settings from their plausible ranges, and reads a study's results at them. */
+import { group } from 'd3';
 import type { Chance } from '../../../engine/contract/chance.ts';
 import type { ByPath, Row, Study } from '../study.ts';
 import { meanOf } from '../../statistics/interval.ts';
@@ -18,12 +20,12 @@ export const valueWithin = ({ from, to, whole }: Range, share: number): number =
 
 /** A Latin hypercube sample as study points (McKay, Beckman & Conover, Technometrics 21, 1979). */
 export function settingsWithin(ranges: Ranges, count: number, chance: Chance): ByPath[] {
-  const columns = Object.entries(ranges).map(([path, range]) =>
-    [...chance.permutation(count)].map(
-      (part) => [path, valueWithin(range, (part + chance.uniform()) / count)] as const,
-    ),
-  );
-  return Array.from({ length: count }, (_, i) => Object.fromEntries(columns.map((column) => column[i])));
+  const points = Array.from({ length: count }, (): Record<string, number> => ({}));
+  // Each range is cut into `count` strata, and every point gets a random value from a different one.
+  for (const [path, range] of Object.entries(ranges))
+    for (const [i, stratum] of chance.permutation(count).entries())
+      points[i][path] = valueWithin(range, (stratum + chance.uniform()) / count);
+  return points;
 }
 
 /** Mean of a measure at each of a study's `points`, by design; NaN where it did not run. */
@@ -38,15 +40,10 @@ export function meansAt(
     // Parameters that the design fixes or lacks do not distinguish its points.
     const paths = Object.keys(own[0]?.values ?? {}).filter((path) => !Object.hasOwn(patch, path));
     const keyOf = (values: ByPath): string => JSON.stringify(paths.map((path) => values[path]));
-    const found = new Map<string, number[]>();
-    for (const { values, measures } of own) {
-      const here = found.get(keyOf(values));
-      if (here) here.push(measures[measure]);
-      else found.set(keyOf(values), [measures[measure]]);
-    }
+    const rowsByPoint = group(own, ({ values }) => keyOf(values));
     means[design] = points.map((point) => {
-      const here = found.get(keyOf(point));
-      return here ? meanOf(here) : Number.NaN;
+      const here = rowsByPoint.get(keyOf(point));
+      return here ? meanOf(here.map(({ measures }) => measures[measure])) : Number.NaN;
     });
   }
   return means;

@@ -12,21 +12,33 @@ const describeMove = (from: number, to: number, format: Format): string =>
 
 /** "“Queueing” makes up 90% of the rise, going from 0 s to 30 s." */
 export function describePart(cause: PartCause, format: Format): string {
-  const { breakdown, label, from, to, change, isAfterTurn, largestLoss } = cause;
-  const verb = to > from ? 'grows' : 'falls';
-  if (breakdown.sum === 'capacity')
-    return `“${label}” ${verb} ${describeMove(from, to, percent)} of ${breakdown.total}.`;
-  if (breakdown.sum === 'complement') {
-    const remainder = largestLoss
-      ? `; ${percent(largestLoss.amount)} is still lost to “${largestLoss.label}”`
-      : '';
-    return `${isAfterTurn ? 'After that, the' : 'The'} loss to “${label}” ${verb} ${describeMove(from, to, percent)}${remainder}.`;
-  }
+  if (cause.breakdown.sum === 'capacity') return describeCapacityPart(cause);
+  if (cause.breakdown.sum === 'complement') return describeLoss(cause);
+  const { label, from, to, change, isAfterTurn } = cause;
   const share = (100 * (to - from)) / change;
   const after = isAfterTurn ? ' after that' : '';
-  return share > 100.5
-    ? `The largest change${after} is in “${label}”, ${describeMove(from, to, format)}.`
-    : `“${label}” makes up ${percent(share)} of the ${change > 0 ? 'rise' : 'fall'}${after}, going ${describeMove(from, to, format)}.`;
+  const move = describeMove(from, to, format);
+  // A share that rounds to over 100% would puzzle. It occurs if other parts move the opposite way.
+  if (share > 100.5) return `The largest change${after} is in “${label}”, ${move}.`;
+  return `“${label}” makes up ${percent(share)} of the ${change > 0 ? 'rise' : 'fall'}${after}, going ${move}.`;
+}
+
+/** "grows from 10% to 70%". */
+const describePercentMove = ({ from, to }: PartCause): string =>
+  `${to > from ? 'grows' : 'falls'} ${describeMove(from, to, percent)}`;
+
+/** For a part of the agents' capacity, such as their time. */
+const describeCapacityPart = (cause: PartCause): string =>
+  `“${cause.label}” ${describePercentMove(cause)} of ${cause.breakdown.total}.`;
+
+/** For a part of what a percentage lacks to 100. */
+function describeLoss(cause: PartCause): string {
+  const { label, isAfterTurn, largestLoss } = cause;
+  const opening = isAfterTurn ? 'After that, the' : 'The';
+  const remainder = largestLoss
+    ? `; ${percent(largestLoss.amount)} is still lost to “${largestLoss.label}”`
+    : '';
+  return `${opening} loss to “${label}” ${describePercentMove(cause)}${remainder}.`;
 }
 
 /** The part that leads a curve's change, or an empty string if none does. */
@@ -42,7 +54,8 @@ export function describeMechanism({ mechanism, values, course }: MechanismCause,
     `${text}: ${inSentence(label)} ${conjugate(label, verb)} ${rest}.`;
   const [first, last] = [values[0], values[values.length - 1]];
   const [low, high] = [Math.min(...values), Math.max(...values)];
-  const [verb, furthest] = shows === 'rises' ? (['grow', high] as const) : (['fall', low] as const);
+  const verb = shows === 'rises' ? 'grow' : 'fall';
+  const furthest = shows === 'rises' ? high : low;
   switch (course) {
     case 'moves':
       return says(verb, describeMove(first, last, format));

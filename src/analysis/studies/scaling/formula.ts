@@ -1,13 +1,15 @@
 /** Compares a curve with a closed form that a module declares. */
 import type { CurvePoint, FormulaLine, MatchedFormula } from './curve.ts';
 
-/** A point agrees with a formula within this fraction of its value, or a fifth of that of the largest value. */
+/** A point agrees with a formula within this fraction of its value. Small values count as a fifth of the largest. */
 const TOLERANCE = 0.05;
-/** It also agrees within this multiple of its 95% interval, which one of many points leaves by chance. */
+/** It also agrees within this multiple of its 95% interval, because one of many points misses that by chance. */
 const INTERVALS = 1.5;
 
+/** The formula's value at one of its listed axis values, and NaN elsewhere. */
 export const valueAt = ({ x, y }: FormulaLine, at: number): number => y[x.indexOf(at)] ?? Number.NaN;
-export const reachOf = ({ mean, low, high }: CurvePoint): number => Math.max(high - mean, mean - low) || 0;
+/** The longer side of a point's 95% interval, or 0 for a single measurement. */
+export const marginOf = ({ mean, low, high }: CurvePoint): number => Math.max(high - mean, mean - low) || 0;
 
 /** Undefined unless every point agrees with the formula. */
 export function matchFormula(
@@ -19,11 +21,14 @@ export function matchFormula(
   const misses = points.map(({ mean }, i) => Math.abs(mean - expected[i]));
   const floor = Math.max(...expected.map(Math.abs)) / 5;
   const agrees = (point: CurvePoint, i: number): boolean =>
-    misses[i] <= Math.max(INTERVALS * reachOf(point), TOLERANCE * Math.max(Math.abs(expected[i]), floor));
+    misses[i] <= Math.max(INTERVALS * marginOf(point), TOLERANCE * Math.max(Math.abs(expected[i]), floor));
   if (points.length < 2 || !points.every(agrees)) return undefined;
   const isInPoints = unit === '%';
-  const inPercent = (miss: number, i: number): number =>
-    miss && (100 * miss) / (Math.abs(expected[i]) || Math.abs(points[i].mean));
+  const inPercent = (miss: number, i: number): number => {
+    if (miss === 0) return 0;
+    const reference = Math.abs(expected[i]) || Math.abs(points[i].mean);
+    return (100 * miss) / reference;
+  };
   return { ...line, isInPoints, miss: Math.max(...(isInPoints ? misses : misses.map(inPercent))) };
 }
 

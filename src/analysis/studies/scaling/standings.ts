@@ -2,7 +2,7 @@
 import { difference } from '../../statistics/interval.ts';
 import { quantile95, studentQuantile } from '../../statistics/tDistribution.ts';
 import type { ScalingCurve } from './curve.ts';
-import { reachOf } from './formula.ts';
+import { marginOf } from './formula.ts';
 
 type Better = 'more' | 'less';
 
@@ -60,7 +60,7 @@ function entryAt({ label, points, measurements }: ScalingCurve, at: number): Ent
   const values = measurements.filter(([n]) => n === at).map(([, value]) => value);
   return points
     .filter(({ n }) => n === at)
-    .map((point) => ({ label, mean: point.mean, margin: reachOf(point), values }));
+    .map((point) => ({ label, mean: point.mean, margin: marginOf(point), values }));
 }
 
 /** Whether two results differ beyond their noise, if they are compared at `comparisons` axis values. */

@@ -5,6 +5,9 @@ import { isSampled, type Message } from './message.ts';
 import type { Layer } from '../host/layer.ts';
 import type { WorldContext } from '../worldContext.ts';
 
+/** True if a message arrives intact, false if it is dropped, or else the positions of its bit errors. */
+type Fate = boolean | Int32Array;
+
 /**
  * Handles a message's arrival. It is dropped if it was lost or blocked, or if it has bit errors and its
  * module has no `garbled` hook.
@@ -16,6 +19,7 @@ export function deliverMessage(world: WorldContext, message: Message): void {
   const isObserved = world.layersByHook.messageObservers.length > 0;
   world.now = message.time;
   world.handled += 1;
+  // A message that the network has lost is still queued, with the type LOST.
   let fate: Fate = (meta & TYPE_MASK) === MESSAGE && wire.arrives(from, to);
   if (fate && (isObserved || world.noise.isActive)) fate = fateOf(world, message, layer);
   if (world.onArrival !== null) reportArrival(world, message, fate === false);
@@ -41,7 +45,10 @@ function reportArrival(world: WorldContext, message: Message, isLost: boolean): 
   if (departures?.size) departures.delete(message.serial);
 }
 
-/** Finishes a hook that may be resumable, then checks the layer's invariants. */
+/**
+ * Finishes a hook, then checks the layer's invariants. `rest` is what the hook returned: a generator if it
+ * has more to do.
+ */
 export function finishHook(world: WorldContext, layer: Layer, rest: void | Resumable): void {
   const needsCheck = layer.hooks.check !== undefined && world.options.checks;
   if (rest !== undefined && isResumable(rest))
@@ -73,16 +80,15 @@ export function deliverEnvelope(world: WorldContext, envelope: Envelope): void |
   return isResumable(rest) ? followedBy(rest, end) : end();
 }
 
-/** Whether a message arrives, or the positions of its bit errors. */
-type Fate = boolean | Int32Array;
-
 /** Applies faults and bit errors to an arriving message. */
 function fateOf(world: WorldContext, { from, to, bytes }: Message, layer: Layer): Fate {
   const { noise } = world;
   for (const { module, state, host, values } of world.layersByHook.messageObservers)
     if (module.letsArrive?.(state, host, values, from, to) === false) return false;
-  const flips = noise.flips(from, bytes);
-  if (flips === 0) return true;
-  world.handled += flips;
-  return (layer.module.garbled && noise.places(from, bytes, flips)) ?? false;
+  const flippedBits = noise.flips(from, bytes);
+  if (flippedBits === 0) return true;
+  world.handled += flippedBits;
+  if (!layer.module.garbled) return false;
+  // There are no positions if the errors are too many to correct.
+  return noise.places(from, bytes, flippedBits) ?? false;
 }

@@ -7,7 +7,10 @@ import { LOST } from '../queue/events.ts';
 import type { Message } from './message.ts';
 import type { CoreState } from '../coreState.ts';
 
-/** Messages that are counted and scheduled on the uplink, but whose latency and loss are not drawn yet. */
+/**
+ * `count` similar messages that are counted as sent, but whose latency and loss are not drawn yet. With limited
+ * bandwidth they leave one after another through the sender's uplink.
+ */
 export interface PendingSend {
   meta: number;
   from: number;
@@ -52,6 +55,7 @@ export function dispatch(core: CoreState, wire: TransportState, pending: Pending
   const message = wire.compose(lost ? meta | LOST : meta, from, to, value, payload, bytes);
   message.time = departure + drawLatency(core, network, values, chance, from, to, hops);
   if (lost) message.time = lossTime(now, message.time);
+  // `departure` is when the last byte has left. Views draw a message that had to wait from its first byte.
   if (departure > now) wire.departures?.set(queue.sequence, departure - bytes / values.bandwidth);
   enqueue(core, wire, message);
   if (values.duplication > 0 && !lost && chance.uniform() < values.duplication) {

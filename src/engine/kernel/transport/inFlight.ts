@@ -1,3 +1,8 @@
+/**
+ * Carries out the commands that drop, delay or duplicate one message in flight. Such a command names its
+ * message by `from`, `to` and the arrival time in `value`. If several match, `message` is an index among
+ * them.
+ */
 import type { Command } from '../../contract/command.ts';
 import { BATCH, LOST, TYPE_MASK } from '../queue/events.ts';
 import { Message } from './message.ts';
@@ -15,8 +20,12 @@ function findMessages(queue: MessageQueue, matches: (message: Message) => boolea
   return found.sort((a, b) => a.serial - b.serial);
 }
 
-const candidatesFor = (queue: MessageQueue, drop: Command): Found[] =>
-  findMessages(queue, ({ from, to, time }) => from === drop.from && to === drop.to && time === drop.value);
+/** The messages with the command's sender, receiver and arrival time. */
+const candidatesFor = (queue: MessageQueue, command: Command): Found[] =>
+  findMessages(
+    queue,
+    ({ from, to, time }) => from === command.from && to === command.to && time === command.value,
+  );
 
 /**
  * Rewrites a drop by serial number as a drop by link and arrival time, or returns null if the message is not

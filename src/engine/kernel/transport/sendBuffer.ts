@@ -34,6 +34,8 @@ interface TransportState {
  * Collects the messages that one event sends over a network with only random latency and loss. Drawing and
  * queueing them in separate short loops lets the processor overlap their logarithms and cache misses. The
  * result is the same, because a message gets its serial number at once and cannot arrive during the event.
+ *
+ * The waiting messages are held column by column in the shared arrays of `staged.ts`.
  */
 export class SendBuffer {
   /** Messages wait only while this is true. Whoever sets it must call `flush` after each event. */
@@ -92,6 +94,10 @@ export class SendBuffer {
     this.enqueue(count);
   }
 
+  /**
+   * For a network that can turn many uniform draws into latencies in one call. `from << 2` is the offset of
+   * the sender's random stream in `words`.
+   */
   private drawTogether(count: number): void {
     const { network, values, loss, sentBy, chance } = this.wire;
     const { words } = chance;
@@ -105,6 +111,7 @@ export class SendBuffer {
     network.quantiles?.(values, latencies, count);
   }
 
+  /** Makes the same draws, one message at a time. */
   private drawEach(count: number): void {
     const { network, values, loss, sentBy, chance } = this.wire;
     for (let i = 0; i < count; i++) {
@@ -118,15 +125,15 @@ export class SendBuffer {
 
   private enqueue(count: number): void {
     const { queue, now } = this.core;
-    let lost = 0;
+    let anyLost = 0;
     for (let i = 0; i < count; i++) {
       const time = now + latencies[i];
       if (!(time < Infinity)) throwInvalidTime(time);
       times[i] = losses[i] === 1 ? lossTime(now, time) : time;
-      lost |= losses[i];
+      anyLost |= losses[i];
     }
     sentAt[0] = now;
     queue.putStaged(count);
-    if (lost === 1) for (let i = 0; i < count; i++) if (losses[i] === 1) queue.markSlotLost(slots[i]);
+    if (anyLost === 1) for (let i = 0; i < count; i++) if (losses[i] === 1) queue.markSlotLost(slots[i]);
   }
 }

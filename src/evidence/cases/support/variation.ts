@@ -26,12 +26,13 @@ export const isBoolean = (value: unknown): boolean => typeof value === 'boolean'
 export const isNumberList = (value: unknown): boolean =>
   Array.isArray(value) && value.every((item) => isNumber(item) || isNumberList(item));
 
-/** A template for a list of 1 to 16 items. */
+/** A template for a list of 1 to 16 items. Each further item is a nested option: "x{|,x{|,x}}" allows up to three. */
 export const listOf = (item: string, separator: string): string =>
   item + `{|${separator}${item}`.repeat(15) + '}'.repeat(15);
 
 const compiled = new Map<string, RegExp>();
 
+/** Escapes the template's literal text, and turns its braces into groups and each # into a number. */
 function compile(template: string): RegExp {
   const pattern = template
     .replace(/[.*+?^$()[\]\\]/g, '\\$&')

@@ -4,21 +4,14 @@ import { layerState } from '../../layerState.ts';
 import type { Experiment } from '../../types.ts';
 import { createScenario } from './pairs.ts';
 
+/** The regret per agent after 2000 steps. `mixing` is κ, the weight of the neighbours' estimates. */
 function meanRegret(agents: number, mixing: number, seed: number, reps: number): number {
+  const environment = { id: 'bandit', arms: [[0.8, 0.7, 0.6, 0.5, 0.4]] };
+  const topology = agents > 2 ? 'ring' : 'complete';
   let sum = 0;
   for (let i = 0; i < reps; i++) {
-    const environment = { id: 'bandit', arms: [[0.8, 0.7, 0.6, 0.5, 0.4]] };
-    const world = openWorld(
-      createScenario(
-        environment,
-        { id: 'coop-ucb', mixing },
-        agents,
-        seed + i,
-        agents > 2 ? 'ring' : 'complete',
-      ),
-      [],
-      { checks: false },
-    );
+    const scenario = createScenario(environment, { id: 'coop-ucb', mixing }, agents, seed + i, topology);
+    const world = openWorld(scenario, [], { checks: false });
     world.advance(1999.5);
     const { regret } = layerState<BanditState>(world, 'environment');
     for (const agentRegret of regret) sum += agentRegret / agents / reps;
@@ -42,9 +35,10 @@ export const coopUcbCases: readonly Experiment[] = [
       'Landgren, Srivastava & Leonard, ECC 2016, theorem 2: an agent’s part of the group’s regret falls with their number',
     run: ({ seed }) => {
       const reps = 6;
-      const [alone, four, twelve] = [1, 4, 12].map((agents) =>
-        meanRegret(agents, 0.6, seed, (3 * reps) / Math.min(3, agents)),
-      );
+      // A single agent's regret is noisier, so it gets more runs.
+      const alone = meanRegret(1, 0.6, seed, 3 * reps);
+      const four = meanRegret(4, 0.6, seed, reps);
+      const twelve = meanRegret(12, 0.6, seed, reps);
       return {
         value: `alone ${alone.toFixed(1)}, 4 on a ring ${four.toFixed(1)}, 12 on a ring ${twelve.toFixed(1)}`,
         reps,

@@ -9,11 +9,12 @@ function findMisorderedPairs(
   { measured: reference, apart: minGap, points }: Curve,
   values: readonly number[],
 ): string[] {
-  return reference.flatMap((low, i) =>
-    reference.flatMap((high, k) =>
-      high - low >= minGap && values[k] <= values[i] ? [`${points[k]} ahead of ${points[i]}`] : [],
-    ),
-  );
+  const misordered: string[] = [];
+  for (const [i, low] of reference.entries())
+    for (const [k, high] of reference.entries())
+      if (high - low >= minGap && values[k] <= values[i])
+        misordered.push(`${points[k]} ahead of ${points[i]}`);
+  return misordered;
 }
 
 function compareCurve(curve: Curve, limit: number, seed: number): Outcome | null {
@@ -22,15 +23,15 @@ function compareCurve(curve: Curve, limit: number, seed: number): Outcome | null
   const misordered = findMisorderedPairs(curve, values);
   const formatPoints = (all: readonly number[]): string =>
     all.map((value, i) => `${curve.points[i]} ${Number(value.toPrecision(3))}`).join(', ');
+  const verdict =
+    misordered.length === 0
+      ? 'The order agrees; sizes are not compared.'
+      : `Measured but not reproduced: ${misordered.join('; ')}.`;
   return {
     value: values.map((value) => Number(value.toPrecision(4))),
     reps: limit,
     inOrder: misordered.length === 0,
-    reading: `Simulated: ${formatPoints(values)}. Measured: ${formatPoints(curve.measured)}. ${
-      misordered.length === 0
-        ? 'The order agrees; sizes are not compared.'
-        : `Measured but not reproduced: ${misordered.join('; ')}.`
-    }`,
+    reading: `Simulated: ${formatPoints(values)}. Measured: ${formatPoints(curve.measured)}. ${verdict}`,
   };
 }
 

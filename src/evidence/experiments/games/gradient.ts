@@ -19,12 +19,31 @@ const STEP = 0.01;
 const penniesScenario = (overrides: Json, seed: number): Json =>
   rlScenario(pennies, { id: 'gradient-play', start: START, step: STEP, ...overrides }, 2, seed);
 
-/** The distance of the two strategies from the uniform equilibrium. */
+/**
+ * The distance from the uniform equilibrium. Entries 0 and 2 of `strategies` are the players' probabilities
+ * of heads.
+ */
 function distanceAfter(scenario: Json, steps: number): number {
   const world = startWorld(scenario);
   world.advance(steps + 0.5);
   const { strategies } = learnerMemory<GradientPlayMemory>(world);
   return Math.sqrt((strategies[0] - 0.5) ** 2 + (strategies[2] - 0.5) ** 2);
+}
+
+/** The steps until the strategies have gone once around the equilibrium. NaN if they have not after 1000. */
+function measurePeriod(scenario: Json): number {
+  const world = startWorld(scenario);
+  const { strategies } = learnerMemory<GradientPlayMemory>(world);
+  let wasSecondAbove = false;
+  for (let step = 1; step < 1000; step++) {
+    world.advance(step + 0.5);
+    const isFirstAbove = strategies[0] > 0.5;
+    const isSecondAbove = strategies[2] > 0.5;
+    // An orbit is complete when player 2 crosses 0.5 while player 1 is above it, as at the start.
+    if (step > 100 && isFirstAbove && isSecondAbove !== wasSecondAbove) return step;
+    wasSecondAbove = isSecondAbove;
+  }
+  return Number.NaN;
 }
 
 /** Gradient play in matching pennies: IGA orbits the equilibrium, and WoLF-IGA converges to it. */
@@ -57,18 +76,7 @@ export const gradientCases: readonly Experiment[] = [
     setup: { table: 'matching pennies', eta: STEP },
     run(seed) {
       const scenario = penniesScenario({}, seed);
-      const world = startWorld(scenario);
-      const { strategies } = learnerMemory<GradientPlayMemory>(world);
-      let previousOffset = 0;
-      for (let k = 1; k < 1000; k++) {
-        world.advance(k + 0.5);
-        const offset = strategies[2] - 0.5;
-        // An orbit is complete when player 2 crosses 0.5 while player 1 is above it, as at the start.
-        if (k > 100 && previousOffset > 0 !== offset > 0 && strategies[0] > 0.5)
-          return { value: k, reps: 1, scenario };
-        previousOffset = offset;
-      }
-      return { value: Number.NaN, reps: 1, scenario };
+      return { value: measurePeriod(scenario), reps: 1, scenario };
     },
   }),
   defineExperiment({

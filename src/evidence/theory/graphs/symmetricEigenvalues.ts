@@ -33,6 +33,8 @@ function tridiagonalize(a: Float64Array, n: number): { diagonal: Float64Array; o
     // The reflection is I - v vᵀ / h, where v is the row with `length` subtracted from its last entry.
     const h = norm - last * length;
     a[row + i - 1] = last - length;
+    // Applies the reflection to both sides of the remaining lower triangle: A ← A - v pᵀ - p vᵀ, where
+    // p = A v / h, less its component `half` × v.
     let projection = 0;
     for (let j = 0; j < i; j++) {
       let sum = 0;
@@ -64,7 +66,7 @@ function tridiagonalEigenvalues(diagonal: Float64Array, offDiagonal: Float64Arra
       while (high < n - 1) {
         const scale = Math.abs(diagonal[high]) + Math.abs(diagonal[high + 1]);
         // The absolute term ensures termination when the entries are so small that their squares underflow.
-        if (Math.abs(offDiagonal[high]) <= 2.220446049250313e-16 * scale + 1e-290) break;
+        if (Math.abs(offDiagonal[high]) <= Number.EPSILON * scale + 1e-290) break;
         high++;
       }
       if (high === low) break;
@@ -75,7 +77,10 @@ function tridiagonalEigenvalues(diagonal: Float64Array, offDiagonal: Float64Arra
   return diagonal.toSorted();
 }
 
-/** One QL step with Wilkinson's shift on the unreduced rows low to high. */
+/**
+ * One QL step with Wilkinson's shift on the unreduced rows low to high: a sweep of Givens rotations from the
+ * bottom up. The one-letter names are those of imtql1.
+ */
 function qlStep(diagonal: Float64Array, offDiagonal: Float64Array, low: number, high: number): void {
   const slope = (diagonal[low + 1] - diagonal[low]) / (2 * offDiagonal[low]);
   const root = Math.sqrt(slope * slope + 1);
