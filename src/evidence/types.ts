@@ -2,10 +2,15 @@ import type { Scenario } from '../engine/contract/scenario.ts';
 
 /** How far the engine's value may differ from the reference. */
 export type Tolerance =
+  /**
+   * Within z standard errors plus `bias`, from at least `min_reps` replicates. `sd` is the standard deviation of
+   * one replicate, and `se_ref` the standard error of the reference.
+   */
   | { type: 'stat'; sd: number; se_ref: number; z: number; bias: number; min_reps: number }
   | { type: 'abs' | 'rel'; value: number }
   | { type: 'exact' | 'order' }
   | { type: 'band'; lo: number; hi: number }
+  /** At most or at least `value`, which defaults to the reference. */
   | { type: 'le' | 'ge'; value?: number };
 
 export type Figure = number | boolean | string | readonly Figure[];
@@ -20,6 +25,7 @@ export interface Case {
   expected: Figure;
   tol: Tolerance;
   sim_tol?: Tolerance;
+  /** Where the reference comes from, such as "published" or "closed" (a closed form): see `originOf`. */
   kind: string;
   source: string;
   note?: string;

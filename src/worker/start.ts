@@ -1,3 +1,8 @@
+/**
+ * Starts workers under the page's Content-Security-Policy. Browsers that enforce Trusted Types load a script
+ * only from an address that a named policy has approved.
+ */
+
 interface TrustedPolicy {
   createScriptURL(address: string): string;
 }
@@ -18,9 +23,8 @@ function ownAddress(address: string): string {
 /** The address of a script of our own, as the browser wants it where it asks for trusted ones. */
 export function ownScript(address: string): string {
   const factory = (globalThis as { trustedTypes?: TrustedFactory }).trustedTypes;
-  policy ??= factory?.createPolicy('murmuration', { createScriptURL: ownAddress }) ?? {
-    createScriptURL: ownAddress,
-  };
+  const rules = { createScriptURL: ownAddress };
+  policy ??= factory?.createPolicy('murmuration', rules) ?? rules;
   return policy.createScriptURL(address);
 }
 

@@ -13,16 +13,18 @@ export interface Checker {
 const MAX_WEIGHT = 1e200;
 
 /**
- * By the number of correct attempts among n in random order, the chance of handing in a correct one: the first that is
- * accepted, or else the last.
+ * The probability of submitting a correct attempt, indexed by the number of correct ones among n in random order.
+ * The first attempt that the checker accepts is submitted, or else the last.
  */
 export function chancesOfPicking({ catches, alarms }: Checker, n: number): number[] {
+  // A single attempt is always submitted. Each pass of the loop puts one more attempt in front.
   let chances = [0, 1];
   for (let size = 2; size <= n; size++) {
-    const rest = chances;
-    chances = Array.from({ length: size + 1 }, (_, right) => {
-      const ifRightFirst = 1 - alarms + alarms * (rest[right - 1] ?? 0);
-      return (right * ifRightFirst + (size - right) * catches * (rest[right] ?? 0)) / size;
+    const ofRest = chances;
+    chances = Array.from({ length: size + 1 }, (_, correct) => {
+      // A correct first attempt is accepted, or the search goes on. A wrong one must be caught for it to go on.
+      const ifCorrectFirst = 1 - alarms + alarms * (ofRest[correct - 1] ?? 0);
+      return (correct * ifCorrectFirst + (size - correct) * catches * (ofRest[correct] ?? 0)) / size;
     });
   }
   return chances;
@@ -31,12 +33,19 @@ export function chancesOfPicking({ catches, alarms }: Checker, n: number): numbe
 /** The mean of `chances` over the beta-binomial distribution of the number of correct attempts. */
 export function expectPicked(chances: readonly number[], { a, b }: Pick<BetaNode, 'a' | 'b'>): number {
   const n = chances.length - 1;
-  let [weight, total, picked] = [1, 1, 0];
-  for (let right = 1; right <= n; right++) {
-    weight *= ((n - right + 1) * (a + right - 1)) / (right * (b + n - right));
+  // `weight` is the probability of each count relative to that of 0, and `total` normalizes it at the end.
+  let weight = 1;
+  let total = 1;
+  let picked = 0;
+  for (let correct = 1; correct <= n; correct++) {
+    weight *= ((n - correct + 1) * (a + correct - 1)) / (correct * (b + n - correct));
     total += weight;
-    picked += weight * chances[right];
-    if (total > MAX_WEIGHT) [weight, picked, total] = [weight / total, picked / total, 1];
+    picked += weight * chances[correct];
+    if (total > MAX_WEIGHT) {
+      weight /= total;
+      picked /= total;
+      total = 1;
+    }
   }
   return picked / total;
 }

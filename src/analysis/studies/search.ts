@@ -14,11 +14,17 @@ export function* searchHighest<T>(
   attempt: (value: number) => Resumable<T | null>,
 ): Resumable<T | null> {
   let best: T | null = null;
-  let [passed, failed] = [0, Infinity];
+  // The highest value that has passed, and the lowest that has failed.
+  let passed = 0;
+  let failed = Infinity;
   function* tryValue(value: number): Resumable {
     const result = yield* attempt(value);
-    if (result === null) failed = value;
-    else [passed, best] = [value, result];
+    if (result === null) {
+      failed = value;
+      return;
+    }
+    passed = value;
+    best = result;
   }
   const isBracketed = (): boolean => passed > 0 && failed < Infinity;
   yield* tryValue(from);

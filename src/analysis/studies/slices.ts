@@ -9,8 +9,10 @@ const SKIPPED_READINGS = 3;
 
 /** Divides resumable work into time slices. */
 export class Slices {
+  /** When the current slice ends, and when the clock was last read, in milliseconds. */
   private until = 0;
   private readAt = 0;
+  /** Calls of `isLate` that will still answer without reading the clock. */
   private toSkip = 0;
 
   /** `isOver` for frequent calls between events or steps. It may answer a few calls late. */

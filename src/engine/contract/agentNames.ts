@@ -3,6 +3,7 @@ export function withAgentNames(text: string, names: readonly string[] | null | u
   if (!names) return text;
   return text.replace(/\b(agent) (\d+)\b/gi, (match, word: string, index: string) => {
     const name = names.at(Number(index)) ?? match;
+    // A name that is only a number, such as "7" or "Agent 7", keeps the text's own word "agent".
     const number = /^(?:Agent )?(\d+)$/.exec(name)?.[1];
     return number === undefined ? name : `${word} ${number}`;
   });

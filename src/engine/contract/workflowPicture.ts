@@ -1,4 +1,7 @@
-/** The picture of a workflow's current run. */
+/**
+ * The data from which the page draws a workflow's current run. A node makes one or more calls side by side,
+ * which are its copies. The provider is the model service that they all call.
+ */
 
 /** 'rejected' and 'retryWait' are the waits after a 429 and after a failed attempt. */
 export type CopyState = 'idle' | 'queued' | 'rejected' | 'running' | 'retryWait' | 'failed' | 'done';

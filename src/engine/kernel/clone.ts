@@ -17,6 +17,10 @@ export function clone<T>(value: T): T {
   return copy(value, '') as T;
 }
 
+/**
+ * `path` is for error messages. It holds only the top-level key, which spares building a string for every
+ * field.
+ */
 function copy(value: unknown, path: string): unknown {
   if (typeof value === 'function' || typeof value === 'symbol')
     throw new TypeError(`clone: state${path} is a ${typeof value}; expected plain data`);

@@ -43,19 +43,28 @@ export interface WorldContext extends CoreState {
   readonly options: Required<WorldOptions>;
   readonly layers: readonly Layer[];
   readonly layersByHook: HookIndex;
+  /** Sends messages and counts them. */
   readonly wire: Transport;
   readonly digest: Digest;
+  /** Bit errors in messages. */
   readonly noise: Noise;
+  /** The updates being spread. */
   readonly items: ItemTable;
   readonly traits: Traits;
+  /** By agent: the factor on the length of its timers. */
   readonly skew: Float64Array;
+  /** Called for one in every `arrivalSampling` messages when it arrives or is lost. */
   readonly onArrival: ((message: Message, lost: boolean) => void) | null;
   readonly arrivalSampling: number;
+  /** Gets the rest of a hook that has yielded. It must be finished before the next event. */
   readonly onPause: (rest: Resumable) => void;
   readonly verdict: Verdict | null;
   readonly eventTimes: EventTimes | null;
+  /** The number of events handled so far. */
   events: number;
+  /** When the message that is being delivered was sent. */
   sentAt: number;
+  /** The number of messages that carried no new information. */
   redundant: number;
   layer(path: string): Layer | undefined;
   set(path: string, value: Value): void;

@@ -11,10 +11,9 @@ export const economyCases: Translator = ({ scenario, family }, { reps, seed }) =
   if (family !== 'econ') return null;
   const network = /^Pigou: two links, latency ([\d.]+) and ([\d.]*)x/.exec(textOf(scenario.network));
   if (network) {
-    const { equilibrium, optimum, priceOfAnarchy } = pigou(
-      Number(network[1]),
-      network[2] === '' ? 1 : Number(network[2]),
-    );
+    // The first link's latency is fixed, and the second's is its load x times a slope, which may be left out.
+    const [, fixed, slope] = network;
+    const { equilibrium, optimum, priceOfAnarchy } = pigou(Number(fixed), slope === '' ? 1 : Number(slope));
     return { value: [equilibrium, optimum, priceOfAnarchy], reps: 1 };
   }
   if (!/^second price/.test(textOf(scenario.auction))) return null;

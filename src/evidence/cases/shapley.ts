@@ -9,11 +9,9 @@ import type { Translator } from '../types.ts';
 export const shapleyCases: Translator = ({ scenario }) => {
   const description = textOf(scenario.game);
   if (!/^glove/.test(description)) return null;
-  const holders = (hand: string) =>
-    (new RegExp(`([\\d, ]+)(?:holds?|an?)[^,\\d]*${hand}`).exec(description)?.[1].match(/\d+/g) ?? []).map(
-      Number,
-    );
-  const [left, right] = [holders('left'), holders('right')];
+  const left = parseHolders(description, 'left');
+  const right = parseHolders(description, 'right');
+  // A coalition is a bit mask of agents.
   const count = (agents: readonly number[], coalition: number) =>
     agents.filter((agent) => coalition & (1 << agent)).length;
   const players = Math.max(...left, ...right) + 1;
@@ -22,3 +20,9 @@ export const shapleyCases: Translator = ({ scenario }) => {
     reps: 1,
   };
 };
+
+/** The agents in the list before a phrase such as "hold left" or "a right". */
+function parseHolders(description: string, hand: 'left' | 'right'): number[] {
+  const list = new RegExp(`([\\d, ]+)(?:holds?|an?)[^,\\d]*${hand}`).exec(description)?.[1] ?? '';
+  return (list.match(/\d+/g) ?? []).map(Number);
+}

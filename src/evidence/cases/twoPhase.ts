@@ -6,6 +6,8 @@ import type { Translator } from '../types.ts';
 export const twoPhaseCases: Translator = ({ scenario, metric }) => {
   const model = String(scenario.model ?? '');
   if (!/TwoPhase/.test(model) || !/reachable states/.test(metric)) return null;
-  const { states, inconsistent } = reachableStates(numberIn(model.replace(/^.*?,/, '')));
+  // The number of resource managers is the first number after the first comma.
+  const managers = numberIn(model.replace(/^.*?,/, ''));
+  const { states, inconsistent } = reachableStates(managers);
   return { value: [states, inconsistent], reps: 1, reading: 'every state visited breadth first' };
 };

@@ -12,12 +12,14 @@ export function minCostAssignment(cost: ArrayLike<number>, rows: number, columns
   const columnPotential = new Float64Array(columns + 1);
   /** Each column's row, counted from 1, or 0 for none. Column 0 holds the row being added. */
   const assignedRow = new Int32Array(columns + 1);
+  /** The column before each one on the cheapest alternating path from the new row. */
   const previousColumn = new Int32Array(columns + 1);
   for (let row = 1; row <= rows; row++) {
     assignedRow[0] = row;
     const minSlack = new Float64Array(columns + 1).fill(Infinity);
     const visited = new Uint8Array(columns + 1);
     let column = 0;
+    // As in Dijkstra's algorithm, visit the column with the least slack until one is free.
     while (assignedRow[column] !== 0) {
       visited[column] = 1;
       const currentRow = assignedRow[column];
@@ -36,6 +38,7 @@ export function minCostAssignment(cost: ArrayLike<number>, rows: number, columns
           next = j;
         }
       }
+      // Shift the potentials so that the edge to `next` has no slack.
       for (let j = 0; j <= columns; j++) {
         if (visited[j]) {
           rowPotential[assignedRow[j]] += delta;
@@ -44,6 +47,7 @@ export function minCostAssignment(cost: ArrayLike<number>, rows: number, columns
       }
       column = next;
     }
+    // Augment: each row on the path moves on to the next column.
     while (column !== 0) {
       assignedRow[column] = assignedRow[previousColumn[column]];
       column = previousColumn[column];

@@ -15,20 +15,9 @@ export function listSchedule(
 ): Schedule {
   const n = durations.length;
   if (!(workers >= 1)) throw new RangeError(`listSchedule: ${workers} workers; expected at least 1`);
-  const unfinishedInputs = new Int32Array(n);
-  const successors: number[][] = Array.from({ length: n }, () => []);
-  durations.forEach((duration, step) => {
-    if (!(duration >= 0))
-      throw new RangeError(`listSchedule: step ${step} lasts ${duration}; expected 0 or more`);
-    for (const predecessor of predecessors[step] ?? []) {
-      if (!Number.isInteger(predecessor) || predecessor < 0 || predecessor >= n || predecessor === step)
-        throw new RangeError(
-          `listSchedule: step ${step} needs ${predecessor}; expected another step, 0 to ${n - 1}`,
-        );
-      unfinishedInputs[step] += 1;
-      successors[predecessor].push(step);
-    }
-  });
+  const successors = listSuccessors(durations, predecessors);
+  const unfinishedInputs = Int32Array.from(durations, (_, step) => predecessors[step]?.length ?? 0);
+  // -1 until a step has started.
   const starts = new Float64Array(n).fill(-1);
   const running: { step: number; ends: number }[] = [];
   let now = 0;
@@ -50,4 +39,25 @@ export function listSchedule(
     }
   }
   return { starts, makespan: now };
+}
+
+/** Validates the steps, and lists for each one those that need it. */
+function listSuccessors(
+  durations: readonly number[],
+  predecessors: readonly (readonly number[])[],
+): number[][] {
+  const n = durations.length;
+  const successors: number[][] = Array.from({ length: n }, () => []);
+  for (const [step, duration] of durations.entries()) {
+    if (!(duration >= 0))
+      throw new RangeError(`listSchedule: step ${step} lasts ${duration}; expected 0 or more`);
+    for (const predecessor of predecessors[step] ?? []) {
+      if (!Number.isInteger(predecessor) || predecessor < 0 || predecessor >= n || predecessor === step)
+        throw new RangeError(
+          `listSchedule: step ${step} needs ${predecessor}; expected another step, 0 to ${n - 1}`,
+        );
+      successors[predecessor].push(step);
+    }
+  }
+  return successors;
 }

@@ -13,8 +13,12 @@ export function layeredLayout(graph: Adjacency): Float32Array {
   const isolated: number[] = [];
   for (const root of range(n).sort((a, b) => degree(b) - degree(a))) {
     if (degree(root) === 0) isolated.push(root);
-    else if (depth[root] < 0)
-      for (const node of breadthFirst(graph, root, depth)) (layers[depth[node]] ??= []).push(node);
+    const startsComponent = degree(root) > 0 && depth[root] < 0;
+    if (!startsComponent) continue;
+    for (const node of breadthFirst(graph, root, depth)) {
+      layers[depth[node]] ??= [];
+      layers[depth[node]].push(node);
+    }
   }
   // Long layers wrap into several lines, so that their nodes do not overlap.
   const perLine = Math.max(16, 2.5 * Math.sqrt(n));

@@ -1,10 +1,14 @@
 import type { Layer } from './layer.ts';
 
-/** Lists the layers that implement each frequently called hook. */
+/**
+ * Lists the layers, or module instances, that implement each frequently called hook, so that the kernel need
+ * not ask every layer for every event. A list has the name of its hook in `Hooks` or `Remedy`.
+ */
 export const indexLayersByHook = (layers: readonly Layer[]) => ({
   /** Layers that observe every message. */
   messageObservers: layers.filter(({ module, values }) => module.heedsMessages?.(values)),
   learned: layers.filter(({ module }) => module.learned),
+  /** Whether every layer with a `learned` hook can also take many agents in one call. */
   canLearnInBulk: layers.every(({ module }) => !module.learned || module.learnedMany),
   execute: layers.filter(({ module }) => module.execute),
   lasts: layers.filter(({ module }) => module.lasts),

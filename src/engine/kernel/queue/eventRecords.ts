@@ -14,7 +14,7 @@ import { highOf, joinOrder, PAYLOAD, TYPE_MASK } from './events.ts';
 import type { Message } from '../transport/message.ts';
 import { isNearlyFull, growArray } from './growArray.ts';
 
-/** Field offsets in a 32-byte event record. */
+/** Field offsets in a 32-byte event record. The first two count float64 elements, and the others int32. */
 const TIME = 0;
 const SENT_AT = 1;
 const ORDER = 4;
@@ -22,7 +22,11 @@ const TO = 5;
 const FROM = 6;
 const CONTENT = 7;
 
-/** The fields of pending events, by slot. */
+/**
+ * The fields of pending events. A slot is the index of an event's record. `floats` and `ints` are two views
+ * of one buffer, in which field F of a slot is at `(slot << FLOAT_SHIFT) | F` or `(slot << INT_SHIFT) | F`.
+ * The fields that many events share are in `EventContents`, at the index that `CONTENT` holds.
+ */
 export class EventRecords extends EventContents {
   private floats = new Float64Array(0);
   private ints = new Int32Array(0);
@@ -75,7 +79,10 @@ export class EventRecords extends EventContents {
     return this.ints[(slot << INT_SHIFT) | ORDER];
   }
 
-  /** Reads all fields at once. Here and below, loads come before stores, for which many processors make them wait. */
+  /**
+   * Reads all fields at once. It reads before it writes, because many processors make a read wait for earlier
+   * writes. `at >> 1` is the record's start in `floats`.
+   */
   read(slot: number, into: Message): Message {
     const { floats, ints, contentInts } = this;
     const at = slot << INT_SHIFT;

@@ -24,15 +24,20 @@ export class MessageQueue extends EventQueue {
   /** The current run of similar messages, and the batch that it is filling. */
   private readonly run = { length: 0, nextSerial: NaN, time: NaN, sentAt: NaN, meta: 0, isIdeal: false };
   private open: Batch | null = null;
+  /** The latest arrival time of any message sent on a fault-free network. */
   private lastIdealArrival = 0;
 
-  /** Queues a message that has the network's constant latency. Such messages need no sorting. */
+  /**
+   * Queues a message that has the network's constant latency. Such messages need no sorting. Consecutive ones
+   * with the same times and `meta` form a run, and a long run goes on in a batch. `isIdeal` means a
+   * fault-free network.
+   */
   pushConstant(message: Message, isIdeal: boolean): void {
     const { run } = this;
     const meta = message.meta & ~LOST;
     const isSimilar = run.time === message.time && run.sentAt === message.sentAt && run.meta === meta;
-    if (!isSimilar || run.nextSerial !== this.sequence || run.isIdeal !== isIdeal)
-      this.startRun(message, isIdeal);
+    const continuesRun = isSimilar && run.nextSerial === this.sequence && run.isIdeal === isIdeal;
+    if (!continuesRun) this.startRun(message, isIdeal);
     run.nextSerial = this.sequence + 1;
     if (this.open !== null && this.open.count < MAX_BATCH) {
       append(this.open, message);
@@ -55,6 +60,7 @@ export class MessageQueue extends EventQueue {
       message.meta = (message.meta & ~LOST) | (lost?.[i] ?? 0);
       this.pushConstant(message, isIdeal);
       i += 1;
+      // Once a batch is open, as many as fit are copied into it at once.
       if (this.open === null) continue;
       const end = Math.min(to.length, i + MAX_BATCH - this.open.count);
       appendMany(this.open, from.subarray(i, end), to.subarray(i, end), lost?.subarray(i, end));
@@ -64,6 +70,7 @@ export class MessageQueue extends EventQueue {
     }
   }
 
+  /** A batch's slot keeps the batch's number in the field for the receiver. */
   batchAt(slot: number): Batch {
     return this.batches.all[this.to(slot)];
   }

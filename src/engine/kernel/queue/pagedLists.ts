@@ -9,7 +9,8 @@ const LAST_IN_PAGE = (1 << PAGE_SHIFT) - 1;
 
 /**
  * Numbered append-only lists of events. Each has its own pages, so that reading a list accesses memory
- * sequentially.
+ * sequentially. A page is a block of 32 consecutive slots, and a list is a chain of pages. A page is reused once
+ * all its events have been released.
  */
 export class PagedLists extends EventRecords {
   /** By list: its first page, -1 if it has none, and the slot after its last one. */
@@ -18,7 +19,7 @@ export class PagedLists extends EventRecords {
   /** By page: the next of its list, or the next free one; -1 if there is none. */
   private nextPage = new Int32Array(0);
   /** By page: its number of events, plus one while it is the tail of a list. */
-  private held = new Uint8Array(0);
+  private pageUses = new Uint8Array(0);
   private firstFreePage = -1;
   /** Slots from this index on have never been used. */
   top = 0;
@@ -42,8 +43,10 @@ export class PagedLists extends EventRecords {
   /** The event after another in its list, or -1. */
   protected after(slot: number): number {
     for (let next = slot + 1; ; next++) {
+      // Past the end of a page, go on in the next. A page number of -1 gives a negative slot.
       if ((next & LAST_IN_PAGE) === 0) next = this.nextPage[(next - 1) >> PAGE_SHIFT] << PAGE_SHIFT;
-      if (next < 0 || !this.isFree(next)) return next < 0 ? -1 : next;
+      if (next < 0) return -1;
+      if (!this.isFree(next)) return next;
     }
   }
 
@@ -55,8 +58,8 @@ export class PagedLists extends EventRecords {
       page >= 0 && count + LAST_IN_PAGE < into.length;
       page = this.nextPage[page]
     ) {
-      const held = this.held[page];
-      for (let i = 0; i < held; i++) into[count++] = (page << PAGE_SHIFT) | i;
+      const events = this.pageUses[page];
+      for (let i = 0; i < events; i++) into[count++] = (page << PAGE_SHIFT) | i;
     }
     return count;
   }
@@ -66,7 +69,7 @@ export class PagedLists extends EventRecords {
     const end = this.end[list];
     const slot = (end & LAST_IN_PAGE) === 0 ? this.addPage(list) : end;
     this.end[list] = slot + 1;
-    this.held[slot >> PAGE_SHIFT] += 1;
+    this.pageUses[slot >> PAGE_SHIFT] += 1;
     this.size += 1;
     return slot;
   }
@@ -74,7 +77,7 @@ export class PagedLists extends EventRecords {
   private addPage(list: number): number {
     const page = this.allocatePage();
     this.nextPage[page] = -1;
-    this.held[page] = 1;
+    this.pageUses[page] = 1;
     this.append(page, list);
     return page << PAGE_SHIFT;
   }
@@ -96,7 +99,7 @@ export class PagedLists extends EventRecords {
       this.firstFreePage = this.nextPage[page];
       return page;
     }
-    if (this.top === this.held.length << PAGE_SHIFT) atOnce(this.grow());
+    if (this.top === this.pageUses.length << PAGE_SHIFT) atOnce(this.grow());
     this.top += 1 << PAGE_SHIFT;
     return (this.top >> PAGE_SHIFT) - 1;
   }
@@ -113,14 +116,14 @@ export class PagedLists extends EventRecords {
 
   private *grow(): Resumable {
     // Growing by half instead of doubling wastes less memory.
-    const pages = Math.max(2, Math.ceil(this.held.length * 1.5));
+    const pages = Math.max(2, Math.ceil(this.pageUses.length * 1.5));
     yield* this.growRecords(pages << PAGE_SHIFT);
     this.nextPage = copyInto(this.nextPage, new Int32Array(pages));
-    this.held = copyInto(this.held, new Uint8Array(pages));
+    this.pageUses = copyInto(this.pageUses, new Uint8Array(pages));
   }
 
   private releasePage(page: number): void {
-    if (--this.held[page] === 0) this.recyclePage(page);
+    if (--this.pageUses[page] === 0) this.recyclePage(page);
   }
 
   private recyclePage(page: number): void {

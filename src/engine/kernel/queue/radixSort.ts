@@ -17,10 +17,14 @@ const sortedByLowDigit = new Int32Array(SORT_CAPACITY);
 const lowDigitEnds = new Int32Array(BASE);
 const highDigitEnds = new Int32Array(BASE);
 
-/** `share` is the relative time, in [0, 1). */
-export const keyOf = (share: number, place: number): number => ((share * BASE * BASE) << INDEX_BITS) | place;
+/** `relativeTime` is the event's position within its bucket, in [0, 1), and `index` its index in `slots`. */
+export const keyOf = (relativeTime: number, index: number): number =>
+  ((relativeTime * BASE * BASE) << INDEX_BITS) | index;
 
-/** Sorts the first `count` of `keys`. */
+/**
+ * Sorts the first `count` of `keys`: it counts both digits, then distributes by the low digit and by the high
+ * one.
+ */
 export function sortKeys(count: number): void {
   lowDigitEnds.fill(0);
   highDigitEnds.fill(0);

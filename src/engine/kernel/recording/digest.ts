@@ -1,7 +1,10 @@
 const doubles = new Float64Array(1);
 const words = new Uint32Array(doubles.buffer);
 
-/** A running 64-bit digest in two 32-bit lanes (multiply and rotate, after xxHash): order and every bit matter. */
+/**
+ * A running 64-bit hash of events or state, by which tests tell whether two runs are identical. It has two
+ * 32-bit halves, each mixed by multiplying and rotating as in xxHash, so order and every bit matter.
+ */
 export class Digest {
   private a = 0x9e3779b1 | 0;
   private b = 0x85ebca77 | 0;
@@ -39,23 +42,26 @@ export class Digest {
 
   /** Hashes plain data, with Maps and Sets in insertion order. */
   data(value: unknown): void {
-    if (typeof value === 'number') this.number(value);
-    else if (typeof value === 'string') this.text(value);
-    else if (typeof value !== 'object' || value === null) this.text(String(value));
-    else if (ArrayBuffer.isView(value)) {
-      const bytes = new Uint8Array(value.buffer, value.byteOffset, value.byteLength);
-      this.word(bytes.length);
-      for (let i = 0; i < bytes.length; i++) this.word(bytes[i]);
-    } else if (value instanceof Map) for (const entry of value) this.data(entry);
-    else if (value instanceof Set) for (const entry of value) this.data(entry);
-    else if (Array.isArray(value)) {
+    if (typeof value === 'number') return this.number(value);
+    if (typeof value !== 'object' || value === null) return this.text(String(value));
+    if (ArrayBuffer.isView(value)) return this.bytes(value);
+    if (value instanceof Map || value instanceof Set) {
+      for (const entry of value) this.data(entry);
+    } else if (Array.isArray(value)) {
       this.word(value.length);
       for (const entry of value) this.data(entry);
-    } else
-      for (const key of Object.keys(value)) {
+    } else {
+      for (const [key, field] of Object.entries(value)) {
         this.text(key);
-        this.data((value as Record<string, unknown>)[key]);
+        this.data(field);
       }
+    }
+  }
+
+  private bytes({ buffer, byteOffset, byteLength }: ArrayBufferView): void {
+    const bytes = new Uint8Array(buffer, byteOffset, byteLength);
+    this.word(bytes.length);
+    for (let i = 0; i < bytes.length; i++) this.word(bytes[i]);
   }
 
   save(): [number, number] {

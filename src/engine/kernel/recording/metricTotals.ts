@@ -21,15 +21,23 @@ export function readTotals(readers: readonly MetricReader[]): Totals {
     const { state, host, values } = layer;
     if (metric.percentile) {
       const { rank, histogram } = metric.percentile;
-      const pairs =
-        shared.get(histogram) ?? Float64Array.from([...histogram(state)].sort((a, b) => a[0] - b[0]).flat());
+      const pairs = shared.get(histogram) ?? toSortedPairs(histogram(state));
       shared.set(histogram, pairs);
       histograms[column] = { rank, pairs };
-      // `pairs` alternates value and count, so this adds up the entries at odd indices.
-      counts[column] = pairs.reduce((sum, count, i) => sum + (i % 2) * count, 0);
+      counts[column] = countSamples(pairs);
     }
     if (metric.count) counts[column] = metric.count(state, host, values);
     if (!metric.sinceStartOnly) weights[column] = metric.weight?.(state, host, values) ?? counts[column];
   }
   return { counts, weights, histograms };
+}
+
+/** Flattens a histogram to value, count, value, count, … by ascending value. */
+const toSortedPairs = (histogram: Iterable<readonly [value: number, count: number]>): Float64Array =>
+  Float64Array.from([...histogram].sort(([a], [b]) => a - b).flat());
+
+function countSamples(pairs: Float64Array): number {
+  let total = 0;
+  for (let i = 1; i < pairs.length; i += 2) total += pairs[i];
+  return total;
 }

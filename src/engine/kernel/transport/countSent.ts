@@ -1,3 +1,4 @@
+/** Counts work towards a run's limits. One unit of work is about one event, or one hop of a message. */
 import type { CoreState } from '../coreState.ts';
 
 const STEPS_PER_UNIT_OF_WORK = 10_000;

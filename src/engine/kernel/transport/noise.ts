@@ -10,6 +10,7 @@ const MAX_BITS = 0x7fffffff;
 export class Noise {
   /** Bit error rate by sender. */
   private chances = new Map<number, number>();
+  /** One random stream per sender. */
   private readonly bank: RandomStreams;
   /** True if any sender has bit errors. */
   isActive = false;
@@ -18,16 +19,17 @@ export class Noise {
     this.bank = new RandomStreams(seed, 'noise', n);
   }
 
-  set(agent: number, chance: number): void {
-    if (chance > 0) this.chances.set(agent, chance);
+  set(agent: number, errorRate: number): void {
+    if (errorRate > 0) this.chances.set(agent, errorRate);
     else this.chances.delete(agent);
     this.isActive = this.chances.size > 0;
   }
 
   /** Draws the number of bit errors in a message. */
   flips(from: number, bytes: number): number {
-    const chance = this.chances.get(from);
-    return chance === undefined ? 0 : this.bank.chance.at(from).binomial(contentBits(bytes), chance);
+    const errorRate = this.chances.get(from);
+    if (errorRate === undefined) return 0;
+    return this.bank.chance.at(from).binomial(contentBits(bytes), errorRate);
   }
 
   /** Draws their positions, unordered. Null if there are too many. */

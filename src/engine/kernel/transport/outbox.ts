@@ -12,7 +12,7 @@ export const HOPS_PER_YIELD = 4000;
  */
 export class Outbox {
   /**
-   * Beyond this value of `handled`, routed and fragmented messages are deferred. The caller must flush before
+   * Beyond this value of `world.handled`, routed and fragmented messages are deferred. The caller must flush before
    * the next event.
    */
   deferFrom = Infinity;
@@ -23,20 +23,22 @@ export class Outbox {
     this.queue = queue;
   }
 
+  /** Dispatches all held messages in order, yielding after every `HOPS_PER_YIELD` hops. */
   *drain(dispatch: (message: PendingSend) => void): Resumable {
     const { queue, held } = this;
     const { sequence } = queue;
+    // The serial numbers that the held messages, and their duplicates, have taken so far.
     let queued = 0;
-    let links = 0;
+    let hopsSinceYield = 0;
     for (const message of held)
       while (message.count > 0) {
         // Use the serial number that the message would have had without deferral.
         queue.sequence = message.sequence + queued;
         dispatch(message);
         queued = queue.sequence - message.sequence;
-        links += message.hops + 1;
-        if (links < HOPS_PER_YIELD) continue;
-        links = 0;
+        hopsSinceYield += message.hops + 1;
+        if (hopsSinceYield < HOPS_PER_YIELD) continue;
+        hopsSinceYield = 0;
         if (queue.isNearlyFull) yield* queue.expand();
         yield;
       }

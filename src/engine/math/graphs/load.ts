@@ -24,6 +24,7 @@ export function* shortestPathLoads(
   const stride = Math.max(1, Math.ceil((n * (n + targets.length)) / BUDGET));
   for (let source = 0; source < n; source += stride) {
     if (!alive[source]) continue;
+    // A breadth-first search lists the agents in `order`, and counts the shortest paths to each.
     distance.fill(-1);
     pathCounts.fill(0);
     distance[source] = 0;

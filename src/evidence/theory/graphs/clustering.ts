@@ -2,10 +2,11 @@ import { degree, type Graph } from '../../../engine/contract/graph.ts';
 
 /** The number of triangles at each node. Orienting edges towards the higher degree gives O(edges^1.5). */
 export function triangles(graph: Graph): Float64Array {
-  const { n, offsets, targets } = graph;
+  const { n, offsets } = graph;
   const counts = new Float64Array(n);
   if (graph.complete) return counts.fill(((n - 1) * (n - 2)) / 2);
-  const [starts, successors] = orientByDegree(graph);
+  const { starts, successors } = orientByDegree(graph);
+  // marked[c] is a while the successors of a are examined.
   const marked = new Int32Array(n).fill(-1);
   for (let a = 0; a < n; a++) {
     if (offsets[a + 1] - offsets[a] < 2) continue;
@@ -22,23 +23,24 @@ export function triangles(graph: Graph): Float64Array {
     }
   }
   return counts;
+}
 
-  /** Adjacency rows that keep only the neighbours of higher degree, with ties broken by index. */
-  function orientByDegree(undirected: Graph): [Int32Array, Int32Array] {
-    const starts = new Int32Array(n + 1);
-    const kept = new Int32Array(targets.length / 2);
-    let filled = 0;
-    for (let a = 0; a < n; a++) {
-      const degreeA = degree(undirected, a);
-      for (let k = offsets[a]; k < offsets[a + 1]; k++) {
-        const b = targets[k];
-        const degreeB = degree(undirected, b);
-        if (degreeB > degreeA || (degreeB === degreeA && b > a)) kept[filled++] = b;
-      }
-      starts[a + 1] = filled;
+/** Adjacency rows that keep only the neighbours of higher degree, with ties broken by index. */
+function orientByDegree(graph: Graph): { starts: Int32Array; successors: Int32Array } {
+  const { n, offsets, targets } = graph;
+  const starts = new Int32Array(n + 1);
+  const successors = new Int32Array(targets.length / 2);
+  let filled = 0;
+  for (let a = 0; a < n; a++) {
+    const degreeA = degree(graph, a);
+    for (let k = offsets[a]; k < offsets[a + 1]; k++) {
+      const b = targets[k];
+      const degreeB = degree(graph, b);
+      if (degreeB > degreeA || (degreeB === degreeA && b > a)) successors[filled++] = b;
     }
-    return [starts, kept];
+    starts[a + 1] = filled;
   }
+  return { starts, successors };
 }
 
 /**
