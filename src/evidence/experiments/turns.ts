@@ -132,7 +132,7 @@ export const turnCases: readonly Experiment[] = [
     'redo-success',
     {
       scenario: RETRY_SETTINGS,
-      metric: 'STEP_ACCURACY(all steps correct)',
+      metric: 'P(all steps correct)',
       expected: TASK_SUCCESS,
       tol: statisticalTolerance(Math.sqrt(TASK_SUCCESS * (1 - TASK_SUCCESS))),
       source: '(p(1 − a)/(p(1 − a) + (1 − p)(1 − c)))^k: geometric retries until a test passes',
@@ -159,7 +159,7 @@ export const turnCases: readonly Experiment[] = [
     'chain-success',
     {
       scenario: { links: STEPS, step_success: STEP_ACCURACY },
-      metric: 'STEP_ACCURACY(correct)',
+      metric: 'P(correct)',
       expected: STEP_ACCURACY ** STEPS,
       tol: statisticalTolerance(Math.sqrt(STEP_ACCURACY ** STEPS * (1 - STEP_ACCURACY ** STEPS))),
       source: 'p^k',
