@@ -169,6 +169,15 @@ it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware 
   expect(lines.filter(({ look }) => look === 'dashed').length).toBeGreaterThan(0);
 });
 
+it.each(['small-world-gossip', 'scale-free-gossip'])('%s links each informed agent to its informer', (id) => {
+  const { world, metrics } = look(id, 10);
+  const pairs = readGlyphs(world).find(({ kind }) => kind === 'links')?.pairs ?? [];
+  const informed = metrics['environment.informed'];
+  expect(informed).toBeGreaterThan(10);
+  // The links form a tree over the informed agents.
+  expect([pairs.length / 2, new Set(pairs).size]).toEqual([informed - 1, informed]);
+});
+
 it('flooding draws every link as used, and Plumtree a tree', () => {
   const countLinks = (run: number): number =>
     (readGlyphs(look('plumtree', 2.69, run).world).find(({ kind }) => kind === 'links')?.pairs?.length ?? 0) /

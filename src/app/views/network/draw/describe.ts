@@ -88,8 +88,14 @@ function dropTints(legend: LegendItem[], palette: Palette): LegendItem[] {
 }
 
 /** Entries that the picture explains by itself leave a long legend: named messages, and sizes by links. */
-function dropEvident(legend: LegendItem[], frame: NetworkFrame, { sizeScale }: NetworkInputs): LegendItem[] {
-  if (legend.length <= MAX_PLAIN_ENTRIES) return legend;
+function dropEvident(
+  legend: LegendItem[],
+  frame: NetworkFrame,
+  { sizeScale, peers = [] }: NetworkInputs,
+): LegendItem[] {
+  // Compared runs share a legend, to which one of them may add its repair links.
+  const gainsEntry = frame.addedLinks.length === 0 && peers.some(({ addedLinks }) => addedLinks.length > 0);
+  if (legend.length + Number(gainsEntry) <= MAX_PLAIN_ENTRIES) return legend;
   const isByDegree = sizeScale?.channel.id === 'degree';
   const hasOneMessage = legend.filter(({ mark }) => mark === 'comet' || mark === 'arrow').length === 1;
   const dropsMessage = hasOneMessage && (isByDegree || namesMessages(frame));

@@ -169,7 +169,7 @@ function drawLinkGlyph(surface: Surface, frame: NetworkFrame): void {
   const links = listPairs(glyph.pairs).filter(([a, b]) => alive[a] && alive[b] && !isBlocked(a, b));
   const stroke = glyphColour(glyph, palette, palette.soft);
   // A ring's nodes are small, but its middle has room for thick lines.
-  const width = clamp(0.24 * projection.radius, projection.curved ? 3 : 1.5, 4);
+  const width = clamp(0.24 * projection.radius, projection.curved ? 3 : 2, 4);
   if (!glyph.isDirected) return strokeEdges(surface, frame, links, { stroke, width });
   const shaft = clamp(0.12 * projection.radius, 0.75, 4);
   strokeEdges(surface, frame, links, { stroke, width: shaft });

@@ -130,7 +130,7 @@ export class NetworkModel {
     };
   }
 
-  private project({ data, run, layout, peers = [] }: NetworkInputs, size: Size): Projection {
+  private project({ data, run, layout, sizeScale, peers = [] }: NetworkInputs, size: Size): Projection {
     const source = findLayoutSource(data, peers);
     const { hub, layoutGraph } = source === data ? run : NetworkRunState.of(source);
     const centre = layout === 'distance' ? findSource(source) : hub;
@@ -138,7 +138,9 @@ export class NetworkModel {
     const placement = this.layout.current();
     const curved = layout === 'ring' && !data.graph.complete && data.n > 12 && data.n <= MAX_CURVED_AGENTS;
     const alike = [data, ...peers.filter(({ n }) => n === data.n)];
-    const roomy = alike.some((one) => favoursNodes(one.glyphs, one));
+    // Links need no room inside a node, and nodes of different sizes would overlap if they were enlarged.
+    const keepsSizes = sizeScale && alike.every(({ glyphs }) => glyphs.every(({ kind }) => kind === 'links'));
+    const roomy = !keepsSizes && alike.some((one) => favoursNodes(one.glyphs, one));
     const labelled = alike.some(hasOuterLabels);
     const mayWrap = (layout === 'topology' || layout === 'grid') && !source.graph.complete;
     const { camera, adjustment, onProjection } = this;

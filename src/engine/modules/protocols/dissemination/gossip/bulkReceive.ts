@@ -28,7 +28,8 @@ export function receiveInBulk(
 ): void {
   const needsNoReply = kind === PUSH || kind === PULL_REPLY;
   const hasFastPath = needsNoReply && state.seen.words === 1;
-  if (hasFastPath && !tracksNewUpdates(values)) {
+  const needsSenders = state.informers !== null;
+  if (hasFastPath && !tracksNewUpdates(values) && !needsSenders) {
     const wasHandled = tryAcceptSoleUpdate(state, host, to, word, count);
     if (wasHandled) return;
   }

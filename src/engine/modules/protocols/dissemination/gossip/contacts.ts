@@ -17,6 +17,7 @@ import {
   wordMessageBytes,
 } from '../../shared/updateSets.ts';
 import { RULES } from './explanation.ts';
+import { observeInformer } from './informers.ts';
 import { PULL_REPLY, PULL_REQUEST, PUSH, PUSH_PULL } from './messages.ts';
 import type { Values } from './params.ts';
 import { type GossipState, isInformed, markInformed } from './state.ts';
@@ -81,7 +82,9 @@ export function receiveMessage(
     // Most messages bring nothing new. With one word, a single comparison shows that.
     const hasAll = seen.words === 1 && (word & ~seen.bits[to]) === 0;
     const newThisRound = tracksNewUpdates(values) ? state.newThisRound : null;
+    const observer = observeInformer(state, host, to);
     const newCount = hasAll ? 0 : acceptSet(seen, host, to, from, word, payload as SetPayload, newThisRound);
+    observer?.accepted(from);
     host.log?.followed(to, newCount > 0 ? RULES.learn : RULES.ignore);
     if (newCount > 0) markInformed(informed, to);
     else host.redundant();

@@ -6,6 +6,7 @@ import { receiveInBulk } from './bulkReceive.ts';
 import { contactInBulk } from './bulkRound.ts';
 import { contactPeers, receiveMessage } from './contacts.ts';
 import { RULES } from './explanation.ts';
+import { createInformers, informersGlyph } from './informers.ts';
 import { messages, PULL_REQUEST, PUSH_PULL } from './messages.ts';
 import { params, type Values } from './params.ts';
 import {
@@ -54,13 +55,18 @@ export const gossip = defineProtocol<typeof params, GossipState>({
   ],
   maxReplies: (kind) => (kind === PULL_REQUEST || kind === PUSH_PULL ? 1 : 0),
   ...exchangeHooks,
+  glyphs: [...exchangeHooks.glyphs, informersGlyph],
   describeMessage: describeUpdateSet,
 
   scaling: gossipScaling,
 
   // The object spread comes last. If it came first, JavaScript engines would give each simulation's state a
   // different hidden class, which slows down the hooks.
-  init: (host) => ({ informed: createInformedSet(host.n), ...createExchangeState(host) }),
+  init: (host) => ({
+    informed: createInformedSet(host.n),
+    informers: createInformers(host),
+    ...createExchangeState(host),
+  }),
 
   // These three hooks extend the shared ones to keep `state.informed` up to date.
   share(state, host, values, agent, slot) {

@@ -2,8 +2,9 @@ import type { Host } from '../../../../contract/host.ts';
 import { lowestBit } from '../../../../math/bits.ts';
 import { hasSeenAny } from '../../shared/seenSet.ts';
 import type { ExchangeState } from '../exchange.ts';
+import type { ObservedInformers } from './informers.ts';
 
-export interface GossipState extends ExchangeState {
+export interface GossipState extends ExchangeState, ObservedInformers {
   /**
    * One bit per agent, set if it has any update. This duplicates information in `seen`, but fits in the CPU
    * cache even with a million agents. Agent a is bit a % 32 of word a >> 5; JavaScript takes shift counts
