@@ -203,11 +203,9 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   },
   'raft-figure-8'(cutOff, replicated) {
     const lost = 'protocol.overwritten';
-    if (replicated.value(lost) > 0)
-      return `A majority lost ${count(cutOff, lost, 'entry', 'entries')} with the newer entry cut off, and ${bareCount(replicated, lost)} with it replicated.`;
-    return cutOff.value(lost) > 0
-      ? 'An entry on a majority was lost, unless a newer entry was replicated too.'
-      : 'No entry that reached a majority has been overwritten so far.';
+    return cutOff.value(lost) + replicated.value(lost) === 0
+      ? 'No entry that reached a majority has been overwritten so far.'
+      : `Even a majority lost ${count(cutOff, lost, 'entry', 'entries')}; with the newer entry replicated, it lost ${bareCount(replicated, lost)}.`;
   },
   'paxos-duel': (short, long) =>
     short.value(COMMITTED) + long.value(COMMITTED) === 0
