@@ -11,6 +11,8 @@ import type { NetworkFrame } from './frame.ts';
 const MIN_AGENTS = 30;
 const MAX_AGENTS = 600;
 const RING_GAP = 2.5;
+/** In a narrower picture, the name would cover much of the graph. */
+const MIN_NAMING_WIDTH = 300;
 
 function listHubs({ data: { graph, n }, projection, sizes }: NetworkFrame): number[] {
   if (!sizes || n < MIN_AGENTS || n > MAX_AGENTS) return [];
@@ -26,7 +28,7 @@ export function drawHubs(surface: Surface, frame: NetworkFrame): void {
       circle(path, projection.x[hub], projection.y[hub], outerRadius(frame, hub) + RING_GAP),
     );
   const largest = greatest(hubs, (agent) => degree(data.graph, agent));
-  if (largest === undefined) return;
+  if (largest === undefined || projection.width < MIN_NAMING_WIDTH) return;
   const text = alive[largest] ? `Hub: ${degree(data.graph, largest)} links` : 'Crashed hub';
   drawBubble(surface, frame, { agent: largest, text });
 }
