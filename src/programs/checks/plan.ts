@@ -1,4 +1,7 @@
-/** What all trials of a check share: the goals, their environment and the numbers of agents. */
+/**
+ * Works out what all trials of a Check share: the goals that the program must meet, the environment that exercises
+ * them, and the numbers of agents. "Work" means the updates to broadcast or the client requests to serve.
+ */
 import {
   type ProgramModule,
   programsOf,
@@ -32,6 +35,7 @@ export interface CheckPlan {
   faults: readonly FaultKind[];
   goals: readonly ProtocolGoal[];
   properties: readonly Property[];
+  /** Whether the user has set a bound on messages or latency, or a baseline to beat. */
   hasBudget: boolean;
   /** What the program handles, of the work that its environment creates. */
   workload: 'updates' | 'requests' | null;
@@ -43,16 +47,18 @@ export interface CheckPlan {
   addsWork: boolean;
   /** Whether the clients' keys and timeout are Check's to choose. */
   choosesClients: boolean;
-  /** Null if the protocol is not a program. */
+  /** What a run without faults showed about the program. Null if the protocol is not a program. */
   pilot: Pilot | null;
   isLate?: () => boolean;
 }
 
-/** Odd and even. Most bugs need only three agents, and small runs are cheap. */
-const VARIED_SIZES = Object.entries({ 3: 18, 4: 4, 5: 8, 6: 1, 7: 1 }).flatMap(([agents, share]) =>
-  Array<number>(share).fill(Number(agents)),
+/** How often each number of agents is tried. Most bugs need only three agents, and small runs are cheap. */
+const SIZE_WEIGHTS = { 3: 18, 4: 4, 5: 8, 6: 1, 7: 1 };
+const VARIED_SIZES = Object.entries(SIZE_WEIGHTS).flatMap(([agents, weight]) =>
+  Array<number>(weight).fill(Number(agents)),
 );
 
+/** The environment that creates a goal's work. `limit: 1` stops it after one update or request, and 0 never does. */
 const ENVIRONMENTS: Partial<Record<ProtocolGoal, Choice>> = {
   broadcast: { id: 'facts', limit: 1 },
   replication: { id: 'records', limit: 1 },

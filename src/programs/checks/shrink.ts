@@ -1,6 +1,7 @@
 /**
- * Makes a failure as small as it can. A run with fewer agents is a different run, so those are searched afresh.
- * Faults are then removed from the same run by delta debugging (Zeller & Hildebrandt, IEEE TSE 28(2), 2002).
+ * Shrinks a failing trial of Check to a small counterexample. A run with fewer agents is a different run, so those
+ * are searched afresh. Faults are then removed from the same run by delta debugging (Zeller & Hildebrandt, IEEE TSE
+ * 28(2), 2002). "Work" is the number of simulated events. `shrink` is the entry point.
  */
 import type { Resumable } from '../../engine/contract/resumable.ts';
 import { type Counterexample, listTally } from '../check.ts';
@@ -13,7 +14,7 @@ const MIN_AGENTS = 2;
 /** Limits for each number of agents, and for each run from which faults are removed. */
 const SEARCH = { trials: 300, work: 150_000, failures: 20 };
 const REMOVAL_WORK = 100_000;
-/** The simplest run does not always shrink best. */
+/** Faults are removed from this many of the simplest runs, because the very simplest does not always shrink best. */
 const REDUCED_RUNS = 3;
 /** Keeps the seeds of the search apart from those of the check. */
 const SEED_STRIDE = 100_003;
@@ -24,10 +25,14 @@ type FailingTrial = TrialResult & { failure: Failure };
 
 const byComplexity = (a: FailingTrial, b: FailingTrial): number => complexityOf(a) - complexityOf(b);
 
+/** The sizes that are searched are 2, 3, 4, 5, 10, 20 and so on. */
+const nextSize = (agents: number): number => (agents < 5 ? agents + 1 : 2 * agents);
+
 class Shrinker {
   private readonly plan: CheckPlan;
   private readonly property: string;
   private readonly isBudget: boolean;
+  /** The work of all trials so far. */
   private work = 0;
 
   constructor(plan: CheckPlan, property: string) {
@@ -36,11 +41,21 @@ class Shrinker {
     this.isBudget = BUDGETS.includes(property);
   }
 
+  /** Runs a trial. Returns null unless it breaks the property. */
   *judge(trial: Trial): Resumable<FailingTrial | null> {
     const result = yield* judgeTrial(this.plan, trial);
     const failure = result.failures.get(this.property);
     this.work += workOf(result);
     return failure ? { ...result, failure } : null;
+  }
+
+  /** `reseeded` is the first failing trial with a new seed and number of agents. */
+  private *drawTrial(reseeded: Trial, { isLikeFirst }: { isLikeFirst: boolean }): Resumable<Trial> {
+    const { plan } = this;
+    const { seed, agents, isAimed } = reseeded;
+    if (this.isBudget || !canAim(plan, agents)) return yield* drawPlainTrial(plan, seed, agents);
+    if (!isLikeFirst) return drawAimedTrial(plan, seed, agents);
+    return isAimed ? reseeded : yield* drawPlainTrial(plan, seed, agents);
   }
 
   /** Failures with this many agents. Half of the trials reuse the strategy that has already worked. */
@@ -51,10 +66,7 @@ class Shrinker {
     for (let i = 1; i <= SEARCH.trials && this.work < limit && found.length < SEARCH.failures; i++) {
       const seed = first.seed + i * SEED_STRIDE;
       if (!(yield* tryAssembling(scenarioOf(plan, { ...first, seed, agents })))) continue;
-      let trial: Trial;
-      if (this.isBudget || !canAim(plan, agents) || (!first.isAimed && i % 2 === 1))
-        trial = yield* drawPlainTrial(plan, seed, agents);
-      else trial = i % 2 === 1 ? { ...first, seed, agents } : drawAimedTrial(plan, seed, agents);
+      const trial = yield* this.drawTrial({ ...first, seed, agents }, { isLikeFirst: i % 2 === 1 });
       const failing = yield* this.judge(trial);
       if (failing) found.push(failing);
     }
@@ -63,41 +75,50 @@ class Shrinker {
 
   /** Failures with as few agents as it can find. */
   *findFewestAgents(first: Trial, known: FailingTrial): Resumable<FailingTrial[]> {
-    for (
-      let agents = MIN_AGENTS;
-      agents < first.agents && !this.isBudget;
-      agents += agents < 5 ? 1 : agents
-    ) {
+    // A budget holds only for the given number of agents.
+    const smallest = this.isBudget ? first.agents : MIN_AGENTS;
+    for (let agents = smallest; agents < first.agents; agents = nextSize(agents)) {
       const found = yield* this.search(first, agents);
       if (found.length > 0) return found;
     }
     return [known, ...(yield* this.search(first, first.agents))];
   }
 
+  /** The changed trial if it still fails, and otherwise `best`. Nothing is tried once the work has reached `limit`. */
+  private *tryChange(best: FailingTrial, change: Partial<Trial>, limit: number): Resumable<FailingTrial> {
+    if (this.work >= limit) return best;
+    return (yield* this.judge({ ...best.trial, ...change })) ?? best;
+  }
+
   *removeFaults(start: FailingTrial): Resumable<FailingTrial> {
     const limit = this.work + REMOVAL_WORK;
-    // The adversary's own commands include the release of held messages, which its steps do not need.
+    // Replaying the recorded steps drops the extra commands with which the adversary released held messages.
     let best = (yield* this.judge(start.trial)) ?? start;
-    const attempt = function* (shrinker: Shrinker, change: Partial<Trial>): Resumable<boolean> {
-      const found = shrinker.work < limit ? yield* shrinker.judge({ ...best.trial, ...change }) : null;
-      best = found ?? best;
-      return found !== null;
-    };
-    yield* attempt(this, { steps: best.trial.steps.filter(([{ time }]) => time <= best.failure.time) });
-    if (best.trial.hasMoreWork && !this.isBudget) yield* attempt(this, { hasMoreWork: false });
+    const failsAt = best.failure.time;
+    const stepsBefore = best.trial.steps.filter(([{ time }]) => time <= failsAt);
+    best = yield* this.tryChange(best, { steps: stepsBefore }, limit);
+    if (best.trial.hasMoreWork && !this.isBudget)
+      best = yield* this.tryChange(best, { hasMoreWork: false }, limit);
     for (const key of Object.keys(best.trial.rates)) {
       const { [key]: _removed, ...rates } = best.trial.rates;
-      yield* attempt(this, { rates });
+      best = yield* this.tryChange(best, { rates }, limit);
     }
-    for (let before = Infinity; best.trial.steps.length < before; ) {
-      before = best.trial.steps.length;
+    for (;;) {
+      const shorter = yield* this.removeSteps(best, limit);
+      if (shorter.trial.steps.length === best.trial.steps.length) return shorter;
+      best = shorter;
+    }
+  }
+
+  /** One pass of delta debugging: tries to remove blocks of steps, and halves their size down to one step. */
+  private *removeSteps(start: FailingTrial, limit: number): Resumable<FailingTrial> {
+    let best = start;
+    for (let size = start.trial.steps.length; size >= 1; size = Math.floor(size / 2))
       // From the end, because removing a step changes everything after it.
-      for (let size = before; size >= 1; size >>= 1)
-        for (let end = best.trial.steps.length; end > 0; end -= size) {
-          const from = Math.max(0, end - size);
-          yield* attempt(this, { steps: best.trial.steps.toSpliced(from, end - from) });
-        }
-    }
+      for (let end = best.trial.steps.length; end > 0; end -= size) {
+        const from = Math.max(0, end - size);
+        best = yield* this.tryChange(best, { steps: best.trial.steps.toSpliced(from, end - from) }, limit);
+      }
     return best;
   }
 }

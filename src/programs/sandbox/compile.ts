@@ -1,4 +1,7 @@
-/** Turns a source into an ordinary engine module. */
+/**
+ * Turns the source of a user's program into an ordinary engine module. It runs the program once in the sandbox to
+ * read what it declares, validates that, and passes it to the adapter of the program's family.
+ */
 import type { ProgramCompiler, ProgramFamily, ProgramModule } from '../../engine/contract/program.ts';
 import { EFFECT } from './abi.ts';
 import { DeclarationError, readDeclaration } from './declaration.ts';
@@ -84,6 +87,7 @@ export function createCompiler({
     const key = `${family} ${source}`;
     const machine = (shared ??= createMachine());
     const module = cache.get(key) ?? guard(() => compile(machine, family, source, onEnter));
+    // A Map keeps the order of insertion, so this makes the program the most recently used.
     cache.delete(key);
     cache.set(key, module);
     for (const old of [...cache.keys()].slice(0, -MAX_CACHED_PROGRAMS)) cache.delete(old);

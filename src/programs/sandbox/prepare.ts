@@ -39,14 +39,11 @@ function describeUnsupported(node: AnyNode): string | null {
 }
 
 /** The name in `me.name`, or null for any other node. */
-const memberName = (node: AnyNode): string | null =>
-  node.type === 'MemberExpression' &&
-  !node.computed &&
-  node.object.type === 'Identifier' &&
-  node.object.name === 'me' &&
-  node.property.type === 'Identifier'
-    ? node.property.name
-    : null;
+function memberName(node: AnyNode): string | null {
+  if (node.type !== 'MemberExpression' || node.computed) return null;
+  const isMe = node.object.type === 'Identifier' && node.object.name === 'me';
+  return isMe && node.property.type === 'Identifier' ? node.property.name : null;
+}
 
 /** The names that a node reads from `me.params`, directly or by destructuring. */
 function paramNames(node: AnyNode): string[] {
@@ -59,35 +56,44 @@ function paramNames(node: AnyNode): string[] {
   );
 }
 
+interface Insertion {
+  at: number;
+  text: string;
+}
+
+function applyInsertions(code: string, insertions: readonly Insertion[]): string {
+  let result = '';
+  let copied = 0;
+  // The sort is stable, so a loop is closed before the next one opens at the same position.
+  for (const { at, text } of insertions.toSorted((a, b) => a.at - b.at)) {
+    result += code.slice(copied, at) + text;
+    copied = at;
+  }
+  return result + code.slice(copied);
+}
+
+/** Walks the syntax tree once to reject what is unsupported, to list what is used of `me`, and to mark the loops. */
 function analyze(code: string, family: ProgramFamily): PreparedSource {
   const known = entriesFor(meMembers, family).map(({ name }) => name);
   const members = new Set<string>();
   const paramLines = new Map<string, number>();
-  const insertions: { at: number; text: string }[] = [];
+  const insertions: Insertion[] = [];
+  const lineOf = (node: AnyNode): number => getLineInfo(code, node.start).line;
   visit(parse(code, { ecmaVersion: 2023, sourceType: 'module' }), (node, parent) => {
     const name = memberName(node);
-    const problem =
-      name === null || known.includes(name)
-        ? describeUnsupported(node)
-        : describeUnknownName(
-            'me.',
-            name,
-            meMembers,
-            family,
-            'Keep your own values in variables or me.state.',
-          );
-    if (problem !== null) throw new ProgramError(problem, getLineInfo(code, node.start).line);
+    if (name !== null && !known.includes(name)) {
+      const advice = 'Keep your own values in variables or me.state.';
+      throw new ProgramError(describeUnknownName('me.', name, meMembers, family, advice), lineOf(node));
+    }
+    const problem = describeUnsupported(node);
+    if (problem !== null) throw new ProgramError(problem, lineOf(node));
     if (name !== null) members.add(name);
-    for (const key of paramNames(node))
-      if (!paramLines.has(key)) paramLines.set(key, getLineInfo(code, node.start).line);
-    // QuickJS attributes an interrupted loop to the code before it, so each loop gets a statement on its own line.
+    for (const key of paramNames(node)) if (!paramLines.has(key)) paramLines.set(key, lineOf(node));
+    // QuickJS gives an interrupted loop the line of the statement before it, so one without effect is put there.
     if (isLoop(node) && parent?.type !== 'LabeledStatement')
       insertions.push({ at: node.start, text: '{me;' }, { at: node.end, text: '}' });
   });
-  // The sort is stable, so a loop is closed before the next one opens at the same position.
-  insertions.sort((a, b) => a.at - b.at);
-  const pieces = insertions.map(({ at, text }, i) => code.slice(insertions[i - 1]?.at ?? 0, at) + text);
-  return { code: pieces.join('') + code.slice(insertions.at(-1)?.at ?? 0), members, paramLines };
+  return { code: applyInsertions(code, insertions), members, paramLines };
 }
 
 /** Throws a ProgramError for a syntax error, or for a construct or member of `me` that does not exist here. */

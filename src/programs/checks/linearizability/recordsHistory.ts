@@ -1,3 +1,4 @@
+/** Checks that the replies to the clients of a run's key-value store (the `records` environment) are linearizable. */
 import type { World } from '../../../engine/kernel/world.ts';
 import { clientHistory, type State } from '../../../engine/modules/environments/workloads/records/state.ts';
 import { checkRegisters } from './registers.ts';

@@ -26,6 +26,7 @@ type TeamModule = Architecture<Params, ArchitectureState>;
 const OWNER = 0;
 
 const team = centralized as unknown as TeamModule;
+// The program replaces these two parameters, which choose the built-in way to assign steps.
 const { giving: _giving, dividesChains: _dividesChains, ...teamParams } = team.params;
 
 export const ARCHITECTURE_NAMES: ReservedNames = {
@@ -40,7 +41,10 @@ const applyEffect: EffectHandler<ArchitectureState> = (state, _host, { kind, a }
   state.chosen = a;
 };
 
-/** Leaves the team's random streams alone, so that it meets the same luck as a built-in allocation. */
+/**
+ * The seed for one call of the program: a hash of the run's seed and the number of calls. It draws nothing from the
+ * team's random streams, so the team meets the same random events as with a built-in rule.
+ */
 const drawSeed = (state: ArchitectureState, host: Host): number =>
   Math.imul(++state.programCalls, 0x9e3779b1) ^ Math.imul(host.seed | 0, 0x85ebca6b);
 
@@ -49,6 +53,7 @@ export function createArchitecture(program: CompiledProgram): ProgramModule<Arch
   const { id, label, source, params, metrics, goals, sliders, describeUnmetGoal, readLog, flush } =
     createCommonModule(dispatcher);
 
+  /** The parameter values for the centralized architecture, with a rule that asks the program for each assignment. */
   function withRule(state: ArchitectureState, host: Host, values: ValuesOf<Params>): ValuesOf<Params> {
     const assign: AssignmentRule = (step, workers) => {
       state.offered = workers.map((worker) => worker.id);

@@ -1,4 +1,7 @@
-/** The part of a program's module that the families share. */
+/**
+ * The hooks and declarations that every module made from a user's program has, whether it is a protocol, a learner
+ * or an architecture. Each hook passes its event on to the program.
+ */
 import type { Channel } from '../../../engine/contract/channel.ts';
 import type { Metric } from '../../../engine/contract/metric.ts';
 import { PROGRAM_ID, type ProgramModule, sourceParam } from '../../../engine/contract/program.ts';
@@ -8,6 +11,7 @@ import type { Dispatcher } from './dispatcher.ts';
 import type { ProgramState } from './state.ts';
 
 type AlwaysPresent = 'messages' | 'channels' | 'metrics' | 'receive' | 'restart' | 'inspect';
+/** A module without `init`, in which those optional members are required. */
 type CommonModule<S> = Omit<ProgramModule<S>, 'init'> & { [K in AlwaysPresent]-?: ProgramModule<S>[K] & {} };
 
 /** Describes the time at which a counter last changed. Declared names have no hyphen, so the id is free. */
@@ -61,6 +65,7 @@ export function createCommonModule<S extends ProgramState>(
       if (agent === 0) dispatcher.configure(state, host, values);
       dispatcher.boot(state, host, agent, readInput(state, agent), false);
     },
+    /** `wiped` is true if the agent has also lost its disk. */
     restart: (state, host, _values, agent, wiped) =>
       dispatcher.boot(state, host, agent, readInput(state, agent), !wiped),
     changed: (state, host, values) => dispatcher.configure(state, host, values),
@@ -68,6 +73,7 @@ export function createCommonModule<S extends ProgramState>(
       if (host.sentAt === host.now) dispatcher.countUndelayedEvent(state, host, agent);
       dispatcher.dispatch(state, host, { event: EVENT.message, agent, index, from, text: String(body) });
     },
+    /** A timer has expired. */
     wake(state, host, _values, agent, index) {
       dispatcher.countUndelayedEvent(state, host, agent);
       dispatcher.dispatch(state, host, { event: EVENT.timer, agent, index });

@@ -1,3 +1,7 @@
+/**
+ * Connects the simulation (the host) with a user's program in the sandbox (the guest). For each event it calls the
+ * guest, and then applies the effects that the handler recorded, such as sent messages.
+ */
 import type { Host } from '../../../engine/contract/host.ts';
 import type { Detail } from '../../../engine/contract/inspection.ts';
 import type { Value } from '../../../engine/contract/params.ts';
@@ -9,7 +13,10 @@ import { ProgramError } from '../programError.ts';
 import { applyCommonEffect } from './effects.ts';
 import type { CompiledProgram, ProgramState } from './state.ts';
 
-/** `host.worked` counts 10,000 steps as one event, and the steps between two polls take as long as 100 events. */
+/**
+ * The sandbox polls for interrupts at a fixed number of interpreter steps. They take about as long as 100 events of
+ * the simulation, and `host.worked` counts 10,000 units as one event.
+ */
 const WORK_PER_POLL = 1_000_000;
 
 /** Applies an effect of one family. `event` is what the agent was handling. */

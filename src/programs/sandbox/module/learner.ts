@@ -1,3 +1,7 @@
+/**
+ * Makes a user's program a learner module. In each step it calls every agent's `act` handler, performs the actions
+ * in the reinforcement learning environment (`host.play`), and passes the rewards to the `learn` handlers.
+ */
 import type { Host } from '../../../engine/contract/host.ts';
 import type { Metric } from '../../../engine/contract/metric.ts';
 import type { Play } from '../../../engine/contract/play.ts';
@@ -25,7 +29,7 @@ interface LearnerState extends ProgramState {
   outbox: Map<number, string[]>;
 }
 
-/** What an agent shares in one step travels as one item. */
+/** The most calls of `me.share` by one agent in one step. Their bodies travel together as one update. */
 const MAX_SHARES_PER_STEP = 10;
 const NO_ENVIRONMENT =
   'A learner program needs an environment with actions and rewards. Choose a bandit, game or gridworld.';
@@ -75,6 +79,7 @@ function* takeStep(
 ): Resumable {
   const { n, alive } = host;
   const { actions } = state;
+  // Each agent's observation. It is negative for an agent that does not act, such as a crashed one.
   const seen = Int32Array.from(alive, (isRunning, agent) => (isRunning ? play.sense(agent) : -1));
   const rewards = new Float64Array(n);
   const ended = new Uint8Array(n);
@@ -139,6 +144,7 @@ export function createLearner(program: CompiledProgram): ProgramModule<LearnerSt
       yield* takeStep(dispatcher, state, host, host.play);
       yield* sendShares(state, host);
     },
+    /** An agent has received the update with the index `slot`, which holds what another agent shared. */
     learned(state, host, _values, agent, slot) {
       const bodies = host.items.bodies[slot];
       const origin = host.items.origin[slot];

@@ -25,8 +25,11 @@ export interface Milestone {
 
 export interface ProtocolState extends ProgramState {
   latestMilestone: Milestone | null;
+  /** Each agent's `me.input`: the value that it proposes or averages. */
   inputs: Uint8Array;
-  /** The updates in the buffer by id. Ids count from 1, as on the timeline. */
+  /**
+   * The updates that the environment keeps, by id from 1, with their index in `host.items` and each agent's status.
+   */
   updates: Map<number, { slot: number; deliveries: Uint8Array }>;
   newestUpdate: number;
   deliveryCount: number;
@@ -39,6 +42,7 @@ export interface ProtocolState extends ProgramState {
   leader: { agent: number; term: number; isRunning: boolean } | null;
   /** NaN for an agent that has not decided. */
   decisions: Float64Array;
+  /** -1 until an agent has decided. */
   firstDecider: number;
   /** The clients' commands. Request ids count from 1. */
   requests: RecordCommand[];
@@ -126,11 +130,14 @@ function decide(state: ProtocolState, host: Host, agent: number, shown: string):
   const value = Number(shown);
   if (!inputs.includes(value))
     return host.violate('Validity', `Agent ${agent} decided ${shown}, which is no agent’s input.`);
-  const agreed = firstDecider < 0 ? value : decisions[firstDecider];
-  if (firstDecider < 0) state.firstDecider = agent;
-  if (decisions[agent] !== value && (firstDecider < 0 || host.n <= MAX_AGENTS_WITH_MARKS))
-    host.note('decided', `Agent ${agent} decided ${value}.`, agent, value === agreed ? 'good' : 'bad');
-  if (decisions[agent] !== value) state.latestMilestone = { kind: 'decide', agent };
+  const isFirst = firstDecider < 0;
+  const agreed = isFirst ? value : decisions[firstDecider];
+  if (isFirst) state.firstDecider = agent;
+  if (decisions[agent] !== value) {
+    if (isFirst || host.n <= MAX_AGENTS_WITH_MARKS)
+      host.note('decided', `Agent ${agent} decided ${value}.`, agent, value === agreed ? 'good' : 'bad');
+    state.latestMilestone = { kind: 'decide', agent };
+  }
   decisions[agent] = value;
   if (value === agreed) return;
   const later = agent === firstDecider ? 'it later' : `agent ${agent}`;
@@ -181,16 +188,28 @@ function reply(state: ProtocolState, host: Host, agent: number, id: number, valu
   host.replied(agent, command, value);
 }
 
+/** An update that is delivered outside a message handler counts as sent by its origin, or by nobody (-1) there. */
+function guessSender(state: ProtocolState, host: Host, agent: number, id: number): number {
+  const origin = host.items.origin[state.updates.get(id)?.slot ?? 0];
+  return origin === agent ? -1 : origin;
+}
+
 export const applyReport: EffectHandler<ProtocolState> = (state, host, effect, { agent, from }) => {
+  // `a` and `b` are the numeric arguments of the program's call, as in `me.commit(a, b)`.
   const { a, b } = effect;
-  if (effect.kind === EFFECT.deliver) {
-    // An update that is delivered from a timer has no sender, but is not at its origin either.
-    const origin = host.items.origin[state.updates.get(a)?.slot ?? 0];
-    deliver(state, host, agent, a, from ?? (origin === agent ? -1 : origin));
-  } else if (effect.kind === EFFECT.estimate) state.estimates[agent] = requireFinite('value', a);
-  else if (effect.kind === EFFECT.lead) lead(state, host, agent, requireFinite('term', a));
-  else if (effect.kind === EFFECT.decide) decide(state, host, agent, toLine(parseText(effect.text)));
-  else if (effect.kind === EFFECT.reply) reply(state, host, agent, a, b);
-  else if (effect.kind === EFFECT.commit)
-    commit(state, host, agent, requireIndex('index', a, MAX_LOG_INDEX), b);
+  switch (effect.kind) {
+    case EFFECT.deliver:
+      return deliver(state, host, agent, a, from ?? guessSender(state, host, agent, a));
+    case EFFECT.estimate:
+      state.estimates[agent] = requireFinite('value', a);
+      return;
+    case EFFECT.lead:
+      return lead(state, host, agent, requireFinite('term', a));
+    case EFFECT.decide:
+      return decide(state, host, agent, toLine(parseText(effect.text)));
+    case EFFECT.reply:
+      return reply(state, host, agent, a, b);
+    case EFFECT.commit:
+      return commit(state, host, agent, requireIndex('index', a, MAX_LOG_INDEX), b);
+  }
 };
