@@ -51,6 +51,8 @@ export function parseVary(text: string, previous: Record<string, Value[]> = {}):
 
 /** "single: agents=1, architecture.id=single". Without a name, the assignments are the name. */
 export function parseDesign(text: string, previous: Record<string, ByPath> = {}): Record<string, ByPath> {
+  // The name ends at the last colon before any "=", or else at the first colon that an assignment or nothing
+  // follows.
   const [, label = text, assignments = text] =
     /^([^=]*):(.*)$/s.exec(text) ?? /^(.*?):\s*([\w.]+=.*|)$/s.exec(text) ?? [];
   const name = label.trim();

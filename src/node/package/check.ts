@@ -58,17 +58,21 @@ export async function check(source: unknown, options: CheckOptions = {}): Promis
   const { document } = loadSource(source);
   const overrides = Object.entries(given).filter(([, value]) => value !== undefined);
   const settings: CheckSettings = { ...document.view.check, ...Object.fromEntries(overrides) };
-  const isBare =
+  // A bare program file has only a default scenario, so Check is free to vary its size and its workload.
+  const isProtocolFile =
     typeof source === 'string' &&
     isProgramFile(source) &&
     isFileSource(source) &&
     document.scenario.protocol.id === PROGRAM_ID;
   // Check adds the rest of a protocol file's workload itself.
-  const base = isBare
+  const base = isProtocolFile
     ? { ...document.scenario, environment: { id: document.scenario.environment.id, limit: 1 } }
     : document.scenario;
   const scenario = patched(base, typedValues(base, set)) as unknown as Scenario;
-  const varies = { agents: isBare && !('agents' in set), workload: isBare && !('environment.limit' in set) };
+  const varies = {
+    agents: isProtocolFile && !('agents' in set),
+    workload: isProtocolFile && !('environment.limit' in set),
+  };
   const { checkers, failure, close } = createThreadPool(threads);
   try {
     const report = await Promise.race([

@@ -1,3 +1,7 @@
+/**
+ * The library's `compare`. It runs two designs with each combination of the mechanisms that could explain their
+ * difference turned off, and optionally repeats the comparison over ranges of parameters.
+ */
 import type { catalog } from '../../engine/catalog.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { completeScenario } from '../../engine/scenario/parse.ts';
@@ -47,6 +51,14 @@ export interface Comparison {
   warnings?: string[];
 }
 
+/** The mean of each design at each of several settings. */
+interface PairedMeans {
+  first: number[];
+  second: number[];
+}
+
+const SEEDS_PER_SETTING = 6;
+
 /** Compares two designs, attributes the difference to mechanisms by ablation, and optionally tests its sensitivity. */
 export async function compare(options: CompareOptions): Promise<Comparison> {
   const {
@@ -75,12 +87,14 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
 
   const parts = partsStudy(scenario, pair);
   const { rows } = await runStudy({ designs: parts.designs, vary: {}, seeds });
+  // The ablated designs are named "first MASK" and "second MASK", with one bit for each mechanism that is on.
   const allMechanisms = (1 << parts.mechanisms.length) - 1;
-  const [first, second] = ['first', 'second'].map((which) =>
+  const unablated = (which: 'first' | 'second'): number[] =>
     rows
       .filter(({ design }) => design === `${which} ${allMechanisms}`)
-      .map(({ measures }) => measures[measure]),
-  );
+      .map(({ measures }) => measures[measure]);
+  const first = unablated('first');
+  const second = unablated('second');
   const comparison = {
     means: { [names[0]]: estimate(first), [names[1]]: estimate(second) },
     difference: difference(second, first),
@@ -88,34 +102,42 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
   };
   if (!within) return withWarnings(comparison);
 
-  const ranges: Ranges = Object.fromEntries(
+  async function measureAt(points: ByPath[]): Promise<PairedMeans> {
+    const table = await runStudy({ designs, points, seeds: SEEDS_PER_SETTING });
+    const means = meansAt(table.header.study, table.rows, measure);
+    return { first: means[names[0]], second: means[names[1]] };
+  }
+  const sensitivity = await testSensitivity(toRanges(scenario, within), settings, better, measureAt);
+  return withWarnings({ ...comparison, ...sensitivity });
+}
+
+function toRanges(scenario: unknown, within: NonNullable<CompareOptions['within']>): Ranges {
+  return Object.fromEntries(
     Object.entries(within).map(([path, [from, to]]) => [
       path,
       { from, to, whole: isIntegerParameter(scenario, path) },
     ]),
   );
+}
+
+/** Compares the designs at random settings, and screens the parameters by Morris's method of elementary effects. */
+async function testSensitivity(
+  ranges: Ranges,
+  settingCount: number,
+  better: 'more' | 'less',
+  measureAt: (points: ByPath[]) => Promise<PairedMeans>,
+): Promise<Pick<Comparison, 'holds' | 'effects'>> {
   const chance = new Chance(1, 'settings');
-  const meansOver = async (points: ByPath[]): Promise<[number[], number[]]> => {
-    const table = await runStudy({ designs, points, seeds: 6 });
-    const means = meansAt(table.header.study, table.rows, measure);
-    return [means[names[0]], means[names[1]]];
+  const sampled = await measureAt(settingsWithin(ranges, settingCount, chance));
+  // A walk has a starting point, and one more point for each parameter.
+  const walkCount = Math.max(4, Math.round(settingCount / (Object.keys(ranges).length + 1)));
+  const walks = walksWithin(ranges, walkCount, chance);
+  const walked = await measureAt(walks);
+  const differences = walked.second.map((value, i) => value - walked.first[i]);
+  return {
+    holds: holds(sampled.second, sampled.first, better),
+    effects: effectsOf(ranges, walks, differences),
   };
-  const [firstMeans, secondMeans] = await meansOver(settingsWithin(ranges, settings, chance));
-  const walks = walksWithin(
-    ranges,
-    Math.max(4, Math.round(settings / (Object.keys(ranges).length + 1))),
-    chance,
-  );
-  const [low, high] = await meansOver(walks);
-  return withWarnings({
-    ...comparison,
-    holds: holds(secondMeans, firstMeans, better),
-    effects: effectsOf(
-      ranges,
-      walks,
-      high.map((value, i) => value - low[i]),
-    ),
-  });
 }
 
 /** Normalizes the data that a design sets, such as a graph. */

@@ -1,18 +1,20 @@
-/** Warnings for slips in registered modules that would otherwise fail silently. They never change a run. */
+/** Warnings for mistakes in registered modules that would otherwise fail silently. They never change a run. */
 import { adjacent } from '../../engine/contract/graph.ts';
 import type { Host } from '../../engine/contract/host.ts';
 import type { Module } from '../../engine/contract/module.ts';
 import { isHook } from './hookNames.ts';
 
-/** A slip shows early in a run. After this many calls the host is left alone, so that long runs keep their speed. */
+/** A mistake shows early in a run. After this many calls the host is left alone, so that long runs keep their speed. */
 const CHECKED_CALLS = 10_000;
 
 const isIndex = (index: number, list: readonly unknown[] = []): boolean =>
   Number.isInteger(index) && index in list;
 
-/** Shadows the host's methods with ones that check their arguments. Only the first slip of each type is kept. */
-function watchHost(host: Host, module: Module, slips: Map<string, string>): void {
-  const report = (type: string, text: string): void => void (slips.has(type) || slips.set(type, text));
+/** Shadows the host's methods with ones that check their arguments. Only the first mistake of each type is kept. */
+function watchHost(host: Host, module: Module, mistakes: Map<string, string>): void {
+  function report(type: string, text: string): void {
+    if (!mistakes.has(type)) mistakes.set(type, text);
+  }
   function checkKind(kind: number): void {
     if (!isIndex(kind, module.messages))
       report(
@@ -66,16 +68,16 @@ export function addDiagnostics(module: Module): void {
   const unknown = Object.entries(module)
     .filter(([name, value]) => typeof value === 'function' && !isHook(name))
     .map(([name]) => `has the function ${name}, which is not a hook, so the simulation never calls it.`);
-  const slipsByHost = new WeakMap<object, Map<string, string>>();
+  const mistakesByHost = new WeakMap<object, Map<string, string>>();
   module.init = (host, values) => {
-    const slips = new Map<string, string>();
-    slipsByHost.set(host, slips);
-    watchHost(host, module, slips);
+    const mistakes = new Map<string, string>();
+    mistakesByHost.set(host, mistakes);
+    watchHost(host, module, mistakes);
     return original.init.call(module, host, values);
   };
   module.warnings = (host, ...rest) => [
     ...(original.warnings?.call(module, host, ...rest) ?? []),
-    ...[...unknown, ...(slipsByHost.get(host)?.values() ?? [])].map(
+    ...[...unknown, ...(mistakesByHost.get(host)?.values() ?? [])].map(
       (text) => `The module "${module.id}" ${text}`,
     ),
   ];

@@ -1,3 +1,7 @@
+/**
+ * The library's `run`, which the command `murmuration run` also uses. It loads a scenario, applies the overrides,
+ * and simulates it together with its pinned runs: the other runs that a link or file holds for comparison.
+ */
 import type { PlaygroundDocument, RunSpec } from '../../content/documents/document.ts';
 import { sourceQuestion } from '../../content/documents/readQuestion.ts';
 import type { Design } from '../../content/questions/question.ts';
@@ -115,6 +119,7 @@ function runOne({ scenario: written, commands }: RunSpec, options: RunOptions): 
   const { seed } = complete;
   const warnings = new Warnings();
   warnings.addAll(normalized.warnings);
+  // A single run is executed as a study with one design and one seed, which records every metric.
   const measure = [...metricsOf(complete).keys()];
   const study = { scenario, commands, measure, vary: {}, designs: { run: {} }, seeds: 1, seconds, maxEvents };
   const { ended, measures } = finishWatched(complete, (isLate) =>

@@ -1,3 +1,7 @@
+/**
+ * The library's `study`: validates the options, runs the study on a pool of threads, and stores or resumes its
+ * table.
+ */
 import { availableParallelism } from 'node:os';
 import { show } from '../../engine/contract/values.ts';
 import { openWorld } from '../../engine/open.ts';
@@ -35,10 +39,8 @@ export async function study(options: StudyOptions): Promise<Table> {
   return (await studyWithLabels(options)).table;
 }
 
-/** Like `study`, and also returns the design labels, which tables do not store. */
-export async function studyWithLabels(
-  options: StudyOptions,
-): Promise<{ table: Table; labels: DesignLabels }> {
+/** Applies the aliases and defaults. Throws a RangeError for options that are invalid or exclude each other. */
+function resolveOptions(options: StudyOptions): StudyOptions & { refine: number; threads: number } {
   const {
     refine = options.closer ?? 0,
     timeLimit = options.spend,
@@ -52,7 +54,12 @@ export async function studyWithLabels(
   if (timeLimit !== undefined && !(timeLimit > 0)) rejectValue('timeLimit', timeLimit, 'seconds above 0');
   if (!Number.isInteger(threads) || threads < 0 || threads > 1024)
     rejectValue('threads', threads, 'a whole number from 0 to 1024');
+  return { ...options, refine, timeLimit, threads };
+}
 
+/** Like `study`, and also returns the design labels, which tables do not store. */
+export async function studyWithLabels(given: StudyOptions): Promise<{ table: Table; labels: DesignLabels }> {
+  const options = resolveOptions(given);
   const warnings = new Warnings(options.onWarning);
   const { definition, notices, labels } = defineStudy(options);
   warnings.addAll(notices);
@@ -61,9 +68,9 @@ export async function studyWithLabels(
     if (!announced.has(notice)) options.onNotice?.(notice);
     announced.add(notice);
   };
-  const resolved = { ...options, threads, timeLimit, onNotice };
+  const resolved = { ...options, onNotice };
   let table = await runMissing(definition, resolved, warnings);
-  for (let round = 0; round < refine && !options.signal?.aborted; round++) {
+  for (let round = 0; round < options.refine && !options.signal?.aborted; round++) {
     const before = plan(table.header.study);
     const next = refineStudy(table.header.study, before, table.rows);
     if (!next) break;

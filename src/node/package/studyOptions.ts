@@ -1,3 +1,4 @@
+/** The options of the library's `study`, and how they become the definition of a study that the runner takes. */
 import { sourceQuestion } from '../../content/documents/readQuestion.ts';
 import { patched } from '../../analysis/studies/patched.ts';
 import type { ByPath, Study } from '../../analysis/studies/study.ts';
@@ -55,6 +56,14 @@ export interface StudyOptions
 /** The labels of a question's designs, by id. */
 export type DesignLabels = ReadonlyMap<string, string>;
 
+function describeUnusedOverrides({ vary, designs }: Study, set: ByPath): string[] {
+  const isReplaced = (path: string): boolean =>
+    path in vary || Object.values(designs).every((design) => design?.[path] !== undefined);
+  return Object.keys(set)
+    .filter(isReplaced)
+    .map((path) => `Setting ${path} has no effect, because it is varied or every design sets it.`);
+}
+
 /** Builds the study definition. A question supplies its own axis, designs and metrics as defaults. */
 export function defineStudy(options: StudyOptions): {
   definition: Study;
@@ -77,15 +86,15 @@ export function defineStudy(options: StudyOptions): {
   const defaultAxes = Object.entries(points ? {} : (defaults?.vary ?? {})).filter(([path]) => !(path in set));
   const written = defaults?.scenario ?? scenario;
   const base = patched(written, typedValues(written, set));
-  const typed = options.designs
+  const designPatches = options.designs
     ? typedDesigns(base, options.designs)
     : (defaults?.designs ?? { [DEFAULT_DESIGN]: {} });
   const definition: Study = {
     scenario: base,
     ...(commands.length > 0 && { commands }),
-    vary: options.vary ? typedAxes(base, typed, options.vary) : Object.fromEntries(defaultAxes),
+    vary: options.vary ? typedAxes(base, designPatches, options.vary) : Object.fromEntries(defaultAxes),
     ...(points && { points }),
-    designs: typed,
+    designs: designPatches,
     seeds: options.seeds ?? (until !== undefined || timeLimit !== undefined ? 200 : 20),
     ...(until !== undefined && { until }),
     measure: options.measure ?? defaults?.measure ?? [],
@@ -94,12 +103,7 @@ export function defineStudy(options: StudyOptions): {
     ...(stopAt && { reach: stopAt }),
     ...(maxEvents !== undefined && { maxEvents }),
   };
-  const isOverridden = (path: string): boolean =>
-    path in definition.vary ||
-    Object.values(definition.designs).every((design) => design?.[path] !== undefined);
-  const unused = Object.keys(set)
-    .filter(isOverridden)
-    .map((path) => `Setting ${path} has no effect, because it is varied or every design sets it.`);
+  const unused = describeUnusedOverrides(definition, set);
   const designs = source && !options.designs ? allDesigns(source.question) : [];
   const labels = new Map(designs.map(({ id, label }) => [id, label]));
   return { definition, notices: [...loaded.notices, ...unused], labels };

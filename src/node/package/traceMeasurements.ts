@@ -40,10 +40,9 @@ export function readTraceMeasurements(text: string): MeasurementTable | null {
         score,
       ].map((value) => (Number.isFinite(value) ? value : null)),
     );
-  const isKnown = (_: unknown, column: number): boolean =>
-    column === 0 || rows.some((row) => row[column] !== null);
-  const kept = COLUMNS.map(isKnown);
-  if (!kept.includes(true, 1)) throw new RangeError('these traces record no times, tokens, costs or scores');
+  const kept = COLUMNS.map((name, column) => name === 'agents' || rows.some((row) => row[column] !== null));
+  const hasValues = kept.slice(1).includes(true);
+  if (!hasValues) throw new RangeError('these traces record no times, tokens, costs or scores');
   const columns = COLUMNS.filter((_, column) => kept[column]);
   const isLowerBetter = summary.grouping?.scoreDirection === 'lower';
   return {

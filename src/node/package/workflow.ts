@@ -1,3 +1,6 @@
+/**
+ * The library's `learnWorkflow`: validates the settings, learns a workflow from traces, and reports its prediction.
+ */
 import { learnedWorkflowDocument } from '../../content/documents/learnedWorkflow.ts';
 import { defaultsOf, integer, type Param } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
@@ -70,11 +73,14 @@ function checkSettings(settings: WorkflowSettings): void {
   const known = new Map<string, Param>(Object.entries(SETTINGS));
   for (const [key, value] of Object.entries(settings)) {
     if (value === undefined) continue;
+    if (key === 'work') {
+      if (!WORK_RULES.includes(value)) rejectValue(key, value, WORK_RULES.join(' or '));
+      continue;
+    }
     const param = known.get(key);
-    if (!param && key !== 'work')
+    if (!param)
       throw new RangeError(`${show(key)} is no setting; expected ${[...known.keys()].join(', ')} or work`);
-    if (!param && !WORK_RULES.includes(value)) rejectValue(key, value, WORK_RULES.join(' or '));
-    const problem = param ? checkValue(param, value, key) : null;
+    const problem = checkValue(param, value, key);
     if (problem !== null) throw new RangeError(problem);
   }
 }

@@ -1,3 +1,6 @@
+/**
+ * `npm run calibrate`: fits the model of LLM teams to a paper's results, and writes the tables that the page shows.
+ */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { errorText } from '../../engine/contract/values.ts';
@@ -135,6 +138,7 @@ function refit(): void {
   console.log(`Wrote ${CONSTANTS_FILE}. The parameter defaults must be ${JSON.stringify(all)}.`);
 }
 
+/** The simulated success of each design over the shares of parallel work, at one success rate of a single agent. */
 function mapRow(singleSuccess: number): MapResults {
   const samples = parallelShares.flatMap((parallelShare) =>
     designIds.map((design) => {

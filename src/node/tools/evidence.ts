@@ -1,9 +1,10 @@
+/** `npm run evidence`: runs the comparisons with published results, and prints or stores their verdicts. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { errorText } from '../../engine/contract/values.ts';
 import { readCases, selectCases } from '../../evidence/select.ts';
 import { originLabels } from '../../evidence/originLabels.ts';
-import { type Origin, originOf, origins } from '../../evidence/origin.ts';
+import { originOf, origins } from '../../evidence/origin.ts';
 import { type Row, rowOf, runCase } from '../../evidence/run.ts';
 import type { Case, Figure } from '../../evidence/types.ts';
 
@@ -29,11 +30,11 @@ const options = {
   help: { type: 'boolean' },
 } as const;
 
-const short = (figure: Figure | undefined): string => {
+const formatFigure = (figure: Figure | undefined): string => {
   if (figure === undefined) return '–';
   if (typeof figure === 'number') return Number.isInteger(figure) ? String(figure) : figure.toPrecision(6);
   if (typeof figure !== 'object') return String(figure);
-  const parts = figure.slice(0, 4).map(short);
+  const parts = figure.slice(0, 4).map(formatFigure);
   return `[${parts.join(', ')}${figure.length > 4 ? ', …' : ''}]`;
 };
 
@@ -48,13 +49,61 @@ function mergeRows(file: string, cases: readonly Case[], rows: readonly Row[]): 
   });
 }
 
-function line(row: Row): string {
-  const interval = row.ours?.se ? ` ± ${(1.96 * row.ours.se).toPrecision(2)}` : '';
-  const ours = row.ours === null ? '–' : short(row.ours.value) + interval;
-  const why = row.error ? `  (${row.error.split('\n')[0]})` : '';
-  return `${row.verdict.padEnd(11)} ${originLabels[row.from].padEnd(22)} ${row.id.padEnd(30)} ${short(row.expected).padEnd(28)} ${ours.padEnd(30)} ${(row.ours ? `n=${row.ours.reps}` : '').padEnd(9)} ${row.source.slice(0, 70)}${why}`;
+const HEADINGS = ['verdict', 'reference', 'case', 'expected', 'computed ± 95% CI', 'runs', 'source'];
+/** The rows are printed as their cases finish, so the widths are fixed. */
+const COLUMN_WIDTHS = [11, 22, 30, 28, 30, 9, 0];
+
+const alignCells = (cells: readonly string[]): string =>
+  cells.map((cell, i) => cell.padEnd(COLUMN_WIDTHS[i])).join(' ');
+
+function formatRow({ verdict, from, id, expected, ours, source, error }: Row): string {
+  const interval = ours?.se ? ` ± ${(1.96 * ours.se).toPrecision(2)}` : '';
+  const reason = error ? `  (${error.split('\n')[0]})` : '';
+  return alignCells([
+    verdict,
+    originLabels[from],
+    id,
+    formatFigure(expected),
+    ours ? formatFigure(ours.value) + interval : '–',
+    ours ? `n=${ours.reps}` : '',
+    source.slice(0, 70) + reason,
+  ]);
 }
 
+function printCaseCounts(cases: readonly Case[]): void {
+  const counts = origins.flatMap((origin) => {
+    const count = cases.filter((one) => originOf(one) === origin).length;
+    return count > 0 ? `${originLabels[origin]}: ${count}` : [];
+  });
+  console.log(`${counts.join(', ')}\n`);
+}
+
+const countVerdicts = (rows: readonly Row[], verdict: Row['verdict']): number =>
+  rows.filter((row) => row.verdict === verdict).length;
+
+function printSummary(rows: readonly Row[]): void {
+  for (const { id, verdict, ours, note, error } of rows)
+    if (verdict === 'fail') console.log(`\n${id} differs. ${error ?? ours?.reading ?? ''} ${note}`.trimEnd());
+    else if (verdict === 'unsupported') console.log(`\n${id} is unsupported. ${note}`.trimEnd());
+  const matches = origins.flatMap((origin) => {
+    const own = rows.filter(({ from }) => from === origin);
+    return own.length > 0 ? `${originLabels[origin]} ${countVerdicts(own, 'pass')} of ${own.length}` : [];
+  });
+  console.log(`\nMatches: ${matches.join(', ')}`);
+  const passed = countVerdicts(rows, 'pass');
+  const failed = countVerdicts(rows, 'fail');
+  const unsupported = countVerdicts(rows, 'unsupported');
+  console.log(`${passed} agree, ${failed} fail, ${unsupported} unsupported, of ${rows.length}`);
+}
+
+function writeResults(file: string, rows: readonly Row[]): void {
+  const entries = rows.flatMap(({ id, ours }) =>
+    ours ? [[id, { value: ours.value, reps: ours.reps, sd: ours.sd ?? null, se: ours.se ?? null }]] : [],
+  );
+  writeFileSync(file, `${JSON.stringify({ results: Object.fromEntries(entries) }, null, 1)}\n`);
+}
+
+/** Returns the exit code. */
 function main(): number {
   const { values } = parseArgs({ options });
   if (values.help) {
@@ -66,46 +115,18 @@ function main(): number {
   if (!/^\d+$/.test(values.seed)) throw new Error(`--seed: ${values.seed}; expected a whole number`);
   const cases = readCases(values.cases);
   const chosen = selectCases(cases, values.family, values.id);
-  const count = <T>(all: readonly T[], holds: (one: T) => boolean): number => all.filter(holds).length;
-  const here = origins.filter((from) => chosen.some((one) => originOf(one) === from));
-  const byOrigin = (tell: (from: Origin) => string): string => here.map(tell).join(', ');
-  console.log(
-    `${byOrigin((from) => `${originLabels[from]}: ${count(chosen, (one) => originOf(one) === from)}`)}\n`,
-  );
-  console.log(
-    `${'verdict'.padEnd(11)} ${'reference'.padEnd(22)} ${'case'.padEnd(30)} ${'expected'.padEnd(28)} ${'computed ± 95% CI'.padEnd(30)} ${'runs'.padEnd(9)} source`,
-  );
+  printCaseCounts(chosen);
+  console.log(alignCells(HEADINGS));
   const rows: Row[] = [];
   for (const one of chosen) {
     const row = runCase(one, Number(values.scale), Number(values.seed));
     rows.push(row);
-    console.log(line(row));
+    console.log(formatRow(row));
   }
-  const judged = (verdict: Row['verdict'], from?: Origin): number =>
-    count(rows, (row) => row.verdict === verdict && (from === undefined || row.from === from));
-  for (const { id, verdict, ours, note, error } of rows)
-    if (verdict === 'fail') console.log(`\n${id} differs. ${error ?? ours?.reading ?? ''} ${note}`.trimEnd());
-    else if (verdict === 'unsupported') console.log(`\n${id} is unsupported. ${note}`.trimEnd());
-  const agree = byOrigin(
-    (from) => `${originLabels[from]} ${judged('pass', from)} of ${count(rows, (row) => row.from === from)}`,
-  );
-  console.log(`\nMatches: ${agree}`);
-  console.log(
-    `${judged('pass')} agree, ${judged('fail')} fail, ${judged('unsupported')} unsupported, of ${rows.length}`,
-  );
-  if (values.json) {
-    const results = Object.fromEntries(
-      rows
-        .filter(({ ours }) => ours !== null)
-        .map(({ id, ours }) => [
-          id,
-          { value: ours?.value, reps: ours?.reps, sd: ours?.sd ?? null, se: ours?.se ?? null },
-        ]),
-    );
-    writeFileSync(values.json, `${JSON.stringify({ results }, null, 1)}\n`);
-  }
+  printSummary(rows);
+  if (values.json) writeResults(values.json, rows);
   if (values.rows) writeFileSync(values.rows, `${JSON.stringify(mergeRows(values.rows, cases, rows))}\n`);
-  return judged('fail') > 0 ? 1 : 0;
+  return countVerdicts(rows, 'fail') > 0 ? 1 : 0;
 }
 
 try {

@@ -24,6 +24,10 @@ const FIRST_SEED = 100_001;
 /** Trajectories of the Morris screening that finds the most influential constant. */
 const WALKS = 6;
 
+/**
+ * Counts the random settings of the constants in which the first design stays ahead of the second. For the
+ * question's default setting, it also finds the constant with the strongest effect.
+ */
 function analyse(question: Question, setting: Setting, { first, second }: Lead): Sensitivity {
   const study = questionStudy(question, setting);
   const ranges = rangesOf(question, study);
@@ -43,11 +47,8 @@ function analyse(question: Question, setting: Setting, { first, second }: Lead):
   const sensitivity = { winner, loser, at, holds, settings: SETTINGS };
   if (answerKey(question, setting) !== answerKey(question, defaultSetting(question))) return sensitivity;
   const walks = walksWithin(ranges, WALKS, random);
-  const [{ path }] = effectsOf(
-    ranges,
-    walks,
-    walks.map((point) => leadAt(point, FIRST_SEED)),
-  );
+  const leads = walks.map((point) => leadAt(point, FIRST_SEED));
+  const [{ path }] = effectsOf(ranges, walks, leads);
   return { ...sensitivity, strongest: path };
 }
 

@@ -1,4 +1,7 @@
-/** Chooses the seed of the run that a question displays. */
+/**
+ * Chooses the seed of the single run that a question displays beside its means, so that the run is typical of them.
+ * A column holds the results of all designs at one value of the question's axis.
+ */
 import { meanOf } from '../../analysis/statistics/interval.ts';
 import { answerKey, type ShippedAnswers } from '../../content/questions/answers.ts';
 import type { Question } from '../../content/questions/question.ts';
@@ -9,7 +12,7 @@ import { type Column, compareDesigns } from '../../analysis/studies/sweep/compar
 import { computeSamples } from './computeSamples.ts';
 
 const CANDIDATE_SEEDS = 12;
-/** A patched run is a small part of a measured one, so it is cheaper and varies more. */
+/** For a question whose `run.patch` shortens the displayed run, which is then cheaper and varies more. */
 const PATCHED_CANDIDATE_SEEDS = 120;
 
 /** The shipped results at the axis value that the question opens on, and at that of its guess. */

@@ -1,3 +1,4 @@
+/** The text that `murmuration run` prints: a table of metrics with a column per run, what was run, and warnings. */
 import { summarizeReport } from '../../../input/report.ts';
 import { type Measure, metricsOf } from '../../../analysis/studies/metrics.ts';
 import type { RunDetails, RunReport } from '../../package/run.ts';

@@ -1,3 +1,4 @@
+/** The text that `murmuration trace` prints: tables of agents and of traces, and where the costs come from. */
 import type { TraceSummary } from '../../../traces/analysis/summary.ts';
 import {
   atLeast,

@@ -1,3 +1,4 @@
+/** The header of a study's result table, and the comparison of two headers when tables are resumed or merged. */
 import { firstSeedIndex, parseShard } from '../../../analysis/studies/shard.ts';
 import type { Study } from '../../../analysis/studies/study.ts';
 import { build } from '../../../analysis/build.ts';
@@ -48,11 +49,15 @@ export function isHeader(json: unknown): json is Header {
   );
 }
 
-/** The shard, from 1, that a run belongs to when the study is split into `count` shards. */
+/**
+ * The shard, from 1, that a run belongs to when the study is split into `count` shards. The seeds of each cell (one
+ * design at one point) are dealt out to the shards in turn.
+ */
 export function shardOfRun({ runs, study }: Header, run: number, count: number): number {
   const cells = runs / study.seeds;
   const seedIndex = Math.floor(run / cells);
-  return ((seedIndex - firstSeedIndex({ part: 1, of: count }, run % cells) + count) % count) + 1;
+  const firstSeedOfShardOne = firstSeedIndex({ part: 1, of: count }, run % cells);
+  return ((seedIndex - firstSeedOfShardOne + count) % count) + 1;
 }
 
 export const shardCount = ({ shard }: Header): number => (shard === undefined ? 1 : parseShard(shard).of);
@@ -92,6 +97,7 @@ export function findStudyDifference(first: Header, second: Header): string | nul
   return null;
 }
 
+/** The part of `text` around its first difference from `other`. */
 function excerptDifference(text: string, other: string): string {
   let from = 0;
   while (from < text.length && text[from] === other[from]) from += 1;

@@ -1,3 +1,7 @@
+/**
+ * Merges the result tables of a study's shards. The rows may not fit in memory, so they are first copied to a
+ * temporary file, and then read back from it in the order of their run numbers. `merge` is the entry point.
+ */
 import { closeSync, existsSync, openSync, readSync, rmSync } from 'node:fs';
 import { listSome } from '../../../input/report.ts';
 import { describeCutShort } from '../warnings.ts';
@@ -25,6 +29,7 @@ interface RowIndex {
   input: Uint32Array;
   offset: Float64Array;
   length: Uint32Array;
+  /** The number of runs that the work limit ended. */
   cutShort: number;
 }
 

@@ -1,3 +1,7 @@
+/**
+ * Parses the rows of a study's result table from CSV or JSON Lines. A table may have passed through a spreadsheet,
+ * so cells are matched loosely with the values that the study defines.
+ */
 import type { Value } from '../../../engine/contract/params.ts';
 import { unescapeCell } from '../../../input/csv.ts';
 import { cleanCell, columnKey, type Delimiter, isIndexName, splitRecord } from '../../../input/delimited.ts';
@@ -59,7 +63,9 @@ function createValueMatcher<T extends Value>(name: string, values: readonly T[],
   };
 }
 
-function createRowBuilder(study: Study, isCsv: boolean, mark: DecimalMark) {
+/** Returns a function that builds a row, given a function that looks up its cells by column name. */
+function createRowBuilder(study: Study, format: 'csv' | 'json', mark: DecimalMark) {
+  const isCsv = format === 'csv';
   const patches = [...(study.points ?? []), ...Object.values(study.designs)];
   const matchDesign = createValueMatcher('design', Object.keys(study.designs), mark);
   const parameters = variedPaths(study).map((path) => {
@@ -88,7 +94,7 @@ function createRowBuilder(study: Study, isCsv: boolean, mark: DecimalMark) {
 }
 
 export function createJsonParser(study: Study): RowParser {
-  const buildRow = createRowBuilder(study, false, '.');
+  const buildRow = createRowBuilder(study, 'json', '.');
   const expected = new Set(columnNames(study));
   const extraColumns = new Set<string>();
   return {
@@ -120,7 +126,7 @@ export function createCsvParser(
   }
   const used = new Set([...positions.values()].map((position) => names[position]));
   const width = Math.max(...positions.values()) + 1;
-  const buildRow = createRowBuilder(study, true, mark);
+  const buildRow = createRowBuilder(study, 'csv', mark);
   return {
     extraColumns: new Set(names.filter((name) => !used.has(name) && !isIndexName(name))),
     parse(line) {

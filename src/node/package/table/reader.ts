@@ -1,8 +1,12 @@
+/**
+ * Reads a study's result table from a file. The first line holds the header as JSON. In CSV, a line of column names
+ * follows. A spreadsheet may have added titles above both, and changed the delimiter and the decimal mark.
+ */
 import { statSync } from 'node:fs';
 import { detectDelimiter, splitRecord } from '../../../input/delimited.ts';
 import { detectDecimalMark } from '../../../input/numbers.ts';
 import { listSome, quote, withContext } from '../../../input/report.ts';
-import type { Row } from '../../../analysis/studies/study.ts';
+import type { Row, Study } from '../../../analysis/studies/study.ts';
 import type { Header } from './header.ts';
 import { type Line, readHead, readLines } from './lines.ts';
 import { isHeaderPrefix, parseHeader, tryParseJson } from './parseHeader.ts';
@@ -38,6 +42,17 @@ export function looksLikeTable(path: string): boolean {
   }
 }
 
+/** The line of column names gives the delimiter, and the first lines below it the decimal mark. */
+function openCsv(path: string, study: Study, columnLine: Line, body: readonly Line[]): RowParser {
+  const delimiter = detectDelimiter([columnLine.text]);
+  const cells = body.map(({ text }) => ({ cells: splitRecord(text, delimiter) ?? [] }));
+  // In our own comma-separated files, a design named "1,5" must not turn 1.234 into 1234.
+  const mark = delimiter === ',' ? 'unknown' : detectDecimalMark(cells, delimiter);
+  return withContext(`${path}, line ${columnLine.number}`, () =>
+    createCsvParser(study, columnLine.text, delimiter, mark),
+  );
+}
+
 /** Streams the rows of a results table. The format is recognized from the contents. */
 export class TableReader {
   /** Null if the file is empty or was cut off inside its header. */
@@ -66,13 +81,7 @@ export class TableReader {
       this.parser = createJsonParser(study);
       this.lastHeaderLine = first.number;
     } else if (columnLine?.isTerminated) {
-      const delimiter = detectDelimiter([columnLine.text]);
-      const cells = body.map(({ text }) => ({ cells: splitRecord(text, delimiter) ?? [] }));
-      // In our own comma-separated files, a design named "1,5" must not turn 1.234 into 1234.
-      const mark = delimiter === ',' ? 'unknown' : detectDecimalMark(cells, delimiter);
-      this.parser = withContext(`${path}, line ${columnLine.number}`, () =>
-        createCsvParser(study, columnLine.text, delimiter, mark),
-      );
+      this.parser = openCsv(path, study, columnLine, body);
       this.lastHeaderLine = columnLine.number;
     }
   }

@@ -1,3 +1,7 @@
+/**
+ * Checks that an existing result table belongs to the study that is about to continue it. A cell is one design at
+ * one combination of parameter values, and a run's number is `seed index × cell count + cell index`.
+ */
 import { existsSync } from 'node:fs';
 import { countOf, listSome } from '../../../input/report.ts';
 import { runOf } from '../../../analysis/studies/progress.ts';
@@ -10,7 +14,7 @@ import { loadTable } from './read.ts';
 const MAX_SAMPLED_GROUPS = 200;
 const EXTRA_SAMPLES = 20;
 const SLICE_MS = 50;
-/** Ordinary studies are numbered from 1. */
+/** The id under which the threads repeat stored runs. Ordinary studies are numbered from 1. */
 const VERIFICATION_ID = 0;
 
 interface ResumeContext {
@@ -35,16 +39,17 @@ function sampleRows(rows: readonly Row[], cellCount: number): Row[] {
   return [...new Set([...spread([...groups.values()], MAX_SAMPLED_GROUPS), ...spread(rows, EXTRA_SAMPLES)])];
 }
 
+const flattenRow = ({ design, seed, ended, values, measures }: Row): Record<string, unknown> => ({
+  design,
+  seed,
+  ended,
+  ...values,
+  ...measures,
+});
+
 function findRowDifference(stored: Row, fresh: Row): string | null {
-  const [before, now] = [stored, fresh].map(
-    ({ design, seed, ended, values, measures }): Record<string, unknown> => ({
-      design,
-      seed,
-      ended,
-      ...values,
-      ...measures,
-    }),
-  );
+  const before = flattenRow(stored);
+  const now = flattenRow(fresh);
   const name = Object.keys({ ...before, ...now }).find((key) => String(before[key]) !== String(now[key]));
   return name === undefined
     ? null
@@ -64,6 +69,7 @@ async function findChangedResult(
     await runner.open(VERIFICATION_ID, study);
     for (let row = queue.shift(); row && difference === null; row = queue.shift()) {
       const run = runOf(cells, row.run % cells.length, Math.floor(row.run / cells.length), seed);
+      // A runner works for one slice of time, and returns no row until the run has finished.
       let fresh: Row | undefined;
       while (!fresh) {
         signal?.throwIfAborted();

@@ -24,6 +24,7 @@ const scalars: Record<string, [wireType: number, read: (reader: PbfReader) => un
 type Field = [name: string, type: string, repeated?: 'repeated'];
 
 const attributes: Field = ['attributes', 'KeyValue', 'repeated'];
+/** The fields of each type of message, by field number. */
 const messages: Record<string, Record<number, Field | undefined>> = {
   TraceRequest: { 1: ['resourceSpans', 'ResourceSpans', 'repeated'] },
   LogsRequest: { 1: ['resourceLogs', 'ResourceLogs', 'repeated'] },
@@ -96,18 +97,20 @@ function readMessage(reader: PbfReader, type: string, end: number, depth: number
   const message: JsonObject = {};
   while (reader.pos < end && end <= reader.length) {
     const tag = reader.readVarint();
+    const fieldNumber = tag >>> 3;
+    const wireType = tag & 7;
     if (tag < 8) throw new RangeError(`${type} has an invalid field number`);
-    const field = messages[type][tag >>> 3];
+    const field = messages[type][fieldNumber];
     if (!field) {
       reader.skip(tag);
       continue;
     }
     const [name, fieldType, repeated] = field;
-    const scalar = scalars[fieldType];
-    if ((tag & 7) !== (scalar?.[0] ?? DELIMITED))
-      throw new RangeError(`${type}.${name} has the wrong wire type`);
-    const value = scalar
-      ? scalar[1](reader)
+    // A type that is no scalar is a nested message, which starts with its length.
+    const [expectedWireType, readScalar] = scalars[fieldType] ?? [DELIMITED];
+    if (wireType !== expectedWireType) throw new RangeError(`${type}.${name} has the wrong wire type`);
+    const value = readScalar
+      ? readScalar(reader)
       : readNested(reader, fieldType, reader.readVarint() + reader.pos, depth + 1);
     const list = message[name];
     if (Array.isArray(list)) list.push(value);

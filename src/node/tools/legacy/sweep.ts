@@ -61,6 +61,7 @@ export async function runSweep(
   options: SweepOptions,
 ): Promise<{ columns: SweepColumn[]; notices: readonly string[] }> {
   const { sweep, against } = options;
+  // Each combination of a column's value and a row's value becomes one design of the study.
   const designs = Object.fromEntries(
     against.values.flatMap((columnValue, column) =>
       sweep.values.map((rowValue, row) => [
@@ -83,6 +84,7 @@ export async function runSweep(
   ]);
   const requested = options.metrics.filter((name) => !available.map(shortName).includes(name));
   const formerNames = ['success', 'partial'].filter((name) => legacyMetric(name, available));
+  // Planning rejects unknown metrics, and gives a notice for each one that was renamed.
   const { notices = [] } = plan({ ...base, measure: [...base.measure, ...requested] });
   const measure = [...new Set([...base.measure, ...available, ...requested, ...formerNames])];
 
