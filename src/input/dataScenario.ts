@@ -1,3 +1,4 @@
+/** Builds the scenario in which an imported data file opens. */
 import { catalog } from '../engine/catalog.ts';
 import { atOnce } from '../engine/contract/resumable.ts';
 import type { Choice, Scenario } from '../engine/contract/scenario.ts';
@@ -52,14 +53,15 @@ function fitBudget(architecture: Choice, taskList: string): Choice {
 /** Puts imported data into the current scenario if that can use it, otherwise into a default scenario for its kind. */
 export function scenarioWithData({ kind, text, values, report }: ImportedData, current?: Scenario): Scenario {
   const { family, module } = DATA_SLOTS[kind];
-  const base =
-    current && (kind === 'graph' || current.environment.id === module) ? current : DEFAULT_SCENARIOS[kind];
+  const fitsCurrent = current !== undefined && (kind === 'graph' || current.environment.id === module);
+  const base = fitsCurrent ? current : DEFAULT_SCENARIOS[kind];
   const choice: Choice = base[family].id === module ? { ...base[family] } : { id: module };
   // A known optimum belongs to the previous instance.
   if (kind === 'jobShop') delete choice.optimum;
   for (const [path, value] of Object.entries(values))
     if (path !== 'agents') choice[path.slice(family.length + 1)] = value;
   const scenario: Scenario = { ...base, agents: Number(values.agents ?? base.agents), [family]: choice };
+  // Each agent should get at least two samples.
   if (kind === 'dataset')
     scenario.agents = Math.min(scenario.agents, Math.max(2, report.counts.samples >> 1));
   if (kind === 'tasks' && scenario.architecture)

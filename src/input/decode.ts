@@ -1,3 +1,4 @@
+/** Turns the bytes of a user's file into text: decompresses them, detects the encoding, and rejects binary formats. */
 import { Gunzip } from 'fflate';
 import { Decompress } from 'fzstd';
 import { withContext } from './report.ts';

@@ -23,6 +23,13 @@ const SAMPLE_LINES = 60;
 /** A quoted cell with more lines than this is taken for a stray quote, unless a delimiter follows its end. */
 const MAX_LOOSE_LINES = 100;
 
+/** The position of the quote that closes the one at `start`, or -1. Two quotes in a row stand for one in the text. */
+function findClosingQuote(text: string, start: number): number {
+  let close = text.indexOf('"', start + 1);
+  while (close >= 0 && text[close + 1] === '"') close = text.indexOf('"', close + 2);
+  return close;
+}
+
 /** Splits a record as in RFC 4180, allowing spaces before a quote. Returns null if a quote is left open. */
 export function splitRecord(record: string, delimiter: Delimiter): string[] | null {
   const text = delimiter === ' ' ? record.trim().replace(/\s+/g, ' ') : record;
@@ -33,8 +40,7 @@ export function splitRecord(record: string, delimiter: Delimiter): string[] | nu
     while (text[start] === ' ') start += 1;
     let quoted = '';
     if (text[start] === '"') {
-      let close = text.indexOf('"', start + 1);
-      while (close >= 0 && text[close + 1] === '"') close = text.indexOf('"', close + 2);
+      const close = findClosingQuote(text, start);
       if (close < 0) return null;
       quoted = text.slice(start + 1, close).replaceAll('""', '"');
       position = close + 1;
@@ -51,8 +57,10 @@ export function splitRecord(record: string, delimiter: Delimiter): string[] | nu
 export function mostFrequent(values: readonly number[]): { value: number; count: number } {
   const counts = new Map<number, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
-  const [[value, count] = [0, 0]] = [...counts].sort((a, b) => b[1] - a[1] || b[0] - a[0]);
-  return { value, count };
+  let best = { value: 0, count: 0 };
+  for (const [value, count] of counts)
+    if (count > best.count || (count === best.count && value > best.value)) best = { value, count };
+  return best;
 }
 
 /** Comments, Markdown fences and the `sep=;` hint for Excel. */

@@ -17,8 +17,21 @@ function splitRows(text: string): TextRow[] {
     .filter(({ cells }) => cells.length > 0);
 }
 
+interface Instance {
+  /** The position of the size line among the rows. */
+  start: number;
+  jobs: number;
+  machines: number;
+  isTaillard: boolean;
+  /** The number of rows that the size line announces. */
+  rowCount: number;
+  /** At most that many rows of numbers after the size line, and those that follow them. */
+  body: TextRow[];
+  extra: TextRow[];
+}
+
 /** Finds the size line and the rows of the first instance. */
-function findInstance(rows: readonly TextRow[]) {
+function findInstance(rows: readonly TextRow[]): Instance | null {
   const start = rows.findIndex((row) => row.cells.length > 1 && isNumbers(row));
   if (start < 0) return null;
   const [jobs, machines] = rows[start].cells.map(Number);
@@ -58,12 +71,9 @@ function interleave(body: readonly TextRow[], jobs: number): TextRow[] {
   }));
 }
 
-/** Converts a job shop in standard, OR-Library or Taillard layout to the standard layout. */
-export function normalizeJobShop(text: string, report: ImportReport): string {
-  const rows = splitRows(text);
-  const found = findInstance(rows);
-  if (!found) throw new RangeError('no size line; expected the numbers of jobs and machines');
-  const { start, jobs, machines, isTaillard, rowCount, body, extra } = found;
+/** Throws a RangeError unless the rows fit the size line. */
+function checkShape(rows: readonly TextRow[], instance: Instance): void {
+  const { start, jobs, machines, isTaillard, rowCount, body, extra } = instance;
   const width = isTaillard ? machines : 2 * machines;
   for (const { line, cells } of body)
     if (cells.length !== width)
@@ -71,10 +81,20 @@ export function normalizeJobShop(text: string, report: ImportReport): string {
         `line ${line}: ${cells.length} numbers; expected ${width} for ${machines} machines`,
       );
   const next = rows[rows.indexOf(body[body.length - 1]) + 1];
-  if (body.length !== rowCount || (extra.length > 0 && next === extra[0] && next.cells.length === width))
+  const hasSurplusRow = extra.length > 0 && next === extra[0] && next.cells.length === width;
+  if (body.length !== rowCount || hasSurplusRow)
     throw new RangeError(
       `${body.length + extra.length} rows after line ${rows[start].line}; expected ${rowCount} for ${jobs} jobs`,
     );
+}
+
+/** Converts a job shop in standard, OR-Library or Taillard layout to the standard layout. */
+export function normalizeJobShop(text: string, report: ImportReport): string {
+  const rows = splitRows(text);
+  const instance = findInstance(rows);
+  if (!instance) throw new RangeError('no size line; expected the numbers of jobs and machines');
+  checkShape(rows, instance);
+  const { start, jobs, machines, isTaillard, body, extra } = instance;
   reportSkipped(report, extra, 'after the first instance');
 
   const jobRows = isTaillard ? interleave(body, jobs) : body;

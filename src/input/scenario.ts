@@ -1,3 +1,4 @@
+/** Converts the users' data that is embedded in a scenario, such as a graph, to the form that the engine reads. */
 import { isObject, type JsonObject } from '../engine/contract/values.ts';
 import { splitColumnNames } from './delimited.ts';
 import { importData, type ImportedData, parameterOfKind } from './importData.ts';
@@ -47,6 +48,7 @@ export function normalizeScenario<T>(json: T): NormalizedScenario<T> {
     const hasColumns = Object.keys(columns).length > 0;
     const example = parameterOfKind(kind).default;
     const contents = choice[parameter] ?? example;
+    // The built-in example is already in the engine's form.
     if (typeof contents !== 'string' || contents.trim() === '' || (contents === example && !hasColumns))
       continue;
     const path = pathOfKind(kind);

@@ -1,3 +1,7 @@
+/**
+ * Splits a large text into its top-level JSON values, and parses them one at a time. A broken value, such as a line
+ * that was cut off, is reported and skipped. `jsonValues` is the entry point.
+ */
 import { SPAN_LIST_DEPTH, SpanLists } from './largeRequests.ts';
 import { LimitError, MAX_BROKEN_LINES, MAX_JSON_DEPTH } from './limits.ts';
 
@@ -28,6 +32,7 @@ function lineEnd(text: string, from: number): number {
   return end < 0 ? text.length : end;
 }
 
+/** The position of the next quote that is not escaped, or one beyond the end of the text. */
 function closingQuote(text: string, opening: number): number {
   for (let at = text.indexOf('"', opening + 1); at >= 0; at = text.indexOf('"', at + 1)) {
     let before = at - 1;
@@ -37,7 +42,10 @@ function closingQuote(text: string, opening: number): number {
   return text.length + 1;
 }
 
-/** Finds where the object or list at `start` closes, or where it breaks off. Enforces the nesting limit. */
+/**
+ * Finds where the object or list at `start` closes, or where it breaks off. Enforces the nesting limit. `spanLists`
+ * is told where the spans of an OTLP request lie, so that a huge request can be parsed in parts.
+ */
 export function scanValue(
   text: string,
   start: number,
@@ -51,8 +59,10 @@ export function scanValue(
     const code = text.charCodeAt(at);
     if (code === QUOTE) {
       at = closingQuote(text, at);
+      // A JSON string cannot contain a line break.
       if (at > endOfLine) return { end: endOfLine, closed: false };
     } else if (code === OPEN_OBJECT || code === OPEN_LIST) {
+      // A value cannot start here, so the previous one was cut off and this is the next.
       if (previous !== COMMA && previous !== COLON && previous !== OPEN_LIST)
         return { end: at, closed: false };
       if (++depth > MAX_JSON_DEPTH)
@@ -68,6 +78,7 @@ export function scanValue(
   return { end: text.length, closed: false };
 }
 
+/** Undefined if the text is not valid JSON. */
 function parse(json: string): unknown {
   try {
     return JSON.parse(json);

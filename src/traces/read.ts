@@ -1,3 +1,8 @@
+/**
+ * Reads trace files in two steps. `readRecords` detects each file's format and passes it to that format's reader.
+ * `buildTraces` then turns the records into traces, and can be repeated with other options. `parseTraces` does
+ * both.
+ */
 import { errorText } from '../engine/contract/values.ts';
 import { decodeVerbatim, normalizeText } from '../input/decode.ts';
 import { adoptLoneTwins } from './build/counting.ts';
@@ -83,20 +88,24 @@ function openFile(
   throw new RangeError(head.length > 0 ? UNKNOWN_FORMAT : 'the file is empty');
 }
 
-export function readRecords(files: readonly TraceFile[], onProgress?: (fraction: number) => void): RecordSet {
+/** Sorts the files by the reader that they need. A file that cannot be opened becomes a warning. */
+function openFiles(
+  files: readonly TraceFile[],
+  warnings: Warnings,
+  onProgress?: (fraction: number) => void,
+): { filesByReader: Map<Reader, JsonFile[]>; scoreFiles: ScoreFile[] } {
   const packedSize = files.reduce((sum, { content }) => sum + content.length, 0);
   checkSize(packedSize, files.length);
-  const warnings = new Warnings();
-  const groups = new Map<Reader, JsonFile[]>();
+  const filesByReader = new Map<Reader, JsonFile[]>();
   const texts = new Set<string>();
   const scoreFiles: ScoreFile[] = [];
   const hasOnlyTables = files.every(({ name }) => isTableFileName(name));
   let firstProblem: string | undefined;
-  let size = 0;
+  let decodedSize = 0;
   let parsed = 0;
   const advance = (characters: number): void => {
     parsed += characters;
-    onProgress?.(Math.min(1, parsed / Math.max(size, packedSize)));
+    onProgress?.(Math.min(1, parsed / Math.max(decodedSize, packedSize)));
   };
   for (const { name, content } of dropTrialCopies(files, warnings)) {
     try {
@@ -105,12 +114,12 @@ export function readRecords(files: readonly TraceFile[], onProgress?: (fraction:
         continue;
       }
       const text = decode(content);
-      size += text.length;
-      checkSize(size);
+      decodedSize += text.length;
+      checkSize(decodedSize);
       if (texts.has(text)) throw new RangeError('identical to an earlier file');
       texts.add(text);
       const [reader, file] = openFile(name, text, warnings, advance);
-      getOrCreate(groups, reader, () => []).push(file);
+      getOrCreate(filesByReader, reader, () => []).push(file);
     } catch (cause) {
       const error = withFileName(name, cause);
       if (error instanceof LimitError) throw error;
@@ -118,11 +127,17 @@ export function readRecords(files: readonly TraceFile[], onProgress?: (fraction:
       warnings.add(`Skipped ${error.message}.`);
     }
   }
-  if (groups.size === 0) throw new RangeError(`${firstProblem ?? 'no trace files found'}. ${SUPPORTED}`);
+  if (filesByReader.size === 0)
+    throw new RangeError(`${firstProblem ?? 'no trace files found'}. ${SUPPORTED}`);
+  return { filesByReader, scoreFiles };
+}
 
+export function readRecords(files: readonly TraceFile[], onProgress?: (fraction: number) => void): RecordSet {
+  const warnings = new Warnings();
+  const { filesByReader, scoreFiles } = openFiles(files, warnings, onProgress);
   const records: RecordSet['records'] = [];
   let spanCount = 0;
-  for (const [reader, group] of groups)
+  for (const [reader, group] of filesByReader)
     for (const record of reader.read(group, warnings)) {
       spanCount += record.spans.length;
       checkSpanCount(spanCount);
@@ -137,12 +152,14 @@ export function buildTraces(
   { agentKey }: ReadOptions = {},
 ): TraceSet {
   const warnings = new Warnings();
-  const traces = adoptLoneTwins(
+  const deduplicated = adoptLoneTwins(
     records.map(([, record]) => record),
     warnings,
-  ).flatMap((record, index) =>
-    record.spans.length > 0 ? buildTrace(record, records[index][0], warnings, agentKey) : [],
   );
+  const traces = records.flatMap(([format], index) => {
+    const record = deduplicated[index];
+    return record.spans.length > 0 ? buildTrace(record, format, warnings, agentKey) : [];
+  });
   for (const file of scoreFiles) applyScoreFile(file, traces, warnings);
   const [format = 'otlp', other] = new Set(records.map(([name]) => name));
   return { format: other ? 'mixed' : format, traces, warnings: [...earlier, ...warnings.list()] };

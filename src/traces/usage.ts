@@ -1,3 +1,7 @@
+/**
+ * Token counts of model calls, and readers for the names that providers give them. A count is null if it is
+ * unknown. In a finished `Usage`, `input` includes the cached tokens, which some providers report beside it.
+ */
 import type { Usage } from './model.ts';
 import { asNumber, asObject, parseEmbedded } from './values.ts';
 

@@ -53,6 +53,7 @@ export const round = (value: number, digits = 3): number => Number(value.toPreci
 /** Drops a trailing number or id, as in "worker-3", "Reader (2)" or "task 9f3ac2e1". */
 export function withoutSerial(name: string): string {
   const stem = name.replace(
+    // Either a hexadecimal id of 6 to 36 characters with a digit in it, or a number, optionally in brackets.
     /(?:[ _:#.-]\(?(?=[a-f-]{0,35}\d)[\da-f][\da-f-]{5,35}|[ _:#.-]{0,2}[([]?\d{1,20})[)\]]?$/i,
     '',
   );

@@ -1,3 +1,7 @@
+/**
+ * Rules and checks for the fields of links and saved files. An error names the field, its value and what was
+ * expected.
+ */
 import { isObject, type JsonObject, show } from '../../engine/contract/values.ts';
 
 export interface FieldRule {
@@ -48,15 +52,19 @@ export function requireObject(value: unknown, path: string): JsonObject {
 
 /** Refuses JSON that would overflow the call stack when it is copied or shown in a message. */
 export function checkNesting(json: unknown): void {
-  const isTooDeep = (value: unknown, depth: number): boolean =>
-    typeof value === 'object' &&
-    value !== null &&
-    (depth > MAX_NESTING ||
-      (Array.isArray(value) ? value : Object.values(value)).some((item) => isTooDeep(item, depth + 1)));
-  const [field] =
-    Object.entries(isObject(json) ? json : { scenario: json }).find(([, value]) => isTooDeep(value, 2)) ?? [];
-  if (field !== undefined)
-    throw new RangeError(`${field.slice(0, 60)}: nested too deeply; expected at most ${MAX_NESTING} levels`);
+  const fields = isObject(json) ? json : { scenario: json };
+  for (const [field, value] of Object.entries(fields))
+    if (isTooDeep(value, 2))
+      throw new RangeError(
+        `${field.slice(0, 60)}: nested too deeply; expected at most ${MAX_NESTING} levels`,
+      );
+}
+
+function isTooDeep(value: unknown, depth: number): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  if (depth > MAX_NESTING) return true;
+  const items = Array.isArray(value) ? value : Object.values(value);
+  return items.some((item) => isTooDeep(item, depth + 1));
 }
 
 /** An absent list is empty. */

@@ -1,4 +1,7 @@
-/** Relates the single runs that a question displays to the order of the designs' means. */
+/**
+ * A question displays one run of each design beside the means over many seeds. This finds out whether those runs
+ * end in another order than the means, and explains why. A lead is the difference between the means of two designs.
+ */
 import { type Column, direction, type Lead, measureLead } from '../../analysis/studies/sweep/comparison.ts';
 import type { SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
 import type { Question } from './question.ts';

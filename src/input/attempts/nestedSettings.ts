@@ -10,50 +10,55 @@ const MAX_DEPTH = 8;
 
 type Setting = [name: string, cell: string];
 
+type KeyTest = (key: string) => boolean;
+
 /** Adds to each row's record the settings in it and around it, if they vary between the rows. */
 export function addNestedSettings(set: RowSet, records: readonly CellRecord[]): void {
-  const isSettingByKey = new Map<string, boolean>();
-  function isSetting(key: string): boolean {
-    const result = isSettingByKey.get(key) ?? isSettingName(key);
-    isSettingByKey.set(key, result);
-    return result;
-  }
-
-  /** The system prompts in an object, and the settings below its first level, under dotted names. */
-  function listSettings(object: JsonObject, path: readonly string[]): Setting[] {
-    return Object.entries(object).flatMap(([key, value]): Setting[] => {
-      if (isObject(value)) return path.length < MAX_DEPTH ? listSettings(value, [...path, key]) : [];
-      const [first] = Array.isArray(value) ? value : [];
-      if (isObject(first) && first.role === 'system')
-        return [[[...path, key, 'system prompt'].join('.'), cleanCell(JSON.stringify(first.content ?? ''))]];
-      const isNested = path.length > 0 && isScalar(value) && isSetting(key);
-      return isNested ? [[[...path, key].join('.'), cleanCell(String(value))]] : [];
-    });
-  }
-
+  const isSetting = cacheByKey(isSettingName);
   const settingsByParent = new Map<JsonRow, Setting[]>();
-  /** The settings of the rows around a row, outermost first. */
-  function listOuterSettings({ parent, entry }: JsonRow, { path, parent: outer }: RowSet): Setting[] {
-    if (!parent || !outer || outer.rows.length === 1) return [];
+  /** The settings of the rows in which a row is nested, outermost first. */
+  function listOuterSettings({ parent, entry }: JsonRow, { path, parent: outerSet }: RowSet): Setting[] {
+    if (!parent || !outerSet || outerSet.rows.length === 1) return [];
     if (!settingsByParent.has(parent)) {
       // Leave out the field that holds the inner rows. If they are the object's own entries, no field is left.
-      const { [path[0]]: _, ...rest } = entry !== undefined && path.length === 0 ? {} : parent.object;
-      settingsByParent.set(parent, [...listOuterSettings(parent, outer), ...listSettings(rest, [])]);
+      const areOwnEntries = entry !== undefined && path.length === 0;
+      const { [path[0]]: _innerRows, ...rest } = areOwnEntries ? {} : parent.object;
+      settingsByParent.set(parent, [
+        ...listOuterSettings(parent, outerSet),
+        ...listSettings(rest, isSetting),
+      ]);
     }
     return settingsByParent.get(parent) ?? [];
   }
 
   const settings = set.rows.map(
-    (row) => new Map([...listOuterSettings(row, set), ...listSettings(row.object, [])]),
+    (row) => new Map([...listOuterSettings(row, set), ...listSettings(row.object, isSetting)]),
   );
-  const varies = new Map<string, boolean>();
+  const varies = cacheByKey((name) => settings.some((own) => own.get(name) !== settings[0].get(name)));
   for (const [row, own] of settings.entries())
-    for (const [name, cell] of own) {
-      if (!varies.has(name))
-        varies.set(
-          name,
-          settings.some((other) => other.get(name) !== cell),
-        );
-      if (varies.get(name) && !records[row].has(name)) records[row].set(name, cell);
+    for (const [name, cell] of own) if (varies(name) && !records[row].has(name)) records[row].set(name, cell);
+}
+
+/** The system prompts in an object, and the settings below its first level, under dotted names. */
+function listSettings(object: JsonObject, isSetting: KeyTest, path: readonly string[] = []): Setting[] {
+  return Object.entries(object).flatMap(([key, value]): Setting[] => {
+    if (isObject(value)) return path.length < MAX_DEPTH ? listSettings(value, isSetting, [...path, key]) : [];
+    const [first] = Array.isArray(value) ? value : [];
+    if (isObject(first) && first.role === 'system') {
+      const name = [...path, key, 'system prompt'].join('.');
+      return [[name, cleanCell(JSON.stringify(first.content ?? ''))]];
     }
+    const isNestedSetting = path.length > 0 && isScalar(value) && isSetting(key);
+    return isNestedSetting ? [[[...path, key].join('.'), cleanCell(String(value))]] : [];
+  });
+}
+
+/** Many rows have the same keys, so each is tested once. */
+function cacheByKey(test: KeyTest): KeyTest {
+  const results = new Map<string, boolean>();
+  return (key) => {
+    const result = results.get(key) ?? test(key);
+    results.set(key, result);
+    return result;
+  };
 }

@@ -1,4 +1,5 @@
 /** Leaves out the rows that are no independent attempts: later rounds of a debate, reruns and retries. */
+import { group as groupBy } from 'd3';
 import { columnKey, type TextRow } from '../delimited.ts';
 import { countOf, type ImportReport, quote, reportSkipped } from '../report.ts';
 import type { CellTable } from '../tables/cells.ts';
@@ -22,7 +23,10 @@ export function dropLaterRounds({ names, rows }: CellTable, report: ImportReport
   return rows.filter((row) => !isLater(row));
 }
 
-/** Of rows with the same number of the attempt, the last replaces the others, as when a run was resumed. */
+/**
+ * Of several rows with the same task, model and attempt number, keeps only the last, as when a run was resumed. The
+ * design lists the columns that hold each of these.
+ */
 export function dropReruns(
   { names, rows }: CellTable,
   { task, group, repeat }: Design,
@@ -55,28 +59,23 @@ export function dropReruns(
   return rows.filter((row) => kept.has(row));
 }
 
+/** Whether no task was attempted again after a success, while several were after a failure. */
+const stopsAtFirstSuccess = (byTask: readonly { correct: boolean }[][]): boolean =>
+  byTask.every((attempts) => attempts.slice(0, -1).every(({ correct }) => !correct)) &&
+  byTask.some((attempts) => attempts.length === 1 && attempts[0].correct) &&
+  byTask.filter((attempts) => attempts.length > 1).length >= MIN_RETRIED_TASKS;
+
 /** If a model's attempts always end at the first success, only each task's first attempt is a fair sample. */
 export function dropRetries<T extends { task: string; model?: string; correct: boolean }>(
   attempts: T[],
   report: ImportReport,
 ): T[] {
-  const models = new Map<string | undefined, Map<string, T[]>>();
-  for (const attempt of attempts) {
-    const tasks = models.get(attempt.model) ?? new Map<string, T[]>();
-    const own = tasks.get(attempt.task) ?? [];
-    own.push(attempt);
-    models.set(attempt.model, tasks.set(attempt.task, own));
+  const retries = new Set<T>();
+  for (const ofModel of groupBy(attempts, ({ model }) => model).values()) {
+    const byTask = [...groupBy(ofModel, ({ task }) => task).values()];
+    if (!stopsAtFirstSuccess(byTask)) continue;
+    for (const attempt of byTask.flatMap((ofTask) => ofTask.slice(1))) retries.add(attempt);
   }
-  const retries = new Set(
-    [...models.values()].flatMap((byTask) => {
-      const tasks = [...byTask.values()];
-      const isRetried =
-        tasks.every((own) => own.slice(0, -1).every(({ correct }) => !correct)) &&
-        tasks.some((own) => own.length === 1 && own[0].correct) &&
-        tasks.filter(({ length }) => length > 1).length >= MIN_RETRIED_TASKS;
-      return isRetried ? tasks.flatMap((own) => own.slice(1)) : [];
-    }),
-  );
   if (retries.size > 0)
     report.warnings.push(
       `Tasks were only attempted again after a failure, so first attempts alone count. Left out ${countOf(retries.size, 'later attempts')}.`,

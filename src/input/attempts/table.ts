@@ -49,54 +49,69 @@ function rateTable(written: CellTable): number {
   return rows.length > 1 ? RATING.unnamedTasks : RATING.noAttempts;
 }
 
-/** Joins the files that hold attempts. Their paths become columns, so that runs are pooled and systems are not. */
-export function readAttemptFiles(files: readonly TableFile[]): AttemptTable {
-  if (files.length === 0) throw new RangeError('no files; expected CSV, JSON or JSON Lines');
-  if (files.length === 1) return readFile(files[0]);
-  const paths = relativePaths(files.map(({ name }) => name)).map((parts) => parts?.join('/') ?? '');
+interface RatedFile {
+  /** Without the folders that all files share. */
+  path: string;
+  table: AttemptTable;
+  rating: number;
+}
+
+const isTooManyRows = (error: RangeError): boolean =>
+  error instanceof TooManyRowsError || error.cause instanceof TooManyRowsError;
+
+/** Reads every file that holds a table, and collects the errors of the others. Too many rows end the reading. */
+function readAndRate(files: readonly TableFile[]): { rated: RatedFile[]; problems: RangeError[] } {
+  const paths = relativePaths(files.map(({ name }) => name));
+  const rated: RatedFile[] = [];
   const problems: RangeError[] = [];
   let rowCount = 0;
-  const read = files.flatMap((file, i) => {
+  for (const [i, file] of files.entries()) {
     try {
       const table = readFile(file);
       const rating = rateTable(table);
-      rowCount += rating > RATING.noAttempts ? table.rows.length : 0;
+      if (rating > RATING.noAttempts) rowCount += table.rows.length;
       checkRowCount(rowCount, MAX_ATTEMPTS);
-      return { path: paths[i], table, rating };
+      rated.push({ path: paths[i]?.join('/') ?? '', table, rating });
     } catch (error) {
-      if (
-        !(error instanceof RangeError) ||
-        [error, error.cause].some((one) => one instanceof TooManyRowsError)
-      )
-        throw error;
+      if (!(error instanceof RangeError) || isTooManyRows(error)) throw error;
       problems.push(error);
-      return [];
     }
+  }
+  return { rated, problems };
+}
+
+const hasOneRow = ({ table }: RatedFile): boolean => table.rows.length === 1;
+
+/** The paths become columns, so that the runs of one system are pooled and different systems are not. */
+function joinFiles(files: readonly RatedFile[]): CellTable {
+  const series = maskRunNumbers(files.map(({ path }) => path));
+  const isOnePerAttempt = files.every(hasOneRow);
+  const tables = files.map(({ path, table, rating }, i) => {
+    const numbered =
+      rating === RATING.unnamedTasks ? withColumn(table, ADDED.row, (row) => String(row + 1)) : table;
+    const named = withColumn(numbered, ADDED.file, () => path);
+    return isOnePerAttempt ? named : withColumn(named, ADDED.series, () => series[i]);
   });
-  if (read.length === 0) throw problems[0];
-  const best = Math.max(...read.map(({ rating }) => rating));
-  const used = read.filter(({ rating }) => rating === best);
-  const series = maskRunNumbers(used.map(({ path }) => path));
-  const isOnePerAttempt = used.every(({ table }) => table.rows.length === 1);
-  const joined = joinTables(
-    used.map(({ path, table }, i) => {
-      const numbered =
-        best === RATING.unnamedTasks ? withColumn(table, ADDED.row, (row) => String(row + 1)) : table;
-      const named = withColumn(numbered, ADDED.file, () => path);
-      return isOnePerAttempt ? named : withColumn(named, ADDED.series, () => series[i]);
-    }),
-  );
-  const others = read.filter(({ rating }) => rating < best).map(({ path }) => path);
-  const warnings = [
-    ...joined.warnings,
-    ...problems.map(({ message }) => `Skipped ${message}.`),
-    ...(others.length > 0
-      ? [`Skipped ${countOf(others.length, 'files')} without attempts: ${listSome(others, 3)}.`]
-      : []),
-    ...(best === RATING.unnamedTasks
-      ? ['No column names the task, so the rows of each file were taken to be in the same order.']
-      : []),
-  ];
-  const isNested = isOnePerAttempt || used.length < files.length || used.some(({ table }) => table.isNested);
+  return joinTables(tables);
+}
+
+/** Joins the files that hold attempts into one table, and warns of those that it skips. */
+export function readAttemptFiles(files: readonly TableFile[]): AttemptTable {
+  if (files.length === 0) throw new RangeError('no files; expected CSV, JSON or JSON Lines');
+  if (files.length === 1) return readFile(files[0]);
+  const { rated, problems } = readAndRate(files);
+  if (rated.length === 0) throw problems[0];
+  const best = Math.max(...rated.map(({ rating }) => rating));
+  const used = rated.filter(({ rating }) => rating === best);
+  const joined = joinFiles(used);
+
+  const warnings = [...joined.warnings, ...problems.map(({ message }) => `Skipped ${message}.`)];
+  const skipped = rated.filter(({ rating }) => rating < best).map(({ path }) => path);
+  if (skipped.length > 0)
+    warnings.push(`Skipped ${countOf(skipped.length, 'files')} without attempts: ${listSome(skipped, 3)}.`);
+  if (best === RATING.unnamedTasks)
+    warnings.push('No column names the task, so the rows of each file were taken to be in the same order.');
+  const isNested =
+    used.every(hasOneRow) || used.length < files.length || used.some(({ table }) => table.isNested);
   return { ...joined, warnings, isNested };
 }

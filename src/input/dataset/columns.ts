@@ -33,10 +33,12 @@ export const isBoolean = (cell: string): boolean => /^(?:true|false)$/i.test(cel
 export const isMissingNumber = (cell: string): boolean => isMissing(cell) || /^(?:None|[-–.])$/.test(cell);
 
 /** Whether a column could hold class labels. */
-export const isClassLike = ({ type, distinct, filled, isInteger }: Column): boolean =>
-  distinct > 1 &&
-  (type === 'category' ||
-    (type === 'number' && isInteger && distinct <= Math.min(MAX_NUMERIC_CLASSES, Math.max(2, filled / 2))));
+export function isClassLike({ type, distinct, filled, isInteger }: Column): boolean {
+  if (distinct <= 1) return false;
+  if (type === 'category') return true;
+  const maxClasses = Math.min(MAX_NUMERIC_CLASSES, Math.max(2, filled / 2));
+  return type === 'number' && isInteger && distinct <= maxClasses;
+}
 
 /** The words of a name such as "sample_id" or "PassengerId", in lower case. */
 const splitName = (name: string): string[] =>
@@ -55,6 +57,7 @@ function isCounter(values: readonly string[]): boolean {
   );
 }
 
+/** Whether a column only identifies the samples, so that a model should not learn from it. */
 function isIdentifier(column: Column, values: readonly string[], table: DataTable): boolean {
   const { index, name, type, distinct, filled, isInteger } = column;
   // With two columns, the first is the only possible feature.
@@ -65,6 +68,7 @@ function isIdentifier(column: Column, values: readonly string[], table: DataTabl
     return uniqueShare > 0.5;
   if (/^(?:no|nr|number|index|idx|key|serial)$/.test(words.at(-1) ?? '') && filled >= MIN_ROWS_FOR_COUNTER)
     return uniqueShare > 0.9;
+  // Without such a name, only a first column of numbers can be one.
   if (index > 0 || type !== 'number') return false;
   const isSerialNumber = !table.hasHeader && uniqueShare > 0.9 && values.every((value) => value.length >= 5);
   return isCounter(values) || (isSerialNumber && filled >= MIN_ROWS_FOR_COUNTER);

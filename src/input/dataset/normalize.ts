@@ -1,3 +1,4 @@
+/** Converts a user's table of samples to the one form of CSV that the engine reads, and reports what was left out. */
 import { csvFormatRow } from 'd3-dsv';
 import { atOnce } from '../../engine/contract/resumable.ts';
 import {

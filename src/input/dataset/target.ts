@@ -1,3 +1,4 @@
+/** Guesses which column of a dataset is the target, the value to predict. `guessTarget` is the entry point. */
 import { columnKey } from '../delimited.ts';
 import { type Column, isClassLike } from './columns.ts';
 
@@ -29,10 +30,12 @@ function findByName(candidates: readonly Column[]): TargetGuess | undefined {
   if (explicit >= 0) return { column: candidates[explicit] };
   const atEdge = [last, 0].find(isUsual);
   if (atEdge !== undefined) return { column: candidates[atEdge] };
-  const index =
-    [last, 0].find((i) => FREQUENT_NAME.test(keys[i])) ??
-    (candidates[last].type === 'category' ? undefined : [...keys.keys()].findLast(isUsual));
-  return index === undefined ? undefined : { column: candidates[index], reason: 'its name' };
+  const frequent = [last, 0].find((i) => FREQUENT_NAME.test(keys[i]));
+  if (frequent !== undefined) return { column: candidates[frequent], reason: 'its name' };
+  // A last column of categories is a likelier target than a usual name in the middle.
+  if (candidates[last].type === 'category') return undefined;
+  const inMiddle = [...keys.keys()].findLast(isUsual);
+  return inMiddle === undefined ? undefined : { column: candidates[inMiddle], reason: 'its name' };
 }
 
 function findByContents(candidates: readonly Column[], hasHeader: boolean): TargetGuess {

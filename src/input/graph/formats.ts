@@ -57,8 +57,12 @@ export function withFormatDirective(text: string, fileName: string): string {
   return `${text}${text.endsWith('\n') ? '' : '\n'}% format: ${extension}\n`;
 }
 
-const readMetisFile: GraphFormat['read'] = (text, graph) =>
-  readMetis(text.replace(/^#(?= ?format:)/gim, '%'), graph);
+const METIS: GraphFormat = {
+  name: 'METIS',
+  // Only "%" starts a comment in METIS, so a directive with "#" is changed to that.
+  read: (text, graph) => readMetis(text.replace(/^#(?= ?format:)/gim, '%'), graph),
+};
+const SIF: GraphFormat = { name: 'SIF', read: readSif };
 
 function detectJsonFormat(text: string): GraphFormat | undefined {
   if (!/"(?:adjacency|data)"\s*:/.test(text)) return undefined;
@@ -76,8 +80,10 @@ export function detectGraphFormat(text: string): GraphFormat | undefined {
   if (/^[{[]/.test(start)) return detectJsonFormat(text);
   const directive = findDirective(text);
   if (directive === 'edge list') return undefined;
-  const signed = directive ? undefined : SIGNED_FORMATS.find(({ signature }) => signature.test(start));
+  if (directive === 'metis') return METIS;
+  if (directive === 'sif') return SIF;
+  const signed = SIGNED_FORMATS.find(({ signature }) => signature.test(start));
   if (signed) return signed;
-  if (directive ? directive === 'metis' : looksLikeMetis(text)) return { name: 'METIS', read: readMetisFile };
-  return directive === 'sif' || looksLikeSif(text) ? { name: 'SIF', read: readSif } : undefined;
+  if (looksLikeMetis(text)) return METIS;
+  return looksLikeSif(text) ? SIF : undefined;
 }

@@ -18,26 +18,32 @@ function unquote(token: string): string {
     );
 }
 
+function unexpectedToken(text: string, index: number, token: string, expected: 'key' | 'value'): RangeError {
+  const line = text.slice(0, index).split('\n').length;
+  return new RangeError(`line ${line}: ${quote(token)}; expected a ${expected}`);
+}
+
 /** GML is a list of key-value pairs, where a value may be another list in brackets. */
 function parseBlocks(text: string): Block {
   const stack: Block[] = [{ key: '', values: new Map(), children: [] }];
+  /** The key whose value comes next, or null between pairs. */
   let key: string | null = null;
   for (const { 0: token, index } of text.matchAll(/"[^"]*"|#.*|[[\]]|[^\s[\]]+/g)) {
     if (token.startsWith('#')) continue;
     const parent = stack[stack.length - 1];
-    if (key === null && token === ']' && stack.length > 1) stack.pop();
-    else if (key === null && /^[a-z_]/i.test(token)) key = token.toLowerCase();
-    else if (key === null || token === ']') {
-      const line = text.slice(0, index).split('\n').length;
-      throw new RangeError(`line ${line}: ${quote(token)}; expected a ${key === null ? 'key' : 'value'}`);
-    } else {
-      if (token === '[') {
-        const block: Block = { key, values: new Map(), children: [] };
-        parent.children.push(block);
-        stack.push(block);
-      } else parent.values.set(key, unquote(token));
-      key = null;
+    if (key === null) {
+      if (token === ']' && stack.length > 1) stack.pop();
+      else if (/^[a-z_]/i.test(token)) key = token.toLowerCase();
+      else throw unexpectedToken(text, index, token, 'key');
+      continue;
     }
+    if (token === ']') throw unexpectedToken(text, index, token, 'value');
+    if (token === '[') {
+      const block: Block = { key, values: new Map(), children: [] };
+      parent.children.push(block);
+      stack.push(block);
+    } else parent.values.set(key, unquote(token));
+    key = null;
   }
   if (stack.length > 1) throw new RangeError('unexpected end of file; expected "]"');
   return stack[0];

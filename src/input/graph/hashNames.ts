@@ -29,6 +29,7 @@ export function quoteHashNames(text: string, delimiter: Delimiter): HashNames {
   const width = Math.max(2, mostFrequent(data.map(({ length }) => length)).value);
   const plainNames = new Set(data.flat());
   const hasNumericIds = data.length > 0 && data.every(([first], i) => i === 0 || isNumeric(first));
+  /** Whether a line has as many cells as an edge, and is data or starts with what could be a name. */
   const isCandidate = (i: number): boolean =>
     rows[i].length === width && (isData[i] || HASH_NAME.test(rows[i][0]));
   // The names with "#" in the second column. After a number and a space, "#" more likely starts a remark.

@@ -1,3 +1,4 @@
+/** Finds the header of an edge list, and in it the columns of the two endpoints, by their names or by its shape. */
 import { columnKey, countFilled, isIndexName, type TextRow } from '../delimited.ts';
 import { isNumeric } from '../numbers.ts';
 

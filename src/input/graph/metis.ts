@@ -21,8 +21,9 @@ function splitFile(text: string): MetisFile | null {
   const header = HEADER.exec(lines[start]?.text ?? '');
   if (!header) return null;
   const nodeCount = Number(header[1]);
+  // The three digits of the format say whether a line starts with a size, with node weights, and has edge weights.
   const [hasSize, hasNodeWeights, hasEdgeWeights] = Array.from((header[3] ?? '').padStart(3, '0'), Number);
-  const skipped = hasSize + hasNodeWeights * Number(header[4] ?? 1);
+  const leadingNumbers = hasSize + hasNodeWeights * Number(header[4] ?? 1);
   const rows = lines.slice(start + 1);
   while (rows.length > nodeCount && rows.at(-1)?.text.trim() === '') rows.pop();
   return {
@@ -31,7 +32,7 @@ function splitFile(text: string): MetisFile | null {
     hasEdgeWeights: hasEdgeWeights === 1,
     rows,
     listNeighbours: (row) =>
-      (row.match(/\S+/g) ?? []).slice(skipped).filter((_, i) => !hasEdgeWeights || i % 2 === 0),
+      (row.match(/\S+/g) ?? []).slice(leadingNumbers).filter((_, i) => !hasEdgeWeights || i % 2 === 0),
   };
 }
 

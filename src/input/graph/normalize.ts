@@ -1,5 +1,6 @@
+/** Converts a user's graph to an edge list or node-link JSON, and builds it once in the engine to validate it. */
 import { atOnce, resultOf } from '../../engine/contract/resumable.ts';
-import { edgeCount } from '../../engine/contract/graph.ts';
+import { edgeCount, type Graph } from '../../engine/contract/graph.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { given } from '../../engine/modules/topologies/given.ts';
 import type { ColumnChoice } from '../kinds.ts';
@@ -35,15 +36,19 @@ function convert(text: string, report: ImportReport, columns?: readonly string[]
   return graph.toText();
 }
 
+/** Builds the graph with the topology module `given`, as a run will. Throws a RangeError if that rejects the text. */
+function buildInEngine(text: string): Graph {
+  const problem = atOnce(resultOf(given.params.graph.check?.(text) ?? null));
+  if (problem !== null) throw new RangeError(problem);
+  const values = { graph: text };
+  const size = given.size?.(0, values) ?? 0;
+  return atOnce(resultOf(given.build(size, values, new Chance(1, 'topology'))));
+}
+
 /** Converts any supported graph format to text that the engine reads. */
 export function normalizeGraph(text: string, report: ImportReport, { columns }: ColumnChoice = {}): string {
   const normalized = convert(text, report, columns);
-  const problem = atOnce(resultOf(given.params.graph.check?.(normalized) ?? null));
-  if (problem !== null) throw new RangeError(problem);
-  const values = { graph: normalized };
-  const graph = atOnce(
-    resultOf(given.build(given.size?.(0, values) ?? 0, values, new Chance(1, 'topology'))),
-  );
+  const graph = buildInEngine(normalized);
   report.counts = { nodes: graph.n, edges: edgeCount(graph) };
   report.warnings.push(...(graph.warnings ?? []));
   if (report.counts.edges === 0) report.warnings.push('The graph has no edges.');

@@ -1,3 +1,8 @@
+/**
+ * Splits the text of an edge list, adjacency list or matrix into rows of cells. It may be delimited like CSV, or
+ * free-form as people type it: names separated by spaces or arrows, with comments. `readGraphRows` is the entry
+ * point.
+ */
 import {
   cleanCell,
   type Delimiter,
@@ -42,6 +47,7 @@ function detectGraphDelimiter(text: string): Delimiter {
   const uncommented = sampleLines(text);
   // In a network of hashtags, every line looks like a comment.
   const lines = uncommented.length > 0 ? uncommented : sampleLines(text.replace(/#(?=[^\s#])/g, ''));
+  // A header that names both endpoints settles the delimiter.
   for (const line of lines)
     for (const delimiter of DELIMITERS)
       if (findEndpointColumns(splitRecord(line, delimiter) ?? [])) return delimiter;
@@ -59,10 +65,10 @@ const LINE_SUFFIX = /\s(?:#|%|\/\/) |[\s,;]\{/;
 
 /** Splits rows again where a hand-written list mixes separators, or ends a line with a comment or attributes. */
 function tidyRows(rows: TextRow[], lines: readonly string[], delimiter: Delimiter): TextRow[] {
-  const hasSpacedNames = rows.some(
-    ({ cells }) =>
-      cells.length > 1 && (cells[0].includes(' ') || /^[^#%/]* [^#%/{]*$/.test(cells[1].slice(0, 200))),
-  );
+  // In the second cell, a space before a comment or attributes does not count.
+  const hasSpacedName = ({ cells }: TextRow): boolean =>
+    cells.length > 1 && (cells[0].includes(' ') || /^[^#%/]* [^#%/{]*$/.test(cells[1].slice(0, 200)));
+  const hasSpacedNames = rows.some(hasSpacedName);
   const hasHeader = rows.slice(0, 20).some(({ cells }) => findEndpointColumns(cells));
   return rows.map((row) => {
     const line = lines[row.line - 1];

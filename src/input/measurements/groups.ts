@@ -1,9 +1,13 @@
-/** Finds the columns that separate systems or settings, whose rows must not be pooled as repeats. */
+/**
+ * Finds the columns of a table of measurements that separate systems or settings, whose rows must not be pooled as
+ * repeats. `x` names the column of sizes, and `y` that of the measured value.
+ */
 import { isLabelName, isSpreadName, kindFromName, sizeNameScore } from './names.ts';
 import { detailOf, type MeasurementTable, valuesOf } from './table.ts';
 
 type Cells = readonly (number | string | null)[];
 
+/** The number of distinct combinations of values in these columns. */
 const countDistinct = (...columns: Cells[]): number =>
   new Set(columns[0].map((_, row) => columns.map((cells) => cells[row]).join())).size;
 
@@ -38,20 +42,22 @@ export function isFactor(table: MeasurementTable, name: string, x: string): bool
  */
 export function findGroupColumns(table: MeasurementTable, names: readonly string[], x: string): string[] {
   const isText = (name: string): number => Number(detailOf(table, name).categories !== undefined);
+  /** For each row, its values in the columns chosen so far. */
   let keys: Cells = table.rows.map(() => '');
-  return names
-    .toSorted((a, b) => isText(b) - isText(a))
-    .filter((name) => {
-      if (!isFactor(table, name, x)) return false;
-      const cells = valuesOf(table, name);
-      const finer = keys.map((key, row) => `${key},${cells[row]}`);
-      // Repeats on several hosts or days would otherwise end as curves of one point each.
-      const splits =
-        countDistinct(finer) > countDistinct(keys) &&
-        countDistinct(finer, valuesOf(table, x)) >= 2 * countDistinct(finer);
-      if (splits) keys = finer;
-      return splits;
-    });
+  const sizes = valuesOf(table, x);
+  const chosen: string[] = [];
+  for (const name of names.toSorted((a, b) => isText(b) - isText(a))) {
+    if (!isFactor(table, name, x)) continue;
+    const cells = valuesOf(table, name);
+    const finerKeys = keys.map((key, row) => `${key},${cells[row]}`);
+    const curves = countDistinct(finerKeys);
+    // Repeats on several hosts or days would otherwise end as curves of one point each.
+    const hasTwoPointsPerCurve = countDistinct(finerKeys, sizes) >= 2 * curves;
+    if (curves <= countDistinct(keys) || !hasTwoPointsPerCurve) continue;
+    keys = finerKeys;
+    chosen.push(name);
+  }
+  return chosen;
 }
 
 /** Columns with few values that differ between rows which a reading pools as repeats. */

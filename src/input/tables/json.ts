@@ -29,6 +29,7 @@ export function parseJsonOrLines(text: string, warnings?: string[]): unknown {
   const trimmed = text.trim();
   const isLines = /^\{[^\n]*\}[ \t]*\n/.test(trimmed);
   if (!isLines) {
+    // Several indented objects in a row are read as a list.
     const indented = trimmed.startsWith('{') ? trimmed.split(/(?<=\n\})\s*(?=\{\n)/) : [];
     return parsePythonJson(indented.length > 1 ? `[${indented.join()}]` : text);
   }
@@ -46,7 +47,9 @@ export function parseJsonOrLines(text: string, warnings?: string[]): unknown {
 
 export const isScalar = (value: unknown): boolean => ['number', 'string', 'boolean'].includes(typeof value);
 
-/** The numbers and texts of an object, and those of the objects in it under the inner keys. */
+/**
+ * The plain values of an object, and those one level down as "outer.inner". Entries of `params` keep their own key.
+ */
 export function flatten(object: Record<string, unknown>): CellRecord {
   const fields: CellRecord = new Map();
   const add = (key: string, value: unknown): void => {

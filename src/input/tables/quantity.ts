@@ -35,6 +35,8 @@ const CLOCK = /^(?:(\d+)(?:-| days?,? ))?(?:(\d+):)?(\d+):([0-5]\d(?:[.,]\d+)?)$
 /** The "1m" or the "30.5s" of "1m30.5s". */
 const DURATION_PART = /(\d[\d.,]{0,15}) ?([a-zµμ]{1,7}) ?/g;
 
+/** 1 for "k", 2 for "M" and so on, and 0 without a prefix. */
+const powerOf = (prefix: string): number => (prefix ? PREFIXES.indexOf(prefix.toUpperCase()) + 1 : 0);
 const inSeconds = (seconds: number): Quantity => ({ digits: '1', scale: seconds, unit: 's' });
 const toNumber = (digits = '0'): number => Number(digits.replace(',', '.'));
 
@@ -66,11 +68,12 @@ export function parseQuantity(cell: string): Quantity | null {
   if (digits === undefined || !isNumeric(digits)) return parseDuration(value);
   // In "12.3 ± 0.4 ms" the unit follows the spread, but in "12.3 ± 3%" it is the spread's own.
   const written = ownUnit ?? NUMBER_AND_UNIT.exec(spread)?.[3]?.replace('%', '') ?? '';
-  const [, prefix, rest] = /^([kKMG])(?![\p{L}]) ?(.*)$/u.exec(written) ?? ['', '', written];
-  const scale = prefix ? 1000 ** (PREFIXES.indexOf(prefix.toUpperCase()) + 1) : 1;
-  return { digits, scale, unit: currency || rest.replace(/^x$/i, '×') };
+  // A prefix counts as a factor only if no letter follows it: "1.2k/s", but not "1.2 kB".
+  const [, prefix = '', unit = written] = /^([kKMG])(?![\p{L}]) ?(.*)$/u.exec(written) ?? [];
+  return { digits, scale: 1000 ** powerOf(prefix), unit: currency || unit.replace(/^x$/i, '×') };
 }
 
+/** What a unit measures, and its size in the base unit of that dimension. */
 interface Measure {
   dimension: string;
   factor: number;
@@ -80,10 +83,7 @@ function measureOf(unit: string): Measure {
   const seconds = SECONDS.get(unit.toLowerCase());
   if (seconds) return { dimension: DURATION, factor: seconds };
   const [, prefix, binary, base] = /^([kKMGT]?)(i?)(B|bit|ops|flops?|FLOPS?)$/.exec(unit) ?? [];
-  if (base) {
-    const power = prefix ? PREFIXES.indexOf(prefix.toUpperCase()) + 1 : 0;
-    return { dimension: base.toLowerCase(), factor: (binary ? 1024 : 1000) ** power };
-  }
+  if (base) return { dimension: base.toLowerCase(), factor: (binary ? 1024 : 1000) ** powerOf(prefix) };
   // "1 thread" and "2 threads" have one unit.
   return { dimension: unit.toLowerCase().replace(/s$/, ''), factor: 1 };
 }
@@ -94,6 +94,7 @@ export function conversionFactor(from: string, to: string): number {
   const [source, target] = [from, to].map((unit) => unit.split('/').map(measureOf));
   if (source.length !== target.length || source.some(({ dimension }, i) => dimension !== target[i].dimension))
     return Number.NaN;
+  // In a unit such as "MB/s", the first part is the numerator and the others are denominators.
   return source.reduce(
     (factor, part, i) => factor * (part.factor / target[i].factor) ** (i === 0 ? 1 : -1),
     1,

@@ -1,3 +1,4 @@
+/** Converts a user's file of tasks to the JSON that the engine reads. A task has steps, which may need other steps. */
 import { atOnce } from '../../engine/contract/resumable.ts';
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { givenTasks } from '../../engine/modules/tasks/given.ts';
@@ -23,47 +24,60 @@ export function detectTaskFormat(json: unknown): 'Task list' | 'PlanCraft' | 'Wf
   return isObject(json.workflow) ? 'WfCommons' : null;
 }
 
-/** Maps other spellings of keys to the engine's, resolves steps that are referred to by name, and reports unknown keys. */
+/** Adds a warning, unless one about the same subject was added before. */
+type WarnOnce = (subject: string, warning: string) => void;
+
+/** The known keys of an object, in the engine's spelling. Other keys get a warning. */
+function pickKeys(value: unknown, path: string, known: readonly string[], warnOfKey: WarnOnce): JsonObject {
+  const object = expectObject(value, path);
+  const picked: JsonObject = {};
+  for (const [written, item] of Object.entries(object)) {
+    const key = NEEDS_ALIASES.includes(columnKey(written)) ? 'needs' : columnKey(written);
+    const isSecondSpelling = key !== written && (key in object || key in picked);
+    if (known.includes(key) && !isSecondSpelling) picked[key] = item;
+    else
+      warnOfKey(
+        written,
+        `Ignored unknown key ${quote(written)} (first in ${path}); expected ${known.join(', ')}.`,
+      );
+  }
+  return picked;
+}
+
+/** Replaces the names of steps in each list of `needs` with their positions. */
+function resolveNeeds(steps: readonly JsonObject[]): void {
+  const indexByName = new Map(steps.map(({ id, name }, k) => [id ?? name, k]));
+  const resolve = (need: unknown): unknown =>
+    typeof need === 'string' ? (indexByName.get(need) ?? need) : need;
+  for (const step of steps) if (Array.isArray(step.needs)) step.needs = step.needs.map(resolve);
+}
+
 function readTaskList(json: unknown, report: ImportReport): JsonObject[] {
   const reported = new Set<string>();
-  const pickKeys = (value: unknown, path: string, known: readonly string[]): JsonObject => {
-    const object = expectObject(value, path);
-    const picked: JsonObject = {};
-    for (const [written, item] of Object.entries(object)) {
-      const key = NEEDS_ALIASES.includes(columnKey(written)) ? 'needs' : columnKey(written);
-      if (known.includes(key) && (key === written || !(key in object || key in picked))) picked[key] = item;
-      else if (!reported.has(written) && reported.size < MAX_REPORTED_KEYS) {
-        reported.add(written);
-        report.warnings.push(
-          `Ignored unknown key ${quote(written)} (first in ${path}); expected ${known.join(', ')}.`,
-        );
-      }
-    }
-    return picked;
+  const warnOnce: WarnOnce = (subject, warning) => {
+    if (!reported.has(subject)) report.warnings.push(warning);
+    reported.add(subject);
   };
-  const tasks = Array.isArray(json) ? json : pickKeys(json, 'the file', ['tasks']).tasks;
+  const warnOfKey: WarnOnce = (key, warning) => {
+    if (reported.size < MAX_REPORTED_KEYS) warnOnce(key, warning);
+  };
+  const tasks = Array.isArray(json) ? json : pickKeys(json, 'the file', ['tasks'], warnOfKey).tasks;
   return expectList(tasks, 'tasks').map((value, i) => {
-    const task = pickKeys(value, `tasks[${i}]`, ['name', 'steps']);
+    const task = pickKeys(value, `tasks[${i}]`, ['name', 'steps'], warnOfKey);
     const path = `tasks[${i}].steps`;
     if (task.steps === undefined) {
       const keys = listSome(Object.keys(value as JsonObject).map(quote)) || 'none';
       throw new RangeError(`${path}: missing; expected a list under "steps" (keys found: ${keys})`);
     }
     const steps = expectList(task.steps, path).map((step, k) =>
-      pickKeys(step, `${path}[${k}]`, [...STEP_KEYS, 'id', 'name']),
+      pickKeys(step, `${path}[${k}]`, [...STEP_KEYS, 'id', 'name'], warnOfKey),
     );
-    const indexByName = new Map(steps.map(({ id, name }, k) => [id ?? name, k]));
-    if (steps.some(({ id }, k) => typeof id === 'number' && id !== k) && !reported.has('numeric id')) {
-      reported.add('numeric id');
-      report.warnings.push(
+    if (steps.some(({ id }, k) => typeof id === 'number' && id !== k))
+      warnOnce(
+        'numeric id',
         `Numeric ids in ${path} are ignored: a number in "needs" is a step's position, from 0.`,
       );
-    }
-    for (const step of steps)
-      if (Array.isArray(step.needs))
-        step.needs = step.needs.map((need: unknown) =>
-          typeof need === 'string' ? (indexByName.get(need) ?? need) : need,
-        );
+    resolveNeeds(steps);
     return { ...task, steps };
   });
 }

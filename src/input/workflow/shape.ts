@@ -8,8 +8,11 @@ import { END, START } from '../../engine/contract/workflow.ts';
 
 const MAX_NAME_LENGTH = 56;
 
-/** For each node, the targets of each of its branches. A branch is identified by its array of targets. */
-export type Successors = ReadonlyMap<string, readonly (readonly string[])[]>;
+/** The nodes that one branch starts. The identity of this array stands for the branch. */
+type Targets = readonly string[];
+
+/** The branches of each node. A run takes one of them. */
+export type Successors = ReadonlyMap<string, readonly Targets[]>;
 
 /** Returns a function that shortens a name, and numbers it if it is reserved or already taken. */
 export function createNamer(): (name: string) => string {
@@ -62,6 +65,7 @@ export function goesBack(
 function findFinishers(successors: Successors, skipped: ReadonlySet<readonly string[]>): Set<string> {
   const finishers = new Set<string>();
   const finishes = (node: string): boolean => finishers.has(node) || !successors.has(node);
+  // Repeat until a pass adds no node.
   for (let known = -1; known < finishers.size; ) {
     known = finishers.size;
     for (const [node, branches] of successors) {
@@ -72,47 +76,70 @@ function findFinishers(successors: Successors, skipped: ReadonlySet<readonly str
   return finishers;
 }
 
+const branchesOf = (successors: Successors, node: string): readonly Targets[] => successors.get(node) ?? [];
+
+/** Whether a branch of `node` lies on a cycle in which no branch is `limited` yet. */
+const closesCycle = (
+  successors: Successors,
+  limited: ReadonlySet<Targets>,
+  node: string,
+  branch: Targets,
+): boolean => !limited.has(branch) && reachableFrom(successors, branch, limited).has(node);
+
 /**
- * Chooses the branches that get a repeat limit, so that every cycle has one. A node keeps a path to the end for when
- * its limit is reached, unless its loop has no exit at all. Nodes that decide whether to leave their loop are
- * preferred, because a program counts its rounds there, and then later nodes. `stated` are branches that the chart
+ * Chooses the branches that get a repeat limit, so that every cycle has one. `stated` are branches that the chart
  * itself limits.
  */
-export function findLoopBranches(
-  successors: Successors,
-  stated: readonly (readonly string[])[] = [],
-): Set<readonly string[]> {
-  const loops = new Set(stated);
-  const branchesOf = (node: string): readonly (readonly string[])[] => successors.get(node) ?? [];
-  const returnsTo = (node: string, targets: readonly string[]): boolean =>
-    !loops.has(targets) && reachableFrom(successors, targets, loops).has(node);
-  // Branches that already have a bound may be left out, and the nodes behind them still count.
+export function findLoopBranches(successors: Successors, stated: readonly Targets[] = []): Set<Targets> {
+  const limited = new Set(stated);
+  // `successors` may lack branches that already have a bound, so the nodes that only those reach are added.
   const latestFirst = [
     ...new Set([...reachableFrom(successors, [START]), ...successors.keys()]),
   ].toReversed();
+  limitEndlessLoops(successors, latestFirst, limited);
+  limitLoopsWithExits(successors, latestFirst, limited);
+  return limited;
+}
 
-  // A loop without a way out is cut at its last node. The innermost comes first, as it may block others.
+/** Cuts each loop without a way out at its last node. The innermost comes first, because it may block others. */
+function limitEndlessLoops(
+  successors: Successors,
+  latestFirst: readonly string[],
+  limited: Set<Targets>,
+): void {
   for (;;) {
-    const finishers = findFinishers(successors, loops);
-    const last = least(
-      latestFirst.filter(
-        (node) => !finishers.has(node) && branchesOf(node).some((to) => returnsTo(node, to)),
-      ),
-      (node) => reachableFrom(successors, [node], loops).size,
+    const finishers = findFinishers(successors, limited);
+    const trapped = latestFirst.filter(
+      (node) =>
+        !finishers.has(node) &&
+        branchesOf(successors, node).some((branch) => closesCycle(successors, limited, node, branch)),
     );
-    if (last === undefined) break;
-    for (const targets of branchesOf(last)) if (returnsTo(last, targets)) loops.add(targets);
+    const last = least(trapped, (node) => reachableFrom(successors, [node], limited).size);
+    if (last === undefined) return;
+    for (const branch of branchesOf(successors, last))
+      if (closesCycle(successors, limited, last, branch)) limited.add(branch);
   }
+}
 
+/**
+ * Limits a branch of each remaining cycle, at a node that keeps a path to the end. Nodes that decide whether to leave
+ * their loop are preferred, because a program counts its rounds there, and then later nodes.
+ */
+function limitLoopsWithExits(
+  successors: Successors,
+  latestFirst: readonly string[],
+  limited: Set<Targets>,
+): void {
   const deciders = latestFirst.filter((node) =>
-    branchesOf(node).some((targets) => !returnsTo(node, targets)),
+    branchesOf(successors, node).some((branch) => !closesCycle(successors, limited, node, branch)),
   );
-  for (const node of new Set([...deciders, ...latestFirst]))
-    for (const targets of branchesOf(node)) {
-      const hasOther = branchesOf(node).some((other) => other !== targets && !loops.has(other));
-      if (!hasOther || !returnsTo(node, targets)) continue;
-      loops.add(targets);
-      if (!findFinishers(successors, loops).has(node)) loops.delete(targets);
+  for (const node of new Set([...deciders, ...latestFirst])) {
+    const branches = branchesOf(successors, node);
+    for (const branch of branches) {
+      const hasOther = branches.some((other) => other !== branch && !limited.has(other));
+      if (!hasOther || !closesCycle(successors, limited, node, branch)) continue;
+      limited.add(branch);
+      if (!findFinishers(successors, limited).has(node)) limited.delete(branch);
     }
-  return loops;
+  }
 }

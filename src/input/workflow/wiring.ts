@@ -1,4 +1,8 @@
-/** Makes a workflow's branches safe to run: loops get bounds, and paths that run together get joins. */
+/**
+ * Makes an imported workflow safe to run: loops get bounds, and parallel paths get joins. A node's `next` lists its
+ * branches. A run takes one of them, with probability `p` and at most `atMost` times, and starts all nodes in its
+ * `to`.
+ */
 import { type Branch, END, START, type Workflow, type WorkflowNode } from '../../engine/contract/workflow.ts';
 import { findLoopBranches, reachableFrom, type Successors } from './shape.ts';
 
@@ -63,28 +67,37 @@ export function boundLoops(nodes: Nodes, stated?: readonly (readonly string[])[]
 /** Whether a run can stop at this node because all of its branches have reached their bounds. */
 export const runsOut = ({ next = [] }: WorkflowNode): boolean => next.length > 0 && !next.some(isUnbounded);
 
+/** The reachable branches that start several nodes at once, each with the name of its own node. */
+function listForks(nodes: Nodes): { name: string; targets: readonly string[] }[] {
+  const reached = findReached(nodes);
+  return Object.entries(nodes)
+    .filter(([name]) => reached.has(name))
+    .flatMap(([name, { next = [] }]) => next.map(({ to }) => ({ name, targets: to })))
+    .filter(({ targets }) => targets.length > 1);
+}
+
 /**
  * For each node at which parallel paths from one fork meet, its predecessors on those paths. They are meant for
  * inclusive joins, which wait only for the paths that were started.
  */
 export function findJoins(nodes: Nodes): Map<string, string[]> {
   const forward = successorsOf(nodes, isUnbounded);
-  const later = new Map(Array.from(forward.keys(), (name) => [name, reachableFrom(forward, [name])]));
-  const reached = findReached(nodes);
-  const forks = Object.entries(nodes).flatMap(([name, { next = [] }]) =>
-    next.filter(({ to }) => to.length > 1 && reached.has(name)).map(({ to }) => ({ name, to })),
-  );
+  const reachable = new Map(Array.from(forward.keys(), (name) => [name, reachableFrom(forward, [name])]));
+  const leadsTo = (from: string, to: string): boolean => reachable.get(from)?.has(to) ?? false;
+  const forks = listForks(nodes);
   const joins = new Map<string, string[]>();
   for (const node of forward.keys()) {
-    const meeting = forks.filter(
-      ({ to }) => to.filter((one) => one !== END && later.get(one)?.has(node)).length > 1,
+    const meetingForks = forks.filter(
+      ({ targets }) => targets.filter((target) => target !== END && leadsTo(target, node)).length > 1,
     );
-    const sources = [...forward].flatMap(([source, branches]) => {
-      const isOnPath = meeting.some(
-        ({ name, to }) => name === source || to.some((one) => later.get(one)?.has(source)),
+    const isOnForkedPath = (source: string): boolean =>
+      meetingForks.some(
+        ({ name, targets }) => name === source || targets.some((target) => leadsTo(target, source)),
       );
-      return isOnPath && branches.some((targets) => targets.includes(node)) ? source : [];
-    });
+    const predecessors = [...forward.keys()].filter((source) =>
+      forward.get(source)?.some((targets) => targets.includes(node)),
+    );
+    const sources = predecessors.filter(isOnForkedPath);
     if (sources.length > 1) joins.set(node, sources);
   }
   return joins;

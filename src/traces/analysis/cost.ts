@@ -1,3 +1,7 @@
+/**
+ * The cost of model calls in US dollars. `createBill` sums their tokens by everything that a price depends on, and
+ * `computeCost` prices that bill. Prices can therefore change without another pass over the spans.
+ */
 import type { Span, Usage } from '../model.ts';
 import { addKnown, addUsage, emptyUsage } from '../usage.ts';
 import { getOrCreate } from '../values.ts';

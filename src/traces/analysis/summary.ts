@@ -1,3 +1,4 @@
+/** The summary of a set of traces, which the library returns and `murmuration trace` prints. */
 import { checkGroupOptions, type GroupOptions, type GroupReport, reportGroups } from '../groups/report.ts';
 import { type Run, runRow } from '../groups/runs.ts';
 import type { TraceSet } from '../model.ts';

@@ -45,6 +45,16 @@ function delegations(spans: readonly Span[], invocation: Invocation): Handoff[] 
   ];
 }
 
+const messageFrom = (spans: readonly Span[], sender: Invocation, to: number): Handoff => ({
+  kind: 'message',
+  from: sender.participant,
+  to,
+  time: sender.end,
+  tokens: null,
+  inferred: false,
+  span: outputSpan(spans, sender),
+});
+
 /** Handoffs between participants that take turns, neither inside the other. */
 function turnTaking(
   { spans, records }: SpanTree,
@@ -53,22 +63,11 @@ function turnTaking(
 ): Handoff[] {
   const indexOf = new Map<string | undefined, number>(participants.map(({ id }, index) => [id, index]));
   const handoffs: Handoff[] = [];
-  const send = (sender: Invocation, to: number, inferred: boolean): Handoff => {
-    const handoff: Handoff = {
-      kind: 'message',
-      from: sender.participant,
-      to,
-      time: sender.end,
-      tokens: null,
-      inferred,
-      span: outputSpan(spans, sender),
-    };
-    handoffs.push(handoff);
-    return handoff;
-  };
-  const hasOneAgent =
-    new Set(peers.map(({ participant }) => participant).filter((index) => !participants[index].human))
-      .size === 1;
+  const agents = new Set(
+    peers.map(({ participant }) => participant).filter((index) => !participants[index].human),
+  );
+  // With only one agent, there is no doubt who talks to whom.
+  const hasOneAgent = agents.size === 1;
   // By participant, the latest handoffs to it. The tokens of the invocation that follows are attributed to them.
   const lastReceived = new Map<number, Handoff[]>();
   const predecessors = findPredecessors(peers);
@@ -78,21 +77,21 @@ function turnTaking(
       ({ participant, to }) => participant !== peer.participant && !indexOf.has(to),
     );
     const statedSender = indexOf.get(records[peer.span].from);
-    if (senders.length > 0)
-      lastReceived.set(
-        peer.participant,
-        senders.map((sender) =>
-          send(sender, peer.participant, !hasOneAgent && sender.participant !== statedSender),
-        ),
-      );
-    const received = lastReceived.get(peer.participant) ?? [];
+    const incoming = senders.map((sender) => {
+      const inferred = !hasOneAgent && sender.participant !== statedSender;
+      return { ...messageFrom(spans, sender, peer.participant), inferred };
+    });
+    for (const handoff of incoming) handoffs.push(handoff);
+    const received = incoming.length > 0 ? incoming : (lastReceived.get(peer.participant) ?? []);
     if (peer.tokens !== null)
       for (const handoff of received)
         handoff.tokens = addKnown(handoff.tokens, Math.round(peer.tokens / received.length));
     lastReceived.set(peer.participant, received.slice(-1));
     const recipient = indexOf.get(peer.to);
-    if (recipient !== undefined && recipient !== peer.participant)
-      lastReceived.set(recipient, [send(peer, recipient, false)]);
+    if (recipient === undefined || recipient === peer.participant) continue;
+    const outgoing = messageFrom(spans, peer, recipient);
+    handoffs.push(outgoing);
+    lastReceived.set(recipient, [outgoing]);
   }
   return handoffs;
 }

@@ -1,3 +1,8 @@
+/**
+ * Lists the participants of a trace, its agents and people, and gives each span one. `owners.ts` has found the
+ * agent that the trace names for each span, if any. `byStart` holds the indices of the spans in order of their
+ * start.
+ */
 import type { Participant, Span } from '../model.ts';
 import { asLabel } from '../values.ts';
 import type { Warnings } from '../warnings.ts';

@@ -1,3 +1,8 @@
+/**
+ * Splits a trace into steps, the calls that take time, and infers which steps each one waited for. The critical
+ * path and the replay of a changed run use them. An invocation is one run of one agent, and its turns are its own
+ * calls.
+ */
 import type { Interval } from '../intervals.ts';
 import type { Span, Step } from '../model.ts';
 import { getOrCreate } from '../values.ts';
@@ -18,7 +23,7 @@ interface Item extends Interval {
   /** The steps that must end before it starts. */
   needs: readonly number[];
   /** The step within it that ends last, or -1. */
-  last: number;
+  lastStep: number;
 }
 
 function stepKind({ kind, name }: Span): Step['kind'] {
@@ -47,7 +52,7 @@ function buildItems(spans: readonly Span[], invocations: readonly Invocation[]):
   for (const invocation of invocations) {
     const { span, start, end, turns, caller } = invocation;
     const children = listOf(invocation);
-    listOf(caller).push({ span, start, end, children, after: [], needs: [], last: -1 });
+    listOf(caller).push({ span, start, end, children, after: [], needs: [], lastStep: -1 });
     // An invocation without turns or helpers is itself one step.
     const stepSpans = turns.length > 0 || callers.has(invocation) ? turns : [span];
     for (const turn of stepSpans) {
@@ -58,7 +63,7 @@ function buildItems(spans: readonly Span[], invocations: readonly Invocation[]):
         end: Math.max(own.start, Math.min(own.end, workEnds[turn])),
         after: [],
         needs: [],
-        last: -1,
+        lastStep: -1,
       });
     }
   }
@@ -81,8 +86,8 @@ export function findSteps(
   const steps: Step[] = [];
   // A depth-first walk without recursion, because agents can nest to any depth. An invocation is visited again, with
   // `leaving` set, after its children.
-  const stack: [item: Item, leaving: boolean][] = [];
-  const schedule = (items: readonly Item[], parent?: Item): void => {
+  const stack: { item: Item; leaving: boolean }[] = [];
+  const pushChildren = (items: readonly Item[], parent?: Item): void => {
     const sorted = items.toSorted((a, b) => a.start - b.start || a.end - b.end);
     const predecessors = findPredecessors(sorted, ({ span, end, children }) =>
       children ? end : Math.min(end, toolStarts.get(spans[span]) ?? end),
@@ -90,25 +95,27 @@ export function findSteps(
     for (let index = sorted.length - 1; index >= 0; index--) {
       sorted[index].parent = parent;
       sorted[index].after = predecessors[index];
-      stack.push([sorted[index], false]);
+      stack.push({ item: sorted[index], leaving: false });
     }
   };
-  schedule(buildItems(spans, invocations));
+  pushChildren(buildItems(spans, invocations));
   for (let next = stack.pop(); next; next = stack.pop()) {
-    const [item, leaving] = next;
+    const { item, leaving } = next;
     const { span, start, end, parent, children, after } = item;
     if (!leaving) {
-      item.needs = after.length > 0 ? after.map(({ last }) => last) : (parent?.needs ?? []);
+      // An item needs the last step of each sibling before it, or else whatever its parent needs.
+      item.needs = after.length > 0 ? after.map(({ lastStep }) => lastStep) : (parent?.needs ?? []);
+      // Only the first such child gets all of a long list, so that the lists do not grow quadratically.
       if (parent && after.length === 0) parent.needs = parent.needs.slice(-MAX_SHARED_PREDECESSORS);
       if (children) {
-        stack.push([item, true]);
-        schedule(children, item);
+        stack.push({ item, leaving: true });
+        pushChildren(children, item);
         continue;
       }
-      item.last = steps.push({ span, kind: stepKind(spans[span]), start, end, needs: item.needs }) - 1;
+      item.lastStep = steps.push({ span, kind: stepKind(spans[span]), start, end, needs: item.needs }) - 1;
     }
-    if (parent && (parent.last < 0 || steps[item.last].end >= steps[parent.last].end))
-      parent.last = item.last;
+    if (parent && (parent.lastStep < 0 || steps[item.lastStep].end >= steps[parent.lastStep].end))
+      parent.lastStep = item.lastStep;
   }
   return steps;
 }

@@ -1,3 +1,7 @@
+/**
+ * Turns the spans that a reader found into a finished trace. Each step is in a file of this folder, and most change
+ * the spans in place, so their order matters.
+ */
 import type { Span, Trace, TraceFormat, TraceRecord } from '../model.ts';
 import { asLabel } from '../values.ts';
 import type { Warnings } from '../warnings.ts';
@@ -30,6 +34,7 @@ export function buildTrace(
   const recorded = buildTree(record.spans, warnings);
   correctClockSkew(recorded, warnings);
   const origin = resolveTimes(recorded.spans, warnings);
+
   const labels = collectLabels(recorded, record);
   addCacheToInput(recorded);
   leaveOutEmbeddings(recorded, warnings);
@@ -40,12 +45,14 @@ export function buildTrace(
   // Sorting is much faster on a compact copy of the keys.
   const starts = new Float64Array(spans.map(({ start }) => start));
   const byStart = spans.map((_, index) => index).toSorted((a, b) => starts[a] - starts[b]);
+  // Count each call, token and dollar once.
   unwrapNestedCalls(tree);
   mergeTwinCalls(tree, byStart, agents.owners, warnings);
   dropRepeatedUsage(spans, warnings);
   resolveCosts(spans, record.cost);
   if (origin !== null && !record.untimed) for (const span of spans) span.calledAt = origin + span.start;
   markUnrecordedTools(tree, warnings);
+  // Find who did what, and how the work passed between them.
   const participants = assignParticipants(tree, byStart, agents, warnings);
   const length = spans.reduce((latest, { end }) => Math.max(latest, end), 0);
   const toolStarts = trimStreams(tree, byStart, warnings);

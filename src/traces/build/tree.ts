@@ -1,3 +1,4 @@
+/** The first steps of building a trace: links the records to a tree of spans, and resolves their times. */
 import type { Span, SpanRecord } from '../model.ts';
 import { asLabel } from '../values.ts';
 import type { Warnings } from '../warnings.ts';

@@ -1,4 +1,7 @@
-/** Makes sure that each token and each recorded dollar is counted once. */
+/**
+ * Makes sure that each token and each recorded dollar of a trace is counted once, although a span that wraps calls
+ * may repeat their totals. Parents come before their children, so a backward loop visits children first.
+ */
 import type { Span, SpanRecord } from '../model.ts';
 import { cachedTokens, includeCache, totalTokens } from '../usage.ts';
 import type { Warnings } from '../warnings.ts';
@@ -33,8 +36,8 @@ export function dropRepeatedUsage(spans: readonly Span[], warnings: Warnings): v
   const callBelow = new Uint8Array(spans.length);
   for (let index = spans.length - 1; index >= 0; index--) {
     const span = spans[index];
-    const standsIn = !usageBelow[index] && (span.kind === 'agent' || callBelow[index]);
-    if (span.kind !== 'llm' && !standsIn) span.usage = undefined;
+    const replacesCalls = !usageBelow[index] && (span.kind === 'agent' || callBelow[index]);
+    if (span.kind !== 'llm' && !replacesCalls) span.usage = undefined;
     if (span.parent < 0) continue;
     if (span.usage || usageBelow[index]) usageBelow[span.parent] = 1;
     if (span.kind === 'llm' || callBelow[index]) callBelow[span.parent] = 1;

@@ -1,3 +1,4 @@
+/** Compares a group of runs with the baseline group in score, cost, tokens and time, and puts the result in words. */
 import { formatScore } from '../display.ts';
 import { type Difference, estimateDifference, type Measure, MIN_SAMPLE } from './estimates.ts';
 import type { Run, ScoreDirection } from './runs.ts';

@@ -31,6 +31,7 @@ const toMean = ({ mean, half }: Estimate, n: number): Mean =>
     ? { mean, low: mean - half, high: mean + half, n }
     : { mean, low: null, high: null, n };
 
+/** A run without a task counts as a task of its own, and is its own key. */
 function meansByTask(runs: readonly Run[], measure: Measure): Map<string | Run, number> {
   const values = new Map<string | Run, number[]>();
   for (const run of runs) {
@@ -52,6 +53,7 @@ export function estimateMean(runs: readonly Run[], measure: Measure): Mean | nul
   if (n === 0) return null;
   if (measure === 'score' && isBinary(values)) return { ...proportion(values), n };
   const result = toMean(estimate(values), n);
+  // The interval is clipped to the range that the values keep to.
   if (result.low !== null && values.every((value) => value >= 0)) result.low = Math.max(0, result.low);
   if (result.high !== null && measure === 'score' && values.every((value) => value <= 1))
     result.high = Math.min(1, result.high);
@@ -70,7 +72,9 @@ function correlation(a: readonly number[], b: readonly number[]): number {
   const both = a.filter((value, index) => value && b[index]).length;
   const excess = both * n - first * second;
   const spread = Math.sqrt(first * (n - first) * second * (n - second));
-  return spread === 0 ? 0 : (excess > 0 ? Math.max(0, excess - n / 2) : excess) / spread;
+  if (spread === 0) return 0;
+  const corrected = excess > 0 ? Math.max(0, excess - n / 2) : excess;
+  return corrected / spread;
 }
 
 /** Combines two Wilson intervals (Newcombe, Stat. Med. 17, 1998: method 10, for paired and for independent data). */
@@ -96,12 +100,12 @@ export function estimateDifference(
   baseline: readonly Run[],
   measure: Measure,
 ): Difference | null {
-  const byTask = [group, baseline].map((runs) => meansByTask(runs, measure));
-  const shared = [...byTask[0].keys()].filter((task) => byTask[1].has(task));
-  const paired = shared.length >= Math.max(MIN_SAMPLE, Math.min(byTask[0].size, byTask[1].size) / 2);
-  const [a, b] = paired
-    ? byTask.map((means) => shared.flatMap((task) => means.get(task) ?? []))
-    : [sample(group, measure), sample(baseline, measure)];
+  const groupMeans = meansByTask(group, measure);
+  const baselineMeans = meansByTask(baseline, measure);
+  const shared = [...groupMeans.keys()].filter((task) => baselineMeans.has(task));
+  const paired = shared.length >= Math.max(MIN_SAMPLE, Math.min(groupMeans.size, baselineMeans.size) / 2);
+  const a = paired ? shared.flatMap((task) => groupMeans.get(task) ?? []) : sample(group, measure);
+  const b = paired ? shared.flatMap((task) => baselineMeans.get(task) ?? []) : sample(baseline, measure);
   const n = Math.min(a.length, b.length);
   if (n === 0) return null;
   const means: Difference['means'] = [meanOf(a), meanOf(b)];

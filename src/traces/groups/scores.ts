@@ -1,3 +1,4 @@
+/** Reads the scores of runs from a table that the user supplies, and finds the row of each trace in it. */
 import { cleanCell, columnKey } from '../../input/delimited.ts';
 import type { CellTable } from '../../input/tables/cells.ts';
 import { parseQuantity } from '../../input/tables/quantity.ts';

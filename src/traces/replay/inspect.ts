@@ -1,3 +1,7 @@
+/**
+ * What the inspector shows for a selected part of a trace: a span, an agent, a handoff between two agents, or the
+ * edge with all handoffs from one to the other. `inspectTrace` is the entry point.
+ */
 import type { InspectTarget } from '../../engine/contract/inspection.ts';
 import { countSpans } from '../analysis/totals.ts';
 import { atLeast, formatDuration, formatInteger, formatShare, UNKNOWN } from '../display.ts';
@@ -33,6 +37,7 @@ const KIND_LABELS: Record<SpanKind, string> = {
 const toRows = (values: Record<string, string | false | undefined>): TraceInspection['rows'] =>
   Object.entries(values).flatMap(([label, value]) => (value ? [{ label, value }] : []));
 
+/** A trace without timestamps counts steps in place of seconds. */
 const formatMoment = ({ startedAt }: Trace, time: number): string =>
   startedAt === null ? `step ${time}` : formatDuration(time);
 

@@ -1,3 +1,7 @@
+/**
+ * Converts a trace to a `Recording`, the form in which the page's views draw a simulated run. Its tables are stored
+ * by column. An activity is a bar of the timeline, and its `account` is the kind of bar.
+ */
 import { Table } from '../../engine/contract/columns.ts';
 import type { MessageKind } from '../../engine/contract/frame.ts';
 import { emptyRecording, type Recording, traceActivities } from '../../engine/contract/recording.ts';
@@ -13,6 +17,7 @@ const STATED_KINDS: MessageKind[] = [
   { id: 'message', label: 'Handoff', glyph: 'payload' },
 ];
 const STATE_COLOURS = ['grey', 'blue', 'ochre', 'grey', 'purple', 'cyan'] as const;
+/** Each kind is followed by its inferred variant. */
 const MESSAGE_KINDS = STATED_KINDS.flatMap((kind) => [
   kind,
   { ...kind, id: `inferred-${kind.id}`, label: `${kind.label} (inferred)` },
@@ -28,22 +33,25 @@ function activityStates(
   n: number,
   { agent, account, from, to, count }: Recording['activities'],
 ): Recording['states'] {
+  // Event i is the start of bar i, and event count + i is its end.
   const times = new Float64Array(2 * count);
   times.set(from);
   times.set(to, count);
-  const open = Array.from({ length: n }, () => barKinds.map(() => 0));
+  const events = Int32Array.from(times.keys()).toSorted((a, b) => times[a] - times[b]);
+  // For each participant, how many bars of each kind are open.
+  const openBars = Array.from({ length: n }, () => barKinds.map(() => 0));
   const states = new Table('channel', 'agent', 'value', 'at');
   for (let participant = 0; participant < n; participant++) states.add(0, participant, 0, 0);
   const current = new Uint8Array(n);
-  for (const event of new Int32Array(times.length)
-    .map((_, index) => index)
-    .toSorted((a, b) => times[a] - times[b])) {
-    const row = event % count;
-    const counts = open[agent[row]];
-    counts[account[row]] += event < count ? 1 : -1;
+  for (const event of events) {
+    const bar = event % count;
+    const participant = agent[bar];
+    const counts = openBars[participant];
+    counts[account[bar]] += event < count ? 1 : -1;
+    // State 0 is idle, and state k + 1 is the k-th kind of bar.
     const state = counts.findIndex((bars) => bars > 0) + 1;
-    if (state !== current[agent[row]]) states.add(0, agent[row], state, times[event]);
-    current[agent[row]] = state;
+    if (state !== current[participant]) states.add(0, participant, state, times[event]);
+    current[participant] = state;
   }
   return states.take();
 }

@@ -1,3 +1,7 @@
+/**
+ * Prepares one trace for playback on the page. A fold is a long idle gap that playback shortens, so "playback time"
+ * is the trace's time with those gaps compressed.
+ */
 import type { Recording } from '../../engine/contract/recording.ts';
 import { type AgentSummary, summarizeAgents } from '../analysis/agents.ts';
 import { type Finding, listFindings } from '../analysis/findings.ts';

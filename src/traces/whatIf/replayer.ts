@@ -1,4 +1,8 @@
-/** What one recorded run would have taken after a change, with the same calls and the same results. */
+/**
+ * Predicts what one recorded run would have taken after a change, with the same calls and the same results. A
+ * target is an agent or a tool that can be changed. A trace does not show which earlier steps a step really waited
+ * for, so every change is played twice: with the strict dependencies and with the loose ones.
+ */
 import { max, min, range } from 'd3';
 import type { Bounded } from '../../analysis/statistics/regression.ts';
 import { Chance } from '../../engine/math/chance.ts';
@@ -6,7 +10,14 @@ import { analyzeTiming, type Timing } from '../analysis/timing.ts';
 import { CLOCK_TOLERANCE } from '../build/sequence.ts';
 import { countPeak } from '../intervals.ts';
 import type { Trace } from '../model.ts';
-import { createScheduler, loosenNeeds, type Needs, runInParallel, type Schedule } from './schedule.ts';
+import {
+  type Conditions,
+  createScheduler,
+  loosenNeeds,
+  type Needs,
+  runInParallel,
+  type Schedule,
+} from './schedule.ts';
 import { findRuns, findTargets, type Target, type Targets } from './targets.ts';
 
 /** Orders of arrival that are tried under a limit. A long trace gets fewer. */
@@ -50,20 +61,32 @@ export const canReplay = ({ startedAt, steps }: Trace): boolean =>
   startedAt !== null &&
   steps.some(({ kind, start, end }) => (kind === 'llm' || kind === 'tool') && end > start);
 
+const middleOf = (sorted: readonly Schedule[]): Schedule => sorted[Math.floor(sorted.length / 2)];
+
+/** The steps that determine when a schedule ends, from the last one backwards. */
+function listCriticalPath({ ends, blockers }: Schedule): number[] {
+  const path: number[] = [];
+  for (let step = ends.lastIndexOf(max(ends) ?? 0); step >= 0; step = blockers[step]) path.push(step);
+  return path;
+}
+
 export class Replayer {
   readonly trace: Trace;
   readonly targets: Targets;
-  /** The most that each step can have waited for, and the least. */
-  private readonly readings: Needs[];
+  /** The most that each step can have waited for. */
+  private readonly strictNeeds: Needs;
+  /** The least that each step can have waited for. */
+  private readonly looseNeeds: Needs;
   private analyzed?: Timing;
 
   constructor(trace: Trace) {
     this.trace = trace;
     this.targets = findTargets(trace);
-    this.readings = [trace.steps.map(({ needs }) => needs), loosenNeeds(trace, this.targets.ofStep)];
+    this.strictNeeds = trace.steps.map(({ needs }) => needs);
+    this.looseNeeds = loosenNeeds(trace, this.targets.ofStep);
   }
 
-  /** Of the recording. */
+  /** The timing of the recording, which is analyzed on first use. */
   get timing(): Timing {
     return (this.analyzed ??= analyzeTiming(this.trace));
   }
@@ -75,7 +98,7 @@ export class Replayer {
     return countPeak(calls, CLOCK_TOLERANCE);
   }
 
-  /** One schedule, or under a limit that is reached, one per order of arrival, from the quickest. */
+  /** The possible schedules, the quickest first. There are several only if calls have to queue for the limit. */
   private play(recorded: Needs, { speeds, concurrency, parallel }: Changes): Schedule[] {
     const { trace, targets } = this;
     const needs = parallel.reduce(
@@ -94,9 +117,11 @@ export class Replayer {
   }
 
   replay(changes: Changes): Outcome {
-    const readings = this.readings.map((needs) => this.play(needs, changes));
-    const [schedule, loose] = readings.map((own) => own[own.length >> 1]);
-    const times = readings.flat().map(({ seconds }) => seconds);
+    const strictSchedules = this.play(this.strictNeeds, changes);
+    const looseSchedules = this.play(this.looseNeeds, changes);
+    const schedule = middleOf(strictSchedules);
+    const loose = middleOf(looseSchedules);
+    const times = [...strictSchedules, ...looseSchedules].map(({ seconds }) => seconds);
     const { seconds: value } = schedule;
     return {
       seconds: { value, low: min(times) ?? value, high: max(times) ?? value },
@@ -106,31 +131,39 @@ export class Replayer {
     };
   }
 
+  /** For each target, its recorded seconds within these steps. */
+  private sumByTarget(steps: Iterable<number>): number[] {
+    const { trace, targets } = this;
+    const sums = targets.list.map(() => 0);
+    for (const step of steps) {
+      const target = targets.ofStep[step];
+      if (target >= 0) sums[target] += trace.steps[step].end - trace.steps[step].start;
+    }
+    return sums;
+  }
+
+  /** The seconds by which the run is shorter if one target is `RANKED_SPEED` times as fast. */
+  private measureSaving(schedule: (conditions: Conditions) => Schedule, target: number): number {
+    const speedOf = (step: number): number => (this.targets.ofStep[step] === target ? RANKED_SPEED : 1);
+    return Number(Math.max(0, this.trace.length - schedule({ speedOf }).seconds).toFixed(3));
+  }
+
   /** The largest saving first. Only time on the critical path can be saved. */
   rank(): (Saving & { target: number })[] {
     const { trace, targets } = this;
-    const schedulers = this.readings.map((needs) => createScheduler(trace, needs));
-    const { ends, blockers } = schedulers[0]({ speedOf: () => 1 });
-    const total = targets.list.map(() => 0);
-    const critical = targets.list.map(() => 0);
-    const add = (sums: number[], step: number): void => {
-      if (targets.ofStep[step] >= 0)
-        sums[targets.ofStep[step]] += trace.steps[step].end - trace.steps[step].start;
-    };
-    for (const step of trace.steps.keys()) add(total, step);
-    for (let step = ends.lastIndexOf(max(ends) ?? 0); step >= 0; step = blockers[step]) add(critical, step);
+    const scheduleStrictly = createScheduler(trace, this.strictNeeds);
+    const scheduleLoosely = createScheduler(trace, this.looseNeeds);
+    const total = this.sumByTarget(trace.steps.keys());
+    const critical = this.sumByTarget(listCriticalPath(scheduleStrictly({ speedOf: () => 1 })));
     const negligible = 0.001 * (max(total) ?? 0);
     return [...targets.list.keys()]
       .filter((target) => total[target] > negligible)
       .toSorted((a, b) => critical[b] - critical[a] || total[b] - total[a])
       .slice(0, MAX_RANKED)
       .map((target) => {
-        const speedOf = (step: number): number => (targets.ofStep[step] === target ? RANKED_SPEED : 1);
-        const [seconds, atMost] = schedulers.map((schedule) =>
-          critical[target] > 0
-            ? Number(Math.max(0, trace.length - schedule({ speedOf }).seconds).toFixed(3))
-            : 0,
-        );
+        const isCritical = critical[target] > 0;
+        const seconds = isCritical ? this.measureSaving(scheduleStrictly, target) : 0;
+        const atMost = isCritical ? this.measureSaving(scheduleLoosely, target) : 0;
         return { ...targets.list[target], target, seconds, atMost };
       })
       .toSorted((a, b) => b.seconds - a.seconds || b.atMost - a.atMost);

@@ -1,4 +1,7 @@
-/** Plays a trace's steps again. A step starts when its needs have ended, plus the gap that it had in the recording. */
+/**
+ * Computes when the steps of a trace would run after a change. A step's needs are the steps that it waits for. It
+ * starts when they have ended, plus the gap that it had in the recording.
+ */
 import { greatest } from 'd3';
 import type { Chance } from '../../engine/contract/chance.ts';
 import { createTimeQueue, dequeue, earliestTime, enqueue } from '../../engine/math/timeQueue.ts';
@@ -35,13 +38,17 @@ export const loosenNeeds = (trace: Trace, targets: Int32Array): Needs =>
     return needs.filter((need) => targets[need] === target);
   });
 
-/** The runs start where the first one does, and whatever needed one of them needs all. */
+/**
+ * Makes several runs, each a list of steps, independent of each other. They all start where the first one does, and
+ * whatever needed one of them needs all.
+ */
 export function runInParallel(needs: Needs, runs: readonly (readonly number[])[]): Needs {
   if (runs.length < 2) return needs;
   const runOf = new Map(runs.flatMap((steps, run) => steps.map((step) => [step, run])));
-  // One join follows all runs. Each run's own join also follows what it used to wait for, which keeps that in order.
-  const all = needs.length;
-  const joinOf = (run: number): number => all + 1 + run;
+  // Joins are appended to the steps. The first follows all runs. Then each run gets one that follows the first join
+  // and whatever the run used to wait for, so that the steps between the runs stay in order.
+  const joinOfAll = needs.length;
+  const joinOf = (run: number): number => joinOfAll + 1 + run;
   const rewire = (need: number): number => {
     const run = runOf.get(need);
     return run === undefined ? need : joinOf(run);
@@ -53,8 +60,9 @@ export function runInParallel(needs: Needs, runs: readonly (readonly number[])[]
     const inner = own.filter((need) => runOf.get(need) === run);
     return inner.length > 0 ? inner : first;
   });
-  const joins = runs.map(([step]) => [all, ...needs[step].map(rewire)]);
-  return [...rewired, [...runOf.keys()], ...joins];
+  const needsOfJoinOfAll = [...runOf.keys()];
+  const needsOfRunJoins = runs.map(([firstStep]) => [joinOfAll, ...needs[firstStep].map(rewire)]);
+  return [...rewired, needsOfJoinOfAll, ...needsOfRunJoins];
 }
 
 /** Returns a function that plays the steps. It throws a RangeError if they wait for each other in a cycle. */
@@ -69,13 +77,15 @@ export function createScheduler(trace: Trace, needs: Needs): (conditions: Condit
     const starts = new Float64Array(needs.length);
     const ends = new Float64Array(needs.length);
     const blockers = new Int32Array(needs.length).fill(-1);
-    const open = needs.map(({ length }) => length);
-    const requests = createTimeQueue();
-    const slots = createTimeQueue();
+    const openNeeds = needs.map(({ length }) => length);
+    /** The steps whose needs have ended, by their start. */
+    const readySteps = createTimeQueue();
+    /** The model calls that count against the limit, by their end. */
+    const runningCalls = createTimeQueue();
     const endOf = (step: number): number => (step < 0 ? 0 : ends[step]);
 
     // Times are shifts of the recorded ones, so that an unchanged step keeps its exact time.
-    function request(step: number): void {
+    function markReady(step: number): void {
       starts[step] = endOf(blockers[step]);
       if (step < steps.length) {
         const last = lastNeeds[step];
@@ -85,36 +95,39 @@ export function createScheduler(trace: Trace, needs: Needs): (conditions: Condit
         const shift = starts[step] - ready + (overlap > 0 ? overlap * (1 - 1 / speedOf(last)) : 0);
         starts[step] = Math.max(0, steps[step].start + shift);
       }
-      enqueue(requests, starts[step] + (limit ? ORDER_JITTER * limit.chance.uniform() : 0), step);
+      enqueue(readySteps, starts[step] + (limit ? ORDER_JITTER * limit.chance.uniform() : 0), step);
     }
 
     function play(step: number): void {
       const { kind, start, end } = steps[step];
       const isLimited = limit !== undefined && kind === 'llm';
-      if (isLimited && slots.times.length >= limit.calls) {
-        const isQueued = earliestTime(slots) > starts[step];
-        const holder = dequeue(slots);
-        if (isQueued) [starts[step], blockers[step]] = [ends[holder], holder];
+      if (isLimited && runningCalls.times.length >= limit.calls) {
+        const isQueued = earliestTime(runningCalls) > starts[step];
+        const holder = dequeue(runningCalls);
+        if (isQueued) {
+          starts[step] = ends[holder];
+          blockers[step] = holder;
+        }
       }
-      ends[step] = Math.max(
-        starts[step],
-        end + (starts[step] - start) - (end - start) * (1 - 1 / speedOf(step)),
-      );
-      if (isLimited) enqueue(slots, ends[step], step);
+      const shift = starts[step] - start;
+      const savedSeconds = (end - start) * (1 - 1 / speedOf(step));
+      ends[step] = Math.max(starts[step], end + shift - savedSeconds);
+      if (isLimited) enqueue(runningCalls, ends[step], step);
     }
 
-    for (const [step, count] of open.entries()) if (count === 0) request(step);
+    for (const [step, count] of openNeeds.entries()) if (count === 0) markReady(step);
     let latest = 0;
-    for (let step = dequeue(requests); step >= 0; step = dequeue(requests)) {
-      if (step < steps.length) play(step);
-      else ends[step] = starts[step];
+    for (let step = dequeue(readySteps); step >= 0; step = dequeue(readySteps)) {
+      const isJoin = step >= steps.length;
+      if (isJoin) ends[step] = starts[step];
+      else play(step);
       latest = Math.max(latest, ends[step]);
       for (const next of dependents[step]) {
-        if (ends[step] >= endOf(blockers[next])) blockers[next] = step < steps.length ? step : blockers[step];
-        if (--open[next] === 0) request(next);
+        if (ends[step] >= endOf(blockers[next])) blockers[next] = isJoin ? blockers[step] : step;
+        if (--openNeeds[next] === 0) markReady(next);
       }
     }
-    if (open.some((count) => count > 0))
+    if (openNeeds.some((count) => count > 0))
       throw new RangeError('the steps marked as parallel would wait for each other; expected fewer of them');
     return { starts, ends, blockers, seconds: trace.length + (latest - recordedEnd) };
   };

@@ -47,10 +47,12 @@ export function findRuns(
   const isAgent = (step: number): boolean => list[ofStep[step]].kind === 'agent';
   const agents = new Set(own.filter(isAgent).map((step) => spans[steps[step].span].participant));
   const calls = new Set(own.map((step) => steps[step].span));
-  const outermost = new Int32Array(spans.length);
+  // For each span, the span that begins its run: the outermost chosen one at or above it, or -1.
+  const outermost = new Int32Array(spans.length).fill(-1);
   for (const [index, { parent, participant, kind }] of spans.entries()) {
     const begins = calls.has(index) || (kind === 'agent' && agents.has(participant));
-    outermost[index] = parent >= 0 && outermost[parent] >= 0 ? outermost[parent] : begins ? index : -1;
+    if (parent >= 0 && outermost[parent] >= 0) outermost[index] = outermost[parent];
+    else if (begins) outermost[index] = index;
   }
   const runs = new Map<number, number[]>();
   for (const [index, { span }] of steps.entries())

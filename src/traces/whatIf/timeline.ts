@@ -1,4 +1,6 @@
-/** A replay as the page draws it. */
+/**
+ * Prepares the what-if analysis of a trace for the page: what the user can change, and the timeline after a change.
+ */
 import type { Bounded } from '../../analysis/statistics/regression.ts';
 import { totalLength } from '../intervals.ts';
 import type { Trace } from '../model.ts';

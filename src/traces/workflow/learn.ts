@@ -1,4 +1,7 @@
-/** Learns a workflow from recorded runs. */
+/**
+ * Learns a workflow from recorded runs (the pilot): the graph of its nodes, and each node's time and tokens. A
+ * run's width is the number of copies in its fan-out. `learnFromPilot` is the entry point.
+ */
 import {
   type AssumableField,
   START,
@@ -9,12 +12,13 @@ import { planWorkflow } from '../../engine/modules/environments/workloads/workfl
 import type { ServerLaw } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { listSome, withContext } from '../../input/report.ts';
 import { type Bill, createBill } from '../analysis/cost.ts';
+import type { Span } from '../model.ts';
 import { round } from '../values.ts';
 import { compareWithRecording, type RunTotals } from './comparison.ts';
 import { type Doubts, findDoubts } from './doubts.ts';
 import { learnNode, observeNodes, type WorkRule } from './nodes.ts';
 import type { Pilot } from './pilot.ts';
-import { attemptsOf, callsOf, lengthOf, visitsOf } from './runs.ts';
+import { attemptsOf, callsOf, lengthOf, type RecordedRun, visitsOf } from './runs.ts';
 import { fitServer } from './sharing.ts';
 import { learnStructure } from './structure.ts';
 
@@ -41,7 +45,7 @@ export interface LearnedWorkflow extends Doubts {
   bills: Map<string, { paid: Bill; listed: Bill }>;
 }
 
-/** The part of learning that is repeated for each resample. */
+/** Fits the graph and the nodes. `predict.ts` repeats this on resampled runs to get intervals. */
 export function fitWorkflow(pilot: Pilot, work?: WorkRule) {
   const { runs, schedule, wideNodes, variesWidth } = pilot;
   const server = pilot.server && fitServer(pilot.server, callsOf(runs.flatMap(visitsOf)));
@@ -74,6 +78,17 @@ export function fitWorkflow(pilot: Pilot, work?: WorkRule) {
   return { workflow, server: server?.law, observations, ambiguous };
 }
 
+const totalsOf = (run: RecordedRun): RunTotals => ({
+  width: run.width,
+  seconds: round(lengthOf(run), 4),
+  tokens: attemptsOf(visitsOf(run)).reduce((total, { input, output }) => total + input + output, 0),
+});
+
+const createBills = (calls: readonly Span[]): { paid: Bill; listed: Bill } => ({
+  paid: createBill(calls),
+  listed: createBill(calls.map((call) => ({ ...call, cost: undefined }))),
+});
+
 /** Throws a RangeError if the engine cannot run the result. */
 export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
   const { runs, widths, wideNodes, variesWidth, concurrency } = pilot;
@@ -88,26 +103,16 @@ export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
   const calls = callsByNode.flatMap((node) => node.calls).filter(({ error }) => !error);
   const hasTokens = calls.filter(({ usage }) => usage).length >= MIN_USAGE_SHARE * calls.length;
   const needsWork = wideNodes.size > 0 && !variesWidth;
-  const recorded = runs.map((run) => ({
-    width: run.width,
-    seconds: round(lengthOf(run), 4),
-    tokens: attemptsOf(visitsOf(run)).reduce((total, { input, output }) => total + input + output, 0),
-  }));
+  const recorded = runs.map(totalsOf);
   const doubts = findDoubts(pilot, observations);
-  const warnings = [
-    ...pilot.warnings,
-    ...Array.from(
-      ambiguous,
-      ([name, sources]) => `The traces do not show which of ${listSome(sources)} leads to ${name}.`,
-    ),
-    ...doubts.warnings,
-    ...compareWithRecording({ workflow, server, concurrency, recorded }),
-    ...(hasTokens ? [] : ['Many model calls record no tokens, so tokens and cost are not predicted.']),
-    ...(needsWork && work === 'total' ? [TOTAL_WORK_WARNING] : []),
-    ...(work && !needsWork
-      ? [`work=${work} is ignored: it applies only to a fan-out with one recorded width.`]
-      : []),
-  ];
+  const warnings = [...pilot.warnings];
+  for (const [name, sources] of ambiguous)
+    warnings.push(`The traces do not show which of ${listSome(sources)} leads to ${name}.`);
+  warnings.push(...doubts.warnings, ...compareWithRecording({ workflow, server, concurrency, recorded }));
+  if (!hasTokens) warnings.push('Many model calls record no tokens, so tokens and cost are not predicted.');
+  if (needsWork && work === 'total') warnings.push(TOTAL_WORK_WARNING);
+  if (!needsWork && work)
+    warnings.push(`work=${work} is ignored: it applies only to a fan-out with one recorded width.`);
   return {
     workflow,
     server,
@@ -117,12 +122,7 @@ export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
     work: needsWork ? work : undefined,
     hasTokens,
     recorded,
-    bills: new Map(
-      callsByNode.map(({ name, calls: own }) => [
-        name,
-        { paid: createBill(own), listed: createBill(own.map((call) => ({ ...call, cost: undefined }))) },
-      ]),
-    ),
+    bills: new Map(callsByNode.map((node) => [node.name, createBills(node.calls)])),
     ...doubts,
     warnings,
   };

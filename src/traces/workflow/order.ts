@@ -1,16 +1,20 @@
-/** Infers from timing which visits each visit waited for. */
+/**
+ * Infers from timing which earlier visits each visit waited for. A visit is one execution of a workflow's node. If
+ * a framework such as LangGraph recorded the step in which it ran, that is in `stated`.
+ */
 import { group, max, min, pairs } from 'd3';
 import { endsBefore, overlap, type RecordedRun, type Visit } from './runs.ts';
 
-type IsBeside = (a: Visit, b: Visit) => boolean;
+/** Whether two visits can run at the same time, so that neither waits for the other. */
+type IndependenceTest = (a: Visit, b: Visit) => boolean;
 
 const keyOf = (a: Visit, b: Visit): string => `${a.node}\n${b.node}`;
 
-/** Under a limit, the nodes of one step of a graph can run in turn. */
+/** Whether both belong to one recorded step. A limit on concurrency can make such visits run in turn. */
 const shareStep = (a: Visit, b: Visit): boolean => a.stated !== undefined && a.stated.step === b.stated?.step;
 
-/** Two nodes that overlap in any run do not wait for each other. A graph states this for each visit. */
-export function findIndependence(runs: readonly Visit[][]): IsBeside {
+/** Two nodes that overlap in any run are independent. Visits with a recorded step are judged one by one. */
+export function findIndependence(runs: readonly Visit[][]): IndependenceTest {
   const independent = new Set<string>();
   for (const visits of runs) {
     const latest = new Map<string, Visit>();
@@ -25,17 +29,24 @@ export function findIndependence(runs: readonly Visit[][]): IsBeside {
 }
 
 /** Sets what each visit follows, and groups the visits by the length of the longest chain before them. */
-export function orderVisits(visits: readonly Visit[], begin: number, isBeside: IsBeside): Visit[][] {
+export function orderVisits(
+  visits: readonly Visit[],
+  begin: number,
+  areIndependent: IndependenceTest,
+): Visit[][] {
   const depths = new Map<Visit, number>();
   const depthOf = (visit: Visit): number => depths.get(visit) ?? 0;
-  const precedes = (a: Visit, b: Visit): boolean => endsBefore(a, b) && !isBeside(a, b);
-  // A node's latest visit may run beside the next one, which then follows the visit before it.
+  const precedes = (a: Visit, b: Visit): boolean => endsBefore(a, b) && !areIndependent(a, b);
+  // The latest two visits of each node. If the latest runs beside a new visit, the one before it may still precede
+  // it.
   const latest = new Map<string, Visit[]>();
   for (const visit of visits) {
     const recent = [...latest.values()].flat();
     const ended = recent.filter((other) => precedes(other, visit));
+    // Keep only the direct predecessors.
     visit.after = ended.filter((a) => !ended.some((b) => depthOf(a) < depthOf(b) && precedes(a, b)));
     depths.set(visit, 1 + (max(visit.after, depthOf) ?? 0));
+    // The delay is that of the whole step, so that waiting for a free slot does not count.
     const together = recent.filter((other) => shareStep(other, visit));
     const start = min([visit, ...together], (one) => one.start) ?? visit.start;
     visit.delay = Math.max(0, start - (max(visit.after, ({ end }) => end) ?? begin));

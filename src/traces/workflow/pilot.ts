@@ -57,10 +57,10 @@ function recordRuns(traces: readonly Trace[]): RecordedRun[] {
     throw new RangeError(
       `${nodes.length} nodes (${listSome(nodes)}); expected at most ${MAX_NODES}, with names that recur from run to run`,
     );
-  const isBeside = findIndependence(visits);
+  const areIndependent = findIndependence(visits);
   return assignWidths(
     trees.map(({ start, end, hasFailed, file }, run) => {
-      const steps = orderVisits(visits[run], start, isBeside);
+      const steps = orderVisits(visits[run], start, areIndependent);
       return { start, end, steps, width: 1, hasFailed, file };
     }),
   );

@@ -83,10 +83,10 @@ export function predictWorkflow(
   const resampled = Array.from({ length: RESAMPLES }, () =>
     simulate(fitWorkflow(resample(pilot, chance), learned.work), RUNS_PER_RESAMPLE),
   );
-  // Everything that a copy reads is taken as shared, at a width where the runs cannot show that.
+  // With `work=total`, all input is taken to be divided among the copies, which runs at one width cannot confirm.
   const assumesSharing = learned.work === 'total' && !learned.widths.includes(settings.width);
   const ifRepeated = assumesSharing ? simulate(fitWorkflow(pilot, 'each')) : figures;
-  // Noisy traces cannot choose the exponent of a server's slowdown.
+  // Noisy traces cannot show whether a server's slowdown is linear, so the range also covers a square root.
   const ifSublinear = pilot.server
     ? simulate(fitWorkflow({ ...pilot, server: { ...pilot.server, exponent: 0.5 } }, learned.work))
     : figures;

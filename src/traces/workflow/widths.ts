@@ -1,4 +1,7 @@
-/** Finds the width of each recorded run, and the nodes whose copies follow it. */
+/**
+ * Finds the width of each recorded run: the number of copies in its main fan-out, such as parallel workers. A node
+ * is wide if its number of copies follows the width. `assignWidths` is the entry point.
+ */
 import { greatest, group, sum, variance } from 'd3';
 import { TOOL_NODE } from '../readers/attributes/names.ts';
 import { isSetting } from './counts.ts';
@@ -44,15 +47,16 @@ export const folderOf = (file: string): string => file.split(/[/\\]/).slice(0, -
 /** A run that took a branch without the fan-out gets a width from the runs in its file, or else its folder. */
 function fillWidths(runs: readonly RecordedRun[]): void {
   const known = runs.filter(({ width }) => width > 0);
-  const scopes = [(file: string) => file, folderOf, () => ''];
-  for (const scopeOf of scopes) {
-    const neighbours = group(known, ({ file }) => scopeOf(file));
+  const anywhere = (): string => '';
+  for (const scopeOf of [(file: string) => file, folderOf, anywhere]) {
+    const knownByScope = group(known, ({ file }) => scopeOf(file));
     const unknown = runs.filter(({ width }) => Number.isNaN(width));
-    for (const [scope, own] of group(unknown, ({ file }) => scopeOf(file))) {
-      const others = neighbours.get(scope) ?? [];
-      if (others.length === 0) continue;
-      for (const [i, run] of own.entries())
-        run.width = others[Math.floor(((i + 0.5) * others.length) / own.length)].width;
+    for (const [scope, missing] of group(unknown, ({ file }) => scopeOf(file))) {
+      const donors = knownByScope.get(scope) ?? [];
+      if (donors.length === 0) continue;
+      // Evenly spaced donors keep the proportions of the widths.
+      for (const [i, run] of missing.entries())
+        run.width = donors[Math.floor(((i + 0.5) * donors.length) / missing.length)].width;
     }
   }
 }

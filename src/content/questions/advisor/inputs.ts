@@ -1,3 +1,4 @@
+/** The inputs of the advisor, in which users describe their own task, and the text that holds them in a link. */
 import type { NumberParam } from '../../../engine/contract/params.ts';
 
 type Field = Omit<NumberParam, 'kind' | 'default'>;

@@ -22,25 +22,30 @@ const RESULT_LINE = /(?:BM_|\/threads:)\S{0,300} {1,300}[\d.]{1,20} ([num]?s) {1
 const BOOKKEEPING =
   /^(?:name|run_\w+|\w+_index|repetitions|threads|iterations|real_time|cpu_time|time_unit|label|aggregate_\w+|error_\w+|skip\w+|big_o|rms|\w+_coefficient)$/;
 
+/** Whether Time falls clearly as threads are added, or is clearly below the CPU time of one thread. */
+function isDividedByThreads(runs: readonly Run[]): boolean {
+  const firstTimes = new Map<string, number>();
+  for (const { name, time, cpu } of runs) {
+    const benchmark = name.replace(/\/threads:\d+/, '');
+    const firstTime = firstTimes.get(benchmark) ?? Number(time);
+    firstTimes.set(benchmark, firstTime);
+    const hasFallen = Number(time) < firstTime / 1.5;
+    const isBelowCpu = Number(cpu) > 1.2 * Number(time) && !name.includes('/process_time');
+    if (hasFallen || isBelowCpu) return true;
+  }
+  return false;
+}
+
 /**
  * Before version 1.9, Time was divided by the number of threads, which made it the time for one job. Since then it is
- * each thread's latency. Without a version, the division shows in a Time that is below CPU or that falls.
+ * each thread's latency. Without a version, the numbers decide.
  */
 function describeTime(runs: readonly Run[], version: unknown): NonNullable<CellTable['value']> {
   const threaded = runs.filter(({ name }) => /\/threads:\d+/.test(name));
   if (threaded.length === 0) return { name: 'Time', kind: 'time' };
   const [major, minor] = (/^v?(\d+)\.(\d+)/.exec(String(version)) ?? []).slice(1).map(Number);
   if (major > 0) return { name: 'Time', kind: major > 1 || minor >= 9 ? 'latency' : 'time' };
-  const firstTimes = new Map<string, number>();
-  const isDivided = threaded.some(({ name, time, cpu }) => {
-    const family = name.replace(/\/threads:\d+/, '');
-    const first = firstTimes.get(family) ?? Number(time);
-    firstTimes.set(family, first);
-    return (
-      Number(time) < first / 1.5 || (Number(cpu) > 1.2 * Number(time) && !name.includes('/process_time'))
-    );
-  });
-  if (isDivided) return { name: 'Time', kind: 'time' };
+  if (isDividedByThreads(threaded)) return { name: 'Time', kind: 'time' };
   const reason =
     'Time was read as the latency in each thread. Before version 1.9, Google Benchmark divided it by the number of threads.';
   return { name: 'Time', kind: 'latency', ambiguity: { option: 'kind', reason, alternatives: ['time'] } };
@@ -50,12 +55,10 @@ function describeTime(runs: readonly Run[], version: unknown): NonNullable<CellT
 function tableOfRuns(all: readonly Run[], version?: unknown): CellTable {
   const failed = all.filter(({ hasFailed }) => hasFailed).map(({ name }) => name);
   const singles = new Set(all.filter(({ name }) => !AGGREGATE.test(name)).map(({ name }) => name));
+  const isOnlyMean = (name: string): boolean =>
+    name.endsWith('_mean') && !singles.has(name.replace(AGGREGATE, ''));
   const runs = all
-    .filter(
-      ({ name, hasFailed }) =>
-        !hasFailed &&
-        (singles.has(name) || (name.endsWith('_mean') && !singles.has(name.replace(AGGREGATE, '')))),
-    )
+    .filter(({ name, hasFailed }) => !hasFailed && (singles.has(name) || isOnlyMean(name)))
     .map((run) => ({
       ...run,
       name: run.name.replace(AGGREGATE, '').replace(/\/(?:iterations|repeats|min_time):[\d.]+/g, ''),
@@ -91,6 +94,28 @@ const runsOf = (table: CellTable): Run[] =>
 const hasTimes = ({ names }: CellTable): boolean =>
   ['name', 'real_time', 'cpu_time'].every((name) => names.includes(name));
 
+/** Output that is pasted into source code or Markdown may start each line with one of these. */
+const COMMENT_MARK = /^\s{0,20}(?:\/\/|[#*>])/;
+
+/** Reads "name time unit cpu unit iterations counters…", or a name and an error. Null for any other line. */
+function readConsoleResult(
+  words: readonly string[],
+  counterNames: readonly string[],
+): Omit<Run, 'line'> | null {
+  const startsTimes = (word: string, i: number): boolean =>
+    /^\d/.test(word) && /^[num]?s$/.test(words[i + 1] ?? '') && words[i + 3] === words[i + 1];
+  const errorAt = words.findIndex((word) => word === 'ERROR' || word === 'SKIPPED:');
+  const hasFailed = errorAt > 0;
+  const nameEnd = hasFailed ? errorAt : words.findIndex(startsTimes);
+  if (nameEnd < 1) return null;
+  const [time, unit, cpu, _cpuUnit, _iterations, ...counterWords] = words.slice(nameEnd);
+  const counters = counterWords.flatMap((word, i): [string, string][] => {
+    const [key, value] = word.includes('=') ? word.split('=') : [counterNames[i], word];
+    return key ? [[key, value]] : [];
+  });
+  return { name: words.slice(0, nameEnd).join(' '), time, cpu, unit, counters, hasFailed };
+}
+
 export const googleBenchmark: Tool = {
   readJson(json) {
     if (!isObject(json)) return null;
@@ -106,40 +131,15 @@ export const googleBenchmark: Tool = {
     const hasHeader = lines.some((line) => /Benchmark {1,300}Time {1,40}CPU {1,40}Iterations/.test(line));
     if (!hasHeader && !lines.some((line) => RESULT_LINE.test(line))) return null;
     let counterNames: string[] = [];
-    const runs = lines.flatMap((text, i): Run[] => {
-      const words = text
-        .replace(/^\s{0,20}(?:\/\/|[#*>])/, '')
-        .trim()
-        .split(/\s+/);
+    const runs: Run[] = [];
+    for (const [i, text] of lines.entries()) {
+      const words = text.replace(COMMENT_MARK, '').trim().split(/\s+/);
+      // The header reads "Benchmark Time CPU Iterations counters…".
       if (words[0] === 'Benchmark' && words[1] === 'Time')
         counterNames = words.slice(4).filter((word) => word !== 'UserCounters...');
-      const failure = words.findIndex((word) => word === 'ERROR' || word === 'SKIPPED:');
-      // A result reads "name time unit cpu unit iterations counters…". `at` is the first word after the name.
-      const at =
-        failure > 0
-          ? failure
-          : words.findIndex(
-              (word, j) =>
-                /^\d/.test(word) && /^[num]?s$/.test(words[j + 1] ?? '') && words[j + 3] === words[j + 1],
-            );
-      if (at < 1) return [];
-      const counters = words.slice(at + 5).flatMap((word, j): [string, string][] => {
-        const [key, value] = word.includes('=') ? word.split('=') : [counterNames[j], word];
-        return key ? [[key, value]] : [];
-      });
-      const [time, unit, cpu] = words.slice(at);
-      return [
-        {
-          line: i + 1,
-          name: words.slice(0, at).join(' '),
-          time,
-          cpu,
-          unit,
-          counters,
-          hasFailed: failure > 0,
-        },
-      ];
-    });
+      const run = readConsoleResult(words, counterNames);
+      if (run) runs.push({ line: i + 1, ...run });
+    }
     return tableOfRuns(runs);
   },
 };

@@ -1,4 +1,5 @@
-import { isObject } from '../../../engine/contract/values.ts';
+/** Reads the results of the command-line benchmark tool hyperfine from its JSON, CSV, Markdown or console output. */
+import { isObject, type JsonObject } from '../../../engine/contract/values.ts';
 import { type CellTable, describeFailures, tableOfRecords } from '../../tables/cells.ts';
 import { objectsIn, tableOfObjects } from '../../tables/json.ts';
 import type { Tool } from './tool.ts';
@@ -11,6 +12,12 @@ const inSeconds = (table: CellTable): CellTable => ({
   value: { name: 'mean', kind: 'time' },
 });
 
+/** Gives each parameter the column that it has in hyperfine's CSV. */
+function flattenParameters({ parameters, ...result }: JsonObject): JsonObject {
+  const entries = Object.entries(isObject(parameters) ? parameters : {});
+  return { ...result, ...Object.fromEntries(entries.map(([name, value]) => [`parameter_${name}`, value])) };
+}
+
 export const hyperfine: Tool = {
   readJson(json) {
     const results = objectsIn(isObject(json) && json.results);
@@ -19,26 +26,9 @@ export const hyperfine: Tool = {
     const failed = results.filter(
       ({ exit_codes: codes }) => Array.isArray(codes) && codes.some((code) => code !== 0),
     );
-    const table = tableOfObjects(
-      results
-        .filter((result) => !failed.includes(result))
-        .map(({ parameters, ...result }) => ({
-          ...result,
-          ...Object.fromEntries(
-            Object.entries(isObject(parameters) ? parameters : {}).map(([name, value]) => [
-              `parameter_${name}`,
-              value,
-            ]),
-          ),
-        })),
-    );
-    return inSeconds({
-      ...table,
-      warnings: describeFailures(
-        failed.map(({ command }) => String(command)),
-        'commands',
-      ),
-    });
+    const table = tableOfObjects(results.filter((result) => !failed.includes(result)).map(flattenParameters));
+    const failedCommands = failed.map(({ command }) => String(command));
+    return inSeconds({ ...table, warnings: describeFailures(failedCommands, 'commands') });
   },
 
   readTable(table) {

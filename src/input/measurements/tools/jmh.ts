@@ -1,6 +1,6 @@
 /** Reads the results of JMH, the Java Microbenchmark Harness, from its CSV, JSON or console output. */
 
-import { isObject } from '../../../engine/contract/values.ts';
+import { isObject, type JsonObject } from '../../../engine/contract/values.ts';
 import { listSome } from '../../report.ts';
 import { type CellRecord, type CellTable, recordsOf, tableOfRecords } from '../../tables/cells.ts';
 import { flatten, objectsIn } from '../../tables/json.ts';
@@ -12,6 +12,7 @@ const MODES = ['thrpt', 'avgt', 'sample', 'ss'];
 
 /** Keeps the primary results of the first mode, because the modes' scores measure different things. */
 function tableOfResults(all: readonly Result[], delimiter?: string): CellTable {
+  // A secondary result, such as a profiler's, has a colon in its name.
   const primary = all.filter(({ fields }) => !fields.get('Benchmark')?.includes(':'));
   const [mode, ...otherModes] = new Set(primary.map(({ fields }) => fields.get('Mode') ?? ''));
   const results = primary
@@ -34,6 +35,68 @@ function tableOfResults(all: readonly Result[], delimiter?: string): CellTable {
   };
 }
 
+function readJsonResult(result: JsonObject): CellRecord | null {
+  const { benchmark, mode, threads, params, primaryMetric } = result;
+  if (!isObject(primaryMetric)) return null;
+  const parameters = Object.entries(isObject(params) ? params : {});
+  return flatten({
+    Benchmark: benchmark,
+    Mode: mode,
+    Threads: threads,
+    Score: primaryMetric.score,
+    Unit: primaryMetric.scoreUnit,
+    ...Object.fromEntries(parameters.map(([name, value]) => [`Param: ${name}`, value])),
+  });
+}
+
+/** Reads a row of the summary: "name parameters… mode [count] score [± error] unit". Null for any other line. */
+function readSummaryRow(
+  words: readonly string[],
+  parameters: readonly string[],
+  findThreads: (name: string) => string,
+): CellRecord | null {
+  const [name, ...values] = words;
+  const mode = values[parameters.length];
+  if (!MODES.includes(mode)) return null;
+  const hasError = words.at(-3) === '±';
+  return flatten({
+    Benchmark: name,
+    Mode: mode,
+    Threads: findThreads(name),
+    Score: words.at(hasError ? -4 : -2),
+    Unit: words.at(-1),
+    ...Object.fromEntries(parameters.map((key, i) => [key, values[i]])),
+  });
+}
+
+/** Reads the console output. Its summary has no column of threads, so they come from the log above it. */
+function readConsoleResults(lines: readonly string[]): Result[] {
+  const results: Result[] = [];
+  const threadsByBenchmark = new Map<string, string>();
+  let latestThreads = '';
+  /** The summary's columns of parameters. Undefined until its header is found. */
+  let parameters: string[] | undefined;
+  // The summary shortens a benchmark's name by leaving out the start of its package.
+  function findThreads(name: string): string {
+    for (const [fullName, threads] of threadsByBenchmark)
+      if (`.${fullName}`.endsWith(`.${name}`)) return threads ?? latestThreads;
+    return latestThreads;
+  }
+  for (const [i, text] of lines.entries()) {
+    const words = text
+      .replace(/^\[info\]/, '')
+      .trim()
+      .split(/\s+/);
+    if (words[0] === '#' && words[1] === 'Threads:') latestThreads = words[2];
+    if (words[0] === '#' && words[1] === 'Benchmark:') threadsByBenchmark.set(words[2], latestThreads);
+    if (words[0] === 'Benchmark' && words.includes('Mode') && words.at(-1) === 'Units')
+      parameters = words.slice(1, words.indexOf('Mode')).map((word) => `Param: ${word.slice(1, -1)}`);
+    const fields = parameters && readSummaryRow(words, parameters, findThreads);
+    if (fields) results.push({ line: i + 1, fields });
+  }
+  return results;
+}
+
 export const jmh: Tool = {
   readTable: (table) =>
     ['Benchmark', 'Mode', 'Score', 'Unit'].every((name) => table.names.includes(name))
@@ -41,60 +104,15 @@ export const jmh: Tool = {
       : null,
 
   readJson(json) {
-    const results = objectsIn(json).flatMap(
-      ({ benchmark, mode, threads, params, primaryMetric: metric }, i) => {
-        if (!isObject(metric)) return [];
-        const parameters = Object.entries(isObject(params) ? params : {}).map(([name, value]) => [
-          `Param: ${name}`,
-          value,
-        ]);
-        const fields = {
-          Benchmark: benchmark,
-          Mode: mode,
-          Threads: threads,
-          Score: metric.score,
-          Unit: metric.scoreUnit,
-        };
-        return [{ line: i + 1, fields: flatten({ ...fields, ...Object.fromEntries(parameters) }) }];
-      },
-    );
+    const results = objectsIn(json).flatMap((result, i) => {
+      const fields = readJsonResult(result);
+      return fields ? { line: i + 1, fields } : [];
+    });
     return results.length > 0 ? tableOfResults(results) : null;
   },
 
-  /** The summary has no column of threads, so they come from the log above it. */
   readText(lines) {
-    const threadsOf = new Map<string, string>();
-    let threads = '';
-    let parameters: string[] | undefined;
-    const results = lines.flatMap((text, i): Result[] => {
-      const words = text
-        .replace(/^\[info\]/, '')
-        .trim()
-        .split(/\s+/);
-      if (words[0] === '#' && words[1] === 'Threads:') threads = words[2];
-      if (words[0] === '#' && words[1] === 'Benchmark:') threadsOf.set(words[2], threads);
-      if (words[0] === 'Benchmark' && words.includes('Mode') && words.at(-1) === 'Units')
-        parameters = words.slice(1, words.indexOf('Mode')).map((word) => `Param: ${word.slice(1, -1)}`);
-      // A row of the summary reads "name parameters… mode [count] score [± error] unit".
-      const [name, ...values] = words;
-      if (!parameters || !MODES.includes(values[parameters.length])) return [];
-      // The summary shortens a benchmark's name by leaving out the start of its package.
-      const ownThreads = [...threadsOf].find(([full]) => `.${full}`.endsWith(`.${name}`))?.[1] ?? threads;
-      const score = words.at(words.at(-3) === '±' ? -4 : -2);
-      const fields = {
-        Benchmark: name,
-        Mode: values[parameters.length],
-        Threads: ownThreads,
-        Score: score,
-        Unit: words.at(-1),
-      };
-      return [
-        {
-          line: i + 1,
-          fields: flatten({ ...fields, ...Object.fromEntries(parameters.map((key, j) => [key, values[j]])) }),
-        },
-      ];
-    });
+    const results = readConsoleResults(lines);
     return results.length > 0 ? tableOfResults(results, ' ') : null;
   },
 };

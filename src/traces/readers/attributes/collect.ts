@@ -1,3 +1,7 @@
+/**
+ * Collects the attributes of a span. Each vendor has its own keys for a field such as the model; `names.ts` lists
+ * them, and this file picks the preferred one that a span has. `interpret.ts` then reads the fields.
+ */
 import type { Label, SpanKind } from '../../model.ts';
 import { asString, isObject, parseEmbedded } from '../../values.ts';
 import {
@@ -19,6 +23,7 @@ const MAX_CACHED_KEYS = 20_000;
 
 /** One name of one field. The lowest rank is preferred. */
 interface Alias {
+  /** An index into `FIELDS`. */
   field: number;
   rank: number;
   key: string;
@@ -30,6 +35,7 @@ interface KeyInfo {
   aliases: Alias[];
   isLabel: boolean;
   isEmbedded: boolean;
+  /** Set if the key is one part of a flattened list of messages. */
   textOf?: 'input' | 'output';
 }
 
@@ -115,14 +121,17 @@ export class SpanAttributes {
     return this.aliases[FIELD_INDEX.get(field) ?? -1]?.key;
   }
 
+  /** Stores the value, unless its field already has a better one. */
   private offer(alias: Alias, value: unknown): void {
     const { field, rank } = alias;
     const current = this.aliases[field];
     if (current) {
-      // A span can be a plain chain in one convention and a call in another.
-      const gain =
-        field === KIND_FIELD ? Number(!kindNamed(this.values[field])) - Number(!kindNamed(value)) : 0;
-      if (gain < 0 || (gain === 0 && rank > current.rank)) return;
+      // A span can be a plain chain in one convention and a call in another, so a known kind wins whatever its rank.
+      const isKindField = field === KIND_FIELD;
+      const hadKnownKind = isKindField && kindNamed(this.values[field]) !== undefined;
+      const hasKnownKind = isKindField && kindNamed(value) !== undefined;
+      const isPreferred = hadKnownKind === hasKnownKind ? rank <= current.rank : hasKnownKind;
+      if (!isPreferred) return;
     }
     this.values[field] = value;
     this.aliases[field] = alias;

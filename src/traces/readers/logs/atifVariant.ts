@@ -1,4 +1,7 @@
-/** A variant of ATIF with a bare version number, other field names, and tool results in steps of their own. */
+/**
+ * Converts a variant of the Agent Trajectory Interchange Format (ATIF) to the standard form. It has a bare version
+ * number, other field names, and tool results in steps of their own.
+ */
 import { asObject, asObjects, asString, type JsonObject } from '../../values.ts';
 
 export const isAtifVariant = ({ schema_version: version, agent, steps }: JsonObject): boolean =>

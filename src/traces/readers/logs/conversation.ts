@@ -1,3 +1,4 @@
+/** The readers of chat logs and session logs use this to turn a sequence of messages into spans. */
 import { checkSpanCount } from '../../limits.ts';
 import type { SpanRecord, TraceRecord } from '../../model.ts';
 import { transferRecipient } from '../attributes/interpret.ts';
@@ -8,6 +9,7 @@ export const isHumanName = (name: string): boolean => /^(?:human|user)$|user[_ ]
 export class Conversation {
   private readonly spans: SpanRecord[] = [];
   private readonly openTools = new Map<unknown, SpanRecord>();
+  /** The completion times of the previous message and of the current one. NaN if the log has none. */
   private previous = Number.NaN;
   private now = Number.NaN;
   private lastOutput: unknown;
@@ -24,6 +26,7 @@ export class Conversation {
     this.now = time;
   }
 
+  /** A model call or a person's turn lasts from the previous message to this one. A tool starts at this one. */
   add(turn: Omit<SpanRecord, 'id' | 'start' | 'end'>): SpanRecord {
     const start = turn.kind !== 'tool' && this.previous < this.now ? this.previous : this.now;
     const span: SpanRecord = { id: this.idPrefix + this.spans.length, start, end: this.now, ...turn };

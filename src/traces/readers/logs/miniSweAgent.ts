@@ -1,5 +1,6 @@
 /** Trajectories of mini-swe-agent: chat messages with the provider's response under `extra`. */
 import { asNumber, asObject, asObjects, asString, contentText, type JsonObject } from '../../values.ts';
+import type { Warnings } from '../../warnings.ts';
 import { objectsOf, type Reader } from '../reader.ts';
 import { readMessages } from './chat.ts';
 import { describeSweRun } from './sweAgent.ts';
@@ -30,6 +31,14 @@ function toChatMessages(messages: readonly JsonObject[]): JsonObject[] {
   });
 }
 
+/** The opening prompts have no time, so they get that of the first message with one. */
+function fillLeadingTimes(messages: readonly JsonObject[], warnings: Warnings): void {
+  const first = messages.findIndex(({ timestamp }) => asNumber(timestamp));
+  if (first <= 0) return;
+  for (const message of messages.slice(0, first)) message.timestamp = messages[first].timestamp;
+  warnings.count('Runs whose duration leaves out the first model call, because its start is not recorded');
+}
+
 const isRun = (run: JsonObject): boolean =>
   Boolean(asString(run.trajectory_format)?.startsWith('mini-swe-agent'));
 
@@ -54,13 +63,7 @@ export const miniSweAgent: Reader = {
     for (const file of files)
       for (const run of runsIn(file.values)) {
         const messages = toChatMessages(asObjects(run.messages));
-        const first = messages.findIndex(({ timestamp }) => asNumber(timestamp));
-        if (first > 0) {
-          for (const message of messages.slice(0, first)) message.timestamp = messages[first].timestamp;
-          warnings.count(
-            'Runs whose duration leaves out the first model call, because its start is not recorded',
-          );
-        }
+        fillLeadingTimes(messages, warnings);
         yield { ...readMessages(messages).finish(file.name), ...describeSweRun(run, file) };
       }
   },

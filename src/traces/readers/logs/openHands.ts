@@ -1,3 +1,7 @@
+/**
+ * Reads the event streams of OpenHands, in which an agent's action is followed by the environment's observation. A
+ * file holds one event, the events of one run, or evaluation results with one run per line.
+ */
 import type { TraceRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
 import {

@@ -1,3 +1,4 @@
+/** Reads the trajectories of SWE-agent. Each step is a model call and the command that it ran. They have no times. */
 import type { TraceRecord } from '../../model.ts';
 import { createUsage } from '../../usage.ts';
 import { asNumber, asObject, asObjects, asString, type JsonObject } from '../../values.ts';

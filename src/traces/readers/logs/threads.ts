@@ -1,3 +1,4 @@
+/** Joins the logs of a coding agent's session and of its subagents into one trace. */
 import type { SpanRecord, TraceRecord } from '../../model.ts';
 import { asLabel, getOrCreate } from '../../values.ts';
 import type { Conversation } from './conversation.ts';
@@ -37,13 +38,31 @@ function numberSteps(spans: readonly SpanRecord[]): void {
   for (const root of children.get(undefined) ?? []) place(root);
 }
 
+/** The span around all of a subagent's own `spans`. */
+function createSubagentSpan(thread: Thread, spans: readonly SpanRecord[], prompt: unknown): SpanRecord {
+  const { id, parent, name = `Subagent ${id.slice(-8)}` } = thread;
+  const { start } = spans[0];
+  const end = spans.reduce((latest, span) => Math.max(latest, span.end), start);
+  return {
+    id,
+    parentId: parent?.launch?.id,
+    name,
+    kind: 'agent',
+    agent: id,
+    agentName: name,
+    start,
+    end,
+    input: prompt,
+  };
+}
+
 /** One trace per main session, with each subagent below the call that started it. */
 export function joinThreads(threads: readonly Thread[]): TraceRecord[] {
   const traces = new Map<Thread, TraceRecord>();
   for (const thread of threads) {
     const root = findRoot(thread);
     const trace = getOrCreate(traces, root, () => ({ id: root.id, file: root.file, spans: [] }));
-    const { id, parent, conversation } = thread;
+    const { id, conversation } = thread;
     const { spans, untimed } = conversation.finish(id);
     if (spans.length === 0) continue;
     trace.untimed ||= untimed;
@@ -53,20 +72,7 @@ export function joinThreads(threads: readonly Thread[]): TraceRecord[] {
       trace.spans = trace.spans.concat(spans);
       continue;
     }
-    const name = thread.name ?? `Subagent ${id.slice(-8)}`;
-    const end = spans.reduce((latest, span) => Math.max(latest, span.end), spans[0].start);
-    const parentId = parent?.launch?.id;
-    trace.spans.push({
-      id,
-      parentId,
-      name,
-      kind: 'agent',
-      agent: id,
-      agentName: name,
-      start: spans[0].start,
-      end,
-      input: prompt,
-    });
+    trace.spans.push(createSubagentSpan(thread, spans, prompt));
     // A subagent's "user" is the agent that started it.
     for (const span of spans)
       if (span.kind !== 'human') trace.spans.push({ ...span, parentId: id, agent: undefined });

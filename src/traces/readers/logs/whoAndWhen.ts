@@ -18,6 +18,7 @@ function parseSpeaker(speaker: string): { agent: string; to?: string; note?: str
   return to ? { agent, to } : { agent, note };
 }
 
+/** Gives an error to the turn that the log blames for the failure. Returns whether it blames any. */
 function markMistake(
   log: JsonObject,
   turns: readonly (SpanRecord | undefined)[],
@@ -36,40 +37,47 @@ function markMistake(
   return true;
 }
 
+/** Adds one entry of the history. `latestReply` is the model's turn before it, whose code a terminal runs. */
+function addTurn(
+  conversation: Conversation,
+  speaker: string,
+  output: string,
+  latestReply?: SpanRecord,
+): SpanRecord {
+  const { agent, to, note } = parseSpeaker(speaker);
+  if (agent === 'Computer_terminal')
+    return conversation.add({
+      kind: 'tool',
+      name: agent,
+      agent: latestReply?.agent,
+      input: latestReply?.output,
+      output,
+    });
+  return conversation.add({
+    kind: isHumanName(agent) ? 'human' : 'llm',
+    name: note || 'Message',
+    agent,
+    to,
+    output,
+    // The logs omit the tools of agents such as WebSurfer.
+    requestsTool: !isHumanName(agent),
+  });
+}
+
 function readLog(log: JsonObject, name: string, warnings: Warnings): TraceRecord {
   const conversation = new Conversation();
-  let previous: SpanRecord | undefined;
-  const turns = [log.history]
-    .flat()
-    .map(asObject)
-    .map((entry, index) => {
-      const speaker = speakerOf(entry);
-      if (!speaker) {
-        warnings.add(`${name}: skipped history[${index}], which has no name or role.`);
-        return undefined;
-      }
-      const { agent, to, note } = parseSpeaker(speaker);
-      const output = contentText(entry.content);
-      if (agent === 'Computer_terminal')
-        return conversation.add({
-          kind: 'tool',
-          name: agent,
-          agent: previous?.agent,
-          input: previous?.output,
-          output,
-        });
-      const turn = conversation.add({
-        kind: isHumanName(agent) ? 'human' : 'llm',
-        name: note || 'Message',
-        agent,
-        to,
-        output,
-        // The logs omit the tools of agents such as WebSurfer.
-        requestsTool: !isHumanName(agent),
-      });
-      if (turn.kind === 'llm') previous = turn;
-      return turn;
-    });
+  // By position in the history, to which `mistake_step` refers. A skipped entry leaves a gap.
+  const turns: (SpanRecord | undefined)[] = [];
+  let latestReply: SpanRecord | undefined;
+  for (const [index, entry] of [log.history].flat().map(asObject).entries()) {
+    const speaker = speakerOf(entry);
+    if (!speaker) warnings.add(`${name}: skipped history[${index}], which has no name or role.`);
+    const turn = speaker
+      ? addTurn(conversation, speaker, contentText(entry.content), latestReply)
+      : undefined;
+    if (turn?.kind === 'llm') latestReply = turn;
+    turns.push(turn);
+  }
   const hasMistake = markMistake(log, turns, warnings);
   const correct = log.is_correct ?? log.is_corrected;
   if (typeof correct !== 'boolean' && !hasMistake) return conversation.finish(name);

@@ -9,10 +9,12 @@ import { type JsonFile, objectsOf, type Reader, TraceCollector, toLabels } from 
 
 const isRun = (value: JsonObject): boolean => typeof value.run_type === 'string' && 'start_time' in value;
 
-const runsIn = (value: JsonObject): JsonObject[] =>
-  isRun(value)
-    ? [value]
-    : asObjects(value.runs ?? (value.post || value.patch ? [value.post, value.patch].flat() : [value]));
+/** The objects that may be runs: the value itself, its list of `runs`, or the posts and patches of a batch. */
+function runsIn(value: JsonObject): JsonObject[] {
+  if (isRun(value)) return [value];
+  const isBatch = Boolean(value.post || value.patch);
+  return asObjects(value.runs ?? (isBatch ? [value.post, value.patch].flat() : [value]));
+}
 
 const withoutNulls = (object: unknown): JsonObject =>
   Object.fromEntries(Object.entries(asObject(object)).filter(([, value]) => value !== null));
@@ -97,8 +99,8 @@ export const langSmith: Reader = {
   read(files, warnings) {
     const traces = new TraceCollector();
     const add = (run: JsonObject, path: string, outerTraceId?: string, parentId?: string): void => {
-      const traceId =
-        asString(run.trace_id) ?? outerTraceId ?? ((!run.parent_run_id && asString(run.id)) || path);
+      const idIfRoot = run.parent_run_id ? undefined : asString(run.id);
+      const traceId = asString(run.trace_id) ?? outerTraceId ?? idIfRoot ?? path;
       const span = traces.add(traceId, readRun(run, parentId), path);
       if (!span.parentId) traces.trace(traceId).labels = runLabels(run);
       for (const child of asObjects(run.child_runs)) add(child, path, traceId, span.id);

@@ -1,3 +1,4 @@
+/** Reads traces from Langfuse's API and exports. Langfuse calls a span an observation. */
 import type { Label, SpanKind, SpanRecord, Usage } from '../../model.ts';
 import { createUsage, readUsageBuckets } from '../../usage.ts';
 import {
@@ -18,15 +19,12 @@ const isObservation = (value: JsonObject): boolean =>
   ('startTime' in value || ('start_time' in value && 'parent_observation_id' in value));
 
 /** The Python SDK's models have the API's fields in snake case. Nested values, such as metadata, keep their keys. */
-const withApiKeys = (object: JsonObject): JsonObject =>
-  'startTime' in object
-    ? object
-    : Object.fromEntries(
-        Object.entries(object).map(([key, value]) => [
-          key.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase()),
-          value,
-        ]),
-      );
+function withApiKeys(object: JsonObject): JsonObject {
+  if ('startTime' in object) return object;
+  const toCamelCase = (key: string): string =>
+    key.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());
+  return Object.fromEntries(Object.entries(object).map(([key, value]) => [toCamelCase(key), value]));
+}
 
 function observationsOf(value: JsonObject): JsonObject[] {
   if (isObservation(value) && ('traceId' in value || 'trace_id' in value)) return [value];
@@ -69,6 +67,7 @@ function readObservation(observation: JsonObject): SpanRecord {
     attributesOf(parseEmbedded(attributes)).addAll(custom, 'metadata.'),
     observationKind(observation),
   );
+  // Langfuse's own fields take precedence over the OpenTelemetry attributes that it keeps in the metadata.
   const usage = readUsage(observation);
   if (usage) Object.assign(span, { usage, cacheBeside: false });
   const cost =
@@ -82,20 +81,18 @@ function readObservation(observation: JsonObject): SpanRecord {
   return span;
 }
 
+function scoreLabels({ name, value, dataType, stringValue }: JsonObject): Label[] {
+  // The number of a category is its position, or 0, and no measure of success.
+  const score = dataType === 'CATEGORICAL' ? stringValue : value;
+  return toLabels({ [asString(name) ?? 'unnamed']: score }, 'score.');
+}
+
 function traceLabels(header: JsonObject, scores: unknown): Label[] {
   const { release, version, environment, sessionId } = header;
   return [
     ...toLabels({ release, version, environment, 'session.id': sessionId }),
     ...toLabels(parseEmbedded(header.metadata), 'metadata.'),
-    ...asObjects(scores)
-      .map(withApiKeys)
-      .flatMap(({ name, value, dataType, stringValue }) =>
-        // The number of a category is its position, or 0, and no measure of success.
-        toLabels(
-          { [asString(name) ?? 'unnamed']: dataType === 'CATEGORICAL' ? stringValue : value },
-          'score.',
-        ),
-      ),
+    ...asObjects(scores).map(withApiKeys).flatMap(scoreLabels),
   ];
 }
 

@@ -1,3 +1,7 @@
+/**
+ * Reads OpenTelemetry export requests in JSON (OTLP). A request nests its spans by resource and then by library
+ * (scope). The alternative keys are those of snake-case encoders, older versions and tracing back ends.
+ */
 import type { Label, SpanRecord } from '../../model.ts';
 import { asObject, asObjects, asString, type JsonObject } from '../../values.ts';
 import { interpretSpan } from '../attributes/interpret.ts';

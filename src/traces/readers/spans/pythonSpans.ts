@@ -6,11 +6,12 @@ import { interpretSpan } from '../attributes/interpret.ts';
 import { addEventText, normalizeId, spanError } from '../attributes/otel.ts';
 import { matchingObjects, type Reader, TraceCollector } from '../reader.ts';
 
-/** Python writes nanoseconds as integers, and pandas writes milliseconds. */
-const seconds = (time: unknown): number =>
-  typeof time === 'number' && Number.isInteger(time) && (time < 1e12 || time > 1e13)
-    ? (time || Number.NaN) / 1e9
-    : asTime(time);
+/** Python writes times as whole nanoseconds. pandas writes milliseconds, which lie between 1e12 and 1e13. */
+function toSeconds(time: unknown): number {
+  const isNanoseconds = typeof time === 'number' && Number.isInteger(time) && (time < 1e12 || time > 1e13);
+  if (!isNanoseconds) return asTime(time);
+  return time === 0 ? Number.NaN : time / 1e9;
+}
 
 const contextId = (span: JsonObject, key: 'trace_id' | 'span_id'): string | undefined =>
   normalizeId(asObject(span.context)[key] ?? span[`context.${key}`] ?? span[key]);
@@ -25,8 +26,8 @@ export function readPlainSpan(span: JsonObject, attributes: SpanAttributes): Spa
     id: contextId(span, 'span_id') ?? '',
     parentId: normalizeId(span.parent_id ?? span.parent_span_id ?? asObject(span.parent).span_id),
     name: asString(span.name) ?? 'span',
-    start: seconds(span.start_time ?? span.start_time_unix_nano),
-    end: seconds(span.end_time ?? span.end_time_unix_nano),
+    start: toSeconds(span.start_time ?? span.start_time_unix_nano),
+    end: toSeconds(span.end_time ?? span.end_time_unix_nano),
     error: spanError(
       status.code ?? status.status_code ?? span.status_code,
       status.message ?? status.description ?? span.status_message,
