@@ -1,5 +1,5 @@
-/** Each agent's trust score, beside the threshold for quarantine. */
-import type { PlotLine, PlotPosition, PlotScene, SceneStyle } from '../../contract/scene.ts';
+/** The quarantine mitigation's picture: each agent's trust score as a disc, and the threshold as a line. */
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../contract/scene.ts';
 
 /** With more agents, the discs are small, and have no room for labels. */
 const MAX_AGENTS_LABELLED = 12;
@@ -19,6 +19,9 @@ const START_LABEL_SHARE = 0.14;
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong', glyph: '×' };
 
+type Labels = NonNullable<PlotScene['landmarks']>;
+
+/** What the picture shows of one agent. */
 export interface Standing {
   score: number;
   /** The share of its recent results that were wrong. NaN without results. */
@@ -28,23 +31,39 @@ export interface Standing {
 }
 
 /** Only an agent in quarantine needs its reason stated. */
-function labelAgent(
-  { score, errorRate, isHonest, isQuarantined }: Standing,
-  agent: number,
-): NonNullable<PlotScene['landmarks']> {
+function labelAgent({ score, errorRate, isHonest, isQuarantined }: Standing, agent: number): Labels {
   if (!isQuarantined || Number.isNaN(errorRate)) return [];
   const errors = `${Math.round(100 * errorRate)}% wrong`;
+  if (isHonest) {
+    const height = Math.max(2 * LOWEST_LABEL, score - TWO_LINE_OFFSET);
+    return [{ at: [agent, height], text: 'Honest', note: errors, colour: HONEST.colour }];
+  }
   const height = Math.max(LOWEST_LABEL, score - LABEL_OFFSET);
-  return isHonest
-    ? [
-        {
-          at: [agent, Math.max(2 * LOWEST_LABEL, score - TWO_LINE_OFFSET)],
-          text: 'Honest',
-          note: errors,
-          colour: HONEST.colour,
-        },
-      ]
-    : [{ at: [agent, height], text: errors, colour: DISHONEST.colour }];
+  return [{ at: [agent, height], text: errors, colour: DISHONEST.colour }];
+}
+
+/** The name of the area below the threshold, just under the line and a tenth of the way from its left end. */
+function labelQuarantineZone(left: number, agents: number, threshold: number): Labels {
+  if (threshold < MIN_LABELLED_THRESHOLD) return [];
+  return [{ at: [left + 0.1 * agents, threshold - 0.04], text: 'Quarantine', colour: 'ink' }];
+}
+
+const styleOf = ({ isHonest }: Standing): SceneStyle => (isHonest ? HONEST : DISHONEST);
+
+/** A vertical line from the neutral score to the agent's. */
+const drawStem = (standing: Standing, agent: number): PlotLine => ({
+  positions: [
+    [agent, NEUTRAL],
+    [agent, standing.score],
+  ],
+  style: { ...styleOf(standing), label: '', pale: true },
+  look: 'thick',
+});
+
+function drawDisc(standing: Standing, agent: number): PlotPoint {
+  const style = styleOf(standing);
+  const name = `Agent ${agent}, ${style.label.toLowerCase()}${standing.isQuarantined ? ', in quarantine' : ''}`;
+  return { name, at: [agent, standing.score], style, agent };
 }
 
 /** `below` is the threshold as a share of the mean score outside quarantine. */
@@ -57,24 +76,9 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
   const hasLabels = shown.length <= MAX_AGENTS_LABELLED;
   const startLabelWidth = START_LABEL_SHARE * shown.length;
   const range = [-0.6, shown.length - 0.4 + startLabelWidth] as const;
-  const across = range.map((end): PlotPosition => [end, threshold]);
-  const start = range.map((end): PlotPosition => [end, NEUTRAL]);
-  const styles = shown.map(({ isHonest }) => (isHonest ? HONEST : DISHONEST));
-  const stems = shown.map(
-    ({ score }, agent): PlotLine => ({
-      positions: [
-        [agent, NEUTRAL],
-        [agent, score],
-      ],
-      style: { ...styles[agent], label: '', pale: true },
-      look: 'thick',
-    }),
-  );
-  const zoneLabel = {
-    at: [range[0] + 0.1 * shown.length, threshold - 0.04],
-    text: 'Quarantine',
-    colour: 'ink',
-  } as const;
+  const thresholdLine = range.map((end): PlotPosition => [end, threshold]);
+  const startLine = range.map((end): PlotPosition => [end, NEUTRAL]);
+  const discs = shown.map(drawDisc);
   return {
     kind: 'plot',
     label: 'Trust',
@@ -83,21 +87,15 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
     x: hasLabels ? { label: 'Agent', range, categories: shown.map((_, agent) => String(agent)) } : { range },
     y: { label: 'Trust score', range: [0, 1.05] },
     lines: [
-      { positions: across, style: { label: '', colour: 'paleGrey' }, look: 'ground' },
-      { positions: start, style: { label: '', colour: 'grey' } },
-      ...stems,
-      { positions: across, style: { label: '', colour: 'ink' }, look: 'dashed' },
+      { positions: thresholdLine, style: { label: '', colour: 'paleGrey' }, look: 'ground' },
+      { positions: startLine, style: { label: '', colour: 'grey' } },
+      ...shown.map(drawStem),
+      { positions: thresholdLine, style: { label: '', colour: 'ink' }, look: 'dashed' },
     ],
-    points: shown.map(({ score, isQuarantined }, agent) => ({
-      name: `Agent ${agent}, ${styles[agent].label.toLowerCase()}${isQuarantined ? ', in quarantine' : ''}`,
-      at: [agent, score],
-      style: styles[agent],
-      agent,
-      ...(hasLabels && { size: 'node', room: DISC_ROOM }),
-    })),
+    points: hasLabels ? discs.map((disc) => ({ ...disc, size: 'node', room: DISC_ROOM })) : discs,
     landmarks: [
       { at: [range[1] - startLabelWidth / 2, NEUTRAL + 0.03], text: `Start: ${NEUTRAL}`, colour: 'ink' },
-      ...(threshold < MIN_LABELLED_THRESHOLD ? [] : [zoneLabel]),
+      ...labelQuarantineZone(range[0], shown.length, threshold),
       ...(hasLabels ? shown.flatMap(labelAgent) : []),
     ],
   };

@@ -20,7 +20,10 @@ export interface Crowd extends Arms {
   exploration: Exploration;
 }
 
-/** Whether an arm pays the same to every agent. */
+/**
+ * Whether an arm pays the same to every agent: they share one table of means and one context, and have no
+ * adversary.
+ */
 export const hasCommonMeans = ({ stride, contextCount, recentPulls }: Arms): boolean =>
   stride === 0 && contextCount === 1 && recentPulls.length === 0;
 
@@ -50,7 +53,10 @@ function markStuckAgents(labels: ReturnType<typeof labelArms>, onWorse: number[]
 export function crowdScene(crowd: Crowd, { n, alive }: Host): PlotScene {
   const { latestArm, choseBest, isExploring, exploration } = crowd;
   const labels = labelArms(crowd);
-  const [onBest, onWorse, exploring] = [ON_BEST, ON_WORSE, EXPLORING].map(() => labels.map(() => 0));
+  // Numbers of agents, indexed by arm.
+  const onBest = labels.map(() => 0);
+  const onWorse = labels.map(() => 0);
+  const exploring = labels.map(() => 0);
   for (const [agent, arm] of latestArm.entries()) {
     if (arm < 0 || !alive[agent]) continue;
     if (isExploring[agent]) exploring[arm] += 1;

@@ -8,7 +8,7 @@ import { type ArrivalTimes, readReceivedAt } from './arrivalTimes.ts';
  */
 const MIN_AGENTS = 100;
 const MAX_AGENTS = 100_000;
-/** From this size, the dots of the network view are too small to show the share. */
+/** From this size, the dots of the network view are too small to show how many agents are informed. */
 const CROWD_AGENTS = 2000;
 const MAX_RINGS = 30;
 /** The round intervals that one ring can stand for. Longer ones are whole minutes. */
@@ -21,6 +21,12 @@ export const recentSince = ({ now, expectedLatencySeconds }: Host): number =>
 const groupThousands = (count: number): string =>
   count < 1000 ? `${count}` : `${Math.floor(count / 1000)},${String(count % 1000).padStart(3, '0')}`;
 
+/** The shortest round interval that lasts a round trip (or 2 s, if that is less) and gives few enough rings. */
+function chooseRingSeconds(elapsed: number, latencySeconds: number): number {
+  const minSeconds = Math.max(2 * Math.min(1, latencySeconds), elapsed / MAX_RINGS);
+  return RING_SECONDS.find((seconds) => seconds >= minSeconds) ?? 60 * Math.ceil(minSeconds / 60);
+}
+
 /**
  * Draws all agents as a disc that fills from the centre. Each ring is one interval of time, and its area is
  * the number of agents that received the update in `slot` during it.
@@ -30,11 +36,10 @@ export function crowdScenes(state: ArrivalTimes, host: Host, slot: number): Scen
   if (n < MIN_AGENTS || n > MAX_AGENTS || slot < 0) return [];
   const receivedAt = readReceivedAt(state);
   const bornAt = items.bornAt[slot];
+  // Infinity until every agent has the update.
   const lastAt = receivedAt.reduce((latest, time) => Math.max(latest, time));
   const elapsed = Math.min(now, lastAt) - bornAt;
-  const minRingSeconds = Math.max(2 * Math.min(1, expectedLatencySeconds), elapsed / MAX_RINGS);
-  const step =
-    RING_SECONDS.find((seconds) => seconds >= minRingSeconds) ?? 60 * Math.ceil(minRingSeconds / 60);
+  const step = chooseRingSeconds(elapsed, expectedLatencySeconds);
   const arrivals = new Uint32Array(Math.floor(elapsed / step) + 1);
   for (const time of receivedAt) if (time < Infinity) arrivals[Math.floor((time - bornAt) / step)] += 1;
   let informed = 0;

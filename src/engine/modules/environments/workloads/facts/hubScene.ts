@@ -15,7 +15,8 @@ interface Tally {
 export function hubScenes(state: ArrivalTimes, { graph, n }: Host, slot: number): Scene[] {
   if (graph.complete || n > MAX_AGENTS || slot < 0) return [];
   const hubDegree = minHubDegree(graph);
-  const [hubs, others] = [0, 1].map((): Tally => ({ agents: 0, informed: 0 }));
+  const hubs: Tally = { agents: 0, informed: 0 };
+  const others: Tally = { agents: 0, informed: 0 };
   readReceivedAt(state).forEach((time, agent) => {
     const tally = degree(graph, agent) >= hubDegree ? hubs : others;
     tally.agents += 1;
