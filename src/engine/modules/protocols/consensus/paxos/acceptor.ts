@@ -1,3 +1,6 @@
+// The acceptor, which answers Prepare (phase 1b) and Accept (phase 2b). A slot is a position in the
+// replicated log, and `slotOut` is the next one that the agent will execute.
+
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { RULES } from './explanation.ts';
@@ -13,6 +16,7 @@ import {
   PROMISE,
   type PromiseReply,
   SLOT_BYTES,
+  SLOT_NUMBER_BYTES,
   type SlotValues,
 } from './messages.ts';
 import type { Paxos } from './rules.ts';
@@ -80,7 +84,7 @@ export function handleAccept(
   followLeader(paxos, agent, from, ballot);
   acceptValues(paxos, agent, ballot, slots);
   const reply: AcceptedSlots = { slots: slots.map(([slot]) => slot) };
-  sendAfterSync(paxos, agent, from, ACCEPTED, ballot, reply, HEADER_BYTES + 8 * slots.length);
+  sendAfterSync(paxos, agent, from, ACCEPTED, ballot, reply, HEADER_BYTES + SLOT_NUMBER_BYTES * slots.length);
 }
 
 /** Stores accepted values, except for slots that are already executed. */

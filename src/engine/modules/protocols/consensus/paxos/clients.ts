@@ -7,7 +7,7 @@ import {
   requestKey,
   wasApplied,
 } from '../../shared/replicatedLog/sessions.ts';
-import { CLIENT_REQUEST, type ForwardedRequests } from './messages.ts';
+import { CLIENT_REQUEST, FORWARD_BYTES, type ForwardedRequests } from './messages.ts';
 import { proposeCommands } from './proposer.ts';
 import type { Paxos } from './rules.ts';
 import { LEADER, RETRY_TIMER } from './state.ts';
@@ -47,7 +47,7 @@ function sendToLeader(paxos: Paxos, agent: number, requests: readonly ClientRequ
     return;
   }
   if (server.leaderId < 0) return;
-  let bytes = 16;
+  let bytes = FORWARD_BYTES;
   for (const request of requests) bytes += request.bytes;
   paxos.host.route(agent, server.leaderId, CLIENT_REQUEST, 0, { requests }, bytes);
 }

@@ -11,7 +11,7 @@ export const RULES = {
   chosen: { when: 'A majority has accepted', action: 'The command is chosen. Tell everyone.' },
 } satisfies Record<string, AlgorithmRule>;
 
-/** The acceptors that answer a proposer or a leader. Undefined for other agents. */
+/** The acceptors that have promised a proposer, or recently replied to a leader. Undefined for other agents. */
 function countAnswering(
   { servers, acceptors }: State,
   { now }: Host,
@@ -29,9 +29,12 @@ function countAnswering(
 function describePromise({ servers }: State, agent: number): string | undefined {
   const { ballot, promisedBallot, leaderId } = servers[agent];
   if (leaderId >= 0 || promisedBallot < 0) return undefined;
+  // A ballot is round × n + proposer, and -1 means none.
   const proposer = promisedBallot % servers.length;
-  if (proposer === agent) return ballot >= 0 ? 'outbid' : undefined;
-  return `${ballot >= 0 && ballot < promisedBallot ? 'outbid by' : 'promised'} agent ${proposer}`;
+  const hasProposed = ballot >= 0;
+  if (proposer === agent) return hasProposed ? 'outbid' : undefined;
+  const wasOutbid = hasProposed && ballot < promisedBallot;
+  return wasOutbid ? `outbid by agent ${proposer}` : `promised agent ${proposer}`;
 }
 
 /** The mean time from sending Prepare until a promise arrives. */
@@ -50,7 +53,8 @@ export const glyphs: Glyph<State, Values>[] = [
     read({ servers, acceptors }, host, _values, agent) {
       const { role, electionTimerSetAt, electionTimeout } = servers[agent];
       if (role === LEADER || agent >= acceptors || electionTimeout === 0) return undefined;
-      return 1 - (host.now - electionTimerSetAt) / host.skew[agent] / electionTimeout;
+      const elapsedOnOwnClock = (host.now - electionTimerSetAt) / host.skew[agent];
+      return 1 - elapsedOnOwnClock / electionTimeout;
     },
   },
   {

@@ -1,9 +1,9 @@
 // The safety properties of Paxos, checked with global knowledge at every acceptance, choice and execution.
-// The checks count majorities themselves, because a mutant may have broken `paxos.rules`.
+// The checks count majorities themselves, because a mutation test may have broken `paxos.rules`.
 
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import type { Paxos } from './rules.ts';
-import type { Entry } from './state.ts';
+import { type Entry, MIN_PRUNE_THRESHOLD } from './state.ts';
 
 /** A value accepted by a majority in one ballot is chosen, and a slot must not have two chosen values. */
 export function recordAcceptance(
@@ -41,7 +41,7 @@ function pruneExecutedSlots({ state }: Paxos): void {
   for (const { slotOut } of state.servers) lowestSlotOut = Math.min(lowestSlotOut, slotOut);
   for (const slot of state.acceptances.keys()) if (slot < lowestSlotOut) state.acceptances.delete(slot);
   for (const slot of state.chosenValues.keys()) if (slot < lowestSlotOut) state.chosenValues.delete(slot);
-  state.pruneThreshold = Math.max(1024, 2 * state.acceptances.size);
+  state.pruneThreshold = Math.max(MIN_PRUNE_THRESHOLD, 2 * state.acceptances.size);
 }
 
 /** A leader may treat a value as chosen only if a majority has accepted it in one ballot. */

@@ -1,3 +1,6 @@
+// The learner, which executes chosen values in the order of their slots, the positions in the replicated log.
+// `slotOut` is the next slot to execute.
+
 import { appendToHistory, historyAt } from '../../shared/replicatedLog/history.ts';
 import { markApplied, requestKey } from '../../shared/replicatedLog/sessions.ts';
 import { checkExecution } from './invariants.ts';
@@ -33,10 +36,12 @@ function execute(paxos: Paxos, agent: number, slot: number, entry: Entry): void 
   server.unappliedRequests.delete(key);
   if (!markApplied(server.sessions, entry.client, entry.sequence)) return;
   const position = server.commandsApplied++;
+  // The metrics count a command when the first agent executes it.
   if (position >= state.committed) {
     state.committed = position + 1;
     state.latencySum += host.now - entry.submittedAt;
   }
+  // After a crash an agent may execute a slot again, but the host is told only once.
   if (position < state.commandsDelivered[agent]) return;
   state.commandsDelivered[agent] = position + 1;
   host.committed(agent, position, entry.command);

@@ -62,7 +62,12 @@ export interface ForwardedRequests {
 
 /** The size of a message without any values. */
 export const HEADER_BYTES = 24;
+/** What is sent with each value, besides the value itself. */
 export const SLOT_BYTES = 16;
+/** One slot number in an Accepted message. */
+export const SLOT_NUMBER_BYTES = 8;
+/** Forwarded client requests without their commands. */
+export const FORWARD_BYTES = 16;
 
 export function messageBytes(slots: readonly (readonly [number, Entry])[]): number {
   let bytes = HEADER_BYTES;

@@ -7,7 +7,9 @@ import type { State } from './state.ts';
 
 type PaxosProtocol = Protocol<typeof params, State>;
 
+/** The first three are indexed by a server's role. */
 const ROLES = ['acceptor', 'preparing', 'leader', 'learner'];
+const LEARNER = 3;
 
 /**
  * Paxos is reported as stalled after this many election timeouts without a leader that reaches a majority.
@@ -20,8 +22,7 @@ export const channels: PaxosProtocol['channels'] = [
     label: 'Role',
     categories: ROLES,
     colours: ['grey', 'paleBlue', 'ink', 'cyan'],
-    read: ({ servers, acceptors }) =>
-      servers.map(({ role }, agent) => (agent < acceptors ? role : ROLES.length - 1)),
+    read: ({ servers, acceptors }) => servers.map(({ role }, agent) => (agent < acceptors ? role : LEARNER)),
   },
   {
     id: 'ballot',

@@ -1,3 +1,6 @@
+// The proposer. Phase 1 wins a ballot and makes the agent leader. Phase 2 has a majority accept a value for
+// each slot, which is a position in the replicated log.
+
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
 import { type ClientRequest, requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { acceptValues, createPromise } from './acceptor.ts';
@@ -19,7 +22,15 @@ import {
 } from './messages.ts';
 import type { Paxos } from './rules.ts';
 import { becomeFollower, persist, resetElectionTimer } from './server.ts';
-import { ELECTION_TIMER, type Entry, FOLLOWER, HEARTBEAT_TIMER, LEADER, PREPARING } from './state.ts';
+import {
+  ELECTION_TIMER,
+  type Entry,
+  FOLLOWER,
+  HEARTBEAT_TIMER,
+  LEADER,
+  PREPARING,
+  type Server,
+} from './state.ts';
 
 /** Phase 1a: start a ballot higher than any seen, covering all slots from the first unexecuted one. */
 export function startPhase1(paxos: Paxos, agent: number): void {
@@ -44,6 +55,7 @@ export function startPhase1(paxos: Paxos, agent: number): void {
   for (let acceptor = 0; acceptor < state.acceptors; acceptor++)
     if (acceptor !== agent)
       sendAfterSync(paxos, agent, acceptor, PREPARE, server.ballot, prepare, HEADER_BYTES);
+  // The proposer's own promise counts once it is on disk.
   sendAfterSync(paxos, agent, agent, PROMISE, server.ballot, createPromise(paxos, server, server.slotOut));
 }
 
@@ -87,23 +99,28 @@ function maybeStartPhase2(paxos: Paxos, agent: number): boolean {
   host.log?.followed(agent, RULES.elected);
   becomeLeader(paxos, agent);
   host.note('elected', `Agent ${agent} becomes leader with ballot ${server.ballot}.`, agent, 'good');
-  let lastSlot = server.slotOut - 1;
-  for (const slot of server.chosen.keys()) lastSlot = Math.max(lastSlot, slot);
-  if (rules.adoptsAcceptedValues())
-    for (const slot of server.highestAccepted.keys()) lastSlot = Math.max(lastSlot, slot);
+  // Only a mutation test makes the proposer ignore the values that acceptors have reported.
+  if (!rules.adoptsAcceptedValues()) server.highestAccepted.clear();
+  const lastSlot = findLastUsedSlot(server);
   const slots: [number, Entry][] = [];
   for (let slot = server.slotOut; slot <= lastSlot; slot++) {
     if (server.chosen.has(slot)) continue;
-    const entry =
-      (rules.adoptsAcceptedValues() ? server.highestAccepted.get(slot)?.entry : undefined) ??
-      createNoOp(agent, host.now);
-    slots.push([slot, entry]);
+    const reported = server.highestAccepted.get(slot);
+    slots.push([slot, reported?.entry ?? createNoOp(agent, host.now)]);
   }
   server.highestAccepted = new Map();
   server.slotIn = lastSlot + 1;
   propose(paxos, agent, slots);
   sendHeartbeats(paxos, agent);
   return true;
+}
+
+/** The highest slot that is executed, known to be chosen, or reported as accepted. -1 if there is none. */
+function findLastUsedSlot({ slotOut, chosen, highestAccepted }: Server): number {
+  let lastSlot = slotOut - 1;
+  for (const slot of chosen.keys()) lastSlot = Math.max(lastSlot, slot);
+  for (const slot of highestAccepted.keys()) lastSlot = Math.max(lastSlot, slot);
+  return lastSlot;
 }
 
 export function becomeLeader({ state, host }: Paxos, agent: number): void {
@@ -207,6 +224,7 @@ export function sendHeartbeats(paxos: Paxos, agent: number): void {
   const server = state.servers[agent];
   if (server.role !== LEADER) return;
   host.after(agent, HEARTBEAT_TIMER, values.heartbeatSeconds);
+  // For the verdict on a stalled run: the acceptors that have replied recently, starting with the leader itself.
   let responsive = 1;
   const since = host.now - Math.max(values.timeoutMax, 2 * values.heartbeatSeconds);
   for (let other = 0; other < host.n; other++) {

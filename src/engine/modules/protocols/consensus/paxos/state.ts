@@ -15,7 +15,10 @@ export const HEARTBEAT_TIMER = 1;
 export const RETRY_TIMER = 2;
 export const timers = ['patience', 'heartbeat', 'retry', 'disk'] as const;
 
-/** The value of a slot: a client command, or a no-op that fills a gap. Immutable. */
+/** The invariant checks remember at least this many slots before they drop the executed ones. */
+export const MIN_PRUNE_THRESHOLD = 1024;
+
+/** The value of a slot (a position in the log): a client command, or a no-op that fills a gap. Immutable. */
 export interface Entry extends ClientRequest {
   readonly isNoOp: boolean;
 }
@@ -149,7 +152,7 @@ export function createState(host: Host, values: Values): State {
     timeline: createTimeline(host),
     acceptances: new Map(),
     chosenValues: new Map(),
-    pruneThreshold: 1024,
+    pruneThreshold: MIN_PRUNE_THRESHOLD,
     highestSubmitted: new Map(),
   };
 }

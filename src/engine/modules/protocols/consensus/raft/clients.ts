@@ -8,7 +8,7 @@ import {
   wasApplied,
 } from '../../shared/replicatedLog/sessions.ts';
 import { appendCommands } from './leader.ts';
-import { CLIENT_REQUEST, type ForwardedRequests } from './messages.ts';
+import { CLIENT_REQUEST, FORWARD_BYTES, type ForwardedRequests } from './messages.ts';
 import type { Raft } from './rules.ts';
 import { LEADER, RETRY_TIMER } from './state.ts';
 
@@ -43,7 +43,7 @@ function sendToLeader(raft: Raft, agent: number, requests: readonly ClientReques
   const server = raft.state.servers[agent];
   if (server.role === LEADER) appendCommands(raft, agent, requests);
   else if (server.leaderId >= 0) {
-    let bytes = 16;
+    let bytes = FORWARD_BYTES;
     for (const request of requests) bytes += request.bytes;
     raft.host.route(agent, server.leaderId, CLIENT_REQUEST, server.currentTerm, { requests }, bytes);
   }

@@ -45,13 +45,17 @@ export function onElectionTimeout(raft: Raft, agent: number): void {
 /** Marks the timeline when the first server gives up on a term that has several candidates and no leader. */
 function noteSplitVote({ state: { servers }, host }: Raft, agent: number): void {
   const term = servers[agent].currentTerm;
-  if (
-    servers.some(({ currentTerm, role }) => currentTerm > term || (currentTerm === term && role === LEADER))
-  )
-    return;
-  const { length } = servers.filter(({ currentTerm, role }) => currentTerm === term && role === CANDIDATE);
-  if (length > 1)
-    host.note('split vote', `Split vote: none of ${length} candidates has won term ${term}.`, agent, 'bad');
+  const hasLaterTerm = servers.some(({ currentTerm }) => currentTerm > term);
+  const inTerm = servers.filter(({ currentTerm }) => currentTerm === term);
+  if (hasLaterTerm || inTerm.some(({ role }) => role === LEADER)) return;
+  const candidates = inTerm.filter(({ role }) => role === CANDIDATE).length;
+  if (candidates > 1)
+    host.note(
+      'split vote',
+      `Split vote: none of ${candidates} candidates has won term ${term}.`,
+      agent,
+      'bad',
+    );
 }
 
 /** Candidates: increment currentTerm, vote for self and send RequestVote to all other servers. */

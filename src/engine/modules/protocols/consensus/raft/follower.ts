@@ -14,6 +14,8 @@ import {
   HEARTBEAT_REPLY,
   INSTALL_SNAPSHOT_REPLY,
   type InstallSnapshot,
+  type InstallSnapshotReply,
+  NO_CONFLICT,
   REPLY_BYTES,
 } from './messages.ts';
 import { recordOverwrite } from './overwrites.ts';
@@ -39,40 +41,63 @@ export function handleAppendEntries(
 ): void {
   const { rules, host } = raft;
   const server = raft.state.servers[agent];
-  const { log } = server;
-  const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
+  const { prevLogIndex, prevLogTerm } = request;
 
   // 1. Reply false if term < currentTerm.
   if (!rules.acceptsTerm(server, term)) {
-    reply(raft, agent, leaderId, kind, { success: false, prevLogIndex: -1, matchIndex: 0, conflictTerm: -1 });
+    reply(raft, agent, leaderId, kind, {
+      success: false,
+      prevLogIndex: -1,
+      matchIndex: 0,
+      conflictTerm: NO_CONFLICT,
+    });
     return;
   }
   host.log?.followed(agent, RULES.appendEntries);
   const isNewLeader = server.leaderId !== leaderId;
   followLeader(raft, agent, leaderId);
 
-  if (!rules.matchesPrevEntry(log, prevLogIndex, prevLogTerm)) {
+  if (!rules.matchesPrevEntry(server.log, prevLogIndex, prevLogTerm)) {
     // 2. Reply false if the log has no entry at prevLogIndex whose term is prevLogTerm.
     reply(raft, agent, leaderId, kind, createRejection(raft, agent, prevLogIndex));
   } else {
-    // 3 and 4. Delete conflicting entries, and append those that are not already in the log.
-    const matchIndex = prevLogIndex + entries.length;
-    const keptIndex = lastMatchingIndex(log, prevLogIndex, entries);
-    if (keptIndex < matchIndex) persist(raft, agent, keptIndex);
-    if (keptIndex < Math.min(matchIndex, lastLogIndex(log)))
-      recordOverwrite(raft, agent, keptIndex + 1, entries[keptIndex - prevLogIndex].term);
-    if (entries.length > 0) rules.storeEntries(log, prevLogIndex, entries);
-
-    // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
-    const commitIndex = rules.followerCommitIndex(log, leaderCommit, matchIndex);
-    if (commitIndex > server.commitIndex) {
-      server.commitIndex = commitIndex;
-      applyCommitted(raft, agent);
-      maybeTakeSnapshot(raft, agent);
-    } else if (entries.length === 0) host.redundant();
-    reply(raft, agent, leaderId, kind, { success: true, prevLogIndex, matchIndex, conflictTerm: -1 });
+    const matchIndex = acceptEntries(raft, agent, request);
+    reply(raft, agent, leaderId, kind, {
+      success: true,
+      prevLogIndex,
+      matchIndex,
+      conflictTerm: NO_CONFLICT,
+    });
   }
   if (isNewLeader) resubmitPending(raft, agent);
+}
+
+/** The steps for a request that follows on from the log. Returns the last index that now matches the leader's. */
+function acceptEntries(
+  raft: Raft,
+  agent: number,
+  { prevLogIndex, entries, leaderCommit }: AppendEntries,
+): number {
+  const { rules, host } = raft;
+  const server = raft.state.servers[agent];
+  const { log } = server;
+
+  // 3 and 4. Delete conflicting entries, and append those that are not already in the log.
+  const matchIndex = prevLogIndex + entries.length;
+  const keptIndex = lastMatchingIndex(log, prevLogIndex, entries);
+  if (keptIndex < matchIndex) persist(raft, agent, keptIndex);
+  const hasConflict = keptIndex < Math.min(matchIndex, lastLogIndex(log));
+  if (hasConflict) recordOverwrite(raft, agent, keptIndex + 1, entries[keptIndex - prevLogIndex].term);
+  if (entries.length > 0) rules.storeEntries(log, prevLogIndex, entries);
+
+  // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
+  const commitIndex = rules.followerCommitIndex(log, leaderCommit, matchIndex);
+  if (commitIndex > server.commitIndex) {
+    server.commitIndex = commitIndex;
+    applyCommitted(raft, agent);
+    maybeTakeSnapshot(raft, agent);
+  } else if (entries.length === 0) host.redundant();
+  return matchIndex;
 }
 
 /** A message from the current leader ends a candidacy and postpones the next election. */
@@ -90,9 +115,11 @@ function followLeader(raft: Raft, agent: number, leaderId: number): void {
  */
 function createRejection({ state, values }: Raft, agent: number, prevLogIndex: number): AppendEntriesReply {
   const { log } = state.servers[agent];
-  if (!values.fastBackup) return { success: false, prevLogIndex, matchIndex: prevLogIndex, conflictTerm: -1 };
+  if (!values.fastBackup)
+    return { success: false, prevLogIndex, matchIndex: prevLogIndex, conflictTerm: NO_CONFLICT };
   const last = lastLogIndex(log);
-  if (prevLogIndex > last) return { success: false, prevLogIndex, matchIndex: last + 1, conflictTerm: -1 };
+  if (prevLogIndex > last)
+    return { success: false, prevLogIndex, matchIndex: last + 1, conflictTerm: NO_CONFLICT };
   const conflictTerm = termAt(log, prevLogIndex);
   let first = prevLogIndex;
   while (first - 1 > log.baseIndex && termAt(log, first - 1) === conflictTerm) first -= 1;
@@ -112,29 +139,13 @@ export function handleInstallSnapshot(
   request: InstallSnapshot,
 ): void {
   const server = raft.state.servers[agent];
-  if (term < server.currentTerm) {
-    sendAfterSync(
-      raft,
-      agent,
-      leaderId,
-      INSTALL_SNAPSHOT_REPLY,
-      server.currentTerm,
-      { matchIndex: -1 },
-      REPLY_BYTES,
-    );
-    return;
+  const isStale = term < server.currentTerm;
+  if (!isStale) {
+    followLeader(raft, agent, leaderId);
+    if (request.lastIncludedIndex > server.commitIndex) installSnapshot(raft, agent, request);
   }
-  followLeader(raft, agent, leaderId);
-  if (request.lastIncludedIndex > server.commitIndex) installSnapshot(raft, agent, request);
-  sendAfterSync(
-    raft,
-    agent,
-    leaderId,
-    INSTALL_SNAPSHOT_REPLY,
-    server.currentTerm,
-    { matchIndex: request.lastIncludedIndex },
-    REPLY_BYTES,
-  );
+  const result: InstallSnapshotReply = { matchIndex: isStale ? -1 : request.lastIncludedIndex };
+  sendAfterSync(raft, agent, leaderId, INSTALL_SNAPSHOT_REPLY, server.currentTerm, result, REPLY_BYTES);
 }
 
 /** Brings the state machine up to the snapshot by replaying the missing entries from the shared history. */

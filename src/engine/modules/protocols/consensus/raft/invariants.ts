@@ -6,18 +6,19 @@ import {
   entryAt,
   lastLogIndex,
   latestConfiguration,
+  type Log,
   termAt,
 } from './log.ts';
 import type { Raft } from './rules.ts';
 import { lastDurableIndex } from './server.ts';
-import { FOLLOWER, LEADER, type Server, type State } from './state.ts';
+import { FOLLOWER, LEADER, MIN_PRUNE_THRESHOLD, type Server, type State } from './state.ts';
 
 /** 2²². The map key of an entry is index × TERMS_PER_INDEX + term. */
 const TERMS_PER_INDEX = 4194304;
 
 /**
  * Checks the safety properties of Figure 3, and those of etcd's specification, after every event. It examines
- * only what the event changed. It does not use `raft.rules`, which a mutant may have broken.
+ * only what the event changed. It does not use `raft.rules`, which a mutation test may have broken.
  */
 export function checkInvariants(raft: Raft): void {
   const { state } = raft;
@@ -32,16 +33,21 @@ export function checkInvariants(raft: Raft): void {
     checkLogMatching(raft, agent, server);
     checkDurability(raft, agent, server);
     checkStateMachineSafety(raft, agent, server);
-    const observed = state.observed[agent];
-    observed.role = server.role;
-    observed.term = server.currentTerm;
-    observed.lastLogIndex = lastLogIndex(server.log);
-    observed.lastEntry = entryAt(server.log, observed.lastLogIndex) ?? null;
-    observed.commitIndex = server.commitIndex;
-    observed.lastApplied = server.lastApplied;
+    updateObservation(state, agent, server);
   }
   // Setting the length to 0 would free the array's storage after every event.
   while (state.touched.length > 0) state.touched.pop();
+}
+
+/** Remembers the server's state, so that the next check can tell what has changed. */
+function updateObservation(state: State, agent: number, server: Server): void {
+  const observed = state.observed[agent];
+  observed.role = server.role;
+  observed.term = server.currentTerm;
+  observed.lastLogIndex = lastLogIndex(server.log);
+  observed.lastEntry = entryAt(server.log, observed.lastLogIndex) ?? null;
+  observed.commitIndex = server.commitIndex;
+  observed.lastApplied = server.lastApplied;
 }
 
 /** A crash legitimately resets volatile state, so the next check compares with what survived. */
@@ -85,7 +91,8 @@ function checkLeaderCompleteness(
   { currentTerm: term, log }: Server,
 ): void {
   const observed = state.observed[agent];
-  if (observed.role === LEADER && observed.term === term) return;
+  const wasCheckedInThisTerm = observed.role === LEADER && observed.term === term;
+  if (wasCheckedInThisTerm) return;
   const index = lastCommittedBeforeTerm(state, term);
   if (index > log.baseIndex && termAt(log, index) !== historyAt(state.history, index - 1)?.term)
     host.violate(
@@ -137,7 +144,7 @@ function pruneCompactedEntries(state: State): void {
   for (const { log } of state.servers) lowestBaseIndex = Math.min(lowestBaseIndex, log.baseIndex);
   for (const key of state.entryByIndexAndTerm.keys())
     if (key < lowestBaseIndex * TERMS_PER_INDEX) state.entryByIndexAndTerm.delete(key);
-  state.pruneThreshold = Math.max(8192, 2 * state.entryByIndexAndTerm.size);
+  state.pruneThreshold = Math.max(MIN_PRUNE_THRESHOLD, 2 * state.entryByIndexAndTerm.size);
 }
 
 /** A committed entry is on the disks of a majority, in the latest configuration or the one at its index. */
@@ -160,6 +167,7 @@ function isMajority(voters: readonly number[], isStored: (voter: number) => bool
   return 2 * count > voters.length;
 }
 
+/** An entry before `baseIndex` is in a snapshot, and so was committed. */
 const hasOnDisk = (server: Server, index: number, term: number): boolean =>
   lastDurableIndex(server) >= index && (server.log.baseIndex > index || termAt(server.log, index) === term);
 
@@ -184,15 +192,18 @@ function checkStateMachineSafety(
       `agent ${agent} commits entry ${commitIndex}, but its log ends at ${lastLogIndex(log)}.`,
     );
   for (let index = observed.lastApplied + 1; index <= lastApplied; index++) {
-    const applied = historyAt(state.history, index - 1);
-    const entry = entryAt(log, index);
-    // Of the compacted entries, only the term of the last one is still known.
-    const agrees = entry
-      ? applied !== undefined && isSameEntry(entry, applied)
-      : index !== log.baseIndex || termAt(log, index) === applied?.term;
-    if (!agrees)
+    if (!matchesHistory(state, log, index))
       host.violate('State machine safety', `agent ${agent} applies a conflicting entry at index ${index}.`);
   }
+}
+
+/** Whether a log has the entry that was first applied at `index`, as far as compaction lets one tell. */
+function matchesHistory({ history }: State, log: Log, index: number): boolean {
+  const applied = historyAt(history, index - 1);
+  const entry = entryAt(log, index);
+  if (entry) return applied !== undefined && isSameEntry(entry, applied);
+  // Of the compacted entries, only the term of the last one is still known.
+  return index !== log.baseIndex || log.baseTerm === applied?.term;
 }
 
 const isSameEntry = (a: Entry, b: Entry): boolean =>

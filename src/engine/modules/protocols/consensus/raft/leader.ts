@@ -22,11 +22,14 @@ import {
   APPEND_ENTRIES_REPLY,
   type AppendEntries,
   type AppendEntriesReply,
+  ENTRY_HEADER_BYTES,
   HEARTBEAT,
   INSTALL_SNAPSHOT,
   type InstallSnapshot,
   type InstallSnapshotReply,
+  NO_CONFLICT,
   NO_ENTRIES,
+  VOTER_BYTES,
 } from './messages.ts';
 import { targetVoterCount } from './params.ts';
 import { isQuorum, type Raft } from './rules.ts';
@@ -78,10 +81,18 @@ export function sendHeartbeats(raft: Raft, agent: number): void {
   host.after(agent, HEARTBEAT_TIMER, values.heartbeatSeconds);
   for (let peer = 0; peer < host.n; peer++) {
     if (peer === agent) continue;
-    if (server.inFlightIndex[peer] > 0 && server.heartbeatsSinceSend[peer] < HEARTBEATS_BEFORE_RETRANSMIT)
+    const isAwaitingAck = server.inFlightIndex[peer] > 0;
+    if (isAwaitingAck && server.heartbeatsSinceSend[peer] < HEARTBEATS_BEFORE_RETRANSMIT)
       sendHeartbeat(raft, agent, peer);
     else sendAppendEntries(raft, agent, peer);
   }
+  recordQuorumContact(raft, agent);
+}
+
+/** For the verdict on a stalled run: notes the time if a majority has replied to this leader recently. */
+function recordQuorumContact(raft: Raft, agent: number): void {
+  const { state, host, values } = raft;
+  const server = state.servers[agent];
   const since = host.now - Math.max(values.electionTimeoutMax, 2 * values.heartbeatSeconds);
   const repliedRecently = (voter: number) => voter === agent || server.lastReplyAt[voter] >= since;
   if (isQuorum(raft, latestConfiguration(server.log), repliedRecently)) state.lastQuorumAt = host.now;
@@ -127,7 +138,12 @@ function replicate(raft: Raft, agent: number): void {
 export function acknowledgeOwnEntries(raft: Raft, agent: number): void {
   const { log, currentTerm } = raft.state.servers[agent];
   const matchIndex = lastLogIndex(log);
-  const reply: AppendEntriesReply = { success: true, prevLogIndex: matchIndex, matchIndex, conflictTerm: -1 };
+  const reply: AppendEntriesReply = {
+    success: true,
+    prevLogIndex: matchIndex,
+    matchIndex,
+    conflictTerm: NO_CONFLICT,
+  };
   sendAfterSync(raft, agent, agent, APPEND_ENTRIES_REPLY, currentTerm, reply);
 }
 
@@ -149,7 +165,7 @@ function sendAppendEntries(raft: Raft, agent: number, peer: number): void {
     leaderCommit: commitIndex,
   };
   let bytes = APPEND_BYTES;
-  for (const entry of entries) bytes += 16 + entry.bytes;
+  for (const entry of entries) bytes += ENTRY_HEADER_BYTES + entry.bytes;
   inFlightIndex[peer] = entries.length > 0 ? firstIndex - 1 + entries.length : 0;
   heartbeatsSinceSend[peer] = 0;
   needsCommitNotice[peer] = 0;
@@ -200,24 +216,13 @@ export function handleAppendEntriesReply(
   if (server.role !== LEADER || term !== server.currentTerm) return;
   server.lastReplyAt[from] = host.now;
   if (reply.success) {
-    const { matchIndex } = reply;
-    // A heartbeat sent after the entries was acknowledged without them: they were lost or overtaken.
-    const entriesWereLost =
-      server.heartbeatsSinceSend[from] > 0 &&
-      reply.prevLogIndex === server.nextIndex[from] - 1 &&
-      matchIndex === reply.prevLogIndex;
-    if (entriesWereLost || matchIndex >= server.inFlightIndex[from]) server.inFlightIndex[from] = 0;
-    if (matchIndex + 1 > server.nextIndex[from]) server.nextIndex[from] = matchIndex + 1;
-    if (matchIndex > server.matchIndex[from]) {
-      server.matchIndex[from] = matchIndex;
-      if (matchIndex > server.commitIndex) advanceCommitIndex(raft, agent);
-      if (server.role !== LEADER) return;
-    }
-    if (from === agent) return;
+    recordMatch(raft, agent, from, reply);
+    // Committing a configuration without this server makes it step down.
+    if (server.role !== LEADER || from === agent) return;
   } else {
-    // Ignore a rejection of an earlier attempt.
-    if (reply.prevLogIndex !== server.nextIndex[from] - 1) return;
-    server.nextIndex[from] = Math.max(1, Math.min(retryIndex(server.log, reply), server.nextIndex[from] - 1));
+    const answersLatestAttempt = reply.prevLogIndex === server.nextIndex[from] - 1;
+    if (!answersLatestAttempt) return;
+    server.nextIndex[from] = Math.max(1, Math.min(retryIndex(server.log, reply), reply.prevLogIndex));
     server.inFlightIndex[from] = 0;
   }
   const isBehind = server.nextIndex[from] <= lastLogIndex(server.log);
@@ -225,11 +230,32 @@ export function handleAppendEntriesReply(
     sendAppendEntries(raft, agent, from);
 }
 
+/** Records that the log of `follower` matches the leader's up to `matchIndex`, which may commit entries. */
+function recordMatch(
+  raft: Raft,
+  agent: number,
+  follower: number,
+  { prevLogIndex, matchIndex }: AppendEntriesReply,
+): void {
+  const server = raft.state.servers[agent];
+  // A heartbeat sent after the entries was acknowledged without them: they were lost or overtaken.
+  const entriesWereLost =
+    server.heartbeatsSinceSend[follower] > 0 &&
+    prevLogIndex === server.nextIndex[follower] - 1 &&
+    matchIndex === prevLogIndex;
+  if (entriesWereLost || matchIndex >= server.inFlightIndex[follower]) server.inFlightIndex[follower] = 0;
+  server.nextIndex[follower] = Math.max(server.nextIndex[follower], matchIndex + 1);
+  if (matchIndex <= server.matchIndex[follower]) return;
+  server.matchIndex[follower] = matchIndex;
+  if (matchIndex > server.commitIndex) advanceCommitIndex(raft, agent);
+}
+
 /**
- * Retries after the leader's last entry of the conflicting term if it has one, else at the follower's hint.
+ * Retries after the leader's last entry of the conflicting term if it has one, else at the index that the
+ * follower suggests in `matchIndex`.
  */
 function retryIndex(log: Log, { matchIndex, conflictTerm, prevLogIndex }: AppendEntriesReply): number {
-  if (conflictTerm < 0) return matchIndex;
+  if (conflictTerm === NO_CONFLICT) return matchIndex;
   let index = prevLogIndex - 1;
   while (index >= matchIndex && termAt(log, index) > conflictTerm) index -= 1;
   return termAt(log, index) === conflictTerm ? index + 1 : matchIndex;
@@ -243,7 +269,8 @@ export function handleInstallSnapshotReply(
   { matchIndex }: InstallSnapshotReply,
 ): void {
   const server = raft.state.servers[agent];
-  if (server.role !== LEADER || term !== server.currentTerm || matchIndex < 0) return;
+  const wasRejected = matchIndex < 0;
+  if (server.role !== LEADER || term !== server.currentTerm || wasRejected) return;
   if (matchIndex >= server.inFlightIndex[from]) server.inFlightIndex[from] = 0;
   server.lastReplyAt[from] = raft.host.now;
   if (matchIndex + 1 > server.nextIndex[from]) server.nextIndex[from] = matchIndex + 1;
@@ -338,7 +365,7 @@ export function advanceConfiguration(raft: Raft, agent: number): void {
 function appendConfiguration(raft: Raft, agent: number, configuration: Configuration): void {
   const { state, host } = raft;
   const server = state.servers[agent];
-  const bytes = 4 * (configuration.voters.length + configuration.newVoters.length);
+  const bytes = VOTER_BYTES * (configuration.voters.length + configuration.newVoters.length);
   persist(raft, agent);
   append(
     server.log,

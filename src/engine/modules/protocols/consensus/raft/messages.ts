@@ -53,9 +53,12 @@ export interface AppendEntriesReply {
   readonly prevLogIndex: number;
   /** On success, the last index known to match the leader's log. On failure, the index to try next. */
   readonly matchIndex: number;
-  /** On failure, the term of the conflicting entry, or -1 if the log is too short (end of section 5.3). */
+  /** On failure, the term of the conflicting entry (end of section 5.3). Otherwise NO_CONFLICT. */
   readonly conflictTerm: number;
 }
+
+/** The `conflictTerm` of a reply that reports no conflicting entry, for example because the log is too short. */
+export const NO_CONFLICT = -1;
 
 /** Figure 13. The snapshot's data is not copied: the receiver reads it from `State.history`. */
 export interface InstallSnapshot {
@@ -81,5 +84,11 @@ export const DENIED: RequestVoteReply = Object.freeze({ voteGranted: false });
 export const VOTE_BYTES = 24;
 export const APPEND_BYTES = 40;
 export const REPLY_BYTES = 24;
+/** An entry's term and index, which are sent with its command. */
+export const ENTRY_HEADER_BYTES = 16;
+/** One server in a configuration entry. */
+export const VOTER_BYTES = 4;
+/** Forwarded client requests without their commands. */
+export const FORWARD_BYTES = 16;
 
 export const NO_ENTRIES: readonly Entry[] = Object.freeze([]);

@@ -8,7 +8,7 @@ import { FOLLOWER, type State } from './state.ts';
 
 type RaftProtocol = Protocol<typeof params, State>;
 
-/** The role category of a non-voting follower. */
+/** The category of a non-voting follower in the `role` channel. The other categories equal a server's role. */
 const OBSERVER = 4;
 
 /** Raft is reported as stalled after this many election timeouts without a leader that reaches a majority. */
@@ -91,22 +91,28 @@ function explainStall({ servers }: State, host: Host, values: Values): string {
   const alive = voters.filter((voter) => host.alive[voter] === 1);
   if (2 * alive.length <= voters.length)
     return `only ${alive.length} of ${voters.length} servers are up, which is not a majority`;
-  let mostReachable = 1;
-  const counted = new Set<number>();
-  for (const voter of alive) {
-    if (counted.has(voter) || degree(host.graph, voter) === 0) continue;
-    const reached = alive.filter((other) => other === voter || host.links.joins(voter, other));
-    mostReachable = Math.max(mostReachable, reached.length);
-    if (2 * mostReachable > voters.length) break;
-    // With multi-hop routing, servers that reach each other all reach the same set.
-    if (!host.graph.complete) for (const other of reached) counted.add(other);
-  }
+  const mostReachable = countMostReachable(host, alive, voters.length);
   if (2 * mostReachable <= voters.length)
     return `no server reaches more than ${mostReachable} of ${voters.length}, which is not a majority`;
   const roundTrip = 2 * (host.expectedLatencySeconds + values.diskSeconds);
   if (roundTrip > values.electionTimeoutMin / 2)
     return `a RequestVote round trip takes ${formatSeconds(roundTrip)} s, but the election timeout is ${formatSeconds(values.electionTimeoutMin)} to ${formatSeconds(values.electionTimeoutMax)} s`;
   return 'elections keep splitting the vote';
+}
+
+/** The most running voters that any one of them reaches, itself included. It stops on finding a majority. */
+function countMostReachable(host: Host, alive: readonly number[], voterCount: number): number {
+  let mostReachable = 1;
+  const counted = new Set<number>();
+  for (const voter of alive) {
+    if (counted.has(voter) || degree(host.graph, voter) === 0) continue;
+    const reached = alive.filter((other) => other === voter || host.links.joins(voter, other));
+    mostReachable = Math.max(mostReachable, reached.length);
+    if (2 * mostReachable > voterCount) break;
+    // With multi-hop routing, servers that reach each other all reach the same set.
+    if (!host.graph.complete) for (const other of reached) counted.add(other);
+  }
+  return mostReachable;
 }
 
 const formatSeconds = (seconds: number): string => String(Number(seconds.toPrecision(3)));

@@ -7,6 +7,7 @@ import { isQuorum, type Raft } from './rules.ts';
 export function recordOverwrite(raft: Raft, agent: number, index: number, newTerm: number): void {
   const { state } = raft;
   const { log } = state.servers[agent];
+  // Whether a server has the same entry at index `at` as this follower has.
   const stores = (server: number, at: number): boolean =>
     termAt(state.servers[server].log, at) === termAt(log, at);
 
@@ -20,8 +21,9 @@ export function recordOverwrite(raft: Raft, agent: number, index: number, newTer
   // An entry counts once, when it ceases to be on a majority.
   const configuration = latestConfiguration(log);
   for (let at = index; at <= lastLogIndex(log); at++) {
-    if (!isQuorum(raft, configuration, (voter) => stores(voter, at))) return;
-    if (!isQuorum(raft, configuration, (voter) => voter !== agent && stores(voter, at)))
-      state.majorityOverwrites += 1;
+    const isOnMajority = isQuorum(raft, configuration, (voter) => stores(voter, at));
+    if (!isOnMajority) return;
+    const staysOnMajority = isQuorum(raft, configuration, (voter) => voter !== agent && stores(voter, at));
+    if (!staysOnMajority) state.majorityOverwrites += 1;
   }
 }

@@ -1,3 +1,4 @@
+import type { Graph } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { integer, toggle, type ValuesOf } from '../../../../contract/params.ts';
 import { components } from '../../../../math/graphs/components.ts';
@@ -86,10 +87,21 @@ export type Values = ValuesOf<typeof params>;
 export const targetVoterCount = (n: number, values: Values): number =>
   values.servers === 0 ? n : Math.min(values.servers, n);
 
+/** Above this many voting servers, the user is warned about the cost of each command. */
+const MANY_VOTERS = 25;
+
 /** Explains which settings will prevent or slow progress. */
 export function warnings({ n, graph }: Pick<Host, 'n' | 'graph'>, values: Values): string[] {
-  const found: string[] = [];
   const voters = targetVoterCount(n, values);
+  return [
+    ...warnAboutSize(n, voters, values),
+    ...warnAboutGraph(graph, voters),
+    ...warnAboutElections(voters, values),
+  ];
+}
+
+function warnAboutSize(n: number, voters: number, values: Values): string[] {
+  const found: string[] = [];
   if (values.servers > n)
     found.push(`There are only ${n} agents, so ${n} servers vote instead of ${values.servers}.`);
   if (voters === 1) found.push('A single server tolerates no crashes.');
@@ -98,22 +110,30 @@ export function warnings({ n, graph }: Pick<Host, 'n' | 'graph'>, values: Values
     found.push(
       `${voters} servers tolerate no more crashes than ${voters - 1}: a majority of ${voters} is ${voters / 2 + 1}.`,
     );
-  if (voters > 25)
+  if (voters > MANY_VOTERS)
     found.push(
       `Every command goes from the leader to ${n - 1} others and back; Raft is meant for a handful of servers.`,
     );
+  return found;
+}
+
+function warnAboutGraph(graph: Graph, voters: number): string[] {
   const { count, of: componentOf, sizes } = components(graph);
-  if (count > 1) {
-    let mostVoters = 0;
-    const votersByComponent = new Int32Array(count);
-    for (let agent = 0; agent < voters; agent++)
-      mostVoters = Math.max(mostVoters, ++votersByComponent[componentOf[agent]]);
-    found.push(
-      2 * mostVoters > voters
-        ? `The graph has ${count} components; only the one with a majority of the servers (${sizes[votersByComponent.indexOf(mostVoters)]} agents) can make progress.`
-        : `The graph has ${count} components and none holds a majority of the ${voters} servers: no leader can be elected.`,
-    );
-  }
+  if (count <= 1) return [];
+  const votersByComponent = new Int32Array(count);
+  for (let agent = 0; agent < voters; agent++) votersByComponent[componentOf[agent]] += 1;
+  const majorityComponent = votersByComponent.findIndex((inComponent) => 2 * inComponent > voters);
+  if (majorityComponent < 0)
+    return [
+      `The graph has ${count} components and none holds a majority of the ${voters} servers: no leader can be elected.`,
+    ];
+  return [
+    `The graph has ${count} components; only the one with a majority of the servers (${sizes[majorityComponent]} agents) can make progress.`,
+  ];
+}
+
+function warnAboutElections(voters: number, values: Values): string[] {
+  const found: string[] = [];
   if (values.electionTimeoutMax < values.electionTimeoutMin)
     found.push(
       'The maximum election timeout is below the minimum, so all timeouts use the minimum and split votes will repeat.',

@@ -16,6 +16,9 @@ export const HEARTBEAT_TIMER = 1;
 export const RETRY_TIMER = 2;
 export const timers = ['election', 'heartbeat', 'retry', 'disk'] as const;
 
+/** The invariant checks remember at least this many entries before they drop the compacted ones. */
+export const MIN_PRUNE_THRESHOLD = 8192;
+
 /** The "State" box of Figure 2, with the additions that the dissertation describes. */
 export interface Server {
   // Persistent state on all servers.
@@ -82,7 +85,7 @@ interface Observation {
   lastApplied: number;
 }
 
-/** An entry that followers have replaced. */
+/** For the picture (overwrites.ts): an entry that followers have replaced. */
 interface Overwrite {
   index: number;
   oldTerm: number;
@@ -93,7 +96,10 @@ interface Overwrite {
   servers: number[];
 }
 
-/** An entry of an earlier term that a majority stores, and that conflicts with one server's last term. */
+/**
+ * For the picture of the paper's Figure 8 (conflictScenes.ts): an entry of an earlier term that a majority
+ * stores, while one server, the rival, has a conflicting entry and could still be elected and overwrite it.
+ */
 export interface Conflict {
   index: number;
   term: number;
@@ -109,6 +115,7 @@ export interface Conflict {
   rival: number;
   /** By server, its answer in the rival's latest election, if it has given one. */
   votes: (boolean | null)[];
+  /** Whether the rival has won that election. */
   hasWon: boolean;
 }
 
@@ -223,7 +230,7 @@ export function createState(host: Host, values: Values): State {
     observed,
     leaderByTerm: new Map(),
     entryByIndexAndTerm: new Map(),
-    pruneThreshold: 8192,
+    pruneThreshold: MIN_PRUNE_THRESHOLD,
   };
 }
 

@@ -1,8 +1,13 @@
+// The coordinator collects the votes on each transaction (phase 1) and announces its decision (phase 2).
+
 import { type ClientRequest, requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { RULES } from './explanation.ts';
 import { ABORT, COMMIT, HEADER_BYTES, PREPARE, VOTE_COMMIT } from './messages.ts';
 import { applyDecision, castVote } from './participant.ts';
 import { ABORTED, COORDINATOR, COORDINATOR_TIMER, type Decision, type TwoPhase } from './state.ts';
+
+/** Rounding can fire a timer up to this long before its deadline. */
+const ROUNDING_SECONDS = 1e-9;
 
 /** Phase 1: ask every participant to prepare. */
 export function beginTransaction(twoPhase: TwoPhase, request: ClientRequest): void {
@@ -129,7 +134,7 @@ export function onCoordinatorTimeout(twoPhase: TwoPhase): void {
   const { state, host, values } = twoPhase;
   const overdue: number[] = [];
   for (const [transaction, { deadline }] of state.active)
-    if (deadline <= host.now + 1e-9) overdue.push(transaction);
+    if (deadline <= host.now + ROUNDING_SECONDS) overdue.push(transaction);
   for (const transaction of overdue) abortTransaction(twoPhase, transaction);
   for (const [transaction, unacknowledged] of state.unacknowledged) {
     const decision = state.commitLog.get(transaction);

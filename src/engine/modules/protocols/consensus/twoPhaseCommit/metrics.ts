@@ -5,19 +5,23 @@ import { COORDINATOR, type State } from './state.ts';
 
 type TwoPhaseProtocol = Protocol<typeof params, State>;
 
-const CATEGORIES = ['idle', 'prepared', 'blocked', 'coordinator'];
+/** Indices into the categories of the `state` channel. */
+const IDLE = 0;
+const PREPARED = 1;
+const BLOCKED = 2;
+const COORDINATING = 3;
 
 export const channels: TwoPhaseProtocol['channels'] = [
   {
     id: 'state',
     label: 'State',
-    categories: CATEGORIES,
+    categories: ['idle', 'prepared', 'blocked', 'coordinator'],
     colours: ['grey', 'paleBlue', 'wrong', 'ink'],
     read: ({ participants }, { alive }) =>
       participants.map(({ prepared }, agent) => {
-        if (agent === COORDINATOR) return 3;
-        if (prepared.size === 0) return 0;
-        return alive[COORDINATOR] === 0 ? 2 : 1;
+        if (agent === COORDINATOR) return COORDINATING;
+        if (prepared.size === 0) return IDLE;
+        return alive[COORDINATOR] === 0 ? BLOCKED : PREPARED;
       }),
   },
   {
@@ -73,22 +77,15 @@ export const metrics: TwoPhaseProtocol['metrics'] = [
     unit: 's',
     help: 'The longest that a participant has waited, or is still waiting, for the decision after voting to commit.',
     better: 'less',
-    read: ({ participants, longestDoubt }, { now }) =>
-      // A map keeps the order of insertion, so its first value is the earliest.
-      participants.reduce(
-        (longest, { preparedAt }) => Math.max(longest, now - (preparedAt.values().next().value ?? now)),
-        longestDoubt,
-      ),
+    read: (state, { now }) => measureLongestDoubt(state, now),
   },
 ];
 
 export const verdict: TwoPhaseProtocol['verdict'] = (state, host) => {
   if (host.alive[COORDINATOR] === 1) return null;
   const blocked = countBlocked(state, host.alive);
-  return {
-    state: 'stalled',
-    text: `The coordinator, agent ${COORDINATOR}, is down${blocked > 0 ? ` and ${blocked} prepared participants are blocked` : ''}.`,
-  };
+  const consequence = blocked > 0 ? ` and ${blocked} prepared participants are blocked` : '';
+  return { state: 'stalled', text: `The coordinator, agent ${COORDINATOR}, is down${consequence}.` };
 };
 
 export const warnings: TwoPhaseProtocol['warnings'] = ({ n }) =>
@@ -103,4 +100,14 @@ function countBlocked({ participants }: State, alive: Uint8Array): number {
     if (alive[agent] && participant.prepared.size > 0) count += 1;
   });
   return count;
+}
+
+function measureLongestDoubt({ participants, longestDoubt }: State, now: number): number {
+  let longest = longestDoubt;
+  for (const { preparedAt } of participants) {
+    // A map keeps the order of insertion, so its first value is the earliest.
+    const [earliest = now] = preparedAt.values();
+    longest = Math.max(longest, now - earliest);
+  }
+  return longest;
 }

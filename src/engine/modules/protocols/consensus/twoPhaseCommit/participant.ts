@@ -1,3 +1,5 @@
+// A participant votes on each transaction, and then commits or aborts as the coordinator decides.
+
 import { type ClientRequest, markApplied, requestKey } from '../../shared/replicatedLog/sessions.ts';
 import { RULES } from './explanation.ts';
 import { ACK, DECISION_REQUEST, HEADER_BYTES, VOTE_ABORT, VOTE_COMMIT } from './messages.ts';
@@ -42,9 +44,7 @@ export function castVote(
   if (participant.prepared.size === 0) host.after(agent, IN_DOUBT_TIMER, values.timeoutSeconds);
   participant.prepared.set(transaction, request);
   participant.preparedAt.set(transaction, host.now);
-  const voters = state.commitVotes.get(transaction) ?? new Set<number>();
-  if (voters.size === 0) state.commitVotes.set(transaction, voters);
-  voters.add(agent);
+  recordCommitVote(state, agent, transaction);
   return VOTE_COMMIT;
 }
 
@@ -99,6 +99,12 @@ export function applyDecision(
   }
   if (commitIndex < participant.applied) return;
   participant.outOfOrderCommits.set(commitIndex, request);
+  applyBufferedCommits(twoPhase, agent);
+}
+
+/** Applies commits in order, until the next one is missing. */
+function applyBufferedCommits(twoPhase: TwoPhase, agent: number): void {
+  const participant = twoPhase.state.participants[agent];
   for (;;) {
     const next = participant.outOfOrderCommits.get(participant.applied);
     if (next === undefined) return;
@@ -137,6 +143,13 @@ function applyCommit(
   host.committed(agent, commitIndex, command);
 }
 
+/** For the check that a transaction commits only if all participants voted to commit. */
+function recordCommitVote({ commitVotes }: State, agent: number, transaction: number): void {
+  const voters = commitVotes.get(transaction);
+  if (voters) voters.add(agent);
+  else commitVotes.set(transaction, new Set([agent]));
+}
+
 /** Checks atomicity: all participants reach the same outcome. */
 function recordOutcome(
   { state, host }: TwoPhase,
@@ -148,11 +161,13 @@ function recordOutcome(
   if (known === undefined) {
     state.outcomes.set(transaction, outcome);
     if (state.outcomes.size > MAX_OUTCOMES) pruneOutcomes(state);
-  } else if (known !== outcome)
+  } else if (known !== outcome) {
+    const [verb, otherVerb] = outcome === 'commit' ? ['commits', 'aborted'] : ['aborts', 'committed'];
     host.violate(
       'Atomicity',
-      `agent ${agent} ${outcome === 'commit' ? 'commits' : 'aborts'} transaction ${transaction}, which another has ${outcome === 'commit' ? 'aborted' : 'committed'}.`,
+      `agent ${agent} ${verb} transaction ${transaction}, which another has ${otherVerb}.`,
     );
+  }
 }
 
 function pruneOutcomes(state: State): void {

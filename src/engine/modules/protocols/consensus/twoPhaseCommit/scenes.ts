@@ -11,7 +11,12 @@ const COMMITTED: SceneStyle = { label: 'Phase 2: decision', colour: 'blue' };
 const ABORTED: SceneStyle = { label: '', colour: 'grey' };
 const BLOCKED: SceneStyle = { label: '', colour: 'wrong' };
 
-function describePart(state: State, { alive }: Host, agent: number, transaction: number): MatrixCell | null {
+function describeProgress(
+  state: State,
+  { alive }: Host,
+  agent: number,
+  transaction: number,
+): MatrixCell | null {
   const { prepared, finished } = state.participants[agent];
   if (prepared.has(transaction))
     return alive[agent] && !alive[COORDINATOR]
@@ -36,7 +41,7 @@ export function scenes(state: State, host: Host): Scene[] {
       main: true,
       columns: transactions.map((transaction) => `No. ${transaction}`),
       rows: agentRows(host, (agent) => ({
-        cells: transactions.map((transaction) => describePart(state, host, agent, transaction)),
+        cells: transactions.map((transaction) => describeProgress(state, host, agent, transaction)),
       })),
     },
     ...timelineScenes(state.timeline, host, describeRule(host), nameAgent),

@@ -48,6 +48,7 @@ export interface Participant {
   /** The number of commits applied. */
   applied: number;
   sessions: Sessions;
+  /** For display: the commands that it has committed, without duplicates, and the aborts that it was told of. */
   committed: number;
   aborted: number;
   /** Whether the latest decision that it applied was an abort. */
@@ -70,8 +71,12 @@ export interface State {
   unacknowledged: Map<number, Set<number>>;
   nextTransaction: number;
   nextCommitIndex: number;
+  /** By agent, the commits that have been reported to the host. */
   commandsDelivered: Float64Array;
+  /** The next sequence number of each agent's default client session. */
   nextSequence: Float64Array;
+
+  // For the metrics and the picture.
   committed: number;
   aborted: number;
   latencySum: number;

@@ -21,8 +21,9 @@ function readActivity({ participants, active }: State, host: Host, agent: number
   const { prepared, hasJustAborted } = participants[agent];
   if (!alive[agent]) return CRASHED;
   if (!alive[COORDINATOR] && prepared.size > 0) return BLOCKED;
-  if (alive[COORDINATOR] && agent !== COORDINATOR && links.touched && !links.joins(COORDINATOR, agent))
-    return CUT_OFF;
+  // `links.touched` is false in a healthy network.
+  const mayBeCutOff = links.touched && alive[COORDINATOR] && agent !== COORDINATOR;
+  if (mayBeCutOff && !links.joins(COORDINATOR, agent)) return CUT_OFF;
   if (prepared.size === 0) return hasJustAborted ? RELEASED : WAITING;
   // The wait lasts until the coordinator's abort has arrived.
   const lacksVote = active.size > 0 || participants[COORDINATOR].hasJustAborted;

@@ -2,7 +2,9 @@
 
 /** The sequence numbers that have been applied for one client. */
 interface Session {
+  /** All sequence numbers below this one have been applied. */
   appliedBelow: number;
+  /** Those that have been applied after a gap. */
   appliedOutOfOrder: number[];
 }
 
@@ -32,24 +34,22 @@ export function createRequest(
   now: number,
   nextSequence: Float64Array,
 ): ClientRequest {
-  const declared = (typeof command === 'object' && command !== null ? command : {}) as {
-    client?: unknown;
-    sequence?: unknown;
-    bytes?: unknown;
-  };
-  const hasSession = typeof declared.client === 'number' && typeof declared.sequence === 'number';
-  return Object.freeze({
-    command,
-    client: hasSession ? (declared.client as number) : -1 - agent,
-    sequence: hasSession ? (declared.sequence as number) : nextSequence[agent]++,
-    via: agent,
-    submittedAt: now,
-    bytes: typeof declared.bytes === 'number' ? declared.bytes : DEFAULT_COMMAND_BYTES,
-  });
+  const declared: { client?: unknown; sequence?: unknown; bytes?: unknown } =
+    typeof command === 'object' && command !== null ? command : {};
+  const bytes = typeof declared.bytes === 'number' ? declared.bytes : DEFAULT_COMMAND_BYTES;
+  // Default sessions have negative client ids, which cannot collide with declared ones.
+  const { client, sequence } =
+    typeof declared.client === 'number' && typeof declared.sequence === 'number'
+      ? { client: declared.client, sequence: declared.sequence }
+      : { client: -1 - agent, sequence: nextSequence[agent]++ };
+  return Object.freeze({ command, client, sequence, via: agent, submittedAt: now, bytes });
 }
 
+/** 2³², which exceeds every sequence number. */
+const SEQUENCE_RANGE = 4_294_967_296;
+
 /** Packs (client, sequence) into one number, for use as a map key. */
-export const requestKey = (client: number, sequence: number): number => client * 4294967296 + sequence;
+export const requestKey = (client: number, sequence: number): number => client * SEQUENCE_RANGE + sequence;
 
 export function wasApplied(
   sessions: ReadonlyMap<number, Session>,
