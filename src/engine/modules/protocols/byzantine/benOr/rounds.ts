@@ -1,7 +1,11 @@
+// The rounds of Ben-Or's algorithm. Each has two steps, in which every agent sends a vote to all and waits
+// for n − t votes: first a report of its value, then a proposal. t is the number of faults tolerated, and
+// `byzantine` selects the thresholds of protocol B instead of A.
+
 import { EQUIVOCATING, LYING } from '../../../../contract/host.ts';
 import { fixedSplit, randomSplit } from '../shared/adversary.ts';
 import { addAgent } from '../shared/agentSet.ts';
-import { COIN_RULE, decide, flipCoin, recordRoundEnd } from '../shared/binaryAgreement.ts';
+import { COIN_RULE, decide, flipCoin, hasDecided, recordRoundEnd } from '../shared/binaryAgreement.ts';
 import {
   type BenOr,
   getTally,
@@ -40,14 +44,17 @@ export function broadcastStep(benOr: BenOr, agent: number, step: number, value: 
   host.log?.followed(agent, step === REPORT ? RULES.report : RULES.propose);
   self.sentValues[stepIndexOf(self.round, step)] = value;
   state.sent += n - 1;
-  let side: Uint8Array | null = null;
+  // Only an equivocating agent has a different vote for each receiver.
+  let voteByReceiver: Uint8Array | null = null;
   let vote = value;
   if (host.byzantine[agent] === EQUIVOCATING)
-    side = host.chance.at(agent).flip(0.5) ? fixedSplit(host) : randomSplit(host, agent);
-  else if (host.byzantine[agent] === LYING)
-    vote = 1 - (value === NO_PROPOSAL ? host.chance.at(agent).below(2) : value);
+    voteByReceiver = host.chance.at(agent).flip(0.5) ? fixedSplit(host) : randomSplit(host, agent);
+  else if (host.byzantine[agent] === LYING) {
+    const bit = value === NO_PROPOSAL ? host.chance.at(agent).below(2) : value;
+    vote = 1 - bit;
+  }
   for (let to = 0; to < n; to++) {
-    const packed = packVote(self.round, side === null ? vote : side[to]);
+    const packed = packVote(self.round, voteByReceiver?.[to] ?? vote);
     if (to !== agent) host.route(agent, to, step, packed, undefined, MESSAGE_BYTES);
   }
   handleVote(benOr, agent, agent, step, packVote(self.round, value));
@@ -72,7 +79,8 @@ export function handleVote(benOr: BenOr, agent: number, from: number, step: numb
 function advance(benOr: BenOr, agent: number): void {
   const { state, rules, n, t, host } = benOr;
   const self = state.agents[agent];
-  if (self.finished || self.sentValues[stepIndexOf(self.round, self.step)] === undefined) return;
+  const hasVoted = self.sentValues[stepIndexOf(self.round, self.step)] !== undefined;
+  if (self.finished || !hasVoted) return;
   const tally = getTally(benOr, self, self.round, self.step);
   if (tally.count < rules.quorum(n, t)) return;
   state.decisions.lastProgressAt = host.now;
@@ -104,10 +112,11 @@ function finishRound(
 ): void {
   const self = state.agents[agent];
   const best = counts[1] > counts[0] ? 1 : 0;
-  if (state.decisions.decided[agent] >= 0)
+  // An agent takes part for two more rounds after deciding, so that the others can decide too.
+  if (hasDecided(state.decisions, agent))
     self.finished = self.round > state.decisions.decidedInRound[agent] + 1;
   if (counts[best] >= rules.decideThreshold(n, t, byzantine)) {
-    if (state.decisions.decided[agent] < 0) host.log?.followed(agent, RULES.decide);
+    if (!hasDecided(state.decisions, agent)) host.log?.followed(agent, RULES.decide);
     decide(state.decisions, host, agent, best, self.round);
   }
   const isAdopted = counts[best] >= rules.adoptThreshold(t, byzantine);
@@ -138,6 +147,7 @@ export function handleResendRequest(
     if (sentValues[i] === undefined) continue;
     const vote = host.byzantine[agent] === EQUIVOCATING ? to % 2 : sentValues[i];
     state.sent += 1;
+    // The inverse of `stepIndexOf`.
     const round = Math.floor(i / 2) + 1;
     const step = i % 2;
     if (n > 1) host.route(agent, to, step, packVote(round, vote), undefined, MESSAGE_BYTES);

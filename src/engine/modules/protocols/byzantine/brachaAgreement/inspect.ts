@@ -1,7 +1,15 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { fields } from '../../shared/details.ts';
-import { DECIDE_FLAG, RESEND_REQUEST, type State, stepIndexOf } from './state.ts';
+import {
+  bitOf,
+  broadcastIdOf,
+  DECIDE_FLAG,
+  RESEND_REQUEST,
+  type State,
+  stepIndexOf,
+  voteOf,
+} from './state.ts';
 
 export function inspect(
   { agents, decisions }: State,
@@ -21,9 +29,10 @@ export function inspect(
 
 export function describeMessage(kind: number, packed: number): Detail[] {
   if (kind === RESEND_REQUEST) return fields({ 'From round': packed + 1 });
+  const vote = voteOf(packed);
   return fields({
-    'Broadcast id': Math.floor(packed / 4),
-    Value: packed % 2,
-    'Ready to decide': packed % 4 >= DECIDE_FLAG,
+    'Broadcast id': broadcastIdOf(packed),
+    Value: bitOf(vote),
+    'Ready to decide': vote >= DECIDE_FLAG,
   });
 }

@@ -2,7 +2,7 @@ import { HONEST } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, listShownAgents } from '../../shared/agentRows.ts';
 import { bitStyle, roundsScene } from '../shared/roundsScene.ts';
-import { type Bracha, broadcastId, DECIDE_FLAG, stepIndexOf } from './state.ts';
+import { bitOf, type Bracha, broadcastId, DECIDE_FLAG, stepIndexOf } from './state.ts';
 
 const ECHOED: SceneStyle = { label: '', colour: 'green', pale: true };
 const READIED: SceneStyle = { label: '', colour: 'purple', pale: true };
@@ -21,8 +21,10 @@ function describeVote(
   if (!instance.delivered)
     return instance.readied ? { style: READIED, text: 'Ready' } : { style: ECHOED, text: 'Echo' };
   if (steps[step].pending.some(({ from }) => from === origin)) return { style: UNJUSTIFIED, text: 'Held' };
+  // The vote that was delivered is the one with 2t + 1 Readies.
   const vote = instance.readyCounts.findIndex((count) => count > 2 * t);
-  return { style: bitStyle(vote % 2), text: `${vote >= DECIDE_FLAG ? 'Flag' : 'Vote'} ${vote % 2}` };
+  const bit = bitOf(vote);
+  return { style: bitStyle(bit), text: vote >= DECIDE_FLAG ? `Flag ${bit}` : `Vote ${bit}` };
 }
 
 /** The reliable broadcasts of the step that each honest agent is in. */

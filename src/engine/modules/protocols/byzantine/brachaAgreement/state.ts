@@ -105,6 +105,10 @@ export const broadcastId = (n: number, stepIndex: number, origin: number): numbe
 export const packMessage = (id: number, vote: number): number => 4 * id + vote;
 
 export function unpackMessage(n: number, message: number) {
-  const id = Math.floor(message / 4);
-  return { id, stepIndex: Math.floor(id / n), origin: id % n, vote: message % 4 };
+  const id = broadcastIdOf(message);
+  return { id, stepIndex: Math.floor(id / n), origin: id % n, vote: voteOf(message) };
 }
+
+/** The two parts of a packed message that can be read without knowing the number of agents. */
+export const broadcastIdOf = (message: number): number => Math.floor(message / 4);
+export const voteOf = (message: number): number => message % 4;

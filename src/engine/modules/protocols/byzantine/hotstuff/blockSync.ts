@@ -1,6 +1,6 @@
 // Catch-up: a replica that lacks the ancestors of a block fetches them from another replica.
 
-import { historyAt } from '../../shared/replicatedLog/history.ts';
+import { executedAt } from '../shared/executed.ts';
 import { unicast } from '../shared/send.ts';
 import { applyChainRules, commit } from './commit.ts';
 import { type Block, BLOCK_RESPONSE, VOTE_BYTES } from './messages.ts';
@@ -17,31 +17,28 @@ export function handleBlockRequest(
   block: number,
   height: number,
 ): void {
-  const { state } = hotstuff;
-  const replica = state.replicas[agent];
+  const blocks = Object.freeze(listBlocksAbove(hotstuff, agent, block, height));
+  if (blocks.length === 0) return;
+  const bytes = blocks.reduce((sum, { batch }) => sum + batch.bytes + VOTE_BYTES, VOTE_BYTES);
+  unicast(hotstuff, agent, from, BLOCK_RESPONSE, Object.freeze({ blocks }), bytes);
+}
+
+/** The blocks above `height` on the branch that ends at block `id`, oldest first, as far as the replica has them. */
+function listBlocksAbove({ state }: HotStuff, agent: number, id: number, height: number): Block[] {
+  const { blocks, lastExecuted } = state.replicas[agent];
   const found: Block[] = [];
-  let current = replica.blocks.get(block);
+  let current = blocks.get(id);
   while (current !== undefined && current.height > height) {
     found.push(current);
-    current = replica.blocks.get(current.parent);
+    current = blocks.get(current.parent);
   }
-  let lowest = found.at(-1)?.height ?? 0;
-  if (found.length === 0) lowest = replica.lastExecuted.height + 1;
-  // Blocks that have been pruned from the tree are read from the shared history, at index height - 1.
-  for (lowest -= 1; lowest > height; lowest--) {
-    const entry = historyAt(state.history, lowest - 1);
-    if (entry !== undefined && lowest <= replica.lastExecuted.height) found.push(entry.block);
+  // Executed blocks are pruned from the tree, so those below the lowest one found are read from the history.
+  const lowestFound = found.at(-1)?.height ?? Infinity;
+  for (let next = Math.min(lowestFound - 1, lastExecuted.height); next > height; next--) {
+    const executed = executedAt(state.history, next);
+    if (executed !== undefined) found.push(executed.block);
   }
-  if (found.length === 0) return;
-  const bytes = found.reduce((sum, { batch }) => sum + batch.bytes + VOTE_BYTES, VOTE_BYTES);
-  unicast(
-    hotstuff,
-    agent,
-    from,
-    BLOCK_RESPONSE,
-    Object.freeze({ blocks: Object.freeze(found.reverse()) }),
-    bytes,
-  );
+  return found.reverse();
 }
 
 /**
@@ -56,10 +53,9 @@ export function handleBlockResponse(
 ): void {
   const replica = hotstuff.state.replicas[agent];
   for (const block of blocks) storeBlock(hotstuff, agent, block);
-  if (replica.pendingCommit !== 0) {
-    if (unexecutedBranch(replica, replica.pendingCommit) !== null)
-      commit(hotstuff, agent, from, replica.pendingCommit);
-  }
+  const { pendingCommit } = replica;
+  const canCommit = pendingCommit !== 0 && unexecutedBranch(replica, pendingCommit) !== null;
+  if (canCommit) commit(hotstuff, agent, from, pendingCommit);
   if (hotstuff.chained && replica.highQC.view > 0 && replica.blocks.has(replica.highQC.block))
     applyChainRules(hotstuff, agent, from, replica.highQC);
   const { deferredProposal } = replica;

@@ -1,5 +1,7 @@
+// HotStuff's clients, one at every agent, and how a replica receives their requests.
+
 import { requestKey } from '../../shared/replicatedLog/sessions.ts';
-import { recordReply, startRequest } from '../shared/clients.ts';
+import { listOverdueRequests, recordReply, REQUEST_HEADER_BYTES, startRequest } from '../shared/clients.ts';
 import type { Request } from '../shared/requests.ts';
 import { unicast } from '../shared/send.ts';
 import { resendReply } from './commit.ts';
@@ -9,8 +11,6 @@ import { startViewTimer } from './replica.ts';
 import type { HotStuff } from './rules.ts';
 import { CLIENT_TIMER } from './state.ts';
 import { tryPropose } from './voting.ts';
-
-const MAX_RETRANSMIT_BATCH = 32;
 
 /** A client sends its request to all replicas, so that any future leader has it. */
 export function submitRequest(hotstuff: HotStuff, agent: number, command: unknown): void {
@@ -22,23 +22,18 @@ export function submitRequest(hotstuff: HotStuff, agent: number, command: unknow
 
 function broadcastRequest(hotstuff: HotStuff, agent: number, request: Request): void {
   const payload = Object.freeze({ request });
-  for (let to = 0; to < hotstuff.n; to++) unicast(hotstuff, agent, to, REQUEST, payload, request.bytes + 64);
+  for (let to = 0; to < hotstuff.n; to++)
+    unicast(hotstuff, agent, to, REQUEST, payload, REQUEST_HEADER_BYTES + request.bytes);
 }
 
 /** A client that does not get replies soon enough sends its request again. */
 export function retransmitRequests(hotstuff: HotStuff, agent: number): void {
   const { state, host, values } = hotstuff;
-  const pending = state.clients.pending[agent];
-  if (pending.size === 0) return;
+  if (state.clients.pending[agent].size === 0) return;
   const delay = values.retryDelays * host.expectedLatencySeconds;
   host.after(agent, CLIENT_TIMER, delay);
-  let count = 0;
-  for (const { request } of pending.values()) {
-    if (host.now - request.submittedAt < delay * 0.99) continue;
+  for (const request of listOverdueRequests(state.clients, agent, host.now, delay))
     broadcastRequest(hotstuff, agent, request);
-    count += 1;
-    if (count === MAX_RETRANSMIT_BATCH) break;
-  }
 }
 
 /**

@@ -1,7 +1,11 @@
-import { historyAt } from '../../shared/replicatedLog/history.ts';
+// Locking on blocks, committing and executing them. A quorum certificate (QC) proves that a quorum voted for
+// a block, and a block's `justify` is the QC of an earlier one. `from` is the replica whose message is being
+// handled, which is asked for any block that is missing.
+
 import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { corruptResult } from '../shared/adversary.ts';
 import { listAgents } from '../shared/agentSet.ts';
+import { findPosition } from '../shared/executed.ts';
 import type { Request } from '../shared/requests.ts';
 import { unicast } from '../shared/send.ts';
 import { RULES } from './explanation.ts';
@@ -22,7 +26,8 @@ import { pruneBlocks, unexecutedBranch } from './tree.ts';
 export function updateHighQC(hotstuff: HotStuff, agent: number, from: number, qc: QuorumCertificate): void {
   const { state, chained } = hotstuff;
   const replica = state.replicas[agent];
-  if (qc.view === 0) return;
+  const isGenesis = qc.view === 0;
+  if (isGenesis) return;
   checkQC(hotstuff, agent, qc);
   if (qc.view > replica.highQC.view) replica.highQC = qc;
   if (chained) applyChainRules(hotstuff, agent, from, qc);
@@ -39,6 +44,7 @@ export function applyChainRules(
   const { state, rules } = hotstuff;
   const replica = state.replicas[agent];
   const { blocks } = replica;
+  // The chain is oldest ← child ← grandchild, in which each block carries the QC of the one before it.
   const grandchild = blocks.get(qc.block);
   if (grandchild === undefined) {
     requestBlock(hotstuff, agent, from, qc.block);
@@ -74,11 +80,11 @@ export function commit(hotstuff: HotStuff, agent: number, from: number, id: numb
     return;
   }
   replica.pendingCommit = 0;
+  if (branch.length === 0) return;
   // Checking the parent detects a branch that forks from the executed chain.
-  const parent = branch.length > 0 ? replica.blocks.get(branch[0].parent) : undefined;
+  const parent = replica.blocks.get(branch[0].parent);
   if (parent !== undefined) checkCommitted(hotstuff, agent, parent);
   for (const block of branch) execute(hotstuff, agent, block);
-  if (branch.length === 0) return;
   hotstuff.host.log?.followed(agent, hotstuff.chained ? RULES.threeChain : RULES.decide);
   pruneBlocks(replica);
   // Halve the timeout instead of resetting it, so that views stay long enough on a lossy network.
@@ -118,6 +124,7 @@ function sendReply(
   unicast(hotstuff, agent, via, REPLY, payload, VOTE_BYTES);
 }
 
+/** A reply is resent only for a request in one of this many latest blocks. */
 const REPLY_LOOKBACK_BLOCKS = 1024;
 
 /** Replies again to a request that has been executed. Returns false if it has not. */
@@ -125,16 +132,9 @@ export function resendReply(hotstuff: HotStuff, agent: number, request: Request)
   const { history, replicas } = hotstuff.state;
   const { sessions, lastExecuted } = replicas[agent];
   if (!wasApplied(sessions, request.client, request.sequence)) return false;
-  const lowestHeight = Math.max(0, lastExecuted.height - REPLY_LOOKBACK_BLOCKS);
-  for (let height = lastExecuted.height; height > lowestHeight; height--) {
-    const newRequests = historyAt(history, height - 1)?.newRequests ?? [];
-    const offset = newRequests.findIndex(
-      (candidate) => candidate.client === request.client && candidate.sequence === request.sequence,
-    );
-    if (offset < 0) continue;
-    sendReply(hotstuff, agent, request, (historyAt(history, height - 2)?.commandCount ?? 0) + offset);
-    break;
-  }
+  const oldestHeight = lastExecuted.height - REPLY_LOOKBACK_BLOCKS + 1;
+  const position = findPosition(history, request, oldestHeight, lastExecuted.height);
+  if (position !== undefined) sendReply(hotstuff, agent, request, position);
   return true;
 }
 

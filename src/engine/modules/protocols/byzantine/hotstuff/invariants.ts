@@ -1,14 +1,15 @@
 // HotStuff's safety properties, checked whenever an honest replica accepts a QC, commits or executes. The
-// checks do not use `hotstuff.rules`, which a mutant may have broken.
+// checks do not use `hotstuff.rules`, which a mutation test may have broken.
 
 import { HONEST } from '../../../../contract/host.ts';
-import { appendToHistory, historyAt } from '../../shared/replicatedLog/history.ts';
+import { appendToHistory } from '../../shared/replicatedLog/history.ts';
 import { markApplied } from '../../shared/replicatedLog/sessions.ts';
+import { countCommands, countCommandsUpTo, executedAt } from '../shared/executed.ts';
 import type { Request } from '../shared/requests.ts';
 import { pruneSignatures } from '../shared/signatures.ts';
 import type { Block, QuorumCertificate } from './messages.ts';
 import type { HotStuff } from './rules.ts';
-import { certificateKey } from './state.ts';
+import { certificateKey, MIN_PRUNE_THRESHOLD } from './state.ts';
 
 /** When `certifiedBlocks` reaches this size, keys more than half of it below the newest are dropped. */
 const MAX_CERTIFIED_BLOCKS = 8192;
@@ -40,7 +41,7 @@ export function checkQC(hotstuff: HotStuff, agent: number, { phase, view, block 
 /** A block committed at a height that has already been executed must be the block executed there. */
 export function checkCommitted(hotstuff: HotStuff, agent: number, { id, height, view }: Block): void {
   const { state, host } = hotstuff;
-  const executed = historyAt(state.history, height - 1);
+  const executed = executedAt(state.history, height);
   if (host.byzantine[agent] !== HONEST || executed === undefined || executed.block.id === id) return;
   recordViolation(
     hotstuff,
@@ -56,22 +57,19 @@ export function checkCommitted(hotstuff: HotStuff, agent: number, { id, height, 
 export function checkExecuted(hotstuff: HotStuff, agent: number, block: Block, commandCount: number): void {
   const { state, host } = hotstuff;
   if (host.byzantine[agent] !== HONEST) return;
-  const executed = historyAt(state.history, block.height - 1);
-  if (executed !== undefined) {
-    if (executed.block.id !== block.id)
-      recordViolation(
-        hotstuff,
-        'Commit safety',
-        `agent ${agent} commits the block of view ${block.view} at height ${block.height}, but an honest replica committed that of view ${executed.block.view}.`,
-      );
-    else if (executed.commandCount !== commandCount)
-      recordViolation(
-        hotstuff,
-        'Integrity',
-        `agent ${agent} has executed ${commandCount} requests up to height ${block.height}, but an honest replica executed ${executed.commandCount}.`,
-      );
-    return;
-  }
+  const executed = executedAt(state.history, block.height);
+  if (executed === undefined) recordFirstExecution(hotstuff, agent, block, commandCount);
+  else if (executed.block.id !== block.id) checkCommitted(hotstuff, agent, block);
+  else if (executed.commandCount !== commandCount)
+    recordViolation(
+      hotstuff,
+      'Integrity',
+      `agent ${agent} has executed ${commandCount} requests up to height ${block.height}, but an honest replica executed ${executed.commandCount}.`,
+    );
+}
+
+function recordFirstExecution(hotstuff: HotStuff, agent: number, block: Block, commandCount: number): void {
+  const { state, host } = hotstuff;
   const newRequests: Request[] = [];
   for (const request of block.batch.requests) {
     if (!request.authentic)
@@ -82,7 +80,7 @@ export function checkExecuted(hotstuff: HotStuff, agent: number, block: Block, c
       );
     if (markApplied(state.executedRequests, request.client, request.sequence)) newRequests.push(request);
   }
-  if ((historyAt(state.history, block.height - 2)?.commandCount ?? 0) + newRequests.length !== commandCount)
+  if (countCommandsUpTo(state.history, block.height - 1) + newRequests.length !== commandCount)
     recordViolation(
       hotstuff,
       'Integrity',
@@ -103,15 +101,15 @@ function pruneOldSignatures({ state }: HotStuff): void {
   for (const { lockedQC, highQC } of state.replicas)
     oldestView = Math.min(oldestView, lockedQC.view, highQC.view);
   pruneSignatures(state.signatures, oldestView);
-  state.pruneThreshold = Math.max(256, 2 * state.signatures.size);
+  state.pruneThreshold = Math.max(MIN_PRUNE_THRESHOLD, 2 * state.signatures.size);
 }
 
 /** A client accepts only a position at which something was executed. */
 export function checkReply(hotstuff: HotStuff, agent: number, result: number): void {
   const { state, host } = hotstuff;
   if (host.byzantine[agent] !== HONEST) return;
-  const last = historyAt(state.history, state.history.length - 1);
-  if (!Number.isInteger(result) || result < 0 || result >= (last?.commandCount ?? 0))
+  const wasExecuted = Number.isInteger(result) && result >= 0 && result < countCommands(state.history);
+  if (!wasExecuted)
     recordViolation(
       hotstuff,
       'Reply validity',

@@ -15,6 +15,18 @@ type HotStuffProtocol = Protocol<HotStuffParams, State>;
 /** HotStuff is reported as stalled after this many view timeouts without an execution. */
 const STALLED_VIEWS = 40;
 
+/** The chained protocol needs this many consecutive views to commit a block: its own and three more. */
+const VIEWS_PER_COMMIT = 4;
+
+/** Up to this many replicas, the user is warned if a commit depends on several leaders. */
+const MAX_SMALL_GROUP = 6;
+
+/** Indices into the categories of the `role` channel. */
+const REPLICA = 0;
+const LEADER = 1;
+const BYZANTINE = 2;
+const BYZANTINE_LEADER = 3;
+
 export const channels: HotStuffProtocol['channels'] = [
   {
     id: 'role',
@@ -22,10 +34,11 @@ export const channels: HotStuffProtocol['channels'] = [
     categories: ['replica', 'leader', 'Byzantine', 'Byzantine leader'],
     colours: ['grey', 'ink', 'wrong', 'wrong'],
     read: ({ replicas }, { n, byzantine }, values) =>
-      replicas.map(
-        ({ view }, agent) =>
-          (byzantine[agent] !== HONEST ? 2 : 0) + (leaderOfView({ n, values }, view) === agent ? 1 : 0),
-      ),
+      replicas.map(({ view }, agent) => {
+        const isLeader = leaderOfView({ n, values }, view) === agent;
+        if (byzantine[agent] !== HONEST) return isLeader ? BYZANTINE_LEADER : BYZANTINE;
+        return isLeader ? LEADER : REPLICA;
+      }),
   },
   { id: 'view', label: 'View', read: ({ replicas }) => replicas.map(({ view }) => view) },
   {
@@ -66,34 +79,37 @@ export const metrics: HotStuffProtocol['metrics'] = [
   },
 ];
 
-export const createVerdict =
-  (chained: boolean): HotStuffProtocol['verdict'] =>
-  (state, host, values) => {
+export function createVerdict(chained: boolean): HotStuffProtocol['verdict'] {
+  return (state, host, values) => {
     const silence = secondsWithoutProgress(state, host);
-    if (!(silence > STALLED_VIEWS * values.timeoutDelays * host.expectedLatencySeconds)) return null;
+    const isStalled = silence > STALLED_VIEWS * values.timeoutDelays * host.expectedLatencySeconds;
+    if (!isStalled) return null;
     return {
       state: 'stalled',
       text: `No command has been executed for ${silence.toFixed(1)} s: ${explainStall(host, chained, values)}.`,
     };
   };
+}
 
-export const createWarnings =
-  (chained: boolean): HotStuffProtocol['warnings'] =>
-  (host, { tenure }) =>
-    replicaWarnings(
-      host,
-      chained && tenure < 4 && host.n > 1 && host.n < 7
-        ? [
-            'With so few rotating leaders, one silent replica would break every three-chain and nothing would commit.',
-          ]
-        : [],
-    );
+export function createWarnings(chained: boolean): HotStuffProtocol['warnings'] {
+  return (host, values) => {
+    const isSmallGroup = host.n > 1 && host.n <= MAX_SMALL_GROUP;
+    if (!isSmallGroup || !commitNeedsSeveralLeaders(chained, values)) return replicaWarnings(host, []);
+    return replicaWarnings(host, [
+      'With so few rotating leaders, one silent replica would break every three-chain and nothing would commit.',
+    ]);
+  };
+}
 
-function explainStall(host: Host, chained: boolean, { tenure }: Values): string {
+/** `tenure` is the number of consecutive views that one replica leads. */
+const commitNeedsSeveralLeaders = (chained: boolean, { tenure }: Values): boolean =>
+  chained && tenure < VIEWS_PER_COMMIT;
+
+function explainStall(host: Host, chained: boolean, values: Values): string {
   const quorumProblem = explainMissingQuorum(host);
   if (quorumProblem !== null) return quorumProblem;
   const hasFaultyReplica = host.alive.some((up, agent) => up === 0 || host.byzantine[agent] !== HONEST);
-  if (chained && tenure < 4 && hasFaultyReplica)
+  if (commitNeedsSeveralLeaders(chained, values) && hasFaultyReplica)
     return 'a commit needs three consecutive views, and one of their leaders is silent';
   return 'views time out before the leader forms its certificates';
 }

@@ -3,15 +3,19 @@ import { createHistory, type History } from '../../shared/replicatedLog/history.
 import type { Sessions } from '../../shared/replicatedLog/sessions.ts';
 import { createAgentSet } from '../shared/agentSet.ts';
 import { type Clients, createClients } from '../shared/clients.ts';
+import type { Executed } from '../shared/executed.ts';
 import { NULL_BATCH, type Request } from '../shared/requests.ts';
 import type { Signatures } from '../shared/signatures.ts';
-import { type Block, PREPARE_PHASE, type QuorumCertificate } from './messages.ts';
+import { type Block, messages, PREPARE_PHASE, type QuorumCertificate } from './messages.ts';
 
 /** Indices into `timers`. */
 export const VIEW_TIMER = 0;
 export const CLIENT_TIMER = 1;
 export const RESEND_TIMER = 2;
 export const timers = ['view', 'retry', 'resend'] as const;
+
+/** The signatures of at least this many views are kept before old ones are pruned. */
+export const MIN_PRUNE_THRESHOLD = 256;
 
 /** The `to` of a multicast. */
 export const ALL_REPLICAS = -1;
@@ -31,7 +35,7 @@ export interface Replica {
   view: number;
   /** Indexed by phase. */
   lastVotedView: Float64Array;
-  /** The prepareQC of the basic protocol, or the genericQC of the chained one. */
+  /** The highest quorum certificate (QC): the basic protocol's prepareQC, or the chained one's genericQC. */
   highQC: QuorumCertificate;
   lockedQC: QuorumCertificate;
   /** Basic protocol only: the latest commitQC. */
@@ -66,12 +70,8 @@ export interface Replica {
 }
 
 /** A block as the first honest replica executed it. */
-interface ExecutedBlock {
+interface ExecutedBlock extends Executed {
   readonly block: Block;
-  /** The block's requests without duplicates of earlier ones. */
-  readonly newRequests: readonly Request[];
-  /** The number of commands executed up to and including this block. */
-  readonly commandCount: number;
 }
 
 export interface State {
@@ -115,13 +115,16 @@ export const GENESIS: Block = Object.freeze({
   justify: GENESIS_QC,
 });
 
-/** The key of a view and phase in `certifiedBlocks`. Phases are numbered 1 to 3. */
-export const certificateKey = (view: number, phase: number): number => view * 4 + phase;
+/** Phases are numbered 1 to 3, so a table by phase has four entries. */
+const PHASE_RANGE = 4;
+
+/** The key of a view and phase in `certifiedBlocks`. */
+export const certificateKey = (view: number, phase: number): number => view * PHASE_RANGE + phase;
 
 export function createReplica(n: number): Replica {
   return {
     view: 1,
-    lastVotedView: new Float64Array(4),
+    lastVotedView: new Float64Array(PHASE_RANGE),
     highQC: GENESIS_QC,
     lockedQC: GENESIS_QC,
     commitQC: null,
@@ -149,8 +152,8 @@ export const createState = ({ n }: Host): State => ({
   clients: createClients(n),
   history: createHistory(),
   signatures: new Map(),
-  pruneThreshold: 256,
-  sent: new Float64Array(12),
+  pruneThreshold: MIN_PRUNE_THRESHOLD,
+  sent: new Float64Array(messages.length),
   timeouts: 0,
   highestView: 1,
   certificates: 0,

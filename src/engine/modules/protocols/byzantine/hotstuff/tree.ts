@@ -3,20 +3,17 @@
 import { requestKey } from '../../shared/replicatedLog/sessions.ts';
 import { type Batch, mixDigest } from '../shared/requests.ts';
 import type { Block, QuorumCertificate } from './messages.ts';
-import type { Replica } from './state.ts';
+import { GENESIS, type Replica } from './state.ts';
 
-/** createLeaf of Algorithm 1. */
+/** A new child of `parent` (createLeaf in the paper's Algorithm 1). Its id is a hash of its contents. */
 export function createLeaf(parent: Block, view: number, batch: Batch, justify: QuorumCertificate): Block {
-  const id = mixDigest(
-    mixDigest(mixDigest(mixDigest(parent.id, view), batch.digest), justify.view),
-    justify.block,
-  );
+  const id = [view, batch.digest, justify.view, justify.block].reduce(mixDigest, parent.id);
   return Object.freeze({ id, parent: parent.id, height: parent.height + 1, view, batch, justify });
 }
 
 /** Whether `block` descends from `ancestor`. False if a block between them is missing. */
 export function extendsFrom({ blocks, lastExecuted }: Replica, block: Block, ancestor: number): boolean {
-  if (ancestor === 0) return true;
+  if (ancestor === GENESIS.id) return true;
   let current: Block | undefined = block;
   while (current !== undefined && current.id !== ancestor) {
     // Executed blocks form one chain, so an ancestor that is lower or already pruned is on it.

@@ -15,12 +15,20 @@ import { oralMessagesDemo } from '../demos.ts';
 import { drawnKind, glyphs, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { channels, metrics, verdict, warnings } from './metrics.ts';
-import { COMMANDER_PATH, decodePath, extendPath, type Path } from './paths.ts';
+import {
+  COMMANDER_PATH,
+  decodePath,
+  extendPath,
+  orderOf,
+  packOrder,
+  type Path,
+  pathCodeOf,
+} from './paths.ts';
 import { scenes } from './scenes.ts';
 import { ATTACK, ORDER_NAMES, params, recursionDepth, RETREAT, type State, type Values } from './state.ts';
 import { agreementScaling } from '../shared/scaling.ts';
 
-/** Message kinds. A message's value is 2 × path code + order. Agent 0 is the commander. */
+/** Message kinds. A message's value is made by `packOrder`. Agent 0 is the commander. */
 const DIRECT_ORDER = 0;
 const RELAYED_ORDER = 1;
 const MESSAGE_BYTES = 16;
@@ -103,14 +111,14 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
   },
 
   receive(state, host, _values, to, from, _kind, value) {
-    const path = decodePath(host.n, Math.floor(value / 2));
+    const path = decodePath(host.n, pathCodeOf(value));
     const sender = path.relays.at(-1) ?? 0;
     // The receiver knows who sent a message (assumption A2). A message that misses its round counts as
     // absent.
     if (sender !== from || path.relays.length !== state.round - 1) return;
     if (state.received[to].has(path.code)) return;
     host.log?.followed(to, RULES.keep);
-    state.received[to].set(path.code, value % 2);
+    state.received[to].set(path.code, orderOf(value));
   },
 
   restart(state, _host, _values, agent, wiped) {
@@ -130,7 +138,7 @@ function* relay(state: State, host: Host, from: number, path: Path, value: numbe
     if (to === from || path.relays.includes(to)) continue;
     state.sent += 1;
     const kind = path.relays.length === 0 ? DIRECT_ORDER : RELAYED_ORDER;
-    const packed = path.code * 2 + valueToSend(host, from, to, value);
+    const packed = packOrder(path, valueToSend(host, from, to, value));
     host.route(from, to, kind, packed, undefined, MESSAGE_BYTES);
   }
 }

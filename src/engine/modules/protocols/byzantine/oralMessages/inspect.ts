@@ -1,11 +1,11 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { fields, tableOf } from '../../shared/details.ts';
-import { decodePath } from './paths.ts';
-import { ORDER_NAMES, type State } from './state.ts';
+import { decodePath, orderOf } from './paths.ts';
+import { COMMANDER, ORDER_NAMES, type State } from './state.ts';
 
 export function inspect({ received }: State, { n }: Host, _values: unknown, agent: number): Detail[] {
-  if (agent === 0) return fields({ Lieutenants: n - 1 });
+  if (agent === COMMANDER) return fields({ Lieutenants: n - 1 });
   return tableOf('Orders received', ['Path', 'Order'], [...received[agent]], ([code, order]) => [
     ['Commander', ...decodePath(n, code).relays].join(' → '),
     ORDER_NAMES[order],
@@ -13,5 +13,5 @@ export function inspect({ received }: State, { n }: Host, _values: unknown, agen
 }
 
 export function describeMessage(_kind: number, value: number): Detail[] {
-  return fields({ Order: ORDER_NAMES[value % 2] });
+  return fields({ Order: ORDER_NAMES[orderOf(value)] });
 }

@@ -1,33 +1,62 @@
+// The channels, metrics, verdict and warnings of the oral messages algorithm. An honest agent is called
+// loyal.
+
 import { perAgent } from '../../../../contract/channel.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
 import { percent } from '../../../../math/ratio.ts';
 import { COMMANDER_PATH, countMessages } from './paths.ts';
-import { ATTACK, ORDER_NAMES, type params, recursionDepth, type State, type Values } from './state.ts';
+import {
+  ATTACK,
+  COMMANDER,
+  ORDER_NAMES,
+  type params,
+  recursionDepth,
+  RETREAT,
+  type State,
+  type Values,
+} from './state.ts';
 
 type OralProtocol = Protocol<typeof params, State>;
 
+/** Indices into the categories of the `role` channel. */
+const LIEUTENANT = 0;
+const LOYAL_COMMANDER = 1;
+const TRAITOR = 2;
+const TRAITOROUS_COMMANDER = 3;
+
+/** Indices into the categories of the `decision` channel. */
+const UNDECIDED = 0;
+const RETREATS = 1;
+const ATTACKS = 2;
+const COMMANDS = 3;
+
+const isLoyalAndRunning = ({ alive, byzantine }: Host, agent: number): boolean =>
+  alive[agent] === 1 && byzantine[agent] === HONEST;
+
 /** The number of loyal running lieutenants, and how many of them have decided to attack. */
-const countLoyal = ({ decided }: State, host: Host): { loyal: number; attack: number } => {
+function countLoyal({ decided }: State, host: Host): { loyal: number; attack: number } {
   let loyal = 0;
   let attack = 0;
-  for (let agent = 1; agent < host.n; agent++) {
-    if (!host.alive[agent] || host.byzantine[agent] !== HONEST) continue;
+  for (let agent = COMMANDER + 1; agent < host.n; agent++) {
+    if (!isLoyalAndRunning(host, agent)) continue;
     loyal += 1;
-    if (decided[agent] === 1) attack += 1;
+    if (decided[agent] === ATTACK) attack += 1;
   }
   return { loyal, attack };
-};
+}
 
 /** Before they decide, lieutenants are counted by the order that the commander gave them. */
 function measureAgreement(state: State, host: Host): number {
-  const counts = [0, 0];
-  for (let agent = 1; agent < host.n; agent++) {
-    if (!host.alive[agent] || host.byzantine[agent] !== HONEST) continue;
+  let retreat = 0;
+  let attack = 0;
+  for (let agent = COMMANDER + 1; agent < host.n; agent++) {
+    if (!isLoyalAndRunning(host, agent)) continue;
     const order = state.done ? state.decided[agent] : state.received[agent].get(COMMANDER_PATH.code);
-    if (order !== undefined && order >= 0) counts[order] += 1;
+    if (order === RETREAT) retreat += 1;
+    else if (order === ATTACK) attack += 1;
   }
-  return percent(Math.max(...counts), countLoyal(state, host).loyal);
+  return percent(Math.max(retreat, attack), countLoyal(state, host).loyal);
 }
 
 function countContradictions({ received }: State, { n }: Host): number {
@@ -35,8 +64,9 @@ function countContradictions({ received }: State, { n }: Host): number {
   for (const orders of received) {
     const direct = orders.get(COMMANDER_PATH.code);
     if (direct === undefined) continue;
+    const opposite = direct === ATTACK ? RETREAT : ATTACK;
     // The code of a path with one relay is that lieutenant's number.
-    for (let relay = 1; relay < n; relay++) if (orders.get(relay) === 1 - direct) count += 1;
+    for (let relay = 1; relay < n; relay++) if (orders.get(relay) === opposite) count += 1;
   }
   return count;
 }
@@ -48,14 +78,23 @@ export const channels: OralProtocol['channels'] = [
     categories: ['lieutenant', 'commander', 'traitor', 'traitorous commander'],
     colours: ['grey', 'ink', 'wrong', 'wrong'],
     read: (_state, host) =>
-      perAgent(host, (agent) => (host.byzantine[agent] !== HONEST ? 2 : 0) + (agent === 0 ? 1 : 0)),
+      perAgent(host, (agent) => {
+        const isLoyal = host.byzantine[agent] === HONEST;
+        if (agent === COMMANDER) return isLoyal ? LOYAL_COMMANDER : TRAITOROUS_COMMANDER;
+        return isLoyal ? LIEUTENANT : TRAITOR;
+      }),
   },
   {
     id: 'decision',
     label: 'Decision',
     categories: ['undecided', 'retreat', 'attack', 'commander'],
     colours: ['grey', 'ochre', 'blue', 'ink'],
-    read: ({ decided }, host) => perAgent(host, (agent) => (agent === 0 ? 3 : decided[agent] + 1)),
+    read: ({ decided }, host) =>
+      perAgent(host, (agent) => {
+        if (agent === COMMANDER) return COMMANDS;
+        if (decided[agent] < 0) return UNDECIDED;
+        return decided[agent] === ATTACK ? ATTACKS : RETREATS;
+      }),
   },
   { id: 'heard', label: 'Messages stored', read: ({ received }) => received.map(({ size }) => size) },
   {
@@ -105,15 +144,16 @@ export const metrics: OralProtocol['metrics'] = [
 export const verdict: OralProtocol['verdict'] = (state, host) => {
   if (!state.done) return null;
   const { loyal, attack } = countLoyal(state, host);
-  return attack === 0 || attack === loyal
-    ? {
-        state: 'agreed',
-        text: `All ${loyal} loyal lieutenants decide to ${ORDER_NAMES[attack === 0 ? 0 : 1]}, after ${state.sent} messages.`,
-      }
-    : {
-        state: 'diverged',
-        text: `${attack} of ${loyal} loyal lieutenants decide to attack and the rest to retreat.`,
-      };
+  if (attack > 0 && attack < loyal)
+    return {
+      state: 'diverged',
+      text: `${attack} of ${loyal} loyal lieutenants decide to attack and the rest to retreat.`,
+    };
+  const order = ORDER_NAMES[attack === 0 ? RETREAT : ATTACK];
+  return {
+    state: 'agreed',
+    text: `All ${loyal} loyal lieutenants decide to ${order}, after ${state.sent} messages.`,
+  };
 };
 
 export function warnings({ n }: Pick<Host, 'n'>, values: Values): string[] {

@@ -20,6 +20,11 @@ export function decodePath(n: number, code: number): Path {
   return Object.freeze({ code, relays: Object.freeze(relays.reverse()) });
 }
 
+/** A message's value holds the code of its path and an order, which is 0 or 1. */
+export const packOrder = ({ code }: Path, order: number): number => 2 * code + order;
+export const pathCodeOf = (packed: number): number => Math.floor(packed / 2);
+export const orderOf = (packed: number): number => packed % 2;
+
 /**
  * The number of messages that OM(m) sends among n generals: (n-1) + (n-1)(n-2) + … (Lamport, Shostak & Pease
  * 1982, section 3).

@@ -1,7 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, listShownAgents } from '../../shared/agentRows.ts';
-import type { State } from './state.ts';
+import { COMMANDER, type State } from './state.ts';
 
 /** Indexed by order. */
 const ORDERS: readonly SceneStyle[] = [
@@ -26,7 +26,8 @@ export function scenes({ received, decided }: State, host: Host): Scene[] {
       kind: 'matrix',
       label: 'Orders received',
       main: true,
-      columns: [...senders.map((sender) => (sender === 0 ? 'Direct' : `Via ${sender}`)), 'Obeys'],
+      columns: [...senders.map((sender) => (sender === COMMANDER ? 'Direct' : `Via ${sender}`)), 'Obeys'],
+      // The first row is the commander's, which receives no orders.
       rows: rows.slice(1),
     },
   ];

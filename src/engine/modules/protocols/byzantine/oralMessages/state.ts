@@ -30,12 +30,16 @@ export const params = {
 };
 
 export type Values = ValuesOf<typeof params>;
+
+/** The agent that gives the order. All others are lieutenants. */
+export const COMMANDER = 0;
+
 export const RETREAT = 0;
 export const ATTACK = 1;
 export const ORDER_NAMES = ['retreat', 'attack'];
 
 export interface State {
-  /** For each agent, the order received over each path, keyed by path code. */
+  /** For each agent, the order received over each path, keyed by the path's code (paths.ts). */
   received: Map<number, number>[];
   /** RETREAT or ATTACK, or -1 before the decision. */
   decided: Int8Array;

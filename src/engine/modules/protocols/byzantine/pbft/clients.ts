@@ -1,7 +1,7 @@
 // Clients (section 4.1), and how a replica receives their requests.
 
 import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
-import { recordReply, startRequest } from '../shared/clients.ts';
+import { listOverdueRequests, recordReply, REQUEST_HEADER_BYTES, startRequest } from '../shared/clients.ts';
 import type { Request } from '../shared/requests.ts';
 import { unicast } from '../shared/send.ts';
 import { resendReply } from './execution.ts';
@@ -11,8 +11,6 @@ import { propose } from './normalCase.ts';
 import { startStatusTimer, startViewChangeTimer } from './replica.ts';
 import type { Pbft } from './rules.ts';
 import { CLIENT_TIMER, isPrimary, primaryOfView } from './state.ts';
-
-const MAX_RETRANSMIT_BATCH = 32;
 
 /** A client sends its request to the replica that it believes is the primary. */
 export function submitRequest(pbft: Pbft, agent: number, command: unknown): void {
@@ -24,22 +22,16 @@ export function submitRequest(pbft: Pbft, agent: number, command: unknown): void
 }
 
 const sendRequest = (pbft: Pbft, agent: number, to: number, request: Request): void =>
-  unicast(pbft, agent, to, REQUEST, Object.freeze({ request }), request.bytes + 64);
+  unicast(pbft, agent, to, REQUEST, Object.freeze({ request }), REQUEST_HEADER_BYTES + request.bytes);
 
 /** A client that does not get replies soon enough broadcasts its request to all replicas. */
 export function retransmitRequests(pbft: Pbft, agent: number): void {
   const { state, host, values, n } = pbft;
-  const pending = state.clients.pending[agent];
-  if (pending.size === 0) return;
+  if (state.clients.pending[agent].size === 0) return;
   const delay = values.retryDelays * host.expectedLatencySeconds;
   host.after(agent, CLIENT_TIMER, delay);
-  let count = 0;
-  for (const { request } of pending.values()) {
-    if (host.now - request.submittedAt < delay * 0.99) continue;
+  for (const request of listOverdueRequests(state.clients, agent, host.now, delay))
     for (let to = 0; to < n; to++) sendRequest(pbft, agent, to, request);
-    count += 1;
-    if (count === MAX_RETRANSMIT_BATCH) break;
-  }
 }
 
 /**

@@ -1,6 +1,8 @@
-import { historyAt } from '../../shared/replicatedLog/history.ts';
+// A replica executes committed batches in the order of their sequence numbers, and replies to their clients.
+
 import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { corruptResult } from '../shared/adversary.ts';
+import { findPosition } from '../shared/executed.ts';
 import { type Batch, mixDigest, type Request } from '../shared/requests.ts';
 import { unicast } from '../shared/send.ts';
 import { takeCheckpoint } from './checkpoints.ts';
@@ -12,36 +14,30 @@ import type { LogEntry } from './state.ts';
 
 /** Executes committed batches in order, stopping at the first gap. */
 export function executeReady(pbft: Pbft, agent: number): void {
-  const { state, rules } = pbft;
-  const replica = state.replicas[agent];
   for (;;) {
-    let next: LogEntry | undefined = replica.log.get(replica.lastExecuted + 1);
-    if (next === undefined || next.commitCertificate === null) next = firstOutOfOrder(pbft, agent);
-    if (
-      next === undefined ||
-      next.commitCertificate === null ||
-      !rules.mayExecute(replica.lastExecuted, next.sequence)
-    )
-      return;
+    const next = findExecutable(pbft, agent);
+    if (!next?.commitCertificate) return;
     execute(pbft, agent, next.sequence, next.commitCertificate.batch);
   }
 }
 
-/**
- * The lowest committed, unexecuted entry, if the rules allow skipping a sequence number. The standard rules
- * do not, so this finds one only in a mutation test.
- */
-function firstOutOfOrder({ state, rules }: Pbft, agent: number): LogEntry | undefined {
+/** The committed entry that the replica may execute next, if there is one. */
+function findExecutable({ state, rules }: Pbft, agent: number): LogEntry | undefined {
   const { log, lastExecuted } = state.replicas[agent];
-  if (!rules.mayExecute(lastExecuted, lastExecuted + 2)) return undefined;
+  const successor = log.get(lastExecuted + 1);
+  let next = successor?.commitCertificate ? successor : undefined;
+  // The standard rules never allow a sequence number to be skipped. A mutation test does.
+  if (!next && rules.mayExecute(lastExecuted, lastExecuted + 2))
+    next = findLowestCommitted(log, lastExecuted);
+  return next && rules.mayExecute(lastExecuted, next.sequence) ? next : undefined;
+}
+
+function findLowestCommitted(log: Map<number, LogEntry>, lastExecuted: number): LogEntry | undefined {
   let lowest: LogEntry | undefined;
-  for (const entry of log.values())
-    if (
-      entry.commitCertificate !== null &&
-      entry.sequence > lastExecuted &&
-      (lowest === undefined || entry.sequence < lowest.sequence)
-    )
-      lowest = entry;
+  for (const entry of log.values()) {
+    if (entry.commitCertificate === null || entry.sequence <= lastExecuted) continue;
+    if (lowest === undefined || entry.sequence < lowest.sequence) lowest = entry;
+  }
   return lowest;
 }
 
@@ -85,6 +81,7 @@ function sendReply(pbft: Pbft, agent: number, { client, sequence, via }: Request
   unicast(pbft, agent, via, REPLY, payload, VOTE_BYTES);
 }
 
+/** A reply is resent only for a request that was executed within this many checkpoint periods. */
 const REPLY_LOOKBACK_CHECKPOINTS = 64;
 
 /** Replies again to a request that has been executed. Returns false if it has not. */
@@ -93,15 +90,8 @@ export function resendReply(pbft: Pbft, agent: number, request: Request): boolea
   const { sessions, lastExecuted } = state.replicas[agent];
   if (!wasApplied(sessions, request.client, request.sequence)) return false;
   // The paper caches the last reply to each client. Here the result is looked up in the recent batches.
-  const oldestSequence = Math.max(1, lastExecuted - REPLY_LOOKBACK_CHECKPOINTS * values.checkpointPeriod);
-  for (let sequence = lastExecuted; sequence >= oldestSequence; sequence--) {
-    const newRequests = historyAt(state.history, sequence - 1)?.newRequests ?? [];
-    const offset = newRequests.findIndex(
-      (candidate) => candidate.client === request.client && candidate.sequence === request.sequence,
-    );
-    if (offset < 0) continue;
-    sendReply(pbft, agent, request, (historyAt(state.history, sequence - 2)?.commandCount ?? 0) + offset);
-    break;
-  }
+  const oldestSequence = lastExecuted - REPLY_LOOKBACK_CHECKPOINTS * values.checkpointPeriod;
+  const position = findPosition(state.history, request, oldestSequence, lastExecuted);
+  if (position !== undefined) sendReply(pbft, agent, request, position);
   return true;
 }

@@ -2,7 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { commandTable, fields, formatAgent, formatHash, tableOf } from '../../shared/details.ts';
 import type { PrePrepare, Reply, RequestMessage, ViewChange, Vote } from './messages.ts';
-import type { LogEntry, State } from './state.ts';
+import { acceptedTally, type LogEntry, type State } from './state.ts';
 
 function describePhase(entry: LogEntry, lastExecuted: number): string {
   if (entry.sequence <= lastExecuted) return 'executed';
@@ -21,9 +21,7 @@ export function inspect({ replicas }: State, host: Host, _values: unknown, agent
       'State digest': formatHash(replica.stateDigest),
     }),
     ...tableOf('Log', ['Sequence', 'Phase', 'Prepares', 'Commits'], log, (entry) => {
-      const votes = entry.tallies.find(
-        ({ view, digest }) => view === entry.view && digest === entry.batch?.digest,
-      );
+      const votes = acceptedTally(replica, entry.sequence);
       return [
         entry.sequence,
         describePhase(entry, replica.lastExecuted),

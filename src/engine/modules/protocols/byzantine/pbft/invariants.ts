@@ -1,13 +1,15 @@
 // PBFT's safety properties, checked whenever an honest replica prepares, commits, executes or accepts a
-// stable checkpoint. The checks do not use `pbft.rules`, which a mutant may have broken.
+// stable checkpoint. The checks do not use `pbft.rules`, which a mutation test may have broken.
 
 import { HONEST } from '../../../../contract/host.ts';
-import { appendToHistory, historyAt } from '../../shared/replicatedLog/history.ts';
+import { appendToHistory } from '../../shared/replicatedLog/history.ts';
 import { markApplied } from '../../shared/replicatedLog/sessions.ts';
+import { countCommands, countCommandsUpTo, executedAt } from '../shared/executed.ts';
 import type { Batch, Request } from '../shared/requests.ts';
 import { pruneSignatures } from '../shared/signatures.ts';
 import type { StableCheckpoint } from './messages.ts';
 import type { Pbft } from './rules.ts';
+import type { ExecutedBatch } from './state.ts';
 
 function recordViolation({ state }: Pbft, invariant: string, text: string): void {
   state.violation ??= { invariant, text };
@@ -36,7 +38,7 @@ export function checkPrepared(pbft: Pbft, agent: number, view: number, sequence:
 export function checkCommitted(pbft: Pbft, agent: number, sequence: number, batch: Batch): void {
   const { state, host } = pbft;
   if (host.byzantine[agent] !== HONEST) return;
-  const executed = historyAt(state.history, sequence - 1);
+  const executed = executedAt(state.history, sequence);
   const other = executed?.batch.digest ?? state.committedDigests.get(sequence);
   if (other === undefined) state.committedDigests.set(sequence, batch.digest);
   else if (other !== batch.digest)
@@ -61,28 +63,51 @@ export function checkExecuted(
 ): void {
   const { state, host } = pbft;
   if (host.byzantine[agent] !== HONEST) return;
-  const executed = historyAt(state.history, sequence - 1);
-  if (executed !== undefined) {
-    if (executed.batch.digest !== batch.digest)
-      recordViolation(
-        pbft,
-        'Agreement',
-        `agent ${agent} executes a conflicting batch at sequence number ${sequence}.`,
-      );
-    else if (executed.stateDigest !== stateDigest)
-      recordViolation(
-        pbft,
-        'Agreement',
-        `the state of agent ${agent} after sequence number ${sequence} differs from an honest replica’s.`,
-      );
-    else if (executed.commandCount !== commandCount)
-      recordViolation(
-        pbft,
-        'Integrity',
-        `agent ${agent} has executed ${commandCount} requests up to sequence number ${sequence}, but an honest replica executed ${executed.commandCount}.`,
-      );
-    return;
-  }
+  const executed = executedAt(state.history, sequence);
+  const execution = { agent, sequence, batch, commandCount, stateDigest };
+  if (executed === undefined) recordFirstExecution(pbft, execution);
+  else checkSameExecution(pbft, execution, executed);
+}
+
+/** A replica's execution of one batch. `commandCount` and `stateDigest` describe its state afterwards. */
+interface Execution {
+  agent: number;
+  sequence: number;
+  batch: Batch;
+  commandCount: number;
+  stateDigest: number;
+}
+
+function checkSameExecution(
+  pbft: Pbft,
+  { agent, sequence, batch, commandCount, stateDigest }: Execution,
+  executed: ExecutedBatch,
+): void {
+  if (executed.batch.digest !== batch.digest)
+    recordViolation(
+      pbft,
+      'Agreement',
+      `agent ${agent} executes a conflicting batch at sequence number ${sequence}.`,
+    );
+  else if (executed.stateDigest !== stateDigest)
+    recordViolation(
+      pbft,
+      'Agreement',
+      `the state of agent ${agent} after sequence number ${sequence} differs from an honest replica’s.`,
+    );
+  else if (executed.commandCount !== commandCount)
+    recordViolation(
+      pbft,
+      'Integrity',
+      `agent ${agent} has executed ${commandCount} requests up to sequence number ${sequence}, but an honest replica executed ${executed.commandCount}.`,
+    );
+}
+
+function recordFirstExecution(
+  pbft: Pbft,
+  { agent, sequence, batch, commandCount, stateDigest }: Execution,
+): void {
+  const { state, host } = pbft;
   if (state.history.length !== sequence - 1) {
     recordViolation(
       pbft,
@@ -101,7 +126,7 @@ export function checkExecuted(
       );
     if (markApplied(state.executedRequests, request.client, request.sequence)) newRequests.push(request);
   }
-  if ((historyAt(state.history, sequence - 2)?.commandCount ?? 0) + newRequests.length !== commandCount)
+  if (countCommandsUpTo(state.history, sequence - 1) + newRequests.length !== commandCount)
     recordViolation(
       pbft,
       'Integrity',
@@ -142,7 +167,7 @@ export function checkStableCheckpoint(
 ): void {
   const { state, host, values } = pbft;
   if (host.byzantine[agent] !== HONEST) return;
-  const executed = historyAt(state.history, sequence - 1);
+  const executed = executedAt(state.history, sequence);
   if (sequence > 0 && executed?.stateDigest !== digest)
     recordViolation(
       pbft,
@@ -162,8 +187,8 @@ export function checkStableCheckpoint(
 export function checkReply(pbft: Pbft, agent: number, result: number): void {
   const { state, host } = pbft;
   if (host.byzantine[agent] !== HONEST) return;
-  const last = historyAt(state.history, state.history.length - 1);
-  if (!Number.isInteger(result) || result < 0 || result >= (last?.commandCount ?? 0))
+  const wasExecuted = Number.isInteger(result) && result >= 0 && result < countCommands(state.history);
+  if (!wasExecuted)
     recordViolation(
       pbft,
       'Reply validity',

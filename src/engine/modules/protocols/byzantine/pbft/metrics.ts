@@ -14,6 +14,16 @@ type PbftProtocol = Protocol<typeof params, State>;
 /** PBFT is reported as stalled after this many view-change timeouts without an execution. */
 const STALLED_TIMEOUTS = 20;
 
+/** Above this many replicas, the user is warned that the simulation will be slow. */
+const SLOW_REPLICAS = 150;
+
+/** Indices into the categories of the `role` channel. */
+const BACKUP = 0;
+const PRIMARY = 1;
+const CHANGING_VIEW = 2;
+const BYZANTINE = 3;
+const BYZANTINE_PRIMARY = 4;
+
 export const channels: PbftProtocol['channels'] = [
   {
     id: 'role',
@@ -23,8 +33,9 @@ export const channels: PbftProtocol['channels'] = [
     read: ({ replicas }, { n, byzantine }) =>
       replicas.map((replica, agent) => {
         const primary = isPrimary(n, agent, replica);
-        if (byzantine[agent] !== HONEST) return primary ? 4 : 3;
-        return replica.active ? (primary ? 1 : 0) : 2;
+        if (byzantine[agent] !== HONEST) return primary ? BYZANTINE_PRIMARY : BYZANTINE;
+        if (!replica.active) return CHANGING_VIEW;
+        return primary ? PRIMARY : BACKUP;
       }),
   },
   { id: 'view', label: 'View', read: ({ replicas }) => replicas.map(({ view }) => view) },
@@ -73,7 +84,7 @@ export const verdict: PbftProtocol['verdict'] = (state, host, values) => {
 export const warnings: PbftProtocol['warnings'] = (host) =>
   replicaWarnings(
     host,
-    host.n > 150
+    host.n > SLOW_REPLICAS
       ? [`Every command costs about 2n² = ${2 * host.n * host.n} messages, so the simulation will be slow.`]
       : [],
   );

@@ -2,9 +2,9 @@
 // message, and the others retransmit what it lacks. If they have discarded that part of the log, they send
 // their stable checkpoint instead.
 
-import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { isMalicious } from '../shared/adversary.ts';
 import { hasAgent } from '../shared/agentSet.ts';
+import { executedAt } from '../shared/executed.ts';
 import { multicast, unicast } from '../shared/send.ts';
 import { makeStable, requestState } from './checkpoints.ts';
 import { execute, executeReady } from './execution.ts';
@@ -25,11 +25,12 @@ import {
 } from './messages.ts';
 import { getLogEntry, startStatusTimer } from './replica.ts';
 import { isValidCheckpoint, type Pbft } from './rules.ts';
-import { isPrimary, type LogEntry } from './state.ts';
+import { isPrimary, type LogEntry, type Replica } from './state.ts';
 import { resendNewView, resendViewChange } from './viewChange.ts';
 
 const MAX_RESENT_ENTRIES = 8;
 
+/** A replica is stuck if it has work to do and has made no progress since the timer was started. */
 export function onStatusTimeout(pbft: Pbft, agent: number): void {
   const replica = pbft.state.replicas[agent];
   const { lastStatusCheck, view, lastExecuted, active } = replica;
@@ -46,19 +47,18 @@ export function onStatusTimeout(pbft: Pbft, agent: number): void {
     const status: Status = Object.freeze({ view, active, lastExecuted, stableCheckpoint });
     multicast(pbft, agent, STATUS, status, VOTE_BYTES);
   }
-  if (replica.checkpointToFetch !== null && replica.checkpointToFetch.sequence > lastExecuted)
-    requestState(pbft, agent);
+  if (needsState(replica)) requestState(pbft, agent);
   startStatusTimer(pbft, agent);
 }
 
+/** Whether the replica knows of a stable checkpoint beyond what it has executed. */
+const needsState = ({ checkpointToFetch, lastExecuted }: Replica): boolean =>
+  checkpointToFetch !== null && checkpointToFetch.sequence > lastExecuted;
+
 function hasUnfinishedWork({ state }: Pbft, agent: number): boolean {
-  const { active, pendingRequests, checkpointToFetch, log, lastExecuted } = state.replicas[agent];
-  if (
-    !active ||
-    pendingRequests.size > 0 ||
-    (checkpointToFetch !== null && checkpointToFetch.sequence > lastExecuted)
-  )
-    return true;
+  const replica = state.replicas[agent];
+  const { active, pendingRequests, log, lastExecuted } = replica;
+  if (!active || pendingRequests.size > 0 || needsState(replica)) return true;
   for (const entry of log.values())
     if (entry.sequence > lastExecuted && entry.tallies.length > 0) return true;
   return false;
@@ -130,8 +130,8 @@ export function handleCommitCertificate(pbft: Pbft, agent: number, commitCertifi
 export function sendState(pbft: Pbft, agent: number, to: number, lastExecuted: number): void {
   const { stableCheckpoint } = pbft.state.replicas[agent];
   let bytes = VOTE_BYTES + SIGNATURE_BYTES * pbft.quorum;
-  for (let position = lastExecuted; position < stableCheckpoint.sequence; position++)
-    bytes += historyAt(pbft.state.history, position)?.batch.bytes ?? 0;
+  for (let sequence = lastExecuted + 1; sequence <= stableCheckpoint.sequence; sequence++)
+    bytes += executedAt(pbft.state.history, sequence)?.batch.bytes ?? 0;
   unicast(pbft, agent, to, STATE_TRANSFER, stableCheckpoint, bytes);
 }
 
@@ -147,12 +147,13 @@ export function handleStateTransfer(pbft: Pbft, agent: number, stableCheckpoint:
     !isValidCheckpoint(pbft, stableCheckpoint)
   )
     return;
-  if (historyAt(state.history, stableCheckpoint.sequence - 1)?.stateDigest !== stableCheckpoint.digest) {
+  if (executedAt(state.history, stableCheckpoint.sequence)?.stateDigest !== stableCheckpoint.digest) {
+    // A quorum has signed a state that no honest replica reached. The check reports that as a violation.
     checkStableCheckpoint(pbft, agent, stableCheckpoint);
     return;
   }
   while (replica.lastExecuted < stableCheckpoint.sequence) {
-    const entry = historyAt(state.history, replica.lastExecuted);
+    const entry = executedAt(state.history, replica.lastExecuted + 1);
     if (entry === undefined) return;
     execute(pbft, agent, replica.lastExecuted + 1, entry.batch);
   }

@@ -1,3 +1,6 @@
+// The context of PBFT's handlers, and the conditions that its safety depends on. Section numbers refer to
+// Castro and Liskov, OSDI 1999.
+
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import { markApplied, type Sessions } from '../../shared/replicatedLog/sessions.ts';
 import { countAgents, hasAgent } from '../shared/agentSet.ts';
@@ -21,6 +24,23 @@ export interface Pbft {
   /** 2f + 1 when n = 3f + 1. */
   readonly quorum: number;
 }
+
+export const createContext = (
+  state: State,
+  host: Host,
+  values: Values,
+  rules: Rules,
+  callbacks: Callbacks,
+): Pbft => ({
+  state,
+  host,
+  values,
+  rules,
+  callbacks,
+  n: host.n,
+  f: maxFaulty(host.n),
+  quorum: rules.quorum(host.n),
+});
 
 /** Lets checkpoints.ts call back into normalCase.ts without an import cycle. */
 export interface Callbacks {
@@ -54,13 +74,13 @@ export interface Rules {
   executeOnce(sessions: Sessions, client: number, sequence: number): boolean;
   /** The number of matching checkpoint messages that make a checkpoint stable (4.3). */
   checkpointQuorum(quorum: number): number;
-  /** The set P of a view-change: certificates for everything prepared after the stable checkpoint (4.4). */
+  /** What a view-change carries (the paper's P): certificates for everything prepared after the stable checkpoint (4.4). */
   preparedSet(log: Iterable<LogEntry>): Certificate[];
-  /** The proofs C and P in a view-change verify (4.4). */
+  /** The signatures on a view-change's checkpoint and prepared certificates verify (4.4). */
   isValidViewChange(pbft: Pbft, change: ViewChange): boolean;
-  /** The starting checkpoint and the set O of a new-view (4.4). */
+  /** The checkpoint at which a new view starts, and the batches that it proposes again (the paper's O) (4.4). */
   computeNewView(changes: readonly ViewChange[]): Pick<NewView, 'stableCheckpoint' | 'prePrepares'>;
-  /** A new-view has 2f + 1 valid view-changes, and its O follows from them (4.4). */
+  /** A new-view has 2f + 1 valid view-changes, and its checkpoint and batches follow from them (4.4). */
   isValidNewView(pbft: Pbft, newView: NewView): boolean;
   /** A commit certificate has 2f + 1 valid signatures. */
   isValidCommitCertificate(pbft: Pbft, commitCertificate: Certificate): boolean;
@@ -104,69 +124,11 @@ export const standardRules: Rules = {
     return certificates;
   },
 
-  isValidViewChange(pbft, { view, stableCheckpoint, prepared }) {
-    if (!isValidCheckpoint(pbft, stableCheckpoint)) return false;
-    const highWatermark = stableCheckpoint.sequence + 2 * pbft.values.checkpointPeriod;
-    return prepared.every(
-      (certificate) =>
-        certificate.view < view &&
-        certificate.sequence > stableCheckpoint.sequence &&
-        certificate.sequence <= highWatermark &&
-        countAgents(certificate.signers) >= pbft.quorum &&
-        hasAgent(certificate.signers, primaryOfView(pbft.n, certificate.view)) &&
-        verifySignatures(
-          pbft.state.signatures,
-          pbft.host,
-          certificate.sequence,
-          prepareStatement(certificate.view, certificate.batch.digest),
-          certificate.signers,
-        ),
-    );
-  },
+  isValidViewChange,
 
-  computeNewView(changes) {
-    let { stableCheckpoint } = changes[0];
-    for (const change of changes)
-      if (change.stableCheckpoint.sequence > stableCheckpoint.sequence)
-        stableCheckpoint = change.stableCheckpoint;
-    const latestBySequence = new Map<number, Certificate>();
-    let last = stableCheckpoint.sequence;
-    for (const { prepared } of changes)
-      for (const certificate of prepared) {
-        if (certificate.sequence <= stableCheckpoint.sequence) continue;
-        last = Math.max(last, certificate.sequence);
-        const other = latestBySequence.get(certificate.sequence);
-        if (other === undefined || certificate.view > other.view)
-          latestBySequence.set(certificate.sequence, certificate);
-      }
-    const prePrepares: { sequence: number; batch: Batch }[] = [];
-    for (let sequence = stableCheckpoint.sequence + 1; sequence <= last; sequence++)
-      prePrepares.push({ sequence, batch: latestBySequence.get(sequence)?.batch ?? NULL_BATCH });
-    return { stableCheckpoint, prePrepares };
-  },
+  computeNewView,
 
-  isValidNewView(pbft, { view, viewChanges, stableCheckpoint, prePrepares }) {
-    const senders = new Set(viewChanges.map(({ agent }) => agent));
-    if (senders.size !== viewChanges.length || senders.size < pbft.quorum) return false;
-    for (const change of viewChanges)
-      if (
-        change.view !== view ||
-        !isSignedBySender(pbft, change) ||
-        !pbft.rules.isValidViewChange(pbft, change)
-      )
-        return false;
-    const expected = pbft.rules.computeNewView(viewChanges);
-    return (
-      expected.stableCheckpoint.sequence === stableCheckpoint.sequence &&
-      expected.stableCheckpoint.digest === stableCheckpoint.digest &&
-      expected.prePrepares.length === prePrepares.length &&
-      expected.prePrepares.every(
-        (prePrepare, i) =>
-          prePrepare.sequence === prePrepares[i].sequence &&
-          prePrepare.batch.digest === prePrepares[i].batch.digest,
-      )
-    );
-  },
+  isValidNewView,
 
   isValidCommitCertificate: (pbft, { view, sequence, batch, signers }) =>
     countAgents(signers) >= pbft.quorum &&
@@ -193,24 +155,71 @@ export function isValidCheckpoint(
   );
 }
 
+function isValidViewChange(pbft: Pbft, { view, stableCheckpoint, prepared }: ViewChange): boolean {
+  if (!isValidCheckpoint(pbft, stableCheckpoint)) return false;
+  const lowWatermark = stableCheckpoint.sequence;
+  const highWatermark = lowWatermark + 2 * pbft.values.checkpointPeriod;
+  return prepared.every((certificate) => {
+    const isInWindow = certificate.sequence > lowWatermark && certificate.sequence <= highWatermark;
+    return certificate.view < view && isInWindow && isValidPreparedCertificate(pbft, certificate);
+  });
+}
+
+/** A quorum, including the primary of the certificate's view, has signed its batch. */
+function isValidPreparedCertificate(
+  { state, host, n, quorum }: Pbft,
+  { view, sequence, batch, signers }: Certificate,
+): boolean {
+  if (countAgents(signers) < quorum || !hasAgent(signers, primaryOfView(n, view))) return false;
+  return verifySignatures(state.signatures, host, sequence, prepareStatement(view, batch.digest), signers);
+}
+
+/**
+ * Starts at the latest stable checkpoint. Each later sequence number gets the batch that was prepared in the
+ * highest view, and gaps get the null request.
+ */
+function computeNewView(changes: readonly ViewChange[]): Pick<NewView, 'stableCheckpoint' | 'prePrepares'> {
+  let { stableCheckpoint } = changes[0];
+  for (const change of changes)
+    if (change.stableCheckpoint.sequence > stableCheckpoint.sequence)
+      stableCheckpoint = change.stableCheckpoint;
+
+  const latestBySequence = new Map<number, Certificate>();
+  for (const certificate of changes.flatMap(({ prepared }) => prepared)) {
+    const other = latestBySequence.get(certificate.sequence);
+    if (other === undefined || certificate.view > other.view)
+      latestBySequence.set(certificate.sequence, certificate);
+  }
+
+  const lastSequence = Math.max(stableCheckpoint.sequence, ...latestBySequence.keys());
+  const prePrepares: { sequence: number; batch: Batch }[] = [];
+  for (let sequence = stableCheckpoint.sequence + 1; sequence <= lastSequence; sequence++)
+    prePrepares.push({ sequence, batch: latestBySequence.get(sequence)?.batch ?? NULL_BATCH });
+  return { stableCheckpoint, prePrepares };
+}
+
+function isValidNewView(pbft: Pbft, { view, viewChanges, stableCheckpoint, prePrepares }: NewView): boolean {
+  const { rules, quorum } = pbft;
+  const senders = new Set(viewChanges.map(({ agent }) => agent));
+  if (senders.size !== viewChanges.length || senders.size < quorum) return false;
+  const areChangesValid = viewChanges.every(
+    (change) =>
+      change.view === view && isSignedBySender(pbft, change) && rules.isValidViewChange(pbft, change),
+  );
+  if (!areChangesValid) return false;
+
+  const expected = rules.computeNewView(viewChanges);
+  const hasSameCheckpoint =
+    expected.stableCheckpoint.sequence === stableCheckpoint.sequence &&
+    expected.stableCheckpoint.digest === stableCheckpoint.digest;
+  if (!hasSameCheckpoint || expected.prePrepares.length !== prePrepares.length) return false;
+  return expected.prePrepares.every(
+    ({ sequence, batch }, i) =>
+      sequence === prePrepares[i].sequence && batch.digest === prePrepares[i].batch.digest,
+  );
+}
+
 /** A view-change attributed to an honest replica must be one that it really sent. */
 const isSignedBySender = ({ state, host, n }: Pbft, change: ViewChange): boolean =>
   host.byzantine[change.agent] !== HONEST ||
   state.signedViewChanges.get(change.view * n + change.agent) === change;
-
-export const createContext = (
-  state: State,
-  host: Host,
-  values: Values,
-  rules: Rules,
-  callbacks: Callbacks,
-): Pbft => ({
-  state,
-  host,
-  values,
-  rules,
-  callbacks,
-  n: host.n,
-  f: maxFaulty(host.n),
-  quorum: rules.quorum(host.n),
-});

@@ -7,6 +7,7 @@ import { acceptedTally, type Replica, type State } from './state.ts';
 import { versionsScene } from './versionsScene.ts';
 
 const DONE: SceneStyle = { label: '', colour: 'blue', glyph: '✓' };
+const IN_PROGRESS: SceneStyle = { label: '', colour: 'blue', pale: true };
 
 /**
  * How far each replica has got with one batch: the latest executed one while a running replica has yet to
@@ -20,9 +21,7 @@ function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
   const sequence = isFinishing ? history.length : history.length + 1;
   const describeVotes = (count: number): MatrixCell | null => {
     if (count >= quorum) return { style: DONE };
-    return count > 0
-      ? { style: { ...DONE, glyph: undefined, pale: true }, text: `${count} of ${quorum}` }
-      : null;
+    return count > 0 ? { style: IN_PROGRESS, text: `${count} of ${quorum}` } : null;
   };
   const listCells = (replica: Replica): (MatrixCell | null)[] => {
     if (replica.lastExecuted >= sequence) return [{ style: DONE }, { style: DONE }, { style: DONE }];
@@ -44,6 +43,7 @@ function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
  * differ. Until then, shows the phases of a batch.
  */
 export function scenes(state: State, host: Host): Scene[] {
+  // Agent i first becomes primary in view i.
   const mayDiffer = state.replicas.some((_, agent) => agent <= state.highestView && isMalicious(host, agent));
   return [mayDiffer ? versionsScene(state, host) : phasesScene(state, host)];
 }

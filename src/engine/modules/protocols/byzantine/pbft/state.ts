@@ -3,9 +3,17 @@ import { createHistory, type History } from '../../shared/replicatedLog/history.
 import type { Sessions } from '../../shared/replicatedLog/sessions.ts';
 import { createAgentSet } from '../shared/agentSet.ts';
 import { type Clients, createClients } from '../shared/clients.ts';
+import type { Executed } from '../shared/executed.ts';
 import type { Batch, Request } from '../shared/requests.ts';
 import type { Signatures } from '../shared/signatures.ts';
-import type { Certificate, NewView, PrePrepare, StableCheckpoint, ViewChange } from './messages.ts';
+import {
+  type Certificate,
+  messages,
+  type NewView,
+  type PrePrepare,
+  type StableCheckpoint,
+  type ViewChange,
+} from './messages.ts';
 
 /** Indices into `timers`. */
 export const VIEW_CHANGE_TIMER = 0;
@@ -87,24 +95,19 @@ export interface Replica {
 }
 
 /** A batch as the first honest replica executed it. */
-interface ExecutedBatch {
+export interface ExecutedBatch extends Executed {
   readonly batch: Batch;
-  /** The batch's requests without duplicates of earlier ones. */
-  readonly newRequests: readonly Request[];
-  /** This and `commandCount` describe the state after the batch. */
+  /** The digest of the state after the batch. */
   readonly stateDigest: number;
-  readonly commandCount: number;
 }
 
 export interface State {
   replicas: Replica[];
   clients: Clients;
   history: History<ExecutedBatch>;
-  /**
-   * Prepare, commit and checkpoint signatures by sequence number, and view-change messages by view × n +
-   * agent.
-   */
+  /** Prepare, commit and checkpoint signatures, by sequence number. */
   signatures: Signatures;
+  /** The view-change messages that replicas really sent, by view × n + agent. Any other is a forgery. */
   signedViewChanges: Map<number, ViewChange>;
   /** Message counts by kind. */
   sent: Float64Array;
@@ -160,7 +163,7 @@ export const createState = ({ n }: Host): State => ({
   history: createHistory(),
   signatures: new Map(),
   signedViewChanges: new Map(),
-  sent: new Float64Array(12),
+  sent: new Float64Array(messages.length),
   viewChanges: 0,
   highestView: 0,
   lastProgressAt: 0,

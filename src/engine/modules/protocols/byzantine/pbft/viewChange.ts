@@ -1,4 +1,6 @@
-// View changes (section 4.4).
+// View changes (section 4.4). A replica that gives up on the primary multicasts VIEW-CHANGE with all that it has
+// prepared. With a quorum of those, the next primary multicasts NEW-VIEW, which proposes those batches again. In
+// between, the replica is not `active`.
 
 import { HONEST } from '../../../../contract/host.ts';
 import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
@@ -24,7 +26,7 @@ import {
   viewChangeTimeout,
 } from './replica.ts';
 import { type Pbft, prepareStatement } from './rules.ts';
-import { primaryOfView, VIEW_CHANGE_TIMER } from './state.ts';
+import { primaryOfView, type Replica, VIEW_CHANGE_TIMER } from './state.ts';
 
 /** Above this many recorded view-changes, those older than RETAINED_VIEWS are dropped. */
 const MAX_SIGNED_VIEW_CHANGES = 4096;
@@ -32,37 +34,43 @@ const RETAINED_VIEWS = 64;
 
 /** The replica stops taking part in its current view and multicasts VIEW-CHANGE. */
 export function startViewChange(pbft: Pbft, agent: number, view: number): void {
-  const { state, rules, n, host } = pbft;
+  const { state, rules, n } = pbft;
   const replica = state.replicas[agent];
   replica.view = view;
   replica.active = false;
   replica.backoffExponent += 1;
   stopViewChangeTimer(pbft, agent);
   const prepared = Object.freeze(rules.preparedSet(replica.log.values()));
-  const change = corruptViewChange(
-    pbft,
-    agent,
-    Object.freeze({ view, agent, stableCheckpoint: replica.stableCheckpoint, prepared }),
-  );
+  const truthful = Object.freeze({ view, agent, stableCheckpoint: replica.stableCheckpoint, prepared });
+  // Only a Byzantine replica alters its message.
+  const change = corruptViewChange(pbft, agent, truthful);
   state.signedViewChanges.set(view * n + agent, change);
   if (state.signedViewChanges.size > MAX_SIGNED_VIEW_CHANGES) pruneSignedViewChanges(pbft);
   replica.viewChanges[agent] = change;
   multicast(pbft, agent, VIEW_CHANGE, change, viewChangeBytes(pbft, change));
   startStatusTimer(pbft, agent);
-  if (view > state.highestView && host.byzantine[agent] === HONEST) {
-    state.highestView = view;
-    if (host.now - state.lastNoteAt > host.expectedLatencySeconds) {
-      state.lastNoteAt = host.now;
-      host.note(
-        'view change',
-        `Agent ${agent} starts a view change from view ${view - 1} to view ${view}.`,
-        agent,
-      );
-    }
-  }
+  recordViewChange(pbft, agent, view);
   checkViewChangeQuorum(pbft, agent);
 }
 
+/** Tracks the highest view that an honest replica wants, and notes it on the timeline at most once per latency. */
+function recordViewChange({ state, host }: Pbft, agent: number, view: number): void {
+  if (view <= state.highestView || host.byzantine[agent] !== HONEST) return;
+  state.highestView = view;
+  if (host.now - state.lastNoteAt <= host.expectedLatencySeconds) return;
+  state.lastNoteAt = host.now;
+  host.note(
+    'view change',
+    `Agent ${agent} starts a view change from view ${view - 1} to view ${view}.`,
+    agent,
+  );
+}
+
+/** Whether the replica has entered `view` or a later one, or is trying to enter a later one. */
+const isPast = (replica: Replica, view: number): boolean =>
+  view < replica.view || (view === replica.view && replica.active);
+
+/** The checkpoint and each prepared certificate carry a quorum of signatures. */
 const viewChangeBytes = ({ quorum }: Pbft, { prepared }: ViewChange): number =>
   VOTE_BYTES + SIGNATURE_BYTES * quorum * (1 + prepared.length);
 
@@ -82,7 +90,7 @@ export function handleViewChange(pbft: Pbft, agent: number, from: number, change
   const replica = state.replicas[agent];
   const known = replica.viewChanges[from];
   if (change.agent !== from || (known !== null && known.view >= change.view)) return;
-  if (change.view < replica.view || (change.view === replica.view && replica.active)) return;
+  if (isPast(replica, change.view)) return;
   if (!rules.isValidViewChange(pbft, change)) return;
   replica.viewChanges[from] = change;
   startStatusTimer(pbft, agent);
@@ -120,7 +128,8 @@ function checkViewChangeQuorum(pbft: Pbft, agent: number): void {
     sendNewView(pbft, agent, changes);
     return;
   }
-  if (replica.timerKey !== null) return;
+  const isTimerRunning = replica.timerKey !== null;
+  if (isTimerRunning) return;
   replica.timerKey = replica.view;
   host.after(agent, VIEW_CHANGE_TIMER, viewChangeTimeout(pbft, agent));
 }
@@ -133,7 +142,7 @@ function sendNewView(pbft: Pbft, agent: number, changes: readonly ViewChange[]):
     viewChanges: Object.freeze(changes.slice()),
     ...rules.computeNewView(changes),
   });
-  // The primary signs all of O, including sequence numbers below its own low watermark.
+  // The primary signs all the pre-prepares, including those below its own low watermark.
   for (const { sequence, batch } of newView.prePrepares)
     sign(state.signatures, n, sequence, prepareStatement(view, batch.digest), agent);
   multicastNewView(pbft, agent, newView, changes, newViewBytes(pbft, newView));
@@ -152,12 +161,12 @@ export function resendNewView(pbft: Pbft, agent: number, to: number): void {
 }
 
 /**
- * Any replica may forward a new-view. Its view-changes and its set O are verified, but unlike in the paper,
+ * Any replica may forward a new-view. Its view-changes and its pre-prepares are verified, but unlike in the paper,
  * the primary's signature on the message is not modelled.
  */
 export function handleNewView(pbft: Pbft, agent: number, newView: NewView): void {
   const replica = pbft.state.replicas[agent];
-  if (newView.view < replica.view || (newView.view === replica.view && replica.active)) return;
+  if (isPast(replica, newView.view)) return;
   if (!pbft.rules.isValidNewView(pbft, newView)) return;
   enterView(pbft, agent, newView);
 }
@@ -195,7 +204,7 @@ function dropEarlierViews(pbft: Pbft, agent: number, view: number): void {
   }
 }
 
-/** Accepts the new view's set O. The primary then queues the pending requests that are not in it. */
+/** Accepts the new view's pre-prepares. The primary then queues the pending requests that are not in them. */
 function adoptPrePrepares(pbft: Pbft, agent: number, { view, prePrepares, stableCheckpoint }: NewView): void {
   const replica = pbft.state.replicas[agent];
   replica.lastAssigned = stableCheckpoint.sequence;

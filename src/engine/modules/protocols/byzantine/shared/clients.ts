@@ -5,6 +5,12 @@ import { createRequest, requestKey } from '../../shared/replicatedLog/sessions.t
 import { addAgent, createAgentSet, hasAgent } from './agentSet.ts';
 import type { Request } from './requests.ts';
 
+/** What a request message carries besides its command, such as the client's signature. */
+export const REQUEST_HEADER_BYTES = 64;
+const MAX_RETRANSMIT_BATCH = 32;
+/** A request is overdue after this share of the timeout. The rest is a margin for rounding. */
+const OVERDUE_SHARE = 0.99;
+
 /** An outstanding request, with its replies grouped by result. */
 interface PendingRequest {
   request: Request;
@@ -37,6 +43,22 @@ export function startRequest(clients: Clients, agent: number, command: unknown, 
   if (existing !== undefined) return existing.request;
   clients.pending[agent].set(key, { request, replies: [] });
   return request;
+}
+
+/** The oldest of an agent's requests that have waited for a whole timeout. */
+export function listOverdueRequests(
+  clients: Clients,
+  agent: number,
+  now: number,
+  timeoutSeconds: number,
+): Request[] {
+  const overdue: Request[] = [];
+  for (const { request } of clients.pending[agent].values()) {
+    if (now - request.submittedAt < timeoutSeconds * OVERDUE_SHARE) continue;
+    overdue.push(request);
+    if (overdue.length === MAX_RETRANSMIT_BATCH) break;
+  }
+  return overdue;
 }
 
 /** Returns true if this reply completes the request by bringing the matching replies up to `needed`. */

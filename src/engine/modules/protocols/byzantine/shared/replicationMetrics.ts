@@ -4,21 +4,19 @@ import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { components } from '../../../../math/graphs/components.ts';
 import { ratio } from '../../../../math/ratio.ts';
-import { type History, historyAt } from '../../shared/replicatedLog/history.ts';
+import type { History } from '../../shared/replicatedLog/history.ts';
 import type { Clients } from './clients.ts';
+import { countCommands, type Executed } from './executed.ts';
 import { byzantineQuorum, maxFaulty } from './quorums.ts';
 
 interface ReplicatedState {
-  /** `commandCount` is the number of commands executed up to and including that entry. */
-  history: History<{ readonly commandCount: number }>;
+  history: History<Executed>;
   clients: Clients;
+  /** Message counts by kind. */
   sent: ArrayLike<number>;
   /** When an honest replica last executed something new. */
   lastProgressAt: number;
 }
-
-const countCommands = ({ history }: ReplicatedState): number =>
-  historyAt(history, history.length - 1)?.commandCount ?? 0;
 
 /** `messagesHelpSuffix` is appended to the help text of "Messages per command". */
 export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<ReplicatedState>[] => [
@@ -30,7 +28,7 @@ export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<Rep
     help: 'Commands executed in order by an honest replica.',
     better: 'more',
     primary: true,
-    read: countCommands,
+    read: ({ history }) => countCommands(history),
   },
   {
     id: 'latency',
@@ -48,10 +46,10 @@ export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<Rep
     unit: '',
     better: 'less',
     help: `Protocol and client messages divided by commands executed${messagesHelpSuffix}.`,
-    count: (state) => countCommands(state),
+    count: ({ history }) => countCommands(history),
     read(state) {
       const messages = Array.from(state.sent).reduce((sum, count) => sum + count, 0);
-      return ratio(messages, countCommands(state));
+      return ratio(messages, countCommands(state.history));
     },
   },
 ];
@@ -64,10 +62,9 @@ export function secondsWithoutProgress({ clients, lastProgressAt }: ReplicatedSt
   let oldest = Infinity;
   for (let agent = 0; agent < host.n; agent++) {
     if (!host.alive[agent] || host.byzantine[agent] !== HONEST) continue;
-    for (const { request } of clients.pending[agent].values()) {
-      oldest = Math.min(oldest, request.submittedAt);
-      break;
-    }
+    // Pending requests are in order of submission.
+    const [first] = clients.pending[agent].values();
+    if (first) oldest = Math.min(oldest, first.request.submittedAt);
   }
   return host.now - Math.max(lastProgressAt, oldest);
 }
