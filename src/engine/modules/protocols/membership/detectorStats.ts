@@ -4,7 +4,10 @@ import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import { addDelay, createMeanDelay, type MeanDelay, readMeanDelay } from './meanDelay.ts';
 
-/** Measures a failure detector against the true state of the agents. No agent reads these fields. */
+/**
+ * Measures a failure detector against the true state of the agents. No agent reads these fields. A monitor is an
+ * agent that watches for another's heartbeats.
+ */
 export interface DetectorStats {
   /** The number of monitors that currently suspect each agent. */
   suspectedBy: Int32Array;
@@ -29,13 +32,23 @@ export const createDetectorStats = ({ n }: Host): DetectorStats => ({
   detectionTime: createMeanDelay(),
 });
 
+/** Indices into the categories of `detectorChannel`. */
+const TRUSTED = 0;
+const FALSELY_SUSPECTED = 1;
+const UNDETECTED = 2;
+const DETECTED = 3;
+
 export const detectorChannel: Channel<DetectorStats> = {
   id: 'role',
   label: 'Detector status',
   categories: ['alive', 'falsely suspected', 'down, undetected', 'down and suspected'],
   colours: ['grey', 'wrong', 'cyan', 'ochre'],
   read: ({ suspectedBy }, host) =>
-    perAgent(host, (agent) => (host.alive[agent] ? 0 : 2) + (suspectedBy[agent] > 0 ? 1 : 0)),
+    perAgent(host, (agent) => {
+      const isSuspected = suspectedBy[agent] > 0;
+      if (host.alive[agent]) return isSuspected ? FALSELY_SUSPECTED : TRUSTED;
+      return isSuspected ? DETECTED : UNDETECTED;
+    }),
 };
 
 export const WITHDRAW_RULE = { when: 'A suspect’s heartbeat arrives', action: 'Stop suspecting it.' };
@@ -103,10 +116,15 @@ export function beginSuspicion(stats: DetectorStats, host: Host, monitor: number
   }
 }
 
-/** Records the end of a suspicion: withdrawn after a heartbeat, or lost because the monitor crashed. */
-export function endSuspicion(stats: DetectorStats, subject: number, isWithdrawn: boolean): void {
+/** Records that a monitor stops suspecting `subject`, because a heartbeat has arrived. */
+export function withdrawSuspicion(stats: DetectorStats, subject: number): void {
   stats.suspectedBy[subject] -= 1;
-  if (isWithdrawn) stats.withdrawnSuspicions += 1;
+  stats.withdrawnSuspicions += 1;
+}
+
+/** Records that a monitor which suspected `subject` has crashed. */
+export function dropSuspicion(stats: DetectorStats, subject: number): void {
+  stats.suspectedBy[subject] -= 1;
 }
 
 export function recordCrash(stats: DetectorStats, host: Host, agent: number): void {

@@ -1,8 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
-import { number, type ValuesOf } from '../../../../contract/params.ts';
+import { number } from '../../../../contract/params.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
-import { formatAgent, tableOf } from '../../shared/details.ts';
 import { describePiggyback } from '../../shared/inspectUpdates.ts';
 import {
   acceptPiggyback,
@@ -10,25 +9,25 @@ import {
   createPiggyback,
   piggybackHooks,
 } from '../../shared/piggyback.ts';
-import { clearAgent, createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
+import { clearAgent, createSeenSet } from '../../shared/seenSet.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
 import { heartbeatDemo } from '../demos.ts';
 import {
   beginSuspicion,
   createDetectorStats,
-  describeSuspects,
   detectorChannel,
   detectorMetrics,
-  type DetectorStats,
   detectorVerdict,
-  endSuspicion,
+  dropSuspicion,
   recordCrash,
   recordRestart,
   WITHDRAW_RULE,
+  withdrawSuspicion,
 } from '../detectorStats.ts';
 import { heartbeatScaling } from '../scaling.ts';
 import { suspectAction } from '../suspectAction.ts';
-import { timersScene } from './scenes.ts';
+import { glyphs, inspectPeers, measureLongestSilence, timersScene } from './explanation.ts';
+import { type HeartbeatState, linkIndex, listPeers } from './state.ts';
 
 const HEARTBEAT = 0;
 
@@ -37,6 +36,9 @@ const TIMEOUT_TIMER = 1;
 
 /** The state has n² entries, and each interval costs n² messages. */
 const MAX_AGENTS = 3000;
+
+/** Rounding can fire a timer up to this long before its deadline. */
+const ROUNDING_SECONDS = 1e-9;
 
 const params = {
   periodSeconds: number({
@@ -68,14 +70,6 @@ const RULES = {
   withdraw: WITHDRAW_RULE,
 };
 
-interface HeartbeatState extends DetectorStats {
-  /** When agent a last received a heartbeat from agent b, and whether it suspects b, at index a × n + b. */
-  lastHeartbeatAt: Float64Array;
-  suspects: Uint8Array;
-  seen: SeenSet;
-  heartbeatRounds: number;
-}
-
 /**
  * All-to-all heartbeats with a timeout. Every agent periodically sends a heartbeat to every other. It
  * suspects a peer that has been silent for the timeout, until that peer's next heartbeat. This is the
@@ -100,35 +94,16 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
   params,
   messages: [{ id: 'heartbeat', label: 'Heartbeat', glyph: 'control' }],
   describeMessage: describePiggyback,
-  inspect({ lastHeartbeatAt, suspects }, { alive, n, now }, _values, agent) {
-    const peers = [...alive.keys()].filter((peer) => peer !== agent);
-    return tableOf('Monitored peers', ['Peer', 'Silent for (s)', 'Suspected'], peers, (peer) => [
-      formatAgent(peer),
-      now - lastHeartbeatAt[agent * n + peer],
-      suspects[agent * n + peer] ? 'yes' : 'no',
-    ]);
-  },
+  inspect: (state, host, _values, agent) => inspectPeers(state, host, agent),
   timers: ['beat', 'expire'],
   actions: [
-    suspectAction<HeartbeatState>((_state, { n }, agent) =>
-      Array.from({ length: n }, (_, peer) => ({ peer, link: agent * n + peer })).filter(
-        ({ peer }) => peer !== agent,
-      ),
+    suspectAction<HeartbeatState>((_state, host, agent) =>
+      listPeers(host, agent).map((peer) => ({ peer, link: linkIndex(host, agent, peer) })),
     ),
   ],
   channels: [detectorChannel],
-  glyphs: [
-    { kind: 'arc', label: 'Next timeout of a trusted peer', colour: 'ochre', read: measureNextTimeout },
-    {
-      kind: 'caption',
-      label: 'Suspicions',
-      read: ({ suspects }, { alive, n }, _values, agent) =>
-        describeSuspects([...alive.keys()].filter((peer) => suspects[agent * n + peer] === 1)),
-    },
-  ],
-  scenes: ({ lastHeartbeatAt, suspects }, host, { timeoutSeconds }) => [
-    timersScene(lastHeartbeatAt, suspects, host, timeoutSeconds),
-  ],
+  glyphs,
+  scenes: (state, host, { timeoutSeconds }) => [timersScene(state, host, timeoutSeconds)],
   rules: RULES,
   metrics: [
     ...detectorMetrics,
@@ -181,28 +156,18 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
 
   *wake(state, host, values, agent, timer) {
     if (timer === TIMEOUT_TIMER) checkTimeouts(state, host, values.timeoutSeconds, agent);
-    else {
-      host.after(agent, HEARTBEAT_TIMER, values.periodSeconds);
-      host.log?.followed(agent, RULES.beat);
-      state.heartbeatRounds += 1;
-      const piggyback = createPiggyback(state.seen, agent);
-      const bytes = bytesWithPiggyback(host, piggyback, 0);
-      for (let peer = 0; peer < host.n; peer++) {
-        if (peer !== agent) host.route(agent, peer, HEARTBEAT, 0, piggyback, bytes);
-        if (isPauseDue(peer)) yield;
-      }
-    }
+    else yield* sendHeartbeats(state, host, values.periodSeconds, agent);
   },
 
   receive(state, host, values, to, from, _kind, _value, payload) {
-    const index = to * host.n + from;
+    const index = linkIndex(host, to, from);
     // Lets an adaptive-timeout mitigation observe the interval.
     host.waited(to, from, host.now - state.lastHeartbeatAt[index], true);
     state.lastHeartbeatAt[index] = host.now;
     host.log?.followed(to, state.suspects[index] ? RULES.withdraw : RULES.reset);
     if (state.suspects[index]) {
       state.suspects[index] = 0;
-      endSuspicion(state, from, true);
+      withdrawSuspicion(state, from);
       checkTimeouts(state, host, values.timeoutSeconds, to);
     }
     acceptPiggyback(state.seen, host, to, from, payload as SetPayload);
@@ -215,16 +180,19 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
 
   crash(state, host, _values, agent) {
     recordCrash(state, host, agent);
-    for (let peer = 0; peer < host.n; peer++)
-      if (state.suspects[agent * host.n + peer]) endSuspicion(state, peer, false);
-    state.suspects.fill(0, agent * host.n, (agent + 1) * host.n);
+    for (let peer = 0; peer < host.n; peer++) {
+      const index = linkIndex(host, agent, peer);
+      if (state.suspects[index]) dropSuspicion(state, peer);
+      state.suspects[index] = 0;
+    }
   },
 
   restart(state, host, values, agent, wiped) {
     recordRestart(state, agent);
     if (wiped) clearAgent(state.seen, host, agent);
     // A restarted agent waits a full timeout before it suspects any peer.
-    state.lastHeartbeatAt.fill(host.now, agent * host.n, (agent + 1) * host.n);
+    const firstLink = linkIndex(host, agent, 0);
+    state.lastHeartbeatAt.fill(host.now, firstLink, firstLink + host.n);
     host.after(agent, HEARTBEAT_TIMER, 0);
     host.after(agent, TIMEOUT_TIMER, values.timeoutSeconds);
   },
@@ -232,46 +200,28 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
   verdict: detectorVerdict,
 });
 
-function* measureLongestSilence(
-  { lastHeartbeatAt }: HeartbeatState,
-  { alive, n, now }: Host,
-): Resumable<number> {
-  let earliest = now;
-  for (let agent = 0; agent < n; agent++) {
-    if (isPauseDue(agent)) yield;
-    if (!alive[agent]) continue;
-    for (let peer = 0; peer < n; peer++)
-      if (peer !== agent) earliest = Math.min(earliest, lastHeartbeatAt[agent * n + peer]);
-  }
-  return now - earliest;
-}
-
-/** The longest silence of a peer that the agent does not yet suspect, as a share of its timeout. */
-function measureNextTimeout(
-  { lastHeartbeatAt, suspects }: HeartbeatState,
-  host: Host,
-  { timeoutSeconds }: ValuesOf<typeof params>,
-  agent: number,
-): number {
-  let longest = 0;
+function* sendHeartbeats(state: HeartbeatState, host: Host, periodSeconds: number, agent: number): Resumable {
+  host.after(agent, HEARTBEAT_TIMER, periodSeconds);
+  host.log?.followed(agent, RULES.beat);
+  state.heartbeatRounds += 1;
+  // If another module has updates to spread, they travel with the heartbeats.
+  const piggyback = createPiggyback(state.seen, agent);
+  const bytes = bytesWithPiggyback(host, piggyback, 0);
   for (let peer = 0; peer < host.n; peer++) {
-    const index = agent * host.n + peer;
-    if (peer === agent || suspects[index]) continue;
-    const silence = host.now - lastHeartbeatAt[index];
-    longest = Math.max(longest, silence / host.patience(agent, peer, timeoutSeconds));
+    if (peer !== agent) host.route(agent, peer, HEARTBEAT, 0, piggyback, bytes);
+    if (isPauseDue(peer)) yield;
   }
-  return longest;
 }
 
 /** Suspects every peer whose timeout has expired, and sets the timer for the next deadline. */
 function checkTimeouts(state: HeartbeatState, host: Host, timeoutSeconds: number, agent: number): void {
   let nextDeadline = Infinity;
   for (let peer = 0; peer < host.n; peer++) {
-    const index = agent * host.n + peer;
+    const index = linkIndex(host, agent, peer);
     if (peer === agent || state.suspects[index]) continue;
     // `host.patience` returns the timeout, which a mitigation may have adapted.
     const deadline = state.lastHeartbeatAt[index] + host.patience(agent, peer, timeoutSeconds);
-    if (deadline <= host.now + 1e-9) {
+    if (deadline <= host.now + ROUNDING_SECONDS) {
       host.log?.followed(agent, RULES.suspect);
       state.suspects[index] = 1;
       beginSuspicion(state, host, agent, peer);

@@ -1,3 +1,7 @@
+// How HyParView maintains each agent's two views: joining, replacing failed neighbours and shuffling. The
+// active view lists the agent's neighbours, and the passive view its spare addresses. Section numbers refer
+// to the paper.
+
 import type { Host } from '../../../../contract/host.ts';
 import { RULES } from './explanation.ts';
 import {
@@ -21,7 +25,7 @@ import { type HyParViewState, KEEP_ALIVE_TIMER, REPLY_TIMER, SHUFFLE_TIMER } fro
 
 const MEMBER_BYTES = 8;
 
-/** Joins through a contact and starts the periodic timers. */
+/** Joins through a contact, which is -1 for the first agent, and starts the periodic timers. */
 export function join(
   state: HyParViewState,
   host: Host,
@@ -124,6 +128,7 @@ export function receiveDisconnect(
 /** Sends keep-alives, and replaces neighbours that have timed out. */
 export function sendKeepAlives(state: HyParViewState, host: Host, values: Values, agent: number): void {
   host.after(agent, KEEP_ALIVE_TIMER, values.periodSeconds);
+  // Both lists are copied, because `dropActive` removes entries from them.
   const lastMessageAt = state.lastMessageAt[agent].slice();
   state.active[agent].slice().forEach((member, k) => {
     if (host.now - lastMessageAt[k] <= values.timeoutSeconds) {
@@ -145,16 +150,14 @@ export function sendKeepAlives(state: HyParViewState, host: Host, values: Values
 
 /** Asks a random member of the passive view to fill a gap in the active one. */
 export function refillActiveView(state: HyParViewState, host: Host, values: Values, agent: number): void {
-  if (
-    state.joined[agent] === 0 ||
-    state.pendingPeer[agent] >= 0 ||
-    state.active[agent].length >= values.active
-  )
-    return;
+  const isAwaitingReply = state.pendingPeer[agent] >= 0;
+  const isFull = state.active[agent].length >= values.active;
+  if (state.joined[agent] === 0 || isAwaitingReply || isFull) return;
   const candidate = pickRandom(host, agent, state.passive[agent]);
   if (candidate < 0) {
     // With both views empty, the agent has to join again.
     if (state.active[agent].length === 0 && host.n > 1) {
+      // Draws a random agent other than this one.
       const draw = host.chance.at(agent).below(host.n - 1);
       join(state, host, values, agent, draw < agent ? draw : draw + 1);
     }
@@ -180,16 +183,10 @@ export function shuffle(state: HyParViewState, host: Host, values: Values, agent
   host.after(agent, SHUFFLE_TIMER, values.shuffleSeconds);
   const peer = pickRandom(host, agent, state.active[agent]);
   if (peer < 0) return;
-  const members = [
-    agent,
-    ...sampleMembers(
-      host,
-      agent,
-      state.active[agent].filter((member) => member !== peer),
-      values.shuffledActive,
-    ),
-    ...sampleMembers(host, agent, state.passive[agent], values.shuffledPassive),
-  ];
+  const otherNeighbours = state.active[agent].filter((member) => member !== peer);
+  const activeSample = sampleMembers(host, agent, otherNeighbours, values.shuffledActive);
+  const passiveSample = sampleMembers(host, agent, state.passive[agent], values.shuffledPassive);
+  const members = [agent, ...activeSample, ...passiveSample];
   host.log?.followed(agent, RULES.shuffle);
   state.offered[agent] = members;
   state.counts.shuffles += 1;

@@ -38,8 +38,14 @@ import {
 import { params } from './params.ts';
 import { scenes } from './scenes.ts';
 import { findViolation } from './views.ts';
-import { measureOverlay } from './metrics.ts';
-import { createHyParViewState, type HyParViewState, KEEP_ALIVE_TIMER, SHUFFLE_TIMER } from './state.ts';
+import { channels, metrics, verdict } from './metrics.ts';
+import {
+  createHyParViewState,
+  type HyParViewState,
+  KEEP_ALIVE_TIMER,
+  REPLY_TIMER,
+  SHUFFLE_TIMER,
+} from './state.ts';
 import { overlayScaling } from '../scaling.ts';
 
 /**
@@ -64,74 +70,12 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
   messages,
   // Keep-alive, shuffle, and the timeout of a request.
   timers: ['keep', 'mix', 'answer'],
-  channels: [
-    {
-      id: 'role',
-      label: 'Overlay status',
-      categories: ['not yet joined', 'isolated', 'connected', 'view full'],
-      colours: ['grey', 'ochre', 'paleBlue', 'blue'],
-      read: ({ joined, active }, _host, values) =>
-        active.map((neighbours, agent) => {
-          if (joined[agent] === 0) return 0;
-          if (neighbours.length === 0) return 1;
-          return neighbours.length < values.active ? 2 : 3;
-        }),
-    },
-    { id: 'active', label: 'Active neighbours', read: ({ active }) => active.map(({ length }) => length) },
-    { id: 'passive', label: 'Passive members', read: ({ passive }) => passive.map(({ length }) => length) },
-  ],
+  channels,
   glyphs,
   scenes,
   rules: RULES,
-  metrics: [
-    {
-      id: 'component',
-      label: 'Largest component',
-      unit: '%',
-      help: 'Share of running agents in the largest connected component of the overlay.',
-      primary: true,
-      intermittent: true,
-      read: (state, host) => 100 * measureOverlay(state, host).largest,
-    },
-    {
-      id: 'neighbours',
-      label: 'Mean live neighbours',
-      unit: '',
-      help: 'Mean number of live active neighbours.',
-      primary: true,
-      intermittent: true,
-      read: (state, host) => measureOverlay(state, host).mean,
-    },
-    {
-      id: 'mutual',
-      label: 'Symmetric links',
-      unit: '%',
-      help: 'Share of active links that are in the views of both ends.',
-      intermittent: true,
-      read: (state, host) => 100 * measureOverlay(state, host).mutual,
-    },
-    {
-      id: 'failures',
-      label: 'Neighbour timeouts',
-      unit: '',
-      help: 'Active neighbours removed after a timeout.',
-      read: ({ counts }) => counts.failures,
-    },
-    {
-      id: 'repairs',
-      label: 'Requests to spares',
-      unit: '',
-      help: 'Neighbour requests sent to refill an active view.',
-      read: ({ counts }) => counts.repairs,
-    },
-    {
-      id: 'shuffles',
-      label: 'Shuffles',
-      unit: '',
-      help: 'Shuffles started.',
-      read: ({ counts }) => counts.shuffles,
-    },
-  ],
+  metrics,
+  verdict,
   paceSeconds: (values) => values.periodSeconds,
 
   warnings: (_host, values) =>
@@ -151,27 +95,39 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
 
   wake(state, host, values, agent, timer) {
     if (timer === SHUFFLE_TIMER) shuffle(state, host, values, agent);
-    else if (timer !== KEEP_ALIVE_TIMER) handleReplyTimeout(state, host, values, agent);
+    else if (timer === REPLY_TIMER) handleReplyTimeout(state, host, values, agent);
     else if (state.joined[agent]) sendKeepAlives(state, host, values, agent);
-    else join(state, host, values, agent, agent === 0 ? -1 : host.chance.at(agent).below(agent));
+    else {
+      // Agents join in index order, each through a random earlier one. Agent 0 has no contact.
+      const contact = agent === 0 ? -1 : host.chance.at(agent).below(agent);
+      join(state, host, values, agent, contact);
+    }
   },
 
   receive(state, host, values, to, from, kind, value, payload) {
     const index = state.active[to].indexOf(from);
     if (index >= 0) state.lastMessageAt[to][index] = host.now;
-    if (kind === BROADCAST) {
-      if (!isCurrent(host, value)) return;
-      if (hasSeen(state.seen, to, value)) host.redundant();
-      else flood(state, host, to, value, from);
-    } else if (kind === KEEP_ALIVE) receiveKeepAlive(state, host, to, from);
-    else if (kind === JOIN) receiveJoin(state, host, values, to, from);
-    else if (kind === FORWARD_JOIN)
-      receiveForwardJoin(state, host, values, to, from, value, payload as number);
-    else if (kind === NEIGHBOUR) receiveNeighbour(state, host, values, to, from, value);
-    else if (kind === ACCEPT || kind === REJECT) receiveReply(state, host, values, to, from, kind === ACCEPT);
-    else if (kind === DISCONNECT) receiveDisconnect(state, host, values, to, from);
-    else if (kind === SHUFFLE) receiveShuffle(state, host, values, to, from, payload as ShufflePayload);
-    else if (kind === SHUFFLE_REPLY) receiveShuffleReply(state, host, values, to, payload as ShufflePayload);
+    switch (kind) {
+      case BROADCAST:
+        return receiveBroadcast(state, host, to, from, value);
+      case KEEP_ALIVE:
+        return receiveKeepAlive(state, host, to, from);
+      case JOIN:
+        return receiveJoin(state, host, values, to, from);
+      case FORWARD_JOIN:
+        return receiveForwardJoin(state, host, values, to, from, value, payload as number);
+      case NEIGHBOUR:
+        return receiveNeighbour(state, host, values, to, from, value);
+      case ACCEPT:
+      case REJECT:
+        return receiveReply(state, host, values, to, from, kind === ACCEPT);
+      case DISCONNECT:
+        return receiveDisconnect(state, host, values, to, from);
+      case SHUFFLE:
+        return receiveShuffle(state, host, values, to, from, payload as ShufflePayload);
+      case SHUFFLE_REPLY:
+        return receiveShuffleReply(state, host, values, to, payload as ShufflePayload);
+    }
   },
 
   crash(state, _host, _values, agent) {
@@ -212,20 +168,18 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
     const violation = findViolation(state, values, state.lastChanged);
     if (violation !== '') host.violate('Views', violation);
   },
-
-  verdict(state, host) {
-    if (state.joined.includes(0)) return null;
-    const { largest, mutual } = measureOverlay(state, host);
-    // A lone agent has no links, and so none that is one-sided.
-    if (largest !== 1 || mutual < 1) return null;
-    return {
-      state: 'converged',
-      text: 'All running agents are connected and every link is symmetric.',
-    };
-  },
 });
 
-/** Delivers an item and forwards it to every active neighbour except the sender. */
+function receiveBroadcast(state: HyParViewState, host: Host, to: number, from: number, slot: number): void {
+  if (!isCurrent(host, slot)) return;
+  if (hasSeen(state.seen, to, slot)) host.redundant();
+  else flood(state, host, to, slot, from);
+}
+
+/**
+ * Delivers an update, identified by its slot in `host.items`, and forwards it to every active neighbour except
+ * the sender. `from` is -1 at the update's source.
+ */
 function flood(state: HyParViewState, host: Host, agent: number, slot: number, from: number): void {
   if (hasSeen(state.seen, agent, slot)) return;
   host.log?.followed(agent, RULES.flood);

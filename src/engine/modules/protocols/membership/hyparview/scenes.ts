@@ -16,37 +16,31 @@ export function scenes(
   host: Host,
   values: Values,
 ): Scene[] {
-  const [activeSize, passiveSize] = [values.active, values.passive].map((size) =>
-    Math.min(size, MAX_SHOWN_MEMBERS),
-  );
-  const listCells = (
-    members: number[],
-    length: number,
-    style: SceneStyle,
-    asked = -1,
-  ): (MatrixCell | null)[] =>
-    Array.from({ length }, (_, i) => {
-      const member = members.at(i);
-      if (member === undefined) return null;
-      const mark = member === asked ? 'Asked' : undefined;
-      return {
-        style: host.alive[member] ? style : { ...CRASHED, pale: style.pale },
-        text: String(member),
-        mark,
-      };
-    });
+  const activeSize = Math.min(values.active, MAX_SHOWN_MEMBERS);
+  const passiveSize = Math.min(values.passive, MAX_SHOWN_MEMBERS);
   return [
     {
       kind: 'matrix',
       label: 'Active and passive views',
       main: true,
       columns: Array.from({ length: activeSize + passiveSize }, () => ''),
-      rows: agentRows(host, (agent) => ({
-        cells: [
-          ...listCells(active[agent], activeSize, ACTIVE),
-          ...listCells(passive[agent], passiveSize, PASSIVE, pendingPeer[agent]),
-        ],
-      })),
+      rows: agentRows(host, (agent) => {
+        const neighbours = active[agent].map((member) => drawMember(host, member, ACTIVE));
+        const spares = passive[agent].map((member) => ({
+          ...drawMember(host, member, PASSIVE),
+          mark: member === pendingPeer[agent] ? 'Asked' : undefined,
+        }));
+        return { cells: [...fitToLength(neighbours, activeSize), ...fitToLength(spares, passiveSize)] };
+      }),
     },
   ];
 }
+
+const drawMember = ({ alive }: Host, member: number, style: SceneStyle): MatrixCell => ({
+  style: alive[member] ? style : { ...CRASHED, pale: style.pale },
+  text: String(member),
+});
+
+/** Truncates the list, or pads it with empty cells. */
+const fitToLength = (cells: readonly MatrixCell[], length: number): (MatrixCell | null)[] =>
+  Array.from({ length }, (_, i) => cells.at(i) ?? null);

@@ -1,12 +1,14 @@
+import type { Channel } from '../../../../contract/channel.ts';
 import type { Glyph } from '../../../../contract/explanation.ts';
 import { degree, neighbour } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
+import { isPauseDue } from '../../../../contract/resumable.ts';
 import { describeSuspects } from '../detectorStats.ts';
 import { currentPhi, findLink, type PhiAccrualState } from './monitors.ts';
 import type { Values } from './params.ts';
 
 /** What is shown is capped, because φ grows without bound after a crash. */
-export const MAX_DISPLAYED_PHI = 20;
+const MAX_DISPLAYED_PHI = 20;
 
 export const listNeighbours = ({ graph }: Host, agent: number): number[] =>
   Array.from({ length: degree(graph, agent) }, (_, k) => neighbour(graph, agent, k));
@@ -31,3 +33,21 @@ export const glyphs: Glyph<PhiAccrualState, Values>[] = [
       ),
   },
 ];
+
+export const phiChannel: Channel<PhiAccrualState, Values> = {
+  id: 'phi',
+  label: 'Highest φ against each agent',
+  *read(state, host, values) {
+    const maxPhi = new Float32Array(host.n);
+    for (let agent = 0; agent < host.n; agent++) {
+      if (isPauseDue(agent)) yield;
+      if (!host.alive[agent]) continue;
+      for (let k = 0; k < degree(host.graph, agent); k++) {
+        const peer = neighbour(host.graph, agent, k);
+        const phi = Math.min(MAX_DISPLAYED_PHI, currentPhi(state, host, values, agent, peer));
+        maxPhi[peer] = Math.max(maxPhi[peer], phi);
+      }
+    }
+    return maxPhi;
+  },
+};

@@ -1,6 +1,5 @@
 import { degree, neighbour } from '../../../../contract/graph.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
-import { isPauseDue } from '../../../../contract/resumable.ts';
 import { percent } from '../../../../math/ratio.ts';
 import { formatAgent, tableOf } from '../../shared/details.ts';
 import { describePiggyback } from '../../shared/inspectUpdates.ts';
@@ -10,23 +9,24 @@ import {
   createPiggyback,
   piggybackHooks,
 } from '../../shared/piggyback.ts';
-import { clearAgent, createSeenSet } from '../../shared/seenSet.ts';
+import { clearAgent } from '../../shared/seenSet.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
 import { phiAccrualDemo } from '../demos.ts';
 import {
-  createDetectorStats,
   detectorChannel,
   detectorMetrics,
   detectorVerdict,
-  endSuspicion,
+  dropSuspicion,
   recordCrash,
   recordRestart,
+  withdrawSuspicion,
 } from '../detectorStats.ts';
 import { suspectAction } from '../suspectAction.ts';
-import { clearWindow, createArrivalWindows, recordInterval } from './arrivalWindow.ts';
-import { glyphs, listNeighbours, MAX_DISPLAYED_PHI } from './glyphs.ts';
+import { clearWindow, recordInterval } from './arrivalWindow.ts';
+import { glyphs, listNeighbours, phiChannel } from './glyphs.ts';
 import {
   checkThresholds,
+  createPhiAccrualState,
   currentPhi,
   findLink,
   HEARTBEAT_TIMER,
@@ -43,8 +43,8 @@ import { heartbeatScaling } from '../scaling.ts';
 
 const HEARTBEAT = 0;
 
-/** The limit over all windows, which is 80 MB. */
-const MAX_STORED_INTERVALS = 1e7;
+/** Jitter can make an interval between heartbeats negative, so it is raised to this. */
+const MIN_INTERVAL_SECONDS = 0.001;
 
 /**
  * The φ accrual failure detector. Agents send heartbeats to their neighbours, and each receiver fits a normal
@@ -88,26 +88,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
       })),
     ),
   ],
-  channels: [
-    detectorChannel,
-    {
-      id: 'phi',
-      label: 'Highest φ against each agent',
-      *read(state, host, values) {
-        const maxPhi = new Float32Array(host.n);
-        for (let agent = 0; agent < host.n; agent++) {
-          if (isPauseDue(agent)) yield;
-          if (!host.alive[agent]) continue;
-          for (let k = 0; k < degree(host.graph, agent); k++) {
-            const peer = neighbour(host.graph, agent, k);
-            const phi = Math.min(MAX_DISPLAYED_PHI, currentPhi(state, host, values, agent, peer));
-            maxPhi[peer] = Math.max(maxPhi[peer], phi);
-          }
-        }
-        return maxPhi;
-      },
-    },
-  ],
+  channels: [detectorChannel, phiChannel],
   glyphs,
   scenes,
   rules: RULES,
@@ -127,29 +108,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
 
   scaling: heartbeatScaling,
 
-  init(host, values) {
-    const firstLink = new Int32Array(host.n + 1);
-    for (let agent = 0; agent < host.n; agent++)
-      firstLink[agent + 1] = firstLink[agent] + degree(host.graph, agent);
-    const links = firstLink[host.n];
-    const storedIntervals = values.estimate === 'window' ? links * values.window : 0;
-    if (storedIntervals > MAX_STORED_INTERVALS)
-      throw new RangeError(
-        `agents: ${host.n}; ${links} monitors would store ${storedIntervals} intervals; expected at most ${MAX_STORED_INTERVALS}`,
-      );
-    return {
-      ...createDetectorStats(host),
-      firstLink,
-      lastHeartbeatAt: new Float64Array(links).fill(Number.NEGATIVE_INFINITY),
-      suspects: new Uint8Array(links),
-      windows: createArrivalWindows(links, values.estimate === 'window' ? values.window : 0),
-      thresholdDeviations: deviationsAt(values.threshold),
-      timerDueAt: new Float64Array(host.n).fill(Infinity),
-      mistakes: 0,
-      intervals: 0,
-      seen: createSeenSet(host),
-    };
-  },
+  init: createPhiAccrualState,
 
   start: (_state, host, values, agent) =>
     host.after(agent, HEARTBEAT_TIMER, values.periodSeconds * host.chance.at(agent).uniform()),
@@ -163,9 +122,10 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     }
     host.log?.followed(agent, RULES.beat);
     const interval = host.chance.at(agent).normal(values.periodSeconds, values.deviationSeconds);
-    host.after(agent, HEARTBEAT_TIMER, Math.max(0.001, interval));
+    host.after(agent, HEARTBEAT_TIMER, Math.max(MIN_INTERVAL_SECONDS, interval));
     const piggyback = createPiggyback(state.seen, agent);
     const bytes = bytesWithPiggyback(host, piggyback, 0);
+    // -1 means that no neighbour is skipped.
     host.sendAround(agent, -1, HEARTBEAT, 0, piggyback, bytes);
   },
 
@@ -178,9 +138,10 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     if (state.suspects[link]) {
       state.suspects[link] = 0;
       state.mistakes += 1;
-      endSuspicion(state, from, true);
+      withdrawSuspicion(state, from);
     }
-    if (interval < Infinity) {
+    const isFirstHeartbeat = interval === Infinity;
+    if (!isFirstHeartbeat) {
       state.intervals += 1;
       if (values.estimate === 'window') recordInterval(state.windows, link, interval);
     }
@@ -199,7 +160,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     recordCrash(state, host, agent);
     for (let k = 0; k < degree(host.graph, agent); k++) {
       const link = state.firstLink[agent] + k;
-      if (state.suspects[link]) endSuspicion(state, neighbour(host.graph, agent, k), false);
+      if (state.suspects[link]) dropSuspicion(state, neighbour(host.graph, agent, k));
       state.suspects[link] = 0;
       // The arrival history is volatile.
       state.lastHeartbeatAt[link] = Number.NEGATIVE_INFINITY;

@@ -1,10 +1,15 @@
 import { degree, neighbour } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
-import type { SeenSet } from '../../shared/seenSet.ts';
-import { beginSuspicion, type DetectorStats, WITHDRAW_RULE } from '../detectorStats.ts';
-import { type ArrivalWindows, estimateFromWindow, type IntervalEstimate } from './arrivalWindow.ts';
+import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
+import { beginSuspicion, createDetectorStats, type DetectorStats, WITHDRAW_RULE } from '../detectorStats.ts';
+import {
+  type ArrivalWindows,
+  createArrivalWindows,
+  estimateFromWindow,
+  type IntervalEstimate,
+} from './arrivalWindow.ts';
 import type { Values } from './params.ts';
-import { phi } from './phi.ts';
+import { deviationsAt, phi } from './phi.ts';
 
 export const HEARTBEAT_TIMER = 0;
 export const THRESHOLD_TIMER = 1;
@@ -28,7 +33,7 @@ export interface PhiAccrualState extends DetectorStats {
   /** By link: 1 while the neighbour is suspected. */
   suspects: Uint8Array;
   windows: ArrivalWindows;
-  /** `deviationsAt` the current threshold. */
+  /** How many standard deviations a heartbeat is overdue when φ reaches the threshold. */
   thresholdDeviations: number;
   /** When each agent's threshold timer fires, or Infinity if it is not set. */
   timerDueAt: Float64Array;
@@ -36,6 +41,34 @@ export interface PhiAccrualState extends DetectorStats {
   intervals: number;
   mistakes: number;
   seen: SeenSet;
+}
+
+/** The limit over all windows, which is 80 MB. */
+const MAX_STORED_INTERVALS = 1e7;
+
+export function createPhiAccrualState(host: Host, values: Values): PhiAccrualState {
+  const firstLink = new Int32Array(host.n + 1);
+  for (let agent = 0; agent < host.n; agent++)
+    firstLink[agent + 1] = firstLink[agent] + degree(host.graph, agent);
+  const links = firstLink[host.n];
+  const windowSize = values.estimate === 'window' ? values.window : 0;
+  const storedIntervals = links * windowSize;
+  if (storedIntervals > MAX_STORED_INTERVALS)
+    throw new RangeError(
+      `agents: ${host.n}; ${links} monitors would store ${storedIntervals} intervals; expected at most ${MAX_STORED_INTERVALS}`,
+    );
+  return {
+    ...createDetectorStats(host),
+    firstLink,
+    lastHeartbeatAt: new Float64Array(links).fill(Number.NEGATIVE_INFINITY),
+    suspects: new Uint8Array(links),
+    windows: createArrivalWindows(links, windowSize),
+    thresholdDeviations: deviationsAt(values.threshold),
+    timerDueAt: new Float64Array(host.n).fill(Infinity),
+    mistakes: 0,
+    intervals: 0,
+    seen: createSeenSet(host),
+  };
 }
 
 /** The current φ of `peer` as computed by `agent`. It is 0 until enough heartbeats have arrived. */
@@ -60,6 +93,7 @@ export function findLink(
   peer: number,
 ): number {
   if (graph.complete) return firstLink[agent] + (peer < agent ? peer : peer - 1);
+  // On other graphs, a link's number equals its index in `graph.targets`.
   let low = graph.offsets[agent];
   let high = graph.offsets[agent + 1] - 1;
   while (low < high) {

@@ -26,9 +26,10 @@ export function recordTeller(
   member: number,
   before: number,
 ): void {
-  const isAlive = status[agent * n + member] === ALIVE;
-  if (before === ALIVE && !isAlive && !alive[member]) told[agent] = { by: from, about: member };
-  else if (isAlive && told[agent]?.about === member) told[agent] = null;
+  const isListedAlive = status[agent * n + member] === ALIVE;
+  const hasLearnedOfCrash = before === ALIVE && !isListedAlive && !alive[member];
+  if (hasLearnedOfCrash) told[agent] = { by: from, about: member };
+  else if (isListedAlive && told[agent]?.about === member) told[agent] = null;
 }
 
 export const glyphs: Glyph<SwimState>[] = [
@@ -48,8 +49,9 @@ export const glyphs: Glyph<SwimState>[] = [
     colour: 'blue',
     applies: (_state, { n }) => n <= MAX_DETAILED_MEMBERS,
     read({ suspicions }, { now }, _values, agent) {
-      const [oldest] = suspicions[agent];
-      return oldest && (oldest.deadline - now) / (oldest.deadline - oldest.since);
+      const oldest = suspicions[agent].at(0);
+      if (!oldest) return undefined;
+      return (oldest.deadline - now) / (oldest.deadline - oldest.since);
     },
   },
   {
@@ -63,11 +65,15 @@ export const glyphs: Glyph<SwimState>[] = [
     label: 'Probe',
     applies: (_state, { n }) => n <= MAX_DETAILED_MEMBERS,
     read({ target, acked, relays, suspicions }, _host, _values, agent) {
-      if (target[agent] >= 0 && !acked[agent])
-        return `${relays[agent].length > 0 ? 'asked others to ping' : 'pinged'} ${target[agent]}`;
+      const isAwaitingAck = target[agent] >= 0 && !acked[agent];
+      if (isAwaitingAck) {
+        const isIndirect = relays[agent].length > 0;
+        return isIndirect ? `asked others to ping ${target[agent]}` : `pinged ${target[agent]}`;
+      }
       const oldest = suspicions[agent].at(0);
       if (!oldest) return undefined;
-      return `${oldest.suspectors[0] === agent ? 'suspects' : 'was told about'} ${oldest.member}`;
+      const isOwnSuspicion = oldest.suspectors[0] === agent;
+      return isOwnSuspicion ? `suspects ${oldest.member}` : `was told about ${oldest.member}`;
     },
   },
 ];
