@@ -92,10 +92,11 @@ export const createExchangeHooks = <S extends ExchangeState, V extends TimingVal
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
   },
 
+  // A new update appears at `agent`. It is identified by its slot in `host.items`, and -1 means no sender.
   share({ seen, newThisRound }: S, host: Host, values: V, agent: number, slot: number) {
     if (hasSeen(seen, agent, slot)) return;
     markSeen(seen, agent, slot);
-    if (values.timing === 'rounds') newThisRound[agent * seen.words + (slot >> 5)] |= 1 << (slot & 31);
+    if (values.timing === 'rounds') markSeen({ words: seen.words, bits: newThisRound }, agent, slot);
     host.learned(agent, slot, -1);
   },
 
@@ -104,6 +105,7 @@ export const createExchangeHooks = <S extends ExchangeState, V extends TimingVal
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
   },
 
+  // The update was discarded, and its slot will be reused for another.
   retired({ seen, newThisRound }: S, _host: Host, _values: V, slot: number) {
     clearSlot(seen, slot);
     clearSlot({ words: seen.words, bits: newThisRound }, slot);

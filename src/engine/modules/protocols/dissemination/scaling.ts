@@ -1,9 +1,12 @@
 // The `scaling` hooks of the dissemination protocols: the formulas, expected growth laws and explanations that
 // the Scaling view shows for the time and cost of spreading an update.
-import type { Formula, Mechanism, Scaling } from '../../../contract/scaling.ts';
+import type { Formula, Mechanism, Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { log, log2, pow } from '../../../math/index.ts';
 import { isIdeal } from '../shared/scaling.ts';
+
+/** What a protocol adds to a measure that the environment declares, such as `time` or `messages`. */
+type Refinement = Partial<ScalingMeasure>;
 
 /** Topologies in which the number of agents within r hops grows only as a power of r. */
 const LATTICES = ['ring', 'path', 'grid', 'torus', 'random-geometric'];
@@ -23,6 +26,7 @@ const WITH_HUBS = ['barabasi-albert', 'star'];
 /** Enough for the first update, which floods every link, to be a small part of Plumtree's cost. */
 const PLUMTREE_UPDATES = 20;
 
+/** Quantities that the Scaling view measures to test an explanation (a `Mechanism`). */
 const doubling = { label: 'Doubling time', unit: 's', metric: 'environment.doubling' } as const;
 const copies = { label: 'Copies per agent', unit: '', per: 'environment.facts', isPerAgent: true } as const;
 
@@ -51,20 +55,21 @@ function explainTime({ topology }: Scenario): Mechanism {
       };
 }
 
-/** The probability that a message crosses a link, with Reed–Solomon fragments or none. NaN with other remedies. */
-function hopSuccess({ network, remedies = [] }: Scenario): number {
+/** The probability that a message crosses a link. NaN with any mitigation but Reed–Solomon coding alone. */
+function hopSuccess({ network, remedies: mitigations = [] }: Scenario): number {
   const loss = Number(network.loss);
-  if (remedies.length === 0) return 1 - loss;
-  const [{ id, code, parts, spares }] = remedies;
-  if (remedies.length > 1 || id !== 'parity' || code !== 'reed-solomon') return Number.NaN;
-  const count = Number(parts) + Number(spares);
-  // The binomial probability that at most `spares` fragments are lost. `ways` is C(count, lost).
-  let [sum, ways] = [0, 1];
+  if (mitigations.length === 0) return 1 - loss;
+  const [{ id, code, parts, spares }] = mitigations;
+  if (mitigations.length > 1 || id !== 'parity' || code !== 'reed-solomon') return Number.NaN;
+  // A message is sent as `parts` + `spares` fragments, and survives if at most `spares` of them are lost.
+  const fragments = Number(parts) + Number(spares);
+  let probability = 0;
+  let combinations = 1; // C(fragments, lost)
   for (let lost = 0; lost <= Number(spares); lost++) {
-    sum += ways * pow(loss, lost) * pow(1 - loss, count - lost);
-    ways *= (count - lost) / (lost + 1);
+    probability += combinations * pow(loss, lost) * pow(1 - loss, fragments - lost);
+    combinations *= (fragments - lost) / (lost + 1);
   }
-  return sum;
+  return probability;
 }
 
 /** From the root of a tree, an update reaches an agent only if every hop on the way succeeds. */
@@ -74,11 +79,12 @@ function treeCoverage(scenario: Scenario): Formula {
     label: '(success per hop)ᵈᵉᵖᵗʰ',
     at(n) {
       let reached = 0;
-      // `width` is the size of a full level of the tree, and `left` counts the agents not on an earlier level.
-      for (let [left, width, depth] = [n, 1, 0]; left > 0; depth++) {
-        reached += Math.min(left, width) * pow(success, depth);
-        left -= width;
-        width *= Number(scenario.topology.children);
+      let unplaced = n;
+      let fullLevelSize = 1;
+      for (let depth = 0; unplaced > 0; depth++) {
+        reached += Math.min(unplaced, fullLevelSize) * pow(success, depth);
+        unplaced -= fullLevelSize;
+        fullLevelSize *= Number(scenario.topology.children);
       }
       return (100 * reached) / n;
     },
@@ -87,8 +93,11 @@ function treeCoverage(scenario: Scenario): Formula {
 
 export function floodingScaling(_values: unknown, scenario: Scenario): Scaling {
   const { topology, environment, faults = [] } = scenario;
-  const isFromRoot =
-    topology.id === 'tree' && faults.length === 0 && environment.origin === 0 && environment.witnesses === 0;
+  // `witnesses` is the share of agents that have an update from the start, besides its origin.
+  const startsAtRootOnly = environment.origin === 0 && environment.witnesses === 0;
+  const isFromRoot = topology.id === 'tree' && faults.length === 0 && startsAtRootOnly;
+  // Each link carries the update once or twice.
+  const costLaws: Refinement = SPARSE.includes(topology.id) ? { laws: ['linear'] } : {};
   const everyLink = {
     text: 'Every link carries the update',
     explains: 'rises',
@@ -100,12 +109,11 @@ export function floodingScaling(_values: unknown, scenario: Scenario): Scaling {
     textbook: isIdeal(scenario) ? { messages: { label: '(n − 1)²', at: (n) => (n - 1) * (n - 1) } } : {},
     formulas: isFromRoot ? { coverage: treeCoverage(scenario) } : {},
     refine: {
-      // Each link carries the update once or twice.
-      messages: SPARSE.includes(topology.id) ? { laws: ['linear'] } : {},
+      messages: costLaws,
       time: { mechanisms: [explainTime(scenario)] },
       coverage: { mechanisms: isFromRoot ? [longerPaths] : [] },
       bytes: {
-        ...(SPARSE.includes(topology.id) && { laws: ['linear'] }),
+        ...costLaws,
         mechanisms: [
           { ...everyLink, shows: 'flat' },
           { ...everyLink, shows: 'rises' },
@@ -133,15 +141,17 @@ export function gossipScaling(
     metric: 'environment.allKnow',
   };
   const pittel = { label: 'log₂ n + ln n rounds', at: (n: number) => periodSeconds * (log2(n) + log(n)) };
-  return {
-    textbook: isIdeal(scenario) && mode === 'push' && fanout === 1 ? { time: pittel } : {},
-    refine: {
-      messages: { mechanisms: [waiting], seeds: 12, ...(waitsForHubs && { laws: ['power'] }) },
-      time: waitsForHubs
-        ? { laws: ['power'] }
-        : { mechanisms: [explainTime(scenario)], ...(isWellMixed(scenario) && { laws: ['log'] }) },
-    },
-  };
+  const pittelApplies = isIdeal(scenario) && mode === 'push' && fanout === 1;
+  const messages: Refinement = { mechanisms: [waiting], seeds: 12 };
+  const time: Refinement = {};
+  if (waitsForHubs) {
+    messages.laws = ['power'];
+    time.laws = ['power'];
+  } else {
+    time.mechanisms = [explainTime(scenario)];
+    if (isWellMixed(scenario)) time.laws = ['log'];
+  }
+  return { textbook: pittelApplies ? { time: pittel } : {}, refine: { messages, time } };
 }
 
 export const broadcastScaling = (_values: unknown, scenario: Scenario): Scaling => ({

@@ -2,7 +2,8 @@ import type { Host } from '../../../contract/host.ts';
 import { type CopyCounts, countCopy, createCopyCounts } from './copyCounts.ts';
 
 /**
- * Bit words. The 16-bit form halves the memory, which matters because random access is limited by the cache.
+ * The words of a bit set. Slot s is bit s % 32 of word s >> 5. The 16-bit form, for up to 16 slots, halves the
+ * memory, which matters because random access is limited by the cache.
  */
 export type BitArray = Int32Array | Uint16Array;
 
@@ -37,7 +38,7 @@ export function hasSeen(seen: SlotBits, agent: number, slot: number): boolean {
   return ((seen.bits[agent * seen.words + (slot >> 5)] >> (slot & 31)) & 1) === 1;
 }
 
-export function markSeen(seen: SeenSet, agent: number, slot: number): void {
+export function markSeen(seen: SlotBits, agent: number, slot: number): void {
   seen.bits[agent * seen.words + (slot >> 5)] |= 1 << (slot & 31);
 }
 

@@ -31,6 +31,10 @@ import {
 import { antiEntropyScaling } from '../scaling.ts';
 import { digestGlyph, scenes } from './explanation.ts';
 
+/**
+ * Message kinds. Each carries a set of updates as a bit set: in its value if that fits in one word, and otherwise
+ * in its payload. `readWord` reads either.
+ */
 const DIGEST = 0;
 const REQUEST = 1;
 const UPDATES = 2;
@@ -135,18 +139,8 @@ export const antiEntropy = defineProtocol<typeof params, AntiEntropyState>({
   receive(state, host, values, to, from, kind, value, payload) {
     const set = payload as SetPayload;
     if (kind === DIGEST) receiveDigest(state, host, values, to, from, value, set);
-    else if (kind === REQUEST) {
-      host.log?.followed(to, RULES.answer);
-      const requested = copyWordsExcept(state.seen, state.newThisRound, to);
-      for (let w = 0; w < requested.length; w++) requested[w] &= readWord(value, set, w);
-      sendUpdates(host, to, from, requested);
-    } else {
-      host.log?.followed(to, RULES.keep);
-      const newThisRound = values.timing === 'rounds' ? state.newThisRound : null;
-      const accepted = acceptSet(state.seen, host, to, from, value, set, newThisRound);
-      if (accepted === 0) host.redundant();
-      state.repaired += accepted;
-    }
+    else if (kind === REQUEST) receiveRequest(state, host, to, from, value, set);
+    else receiveUpdates(state, host, values, to, from, value, set);
   },
 });
 
@@ -188,6 +182,37 @@ function receiveDigest(
     host.log?.followed(agent, RULES.request);
     sendSet(host, agent, peer, REQUEST, onlyRemote, HEADER_BYTES);
   }
+}
+
+/** Sends those of the requested updates that the agent had at the start of the round. */
+function receiveRequest(
+  state: AntiEntropyState,
+  host: Host,
+  agent: number,
+  peer: number,
+  value: number,
+  requested: SetPayload,
+): void {
+  host.log?.followed(agent, RULES.answer);
+  const updates = copyWordsExcept(state.seen, state.newThisRound, agent);
+  for (let w = 0; w < updates.length; w++) updates[w] &= readWord(value, requested, w);
+  sendUpdates(host, agent, peer, updates);
+}
+
+function receiveUpdates(
+  state: AntiEntropyState,
+  host: Host,
+  values: Values,
+  agent: number,
+  peer: number,
+  value: number,
+  updates: SetPayload,
+): void {
+  host.log?.followed(agent, RULES.keep);
+  const newThisRound = values.timing === 'rounds' ? state.newThisRound : null;
+  const accepted = acceptSet(state.seen, host, agent, peer, value, updates, newThisRound);
+  if (accepted === 0) host.redundant();
+  state.repaired += accepted;
 }
 
 function sendUpdates(host: Host, from: number, to: number, set: BitArray): void {

@@ -1,12 +1,10 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
-import { countCopy } from '../../shared/copyCounts.ts';
 import { countUpdatesInMessage } from '../../shared/inspectUpdates.ts';
-import { clearAgent, clearSlot, hasSeen, HEADER_BYTES, isCurrent } from '../../shared/seenSet.ts';
+import { clearAgent, clearSlot } from '../../shared/seenSet.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
 import { plumtreeDemo } from '../demos.ts';
 import { glyphs, RULES } from './explanation.ts';
-import { linkIndex } from './overlay.ts';
 import { params } from './params.ts';
 import {
   ANNOUNCE_TIMER,
@@ -15,12 +13,20 @@ import {
   GRAFT,
   IHAVE,
   PRUNE,
+  receiveGossip,
+  receiveGraft,
   receiveIHave,
+  receivePrune,
   sendDueGrafts,
-  sendGossip,
   sendIHave,
 } from './push.ts';
-import { countEagerPeers, createPlumtreeState, type PlumtreeState, setEager } from './state.ts';
+import {
+  countEagerLinks,
+  countEagerPeers,
+  createPlumtreeState,
+  missingKey,
+  type PlumtreeState,
+} from './state.ts';
 import { plumtreeScaling } from '../scaling.ts';
 
 const MAX_INSPECTED_PEERS = 50;
@@ -60,6 +66,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
       label: 'Tree position',
       categories: ['outside', 'leaf', 'inner'],
       colours: ['grey', 'paleBlue', 'blue'],
+      // The categories are for none, one, and two or more eager peers.
       read: (state, host) => perAgent(host, (agent) => Math.min(2, countEagerPeers(state, agent))),
     },
     {
@@ -75,15 +82,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
       unit: '',
       help: 'Links of the overlay that are eager at both ends; a tree has n − 1.',
       primary: true,
-      read({ overlay, eager }, { n }) {
-        let links = 0;
-        for (let agent = 0; agent < n; agent++)
-          for (let link = overlay.offsets[agent]; link < overlay.offsets[agent + 1]; link++) {
-            const peer = overlay.targets[link];
-            if (peer > agent && eager[link] && eager[linkIndex(overlay, peer, agent)]) links += 1;
-          }
-        return links;
-      },
+      read: countEagerLinks,
     },
     {
       id: 'grafts',
@@ -106,27 +105,10 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
   share: (state, host, values, agent, slot) => deliver(state, host, values, agent, slot, -1),
 
   receive(state, host, values, to, from, kind, value, payload) {
-    if (host.log && kind === GOSSIP && isCurrent(host, value)) countCopy(state.copies, host, to, from, value);
-    if (kind === PRUNE) {
-      host.log?.followed(to, RULES.prune);
-      setEager(state, to, from, false);
-    } else if (kind === IHAVE) receiveIHave(state, host, values, to, from, value, payload as SetPayload);
-    else if (!isCurrent(host, value)) return;
-    else if (kind === GRAFT) {
-      host.log?.followed(to, RULES.graft);
-      setEager(state, to, from, true);
-      if (hasSeen(state.seen, to, value)) sendGossip(host, to, from, value);
-    } else if (hasSeen(state.seen, to, value)) {
-      // A duplicate Gossip message: this link closes a cycle.
-      host.log?.followed(to, RULES.duplicate);
-      host.redundant();
-      state.prunes += 1;
-      setEager(state, to, from, false);
-      host.send(to, from, PRUNE, 0, undefined, HEADER_BYTES);
-    } else {
-      setEager(state, to, from, true);
-      deliver(state, host, values, to, value, from);
-    }
+    if (kind === GOSSIP) receiveGossip(state, host, values, to, from, value);
+    else if (kind === IHAVE) receiveIHave(state, host, values, to, from, value, payload as SetPayload);
+    else if (kind === GRAFT) receiveGraft(state, host, to, from, value);
+    else receivePrune(state, host, to, from);
   },
 
   wake(state, host, values, agent, timer) {
@@ -136,7 +118,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
 
   crash(state, host, _values, agent) {
     for (let slot = 0; slot < host.items.capacity; slot++)
-      state.missing.delete(agent * host.items.capacity + slot);
+      state.missing.delete(missingKey(host, agent, slot));
     state.lazyQueue.fill(0, agent * state.seen.words, (agent + 1) * state.seen.words);
   },
 
@@ -164,6 +146,6 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
   retired(state, host, _values, slot) {
     clearSlot(state.seen, slot);
     clearSlot({ words: state.seen.words, bits: state.lazyQueue }, slot);
-    for (let agent = 0; agent < host.n; agent++) state.missing.delete(agent * host.items.capacity + slot);
+    for (let agent = 0; agent < host.n; agent++) state.missing.delete(missingKey(host, agent, slot));
   },
 });

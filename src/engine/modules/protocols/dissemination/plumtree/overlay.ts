@@ -1,7 +1,7 @@
 import { degree, neighbour } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 
-/** Symmetric peer lists in compressed sparse row form. */
+/** Symmetric peer lists. Those of agent a are in `targets`, from `offsets[a]` up to `offsets[a + 1]`. */
 export interface Overlay {
   offsets: Int32Array;
   targets: Int32Array;
@@ -13,30 +13,39 @@ export interface Overlay {
  */
 export function buildOverlay(host: Host, peers: number): Overlay {
   const { n, graph } = host;
-  const rows: number[][] = Array.from({ length: n }, () => []);
-  if (!graph.complete || n <= peers + 1) {
-    for (let agent = 0; agent < n; agent++)
-      for (let k = 0; k < degree(graph, agent); k++) rows[agent].push(neighbour(graph, agent, k));
-  } else
-    for (let ring = 0; ring < Math.max(1, Math.ceil(peers / 2)); ring++) {
-      const order = host.dice.permutation(n);
-      for (let i = 0; i < n; i++) {
-        const a = order[i];
-        const b = order[(i + 1) % n];
-        if (a === b || rows[a].includes(b)) continue;
-        rows[a].push(b);
-        rows[b].push(a);
-      }
-    }
+  const usesTopology = !graph.complete || n <= peers + 1;
+  const peerLists = usesTopology
+    ? listNeighbours(host)
+    : drawRandomRings(host, Math.max(1, Math.ceil(peers / 2)));
   const offsets = new Int32Array(n + 1);
-  for (let agent = 0; agent < n; agent++) offsets[agent + 1] = offsets[agent] + rows[agent].length;
+  for (let agent = 0; agent < n; agent++) offsets[agent + 1] = offsets[agent] + peerLists[agent].length;
   const targets = new Int32Array(offsets[n]);
-  for (let agent = 0; agent < n; agent++)
-    targets.set(
-      rows[agent].sort((a, b) => a - b),
-      offsets[agent],
-    );
+  for (const [agent, list] of peerLists.entries()) {
+    list.sort((a, b) => a - b);
+    targets.set(list, offsets[agent]);
+  }
   return { offsets, targets };
+}
+
+const listNeighbours = ({ n, graph }: Host): number[][] =>
+  Array.from({ length: n }, (_, agent) =>
+    Array.from({ length: degree(graph, agent) }, (_, k) => neighbour(graph, agent, k)),
+  );
+
+/** Each ring links all agents in a random order. Returns each agent's peers, without duplicates. */
+function drawRandomRings({ n, dice: random }: Host, rings: number): number[][] {
+  const peerLists: number[][] = Array.from({ length: n }, () => []);
+  for (let ring = 0; ring < rings; ring++) {
+    const order = random.permutation(n);
+    for (let i = 0; i < n; i++) {
+      const a = order[i];
+      const b = order[(i + 1) % n];
+      if (a === b || peerLists[a].includes(b)) continue;
+      peerLists[a].push(b);
+      peerLists[b].push(a);
+    }
+  }
+  return peerLists;
 }
 
 /** Index in `targets` of the link from an agent to a peer, or -1. */

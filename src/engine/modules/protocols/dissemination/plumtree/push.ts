@@ -1,9 +1,13 @@
+// Plumtree's message handlers. An agent sends whole updates (Gossip) over its eager links, which form the
+// tree, and only their ids (IHave) over its lazy links. An update is identified by its slot in `host.items`.
+
 import type { Host } from '../../../../contract/host.ts';
+import { countCopy } from '../../shared/copyCounts.ts';
 import { hasSeen, HEADER_BYTES, isCurrent, markSeen } from '../../shared/seenSet.ts';
 import { containsSlot, countUpdates, isEmpty, sendSet, type SetPayload } from '../../shared/updateSets.ts';
 import { RULES } from './explanation.ts';
 import type { Values } from './params.ts';
-import { type PlumtreeState, setEager } from './state.ts';
+import { missingKey, type PlumtreeState, setEager } from './state.ts';
 
 export const GOSSIP = 0;
 export const IHAVE = 1;
@@ -16,8 +20,46 @@ const MISSING_TIMER = 1;
 /** The size of an update's id in an IHave message. */
 const ID_BYTES = 8;
 
-export const sendGossip = (host: Host, from: number, to: number, slot: number): void =>
+const sendGossip = (host: Host, from: number, to: number, slot: number): void =>
   host.send(from, to, GOSSIP, slot, undefined, HEADER_BYTES + host.items.bytes[slot]);
+
+/** A new update makes its link eager. A duplicate shows that its link closes a cycle, and makes it lazy. */
+export function receiveGossip(
+  state: PlumtreeState,
+  host: Host,
+  values: Values,
+  agent: number,
+  from: number,
+  slot: number,
+): void {
+  if (!isCurrent(host, slot)) return;
+  if (host.log) countCopy(state.copies, host, agent, from, slot);
+  const isNew = !hasSeen(state.seen, agent, slot);
+  setEager(state, agent, from, isNew);
+  if (isNew) return deliver(state, host, values, agent, slot, from);
+  host.log?.followed(agent, RULES.duplicate);
+  host.redundant();
+  state.prunes += 1;
+  host.send(agent, from, PRUNE, 0, undefined, HEADER_BYTES);
+}
+
+export function receivePrune(state: PlumtreeState, host: Host, agent: number, from: number): void {
+  host.log?.followed(agent, RULES.prune);
+  setEager(state, agent, from, false);
+}
+
+export function receiveGraft(
+  state: PlumtreeState,
+  host: Host,
+  agent: number,
+  from: number,
+  slot: number,
+): void {
+  if (!isCurrent(host, slot)) return;
+  host.log?.followed(agent, RULES.graft);
+  setEager(state, agent, from, true);
+  if (hasSeen(state.seen, agent, slot)) sendGossip(host, agent, from, slot);
+}
 
 /** Delivers a new update, pushes it to the eager peers and queues an announcement for the lazy ones. */
 export function deliver(
@@ -33,7 +75,7 @@ export function deliver(
   host.log?.followed(agent, RULES.push);
   markSeen(seen, agent, slot);
   host.learned(agent, slot, from);
-  state.missing.delete(agent * host.items.capacity + slot);
+  state.missing.delete(missingKey(host, agent, slot));
   let hasLazyPeer = false;
   for (let link = overlay.offsets[agent]; link < overlay.offsets[agent + 1]; link++) {
     if (overlay.targets[link] === from) continue;
@@ -41,6 +83,7 @@ export function deliver(
     else hasLazyPeer = true;
   }
   if (!hasLazyPeer) return;
+  // The agent's queue is a bit set of `seen.words` words. Its timer is running whenever it is not empty.
   const first = agent * seen.words;
   const isScheduled = !isEmpty(state.lazyQueue.subarray(first, first + seen.words));
   state.lazyQueue[first + (slot >> 5)] |= 1 << (slot & 31);
@@ -77,11 +120,11 @@ export function receiveIHave(
   for (let slot = 0; slot < capacity; slot++) {
     if (!containsSlot(value, set, slot)) continue;
     if (!isCurrent(host, slot) || hasSeen(state.seen, agent, slot)) continue;
-    const entry = state.missing.get(agent * capacity + slot);
+    const entry = state.missing.get(missingKey(host, agent, slot));
     if (entry) entry.announcers.push(from);
     else {
       const dueAt = host.now + values.graftDelays * host.expectedLatencySeconds;
-      state.missing.set(agent * capacity + slot, { dueAt, announcers: [from] });
+      state.missing.set(missingKey(host, agent, slot), { dueAt, announcers: [from] });
     }
   }
   scheduleGraft(state, host, agent);
@@ -91,7 +134,7 @@ export function receiveIHave(
 function scheduleGraft(state: PlumtreeState, host: Host, agent: number): void {
   let earliest = Infinity;
   for (let slot = 0; slot < host.items.capacity; slot++) {
-    const entry = state.missing.get(agent * host.items.capacity + slot);
+    const entry = state.missing.get(missingKey(host, agent, slot));
     if (entry && entry.dueAt < earliest) earliest = entry.dueAt;
   }
   if (earliest < Infinity)
@@ -103,12 +146,12 @@ function scheduleGraft(state: PlumtreeState, host: Host, agent: number): void {
 export function sendDueGrafts(state: PlumtreeState, host: Host, values: Values, agent: number): void {
   const { capacity } = host.items;
   for (let slot = 0; slot < capacity; slot++) {
-    const entry = state.missing.get(agent * capacity + slot);
+    const entry = state.missing.get(missingKey(host, agent, slot));
     // With clock skew, rounding can fire the timer slightly early.
     if (!entry || entry.dueAt > host.now + 1e-9) continue;
     const announcer = entry.announcers.shift();
     if (announcer === undefined) {
-      state.missing.delete(agent * capacity + slot);
+      state.missing.delete(missingKey(host, agent, slot));
       continue;
     }
     entry.dueAt = host.now + (values.graftDelays / 2) * host.expectedLatencySeconds;

@@ -11,7 +11,7 @@ export interface PlumtreeState {
   eager: Uint8Array;
   /** Updates received but not yet announced to lazy peers, in the layout of `seen.bits`. */
   lazyQueue: Int32Array;
-  /** Updates that were announced but have not arrived, keyed by agent × capacity + slot. */
+  /** Updates that were announced but have not arrived, by `missingKey`. */
   missing: Map<number, MissingUpdate>;
   grafts: number;
   prunes: number;
@@ -40,6 +40,10 @@ export function createPlumtreeState(host: Host, values: Values): PlumtreeState {
   };
 }
 
+/** An update is identified by its slot in `host.items`. */
+export const missingKey = ({ items }: Host, agent: number, slot: number): number =>
+  agent * items.capacity + slot;
+
 export function setEager(
   { overlay, eager }: PlumtreeState,
   agent: number,
@@ -53,5 +57,16 @@ export function setEager(
 export function countEagerPeers({ overlay, eager }: PlumtreeState, agent: number): number {
   let count = 0;
   for (let link = overlay.offsets[agent]; link < overlay.offsets[agent + 1]; link++) count += eager[link];
+  return count;
+}
+
+/** The links that are eager at both ends. */
+export function countEagerLinks({ overlay, eager }: PlumtreeState, { n }: Host): number {
+  let count = 0;
+  for (let agent = 0; agent < n; agent++)
+    for (let link = overlay.offsets[agent]; link < overlay.offsets[agent + 1]; link++) {
+      const peer = overlay.targets[link];
+      if (peer > agent && eager[link] && eager[linkIndex(overlay, peer, agent)]) count += 1;
+    }
   return count;
 }

@@ -34,6 +34,15 @@ import {
   ROOT_TIMEOUT_TIMER,
 } from './tree.ts';
 
+/** Indices into the categories of the `role` channel. */
+const DETACHED = 0;
+const LEAF = 1;
+const INTERNAL = 2;
+const ROOT = 3;
+
+/** Above this many edges, the user is warned about the cost of the Hello floods. */
+const DENSE_EDGES = 1e6;
+
 /**
  * Broadcast along a self-repairing spanning tree. The root periodically floods a Hello, and each agent takes
  * the neighbour from which it first receives it as its parent. Updates then travel only along tree edges. An
@@ -73,13 +82,12 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
       colours: ['grey', 'paleBlue', 'blue', 'ink'],
       read: ({ root, parent, children }, host) =>
         perAgent(host, (agent) => {
-          if (root[agent] === agent) return 3;
-          if (parent[agent] < 0) return 0;
-          return children[agent].length > 0 ? 2 : 1;
+          if (root[agent] === agent) return ROOT;
+          if (parent[agent] < 0) return DETACHED;
+          return children[agent].length > 0 ? INTERNAL : LEAF;
         }),
     },
-    // Each child takes two entries of the list.
-    { id: 'children', label: 'Children', read: ({ children }) => children.map(({ length }) => length / 2) },
+    { id: 'children', label: 'Children', read: ({ children }) => children.map(({ length }) => length) },
   ],
   glyphs,
   rules: RULES,
@@ -112,7 +120,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
   ],
   warnings({ graph }) {
     const edges = edgeCount(graph);
-    return edges > 1e6
+    return edges > DENSE_EDGES
       ? [
           `Each Hello flood crosses all ${edges} edges, so on this dense graph the tree costs more than it saves.`,
         ]
@@ -145,10 +153,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
     else if (kind === JOIN) receiveJoin(state, host, to, from, value, payload as SetPayload);
     else if (kind === LEAVE) removeChild(state, to, from);
     else if (kind === REQUEST) sendUpdates(state, host, to, from, value, payload as SetPayload);
-    else if (isCurrent(host, value)) {
-      if (hasSeen(state.seen, to, value)) host.redundant();
-      else deliver(state, host, to, value, from);
-    }
+    else receiveUpdate(state, host, to, from, value);
   },
 
   // The tree is volatile, and the seen set is persistent.
@@ -167,6 +172,13 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
 
   retired: ({ seen }, _host, _values, slot) => clearSlot(seen, slot),
 });
+
+/** An update is identified by its slot in `host.items`. */
+function receiveUpdate(state: TreeState, host: Host, to: number, from: number, slot: number): void {
+  if (!isCurrent(host, slot)) return;
+  if (hasSeen(state.seen, to, slot)) host.redundant();
+  else deliver(state, host, to, slot, from);
+}
 
 function countRunning({ n, alive }: Host, matches: (agent: number) => boolean): number {
   let count = 0;

@@ -1,6 +1,15 @@
 import type { Host } from '../../../../contract/host.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
 
+/** A child is dropped if its last Join is more than this many Hellos old. */
+const MAX_MISSED_JOINS = 2;
+
+interface Child {
+  id: number;
+  /** The parent's Hello sequence number when this child's last Join arrived. */
+  joinedAt: number;
+}
+
 /** Each agent's position in the tree of the root that it currently accepts. -1 means no root or no parent. */
 export interface TreeState {
   seen: SeenSet;
@@ -10,8 +19,7 @@ export interface TreeState {
   sequence: Int32Array;
   /** When that Hello arrived, in seconds. */
   lastHelloAt: Float64Array;
-  /** Each agent's children as flat pairs: the child, then the Hello sequence number at its last Join. */
-  children: number[][];
+  children: Child[][];
   parentChanges: number;
 }
 
@@ -29,26 +37,18 @@ export function createTreeState(host: Host): TreeState {
 }
 
 export function addChild({ children }: TreeState, agent: number, child: number, sequence: number): void {
-  const list = children[agent];
-  for (let i = 0; i < list.length; i += 2)
-    if (list[i] === child) {
-      list[i + 1] = sequence;
-      return;
-    }
-  list.push(child, sequence);
+  const known = children[agent].find(({ id }) => id === child);
+  if (known) known.joinedAt = sequence;
+  else children[agent].push({ id: child, joinedAt: sequence });
 }
 
 export function removeChild({ children }: TreeState, agent: number, child: number): void {
-  const list = children[agent];
-  for (let i = 0; i < list.length; i += 2)
-    if (list[i] === child) {
-      list.splice(i, 2);
-      return;
-    }
+  const index = children[agent].findIndex(({ id }) => id === child);
+  if (index >= 0) children[agent].splice(index, 1);
 }
 
-/** Removes children whose last Join is more than two Hellos old. */
 export function expireChildren({ children, sequence }: TreeState, agent: number): void {
   const list = children[agent];
-  for (let i = list.length - 2; i >= 0; i -= 2) if (list[i + 1] < sequence[agent] - 2) list.splice(i, 2);
+  for (let i = list.length - 1; i >= 0; i--)
+    if (list[i].joinedAt < sequence[agent] - MAX_MISSED_JOINS) list.splice(i, 1);
 }

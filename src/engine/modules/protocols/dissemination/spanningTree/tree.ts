@@ -1,3 +1,7 @@
+// Builds and repairs the spanning tree, and forwards updates along it. An update is identified by its slot in
+// `host.items`. Join and Request carry a set of updates, in their value or their payload
+// (shared/updateSets.ts).
+
 import type { Host } from '../../../../contract/host.ts';
 import { hasSeen, HEADER_BYTES, markSeen } from '../../shared/seenSet.ts';
 import {
@@ -18,6 +22,9 @@ export const ROOT_TIMEOUT_TIMER = 1;
 
 /** After this many Hello intervals without a Hello, an agent accepts a root with a higher index. */
 const STALE_ROOT_INTERVALS = 1.5;
+
+/** The size of a message that lists updates without their contents, as a bit set of 4-byte words. */
+const updateListBytes = ({ seen }: TreeState): number => HEADER_BYTES + 4 * seen.words;
 
 /** Makes an agent a root, which sends its first Hello immediately. */
 export function becomeRoot(state: TreeState, host: Host, agent: number): void {
@@ -49,6 +56,7 @@ export function onHelloTimer(state: TreeState, host: Host, values: Values, agent
   host.after(agent, HELLO_TIMER, values.helloSeconds);
 }
 
+/** Sends to all neighbours but `except`, which is -1 to skip none. */
 function sendHello({ root, sequence }: TreeState, host: Host, agent: number, except: number): void {
   host.sendAround(agent, except, HELLO, encodeHello(root[agent], sequence[agent]), undefined, HEADER_BYTES);
 }
@@ -82,7 +90,7 @@ export function receiveHello(
   state.sequence[agent] = sequence;
   state.lastHelloAt[agent] = host.now;
   expireChildren(state, agent);
-  sendSet(host, agent, from, JOIN, copyWords(state.seen, agent), HEADER_BYTES + 4 * state.seen.words);
+  sendSet(host, agent, from, JOIN, copyWords(state.seen, agent), updateListBytes(state));
   sendHello(state, host, agent, from);
   resetRootTimeout(host, values, agent);
 }
@@ -119,7 +127,7 @@ export function receiveJoin(
     onlyParent[w] = local & ~readWord(value, childSet, w);
   }
   if (!isEmpty(onlyParent)) sendUpdates(state, host, agent, child, onlyParent[0], onlyParent);
-  if (!isEmpty(onlyChild)) sendSet(host, agent, child, REQUEST, onlyChild, HEADER_BYTES + 4 * words);
+  if (!isEmpty(onlyChild)) sendSet(host, agent, child, REQUEST, onlyChild, updateListBytes(state));
 }
 
 /** Sends each update in a set that the sender has, in a message of its own. */
@@ -146,8 +154,5 @@ export function deliver(state: TreeState, host: Host, agent: number, slot: numbe
   host.learned(agent, slot, from);
   const parent = state.parent[agent];
   if (parent >= 0 && parent !== from) sendUpdate(host, agent, parent, slot);
-  const children = state.children[agent];
-  // The list alternates between a child and a sequence number.
-  for (let i = 0; i < children.length; i += 2)
-    if (children[i] !== from) sendUpdate(host, agent, children[i], slot);
+  for (const { id } of state.children[agent]) if (id !== from) sendUpdate(host, agent, id, slot);
 }
