@@ -1,9 +1,11 @@
+// What the Scaling view measures for the averaging protocols, and the laws and causes that it may report.
+
 import type { Mechanism, Scaling, ScalingMeasure, ScalingTarget } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 
 const SETTLING_ROUNDS = 100;
 
-const until: ScalingTarget = {
+const agreementTarget: ScalingTarget = {
   metric: 'protocol.disagreement',
   label: 'Disagreement (log₁₀)',
   direction: 'atMost',
@@ -36,38 +38,39 @@ const slowerMixing = ({ id, degree }: Scenario['topology']): Mechanism => ({
 });
 
 /** An averaging run is done when the agents' estimates agree to within a target. */
-export const averagingScaling = (
+export function averagingScaling(
   { periodSeconds }: { periodSeconds: number },
-  { topology, network, remedies = [] }: Scenario,
-): Scaling => ({
-  // Elsewhere, a large group takes too many rounds or messages to simulate at once.
-  sizes: topology.id === 'random-regular' ? [8, 512] : [8, 64],
-  measures: [
-    ...(network.loss !== 0 && remedies.length === 0
-      ? [{ ...remainingError, until: SETTLING_ROUNDS * periodSeconds }]
-      : []),
-    {
-      id: 'convergence-time',
-      label: 'Time to agree',
-      unit: 's',
-      help: 'Time until the disagreement between estimates, relative to its initial value, falls to the target.',
-      kind: 'time',
-      metric: 'world.seconds',
-      // The target is relative, so the time follows the graph's mixing time, which is bounded on an expander.
-      laws: ['constant', 'diminishing', 'saturating', 'linear', 'quadratic'],
-      mechanisms: topology.id === 'complete' ? [] : [slowerMixing(topology)],
-      seeds: 12,
-      until,
-    },
-    {
-      id: 'convergence-messages',
-      label: 'Messages to agree',
-      unit: '',
-      help: 'Messages sent until the disagreement between estimates falls to the target.',
-      kind: 'cost',
-      metric: 'world.sent',
-      laws: ['linear', 'quadratic', 'cubic', 'power'],
-      until,
-    },
-  ],
-});
+  { topology, network, remedies: mitigations = [] }: Scenario,
+): Scaling {
+  const losesMessages = network.loss !== 0 && mitigations.length === 0;
+  return {
+    // Elsewhere, a large group takes too many rounds or messages to simulate at once.
+    sizes: topology.id === 'random-regular' ? [8, 512] : [8, 64],
+    measures: [
+      ...(losesMessages ? [{ ...remainingError, until: SETTLING_ROUNDS * periodSeconds }] : []),
+      {
+        id: 'convergence-time',
+        label: 'Time to agree',
+        unit: 's',
+        help: 'Time until the disagreement between estimates, relative to its initial value, falls to the target.',
+        kind: 'time',
+        metric: 'world.seconds',
+        // The target is relative, so the time follows the graph's mixing time, which is bounded on an expander.
+        laws: ['constant', 'diminishing', 'saturating', 'linear', 'quadratic'],
+        mechanisms: topology.id === 'complete' ? [] : [slowerMixing(topology)],
+        seeds: 12,
+        until: agreementTarget,
+      },
+      {
+        id: 'convergence-messages',
+        label: 'Messages to agree',
+        unit: '',
+        help: 'Messages sent until the disagreement between estimates falls to the target.',
+        kind: 'cost',
+        metric: 'world.sent',
+        laws: ['linear', 'quadratic', 'cubic', 'power'],
+        until: agreementTarget,
+      },
+    ],
+  };
+}

@@ -6,9 +6,10 @@ import { fiedlerVector } from '../../../math/graphs/spectrum.ts';
 /** The eigenvalue of a larger graph would slow its run. */
 const MAX_AGENTS = 1024;
 
+/** A graph never changes, so its gap is computed once. */
 const gaps = new WeakMap<Graph, number>();
 
-/** λ₂ is the Rayleigh quotient of the Fiedler vector. */
+/** λ₂ divided by the mean degree. λ₂ is vᵀLv, where L is the Laplacian and v its unit eigenvector (Fiedler's). */
 function* computeGap(graph: Graph): Resumable<number> {
   const { n } = graph;
   if (graph.complete) return n / (n - 1);
@@ -17,7 +18,8 @@ function* computeGap(graph: Graph): Resumable<number> {
   for (let agent = 0; agent < n; agent++)
     for (let k = 0; k < degree(graph, agent); k++)
       eigenvalue += vector[agent] * (vector[agent] - vector[neighbour(graph, agent, k)]);
-  return Math.max(0, (n * eigenvalue) / (2 * edgeCount(graph) || 1));
+  const totalDegree = Math.max(1, 2 * edgeCount(graph));
+  return Math.max(0, (n * eigenvalue) / totalDegree);
 }
 
 export const spectralGap: Metric = {

@@ -65,19 +65,23 @@ function againstReproduction(measure: ScalingMeasure, { recoverySeconds }: Rates
   };
 }
 
-/** Solves 1 − z = (1 − first)·exp(−R₀z) by iteration (Kermack & McKendrick, Proc. R. Soc. A 115, 1927). */
-function solveFinalSize(reproduction: number, first: number): number {
+/**
+ * The share z of agents that are ever infected. It solves 1 − z = (1 − infectedShare)·exp(−R₀z) by iteration
+ * (Kermack & McKendrick, Proc. R. Soc. A 115, 1927).
+ */
+function solveFinalSize(reproduction: number, infectedShare: number): number {
   let size = 1;
-  for (let i = 0; i < 500; i++) size = 1 - (1 - first) * exp(-reproduction * size);
+  for (let i = 0; i < 500; i++) size = 1 - (1 - infectedShare) * exp(-reproduction * size);
   return size;
 }
 
 export function sirScaling(rates: Rates, scenario: Scenario): Scaling {
   const scaling = againstReproduction(finalSize, rates);
-  const first = Number(scenario.environment.witnesses);
+  // `witnesses` is the share of agents that are infected at the start.
+  const infectedShare = Number(scenario.environment.witnesses);
   const at = (n: number): number =>
-    isIdeal(scenario) && first * n >= MIN_FIRST_CASES
-      ? 100 * solveFinalSize(rates.contactRate * rates.recoverySeconds, first)
+    isIdeal(scenario) && infectedShare * n >= MIN_FIRST_CASES
+      ? 100 * solveFinalSize(rates.contactRate * rates.recoverySeconds, infectedShare)
       : Number.NaN;
   return {
     ...scaling,

@@ -18,6 +18,7 @@ import {
 import { majorityGossipDemo } from './demos.ts';
 import { exactMajorityScaling } from './scaling.ts';
 
+/** An agent's state is its vote. The order matters: `transition` takes the lower vote first. */
 const STRONG_A = 0;
 const WEAK_A = 1;
 const WEAK_B = 2;
@@ -38,6 +39,14 @@ const RESPONSES = {
   swap: { when: 'Any other votes meet', action: 'Swap them.' },
 };
 
+function classifyExchange(a: number, b: number): keyof typeof RESPONSES {
+  const low = Math.min(a, b);
+  const high = Math.max(a, b);
+  if (low === STRONG_A && high === STRONG_B) return 'cancel';
+  const isConversion = (low === STRONG_A && high === WEAK_B) || (low === WEAK_A && high === STRONG_B);
+  return isConversion ? 'convert' : 'swap';
+}
+
 const rule: ExchangeRule = {
   invariant: 'Votes conserved',
   // Opposite strong votes cancel, and a strong vote converts a weak one. The agents then swap states.
@@ -46,9 +55,7 @@ const rule: ExchangeRule = {
     return responder <= initiator ? [first, second] : [second, first];
   },
   explain(responder, initiator) {
-    const distance = Math.abs(responder - initiator);
-    if (distance === STRONG_B - STRONG_A) return RESPONSES.cancel;
-    return distance === WEAK_B - STRONG_A ? RESPONSES.convert : RESPONSES.swap;
+    return RESPONSES[classifyExchange(responder, initiator)];
   },
   // The conserved sum is the lead of A among the strong votes.
   mass: (state) => Number(state === STRONG_A) - Number(state === STRONG_B),
@@ -67,23 +74,20 @@ const params = {
   ...pairwiseParams,
 };
 
+const isStrong = (vote: number): boolean => vote === STRONG_A || vote === STRONG_B;
 const supportsA = (state: number): boolean => state === STRONG_A || state === WEAK_A;
 
 function describeVote(vote: number): MatrixCell {
-  const [isA, isStrong] = [supportsA(vote), rule.mass(vote) !== 0];
+  const isA = supportsA(vote);
   const letter = isA ? 'A' : 'B';
   return {
-    style: { label: voteNames[vote] ?? 'forged vote', colour: isA ? 'blue' : 'ochre', pale: !isStrong },
-    text: isStrong ? letter : letter.toLowerCase(),
+    style: { label: voteNames[vote] ?? 'forged vote', colour: isA ? 'blue' : 'ochre', pale: !isStrong(vote) },
+    text: isStrong(vote) ? letter : letter.toLowerCase(),
   };
 }
 
-function nameOutcome({ before }: Exchange): string {
-  if (before[0] === before[1]) return 'same';
-  const response = rule.explain(...before);
-  if (response === RESPONSES.cancel) return 'cancel';
-  return response === RESPONSES.convert ? 'convert' : 'swap';
-}
+const nameOutcome = ({ before: [responder, initiator] }: Exchange): string =>
+  responder === initiator ? 'same' : classifyExchange(responder, initiator);
 
 /**
  * Binary interval consensus, a four-state protocol that finds the exact majority. Every agent starts with a
@@ -136,7 +140,7 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
       unit: '%',
       help: 'Share of agents with a strong or weak vote for A.',
       primary: true,
-      read: ({ x }, { n }) => (100 * x.reduce((count, vote) => count + (supportsA(vote) ? 1 : 0), 0)) / n,
+      read: ({ x }, { n }) => (100 * x.filter(supportsA).length) / n,
     },
     {
       id: 'strong',
@@ -144,18 +148,14 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
       unit: '',
       help: 'Agents that hold a strong vote. It is off by one for each exchange that has moved or cancelled one at only one end.',
       primary: true,
-      read: ({ x }) => x.reduce((count, vote) => count + Math.abs(rule.mass(vote)), 0),
+      read: ({ x }) => x.filter(isStrong).length,
     },
     {
       id: 'uncancelled',
       label: 'Uncancelled votes',
       unit: '',
       help: 'Strong votes, counting the vote in an awaited reply in place of the one that it will replace.',
-      read: (state) =>
-        state.x.reduce(
-          (count, vote, agent) => count + Math.abs(rule.mass(awaitedValue(state, agent) ?? vote)),
-          0,
-        ),
+      read: (state) => state.x.filter((vote, agent) => isStrong(awaitedValue(state, agent) ?? vote)).length,
     },
     ...createPairwiseMetrics(rule),
   ],
@@ -169,17 +169,18 @@ export const majorityGossip = defineProtocol<typeof params, PairwiseState>({
 
   init(host, values) {
     const x = new Float64Array(host.n).fill(STRONG_B);
-    for (const agent of host.dice.sample(host.n, Math.round(values.share * host.n))) x[agent] = STRONG_A;
+    const supporters = host.dice.sample(host.n, Math.round(values.share * host.n));
+    for (const agent of supporters) x[agent] = STRONG_A;
     return createPairwiseState(host, x, rule);
   },
 
-  verdict({ x, initialMass }, { alive }) {
+  verdict({ x, initialMass: initialLeadOfA }, { alive }) {
     const first = alive.indexOf(1);
     // A tie leaves only weak votes, which never converge.
-    if (first < 0 || initialMass === 0) return null;
+    if (first < 0 || initialLeadOfA === 0) return null;
     const isA = supportsA(x[first]);
     if (x.some((vote, agent) => alive[agent] === 1 && supportsA(vote) !== isA)) return null;
-    const wasALeading = initialMass > 0;
+    const wasALeading = initialLeadOfA > 0;
     const isCorrect = wasALeading === isA;
     const name = isA ? 'A' : 'B';
     return isCorrect

@@ -14,13 +14,17 @@ export interface CopyCounts {
   senders: number[][];
 }
 
-export const createCopyCounts = ({ n, graph, log }: Host): CopyCounts => ({
-  serial: -1,
-  counts: new Uint32Array(n <= MAX_NUMBERED_AGENTS ? n : 0),
-  senders: Array.from({ length: log && !graph.complete && n <= MAX_NUMBERED_AGENTS ? n : 0 }, () => []),
-});
+export function createCopyCounts({ n, graph, log }: Host): CopyCounts {
+  const showsCounts = n <= MAX_NUMBERED_AGENTS;
+  const showsLinks = showsCounts && log && !graph.complete;
+  return {
+    serial: -1,
+    counts: new Uint32Array(showsCounts ? n : 0),
+    senders: showsLinks ? Array.from({ length: n }, () => []) : [],
+  };
+}
 
-/** Call it for every message that brings the present update in `slot` to `agent`. */
+/** Call it for every message that brings the update at index `slot` of `host.items` to `agent`. */
 export function countCopy(copies: CopyCounts, host: Host, agent: number, from: number, slot: number): void {
   if (copies.counts.length === 0) return;
   // Items with contents, such as shared experience, are too frequent to follow one at a time.

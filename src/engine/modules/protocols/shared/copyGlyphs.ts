@@ -6,9 +6,11 @@ import { newestSlot } from './seenSet.ts';
 
 export const USED_LINK_LABEL = 'Link that carries updates';
 
-/** A tree has n − 1 links, and no second path for a duplicate. */
-const mayHaveDuplicates = ({ copies }: { copies: CopyCounts }, { graph, n }: Host): boolean =>
-  copies.serial >= 0 && (graph.complete || graph.targets.length >= 2 * n);
+/** A tree, with n − 1 edges, has no second path for a duplicate. `graph.targets` lists each edge twice. */
+function mayHaveDuplicates({ copies }: { copies: CopyCounts }, { graph, n }: Host): boolean {
+  const hasCounted = copies.serial >= 0;
+  return hasCounted && (graph.complete || graph.targets.length >= 2 * n);
+}
 
 export const usedLinksGlyph: Glyph<{ copies: CopyCounts }> = {
   kind: 'links',

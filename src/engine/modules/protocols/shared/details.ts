@@ -1,12 +1,17 @@
+// Builds the lines and tables that the inspector shows for a protocol's agents and messages.
+
 import type { Detail, TableDetail } from '../../../contract/inspection.ts';
 
 const MAX_ROWS = 50;
 
 /** One inspector line per entry, in order. Undefined values are left out. */
-export const fields = (entries: Record<string, string | number | boolean | undefined>): Detail[] =>
-  Object.entries(entries).flatMap(([label, value]) =>
-    value === undefined ? [] : { label, value: typeof value === 'boolean' ? (value ? 'yes' : 'no') : value },
-  );
+export function fields(entries: Record<string, string | number | boolean | undefined>): Detail[] {
+  return Object.entries(entries).flatMap(([label, value]): Detail[] => {
+    if (value === undefined) return [];
+    if (typeof value === 'boolean') return [{ label, value: value ? 'yes' : 'no' }];
+    return [{ label, value }];
+  });
+}
 
 /** A table of the last `MAX_ROWS` items, or nothing if there are no items. */
 export function tableOf<T>(

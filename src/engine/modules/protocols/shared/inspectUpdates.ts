@@ -24,8 +24,7 @@ export const countUpdatesInMessage = (value: number, payload: unknown): number =
   countUpdates((payload as SetPayload) ?? [value]);
 
 /**
- * Describes a message that carries one update. Its value is a reusable buffer slot, which means nothing to a
- * reader.
+ * Describes a message that carries one update. Its value, the update's index in `host.items`, is not shown.
  */
 export const describeUpdate = (): Detail[] => fields({ 'Updates carried': 1 });
 

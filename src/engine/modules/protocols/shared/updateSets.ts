@@ -3,9 +3,9 @@ import { lowestBit } from '../../../math/bits.ts';
 import { type BitArray, HEADER_BYTES, type SeenSet } from './seenSet.ts';
 
 /**
- * The payload of a message that carries a set of updates as a bit set over slots. A set of one word is sent
- * as the message's `value`, with no payload. A larger set is sent as the payload, and must not change
- * afterwards.
+ * The payload of a message that carries a set of updates as a bit set, with one bit for each slot in
+ * `host.items`. A set of one 32-bit word is sent as the message's `value`, with no payload. A larger set is sent
+ * as the payload, and must not change afterwards.
  */
 export type SetPayload = BitArray | undefined;
 
@@ -29,6 +29,7 @@ export function copyWordsExcept({ words, bits }: SeenSet, except: BitArray, agen
 
 export const isEmpty = (set: BitArray): boolean => set.every((word) => word === 0);
 
+/** Counts the set bits. `rest & (rest - 1)` clears the lowest. */
 export function countUpdates(set: Iterable<number>): number {
   let count = 0;
   for (const word of set) for (let rest = word; rest !== 0; rest &= rest - 1) count += 1;
@@ -60,6 +61,7 @@ export function setMessageBytes(host: Host, value: number, payload: SetPayload):
 export const wordMessageBytes = (host: Host, word: number): number =>
   addSizes(HEADER_BYTES, host.items.bytes, word, 0);
 
+/** Adds the size of each update in one word, whose bit 0 stands for `firstSlot`. */
 function addSizes(initial: number, sizes: Float64Array, word: number, firstSlot: number): number {
   let bytes = initial;
   for (let rest = word | 0; rest !== 0; rest &= rest - 1) bytes += sizes[firstSlot | lowestBit(rest)];

@@ -2,7 +2,7 @@ import { INCARNATION_STRIDE } from './actor.ts';
 
 /**
  * A sparse vector of one count per actor, sorted by actor and frozen. It represents both version vectors and
- * G-Counters. The functions here never modify their arguments.
+ * G-Counters. An actor is an agent between two losses of its disk (actor.ts). The functions here never modify their arguments.
  */
 export interface CounterVector {
   readonly actors: readonly number[];
@@ -37,11 +37,13 @@ export function getCount({ actors, counts }: CounterVector, actor: number): numb
 export function increment({ actors, counts }: CounterVector, actor: number, amount: number): CounterVector {
   const found = actors.findIndex((other) => other >= actor);
   const index = found < 0 ? actors.length : found;
-  const isPresent = actors[index] === actor;
   const nextActors = actors.slice();
   const nextCounts = counts.slice();
-  nextActors.splice(index, isPresent ? 1 : 0, actor);
-  nextCounts.splice(index, isPresent ? 1 : 0, (isPresent ? counts[index] : 0) + amount);
+  if (actors[index] === actor) nextCounts[index] += amount;
+  else {
+    nextActors.splice(index, 0, actor);
+    nextCounts.splice(index, 0, amount);
+  }
   return freezeVector(nextActors, nextCounts);
 }
 
@@ -60,8 +62,10 @@ export function mergeVectors(a: CounterVector, b: CounterVector): CounterVector 
     const actorA = i < a.actors.length ? a.actors[i] : Infinity;
     const actorB = j < b.actors.length ? b.actors[j] : Infinity;
     const actor = Math.min(actorA, actorB);
+    const countA = actorA === actor ? a.counts[i++] : 0;
+    const countB = actorB === actor ? b.counts[j++] : 0;
     actors.push(actor);
-    counts.push(Math.max(actorA === actor ? a.counts[i++] : 0, actorB === actor ? b.counts[j++] : 0));
+    counts.push(Math.max(countA, countB));
   }
   return freezeVector(actors, counts);
 }
@@ -79,7 +83,7 @@ export function dominates(a: CounterVector, b: CounterVector): boolean {
 
 export const sumCounts = ({ counts }: CounterVector): number => counts.reduce((sum, count) => sum + count, 0);
 
-/** The counts of the first `n` agents, each summed over its incarnations. */
+/** The counts of the first `n` agents, each summed over the actors that it has been. */
 export function countsByAgent({ actors, counts }: CounterVector, n: number): number[] {
   const sums = new Array<number>(n).fill(0);
   actors.forEach((actor, i) => {

@@ -8,7 +8,7 @@ interface Total {
 }
 
 /**
- * A count in an LWW-Register: an increment reads the total and writes it back. Replicas converge, but of
+ * A count in a last-writer-wins register (lwwRegister.ts): an increment reads the total and writes it back. Replicas converge, but of
  * concurrent increments only one survives, which is the problem that the G-Counter solves.
  */
 export const lwwCounter: ReplicatedType<Total> = {
@@ -25,5 +25,8 @@ export const lwwCounter: ReplicatedType<Total> = {
 const add = ({ count, timestamp }: Total, actor: number, amount: number): Total =>
   Object.freeze({ count: count + amount, timestamp: timestamp + 1, actor });
 
-const isLater = (a: Total, b: Total): boolean =>
-  (a.timestamp - b.timestamp || a.actor - b.actor || a.count - b.count) > 0;
+function isLater(a: Total, b: Total): boolean {
+  if (a.timestamp !== b.timestamp) return a.timestamp > b.timestamp;
+  if (a.actor !== b.actor) return a.actor > b.actor;
+  return a.count > b.count;
+}

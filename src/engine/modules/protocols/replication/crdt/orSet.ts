@@ -10,6 +10,9 @@ interface OrSet {
   readonly removed: SortedSet;
 }
 
+/** One in this many random updates is a removal. */
+const REMOVAL_ODDS = 4;
+const TAG_BYTES = 16;
 /** The number of distinct elements that random updates use. */
 const RANDOM_ELEMENTS = 8;
 const SEPARATOR = '\u0000';
@@ -30,7 +33,7 @@ export const orSet: ReplicatedType<OrSet> = {
 
   applyRandom(state, actor, serial, random) {
     const element = `e${random % RANDOM_ELEMENTS}`;
-    const isRemoval = Math.floor(random / RANDOM_ELEMENTS) % 4 === 0;
+    const isRemoval = Math.floor(random / RANDOM_ELEMENTS) % REMOVAL_ODDS === 0;
     return isRemoval ? remove(state, element) : add(state, element, actor, serial);
   },
 
@@ -45,15 +48,15 @@ export const orSet: ReplicatedType<OrSet> = {
     return `{${[...elements].join(', ')}}`;
   },
 
-  bytes: (state) => 16 * (state.added.length + state.removed.length),
+  bytes: (state) => TAG_BYTES * (state.added.length + state.removed.length),
 };
 
 /** Tags added and not removed. */
 const liveTags = (state: OrSet): string[] => state.added.filter((tag) => !contains(state.removed, tag));
 
 function add(state: OrSet, element: string, actor: number, serial: number): OrSet {
-  const tag = Object.freeze([[element, actor, serial].join(SEPARATOR)]);
-  return Object.freeze({ added: union(state.added, tag), removed: state.removed });
+  const tag = [element, actor, serial].join(SEPARATOR);
+  return Object.freeze({ added: union(state.added, Object.freeze([tag])), removed: state.removed });
 }
 
 function remove(state: OrSet, element: string): OrSet {

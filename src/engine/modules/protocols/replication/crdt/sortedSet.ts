@@ -8,11 +8,14 @@ export function union(a: SortedSet, b: SortedSet): SortedSet {
   const merged: string[] = [];
   let i = 0;
   let j = 0;
-  while (i < a.length || j < b.length) {
-    const takeFirst = j >= b.length || (i < a.length && a[i] <= b[j]);
-    if (takeFirst && j < b.length && a[i] === b[j]) j += 1;
-    merged.push(takeFirst ? a[i++] : b[j++]);
+  while (i < a.length && j < b.length) {
+    const smaller = a[i] <= b[j] ? a[i] : b[j];
+    merged.push(smaller);
+    if (a[i] === smaller) i += 1;
+    if (b[j] === smaller) j += 1;
   }
+  while (i < a.length) merged.push(a[i++]);
+  while (j < b.length) merged.push(b[j++]);
   if (merged.length === a.length) return a;
   return merged.length === b.length ? b : Object.freeze(merged);
 }

@@ -1,7 +1,6 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
-import { historyAt } from '../../shared/replicatedLog/history.ts';
 import type { Values } from './params.ts';
-import type { State } from './state.ts';
+import { logLength, type State } from './state.ts';
 
 export const RULES = {
   replicate: { when: 'The primary gets a write', action: 'Store it, and send it to all backups.' },
@@ -26,8 +25,7 @@ export const glyphs: Glyph<State, Values>[] = [
   {
     kind: 'number',
     label: 'Writes stored',
-    read: ({ replicas, history }, _host, _values, agent) =>
-      (historyAt(history, replicas[agent].lastStored)?.position ?? -1) + 1,
+    read: ({ replicas, history }, _host, _values, agent) => logLength(history, replicas[agent].lastStored),
   },
   {
     kind: 'arc',

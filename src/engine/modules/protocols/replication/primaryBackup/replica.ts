@@ -1,3 +1,6 @@
+// What a replica does in primary-backup replication: taking over, storing writes and acknowledging them. A
+// write is referred to by its id, and each write links to the one before it, so an id stands for a whole log.
+
 import type { Host } from '../../../../contract/host.ts';
 import { atOnce, isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { appendToHistory, type History, historyAt } from '../../shared/replicatedLog/history.ts';
@@ -13,6 +16,7 @@ import {
   FAILOVER_TIMER,
   HEADER_BYTES,
   HEARTBEAT_TIMER,
+  logLength,
   type PrimaryStatus,
   type Replica,
   REPLY,
@@ -24,8 +28,10 @@ import {
 /**
  * An agent's position in the line of succession: 1 for the agent after the primary, n for the primary itself.
  */
-export const successionRank = ({ view }: Replica, agent: number, n: number): number =>
-  ((agent - (view % n) - 1 + n) % n) + 1;
+export function successionRank({ view }: Replica, agent: number, n: number): number {
+  const primary = view % n;
+  return agent > primary ? agent - primary : agent - primary + n;
+}
 
 /** Each backup waits one timeout longer than its predecessor. Replicas that are catching up wait longest. */
 export function resetFailoverTimer(
@@ -41,7 +47,6 @@ export function resetFailoverTimer(
   host.after(agent, FAILOVER_TIMER, replica.failoverTimeout);
 }
 
-/** Makes the agent primary. After a failover, counts the acknowledged writes that it lacks as lost. */
 export function becomePrimary(state: State, host: Host, agent: number): void {
   const replica = state.replicas[agent];
   replica.isCatchingUp = false;
@@ -53,15 +58,21 @@ export function becomePrimary(state: State, host: Host, agent: number): void {
   for (const { request } of missingWrites(state.history, replica.lastAcknowledged, replica.lastStored))
     replica.primary.pendingRequests.add(requestKey(request.client, request.sequence));
   host.after(agent, HEARTBEAT_TIMER, 0);
+  recordTakeover(state, host, agent);
+}
+
+/** For the metrics: ends the time without a primary, and counts the acknowledged writes that the new one lacks. */
+function recordTakeover(state: State, host: Host, agent: number): void {
+  const replica = state.replicas[agent];
   if (state.leaderlessSince >= 0) state.leaderlessSeconds += host.now - state.leaderlessSince;
   state.leaderlessSince = -1;
   if (replica.view <= state.view) return;
   state.view = replica.view;
   host.note('takeover', `Agent ${agent} takes over as primary.`, agent, 'good');
-  const [firstLost, ...otherLost] = missingWrites(state.history, replica.lastStored, state.lastAcknowledged);
-  if (firstLost === undefined) return;
-  state.lost += 1 + otherLost.length;
-  state.lastAcknowledged = firstLost.previous;
+  const lostWrites = missingWrites(state.history, replica.lastStored, state.lastAcknowledged);
+  if (lostWrites.length === 0) return;
+  state.lost += lostWrites.length;
+  state.lastAcknowledged = lostWrites[0].previous;
 }
 
 /** The primary stores a new request and replicates it. Duplicates and requests to a backup are ignored. */
@@ -77,7 +88,7 @@ export function handleRequest(
   if (replica.primary === null || replica.primary.pendingRequests.has(key)) return;
   if (wasApplied(replica.sessions, request.client, request.sequence)) return;
   host.log?.followed(agent, RULES.replicate);
-  const position = (historyAt(state.history, replica.lastStored)?.position ?? -1) + 1;
+  const position = logLength(state.history, replica.lastStored);
   appendToHistory(state.history, Object.freeze({ request, previous: replica.lastStored, position }));
   replica.lastStored = state.history.length - 1;
   replica.primary.pendingRequests.add(key);
@@ -95,14 +106,17 @@ export function acknowledgeWrites(state: State, host: Host, values: Values, agen
   const { lastAckAt, storedBy } = replica.primary;
   const isSynchronous = values.waits;
   let upTo = replica.lastStored;
-  for (let backup = 0; isSynchronous && backup < host.n; backup++) {
-    if (backup === agent || host.now - lastAckAt[backup] > values.timeoutSeconds) continue;
-    if (storedBy[backup] <= replica.lastAcknowledged) return;
-    upTo = Math.min(upTo, storedBy[backup]);
-  }
-  if (countAcknowledged(state, host, agent, upTo) > 0)
+  if (isSynchronous)
+    for (let backup = 0; backup < host.n; backup++) {
+      if (backup === agent || host.now - lastAckAt[backup] > values.timeoutSeconds) continue;
+      if (storedBy[backup] <= replica.lastAcknowledged) return;
+      upTo = Math.min(upTo, storedBy[backup]);
+    }
+  const newlyAcknowledged = recordAcknowledged(state, host, agent, upTo);
+  if (newlyAcknowledged > 0)
     host.log?.followed(agent, isSynchronous ? RULES.acknowledge : RULES.acknowledgeAtOnce);
-  const clients = new Set(applyWrites(state, host, agent, upTo).map(({ request }) => request.via));
+  const applied = applyWrites(state, host, agent, upTo);
+  const clients = new Set(applied.map(({ request }) => request.via));
   const status: PrimaryStatus = Object.freeze({
     view: replica.view,
     lastAcknowledged: replica.lastAcknowledged,
@@ -112,7 +126,7 @@ export function acknowledgeWrites(state: State, host: Host, values: Values, agen
 }
 
 /** Adds the writes up to `upTo` to the metrics of acknowledged and lost writes. Returns how many are new. */
-function countAcknowledged(state: State, host: Host, agent: number, upTo: number): number {
+function recordAcknowledged(state: State, host: Host, agent: number, upTo: number): number {
   const replica = state.replicas[agent];
   const isLatestPrimary = replica.view === state.view;
   const previous = isLatestPrimary ? state.lastAcknowledged : replica.lastAcknowledged;
@@ -140,6 +154,7 @@ export function applyWrites(state: State, host: Host, agent: number, upTo: numbe
   return writes;
 }
 
+/** Sends an update or a heartbeat to all other agents. Both carry the primary's view and latest write ids. */
 export function* broadcastStatus(
   { replicas }: State,
   host: Host,

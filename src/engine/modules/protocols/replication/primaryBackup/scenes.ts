@@ -2,7 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, latestIndices } from '../../shared/agentRows.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
-import type { State } from './state.ts';
+import { logLength, type State } from './state.ts';
 
 const SHOWN_WRITES = 7;
 
@@ -25,9 +25,9 @@ function listWrites({ history }: State, last: number, first: number): Map<number
 /** The end of each replica's log, compared with that of the latest primary. */
 export function scenes(state: State, host: Host): Scene[] {
   const { replicas, history, view } = state;
-  const lengths = replicas.map(({ lastStored }) => (historyAt(history, lastStored)?.position ?? -1) + 1);
+  const lengths = replicas.map(({ lastStored }) => logLength(history, lastStored));
   const positions = latestIndices(Math.max(...lengths), SHOWN_WRITES);
-  const current = listWrites(state, replicas[view % host.n].lastStored, positions[0]);
+  const primaryWrites = listWrites(state, replicas[view % host.n].lastStored, positions[0]);
   return [
     {
       kind: 'matrix',
@@ -41,7 +41,7 @@ export function scenes(state: State, host: Host): Scene[] {
         const cells = positions.map((position): MatrixCell | null => {
           const id = stored.get(position);
           if (id === undefined) return null;
-          if (replica.view < view && id !== current.get(position)) return { style: STRANDED };
+          if (replica.view < view && id !== primaryWrites.get(position)) return { style: STRANDED };
           return { style: id <= replica.lastAcknowledged ? ACKNOWLEDGED : STORED };
         });
         return { cells, note: replica.primary ? 'primary' : undefined };

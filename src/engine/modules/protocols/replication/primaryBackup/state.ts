@@ -1,4 +1,4 @@
-import type { History } from '../../shared/replicatedLog/history.ts';
+import { type History, historyAt } from '../../shared/replicatedLog/history.ts';
 import type { ClientRequest, Sessions } from '../../shared/replicatedLog/sessions.ts';
 
 /**
@@ -33,6 +33,14 @@ export interface PrimaryStatus {
   readonly lastAcknowledged: number;
 }
 
+interface PrimaryState {
+  /** By backup: when its last Ack arrived, and the id of the last write that it has stored, or -1. */
+  lastAckAt: Float64Array;
+  storedBy: Float64Array;
+  /** The `requestKey`s of the writes that have not been acknowledged to their clients. */
+  pendingRequests: Set<number>;
+}
+
 export interface Replica {
   /** Increases with every failover. The primary of a view is agent view mod n. */
   view: number;
@@ -46,21 +54,23 @@ export interface Replica {
   /** For the picture: when the failover timer was set, and for how many seconds. */
   failoverTimerSetAt: number;
   failoverTimeout: number;
-  /**
-   * Null on a backup. For each backup, the time of its last ack and its last stored write; and the keys of
-   * the unacknowledged requests.
-   */
-  primary: { lastAckAt: Float64Array; storedBy: Float64Array; pendingRequests: Set<number> } | null;
+  /** Null on a backup. */
+  primary: PrimaryState | null;
 }
 
 export interface State {
   replicas: Replica[];
   /** Every write that any primary has accepted. */
   history: History<Write>;
+  /** The next sequence number of each agent's default client session. */
   nextSequence: Float64Array;
+
+  // The remaining fields serve the metrics and the picture.
+
   /** The latest view, and the last acknowledged write that its primary has. */
   view: number;
   lastAcknowledged: number;
+  /** Writes acknowledged to clients, and those of them that a later primary lacks. */
   acknowledged: number;
   lost: number;
   /** Time without a primary up to the last failover, and the start of the current such period or -1. */
@@ -78,3 +88,7 @@ export const createReplica = (): Replica => ({
   failoverTimeout: 0,
   primary: null,
 });
+
+/** The number of writes in the log that ends at write `last`, which is -1 for an empty log. */
+export const logLength = (history: History<Write>, last: number): number =>
+  (historyAt(history, last)?.position ?? -1) + 1;

@@ -1,3 +1,5 @@
+// Measures how close the agents of an averaging protocol are to the true mean of their initial values.
+
 import type { Verdict } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
@@ -20,6 +22,8 @@ export interface GroundTruth {
 const LOG_FLOOR = 1e-30;
 /** Agents agree when their estimates differ by at most this fraction of the initial range. */
 const AGREEMENT_TOLERANCE = 1e-6;
+/** A consensus within this multiple of the tolerance of the true mean counts as correct. */
+const CORRECTNESS_FACTOR = 100;
 const LN_10 = log(10);
 
 export function computeGroundTruth(x: Float64Array): GroundTruth {
@@ -123,12 +127,14 @@ export function averagingVerdict(
     lowest = Math.min(lowest, x[agent]);
     highest = Math.max(highest, x[agent]);
   }
-  const tolerance = AGREEMENT_TOLERANCE * (truth.high - truth.low || Math.abs(truth.mean) || 1);
+  // If all initial values are equal, their size stands in for their range, or 1 if they are all 0.
+  const scale = truth.high - truth.low || Math.abs(truth.mean) || 1;
+  const tolerance = AGREEMENT_TOLERANCE * scale;
   const hasAgreed = highest - lowest <= tolerance;
   if (!hasAgreed || lowest === Infinity) return null;
   const consensus = (lowest + highest) / 2;
   const value = formatNumber(consensus);
-  if (Math.abs(consensus - truth.mean) <= 100 * tolerance)
+  if (Math.abs(consensus - truth.mean) <= CORRECTNESS_FACTOR * tolerance)
     return {
       state: 'converged',
       text: `All agents converged to the mean, ${value}, within 10⁻⁶ of the initial range.`,

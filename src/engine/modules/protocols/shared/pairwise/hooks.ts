@@ -12,6 +12,10 @@ import type { pairwiseParams, PairwiseValues } from './params.ts';
 import { observeExchanges } from './scene.ts';
 import { type ExchangeRule, massDrift, type PairwiseState } from './state.ts';
 
+/** Stands for no agent in `host.after`. Sequential timing uses this one clock for the whole run. */
+const GLOBAL_CLOCK = -1;
+
+/** Indices into `pairwiseTimers`. */
 const CLOCK_TIMER = 0;
 const REPLY_TIMER = 1;
 export const pairwiseTimers = ['clock', 'patience'] as const;
@@ -30,7 +34,8 @@ type PairwiseHooks = Required<
  * The hooks of a protocol in which two neighbours update their values together. The papers treat an exchange
  * as atomic. Here it is a request and a reply: the responder applies the rule and returns the initiator's new
  * value. The initiator rejects other requests while it waits, so that exchanges never overlap. A lost reply
- * leaves the exchange half applied, which changes the sum.
+ * leaves the exchange half applied, which changes the sum. The state's `outstandingMass` tracks that error, so
+ * that `check` can tell it from a bug.
  */
 export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
   return {
@@ -38,19 +43,18 @@ export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
 
     start: (_state, host, values, agent) => scheduleAgentClock(host, values, agent),
 
-    // Sequential timing uses one global clock, which is the timer of agent -1.
     begin(_state, host, values) {
-      if (values.clocks === 'ticks') host.after(-1, CLOCK_TIMER, values.periodSeconds / host.n);
+      if (values.clocks === 'ticks') scheduleGlobalClock(host, values);
     },
 
     wake(state, host, values, agent, timer) {
       if (timer === REPLY_TIMER) {
         state.waitingFor[agent] = -1;
         state.timeouts += 1;
-      } else if (agent < 0) {
-        const initiator = values.choose === 'links' ? sampleEdgeEndpoint(host) : host.dice.below(host.n);
+      } else if (agent === GLOBAL_CLOCK) {
+        const initiator = chooseInitiator(host, values);
         if (initiator >= 0 && host.alive[initiator]) sendRequest(state, host, values, initiator);
-        host.after(-1, CLOCK_TIMER, values.periodSeconds / host.n);
+        scheduleGlobalClock(host, values);
       } else {
         sendRequest(state, host, values, agent);
         scheduleAgentClock(host, values, agent);
@@ -62,16 +66,12 @@ export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
       const requestId = readRequestId(payload);
       state.messagesReceived += 1;
       if (typeof payload !== 'number') acceptPiggyback(state.seen, host, to, from, payload.piggyback);
-      if (kind === REQUEST) receiveRequest(state, host, rule, to, from, value, requestId);
-      else if (state.waitingFor[to] === from && state.requestId[to] === requestId) {
-        state.waitingFor[to] = -1;
-        host.cancel(to, REPLY_TIMER);
-        if (kind === BUSY) return;
-        host.log?.followed(to, EXCHANGE_RULES.adopt);
-        state.outstandingMass -= rule.mass(value) - rule.mass(state.x[to]);
-        state.x[to] = value;
-        observeExchanges(state, host)?.adopted(requestId);
-      }
+      if (kind === REQUEST) return receiveRequest(state, host, rule, to, from, value, requestId);
+      const isAwaited = state.waitingFor[to] === from && state.requestId[to] === requestId;
+      if (!isAwaited) return;
+      state.waitingFor[to] = -1;
+      host.cancel(to, REPLY_TIMER);
+      if (kind === REPLY) adoptReply(state, host, rule, to, value);
     },
 
     crash(state, _host, _values, agent) {
@@ -100,6 +100,11 @@ export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
   };
 }
 
+/** It ticks n times per period, so that each agent starts one exchange per period on average. */
+function scheduleGlobalClock(host: Host, values: PairwiseValues): void {
+  host.after(GLOBAL_CLOCK, CLOCK_TIMER, values.periodSeconds / host.n);
+}
+
 function scheduleAgentClock(host: Host, values: PairwiseValues, agent: number): void {
   if (values.clocks !== 'poisson') return;
   const neighbourCount = degree(host.graph, agent);
@@ -113,12 +118,12 @@ function meanDegree(graph: Graph): number {
   return graph.complete ? graph.n - 1 : graph.targets.length / graph.n;
 }
 
-/** Samples an agent with probability proportional to its degree. Returns -1 if the graph has no edges. */
-function sampleEdgeEndpoint({ graph, dice }: Host): number {
-  if (graph.complete) return dice.below(graph.n);
+/** A random agent, or an end of a random edge. Returns -1 if an edge is wanted and the graph has none. */
+function chooseInitiator({ graph, n, dice: random }: Host, values: PairwiseValues): number {
+  if (values.choose === 'agents' || graph.complete) return random.below(n);
   if (graph.targets.length === 0) return -1;
   // An agent appears in `targets` once for each of its edges.
-  return graph.targets[dice.below(graph.targets.length)];
+  return graph.targets[random.below(graph.targets.length)];
 }
 
 function sendRequest(state: PairwiseState, host: Host, values: PairwiseValues, initiator: number): void {
@@ -144,6 +149,7 @@ function receiveRequest(
   value: number,
   requestId: number,
 ): void {
+  // A request that the network has duplicated must be applied only once.
   if (host.network('duplication') > 0) {
     const pair = responder * host.n + initiator;
     if ((state.lastHandled.get(pair) ?? 0) >= requestId) return;
@@ -169,6 +175,21 @@ function receiveRequest(
   send(state, host, responder, initiator, REPLY, initiatorValue, requestId);
 }
 
+/** The initiator takes its new value, which completes the exchange. */
+function adoptReply(
+  state: PairwiseState,
+  host: Host,
+  rule: ExchangeRule,
+  initiator: number,
+  value: number,
+): void {
+  host.log?.followed(initiator, EXCHANGE_RULES.adopt);
+  state.outstandingMass -= rule.mass(value) - rule.mass(state.x[initiator]);
+  state.x[initiator] = value;
+  observeExchanges(state, host)?.adopted(state.requestId[initiator]);
+}
+
+/** A Byzantine sender may report a false value. Updates of other modules travel with the message. */
 function send(
   state: PairwiseState,
   host: Host,

@@ -1,3 +1,5 @@
+// Records the latest pairwise exchanges as hooks.ts carries them out, and shows them in a table.
+
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene } from '../../../../contract/scene.ts';
 import type { Exchange, PairwiseState } from './state.ts';
@@ -5,7 +7,9 @@ import type { Exchange, PairwiseState } from './state.ts';
 const SHOWN_EXCHANGES = 5;
 
 interface ExchangeObserver {
+  /** The responder has taken its new value and replied. */
   answered(requestId: number, exchange: Exchange): void;
+  /** The initiator has taken its new value from the reply. */
   adopted(requestId: number): void;
 }
 
@@ -39,9 +43,14 @@ export function exchangesScene(
       const exchange = recent.at(i);
       if (!exchange) return { label: '', cells: [] };
       const { agents, before, after, openRequest } = exchange;
-      const cells = [...before, after[0]].map(describeValue);
-      const adopted = openRequest === undefined ? describeValue(after[1]) : null;
-      return { label: agents.join(' and '), cells: [...cells, adopted], note: nameOutcome?.(exchange) };
+      const [responderAfter, initiatorAfter] = after;
+      const isComplete = openRequest === undefined;
+      const cells = [
+        ...before.map(describeValue),
+        describeValue(responderAfter),
+        isComplete ? describeValue(initiatorAfter) : null,
+      ];
+      return { label: agents.join(' and '), cells, note: nameOutcome?.(exchange) };
     }),
   };
 }
