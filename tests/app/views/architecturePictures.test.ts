@@ -7,7 +7,7 @@ import { requestsDemo } from '../../../src/engine/modules/environments/workloads
 import type { RunData } from '../../../src/app/session/runData.ts';
 import { drawPanels } from '../../../src/app/views/environment/draw/layout.ts';
 import { environmentPanels } from '../../../src/app/views/environment/draw/panels.ts';
-import { recentTasks } from '../../../src/app/views/environment/draw/steps.ts';
+import { recentTasks } from '../../../src/app/views/environment/draw/taskSteps.ts';
 import { drive } from '../session/helpers.ts';
 import { capture, palette } from './helpers.ts';
 

@@ -5,7 +5,7 @@ import { examples } from '../../../src/content/examples/index.ts';
 import type { RunData } from '../../../src/app/session/runData.ts';
 import { drawPanels } from '../../../src/app/views/environment/draw/layout.ts';
 import { environmentPanels } from '../../../src/app/views/environment/draw/panels.ts';
-import { recentTasks } from '../../../src/app/views/environment/draw/steps.ts';
+import { recentTasks } from '../../../src/app/views/environment/draw/taskSteps.ts';
 import { chooseAgents } from '../../../src/app/views/sequence/draw/agents.ts';
 import { drawSequence } from '../../../src/app/views/sequence/draw/draw.ts';
 import { messageTable, sequenceFrame } from '../../../src/app/views/sequence/draw/frame.ts';

@@ -1,12 +1,12 @@
-import { least, min } from 'd3';
+import { min } from 'd3';
 import { type CSSProperties, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { MenuItem } from '../../common/MenuItems.tsx';
 import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import type { PlaybackClock } from '../../session/clock.ts';
-import { type Failure, findFailureOfTask } from '../../session/failures.ts';
+import type { Failure } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
-import type { Point, Rect } from '../drawing/draw/surface.ts';
+import type { Rect, Size } from '../drawing/draw/surface.ts';
 import { FigureFrame, type FigureProps } from '../drawing/FigureFrame.tsx';
 import { PlotCanvas } from '../drawing/PlotCanvas.tsx';
 import { PlotTooltip, TooltipLines } from '../drawing/PlotTooltip.tsx';
@@ -15,15 +15,17 @@ import { usePlotSize } from '../drawing/usePlotSize.ts';
 import { PaintScheduler, useRunCanvas } from '../drawing/useRunCanvas.ts';
 import type { ExportableFigure } from '../export/draw/figure.ts';
 import { describeFailure } from '../failure/sentences.ts';
-import { attemptTable, describeReplay, listMarks, nameTasks, type StageMark } from './draw/describe.ts';
+import { attemptTable, describeReplay, nameTasks } from './draw/describe.ts';
 import { stageLegend } from './draw/paint.ts';
 import { figuresWidth, isNarrowStage, minStageHeight } from './draw/rows.ts';
-import { paintCaptions, paintStage, planStage } from './draw/stage.ts';
+import { paintCaptions, paintStage, planStage, type StagePlan } from './draw/stage.ts';
 import { buildWall } from './draw/wall.ts';
-import { explainEarlierFailure, explainInRow } from './store/failures.ts';
 import { TaskWall } from './TaskWall.tsx';
 import { useStagePlayer } from './useStagePlayer.ts';
-import { type StageSource, useTallies } from './useTallies.ts';
+import { type StageSource, type TalliedRow, useTallies } from './useTallies.ts';
+import type { TaskReplay } from '../../../engine/contract/replay.ts';
+import type { RunData } from '../../session/runData.ts';
+import { useStageCursor } from './useStageCursor.ts';
 import './stage.css';
 
 const EXPORT_WIDTH = 960;
@@ -37,7 +39,7 @@ export interface StageRun {
   source?: StageSource;
   /** Why it cannot be shown. */
   problem?: string;
-  /** The page's elements on either side of the scene. */
+  /** The elements on either side of the scene: the run's name on the left, and its metrics on the right. */
   heading: ReactNode;
   figures: ReactNode;
   /** The figures as text, for an exported picture. */
@@ -51,13 +53,6 @@ interface StageViewProps extends FigureProps {
   figuresTitle: string;
   /** Called for an agent of the first run. */
   onSelectAgent(agent: number): void;
-}
-
-type RowMark = StageMark & { row: number };
-
-function classifyRowHeight(height: number): 'tall' | 'medium' | 'low' {
-  if (height >= TALL_ROW) return 'tall';
-  return height >= MEDIUM_ROW ? 'medium' : 'low';
 }
 
 /**
@@ -77,32 +72,16 @@ export function StageView({
   const sources = runs.map(({ source }) => source);
   const { player, explained } = useStagePlayer(clock, sources);
   const { replays, isEmpty } = useStore(player.store);
-  const [cursor, setCursor] = useState<{ index: number; mark: RowMark } | null>(null);
-  const [announcement, announce] = useState('');
   const [scheduler] = useState(() => new PaintScheduler());
-  // `runs` is a new array on every render, so its sizes and names are memoized by way of strings.
-  const sizes = runs.map(({ agents }) => agents).join();
-  const agents = useMemo(() => sizes.split(',').map(Number), [sizes]);
-  const plan = useMemo(() => planStage(agents, replays, size), [agents, replays, size]);
-  const isNarrow = isNarrowStage(size.width);
-  const lowest = isNarrow ? 0 : (min(plan.rows, ({ figures }) => figures.height) ?? 0);
-  const room = classifyRowHeight(lowest);
+  const agentCounts = useAgentCounts(runs);
+  const plan = useMemo(() => planStage(agentCounts, replays, size), [agentCounts, replays, size]);
   const tallies = useTallies(sources, replays, isEmpty);
-  const runNames = runs.map(({ name }) => name).join('\n');
-  const wall = useMemo(
-    () =>
-      buildWall(runNames.split('\n').flatMap((name, row) => (tallies[row] ? { name, ...tallies[row] } : []))),
-    [runNames, tallies],
-  );
-  const hasMissing =
-    plan.rows.some(({ script }) => script?.tiles.some(({ look }) => look.state === 'missing')) ||
-    tallies.some((row) => row?.tasks.some(({ parts }) => parts.some(({ state }) => state === 'missing')));
-  const staged = runs.flatMap(({ name, source }, row) => {
-    const replay = replays[row];
-    return source && replay && !isEmpty ? { row, name, names: source.data, replay } : [];
-  });
+  const wall = useWall(runs, tallies);
+  const isNarrow = isNarrowStage(size.width);
+  const shownTasks = isEmpty ? [] : listShownTasks(runs, replays);
   // Seconds into the replay. A negative time draws the teams without a task.
-  const time = (): number => (isEmpty ? -1 : Math.min(player.position, plan.duration));
+  const readTime = (): number => (isEmpty ? -1 : Math.min(player.position, plan.duration));
+  // By row, the text that stands in place of a task.
   const notices = runs.map(
     ({ problem, source }) => problem ?? (isEmpty || !source ? '' : 'Has not finished this task yet'),
   );
@@ -115,64 +94,30 @@ export function StageView({
     paint(element, ratio) {
       player.setPlan(plan);
       player.catchUp();
-      paintStage(new CanvasSurface(element, size, ratio), palette, plan, time(), notices);
+      paintStage(new CanvasSurface(element, size, ratio), palette, plan, readTime(), notices);
       if (player.isReplaying) scheduler.request();
       return () => ({
-        legend: stageLegend(palette, hasMissing),
-        description:
-          staged.map(({ name, names, replay }) => `${name}: ${describeReplay(names, replay)}`).join(' ') ||
-          'No task is finished yet.',
+        legend: stageLegend(palette, hasMissingResults(plan, tallies)),
+        description: describeTasks(shownTasks),
       });
     },
   });
 
   const data = runs.map(({ source }) => source?.data);
-  const explain = (row: number, failure: Failure | undefined): void => {
-    explainInRow(data, clock, row, failure);
-    setCursor(null);
-  };
-  const explainEarlier = (): void => {
-    if (!explainEarlierFailure(data, clock, explained?.row ?? 0)) announce('No earlier task has failed.');
-  };
-  const findMarks = (): RowMark[] =>
-    staged.flatMap(({ row, names, replay }) => {
-      const { script } = plan.rows[row];
-      return script ? listMarks(names, replay, script, time()).map((mark) => ({ ...mark, row })) : [];
-    });
-  const findMarkAt = (at: Point): typeof cursor => {
-    const marks = findMarks();
-    const gap = ({ x, y, radius }: RowMark): number => Math.hypot(x - at.x, y - at.y) - radius;
-    const mark = least(marks, gap);
-    return mark && gap(mark) < 4 ? { index: marks.indexOf(mark), mark } : null;
-  };
-  const failureAt = ({ row, isFault }: RowMark): Failure | undefined => {
-    const [run, replay] = [data[row], replays[row]];
-    return isFault && run && replay ? findFailureOfTask(run.recording, replay.serial, clock.time) : undefined;
-  };
-  const pick = (mark?: RowMark): void => {
-    const failure = mark && failureAt(mark);
-    if (failure) explain(mark.row, failure);
-    else if (mark?.agent !== undefined && mark.row === 0) onSelectAgent(mark.agent);
-  };
-  const moveCursor = (by: 1 | -1): void => {
-    const marks = findMarks();
-    const index = ((cursor?.index ?? (by > 0 ? -1 : 0)) + by + marks.length) % marks.length;
-    const mark = marks.at(index);
-    setCursor(mark ? { index, mark } : null);
-    if (mark) announce([runs[mark.row].name, ...mark.lines].join('. '));
-  };
-  const onKey = (key: string): boolean => {
-    if (key === 'ArrowRight' || key === 'ArrowLeft') moveCursor(key === 'ArrowRight' ? 1 : -1);
-    else if (key === 'Enter' && cursor) pick(cursor.mark);
-    else if (key.toLowerCase() === 'w') explainEarlier();
-    else if (key === 'Escape' && (explained || cursor)) explain(0, undefined);
-    else return false;
-    return true;
-  };
+  const cursor = useStageCursor({
+    clock,
+    runNames: runs.map(({ name }) => name),
+    data,
+    replays: isEmpty ? [] : replays,
+    plan,
+    readTime,
+    explainedRow: explained?.row,
+    onSelectAgent,
+  });
 
   const getFigure = (): ExportableFigure => {
-    const full = { width: EXPORT_WIDTH, height: Math.round(1.7 * minStageHeight(agents, EXPORT_WIDTH)) };
-    const exported = planStage(agents, replays, full);
+    const full = { width: EXPORT_WIDTH, height: Math.round(1.7 * minStageHeight(agentCounts, EXPORT_WIDTH)) };
+    const exported = planStage(agentCounts, replays, full);
     const captions = runs.map(({ name, figureLines }) => ({ name, figures: figureLines }));
     return {
       title: 'Stage',
@@ -181,19 +126,13 @@ export function StageView({
       legend: summary.legend,
       size: full,
       draw(surface) {
-        paintStage(surface, palette, exported, time(), notices);
+        paintStage(surface, palette, exported, readTime(), notices);
         paintCaptions(surface, palette, exported, captions);
       },
-      tables: { Attempts: () => attemptTable(staged) },
+      tables: { Attempts: () => attemptTable(shownTasks) },
     };
   };
 
-  const toBox = ({ x, y, width, height }: Rect): CSSProperties => ({
-    left: x * size.scale,
-    top: y * size.scale,
-    width: width * size.scale,
-    height: height * size.scale,
-  });
   const explainedData = explained && data[explained.row];
   const emptyTitle = replays.length > 0 ? 'No task is finished yet' : 'Starting…';
   const taskTitle = isEmpty ? emptyTitle : `${nameTasks(replays, isNarrow)}, slowed down`;
@@ -201,18 +140,13 @@ export function StageView({
     <div className="stage-titles">
       <p role={explained ? 'status' : undefined}>
         {explainedData ? (
-          <>
-            <strong>
-              {runs[explained.row].name} failed task {explained.failure.serial + 1}.
-            </strong>{' '}
-            {describeFailure(explainedData, explained.failure)}{' '}
-            <button type="button" className="link" onClick={explainEarlier}>
-              Earlier failure
-            </button>{' '}
-            <button type="button" className="link" onClick={() => explain(0, undefined)}>
-              Close
-            </button>
-          </>
+          <FailureTitle
+            runName={runs[explained.row].name}
+            data={explainedData}
+            failure={explained.failure}
+            onEarlier={cursor.explainEarlier}
+            onClose={cursor.closeExplanation}
+          />
         ) : (
           taskTitle
         )}
@@ -225,7 +159,7 @@ export function StageView({
     </div>
   );
   const style = {
-    '--stage-height': `${minStageHeight(agents, size.width) * size.scale}px`,
+    '--stage-height': `${minStageHeight(agentCounts, size.width) * size.scale}px`,
   } as CSSProperties;
   return (
     <>
@@ -235,7 +169,10 @@ export function StageView({
           className="viz-stage"
           name="Stage"
           legend={summary.legend}
-          {...{ banner, announcement, plotRef, getFigure }}
+          banner={banner}
+          announcement={cursor.announcement}
+          plotRef={plotRef}
+          getFigure={getFigure}
           animated
         >
           <PlotCanvas
@@ -243,23 +180,10 @@ export function StageView({
             size={size}
             description={summary.description}
             keyboardHelp="Left and right: read each agent and tile. Enter: select it. W: replay a failed task."
-            clickable={
-              cursor !== null &&
-              (cursor.mark.agent === undefined ? failureAt(cursor.mark) !== undefined : cursor.mark.row === 0)
-            }
-            onHover={(at) => setCursor(at && findMarkAt(at))}
-            onPick={(at) => pick(findMarkAt(at)?.mark)}
-            onKey={onKey}
+            {...cursor.canvasProps}
           />
-          {plan.rows.map(({ name, figures }, row) => (
-            <section key={row} className="stage-row" aria-label={runs[row].name}>
-              <header style={toBox(name)}>{runs[row].heading}</header>
-              <div className="stage-figures" data-room={room} style={toBox(figures)}>
-                {runs[row].figures}
-              </div>
-            </section>
-          ))}
-          {cursor && (
+          <RowOverlays runs={runs} plan={plan} size={size} />
+          {cursor.mark && (
             <PlotTooltip at={cursor.mark} size={size}>
               <TooltipLines lines={cursor.mark.lines} />
             </PlotTooltip>
@@ -270,11 +194,112 @@ export function StageView({
             label="Replay a failed task"
             help="Why did it fail? (W)"
             keywords="cause, error"
-            onSelect={explainEarlier}
+            onSelect={cursor.explainEarlier}
           />
         </ViewMenuItems>
       </div>
       {wall && <TaskWall {...wall} isStale={isEmpty} />}
     </>
   );
+}
+
+/** `runs` is a new array on every render, so the counts are memoized by way of a string. */
+function useAgentCounts(runs: readonly StageRun[]): number[] {
+  const joined = runs.map(({ agents }) => agents).join();
+  return useMemo(() => joined.split(',').map(Number), [joined]);
+}
+
+/** The contents of the `TaskWall`. Like the counts of agents, the names are memoized by way of a string. */
+function useWall(
+  runs: readonly StageRun[],
+  tallies: readonly (TalliedRow | null)[],
+): ReturnType<typeof buildWall> {
+  const joinedNames = runs.map(({ name }) => name).join('\n');
+  return useMemo(() => {
+    const names = joinedNames.split('\n');
+    return buildWall(names.flatMap((name, row) => (tallies[row] ? { name, ...tallies[row] } : [])));
+  }, [joinedNames, tallies]);
+}
+
+/** A task on stage, with the name of its run and the source of its agents' names. */
+interface ShownTask {
+  name: string;
+  names: RunData;
+  replay: TaskReplay;
+}
+
+function listShownTasks(runs: readonly StageRun[], replays: readonly (TaskReplay | null)[]): ShownTask[] {
+  return runs.flatMap(({ name, source }, row) => {
+    const replay = replays[row];
+    return source && replay ? { name, names: source.data, replay } : [];
+  });
+}
+
+function describeTasks(tasks: readonly ShownTask[]): string {
+  if (tasks.length === 0) return 'No task is finished yet.';
+  return tasks.map(({ name, names, replay }) => `${name}: ${describeReplay(names, replay)}`).join(' ');
+}
+
+/** Whether the stage or the wall under it shows a missing result, which then needs an entry in the legend. */
+function hasMissingResults(plan: StagePlan, tallies: readonly (TalliedRow | null)[]): boolean {
+  const isMissing = ({ state }: { state: string }): boolean => state === 'missing';
+  const isOnStage = plan.rows.some(({ script }) => script?.tiles.some(({ look }) => isMissing(look)));
+  return isOnStage || tallies.some((row) => row?.tasks.some(({ parts }) => parts.some(isMissing)));
+}
+
+interface FailureTitleProps {
+  runName: string;
+  data: RunData;
+  failure: Failure;
+  onEarlier(): void;
+  onClose(): void;
+}
+
+/** Replaces the title of the task while its failure is being explained. */
+function FailureTitle({ runName, data, failure, onEarlier, onClose }: FailureTitleProps): ReactNode {
+  return (
+    <>
+      <strong>
+        {runName} failed task {failure.serial + 1}.
+      </strong>{' '}
+      {describeFailure(data, failure)}{' '}
+      <button type="button" className="link" onClick={onEarlier}>
+        Earlier failure
+      </button>{' '}
+      <button type="button" className="link" onClick={onClose}>
+        Close
+      </button>
+    </>
+  );
+}
+
+function classifyRowHeight(height: number): 'tall' | 'medium' | 'low' {
+  if (height >= TALL_ROW) return 'tall';
+  return height >= MEDIUM_ROW ? 'medium' : 'low';
+}
+
+interface RowOverlaysProps {
+  runs: readonly StageRun[];
+  plan: StagePlan;
+  size: Size & { scale: number };
+}
+
+/** Each run's heading and figures, as HTML over the areas that the canvas leaves free for them. */
+function RowOverlays({ runs, plan, size }: RowOverlaysProps): ReactNode {
+  const lowestHeight = min(plan.rows, ({ figures }) => figures.height) ?? 0;
+  const room = isNarrowStage(size.width) ? 'low' : classifyRowHeight(lowestHeight);
+  const toBox = ({ x, y, width, height }: Rect): CSSProperties => ({
+    left: x * size.scale,
+    top: y * size.scale,
+    width: width * size.scale,
+    height: height * size.scale,
+  });
+  return plan.rows.map(({ name, figures }, row) => (
+    <section key={row} className="stage-row" aria-label={runs[row].name}>
+      <header style={toBox(name)}>{runs[row].heading}</header>
+      <div className="stage-figures" data-room={room} style={toBox(figures)}>
+        {runs[row].figures}
+      </div>
+    </section>
+  ));
 }

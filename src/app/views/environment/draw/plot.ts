@@ -1,3 +1,4 @@
+/** Draws a module's plot scene: coloured regions, axes, lines, points and text labels, in that order. */
 import { max } from 'd3';
 import type { PlotAxis, PlotLine, PlotPoint, PlotScene } from '../../../../engine/contract/scene.ts';
 import { formatQuantity, labelWithUnit } from '../../../common/format.ts';
@@ -6,7 +7,14 @@ import { writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, segment } from '../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Size, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
+import {
+  clamp,
+  type Point,
+  type Rect,
+  type Size,
+  type Surface,
+  TICK_PADDING,
+} from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 import { stacksPanel } from './plotStacks.ts';
@@ -110,6 +118,7 @@ function drawAxes(
   writeWithin(surface, right - rect.x, titleOf(scene.x), right, bottom + 29, { fill, anchor: 'end' });
 }
 
+/** Tints the background. The regions are a grid of cells from the bottom left, each with the index of its style. */
 function drawRegions(surface: Surface, palette: Palette, { regions }: PlotScene, plot: Rect): void {
   if (!regions) return;
   const { columns, cells, styles } = regions;
@@ -158,55 +167,78 @@ function describePoint(
   return [note ? `${name}, ${note}` : name, ...place, ...(ends ? [`${intervalLabel}: ${ends}`] : [])];
 }
 
+/** The pixel row of a value, kept within the plot. */
+const toPixelY = ({ plot, y }: PlotLayout, value: number): number =>
+  clamp(y.scale(value), plot.y, plot.y + plot.height);
+
+/** The box that a tile fills or a node fits in: the point's `room` in pixels, or else a default square. */
+function measureRoom({ room }: PlotPoint, { plot, x, y }: PlotLayout): Size {
+  if (room) return { width: x.scale(room[0]) - x.scale(0), height: y.scale(0) - y.scale(room[1]) };
+  const diameter = 2 * clamp(Math.min(plot.width, plot.height) / 12, ...NODE_RADII);
+  return { width: diameter, height: diameter };
+}
+
+function measureRadius(point: PlotPoint, size: keyof typeof RADII | 'node', layout: PlotLayout): number {
+  if (size === 'node') {
+    const { width, height } = measureRoom(point, layout);
+    return Math.min(width / 2, height / 2, MAX_NODE_RADIUS);
+  }
+  const largestRadius = clamp(Math.min(layout.plot.width, layout.plot.height) / 16, 7, MARGIN);
+  return largestRadius * RADII[size];
+}
+
+/** Draws a point as a rectangle, and returns the rectangle. */
+function drawTilePoint(painter: ScenePainter, point: PlotPoint, centre: Point, layout: PlotLayout): Rect {
+  const { width, height } = measureRoom(point, layout);
+  const rect = { x: centre.x - width / 2, y: centre.y - height / 2, width, height };
+  if (point.note) painter.drawNotedTile(rect, point.style, point.note, point.text);
+  else painter.drawTile(rect, point.style, point.text);
+  return rect;
+}
+
+/** Draws a ring around a point's disc, and returns its entry in the legend. */
+function drawRing(
+  surface: Surface,
+  palette: Palette,
+  ring: NonNullable<PlotPoint['ring']>,
+  centre: Point,
+  radius: number,
+): LegendItem {
+  const colour = resolveColour(palette, hueColours[ring.colour]);
+  surface.path({ stroke: colour, width: clamp(radius / 5, 1, 3) }, (path) =>
+    circle(path, centre.x, centre.y, RING_SCALE * radius),
+  );
+  return { label: ring.label, mark: 'outline', colour };
+}
+
 function drawPoints(
   surface: Surface,
-  { palette, agent }: PanelContext,
+  { palette, agent: selectedAgent }: PanelContext,
   scene: PlotScene,
-  { plot, x, y }: PlotLayout,
+  layout: PlotLayout,
 ): Pick<DrawnPanel, 'areas' | 'legend'> {
+  const { plot, x } = layout;
   const painter = new ScenePainter(surface, palette);
-  const rowOf = (value: number): number => clamp(y.scale(value), plot.y, plot.y + plot.height);
-  const fullRadius = clamp(Math.min(plot.width, plot.height) / 16, 7, MARGIN);
-  const nodeRadius = clamp(Math.min(plot.width, plot.height) / 12, ...NODE_RADII);
   const rings = new Map<string, LegendItem>();
   const areas = scene.points.map((point): HitArea => {
-    const centre = { x: clamp(x.scale(point.at[0]), plot.x, plot.x + plot.width), y: rowOf(point.at[1]) };
-    const [width, height] = point.room
-      ? [x.scale(point.room[0]) - x.scale(0), y.scale(0) - y.scale(point.room[1])]
-      : [2 * nodeRadius, 2 * nodeRadius];
+    const { at, agent, size = 'medium' } = point;
+    const centre = { x: clamp(x.scale(at[0]), plot.x, plot.x + plot.width), y: toPixelY(layout, at[1]) };
     const describe = (): string[] => describePoint(scene, point);
-    if (point.size === 'tile') {
-      const rect = { x: centre.x - width / 2, y: centre.y - height / 2, width, height };
-      if (point.note) painter.drawNotedTile(rect, point.style, point.note, point.text);
-      else painter.drawTile(rect, point.style, point.text);
-      return { rect, agent: point.agent, describe };
-    }
-    const radius =
-      point.size === 'node'
-        ? Math.min(width / 2, height / 2, MAX_NODE_RADIUS)
-        : fullRadius * RADII[point.size ?? 'medium'];
+    if (size === 'tile') return { rect: drawTilePoint(painter, point, centre, layout), agent, describe };
+
+    const radius = measureRadius(point, size, layout);
     if (point.interval) {
-      const [low, high] = point.interval.map(rowOf);
+      const [low, high] = point.interval.map((end) => toPixelY(layout, end));
       surface.path({ fill: palette.soft, opacity: 0.3 }, (path) =>
         path.rect(centre.x - radius / 2, high, radius, low - high),
       );
     }
     painter.drawDisc(centre, radius, point.style, point.text);
-    if (point.ring) {
-      const { label, colour: hue } = point.ring;
-      const colour = resolveColour(palette, hueColours[hue]);
-      surface.path({ stroke: colour, width: clamp(radius / 5, 1, 3) }, (path) =>
-        circle(path, centre.x, centre.y, RING_SCALE * radius),
-      );
-      rings.set(label, { label, mark: 'outline', colour });
-    }
-    if (point.agent === agent)
+    if (point.ring) rings.set(point.ring.label, drawRing(surface, palette, point.ring, centre, radius));
+    if (agent === selectedAgent)
       surface.path({ stroke: palette.ink, width: 2 }, (path) => circle(path, centre.x, centre.y, radius + 1));
-    return {
-      rect: { x: centre.x - radius, y: centre.y - radius, width: 2 * radius, height: 2 * radius },
-      agent: point.agent,
-      describe,
-    };
+    const rect = { x: centre.x - radius, y: centre.y - radius, width: 2 * radius, height: 2 * radius };
+    return { rect, agent, describe };
   });
   const legend = [...painter.discLegend, ...rings.values()];
   if (scene.intervalLabel)
@@ -214,6 +246,7 @@ function drawPoints(
   return { areas, legend };
 }
 
+/** Landmarks are texts at fixed places in the plot, each with an optional note under it. */
 function drawLandmarks(
   surface: Surface,
   palette: Palette,

@@ -1,5 +1,5 @@
 /** The service diagram in detail: every replica with its queue and the requests that it serves. */
-import { greatest, interpolateNumber, max, rollup, sum } from 'd3';
+import { greatest, interpolateNumber, max, rollup } from 'd3';
 import type { Replica, ServicesScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE } from '../../drawing/draw/palette.ts';
@@ -9,82 +9,34 @@ import { textWidth } from '../../drawing/draw/text.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
 import type { DrawnPanel, HitArea, PanelContext } from './panel.ts';
-import { callDepths, describeCalls, listFlights } from './serviceCalls.ts';
+import { describeCalls, listFlights } from './serviceCalls.ts';
+import {
+  HEADING_HEIGHT,
+  layOutClients,
+  layOutServices,
+  NOTE_HEIGHT,
+  PROCESS_SHARE,
+  type ReplicaBox,
+  type ServiceBox,
+} from './replicaLayout.ts';
 
-type Service = ServicesScene['services'][number];
-
-const HEADING_HEIGHT = 18;
-const NOTE_HEIGHT = 18;
-export const MIN_REPLICA_HEIGHT = 7;
-const MAX_ROW_HEIGHT = 72;
-const MAX_PROCESS_HEIGHT = 44;
-const MIN_COLUMN_WIDTH = 76;
-/** The share of a service's column that its processes take. Links and queues have the rest. */
-const PROCESS_SHARE = 0.38;
-const TILE_PITCH = 9;
-const MAX_TILE_HEIGHT = 28;
+/** A queue has this many places for requests, each `TILE_PITCH` pixels wide with its gap. */
 const QUEUE_PLACES = 4;
+const TILE_PITCH = 9;
 const QUEUE_WIDTH = QUEUE_PLACES * TILE_PITCH;
+const MAX_TILE_HEIGHT = 28;
+/** A lower box has no room for text. */
+const MIN_TEXT_HEIGHT = 11;
+/** A corner radius of almost half the height gives a box round ends. */
+const ROUND_END = 0.499;
+/** A link is drawn as this many straight segments. */
 const CURVE_STEPS = 12;
 const HEADING_FONT = { size: 13, bold: true, anchor: 'middle' } as const;
-
-interface ReplicaBox {
-  replica: Replica;
-  process: Rect;
-}
-
-interface ServiceBox {
-  service: Service;
-  modules: readonly string[];
-  rows: ReplicaBox[];
-}
 
 const leftOf = ({ x, y, height }: Rect): Point => ({ x, y: y + height / 2 });
 const rightOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width, y: y + height / 2 });
 /** The back of the queue in front of a process. */
 const entranceOf = (process: Rect): Point => leftOf({ ...process, x: process.x - QUEUE_WIDTH });
-const clientsWidth = ({ width }: Rect): number => clamp(0.12 * width, 46, 66);
-
-/** The height of the tallest column of services with the note under it, or 0 if the scene has no replicas. */
-export function measureReplicas(scene: ServicesScene, rowHeight = MAX_ROW_HEIGHT): number {
-  const depths = callDepths(scene);
-  const heights = scene.services.map(({ replicas }) =>
-    replicas ? HEADING_HEIGHT + rowHeight * replicas.length : 0,
-  );
-  const tallest = max(depths, (depth) => sum(heights.filter((_, index) => depths[index] === depth)));
-  return tallest ? tallest + NOTE_HEIGHT : 0;
-}
-
-export function haveRoomForReplicas(scene: ServicesScene, rect: Rect): boolean {
-  const height = measureReplicas(scene, MIN_REPLICA_HEIGHT);
-  const width = clientsWidth(rect) + MIN_COLUMN_WIDTH * Math.max(...callDepths(scene));
-  return height > 0 && height <= rect.height && width <= rect.width;
-}
-
-/** Service 0 is the clients and has no box, so service i has box i − 1. Callers stand to the left of their callees. */
-function layOut(scene: ServicesScene, rect: Rect): ServiceBox[] {
-  const depths = callDepths(scene);
-  const pitch = (rect.width - clientsWidth(rect) - 1) / Math.max(...depths);
-  const moduleCount = max(scene.services, ({ modules }) => modules?.length) ?? 1;
-  // A monolith spans the columns that its modules would have as services.
-  const width = pitch * (1 - (1 - PROCESS_SHARE) / moduleCount);
-  let rowHeight = MAX_ROW_HEIGHT;
-  while (measureReplicas(scene, rowHeight) > rect.height) rowHeight -= 1;
-  const height = Math.min(MAX_PROCESS_HEIGHT, 0.84 * rowHeight, 0.7 * width);
-  const heightOf = ({ replicas = [] }: Service): number => HEADING_HEIGHT + rowHeight * replicas.length;
-  return scene.services.slice(1).map((service, index) => {
-    const depth = depths[index + 1];
-    const column = scene.services.filter((_, other) => depths[other] === depth);
-    const above = sum(column.slice(0, column.indexOf(service)), heightOf);
-    const top = rect.y + (rect.height - NOTE_HEIGHT - sum(column, heightOf)) / 2 + above + HEADING_HEIGHT;
-    const x = rect.x + clientsWidth(rect) + depth * pitch - width;
-    const rows = (service.replicas ?? []).map((replica, row) => ({
-      replica,
-      process: { x, y: top + (row + 0.5) * rowHeight - height / 2, width, height },
-    }));
-    return { service, modules: service.modules ?? [service.name], rows };
-  });
-}
 
 /** Requests line up towards the process, in outlined places. A queue that is too long for its places is a bar with its length. */
 function drawQueue(surface: Surface, { palette }: PanelContext, { replica, process }: ReplicaBox): void {
@@ -105,9 +57,11 @@ function drawQueue(surface: Surface, { palette }: PanelContext, { replica, proce
     else for (let place = 0; place < replica.queue; place++) roundedRect(path, boxOf(place, 1), 2);
   });
   const style = { fill: palette.ink, size: 11, bold: true, anchor: 'middle' } as const;
-  if (isLong && height >= 11) surface.text(formatNumber(replica.queue), x - 2 - QUEUE_WIDTH / 2, y, style);
+  if (isLong && height >= MIN_TEXT_HEIGHT)
+    surface.text(formatNumber(replica.queue), x - 2 - QUEUE_WIDTH / 2, y, style);
 }
 
+/** A replica, with a tile for each of its modules that is blue while the module serves requests. */
 function drawProcess(
   surface: Surface,
   context: PanelContext,
@@ -124,24 +78,24 @@ function drawProcess(
     dash: isAlive ? undefined : [3, 3],
   };
   surface.path({ ...outline, fill: palette.paper }, (path) =>
-    roundedRect(path, process, 0.499 * process.height),
+    roundedRect(path, process, ROUND_END * process.height),
   );
   const write = (text: string, box: Rect, fill: string): void => {
-    if (box.height >= 11)
+    if (box.height >= MIN_TEXT_HEIGHT)
       writeWithin(surface, box.width, text, box.x + box.width / 2, leftOf(box).y, { fill, anchor: 'middle' });
   };
   if (!isAlive) return write('Crashed', process, palette.soft);
-  replica.serving.forEach(({ length }, index) => {
+  replica.serving.forEach(({ length: requestCount }, index) => {
     const tile = {
       x: process.x + inset + index * pitch,
       y: process.y + inset,
       width: pitch - inset,
       height: process.height - 2 * inset,
     };
-    surface.path({ fill: length > 0 ? palette.series[BLUE] : palette.grid }, (path) =>
-      roundedRect(path, tile, 0.499 * tile.height),
+    surface.path({ fill: requestCount > 0 ? palette.series[BLUE] : palette.grid }, (path) =>
+      roundedRect(path, tile, ROUND_END * tile.height),
     );
-    if (length > 1) write(`×${length}`, tile, palette.paper);
+    if (requestCount > 1) write(`×${requestCount}`, tile, palette.paper);
   });
 }
 
@@ -158,18 +112,18 @@ const pointOnLink = (from: Point, to: Point, t: number): Point => ({
   y: interpolateNumber(from.y, to.y)(t * t * (3 - 2 * t)),
 });
 
-/** Links from each caller to the replicas of its callee, with the calls on them. */
-function drawRoutes(
+/** Links from every replica of each caller to every replica of its callee. Service i has box i − 1. */
+function drawLinks(
   surface: Surface,
-  context: PanelContext,
+  { palette }: PanelContext,
   scene: ServicesScene,
   clients: Rect,
   boxes: ServiceBox[],
 ): void {
-  const { palette } = context;
   for (const { from, to } of scene.calls) {
     const sources = from === 0 ? [clients] : boxes[from - 1].rows.map(({ process }) => process);
     const targets = boxes[to - 1].rows.map(({ process }) => entranceOf(process));
+    // The more links there are, the fainter each one is.
     const opacity = clamp(3 / Math.sqrt(sources.length * targets.length), 0.25, 0.8);
     for (const source of sources.map(rightOf))
       surface.path({ stroke: palette.muted, opacity }, (path) => {
@@ -182,37 +136,49 @@ function drawRoutes(
         }
       });
   }
+}
+
+/** A comet, a quarter of its link long, for each call between services that is under way. */
+function drawCalls(surface: Surface, context: PanelContext, scene: ServicesScene, boxes: ServiceBox[]): void {
   for (const { call, from, to, progress } of listFlights(context, scene)) {
     const source = boxes[call.from - 1].rows.find(({ replica }) => replica.agent === from);
     const target = boxes[call.to - 1].rows.find(({ replica }) => replica.agent === to);
     if (!source || !target) continue;
-    const [tail, tip] = [0.75 * progress, 0.25 + 0.75 * progress].map((t) =>
-      pointOnLink(rightOf(source.process), entranceOf(target.process), t),
-    );
-    drawComet(surface, palette.live, tail, tip, 4);
+    const start = rightOf(source.process);
+    const end = entranceOf(target.process);
+    const tail = pointOnLink(start, end, 0.75 * progress);
+    const tip = pointOnLink(start, end, 0.25 + 0.75 * progress);
+    drawComet(surface, context.palette.live, tail, tip, 4);
   }
 }
 
-/**
- * Points at the service with the most waiting requests, while replicas of other services have nothing to do.
- * Returns whether there is one.
- */
+/** Requests that wait at one service while replicas of other services have nothing to do. */
+interface Imbalance {
+  waiting: number;
+  free: number;
+  /** The lowest replica with a queue, in the service with the most waiting requests. */
+  queued: ReplicaBox;
+}
+
+function findImbalance(boxes: ServiceBox[], alive: Uint8Array): Imbalance | undefined {
+  const fullest = greatest(boxes, ({ service }) => service.queue ?? 0);
+  if (!fullest) return undefined;
+  const isIdle = ({ replica }: ReplicaBox): boolean =>
+    replica.serving.every((requests) => requests.length === 0);
+  const otherReplicas = boxes.filter((box) => box !== fullest).flatMap(({ rows }) => rows);
+  const free = otherReplicas.filter((row) => alive[row.replica.agent] && isIdle(row)).length;
+  const waiting = fullest.service.queue ?? 0;
+  const queued = fullest.rows.findLast(({ replica }) => replica.queue > 0);
+  return queued && waiting >= 2 && free > 0 ? { waiting, free, queued } : undefined;
+}
+
+/** A note under the diagram, with a line up to the queue. */
 function drawImbalance(
   surface: Surface,
   { palette }: PanelContext,
   rect: Rect,
-  boxes: ServiceBox[],
-  alive: Uint8Array,
-): boolean {
-  const fullest = greatest(boxes, ({ service }) => service.queue ?? 0);
-  const waiting = fullest?.service.queue ?? 0;
-  const free = boxes
-    .flatMap((box) => (box === fullest ? [] : box.rows))
-    .filter(
-      ({ replica }) => alive[replica.agent] && replica.serving.every(({ length }) => length === 0),
-    ).length;
-  const queued = fullest?.rows.findLast(({ replica }) => replica.queue > 0);
-  if (!queued || waiting < 2 || free === 0) return false;
+  { waiting, free, queued }: Imbalance,
+): void {
   const text = `${formatNumber(waiting)} wait here while ${formatCount(free, 'machine')} ${free === 1 ? 'is' : 'are'} free`;
   const style = { fill: palette.ink, bold: true, anchor: 'middle' } as const;
   const half = textWidth(text, style) / 2;
@@ -222,7 +188,6 @@ function drawImbalance(
     segment(path, x, queued.process.y + queued.process.height, x, bottom - NOTE_HEIGHT),
   );
   surface.text(text, clamp(x, rect.x + half, rect.x + rect.width - half), bottom - NOTE_HEIGHT / 2, style);
-  return true;
 }
 
 /** Names the lowest queue of each column. */
@@ -240,6 +205,7 @@ function labelQueues(surface: Surface, { palette }: PanelContext, boxes: Service
     });
 }
 
+/** Names a service, or each module of a monolith, above its first replica. `right` is the edge of the picture. */
 function drawHeadings(
   surface: Surface,
   { palette }: PanelContext,
@@ -247,26 +213,28 @@ function drawHeadings(
   right: number,
 ): void {
   const { process } = rows[0];
-  // A single name stands over the queue too.
-  const overhang = modules.length > 1 ? 0 : QUEUE_WIDTH;
-  const [x, y, width] = [process.x - overhang, process.y, process.width + overhang];
-  const pitch = width / modules.length;
-  const sample = rows.length < service.agents.length ? `, ${rows.length} of ${service.agents.length}` : '';
-  // A name that is wider than its box must still end inside the picture.
-  const room =
-    modules.length > 1 ? pitch : Math.min(process.width / PROCESS_SHARE, 2 * (right - x - width / 2));
-  for (const [index, name] of modules.entries())
-    writeWithin(
-      surface,
-      room,
-      index === 0 ? name + sample : name,
-      x + (index + 0.5) * pitch,
-      y - HEADING_HEIGHT / 2 - 1,
-      {
-        ...HEADING_FONT,
-        fill: palette.ink,
-      },
-    );
+  const y = process.y - HEADING_HEIGHT / 2 - 1;
+  const style = { ...HEADING_FONT, fill: palette.ink };
+  const sampleNote =
+    rows.length < service.agents.length ? `, ${rows.length} of ${service.agents.length}` : '';
+  const names = modules.map((name, index) => (index === 0 ? name + sampleNote : name));
+  if (names.length > 1) {
+    const pitch = process.width / names.length;
+    for (const [index, name] of names.entries())
+      writeWithin(surface, pitch, name, process.x + (index + 0.5) * pitch, y, style);
+    return;
+  }
+  // A single name is centred over the queue and the process. It may fill the column, but must end inside the picture.
+  const left = process.x - QUEUE_WIDTH;
+  const halfWidth = (process.width + QUEUE_WIDTH) / 2;
+  const room = Math.min(process.width / PROCESS_SHARE, 2 * (right - left - halfWidth));
+  writeWithin(surface, room, names[0], left + halfWidth, y, style);
+}
+
+function drawClients(surface: Surface, { palette }: PanelContext, name: string, box: Rect): void {
+  surface.path({ fill: palette.paper, stroke: palette.muted }, (path) => roundedRect(path, box, 6));
+  const style = { fill: palette.ink, size: 13, anchor: 'middle' } as const;
+  writeWithin(surface, box.width - 2, name, box.x + box.width / 2, box.y + box.height / 2, style);
 }
 
 /** Draws the scene. Call it only where `haveRoomForReplicas` holds. */
@@ -278,16 +246,11 @@ export function drawReplicas(
 ): DrawnPanel {
   const { data, palette } = context;
   const alive = data.aliveAt(context.time);
-  const boxes = layOut(scene, rect);
-  const middle = rect.y + (rect.height + HEADING_HEIGHT - NOTE_HEIGHT) / 2;
-  const clients = { x: rect.x + 1, y: middle - 14, width: clientsWidth(rect), height: 28 };
-  drawRoutes(surface, context, scene, clients, boxes);
-  surface.path({ fill: palette.paper, stroke: palette.muted }, (path) => roundedRect(path, clients, 6));
-  writeWithin(surface, clients.width - 2, scene.services[0].name, clients.x + clients.width / 2, middle, {
-    fill: palette.ink,
-    size: 13,
-    anchor: 'middle',
-  });
+  const boxes = layOutServices(scene, rect);
+  const clients = layOutClients(rect);
+  drawLinks(surface, context, scene, clients, boxes);
+  drawCalls(surface, context, scene, boxes);
+  drawClients(surface, context, scene.services[0].name, clients);
   const areas = boxes.flatMap((box) =>
     box.rows.map((row, index): HitArea => {
       const { replica, process } = row;
@@ -301,8 +264,9 @@ export function drawReplicas(
       return { rect: process, agent: replica.agent, describe };
     }),
   );
-  const hasNote = drawImbalance(surface, context, rect, boxes, alive);
-  if (!hasNote) labelQueues(surface, context, boxes);
+  const imbalance = findImbalance(boxes, alive);
+  if (imbalance) drawImbalance(surface, context, rect, imbalance);
+  else labelQueues(surface, context, boxes);
   const legend: LegendItem[] = [
     { label: 'At work', mark: 'box', colour: palette.series[BLUE] },
     { label: 'Free', mark: 'box', colour: palette.grid },

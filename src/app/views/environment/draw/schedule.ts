@@ -1,3 +1,7 @@
+/**
+ * Draws the Gantt charts of a schedule scene. Each has a lane of bars for each resource, and may have flights:
+ * arcs above a lane's bars for things that are in transit.
+ */
 import { max, sort, sum } from 'd3';
 import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
@@ -122,6 +126,52 @@ function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule:
   }
 }
 
+/** The line above a schedule: its heading, and if it has finished, the label of a vertical line at that time. */
+function drawHeader(
+  surface: Surface,
+  palette: Palette,
+  { rect, scale }: Lanes,
+  { heading, finish, top, bottom }: { heading: string; finish?: number; top: number; bottom: number },
+): void {
+  const style = { ...HEADER_FONT, fill: palette.ink };
+  const y = top - HEADER_HEIGHT / 2 - 1;
+  const title = heading && truncate(heading, rect.width / 2, style);
+  if (title) surface.text(title, rect.x, y, style);
+  if (finish === undefined) return;
+
+  const x = scale(finish);
+  surface.path({ stroke: palette.ink, width: 3 }, (path) => segment(path, x, top - 2, x, bottom));
+  const text = `Finished at ${formatTime(finish)}`;
+  const half = textWidth(text, style) / 2;
+  const titleWidth = textWidth(title, style);
+  const centre = clamp(x, rect.x + titleWidth + 8 + half, rect.x + rect.width - half - 1);
+  const labels = new LabelPlacer(surface, rect);
+  labels.reserve({ x: rect.x, y: y - 6, width: titleWidth, height: 12 });
+  labels.place(text, centre, y, { ...style, anchor: 'middle' });
+}
+
+/** The area to the right of the lanes' names and above the time axis. */
+function layOutPlot({ schedules }: ScheduleScene, rect: Rect): Rect {
+  const allLanes = schedules.flatMap(({ lanes }) => lanes);
+  const widestName =
+    max(allLanes, ({ name, label = name, isSummary }) => textWidth(label, { bold: isSummary })) ?? 0;
+  const left = Math.min(widestName, 0.25 * rect.width) + 8;
+  return {
+    x: rect.x + left,
+    y: rect.y,
+    width: Math.max(1, rect.width - left - 10),
+    height: Math.max(1, rect.height - X_AXIS_HEIGHT),
+  };
+}
+
+/** Leaves out an entry such as "Job 3" if its bars say "3". */
+function dropNumberedEntries(legend: readonly LegendItem[], { schedules }: ScheduleScene): LegendItem[] {
+  const texts = new Set(schedules.flatMap(({ bars }) => bars.map(({ text }) => text)));
+  const isOnBars = ({ label }: LegendItem): boolean =>
+    keepNumber(label) !== label && texts.has(keepNumber(label));
+  return legend.filter((item) => !isOnBars(item));
+}
+
 function drawSchedules(
   surface: Surface,
   rect: Rect,
@@ -130,62 +180,37 @@ function drawSchedules(
 ): DrawnPanel {
   const { palette } = context;
   const { schedules } = scene;
-  const [, ...others] = counterparts(context, scene);
-  const range = { from: scene.start ?? 0, to: max([scene, ...others], endOf) ?? 1 };
-  const widest =
-    max(schedules, ({ lanes }) =>
-      max(lanes, ({ name, label = name, isSummary }) => textWidth(label, { bold: isSummary })),
-    ) ?? 0;
-  const left = Math.min(widest, 0.25 * rect.width) + 8;
-  const plot = {
-    x: rect.x + left,
-    y: rect.y,
-    width: Math.max(1, rect.width - left - 10),
-    height: Math.max(1, rect.height - X_AXIS_HEIGHT),
-  };
+  // Compared runs share the time axis.
+  const [, ...comparedScenes] = counterparts(context, scene);
+  const range = { from: scene.start ?? 0, to: max([scene, ...comparedScenes], endOf) ?? 1 };
+  const plot = layOutPlot(scene, rect);
   const ticks = timeTicks(range, plot);
   const laneCount = sum(schedules, ({ lanes }) => lanes.length);
   const laneHeight = Math.max(0.5, (plot.height - HEADER_HEIGHT * schedules.length) / laneCount);
   const painter = new ScenePainter(surface, palette);
   drawXAxis(surface, palette, plot, ticks, ticks.title);
 
-  let bottom = rect.y;
-  const areas = schedules.flatMap((schedule) => {
-    const top = bottom + HEADER_HEIGHT;
-    bottom = top + laneHeight * schedule.lanes.length;
-    const rows = new Map(schedule.lanes.map((_, lane) => [lane, top + (lane + 0.5) * laneHeight]));
+  const areas: HitArea[][] = [];
+  let top = rect.y + HEADER_HEIGHT;
+  for (const schedule of schedules) {
+    const bottom = top + laneHeight * schedule.lanes.length;
+    const rows = new Map<number, number>();
+    for (const lane of schedule.lanes.keys()) rows.set(lane, top + (lane + 0.5) * laneHeight);
     surface.path({ stroke: palette.grid }, (path) => {
       for (const y of rows.values()) segment(path, plot.x, y, plot.x + plot.width, y);
     });
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
     drawLaneNames(surface, palette, lanes, schedule);
-    const bars = drawBars(surface, painter, palette, lanes, schedule);
+    areas.push(drawBars(surface, painter, palette, lanes, schedule));
     drawBriefFailures(painter, lanes, schedule);
     if (showsFlights(schedule, lanes)) drawFlights(surface, palette, lanes, schedule);
-    const style = { ...HEADER_FONT, fill: palette.ink };
-    const headerY = top - HEADER_HEIGHT / 2 - 1;
-    const heading = schedules.length > 1 ? truncate(schedule.label, rect.width / 2, style) : '';
-    if (heading) surface.text(heading, rect.x, headerY, style);
-
-    const labels = new LabelPlacer(surface, rect);
-    labels.reserve({ x: rect.x, y: headerY - 6, width: textWidth(heading, style), height: 12 });
-    if (schedule.finish !== undefined) {
-      const x = ticks.scale(schedule.finish);
-      const text = `Finished at ${formatTime(schedule.finish)}`;
-      const half = textWidth(text, style) / 2;
-      const centre = clamp(x, rect.x + textWidth(heading, style) + 8 + half, rect.x + rect.width - half - 1);
-      surface.path({ stroke: palette.ink, width: 3 }, (path) => segment(path, x, top - 2, x, bottom));
-      labels.place(text, centre, headerY, { ...style, anchor: 'middle' });
-    }
-    return bars;
-  });
-  // "Job 3" needs no entry if its bars say "3".
-  const texts = new Set(schedules.flatMap(({ bars }) => bars.map(({ text }) => text)));
-  const isOnBars = ({ label }: LegendItem): boolean =>
-    keepNumber(label) !== label && texts.has(keepNumber(label));
+    const heading = schedules.length > 1 ? schedule.label : '';
+    drawHeader(surface, palette, lanes, { heading, finish: schedule.finish, top, bottom });
+    top = bottom + HEADER_HEIGHT;
+  }
   return {
-    areas,
-    legend: painter.legend.filter((item) => !isOnBars(item)),
+    areas: areas.flat(),
+    legend: dropNumberedEntries(painter.legend, scene),
     description: schedules.map(describeSchedule).join(' '),
   };
 }

@@ -6,7 +6,8 @@ import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/s
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
-import { drawReplicas, haveRoomForReplicas, measureReplicas, MIN_REPLICA_HEIGHT } from './replicas.ts';
+import { haveRoomForReplicas, measureReplicas, MIN_REPLICA_HEIGHT } from './replicaLayout.ts';
+import { drawReplicas } from './replicas.ts';
 import { counterparts } from './scenePainter.ts';
 import { callDepths, describeCalls, listFlights } from './serviceCalls.ts';
 

@@ -1,3 +1,7 @@
+/**
+ * Draws a module's per-agent values, or glyphs, on the nodes: a level that fills the node, a pie, an arc around it,
+ * a number, pips (a row of dots that counts towards a target) and a badge (a number in a box at its rim).
+ */
 import type { GlyphValues } from '../../../../engine/contract/explanation.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { mix } from '../../drawing/draw/palette.ts';
@@ -11,6 +15,7 @@ const MIN_FONT_SIZE = 8;
 /** With more pips, or thinner ones, the count is written as a fraction. */
 const MAX_PIPS = 10;
 const MIN_PIP_SPACING = 4;
+/** From this node radius, a number can have its name before it, as in "Term 3". */
 const MIN_NAMED_RADIUS = 26;
 
 interface Node {
@@ -70,27 +75,54 @@ export class GlyphPainter {
     const { glyphs, palette, colours, projection } = frame;
     const node = { x: projection.x[agent], y: projection.y[agent], radius: nodeRadius(frame, agent) };
     const style = colours.styles[colours.classes[agent]];
-    const [fill, arc] = [findGlyph(glyphs, 'fill'), findGlyph(glyphs, 'arc')];
+
+    const fill = findGlyph(glyphs, 'fill');
     const level = glyphReading(fill, agent);
+    if (fill) {
+      const colour = glyphColour(fill, palette, style.fill);
+      if (level) this.drawFill(node, level[0], colour);
+      // A node that has the colour of the level, but no level, would look full.
+      else if (fill.colour && colour === style.fill) this.greyOut(node);
+    }
+
     const weights = glyphReading(findGlyph(glyphs, 'pie'), agent);
-    const share = glyphReading(arc, agent);
-    const number = glyphReading(findGlyph(glyphs, 'number'), agent);
-    const pips = glyphReading(findGlyph(glyphs, 'pips'), agent);
-    const badge = layOutBadge(frame, agent);
-    if (fill && level) this.drawFill(node, level[0], glyphColour(fill, palette, style.fill));
-    // An agent without a level must not look full.
-    else if (fill?.colour && glyphColour(fill, palette, style.fill) === style.fill)
-      this.surface.path({ fill: palette.muted }, (path) => circle(path, node.x, node.y, node.radius + 0.5));
     if (weights) this.drawPie(node, weights);
+
+    const arc = findGlyph(glyphs, 'arc');
+    const share = glyphReading(arc, agent);
     if (arc && share) this.drawArc(node, share[0], arc);
+
+    // Text over several colours needs a halo.
     const ink = level || weights ? { fill: palette.ink, halo: palette.paper } : { fill: style.text };
-    const name = findNumberName(frame);
-    if (number && name) this.drawNamedNumber(node, name, number[0], pips ? -0.1 : 0, ink);
-    else if (number) this.drawNumber(node, number[0], pips ? -0.2 : 0, ink);
-    if (pips) this.drawPips(node, pips[0], pips[1], ink);
+    this.drawNumberAndPips(node, agent, ink);
+
+    const badge = layOutBadge(frame, agent);
     if (badge) this.drawBadge(badge);
   }
 
+  /** The number moves up if there are pips under it. */
+  private drawNumberAndPips(node: Node, agent: number, ink: TextStyle): void {
+    const { glyphs } = this.frame;
+    const number = glyphReading(findGlyph(glyphs, 'number'), agent);
+    const pips = glyphReading(findGlyph(glyphs, 'pips'), agent);
+    if (number) {
+      const name = findNumberName(this.frame);
+      const lift = (name ? 0.1 : 0.2) * node.radius;
+      const place = pips ? { ...node, y: node.y - lift } : node;
+      if (name) this.drawNamedNumber(place, `${name} ${formatGlyphNumber(number[0])}`, ink);
+      else this.drawNumber(place, number[0], ink);
+    }
+    if (pips) {
+      const [filled, total] = pips;
+      this.drawPips(node, filled, total, ink);
+    }
+  }
+
+  private greyOut({ x, y, radius }: Node): void {
+    this.surface.path({ fill: this.frame.palette.muted }, (path) => circle(path, x, y, radius + 0.5));
+  }
+
+  /** Fills the node from the bottom up to a level between 0 and 1. */
   private drawFill({ x, y, radius }: Node, level: number, colour: string): void {
     const empty = mix(this.frame.palette.paper, colour, 0.1);
     this.surface.path({ fill: empty, stroke: colour, width: radius > 10 ? 1.5 : 1 }, (path) =>
@@ -120,39 +152,20 @@ export class GlyphPainter {
     );
   }
 
-  /** `rise` is a share of the radius. */
-  private drawNumber({ x, y, radius }: Node, value: number, rise: number, ink: TextStyle): void {
+  /** Shrinks the number to fit the node, and rounds it to two digits if it would be too small to read. */
+  private drawNumber({ x, y, radius }: Node, value: number, ink: TextStyle): void {
     const font = { size: Math.round(clamp(0.8 * radius, 10, 28)), bold: true };
     const fittedSize = (text: string): number =>
       Math.floor(font.size * Math.min(1, (1.7 * radius) / textWidth(text, font)));
     const texts = [formatGlyphNumber(value), formatGlyphNumber(Number(value.toPrecision(2)))];
     const text = texts.find((candidate) => fittedSize(candidate) >= MIN_FONT_SIZE);
-    if (text)
-      this.surface.text(text, x, y + rise * radius, {
-        ...ink,
-        size: fittedSize(text),
-        bold: true,
-        anchor: 'middle',
-      });
+    if (text) this.surface.text(text, x, y, { ...ink, size: fittedSize(text), bold: true, anchor: 'middle' });
   }
 
-  /** Writes a text such as "Term 3". `rise` is a share of the radius. */
-  private drawNamedNumber(
-    { x, y, radius }: Node,
-    name: string,
-    value: number,
-    rise: number,
-    ink: TextStyle,
-  ): void {
+  /** Writes a text such as "Term 3". */
+  private drawNamedNumber({ x, y, radius }: Node, text: string, ink: TextStyle): void {
     const style = { ...ink, size: Math.round(clamp(0.44 * radius, 12, 18)), anchor: 'middle' } as const;
-    writeWithin(
-      this.surface,
-      1.9 * radius,
-      `${name} ${formatGlyphNumber(value)}`,
-      x,
-      y + rise * radius,
-      style,
-    );
+    writeWithin(this.surface, 1.9 * radius, text, x, y, style);
   }
 
   private drawPips({ x, y, radius }: Node, filled: number, total: number, ink: TextStyle): void {

@@ -1,4 +1,7 @@
-/** Puts each note on the stage in clear space, with a leader line to the mark that it is about. */
+/**
+ * Puts each note on the stage in clear space, with a leader line to the mark that it is about. It tries a grid of
+ * places around the mark and takes the cheapest. A place costs the length of its leader in pixels, plus penalties.
+ */
 import { least, range, sort } from 'd3';
 import { clamp, contains, overlaps, type Point, type Rect } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -10,13 +13,19 @@ const LINE_HEIGHT = 14;
 const [LABEL_SIZE, NOTE_SIZE] = [12, 14];
 /** A shorter leader would not be seen, and a longer one not be followed. */
 const [MIN_LEADER, MAX_LEADER] = [6, 130];
-/** A place costs the length of its leader in pixels, plus penalties. This one is for another mark within the gap. */
-const [SIDE_GAP, CLOSENESS_COST] = [9, 40];
+/** The cost of each pixel by which a note's centre is to the left or right of its mark. */
+const OFF_CENTRE_COST = 0.08;
+/** The penalty for a note that covers links, and so needs a plate: an opaque background. */
+const PLATE_COST = 70;
+/** The penalty for a leader that crosses a tray or the dots of a crowd. */
+const CROSSING_COST = 60;
+/** The penalty for a note that has another mark within `SIDE_GAP` pixels to its left or right. */
+const CLOSENESS_COST = 40;
+const SIDE_GAP = 9;
+/** Lines are tested for collisions at points this many pixels apart. */
 const SAMPLE_SPACING = 4;
 /** The width of a text such as "12 others", which stands for a pile of different answers. */
 const OTHERS_WIDTH = 60;
-/** The penalties for a note that covers links, and for a leader that crosses a tray or the dots of a crowd. */
-const [PLATE_COST, CROSSING_COST] = [70, 60];
 
 type PlacedText = Omit<Label, 'from' | 'to'>;
 
@@ -38,6 +47,7 @@ const square = ({ x, y }: Point, size: number): Rect => ({
   height: size,
 });
 
+/** The boxes of everything that a note which appears at the time `from` must not cover. */
 function listObstacles({ script }: Draft, from: number): Rect[] {
   const resting = script.tiles.filter(({ route, to }) => route.length === 1 && to > from);
   return [
@@ -79,9 +89,70 @@ function routeLeader(box: Rect, at: Point, subject: Rect): { leader: Route; leng
   const start = nearestPoint(padRect(box, 1), at);
   const [dx, dy] = [at.x - start.x, at.y - start.y];
   const edge = nearestPoint(subject, start);
+  // The share of the way at which the line is within `subject` on both axes. An axis without movement gives 0.
   const share = Math.max(dx && (edge.x - start.x) / dx, dy && (edge.y - start.y) / dy);
   const leader = [start, { x: start.x + share * dx, y: start.y + share * dy }];
   return { leader, length: share * Math.hypot(dx, dy) };
+}
+
+/** What lies around the point that a note is about. */
+interface Surroundings {
+  at: Point;
+  /** The smallest obstacle that contains the point, which is the note's own mark. */
+  subject: Rect;
+  /** The tray that contains the point, if any. */
+  tray?: Rect;
+  obstacles: Rect[];
+  /** The obstacles that do not contain the point. */
+  otherMarks: Rect[];
+  /** The areas in which a leader may cross other marks, at a penalty. */
+  crossable: Rect[];
+  linkPoints: Point[];
+}
+
+function survey(draft: Draft, { at, from }: Note, reserved: readonly Rect[]): Surroundings {
+  const { links, trays, discs } = draft.script;
+  const obstacles = [...reserved, ...listObstacles(draft, from)];
+  const enclosing = obstacles.filter((one) => contains(one, at));
+  const tray = trays.find((one) => contains(one, at));
+  const crowdDots = discs.filter(({ isDot }) => isDot).map((dot) => square(dot, 2 * dot.radius + 2));
+  return {
+    at,
+    subject: least(enclosing, (one) => one.width * one.height) ?? square(at, 2),
+    tray,
+    obstacles,
+    otherMarks: obstacles.filter((one) => !enclosing.includes(one)),
+    crossable: tray ? [tray, ...crowdDots] : crowdDots,
+    linkPoints: links.flatMap(({ route, to }) => (to > from ? samplePoints(route) : [])),
+  };
+}
+
+/** A possible place for a note. Its cost does not include the penalties. */
+interface Candidate {
+  box: Rect;
+  leader: Route;
+  leaderLength: number;
+  cost: number;
+}
+
+/** Boxes for a text of some width, on a grid of 61 rows and 21 columns around the mark. The cheapest come first. */
+function listCandidates({ at, subject }: Surroundings, width: number, room: Rect): Candidate[] {
+  const rowStep = 3;
+  const columnStep = width / 20 + 5;
+  const boxes = range(-30, 31).flatMap((row) =>
+    range(-10, 11).map((column) => ({
+      x: clamp(at.x - width / 2 + column * columnStep, room.x, room.x + room.width - width),
+      y: clamp(at.y - LINE_HEIGHT / 2 + row * rowStep, room.y, room.y + room.height - LINE_HEIGHT),
+      width,
+      height: LINE_HEIGHT,
+    })),
+  );
+  const candidates = boxes.map((box) => {
+    const { leader, length } = routeLeader(box, at, subject);
+    const offCentre = Math.abs(box.x + width / 2 - at.x);
+    return { box, leader, leaderLength: length, cost: length + OFF_CENTRE_COST * offCentre };
+  });
+  return sort(candidates, ({ cost }) => cost);
 }
 
 interface Place {
@@ -91,61 +162,40 @@ interface Place {
   cost: number;
 }
 
-/** The nearest place from which a leader reaches the note's mark without crossing another. */
-function findPlace(
-  draft: Draft,
-  { text, tone, from, at }: Note,
-  room: Rect,
-  reserved: readonly Rect[],
-): Place | undefined {
-  const { links, trays, discs } = draft.script;
-  const { width } = boundsOfLabel({ text, tone, size: noteSize(draft), anchor: 'start', ...at });
-  const obstacles = [...reserved, ...listObstacles(draft, from)];
-  const around = obstacles.filter((one) => contains(one, at));
-  const subject = least(around, (one) => one.width * one.height) ?? square(at, 2);
-  const others = obstacles.filter((one) => !around.includes(one));
-  const tray = trays.find((one) => contains(one, at));
-  const crossable = [
-    ...(tray ? [tray] : []),
-    ...discs.filter(({ isDot }) => isDot).map((dot) => square(dot, 2 * dot.radius + 2)),
-  ];
-  const linkPoints = links.flatMap(({ route, to }) => (to > from ? samplePoints(route) : []));
-  // The candidates lie on a grid around the mark, and are tried from the nearest.
-  const boxes = range(-30, 31).flatMap((row) =>
-    range(-10, 11).map((column) => ({
-      x: clamp(at.x - width / 2 + column * (width / 20 + 5), room.x, room.x + room.width - width),
-      y: clamp(at.y - LINE_HEIGHT / 2 + row * 3, room.y, room.y + room.height - LINE_HEIGHT),
-      width,
-      height: LINE_HEIGHT,
-    })),
+/** Adds the penalties to a candidate's cost. Returns undefined if the note cannot stand there. */
+function assessCandidate(candidate: Candidate, surroundings: Surroundings): Place | undefined {
+  const { box, leaderLength } = candidate;
+  const { at, tray, obstacles, otherMarks, crossable, linkPoints } = surroundings;
+  if (leaderLength < MIN_LEADER || leaderLength > MAX_LEADER) return undefined;
+  if (obstacles.some((one) => overlaps(box, one))) return undefined;
+  const crossings = samplePoints(candidate.leader).filter((point) =>
+    otherMarks.some((one) => contains(one, point)),
   );
-  const options = boxes.map((box) => {
-    const { leader, length } = routeLeader(box, at, subject);
-    return { box, leader, length, cost: length + 0.08 * Math.abs(box.x + width / 2 - at.x) };
-  });
+  if (crossings.some((point) => !crossable.some((one) => contains(one, point)))) return undefined;
+
+  const padded = padRect(box, 2);
+  const hasPlate = linkPoints.some((point) => contains(padded, point));
+  const widened = { ...box, x: box.x - SIDE_GAP, width: box.width + 2 * SIDE_GAP };
+  let { cost } = candidate;
+  if (hasPlate) cost += PLATE_COST;
+  if (crossings.length > 0) cost += CROSSING_COST;
+  if (otherMarks.some((one) => overlaps(widened, one))) cost += CLOSENESS_COST;
+  // The note names its part, so its leader can stop at the tray instead of crossing other tiles.
+  const leader = tray && crossings.length > 0 ? routeLeader(box, at, tray).leader : candidate.leader;
+  return { box, leader, hasPlate, cost };
+}
+
+/** The cheapest place for a note, or undefined if there is none. */
+function findPlace(draft: Draft, note: Note, room: Rect, reserved: readonly Rect[]): Place | undefined {
+  const { text, tone, at } = note;
+  const { width } = boundsOfLabel({ text, tone, size: noteSize(draft), anchor: 'start', ...at });
+  const surroundings = survey(draft, note, reserved);
   let best: Place | undefined;
-  for (const { box, leader, length, cost: base } of sort(options, ({ cost }) => cost)) {
-    if (best && base >= best.cost) break;
-    if (length < MIN_LEADER || length > MAX_LEADER || obstacles.some((one) => overlaps(box, one))) continue;
-    const cuts = samplePoints(leader).filter((point) => others.some((one) => contains(one, point)));
-    if (cuts.some((point) => !crossable.some((one) => contains(one, point)))) continue;
-    const padded = padRect(box, 2);
-    const hasPlate = linkPoints.some((point) => contains(padded, point));
-    const spaced = { ...box, x: box.x - SIDE_GAP, width: width + 2 * SIDE_GAP };
-    const isClose = others.some((one) => overlaps(spaced, one));
-    const cost =
-      base +
-      (hasPlate ? PLATE_COST : 0) +
-      (cuts.length > 0 ? CROSSING_COST : 0) +
-      (isClose ? CLOSENESS_COST : 0);
-    if (best && cost >= best.cost) continue;
-    // The note names its part, so its leader can stop at the tray instead of crossing other tiles.
-    best = {
-      box,
-      leader: tray && cuts.length > 0 ? routeLeader(box, at, tray).leader : leader,
-      hasPlate,
-      cost,
-    };
+  for (const candidate of listCandidates(surroundings, width, room)) {
+    // Penalties only add to a cost, so no later candidate can win.
+    if (best && candidate.cost >= best.cost) break;
+    const place = assessCandidate(candidate, surroundings);
+    if (place && (!best || place.cost < best.cost)) best = place;
   }
   return best;
 }
@@ -153,7 +203,7 @@ function findPlace(
 /** Turns the first notes into labels within `room` and outside `reserved`. One that finds no place is left out. */
 export function placeNotes(draft: Draft, room: Rect, reserved: readonly Rect[]): void {
   for (const note of draft.notes.slice(0, MAX_NOTES)) {
-    const marks = [note.at, note.orAt ?? []].flat();
+    const marks = note.orAt ? [note.at, note.orAt] : [note.at];
     const place = least(
       marks.flatMap((at) => findPlace(draft, { ...note, at }, room, reserved) ?? []),
       ({ cost }) => cost,

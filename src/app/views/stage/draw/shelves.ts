@@ -2,31 +2,132 @@
  * The stage layout for peers and for independent agents: a table of results with a row per agent and a column per
  * step. The team's rule then decides each step from its column.
  */
-import { group, max, min, range } from 'd3';
+import { group, groups, max, min, range } from 'd3';
 import type { ReplayAttempt } from '../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import type { Point } from '../../drawing/draw/surface.ts';
 import { type Cast, columnBox, placeAgents, placeRing } from './cast.ts';
 import { addFailureNotes, namePart } from './notes.ts';
-import { curve } from './routes.ts';
+import { curve, type Route } from './routes.ts';
 import {
   addLink,
   ALWAYS,
   type Draft,
+  type Note,
+  type Span,
   moveFrom,
   resultLook,
   since,
   stepText,
   type TileLook,
 } from './script.ts';
-import { addPill, addTrays, addWaitingTiles, submitTile } from './trays.ts';
+import { addPill, addTrays, addWaitingTiles, type Ends, submitTile } from './trays.ts';
 
 /** More links between peers would fill the ring, and more messages would cover it. */
 const MAX_LINKED_PEERS = 16;
 const MAX_DOTS_AT_ONCE = 96;
 /** Steps that are decided at one instant leave one after another, within this time. */
 const STAGGER_SECONDS = 0.9;
+/** Where messages are exchanged, a step's results leave their cells this long after the last one is in. */
+const DECISION_DELAY_SECONDS = 0.3;
 
+/** The geometry of the table of results. */
+interface ResultTable {
+  /** The agents' discs. A crowd has dots instead, and no cells. */
+  cast: Cast;
+  /** Whether the agents are peers who exchange messages. Otherwise they work independently. */
+  isMesh: boolean;
+  /** Where results enter the box of the team's rule. */
+  ruleEntry: Point;
+  cellSize: number;
+  cellOf(agent: number, step: number): Point;
+  /** The right end of an agent's row, from which its results travel to the rule. */
+  rowEnd(agent: number): Point;
+}
+
+/** Adds the table and the journey of every step from the task, through the agents and the rule, to the answer. */
+export function stageShelves(draft: Draft): void {
+  const { replay, when, isNarrow } = draft;
+  const ends = addTrays(draft);
+  const cast = placeTeam(draft, ends);
+  const pill = addPill(draft, ends.end.x - (isNarrow ? 6 : 22), ends.end);
+  const table = layOutTable(draft, cast, pill.entry);
+  addRowLinks(draft, table, ends.start);
+  if (table.isMesh) addPeerLinks(draft, cast);
+
+  const byStep = group(replay.attempts, ({ step }) => step);
+  const leavesTaskAt = new Map<number, number>();
+  const reachesAnswerAt = new Map<number, number>();
+  const lastResults: LastResult[] = [];
+  for (const step of replay.steps.keys()) {
+    const attempts = byStep.get(step) ?? [];
+    let decidedAt = when(replay.endedAt);
+    if (attempts.length > 0) {
+      const move = timeMoveToRule(draft, step, attempts);
+      decidedAt = move.to;
+      const isFirstMove = leavesTaskAt.size === 0;
+      leavesTaskAt.set(step, when(min(attempts, ({ from }) => from) ?? replay.endedAt));
+      if (cast.isCrowd) {
+        const route = sendCrowdResult(draft, table, step, move);
+        // One wide band stands for the messages of all the independent agents.
+        if (isFirstMove && !table.isMesh)
+          draft.script.links.push({ kind: 'band', route, width: 14, ...since(move.from) });
+      } else lastResults.push(...sendResults(draft, table, attempts, move));
+    }
+    reachesAnswerAt.set(step, submitTile(draft, ends.answer, step, [pill.exit], decidedAt));
+  }
+  addWaitingTiles(draft, ends.task, leavesTaskAt);
+  addFailureNotes(draft, ends, reachesAnswerAt, cast.centre);
+  draft.notes.push(...noteMistakes(draft, lastResults));
+}
+
+/** Peers stand in a ring, which needs more width than the column of independent agents. */
+function placeTeam(draft: Draft, ends: Ends): Cast {
+  const agents = range(draft.replay.agents);
+  const width = ends.end.x - ends.start.x;
+  if (draft.replay.links === 'mesh')
+    return placeRing(draft, agents, columnBox(draft, ends.xAt(0.2), width * 0.3));
+  return placeAgents(draft, agents, columnBox(draft, ends.xAt(0.15), width * 0.2));
+}
+
+/** Fits a column for each step between the agents and the rule. */
+function layOutTable({ replay, isNarrow, axis }: Draft, cast: Cast, ruleEntry: Point): ResultTable {
+  const stepCount = replay.steps.length;
+  const left = cast.bounds.x + cast.bounds.width + (isNarrow ? 4 : 12);
+  const availableWidth = ruleEntry.x - left - (isNarrow ? 12 : 36);
+  const columnWidth = Math.min(cast.tileSize + 3, availableWidth / stepCount);
+  return {
+    cast,
+    isMesh: replay.links === 'mesh',
+    ruleEntry,
+    cellSize: Math.max(1.5, Math.min(cast.tileSize, columnWidth - 2)),
+    cellOf: (agent, step) => ({ x: left + (step + 0.5) * columnWidth, y: cast.centre(agent).y }),
+    rowEnd(agent) {
+      if (cast.isCrowd) return { x: left - 8, y: axis };
+      return { x: left + stepCount * columnWidth + 2, y: cast.centre(agent).y };
+    },
+  };
+}
+
+const routeToRule = (table: ResultTable, agent: number): Route => curve(table.rowEnd(agent), table.ruleEntry);
+
+/** Lines from the task to each agent, along its row, and on to the rule. A crowd has one line for all its agents. */
+function addRowLinks(draft: Draft, table: ResultTable, taskExit: Point): void {
+  const { cast } = table;
+  const kindToRule = table.isMesh ? 'dotted' : 'solid';
+  if (cast.isCrowd) {
+    addLink(draft, 'dotted', curve(taskExit, { x: cast.bounds.x, y: draft.axis }));
+    addLink(draft, kindToRule, routeToRule(table, 0));
+    return;
+  }
+  for (const agent of range(draft.replay.agents)) {
+    addLink(draft, 'dotted', curve(taskExit, cast.entry(agent)));
+    addLink(draft, 'dotted', [cast.exit(agent), table.rowEnd(agent)]);
+    addLink(draft, kindToRule, routeToRule(table, agent));
+  }
+}
+
+/** The links between peers and the messages on them, both sampled if there are too many. */
 function addPeerLinks(draft: Draft, cast: Cast): void {
   const { script, replay, when } = draft;
   const { discs } = script;
@@ -65,97 +166,63 @@ function fillCell(draft: Draft, attempts: readonly ReplayAttempt[], cell: Point,
   }
 }
 
-export function stageShelves(draft: Draft): void {
-  const { replay, script, when, isNarrow, axis } = draft;
-  const ends = addTrays(draft);
-  const isMesh = replay.links === 'mesh';
-  const agents = range(replay.agents);
-  const span = ends.end.x - ends.start.x;
-  const box = columnBox(draft, ends.xAt(isMesh ? 0.2 : 0.15), span * (isMesh ? 0.3 : 0.2));
-  const cast = isMesh ? placeRing(draft, agents, box) : placeAgents(draft, agents, box);
-  const pill = addPill(draft, ends.end.x - (isNarrow ? 6 : 22), ends.end);
-  const left = cast.bounds.x + cast.bounds.width + (isNarrow ? 4 : 12);
-  const pitch = Math.min(
-    cast.tileSize + 3,
-    (pill.entry.x - left - (isNarrow ? 12 : 36)) / replay.steps.length,
-  );
-  const size = Math.max(1.5, Math.min(cast.tileSize, pitch - 2));
-  const cellOf = (agent: number, step: number): Point => ({
-    x: left + (step + 0.5) * pitch,
-    y: cast.centre(agent).y,
-  });
-  const portOf = (agent: number): Point =>
-    cast.isCrowd
-      ? { x: left - 8, y: axis }
-      : { x: left + replay.steps.length * pitch + 2, y: cast.centre(agent).y };
-  for (const agent of cast.isCrowd ? [0] : agents) {
-    addLink(
-      draft,
-      'dotted',
-      curve(ends.start, cast.isCrowd ? { x: cast.bounds.x, y: axis } : cast.entry(agent)),
-    );
-    if (!cast.isCrowd) addLink(draft, 'dotted', [cast.exit(agent), portOf(agent)]);
-    addLink(draft, isMesh ? 'dotted' : 'solid', curve(portOf(agent), pill.entry));
-  }
-  if (isMesh) addPeerLinks(draft, cast);
-
-  const byStep = group(replay.attempts, ({ step }) => step);
-  // Agents that work apart hand in everything at the end. Otherwise a step is decided when its results are in.
+/** When the results of a step move from their cells to the rule. */
+function timeMoveToRule({ replay, when }: Draft, step: number, attempts: readonly ReplayAttempt[]): Span {
+  const lastResultAt = max(attempts, ({ to }) => to) ?? replay.endedAt;
+  // Independent agents hand in all their results at the end, in a message that names no step.
   const handedInAt = replay.messages.find(({ steps }) => steps.length === 0)?.from;
-  const leavesAt = new Map<number, number>();
-  const arrivals = new Map<number, number>();
-  const copyNotes: Draft['notes'] = [];
-  const outvoted: Draft['notes'] = [];
-  // Each step's results fill their cells and move to the rule, which sends the winner to the answer.
-  for (const [step, { result: winner }] of replay.steps.entries()) {
-    const attempts = byStep.get(step) ?? [];
-    const byAgent = group(attempts, ({ agent }) => agent);
-    const last = Math.max(handedInAt ?? 0, max(attempts, ({ to }) => to) ?? replay.endedAt);
-    const delay = handedInAt === undefined ? 0.3 : (STAGGER_SECONDS * step) / replay.steps.length;
-    const move = moveFrom(when(last) + delay);
-    if (attempts.length > 0) leavesAt.set(step, when(min(attempts, ({ from }) => from) ?? last));
-    for (const [agent, own] of cast.isCrowd ? [] : byAgent) {
-      const cell = cellOf(agent, step);
-      const { result, cause, to } = own[own.length - 1];
-      fillCell(draft, own, cell, size);
-      const route = [cell, ...curve(portOf(agent), pill.entry)];
-      script.tiles.push({
-        ...move,
-        route,
-        size,
-        step,
-        look: resultLook(draft, step, result),
-        isSent: !isMesh,
-      });
-      if (cause === 'copied' && result !== RIGHT)
-        copyNotes.push({ text: 'copied a mistake', tone: 'wrong', from: when(to), at: cell });
-      if (winner === RIGHT && result !== RIGHT && replay.rule !== 'join')
-        outvoted.push({
-          text: `${namePart(draft, step)}wrong: outvoted`,
-          tone: 'wrong',
-          from: move.to,
-          at: cell,
-        });
-    }
-    if (cast.isCrowd && attempts.length > 0) {
-      const route = curve(portOf(0), pill.entry);
-      script.tiles.push({
-        ...move,
-        route,
-        size: cast.tileSize,
-        step,
-        look: resultLook(draft, step, winner),
-        isSent: !isMesh,
-      });
-      if (!isMesh && leavesAt.size === 1)
-        script.links.push({ kind: 'band', route, width: 14, ...since(move.from) });
-    }
-    arrivals.set(
-      step,
-      submitTile(draft, ends.answer, step, [pill.exit], attempts.length > 0 ? move.to : when(replay.endedAt)),
-    );
+  const delay =
+    handedInAt === undefined ? DECISION_DELAY_SECONDS : (STAGGER_SECONDS * step) / replay.steps.length;
+  return moveFrom(when(Math.max(handedInAt ?? 0, lastResultAt)) + delay);
+}
+
+/** An agent's last attempt at a step, which is the one that the rule sees. */
+interface LastResult {
+  attempt: ReplayAttempt;
+  cell: Point;
+  reachesRuleAt: number;
+}
+
+/** Fills the column of one step with its attempts, and moves each agent's last result to the rule. */
+function sendResults(
+  draft: Draft,
+  table: ResultTable,
+  attempts: readonly ReplayAttempt[],
+  move: Span,
+): LastResult[] {
+  const size = table.cellSize;
+  return groups(attempts, ({ agent }) => agent).map(([agent, own]) => {
+    const attempt = own[own.length - 1];
+    const { step, result } = attempt;
+    const cell = table.cellOf(agent, step);
+    fillCell(draft, own, cell, size);
+    const route = [cell, ...routeToRule(table, agent)];
+    const look = resultLook(draft, step, result);
+    draft.script.tiles.push({ ...move, route, size, step, look, isSent: !table.isMesh });
+    return { attempt, cell, reachesRuleAt: move.to };
+  });
+}
+
+/** Moves one tile, with the result that wins the step, from a crowd to the rule. Returns its route. */
+function sendCrowdResult(draft: Draft, table: ResultTable, step: number, move: Span): Route {
+  const route = routeToRule(table, 0);
+  const look = resultLook(draft, step, draft.replay.steps[step].result);
+  draft.script.tiles.push({ ...move, route, size: table.cast.tileSize, step, look, isSent: !table.isMesh });
+  return route;
+}
+
+/** Notes on the first mistake that was copied from a peer, and on the first that was outvoted. */
+function noteMistakes(draft: Draft, lastResults: readonly LastResult[]): Note[] {
+  const { replay, when } = draft;
+  const mistakes = lastResults.filter(({ attempt }) => attempt.result !== RIGHT);
+  const notes: Note[] = [];
+  const copied = mistakes.find(({ attempt }) => attempt.cause === 'copied');
+  if (copied)
+    notes.push({ text: 'copied a mistake', tone: 'wrong', from: when(copied.attempt.to), at: copied.cell });
+  const outvoted = mistakes.find(({ attempt }) => replay.steps[attempt.step].result === RIGHT);
+  if (outvoted && replay.rule !== 'join') {
+    const text = `${namePart(draft, outvoted.attempt.step)}wrong: outvoted`;
+    notes.push({ text, tone: 'wrong', from: outvoted.reachesRuleAt, at: outvoted.cell });
   }
-  addWaitingTiles(draft, ends.task, leavesAt);
-  addFailureNotes(draft, ends, arrivals, cast.centre);
-  draft.notes.push(...copyNotes.slice(0, 1), ...outvoted.slice(0, 1));
+  return notes;
 }

@@ -50,11 +50,14 @@ export class StagePlayer {
   private sources: readonly (ReplaySource | undefined)[] = [];
   /** The serial of the task that the user chose, which stays on stage until it is released. */
   private chosen: number | undefined;
+  /** Counts the loads, so that the answer to an earlier one can be ignored. */
   private request = 0;
   private isLoading = false;
   private sincePoll = 0;
   private lastFrameAt = 0;
+  /** True while a step seeks the clock. Those seeks must not select another task. */
   private isStepping = false;
+  /** The queue of steps, which run one at a time. */
   private stepping: Promise<void> = Promise.resolve();
 
   /** While `isStill`, as with reduced motion, the stage shows last moments and changes only when asked to. */
@@ -101,14 +104,17 @@ export class StagePlayer {
     const { playing, speed } = this.clock.status.getState();
     if (!playing && !this.isReplaying) return;
     const { duration } = this.plan;
-    const { replays, isEmpty } = this.store.getState();
     this.position =
       Math.min(this.position, duration + HOLD_SECONDS) + seconds * clamp(speed, MIN_SPEED, MAX_SPEED);
     this.isReplaying &&= !playing && this.position <= duration;
     this.sincePoll += seconds;
+    if (playing && !this.isLoading && this.sincePoll >= POLL_SECONDS) this.pollForTask();
+  }
 
-    // Looks for a newer task if a row has none, or if the one on stage is over or predates a change.
-    if (!playing || this.isLoading || this.sincePoll < POLL_SECONDS) return;
+  /** Looks for a newer task if a row has none, or if the one on stage is over or predates a change. */
+  private pollForTask(): void {
+    const { duration } = this.plan;
+    const { replays, isEmpty } = this.store.getState();
     const lacksTask = (row: number): boolean => isEmpty || !replays[row];
     const isOver = this.position > duration + HOLD_SECONDS;
     const wantsNext = !this.isStill() && (isOver || !this.reflectsLastChange(replays));
@@ -126,22 +132,35 @@ export class StagePlayer {
   step(direction: 1 | -1): Promise<void> {
     this.clock.pause();
     this.isReplaying = false;
-    this.stepping = this.stepping.then(async () => {
-      const { duration, moments } = this.plan;
-      const { replays, isEmpty } = this.store.getState();
-      const now = Math.min(this.position, duration);
-      const ahead = moments.filter((at) => at >= 0 && direction * (at - now) > STEP_SECONDS);
-      const next = direction > 0 ? (min(ahead) ?? (now < duration ? duration : undefined)) : max(ahead);
-      if (next !== undefined && !isEmpty && !this.isStill()) return this.show(replays, next);
-      // A chosen task is explained beside the stage, so a step does not leave it.
-      if (this.chosen !== undefined) return;
-      const serial = isEmpty ? -1 : (min(replays, (replay) => replay?.serial) ?? -1);
-      if (direction < 0 && serial > 0) return this.load(() => this.read(serial - 1), Infinity);
-      this.isStepping = true;
-      await (direction > 0 ? this.showTaskAfter(serial) : undefined);
-      this.isStepping = false;
-    });
+    this.stepping = this.stepping.then(() => this.takeStep(direction));
     return this.stepping;
+  }
+
+  private async takeStep(direction: 1 | -1): Promise<void> {
+    const { replays, isEmpty } = this.store.getState();
+    const moment = this.findMoment(direction);
+    if (moment !== undefined && !isEmpty && !this.isStill()) return this.show(replays, moment);
+    // A chosen task is explained beside the stage, so a step does not leave it.
+    if (this.chosen !== undefined) return;
+    // Serials start at 0, so on an empty stage the task after −1 is the first.
+    const serial = isEmpty ? -1 : (min(replays, (replay) => replay?.serial) ?? -1);
+    if (direction < 0) {
+      if (serial > 0) await this.load(() => this.read(serial - 1), Infinity);
+      return;
+    }
+    this.isStepping = true;
+    await this.showTaskAfter(serial);
+    this.isStepping = false;
+  }
+
+  /** The nearest moment of the task in a direction, or undefined at either end of the task. */
+  private findMoment(direction: 1 | -1): number | undefined {
+    const { duration, moments } = this.plan;
+    const now = Math.min(this.position, duration);
+    const ahead = moments.filter((at) => at >= 0 && direction * (at - now) > STEP_SECONDS);
+    if (direction < 0) return max(ahead);
+    if (ahead.length > 0) return min(ahead);
+    return now < duration ? duration : undefined;
   }
 
   /** Simulates on until every run has finished the next task. */
@@ -167,6 +186,7 @@ export class StagePlayer {
     });
   }
 
+  /** By row: the task with this serial, or null if the run has not finished it. */
   private async read(serial: number): Promise<Staged['replays']> {
     const found = await this.readUpTo(serial);
     return found.map((replay) => (replay?.serial === serial ? replay : null));
@@ -182,9 +202,8 @@ export class StagePlayer {
     const serial = min(own, (replay) => replay?.serial);
     if (own.every((replay) => !replay || replay.serial === serial)) return own;
     const shared = await this.read(serial ?? 0);
-    return shared.every((replay, row) => replay || !own[row]) && this.reflectsLastChange(shared)
-      ? shared
-      : own;
+    const isInEveryRow = shared.every((replay, row) => replay || !own[row]);
+    return isInEveryRow && this.reflectsLastChange(shared) ? shared : own;
   }
 
   /** Only the latest request is shown. By default, a task plays from its start unless the run is paused. */
