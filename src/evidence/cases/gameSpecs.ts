@@ -13,13 +13,13 @@ export interface Game {
   column: Matrix;
 }
 
-/** A game from the row player's payoffs. The column player's are the same, or follow from their transpose. */
+/** A game from the row player's payoffs. The column player's are the same, their transpose or their negation. */
 function customGame(payoffs: Matrix, kind: 'common' | 'symmetric' | 'opposite'): Game {
   const environment = { id: 'matrix-game', game: 'own', payoffs, column: kind };
   if (kind === 'common') return { environment, row: payoffs, column: payoffs };
-  const sign = kind === 'opposite' ? -1 : 1;
-  const column = payoffs[0].map((_, j) => payoffs.map((cells) => sign * cells[j]));
-  return { environment, row: payoffs, column };
+  const transposed = payoffs[0].map((_, j) => payoffs.map((cells) => cells[j]));
+  const negated = payoffs.map((cells) => cells.map((payoff) => -payoff));
+  return { environment, row: payoffs, column: kind === 'symmetric' ? transposed : negated };
 }
 
 /** The game that a case gives as a common-payoff matrix or by name. Null if the name is unknown. */
