@@ -205,7 +205,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     const lost = 'protocol.overwritten';
     return cutOff.value(lost) + replicated.value(lost) === 0
       ? 'No entry that reached a majority has been overwritten so far.'
-      : `Even a majority lost ${count(cutOff, lost, 'entry', 'entries')}; with the newer entry replicated, it lost ${bareCount(replicated, lost)}.`;
+      : `Entries lost from a majority: ${cutOff.value(lost)} if the newer entry is cut off, ${replicated.value(lost)} if it is replicated.`;
   },
   'paxos-duel': (short, long) =>
     short.value(COMMITTED) + long.value(COMMITTED) === 0

@@ -28,6 +28,8 @@ const BAR_FONT = { size: 12, bold: true };
 const BAR_SHARE = { plain: 0.8, underFlights: 0.5 };
 /** Lower lanes have no room for flights. */
 const MIN_FLIGHT_LANE_HEIGHT = 24;
+/** In a narrower gap between lanes, a flight's text would cover the bars above it. */
+const MIN_FLIGHT_TEXT_GAP = 25;
 /** A failure whose bar is narrower than this gets a disc of this diameter. */
 const FAILURE_MARK_SIZE = 16;
 
@@ -120,7 +122,7 @@ function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule:
     surface.path({ fill: colour, stroke: palette.paper, width: 1.5 }, (path) =>
       circle(path, x + width, y, clamp(width / 8, 2.5, 5.5)),
     );
-    if (named.has(text)) continue;
+    if (named.has(text) || gap < MIN_FLIGHT_TEXT_GAP) continue;
     named.add(text);
     surface.text(text, x, y - 0.375 * gap - 10, { ...HEADER_FONT, fill: colour, halo: palette.paper });
   }
