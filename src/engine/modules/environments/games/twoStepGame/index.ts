@@ -95,7 +95,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
     },
     {
       id: 'greedy',
-      label: 'Payoff of learned moves',
+      label: 'Learned policy payoff',
       unit: '',
       help: 'Mean return over pairs if every agent took its highest-valued action, without exploring.',
       better: 'more',
