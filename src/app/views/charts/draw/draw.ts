@@ -153,7 +153,7 @@ function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, 
     const curve = line<number>(column, row)
       .defined(defined)
       .curve(series.mark === 'step' ? curveStepAfter : curveLinear);
-    const weight = series.faint ? { width: 1, opacity: 0.55 } : { width: series.decoration ? 1.5 : 2.5 };
+    const weight = series.faint ? { width: 1, opacity: 0.55 } : { width: series.decoration ? 2 : 2.5 };
     surface.path({ stroke: style.colour, dash: style.dash, ...weight }, (path) =>
       curve.context(path as CanvasRenderingContext2D)(indices),
     );

@@ -74,7 +74,7 @@ function explainRings(palette: Palette, discs: readonly PlotDisc[]): LegendItem[
   const interval = formatQuantity(step, 's');
   const colour = colourRing(palette, 0);
   return [
-    { label: `One ring: the agents reached in ${interval}`, mark: 'outline', colour },
+    { label: `One ring: ${interval}, with the total reached`, mark: 'outline', colour },
     { label: `One stripe: ${interval}`, mark: 'box', colour },
   ];
 }

@@ -119,11 +119,13 @@ function noteRejection(
   const way = redo.assignment.at(-1);
   if (rejections.has(step)) return;
   const isFalseAlarm = result === RIGHT;
+  const onTheWay = way && measureRoute(between(way.recipients[0], way.sender)).pointAt(0.45);
   rejections.set(step, {
     text: `${namePart(draft, step)}${isFalseAlarm ? 'right, but' : 'wrong:'} ${way ? 'sent back' : 'redone'}`,
     tone: isFalseAlarm ? 'ink' : 'wrong',
     from: verdictTimeOf(draft, job),
-    at: way && !keepsResults ? measureRoute(between(way.recipients[0], way.sender)).pointAt(0.45) : desk,
+    at: onTheWay && !keepsResults ? onTheWay : desk,
+    orAt: onTheWay,
   });
 }
 

@@ -23,7 +23,7 @@ const HEADING_HEIGHT = 1.06;
 
 const CRASHED: SceneStyle = { label: '', colour: 'ink', glyph: '×' };
 const UNAWARE: SceneStyle = { label: 'Unaware', colour: 'grey' };
-const NOTICED: SceneStyle = { label: 'Noticed', colour: 'wrong' };
+const NOTICED: SceneStyle = { label: 'Noticed', colour: 'purple' };
 const INFORMED: SceneStyle = { label: 'Was told', colour: 'blue' };
 const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong', pale: true };
 const SILENCE: SceneStyle = { label: 'Ping without an answer', colour: 'wrong' };
@@ -163,7 +163,7 @@ function drawEdges({ crashed, parents }: NewsTree, positions: ReadonlyMap<number
 function createHeadings({ crashed, depth }: NewsTree): Landmark[] {
   const headings: Landmark[] = [];
   if (crashed >= 0) headings.push({ at: [0, HEADING_HEIGHT], text: 'Crashed', colour: CRASHED.colour });
-  if (depth >= 1) headings.push({ at: [1, HEADING_HEIGHT], text: 'Noticed', colour: SILENCE.colour });
+  if (depth >= 1) headings.push({ at: [1, HEADING_HEIGHT], text: 'Noticed', colour: NOTICED.colour });
   if (depth >= 2)
     headings.push({ at: [1 + depth / 2, HEADING_HEIGHT], text: 'Were told', colour: TOLD.colour });
   return headings;
