@@ -1,3 +1,7 @@
+/**
+ * A horizontal bar chart with a row per bar. A bar's track is the rectangle that the largest value would fill.
+ * `counterparts` gives the same scene in every compared run, so that all share one scale.
+ */
 import { max, nice } from 'd3';
 import type { Bar, BarsScene } from '../../../../engine/contract/scene.ts';
 import { hueColours, resolveColour } from '../../drawing/draw/palette.ts';
@@ -38,8 +42,64 @@ function scaleEnd(bars: readonly Bar[], unit?: string): number {
   return unit === '%' && most <= 100 ? 100 : nice(0, most, 2)[1] || 1;
 }
 
+interface BarLayout {
+  row: Rect;
+  track: Rect;
+  /** The label and the value go above the bar. */
+  isStacked: boolean;
+  labelWidth: number;
+  /** The value that fills the track. */
+  fullValue: number;
+}
+
+function placeTrack(row: Rect, isStacked: boolean, labelWidth: number): Rect {
+  if (isStacked) return { ...row, y: row.y + LABEL_HEIGHT, height: 0.7 * (row.height - LABEL_HEIGHT) };
+  return {
+    x: row.x + labelWidth + 8,
+    y: row.y + 0.15 * row.height,
+    width: Math.max(1, row.width - labelWidth - 8 - VALUE_WIDTH),
+    height: 0.7 * row.height,
+  };
+}
+
+/** A value that is NaN has no length. */
+const lengthOf = (value: number, { track, fullValue }: BarLayout): number =>
+  track.width * (clamp(value / fullValue, 0, 1) || 0);
+
+/** Only a percentage has a whole for its track to stand for. Under a label, the track marks the row. */
+const showsTrack = (bar: Bar, { isStacked }: BarLayout): boolean => bar.unit === '%' || isStacked;
+
+/** Draws the track, the bar and the whiskers of its interval. */
+function drawBar(surface: Surface, { palette }: PanelContext, bar: Bar, layout: BarLayout): void {
+  const { track } = layout;
+  const fill = resolveColour(palette, hueColours[bar.colour ?? 'blue']);
+  if (showsTrack(bar, layout)) surface.path({ fill: palette.grid }, (path) => roundedRect(path, track, 3));
+  surface.path({ fill }, (path) => roundedRect(path, { ...track, width: lengthOf(bar.value, layout) }, 3));
+  if (!bar.interval) return;
+  const middle = track.y + track.height / 2;
+  const ends = bar.interval.map((value) => track.x + lengthOf(value, layout));
+  surface.path({ stroke: palette.ink, width: 1.5 }, (path) => {
+    segment(path, ends[0], middle, ends[1], middle);
+    for (const x of ends) segment(path, x, middle - 4, x, middle + 4);
+  });
+}
+
+/** The value stands at the end of the row if the track shows, and otherwise just after the bar and its interval. */
+function drawLabelAndValue(surface: Surface, { palette }: PanelContext, bar: Bar, layout: BarLayout): void {
+  const { row, track, isStacked, labelWidth } = layout;
+  const y = isStacked ? row.y + LABEL_HEIGHT / 2 - 1 : track.y + track.height / 2;
+  const text = formatValue(bar);
+  const valueWidth = textWidth(text, VALUE_FONT);
+  const labelRoom = isStacked ? row.width - valueWidth - 6 : labelWidth;
+  writeWithin(surface, labelRoom, bar.label, row.x, y, { ...LABEL_FONT, fill: palette.ink });
+  const lengths = [bar.value, ...(bar.interval ?? [])].map((value) => lengthOf(value, layout));
+  const barEnd = track.x + Math.max(...lengths);
+  const rowEnd = row.x + row.width;
+  const right = showsTrack(bar, layout) ? rowEnd : Math.min(rowEnd, barEnd + 8 + valueWidth);
+  surface.text(text, right, y, { ...VALUE_FONT, fill: palette.ink, anchor: 'end' });
+}
+
 function drawBars(surface: Surface, rect: Rect, context: PanelContext, scene: BarsScene): DrawnPanel {
-  const { palette } = context;
   const everyBar = counterparts(context, scene).flatMap((one) => one.bars);
   const bars = scene.bars.slice(0, Math.max(1, Math.round(rect.height / MIN_ROW_HEIGHT)));
   const rowHeight = Math.min(limitRowHeight(rect.width), rect.height / bars.length);
@@ -47,36 +107,10 @@ function drawBars(surface: Surface, rect: Rect, context: PanelContext, scene: Ba
   const labelWidth = Math.min(0.4 * rect.width, max(bars, ({ label }) => textWidth(label, LABEL_FONT)) ?? 0);
   const areas = bars.map((bar, index) => {
     const row = { ...rect, y: rect.y + index * rowHeight, height: rowHeight };
-    const track = isStacked
-      ? { ...row, y: row.y + LABEL_HEIGHT, height: 0.7 * (rowHeight - LABEL_HEIGHT) }
-      : {
-          x: row.x + labelWidth + 8,
-          y: row.y + 0.15 * rowHeight,
-          width: Math.max(1, row.width - labelWidth - 8 - VALUE_WIDTH),
-          height: 0.7 * rowHeight,
-        };
-    const end = scaleEnd(everyBar, bar.unit);
-    const lengthOf = (value: number): number => track.width * (clamp(value / end, 0, 1) || 0);
-    const fill = resolveColour(palette, hueColours[bar.colour ?? 'blue']);
-    // Only a percentage has a whole for its track to stand for.
-    const hasTrack = bar.unit === '%' || isStacked;
-    if (hasTrack) surface.path({ fill: palette.grid }, (path) => roundedRect(path, track, 3));
-    surface.path({ fill }, (path) => roundedRect(path, { ...track, width: lengthOf(bar.value) }, 3));
-    const middle = track.y + track.height / 2;
-    if (bar.interval) {
-      const ends = bar.interval.map((value) => track.x + lengthOf(value));
-      surface.path({ stroke: palette.ink, width: 1.5 }, (path) => {
-        segment(path, ends[0], middle, ends[1], middle);
-        for (const x of ends) segment(path, x, middle - 4, x, middle + 4);
-      });
-    }
-    const y = isStacked ? row.y + LABEL_HEIGHT / 2 - 1 : middle;
-    const value = formatValue(bar);
-    const room = isStacked ? row.width - textWidth(value, VALUE_FONT) - 6 : labelWidth;
-    writeWithin(surface, room, bar.label, row.x, y, { ...LABEL_FONT, fill: palette.ink });
-    const reach = track.x + Math.max(...[bar.value, ...(bar.interval ?? [])].map(lengthOf));
-    const right = Math.min(row.x + row.width, hasTrack ? Infinity : reach + 8 + textWidth(value, VALUE_FONT));
-    surface.text(value, right, y, { ...VALUE_FONT, fill: palette.ink, anchor: 'end' });
+    const track = placeTrack(row, isStacked, labelWidth);
+    const layout = { row, track, isStacked, labelWidth, fullValue: scaleEnd(everyBar, bar.unit) };
+    drawBar(surface, context, bar, layout);
+    drawLabelAndValue(surface, context, bar, layout);
     return { rect: row, agent: bar.agent, describe: () => describeBar(bar) };
   });
   return {

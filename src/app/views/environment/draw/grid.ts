@@ -1,3 +1,9 @@
+/**
+ * A grid world: its cells, shaded by learned value, with the greedy actions and the agents. Cells are numbered row
+ * by row. `scene.cells` gives each cell's kind as an index into `scene.cellKinds`, `scene.places` gives each
+ * agent's cell, and `boxes` holds each cell's rectangle. The greedy action is the move that the learned policy
+ * prefers.
+ */
 import { extent, group, groups, nice, range } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
@@ -144,6 +150,76 @@ function drawGreedyAction(
   );
 }
 
+/** Writes a cell's count or the glyph of its kind, and an S in the corner of the start. */
+function drawCellGlyphs(
+  surface: Surface,
+  palette: Palette,
+  scene: GridScene,
+  cell: number,
+  box: Rect,
+  look: LegendItem | null,
+  ink: string,
+): void {
+  const size = box.width;
+  const [x, y] = [box.x + size / 2, box.y + size / 2];
+  const font = { size: clamp(0.36 * size, 9, MAX_GLYPH_SIZE), bold: true, anchor: 'middle' } as const;
+  const text = String(scene.counts?.values[cell] || (look?.glyph ?? ''));
+  if (look && text) {
+    const fontSize = text.length > 2 ? Math.min(font.size, MAX_TEXT_SIZE) : font.size;
+    surface.text(text, x, y, { ...font, size: fontSize, fill: look.secondColour ?? palette.paper });
+  }
+  if (scene.cellKinds[scene.cells[cell]] === 'start')
+    surface.text('S', x - 0.36 * size, y - 0.33 * size, {
+      ...font,
+      size: clamp(0.22 * size, 9, 16),
+      fill: ink,
+    });
+}
+
+/** What lies under the contents of the cells. */
+interface CellLayers {
+  boxes: readonly Rect[];
+  /** By kind. */
+  looks: readonly (LegendItem | null)[];
+  /** By cell. Null outside the world. */
+  fills: readonly (string | null)[];
+  marksByCell: ReadonlyMap<number, NonNullable<GridScene['marks']>>;
+  /** The cells that a learned route passes. */
+  onRoute: ReadonlySet<number>;
+}
+
+/** Draws the names, glyphs and greedy actions on the cells. Returns whether it drew any greedy action. */
+function drawCellContents(surface: Surface, palette: Palette, scene: GridScene, layers: CellLayers): boolean {
+  const { boxes, looks, fills, marksByCell, onRoute } = layers;
+  const size = boxes[0].width;
+  if (size < MIN_ARROW_CELL) return false;
+  const textColours = new Map(
+    Array.from(new Set(fills), (fill) => [fill, fill && textColourOn(fill, palette)]),
+  );
+  const wordFont = fitWord(size);
+  let hasGreedyArrow = false;
+  for (const [cell, box] of boxes.entries()) {
+    const ink = textColours.get(fills[cell]);
+    if (!ink) continue;
+    const look = looks[scene.cells[cell]];
+    const kind = scene.cellKinds[scene.cells[cell]];
+    if (wordFont && NAMED_KINDS.includes(kind)) {
+      const style = { ...wordFont, fill: look?.secondColour ?? palette.ink, anchor: 'middle' } as const;
+      surface.text(capitalize(kind), box.x + size / 2, box.y + size / 2, style);
+      continue;
+    }
+    drawCellGlyphs(surface, palette, scene, cell, box, look, ink);
+    const move = scene.moves?.[scene.policy?.[cell] ?? -1];
+    const hasMarkedAction = marksByCell.get(cell)?.some(({ action }) => action !== undefined);
+    if (look || !move || hasMarkedAction) continue;
+    hasGreedyArrow = true;
+    const stroke = onRoute.has(cell) ? palette.paper : ink;
+    const opacity = onRoute.size > 0 && !onRoute.has(cell) ? OFF_ROUTE_OPACITY : 1;
+    drawGreedyAction(surface, box, move, stroke, opacity);
+  }
+  return hasGreedyArrow;
+}
+
 /** Draws the cells in three layers: their fills, the trail and routes, then their texts and greedy actions. */
 function drawCells(
   surface: Surface,
@@ -168,53 +244,21 @@ function drawCells(
 
   drawTrail(surface, palette, scene, boxes);
   const onRoute = drawRoutes(surface, palette, scene, boxes);
-
-  const textColours = new Map(
-    Array.from(new Set(fills), (fill) => [fill, fill && textColourOn(fill, palette)]),
-  );
-  const wordFont = fitWord(size);
-  const isNamed = (kind: string): boolean => wordFont !== null && NAMED_KINDS.includes(kind);
-  let hasGreedyArrow = !scene.marks?.length;
-  boxes.forEach((box, cell) => {
-    const ink = textColours.get(fills[cell]);
-    const look = looks[scene.cells[cell]];
-    const [x, y] = [box.x + size / 2, box.y + size / 2];
-    if (!ink || size < MIN_ARROW_CELL) return;
-    const name = scene.cellKinds[scene.cells[cell]];
-    if (isNamed(name))
-      return surface.text(capitalize(name), x, y, {
-        ...wordFont,
-        fill: look?.secondColour ?? palette.ink,
-        anchor: 'middle',
-      });
-    const font = { size: clamp(0.36 * size, 9, MAX_GLYPH_SIZE), bold: true, anchor: 'middle' } as const;
-    const text = String(scene.counts?.values[cell] || (look?.glyph ?? ''));
-    if (look && text)
-      surface.text(text, x, y, {
-        ...font,
-        size: text.length > 2 ? Math.min(font.size, MAX_TEXT_SIZE) : font.size,
-        fill: look.secondColour ?? palette.paper,
-      });
-    if (name === 'start')
-      surface.text('S', x - 0.36 * size, y - 0.33 * size, {
-        ...font,
-        size: clamp(0.22 * size, 9, 16),
-        fill: ink,
-      });
-    const move = scene.moves?.[scene.policy?.[cell] ?? -1];
-    const hasMarkedAction = marksByCell.get(cell)?.some(({ action }) => action !== undefined);
-    if (look || !move || hasMarkedAction) return;
-    hasGreedyArrow = true;
-    const stroke = onRoute.has(cell) ? palette.paper : ink;
-    const opacity = onRoute.size > 0 && !onRoute.has(cell) ? OFF_ROUTE_OPACITY : 1;
-    drawGreedyAction(surface, box, move, stroke, opacity);
+  const drewGreedyArrow = drawCellContents(surface, palette, scene, {
+    boxes,
+    looks,
+    fills,
+    marksByCell,
+    onRoute,
   });
 
+  const wordFont = fitWord(size);
+  const isNamed = (kind: string): boolean => wordFont !== null && NAMED_KINDS.includes(kind);
   const legend = listKindLegend(scene, looks, isNamed);
   if (!wordFont && scene.cells.includes(scene.cellKinds.indexOf('start')))
     legend.push({ label: 'Start', mark: 'box', colour: palette.grid, secondColour: palette.ink, glyph: 'S' });
   legend.push(...valueScale.legend);
-  if (scene.policy && scene.moves && hasGreedyArrow)
+  if (scene.policy && scene.moves && (drewGreedyArrow || !scene.marks?.length))
     legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
   return legend;
 }
@@ -230,7 +274,9 @@ function placeDisc(
     return NAMED_KINDS.includes(scene.cellKinds[scene.cells[cell]])
       ? { share: 0.22, offset: 0.94 }
       : { share: 0.38, offset: 0.5 };
-  const share = isStyled ? 0.4 : (scene.policy ? 0.17 : 0.24) * (agents > 1 ? 1.3 : 1);
+  const plainShare = scene.policy ? 0.17 : 0.24;
+  const enlargement = agents > 1 ? 1.3 : 1;
+  const share = isStyled ? 0.4 : plainShare * enlargement;
   return { share, offset: scene.policy ? 0.82 : 0.5 };
 }
 
@@ -281,7 +327,8 @@ const measurePitch = (scene: GridScene, { width, height }: Size): number =>
     Math.max(1, height - measureTitles(scene)) / countRows(scene),
   );
 
-function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: GridScene): DrawnPanel {
+/** The rectangle of the whole grid, centred under its titles, and that of each cell. */
+function layOutGrid(scene: GridScene, rect: Rect): { grid: Rect; boxes: Rect[] } {
   const { width, height } = scene;
   const pitch = measurePitch(scene, rect);
   const size = pitch < 6 ? pitch : pitch - clamp(pitch / 20, 1, 3);
@@ -297,41 +344,65 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
     width: size,
     height: size,
   }));
-  const legend = drawCells(surface, context, scene, boxes);
-  legend.push(...drawArrows(surface, context.palette, scene, boxes));
-  legend.push(...drawMarks(surface, context.palette, scene, boxes));
-  legend.push(...drawFalls(surface, context.palette, scene, grid));
-  legend.push(...drawSteps(surface, context, scene, grid, fitTitles(rect)));
-  drawTitles(surface, context.palette, scene, scene.steps ? grid : { ...rect, y: grid.y }, fitTitles(rect));
-  const { agentLabel = 'Agent', routes = [] } = scene;
-  const route =
-    routes.length > 0 ? ` The first learned route has ${formatCount(routes[0].length - 1, 'step')}.` : '';
-  const painter = new ScenePainter(surface, context.palette);
-  const agents = drawAgents(surface, context, scene, boxes, painter);
+  return { grid, boxes };
+}
+
+/** Plain agents have one entry. Styled ones have an entry for each style that the legend does not list yet. */
+function listAgentLegend(
+  palette: Palette,
+  scene: GridScene,
+  painter: ScenePainter,
+  listed: readonly LegendItem[],
+  occupiedCells: number,
+): LegendItem[] {
   if (scene.agentStyles)
-    legend.push(
-      ...painter.legend
-        .filter(({ label }) => !legend.some((item) => item.label === label))
-        .map(({ label, colour }): LegendItem => ({ label, colour, mark: 'symbol' })),
-    );
-  else {
-    // Only without a policy are the dots large enough for their counts to need a key.
-    const isCounted = !scene.policy && agents.length < scene.places.filter((cell) => cell >= 0).length;
-    const [colour, secondColour] = [context.palette.series[BLUE], context.palette.paper];
-    legend.push({ label: agentLabel, mark: 'symbol', colour });
-    if (isCounted)
-      legend.push({ label: 'Number in the cell', mark: 'symbol', colour, secondColour, glyph: '2' });
-  }
-  const learned = scene.policy
-    ? ` ${scene.policy.filter((action) => action >= 0).length} have a greedy action.`
-    : '';
-  const titles = [...(scene.titles ?? []).map(({ text }) => text), scene.steps?.title]
-    .flatMap((title) => (title ? `${title}. ` : []))
-    .join('');
+    return painter.legend
+      .filter(({ label }) => !listed.some((item) => item.label === label))
+      .map(({ label, colour }) => ({ label, colour, mark: 'symbol' }));
+  const colour = palette.series[BLUE];
+  const legend: LegendItem[] = [{ label: scene.agentLabel ?? 'Agent', mark: 'symbol', colour }];
+  const placedAgents = scene.places.filter((cell) => cell >= 0).length;
+  // Only without a policy are the dots large enough for their counts to need a key.
+  if (!scene.policy && occupiedCells < placedAgents)
+    legend.push({
+      label: 'Number in the cell',
+      mark: 'symbol',
+      colour,
+      secondColour: palette.paper,
+      glyph: '2',
+    });
+  return legend;
+}
+
+function describeGrid(scene: GridScene, occupiedCells: number): string {
+  const { width, height, titles = [], steps, policy, routes = [], warning } = scene;
+  const headings = [...titles.map(({ text }) => text), steps?.title];
+  const sentences = headings.filter(Boolean).map((heading) => `${heading}.`);
+  sentences.push(`${width} by ${height} cells, ${occupiedCells} occupied.`);
+  if (policy) sentences.push(`${policy.filter((action) => action >= 0).length} have a greedy action.`);
+  if (routes.length > 0)
+    sentences.push(`The first learned route has ${formatCount(routes[0].length - 1, 'step')}.`);
+  if (warning) sentences.push(warning);
+  return sentences.join(' ').trim();
+}
+
+function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: GridScene): DrawnPanel {
+  const { palette } = context;
+  const { width } = scene;
+  const { grid, boxes } = layOutGrid(scene, rect);
+  const titleFont = fitTitles(rect);
+  const legend = drawCells(surface, context, scene, boxes);
+  legend.push(...drawArrows(surface, palette, scene, boxes));
+  legend.push(...drawMarks(surface, palette, scene, boxes));
+  legend.push(...drawFalls(surface, palette, scene, grid));
+  legend.push(...drawSteps(surface, context, scene, grid, titleFont));
+  drawTitles(surface, palette, scene, scene.steps ? grid : { ...rect, y: grid.y }, titleFont);
+  const painter = new ScenePainter(surface, palette);
+  const agents = drawAgents(surface, context, scene, boxes, painter);
+  legend.push(...listAgentLegend(palette, scene, painter, legend, agents.length));
   return {
     legend,
-    description:
-      `${titles}${width} by ${height} cells, ${agents.length} occupied.${learned}${route} ${scene.warning ?? ''}`.trim(),
+    description: describeGrid(scene, agents.length),
     areas: [
       ...boxes.map((box, cell) => ({
         rect: box,
@@ -348,7 +419,6 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
 
 const isWide = ({ width, height }: GridScene): boolean => width >= WIDE_RATIO * height;
 
-/** A grid world: its cells, shaded by learned value, with the greedy actions and the agents. */
 export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
   isUntitled: scene.titles !== undefined,

@@ -1,6 +1,7 @@
 /**
- * Extras of a grid scene: titles above it, an agent's trail on it, beside it a tile for each step of an episode, and
- * under it a disc for each fall off a cliff.
+ * Extras of a grid scene: titles above it, an agent's trail on it, beside it a tile for each step of an episode,
+ * and under it a disc for each fall off a cliff. A trail is the list of cells that the agent visited. `grid` is the
+ * rectangle of all cells, and `boxes` holds that of each cell.
  */
 import { max, range, sum } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
@@ -34,6 +35,7 @@ const MIN_TILES_PER_ROW = 5;
 
 export const fitTitles = ({ width }: Size): Font => ({ size: width < 400 ? 14 : 17, bold: true });
 
+/** The titles share the width in proportion to their lengths. */
 export function drawTitles(
   surface: Surface,
   palette: Palette,
@@ -55,29 +57,39 @@ const scatter = (step: number, ratio: number): number => 2 * ((step * ratio) % 1
 
 const halfway = (a: Point, b: Point): Point => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
 
+/** A point near the centre of each visited cell. The first and the last are exactly at the centre. */
+function placeTrail(visited: readonly Rect[]): Point[] {
+  return visited.map(({ x, y, width: size }, step) => {
+    const isEnd = step === 0 || step === visited.length - 1;
+    const reach = isEnd ? 0 : SCATTER * size;
+    // Multiples of two irrational numbers give offsets that look random.
+    return {
+      x: x + size / 2 + reach * scatter(step * step, Math.SQRT2),
+      y: y + size / 2 + reach * scatter(step * step, Math.PI),
+    };
+  });
+}
+
+/** A smooth line through the visited cells, made of one curve per step. */
 export function drawTrail(
   surface: Surface,
   palette: Palette,
-  { trail = [], cellKinds, cells: kinds }: GridScene,
+  { trail = [], cellKinds, cells }: GridScene,
   boxes: readonly Rect[],
 ): void {
   if (trail.length === 0) return;
   const size = boxes[0].width;
-  const points = trail.map((cell, step): Point => {
-    const reach = step === 0 || step === trail.length - 1 ? 0 : SCATTER * size;
-    return {
-      x: boxes[cell].x + size / 2 + reach * scatter(step * step, Math.SQRT2),
-      y: boxes[cell].y + size / 2 + reach * scatter(step * step, Math.PI),
-    };
-  });
-  // Where the pieces of two steps join. After a jump, the line breaks off.
+  const visited = trail.map((cell) => boxes[cell]);
+  const points = placeTrail(visited);
+  // Where the curves of two consecutive steps join. At either end and after a jump, the line breaks off.
   const findJoint = (step: number, other: number): Point => {
-    const [own, next] = [boxes[trail[step]], boxes[trail[other] ?? trail[step]]];
-    const isAdjacent = Math.hypot(own.x - next.x, own.y - next.y) < 2 * size;
-    return isAdjacent ? halfway(points[step], points[other] ?? points[step]) : points[step];
+    if (other < 0 || other >= trail.length) return points[step];
+    const distance = Math.hypot(visited[step].x - visited[other].x, visited[step].y - visited[other].y);
+    return distance < 2 * size ? halfway(points[step], points[other]) : points[step];
   };
-  const endsOnLabel = cellKinds[kinds[trail[trail.length - 1]]] !== 'floor';
-  const drawn = endsOnLabel ? points.slice(0, -1) : points;
+  // The line stops short of a last cell that has a label, such as the goal.
+  const lastCell = trail[trail.length - 1];
+  const drawn = cellKinds[cells[lastCell]] === 'floor' ? points : points.slice(0, -1);
   const width = trail.length > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
   surface.path({ stroke: palette.muted, width }, (path) => {
     for (const [step, { x, y }] of drawn.entries()) {
@@ -95,6 +107,7 @@ function countTilesPerRow(tiles: number, { width, height }: Size): number {
   return perRow;
 }
 
+/** A tile for each step of an episode, to the right of the grid. Compared runs have tiles of one size. */
 export function drawSteps(
   surface: Surface,
   context: PanelContext,
@@ -131,9 +144,10 @@ export function drawFalls(surface: Surface, palette: Palette, scene: GridScene, 
   for (const [column, count] of byColumn.entries())
     for (const fall of range(count)) {
       const row = Math.floor(fall / perRow);
-      const across = (fall % perRow) - (Math.min(perRow, count - row * perRow) - 1) / 2;
+      const discsInRow = Math.min(perRow, count - row * perRow);
+      const fromMiddle = (fall % perRow) - (discsInRow - 1) / 2;
       const centre = {
-        x: grid.x + (column + 0.5) * columnWidth + 0.92 * across * pitch,
+        x: grid.x + (column + 0.5) * columnWidth + 0.92 * fromMiddle * pitch,
         y: grid.y + grid.height + (row + 0.5) * pitch,
       };
       painter.drawDisc(centre, 0.46 * pitch, { label, colour: 'wrong', glyph: '×' });

@@ -1,4 +1,8 @@
-/** A row for each queue, whose waiting jobs are tiles that line up towards its servers on the right. */
+/**
+ * A row for each queue. From left to right, it has the name and length, a track of slots that the waiting jobs fill
+ * as tiles from the right, and the servers. `counterparts` gives the same scene in every compared run, so that all
+ * share one scale.
+ */
 import { cumsum, max, range } from 'd3';
 import type { Queue, QueuesScene, SceneStyle } from '../../../../engine/contract/scene.ts';
 import { BLUE } from '../../drawing/draw/palette.ts';
@@ -7,7 +11,7 @@ import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
-import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
+import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 import { counterparts, ScenePainter } from './scenePainter.ts';
 
 const MIN_ROW_HEIGHT = 15;
@@ -82,61 +86,110 @@ function drawServers(
   }
 }
 
+/** The widths of the parts of a row, which are the same in all rows. */
+interface Columns {
+  nameWidth: number;
+  lengthWidth: number;
+  /** Of the name and the length together. */
+  labelWidth: number;
+  serversWidth: number;
+  /** The length stands under the name. */
+  hasTwoLines: boolean;
+}
+
+function measureColumns(queues: readonly Queue[], width: number, rowHeight: number): Columns {
+  const hasTwoLines = rowHeight >= TWO_LINE_HEIGHT;
+  const nameWidth = Math.min(0.3 * width, max(queues, ({ name }) => textWidth(name, NAME_FONT)) ?? 0);
+  const lengthWidth = Math.min(0.3 * width, textWidth('0,000 waiting', LENGTH_FONT));
+  const labelWidth = hasTwoLines ? Math.max(nameWidth, lengthWidth) : nameWidth + GAP + lengthWidth;
+  return { nameWidth, lengthWidth, labelWidth, serversWidth: SERVERS_SHARE * width, hasTwoLines };
+}
+
+const placeTrack = (row: Rect, { labelWidth, serversWidth }: Columns): Rect => ({
+  x: row.x + labelWidth + GAP / 2,
+  y: row.y + row.height / 2 - (TRACK_SHARE * row.height) / 2,
+  width: row.width - labelWidth - serversWidth - 1.5 * GAP,
+  height: TRACK_SHARE * row.height,
+});
+
+function drawLabels(
+  surface: Surface,
+  { palette }: PanelContext,
+  queue: Queue,
+  row: Rect,
+  columns: Columns,
+): void {
+  const { nameWidth, lengthWidth, hasTwoLines } = columns;
+  const middle = row.y + row.height / 2;
+  const lineOffset = hasTwoLines ? 10 : 0;
+  const lengthX = hasTwoLines ? row.x : row.x + nameWidth + GAP;
+  const length = `${formatNumber(queue.length)} waiting`;
+  const fill = palette.ink;
+  writeWithin(surface, nameWidth, queue.name, row.x, middle - lineOffset, { ...NAME_FONT, fill });
+  writeWithin(surface, lengthWidth, length, lengthX, middle + lineOffset, { ...LENGTH_FONT, fill });
+}
+
+/** A tile takes the style of the middle one of the jobs that it stands for. */
+function drawJobs(
+  painter: ScenePainter,
+  queue: Queue,
+  filledSlots: readonly Rect[],
+  jobsPerTile: number,
+): void {
+  const parts = partsOf(queue);
+  const partEnds = cumsum(parts, ({ count }) => count);
+  for (const [tile, slot] of filledSlots.entries()) {
+    const job = Math.min(queue.length - 1, Math.floor((tile + 0.5) * jobsPerTile));
+    painter.drawTile(slot, parts.find((_, part) => job < partEnds[part])?.style);
+  }
+}
+
 function drawQueues(surface: Surface, rect: Rect, context: PanelContext, scene: QueuesScene): DrawnPanel {
   const { palette } = context;
-  const queues = scene.queues.slice(
-    0,
-    Math.max(1, Math.floor((rect.height - SCALE_HEIGHT) / MIN_ROW_HEIGHT)),
-  );
+  const fitting = Math.max(1, Math.floor((rect.height - SCALE_HEIGHT) / MIN_ROW_HEIGHT));
+  const queues = scene.queues.slice(0, fitting);
   const rowHeight = Math.min(MAX_ROW_HEIGHT, Math.max(1, rect.height - SCALE_HEIGHT) / queues.length);
-  const isTall = rowHeight >= TWO_LINE_HEIGHT;
-  const nameWidth = Math.min(0.3 * rect.width, max(queues, ({ name }) => textWidth(name, NAME_FONT)) ?? 0);
-  const lengthWidth = Math.min(0.3 * rect.width, textWidth('0,000 waiting', LENGTH_FONT));
-  const labelWidth = isTall ? Math.max(nameWidth, lengthWidth) : nameWidth + GAP + lengthWidth;
-  const serversWidth = SERVERS_SHARE * rect.width;
-  const right = rect.x + rect.width - serversWidth - GAP;
-  const bottom = rect.y + rowHeight * queues.length + SCALE_HEIGHT / 2 - 2;
+  const columns = measureColumns(queues, rect.width, rowHeight);
   const longest = max(counterparts(context, scene), (one) => max(one.queues, ({ length }) => length)) ?? 0;
   const painter = new ScenePainter(surface, palette);
+  // It comes out the same in every row, because all tracks have the same size.
   let jobsPerTile = 1;
-  const areas = queues.map((queue, index) => {
+  const areas: HitArea[] = [];
+  for (const [index, queue] of queues.entries()) {
     const row = { ...rect, y: rect.y + index * rowHeight, height: rowHeight };
-    const y = row.y + rowHeight / 2;
-    const track = {
-      x: rect.x + labelWidth + GAP / 2,
-      y: y - (TRACK_SHARE * rowHeight) / 2,
-      width: rect.width - labelWidth - serversWidth - 1.5 * GAP,
-      height: TRACK_SHARE * rowHeight,
-    };
-    const [nameY, lengthX, lengthY] = isTall ? [y - 10, rect.x, y + 10] : [y, rect.x + nameWidth + GAP, y];
-    const fill = palette.ink;
-    writeWithin(surface, nameWidth, queue.name, rect.x, nameY, { ...NAME_FONT, fill });
-    writeWithin(surface, lengthWidth, `${formatNumber(queue.length)} waiting`, lengthX, lengthY, {
-      ...LENGTH_FONT,
-      fill,
-    });
+    drawLabels(surface, context, queue, row, columns);
+    const track = placeTrack(row, columns);
     const slots = listSlots(track);
     jobsPerTile = findJobsPerTile(longest, slots.length);
-    const parts = partsOf(queue);
-    const ends = cumsum(parts, ({ count }) => count);
     const filled = Math.ceil(queue.length / jobsPerTile);
     surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => {
       for (const slot of slots.slice(filled)) roundedRect(path, slot, slot.height / 6);
     });
-    for (const [tile, slot] of slots.slice(0, filled).entries()) {
-      const job = Math.min(queue.length - 1, Math.floor((tile + 0.5) * jobsPerTile));
-      painter.drawTile(slot, parts.find((_, part) => job < ends[part])?.style);
-    }
-    drawServers(surface, context, { ...track, x: track.x + track.width + GAP, width: serversWidth }, queue);
-    return { rect: row, agent: queue.agent, describe: () => describeQueue(queue) };
-  });
-  if (jobsPerTile > 1)
-    writeWithin(surface, rect.width, `One tile is ${formatNumber(jobsPerTile)} waiting`, right, bottom, {
-      fill: palette.soft,
-      anchor: 'end',
-    });
+    drawJobs(painter, queue, slots.slice(0, filled), jobsPerTile);
+    drawServers(
+      surface,
+      context,
+      { ...track, x: track.x + track.width + GAP, width: columns.serversWidth },
+      queue,
+    );
+    areas.push({ rect: row, agent: queue.agent, describe: () => describeQueue(queue) });
+  }
+  if (jobsPerTile > 1) {
+    const right = rect.x + rect.width - columns.serversWidth - GAP;
+    const y = rect.y + rowHeight * queues.length + SCALE_HEIGHT / 2 - 2;
+    const scale = `One tile is ${formatNumber(jobsPerTile)} waiting`;
+    writeWithin(surface, rect.width, scale, right, y, { fill: palette.soft, anchor: 'end' });
+  }
+  return { areas, ...summarizeQueues(context, scene, queues, painter) };
+}
+
+function summarizeQueues(
+  { palette }: PanelContext,
+  scene: QueuesScene,
+  queues: readonly Queue[],
+  painter: ScenePainter,
+): Omit<DrawnPanel, 'areas'> {
   return {
-    areas,
     legend: [
       ...painter.legend,
       { label: `Busy ${scene.serverLabel ?? 'server'}`, mark: 'symbol', colour: palette.series[BLUE] },

@@ -1,3 +1,8 @@
+/**
+ * The commands that each replica has committed: a row per agent and a column per log index. `recording.committed`
+ * holds parallel arrays with an entry per commit, in order of time: the `agent`, the log index (`place`), the
+ * `command` and the time (`at`).
+ */
 import { bisectRight, range } from 'd3';
 import { BLUE, ORANGE } from '../../drawing/draw/palette.ts';
 import type { Rect, Surface } from '../../drawing/draw/surface.ts';
@@ -22,22 +27,59 @@ function styleOfEntry(commands: ReadonlyMap<number, number>, own: number | undef
   return own === earliest ? COMMITTED : CONFLICTING;
 }
 
+/** The part of the log that is shown. */
+interface LogWindow {
+  /** The log index of the first column. */
+  firstIndex: number;
+  /** By column: each agent's command, in the order of committing. */
+  entries: Map<number, number>[];
+  description: string;
+}
+
+/** Reads the latest log indices that fit into `columns`, with one column to spare. */
+function readWindow({ data, until }: PanelContext, columns: number): LogWindow {
+  const { agent, place, command, at } = data.recording.committed;
+  const commits = bisectRight(at, until);
+  const lastIndex = place.subarray(0, commits).reduce((max, index) => Math.max(max, index), 0);
+  // Logs start at index 0 or 1.
+  const startIndex = Math.min(1, place[0] ?? 0);
+  const firstIndex = Math.max(startIndex, lastIndex - columns + 2);
+  const entries = range(columns).map(() => new Map<number, number>());
+  for (let i = 0; i < commits; i++)
+    if (place[i] >= firstIndex) entries[place[i] - firstIndex]?.set(agent[i], command[i]);
+  const conflicts = entries.filter((commands) => new Set(commands.values()).size > 1).length;
+  const description =
+    commits === 0
+      ? 'Nothing is committed.'
+      : `Committed up to index ${lastIndex}. Conflicts shown: ${conflicts}.`;
+  return { firstIndex, entries, description };
+}
+
+/** Numbers the even log indices under the columns, which start at `left`. */
+function drawAxis(
+  surface: Surface,
+  { palette }: PanelContext,
+  { firstIndex, entries }: LogWindow,
+  left: number,
+  top: number,
+): void {
+  const fill = palette.soft;
+  for (const column of entries.keys()) {
+    const index = firstIndex + column;
+    const x = left + (column + 0.5) * COLUMN_WIDTH;
+    if (index % 2 === 0) surface.text(`${index}`, x, top + 10, { fill, anchor: 'middle' });
+  }
+  surface.text('Log index', left + entries.length * COLUMN_WIDTH, top + 26, { fill, anchor: 'end' });
+}
+
 function drawLog(surface: Surface, rect: Rect, context: PanelContext): DrawnPanel {
-  const { data, palette, until } = context;
-  const { agent: owner, place, command, at } = data.recording.committed;
+  const { data, palette } = context;
   const { agents, note } = agentsThatFit(context, (rect.height - AXIS_HEIGHT) / MIN_ROW_HEIGHT);
   const rowHeight = Math.min(MAX_ROW_HEIGHT, (rect.height - AXIS_HEIGHT) / agents.length);
-  const nameWidth =
-    Math.min(0.25 * rect.width, Math.max(...agents.map((agent) => textWidth(data.agentName(agent))))) + 12;
-  const columns = Math.max(1, Math.floor((rect.width - nameWidth) / COLUMN_WIDTH));
-  const count = bisectRight(at, until);
-  // The columns show the latest log indices, with one to spare. Logs start at index 0 or 1.
-  const lastIndex = place.subarray(0, count).reduce((max, index) => Math.max(max, index), 0);
-  const firstIndex = Math.max(Math.min(1, place[0] ?? 0), lastIndex - columns + 2);
-  /** Per log index, each agent's command in the order of committing. */
-  const entries = range(columns).map(() => new Map<number, number>());
-  for (let row = 0; row < count; row++)
-    if (place[row] >= firstIndex) entries[place[row] - firstIndex]?.set(owner[row], command[row]);
+  const widestName = Math.max(...agents.map((agent) => textWidth(data.agentName(agent))));
+  const nameWidth = Math.min(0.25 * rect.width, widestName) + 12;
+  const log = readWindow(context, Math.max(1, Math.floor((rect.width - nameWidth) / COLUMN_WIDTH)));
+  const { firstIndex, entries, description } = log;
   const columnAt = (column: number): number => rect.x + nameWidth + column * COLUMN_WIDTH;
   const tiles = new TilePainter(surface, palette);
   const areas = agents.flatMap((agent, row) => {
@@ -61,22 +103,10 @@ function drawLog(surface: Surface, rect: Rect, context: PanelContext): DrawnPane
       };
     });
   });
-  const bottom = rect.y + agents.length * rowHeight;
-  for (const column of range(columns).filter((index) => (firstIndex + index) % 2 === 0))
-    surface.text(`${firstIndex + column}`, columnAt(column + 0.5), bottom + 10, {
-      fill: palette.soft,
-      anchor: 'middle',
-    });
-  surface.text('Log index', columnAt(columns), bottom + 26, { fill: palette.soft, anchor: 'end' });
-  const conflicts = entries.filter((commands) => new Set(commands.values()).size > 1).length;
-  const description =
-    count === 0
-      ? 'Nothing is committed.'
-      : `Committed up to index ${lastIndex}. Conflicts shown: ${conflicts}.`;
+  drawAxis(surface, context, log, columnAt(0), rect.y + agents.length * rowHeight);
   return { areas, legend: tiles.legend, description, note };
 }
 
-/** The commands that each replica has committed: a row per agent and a column per log index. */
 export function replicatedLogPanel(context: PanelContext): Panel {
   const { data, until } = context;
   const { agent, place, command, at } = data.recording.committed;

@@ -1,3 +1,7 @@
+/**
+ * A row of items, each a disc above a tile. Labelled brackets under the row mark spans of consecutive items, and
+ * further tiles at the right show the results.
+ */
 import { max } from 'd3';
 import type { RowItem, RowScene } from '../../../../engine/contract/scene.ts';
 import { hueColours, resolveColour } from '../../drawing/draw/palette.ts';
@@ -16,13 +20,18 @@ const GAP = 8;
 const FONT = { size: 13 };
 
 interface RowLayout {
+  /** Where the items start, after the labels. */
   left: number;
   /** From one item to the next. */
   pitch: number;
-  /** The side of a tile. */
+  /** The width of a tile. */
   size: number;
+  /** The centre lines of the discs and of the tiles. */
   aboveY: number;
+  belowY: number;
+  discRadius: number;
   tileTop: number;
+  tileHeight: number;
   /** How many items fit. */
   count: number;
   resultPitch: number;
@@ -36,9 +45,14 @@ function layOut({ aboveLabel, belowLabel, items, results = [], isLinked }: RowSc
   const count = Math.min(items.length, Math.floor(room / MIN_PITCH));
   const pitch = Math.min(MAX_PITCH, room / Math.max(1, count));
   const rowHeight = Math.max(1, (rect.height - SPAN_HEIGHT) / 2);
-  const size = Math.min(rowHeight, pitch * (isLinked && pitch > 16 ? 0.72 : 0.88));
+  const leavesRoomForArrows = isLinked && pitch > 16;
+  const size = Math.min(rowHeight, pitch * (leavesRoomForArrows ? 0.72 : 0.88));
   const height = Math.min(rowHeight, Math.max(size + 4, 20));
-  return { left, pitch, size, aboveY: rect.y + height / 2, tileTop: rect.y + height, count, resultPitch };
+  const tileTop = rect.y + height;
+  const tileHeight = Math.max(size, Math.min(22, tileTop - rect.y));
+  const discRadius = Math.min(0.45 * pitch, 0.45 * (tileTop - rect.y));
+  const [aboveY, belowY] = [rect.y + height / 2, tileTop + tileHeight / 2];
+  return { left, pitch, size, aboveY, belowY, discRadius, tileTop, tileHeight, count, resultPitch };
 }
 
 function drawSpans(
@@ -72,58 +86,76 @@ const describeItem = ({ aboveLabel, belowLabel }: RowScene, { name, above, below
   `${belowLabel}: ${below?.label ?? 'none'}`,
 ];
 
+function describeRow(scene: RowScene, shown: readonly RowItem[]): string {
+  const { results = [], spans = [] } = scene;
+  const sentences = [
+    ...results.map(({ label, style }) => `${label}: ${style?.label ?? 'not yet known'}`),
+    ...spans.map(({ from, to, label }) => `Positions ${from + 1} to ${to + 1}: ${label}`),
+    ...shown.map((item) => describeItem(scene, item).join(', ')),
+  ];
+  return `${sentences.join('. ')}.`;
+}
+
+/** An arrow from the previous tile to the one that is centred on `x`, if there is room. */
+function drawLink(
+  surface: Surface,
+  { palette }: PanelContext,
+  { pitch, size, belowY }: RowLayout,
+  x: number,
+): void {
+  const gap = pitch - size;
+  if (gap <= 4) return;
+  const [tail, tip] = [x - pitch + size / 2, x - size / 2 - 1];
+  surface.path({ fill: palette.ink, stroke: palette.ink }, (path) =>
+    arrow(path, tail, belowY, tip, belowY, Math.min(6, 0.7 * gap)),
+  );
+}
+
+function drawResults(
+  surface: Surface,
+  { palette }: PanelContext,
+  painter: ScenePainter,
+  { results = [] }: RowScene,
+  layout: RowLayout,
+): void {
+  const { left, pitch, count, resultPitch, aboveY, tileTop, tileHeight } = layout;
+  const width = resultPitch - GAP;
+  for (const [index, { label, style }] of results.entries()) {
+    const x = left + count * pitch + GAP / 2 + (index + 0.5) * resultPitch;
+    writeWithin(surface, resultPitch, label, x, aboveY, { fill: palette.ink, anchor: 'middle' });
+    painter.drawTile({ x: x - width / 2, y: tileTop, width, height: tileHeight }, style);
+  }
+}
+
 function drawRow(surface: Surface, rect: Rect, context: PanelContext, scene: RowScene): DrawnPanel {
   const { palette } = context;
-  const { results = [], spans = [] } = scene;
   const layout = layOut(scene, rect);
-  const { left, pitch, size, aboveY, tileTop, count, resultPitch } = layout;
-  const tileHeight = Math.max(size, Math.min(22, tileTop - rect.y));
-  const belowY = tileTop + tileHeight / 2;
+  const { left, pitch, size, aboveY, belowY, discRadius, tileTop, tileHeight, count } = layout;
   const painter = new ScenePainter(surface, palette);
-  for (const [label, y] of [[scene.aboveLabel, aboveY] as const, [scene.belowLabel, belowY] as const])
-    writeWithin(surface, left - rect.x - 2, label, rect.x, y, { ...FONT, fill: palette.ink });
+  const labelRoom = left - rect.x - 2;
+  const labelStyle = { ...FONT, fill: palette.ink };
+  writeWithin(surface, labelRoom, scene.aboveLabel, rect.x, aboveY, labelStyle);
+  writeWithin(surface, labelRoom, scene.belowLabel, rect.x, belowY, labelStyle);
 
   const items = scene.items.slice(0, count);
   const areas = items.map((item, index) => {
     const x = left + (index + 0.5) * pitch;
-    painter.drawDisc({ x, y: aboveY }, Math.min(0.45 * pitch, 0.45 * (tileTop - rect.y)), item.above);
+    painter.drawDisc({ x, y: aboveY }, discRadius, item.above);
     painter.drawTile({ x: x - size / 2, y: tileTop, width: size, height: tileHeight }, item.below);
-    if (scene.isLinked && index > 0 && pitch - size > 4)
-      surface.path({ fill: palette.ink, stroke: palette.ink }, (path) =>
-        arrow(
-          path,
-          x - pitch + size / 2,
-          belowY,
-          x - size / 2 - 1,
-          belowY,
-          Math.min(6, 0.7 * (pitch - size)),
-        ),
-      );
+    if (scene.isLinked && index > 0) drawLink(surface, context, layout, x);
     const box = { x: x - pitch / 2, y: rect.y, width: pitch, height: tileTop + tileHeight - rect.y };
     return { rect: box, agent: item.agent, describe: () => describeItem(scene, item) };
   });
   drawSpans(surface, rect, context, scene, layout, tileTop + tileHeight + 2);
-
-  results.forEach(({ label, style }, index) => {
-    const x = left + count * pitch + GAP / 2 + (index + 0.5) * resultPitch;
-    const width = resultPitch - GAP;
-    writeWithin(surface, resultPitch, label, x, aboveY, { fill: palette.ink, anchor: 'middle' });
-    painter.drawTile({ x: x - width / 2, y: tileTop, width, height: tileHeight }, style);
-  });
-  const sentences = [
-    ...results.map(({ label, style }) => `${label}: ${style?.label ?? 'not yet known'}`),
-    ...spans.map(({ from, to, label }) => `Positions ${from + 1} to ${to + 1}: ${label}`),
-    ...items.map((item) => describeItem(scene, item).join(', ')),
-  ];
+  drawResults(surface, context, painter, scene, layout);
   return {
     areas,
     legend: painter.legend,
-    description: `${sentences.join('. ')}.`,
+    description: describeRow(scene, items),
     note: count < scene.items.length ? `Showing ${count} of ${formatCount(scene.items.length, 'item')}.` : '',
   };
 }
 
-/** A row of items, each a disc above a tile, with brackets under spans of them and result tiles at the right. */
 export const rowPanel = (context: PanelContext, scene: RowScene): Panel => ({
   title: scene.label,
   minHeight: SPAN_HEIGHT + 40,

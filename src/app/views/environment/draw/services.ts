@@ -1,3 +1,8 @@
+/**
+ * The call graph of a system of services, each of which runs on several agents, its replicas. This file draws the
+ * compact form, with a box per service. replicas.ts draws the form with a row per replica. A service's depth is its
+ * place in the chain of calls, starting at 0.
+ */
 import type { ServicesScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE } from '../../drawing/draw/palette.ts';
@@ -15,6 +20,9 @@ type Service = ServicesScene['services'][number];
 
 const BOX_HEIGHT = 76;
 const MIN_COLUMN_WIDTH = 72;
+const LINE_HEIGHT = 17;
+/** Replicas whose dots would be closer than this are shown as a count. */
+const MIN_DOT_PITCH = 6;
 /** More replicas than fit in this height are drawn one by one only in a view with room to spare. */
 const MAX_RESERVED_HEIGHT = 130;
 
@@ -54,45 +62,51 @@ function describeService({ name, agents, queue }: Service, alive: Uint8Array): s
   ];
 }
 
-/** A box with up to three lines: the name, a dot per replica, and the length of the queue. */
+/** A box with up to three lines: the name, the replicas, and the length of the queue. */
 function drawService(surface: Surface, context: PanelContext, service: Service, box: Rect): HitArea[] {
   const { data, palette } = context;
   const { name, agents, queue } = service;
   const alive = data.aliveAt(context.time);
+  const hasReplicas = agents.length > 0;
   const centre = box.x + box.width / 2;
-  const lines = agents.length === 0 ? 1 : clamp(Math.floor(box.height / 17), 1, 3);
-  const lineAt = (line: number): number => box.y + (box.height * (line + 0.75)) / (lines + 0.5);
-  const heading = {
-    fill: palette.ink,
-    size: box.width < 90 ? 11 : 14,
-    bold: true,
-    anchor: 'middle',
-  } as const;
-  const detail = { fill: palette.soft, size: box.width < 90 ? 10 : 12, anchor: 'middle' } as const;
-  surface.path(
-    agents.length > 0 ? { fill: palette.paper, stroke: palette.soft } : { fill: palette.grid },
-    (path) => roundedRect(path, box, 8),
-  );
-  writeWithin(surface, box.width - 4, name, centre, lineAt(0), heading);
-  const areas: HitArea[] = [{ rect: box, agent: agents[0], describe: () => describeService(service, alive) }];
-  if (lines > 2 && queue !== undefined)
-    surface.text(
-      `${formatNumber(queue)} waiting`,
-      centre,
-      lineAt(2),
-      queue > 0 ? { ...detail, fill: palette.ink, bold: true } : detail,
-    );
+  const lines = hasReplicas ? clamp(Math.floor(box.height / LINE_HEIGHT), 1, 3) : 1;
+  const lineY = (line: number): number => box.y + (box.height * (line + 0.75)) / (lines + 0.5);
+  const isSmall = box.width < 90;
+  const heading = { fill: palette.ink, size: isSmall ? 11 : 14, bold: true, anchor: 'middle' } as const;
+  const detail = { fill: palette.soft, size: isSmall ? 10 : 12, anchor: 'middle' } as const;
+
+  const boxStyle = hasReplicas ? { fill: palette.paper, stroke: palette.soft } : { fill: palette.grid };
+  surface.path(boxStyle, (path) => roundedRect(path, box, 8));
+  writeWithin(surface, box.width - 4, name, centre, lineY(0), heading);
+  const boxArea = { rect: box, agent: agents[0], describe: () => describeService(service, alive) };
+  if (lines < 2) return [boxArea];
+
+  if (lines > 2 && queue !== undefined) {
+    const style = queue > 0 ? { ...detail, fill: palette.ink, bold: true } : detail;
+    surface.text(`${formatNumber(queue)} waiting`, centre, lineY(2), style);
+  }
   const pitch = Math.min(17, (box.width - 8) / agents.length);
-  if (lines > 1 && pitch < 6)
-    surface.text(
-      `${agents.filter((agent) => alive[agent]).length}/${agents.length} up`,
-      centre,
-      lineAt(1),
-      detail,
-    );
-  if (lines < 2 || pitch < 6) return areas;
-  agents.forEach((agent, i) => {
-    const [x, y] = [centre + (i - (agents.length - 1) / 2) * pitch, lineAt(1)];
+  if (pitch < MIN_DOT_PITCH) {
+    const running = agents.filter((agent) => alive[agent]).length;
+    surface.text(`${running}/${agents.length} up`, centre, lineY(1), detail);
+    return [boxArea];
+  }
+  return [boxArea, ...drawReplicaDots(surface, context, agents, { x: centre, y: lineY(1) }, pitch)];
+}
+
+/** A line of dots around `centre`. A crashed replica is hollow and crossed, and the selected one has a ring. */
+function drawReplicaDots(
+  surface: Surface,
+  context: PanelContext,
+  agents: Service['agents'],
+  centre: Point,
+  pitch: number,
+): HitArea[] {
+  const { data, palette } = context;
+  const alive = data.aliveAt(context.time);
+  const { y } = centre;
+  return agents.map((agent, i) => {
+    const x = centre.x + (i - (agents.length - 1) / 2) * pitch;
     surface.path(alive[agent] ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) => {
       circle(path, x, y, 0.36 * pitch);
       if (!alive[agent]) cross(path, x, y, 0.15 * pitch);
@@ -100,13 +114,8 @@ function drawService(surface: Surface, context: PanelContext, service: Service, 
     if (agent === context.agent)
       surface.path({ stroke: palette.ink }, (path) => circle(path, x, y, 0.5 * pitch));
     const rect = { x: x - pitch / 2, y: y - 9, width: pitch, height: 18 };
-    areas.push({
-      rect,
-      agent,
-      describe: () => [data.agentName(agent), alive[agent] ? 'Running' : 'Crashed'],
-    });
+    return { rect, agent, describe: () => [data.agentName(agent), alive[agent] ? 'Running' : 'Crashed'] };
   });
-  return areas;
 }
 
 /** Dots on the arrows for messages from a caller to its callee. */

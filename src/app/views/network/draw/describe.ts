@@ -1,3 +1,8 @@
+/**
+ * The network picture in words: its legend, its description for screen readers, and its tooltips. A glyph is a mark
+ * that a module adds to the agents, such as a pie or pips (dots that count something). A comet is a moving message
+ * with a tail. `run.seen` records what has appeared so far, so that its legend entry stays.
+ */
 import { MAX_CAPTIONED_AGENTS } from '../../../../engine/contract/explanation.ts';
 import type { Hue } from '../../../../engine/contract/frame.ts';
 import { degree, edgeCount } from '../../../../engine/contract/graph.ts';
@@ -118,12 +123,14 @@ function linkLegend(frame: NetworkFrame, { run, edges }: NetworkInputs): LegendI
   if (frame.addedLinks.length > 0) addLine('Repair link', repairStyle(palette));
   if (edges?.some(({ inferred }) => inferred))
     addLine('Inferred link', { stroke: palette.muted, dash: INDIRECT_DASH });
+  // A change with a factor of 0 cuts a link, and any other slows it.
   const changes = [...links.links, ...links.agents];
   if ((links.groups && !judgesSides(frame)) || changes.some(({ factor }) => factor === 0))
     addLine('Cut off', cutStyle(palette));
   if (changes.some(({ factor }) => factor > 0)) addLine('Slowed', slowStyle(palette));
   if (!usesRaster(frame.projection) && listSides(frame).every(({ isApart }) => isApart)) return items;
-  for (const group of [...new Set(links.groups)].sort((a, b) => a - b).slice(0, MAX_LISTED_PARTITIONS))
+  const partitions = [...new Set(links.groups)].sort((a, b) => a - b);
+  for (const group of partitions.slice(0, MAX_LISTED_PARTITIONS))
     items.push({
       label: `Partition ${group + 1}`,
       mark: 'box',
@@ -133,12 +140,9 @@ function linkLegend(frame: NetworkFrame, { run, edges }: NetworkInputs): LegendI
   return items;
 }
 
-export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): PictureSummary {
-  const { data, palette, colours } = frame;
-  const { run, sizeScale, colourScale } = inputs;
-  const crashed = countEqual(frame.alive, 0);
-  const byzantine = data.n - countEqual(frame.byzantine, 0);
-  run.seen.crashes ||= crashed > 0;
+function listLegend(frame: NetworkFrame, inputs: NetworkInputs, byzantine: number): LegendItem[] {
+  const { palette, colours } = frame;
+  const { run, sizeScale } = inputs;
   const legend = nodeLegend(frame);
   if (sizeScale) legend.push({ label: sizeScale.label, mark: 'sizes', colour: palette.muted });
   if (run.seen.crashes && !hasCaptions(frame))
@@ -149,32 +153,53 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   if ((run.seen.drops && !namesMessages(frame)) || frame.losses.length > 0)
     legend.push({ label: 'Dropped', mark: 'cross', colour: palette.series[ORANGE] });
   legend.push(...linkLegend(frame, inputs));
+  return dropTints(dropEvident(legend, frame, inputs), palette);
+}
 
-  const running = crashed > 0 ? colours.classes.filter((_, agent) => frame.alive[agent]) : colours.classes;
-  const counts = (colourScale?.channel.categories ?? [])
+/** A sentence for each state that some agents are in, such as "Leader: 1 agent." */
+function describeStates(
+  frame: NetworkFrame,
+  { colourScale }: NetworkInputs,
+  crashed: number,
+  byzantine: number,
+): string[] {
+  const { classes } = frame.colours;
+  const running = crashed > 0 ? classes.filter((_, agent) => frame.alive[agent]) : classes;
+  const sentences = (colourScale?.channel.categories ?? [])
     .map((name, index) => ({ name, count: countEqual(running, index) }))
     .concat({ name: 'Crashed', count: crashed }, { name: 'Byzantine', count: byzantine })
     .filter(({ count }) => count > 0)
     .map(({ name, count }) => `${capitalize(name)}: ${formatCount(count, 'agent')}.`);
+  return [...new Set(sentences)];
+}
+
+function describeNetwork({ data, traffic, alive, callout }: NetworkFrame, states: readonly string[]): string {
   const links = data.graph.complete
-    ? `${formatCount(frame.traffic.length, 'link')} in use`
+    ? `${formatCount(traffic.length, 'link')} in use`
     : formatCount(edgeCount(data.graph), 'link');
+  const sentences = [`Network of ${formatCount(data.n, 'agent')} and ${links}.`, ...states];
+  sentences.push(...data.glyphs.flatMap((glyph) => summarizeGlyph(glyph, alive)));
   const types = messageStyles(data).used.map(({ label }) => label);
+  if (types.length > 0) sentences.push(`Messages: ${types.join(', ')}.`);
+  for (const { agent, text } of data.tags) sentences.push(`${data.agentName(agent)}: ${text}.`);
+  if (callout) sentences.push(callout.text);
+  return sentences.join(' ');
+}
+
+export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): PictureSummary {
+  const { data } = frame;
+  const { run } = inputs;
+  const crashed = countEqual(frame.alive, 0);
+  const byzantine = data.n - countEqual(frame.byzantine, 0);
+  run.seen.crashes ||= crashed > 0;
   const notes = [
     frame.showsLinks ? samplingNote(linkSampling(frame), 'links') : 'Computing the layout…',
     samplingNote(run.sampling * data.messageSampling, 'messages'),
     run.seen.crashes && data.n > MAX_COUNTABLE_AGENTS ? `Crashed agents: ${formatNumber(crashed)}.` : '',
   ];
   return {
-    legend: dropTints(dropEvident(legend, frame, inputs), palette),
-    description: [
-      `Network of ${formatCount(data.n, 'agent')} and ${links}.`,
-      ...new Set(counts),
-      ...data.glyphs.flatMap((glyph) => summarizeGlyph(glyph, frame.alive)),
-      ...(types.length > 0 ? [`Messages: ${types.join(', ')}.`] : []),
-      ...data.tags.map(({ agent, text }) => `${data.agentName(agent)}: ${text}.`),
-      ...(frame.callout ? [frame.callout.text] : []),
-    ].join(' '),
+    legend: listLegend(frame, inputs, byzantine),
+    description: describeNetwork(frame, describeStates(frame, inputs, crashed, byzantine)),
     note: notes.filter(Boolean).join(' '),
   };
 }

@@ -1,3 +1,8 @@
+/**
+ * Draws the lines under the agents of the network picture: the links of the topology, recent traffic, repair links
+ * that a protocol has added, cut and slowed links, and crosses for lost messages. A glyph is a mark that a module
+ * adds to the picture, and the `projection` gives each agent's place on the screen.
+ */
 import { max } from 'd3';
 import { GREEN, mix, OCHRE, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
 import { arrow, cross } from '../../drawing/draw/shapes.ts';
@@ -47,50 +52,72 @@ function edgeOpacity({ projection }: NetworkFrame, edges: readonly [number, numb
   return clamp(0.17 * Math.sqrt((projection.width * projection.height) / length), 0.1, 0.85);
 }
 
+type Traffic = NetworkFrame['traffic'];
+
 /** The pairs that have exchanged messages recently, or a trace's weighted edges, which have a `unit`. */
 function drawTraffic(surface: Surface, frame: NetworkFrame): void {
-  const { palette, projection, data, alive } = frame;
+  const { palette, data, alive } = frame;
   const isBlocked = blockedTest(frame.links, data.n);
   const running = frame.traffic.filter(({ from, to }) => from !== to && alive[from] && alive[to]);
   const open = running.filter(({ from, to }) => !isBlocked(from, to));
-  const blocked = running.filter(({ from, to }) => isBlocked(from, to));
-  strokeEdges(
-    surface,
-    frame,
-    blocked.map(({ from, to }) => [Math.min(from, to), Math.max(from, to)]),
-    cutStyle(palette),
-  );
+  const blocked = running
+    .filter(({ from, to }) => isBlocked(from, to))
+    .map(({ from, to }): [number, number] => [Math.min(from, to), Math.max(from, to)]);
+  strokeEdges(surface, frame, blocked, cutStyle(palette));
+  const isMeasured = Boolean(open[0]?.unit);
   // A module's own directed links, such as who informed whom, would be lost among the recent traffic.
-  if (findGlyph(frame.glyphs, 'links')?.isDirected && !open[0]?.unit) return;
+  if (findGlyph(frame.glyphs, 'links')?.isDirected && !isMeasured) return;
   const heaviest = Math.max(4, max(open, ({ weight }) => weight) ?? 0);
   const opacity = edgeOpacity(
     frame,
     open.map(({ from, to }) => [from, to]),
   );
-  // Measured weights are the subject of the picture; recent traffic is background.
-  const emphasis = open[0]?.unit ? 2 : 1;
-  const colour = mix(palette.paper, palette.muted, Math.min(1, 0.85 * opacity * emphasis));
   // Between nodes with glyphs, plain lines leave the attention to the nodes and the moving messages.
   const isPlain = favoursNodes(frame.glyphs, data);
-  const offset = isPlain && emphasis === 1 ? 0 : laneOffset(frame);
-  for (const { from, to, weight, inferred } of open) {
+  const offset = isPlain && !isMeasured ? 0 : laneOffset(frame);
+  if (offset === 0)
+    drawTrafficLines(surface, frame, open, { heaviest, opacity: isPlain ? 0.5 * opacity : opacity });
+  else drawTrafficArrows(surface, frame, open, { heaviest, opacity, offset, isMeasured });
+}
+
+/** A line per pair, which is more opaque the closer its weight is to `heaviest`. */
+function drawTrafficLines(
+  surface: Surface,
+  frame: NetworkFrame,
+  traffic: Traffic,
+  { heaviest, opacity }: { heaviest: number; opacity: number },
+): void {
+  for (const { from, to, weight, inferred } of traffic) {
     const share = weight / heaviest;
-    if (offset === 0) {
-      const dash = data.graph.complete && !inferred ? undefined : INDIRECT_DASH;
-      strokeEdges(surface, frame, [[from, to]], {
-        stroke: palette.muted,
-        opacity: opacity * (0.5 + 0.5 * share) * (isPlain ? 0.5 : 1),
-        dash,
-      });
-      continue;
-    }
+    strokeEdges(surface, frame, [[from, to]], {
+      stroke: frame.palette.muted,
+      opacity: opacity * (0.5 + 0.5 * share),
+      dash: frame.data.graph.complete && !inferred ? undefined : INDIRECT_DASH,
+    });
+  }
+}
+
+/** An arrow per direction, `offset` pixels to one side of the link. Its width shows its weight. */
+function drawTrafficArrows(
+  surface: Surface,
+  frame: NetworkFrame,
+  traffic: Traffic,
+  look: { heaviest: number; opacity: number; offset: number; isMeasured: boolean },
+): void {
+  const { palette, projection } = frame;
+  const { heaviest, opacity, offset, isMeasured } = look;
+  // Measured weights are the subject of the picture; recent traffic is background.
+  const emphasis = isMeasured ? 2 : 1;
+  const colour = mix(palette.paper, palette.muted, Math.min(1, 0.85 * opacity * emphasis));
+  const size = Math.min(offset, 4.8);
+  for (const { from, to, weight, inferred } of traffic) {
     const gap = (nodeRadius(frame, to) + 4) / edgeLength(projection, from, to);
     const tail = pointOnEdge(projection, from, to, 0, offset);
     const tip = pointOnEdge(projection, from, to, 1 - gap, offset);
+    const width = 0.8 + 0.4 * size * (weight / heaviest) * emphasis;
     const dash = inferred ? INDIRECT_DASH : undefined;
-    surface.path(
-      { fill: colour, stroke: colour, dash, width: 0.8 + 0.4 * Math.min(offset, 4.8) * share * emphasis },
-      (path) => arrow(path, tail.x, tail.y, tip.x, tip.y, 3 + Math.min(offset, 4.8)),
+    surface.path({ fill: colour, stroke: colour, dash, width }, (path) =>
+      arrow(path, tail.x, tail.y, tip.x, tip.y, 3 + size),
     );
   }
 }
@@ -147,7 +174,8 @@ export function drawEdges(surface: Surface, frame: NetworkFrame): void {
   forEachLink(frame, (a, b) => {
     if (isBlocked(a, b)) blocked.push([a, b]);
     else if (!alive[a] || !alive[b]) unused.push([a, b]);
-    else (shortcutKeys.has(a * n + b) ? shortcuts : open).push([a, b]);
+    else if (shortcutKeys.has(a * n + b)) shortcuts.push([a, b]);
+    else open.push([a, b]);
   });
   const opacity = edgeOpacity(frame, [...open, ...blocked]);
   const unusedOpacity = 0.3 * edgeOpacity(frame, [...open, ...unused, ...blocked]);

@@ -1,4 +1,8 @@
-/** Places agents as a column of discs, a crowd of dots or a ring, and says what each is doing when. */
+/**
+ * Places agents as a column of discs, a crowd of dots or a ring, and says what each is doing when. A `Draft` holds
+ * the script, the list of timed marks, while it is being built (see script.ts). `when` converts a simulated time to
+ * seconds of the animation. A `Cast` is a group of agents with their places.
+ */
 import { group, range, sort } from 'd3';
 import type { ReplayAttempt } from '../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';

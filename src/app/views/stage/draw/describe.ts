@@ -1,4 +1,7 @@
-/** The stage in words: for its heading, tooltips, screen readers and tables. */
+/**
+ * The stage in words: for its heading, tooltips, screen readers and tables. A `Script` is the list of the timed
+ * marks of one task's animation (see script.ts).
+ */
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';

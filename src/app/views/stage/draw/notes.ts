@@ -1,4 +1,7 @@
-/** The few words that say what went wrong. */
+/**
+ * The few words that say what went wrong. A `Draft` holds the script, the list of timed marks, while it is being
+ * built (see script.ts). `when` converts a simulated time to seconds of the animation.
+ */
 import type { CauseKind } from '../../../../engine/contract/causes.ts';
 import { PROPAGATED } from '../../../../engine/contract/results.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';

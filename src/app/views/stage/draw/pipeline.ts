@@ -1,4 +1,10 @@
-/** Agents in a line. The tray after each holds the results that it hands on, and the last tray is the answer. */
+/**
+ * Lays out the animation of a pipeline: agents in a line, each followed by a tray (a box with a cell per step) for
+ * the results that it hands on. The last tray is the answer. The functions add marks to the `script` of a `Draft`,
+ * the animation under construction (see script.ts). A `Cast` is a group of placed agents, here always one (see
+ * cast.ts). `from` and `to` are start and end times, never places: simulated times in the replay, and seconds of
+ * the animation in the script. `when` converts the former to the latter.
+ */
 import { group, min, range, sort } from 'd3';
 import type { ReplayAttempt, ReplayMessage } from '../../../../engine/contract/replay.ts';
 import { OPEN, RIGHT } from '../../../../engine/contract/work.ts';
@@ -7,8 +13,18 @@ import type { Point } from '../../drawing/draw/surface.ts';
 import { type Cast, columnBox, placeAgents } from './cast.ts';
 import { addFailureNotes, addSpreadNote, namePart } from './notes.ts';
 import { shift } from './routes.ts';
-import { addLabel, addLink, type Draft, moveFrom, resultLook, since, stepText, type Tray } from './script.ts';
-import { addTrays, addWaitingTiles, captionPoint, layOutTray } from './trays.ts';
+import {
+  addLabel,
+  addLink,
+  type Draft,
+  moveFrom,
+  resultLook,
+  since,
+  type Span,
+  stepText,
+  type Tray,
+} from './script.ts';
+import { addTrays, addWaitingTiles, captionPoint, type Ends, layOutTray } from './trays.ts';
 
 /** The least room for an agent and its links between two trays. */
 const GAP = 54;
@@ -17,29 +33,95 @@ const FILE_SECONDS = 0.3;
 /** The results of a handoff travel as tiles up to this many, and otherwise as one message. */
 const MAX_CARRIED = 8;
 
-/** A long line shows its ends and the agent at which the task went wrong. */
-function chooseStages({ replay }: Draft, count: number, limit: number): number[] {
-  const culprit = replay.causes.at(0)?.agent ?? -1;
-  const wanted = [count - 1, 0, culprit, culprit - 1, ...range(count)];
-  return sort([...new Set(wanted.filter((agent) => agent >= 0 && agent < count))].slice(0, limit));
+/** An agent that is shown, with the trays on either side of it. */
+interface Station {
+  agent: number;
+  inTray: Tray;
+  outTray: Tray;
+  /** The agent before it in the line is not shown. */
+  followsGap: boolean;
 }
 
-/** Fills the tray after `agent` with the latest result of each step, from the moment that the agent has it. */
-function fillTray(draft: Draft, tray: Tray, agent: number, heldFrom: number, until: number): void {
-  const { replay, script, when } = draft;
-  const known = replay.attempts.filter((attempt) => attempt.agent <= agent);
-  for (const [step, attempts] of group(known, (attempt) => attempt.step)) {
-    const arrivalOf = (attempt?: ReplayAttempt): number =>
-      attempt ? Math.max(heldFrom, when(attempt.to) + (attempt.agent === agent ? FILE_SECONDS : 0)) : until;
-    for (const [i, attempt] of attempts.entries()) {
-      const [from, to] = [arrivalOf(attempt), Math.min(until, arrivalOf(attempts[i + 1]))];
-      const look = { ...resultLook(draft, step, attempt.result), isRinged: attempt.hasPassedTests === false };
-      if (to > from)
-        script.tiles.push({ look, route: [tray.cells[step]], size: tray.cellSize, step, from, to });
-    }
+export function stagePipeline(draft: Draft): void {
+  const { replay, when } = draft;
+  const workerCount = Math.min(replay.agents, replay.steps.length);
+  const { ends, stations } = layOutLine(draft, workerCount);
+  // Otherwise there is room only for an agent's number.
+  const isNamed = !draft.isNarrow && stations.length === workerCount;
+  const answeredAt = when(replay.endedAt) + FILE_SECONDS;
+
+  const centres = new Map<number, Point>();
+  for (const station of stations) {
+    const { agent, outTray } = station;
+    const cast = addAgent(draft, station, ends, isNamed ? `Agent ${agent}` : `${agent}`);
+    centres.set(agent, cast.centre(agent));
+    addWork(draft, cast, outTray);
+    addReceivedResults(draft, station, cast, outTray === ends.answer ? answeredAt : Infinity);
   }
+  // An agent that is not shown is represented by the next one that is.
+  const placeOf = (agent: number): Point => {
+    const shown = stations.find((station) => station.agent >= agent)?.agent ?? workerCount - 1;
+    return centres.get(shown) ?? ends.end;
+  };
+
+  addReviewDots(draft, placeOf);
+  addAnswerTiles(draft, ends.answer, answeredAt);
+  labelIdleAgents(draft, ends, replay.agents - workerCount);
+  addWaitingTiles(draft, ends.task, findStepStarts(draft));
+  addFailureNotes(draft, ends, new Map(replay.steps.map((_, step) => [step, answeredAt])), placeOf);
+  addSpreadNote(draft, ends.answer, answeredAt);
+  addRejectionNote(draft, placeOf);
 }
 
+/** Chooses the agents that fit, and adds the trays: the task, the answer and one for each handoff between them. */
+function layOutLine(draft: Draft, workerCount: number): { ends: Ends; stations: Station[] } {
+  const { replay, script, area, axis } = draft;
+  const leastShown = Math.min(workerCount, draft.isNarrow ? 3 : 5);
+  const trayRoom = {
+    width: Math.min(96, (area.width - leastShown * GAP) / (leastShown + 1)),
+    // Notes go above and below the trays.
+    height: Math.min(110, area.height / 2),
+  };
+  const ends = addTrays(draft, trayRoom);
+  const fitting = Math.floor((area.width - ends.task.width) / (ends.task.width + GAP));
+  const agents = chooseShownAgents(draft, workerCount, Math.max(leastShown, fitting));
+  const pitch = (ends.answer.x - ends.task.x) / agents.length;
+  const handoffTrays = range(1, agents.length).map((i) =>
+    layOutTray(replay.steps.length, ends.task.x + i * pitch, axis, trayRoom),
+  );
+  script.trays.push(...handoffTrays);
+  if (!draft.isNarrow) for (const tray of handoffTrays) addLabel(draft, 'Handoff', captionPoint(tray));
+  const trays = [ends.task, ...handoffTrays, ends.answer];
+  const stations = agents.map((agent, i) => ({
+    agent,
+    inTray: trays[i],
+    outTray: trays[i + 1],
+    followsGap: agent > 0 && !agents.includes(agent - 1),
+  }));
+  return { ends, stations };
+}
+
+/** A long line shows its ends and the agent at which the task went wrong. */
+function chooseShownAgents({ replay }: Draft, count: number, limit: number): number[] {
+  const culprit = replay.causes.at(0)?.agent ?? -1;
+  const byPriority = [count - 1, 0, culprit, culprit - 1, ...range(count)];
+  const existing = new Set(byPriority.filter((agent) => agent >= 0 && agent < count));
+  return sort([...existing].slice(0, limit));
+}
+
+/** Adds an agent's disc, its links to both trays and its name. */
+function addAgent(draft: Draft, station: Station, ends: Ends, name: string): Cast {
+  const { agent, inTray, outTray, followsGap } = station;
+  const start = { x: inTray.x + ends.task.width, y: draft.axis };
+  const end = { x: outTray.x, y: draft.axis };
+  const cast = placeAgents(draft, [agent], columnBox(draft, (start.x + end.x) / 2, GAP), { maxRadius: 14 });
+  addLink(draft, inTray === ends.task ? 'dotted' : 'solid', [start, cast.entry(agent)]);
+  addLink(draft, 'dotted', [cast.exit(agent), end]);
+  addLabel(draft, followsGap ? `… ${name}` : name, shift(cast.centre(agent), 0, 26));
+  return cast;
+}
+
+/** Each attempt is a tile above the agent, which moves into `tray` when it is finished. */
 function addWork(draft: Draft, cast: Cast, tray: Tray): void {
   const { replay, script, when } = draft;
   const [agent] = cast.agents;
@@ -62,31 +144,37 @@ function addWork(draft: Draft, cast: Cast, tray: Tray): void {
   }
 }
 
-/** Carries results from the tray `before` through the agent to its own tray. After a gap in the line, only a dot travels. */
-function addHandoff(
-  draft: Draft,
-  { steps, from, to }: ReplayMessage,
-  cast: Cast,
-  before: Tray,
-  tray: Tray,
-  followsGap: boolean,
-): void {
+/** Adds the handoffs to an agent, and keeps its results in its tray until `clearedAt`, in seconds of the animation. */
+function addReceivedResults(draft: Draft, station: Station, cast: Cast, clearedAt: number): void {
+  const { replay, when } = draft;
+  const { agent } = station;
+  const handoffs = replay.messages.filter(
+    ({ kind, recipients }) => kind === 'report' && recipients[0] === agent,
+  );
+  for (const handoff of handoffs) addHandoff(draft, handoff, cast, station);
+  const firstAttempt = replay.attempts.find((attempt) => attempt.agent === agent);
+  const joinedAt = handoffs.at(0)?.to ?? firstAttempt?.from;
+  if (joinedAt !== undefined) fillTray(draft, station, { from: when(joinedAt), to: clearedAt });
+}
+
+/** Carries results from one tray through the agent to the next. After a gap in the line, only a dot travels. */
+function addHandoff(draft: Draft, message: ReplayMessage, cast: Cast, station: Station): void {
   const { replay, script, axis, when } = draft;
-  const [agent] = cast.agents;
-  const span = { from: when(from), to: when(to) };
-  const link = [{ x: before.x + before.width, y: axis }, cast.entry(agent)];
+  const { agent, inTray, outTray, followsGap } = station;
+  const { steps, from: sentAt, to: receivedAt } = message;
+  const span = { from: when(sentAt), to: when(receivedAt) };
+  const link = [{ x: inTray.x + inTray.width, y: axis }, cast.entry(agent)];
   script.links.push({ kind: 'used', route: link, ...since(span.to) });
   if (followsGap || steps.length > MAX_CARRIED) {
     script.dots.push({ route: link, ...span });
     return;
   }
   for (const step of steps) {
-    const result = replay.attempts.findLast((one) => one.step === step && one.to <= from)?.result ?? OPEN;
-    const route = [before.cells[step], cast.centre(agent), tray.cells[step]];
+    const latest = replay.attempts.findLast((attempt) => attempt.step === step && attempt.to <= sentAt);
     script.tiles.push({
-      look: resultLook(draft, step, result),
-      route,
-      size: tray.cellSize,
+      look: resultLook(draft, step, latest?.result ?? OPEN),
+      route: [inTray.cells[step], cast.centre(agent), outTray.cells[step]],
+      size: outTray.cellSize,
       step,
       isSent: true,
       ...span,
@@ -94,88 +182,59 @@ function addHandoff(
   }
 }
 
-export function stagePipeline(draft: Draft): void {
-  const { replay, script, area, axis, when } = draft;
-  const count = Math.min(replay.agents, replay.steps.length);
-  const wanted = Math.min(count, draft.isNarrow ? 3 : 5);
-  const room = {
-    width: Math.min(96, (area.width - wanted * GAP) / (wanted + 1)),
-    // Notes go above and below the trays.
-    height: Math.min(110, area.height / 2),
+/** Shows the latest result of each step in an agent's tray during `held`. All times here are seconds of the animation. */
+function fillTray(draft: Draft, { agent, outTray }: Station, held: Span): void {
+  const { replay, script, when } = draft;
+  const arrivalOf = (attempt: ReplayAttempt): number => {
+    const finishedAt = when(attempt.to);
+    const filingTime = attempt.agent === agent ? FILE_SECONDS : 0;
+    return Math.max(held.from, finishedAt + filingTime);
   };
-  const ends = addTrays(draft, room);
-  const { width } = ends.task;
-  const stages = chooseStages(
-    draft,
-    count,
-    Math.max(wanted, Math.floor((area.width - width) / (width + GAP))),
-  );
-  const pitch = (ends.answer.x - ends.task.x) / stages.length;
-  const trays = stages.map((_, i) =>
-    i === stages.length - 1
-      ? ends.answer
-      : layOutTray(replay.steps.length, ends.task.x + (i + 1) * pitch, axis, room),
-  );
-  script.trays.push(...trays.slice(0, -1));
-  if (!draft.isNarrow) for (const tray of trays.slice(0, -1)) addLabel(draft, 'Handoff', captionPoint(tray));
-  // Otherwise there is room only for an agent's number.
-  const isNamed = !draft.isNarrow && stages.length === count;
-  const ended = when(replay.endedAt) + FILE_SECONDS;
-
-  // Each shown agent, with its links, its work and the results that reach it.
-  const centres = new Map<number, Point>();
-  for (const [i, agent] of stages.entries()) {
-    const [before, tray] = [trays[i - 1] ?? ends.task, trays[i]];
-    const [start, end] = [before.x + width, tray.x].map((x) => ({ x, y: axis }));
-    const cast = placeAgents(draft, [agent], columnBox(draft, (start.x + end.x) / 2, GAP), { maxRadius: 14 });
-    const skipped = agent - (stages[i - 1] ?? -1) - 1;
-    centres.set(agent, cast.centre(agent));
-    addLink(draft, i === 0 ? 'dotted' : 'solid', [start, cast.entry(agent)]);
-    addLink(draft, 'dotted', [cast.exit(agent), end]);
-    addLabel(
-      draft,
-      `${skipped > 0 ? '… ' : ''}${isNamed ? 'Agent ' : ''}${agent}`,
-      shift(cast.centre(agent), 0, 26),
-    );
-    addWork(draft, cast, tray);
-    const handoffs = replay.messages.filter(
-      ({ kind, recipients }) => kind === 'report' && recipients[0] === agent,
-    );
-    for (const handoff of handoffs) addHandoff(draft, handoff, cast, before, tray, skipped > 0);
-    const firstWork = replay.attempts.find((attempt) => attempt.agent === agent)?.from;
-    const heldFrom = handoffs.at(0)?.to ?? firstWork;
-    if (heldFrom !== undefined)
-      fillTray(draft, tray, agent, when(heldFrom), tray === ends.answer ? ended : Infinity);
+  const known = replay.attempts.filter((attempt) => attempt.agent <= agent);
+  for (const [step, attempts] of group(known, (attempt) => attempt.step)) {
+    for (const [i, attempt] of attempts.entries()) {
+      const next = attempts.at(i + 1);
+      const from = arrivalOf(attempt);
+      const to = next ? Math.min(held.to, arrivalOf(next)) : held.to;
+      const look = { ...resultLook(draft, step, attempt.result), isRinged: attempt.hasPassedTests === false };
+      if (to > from)
+        script.tiles.push({ look, route: [outTray.cells[step]], size: outTray.cellSize, step, from, to });
+    }
   }
+}
 
-  // An agent that is not shown is represented by the next one that is.
-  const placeOf = (agent: number): Point =>
-    centres.get(stages.find((one) => one >= agent) ?? count - 1) ?? ends.end;
+function addReviewDots({ replay, script, when }: Draft, placeOf: (agent: number) => Point): void {
   for (const { kind, sender, recipients, from, to } of replay.messages)
     if (kind === 'review')
       script.dots.push({ route: [placeOf(sender), placeOf(recipients[0])], from: when(from), to: when(to) });
-  for (const [step, { result }] of replay.steps.entries())
-    script.tiles.push({
+}
+
+function addAnswerTiles(draft: Draft, answer: Tray, answeredAt: number): void {
+  for (const [step, { result }] of draft.replay.steps.entries())
+    draft.script.tiles.push({
       look: resultLook(draft, step, result),
-      route: [ends.answer.cells[step]],
-      size: ends.answer.cellSize,
+      route: [answer.cells[step]],
+      size: answer.cellSize,
       step,
-      ...since(ended),
+      ...since(answeredAt),
     });
-  if (replay.agents > count)
-    addLabel(draft, `${formatCount(replay.agents - count, 'agent')} without a step`, {
-      x: ends.xAt(0.5),
-      y: Math.min(captionPoint(ends.task).y + 16, area.y + area.height - 7),
-    });
-  const starts = group(replay.attempts, ({ step }) => step);
-  addWaitingTiles(
-    draft,
-    ends.task,
-    new Map([...starts].map(([step, own]) => [step, when(min(own, ({ from }) => from) ?? 0)])),
-  );
-  addFailureNotes(draft, ends, new Map(replay.steps.map((_, step) => [step, ended])), placeOf);
-  addSpreadNote(draft, ends.answer, ended);
-  addRejectionNote(draft, placeOf);
+}
+
+function labelIdleAgents(draft: Draft, ends: Ends, idleCount: number): void {
+  if (idleCount === 0) return;
+  const { area } = draft;
+  addLabel(draft, `${formatCount(idleCount, 'agent')} without a step`, {
+    x: ends.xAt(0.5),
+    y: Math.min(captionPoint(ends.task).y + 16, area.y + area.height - 7),
+  });
+}
+
+/** By step, the second of the animation at which its first attempt starts. */
+function findStepStarts({ replay, when }: Draft): Map<number, number> {
+  const starts = new Map<number, number>();
+  for (const [step, attempts] of group(replay.attempts, (attempt) => attempt.step))
+    starts.set(step, when(min(attempts, ({ from }) => from) ?? 0));
+  return starts;
 }
 
 /** Notes one result that a review sent back, by preference a wrong one. */

@@ -1,6 +1,7 @@
 /**
  * Puts each note on the stage in clear space, with a leader line to the mark that it is about. It tries a grid of
  * places around the mark and takes the cheapest. A place costs the length of its leader in pixels, plus penalties.
+ * A `Draft` holds the script, the list of timed marks, while it is being built (see script.ts).
  */
 import { least, range, sort } from 'd3';
 import { clamp, contains, overlaps, type Point, type Rect } from '../../drawing/draw/surface.ts';

@@ -1,6 +1,8 @@
 /**
  * The stage layout for peers and for independent agents: a table of results with a row per agent and a column per
- * step. The team's rule then decides each step from its column.
+ * step. The team's rule then decides each step from its column. A `Draft` holds the script, the list of timed
+ * marks, while it is being built (see script.ts). `when` converts a simulated time to seconds of the animation. A
+ * `Cast` is a group of agents with their places (see cast.ts).
  */
 import { group, groups, max, min, range } from 'd3';
 import type { ReplayAttempt } from '../../../../engine/contract/replay.ts';

@@ -1,4 +1,7 @@
-/** All rows of the stage: on screen, where the page adds the names and figures, and as an exported figure. */
+/**
+ * All rows of the stage: on screen, where the page adds the names and figures, and as an exported figure. A
+ * `Script` is the list of the timed marks of one task's animation (see script.ts).
+ */
 import { max, min, sort } from 'd3';
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { mix, type Palette } from '../../drawing/draw/palette.ts';

@@ -1,4 +1,8 @@
-/** The task on the left, the answer on the right, and the rule that decides between results. */
+/**
+ * The task on the left, the answer on the right, and the rule that decides between results. A `Draft` holds the
+ * script, the list of timed marks, while it is being built (see script.ts). `when` converts a simulated time to
+ * seconds of the animation.
+ */
 import { min, range } from 'd3';
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { OVERLOOKED } from '../../../../engine/contract/results.ts';

@@ -1,3 +1,7 @@
+/**
+ * Turns the replay of one task into the script of its animation. A `Draft` holds the script, the list of timed
+ * marks, while it is being built (see script.ts).
+ */
 import { max } from 'd3';
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';

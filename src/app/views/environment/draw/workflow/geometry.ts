@@ -1,5 +1,10 @@
-/** Fits a workflow's boxes and edges into a rectangle: left to right, or downwards where that would cut a name. */
-import { range, sum } from 'd3';
+/**
+ * Fits a workflow's boxes and edges into a rectangle: left to right, or downwards where that would cut a name.
+ * Vertex 0 is the start, vertex v is node v − 1, and then come the end and the waypoints (the points at which an
+ * edge crosses a layer that it skips). The start and the end are the terminals. A loop is an edge that leads back,
+ * and has a lane of its own under the boxes.
+ */
+import { pairs, range, sum } from 'd3';
 import type { WorkflowScene } from '../../../../../engine/contract/scene.ts';
 import { Memo } from '../../../drawing/draw/memo.ts';
 import { clamp, type Point, type Rect } from '../../../drawing/draw/surface.ts';
@@ -67,60 +72,87 @@ const transpose = ({ x, y, width, height }: Rect): Rect => ({ x: y, y: x, width:
 const thicknessOf = (count: number, length: number): number =>
   Math.max(1, length - 2 * TERMINAL_SIZE) / (count + GAP_SHARE * (count + 1));
 
-/** Lays out from left to right. A downward layout is the transpose of this. */
-function arrange(scene: WorkflowScene, { layers, routes }: Layering, rect: Rect, isDownwards: boolean) {
-  const { nodes, edges } = scene;
-  const loopCount = routes.filter((route) => route === null).length;
-  const lane = Math.min(LOOP_LANE, (0.3 * rect.height) / Math.max(1, loopCount));
-  const room = rect.height - lane * loopCount;
-  const count = layers.length - 2;
-  const free = rect.width - 2 * TERMINAL_SIZE;
-  const thickness = Math.min(
-    thicknessOf(count, rect.width),
-    isDownwards ? MAX_DOWNWARD_HEIGHT : MAX_BOX_WIDTH,
-  );
-  const gap = (free - count * thickness) / (count + 1);
+/** The measures of a left-to-right layout. */
+interface Spacing {
+  /** The width of a layer of nodes, and the distance between two layers. */
+  thickness: number;
+  gap: number;
+  laneHeight: number;
+  /** The height that the lanes leave for the boxes. */
+  room: number;
+}
 
-  // Vertex 0 is the start, so vertex v is node v − 1. Later vertices are the end and the waypoints.
+function measureSpacing({ layers, routes }: Layering, rect: Rect, maxThickness: number): Spacing {
+  const loopCount = routes.filter((route) => route === null).length;
+  const laneHeight = Math.min(LOOP_LANE, (0.3 * rect.height) / Math.max(1, loopCount));
+  const nodeLayers = layers.length - 2;
+  const thickness = Math.min(thicknessOf(nodeLayers, rect.width), maxThickness);
+  const gap = (rect.width - 2 * TERMINAL_SIZE - nodeLayers * thickness) / (nodeLayers + 1);
+  return { thickness, gap, laneHeight, room: rect.height - laneHeight * loopCount };
+}
+
+/** A box for each vertex. Each layer is a column, centred vertically. `nodeHeights` are the heights that the nodes want. */
+function placeBoxes(
+  layers: Layering['layers'],
+  nodeHeights: readonly number[],
+  rect: Rect,
+  { thickness, gap, room }: Spacing,
+): Rect[] {
   const boxes: Rect[] = [];
   for (const [depth, layer] of layers.entries()) {
-    const isTerminal = depth === 0 || depth > count;
-    const wanted = layer.map((vertex) => {
-      const node = nodes[vertex - 1];
-      if (!node) return isTerminal ? TERMINAL_SIZE : WAYPOINT_SIZE;
-      return isDownwards ? MAX_BOX_WIDTH : fullHeight(node);
-    });
-    const slotGap = Math.min(SLOT_GAP, (0.2 * room) / layer.length);
-    const sizes = shareFairly(wanted, room - slotGap * layer.length);
-    const spacing = Math.min((room - sum(sizes)) / layer.length, 5 * SLOT_GAP);
+    const isTerminal = depth === 0 || depth === layers.length - 1;
+    const pointSize = isTerminal ? TERMINAL_SIZE : WAYPOINT_SIZE;
+    const wanted = layer.map((vertex) => nodeHeights[vertex - 1] ?? pointSize);
+    const leastGap = Math.min(SLOT_GAP, (0.2 * room) / layer.length);
+    const heights = shareFairly(wanted, room - leastGap * layer.length);
+    const spare = room - sum(heights);
+    const boxGap = Math.min(spare / layer.length, 5 * SLOT_GAP);
     const x = rect.x + (depth === 0 ? 0 : TERMINAL_SIZE + gap + (depth - 1) * (thickness + gap));
-    let y = rect.y + (room - sum(sizes) - spacing * (layer.length - 1)) / 2;
+    let y = rect.y + (spare - boxGap * (layer.length - 1)) / 2;
     for (const [i, vertex] of layer.entries()) {
-      boxes[vertex] = { x, y, width: isTerminal ? TERMINAL_SIZE : thickness, height: sizes[i] };
-      y += sizes[i] + spacing;
+      boxes[vertex] = { x, y, width: isTerminal ? TERMINAL_SIZE : thickness, height: heights[i] };
+      y += heights[i] + boxGap;
     }
   }
+  return boxes;
+}
 
-  let loops = 0;
-  const lines = routes.map((route, index): Point[] => {
-    if (route)
-      return route.slice(1).flatMap((vertex, i) => curve(exitOf(boxes[route[i]]), entryOf(boxes[vertex])));
-    // A loop runs through the gaps between layers, and under every box that it passes.
-    const [from, to] = [boxes[edges[index].from], boxes[edges[index].to]];
-    const passed = boxes.filter(({ x }) => x >= to.x && x <= from.x);
-    const y = Math.max(...passed.map((box) => box.y + box.height)) + lane * (0.7 + loops++);
-    const reach = clamp(0.4 * gap, 4, 22);
-    const [tail, tip] = [from, to].map((box) => box.y + 0.5 * box.height + Math.min(14, 0.3 * box.height));
-    const [right, left] = [from.x + from.width + reach, to.x - reach];
-    return [
-      { x: right - reach, y: tail },
-      { x: right, y: tail },
-      { x: right, y },
-      { x: left, y },
-      { x: left, y: tip },
-      { x: to.x, y: tip },
-    ];
-  });
+/** A loop runs through the gaps between layers, and under every box that it passes. */
+function traceLoop(
+  from: Rect,
+  to: Rect,
+  boxes: readonly Rect[],
+  lane: number,
+  { gap, laneHeight }: Spacing,
+): Point[] {
+  const passed = boxes.filter(({ x }) => x >= to.x && x <= from.x);
+  const laneY = Math.max(...passed.map((box) => box.y + box.height)) + laneHeight * (0.7 + lane);
+  const reach = clamp(0.4 * gap, 4, 22);
+  // Forward edges meet a box at its middle, so a loop meets it lower down.
+  const [tailY, tipY] = [from, to].map((box) => box.y + 0.5 * box.height + Math.min(14, 0.3 * box.height));
+  const [right, left] = [from.x + from.width + reach, to.x - reach];
+  return [
+    { x: right - reach, y: tailY },
+    { x: right, y: tailY },
+    { x: right, y: laneY },
+    { x: left, y: laneY },
+    { x: left, y: tipY },
+    { x: to.x, y: tipY },
+  ];
+}
+
+/** Lays out from left to right. A downward layout is the transpose of this. */
+function arrange({ nodes, edges }: WorkflowScene, layering: Layering, rect: Rect, isDownwards: boolean) {
+  const spacing = measureSpacing(layering, rect, isDownwards ? MAX_DOWNWARD_HEIGHT : MAX_BOX_WIDTH);
+  const nodeHeights = nodes.map((node) => (isDownwards ? MAX_BOX_WIDTH : fullHeight(node)));
+  const boxes = placeBoxes(layering.layers, nodeHeights, rect, spacing);
+  const lines: Point[][] = [];
+  let nextLane = 0;
+  for (const [index, route] of layering.routes.entries()) {
+    const { from, to } = edges[index];
+    if (route) lines.push(pairs(route).flatMap(([a, b]) => curve(exitOf(boxes[a]), entryOf(boxes[b]))));
+    else lines.push(traceLoop(boxes[from], boxes[to], boxes, nextLane++, spacing));
+  }
   return { boxes, lines };
 }
 

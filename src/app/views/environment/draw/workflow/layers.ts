@@ -1,5 +1,9 @@
-/** Sorts a workflow's nodes into layers, so that every edge but those of loops leads to the next layer. */
-import { max, mean, range, sort } from 'd3';
+/**
+ * Sorts a workflow's nodes into layers, so that every edge but those of loops leads to the next layer. This is the
+ * Sugiyama method: break the cycles, give each vertex a depth (the number of its layer), add waypoints to long
+ * edges, and order each layer. The vertices are the start, the nodes and the end.
+ */
+import { max, mean, pairs, range, sort } from 'd3';
 
 const ORDERING_SWEEPS = 3;
 
@@ -28,45 +32,63 @@ function findForwardEdges(edges: readonly Edge[]): Edge[] {
   return forward;
 }
 
-/** Vertex 0 is the start, and the last is the end. Each has a layer to itself. */
-export function sortIntoLayers(vertexCount: number, edges: readonly Edge[]): Layering {
-  const forward = findForwardEdges(edges);
-  const depths = range(vertexCount).map((vertex): number => (vertex === 0 ? 0 : -1));
+/** By vertex, the length of the longest path to it. The end lies beyond all others. */
+function findDepths(vertexCount: number, forward: readonly Edge[]): number[] {
+  const known = new Map([[0, 0]]);
   function depthOf(vertex: number): number {
-    if (depths[vertex] < 0)
-      depths[vertex] = 1 + (max(forward, ({ from, to }) => (to === vertex ? depthOf(from) : 0)) ?? 0);
-    return depths[vertex];
-  }
-  range(vertexCount).forEach(depthOf);
-  depths[vertexCount - 1] = Math.max(...depths.slice(0, -1)) + 1;
-
-  // An edge that skips layers gets a new vertex, a waypoint, in each. Its number is its index in `depths`.
-  const before: number[][] = depths.map(() => []);
-  const after: number[][] = depths.map(() => []);
-  const routes = edges.map((edge) => {
-    if (!forward.includes(edge)) return null;
-    const waypoints = range(depths[edge.from] + 1, depths[edge.to]).map((depth) => depths.push(depth) - 1);
-    const route = [edge.from, ...waypoints, edge.to];
-    for (const [i, vertex] of route.slice(1).entries()) {
-      (before[vertex] ??= []).push(route[i]);
-      (after[route[i]] ??= []).push(vertex);
+    let depth = known.get(vertex);
+    if (depth === undefined) {
+      const incoming = forward.filter(({ to }) => to === vertex);
+      depth = 1 + (max(incoming, ({ from }) => depthOf(from)) ?? 0);
+      known.set(vertex, depth);
     }
-    return route;
-  });
+    return depth;
+  }
+  const depths = range(vertexCount - 1).map(depthOf);
+  return [...depths, Math.max(...depths) + 1];
+}
 
-  const layers = range(depths[vertexCount - 1] + 1).map((): number[] => []);
+/** The vertices along an edge. Each layer that it skips gets a new vertex, whose depth is appended to `depths`. */
+function routeThroughWaypoints({ from, to }: Edge, depths: number[]): number[] {
+  const route = [from];
+  for (let depth = depths[from] + 1; depth < depths[to]; depth++) {
+    route.push(depths.length);
+    depths.push(depth);
+  }
+  return [...route, to];
+}
+
+/** Orders each layer by the mean position of each vertex's neighbours, which removes most crossings. */
+function orderLayers(depths: readonly number[], routes: Layering['routes']): number[][] {
+  const predecessors = depths.map((): number[] => []);
+  const successors = depths.map((): number[] => []);
+  for (const route of routes)
+    for (const [from, to] of pairs(route ?? [])) {
+      predecessors[to].push(from);
+      successors[from].push(to);
+    }
+  const layers = range(Math.max(...depths) + 1).map((): number[] => []);
   for (const [vertex, depth] of depths.entries()) layers[depth].push(vertex);
-  // Placing each vertex at the mean position of its neighbours removes most crossings.
+
+  // A position runs from 0 to 1 across a layer.
   const positions = depths.map(() => 0.5);
   for (let sweep = 0; sweep < ORDERING_SWEEPS; sweep++) {
     const isForward = sweep % 2 === 0;
+    const neighbours = isForward ? predecessors : successors;
+    const key = (vertex: number): number =>
+      mean(neighbours[vertex], (one) => positions[one]) ?? positions[vertex];
     for (const depth of isForward ? range(layers.length) : range(layers.length).reverse()) {
-      const neighbours = isForward ? before : after;
-      const key = (vertex: number): number =>
-        mean(neighbours[vertex], (one) => positions[one]) ?? positions[vertex];
       layers[depth] = sort(layers[depth], key);
       for (const [i, vertex] of layers[depth].entries()) positions[vertex] = (i + 0.5) / layers[depth].length;
     }
   }
-  return { layers, routes };
+  return layers;
+}
+
+/** Vertex 0 is the start, and the last is the end. Each has a layer to itself. */
+export function sortIntoLayers(vertexCount: number, edges: readonly Edge[]): Layering {
+  const forward = findForwardEdges(edges);
+  const depths = findDepths(vertexCount, forward);
+  const routes = edges.map((edge) => (forward.includes(edge) ? routeThroughWaypoints(edge, depths) : null));
+  return { layers: orderLayers(depths, routes), routes };
 }

@@ -1,4 +1,8 @@
-/** One node of a workflow: its name above the stack of its copies. */
+/**
+ * One node of a workflow: its name above the stack of its copies. A copy is one of the node's parallel instances,
+ * drawn as a progress bar. Critical means on the critical path, and `waitsAs` is the state in whose style a copy's
+ * waiting time is drawn.
+ */
 import { rollups } from 'd3';
 import {
   type CopyState,
@@ -66,6 +70,35 @@ function drawCopies(
   }
 }
 
+/** The fullest form of the name that fits: with the copies and the pass, with the copies, or alone. */
+function fitHeading(
+  { name, copies, visits }: PicturedNode,
+  box: Rect,
+): NonNullable<ReturnType<typeof fitName>> {
+  const counted = copies.length > 1 ? `${name} ×${copies.length}` : name;
+  const forms = visits > 1 ? [`${counted}, pass ${visits}`, counted, name] : [counted, name];
+  const maxLines = box.height >= MIN_WRAPPED_HEIGHT ? 2 : 1;
+  for (const form of forms) {
+    const fitted = fitName(form, box.width, maxLines);
+    if (fitted) return fitted;
+  }
+  return { lines: [name], size: LOW_NAME_SIZE };
+}
+
+/** Writes the name at the top of the box, and returns the height that it takes. */
+function drawHeader(surface: Surface, palette: Palette, node: PicturedNode, box: Rect): number {
+  const { lines, size } = fitHeading(node, box);
+  const height = lines.length > 1 ? WRAPPED_HEADER_HEIGHT : Math.min(HEADER_HEIGHT, 0.66 * box.height);
+  const fontSize = height < 18 ? Math.min(size, LOW_NAME_SIZE) : size;
+  const style = { fill: palette.ink, size: fontSize, bold: true, anchor: 'middle' } as const;
+  for (const [i, line] of lines.entries()) {
+    const linesFromMiddle = i - (lines.length - 1) / 2;
+    const y = box.y + height / 2 + 1 + linesFromMiddle * (size + 1);
+    writeWithin(surface, box.width - NAME_MARGIN, line, box.x + box.width / 2, y, style);
+  }
+  return height;
+}
+
 export function drawNode(
   surface: Surface,
   palette: Palette,
@@ -74,7 +107,7 @@ export function drawNode(
   box: Rect,
   waitsAs: CopyState = 'queued',
 ): void {
-  const { name, copies, visits, isCritical, isAssumed, isInstant } = node;
+  const { isCritical, isAssumed, isInstant } = node;
   surface.path(
     {
       fill: palette.paper,
@@ -84,30 +117,11 @@ export function drawNode(
     },
     (path) => roundedRect(path, box, 7),
   );
+  const header = drawHeader(surface, palette, node, box);
   const centre = box.x + box.width / 2;
-  const counted = copies.length > 1 ? `${name} ×${copies.length}` : name;
-  const forms = [...(visits > 1 ? [`${counted}, pass ${visits}`] : []), counted, name];
-  const { lines, size } = forms
-    .map((form) => fitName(form, box.width, box.height >= MIN_WRAPPED_HEIGHT ? 2 : 1))
-    .find((fitted) => fitted !== undefined) ?? { lines: [name], size: LOW_NAME_SIZE };
-  const header = lines.length > 1 ? WRAPPED_HEADER_HEIGHT : Math.min(HEADER_HEIGHT, 0.66 * box.height);
   const padding = Math.min(BOX_PADDING, 0.12 * box.height, 0.1 * box.width);
   const note = isAssumed && box.height - header >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
   const room = box.width - NAME_MARGIN;
-  for (const [i, line] of lines.entries())
-    writeWithin(
-      surface,
-      room,
-      line,
-      centre,
-      box.y + header / 2 + 1 + (i - (lines.length - 1) / 2) * (size + 1),
-      {
-        fill: palette.ink,
-        size: header < 18 ? Math.min(size, LOW_NAME_SIZE) : size,
-        bold: true,
-        anchor: 'middle',
-      },
-    );
   const noteStyle = { fill: palette.soft, size: 11, anchor: 'middle' } as const;
   if (note > 0) writeWithin(surface, room, 'Assumed', centre, box.y + box.height - note / 2 - 3, noteStyle);
   const inner = {

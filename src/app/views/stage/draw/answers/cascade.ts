@@ -1,3 +1,8 @@
+/**
+ * Lays out a cascade on the stage. A `Draft` holds the script, the list of timed marks, while it is being built
+ * (see ../script.ts). `when` converts a simulated time to seconds of the animation. A `Cast` is a group of agents
+ * with their places (see ../cast.ts).
+ */
 import { range } from 'd3';
 import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
 import { bow, shift } from '../routes.ts';

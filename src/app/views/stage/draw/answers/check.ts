@@ -1,3 +1,8 @@
+/**
+ * A checker on the stage, drawn as a pill (a rounded label). Answers that pass pile up above it, and rejected ones
+ * below it. A `Draft` is the animation under construction, whose `when` converts a simulated time to seconds of the
+ * animation (see ../script.ts). A `Cast` is a group of placed agents (see ../cast.ts).
+ */
 import { groups } from 'd3';
 import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
@@ -8,66 +13,111 @@ import { addPill, type Ends, PILL_HEIGHT, submitTile } from '../trays.ts';
 import { addPiles, type Pile } from './piles.ts';
 import { addNote, type Answer, BEAT_SECONDS, sendToPill } from './voters.ts';
 
-/** Adds a checker to the stage. Answers that pass pile up above it, and rejected ones below it. */
+/** An answer that reached the checker. */
+interface Checked {
+  result: number;
+  /** In seconds of the animation. */
+  arrivedAt: number;
+}
+
+interface Verdicts {
+  all: Checked[];
+  passed: Checked[];
+  rejected: Checked[];
+}
+
+interface PileLayout {
+  pill: ReturnType<typeof addPill>;
+  tileSize: number;
+  /** The vertical distance from the pill's centre to the nearest pile. */
+  offset: number;
+  asBars: boolean;
+}
+
+const isRight = ({ result }: Checked): boolean => result === RIGHT;
+
 export function addCheck(draft: Draft, ends: Ends, cast: Cast, answers: readonly Answer[]): void {
-  const { replay, area, axis, isNarrow, when } = draft;
+  const { replay, isNarrow, when } = draft;
   const pill = addPill(draft, ends.xAt(isNarrow ? 0.72 : 0.76), ends.end);
   const arrivals = sendToPill(draft, cast, answers, pill);
-  const tileSize = isNarrow ? 16 : cast.isCrowd ? 18 : Math.min(26, area.height / 4);
-  const offset = (PILL_HEIGHT + tileSize) / 2 + 5;
-  const checked = answers
-    .map((answer, i) => ({ ...answer.attempt, at: arrivals[i] }))
-    .filter(({ result }) => isAnswer(result));
-  const [passed, rejected] = [true, false].map((passes) =>
-    checked.filter(({ hasPassedTests }) => hasPassedTests === passes),
-  );
-  const piles = [passed, rejected].flatMap((side) => {
-    const isRejected = side === rejected;
-    const direction = isRejected ? 1 : -1;
-    // A crowd's answers are bars, so right and wrong ones need a row each.
-    const parts = cast.isCrowd
-      ? groups(side, ({ result }) => result === RIGHT).map(([, part]) => part)
-      : [side];
-    const at = (row: number): Point => ({
-      x: pill.entry.x + 10,
-      y: axis + direction * (offset + row * (tileSize + 2)),
-    });
-    if (side.length > 0)
-      addLabel(draft, isRejected ? 'rejected' : 'passed', shift(at(0), -6), {
-        anchor: 'end',
-        tone: 'ink',
-        from: side[0].at,
-      });
-    return parts
-      .filter((part) => part.length > 0)
-      .map(
-        (part, row): Pile => ({
-          at: at(row),
-          look: part[0].result === RIGHT ? resultLook(draft, 0, RIGHT) : { state: 'wrong', text: '×' },
-          deliveries: part.map(({ result, at: from }) => ({
-            ...moveFrom(from),
-            look: resultLook(draft, 0, result),
-            route: [pill],
-            isSent: false,
-          })),
-        }),
-      );
-  });
+  const verdicts = sortByVerdict(answers, arrivals);
+
+  const tileSize = chooseTileSize(draft, cast);
+  const layout = { pill, tileSize, offset: (PILL_HEIGHT + tileSize) / 2 + 5, asBars: cast.isCrowd };
+  const piles = [
+    ...layOutSide(draft, 'passed', verdicts.passed, layout),
+    ...layOutSide(draft, 'rejected', verdicts.rejected, layout),
+  ];
   const width = ends.end.x - pill.entry.x - 18;
   addPiles(draft, piles, { width, tileSize, capacity: cast.agents.length, asBars: cast.isCrowd });
-  const judgedAt = Math.max(when(replay.endedAt), ...arrivals.map((at) => moveFrom(at).to));
-  const arrivedAt = submitTile(draft, ends.answer, 0, [pill.exit], judgedAt + BEAT_SECONDS);
 
-  // Notes on how the checker did.
-  const count = (side: typeof passed, isRight: boolean): number =>
-    side.filter(({ result }) => (result === RIGHT) === isRight).length;
+  const judgedAt = Math.max(when(replay.endedAt), ...arrivals.map((at) => moveFrom(at).to));
+  const answeredAt = submitTile(draft, ends.answer, 0, [pill.exit], judgedAt + BEAT_SECONDS);
+  addVerdictNotes(draft, verdicts, layout, { answerCell: ends.answer.cells[0], judgedAt, answeredAt });
+}
+
+function sortByVerdict(answers: readonly Answer[], arrivals: readonly number[]): Verdicts {
+  const all = answers
+    .map(({ attempt }, i) => ({ ...attempt, arrivedAt: arrivals[i] }))
+    .filter(({ result }) => isAnswer(result));
+  return {
+    all,
+    passed: all.filter(({ hasPassedTests }) => hasPassedTests === true),
+    rejected: all.filter(({ hasPassedTests }) => hasPassedTests === false),
+  };
+}
+
+function chooseTileSize({ isNarrow, area }: Draft, { isCrowd }: Cast): number {
+  if (isNarrow) return 16;
+  return isCrowd ? 18 : Math.min(26, area.height / 4);
+}
+
+/** Labels one side of the checker, and returns the piles of its answers. */
+function layOutSide(
+  draft: Draft,
+  side: 'passed' | 'rejected',
+  answers: Checked[],
+  layout: PileLayout,
+): Pile[] {
+  if (answers.length === 0) return [];
+  const { pill, tileSize, offset, asBars } = layout;
+  const direction = side === 'rejected' ? 1 : -1;
+  const rowStart = (row: number): Point => ({
+    x: pill.entry.x + 10,
+    y: draft.axis + direction * (offset + row * (tileSize + 2)),
+  });
+  addLabel(draft, side, shift(rowStart(0), -6), { anchor: 'end', tone: 'ink', from: answers[0].arrivedAt });
+  // A bar has one colour, so right and wrong answers need a row each.
+  const rows = asBars ? groups(answers, isRight).map(([, alike]) => alike) : [answers];
+  return rows.map(
+    (members, row): Pile => ({
+      at: rowStart(row),
+      look: isRight(members[0]) ? resultLook(draft, 0, RIGHT) : { state: 'wrong', text: '×' },
+      deliveries: members.map(({ result, arrivedAt }) => ({
+        ...moveFrom(arrivedAt),
+        look: resultLook(draft, 0, result),
+        route: [pill],
+        isSent: false,
+      })),
+    }),
+  );
+}
+
+/** Says how the checker did. */
+function addVerdictNotes(
+  draft: Draft,
+  { all, passed, rejected }: Verdicts,
+  { pill, offset }: PileLayout,
+  { answerCell, judgedAt, answeredAt }: { answerCell: Point; judgedAt: number; answeredAt: number },
+): void {
   const [above, below] = [shift(pill, 10, -offset), shift(pill, 10, offset)];
-  if (count(checked, true) === 0)
-    addNote(draft, 'nobody had it right', 'wrong', judgedAt, ends.answer.cells[0]);
-  else if (count(passed, true) === 0) addNote(draft, 'right, but rejected', 'right', judgedAt, below);
-  if (count(passed, false) > 0) addNote(draft, 'wrong, but passed', 'wrong', judgedAt, above);
+  if (!all.some(isRight)) addNote(draft, 'nobody had it right', 'wrong', judgedAt, answerCell);
+  else if (!passed.some(isRight)) addNote(draft, 'right, but rejected', 'right', judgedAt, below);
+
+  const caughtCount = rejected.filter((answer) => !isRight(answer)).length;
+  if (!passed.every(isRight)) addNote(draft, 'wrong, but passed', 'wrong', judgedAt, above);
   else if (passed.length === 0 && rejected.length > 0)
-    addNote(draft, 'none passed: most common wins', 'ink', arrivedAt, above);
-  else if (passed.length > 0 && count(rejected, false) > passed.length)
-    addNote(draft, 'one right answer is enough', 'right', arrivedAt, ends.answer.cells[0]);
+    addNote(draft, 'none passed: most common wins', 'ink', answeredAt, above);
+  else if (passed.length > 0 && caughtCount > passed.length)
+    addNote(draft, 'one right answer is enough', 'right', answeredAt, answerCell);
 }

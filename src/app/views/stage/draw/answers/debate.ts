@@ -1,4 +1,8 @@
-/** A debate on the stage: the agents read each other’s answers, and any of them may switch. */
+/**
+ * A debate on the stage: the agents read each other’s answers, and any of them may switch. A `Draft` holds the
+ * script, the list of timed marks, while it is being built (see ../script.ts). `when` converts a simulated time to
+ * seconds of the animation. A `Cast` is a group of agents with their places (see ../cast.ts).
+ */
 import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { type Cast, columnBox, placeAgents } from '../cast.ts';

@@ -1,4 +1,8 @@
-/** Agents answer one question, and a rule chooses: a vote, a lead, a checker, a debate or a cascade. */
+/**
+ * Agents answer one question, and a rule chooses: a vote, a lead, a checker, a debate or a cascade. A `Draft` holds
+ * the script, the list of timed marks, while it is being built (see ../script.ts). `when` converts a simulated time
+ * to seconds of the animation. A `Cast` is a group of agents with their places (see ../cast.ts).
+ */
 import { range } from 'd3';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { addCrashNote } from '../notes.ts';

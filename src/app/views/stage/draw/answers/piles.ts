@@ -1,4 +1,7 @@
-/** Answers that pile up: as tiles while they fit, and otherwise as a bar with a count. */
+/**
+ * Answers that pile up: as tiles while they fit, and otherwise as a bar with a count. A `Draft` holds the script,
+ * the list of timed marks, while it is being built (see ../script.ts).
+ */
 import { max } from 'd3';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { type Route, shift } from '../routes.ts';

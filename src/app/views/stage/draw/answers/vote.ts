@@ -1,4 +1,8 @@
-/** A vote on the stage: equal answers pile up, and the longest pile wins. */
+/**
+ * A vote on the stage: equal answers pile up, and the longest pile wins. A `Draft` holds the script, the list of
+ * timed marks, while it is being built (see ../script.ts). `when` converts a simulated time to seconds of the
+ * animation. A `Cast` is a group of agents with their places (see ../cast.ts).
+ */
 import { groups, max, sort } from 'd3';
 import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';

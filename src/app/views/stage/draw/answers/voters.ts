@@ -1,4 +1,8 @@
-/** Stage marks for agents that each answer the same question, and for the routes that their answers take. */
+/**
+ * Stage marks for agents that each answer the same question, and for the routes that their answers take. A `Draft`
+ * holds the script, the list of timed marks, while it is being built (see ../script.ts). `when` converts a
+ * simulated time to seconds of the animation. A `Cast` is a group of agents with their places (see ../cast.ts).
+ */
 import type { ReplayAttempt } from '../../../../../engine/contract/replay.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';

@@ -1,4 +1,8 @@
-/** Workers do the steps and report to an orchestrator, perhaps through managers. Without one, each works alone. */
+/**
+ * Workers do the steps and report to an orchestrator, perhaps through managers. Without one, each works alone. A
+ * `Draft` holds the script, the list of timed marks, while it is being built (see ../script.ts). `when` converts a
+ * simulated time to seconds of the animation.
+ */
 import { max, sort } from 'd3';
 import type { ReplayMessage } from '../../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../../engine/contract/work.ts';

@@ -1,4 +1,7 @@
-/** Sorts a task’s messages and reviews by the attempt that they belong to. */
+/**
+ * Sorts a task’s messages and reviews by the attempt that they belong to. A `Draft` holds the script, the list of
+ * timed marks, while it is being built (see ../script.ts).
+ */
 import { group } from 'd3';
 import type { ReplayAttempt, ReplayMessage, ReplayReview } from '../../../../../engine/contract/replay.ts';
 import type { Draft } from '../script.ts';

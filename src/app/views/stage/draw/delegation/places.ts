@@ -1,4 +1,8 @@
-/** Where tiles rest on the stage: beside the worker that has them (its desk), or above the agent that received them (its inbox). */
+/**
+ * Where tiles rest on the stage: beside the worker that has them (its desk), or above the agent that received them
+ * (its inbox). A `Draft` holds the script, the list of timed marks, while it is being built (see ../script.ts). A
+ * `Cast` is a group of agents with their places (see ../cast.ts).
+ */
 import { max, range, rollup } from 'd3';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { shift } from '../routes.ts';

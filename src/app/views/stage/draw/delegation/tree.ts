@@ -1,4 +1,8 @@
-/** Places workers, managers and the orchestrator from left to right, on their reporting lines. */
+/**
+ * Places workers, managers and the orchestrator in columns from left to right, and links each to its superior.
+ * `replay.orchestrator` is negative if there is none. A `Draft` is the animation under construction (see
+ * ../script.ts), and a `Cast` is a group of placed agents, here one column (see ../cast.ts).
+ */
 import { range, sort, group, mean } from 'd3';
 import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
 import { bow, curve, type Route, shift } from '../routes.ts';
@@ -18,62 +22,92 @@ export interface Tree {
   between(from: number, to: number): Route;
 }
 
+/** Who reports to whom. */
+interface Hierarchy {
+  /** Every agent but the orchestrator. */
+  members: number[];
+  /** The agents without subordinates, in the order in which they are drawn. */
+  workers: number[];
+  /** The agents that have subordinates, by depth: the orchestrator, then each level of managers. */
+  levels: number[][];
+  superiorOf(agent: number): number;
+  workersUnder(agent: number): number[];
+}
+
 export function addTree(draft: Draft, ends: Ends): Tree {
-  const { replay, isNarrow } = draft;
-  const { orchestrator, managers } = replay;
-  const others = range(replay.agents).filter((agent) => agent !== orchestrator);
-  const parentOf = (agent: number): number => managers?.[agent] || orchestrator;
-  const children = group(orchestrator < 0 ? [] : others, parentOf);
-  const listLeaves = (agent: number): number[] => children.get(agent)?.flatMap(listLeaves) ?? [agent];
-  const depthOf = (agent: number): number => (agent === orchestrator ? 0 : 1 + depthOf(parentOf(agent)));
-  // The agents that have subordinates, by depth: the orchestrator, then each level of managers.
-  const levels = sort(group([...children.keys()], depthOf), ([depth]) => depth).map(([, level]) =>
-    sort(level),
-  );
-  const span = ends.end.x - ends.start.x;
-  // The columns of the workers and of the orchestrator, as shares of the way from the task to the answer.
-  const [workerShare, orchestratorShare] = levels.length > 1 ? [0.15, 0.84] : [isNarrow ? 0.2 : 0.17, 0.82];
-  const leaves = orchestrator < 0 ? others : listLeaves(orchestrator);
-  const prefix = orchestrator < 0 ? undefined : 'W';
-  const workers = placeAgents(draft, leaves, columnBox(draft, ends.xAt(workerShare), span * 0.22), {
-    prefix,
-  });
-  const casts = new Map(leaves.map((agent) => [agent, workers]));
-  const gap = (orchestratorShare - workerShare) / levels.length;
-  for (const [depth, level] of levels.entries()) {
-    const heightOf = (agent: number) =>
-      mean(listLeaves(agent), (leaf) => workers.centre(leaf).y) ?? draft.axis;
-    const box = columnBox(draft, ends.xAt(orchestratorShare - depth * gap), span * gap * 0.4);
-    const orchestratorRadius = isNarrow ? 15 : 18;
-    const maxRadius = depth > 0 ? Math.min(10, span * gap * 0.25) : orchestratorRadius;
-    const cast = placeAgents(draft, level, box, {
-      decides: true,
-      maxRadius,
-      heightOf: workers.isCrowd ? undefined : heightOf,
-    });
-    for (const agent of level) casts.set(agent, cast);
-  }
-  const castOf = (agent: number): Cast => casts.get(agent) ?? workers;
-  const between = (from: number, to: number): Route => {
-    const [a, b] = [castOf(from), castOf(to)];
-    if (a === b)
-      return bow(a.entry(from), b.entry(to), {
-        x: -10 - Math.abs(a.entry(from).y - b.entry(to).y) / 5,
-        y: 0,
-      });
-    return a.bounds.x < b.bounds.x ? curve(a.exit(from), b.entry(to)) : between(to, from).toReversed();
-  };
-  for (const agent of leaves) addLink(draft, 'dotted', curve(ends.start, workers.entry(agent)));
+  const { orchestrator } = draft.replay;
+  const hierarchy = readHierarchy(draft);
+  const { members, levels } = hierarchy;
+  const { workers, castOf } = placeColumns(draft, ends, hierarchy);
+  const between = (from: number, to: number): Route => routeBetween(castOf, from, to);
+
+  for (const agent of hierarchy.workers) addLink(draft, 'dotted', curve(ends.start, workers.entry(agent)));
   if (orchestrator < 0) {
-    for (const agent of leaves) addLink(draft, 'dotted', curve(workers.exit(agent), ends.end));
+    for (const agent of hierarchy.workers) addLink(draft, 'dotted', curve(workers.exit(agent), ends.end));
     labelModel(draft, workers);
   } else {
-    for (const agent of others) addLink(draft, 'solid', between(agent, parentOf(agent)));
+    for (const agent of members) addLink(draft, 'solid', between(agent, hierarchy.superiorOf(agent)));
     addLink(draft, 'dotted', [castOf(orchestrator).exit(orchestrator), ends.end]);
     labelOrchestrator(draft, castOf(orchestrator), levels.length > 1);
   }
-  const next = levels.length > 0 ? castOf(levels[levels.length - 1][0]).bounds.x - LINK_ROOM : ends.end.x;
-  return { workers, castOf, between, deskWidth: next - workers.bounds.x - workers.bounds.width };
+  const lowestLevel = levels.at(-1);
+  const deskRight = lowestLevel ? castOf(lowestLevel[0]).bounds.x - LINK_ROOM : ends.end.x;
+  return { workers, castOf, between, deskWidth: deskRight - workers.bounds.x - workers.bounds.width };
+}
+
+function readHierarchy({ replay }: Draft): Hierarchy {
+  const { orchestrator, managers } = replay;
+  const members = range(replay.agents).filter((agent) => agent !== orchestrator);
+  const superiorOf = (agent: number): number => managers?.[agent] || orchestrator;
+  const subordinates = group(orchestrator < 0 ? [] : members, superiorOf);
+  const workersUnder = (agent: number): number[] => subordinates.get(agent)?.flatMap(workersUnder) ?? [agent];
+  const depthOf = (agent: number): number => (agent === orchestrator ? 0 : 1 + depthOf(superiorOf(agent)));
+  const superiorsByDepth = group([...subordinates.keys()], depthOf);
+  const levels = sort(superiorsByDepth, ([depth]) => depth).map(([, level]) => sort(level));
+  const workers = orchestrator < 0 ? members : workersUnder(orchestrator);
+  return { members, workers, levels, superiorOf, workersUnder };
+}
+
+/** Adds a column for the workers and one for each level. A superior stands at the mean height of its workers. */
+function placeColumns(draft: Draft, ends: Ends, hierarchy: Hierarchy): Pick<Tree, 'workers' | 'castOf'> {
+  const { levels } = hierarchy;
+  const width = ends.end.x - ends.start.x;
+  // The columns of the workers and of the orchestrator, as shares of the way from the task to the answer.
+  const hasManagers = levels.length > 1;
+  const flatWorkerShare = draft.isNarrow ? 0.2 : 0.17;
+  const workerShare = hasManagers ? 0.15 : flatWorkerShare;
+  const orchestratorShare = hasManagers ? 0.84 : 0.82;
+  const levelShare = (orchestratorShare - workerShare) / levels.length;
+
+  const prefix = draft.replay.orchestrator < 0 ? undefined : 'W';
+  const workerBox = columnBox(draft, ends.xAt(workerShare), width * 0.22);
+  const workers = placeAgents(draft, hierarchy.workers, workerBox, { prefix });
+  const heightOf = (agent: number): number =>
+    mean(hierarchy.workersUnder(agent), (worker) => workers.centre(worker).y) ?? draft.axis;
+  const orchestratorRadius = draft.isNarrow ? 15 : 18;
+  const managerRadius = Math.min(10, width * levelShare * 0.25);
+  const superiorCasts = new Map<number, Cast>();
+  for (const [depth, level] of levels.entries()) {
+    const box = columnBox(draft, ends.xAt(orchestratorShare - depth * levelShare), width * levelShare * 0.4);
+    const cast = placeAgents(draft, level, box, {
+      decides: true,
+      maxRadius: depth > 0 ? managerRadius : orchestratorRadius,
+      heightOf: workers.isCrowd ? undefined : heightOf,
+    });
+    for (const agent of level) superiorCasts.set(agent, cast);
+  }
+  return { workers, castOf: (agent) => superiorCasts.get(agent) ?? workers };
+}
+
+/** A curve between two columns, or an arc to the left within one column. */
+function routeBetween(castOf: (agent: number) => Cast, sender: number, recipient: number): Route {
+  const [source, target] = [castOf(sender), castOf(recipient)];
+  if (source === target) {
+    const [start, end] = [source.entry(sender), target.entry(recipient)];
+    return bow(start, end, { x: -10 - Math.abs(start.y - end.y) / 5, y: 0 });
+  }
+  if (source.bounds.x < target.bounds.x) return curve(source.exit(sender), target.entry(recipient));
+  return routeBetween(castOf, recipient, sender).toReversed();
 }
 
 function labelOrchestrator(draft: Draft, { bounds }: Cast, hasManagers: boolean): void {
