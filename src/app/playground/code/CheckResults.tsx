@@ -18,7 +18,7 @@ function BrokenProperty({ label, failures, counterexample }: PropertyResult): Re
             <button
               type="button"
               className="button"
-              onClick={() => editor.replay(counterexample).catch(showError)}
+              onClick={() => editor.checker.replay(counterexample).catch(showError)}
             >
               Replay it
             </button>

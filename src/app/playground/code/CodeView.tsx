@@ -77,7 +77,7 @@ function Toolbar({ editable }: { editable: boolean }): ReactNode {
         type="button"
         className="button primary"
         title="Test the program under many random fault schedules"
-        onClick={() => (progress ? editor.cancelCheck() : editor.check())}
+        onClick={() => (progress ? editor.checker.cancelCheck() : editor.checker.check())}
       >
         {progress ? 'Cancel' : 'Check'}
       </button>
@@ -143,7 +143,11 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
           </button>
         )}
         {editor.isReplaying && (
-          <button type="button" className="link" onClick={() => editor.leaveReplay().catch(showError)}>
+          <button
+            type="button"
+            className="link"
+            onClick={() => editor.checker.leaveReplay().catch(showError)}
+          >
             Leave the counterexample
           </button>
         )}

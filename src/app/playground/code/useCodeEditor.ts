@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
-import { type CodeEditor, type CodeState, getCodeEditor } from './store/codeEditor.ts';
+import { type CodeEditor, getCodeEditor } from './store/codeEditor.ts';
+import type { CodeState } from './store/codeState.ts';
 import { useController } from '../context.ts';
 
 export const useCodeEditor = (): CodeEditor => getCodeEditor(useController());

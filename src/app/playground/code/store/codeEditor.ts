@@ -1,44 +1,19 @@
 import { createStore } from 'zustand/vanilla';
-import { counterexampleDocument } from '../../../../content/documents/counterexample.ts';
-import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import { type Program, type ProgramFamily, programsOf } from '../../../../engine/contract/program.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
-import type { CheckProgress, CheckReport, CheckRequest, Counterexample } from '../../../../programs/check.ts';
 import type { Starter } from '../../../../programs/starters.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
-import { isSameValue } from '../../store/parameters.ts';
 import { addProgram } from '../../store/programCatalog.ts';
 import { currentSettings } from '../../store/state.ts';
 import { prefersReducedMotion } from '../../../common/store/motion.ts';
-import { checkInWorkers } from './checkPool.ts';
+import { CodeChecker } from './codeChecker.ts';
+import type { CodeState, ExerciseContext } from './codeState.ts';
 import { type Draft, draftStore, findDraft } from './drafts.ts';
 import { editors } from './editors.ts';
 import { EditorText } from './editorText.ts';
-import { reviseProgram, starterDocument, withProgram } from './programRun.ts';
+import { reviseProgram, starterDocument } from './programRun.ts';
 import { findReplacingStarter, suggestStarter } from './starterChoice.ts';
-
-/** A lesson's exercise. Its scenario and check cannot be changed. */
-export interface ExerciseContext {
-  draftId: string;
-  document: PlaygroundDocument;
-  onSolved(scenario: Scenario): void;
-}
-
-export interface CodeState extends Program {
-  exercise: ExerciseContext | null;
-  /** Why the source in the editor could not be started or checked. */
-  error: string | null;
-  /** Set while a check is running. */
-  progress: CheckProgress | null;
-  /** The latest finished check, with the source that it examined. */
-  checked: { request: CheckRequest; source: string; report: CheckReport } | null;
-  /** What is beside the editor. */
-  side: 'network' | 'sequence' | 'environment' | 'help';
-}
-
-/** Counterexamples with more agents are easier to follow in the network view. */
-const MAX_AGENTS_IN_SEQUENCE = 8;
 
 /** Identifies a program by its source, or a built-in module by the id of the starter that resembles it. */
 const programKey = (family: ProgramFamily, sourceOrId: string): string => `${family} ${sourceOrId}`;
@@ -52,15 +27,10 @@ function findProgram(scenario: Scenario, family: ProgramFamily): { program: Prog
   return { program: starter, key: programKey(starter.family, starter.id) };
 }
 
-const withoutPrograms = (scenario: Scenario): object => ({
-  ...scenario,
-  ...Object.fromEntries(programsOf(scenario).map(({ family }) => [family, null])),
-});
-
 /**
  * The state of one Playground's Code tab, where the user edits, runs and checks a program. It outlives the tab, so that
  * a look at another view loses nothing. A starter is a sample program with its own scenario, and a draft is the user's
- * text as saved in the browser. A check that fails gives a counterexample, which can be replayed.
+ * text as saved in the browser. Checks and the replay of their counterexamples are left to `checker`.
  */
 export class CodeEditor {
   readonly store = createStore<CodeState>(() => ({
@@ -72,16 +42,18 @@ export class CodeEditor {
     checked: null,
     side: 'network',
   }));
+  readonly checker: CodeChecker;
   private readonly controller: PlaygroundController;
   private readonly text = new EditorText(this.store);
-  /** The `programKey` of the running program that the text is a version of. Null until the editor is filled. */
+  /**
+   * The `programKey` of the running program that the text is a version of. `follow` replaces the text whenever the
+   * scenario's program has another key. Null until the editor is filled.
+   */
   private runningKey: string | null = null;
-  private checking = new AbortController();
-  /** The scenario of the counterexample that was last replayed, and the document whose check found it. */
-  private replayed: { scenario: Scenario; original: PlaygroundDocument } | null = null;
 
   constructor(controller: PlaygroundController) {
     this.controller = controller;
+    this.checker = new CodeChecker(controller, this);
   }
 
   get state(): CodeState {
@@ -103,6 +75,11 @@ export class CodeEditor {
     this.text.load({ ...(draft ?? program), base: program.source }, id);
   }
 
+  /** Call this before opening a document with the user's own program, so that `follow` does not replace the text. */
+  keepTextFor({ family, source }: Program): void {
+    this.runningKey = programKey(family, source);
+  }
+
   /** An exercise always saves under its own id, but restores its draft only when it opens. */
   private findDraftOf(program: Program): { id?: string; draft?: Draft } {
     const { exercise } = this.state;
@@ -118,9 +95,8 @@ export class CodeEditor {
   }
 
   setExercise(exercise: ExerciseContext | null): void {
-    this.cancelCheck();
+    this.checker.reset();
     this.runningKey = null;
-    this.replayed = null;
     this.store.setState({ exercise, checked: null, side: 'network' });
     if (exercise) this.follow(this.scenarioOnScreen);
   }
@@ -175,8 +151,7 @@ export class CodeEditor {
         : reviseProgram(catalog, controller.state.document, currentSettings(controller.state), program);
       // A counterexample's timeline ends just after its violation, before a fix could show its effect.
       if (this.isReplaying) document.view = { ...document.view, duration: undefined };
-      // Set first, so that `follow` does not replace the text when the new document opens.
-      this.runningKey = programKey(family, source);
+      this.keepTextFor(program);
       await controller.open(document, { isRevision: !starter, play: !prefersReducedMotion() });
       this.text.markAsRun(source);
       this.store.setState({ error: null });
@@ -199,99 +174,8 @@ export class CodeEditor {
     return findReplacingStarter(this.scenarioOnScreen, this.state.family);
   }
 
-  // Checking it, and replaying counterexamples.
-
-  /** The document that Check examines. During a replay, that is still the one in which the counterexample was found. */
-  private get documentToCheck(): PlaygroundDocument {
-    const beforeReplay = this.isReplaying ? this.replayed?.original : undefined;
-    return this.state.exercise?.document ?? beforeReplay ?? this.controller.state.document;
-  }
-
-  /** Runs the source in the editor, and checks it. */
-  async check(): Promise<void> {
-    this.cancelCheck();
-    this.checking = new AbortController();
-    const { signal } = this.checking;
-    const { family, source, exercise } = this.state;
-    this.store.setState({ progress: { done: 0, total: 0, isShrinking: false }, checked: null });
-    try {
-      const isRunning = this.scenarioOnScreen[family]?.source === source;
-      const hasStarted = isRunning || (await this.run());
-      if (!hasStarted || signal.aborted) return;
-      const request = this.checkRequest({ family, source }, exercise);
-      const report = await checkInWorkers(
-        request,
-        (progress) => {
-          if (!signal.aborted) this.store.setState({ progress });
-        },
-        signal,
-      );
-      this.store.setState({ checked: { request, source, report }, error: null });
-      if (!report.passed) return;
-      exercise?.onSolved(request.scenario);
-      // Further faults may hit the fixed program in that run, and make it look as if it still failed.
-      if (this.isReplaying) await this.leaveReplay();
-    } catch (error) {
-      if (!signal.aborted) this.store.setState({ error: errorText(error) });
-    } finally {
-      if (!signal.aborted) this.store.setState({ progress: null });
-    }
-  }
-
-  /** A check of the program, with the current values of its sliders, in the scenario of `documentToCheck`. */
-  private checkRequest(program: Program, exercise: ExerciseContext | null): CheckRequest {
-    const { state } = this.controller;
-    const { family } = program;
-    const settings = currentSettings(state);
-    const base = this.documentToCheck === state.document ? settings : this.documentToCheck.scenario;
-    return {
-      scenario: withProgram(state.catalog, { ...base, [family]: settings[family] }, program),
-      settings: (exercise?.document ?? state.document).view.check ?? {},
-    };
-  }
-
-  cancelCheck(): void {
-    this.checking.abort();
-    this.store.setState({ progress: null });
-  }
-
-  /** Opens a counterexample of the latest check. Edits that were made since stay in the editor. */
-  async replay(counterexample: Counterexample): Promise<void> {
-    const { controller, documentToCheck: original } = this;
-    const { checked, family } = this.state;
-    if (!checked) return;
-    const { scenario } = counterexample;
-    const document = counterexampleDocument(
-      counterexample,
-      checked.request.settings,
-      controller.state.document.view,
-    );
-    this.runningKey = programKey(family, checked.source);
-    this.replayed = { scenario, original: { ...original, scenario: checked.request.scenario } };
-    await controller.open(document);
-    const showsMessages = family === 'protocol' && scenario.agents <= MAX_AGENTS_IN_SEQUENCE;
-    this.store.setState({ side: showsMessages ? 'sequence' : 'network' });
-  }
-
-  /** Returns from a counterexample to the scenario that was checked, with the program that is running now. */
-  leaveReplay(): Promise<void> {
-    const { controller, documentToCheck: original } = this;
-    const { family } = this.state;
-    const { scenario, view } = controller.state.document;
-    this.replayed = null;
-    this.store.setState({ side: 'network' });
-    return controller.open({
-      ...original,
-      scenario: { ...original.scenario, [family]: scenario[family] },
-      commands: [],
-      view: { ...original.view, main: 'code', controls: view.controls, check: view.check, time: undefined },
-    });
-  }
-
-  /** Whether the scenario on screen is still the counterexample's. Its program may have been edited since. */
   get isReplaying(): boolean {
-    if (!this.replayed) return false;
-    return isSameValue(withoutPrograms(this.replayed.scenario), withoutPrograms(this.scenarioOnScreen));
+    return this.checker.isReplaying;
   }
 }
 

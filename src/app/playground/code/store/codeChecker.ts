@@ -1,0 +1,156 @@
+import type { StoreApi } from 'zustand/vanilla';
+import { counterexampleDocument } from '../../../../content/documents/counterexample.ts';
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import { type Program, programsOf } from '../../../../engine/contract/program.ts';
+import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import { errorText } from '../../../../engine/contract/values.ts';
+import type { CheckRequest, Counterexample } from '../../../../programs/check.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import { isSameValue } from '../../store/parameters.ts';
+import { currentSettings } from '../../store/state.ts';
+import { checkInWorkers } from './checkPool.ts';
+import type { CodeState, ExerciseContext } from './codeState.ts';
+import { withProgram } from './programRun.ts';
+
+/** What the checker needs from its `CodeEditor`. */
+interface Editor {
+  readonly store: StoreApi<CodeState>;
+  run(): Promise<boolean>;
+  keepTextFor(program: Program): void;
+}
+
+/** Counterexamples with more agents are easier to follow in the network view. */
+const MAX_AGENTS_IN_SEQUENCE = 8;
+
+const withoutPrograms = (scenario: Scenario): object => ({
+  ...scenario,
+  ...Object.fromEntries(programsOf(scenario).map(({ family }) => [family, null])),
+});
+
+/**
+ * Checks the program in the Code tab. A check that fails gives a counterexample: a run in which the program violates
+ * a property. Replaying it puts that run on screen in place of the scenario that was checked.
+ */
+export class CodeChecker {
+  private readonly controller: PlaygroundController;
+  private readonly editor: Editor;
+  private readonly store: StoreApi<CodeState>;
+  private checking = new AbortController();
+  /** The scenario of the counterexample that was last replayed, and the document whose check found it. */
+  private replayed: { scenario: Scenario; original: PlaygroundDocument } | null = null;
+
+  constructor(controller: PlaygroundController, editor: Editor) {
+    this.controller = controller;
+    this.editor = editor;
+    this.store = editor.store;
+  }
+
+  private get state(): CodeState {
+    return this.store.getState();
+  }
+
+  private get scenarioOnScreen(): Scenario {
+    return this.controller.state.document.scenario;
+  }
+
+  /** The document that Check examines. During a replay, that is still the one in which the counterexample was found. */
+  private get documentToCheck(): PlaygroundDocument {
+    const beforeReplay = this.isReplaying ? this.replayed?.original : undefined;
+    return this.state.exercise?.document ?? beforeReplay ?? this.controller.state.document;
+  }
+
+  /** Runs the source in the editor, and checks it. */
+  async check(): Promise<void> {
+    this.cancelCheck();
+    this.checking = new AbortController();
+    const { signal } = this.checking;
+    const { family, source, exercise } = this.state;
+    this.store.setState({ progress: { done: 0, total: 0, isShrinking: false }, checked: null });
+    try {
+      const isRunning = this.scenarioOnScreen[family]?.source === source;
+      const hasStarted = isRunning || (await this.editor.run());
+      if (!hasStarted || signal.aborted) return;
+      const request = this.checkRequest({ family, source }, exercise);
+      const report = await checkInWorkers(
+        request,
+        (progress) => {
+          if (!signal.aborted) this.store.setState({ progress });
+        },
+        signal,
+      );
+      this.store.setState({ checked: { request, source, report }, error: null });
+      if (!report.passed) return;
+      exercise?.onSolved(request.scenario);
+      // Further faults may hit the fixed program in that run, and make it look as if it still failed.
+      if (this.isReplaying) await this.leaveReplay();
+    } catch (error) {
+      if (!signal.aborted) this.store.setState({ error: errorText(error) });
+    } finally {
+      if (!signal.aborted) this.store.setState({ progress: null });
+    }
+  }
+
+  /** A check of the program, with the current values of its sliders, in the scenario of `documentToCheck`. */
+  private checkRequest(program: Program, exercise: ExerciseContext | null): CheckRequest {
+    const { state } = this.controller;
+    const { family } = program;
+    const { documentToCheck } = this;
+    const liveScenario = currentSettings(state);
+    // Changes made during the run belong to the document on screen. Any other gets only the program's own sliders.
+    const isCheckingDocumentOnScreen = documentToCheck === state.document;
+    const base = isCheckingDocumentOnScreen ? liveScenario : documentToCheck.scenario;
+    const scenario = { ...base, [family]: liveScenario[family] };
+    const { view } = exercise?.document ?? state.document;
+    return { scenario: withProgram(state.catalog, scenario, program), settings: view.check ?? {} };
+  }
+
+  cancelCheck(): void {
+    this.checking.abort();
+    this.store.setState({ progress: null });
+  }
+
+  /** Cancels any check, and forgets the counterexample that was replayed. */
+  reset(): void {
+    this.cancelCheck();
+    this.replayed = null;
+  }
+
+  /** Opens a counterexample of the latest check. Edits that were made since stay in the editor. */
+  async replay(counterexample: Counterexample): Promise<void> {
+    const { controller, documentToCheck: original } = this;
+    const { checked, family } = this.state;
+    if (!checked) return;
+    const { scenario } = counterexample;
+    const document = counterexampleDocument(
+      counterexample,
+      checked.request.settings,
+      controller.state.document.view,
+    );
+    this.editor.keepTextFor({ family, source: checked.source });
+    this.replayed = { scenario, original: { ...original, scenario: checked.request.scenario } };
+    await controller.open(document);
+    const showsMessages = family === 'protocol' && scenario.agents <= MAX_AGENTS_IN_SEQUENCE;
+    this.store.setState({ side: showsMessages ? 'sequence' : 'network' });
+  }
+
+  /** Returns from a counterexample to the scenario that was checked, with the program that is running now. */
+  leaveReplay(): Promise<void> {
+    const { controller, documentToCheck: original } = this;
+    const { family } = this.state;
+    const { scenario, view } = controller.state.document;
+    this.replayed = null;
+    this.store.setState({ side: 'network' });
+    return controller.open({
+      ...original,
+      scenario: { ...original.scenario, [family]: scenario[family] },
+      commands: [],
+      view: { ...original.view, main: 'code', controls: view.controls, check: view.check, time: undefined },
+    });
+  }
+
+  /** Whether the scenario on screen is still the counterexample's. Its program may have been edited since. */
+  get isReplaying(): boolean {
+    if (!this.replayed) return false;
+    return isSameValue(withoutPrograms(this.replayed.scenario), withoutPrograms(this.scenarioOnScreen));
+  }
+}

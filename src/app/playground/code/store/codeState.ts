@@ -1,0 +1,24 @@
+/** The state of the Code tab, which `CodeEditor` and `CodeChecker` share. */
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
+import type { Program } from '../../../../engine/contract/program.ts';
+import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import type { CheckProgress, CheckReport, CheckRequest } from '../../../../programs/check.ts';
+
+/** A lesson's exercise. Its scenario and check cannot be changed. */
+export interface ExerciseContext {
+  draftId: string;
+  document: PlaygroundDocument;
+  onSolved(scenario: Scenario): void;
+}
+
+export interface CodeState extends Program {
+  exercise: ExerciseContext | null;
+  /** Why the source in the editor could not be started or checked. */
+  error: string | null;
+  /** Set while a check is running. */
+  progress: CheckProgress | null;
+  /** The latest finished check, with the source that it examined. */
+  checked: { request: CheckRequest; source: string; report: CheckReport } | null;
+  /** What is beside the editor. */
+  side: 'network' | 'sequence' | 'environment' | 'help';
+}
