@@ -13,11 +13,8 @@ import {
   MAX_EDITED_AGENTS,
   toDrawnGraph,
 } from '../../../src/app/playground/editNetwork/store/drawnGraph.ts';
-import {
-  editDocument,
-  findExcess,
-  findFixedNetwork,
-} from '../../../src/app/playground/editNetwork/store/editDocument.ts';
+import { editDocument } from '../../../src/app/playground/editNetwork/store/editDocument.ts';
+import { findExcess, findFixedNetwork } from '../../../src/app/playground/editNetwork/store/editLimits.ts';
 import { blankDocument } from '../../../src/app/playground/store/presentation.ts';
 import { followAgent } from '../../../src/app/session/agentNames.ts';
 import { RunData } from '../../../src/app/session/runData.ts';

@@ -10,7 +10,8 @@ import {
   type GraphEdit,
   toDrawnGraph,
 } from '../store/drawnGraph.ts';
-import { editDocument, findExcess, findFixedNetwork } from '../store/editDocument.ts';
+import { editDocument } from '../store/editDocument.ts';
+import { findExcess, findFixedNetwork } from '../store/editLimits.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { announce } from '../../../common/store/announce.ts';

@@ -1,43 +1,20 @@
+/**
+ * Applies an edit of the network to the Playground's document: the current run, its view, and the runs that are pinned
+ * for comparison. A pinned run is linked if it follows changes to the current one.
+ */
 import type {
   PinnedRun,
   PlaygroundDocument,
   RunSpec,
   ViewSettings,
 } from '../../../../content/documents/document.ts';
-import { edgeCount } from '../../../../engine/contract/graph.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { runDifferences, scenarioDifferences } from '../../store/differences.ts';
 import { runLabels } from '../../store/runLabels.ts';
-import { type Catalog, modulesOf } from '../../store/parameters.ts';
-import { subjectOf } from '../../store/presentation.ts';
+import type { Catalog } from '../../store/parameters.ts';
 import { reviseDocument } from '../../store/revise.ts';
-import type { RunData } from '../../../session/runData.ts';
-import {
-  type GraphChange,
-  indexAfter,
-  MAX_EDITED_AGENTS,
-  MAX_EDITED_LINKS,
-  toGraphText,
-} from './drawnGraph.ts';
+import { type GraphChange, indexAfter, toGraphText } from './drawnGraph.ts';
 import { renumberRun } from './renumber.ts';
-
-/** Why a scenario's modules leave no network to edit, or null. */
-export function findFixedNetwork(catalog: Catalog, scenario: Scenario, data: RunData): string | null {
-  const hasRoles = data.recording.names !== undefined && data.graph.names === undefined;
-  if (!scenario.architecture && !hasRoles) return null;
-  const modules = modulesOf(catalog, scenario);
-  const { label } = modules.find(({ path }) => path === subjectOf(scenario))?.description ?? {};
-  return `Agents and links cannot be edited here, because “${label}” gives each agent its role. Use the Agents slider instead.`;
-}
-
-/** Why a graph is too large to edit, or null. */
-export function findExcess({ graph }: RunData): string | null {
-  const links = edgeCount(graph);
-  if (graph.n <= MAX_EDITED_AGENTS && links <= MAX_EDITED_LINKS) return null;
-  const describe = (agents: number, edges: number): string =>
-    `${agents.toLocaleString('en-US')} agents and ${edges.toLocaleString('en-US')} links`;
-  return `This network has ${describe(graph.n, links)}; at most ${describe(MAX_EDITED_AGENTS, MAX_EDITED_LINKS)} can be edited. Choose fewer agents, or Clear to draw a new one.`;
-}
 
 function hasSameGraph(catalog: Catalog, own: Scenario, other: Scenario): boolean {
   const { topology, agents, seed } = other;
@@ -54,14 +31,76 @@ function reviseView(
 ): ViewSettings {
   const { view } = reviseDocument(catalog, { ...document, pinned: [] }, scenario);
   const { layout, agent: selected } = document.view;
-  const agent = selected === undefined ? -1 : indexAfter(edit, selected);
-  return {
-    ...view,
-    controls: view.controls?.filter((path) => !path.startsWith('topology.')),
-    // A graph with positions is shown at them by default. Compared runs keep their own default.
-    ...(layout && { layout: 'topology' }),
-    ...(agent >= 0 && { agent }),
-  };
+  const controls = view.controls?.filter((path) => !path.startsWith('topology.'));
+  const revised: ViewSettings = { ...view, controls };
+  // A graph with positions is shown at them by default, so only a chosen layout needs replacing. Without one,
+  // compared runs keep their own default.
+  if (layout) revised.layout = 'topology';
+  if (selected !== undefined) {
+    const agent = indexAfter(edit, selected);
+    const wasRemoved = agent < 0;
+    if (!wasRemoved) revised.agent = agent;
+  }
+  return revised;
+}
+
+/** A run on the edited graph, with its references to agents renumbered. */
+function moveToEditedGraph(catalog: Catalog, run: RunSpec, change: GraphChange) {
+  const { after } = change;
+  const { scenario, commands, notices } = renumberRun(catalog, run, change);
+  const topology = { id: 'given', graph: toGraphText(after) };
+  return { scenario: { ...scenario, agents: after.agents.length, topology }, commands, notices };
+}
+
+/** What an edit does to a pinned run. With `keepOwnNetwork`, the run is linked but cannot follow the edit. */
+type PinnedOutcome = 'keep' | 'unlink' | 'follow' | 'drop' | 'keepOwnNetwork';
+
+function chooseOutcome(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  run: PinnedRun,
+  { edit }: GraphChange,
+): PinnedOutcome {
+  if (!run.linked) return 'keep';
+  // A run that equals the current one was pinned to be compared with the change.
+  if (runDifferences(catalog, run, document).length === 0) return 'unlink';
+  if (hasSameGraph(catalog, document.scenario, run.scenario)) return 'follow';
+  // Baselines on other graphs say nothing about a new network.
+  return edit.kind === 'clear' ? 'drop' : 'keepOwnNetwork';
+}
+
+function revisePinnedRuns(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  change: GraphChange,
+): { pinned: PinnedRun[]; notices: string[] } {
+  const pinned: PinnedRun[] = [];
+  const notices: string[] = [];
+  // The first edit turns a generated graph into a given one, so the notice appears once.
+  const isFirstEdit = document.scenario.topology.id !== 'given';
+  for (const [index, run] of document.pinned.entries()) {
+    switch (chooseOutcome(catalog, document, run, change)) {
+      case 'keep':
+        pinned.push(run);
+        break;
+      case 'unlink':
+        pinned.push({ ...run, linked: undefined });
+        break;
+      case 'follow': {
+        const { scenario, commands } = moveToEditedGraph(catalog, run, change);
+        pinned.push({ ...run, scenario, commands });
+        break;
+      }
+      case 'keepOwnNetwork':
+        pinned.push(run);
+        // The first label is the current run's.
+        if (isFirstEdit) notices.push(`“${runLabels(catalog, document)[index + 1]}” keeps its own network.`);
+        break;
+      case 'drop':
+        break;
+    }
+  }
+  return { pinned, notices };
 }
 
 export interface EditedDocument {
@@ -70,41 +109,23 @@ export interface EditedDocument {
   notices: string[];
 }
 
-/**
- * The document after an edit of its graph. Linked runs on the same graph get the same edit, and all other
- * pinned runs stay as they are.
- */
+/** The document after an edit of its graph. Linked runs on the same graph get the same edit. */
 export function editDocument(
   catalog: Catalog,
   document: PlaygroundDocument,
   change: GraphChange,
 ): EditedDocument {
   const { edit, after } = change;
-  const topology = { id: 'given', graph: toGraphText(after) };
-  const revise = (run: RunSpec) => {
-    const { scenario, ...rest } = renumberRun(catalog, run, change);
-    return { ...rest, scenario: { ...scenario, agents: after.agents.length, topology } };
-  };
-  const { scenario, commands, notices } = revise(document);
+  const { scenario, commands, notices } = moveToEditedGraph(catalog, document, change);
   if (edit.kind === 'remove' && edit.agent === 0)
     notices.push(`${after.agents[0].name} is now the first agent, which some modules treat specially.`);
 
-  const pinned = document.pinned.flatMap((run, index): PinnedRun | [] => {
-    if (!run.linked) return run;
-    // A run that equals the current one was pinned to be compared with the change.
-    if (runDifferences(catalog, run, document).length === 0) return { ...run, linked: undefined };
-    if (hasSameGraph(catalog, document.scenario, run.scenario)) {
-      const followed = revise(run);
-      return { ...run, scenario: followed.scenario, commands: followed.commands };
-    }
-    // An example's text and its baselines on other graphs say nothing about a new network.
-    if (edit.kind === 'clear') return [];
-    if (document.scenario.topology.id !== 'given')
-      notices.push(`“${runLabels(catalog, document)[index + 1]}” keeps its own network.`);
-    return run;
-  });
+  const { pinned, notices: pinnedNotices } = revisePinnedRuns(catalog, document, change);
+  notices.push(...pinnedNotices);
 
   const view = reviseView(catalog, document, scenario, change);
-  if (edit.kind !== 'clear') return { document: { ...document, scenario, commands, pinned, view }, notices };
-  return { document: { scenario, commands, pinned, view }, notices };
+  const edited = { scenario, commands, pinned, view };
+  // The rest of the document, such as an example's text, says nothing about a new network.
+  if (edit.kind === 'clear') return { document: edited, notices };
+  return { document: { ...document, ...edited }, notices };
 }
