@@ -49,7 +49,7 @@ export const commonTraitParams = {
   }),
   noisy: number({
     label: 'Noisy agents',
-    help: 'Percentage of the remaining agents whose reports are false half the time.',
+    help: 'Percentage of all agents whose reports are false half the time. Dishonest agents are never chosen.',
     default: 0,
     min: 0,
     max: 1,
