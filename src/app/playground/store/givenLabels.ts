@@ -1,7 +1,8 @@
 /**
  * Keeps the names that the user or an example gave to runs true when their settings change. For instance, a run that
  * is called "20 agents" must lose that name when it gets 50. A document is itself the current run, so it can be passed
- * wherever a run is expected.
+ * wherever a run is expected. Pinned runs are those kept for comparison with it, and an original is a run as its
+ * example ships it. A path, such as `protocol.fanout`, identifies a setting.
  */
 import type { PinnedRun, PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
 import type { Example, ReadSetting } from '../../../content/examples/example.ts';
@@ -15,6 +16,7 @@ const wordsOf = (text: string): string[] => text.toLowerCase().match(/\d+(?:[.,]
 
 /** The words that describe the modules and values which `own` has and `other` does not. The seed is left out. */
 function distinctiveWords(catalog: Catalog, own: Scenario, other: Scenario): string[] {
+  // A difference that starts with "without" names something that only `other` has.
   return scenarioDifferences(catalog, own, other)
     .filter(({ path, text }) => path !== 'seed' && !text.startsWith('without '))
     .flatMap(({ text }) => wordsOf(text));
@@ -55,7 +57,8 @@ export function contrastOf(catalog: Catalog, document: PlaygroundDocument, run: 
   const original = exampleOfRun(document, run)?.document;
   if (!original) return [];
   const named = original.pinned.filter(({ label }) => label === run.label);
-  return (named.length > 0 ? named : original.pinned)
+  const compared = named.length > 0 ? named : original.pinned;
+  return compared
     .flatMap(({ scenario }) => [
       ...scenarioDifferences(catalog, scenario, original.scenario),
       ...scenarioDifferences(catalog, original.scenario, scenario),
@@ -73,7 +76,34 @@ export function settingsOf(catalog: Catalog, { scenario, commands }: RunSpec): R
 function findOriginal(example: Example, run: PinnedRun, others: readonly PinnedRun[]): PinnedRun | undefined {
   const originals = exampleRuns(example);
   if (run.label !== undefined) return originals.find(({ label }) => label === run.label);
-  return originals.find(({ label }) => others.every((other) => other.label !== label));
+  const labelsInUse = new Set(others.map(({ label }) => label));
+  return originals.find(({ label }) => !labelsInUse.has(label));
+}
+
+/** The label of `original` if it still describes `run`, and otherwise a summary of what the user has changed. */
+function nameAfterChanges(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  example: Example,
+  original: PinnedRun,
+  run: PinnedRun,
+): string | undefined {
+  if (original.label === undefined) return undefined;
+  const settings = withLiveValues(run.scenario, run.commands);
+  const changes = scenarioDifferences(catalog, settings, original.scenario);
+
+  // If the user has changed the very thing that the example compares, such as the protocol, that names the run.
+  const comparedPaths = contrastOf(catalog, document, { ...original, linked: true });
+  const isSlider = (path: string): boolean =>
+    example.document.view.controls?.includes(path) === true &&
+    findParameter(catalog, settings, path)?.param.kind === 'number';
+  const definingChanges = changes.filter(({ path }) => comparedPaths.includes(path) && !isSlider(path));
+  if (definingChanges.length > 0) return summarizeDifferences(definingChanges);
+
+  // Other changes leave the words of the label valid, so only its numbers are checked.
+  const withoutLetters = original.label.replace(/\p{L}/gu, '');
+  const isStillTrue = labelAfterChange(catalog, withoutLetters, original.scenario, settings) !== undefined;
+  return isStillTrue ? original.label : summarizeDifferences(changes);
 }
 
 /**
@@ -97,22 +127,7 @@ export function nameExampleRun(
   if (name) return name;
 
   const original = findOriginal(example, run, others);
-  if (original?.label === undefined) return undefined;
-  const settings = withLiveValues(run.scenario, run.commands);
-  const changes = scenarioDifferences(catalog, settings, original.scenario);
-
-  // If the user has changed the very thing that the example compares, such as the protocol, that names the run.
-  const comparedPaths = contrastOf(catalog, document, { ...original, linked: true });
-  const isSlider = (path: string): boolean =>
-    example.document.view.controls?.includes(path) === true &&
-    findParameter(catalog, settings, path)?.param.kind === 'number';
-  const definingChanges = changes.filter(({ path }) => comparedPaths.includes(path) && !isSlider(path));
-  if (definingChanges.length > 0) return summarizeDifferences(definingChanges);
-
-  // Other changes leave the words of the label valid, so only its numbers are checked.
-  const withoutLetters = original.label.replace(/\p{L}/gu, '');
-  const isStillTrue = labelAfterChange(catalog, withoutLetters, original.scenario, settings) !== undefined;
-  return isStillTrue ? original.label : summarizeDifferences(changes);
+  return original && nameAfterChanges(catalog, document, example, original, run);
 }
 
 /**

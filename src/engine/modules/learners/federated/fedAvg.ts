@@ -73,7 +73,7 @@ function createAlgorithm(state: ClientServerState, host: Host, values: Values): 
 /**
  * Federated averaging. In each round the server, agent 0, sends the global model to a sample of clients. They
  * train it on their local data and send it back, and the server aggregates the models that arrive before the
- * next round.
+ * next round. This file has the clients' training; the averaging is `aggregate` in clientServer/rounds.ts.
  */
 export const fedAvg = defineLearner<typeof params, ClientServerState>({
   id: 'fedavg',

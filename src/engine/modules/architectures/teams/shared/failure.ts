@@ -1,5 +1,6 @@
 // Explains why a task failed, for its replay. The trail is the record of all attempts and reviews (trail.ts).
 // From the first failed step, this finds where the error was made, who passed it on and which checks missed it.
+// The attempt that first made the error is its origin, and `originIndex` is its place in `trail.attempts`.
 // An agent or source of -1 means none.
 import type { Cause, CauseKind } from '../../../../contract/causes.ts';
 import type { ReplayAttempt, ReplayEvent } from '../../../../contract/replay.ts';
@@ -7,6 +8,15 @@ import { CONTAMINATED, OVERLOOKED } from '../../../../contract/results.ts';
 import { OPEN, RIGHT } from '../../../../contract/work.ts';
 import type { Team } from './state.ts';
 import type { Trail } from './trail.ts';
+
+/**
+ * OPEN (no result), RIGHT, or a number that identifies an error. Equal numbers mean the same error, also in different
+ * steps, which is how an error is followed from one attempt to the next.
+ */
+type Result = number;
+
+/** How a result is recorded: OPEN, RIGHT or the kind of failure, such as OVERLOOKED (contract/results.ts). */
+type ResultCode = number;
 
 /** `attemptsBefore` is the number of attempts in the trail when the review ended. */
 type Review = Trail['reviews'][number];
@@ -34,7 +44,7 @@ const firstPerAgent = <T extends ReplayEvent>(events: readonly T[]): T[] => {
  * The index of the attempt that first made a submitted error, or -1. An attempt that was rejected is chosen
  * only if all candidates were.
  */
-function findOrigin({ attempts, reviews }: Trail, error: number): number {
+function findOrigin({ attempts, reviews }: Trail, error: Result): number {
   const candidates = [...attempts.keys()].filter(
     (i) => attempts[i].result === error && attempts[i].cause !== 'passedOn' && attempts[i].cause !== 'copied',
   );
@@ -58,34 +68,38 @@ function findInputAuthor(
   return inputs.some((input) => input.agent === agent) ? agent : (inputs.at(-1)?.agent ?? -1);
 }
 
-/** The verdicts on an error after it was made, and any false alarm that led to it. */
-function traceChecks({ attempts, reviews }: Trail, originIndex: number): Cause[] {
-  const origin = attempts[originIndex];
-  const causes: Cause[] = [];
-  const findAuthor = (step: number, result: number, before: number): number =>
-    attempts.slice(0, before).findLast((one) => one.step === step && one.result === result)?.agent ?? -1;
-  const previous = reviews.findLast((one) => one.step === origin.step && one.attemptsBefore <= originIndex);
-  if (previous?.isRejected && previous.result === RIGHT) {
-    const source = findAuthor(origin.step, RIGHT, previous.attemptsBefore);
-    causes.push(createCause('falseAlarm', origin.step, toReviewEvent(previous), source));
-  }
-  if (origin.hasPassedTests !== null) {
-    const kind = origin.hasPassedTests ? 'testsMissed' : 'testsRejected';
-    causes.push(createCause(kind, origin.step, { agent: -1, from: origin.to, to: origin.to }, origin.agent));
-  }
-  for (const review of reviews) {
-    const { step, result, attemptsBefore } = review;
-    if (result !== origin.result || attemptsBefore <= originIndex) continue;
-    causes.push(
-      createCause(
-        classifyVerdict(review),
-        step,
-        toReviewEvent(review),
-        findAuthor(step, result, attemptsBefore),
-      ),
-    );
-  }
-  return causes;
+/** The agent that last produced the result which a review examined, or -1. */
+function findReviewedAuthor({ attempts }: Trail, { step, result, attemptsBefore }: Review): number {
+  const earlier = attempts.slice(0, attemptsBefore);
+  return earlier.findLast((attempt) => attempt.step === step && attempt.result === result)?.agent ?? -1;
+}
+
+/** The review, if any, that rejected a correct result and so led to the attempt that made the error. */
+function traceFalseAlarm(trail: Trail, originIndex: number): Cause[] {
+  const { step } = trail.attempts[originIndex];
+  const previous = trail.reviews.findLast(
+    (review) => review.step === step && review.attemptsBefore <= originIndex,
+  );
+  if (!previous?.isRejected || previous.result !== RIGHT) return [];
+  return [createCause('falseAlarm', step, toReviewEvent(previous), findReviewedAuthor(trail, previous))];
+}
+
+/** The verdict of the tests, if any, on the attempt that made the error. */
+function traceOwnTests({ agent, step, to, hasPassedTests }: ReplayAttempt): Cause[] {
+  if (hasPassedTests === null) return [];
+  const kind = hasPassedTests ? 'testsMissed' : 'testsRejected';
+  return [createCause(kind, step, { agent: -1, from: to, to }, agent)];
+}
+
+/** The verdicts of the reviews that saw the error after it was made. */
+function traceLaterReviews(trail: Trail, originIndex: number): Cause[] {
+  const error = trail.attempts[originIndex].result;
+  return trail.reviews
+    .filter((review) => review.result === error && review.attemptsBefore > originIndex)
+    .map((review) => {
+      const author = findReviewedAuthor(trail, review);
+      return createCause(classifyVerdict(review), review.step, toReviewEvent(review), author);
+    });
 }
 
 function classifyVerdict({ isByTests, isRejected }: Review): CauseKind {
@@ -139,7 +153,7 @@ function findUnusedAttempts(
 /**
  * Where a submitted error was made, how it spread, which checks saw it, and which correct results lost to it.
  */
-function traceError(team: Team, trail: Trail, step: number, error: number, code: number): Cause[] {
+function traceError(team: Team, trail: Trail, step: number, error: Result, code: ResultCode): Cause[] {
   const originIndex = findOrigin(trail, error);
   if (originIndex < 0) return [];
   const origin = trail.attempts[originIndex];
@@ -147,7 +161,9 @@ function traceError(team: Team, trail: Trail, step: number, error: number, code:
   return [
     createCause(origin.cause, origin.step, origin, origin.source),
     ...traceSpread(team, trail, originIndex),
-    ...traceChecks(trail, originIndex),
+    ...traceFalseAlarm(trail, originIndex),
+    ...traceOwnTests(origin),
+    ...traceLaterReviews(trail, originIndex),
     ...findUnusedAttempts(trail, step, originIndex).map((attempt) => createCause(unusedKind, step, attempt)),
   ];
 }
@@ -169,8 +185,8 @@ interface Failure {
   /** The first step that is not correct, or -1 if the answer is only late. */
   step: number;
   /** That step's submitted result, and the code under which it is recorded. */
-  result: number;
-  code: number;
+  result: Result;
+  code: ResultCode;
   /** What stopped the work, if the step has no result. */
   limit: 'deadline' | 'budget' | 'crash';
 }

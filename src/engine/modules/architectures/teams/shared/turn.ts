@@ -2,6 +2,11 @@
  * The actions that all designs are built from: reading the task, attempting a step, sending results and
  * reviewing. Each is charged to the group's token budget and counted in `run.usage`. Recorded runs also keep it in
  * `host.log`, for the timeline, and in `run.trail`, for the replay of the task.
+ *
+ * A design is a team architecture, and a turn is the time for which one action keeps an agent busy. `run` is the state
+ * of the current task, and a group is the agents that share results and a budget (state.ts). A result is OPEN (none),
+ * RIGHT or a number that identifies an error. The activities are UNDERSTANDING (reading the task), WORKING
+ * (attempting a step) and LISTENING (messages and reviews).
  */
 import { STATE_LOST } from '../../../../contract/results.ts';
 import { LISTENING, OPEN, RIGHT, UNDERSTANDING, WORKING } from '../../../../contract/work.ts';
@@ -23,6 +28,9 @@ import { isRejected } from './verification.ts';
 export const TURN_TIMER = 0;
 /** Timer for the moment within a worker's turn at which its report leaves. */
 export const REPORT_TIMER = 1;
+
+/** In place of a step, for an activity that concerns no single step. */
+const NO_STEP = -1;
 
 /** `agent` is -1 for a round of the whole team. */
 export function scheduleTurnEnd({ host, run }: Team, agent: number, seconds: number): void {
@@ -47,7 +55,7 @@ export function readTask(team: Team, group: Group, agent: number): number {
   run.effortLevel[agent] = chooseEffortLevel(team.effort, host, agent);
   group.spent += tokens;
   run.usage.inputTokens += values.readingTurns * values.contextTokens;
-  logActivity(team, agent, UNDERSTANDING, -1, host.now, host.now + seconds, tokens, OPEN);
+  logActivity(team, agent, UNDERSTANDING, NO_STEP, host.now, host.now + seconds, tokens, OPEN);
   host.log?.followed(agent, RULES.read);
   run.trail?.readings.push({ agent, from: host.now, to: host.now + seconds });
   return seconds;
@@ -67,6 +75,7 @@ export function startAttempt(team: Team, group: Group, agent: number, step: numb
   run.turnsWorked[agent] += attemptTurns(team, step);
   run.startsAt[agent] = startsAt;
   const seconds = turnsToSeconds(team, agent, attemptTurns(team, step));
+  // `host.lasts` gives the duration after mitigations.
   run.endsAt[agent] = startsAt + host.lasts(agent, run.task.serial, step, startsAt, seconds);
   run.pendingTokens[agent] = tokens;
   host.log?.started(agent, WORKING, run.logOffset + step, run.endsAt[agent], startsAt);
@@ -90,6 +99,7 @@ export function finishAttempt(team: Team, group: Group, agent: number, isAssigne
   });
   const tokens = settleAttemptTokens(team, group, agent, executions);
 
+  // A dishonest agent may report another result than the one that it got.
   const result = run.isSolo ? ownResult : reportedResult(team, agent, step, ownResult);
   const hasPassed = values.hasTests && passesTests(team, agent, result);
   if (values.hasTests && !hasPassed) repeatHandoff(team, step);
@@ -122,7 +132,8 @@ export function finishAttempt(team: Team, group: Group, agent: number, isAssigne
  */
 function settleAttemptTokens(team: Team, group: Group, agent: number, executions: number): number {
   const { host, values, run } = team;
-  const refund = run.pendingTokens[agent] * (1 - executions / host.timesAtMost);
+  const unusedShare = 1 - executions / host.timesAtMost;
+  const refund = run.pendingTokens[agent] * unusedShare;
   const tokens = run.pendingTokens[agent] - refund;
   const outputTokens = executions * attemptTurns(team, run.currentStep[agent]) * values.outputTokens;
   run.pendingTokens[agent] = 0;
@@ -139,7 +150,8 @@ function passesTests({ host, values }: Team, agent: number, result: number): boo
 /** The weight of the vote for the agent's current result. */
 export function voteWeight({ reputation, values, run }: Team, agent: number, step: number): number {
   if (run.results[resultIndex(run, agent, step)] === NO_ANSWER) return 0;
-  return values.aggregation === 'record' ? logOddsWeight(reputation, run.task.steps[step].skill, agent) : 1;
+  const weighsByTrackRecord = values.aggregation === 'record';
+  return weighsByTrackRecord ? logOddsWeight(reputation, run.task.steps[step].skill, agent) : 1;
 }
 
 function clearCurrentStep({ run }: Team, group: Group, agent: number): void {
@@ -156,7 +168,8 @@ export function abortAttempt(team: Team, group: Group, agent: number): void {
   const to = Math.min(host.now, run.endsAt[agent]);
   const tokens = run.pendingTokens[agent];
   run.pendingTokens[agent] = 0;
-  run.usage.inputTokens += tokens - host.timesAtMost * attemptTurns(team, step) * team.values.outputTokens;
+  const outputTokens = host.timesAtMost * attemptTurns(team, step) * team.values.outputTokens;
+  run.usage.inputTokens += tokens - outputTokens;
   logActivity(team, agent, WORKING, step, from, to, tokens, OPEN);
   run.trail?.aborted.push({ agent, step, from, to });
   group.attemptsStarted[step] -= 1;
@@ -228,7 +241,9 @@ export function logActivity(
     run.loggedUntil[agent] = to;
     run.loggedActivity[agent] = usageType;
   }
-  host.log?.did(agent, activity, step < 0 ? -1 : run.logOffset + step, from, to, tokens, result);
+  // The recording numbers the steps of all tasks in one sequence.
+  const loggedStep = step < 0 ? NO_STEP : run.logOffset + step;
+  host.log?.did(agent, activity, loggedStep, from, to, tokens, result);
 }
 
 /** Takes back the part of an activity that was logged in advance and is cut short now. */
@@ -243,7 +258,7 @@ export function trimLoggedTime({ host, run }: Team, agent: number): void {
 
 /** Logs an agent's pending message tokens as coordination. */
 export function logCommunication(team: Team, agent: number, from: number, to: number): void {
-  logActivity(team, agent, LISTENING, -1, from, to, team.run.pendingTokens[agent], OPEN);
+  logActivity(team, agent, LISTENING, NO_STEP, from, to, team.run.pendingTokens[agent], OPEN);
   team.run.pendingTokens[agent] = 0;
 }
 

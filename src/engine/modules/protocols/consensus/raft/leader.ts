@@ -1,4 +1,7 @@
 // Rules for leaders (Figure 2): replicating the log, advancing commitIndex and changing the membership.
+// Figures and sections are those of the Raft paper. `agent` is always the leader, and `peer` or `from` another server.
+// Beyond the paper, `inFlightIndex[peer]` is the last index sent to a peer and not yet acknowledged, or 0 if none is.
+// C_old and C_new are the voters before and after a membership change; in between, C_old,new needs a majority of both.
 
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
 import { type ClientRequest, requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
@@ -157,7 +160,8 @@ function sendAppendEntries(raft: Raft, agent: number, peer: number): void {
     return;
   }
   const offset = firstIndex - log.baseIndex - 1;
-  const entries = offset < log.entries.length ? log.entries.slice(offset, offset + values.batch) : NO_ENTRIES;
+  const hasEntriesToSend = offset < log.entries.length;
+  const entries = hasEntriesToSend ? log.entries.slice(offset, offset + values.batch) : NO_ENTRIES;
   const request: AppendEntries = {
     prevLogIndex: firstIndex - 1,
     prevLogTerm: termAt(log, firstIndex - 1),
@@ -222,12 +226,14 @@ export function handleAppendEntriesReply(
   } else {
     const answersLatestAttempt = reply.prevLogIndex === server.nextIndex[from] - 1;
     if (!answersLatestAttempt) return;
-    server.nextIndex[from] = Math.max(1, Math.min(retryIndex(server.log, reply), reply.prevLogIndex));
+    // Go back by at least one entry, but not beyond the first.
+    const earlierIndex = Math.min(retryIndex(server.log, reply), reply.prevLogIndex);
+    server.nextIndex[from] = Math.max(1, earlierIndex);
     server.inFlightIndex[from] = 0;
   }
   const isBehind = server.nextIndex[from] <= lastLogIndex(server.log);
-  if (server.inFlightIndex[from] === 0 && (isBehind || server.needsCommitNotice[from] === 1))
-    sendAppendEntries(raft, agent, from);
+  const needsUpdate = isBehind || server.needsCommitNotice[from] === 1;
+  if (needsUpdate && server.inFlightIndex[from] === 0) sendAppendEntries(raft, agent, from);
 }
 
 /** Records that the log of `follower` matches the leader's up to `matchIndex`, which may commit entries. */
@@ -297,15 +303,8 @@ function advanceCommitIndex(raft: Raft, agent: number): void {
     else sendAppendEntries(raft, agent, forwarder);
   }
   maybeTakeSnapshot(raft, agent);
-  if (isRemoved(raft, agent)) {
-    raft.host.note('stepped down', `Agent ${agent} steps down: it is no longer a voting server.`, agent);
-    // Tell the followers that C_new is committed before stepping down.
-    sendHeartbeats(raft, agent);
-    becomeFollower(raft, agent);
-    resetElectionTimer(raft, agent);
-    return;
-  }
-  advanceConfiguration(raft, agent);
+  if (isRemoved(raft, agent)) stepDownAfterRemoval(raft, agent);
+  else advanceConfiguration(raft, agent);
 }
 
 /** The highest index that a majority of `voters` has stored. */
@@ -326,10 +325,16 @@ function majorityMatchIndex({ rules }: Raft, voters: readonly number[], matchInd
 function isRemoved({ state }: Raft, agent: number): boolean {
   const server = state.servers[agent];
   const { configurations } = server.log;
-  return (
-    configurations[configurations.length - 1].index <= server.commitIndex &&
-    !isVoter(latestConfiguration(server.log), agent)
-  );
+  const isCommitted = configurations[configurations.length - 1].index <= server.commitIndex;
+  return isCommitted && !isVoter(latestConfiguration(server.log), agent);
+}
+
+function stepDownAfterRemoval(raft: Raft, agent: number): void {
+  raft.host.note('stepped down', `Agent ${agent} steps down: it is no longer a voting server.`, agent);
+  // Tell the followers that C_new is committed before stepping down.
+  sendHeartbeats(raft, agent);
+  becomeFollower(raft, agent);
+  resetElectionTimer(raft, agent);
 }
 
 /**
