@@ -12,11 +12,12 @@ export function ResultSentence({ className = '' }: { className?: string }): Reac
   const session = usePlayground('session');
   const snapshot = useSnapshot();
   const { value: sentenceModule } = useAsync('sentence', () => import('./store/sentence.ts'));
-  // One example's sentence needs a further computation, which is asynchronous.
+  // The sentence of `votes-level-off` states the limit of ever larger votes, which is computed asynchronously.
   const levelling = useLevelling(snapshot);
   const stated =
     snapshot && sentenceModule ? sentenceModule.stateResult(catalog, snapshot, levelling.value) : '';
-  // Null means stale. The last sentence of this session is then shown, dimmed.
+  // An empty text means that there is nothing to say. Null means that the figures or that limit are being computed
+  // again after a change; the last sentence of this session is then shown, dimmed.
   const text = levelling.isCurrent ? stated : null;
   const [last, setLast] = useState({ session, text: '' });
   if (text !== null && (text !== last.text || session !== last.session)) setLast({ session, text });

@@ -39,7 +39,7 @@ export interface PursuitState extends Returns {
   captors: Uint8Array;
   /** For scenes: the prey's cell as last reported to each hunter, or -1. */
   reportedCells: Int32Array;
-  /** For scenes: one of the constants above, indexed by hunter × `HISTORY_STEPS` + step, oldest first. */
+  /** For scenes: `BLIND`, `SEES`, `TOLD` or `CAPTURES`, indexed by hunter × `HISTORY_STEPS` + step, oldest first. */
   history: Uint8Array;
   /** For scenes: where the latest capture took place or -1, and the steps since. */
   captureCell: number;
@@ -47,7 +47,10 @@ export interface PursuitState extends Returns {
   /** For scenes, in recorded runs: the hunt in progress, and the latest finished ones. */
   hunt: Hunt;
   hunts: Hunt[];
-  /** Steps by what a hunter knew, averaged over the hunters in `history`: in this episode, and in completed ones. */
+  /**
+   * Numbers of steps, indexed by `BLIND`, `SEES` and `TOLD` and averaged over the hunters in `history`: in this
+   * episode, and in completed ones.
+   */
   episodeKnowledge: Float64Array;
   totalKnowledge: Float64Array;
 }

@@ -4,6 +4,7 @@ import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import type { Block, QuorumCertificate } from './messages.ts';
 import type { HotStuff } from './rules.ts';
 import { ALL_REPLICAS, RESEND_TIMER, type SentMessage, VIEW_TIMER } from './state.ts';
+import { isPrunable } from './tree.ts';
 
 /** Caps the exponential backoff, so that the time to commit after faults have stopped is bounded. */
 export const MAX_BACKOFF_EXPONENT = 3;
@@ -11,7 +12,7 @@ export const MAX_BACKOFF_EXPONENT = 3;
 /** Adds a block to the tree and marks its unexecuted requests as pending. */
 export function storeBlock({ state }: HotStuff, agent: number, block: Block): void {
   const replica = state.replicas[agent];
-  if (block.height < replica.lastExecuted.height - 2 || replica.blocks.has(block.id)) return;
+  if (isPrunable(replica, block) || replica.blocks.has(block.id)) return;
   replica.blocks.set(block.id, block);
   for (const request of block.batch.requests) {
     if (wasApplied(replica.sessions, request.client, request.sequence)) continue;
@@ -42,13 +43,15 @@ export function advanceViewTo(hotstuff: HotStuff, agent: number, qc: QuorumCerti
     hotstuff.callbacks.enterView(hotstuff, agent, view, { notifyLeader: false });
 }
 
-/** Keeps the latest unicast and the latest multicast for retransmission. */
+/** Keeps the latest unicast and the latest multicast for retransmission, if they are from this view or the last. */
 export function rememberForResend({ state, host }: HotStuff, agent: number, message: SentMessage): void {
   const replica = state.replicas[agent];
   const isMulticast = message.to === ALL_REPLICAS;
-  replica.lastSent = replica.lastSent.filter(
-    (other) => (other.to === ALL_REPLICAS) !== isMulticast && other.view >= message.view - 1,
-  );
+  replica.lastSent = replica.lastSent.filter((other) => {
+    const isReplaced = isMulticast ? other.to === ALL_REPLICAS : other.to !== ALL_REPLICAS;
+    const isRecent = other.view >= message.view - 1;
+    return isRecent && !isReplaced;
+  });
   replica.lastSent.push(message);
   replica.lastSentAt = host.now;
 }

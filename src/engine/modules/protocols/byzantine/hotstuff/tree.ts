@@ -44,8 +44,10 @@ export function requestKeysOnBranch(replica: Replica, id: number): Set<number> |
   return keys;
 }
 
-/** Keeps the last executed block and two ancestors, which the three-chain rule may still need. */
+/** A replica keeps the last executed block and two ancestors, which the three-chain rule may still need. */
+export const isPrunable = (replica: Replica, block: Block): boolean =>
+  block.height < replica.lastExecuted.height - 2;
+
 export function pruneBlocks(replica: Replica): void {
-  for (const [id, block] of replica.blocks)
-    if (block.height < replica.lastExecuted.height - 2) replica.blocks.delete(id);
+  for (const [id, block] of replica.blocks) if (isPrunable(replica, block)) replica.blocks.delete(id);
 }
