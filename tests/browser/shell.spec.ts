@@ -1,4 +1,5 @@
 import { gzipSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
 import { manualPages } from '../../src/app/help/store/manual.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
@@ -63,6 +64,56 @@ test('a term explains itself on focus, and the Playground survives a visit to an
   await page.getByRole('link', { name: 'Playground', exact: true }).click();
   await expect(loss).toHaveValue('12%');
 });
+
+/** Holds back what the page sends to its workers, as a busy device does. Returns a function that sends it. */
+async function holdWorkerMessages(page: Page) {
+  const hold = await page.evaluateHandle(() => {
+    // oxlint-disable-next-line typescript/unbound-method -- it is applied to each worker below
+    const post = Worker.prototype.postMessage;
+    const held: (() => void)[] = [];
+    Worker.prototype.postMessage = function (...message: unknown[]) {
+      held.push(() => Reflect.apply(post, this, message));
+    };
+    return () => {
+      Worker.prototype.postMessage = post;
+      for (const send of held) send();
+    };
+  });
+  return () => hold.evaluate((release) => release());
+}
+
+for (const [kind, key] of [
+  ['a restart', 'Home'],
+  ['a live change', 'PageUp'],
+])
+  for (const answer of ['while the user is away', 'after the user has returned'])
+    test(`${kind} is kept when the worker accepts it ${answer}`, async ({ lab, page }) => {
+      await lab.open('playground?example=raft');
+      const loss = page.getByRole('textbox', { name: 'Packet loss value' });
+      await expect(loss).toHaveValue('0%');
+      await page.getByRole('slider', { name: 'Time', exact: true }).press(key);
+      const release = await holdWorkerMessages(page);
+      await loss.fill('12%');
+      await loss.press('Enter');
+      await page.getByRole('link', { name: 'Examples', exact: true }).click();
+      await expect(lab.headline).toHaveText('Examples');
+      const back = page.getByRole('link', { name: 'Playground', exact: true });
+      if (answer === 'while the user is away') {
+        await release();
+        await expect(back).toHaveAttribute('href', /^#v\d/);
+        await back.click();
+      } else {
+        await back.click();
+        await expect(loss).toBeVisible();
+        await release();
+      }
+      await expect(page).toHaveURL(/#v\d/);
+      await expect(loss).toHaveValue('12%');
+      await page.reload();
+      if (kind === 'a live change')
+        await page.getByRole('slider', { name: 'Time', exact: true }).press('End');
+      await expect(loss).toHaveValue('12%');
+    });
 
 test('a section that cannot be downloaded says so and leaves the others working', async ({
   page,

@@ -59,13 +59,7 @@ function useDroppedFile(): void {
 /** The Playground section: the full editor, connected to the address bar, dropped files and keyboard shortcuts. */
 export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   const isStartPage = useStore(controller.store, ({ document }) => document.example === defaultExample.id);
-  useEffect(() => {
-    const stopWatching = urlState.watch();
-    return () => {
-      stopWatching();
-      controller.close();
-    };
-  }, []);
+  useEffect(() => urlState.watch(), []);
   // oxlint-disable-next-line react/exhaustive-effect-dependencies -- following the same link again must reopen it
   useEffect(() => void urlState.read(hash), [hash, visit]);
   useStartPageReplay();

@@ -5,10 +5,11 @@ import { longTextsIn } from '../../../content/documents/longTexts.ts';
 import { defaultExample, examples } from '../../../content/examples/index.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { dismissNotice, showNotice } from '../../common/store/notices.ts';
-import { replaceHash } from '../../common/store/route.ts';
+import { replaceHash, sectionOf } from '../../common/store/route.ts';
 import type { OpenOptions, PlaygroundController } from './controller.ts';
 import { openLink } from './editing.ts';
 import { showError } from '../../common/store/errors.ts';
+import type { PlaygroundState } from './state.ts';
 import { storeDocument } from './storedDocuments.ts';
 
 /** Safari refuses more than 100 history updates in 30 seconds. */
@@ -27,6 +28,9 @@ async function linkOf(document: PlaygroundDocument): Promise<string | null> {
   return link.length > MAX_LINK_LENGTH ? null : link;
 }
 
+const isEditUnderWay = ({ draft, pendingCommands }: PlaygroundState): boolean =>
+  draft !== null || pendingCommands.length > 0;
+
 /** How a run stood when the user left for another section. */
 interface SavedPlayback {
   options: OpenOptions;
@@ -43,11 +47,7 @@ function savePlayback({ clock, state }: PlaygroundController): SavedPlayback {
 /** Keeps the current run, or opens the document again where the user left it. On a first visit, opens the default. */
 async function resume(controller: PlaygroundController, saved: SavedPlayback | null): Promise<void> {
   const { session, document, catalog } = controller.state;
-  if (session) {
-    // Cancels the opening of any other document.
-    controller.beginRequest();
-    return;
-  }
+  if (session) return;
   const isFirstVisit = catalog.length === 0;
   await controller.open(isFirstVisit ? defaultExample.document : document, saved?.options);
   if (saved && controller.state.document === document) controller.clock.setSpeed(saved.speed);
@@ -74,6 +74,9 @@ export class UrlState {
   private isReading = false;
   /** Aborted by the next read, and when the user leaves the Playground. */
   private latestRead = new AbortController();
+  private isWatching = false;
+  /** Set while the user has left and the run stays open for an edit. */
+  private cancelLeaving: (() => void) | null = null;
 
   /** `download` saves the document as a file. It is offered where a link cannot hold the document. */
   constructor(controller: PlaygroundController, download: () => void) {
@@ -85,6 +88,8 @@ export class UrlState {
   async read(hash: string): Promise<void> {
     const { query } = splitFragment(hash);
     const module = query?.get('module');
+    // An earlier address may still be opening. An edit that is under way continues.
+    if (this.isReading) this.controller.beginRequest();
     this.latestRead.abort();
     this.latestRead = new AbortController();
     const { signal } = this.latestRead;
@@ -116,21 +121,24 @@ export class UrlState {
 
   private async readDocumentLink(hash: string, signal: AbortSignal): Promise<void> {
     const address = hash || 'playground';
-    const isCurrent = address === this.hash;
-    if (isCurrent) await resume(this.controller, this.savedPlayback);
-    else await openLink(this.controller, hash);
+    if (address === this.hash) {
+      await resume(this.controller, this.savedPlayback);
+      return signal.throwIfAborted();
+    }
+    await openLink(this.controller, hash);
     signal.throwIfAborted();
-    if (!isCurrent) this.storedId = null;
+    this.storedId = null;
     this.writtenDocument = this.controller.state.document;
     this.hash = address;
   }
 
-  /** Writes every change to the address bar until the returned function is called. */
+  /** Writes every change to the address bar until the returned function is called, which also closes the run. */
   watch(): () => void {
+    this.stopWaitingForEdits();
+    this.isWatching = true;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let lastWriteAt = 0;
     const flush = (): void => {
-      clearTimeout(timer);
       timer = undefined;
       lastWriteAt = Date.now();
       void this.write();
@@ -142,10 +150,35 @@ export class UrlState {
     });
     return () => {
       unsubscribe();
-      flush();
-      if (this.controller.state.session) this.savedPlayback = savePlayback(this.controller);
-      this.latestRead.abort();
+      clearTimeout(timer);
+      this.isWatching = false;
+      this.leaveAfterEdits();
     };
+  }
+
+  /** An edit reaches the document only when the worker has accepted it, so the run stays open until then. */
+  private leaveAfterEdits(): void {
+    const { store } = this.controller;
+    if (this.isReading || !isEditUnderWay(store.getState())) return this.leave();
+    this.cancelLeaving = store.subscribe(() =>
+      // The controller finishes the edit first, by setting its clock.
+      queueMicrotask(() => {
+        if (this.cancelLeaving && !isEditUnderWay(store.getState())) this.leave();
+      }),
+    );
+  }
+
+  private leave(): void {
+    this.stopWaitingForEdits();
+    void this.write();
+    if (this.controller.state.session) this.savedPlayback = savePlayback(this.controller);
+    this.latestRead.abort();
+    this.controller.close();
+  }
+
+  private stopWaitingForEdits(): void {
+    this.cancelLeaving?.();
+    this.cancelLeaving = null;
   }
 
   private setHash(hash: string): void {
@@ -162,8 +195,13 @@ export class UrlState {
     this.writtenDocument = document;
     // If the code that compresses a link cannot be loaded, the document is stored like one that is too large.
     const link = await linkOf(document).catch(() => null);
-    const isSuperseded = this.isReading || document !== this.writtenDocument;
-    if (isSuperseded) return;
+    if (document !== this.writtenDocument) return;
+    const isReturning = !this.isWatching && sectionOf(location.hash) === 'playground';
+    if (this.isReading || isReturning) {
+      // The user has followed a link in the meantime. If it names the present run, `read` writes again.
+      this.writtenDocument = null;
+      return;
+    }
     if (link !== null) {
       dismissNotice(NOTICE_ID);
       this.storedId = null;
