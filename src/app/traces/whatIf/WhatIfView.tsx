@@ -65,7 +65,7 @@ export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfView
               replay={result.replay}
               heading={`Replayed: ${formatDuration(result.seconds.value - humanSeconds)}`}
               subheading={listChanges(result.changes, targets).join(', ')}
-              whatIfOf={{ timeWindow, end: run.data.end, saved }}
+              recorded={{ timeWindow, end: run.data.end, saved }}
             />
           )
         }

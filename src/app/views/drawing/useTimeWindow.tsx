@@ -12,7 +12,7 @@ const MIN_PAN_PIXELS = 3;
 /** The keys [ and ] pan by this share of the visible range. */
 const KEY_PAN_SHARE = 0.5;
 
-interface TimeWindowControl {
+export interface TimeWindowControl {
   /** The playhead, the latest time that may be drawn, and the visible range, at this moment. */
   read(): { time: number; until: number; range: TimeRange };
   /** Returns whether the key zoomed or panned. */
