@@ -13,7 +13,8 @@ import { drawChart } from './draw/draw.ts';
 import { type ChartLayout, layOutChart, positionOf } from './draw/layout.ts';
 import { movePoint, nearestPoint, pointsInColumn } from './draw/pick.ts';
 import type { ChartPoint, ChartSpec } from './draw/types.ts';
-import type { Rect, Scale } from '../drawing/draw/surface.ts';
+import type { Palette } from '../drawing/draw/palette.ts';
+import type { Rect, Scale, Size, Surface } from '../drawing/draw/surface.ts';
 import { drawSvg } from '../drawing/draw/svgSurface.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { FigureFrame, type FigureProps } from '../drawing/FigureFrame.tsx';
@@ -56,6 +57,7 @@ function geometryOf({ x, y, plot }: ChartLayout, scale: number): ChartGeometry {
   };
 }
 
+/** The heading of a tooltip: the point's own label, if it has one, and its x value. */
 function describeColumn(layout: ChartLayout, { series, index }: ChartPoint): string {
   const { x, pointLabels } = layout.series[series];
   const position = `${layout.x.label}: ${formatOnAxis(layout.x, x[index])}`;
@@ -66,29 +68,70 @@ function describeColumn(layout: ChartLayout, { series, index }: ChartPoint): str
 const listHoveredPoints = (layout: ChartLayout, cursor: ChartPoint): ChartPoint[] =>
   layout.spec.series[cursor.series]?.faint ? [cursor] : pointsInColumn(layout, cursor);
 
+interface TooltipRowsProps {
+  series: ChartSpec['series'];
+  layout: ChartLayout;
+  points: ChartPoint[];
+  palette: Palette;
+}
+
+function TooltipRows({ series, layout, points, palette }: TooltipRowsProps): ReactNode {
+  return points.map((point) => (
+    <div className="viz-tooltip-row" key={point.series}>
+      <Swatch item={seriesLegendItem(series[point.series], point.series, palette)} />
+      {series[point.series].label}
+      <strong>{describeValue(layout, point)}</strong>
+    </div>
+  ));
+}
+
+/** The chart as it is exported: laid out again at the export size, and without the playhead. */
+function toExportableFigure(
+  props: ChartProps,
+  title: string,
+  palette: Palette,
+  size: Size,
+): ExportableFigure {
+  const { smoothing = 1 } = props;
+  const layout = layOutChart({ ...props, playhead: undefined }, size);
+  const axesNote = props.caption ? '' : `${props.y.label} against ${props.x.label}.`;
+  const smoothingNote = smoothing > 1 ? ` Moving average of ${smoothing} samples.` : '';
+  return {
+    title: props.subtitle ? `${title}, ${props.subtitle}` : title,
+    caption: axesNote + smoothingNote,
+    palette,
+    legend: chartLegend(layout, palette, !layout.hasDirectLabels),
+    size,
+    draw: (surface) => drawChart(surface, palette, layout),
+    tables: { Data: () => chartTable(props) },
+  };
+}
+
+function drawZoomBox(surface: Surface, palette: Palette, { x, y, width, height }: Rect): void {
+  surface.path({ fill: palette.soft, opacity: 0.2 }, (path) => path.rect(x, y, width, height));
+}
+
 /** The one chart, for time series, sweeps and scatter plots. */
 export function Chart(props: ChartProps): ReactNode {
-  const { onSelect, overlay, smoothing = 1 } = props;
+  const { onSelect, overlay } = props;
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const svg = useRef<SVGSVGElement>(null);
+  // The data point that the pointer or the arrow keys are on.
   const [cursor, setCursor] = useState<ChartPoint | null>(null);
   const [announcement, announce] = useState('');
   const layout = layOutChart(props, size);
   const title = props.title ?? (props.y.log ? `${layout.y.title}, log scale` : layout.y.title);
   const { box, ...zoomDrag } = useZoomDrag(layout, size, props.onZoom);
   const hovered = cursor ? listHoveredPoints(layout, cursor) : [];
-  const anchor = cursor && positionOf(layout, cursor);
+  const cursorPosition = cursor && positionOf(layout, cursor);
   const needsSeriesLegend = props.series.length > 1 && !layout.hasDirectLabels;
 
   useLayoutEffect(() => {
     if (svg.current && size.width > 0)
       drawSvg(svg.current, size, (surface) => {
         drawChart(surface, palette, layout, hovered);
-        if (box)
-          surface.path({ fill: palette.soft, opacity: 0.2 }, (path) =>
-            path.rect(box.x, box.y, box.width, box.height),
-          );
+        if (box) drawZoomBox(surface, palette, box);
       });
   });
 
@@ -107,7 +150,7 @@ export function Chart(props: ChartProps): ReactNode {
   };
 
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (event.key === 'Enter' && anchor) select(cursor);
+    if (event.key === 'Enter' && cursorPosition) select(cursor);
     if (event.key === 'Escape') setCursor(null);
     const next = movePoint(layout, cursor ?? props.selected ?? null, event.key);
     if (!next || next.index < 0) return;
@@ -117,20 +160,6 @@ export function Chart(props: ChartProps): ReactNode {
     announce(
       `${describeColumn(layout, next)}. ${props.series[next.series].label}: ${describeValue(layout, next)}`,
     );
-  };
-
-  const getFigure = (): ExportableFigure => {
-    const full = layOutChart({ ...props, playhead: undefined }, exportSize(size));
-    const smoothed = smoothing > 1 ? ` Moving average of ${smoothing} samples.` : '';
-    return {
-      title: props.subtitle ? `${title}, ${props.subtitle}` : title,
-      caption: (props.caption ? '' : `${props.y.label} against ${props.x.label}.`) + smoothed,
-      palette,
-      legend: chartLegend(full, palette, !full.hasDirectLabels),
-      size: exportSize(size),
-      draw: (surface) => drawChart(surface, palette, full),
-      tables: { Data: () => chartTable(props) },
-    };
   };
 
   const figure = (
@@ -144,7 +173,7 @@ export function Chart(props: ChartProps): ReactNode {
       announcement={announcement}
       animated={props.playhead !== undefined || props.series.some(({ live }) => live)}
       plotRef={plotRef}
-      getFigure={getFigure}
+      getFigure={() => toExportableFigure(props, title, palette, exportSize(size))}
     >
       <svg
         ref={svg}
@@ -170,16 +199,10 @@ export function Chart(props: ChartProps): ReactNode {
       {overlay && size.width > 0 && (
         <div className="viz-overlay">{overlay(geometryOf(layout, size.scale))}</div>
       )}
-      {cursor && anchor && (
-        <PlotTooltip at={anchor} size={size}>
+      {cursor && cursorPosition && (
+        <PlotTooltip at={cursorPosition} size={size}>
           {describeColumn(layout, cursor)}
-          {hovered.map((point) => (
-            <div className="viz-tooltip-row" key={point.series}>
-              <Swatch item={seriesLegendItem(props.series[point.series], point.series, palette)} />
-              {props.series[point.series].label}
-              <strong>{describeValue(layout, point)}</strong>
-            </div>
-          ))}
+          <TooltipRows series={props.series} layout={layout} points={hovered} palette={palette} />
         </PlotTooltip>
       )}
     </FigureFrame>

@@ -19,6 +19,10 @@ interface ZoomDrag {
   finish(): void;
 }
 
+/** The ends of a drag along one axis in ascending order, or null if it is too short. */
+const draggedRange = (from: number, to: number): [low: number, high: number] | null =>
+  Math.abs(to - from) >= MIN_DRAG ? [Math.min(from, to), Math.max(from, to)] : null;
+
 /** Dragging with a mouse or pen selects a region of the plot. Touch is left to scroll the page. */
 export function useZoomDrag(layout: ChartLayout, size: PlotSize, onZoom?: (zoom: Zoom) => void): ZoomDrag {
   const [drag, setDrag] = useState<{ from: Point; to: Point } | null>(null);
@@ -27,13 +31,11 @@ export function useZoomDrag(layout: ChartLayout, size: PlotSize, onZoom?: (zoom:
     const { x, y } = pointerPosition(event, size);
     return { x: clamp(x, plot.x, plot.x + plot.width), y: clamp(y, plot.y, plot.y + plot.height) };
   };
-  const [columns, rows] = (['x', 'y'] as const).map((axis) => {
-    const ends = drag ? [drag.from[axis], drag.to[axis]].sort((a, b) => a - b) : [0, 0];
-    return ends[1] - ends[0] >= MIN_DRAG ? ends : null;
-  });
-  const [left, right] = columns ?? [plot.x, plot.x + plot.width];
-  const [top, bottom] = rows ?? [plot.y, plot.y + plot.height];
-  const box = columns || rows ? { x: left, y: top, width: right - left, height: bottom - top } : null;
+  const xRange = drag && draggedRange(drag.from.x, drag.to.x);
+  const yRange = drag && draggedRange(drag.from.y, drag.to.y);
+  const [left, right] = xRange ?? [plot.x, plot.x + plot.width];
+  const [top, bottom] = yRange ?? [plot.y, plot.y + plot.height];
+  const box = xRange || yRange ? { x: left, y: top, width: right - left, height: bottom - top } : null;
   return {
     box,
     start(event) {
@@ -48,8 +50,8 @@ export function useZoomDrag(layout: ChartLayout, size: PlotSize, onZoom?: (zoom:
         Number(layout[axis].scale.invert(pixel).toPrecision(6));
       if (box)
         onZoom?.({
-          ...(columns && { x: [valueAt('x', left), valueAt('x', right)] }),
-          ...(rows && { y: [valueAt('y', bottom), valueAt('y', top)] }),
+          ...(xRange && { x: [valueAt('x', left), valueAt('x', right)] }),
+          ...(yRange && { y: [valueAt('y', bottom), valueAt('y', top)] }),
         });
     },
   };

@@ -59,6 +59,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
     const sentences = [captionWithFullStop, own.caption, own.note ?? note];
     return { ...own, caption: sentences.filter(Boolean).join(' ') };
   });
+  // Figures of runs that are shown side by side register with a group, so that they can be exported together.
   const group = use(FigureGroupContext);
   const joinGroup = (element: HTMLElement): (() => void) => {
     if (runName !== undefined) group?.set(element, { runName, figure });

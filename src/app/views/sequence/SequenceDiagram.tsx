@@ -29,11 +29,31 @@ import { MessageFilter } from './MessageFilter.tsx';
 
 /** Drawing units that the diagram scrolls per second of playback at 1× speed. */
 const SCROLL_SPEED = 140;
+const MIN_VISIBLE_SECONDS = 2.5;
 const MIN_LANE_HEIGHT = 17;
 /** The number of lanes when not every agent fits. */
 const FOCUSED_LANES = 12;
 
 export interface SequenceDiagramProps extends RunViewProps, MessageActions {}
+
+/** One lane for each agent if they all fit. */
+function countLanes(agentCount: number, height: number): number {
+  const room = Math.floor((height - X_AXIS_HEIGHT) / MIN_LANE_HEIGHT);
+  return agentCount <= room ? agentCount : clamp(room, 2, FOCUSED_LANES);
+}
+
+/**
+ * The agent that was selected last, or -1. If not every agent has a lane, the lanes are those of this agent and
+ * its peers. It is remembered so that the lanes stay while one of its messages is selected.
+ */
+function useFocusedAgent(selection: Selection | null, agentCount: number): number {
+  const [focus, setFocus] = useState(-1);
+  const selected = selectedAgent(selection, agentCount);
+  const isNewlySelected = selected >= 0 && selected !== focus;
+  const isFocusGone = focus >= agentCount;
+  if (isNewlySelected || isFocusGone) setFocus(selected);
+  return focus;
+}
 
 /** Messages between agents over time, with roles, activities and crashes. */
 export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
@@ -41,26 +61,24 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const canvas = useRef<HTMLCanvasElement>(null);
-  const timeWindow = useTimeWindow(props, canvas, Math.max(2.5, size.width / SCROLL_SPEED));
+  const timeWindow = useTimeWindow(props, canvas, Math.max(MIN_VISIBLE_SECONDS, size.width / SCROLL_SPEED));
   const [selection, setSelection] = useSelection(props);
+  // The message types that the user has filtered out.
   const [hidden, setHidden] = useState<ReadonlySet<string>>(new Set());
   const [hover, setHover] = useState<{ target: Selection; at: Point } | null>(null);
   const [announcement, announce] = useState('');
   const [cache] = useState(() => ({ agents: new Memo<number[]>(), legend: new Memo<LegendHistory>() }));
-  // The lanes stay around the last selected agent while one of its messages is selected.
-  const [focus, setFocus] = useState(-1);
-  const agent = selectedAgent(selection, data.n);
-  if ((agent >= 0 && agent !== focus) || focus >= data.n) setFocus(agent);
+  const focus = useFocusedAgent(selection, data.n);
 
   const getFrame = (frameSize: Size = size): SequenceFrame => {
-    const room = Math.floor((size.height - X_AXIS_HEIGHT) / MIN_LANE_HEIGHT);
-    const lanes = data.n <= room ? data.n : clamp(room, 2, FOCUSED_LANES);
+    const lanes = countLanes(data.n, size.height);
     // Peers are ranked again each time the number of messages has grown tenfold.
     const magnitude = Math.floor(Math.log10(data.recording.messages.count));
     const agents = cache.agents.get([data, lanes, focus, magnitude], () => chooseAgents(data, lanes, focus));
     return sequenceFrame({ ...timeWindow.read(), data, palette, agents, hidden, selection }, frameSize);
   };
 
+  // A message is identified by its serial number.
   const hoveredSerial = hover?.target.kind === 'message' ? hover.target.serial : undefined;
   const summary = useRunCanvas({
     canvas,
@@ -68,7 +86,10 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
     size,
     paint(element, ratio) {
       const summarize = drawSequence(new CanvasSurface(element, size, ratio), getFrame(), hoveredSerial);
-      return () => cache.legend.get([data, palette, hidden], () => new LegendHistory()).extend(summarize());
+      return () => {
+        const history = cache.legend.get([data, palette, hidden], () => new LegendHistory());
+        return history.extend(summarize());
+      };
     },
   });
 
@@ -112,7 +133,7 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
     tables: { Messages: () => messageTable(getFrame()) },
   });
 
-  const selected =
+  const selectedArrow =
     selection?.kind === 'message' && !compact
       ? getFrame().arrows.find(({ serial }) => serial === selection.serial)
       : undefined;
@@ -146,19 +167,19 @@ export function SequenceDiagram(props: SequenceDiagramProps): ReactNode {
         onPick={(at) => select(pickInSequence(getFrame(), at))}
         onKey={onKey}
       />
-      {selected && (
+      {selectedArrow && (
         <MessageCard
           {...props}
-          key={selected.serial}
-          serial={selected.serial}
+          key={selectedArrow.serial}
+          serial={selectedArrow.serial}
           until={until}
-          at={selected.tip}
+          at={selectedArrow.tip}
           size={size}
           onDrop={props.onDrop && drop}
           onClose={closeCard}
         />
       )}
-      {hover && hoveredSerial !== undefined && !selected && (
+      {hover && hoveredSerial !== undefined && !selectedArrow && (
         <PlotTooltip at={hover.at} size={size}>
           <TooltipLines lines={describeMessage(data, hoveredSerial, until)} />
         </PlotTooltip>

@@ -1,3 +1,7 @@
+/**
+ * Styles and draws activities: the periods in which an agent works on a task step, reads or coordinates. `row` is
+ * an index into the columns of `recording.activities`.
+ */
 import {
   CONTAMINATED,
   isWrong,
@@ -38,6 +42,7 @@ export interface TileStyle {
 export const WORKING_STYLE: TileStyle = { label: 'Working', colour: BLUE };
 const NOT_DONE_STYLE: TileStyle = { label: resultLabels[0], colour: 'muted', pale: true };
 
+/** By activity type, which the recording calls an account. Other types are shown as working. */
 const ACCOUNT_STYLES: Record<number, TileStyle> = {
   [UNDERSTANDING]: { label: 'Reading the task', colour: 'muted' },
   [LISTENING]: { label: 'Coordinating', colour: 'live', pale: true },
@@ -95,7 +100,8 @@ export class TilePainter {
 /** A failure shows only once its activity has ended. */
 export function activityStyle(data: RunData, row: number, until: number): TileStyle {
   const { account, to, result } = data.recording.activities;
-  if (data.recording.timeAxis) return TRACE_STYLES[account[row]];
+  const isImportedTrace = Boolean(data.recording.timeAxis);
+  if (isImportedTrace) return TRACE_STYLES[account[row]];
   if (to[row] <= until && isWrong(result[row])) return resultStyle(result[row]);
   return ACCOUNT_STYLES[account[row]] ?? WORKING_STYLE;
 }

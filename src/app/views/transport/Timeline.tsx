@@ -15,6 +15,7 @@ export interface TimelineMarker {
 interface TimelineProps {
   time: number;
   end: number;
+  /** The current time as text, for screen readers. */
   clock: string;
   /** In ascending order of time. */
   markers: readonly TimelineMarker[];
@@ -24,6 +25,41 @@ interface TimelineProps {
   onSeek(time: number): void;
 }
 
+interface MarkersProps extends Pick<TimelineProps, 'markers' | 'end'> {
+  /** Converts a time to a share of the timeline's width. */
+  shareOf(time: number): number;
+}
+
+/** A marker's label runs to the right, up to the next marker. It is hidden if there is too little room. */
+function Markers({ markers, end, shareOf }: MarkersProps): ReactNode {
+  // Of markers at the same position, the map keeps the last.
+  const byPosition = new Map(
+    markers.map((marker) => [Math.round(shareOf(marker.time) / MARKER_RESOLUTION), marker]),
+  );
+  const shown = [...byPosition.values()];
+  return shown.map((marker, index) => {
+    const share = shareOf(marker.time);
+    const room = shareOf(shown[index + 1]?.time ?? end) - share;
+    // A lone marker in the right half has more room for its label on its left.
+    const isFlipped = shown.length === 1 && share > 0.5;
+    const hasLabel = isFlipped || room >= MIN_LABEL_WIDTH;
+    const style = isFlipped
+      ? { right: `${(1 - share) * 100}%` }
+      : { left: `${share * 100}%`, maxWidth: hasLabel ? `${room * 100}%` : undefined };
+    return (
+      <span
+        key={marker.time}
+        className="transport-marker"
+        data-flipped={isFlipped}
+        style={style}
+        title={marker.label}
+      >
+        <span className={hasLabel ? undefined : 'visually-hidden'}>{marker.label}</span>
+      </span>
+    );
+  });
+}
+
 /** A scrubber with a labelled mark for each intervention. */
 export function Timeline(props: TimelineProps): ReactNode {
   const { time, end: latestEnd, clock, markers, notes, renderTrack, onSeek } = props;
@@ -31,32 +67,9 @@ export function Timeline(props: TimelineProps): ReactNode {
   const [heldEnd, holdEnd] = useState<number | null>(null);
   const end = heldEnd ?? latestEnd;
   const shareOf = (at: number): number => (end > 0 ? Math.min(1, at / end) : 0);
-  const slots = new Map(
-    markers.map((marker) => [Math.round(shareOf(marker.time) / MARKER_RESOLUTION), marker]),
-  );
-  const shown = [...slots.values()];
   return (
     <div className="transport-timeline">
-      {shown.map((marker, index) => {
-        const share = shareOf(marker.time);
-        const width = shareOf(shown[index + 1]?.time ?? end) - share;
-        const isFlipped = shown.length === 1 && share > 0.5;
-        const hasLabel = isFlipped || width >= MIN_LABEL_WIDTH;
-        const style = isFlipped
-          ? { right: `${(1 - share) * 100}%` }
-          : { left: `${share * 100}%`, maxWidth: hasLabel ? `${width * 100}%` : undefined };
-        return (
-          <span
-            key={marker.time}
-            className="transport-marker"
-            data-flipped={isFlipped}
-            style={style}
-            title={marker.label}
-          >
-            <span className={hasLabel ? undefined : 'visually-hidden'}>{marker.label}</span>
-          </span>
-        );
-      })}
+      <Markers markers={markers} end={end} shareOf={shareOf} />
       {notes && <TimelineNotes notes={notes} time={time} end={end} />}
       <input
         type="range"

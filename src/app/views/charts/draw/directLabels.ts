@@ -1,3 +1,4 @@
+/** Direct labels name each series at the right of the plot, beside its end, in place of a legend. */
 import { mean } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
@@ -23,7 +24,7 @@ const NOTE_HEIGHT = 14;
  */
 export function findEnds(layout: ChartLayout): { series: number; x: number; y: number }[] {
   const { plot } = layout;
-  const levelOf = (series: number): number => mean(Array.from(layout.series[series].y)) ?? 0;
+  const meanOf = (series: number): number => mean(Array.from(layout.series[series].y)) ?? 0;
   return layout.series
     .flatMap((one, series) => {
       const index = lastDefined(layout, one);
@@ -32,7 +33,7 @@ export function findEnds(layout: ChartLayout): { series: number; x: number; y: n
       const y = one.base ? (at.y + layout.y.scale(one.base[index])) / 2 : at.y;
       return [{ series, x: Math.min(at.x, plot.x + plot.width), y: clamp(y, plot.y, plot.y + plot.height) }];
     })
-    .sort((a, b) => Math.round(a.y) - Math.round(b.y) || levelOf(b.series) - levelOf(a.series));
+    .sort((a, b) => Math.round(a.y) - Math.round(b.y) || meanOf(b.series) - meanOf(a.series));
 }
 
 /** Breaks a note that is too wide before its parenthesis or after its colon. */
@@ -45,7 +46,7 @@ interface DirectLabel {
   x: number;
   y: number;
   /** The middle of the label's first line. */
-  row: number;
+  labelY: number;
   notes: string[];
 }
 
@@ -59,14 +60,15 @@ function placeDirectLabels(layout: ChartLayout): DirectLabel[] {
     (layout.series[series].notes ?? []).flatMap((note) => wrapNote(note, room)).slice(0, maxNotes),
   );
   const heights = notes.map(({ length }) => LABEL_HEIGHT + (length > 0 ? length * NOTE_HEIGHT + 2 : 0));
-  const lowest = plot.y + plot.height - 4 - ((heights.at(-1) ?? 0) - LABEL_HEIGHT);
-  const rows = spreadPositions(
+  const heightOfLastNotes = (heights.at(-1) ?? 0) - LABEL_HEIGHT;
+  const lowest = plot.y + plot.height - 4 - heightOfLastNotes;
+  const labelYs = spreadPositions(
     ends.map(({ y }) => y),
     heights,
     plot.y,
     lowest,
   );
-  return ends.map((end, i) => ({ ...end, row: rows[i], notes: notes[i] }));
+  return ends.map((end, i) => ({ ...end, labelY: labelYs[i], notes: notes[i] }));
 }
 
 /** The series whose label or notes are at a point right of the plot, if the point is there. */
@@ -75,10 +77,10 @@ export function findLabelledSeries(layout: ChartLayout, { x, y }: Point): number
   if (!hasDirectLabels || spec.labels === 'ends' || x < plot.x + plot.width + DIRECT_LABEL_GAP)
     return undefined;
   const labels = placeDirectLabels(layout);
-  return (labels.findLast(({ row }) => row - LABEL_HEIGHT / 2 <= y) ?? labels.at(0))?.series;
+  return (labels.findLast(({ labelY }) => labelY - LABEL_HEIGHT / 2 <= y) ?? labels.at(0))?.series;
 }
 
-/** A leader to a stacked bar without height would point at its neighbour. */
+/** Such a series gets no dotted line to its label, because the line would seem to point at the next bar in the stack. */
 function endsInEmptyBar(layout: ChartLayout, series: number): boolean {
   const one = layout.series[series];
   const index = lastDefined(layout, one);
@@ -97,16 +99,16 @@ export function drawDirectLabels(
   const right = layout.plot.x + layout.plot.width;
   const left = right + DIRECT_LABEL_GAP;
   const room = layout.spec.labelWidth ?? Infinity;
-  for (const { series, x, y, row, notes } of placeDirectLabels(layout)) {
+  for (const { series, x, y, labelY, notes } of placeDirectLabels(layout)) {
     const { colour } = styles[series];
     if (!endsInEmptyBar(layout, series))
       surface.path({ stroke: colour, opacity: 0.5, dash: [1, 2] }, (path) => {
         segment(path, x + 6, y, right + 6, y);
-        path.lineTo(left - 4, row);
+        path.lineTo(left - 4, labelY);
       });
     const fill = colour === palette.muted || colour === palette.grid ? palette.soft : colour;
-    writeWithin(surface, room, layout.series[series].label, left, row, { ...DIRECT_LABEL_FONT, fill });
+    writeWithin(surface, room, layout.series[series].label, left, labelY, { ...DIRECT_LABEL_FONT, fill });
     for (const [line, note] of notes.entries())
-      writeWithin(surface, room, note, left, row + 1 + (line + 1) * NOTE_HEIGHT, { fill: palette.soft });
+      writeWithin(surface, room, note, left, labelY + 1 + (line + 1) * NOTE_HEIGHT, { fill: palette.soft });
   }
 }

@@ -1,3 +1,7 @@
+/**
+ * Tests whether a chart's lines cross a rectangle, so that labels can avoid them. For speed, the chart is cut into
+ * narrow columns, and each line is reduced to its vertical extent in each column.
+ */
 import type { Rect } from '../../drawing/draw/surface.ts';
 import { type ChartLayout, positionOf } from './layout.ts';
 
@@ -15,12 +19,12 @@ function traceLine(layout: ChartLayout, series: number): { top: Float32Array; bo
     const from = previous ?? point;
     previous = point;
     if (!point || !from) continue;
-    const rowAt = (x: number): number =>
-      from.y + ((point.y - from.y) * (x - from.x)) / (point.x - from.x || 1);
+    // Linear interpolation along the segment from the previous point to this one.
+    const yAt = (x: number): number => from.y + ((point.y - from.y) * (x - from.x)) / (point.x - from.x || 1);
     const last = Math.min(count - 1, Math.floor(point.x / COLUMN_WIDTH));
     for (let column = Math.max(0, Math.floor(from.x / COLUMN_WIDTH)); column <= last; column++) {
-      const entry = rowAt(Math.max(from.x, column * COLUMN_WIDTH));
-      const exit = rowAt(Math.min(point.x, (column + 1) * COLUMN_WIDTH));
+      const entry = yAt(Math.max(from.x, column * COLUMN_WIDTH));
+      const exit = yAt(Math.min(point.x, (column + 1) * COLUMN_WIDTH));
       top[column] = Math.min(top[column], entry, exit);
       bottom[column] = Math.max(bottom[column], entry, exit);
     }

@@ -1,3 +1,4 @@
+/** Labels a chart's markers. A marker is an instant (a vertical line), or a period if it has an `end`. */
 import { cross, range } from 'd3';
 import { type LabelPlacer, listShorterForms } from '../../drawing/draw/labels.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
@@ -18,12 +19,11 @@ const HEIGHT_PER_LABEL = 45;
 const DISTANCES = [5, 30, 55, 80];
 const ROW_STEP = 8;
 
+type MarkerGroup = ChartMarker & { labels: Set<string> };
+
 /** One marker for each group of instants at one place, with the group's distinct labels. Periods stay apart. */
-export function groupMarkers(
-  markers: readonly ChartMarker[],
-  scale: (x: number) => number,
-): (ChartMarker & { labels: Set<string> })[] {
-  const groups: ReturnType<typeof groupMarkers> = [];
+export function groupMarkers(markers: readonly ChartMarker[], scale: (x: number) => number): MarkerGroup[] {
+  const groups: MarkerGroup[] = [];
   for (const marker of markers.toSorted((a, b) => a.x - b.x)) {
     const last = groups.at(-1);
     const areInstants = marker.end === undefined && last?.end === undefined;
@@ -31,6 +31,25 @@ export function groupMarkers(
     else groups.push({ ...marker, labels: new Set([marker.label]) });
   }
   return groups;
+}
+
+interface LabelPlace {
+  /** The x of the marker's edge that the label belongs to. */
+  edge: number;
+  /** -1 for a label left of that edge, and 1 for one right of it. */
+  side: number;
+  distance: number;
+}
+
+/** The horizontal positions that a marker's label may take, nearest first. */
+function listPlaces({ plot, x }: ChartLayout, marker: ChartMarker): LabelPlace[] {
+  const leftEdge = x.scale(marker.x);
+  const rightEdge = Math.min(plot.x + plot.width, x.scale(marker.end ?? marker.x));
+  // The left is tried first: the lines before a marker no longer change, so a label there stays in place.
+  return DISTANCES.flatMap((distance) => [
+    { edge: leftEdge, side: -1, distance },
+    { edge: rightEdge, side: 1, distance },
+  ]);
 }
 
 /** Names the markers, the latest first, each as near as it can be without covering a line. */
@@ -45,28 +64,21 @@ export function drawMarkerLabels(
   const crossesLine = createLineTest(layout);
   const rows = range(plot.y + 7, plot.y + plot.height - 6, ROW_STEP);
   const maxInstants = Math.max(1, Math.floor(plot.height / HEIGHT_PER_LABEL));
-  const instants = new Set<string>();
+  const labelledInstants = new Set<string>();
   for (const marker of groupMarkers(markers, x.scale).slice(-MAX_LABELS).reverse()) {
     const isInstant = marker.end === undefined;
-    if (isInstant && (instants.size >= maxInstants || instants.has(marker.label))) continue;
+    if (isInstant && (labelledInstants.size >= maxInstants || labelledInstants.has(marker.label))) continue;
     const more = marker.labels.size > 1 ? ` +${marker.labels.size - 1} more` : '';
-    const after = { side: 1, column: Math.min(plot.x + plot.width, x.scale(marker.end ?? marker.x)) };
-    const before = { side: -1, column: x.scale(marker.x) };
-    // The lines before a marker no longer change, so a label there stays in place.
-    const places = cross(DISTANCES, [before, after], (distance, { side, column }) => ({
-      column,
-      side,
-      distance,
-    }));
-    for (const [text, { column, side, distance }] of cross(listShorterForms(marker.label), places)) {
+    const candidates = cross(listShorterForms(marker.label), listPlaces(layout, marker));
+    for (const [text, { edge, side, distance }] of candidates) {
       const style = { fill: palette.soft, halo: palette.paper, anchor: side > 0 ? 'start' : 'end' } as const;
-      const start = column + side * distance;
+      const start = edge + side * distance;
       const row = rows.find((y) => placer.fits(text + more, start, y, style, crossesLine));
       if (row === undefined) continue;
       if (distance > DISTANCES[0])
-        surface.path({ stroke: palette.muted }, (path) => segment(path, column, row, start - 3 * side, row));
+        surface.path({ stroke: palette.muted }, (path) => segment(path, edge, row, start - 3 * side, row));
       placer.write(text + more, start, row, style);
-      if (isInstant) instants.add(marker.label);
+      if (isInstant) labelledInstants.add(marker.label);
       break;
     }
   }

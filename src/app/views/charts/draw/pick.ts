@@ -1,3 +1,4 @@
+/** Finds the data point that the pointer or a key selects in a chart. An `index` of -1 means that there is none. */
 import { clamp, type Point } from '../../drawing/draw/surface.ts';
 import { findLabelledSeries } from './directLabels.ts';
 import { type ChartLayout, findDefined, isDefined, lastDefined, positionOf } from './layout.ts';
@@ -5,13 +6,16 @@ import type { ChartPoint } from './types.ts';
 
 /** Points of other series count as being at the same x within this many pixels. */
 const SAME_COLUMN = 6;
+/** The arrow keys cross a long line in at most this many presses. */
+const MAX_KEY_STEPS = 50;
 
 /** On a line the nearest point is the one closest in x; in a scatter plot, the closest in the plane. */
 function nearestInSeries(layout: ChartLayout, series: number, target: Point): ChartPoint {
   const data = layout.series[series];
+  if (data.decoration) return { series, index: -1 };
   let index = -1;
   let shortest = Infinity;
-  for (let i = 0; i < data.y.length && !data.decoration; i++) {
+  for (let i = 0; i < data.y.length; i++) {
     if (!isDefined(layout, data, i)) continue;
     const dy = data.mark === 'points' ? layout.y.scale(data.y[i]) - target.y : 0;
     const distance = (layout.x.scale(data.x[i]) - target.x) ** 2 + dy ** 2;
@@ -49,22 +53,28 @@ export function pointsInColumn(layout: ChartLayout, point: ChartPoint): ChartPoi
 export function movePoint(layout: ChartLayout, point: ChartPoint | null, key: string): ChartPoint | null {
   if (!/^(Arrow\w+|Home|End)$/.test(key)) return null;
   const at = point && positionOf(layout, point);
+  // The first key press starts at the top right of the plot.
   if (!point || !at) return nearestPoint(layout, { x: layout.plot.x + layout.plot.width, y: layout.plot.y });
-  if (key === 'ArrowUp' || key === 'ArrowDown') {
-    const selectable = layout.series.flatMap(({ decoration }, series) => (decoration ? [] : [series]));
-    const next = selectable.indexOf(point.series) + (key === 'ArrowUp' ? -1 : 1);
-    return nearestInSeries(layout, selectable.at(next % selectable.length) ?? point.series, at);
-  }
   const data = layout.series[point.series];
   if (key === 'Home') return { ...point, index: findDefined(layout, data, 0, 1) };
   if (key === 'End') return { ...point, index: lastDefined(layout, data) };
-  const direction = key === 'ArrowLeft' ? -1 : 1;
-  const stride = data.mark === 'points' ? 1 : Math.ceil(data.y.length / 50);
-  const index = findDefined(
-    layout,
-    data,
-    clamp(point.index + direction * stride, 0, data.y.length - 1),
-    direction,
-  );
+  if (key === 'ArrowUp' || key === 'ArrowDown')
+    return nearestInSeries(layout, adjacentSeries(layout, point.series, key === 'ArrowUp' ? -1 : 1), at);
+  return moveAlongSeries(layout, point, key === 'ArrowLeft' ? -1 : 1);
+}
+
+/** The next or previous series that can be selected. It wraps around at both ends. */
+function adjacentSeries(layout: ChartLayout, current: number, direction: 1 | -1): number {
+  const selectable = layout.series.flatMap(({ decoration }, series) => (decoration ? [] : [series]));
+  const next = selectable.indexOf(current) + direction;
+  return selectable.at(next % selectable.length) ?? current;
+}
+
+/** Skips gaps in the data, and stays at `point` if nothing lies beyond it. */
+function moveAlongSeries(layout: ChartLayout, point: ChartPoint, direction: 1 | -1): ChartPoint {
+  const data = layout.series[point.series];
+  const stride = data.mark === 'points' ? 1 : Math.ceil(data.y.length / MAX_KEY_STEPS);
+  const searchFrom = clamp(point.index + direction * stride, 0, data.y.length - 1);
+  const index = findDefined(layout, data, searchFrom, direction);
   return index < 0 ? point : { ...point, index };
 }

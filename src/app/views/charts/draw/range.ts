@@ -9,6 +9,9 @@ const MIN_POINTS = 12;
 
 type Line = Pick<ChartSeries, 'y'>;
 
+const sliceByShare = (values: number[], from: number, to: number): number[] =>
+  values.slice(from * values.length, to * values.length);
+
 /**
  * The largest magnitude worth showing if the lines start far away and then settle, as a learning curve does.
  * Undefined if the whole range is readable, or if a line is still falling, since its fall is then the subject.
@@ -22,16 +25,17 @@ export function settledLimit(lines: readonly Line[], shown: readonly Line[] = li
   let earlyPeak = 0;
   let settled = 0;
   for (const values of magnitudes) {
-    // `from` and `to` are shares of the line's length.
-    const part = (from: number, to: number): number[] =>
-      values.slice(from * values.length, to * values.length);
-    const [thirdQuarter, lastQuarter] = [median(part(0.5, 0.75)) ?? 0, median(part(0.75, 1)) ?? 0];
+    const thirdQuarter = median(sliceByShare(values, 0.5, 0.75)) ?? 0;
+    const lastQuarter = median(sliceByShare(values, 0.75, 1)) ?? 0;
     const isStillFalling = lastQuarter < thirdQuarter / 2;
     if (isStillFalling) return undefined;
-    earlyPeak = Math.max(earlyPeak, max(part(0, 0.25)) ?? 0);
-    settled = Math.max(settled, thirdQuarter, lastQuarter, (max(part(0.5, 1)) ?? 0) / HEADROOM);
+    earlyPeak = Math.max(earlyPeak, max(sliceByShare(values, 0, 0.25)) ?? 0);
+    // The limit must not cut off anything in the second half.
+    const latePeak = max(sliceByShare(values, 0.5, 1)) ?? 0;
+    settled = Math.max(settled, thirdQuarter, lastQuarter, latePeak / HEADROOM);
   }
+  const startsFarAway = settled > 0 && earlyPeak > DWARFING_FACTOR * settled;
   const limit = HEADROOM * settled;
   const hidesEnd = shown.some(({ y }) => Math.abs(y[y.length - 1]) > limit);
-  return settled > 0 && earlyPeak > DWARFING_FACTOR * settled && !hidesEnd ? limit : undefined;
+  return startsFarAway && !hidesEnd ? limit : undefined;
 }

@@ -1,3 +1,4 @@
+/** Prepares a chart's series for drawing: their styles, their smoothing, and which of their points are drawn. */
 import { type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { type SymbolName, symbols } from '../../drawing/draw/shapes.ts';
 import type { ChartSeries } from './types.ts';
@@ -29,7 +30,10 @@ export function movingAverage(values: ArrayLike<number>, width: number): Float64
   for (let i = 0; i < values.length; i++) {
     let sum = 0;
     let count = 0;
-    while (count < width && count <= i && Number.isFinite(values[i - count])) sum += values[i - count++];
+    for (let j = i; j >= 0 && count < width && Number.isFinite(values[j]); j--) {
+      sum += values[j];
+      count++;
+    }
     if (count > 0) averages[i] = sum / count;
   }
   return averages;
@@ -65,6 +69,7 @@ export function decimate(
       continue;
     }
     if (followsGap) keep(i);
+    // Advance `i` past all the points in this pixel column.
     const column = columnOf(i);
     let lowest = i;
     let highest = i;

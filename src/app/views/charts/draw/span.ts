@@ -1,3 +1,4 @@
+/** Words the period over which each point of a time series was averaged, for a chart's subtitle. */
 import { greatest } from 'd3';
 import type { Span } from '../../../session/trailingWindow.ts';
 import { formatCount, formatNumber, formatTime } from '../../../common/format.ts';
@@ -7,16 +8,19 @@ const SIMILAR_PACE = 1.5;
 
 interface Line {
   x: ArrayLike<number>;
+  /** The simulated time of each point. `x` is that time too, or a counter such as rounds. */
   times: ArrayLike<number>;
   span?: Span;
 }
 
 export interface WindowAxis {
+  /** The length of the run in seconds, which decides the unit of time. */
   horizon: number;
   /** What the x-axis counts. Absent: it shows time. */
   counts?: string;
 }
 
+/** Two significant digits, and at least 1. */
 const roundCount = (count: number): number => Math.max(1, Math.round(Number(count.toPrecision(2))));
 
 /**
@@ -29,15 +33,15 @@ export function describeWindow(
   { horizon, counts }: WindowAxis,
 ): string | undefined {
   if (!counts) return formatTime(seconds, horizon);
-  const ends = lines
+  const lastPoints = lines
     .map(({ x, times }) => ({ count: x[x.length - 1], time: times[times.length - 1] }))
-    .filter(({ count, time }) => count > 0 && time > 0)
-    .map(({ count, time }) => ({ time, length: roundCount((seconds * count) / time) }));
-  const longest = greatest(ends, ({ time }) => time);
-  if (!longest) return undefined;
-  const lengths = ends.map(({ length }) => length);
+    .filter(({ count, time }) => count > 0 && time > 0);
+  const furthest = greatest(lastPoints, ({ time }) => time);
+  if (!furthest) return undefined;
+  const countPerWindow = ({ count, time }: typeof furthest): number => roundCount((seconds * count) / time);
+  const lengths = lastPoints.map(countPerWindow);
   const [least, most] = [Math.min(...lengths), Math.max(...lengths)];
-  if (most <= SIMILAR_PACE * least) return `about ${formatCount(longest.length, counts)}`;
+  if (most <= SIMILAR_PACE * least) return `about ${formatCount(countPerWindow(furthest), counts)}`;
   return `${formatNumber(least)} to ${formatCount(most, counts)}`;
 }
 

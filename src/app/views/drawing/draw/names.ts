@@ -16,19 +16,29 @@ export function shortName(name: string): string {
   if (name.length <= 3 || /^\d+$/.test(name)) return name;
   const match = NUMBERED_NAME.exec(name);
   if (!match) return capitalize(Array.from(name).slice(0, 2).join(''));
-  const initial = match[1].toUpperCase();
-  if (name.startsWith('Agent ')) return match[2];
+  const [, firstLetter, number] = match;
+  if (name.startsWith('Agent ')) return number;
+  const initial = firstLetter.toUpperCase();
   // "I5" and "O5" would read as 15 and 05.
-  return (initial === 'I' || initial === 'O' ? '#' : initial) + match[2];
+  return (initial === 'I' || initial === 'O' ? '#' : initial) + number;
 }
 
 /** Drops the leading words that all the names share, but never a name's last word. */
 function withoutSharedWords(names: readonly string[]): string[] {
   const words = names.map((name) => name.split(WORD_START));
-  const shared = words[0].findIndex((word, at) =>
+  const firstKept = words[0].findIndex((word, at) =>
     words.some((other) => other[at] !== word || at === other.length - 1),
   );
-  return words.map((own) => own.slice(shared).join(''));
+  return words.map((own) => own.slice(firstKept).join(''));
+}
+
+/** A short form of `name` that is not taken. As a last resort, it is the initial and a counter. */
+function findFreeLabel(name: string, taken: ReadonlySet<string>): string {
+  const letters = Array.from(capitalize(name));
+  const number = NUMBERED_NAME.exec(name)?.[2];
+  let label = number ? letters.slice(0, 2).join('') + number : shortName(name);
+  for (let count = 2; taken.has(label); count++) label = `${letters[0]}${count}`;
+  return label;
 }
 
 /** The short form of each name. Names whose short forms collide use the word in which they differ, or else a number. */
@@ -42,10 +52,7 @@ export function distinctShortNames(names: readonly string[]): Map<string, string
       continue;
     }
     for (const [index, rest] of withoutSharedWords(alike).entries()) {
-      const letters = Array.from(capitalize(rest));
-      const number = NUMBERED_NAME.exec(rest)?.[2];
-      let label = number ? letters.slice(0, 2).join('') + number : shortName(rest);
-      for (let count = 2; taken.has(label); count++) label = `${letters[0]}${count}`;
+      const label = findFreeLabel(rest, taken);
       taken.add(label);
       result.set(alike[index], label);
     }
@@ -57,12 +64,13 @@ export function distinctShortNames(names: readonly string[]): Map<string, string
 export function truncateName(name: string, names: readonly string[], width: number, font: Font = {}): string {
   const plain = truncate(name, width, font);
   if (plain === name || plain === '') return plain;
-  const kept = plain.slice(0, -1);
-  const alike = names.filter((other) => other !== name && other.startsWith(kept));
+  const withoutEllipsis = plain.slice(0, -1);
+  const alike = names.filter((other) => other !== name && other.startsWith(withoutEllipsis));
   if (alike.length === 0) return plain;
   const suffix = NUMBER_SUFFIX.exec(name)?.[0] ?? '';
   const stems = [...new Set([name, ...alike].map((one) => one.replace(NUMBER_SUFFIX, '')))];
-  const [rest] = stems.length > 1 ? withoutSharedWords(stems) : stems;
-  const text = rest === stems[0] ? rest : `…${rest}`;
+  const [ownStem] = stems;
+  const distinctPart = stems.length > 1 ? withoutSharedWords(stems)[0] : ownStem;
+  const text = distinctPart === ownStem ? ownStem : `…${distinctPart}`;
   return truncate(text, width - textWidth(suffix, font), font) + truncate(suffix, width, font);
 }

@@ -1,5 +1,5 @@
-import { drawSwatch, swatchWidth } from '../../drawing/draw/legend.ts';
-import type { Size, Surface } from '../../drawing/draw/surface.ts';
+import { drawSwatch, type LegendItem, swatchWidth } from '../../drawing/draw/legend.ts';
+import type { Point, Size, Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, truncate, wrapText } from '../../drawing/draw/text.ts';
 import type { ExportableFigure } from './figure.ts';
 
@@ -11,6 +11,33 @@ const LEGEND_FONT = { size: 13 };
 export interface Composition {
   size: Size;
   draw(surface: Surface): void;
+}
+
+interface LegendEntry extends Point {
+  item: LegendItem;
+  label: string;
+  /** The distance from the left of the swatch to the label. */
+  indent: number;
+}
+
+/** Sets the entries like words in a paragraph, starting one line below `top`. */
+function layOutLegend(items: readonly LegendItem[], width: number, top: number): LegendEntry[] {
+  const entries: LegendEntry[] = [];
+  let x = MARGIN;
+  let y = top;
+  for (const item of items) {
+    const indent = swatchWidth(item) + 5;
+    const label = truncate(item.label, width - indent, LEGEND_FONT);
+    const entryWidth = indent + textWidth(label, LEGEND_FONT);
+    const startsLine = entries.length === 0 || x + entryWidth > MARGIN + width;
+    if (startsLine) {
+      x = MARGIN;
+      y += LINE_HEIGHT;
+    }
+    entries.push({ item, label, indent, x, y });
+    x += entryWidth + 16;
+  }
+  return entries;
 }
 
 /** Lays out a figure that stands alone: title, picture, legend and caption on an opaque background. */
@@ -25,18 +52,9 @@ export function composeFigure(figure: ExportableFigure): Composition {
     width: figure.size.width,
     height: figure.size.height,
   };
-  let x = Infinity;
-  let y = picture.y + picture.height - 4;
-  const legend = figure.legend.map((item) => {
-    const indent = swatchWidth(item) + 5;
-    const label = truncate(item.label, width - indent, LEGEND_FONT);
-    const extent = indent + textWidth(label, LEGEND_FONT);
-    if (x + extent > MARGIN + width) [x, y] = [MARGIN, y + LINE_HEIGHT];
-    const entry = { item, label, indent, x, y };
-    x += extent + 16;
-    return entry;
-  });
-  const captionTop = y + LINE_HEIGHT + 6;
+  const legendTop = picture.y + picture.height - 4;
+  const legend = layOutLegend(figure.legend, width, legendTop);
+  const captionTop = (legend.at(-1)?.y ?? legendTop) + LINE_HEIGHT + 6;
   const size = {
     width: Math.ceil(width + 2 * MARGIN),
     height: Math.ceil(captionTop + (caption.length - 1) * LINE_HEIGHT + MARGIN),

@@ -1,4 +1,5 @@
 import { groups, max } from 'd3';
+import type { LegendItem } from '../../drawing/draw/legend.ts';
 import type { Surface } from '../../drawing/draw/surface.ts';
 import { truncate } from '../../drawing/draw/text.ts';
 import type { ExportableFigure } from './figure.ts';
@@ -11,6 +12,20 @@ const MAX_COLUMNS = 3;
 export interface NamedFigure {
   runName: string;
   figure: ExportableFigure;
+}
+
+/** The entries of all the legends, without duplicates. */
+function mergeLegends(runs: readonly NamedFigure[]): LegendItem[] {
+  const items = runs.flatMap(({ figure }) => figure.legend);
+  const duplicates = groups(items, ({ label, mark, colour }) => `${label} ${mark} ${colour}`);
+  return duplicates.map(([, alike]) => alike[0]);
+}
+
+/** What the figures' captions say after their runs' names: once if they all agree, or else for each run. */
+function listRemarks(runs: readonly NamedFigure[]): string[] {
+  const remarks = runs.map(({ runName, figure }) => figure.caption.replace(runName, '').replace(/^\.? /, ''));
+  if (remarks.every((text) => text === remarks[0])) return [remarks[0]];
+  return remarks.map((text, index) => text && `${runs[index].runName}: ${text}`);
 }
 
 /** The pictures of compared runs as one figure, each under its run's name and all under one legend. */
@@ -30,19 +45,11 @@ export function joinFigures(runs: readonly NamedFigure[], caption: string): Expo
       surface.clip({ x, y: y + NAME_HEIGHT, ...figure.size }, () => figure.draw(surface), { x: 0, y: 0 });
     }
   };
-  const legends = runs.flatMap(({ figure }) => figure.legend);
-  // A figure's caption starts with its run's name. What only one of them says is attributed to that run.
-  const details = runs.map(({ runName, figure }) => figure.caption.replace(runName, '').replace(/^\.? /, ''));
-  const remarks = details.every((text) => text === details[0])
-    ? [details[0]]
-    : details.map((text, index) => text && `${runs[index].runName}: ${text}`);
   return {
     title: [...new Set(runs.map(({ figure }) => figure.title))].join('; '),
-    caption: [caption, ...remarks].filter(Boolean).join(' '),
+    caption: [caption, ...listRemarks(runs)].filter(Boolean).join(' '),
     palette,
-    legend: groups(legends, ({ label, mark, colour }) => `${label} ${mark} ${colour}`).map(
-      ([, [item]]) => item,
-    ),
+    legend: mergeLegends(runs),
     size: { width: columns * cell.width - GAP, height: Math.ceil(runs.length / columns) * cell.height - GAP },
     draw,
     tables: {},

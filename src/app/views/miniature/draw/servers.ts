@@ -1,10 +1,13 @@
-/** Three pictures of a monolith's replicas: without a lock, at a lock, and updating one another. */
+/**
+ * Miniatures (small animated pictures of a run) of replicated servers: working independently, queueing for a
+ * shared lock, and updating one another.
+ */
 import { cross as product, range } from 'd3';
 import type { RunData } from '../../../session/runData.ts';
 import { formatCount } from '../../../common/format.ts';
 import { BLUE, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, drawComet, roundedRect, segment } from '../../drawing/draw/shapes.ts';
-import { clamp, type Point, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Point, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { strokeEdges } from '../../network/draw/drawEdges.ts';
 import {
   centreOf,
@@ -13,16 +16,18 @@ import {
   drawMessages,
   MAX_RADIUS,
   type Miniature,
+  type Placement,
   placeOnRing,
   PRODUCTIVE,
   readChannel,
   WAITING,
 } from './miniature.ts';
 
-/** Categories of the channel "lock". */
+/** The values of "lock", a channel (per-agent value) that the run records. */
 const [WORKS, HOLDS_LOCK, WAITS_FOR_LOCK] = [1, 2, 3];
 const LOCK_RADIUS = 15;
-const MAX_LANE_PITCH = 24;
+const MAX_ROW_HEIGHT = 24;
+const COLUMN_GAP = 8;
 /** The lanes take one more column beyond each of these numbers of servers. */
 const COLUMN_THRESHOLDS = [8, 24, 36];
 
@@ -32,18 +37,26 @@ const countWaiting = (locks: readonly number[]): number =>
   locks.filter((lock) => lock === WAITS_FOR_LOCK).length;
 const isLocked = (data: RunData, time: number): boolean => readLock(data, time).includes(HOLDS_LOCK);
 
+/** Fills columns of horizontal lanes from the top. Each server stands at the right end of a lane of `length`. */
+function layOutLanes(n: number, size: Size): Placement & { length: number } {
+  const columns = 1 + COLUMN_THRESHOLDS.filter((limit) => n > limit).length;
+  const rows = Math.ceil(n / columns);
+  const columnWidth = (size.width + COLUMN_GAP) / columns;
+  const rowHeight = Math.min(MAX_ROW_HEIGHT, size.height / rows);
+  const radius = Math.min(MAX_RADIUS, 0.36 * rowHeight);
+  const length = columnWidth - COLUMN_GAP - 2 * radius;
+  const points = range(n).map((agent) => {
+    const column = Math.floor(agent / rows);
+    const rowsBelowMiddle = (agent % rows) - (rows - 1) / 2;
+    return { x: column * columnWidth + length + radius, y: size.height / 2 + rowsBelowMiddle * rowHeight };
+  });
+  return { points, radius, length };
+}
+
 /** Each server has a lane of its own, along which its request moves as the work gets done. */
 export const lanes: Miniature = {
   draw(surface, { data, time, palette, size }) {
-    const columns = 1 + COLUMN_THRESHOLDS.filter((limit) => data.n > limit).length;
-    const rows = Math.ceil(data.n / columns);
-    const [width, pitch] = [(size.width + 8) / columns, Math.min(MAX_LANE_PITCH, size.height / rows)];
-    const radius = Math.min(MAX_RADIUS, 0.36 * pitch);
-    const length = width - 8 - 2 * radius;
-    const points = range(data.n).map((agent) => ({
-      x: Math.floor(agent / rows) * width + length + radius,
-      y: size.height / 2 + ((agent % rows) - (rows - 1) / 2) * pitch,
-    }));
+    const { points, radius, length } = layOutLanes(data.n, size);
     const states = readLock(data, time).map(toState);
     const progress = readChannel(data, 'progress', time);
     surface.path({ stroke: palette.muted, opacity: 0.6 }, (path) => {
@@ -110,6 +123,7 @@ export const updates: Miniature = {
   drawBackdrop(surface, context) {
     const { data, palette, size } = context;
     const pairs = product(range(data.n), range(data.n)).filter(([a, b]) => a < b);
+    // The links fade as their number grows, so that they do not merge into a solid disc.
     const style = { stroke: palette.live, width: 0.6, opacity: Math.min(0.5, 14 / data.n ** 1.45) };
     strokeEdges(surface, createFrame(context, placeOnRing(data.n, size)), pairs, style);
   },

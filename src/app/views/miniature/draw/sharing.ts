@@ -1,3 +1,4 @@
+/** A miniature (a small animated picture of a run) of learners that tell their neighbours about the best option. */
 import { sum } from 'd3';
 import { BLUE } from '../../drawing/draw/palette.ts';
 import type { PathBuilder, Point } from '../../drawing/draw/surface.ts';
@@ -45,12 +46,9 @@ export const sharing: Miniature = {
     const isOnBest = readChannel(data, 'choice', time);
     const placement = placeLearners(context);
     drawMessages(surface, context, placement, (from, to) => isOnBest[from] > isOnBest[to]);
-    drawAgents(
-      surface,
-      palette,
-      placement,
-      isOnBest.map((isStar) => (isStar ? NaN : WAITING)),
-    );
+    // NaN matches no state, so `drawAgents` leaves out the learners that are drawn as stars.
+    const states = isOnBest.map((isStar) => (isStar ? NaN : WAITING));
+    drawAgents(surface, palette, placement, states);
     surface.path({ fill: palette.series[BLUE] }, (path) => {
       for (const [agent, point] of placement.points.entries())
         if (isOnBest[agent]) star(path, point, 1.55 * placement.radius);

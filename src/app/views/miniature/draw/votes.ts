@@ -1,4 +1,4 @@
-/** LLM agents that vote on the same tasks. */
+/** A miniature (a small animated picture of a run) of LLM agents that vote on the same tasks. */
 import { bisectRight, range } from 'd3';
 import type { MatrixScene, SceneStyle } from '../../../../engine/contract/scene.ts';
 import { OPEN, RIGHT, WORKING } from '../../../../engine/contract/work.ts';
@@ -16,9 +16,17 @@ const RIGHT_ANSWER: SceneStyle = { label: '', colour: 'blue', pale: true };
 const RIGHT_VOTE: SceneStyle = { label: '', colour: 'blue' };
 const WRONG_ANSWER: SceneStyle = { label: '', colour: 'wrong' };
 
+/** The outcomes of one task, as result codes such as `RIGHT`. */
+interface Ballot {
+  /** By agent. */
+  answers: number[];
+  vote: number;
+}
+
 /** The latest decided tasks of one step each: the answer of every agent, and the vote. */
-function latestBallots(data: RunData, time: number): { answers: number[]; vote: number }[] {
+function latestBallots(data: RunData, time: number): Ballot[] {
   const { submissions, activities, stepArrivals } = data.recording;
+  // In the recording's columns, `piece` is the index of a task step and `account` is the type of an activity.
   const end = bisectRight(submissions.at, time);
   const rows = range(Math.max(0, end - SHOWN_TASKS), end);
   const ballots = new Map(
@@ -27,13 +35,24 @@ function latestBallots(data: RunData, time: number): { answers: number[]; vote: 
       { answers: new Array<number>(data.n).fill(OPEN), vote: submissions.result[row] },
     ]),
   );
-  data.forEachActivity(stepArrivals[submissions.piece[rows[0]]] ?? time, time, (row) => {
+  const firstTaskArrivedAt = stepArrivals[submissions.piece[rows[0]]] ?? time;
+  data.forEachActivity(firstTaskArrivedAt, time, (row) => {
     const ballot = ballots.get(activities.piece[row]);
     if (ballot && activities.account[row] === WORKING)
       ballot.answers[activities.agent[row]] = activities.result[row];
   });
   return [...ballots.values()];
 }
+
+const toAnswerMatrix = (ballots: readonly Ballot[], agentCount: number): MatrixScene => ({
+  kind: 'matrix',
+  label: 'Votes',
+  columns: ballots.map(() => ''),
+  rows: range(agentCount).map((agent) => ({
+    label: '',
+    cells: ballots.map(({ answers }) => ({ style: answers[agent] === RIGHT ? RIGHT_ANSWER : WRONG_ANSWER })),
+  })),
+});
 
 /** A row per agent and a column per task, above the result of each vote. */
 export const votes: Miniature = {
@@ -43,17 +62,7 @@ export const votes: Miniature = {
   },
   draw(surface, { data, time, palette, size }) {
     const ballots = latestBallots(data, time);
-    const scene: MatrixScene = {
-      kind: 'matrix',
-      label: 'Votes',
-      columns: ballots.map(() => ''),
-      rows: range(data.n).map((agent) => ({
-        label: '',
-        cells: ballots.map(({ answers }) => ({
-          style: answers[agent] === RIGHT ? RIGHT_ANSWER : WRONG_ANSWER,
-        })),
-      })),
-    };
+    const scene = toAnswerMatrix(ballots, data.n);
     const height = Math.min(size.height - VOTE_ROW_HEIGHT, MAX_ANSWER_HEIGHT * data.n);
     const top = (size.height - VOTE_ROW_HEIGHT - height) / 2;
     const context = { data, palette, time, until: time, range: { from: 0, to: time }, agent: -1 };
@@ -61,9 +70,9 @@ export const votes: Miniature = {
     const bottom = top + height + 2;
     surface.path({ stroke: palette.muted }, (path) => segment(path, 0, bottom, size.width, bottom));
     const painter = new ScenePainter(surface, palette);
-    const pitch = size.width / ballots.length;
+    const columnWidth = size.width / ballots.length;
     for (const [column, { vote }] of ballots.entries()) {
-      const centre = { x: (column + 0.5) * pitch, y: bottom + 9 };
+      const centre = { x: (column + 0.5) * columnWidth, y: bottom + 9 };
       painter.drawDisc(centre, 6, vote === RIGHT ? RIGHT_VOTE : WRONG_ANSWER, vote === RIGHT ? '' : '×');
     }
     return `${formatCount(data.n, 'voter')}, ${ballots.length} questions`;

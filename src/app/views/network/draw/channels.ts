@@ -1,3 +1,4 @@
+/** Lists the channels (per-agent values) of a run, and chooses those that colour and size the network's nodes. */
 import { componentChannel, largestRunningComponent } from '../../../../engine/contract/connectivity.ts';
 import type { ChannelInfo } from '../../../../engine/contract/frame.ts';
 import { degree, type Graph } from '../../../../engine/contract/graph.ts';
@@ -12,6 +13,7 @@ export interface NodeChannel extends ChannelInfo {
 }
 
 export const NO_CHANNEL = 'none';
+/** The ids of the channels that make the best default colour, best first. */
 const PREFERRED_COLOURS = ['choice', 'doing', 'part', 'state', 'queue', 'walk', 'value'];
 /** Channels that are the same for all agents if the environment creates no updates. */
 const UPDATE_CHANNELS = ['news', 'learned'];
@@ -63,9 +65,13 @@ export function colourChannel(
   const skipped = ['degree', componentChannel.id];
   if (scenario?.environment.updates === false) skipped.push(...UPDATE_CHANNELS);
   const [first, second] = channels.filter(({ id }) => !skipped.includes(id));
-  if (!scenario || exercisesProtocol(scenario)) return byId(requested) ?? first;
-  // The protocol's channel comes first, but here the protocol only carries messages for other modules.
-  return [requested, ...PREFERRED_COLOURS].map(byId).find(Boolean) ?? (first?.id === 'role' ? second : first);
+  const chosen = byId(requested);
+  if (chosen) return chosen;
+  if (!scenario || exercisesProtocol(scenario)) return first;
+  // Here the protocol only carries messages for other modules, so its own channel, "role", says little.
+  const preferred = PREFERRED_COLOURS.map(byId).find(Boolean);
+  if (preferred) return preferred;
+  return first?.id === 'role' ? second : first;
 }
 
 function hasHubs(graph: Graph): boolean {

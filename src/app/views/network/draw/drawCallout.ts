@@ -9,7 +9,9 @@ const MAX_TEXT_WIDTH = 220;
 const MAX_LINES = 4;
 const LINE_HEIGHT = 17;
 const PADDING = 8;
-const POINTER = 9;
+/** The triangle that points from the bubble to its agent. */
+const POINTER_LENGTH = 9;
+const POINTER_HALF_WIDTH = 7;
 
 export function drawCallout(surface: Surface, frame: NetworkFrame): void {
   if (frame.callout) drawBubble(surface, frame, frame.callout);
@@ -26,16 +28,17 @@ export function drawBubble(surface: Surface, frame: NetworkFrame, callout: Callo
   const width = Math.max(...lines.map((line) => textWidth(line, FONT))) + 2 * PADDING;
   const height = lines.length * LINE_HEIGHT + PADDING;
   const gap = outerRadius(frame, callout.agent) + 2;
-  const direction = y - gap - POINTER - height >= 0 ? -1 : 1;
-  const edge = y + direction * (gap + POINTER);
+  const fitsAbove = y - gap - POINTER_LENGTH - height >= 0;
+  const direction = fitsAbove ? -1 : 1;
+  const nearEdge = y + direction * (gap + POINTER_LENGTH);
   const left = clamp(x - width / 2, 0, projection.width - width);
-  const box = { x: left, y: direction < 0 ? edge - height : edge, width, height };
-  const base = clamp(x, left + 2 * PADDING, left + width - 2 * PADDING);
+  const box = { x: left, y: fitsAbove ? nearEdge - height : nearEdge, width, height };
+  const pointerX = clamp(x, left + 2 * PADDING, left + width - 2 * PADDING);
   surface.path({ fill: palette.ink }, (path) => roundedRect(path, box, 6));
   surface.path({ fill: palette.ink }, (path) => {
     path.moveTo(x, y + direction * gap);
-    path.lineTo(base - 7, edge + direction);
-    path.lineTo(base + 7, edge + direction);
+    path.lineTo(pointerX - POINTER_HALF_WIDTH, nearEdge + direction);
+    path.lineTo(pointerX + POINTER_HALF_WIDTH, nearEdge + direction);
     path.closePath();
   });
   lines.forEach((line, i) =>

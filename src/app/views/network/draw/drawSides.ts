@@ -1,10 +1,10 @@
-/** The sides of a partition: their regions, and whether each one still commits. */
+/** Draws a network partition: a shaded region for each side, and whether that side still commits log entries. */
 import { groups as groupBy, max, mean, min, polygonContains, polygonHull, range } from 'd3';
 import type { RunData } from '../../../session/runData.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { BLUE, CYAN, GREEN, mix, OCHRE, ORANGE, type Palette, PURPLE } from '../../drawing/draw/palette.ts';
 import { circle } from '../../drawing/draw/shapes.ts';
-import { clamp, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Point, type Surface, type TextStyle } from '../../drawing/draw/surface.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
 
 const PARTITION_COLOURS = [CYAN, PURPLE, GREEN, OCHRE, BLUE];
@@ -88,6 +88,20 @@ export function judgeSide(
 export const judgesSides = ({ data, links }: NetworkFrame): boolean =>
   Boolean(links.groups) && data.n <= MAX_JUDGED_AGENTS && data.recording.committed.count > 0;
 
+/** Where a side's label may go, best first: left of its hull, right of it, inside it, and under it. */
+function listLabelPlaces(hull: Corner[], gap: number): (Point & Pick<TextStyle, 'anchor'>)[] {
+  const left = min(hull, ([x]) => x) ?? 0;
+  const right = max(hull, ([x]) => x) ?? 0;
+  const middle = mean(hull, ([, y]) => y) ?? 0;
+  const bottom = max(hull, ([, y]) => y) ?? 0;
+  return [
+    { x: left - gap, y: middle, anchor: 'end' },
+    { x: right + gap, y: middle, anchor: 'start' },
+    { x: (left + right) / 2, y: middle, anchor: 'middle' },
+    { x: (left + right) / 2, y: bottom + gap, anchor: 'middle' },
+  ];
+}
+
 export function drawSideLabels(placer: LabelPlacer, frame: NetworkFrame): void {
   const { data, palette, projection, time } = frame;
   if (!judgesSides(frame)) return;
@@ -97,14 +111,9 @@ export function drawSideLabels(placer: LabelPlacer, frame: NetworkFrame): void {
     if (!verdict) continue;
     const fill = palette.series[verdict === 'commits' ? BLUE : ORANGE];
     const style = { fill, halo: palette.paper, size: projection.width < 300 ? 13 : 17, bold: true };
-    const [left = 0, right = 0] = [min(hull, ([x]) => x), max(hull, ([x]) => x)];
-    const y = mean(hull, (corner) => corner[1]) ?? 0;
-    const places = [
-      { x: left - reach, y, anchor: 'end' },
-      { x: right + reach, y, anchor: 'start' },
-      { x: (left + right) / 2, y, anchor: 'middle' },
-      { x: (left + right) / 2, y: (max(hull, (corner) => corner[1]) ?? 0) + reach, anchor: 'middle' },
-    ] as const;
-    places.some((place) => placer.place(verdict, place.x, place.y, { ...style, anchor: place.anchor }));
+    for (const { x, y, anchor } of listLabelPlaces(hull, reach)) {
+      const isPlaced = placer.place(verdict, x, y, { ...style, anchor });
+      if (isPlaced) break;
+    }
   }
 }

@@ -1,3 +1,4 @@
+/** The input of the network view's drawing functions, and the geometry that drawing and picking share. */
 import type { GlyphValues } from '../../../../engine/contract/explanation.ts';
 import type { LinkState } from '../../../../engine/contract/recording.ts';
 import type { Failure } from '../../../session/failures.ts';
@@ -44,6 +45,7 @@ export interface NetworkFrame {
   losses: readonly WeightedEdge[];
   /** Links that mitigations have added, as pairs of agents. */
   addedLinks: Int32Array;
+  /** The messages to draw. */
   marks: readonly MessageMark[];
   /** The selection and whatever is under the pointer. */
   highlights: readonly Selection[];
@@ -58,10 +60,10 @@ export const nodeRadius = ({ projection, sizes }: NetworkFrame, agent: number): 
   Math.min(Math.max(30, projection.radius), projection.radius * (sizes?.[agent] ?? 1));
 
 /** The distance of each direction's lane from the centre line, or 0 if edges are drawn undirected. */
-export const laneOffset = ({ data, traffic, projection }: NetworkFrame): number =>
-  data.graph.complete && traffic.length <= MAX_DIRECTED_EDGES && projection.radius >= 8
-    ? Math.min(9, 0.36 * projection.radius)
-    : 0;
+export function laneOffset({ data, traffic, projection }: NetworkFrame): number {
+  const hasRoomForLanes = traffic.length <= MAX_DIRECTED_EDGES && projection.radius >= 8;
+  return data.graph.complete && hasRoomForLanes ? Math.min(9, 0.36 * projection.radius) : 0;
+}
 
 /** One link in this many is drawn. */
 export function linkSampling({ data, projection }: NetworkFrame): number {
@@ -80,7 +82,11 @@ export function forEachLink(frame: NetworkFrame, visit: (a: number, b: number) =
   for (let a = 0; a < n; a++) {
     for (let edge = offsets[a]; edge < offsets[a + 1]; edge++) {
       const b = targets[edge];
-      if (a < b && (isSmall || onScreen[a] || onScreen[b]) && count++ % sampling === 0) visit(a, b);
+      // The adjacency lists hold each link twice, once from each end.
+      if (a >= b) continue;
+      if (!isSmall && !onScreen[a] && !onScreen[b]) continue;
+      if (count % sampling === 0) visit(a, b);
+      count++;
     }
   }
 }
@@ -91,6 +97,7 @@ export function blockedTest(
   n: number,
 ): (a: number, b: number) => boolean {
   if (links.length === 0 && agents.length === 0 && !groups) return () => false;
+  // A latency factor of 0 means that nothing gets through. The key of a link is `from * n + to`.
   const cut = new Set(links.filter(({ factor }) => factor === 0).map(({ from, to }) => from * n + to));
   const isolated = new Set(agents.filter(({ factor }) => factor === 0).map(({ agent }) => agent));
   return (a, b) => groups?.[a] !== groups?.[b] || cut.has(a * n + b) || isolated.has(a) || isolated.has(b);

@@ -1,10 +1,13 @@
-import { type D3DragEvent, type D3ZoomEvent, drag, select, zoom, zoomIdentity } from 'd3';
+import { type D3DragEvent, type D3ZoomEvent, type DragBehavior, drag, select, zoom, zoomIdentity } from 'd3';
 import type { Point } from '../../drawing/draw/surface.ts';
 import { type NetworkFrame, usesRaster } from './frame.ts';
 import type { NetworkModel } from './model.ts';
 import { agentAt } from './pick.ts';
 
+/** A pointer that moves less than this many pixels has clicked, and not dragged. */
 const CLICK_DISTANCE = 4;
+/** A node can be grabbed from this far outside its rim. */
+const GRAB_DISTANCE = 3;
 
 export interface Gestures {
   zoomBy(factor: number): void;
@@ -14,24 +17,23 @@ export interface Gestures {
 
 type DragEvent = D3DragEvent<HTMLCanvasElement, unknown, Point & { agent: number }>;
 
-/** Zooming, panning and dragging nodes. A compact view leaves the plain wheel and touch to the page, for scrolling. */
-export function attachGestures(
+/** Moves the node under the pointer. A drag that starts elsewhere is left to the camera. */
+function createNodeDrag(
   canvas: HTMLCanvasElement,
   model: NetworkModel,
   getFrame: () => NetworkFrame,
-  compact: boolean,
-): Gestures {
+): DragBehavior<HTMLCanvasElement, unknown, unknown> {
   const unitsPerPixel = ({ projection }: NetworkFrame): number => projection.width / canvas.clientWidth;
-  const dragging = drag<HTMLCanvasElement, unknown>()
+  return drag<HTMLCanvasElement, unknown>()
     .container(canvas)
-    .touchable(!compact)
     .clickDistance(CLICK_DISTANCE)
     .filter((event: MouseEvent) => !model.isPointerTaken && !event.ctrlKey && !event.button)
     .subject(({ x, y }: DragEvent) => {
       const frame = getFrame();
       const scale = unitsPerPixel(frame);
       // In a crowd every point is on a node, and dragging has to pan.
-      const agent = usesRaster(frame.projection) ? -1 : agentAt(frame, { x: x * scale, y: y * scale }, 3);
+      if (usesRaster(frame.projection)) return undefined;
+      const agent = agentAt(frame, { x: x * scale, y: y * scale }, GRAB_DISTANCE);
       return agent < 0 ? undefined : { x, y, agent };
     })
     .on('drag', ({ subject, dx, dy }: DragEvent) => {
@@ -43,13 +45,25 @@ export function attachGestures(
         (dy * unitsPerPixel(frame)) / height,
       );
     });
+}
+
+/** Zooming, panning and dragging nodes. A compact view leaves the plain wheel and touch to the page, for scrolling. */
+export function attachGestures(
+  canvas: HTMLCanvasElement,
+  model: NetworkModel,
+  getFrame: () => NetworkFrame,
+  compact: boolean,
+): Gestures {
+  const dragging = createNodeDrag(canvas, model, getFrame).touchable(!compact);
   const zooming = zoom<HTMLCanvasElement, unknown>()
     .scaleExtent([0.4, 200])
     .touchable(!compact)
     .clickDistance(CLICK_DISTANCE)
-    .filter((event: MouseEvent) =>
-      event.type === 'wheel' ? !compact || event.ctrlKey : !event.button && !model.isPointerTaken,
-    )
+    .filter((event: MouseEvent) => {
+      if (event.type === 'wheel') return !compact || event.ctrlKey;
+      // `button` is 0 for the primary mouse button, and undefined for a touch.
+      return !event.button && !model.isPointerTaken;
+    })
     .on('zoom', ({ transform: { x, y, k } }: D3ZoomEvent<HTMLCanvasElement, unknown>) =>
       model.setCamera({ x: x / (canvas.clientWidth || 1), y: y / (canvas.clientHeight || 1), k }),
     );

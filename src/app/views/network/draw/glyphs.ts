@@ -30,7 +30,10 @@ const MAX_PARTS_IN_LEGEND = 4;
 export const glyphsThatFit = (glyphs: readonly GlyphValues[], radius: number): readonly GlyphValues[] =>
   glyphs.filter(({ kind }) => radius >= MIN_RADIUS[kind]);
 
-/** Whether glyphs put the nodes before the links. A team's captions do not, because its links are its design. */
+/**
+ * Whether the picture should emphasize nodes over links, as it does when the nodes carry glyphs. Captions on the
+ * agents of an architecture are the exception, because there the links show how the team is organized.
+ */
 export const favoursNodes = (glyphs: readonly GlyphValues[], { recording }: RunData): boolean =>
   glyphs.some(({ kind }) => kind !== 'caption' || !recording.scenario?.architecture);
 
@@ -51,8 +54,11 @@ export const glyphColour = ({ colour }: GlyphValues, palette: Palette, fallback:
 
 export function partColours({ parts = [], colours }: GlyphValues, palette: Palette): string[] {
   return parts.map((_, part) => {
-    const colour = resolveColour(palette, hueColours[colours?.[part] ?? PIE_HUES[part % PIE_HUES.length]]);
-    return colours?.[part] ? colour : mix(palette.paper, colour, 0.5 ** Math.floor(part / PIE_HUES.length));
+    const declaredHue = colours?.[part];
+    if (declaredHue) return resolveColour(palette, hueColours[declaredHue]);
+    // Each further pass through the hues is half as strong.
+    const colour = resolveColour(palette, hueColours[PIE_HUES[part % PIE_HUES.length]]);
+    return mix(palette.paper, colour, 0.5 ** Math.floor(part / PIE_HUES.length));
   });
 }
 
@@ -98,6 +104,9 @@ export function describeGlyph(glyph: GlyphValues, agent: number): string | undef
   return shares.join(', ') || undefined;
 }
 
+/** "2 to 5", or just "2" if both ends are the same. */
+const describeRange = <T>(low: T, high: T): string => [...new Set([low, high])].join(' to ');
+
 /** One sentence on a glyph's values across the running agents, or none if no agent has a value. */
 export function summarizeGlyph(glyph: GlyphValues, alive: Uint8Array): string[] {
   const texts = new Set(glyph.texts?.filter((text, agent) => text && alive[agent]));
@@ -109,10 +118,11 @@ export function summarizeGlyph(glyph: GlyphValues, alive: Uint8Array): string[] 
   if (readings.length === 0) return [];
   if (glyph.kind === 'pie') {
     const counts = readings.map(({ reading }) => reading.filter((weight) => weight > 0).length);
-    const range = [...new Set([Math.min(...counts), Math.max(...counts)])].join(' to ');
+    const range = describeRange(Math.min(...counts), Math.max(...counts));
     return [`${glyph.label}: ${range} of ${glyph.parts?.length} per agent.`];
   }
   readings.sort((a, b) => a.reading[0] - b.reading[0]);
-  const ends = [readings[0], readings[readings.length - 1]].map(({ agent }) => describeGlyph(glyph, agent));
-  return [`${glyph.label}: ${[...new Set(ends)].join(' to ')}.`];
+  const lowest = describeGlyph(glyph, readings[0].agent);
+  const highest = describeGlyph(glyph, readings[readings.length - 1].agent);
+  return [`${glyph.label}: ${describeRange(lowest, highest)}.`];
 }

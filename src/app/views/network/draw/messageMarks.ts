@@ -1,9 +1,11 @@
+/** Works out which messages the network view draws at a given time, and how far each has travelled. */
 import type { RunData } from '../../../session/runData.ts';
 
 /** How far along its link a dropped message gets. */
 export const DROP_PROGRESS = 0.6;
 
 export interface MessageMark {
+  /** An index into the columns of `recording.messages`. */
   row: number;
   /** 0 at the sender, 1 at the receiver. */
   progress: number;
@@ -42,9 +44,11 @@ export function collectMarks(data: RunData, options: MarkOptions): { marks: Mess
     const age = time - sentAt[row];
     const latency = endedAt[row] - sentAt[row];
     const duration = Math.max(latency, minDuration);
-    if (age > duration + (lost[row] ? minDuration : 0)) return;
-    if (from[row] === to[row] || from[row] < 0 || to[row] < 0 || !(onScreen[from[row]] || onScreen[to[row]]))
-      return;
+    // A lost message lingers, so that the loss can be seen.
+    const lingers = lost[row] ? minDuration : 0;
+    if (age > duration + lingers) return;
+    const joinsTwoAgents = from[row] !== to[row] && from[row] >= 0 && to[row] >= 0;
+    if (!joinsTwoAgents || !(onScreen[from[row]] || onScreen[to[row]])) return;
     total++;
     if (!isSampled(serial[row], sampling) && serial[row] !== selectedSerial) return;
     const flight = exact ? latency : duration;

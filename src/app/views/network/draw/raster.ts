@@ -18,6 +18,7 @@ export class RasterRenderer {
   private readonly pixels: Int32Array;
   private readonly edgeLayer: Int32Array;
   private readonly nodeLayer: Int32Array;
+  /** These redraw a layer only when its inputs have changed. */
   private readonly edgesDrawn = new Memo<void>();
   private readonly nodesDrawn = new Memo<void>();
   private readonly width: number;
@@ -46,17 +47,24 @@ export class RasterRenderer {
     return this.image;
   }
 
-  /** Counts the edges through each pixel and shades by that count, so that dense regions keep their structure. */
   private drawEdges(frame: NetworkFrame): void {
+    // The layer first holds the number of edges through each pixel, and is then converted to colours.
+    const total = this.countEdgesPerPixel(frame);
+    this.shadeByCount(frame, total);
+    this.tintPartitions(frame);
+  }
+
+  /** Walks along each edge, one pixel at a time, and adds 1 to `edgeLayer` there. Returns the sum of all counts. */
+  private countEdgesPerPixel(frame: NetworkFrame): number {
     const { width, height, ratio, edgeLayer } = this;
-    const { palette, links } = frame;
+    const { links } = frame;
     const { x, y, onScreen } = frame.projection;
     const isBlocked = blockedTest(links, frame.data.n);
     let total = 0;
-    // The layer first holds each pixel's count, row by row, and is then converted to colours.
     edgeLayer.fill(0);
     forEachLink(frame, (a, b) => {
       if (isBlocked(a, b)) return;
+      // The walk starts at an end that is in view, so it can stop where it leaves the image.
       const start = onScreen[a] ? a : b;
       const end = onScreen[a] ? b : a;
       const steps = Math.ceil(ratio * Math.max(Math.abs(x[b] - x[a]), Math.abs(y[b] - y[a])));
@@ -71,15 +79,26 @@ export class RasterRenderer {
         total++;
       }
     });
+    return total;
+  }
+
+  /** Shades each pixel as if its edges were translucent layers, so that dense regions keep their structure. */
+  private shadeByCount({ palette }: NetworkFrame, total: number): void {
+    const { width, height, edgeLayer } = this;
+    // The more edges the average pixel has, the fainter each one is.
     const opacity = clamp((0.16 * width * height) / total, 0.01, 0.4);
     const shades = range(256).map((count) =>
       pack(mix(palette.paper, palette.muted, 0.7 * (1 - (1 - opacity) ** count))),
     );
     for (let i = 0; i < edgeLayer.length; i++) edgeLayer[i] = shades[Math.min(255, edgeLayer[i])];
+  }
+
+  /** Puts a disc behind each agent, in the colour of its side of a network partition. */
+  private tintPartitions({ palette, links, projection: { x, y, radius } }: NetworkFrame): void {
     const tints: number[] = [];
     links.groups?.forEach((group, agent) => {
       tints[group] ??= pack(partitionColour(palette, group));
-      this.disc(edgeLayer, x[agent], y[agent], 2.2 * frame.projection.radius, tints[group]);
+      this.fillDisc(this.edgeLayer, x[agent], y[agent], 2.2 * radius, tints[group]);
     });
   }
 
@@ -93,8 +112,8 @@ export class RasterRenderer {
       if (!onScreen[agent]) continue;
       const radius = nodeRadius(frame, agent);
       const fill = byzantine[agent] ? warning : fills[colours.classes[agent]];
-      this.disc(this.nodeLayer, x[agent], y[agent], radius, alive[agent] ? fill : rim);
-      if (!alive[agent]) this.disc(this.nodeLayer, x[agent], y[agent], radius - 1, hollow);
+      this.fillDisc(this.nodeLayer, x[agent], y[agent], radius, alive[agent] ? fill : rim);
+      if (!alive[agent]) this.fillDisc(this.nodeLayer, x[agent], y[agent], radius - 1, hollow);
     }
   }
 
@@ -110,10 +129,7 @@ export class RasterRenderer {
       const tipX = x[from[row]] + dx * progress;
       const tipY = y[from[row]] + dy * progress;
       if (state === 'dropped') {
-        for (let offset = -2; offset <= 2; offset++) {
-          this.disc(this.pixels, tipX + offset, tipY + offset, 0.5, dropped);
-          this.disc(this.pixels, tipX + offset, tipY - offset, 0.5, dropped);
-        }
+        this.drawCross(tipX, tipY, dropped);
         continue;
       }
       const style = styles.of(row);
@@ -125,7 +141,7 @@ export class RasterRenderer {
       const length = Math.sqrt(dx * dx + dy * dy) || 1;
       // A dot with a tail of four smaller ones.
       for (let back = 0; back < 5; back++)
-        this.disc(
+        this.fillDisc(
           this.pixels,
           tipX - (dx * back) / length,
           tipY - (dy * back) / length,
@@ -135,8 +151,15 @@ export class RasterRenderer {
     }
   }
 
-  /** Fills the pixels whose centres are inside a circle, and at least one. */
-  private disc(layer: Int32Array, x: number, y: number, radius: number, colour: number): void {
+  private drawCross(x: number, y: number, colour: number): void {
+    for (let offset = -2; offset <= 2; offset++) {
+      this.fillDisc(this.pixels, x + offset, y + offset, 0.5, colour);
+      this.fillDisc(this.pixels, x + offset, y - offset, 0.5, colour);
+    }
+  }
+
+  /** Fills the pixels whose centres are inside a circle, and at least one. `| 0` truncates to a whole pixel. */
+  private fillDisc(layer: Int32Array, x: number, y: number, radius: number, colour: number): void {
     const { width, height, ratio } = this;
     const centreX = x * ratio;
     const centreY = y * ratio;

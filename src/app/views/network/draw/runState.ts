@@ -18,7 +18,7 @@ const TRAFFIC_INTERVAL_MS = 250;
 const MAX_TRAFFIC_AGENTS = 1200;
 const MAX_TRAFFIC_LAYOUT_AGENTS = 64;
 const MAX_REPAIR_LAYOUT_AGENTS = 600;
-/** Per frame. The sample grows back slowly after a burst, so that messages do not flicker. */
+/** The factor on `peakMessages` in each frame. The sample grows back slowly after a burst, so that messages do not flicker. */
 const PEAK_DECAY = 0.995;
 
 /** The layout follows only traffic that has grown by this factor, so that agents do not keep moving. */
@@ -34,7 +34,9 @@ const latestStates = new WeakMap<RunData, NetworkRunState>();
 
 /** What the network view remembers about one run from frame to frame. */
 export class NetworkRunState {
+  /** The pairs of agents that have exchanged messages recently. */
   traffic: readonly WeightedEdge[] = [];
+  /** The links that have lost messages recently. */
   losses: readonly WeightedEdge[] = [];
   /** The agent at the centre of a ring, or -1. */
   hub = -1;
@@ -45,10 +47,13 @@ export class NetworkRunState {
   /** Legend entries stay once they have appeared, so that the picture does not keep resizing. */
   readonly seen = { drops: false, crashes: false, traffic: false };
   readonly spacing = new MarkSpacing();
+  /** When `traffic` was last computed, by `performance.now()`. */
   private trafficAt = -Infinity;
+  /** The numbers of traffic edges and of `addedLinks` entries when `layoutGraph` was last built from them. */
   private layoutEdges = 0;
   private layoutRepairs = 0;
   private hasTree = false;
+  /** The recent maximum of the number of messages in flight, which decides `sampling`. */
   private peakMessages = 0;
   private readonly data: RunData;
 
@@ -73,7 +78,8 @@ export class NetworkRunState {
     const window = TRAFFIC_WINDOW * pace;
     this.updateLosses(time, window);
     const traffic = fixedEdges ?? recentTraffic(this.data, time, window);
-    if (traffic.length + this.traffic.length === 0) return;
+    const staysEmpty = traffic.length === 0 && this.traffic.length === 0;
+    if (staysEmpty) return;
     this.traffic = traffic;
     this.seen.traffic = true;
     const hasOwnLayout = this.hasTree || !this.data.graph.complete;
@@ -105,7 +111,7 @@ export class NetworkRunState {
     if (!hasElectedLeader(data)) this.hub = findHub(traffic);
   }
 
-  /** A layout of the original graph would stretch the repair links across the picture. */
+  /** Includes the links that mitigations have added in the layout. Otherwise they would stretch across the picture. */
   private followRepairs(time: number): void {
     const { data } = this;
     const { graph, n, addedLinks } = data;
@@ -121,6 +127,7 @@ export class NetworkRunState {
     const { n, graph, glyphs, recording } = this.data;
     if (this.hasTree || !graph.complete || !recording.scenario?.architecture) return;
     const pairs = glyphs.find(({ kind }) => kind === 'links')?.pairs;
+    // A tree has n − 1 links, and `pairs` lists both ends of each.
     if (pairs?.length !== 2 * (n - 1)) return;
     const edges = Array.from({ length: n - 1 }, (_, i) => ({
       from: pairs[2 * i],
@@ -133,10 +140,10 @@ export class NetworkRunState {
 
   /** The messages to draw: about `budget` at most. */
   sampleMarks(options: Omit<MarkOptions, 'sampling'>, budget: number, playing: boolean): MessageMark[] {
-    let { marks, total } = collectMarks(this.data, { ...options, sampling: this.sampling });
-    this.peakMessages = Math.max(total, playing ? this.peakMessages * PEAK_DECAY : 0);
+    const sample = collectMarks(this.data, { ...options, sampling: this.sampling });
+    this.peakMessages = Math.max(sample.total, playing ? this.peakMessages * PEAK_DECAY : 0);
     const sampling = Math.max(1, Math.ceil(this.peakMessages / budget));
-    if (sampling !== this.sampling) ({ marks, total } = collectMarks(this.data, { ...options, sampling }));
+    const { marks } = sampling === this.sampling ? sample : collectMarks(this.data, { ...options, sampling });
     this.sampling = sampling;
     this.seen.drops ||= marks.some(({ state }) => state === 'dropped');
     return marks;

@@ -15,6 +15,7 @@ import {
 
 const TRANSITION_MS = 450;
 const MAX_ANIMATED_AGENTS = 600;
+/** For each layout, the factor by which its aspect ratio may change to fill the view. */
 const STRETCH: Record<LayoutId, number> = {
   force: 1.45,
   ring: 1,
@@ -58,7 +59,7 @@ export class LayoutState {
     this.onChange = onChange;
   }
 
-  /** Starts a layout unless it is already the current one. */
+  /** Starts a layout unless it is already the current one. `hub` is the agent at its centre, or -1. */
   choose(id: LayoutId, graph: Graph, topology: string | undefined, hub: number): void {
     if (this.request?.id === id && this.request.graph === graph && this.request.hub === hub) return;
     const cancelPrevious = this.cancel;
@@ -76,7 +77,12 @@ export class LayoutState {
     }
     // Cancelling last keeps the worker running if a restart asks for the same graph.
     cancelPrevious?.();
-    if (this.target.positions.length === 2 * graph.n) return;
+    const placesEveryAgent = this.target.positions.length === 2 * graph.n;
+    if (!placesEveryAgent) this.placeProvisionally(graph);
+  }
+
+  /** Gives the agents positions until the worker answers. */
+  private placeProvisionally(graph: Graph): void {
     const provisional = graph.n <= MAX_ANIMATED_AGENTS ? graph.positions : undefined;
     this.moveTo(normalizePlacement(provisional ?? discLayout(graph.n), STRETCH.force));
   }
@@ -97,6 +103,7 @@ export class LayoutState {
     const { from } = transition;
     const t = easeCubicOut(progress);
     this.onChange();
+    // The aspect is a ratio, so it is interpolated geometrically. The stretch can be infinite, so its reciprocal is used.
     return {
       positions: interpolateNumberArray(from.positions, target.positions)(t),
       aspect: from.aspect ** (1 - t) * target.aspect ** t,

@@ -1,3 +1,7 @@
+/**
+ * Chooses a layout for the network view, and computes those that need no worker. A layout is a flat array of x, y
+ * pairs, one for each agent, in any unit; `normalizePlacement` scales it.
+ */
 import type { Graph } from '../../../../engine/contract/graph.ts';
 
 export const layoutLabels = {
@@ -13,6 +17,7 @@ export type LayoutId = keyof typeof layoutLabels;
 
 const MAX_RING_AGENTS = 64;
 const MAX_LINE_AGENTS = 24;
+const MAX_SAMPLED_NODES = 40;
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
@@ -49,12 +54,15 @@ function positionsFrom(n: number, place: (node: number) => [number, number]): Fl
   return positions;
 }
 
-/** Clockwise from the top, with the hub, if there is one, in the centre. */
+/** Clockwise from the top, with the hub (-1 for none) in the centre. */
 export function ringLayout(n: number, hub = -1): Float32Array {
+  const hasHub = hub >= 0;
+  const placesOnRing = hasHub ? n - 1 : n;
   return positionsFrom(n, (node) => {
     if (node === hub) return [0, 0];
     if (n === 2) return [node, 0];
-    const turn = hub < 0 ? node / n : (node > hub ? node - 1 : node) / (n - 1);
+    const place = hasHub && node > hub ? node - 1 : node;
+    const turn = place / placesOnRing;
     return [Math.sin(2 * Math.PI * turn), -Math.cos(2 * Math.PI * turn)];
   });
 }
@@ -104,7 +112,9 @@ export function distanceLayout({ n, offsets, targets }: Graph, source: number): 
   const isReached = new Uint8Array(n);
   isReached[source] = 1;
   let placed = 1;
-  for (let ring = [source]; placed < n; placed += ring.length) {
+  // Breadth-first search: each ring holds the agents that are one hop further than the previous ring.
+  let ring = [source];
+  while (placed < n) {
     const next: number[] = [];
     for (const agent of ring)
       for (const other of targets.subarray(offsets[agent], offsets[agent + 1])) {
@@ -119,6 +129,7 @@ export function distanceLayout({ n, offsets, targets }: Graph, source: number): 
       positions[2 * agent] = radius * Math.sin(angle);
       positions[2 * agent + 1] = -radius * Math.cos(angle);
     }
+    placed += ring.length;
   }
   return positions;
 }
@@ -134,10 +145,11 @@ export interface Placement {
   spacing: number;
 }
 
-/** Estimated from a sample of the nodes. */
+/** The median distance from a node to its nearest neighbour, estimated from a sample of the nodes. */
 function medianSpacing(positions: Float32Array): number {
   const distances: number[] = [];
-  for (let i = 0; i < positions.length; i += 2 * Math.ceil(positions.length / 80)) {
+  const nodeStride = Math.ceil(positions.length / (2 * MAX_SAMPLED_NODES));
+  for (let i = 0; i < positions.length; i += 2 * nodeStride) {
     let nearest = Infinity;
     for (let j = 0; j < positions.length; j += 2) {
       const squared = (positions[i] - positions[j]) ** 2 + (positions[i + 1] - positions[j + 1]) ** 2;
@@ -145,7 +157,7 @@ function medianSpacing(positions: Float32Array): number {
     }
     distances.push(Math.sqrt(nearest));
   }
-  return distances.sort((a, b) => a - b)[distances.length >> 1] ?? 1;
+  return distances.sort((a, b) => a - b)[Math.floor(distances.length / 2)] ?? 1;
 }
 
 /** Scales x, y pairs to a unit square around the origin. In the flat arrays, `i % 2` is the axis. */
@@ -157,8 +169,10 @@ export function normalizePlacement(raw: Float32Array, stretch = 1): Placement {
     max[i % 2] = Math.max(max[i % 2], raw[i]);
   }
   const longer = Math.max(max[0] - min[0], max[1] - min[1]) || 1;
+  // A straight line of nodes is given a little thickness, to avoid dividing by zero.
   const span = [0, 1].map((axis) => Math.max(max[axis] - min[axis], longer / 1e4));
   const positions = raw.map((value, i) => (value - (min[i % 2] + max[i % 2]) / 2) / span[i % 2]);
+  // A layout that may stretch without limit fills the view, so it is measured after scaling.
   const spacing = stretch === Infinity ? medianSpacing(positions) : medianSpacing(raw) / longer;
   return { positions, aspect: span[0] / span[1], stretch, spacing: Math.min(1, spacing) };
 }
