@@ -13,6 +13,31 @@ interface TooltipProps {
   children: ReactNode;
 }
 
+/** Shows a tooltip above `anchor` after a short delay. Returns a function that removes it. */
+function showTooltip(anchor: HTMLElement, id: string, text: string): () => void {
+  // Created outside the anchor so that it never becomes part of a label's or heading's accessible name.
+  const tooltip = Object.assign(document.createElement('div'), {
+    id,
+    className: 'tooltip',
+    role: 'tooltip',
+    popover: 'manual',
+    textContent: text,
+  });
+  (anchor.closest('dialog, main') ?? document.body).append(tooltip);
+  void loadPlacement();
+  let stopTracking: (() => void) | undefined;
+  const timer = setTimeout(() => {
+    if (!tooltip.isConnected) return;
+    tooltip.showPopover();
+    stopTracking = placeOnDemand(anchor, tooltip, 'top-start');
+  }, SHOW_DELAY_MS);
+  return () => {
+    clearTimeout(timer);
+    stopTracking?.();
+    tooltip.remove();
+  };
+}
+
 /** Explains its children on hover and on keyboard focus. */
 export function Tooltip({
   text,
@@ -31,27 +56,7 @@ export function Tooltip({
   useEffect(() => {
     const anchor = anchorRef.current;
     if (!isActive || !anchor || text === '') return;
-    // Created outside the anchor so that it never becomes part of a label's or heading's accessible name.
-    const tooltip = Object.assign(document.createElement('div'), {
-      id,
-      className: 'tooltip',
-      role: 'tooltip',
-      popover: 'manual',
-      textContent: text,
-    });
-    (anchor.closest('dialog, main') ?? document.body).append(tooltip);
-    void loadPlacement();
-    let stopTracking: (() => void) | undefined;
-    const timer = setTimeout(() => {
-      if (!tooltip.isConnected) return;
-      tooltip.showPopover();
-      stopTracking = placeOnDemand(anchor, tooltip, 'top-start');
-    }, SHOW_DELAY_MS);
-    return () => {
-      clearTimeout(timer);
-      stopTracking?.();
-      tooltip.remove();
-    };
+    return showTooltip(anchor, id, text);
   }, [id, isActive, text]);
   return (
     <span
@@ -60,7 +65,7 @@ export function Tooltip({
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboard users reach a definition by focusing its term
       tabIndex={term ? 0 : undefined}
       aria-describedby={isActive ? id : undefined}
-      // Text that appears under a resting pointer is entered too, and its definition would cover it.
+      // A term waits for the pointer to move, because `pointerenter` also fires if it appears under a resting pointer.
       onPointerEnter={term ? undefined : () => activate(true)}
       onPointerMove={term && !isActive ? () => activate(true) : undefined}
       onPointerLeave={() => setActive(false)}

@@ -16,7 +16,7 @@ import { formatCount } from '../common/format.ts';
 
 const MAX_PLAYGROUND_AGENTS = 100_000;
 
-/** Leaves symbols such as "x(1-x)" and "ε" as they are. */
+/** Capitalizes a text that starts with a word. It leaves symbols such as "x(1-x)" and "ε" as they are. */
 const sentenceCase = (text: string): string =>
   text.replace(/^[a-z](?=[a-z-]+\b| [a-z])/, (letter) => letter.toUpperCase());
 
@@ -24,9 +24,50 @@ const sentenceCase = (text: string): string =>
 const summarizeList = (value: unknown, text: string): string =>
   Array.isArray(value) ? formatCount(value.flat().length, 'value') : sentenceCase(text);
 
+/** The comparison's name, which unfolds its setup and source. `hasParts` is true if its values have rows of their own. */
+function Details({ row, hasParts }: { row: EvidenceRow; hasParts: boolean }): ReactNode {
+  const { scenario, reading } = row.ours ?? {};
+  return (
+    <details>
+      <summary>
+        {sentenceCase(metricName(row))}
+        <small>{[familyLabels[row.family], describeSetup(row)].filter(Boolean).join(' · ')}</small>
+      </summary>
+      {reading && <p>{sentenceCase(reading)}</p>}
+      {row.note && <p>{sentenceCase(row.note)}</p>}
+      <p className="report-note">
+        <strong>Setup</strong> {formatFigure(row.parameters)}
+      </p>
+      {!hasParts && Array.isArray(row.expected) && (
+        <p className="report-note">
+          <strong>Reference</strong> {formatFigure(row.expected)}
+          <br />
+          <strong>Computed</strong> {formatResult(row)}
+        </p>
+      )}
+      <p className="report-note">
+        <strong>Source</strong> {row.source}
+      </p>
+      <p className="report-note">
+        <strong>Case</strong> {row.id}
+      </p>
+      {scenario && scenario.agents <= MAX_PLAYGROUND_AGENTS && (
+        <p>
+          <button
+            type="button"
+            className="link"
+            onClick={() => navigate(encodeLink({ scenario, commands: [], pinned: [], view: {} }))}
+          >
+            Open the scenario in the Playground
+          </button>
+        </p>
+      )}
+    </details>
+  );
+}
+
 /** The table rows of one comparison with a reference: its verdict and details, then a row for each of its values. */
 export function EvidenceItem({ row }: { row: EvidenceRow }): ReactNode {
-  const { scenario, reading } = row.ours ?? {};
   const verdict = describeVerdict(row);
   const parts = splitComparison(row);
   const hasParts = parts.length > 0;
@@ -38,41 +79,7 @@ export function EvidenceItem({ row }: { row: EvidenceRow }): ReactNode {
           <small>{originLabels[row.from]}</small>
         </td>
         <td>
-          <details>
-            <summary>
-              {sentenceCase(metricName(row))}
-              <small>{[familyLabels[row.family], describeSetup(row)].filter(Boolean).join(' · ')}</small>
-            </summary>
-            {reading && <p>{sentenceCase(reading)}</p>}
-            {row.note && <p>{sentenceCase(row.note)}</p>}
-            <p className="report-note">
-              <strong>Setup</strong> {formatFigure(row.parameters)}
-            </p>
-            {!hasParts && Array.isArray(row.expected) && (
-              <p className="report-note">
-                <strong>Reference</strong> {formatFigure(row.expected)}
-                <br />
-                <strong>Computed</strong> {formatResult(row)}
-              </p>
-            )}
-            <p className="report-note">
-              <strong>Source</strong> {row.source}
-            </p>
-            <p className="report-note">
-              <strong>Case</strong> {row.id}
-            </p>
-            {scenario && scenario.agents <= MAX_PLAYGROUND_AGENTS && (
-              <p>
-                <button
-                  type="button"
-                  className="link"
-                  onClick={() => navigate(encodeLink({ scenario, commands: [], pinned: [], view: {} }))}
-                >
-                  Open the scenario in the Playground
-                </button>
-              </p>
-            )}
-          </details>
+          <Details row={row} hasParts={hasParts} />
         </td>
         <td>
           {!hasParts && summarizeList(row.expected, formatFigure(row.expected))}

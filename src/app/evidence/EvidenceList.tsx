@@ -22,13 +22,14 @@ async function loadRows(): Promise<EvidenceRow[]> {
 
 /** Counted per kind of reference, because a fitted match says less than a predicted one. */
 function summarize(rows: readonly EvidenceRow[]): string {
+  if (rows.length === 0) return 'No comparisons found.';
   const counts = Object.entries(originLabels).flatMap(([origin, label]) => {
-    const run = rows.filter(({ from, verdict }) => from === origin && verdict !== 'unsupported');
-    return run.length > 0
-      ? `${label}: ${run.filter(({ verdict }) => verdict === 'pass').length} of ${run.length} meet their criterion.`
-      : [];
+    const compared = rows.filter(({ from, verdict }) => from === origin && verdict !== 'unsupported');
+    if (compared.length === 0) return [];
+    const passed = compared.filter(({ verdict }) => verdict === 'pass');
+    return `${label}: ${passed.length} of ${compared.length} meet their criterion.`;
   });
-  return rows.length === 0 ? 'No comparisons found.' : counts.join(' ');
+  return counts.join(' ');
 }
 
 /** A searchable table of the engine's results beside their references. */

@@ -22,6 +22,24 @@ interface ExercisePanelProps {
   onWork(event: WorkEvent): void;
 }
 
+/**
+ * Skips to the end of the run after a passed check, because the exercise's explanation describes the whole run.
+ * Returns false while that skip is under way.
+ */
+function useSkipToEnd(
+  controller: ReturnType<typeof useController>,
+  hasPassed: boolean,
+  duration?: number,
+): boolean {
+  // The skip waits for the check to finish, which includes leaving a counterexample's replay.
+  const isChecking = useCode('progress') !== null;
+  const skipTo = hasPassed && !isChecking ? duration : undefined;
+  const { isCurrent } = useAsync(String(skipTo), async () => {
+    if (skipTo !== undefined) await skipToTime(controller, skipTo).catch(showError);
+  });
+  return isCurrent;
+}
+
 /** Connects the Code tab to an exercise, and offers its hint and solution. */
 export function ExercisePanel({
   exercise,
@@ -54,18 +72,14 @@ export function ExercisePanel({
     return () => editor.setExercise(null);
   }, [editor, stepId, document]);
 
+  // The report of the last check counts only while the program is unchanged.
   const result = checked?.source === source ? checked.report : null;
   if (result && !hasTried) setTried(true);
-  // The explanation describes the whole run, so a passed check first skips to the run's end. That waits for the
-  // check to finish, which includes leaving a counterexample's replay.
-  const isChecking = useCode('progress') !== null;
-  const passedUntil = result?.passed && !isChecking ? document.view.duration : undefined;
-  const { isCurrent: hasSkippedToEnd } = useAsync(String(passedUntil), async () => {
-    if (passedUntil !== undefined) await skipToTime(controller, passedUntil).catch(showError);
-  });
+  const hasSkippedToEnd = useSkipToEnd(controller, Boolean(result?.passed), document.view.duration);
   const starter = programsOf(document.scenario)[0].source;
   const isOwn = source !== starter && source !== exercise.solution;
-  const canGoBack = !isOwn && savedOwn !== null && savedOwn !== source && savedOwn !== starter;
+  const hasSavedOwn = savedOwn !== null && savedOwn !== starter;
+  const canGoBack = !isOwn && hasSavedOwn && savedOwn !== source;
   function show(program: string): void {
     if (isOwn || savedOwn === null) setSavedOwn(source);
     if (program === exercise.solution) onWork({ kind: 'sawSolution' });

@@ -21,6 +21,8 @@ function LessonCard({ id, lesson: { title, goal, minutes, steps } }: BuiltInLess
   const { example: examples } = listRelated('lesson', id);
   // A lesson without examples of its own shares those of its topic, whose first already illustrates another lesson.
   const pictured = examples.at(topic?.extraLessons?.includes(id) ? 1 : 0);
+  const progress =
+    step > 0 ? `Continue at step ${step + 1}` : `${minutes} min · ${formatCount(steps.length, 'step')}`;
   return (
     <li className="lesson-card">
       {pictured && <Thumbnail example={pictured.id} />}
@@ -30,15 +32,13 @@ function LessonCard({ id, lesson: { title, goal, minutes, steps } }: BuiltInLess
       </h2>
       <p>{goal}</p>
       <p className="lesson-card-footer muted">
-        {isFinished && (
+        {isFinished ? (
           <span className="lesson-success">
             <Check /> Finished
           </span>
+        ) : (
+          progress
         )}
-        {!isFinished &&
-          (step > 0
-            ? `Continue at step ${step + 1}`
-            : `${minutes} min · ${formatCount(steps.length, 'step')}`)}
         <a href={`#${lessonLink(id, 'notes')}`} aria-label={`Teacher’s notes: ${title}`}>
           Teacher’s notes
         </a>

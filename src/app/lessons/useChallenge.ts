@@ -7,7 +7,7 @@ import { applyChanges, type Changes, changesOf } from './store/changes.ts';
 import { runCheck } from './store/runCheck.ts';
 import { skipToTime } from './store/verdict.ts';
 import type { WorkEvent } from './store/work.ts';
-import { type PlaygroundController } from '../playground/store/controller.ts';
+import type { PlaygroundController } from '../playground/store/controller.ts';
 import { scenarioDifferences } from '../playground/store/differences.ts';
 import { showError } from '../common/store/errors.ts';
 import { type Catalog, isSameValue } from '../playground/store/parameters.ts';
@@ -40,6 +40,21 @@ function describeAttempt(catalog: Catalog, { scenario, actions }: Attempt, start
   return changes.join('; ') || 'No changes';
 }
 
+/** The document on screen, with the attempt as its current run. */
+function documentWith({ state }: PlaygroundController, { scenario, commands }: Attempt): PlaygroundDocument {
+  return { ...reviseDocument(state.catalog, state.document, scenario), commands };
+}
+
+/** The run with the learner's latest changes, including those that are still being applied. */
+function currentRun(controller: PlaygroundController): RunSpec {
+  const { draft, document: running, pendingCommands } = controller.state;
+  // Pressing Check commits a typed value, which the session has not confirmed yet.
+  const pending = pendingCommands
+    .filter(({ path }) => path !== undefined)
+    .map((command) => ({ ...command, time: controller.clock.time }));
+  return draft ?? { scenario: running.scenario, commands: [...running.commands, ...pending] };
+}
+
 /**
  * The state of a lesson's challenge, in which the learner changes the run `start` until it meets some goals. Check
  * simulates the learner's attempt up to the deadline, and also puts that run on the screen.
@@ -56,16 +71,13 @@ export function useChallenge(
   const document = useStore(controller.store, (state) => state.document);
   useEffect(() => () => request.current?.abort(), []);
 
-  /** Checks an attempt and shows its run. `own` holds the learner's changes, and is absent for a stored solution. */
-  async function evaluate(challenge: Challenge, attempt: Attempt, own?: Changes): Promise<void> {
+  /** Checks an attempt and shows its run. `ownChanges` are the learner's, and are absent for a stored solution. */
+  async function evaluate(challenge: Challenge, attempt: Attempt, ownChanges?: Changes): Promise<void> {
     request.current?.abort();
     request.current = new AbortController();
     const { signal } = request.current;
     const { catalog } = controller.state;
-    const shown = {
-      ...reviseDocument(catalog, controller.state.document, attempt.scenario),
-      commands: attempt.commands,
-    };
+    const shown = documentWith(controller, attempt);
     // If the challenge is about actions, the playhead stays until it is solved, so that the learner can add more.
     const isActing = attempt.actions.length > 0 || challenge.goals.some(({ kind }) => kind === 'action');
     const time = isActing ? controller.clock.time : challenge.seconds;
@@ -79,10 +91,7 @@ export function useChallenge(
       // At the end of the run, the next change of a slider starts it again.
       if (controller.clock.time === shown.view.duration) controller.store.setState({ reachedDuration: true });
       setChecked({ run: attempt, result });
-      const settings = describeAttempt(catalog, attempt, start);
-      if (own) onWork({ kind: 'checked', settings, result, changes: own });
-      onChecked(settings, result);
-      if (own && result.isSolved) onSolved({ scenario: attempt.scenario, commands: attempt.commands });
+      notifyListeners(attempt, describeAttempt(catalog, attempt, start), result, ownChanges);
       // The check can finish before the run on screen, which must catch up so that it agrees with the result.
       if (result.isSolved && isActing) await skipToTime(controller, challenge.seconds);
       else await controller.clock.seek(controller.clock.time);
@@ -92,19 +101,21 @@ export function useChallenge(
     if (!signal.aborted) setChecking(false);
   }
 
-  /** The run with the learner's latest changes, including those that are still being applied. */
-  function currentRun(): RunSpec {
-    const { draft, document: running, pendingCommands } = controller.state;
-    // Pressing Check commits a typed value, which the session has not confirmed yet.
-    const pending = pendingCommands
-      .filter(({ path }) => path !== undefined)
-      .map((command) => ({ ...command, time: controller.clock.time }));
-    return draft ?? { scenario: running.scenario, commands: [...running.commands, ...pending] };
+  /** Only the learner's own attempts are handed in, or count as solving the challenge. */
+  function notifyListeners(
+    attempt: Attempt,
+    settings: string,
+    result: ChallengeResult,
+    ownChanges?: Changes,
+  ): void {
+    if (ownChanges) onWork({ kind: 'checked', settings, result, changes: ownChanges });
+    onChecked(settings, result);
+    if (ownChanges && result.isSolved) onSolved({ scenario: attempt.scenario, commands: attempt.commands });
   }
 
   /** Whatever the learner changed by other routes than the step's controls is put back. */
   function check(challenge: Challenge): void {
-    const changes = changesOf(step, start, attemptOf(start, currentRun()));
+    const changes = changesOf(step, start, attemptOf(start, currentRun(controller)));
     void evaluate(challenge, applyChanges(step, start, changes), changes);
   }
 

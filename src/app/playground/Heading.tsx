@@ -25,7 +25,8 @@ function History(): ReactNode {
   const isEdited = (['scenario', 'commands', 'pinned'] as const).some(
     (key) => document[key] !== original?.[key],
   );
-  if (!isEnabled.redo && !(isEnabled.undo && isEdited)) return null;
+  const showsButtons = isEnabled.redo || (isEnabled.undo && isEdited);
+  if (!showsButtons) return null;
   const button = (direction: 'undo' | 'redo', icon: ReactNode): ReactNode => (
     <button
       type="button"

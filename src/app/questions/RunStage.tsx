@@ -33,7 +33,7 @@ import '../playground/playground.css';
 import '../playground/panels.css';
 import { useHasEnded } from './useRuns.ts';
 
-/** Warns where the displayed runs may not end in the order of the answer. */
+/** Warns if the single runs on screen may rank the designs differently from the answer, which averages many runs. */
 function RunNoise({ comparison }: { comparison: Comparison }): ReactNode {
   const [state] = useQuestion();
   const { question, setting } = state;
@@ -41,6 +41,7 @@ function RunNoise({ comparison }: { comparison: Comparison }): ReactNode {
   const { runs, remaining } = useStore(useController().background.store);
   const isFinal = useHasEnded() && remaining === 0;
   const outcomes = orderedDesigns(state).flatMap((design, index) => {
+    // The selected design is the run on screen. The others are computed in the background, and their first seed is shown.
     const run = index === 0 ? data.recording : runs.at(index)?.seeds.at(0);
     const value = run && seriesOf(run, metricOf(question, design))?.values.at(-1);
     return isFinal && value !== undefined ? [[design.id, value]] : [];
@@ -65,6 +66,7 @@ export function PlaygroundScope({ children }: { children: ReactNode }): ReactNod
   );
 }
 
+/** The View menu's choice of how the runs are drawn. */
 function PictureItems(): ReactNode {
   const controller = useController();
   const { compared } = usePlayground('document').view;
@@ -86,10 +88,11 @@ export function RunPanes(): ReactNode {
   const { question, setting } = state;
   const selection = usePlayground('selection');
   // Baselines are always on the chart, but beside teams they take a pane only when selected.
-  const teams = orderedDesigns(state).filter(
+  const designsWithPane = orderedDesigns(state).filter(
     (design, index) => index === 0 || question.designs.includes(design),
   );
-  const maxPanes = setting.at === question.axis.baselineAt ? undefined : teams.length;
+  const isAtBaseline = setting.at === question.axis.baselineAt;
+  const maxPanes = isAtBaseline ? undefined : designsWithPane.length;
   return (
     <div className="question-runs">
       <ViewMenuItems slot="pictures">

@@ -20,7 +20,9 @@ function FollowUp(): ReactNode {
   const [{ question, setting }, model] = useQuestion();
   const [answer, setAnswer] = useState('');
   const { followUp } = question.guess;
-  if (!followUp || (!answer && setting.values[followUp.parameter] === followUp.value)) return null;
+  if (!followUp) return null;
+  const isGivenAway = !answer && setting.values[followUp.parameter] === followUp.value;
+  if (isGivenAway) return null;
   const choose = (choice: string): void => {
     setAnswer(choice);
     model.setParameter(followUp.parameter, followUp.value);
@@ -43,6 +45,7 @@ function FollowUp(): ReactNode {
   );
 }
 
+/** The parameters that the reader has changed under All parameters, each with an Undo button. */
 function ChangeList(): ReactNode {
   const [{ question, setting, catalog }, model] = useQuestion();
   const changes = describeChanges(catalog, question, setting.changes ?? {});
@@ -90,6 +93,7 @@ function PresetControl({ parameter }: { parameter: Parameter }): ReactNode {
   // A value that the reader has set under All parameters overrides the preset.
   const custom = setting.changes?.[parameter.path];
   const value = custom === undefined ? setting.values[parameter.id] : CUSTOM.value;
+  // A value that is accepted but not offered is listed only while it is the current one.
   const presets = acceptedOptions(parameter).filter(
     (option) => parameter.options.includes(option) || option.value === value,
   );
@@ -98,10 +102,35 @@ function PresetControl({ parameter }: { parameter: Parameter }): ReactNode {
     value,
     onChange: (next: Value) => next !== CUSTOM.value && model.setParameter(parameter.id, next),
   };
-  if (presets.length < 2 || presets.some((option) => typeof option.value !== 'number'))
+  const suitsSlider = presets.length >= 2 && presets.every((option) => typeof option.value === 'number');
+  if (!suitsSlider)
     return <Picker {...control} options={custom === undefined ? presets : [...presets, CUSTOM]} />;
   const stops = sortStops(presets);
   return <PresetSlider {...control} options={custom === undefined ? stops : withCustomStop(stops, custom)} />;
+}
+
+/** A button that reveals the seed and the rest of the scenario's parameters. */
+function AllParameters(): ReactNode {
+  const [{ panel }, model] = useQuestion();
+  const isOpen = panel === 'change';
+  return (
+    <>
+      <button
+        type="button"
+        className="button"
+        aria-expanded={isOpen}
+        onClick={() => model.update({ panel: isOpen ? null : 'change' })}
+      >
+        <SlidersHorizontal /> All parameters
+      </button>
+      {isOpen && (
+        <>
+          <SeedField seed={seedOf(model.state)} onSeed={(seed) => model.update({ seed, commands: [] })} />
+          <MoreParameters />
+        </>
+      )}
+    </>
+  );
 }
 
 /**
@@ -109,7 +138,7 @@ function PresetControl({ parameter }: { parameter: Parameter }): ReactNode {
  * notes.
  */
 export function Sidebar({ controls }: { controls?: readonly string[] }): ReactNode {
-  const [{ question, setting, panel }, model] = useQuestion();
+  const [{ question, setting }, model] = useQuestion();
   const { axis, parameters } = question;
   const shows = (...names: string[]) => !controls || names.some((name) => controls.includes(name));
   return (
@@ -142,20 +171,7 @@ export function Sidebar({ controls }: { controls?: readonly string[] }): ReactNo
         <>
           <ChangeList />
           <FollowUp />
-          <button
-            type="button"
-            className="button"
-            aria-expanded={panel === 'change'}
-            onClick={() => model.update({ panel: panel === 'change' ? null : 'change' })}
-          >
-            <SlidersHorizontal /> All parameters
-          </button>
-          {panel === 'change' && (
-            <>
-              <SeedField seed={seedOf(model.state)} onSeed={(seed) => model.update({ seed, commands: [] })} />
-              <MoreParameters />
-            </>
-          )}
+          <AllParameters />
           <div>
             <h2>Explanation and assumptions</h2>
             <p className="muted">

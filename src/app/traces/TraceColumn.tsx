@@ -19,7 +19,7 @@ import { WhatIfView } from './whatIf/WhatIfView.tsx';
 const VIEWS = ['what if', 'network', 'sequence', 'tokens', 'agents', 'calls'] as const;
 export type TraceView = (typeof VIEWS)[number];
 
-/** A replay needs one trace with times. */
+/** The what-if view is offered only for a single trace that has timestamps. */
 export const listViews = (traces: readonly ShownTrace[]): TraceView[] =>
   VIEWS.filter((view) => view !== 'what if' || (traces.length === 1 && traces[0].replay.canReplay));
 
@@ -58,6 +58,14 @@ function TokenChart({ traces, index, clock, ...figure }: ColumnContext & FigureP
   );
 }
 
+/** The longest of the traces that measure time in the same unit as `trace`, which is seconds or steps. */
+function findLongest(traces: readonly ShownTrace[], trace: ShownTrace): ShownTrace {
+  const unitOf = ({ replay }: ShownTrace): string | undefined => replay.recording.timeAxis?.unit;
+  return traces
+    .filter((other) => unitOf(other) === unitOf(trace))
+    .reduce((longest, other) => (other.run.data.end > longest.run.data.end ? other : longest));
+}
+
 /** The chosen view of one trace above its timeline. */
 export function TraceColumn({
   traces,
@@ -74,7 +82,7 @@ export function TraceColumn({
   const compact = traces.length > 1;
   const target = focus?.target ?? null;
   const figure = { toolbarTarget, caption: replay.totals.name };
-  const shared = {
+  const runView = {
     ...figure,
     data: run.data,
     clock,
@@ -82,9 +90,6 @@ export function TraceColumn({
     onSelect,
     selection: target?.kind === 'span' ? null : target,
   };
-  const longest = traces
-    .filter((other) => other.replay.recording.timeAxis?.unit === replay.recording.timeAxis?.unit)
-    .reduce((a, b) => (b.run.data.end > a.run.data.end ? b : a));
   const style = { '--rows': Math.max(...traces.map((trace) => trace.replay.rows.length)) } as CSSProperties;
   if (replay.participants.length === 0)
     return (
@@ -108,8 +113,8 @@ export function TraceColumn({
       ) : (
         <>
           <div className="traces-view">
-            {view === 'network' && <NetworkView {...shared} edges={replay.edges} />}
-            {view === 'sequence' && <SequenceDiagram {...shared} />}
+            {view === 'network' && <NetworkView {...runView} edges={replay.edges} />}
+            {view === 'sequence' && <SequenceDiagram {...runView} />}
             {view === 'tokens' && <TokenChart {...figure} traces={traces} index={index} clock={clock} />}
             {view === 'calls' && (
               <CallTable
@@ -125,7 +130,7 @@ export function TraceColumn({
           <TraceTimeline
             replay={replay}
             nameWidth={Math.max(...traces.map((trace) => widestName(trace.replay)))}
-            scaleOf={longest.run.data}
+            scaleOf={findLongest(traces, traces[index]).run.data}
             clock={clock}
             selection={target}
             highlightedSpans={focus?.finding?.spans}

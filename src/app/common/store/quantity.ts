@@ -47,21 +47,30 @@ function suffixFactor(suffix: string, { unit = '', percent }: Unit, current: num
   if (percent) return suffix === '' || suffix === '%' ? 0.01 : NaN;
   if (suffix === '') return 1 / (findSubunit(current, unit)?.perUnit ?? 1);
   if (suffix === unit || suffix === singularOf(unit)) return 1;
+  // "/s" may be typed for "1/s", and "x" for "×".
   if (`1${suffix}` === unit || (suffix === 'x' && unit === '×')) return 1;
+  // "k" is a thousand, unless the unit, such as kB, already counts thousands.
   if (suffix === 'k') return unit.startsWith('k') ? 1 : 1000;
   if (suffix === 'M' && !unit.startsWith('k')) return 1e6;
   return (secondsPerUnit.get(suffix) ?? NaN) / (secondsPerUnit.get(unit) ?? NaN);
+}
+
+/** The number at the start of a text, or NaN if there is none, and whatever follows it. */
+function splitNumber(typed: string): { number: number; suffix: string } {
+  // The number may have a sign and an exponent.
+  const match = /^([-+]?[\d.,]+(?:e[-+]?\d+)?)\s*(.*)$/i.exec(typed);
+  if (!match) return { number: NaN, suffix: '' };
+  const [, digits, suffix] = match;
+  // Commas separate thousands in "10,000". Any other comma is a decimal point.
+  const hasGroups = /^[-+]?[1-9]\d{0,2}(,\d{3})+(\.\d*)?$/.test(digits);
+  return { number: Number(digits.replaceAll(',', hasGroups ? '' : '.')), suffix };
 }
 
 /** Reads "20%", "1.5 s", "10,000", "0,5" or "10k". Throws a RangeError that says what was expected. */
 export function parseQuantity(text: string, quantity: Quantity, current: number): number {
   const typed = text.trim().replace('−', '-');
   if (typed.toLowerCase() === quantity.zeroLabel?.toLowerCase()) return 0;
-  // A number with an optional sign and exponent, and then whatever follows it.
-  const [, digits = 'NaN', suffix = ''] = /^([-+]?[\d.,]+(?:e[-+]?\d+)?)\s*(.*)$/i.exec(typed) ?? [];
-  // Commas separate thousands in "10,000". Any other comma is a decimal point.
-  const hasGroups = /^[-+]?[1-9]\d{0,2}(,\d{3})+(\.\d*)?$/.test(digits);
-  const number = Number(digits.replaceAll(',', hasGroups ? '' : '.'));
+  const { number, suffix } = splitNumber(typed);
   const value = roundNoise(number * suffixFactor(suffix, quantity, current));
   const { min, max, integer } = quantity;
   if (value >= min && value <= max && (!integer || Number.isInteger(value))) return value;

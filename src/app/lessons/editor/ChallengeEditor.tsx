@@ -27,18 +27,18 @@ interface ChallengeEditorProps {
 interface TrialOutcome {
   result?: ChallengeResult;
   /** The result of the recorded solution. */
-  solved?: ChallengeResult;
+  solutionResult?: ChallengeResult;
   error?: string;
 }
 
-function describeTrial({ result, solved, error }: TrialOutcome): string {
+function describeTrial({ result, solutionResult, error }: TrialOutcome): string {
   if (!result) return error ?? 'Simulating the step…';
   if (result.isSolved) return 'The step already meets every goal. Tighten a bound.';
-  if (!solved) return 'The challenge starts unsolved. To record a solution, solve it in the preview.';
-  return `The challenge starts unsolved. Its solution ${solved.isSolved ? 'meets every' : 'misses a'} goal.`;
+  if (!solutionResult) return 'The challenge starts unsolved. To record a solution, solve it in the preview.';
+  return `The challenge starts unsolved. Its solution ${solutionResult.isSolved ? 'meets every' : 'misses a'} goal.`;
 }
 
-/** What Check says about the step before a learner has changed anything, and about its solution. */
+/** Runs the learner's check twice, on the unchanged step and on its recorded solution, and reports both outcomes. */
 function Trial({
   challenge: { seconds, goals, solution },
   document,
@@ -51,7 +51,7 @@ function Trial({
       runCheck({ seconds, goals }, attemptOf(document, run), catalog, request.signal);
     const timer = setTimeout(() => {
       Promise.all([check(document), solution && check(applySolution(document, solution))]).then(
-        ([result, solved]) => setOutcome({ result, solved }),
+        ([result, solutionResult]) => setOutcome({ result, solutionResult }),
         (cause: Error) => request.signal.aborted || setOutcome({ error: cause.message }),
       );
     }, TRIAL_DELAY_MS);
@@ -103,6 +103,31 @@ function GoalEditor({ goal, onChange, onRemove }: GoalEditorProps): ReactNode {
   );
 }
 
+interface GoalPickerProps {
+  /** The quantities that a goal can bound, under their headings. */
+  groups: ReturnType<typeof listQuantities>;
+  error?: string;
+  onPick(goal: Goal): void;
+}
+
+function GoalPicker({ groups, error, onPick }: GoalPickerProps): ReactNode {
+  const quantities = groups.flatMap(([, members]) => members);
+  return (
+    <SelectField label="Add a goal" value="" onChange={(index) => onPick(quantities[Number(index)])}>
+      <option value="">{error ?? 'Choose a quantity'}</option>
+      {groups.map(([heading, members]) => (
+        <optgroup key={heading} label={heading}>
+          {members.map((quantity) => (
+            <option key={quantity.id} value={quantities.indexOf(quantity)}>
+              {quantity.label}
+            </option>
+          ))}
+        </optgroup>
+      ))}
+    </SelectField>
+  );
+}
+
 /** Edits a step's challenge: its deadline, goals and texts. A trial run tells the author whether it starts unsolved. */
 export function ChallengeEditor(props: ChallengeEditorProps): ReactNode {
   const { challenge, document, controls, catalog, onChange } = props;
@@ -110,7 +135,6 @@ export function ChallengeEditor(props: ChallengeEditorProps): ReactNode {
   // A run of zero seconds is enough to list the scenario's metrics.
   const { value: series, error } = useAsync('metrics', () => computeSeries(document, 0));
   const groups = series ? listQuantities({ playground: document, controls }, series.metrics, catalog) : [];
-  const quantities = groups.flatMap(([, members]) => members);
   const update = (patch: Partial<Challenge>): void => onChange({ ...challenge, ...patch });
   return (
     <fieldset className="share-form lesson-editor-box">
@@ -129,22 +153,7 @@ export function ChallengeEditor(props: ChallengeEditorProps): ReactNode {
         />
       ))}
       {goals.length < MAX_GOALS && (
-        <SelectField
-          label="Add a goal"
-          value=""
-          onChange={(index) => update({ goals: [...goals, quantities[Number(index)]] })}
-        >
-          <option value="">{error ?? 'Choose a quantity'}</option>
-          {groups.map(([heading, members]) => (
-            <optgroup key={heading} label={heading}>
-              {members.map((quantity) => (
-                <option key={quantity.id} value={quantities.indexOf(quantity)}>
-                  {quantity.label}
-                </option>
-              ))}
-            </optgroup>
-          ))}
-        </SelectField>
+        <GoalPicker groups={groups} error={error} onPick={(goal) => update({ goals: [...goals, goal] })} />
       )}
       {goals.length > 0 && challenge.seconds > 0 && <Trial {...props} />}
       <TextField label="Hint" value={challenge.hint} onChange={(hint) => update({ hint })} />

@@ -24,28 +24,25 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
   const { steps } = lesson;
   const step = steps[selected];
   const catalog = useCatalog();
-  function arrange(patch: Partial<Lesson>, next: number): void {
+  function saveAndSelect(patch: Partial<Lesson>, selection: number): void {
     saveDraft(id, { ...lesson, ...patch });
-    onSelect(next);
+    onSelect(selection);
   }
   const moveTo = (target: number): void =>
-    arrange({ steps: steps.with(selected, steps[target]).with(target, step) }, target);
+    saveAndSelect({ steps: steps.with(selected, steps[target]).with(target, step) }, target);
   function remove(): void {
     deleteStep(id, lesson, selected);
-    onSelect(Math.min(selected, steps.length - 2));
+    const remaining = steps.length - 1;
+    onSelect(Math.min(selected, remaining - 1));
   }
   function append({ steps: added, sources = [] }: Lesson): void {
-    arrange(
-      { steps: [...steps, ...added], sources: [...new Set([...(lesson.sources ?? []), ...sources])] },
-      steps.length,
-    );
+    const allSources = new Set([...(lesson.sources ?? []), ...sources]);
+    saveAndSelect({ steps: [...steps, ...added], sources: [...allSources] }, steps.length);
   }
   function addExample({ id: example, title, document }: Example): void {
     if (!catalog) return;
-    arrange(
-      { steps: [...steps, newStep(title, { playground: { ...document, example } }, catalog)] },
-      steps.length,
-    );
+    const added = newStep(title, { playground: { ...document, example } }, catalog);
+    saveAndSelect({ steps: [...steps, added] }, steps.length);
   }
   return (
     <div className="share-form">
@@ -66,7 +63,7 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
           icon={Copy}
           label="Duplicate step"
           disabled={!step || steps.length >= MAX_STEPS}
-          onClick={() => arrange({ steps: steps.toSpliced(selected, 0, step) }, selected + 1)}
+          onClick={() => saveAndSelect({ steps: steps.toSpliced(selected, 0, step) }, selected + 1)}
         />
         <IconButton icon={Trash2} label="Delete step" disabled={!step} onClick={remove} />
       </div>

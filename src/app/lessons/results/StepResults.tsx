@@ -46,14 +46,16 @@ interface StepResultsProps {
   showsNames: boolean;
 }
 
+/** How many students got each grade for the step's challenge or exercise, the most common first. */
 function describeTask({ index, results, verifications }: StepResultsProps): string {
   const grades = results.map((result) => gradeTask(result, index, verifications).label);
-  const counts = [...new Set(grades)]
+  const sentences = [...new Set(grades)]
     .map((label) => ({ label, count: grades.filter((other) => other === label).length }))
     .sort((a, b) => b.count - a.count)
     .map(({ label, count }) => `${label}: ${count}.`);
   const aided = results.filter(({ steps }) => steps[index].sawSolution === 'before solving').length;
-  return [...counts, ...(aided > 0 ? [`Looked at the solution first: ${aided}.`] : [])].join(' ');
+  if (aided > 0) sentences.push(`Looked at the solution first: ${aided}.`);
+  return sentences.join(' ');
 }
 
 export function StepResults(props: StepResultsProps): ReactNode {

@@ -22,10 +22,15 @@ export const newStep = (title: string, stage: Stage, catalog: Catalog): Step => 
   controls: stageChoices(stage, catalog)?.suggested,
 });
 
-/** Absent where the end of the timeline comes first, or the pace is not known. */
+/**
+ * The simulated time at which to tell the student whether a prediction was right. Absent if the timeline ends
+ * first, or if the pace (simulated seconds per second of playback) is not known.
+ */
 function suggestVerdictTime({ view }: PlaygroundDocument): number | undefined {
   const { pace, speed = 1, time, start = 0, duration = Infinity } = view;
-  const seconds = pace && Number(((time ?? start) + VERDICT_WAIT_SECONDS * pace * speed).toPrecision(2));
+  if (!pace) return undefined;
+  const opensAt = time ?? start;
+  const seconds = Number((opensAt + VERDICT_WAIT_SECONDS * pace * speed).toPrecision(2));
   return seconds && seconds < duration ? seconds : undefined;
 }
 

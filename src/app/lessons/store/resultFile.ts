@@ -51,6 +51,7 @@ const hashJson = (value: unknown): string => hashText(JSON.stringify(value, sort
 
 /** Texts, hints and notes are left out, so that correcting them does not orphan the files of a class. */
 export function identifyLesson(lesson: Lesson): LessonIdentity {
+  // Result files store these hashes, so the form of what is hashed must not change.
   const tasks = lesson.steps.map(({ prediction, challenge, exercise, controls, actions }) => [
     prediction && [prediction.prompt, prediction.options, prediction.answer],
     challenge && [challenge.seconds, challenge.goals, controls, actions !== false],

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react';
+import type { Note } from '../../../engine/contract/frame.ts';
 import { type LogLine, PROGRAM_ERROR, type ProgramFamily } from '../../../engine/contract/program.ts';
 import { withAgentNames } from '../../session/agentNames.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
@@ -27,6 +28,17 @@ function listLostMessages({ data }: LiveSession): Entry[] {
   }));
 }
 
+/** The run's events up to the playhead, such as crashes and elections. */
+function listEvents({ data: { recording, time } }: LiveSession): Note[] {
+  // Only a protocol with an onUpdate handler has this metric. To others, the environment's updates mean nothing.
+  const handlesUpdates = recording.metrics.some(({ id }) => id === 'protocol.duplicates');
+  const listsUpdates = recording.scenario?.environment.id !== 'facts' || handlesUpdates;
+  return recording.notes
+    .filter((note) => note.time <= time && (listsUpdates || note.kind !== 'fact'))
+    .map((note) => ({ ...note, text: withAgentNames(note.text, recording.names) }));
+}
+
+/** Merges the lines that the agents have logged with the run's events, in order of time. */
 async function readEntries(
   session: LiveSession,
   family: ProgramFamily,
@@ -34,14 +46,7 @@ async function readEntries(
 ): Promise<Entry[]> {
   // A failed worker is reported in the run's status.
   const lines = (await session.readLog(family).catch(() => null)) ?? [];
-  const { recording, time } = session.data;
-  // Only a protocol with an onUpdate handler has this metric. To others, the environment's updates mean nothing.
-  const hasUpdates =
-    recording.scenario?.environment.id !== 'facts' ||
-    recording.metrics.some(({ id }) => id === 'protocol.duplicates');
-  const events = recording.notes
-    .filter((note) => note.time <= time && (hasUpdates || note.kind !== 'fact'))
-    .map((note) => ({ ...note, text: withAgentNames(note.text, recording.names) }));
+  const events = listEvents(session);
   const causes = events.filter(({ kind }) => CAUSES.includes(kind));
   // The editor already shows a program's error.
   const effects = events.filter(

@@ -9,7 +9,7 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { javascript } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
-import { EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { EditorView, type EditorViewConfig, keymap, lineNumbers } from '@codemirror/view';
 import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import type { ProgramFamily } from '../../../engine/contract/program.ts';
 import { apiHelp } from './completion.ts';
@@ -35,7 +35,7 @@ function markError(view: EditorView, error: string | null): void {
   });
 }
 
-/** When text is typed over a selection, Chromium adds inline styles, which the page's policy reports as violations. */
+/** When text is typed over a selection, Chromium adds inline styles, which the Content Security Policy reports. */
 function typeOverSelection({ inputType, data }: InputEvent, view: EditorView): boolean {
   const { state } = view;
   if (inputType !== 'insertText' || !data || state.selection.main.empty) return false;
@@ -47,16 +47,55 @@ function typeOverSelection({ inputType, data }: InputEvent, view: EditorView): b
   return true;
 }
 
-/** CodeMirror in a shadow root: outside one, the page's policy would block the styles that it creates. */
+function listExtensions(
+  family: ProgramFamily,
+  { onChange, onRun }: Pick<SourceEditorProps, 'onChange' | 'onRun'>,
+): EditorViewConfig['extensions'] {
+  // A key binding returns true if it has handled the key.
+  const run = (): true => {
+    onRun();
+    return true;
+  };
+  return [
+    lineNumbers(),
+    history(),
+    indentOnInput(),
+    bracketMatching(),
+    closeBrackets(),
+    EditorView.lineWrapping,
+    javascript({ typescript: true }),
+    autocompletion({ icons: false }),
+    apiHelp(family),
+    editorTheme,
+    keymap.of([
+      { key: 'Mod-Enter', run },
+      { key: 'Mod-s', run },
+      { key: 'Tab', run: acceptCompletion },
+      indentWithTab,
+      ...closeBracketsKeymap,
+      ...defaultKeymap,
+      ...historyKeymap,
+    ]),
+    EditorView.contentAttributes.of({
+      'aria-label': 'Program',
+      'aria-description': 'Press Escape and then Tab to leave the editor.',
+      tabindex: '0',
+    }),
+    EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
+    EditorView.updateListener.of(({ docChanged, state }) => docChanged && onChange(state.doc.toString())),
+  ];
+}
+
+/**
+ * The Code tab's editor. It is CodeMirror in a shadow root, because outside one the page's Content Security Policy
+ * would block the styles that it creates.
+ */
 export function SourceEditor({ family, source, error, onChange, onRun }: SourceEditorProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const [view, setView] = useState<EditorView | null>(null);
   const readSource = useEffectEvent(() => source);
   const change = useEffectEvent(onChange);
-  const run = useEffectEvent((): true => {
-    onRun();
-    return true;
-  });
+  const run = useEffectEvent(onRun);
 
   useLayoutEffect(() => {
     const root = box.current?.shadowRoot ?? box.current?.attachShadow({ mode: 'open' });
@@ -64,40 +103,14 @@ export function SourceEditor({ family, source, error, onChange, onRun }: SourceE
       root,
       parent: root,
       doc: readSource(),
-      extensions: [
-        [
-          lineNumbers(),
-          history(),
-          indentOnInput(),
-          bracketMatching(),
-          closeBrackets(),
-          EditorView.lineWrapping,
-        ],
-        [javascript({ typescript: true }), autocompletion({ icons: false }), apiHelp(family), editorTheme],
-        keymap.of([
-          { key: 'Mod-Enter', run: () => run() },
-          { key: 'Mod-s', run: () => run() },
-          { key: 'Tab', run: acceptCompletion },
-          indentWithTab,
-          ...closeBracketsKeymap,
-          ...defaultKeymap,
-          ...historyKeymap,
-        ]),
-        EditorView.contentAttributes.of({
-          'aria-label': 'Program',
-          'aria-description': 'Press Escape and then Tab to leave the editor.',
-          tabindex: '0',
-        }),
-        EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
-        EditorView.updateListener.of(({ docChanged, state }) => docChanged && change(state.doc.toString())),
-      ],
+      extensions: listExtensions(family, { onChange: (text) => change(text), onRun: () => run() }),
     });
     setView(created);
     return () => created.destroy();
   }, [family]);
 
   useLayoutEffect(() => {
-    // CodeMirror stores every line break as \n.
+    // Shows a source that was changed from outside. They are compared as documents, whose line breaks are all \n.
     if (!view || view.state.doc.eq(view.state.toText(source))) return;
     view.dispatch({
       changes: { from: 0, to: view.state.doc.length, insert: source },

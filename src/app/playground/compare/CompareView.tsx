@@ -1,3 +1,4 @@
+/** The Playground's comparison of the current run with pinned runs, which are copies that the user has kept. */
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../../content/documents/document.ts';
@@ -38,7 +39,9 @@ function RunPane({ index, picture, peers, session, error, editable, hasNumber }:
   const controller = useController();
   const label = useRunLabels()[index];
   const { panel } = usePlayground('document').view;
-  const followedChanges = useFollowedChanges()[index - 1] ?? [];
+  const pinnedIndex = index - 1;
+  // The edits of the current run that were also applied to this pinned one.
+  const followedChanges = useFollowedChanges()[pinnedIndex] ?? [];
   const failure = useStore(controller.clock.status, () => session?.error) ?? error;
   const [editTarget, setEditTarget] = useState<HTMLElement | null>(null);
   const header = (
@@ -46,7 +49,7 @@ function RunPane({ index, picture, peers, session, error, editable, hasNumber }:
       {editable ? (
         <div className="playground-run-name">
           <Menu label={label} className="text-button">
-            <Lazy load={loadPinnedRun} props={{ index: index - 1 }} />
+            <Lazy load={loadPinnedRun} props={{ index: pinnedIndex }} />
           </Menu>
         </div>
       ) : (
@@ -133,6 +136,17 @@ export function StageFrame({
   );
 }
 
+/** The data of the current run, followed by that of the pinned runs whose panes have added theirs. */
+function usePeers(session: LiveSession): Pick<PinnedPaneProps, 'peers' | 'addPeer'> {
+  const [others, setOthers] = useState<readonly RunData[]>([]);
+  const addPeer = useCallback((data: RunData) => {
+    setOthers((all) => [...all, data]);
+    return () => setOthers((all) => all.filter((other) => other !== data));
+  }, []);
+  const peers = useMemo(() => [session.data, ...others], [session, others]);
+  return { peers, addPeer };
+}
+
 /** The current run and the pinned runs side by side, with one clock, legend and colour scale. */
 export function CompareView({
   toolbarTarget,
@@ -146,12 +160,7 @@ export function CompareView({
   const { pinned } = document;
   const session = useSession();
 
-  const [others, setOthers] = useState<readonly RunData[]>([]);
-  const addPeer = useCallback((data: RunData) => {
-    setOthers((all) => [...all, data]);
-    return () => setOthers((all) => all.filter((other) => other !== data));
-  }, []);
-  const peers = useMemo(() => [session.data, ...others], [session, others]);
+  const { peers, addPeer } = usePeers(session);
   const picture = comparedPicture(catalog, document);
   const shown = pinned.slice(0, maxPanes - 1);
   if (picture === 'stage') return <StageFrame isCompared {...{ toolbarTarget, editable, children }} />;
@@ -161,15 +170,16 @@ export function CompareView({
         <Lazy load={loadRows} props={{ toolbarTarget }} />
       </div>
     );
+  const paneCount = shown.length + 1;
   const panesPerRow = picture === 'network' ? 2 : 1;
-  const hasSummary = isNarrow && shown.length + 1 > panesPerRow;
+  const hasSummary = isNarrow && paneCount > panesPerRow;
   const pane = { picture, peers, hasNumber: !hasSummary };
   return (
     <div className="playground-compare">
-      {hasSummary && <Summary count={shown.length + 1} />}
+      {hasSummary && <Summary count={paneCount} />}
       {picture === 'environment' && <Lazy load={loadPanelPicker} props={{}} />}
       <SideBySide
-        count={shown.length + 1}
+        count={paneCount}
         picture={picture}
         caption={`${headingOf(catalog, document).title}. Simulated.`}
         note={

@@ -12,17 +12,21 @@ import { MainControls, NamedControls, PHONE_CONTROLS } from './MainControls.tsx'
 const loadAllParameters = async () => (await import('./AllParameters.tsx')).AllParameters;
 
 const PREFERENCE = 'all-parameters';
+/** In local storage. A panel is open if it has a record, whose contents do not matter. */
 const openPanels = storedRecords<object>('murmuration.open-panel.', () => true);
 
-/** Whether All parameters is open. A wide editor remembers that, and opens it for a scenario that is neither an example nor a demo. */
+/**
+ * Whether the All parameters panel is open. The full editor on a wide screen remembers the user's choice. It also
+ * starts with the panel open for a scenario that has no sliders chosen for it, as examples and module demos do.
+ */
 export function useAllParameters(isNarrow: boolean, isEditor: boolean): Switch {
   const remembers = isEditor && !isNarrow;
   const isPreferred = useStore(openPanels.store, (panels) => panels.has(PREFERENCE));
   const { example, view } = usePlayground('opened');
   const hasOwnSliders = example !== undefined || view.subject !== undefined;
   const { isOn, set } = useDocumentSwitch(remembers && (isPreferred || !hasOwnSliders));
-  // Search has asked for a control.
-  if (usePlayground('revealed') !== null && !isOn) set(true);
+  const isRequestedBySearch = usePlayground('revealed') !== null;
+  if (isRequestedBySearch && !isOn) set(true);
   return {
     isOn,
     set(isOpen) {
@@ -35,7 +39,7 @@ export function useAllParameters(isNarrow: boolean, isEditor: boolean): Switch {
 export interface ColumnOptions {
   /** Parameter paths, family names (for pickers) and "seed". Default: the full editor, with Compare. */
   controls?: readonly string[];
-  /** The example's Try, shown under the slider that it changes. */
+  /** The change that an example suggests trying, shown under the slider that it changes. */
   suggestion?: ReactNode;
   /** Shown at the foot of the column. */
   footer?: ReactNode;
@@ -55,8 +59,8 @@ export function ControlColumn(props: ControlColumnProps): ReactNode {
   const isEditor = controls === undefined;
   const named = controls?.filter((path) => path !== 'seed');
   // One more control takes no more room than the button that would show it.
-  const hasMore = isEditor || (isNarrow && (named?.length ?? 0) > PHONE_CONTROLS + 1);
-  const isBrief = isNarrow && hasMore && !isOpen;
+  const hasToggle = isEditor || (isNarrow && (named?.length ?? 0) > PHONE_CONTROLS + 1);
+  const isBrief = isNarrow && hasToggle && !isOpen;
   useCommand(
     isEditor
       ? {
@@ -66,9 +70,10 @@ export function ControlColumn(props: ControlColumnProps): ReactNode {
         }
       : null,
   );
-  // A demo that opens clears the filter and unfolds the groups of its own sliders.
+  // `view.subject` is the kind of module that a demo shows. The module's id is the panel's key, so opening another
+  // demo clears the panel's filter and unfolds the groups of that demo's sliders.
   const { scenario, view } = usePlayground('opened');
-  const demo = view.subject && scenario[view.subject]?.id;
+  const demoModuleId = view.subject && scenario[view.subject]?.id;
   const showsAll = isEditor && isOpen;
   return (
     <section className="playground-controls" aria-label="Controls">
@@ -77,9 +82,9 @@ export function ControlColumn(props: ControlColumnProps): ReactNode {
       {isEditor && !isOpen && <MainControls isBrief={isBrief} suggestion={isNarrow ? null : suggestion} />}
       <div className="playground-actions">
         {isBrief && suggestion}
-        {hasMore && isOpen && <h2>All parameters</h2>}
+        {hasToggle && isOpen && <h2>All parameters</h2>}
         {/* One button opens and closes, so that it keeps the focus. */}
-        {hasMore && (
+        {hasToggle && (
           <button
             type="button"
             className={isOpen ? 'link playground-done' : 'button playground-all'}
@@ -91,7 +96,7 @@ export function ControlColumn(props: ControlColumnProps): ReactNode {
         )}
         <FaultsMenu canAddModules={isEditor} />
       </div>
-      {showsAll && <Lazy key={demo} load={loadAllParameters} props={{}} />}
+      {showsAll && <Lazy key={demoModuleId} load={loadAllParameters} props={{}} />}
       {!isOpen && !isNarrow && props.footer}
     </section>
   );

@@ -59,6 +59,29 @@ function MainView({ view, children }: { view: ViewName; children: ReactNode }): 
   );
 }
 
+interface ViewSelectProps {
+  views: readonly ViewName[];
+  current: ViewName;
+  onChange(view: ViewName): void;
+}
+
+function ViewSelect({ views, current, onChange }: ViewSelectProps): ReactNode {
+  return (
+    <select
+      className="select"
+      aria-label="View"
+      value={current}
+      onChange={({ target }) => onChange(views[target.selectedIndex])}
+    >
+      {views.map((name) => (
+        <option key={name} value={name}>
+          {capitalize(name)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
 /** The Playground as a slide: a column of text and controls, and the normal view's picture, panels and charts. */
 export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   const { heading, sidebar, shortcuts = true } = props;
@@ -79,6 +102,8 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   // The inspector takes the place of the side column.
   const hasSide = isPicture(main) && !selection;
   const hasChartsBelow = views.includes('charts') && !isChart && main !== 'code' && !hasSide;
+  // The Stage view lays out its own charts. Under any other picture, the slide does.
+  const hasChartsInStage = hasChartsBelow && picture === 'stage';
   const charts = <FrameCharts offered={views} limit={MAX_CHARTS} />;
   return (
     <EditableContext value={false}>
@@ -98,9 +123,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
             <section className="present-picture" aria-label={capitalize(main)}>
               <ErrorBoundary name={capitalize(main)}>
                 <MainView view={main}>
-                  {hasChartsBelow && picture === 'stage' && (
-                    <div className="playground-compare-charts">{charts}</div>
-                  )}
+                  {hasChartsInStage && <div className="playground-compare-charts">{charts}</div>}
                 </MainView>
               </ErrorBoundary>
             </section>
@@ -114,7 +137,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
                 maxCharts={MAX_CHARTS}
               />
             )}
-            {hasChartsBelow && picture !== 'stage' && <div className="present-charts">{charts}</div>}
+            {hasChartsBelow && !hasChartsInStage && <div className="present-charts">{charts}</div>}
           </div>
         </SlideLegendScope>
       </div>
@@ -125,20 +148,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
         </section>
       )}
       <PlaybackBar shortcuts={shortcuts} showsSeed={controls.includes('seed')}>
-        {views.length > 1 && (
-          <select
-            className="select"
-            aria-label="View"
-            value={main}
-            onChange={({ target }) => show(views[target.selectedIndex])}
-          >
-            {views.map((name) => (
-              <option key={name} value={name}>
-                {capitalize(name)}
-              </option>
-            ))}
-          </select>
-        )}
+        {views.length > 1 && <ViewSelect views={views} current={main} onChange={show} />}
       </PlaybackBar>
     </EditableContext>
   );

@@ -1,4 +1,6 @@
 /** Opens files in the Playground, and lets the user correct how a data file was read. */
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { AUTOMATIC_COLUMNS, type ImportOptions, kindOfPath } from '../../../input/kinds.ts';
 import { type ImportReport, summarizeReport } from '../../../input/report.ts';
 import { isProgramFile } from '../../../programs/file.ts';
@@ -21,6 +23,17 @@ const describeImport = (title: string, report: ImportReport): Report => ({
 export const previewDataFile = (file: File, options: ImportOptions): Promise<ImportPreview> =>
   callEditor((editor) => editor.previewFile(file, options));
 
+/** The open document with another scenario, and without the example and view settings of the previous one. */
+function withImportedScenario(controller: PlaygroundController, scenario: Scenario): PlaygroundDocument {
+  const { catalog, document } = controller.state;
+  // The user's own runs of the same task stay, so that two graphs or tables can be compared.
+  const pinned = document.pinned.filter(
+    (run) => !run.linked && run.scenario.environment.id === scenario.environment.id,
+  );
+  const view = { main: defaultPicture(catalog, scenario) };
+  return reviseDocument(catalog, { ...document, pinned, example: undefined, view }, scenario);
+}
+
 /** Opens a saved file, or puts a graph, data table, job shop, task list or workflow into a scenario that uses it. */
 export async function openDataFile(controller: PlaygroundController, request: ImportRequest): Promise<void> {
   const { file, options, path } = request;
@@ -32,18 +45,9 @@ export async function openDataFile(controller: PlaygroundController, request: Im
   if (!opened) return;
   const title = `Opened ${file.name}.`;
   if ('document' in opened) return openLoaded(controller, opened, title);
-  const { catalog, document } = controller.state;
-  // The user's own runs of the same task stay, so that two graphs or tables can be compared.
-  const pinned = document.pinned.filter(
-    ({ linked, scenario }) => !linked && scenario.environment.id === opened.scenario.environment.id,
-  );
-  const revised = reviseDocument(
-    catalog,
-    { ...document, pinned, example: undefined, view: { main: defaultPicture(catalog, opened.scenario) } },
-    opened.scenario,
-  );
+  const document = withImportedScenario(controller, opened.scenario);
   await controller.open(
-    { ...revised, view: opened.view ?? revised.view },
+    { ...document, view: opened.view ?? document.view },
     { report: { ...describeImport(title, opened.report), request } },
   );
 }
@@ -55,8 +59,8 @@ export async function openDataFile(controller: PlaygroundController, request: Im
 export async function openFile(controller: PlaygroundController, file: File, path?: string): Promise<void> {
   // A file whose kind is in doubt goes to the import dialog first.
   const asked = filesToAskAbout.get(file);
-  if (filesToAskAbout.delete(file))
-    return controller.store.setState({ importRequest: { file, options: {}, ...asked } });
+  const isInDoubt = filesToAskAbout.delete(file);
+  if (isInDoubt) return controller.store.setState({ importRequest: { file, options: {}, ...asked } });
   if (path === undefined) {
     // The file may be a program, belong to another section (such as a trace or a lesson), or hold measurements.
     if (isProgramFile(file.name))

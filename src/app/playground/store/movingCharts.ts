@@ -24,13 +24,14 @@ function spareCharts(catalog: Catalog, { scenario }: PlaygroundDocument): string
   const modules = demoFamilies
     .flatMap((family) => modulesOf(catalog, scenario).filter(({ path }) => path === family))
     .filter(({ family }) => family !== 'protocol' || !isProtocolSecondary);
-  const shown = modules.flatMap(({ description }) => description.demo?.view.charts ?? []);
-  const others = modules
+  const demoCharts = modules.flatMap(({ description }) => description.demo?.view.charts ?? []);
+  const metricCharts = modules
     .flatMap(({ path, description }) => description.metrics.map((metric) => ({ ...metric, path })))
+    // A metric that serves as an x-axis, such as the round, is not worth a chart.
     .filter(({ axis }) => !axis)
     .sort((a, b) => Number(b.primary ?? false) - Number(a.primary ?? false))
     .map(({ path, id }) => `${path}.${id}`);
-  return [...shown, ...others].filter(
+  return [...demoCharts, ...metricCharts].filter(
     (chart) => !chart.startsWith(AGENTS_PREFIX) && hasChart(catalog, scenario, chart),
   );
 }
@@ -42,15 +43,16 @@ function spareCharts(catalog: Catalog, { scenario }: PlaygroundDocument): string
 export async function findMovingCharts(
   catalog: Catalog,
   document: PlaygroundDocument,
-  run: (seconds: number) => Promise<Trial | null> | Trial | null,
+  runTrial: (seconds: number) => Promise<Trial | null> | Trial | null,
 ): Promise<string[]> {
   const charts = chartsOf(catalog, document);
   // `pace` is simulated seconds per second of playback.
   const { pace, start = 0, xAxis, window } = document.view;
   if (pace === undefined) return charts;
   const horizon = initialHorizon(document.view, pace);
-  const trial = await run(Math.min(horizon, start + pace * PLAYBACK_SECONDS.wanted));
-  if (!trial || trial.seconds < Math.min(horizon, start + pace * PLAYBACK_SECONDS.least)) return charts;
+  const timeAfter = (playbackSeconds: number): number => Math.min(horizon, start + pace * playbackSeconds);
+  const trial = await runTrial(timeAfter(PLAYBACK_SECONDS.wanted));
+  if (!trial || trial.seconds < timeAfter(PLAYBACK_SECONDS.least)) return charts;
   const valuesOf = (chart: string): number[] =>
     curveOf(trial, { chart, xAxis, horizon, window })?.y.filter(Number.isFinite) ?? [];
   const hasLine = (chart: string): boolean => valuesOf(chart).length >= MIN_POINTS;

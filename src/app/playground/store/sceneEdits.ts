@@ -1,4 +1,8 @@
-/** Turns edits of a scene into commands. Each function returns one edit, which is sent as one undo step. */
+/**
+ * Turns the user's edits of an environment's picture into commands: painting cells of a grid, and typing numbers
+ * into a table. The commands of one edit are sent as one undo step. A `cell` is an index into the grid, row by
+ * row, and its kind is a name such as "wall".
+ */
 import type { Board } from '../../../engine/contract/board.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
@@ -18,6 +22,7 @@ export const kindAt = ({ cells, cellKinds }: Board, cell: number): string => cel
 /** The kind that erasing leaves. */
 export const emptyKind = ({ cellKinds }: Board): string => cellKinds[0];
 
+/** Whether the cell is of a kind that the map must always have, such as a goal. */
 export const isRequired = (board: Board, cell: number): boolean =>
   board.required?.includes(kindAt(board, cell)) ?? false;
 
@@ -40,8 +45,10 @@ export function traceCells({ width }: Board, from: number, to: number): number[]
   const dy = Math.floor(to / width) - Math.floor(from / width);
   const steps = Math.abs(dx) + Math.abs(dy);
   return Array.from({ length: steps }, (_, index) => {
-    const across = Math.round(((index + 1) * Math.abs(dx)) / steps);
-    return from + Math.sign(dx) * across + Math.sign(dy) * (index + 1 - across) * width;
+    const taken = index + 1;
+    const horizontal = Math.round((taken * Math.abs(dx)) / steps);
+    const vertical = taken - horizontal;
+    return from + Math.sign(dx) * horizontal + Math.sign(dy) * vertical * width;
   });
 }
 

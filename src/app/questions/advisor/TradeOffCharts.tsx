@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Candidate } from '../../../content/advisor/recommend.ts';
 import type { Advice } from './store/advice.ts';
-import type { Colour } from '../../views/drawing/draw/palette.ts';
+import { BLUE, type Colour, OCHRE } from '../../views/drawing/draw/palette.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import { successDomain } from './successDomain.ts';
 
@@ -16,29 +16,37 @@ interface TradeOffChartsProps {
   onSelect: (candidate: Candidate) => void;
 }
 
-/** The advisor's scatter plots of each design's success against its cost and against its time. */
-export function TradeOffCharts({
-  advice: { all, front, recommendation },
-  selected,
-  onSelect,
-}: TradeOffChartsProps): ReactNode {
+interface PointGroup {
+  label: string;
+  colour: Colour;
+  members: Candidate[];
+}
+
+/** The series of a plot, of which the first is drawn on top. `front` is the Pareto front. */
+function groupCandidates({ front, recommendation }: Advice, visible: readonly Candidate[]): PointGroup[] {
   const recommended = recommendation?.design;
-  // Far worse designs would flatten the differences between those worth choosing.
-  const fitted = front.length > 0 ? all.filter((one) => front.includes(one) || one === selected) : all;
-  const domain = successDomain(fitted.map(({ success }) => success));
-  const visible = all.filter(({ success }) => success >= domain[0] && success <= domain[1]);
-  const hidden = all.length - visible.length;
-  // The first group is drawn on top.
-  const allGroups: { label: string; colour: Colour; members: Candidate[] }[] = [
-    { label: 'Best in the model', colour: 1, members: recommended ? [recommended] : [] },
-    { label: 'Pareto-optimal', colour: 0, members: front.filter((one) => one !== recommended) },
+  const groups: PointGroup[] = [
+    { label: 'Best in the model', colour: OCHRE, members: recommended ? [recommended] : [] },
+    { label: 'Pareto-optimal', colour: BLUE, members: front.filter((one) => one !== recommended) },
     {
       label: front.length > 0 ? 'Dominated or fails' : 'Fails',
       colour: 'muted',
       members: visible.filter((one) => !front.includes(one)),
     },
   ];
-  const groups = allGroups.filter(({ members }) => members.length > 0);
+  return groups.filter(({ members }) => members.length > 0);
+}
+
+/** The advisor's scatter plots of each design's success against its cost and against its time. */
+export function TradeOffCharts({ advice, selected, onSelect }: TradeOffChartsProps): ReactNode {
+  const { all, front } = advice;
+  const recommended = advice.recommendation?.design;
+  // The y-axis covers the Pareto front and the selection. Far worse designs would flatten the differences there.
+  const covered = front.length > 0 ? all.filter((one) => front.includes(one) || one === selected) : all;
+  const domain = successDomain(covered.map(({ success }) => success));
+  const visible = all.filter(({ success }) => success >= domain[0] && success <= domain[1]);
+  const hidden = all.length - visible.length;
+  const groups = groupCandidates(advice, visible);
   const series = groups.findIndex(({ members }) => selected && members.includes(selected));
   return (
     <div className="report-columns">

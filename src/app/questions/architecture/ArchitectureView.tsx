@@ -28,6 +28,7 @@ import { EffectsView } from './EffectsView.tsx';
 import { ExploreView } from './ExploreView.tsx';
 import './architecture.css';
 
+/** A design's simulated metrics, averaged over the benchmarks. */
 const overBenchmarks = (design: DesignId): MetricMeans =>
   Object.fromEntries(
     reportedMetrics.map((id) => [

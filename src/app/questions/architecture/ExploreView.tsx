@@ -6,7 +6,7 @@ import {
   SUCCESS_RANGE,
 } from '../../../content/documents/architectureLink.ts';
 import { encodeLink } from '../../../content/documents/link.ts';
-import { compareDesigns } from '../../../analysis/studies/sweep/comparison.ts';
+import { compareDesigns, type Result } from '../../../analysis/studies/sweep/comparison.ts';
 import { describeSeeds } from '../../../analysis/studies/sweep/summary.ts';
 import {
   architectureSweep,
@@ -25,6 +25,7 @@ import { SweepMap } from '../../views/sweep/SweepMap.tsx';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import { describePair } from './verdict.ts';
 
+/** Precomputed results, with one row for each single-agent success rate. */
 const mapRows: readonly MapResults[] = storedMap;
 
 const baselines: { value: BaselineId; label: string }[] = [
@@ -41,6 +42,22 @@ interface ExploreViewProps {
 const teamOf = ({ design }: ArchitectureState): TeamId =>
   teamIds.find((id) => id === design) ?? 'centralized';
 
+const playgroundHref = (state: ArchitectureState, design: DesignId): string =>
+  `#${encodeLink(architectureDocument(profileOf(state), design, state.baseline))}`;
+
+/** One architecture's row of the table. `result` is absent until it has been simulated. */
+function formatCells(result?: Result): string[] {
+  const mean = (metric: string): number => result?.sample.means[metric] ?? Number.NaN;
+  return [
+    result ? `${formatPercent(result.mean)} ± ${result.half.toFixed(1)}` : '–',
+    formatPercent(mean('architecture.overlooked'), 1),
+    formatPercent(mean('architecture.stateLost'), 1),
+    formatPercent(mean('architecture.onErrors'), 1),
+    formatNumber(mean('environment.tokens')),
+  ];
+}
+
+/** Simulates every architecture at the chosen point, and shows a verdict on the chosen team above a table of all. */
 function SimulatedTask({ state }: { state: ArchitectureState }): ReactNode {
   const profile = profileOf(state);
   const [{ samples, progress, error }] = useMeasurements([
@@ -49,35 +66,18 @@ function SimulatedTask({ state }: { state: ArchitectureState }): ReactNode {
   const sweep = architectureSweep([...teamIds, state.baseline], [state.parallel]);
   const comparison = compareDesigns(sweep, samples);
   const [{ results }] = comparison.columns;
-  const [{ verdict }] = compareDesigns(
-    architectureSweep([teamOf(state), state.baseline], [state.parallel]),
-    samples,
-  ).columns;
-  const rows = sweep.designs.map(({ id, label }) => {
-    const result = results.find(({ design }) => design.id === id);
-    const mean = (metric: string): number => result?.sample.means[metric] ?? Number.NaN;
-    return {
-      key: id,
-      header: (
-        <a href={`#${encodeLink(architectureDocument(profile, id as DesignId, state.baseline))}`}>{label}</a>
-      ),
-      cells: [
-        result ? `${formatPercent(result.mean)} ± ${result.half.toFixed(1)}` : '–',
-        formatPercent(mean('architecture.overlooked'), 1),
-        formatPercent(mean('architecture.stateLost'), 1),
-        formatPercent(mean('architecture.onErrors'), 1),
-        formatNumber(mean('environment.tokens')),
-      ],
-    };
-  });
+  const teamAgainstBaseline = architectureSweep([teamOf(state), state.baseline], [state.parallel]);
+  const [{ verdict }] = compareDesigns(teamAgainstBaseline, samples).columns;
+  const rows = sweep.designs.map(({ id, label }) => ({
+    key: id,
+    header: <a href={playgroundHref(state, id as DesignId)}>{label}</a>,
+    cells: formatCells(results.find(({ design }) => design.id === id)),
+  }));
+  const answer =
+    progress === 1 && verdict ? `In this model, ${describePair(sweep.metric, verdict)}` : 'Simulating…';
   return (
     <>
-      <output className="report-answer">
-        {error ??
-          (progress === 1 && verdict
-            ? `In this model, ${describePair(sweep.metric, verdict)}`
-            : 'Simulating…')}
-      </output>
+      <output className="report-answer">{error ?? answer}</output>
       <ReportTable
         caption="All architectures on this task"
         headers={[
@@ -146,10 +146,7 @@ export function ExploreView({ state, onChange }: ExploreViewProps): ReactNode {
         </div>
         <SimulatedTask state={state} />
         <p>
-          <a
-            className="button"
-            href={`#${encodeLink(architectureDocument(profileOf(state), teamOf(state), state.baseline))}`}
-          >
+          <a className="button" href={playgroundHref(state, teamOf(state))}>
             Open in Playground
           </a>
         </p>

@@ -7,39 +7,47 @@ import type { ChartSeries } from '../../views/charts/draw/types.ts';
 /** More lines than this cannot be told apart. */
 const MAX_COMPARED_MODELS = 6;
 const SUCCESS_AXIS = { label: 'Tasks solved', unit: '%' };
+/** The ways to use n attempts: take the most common answer, or count a task as solved if any attempt is right. */
 const KINDS = [
   { kind: 'vote', label: 'Vote', colour: 0 },
   { kind: 'pass', label: 'Pass@n', colour: 1 },
 ] as const;
 
+/** The recorded points and the forecast line for one way of using several attempts. */
+function recordedAndForecast(
+  report: ModelReport,
+  { kind, label, colour }: (typeof KINDS)[number],
+): ChartSeries[] {
+  const { forecast } = report;
+  const recorded = representativeCurve(report);
+  // A vote cannot be computed without the answers.
+  if (recorded[0][kind] === null) return [];
+  const forecastOf = (key: 'value' | 'low' | 'high'): number[] =>
+    forecast.map((point) => point[kind]?.[key] ?? Number.NaN);
+  return [
+    {
+      label: `${label}, recorded`,
+      colour,
+      mark: 'points',
+      x: recorded.map(({ n }) => n),
+      y: recorded.map((point) => point[kind] ?? Number.NaN),
+    },
+    {
+      label: `${label}, forecast`,
+      colour,
+      dashed: true,
+      x: forecast.map(({ n }) => n),
+      y: forecastOf('value'),
+      low: forecastOf('low'),
+      high: forecastOf('high'),
+    },
+  ];
+}
+
 /** The share of tasks solved against the attempts per task, recorded and forecast, for a vote and for pass@n. */
 export function GainChart({ report }: { report: ModelReport }): ReactNode {
   const { forecast } = report;
-  const curve = representativeCurve(report);
-  const series = KINDS.filter(({ kind }) => curve[0][kind] !== null).flatMap(
-    ({ kind, label, colour }): ChartSeries[] => {
-      const column = (key: 'value' | 'low' | 'high'): number[] =>
-        forecast.map((point) => point[kind]?.[key] ?? Number.NaN);
-      return [
-        {
-          label: `${label}, recorded`,
-          colour,
-          mark: 'points',
-          x: curve.map(({ n }) => n),
-          y: curve.map((point) => point[kind] ?? Number.NaN),
-        },
-        {
-          label: `${label}, forecast`,
-          colour,
-          dashed: true,
-          x: forecast.map(({ n }) => n),
-          y: column('value'),
-          low: column('low'),
-          high: column('high'),
-        },
-      ];
-    },
-  );
+  const series = KINDS.flatMap((kind) => recordedAndForecast(report, kind));
   if (report.checker)
     series.push({
       label: 'Your checker, forecast',

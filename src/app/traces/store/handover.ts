@@ -21,8 +21,11 @@ async function readHead(file: File): Promise<string> {
   const stream = isGzip ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream();
   const reader = stream.getReader();
   let head = '';
-  for (let chunk = await reader.read(); !chunk.done && head.length < HEAD_BYTES; chunk = await reader.read())
+  let chunk = await reader.read();
+  while (!chunk.done && head.length < HEAD_BYTES) {
     head += new TextDecoder().decode(chunk.value.subarray(0, HEAD_BYTES));
+    chunk = await reader.read();
+  }
   await reader.cancel();
   return head.replaceAll('\0', '');
 }
@@ -32,6 +35,7 @@ const readHeads = (files: readonly File[]): Promise<string[]> =>
 
 /** Whether the start of a file has names for a task column and for a mark or right answer. It is a cheap first test. */
 function hasAttemptColumns(head: string): boolean {
+  // Splitting at quotes and delimiters yields both a table's headers and JSON's keys, without parsing either.
   const words = [...new Set(head.slice(0, HEADER_CHARACTERS).split(/[",;|\t\n]/))].filter(
     ({ length }) => length < MAX_NAME_LENGTH,
   );

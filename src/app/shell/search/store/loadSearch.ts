@@ -3,7 +3,7 @@
  * commands and agents of the page on screen.
  */
 import { degree } from '../../../../engine/contract/graph.ts';
-import { listCommands } from '../../../common/commands.ts';
+import { listCommands, type PageCommand } from '../../../common/commands.ts';
 import { fetchManualPage, manualPages } from '../../../help/store/manual.ts';
 import { describeCatalog } from '../../../session/client.ts';
 import { listAgentNames, searchAgents } from '../../../session/findAgents.ts';
@@ -28,29 +28,32 @@ const LEADING_RESULTS = 3;
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
 
+/** Whether each word of the query starts a word of the command's label or keywords. */
+function matchesWords({ label, keywords = '' }: PageCommand, words: readonly string[]): boolean {
+  const known = wordsOf(`${label} ${keywords}`);
+  return words.every((word) => known.some((candidate) => candidate.startsWith(word)));
+}
+
+const toSearchItem = ({ label, help = '', keywords = '', run }: PageCommand): SearchItem => ({
+  kind: 'Command',
+  title: label,
+  description: help,
+  keywords,
+  target: run,
+});
+
 /** Adds the matching commands of the page on screen to a query's other results. */
 function withCommands(query: string, others: readonly SearchItem[]): SearchItem[] {
   const words = wordsOf(query);
   if (words.join('').length < MIN_QUERY_LENGTH) return [...others];
   const items = listCommands()
-    .filter(({ label, keywords = '' }) => {
-      const known = wordsOf(`${label} ${keywords}`);
-      return words.every((word) => known.some((candidate) => candidate.startsWith(word)));
-    })
-    .map(
-      ({ label, help = '', keywords = '', run }): SearchItem => ({
-        kind: 'Command',
-        title: label,
-        description: help,
-        keywords,
-        target: run,
-      }),
-    );
-  const isNamed = ({ title }: SearchItem): boolean => wordsOf(title).join() === words.join();
+    .filter((command) => matchesWords(command, words))
+    .map(toSearchItem);
+  const isExactMatch = ({ title }: SearchItem): boolean => wordsOf(title).join() === words.join();
   return [
-    ...items.filter(isNamed),
+    ...items.filter(isExactMatch),
     ...others.slice(0, LEADING_RESULTS),
-    ...items.filter((item) => !isNamed(item)),
+    ...items.filter((item) => !isExactMatch(item)),
     ...others.slice(LEADING_RESULTS),
   ];
 }
