@@ -98,12 +98,16 @@ function isUnchecked(values: Record<string, Value>, scenario: Scenario): boolean
   const { environment, population, faults = [], remedies = [] } = scenario;
   const hasPerfectSteps = population?.skill === 1 && environment.difficulty === 0 && environment.spread === 0;
   const hasReviews = values.checks !== 'never';
-  const hasRepeats = values.again !== 1 || values.tries === 'all';
+  const hasSeveralPasses = values.again !== 1;
+  const hasRepeats = hasSeveralPasses || values.tries === 'all';
   const hasChecks = values.tests || hasReviews || hasRepeats;
   return hasPerfectSteps && !hasChecks && values.stateLoss === 0 && faults.length + remedies.length === 0;
 }
 
-/** The measure of a relay, with its closed form and what the real model kept. */
+/**
+ * What the Scaling view measures for a relay. If the closed form applies, it is drawn too, and so is the
+ * share that the chosen real LLM kept.
+ */
 export function relayScaling(values: Record<string, Value> & RelayValues, scenario: Scenario): Scaling {
   const scaling: Scaling = { measures: [intactMeasure], isExclusive: true };
   if (!isUnchecked(values, scenario)) return scaling;
@@ -113,6 +117,9 @@ export function relayScaling(values: Record<string, Value> & RelayValues, scenar
   };
   if (values.handoffModel === 'custom') return { ...scaling, formulas: { intact: formula } };
   const { name, intact } = relayModels[values.handoffModel];
-  const recorded = { label: name, at: (n: number) => intact[RECORDED_REWRITES.indexOf(n - 1)] ?? Number.NaN };
+  // NaN for a number of rewrites that the paper does not report.
+  const recordedPercent = (agents: number): number =>
+    intact[RECORDED_REWRITES.indexOf(agents - 1)] ?? Number.NaN;
+  const recorded = { label: name, at: recordedPercent };
   return { ...scaling, formulas: { intact: formula }, recorded: { intact: recorded } };
 }

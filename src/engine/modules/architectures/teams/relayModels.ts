@@ -68,6 +68,10 @@ export const relayModels: Readonly<Record<RelayModelId, RelayModel>> = {
  */
 export function keptShare({ loss, variation }: RelayLoss, rewrites: number): number {
   let share = 1;
-  for (let done = 0; done < rewrites; done++) share *= 1 - loss / (1 + (done * variation) / (1 - variation));
+  for (let k = 0; k < rewrites; k++) {
+    // This equals a / (a + b + k), and also holds for a variation of 0, where a and b are infinite.
+    const lostShare = loss / (1 + (k * variation) / (1 - variation));
+    share *= 1 - lostShare;
+  }
   return share;
 }

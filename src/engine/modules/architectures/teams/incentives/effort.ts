@@ -64,7 +64,9 @@ export function weighFullEffort(
 ): { gain: number; cost: number } {
   const offset = agent * EFFORT_LEVELS.length;
   const cost = fullCost[agent] * (1 - EFFORT_LEVELS[0]);
-  return { gain: utility[offset + FULL_EFFORT] - utility[offset] + cost, cost };
+  // Utility is earnings minus cost, so adding the cost back leaves the extra earnings.
+  const extraUtility = utility[offset + FULL_EFFORT] - utility[offset];
+  return { gain: extraUtility + cost, cost };
 }
 
 export function recordFullCost({ fullCost }: EffortLearner, agent: number, cost: number): void {
@@ -94,7 +96,10 @@ export function preferredEffortLevel(learner: EffortLearner, agent: number): num
   return best;
 }
 
-/** The estimate is a sample mean at first, and an exponential moving average later. */
+/**
+ * Learns from the utility that a task gave the agent at an effort level. The estimate is a sample mean at
+ * first, and an exponential moving average later.
+ */
 export function updateUtility(
   { utility, trials, recent }: EffortLearner,
   host: Host,
@@ -107,6 +112,7 @@ export function updateUtility(
   trials[index] += 1;
   const stepSize = Math.min(1, Math.max(1 / trials[index], MIN_STEP_SIZE * host.traits.stepSize[agent]));
   utility[index] += stepSize * (observed - utility[index]);
+  // Each task is one trial of some level.
   const tasks = EFFORT_LEVELS.reduce((sum, _, other) => sum + trials[offset + other], 0);
   recent[agent] += (EFFORT_LEVELS[level] - recent[agent]) / Math.min(tasks, METRIC_WINDOW);
 }

@@ -1,3 +1,4 @@
+/** Shows on the nodes of the network view how much effort selfish agents have learned to make, and why. */
 import type { Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { effortAt, type EffortLearner, hasLearned, preferredEffortLevel, weighFullEffort } from './effort.ts';

@@ -16,12 +16,13 @@ export function startDebate(team: Team, group: Group, agents: readonly number[],
   const { models, work } = run.task.steps[step];
   const tokens = work * turnTokens(team, agents.length * values.summarySize);
   const flightSeconds = values.messageTurns * values.turnSeconds;
+  const [collector] = agents;
   let longest = 0;
   for (const agent of agents) {
-    if (agent !== agents[0])
+    if (agent !== collector)
       recordMessage(team, {
         kind: RESULT,
-        from: agents[0],
+        from: collector,
         to: agent,
         steps: [step],
         seconds: flightSeconds,
@@ -55,10 +56,11 @@ export function finishDebate(
   if (totalWeight === 0) return;
   clearVotes(votes, step);
   for (const { agent, result: previous } of answers) {
-    // `host.dice` leaves the agents' random streams alone, so their first answers match a plain vote's.
+    // The module's random stream is used instead of the agents' own, so their first answers match a plain vote's.
     const adoptsCorrect = host.dice.uniform() * totalWeight < correctWeight;
     const side = adoptsCorrect ? correct : wrong;
     const source = side[host.dice.below(side.length)];
+    // A dishonest agent may report something other than the answer that it adopts.
     const result = reportedResult(team, agent, step, source.result);
     run.results[resultIndex(run, agent, step)] = result;
     totals.lastResult[agent] = source.result === RIGHT ? RIGHT : WRONG;

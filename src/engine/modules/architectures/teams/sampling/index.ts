@@ -91,22 +91,30 @@ function startTurns(team: Team<Values>, group: Group, agents: readonly number[],
   return true;
 }
 
-/** The agents that attempt the step next. */
+/** The agents that attempt the step next. Empty if the strategy needs no further attempt. */
 function chooseAgents(team: Team<Values>, group: Group, agents: readonly number[], step: number): number[] {
-  const { host, designValues, run } = team;
-  const answers = group.attemptsStarted[step];
-  const waiting = agents.filter((agent) => run.results[resultIndex(run, agent, step)] === OPEN);
+  const { designValues, run } = team;
+  const unasked = agents.filter((agent) => run.results[resultIndex(run, agent, step)] === OPEN);
+  if (designValues.strategy === 'lead') return askUntilLead(team, group, unasked, step);
+  const cheap = unasked.filter((agent) => agent !== run.strongAgent);
+  if (group.attemptsStarted[step] === 0 && cheap.length > 0) return cheap;
+  // Only a cascade has a strong agent.
+  return unasked.includes(run.strongAgent) ? escalateIfDisputed(team, group, step) : [];
+}
+
+/** Asks one more agent, unless the most common answer is far enough ahead. */
+function askUntilLead(team: Team<Values>, group: Group, unasked: readonly number[], step: number): number[] {
   const [most, second] = topCounts(group.votes, step);
-  if (designValues.strategy === 'lead') {
-    if (most - second >= designValues.lead || waiting.length === 0) return [];
-    if (answers > 0) host.log?.followed(waiting[0], RULES.askAnother);
-    return [waiting[0]];
-  }
-  const cheap = waiting.filter((agent) => agent !== run.strongAgent);
-  if (answers === 0 && cheap.length > 0) return cheap;
-  // Only a cascade has a strong agent, so the other strategies end here.
-  const isUnanimous = answers > 0 && most === answers;
-  if (isUnanimous || !waiting.includes(run.strongAgent)) return [];
+  if (most - second >= team.designValues.lead || unasked.length === 0) return [];
+  if (group.attemptsStarted[step] > 0) team.host.log?.followed(unasked[0], RULES.askAnother);
+  return [unasked[0]];
+}
+
+/** Asks the agent with the strong model, unless all cheap answers agree. */
+function escalateIfDisputed({ host, run }: Team, group: Group, step: number): number[] {
+  const answers = group.attemptsStarted[step];
+  const [most] = topCounts(group.votes, step);
+  if (answers > 0 && most === answers) return [];
   host.log?.followed(run.strongAgent, RULES.escalate);
   return [run.strongAgent];
 }

@@ -52,7 +52,10 @@ export function isAnyIdle({ host: { alive }, run: { busy } }: Team, agents: read
   return false;
 }
 
-/** The worker whose stage contains a sequential step, if the steps are divided and it is idle; else -1. */
+/**
+ * With `dividesChains`, each worker owns one stretch (a stage) of the sequential steps. Returns the owner of
+ * this step if it is idle, and otherwise -1.
+ */
 export function findStageWorker(team: Team<Values>, { members }: Group, step: number): number {
   const { host, designValues, run } = team;
   if (designValues.giving !== 'turn' || !designValues.dividesChains) return -1;
@@ -62,19 +65,26 @@ export function findStageWorker(team: Team<Values>, { members }: Group, step: nu
   return host.alive[worker] && !run.busy[worker] ? worker : -1;
 }
 
-/** The best candidate for a step (the first on a tie), or -1. One must be idle, but a busy one may win. */
+/**
+ * The best candidate for a step (the first on a tie), or -1. Call it only while some candidate is idle. It
+ * may still choose a busy one that is worth waiting for.
+ */
 export function chooseWorker(team: Team<Values>, candidates: readonly number[], step: number): number {
   const { giving: allocation, assign } = team.designValues;
   if (assign) return applyRule(team, assign, candidates, step);
   if (allocation === 'turn') return findFirstAvailable(team, candidates);
   if (allocation === 'bids') return findBestBidder(team, candidates, step);
-  return findMostSkilledIdle(team, candidates, step, allocation === 'learned');
+  return findMostSkilledIdle(team, candidates, step, allocation);
 }
 
+/** The rest of the agent's current attempt, plus the time to read the task if it has not yet. */
 const secondsUntilReady = (team: Team, agent: number): number =>
   (team.run.busy[agent] ? team.run.endsAt[agent] - team.host.now : 0) + readingSeconds(team, agent);
 
-/** A worker stays busy until its report has arrived. A review, whose end is not recorded, takes as long as a report. */
+/**
+ * The wait that a user's rule is told of. A worker stays busy until its report has arrived. One that is busy
+ * beyond that is reviewing, which takes as long as a report.
+ */
 function secondsUntilFree(team: Team, agent: number): number {
   if (!team.run.busy[agent]) return 0;
   const reportSeconds = turnsToSeconds(team, agent, team.values.messageTurns);
@@ -133,16 +143,17 @@ function findMostSkilledIdle(
   { host, run, reputation }: Team,
   candidates: readonly number[],
   step: number,
-  usesReputation: boolean,
+  allocation: 'skill' | 'learned',
 ): number {
   const skillType = run.task.steps[step].skill;
   let best = -1;
   let highestSkill = -Infinity;
   for (const agent of candidates) {
     if (!host.alive[agent] || run.busy[agent]) continue;
-    const skill = usesReputation
-      ? sampleAccuracy(reputation, host, skillType, agent)
-      : agentSkill(host.traits, agent, skillType);
+    const skill =
+      allocation === 'learned'
+        ? sampleAccuracy(reputation, host, skillType, agent)
+        : agentSkill(host.traits, agent, skillType);
     if (skill > highestSkill) {
       best = agent;
       highestSkill = skill;

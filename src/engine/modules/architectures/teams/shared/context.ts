@@ -1,9 +1,15 @@
-/** An agent's context window, and the token and time cost of its turns. */
+/**
+ * An agent's context window, and the token and time cost of its turns. A turn is one LLM call. The size of a
+ * context is counted in step results.
+ */
 import { OWN_RESULT, resultIndex, type Team } from './state.ts';
 
-/** An agent's own result takes its full size. A received or compacted one takes only a summary's. */
+/** The `source` of a result that is not in the context. RECEIVED_RESULT and OWN_RESULT rank above it. */
+const ABSENT = 0;
+
+/** An agent's own result takes its full size (`evidence`). A received or compacted one takes a summary's. */
 function sizeInContext({ run, values }: Team, step: number, source: number): number {
-  if (source === 0) return 0;
+  if (source === ABSENT) return 0;
   const isFullSize = source === OWN_RESULT && !values.compactsContext;
   return run.task.steps[step].evidence * (isFullSize ? 1 : values.summarySize);
 }

@@ -15,7 +15,10 @@ export function commonDrawsFor({ host, values, run }: Team, step: number): Commo
   return run.commonDraws[step];
 }
 
-/** Partial attempts that add up to one full attempt share a draw: the k-th of every agent. */
+/**
+ * If agents split the reasoning of one full attempt, their partial attempts succeed or fail together. So
+ * every agent's k-th attempt at a step gets the same uniform draw. `attempt` counts from 1.
+ */
 export function jointDrawFor({ host, run }: Team, step: number, attempt: number): number {
   run.jointDraws ??= run.task.steps.map(() => []);
   const draws = run.jointDraws[step];

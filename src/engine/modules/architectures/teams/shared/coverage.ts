@@ -1,4 +1,8 @@
-/** Omissions: the parallel subtasks that agents fail to notice when they read a task, and so never attempt. */
+/**
+ * Omissions: the parallel subtasks that agents fail to notice when they read a task, and so never attempt.
+ * Tests and retries cannot repair an omission, because no agent knows of it. Each team design calls
+ * `planSubtasks` when it starts a task.
+ */
 import type { Workload } from '../../../../contract/task.ts';
 import { agentSkill, meanErrorRate } from '../../../tasks/success.ts';
 import { commonDrawsFor } from './correlation.ts';
@@ -13,40 +17,60 @@ export const overlookProbability = (
 ): number => Math.min(overlook, meanErrorRate(workload, tools, skill));
 
 /**
- * Draws the parallel subtasks that all `readers` of the task overlook, and removes them from the group's
- * plan. Tests and retries cannot repair an omission, because no agent knows of it. Tasks whose steps are
- * listed in advance have none.
+ * The latest result of `overlookProbability`, which is slow. Within a task it depends only on the skill, because
+ * the steps of a generated task all have the same number of tools.
  */
+interface ProbabilityCache {
+  skill: number;
+  probability: number;
+}
+
+/** Draws the parallel subtasks that all `readers` of the task overlook, and removes them from the group's plan. */
 export function planSubtasks(team: Team, group: Group, readers: readonly number[]): void {
-  const { host, values, run } = team;
+  const { values, run } = team;
   const { steps, workload } = run.task;
+  // Only a generated task has a `workload`. The steps of any other are listed in advance, so none is overlooked.
   if (workload === undefined || values.overlook === 0 || readers.length === 0) return;
   if (run.trail) for (const reader of readers) run.trail.planners.push(reader);
-  // One reader's probability is cached until the skill changes. A generated task's steps share their tool count.
-  let cachedSkill = Number.NaN;
-  let missedByOne = 0;
+  const cache: ProbabilityCache = { skill: Number.NaN, probability: 0 };
+  // A plan always keeps at least one step.
+  const maxOverlooked = steps.length - 1;
   for (let step = 0; step < steps.length; step++) {
     if (run.roles[step] !== 'parallel') continue;
-    const common = commonDrawsFor(team, step);
-    const draw = common?.overlook ?? host.dice.uniform();
-    // No reader's probability exceeds `overlook`.
-    if (draw >= values.overlook) continue;
-    // The step is overlooked if the draw is below the probability that all readers miss it. With a common draw,
-    // that is the best reader's. Otherwise the readers overlook independently.
-    let missedByAll = 1;
-    for (let i = 0; i < readers.length && draw < missedByAll; i++) {
-      const skill = agentSkill(host.traits, readers[i], steps[step].skill);
-      if (skill !== cachedSkill) {
-        cachedSkill = skill;
-        missedByOne = overlookProbability(values.overlook, workload, steps[step].tools, skill);
-      }
-      missedByAll = common ? Math.min(missedByAll, missedByOne) : missedByAll * missedByOne;
-    }
-    // A plan always has at least one step.
-    if (draw < missedByAll && group.overlooked.length < steps.length - 1) group.overlooked.push(step);
+    const isOverlooked = drawIsOverlooked(team, workload, readers, step, cache);
+    if (isOverlooked && group.overlooked.length < maxOverlooked) group.overlooked.push(step);
   }
-  // Accepting an overlooked step unblocks the steps that depend on it.
+  // An overlooked step counts as done once it is ready, so that the steps that depend on it can start.
   for (const step of group.overlooked) if (steps[step].needs.length === 0) acceptStep(team, group, step);
+}
+
+/** Whether one uniform draw falls below the probability that all readers miss the step. */
+function drawIsOverlooked(
+  team: Team,
+  workload: Workload,
+  readers: readonly number[],
+  step: number,
+  cache: ProbabilityCache,
+): boolean {
+  const { host, values, run } = team;
+  const commonDraws = commonDrawsFor(team, step);
+  const draw = commonDraws?.overlook ?? host.dice.uniform();
+  // A shortcut: no reader's probability exceeds `overlook`.
+  if (draw >= values.overlook) return false;
+  const { skill: skillType, tools } = run.task.steps[step];
+  let allMiss = 1;
+  for (let i = 0; i < readers.length; i++) {
+    const skill = agentSkill(host.traits, readers[i], skillType);
+    if (skill !== cache.skill) {
+      cache.skill = skill;
+      cache.probability = overlookProbability(values.overlook, workload, tools, skill);
+    }
+    // If their errors are correlated on this step, all miss it when the best reader does.
+    if (commonDraws) allMiss = Math.min(allMiss, cache.probability);
+    else allMiss *= cache.probability;
+    if (draw >= allMiss) return false;
+  }
+  return true;
 }
 
 /** Subtasks that are missing from every group's plan. */

@@ -5,7 +5,10 @@ import type { TeamValues } from './params.ts';
 import type { Team } from './state.ts';
 import type { PeerCheckTest } from './stepGlyphs.ts';
 
-/** The coordination logic of one architecture. A pass is over when a hook leaves no turn in progress. */
+/**
+ * The coordination logic of one team architecture, as `defineTeam` takes it. A pass is one try at the whole
+ * task, and a turn is one LLM call. A pass is over when a hook leaves no turn in progress.
+ */
 export interface Design<V extends TeamValues = TeamValues> {
   /** Starts a pass over the task with the available agents. */
   start(team: Team<V>, members: readonly number[]): void;
@@ -17,7 +20,7 @@ export interface Design<V extends TeamValues = TeamValues> {
   onCrash?(team: Team<V>, agent: number, step: number): void;
   /** For a design that does not offer all parameters of a team: supplies the others. */
   toTeamValues?(values: V): TeamValues;
-  /** How the stage arranges the agents. Without it, they stand side by side and each works alone. */
+  /** How the team view arranges the agents. Without it, they stand side by side and each works alone. */
   structure?(values: V): TeamStructure;
   agentName?(agent: number): string | undefined;
   /** The agent that another one reports to, where the agents form a tree under agent 0. */

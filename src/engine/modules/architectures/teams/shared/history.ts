@@ -1,4 +1,7 @@
-/** Recent votes, kept in recorded runs only, for the grid of votes. */
+/**
+ * The team's latest votes, which a scene shows as a grid of agents by steps. They are kept only in runs that
+ * are recorded for display.
+ */
 import type { StepModels } from '../../../../contract/task.ts';
 import { mostCommon, topCounts } from '../../../remedies/shared/vote.ts';
 import { combineVotes } from './aggregation.ts';
@@ -18,7 +21,7 @@ export interface Ballot {
   /** False if tests or a stronger model can overrule the most common answer. */
   isPlurality: boolean;
   isCascade: boolean;
-  /** For a benchmark's task, by agent: whether it has the strong model, and whether that is usually wrong here. */
+  /** For a benchmark's task, by agent: whether it has the strong model, and whether its model usually fails this task. */
   models?: readonly { isStrong: boolean; isHard: boolean }[];
 }
 
@@ -37,20 +40,25 @@ function describeModel(
   return { isStrong: odds === models.strong, isHard: odds.success < 0.5 };
 }
 
-/** Adds a task that is being submitted. */
+/** Adds one ballot for each step of a task that is being submitted, if a vote decides its answer. */
 export function addToHistory({ ballots }: History, team: Team): void {
   const { host, values, run } = team;
   const { steps, serial } = run.task;
   // On a benchmark, one agent's answers are shown too, for comparison with a vote.
   const hasVoters = !run.isSolo || steps[0].models !== undefined;
   const hasVote = values.aggregation !== undefined && values.aggregation !== 'concatenate';
-  if (run.trail === null || !hasVote || !hasVoters) return;
+  const isRecorded = run.trail !== null;
+  if (!isRecorded || !hasVote || !hasVoters) return;
   const votes = combineVotes(team);
+  // `strongAgent` is the last agent in a cascade, and otherwise -1. A cascade of one agent has no cheap model.
   const isCascade = run.strongAgent > 0;
   const isPlurality = !values.hasTests && run.strongAgent < 0;
-  const length = Math.min(host.n, MAX_SCENE_AGENTS);
+  const shownAgents = Math.min(host.n, MAX_SCENE_AGENTS);
   for (let step = 0; step < steps.length; step++) {
-    const byAgent = Array.from({ length }, (_, agent) => run.results[resultIndex(run, agent, step)]);
+    const byAgent = Array.from(
+      { length: shownAgents },
+      (_, agent) => run.results[resultIndex(run, agent, step)],
+    );
     const name = steps.length === 1 ? `Task ${serial + 1}` : `Task ${serial + 1}, step ${step + 1}`;
     const stepModels = steps[step].models;
     const models = stepModels && byAgent.map((_, agent) => describeModel(team, stepModels, agent));

@@ -1,3 +1,4 @@
+/** The metrics that every team design has: where its tokens and time go, and why its tasks fail. */
 import type { Metric } from '../../../../contract/metric.ts';
 import { LISTENING, UNDERSTANDING, WORKING } from '../../../../contract/work.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
@@ -35,6 +36,7 @@ const failures: { cause: FailureCause; id: string; label: string; help: string }
   { cause: 'crash', id: 'Crash', label: 'crash', help: 'a crashed agent' },
 ];
 
+/** Each has a value only once a task has been submitted. */
 const perTaskMetrics: readonly Metric<MetricSource>[] = [
   ...activities.map(({ types, id, label, help }) => ({
     id: `tokens${id}`,

@@ -2,6 +2,7 @@
 import type { Cause } from '../../../../contract/causes.ts';
 import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
 import type { ReplayStep, TaskReplay } from '../../../../contract/replay.ts';
+import type { StepModels } from '../../../../contract/task.ts';
 import { agentSkill } from '../../../tasks/success.ts';
 import type { Design } from './design.ts';
 import { oddsOf } from './modelAttempts.ts';
@@ -9,7 +10,7 @@ import type { TeamValues } from './params.ts';
 import type { Team } from './state.ts';
 import type { Trail } from './trail.ts';
 
-/** The stage has no room for a letter on more agents. */
+/** The view marks each agent's specialty with a letter, and has no room for that on more agents. */
 const MAX_SPECIALISTS = 64;
 
 /** The skill type at which an agent is best, or -1 if it is equally good at all. */
@@ -22,6 +23,20 @@ function findSpecialty({ traits }: Host, agent: number): number {
 const isDishonest = ({ traits, byzantine }: Host, agent: number): boolean =>
   traits.honesty[agent] < 1 || byzantine[agent] === LYING || byzantine[agent] === EQUIVOCATING;
 
+/** The crashes during the task. An agent that was already down is shown as crashing at its start. */
+function listCrashes({ host, run }: Team, trail: Trail, agents: readonly number[]): Trail['crashes'] {
+  const crashed = new Set(trail.crashes.map(({ agent }) => agent));
+  const downThroughout = agents.filter((agent) => !host.alive[agent] && !crashed.has(agent));
+  return [...downThroughout.map((agent) => ({ agent, at: run.startedAt })), ...trail.crashes];
+}
+
+/** For a task with a cheap and a strong LLM: which agents use the strong one, and the price of each. */
+const describeModels = (team: Team, models: StepModels, agents: readonly number[]): TaskReplay['models'] => ({
+  strong: agents.filter((agent) => oddsOf(team, models, agent) === models.strong),
+  cheapPrice: models.cheap.price,
+  strongPrice: models.strong.price,
+});
+
 export function createReplay<V extends TeamValues>(
   team: Team<V>,
   design: Design<V>,
@@ -32,8 +47,6 @@ export function createReplay<V extends TeamValues>(
   const { readings, attempts, aborted, reviews, debates, messages } = trail;
   const { models } = run.task.steps[0];
   const agents = Array.from({ length: host.n }, (_, agent) => agent);
-  const crashed = new Set(trail.crashes.map(({ agent }) => agent));
-  const downThroughout = agents.filter((agent) => !host.alive[agent] && !crashed.has(agent));
   const hasSpecialties = host.traits.skills > 1 && host.n <= MAX_SPECIALISTS;
   // Agent 0 is the root, and counts as its own manager.
   const managerOf = (agent: number): number =>
@@ -49,13 +62,9 @@ export function createReplay<V extends TeamValues>(
     orchestrator: run.isSolo ? -1 : run.orchestrator,
     managers: design.managerOf && agents.map(managerOf),
     specialties: hasSpecialties ? agents.map((agent) => findSpecialty(host, agent)) : undefined,
-    models: models && {
-      strong: agents.filter((agent) => oddsOf(team, models, agent) === models.strong),
-      cheapPrice: models.cheap.price,
-      strongPrice: models.strong.price,
-    },
+    models: models && describeModels(team, models, agents),
     dishonest: run.isSolo ? [] : agents.filter((agent) => isDishonest(host, agent)),
-    crashes: [...downThroughout.map((agent) => ({ agent, at: run.startedAt })), ...trail.crashes],
+    crashes: listCrashes(team, trail, agents),
     readings,
     attempts,
     aborted,

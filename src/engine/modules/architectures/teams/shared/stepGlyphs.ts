@@ -1,4 +1,7 @@
-/** Shows in the network who has which step of the current task. */
+/**
+ * The captions and badges (glyphs) on the nodes of the network view that say which step of the current task
+ * each agent has. Steps are shown numbered from 1.
+ */
 import type { Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { TaskRun } from './state.ts';
@@ -20,13 +23,14 @@ function describeLatest(
   agent: number,
   isCheck: IsCheck,
 ): string | undefined {
-  const review = trail?.reviews.findLast((one) => one.agent === agent);
+  const review = trail?.reviews.findLast((event) => event.agent === agent);
   if (review) return `${review.isRejected ? 'rejected' : 'accepted'} step ${review.step + 1}`;
-  const attempt = trail?.attempts.findLast((one) => one.agent === agent);
+  const attempt = trail?.attempts.findLast((event) => event.agent === agent);
   if (!attempt) return undefined;
   const step = `step ${attempt.step + 1}`;
   if (attempt.cause === 'copied') return `adopted a peer’s ${step}`;
-  if (orchestrator < 0) return `did ${step}`;
+  const hasOrchestrator = orchestrator >= 0;
+  if (!hasOrchestrator) return `did ${step}`;
   if (isCheck(attempt.step)) return `checked ${step}`;
   if (groups.at(0)?.accepted[attempt.step]) return `${step} accepted`;
   const madeFirstAttempt = owners[attempt.step] === agent;
@@ -37,7 +41,7 @@ function describeLatest(
 function describeWork(run: TaskRun, agent: number, isCheck: IsCheck): string | undefined {
   const step = run.currentStep[agent];
   if (isCheck(step)) return `step ${step + 1} of Agent ${run.owners[step]}`;
-  if (step >= 0) return `step ${step + 1}${run.attemptsEnded[step] > 0 ? ' again' : ''}`;
+  if (step >= 0) return run.attemptsEnded[step] > 0 ? `step ${step + 1} again` : `step ${step + 1}`;
   if (run.reviewing[agent] >= 0) return `reviews step ${run.reviewing[agent] + 1}`;
   if (agent === run.orchestrator && run.busy[agent]) return `plans task ${run.task.serial + 1}`;
   return describeLatest(run, agent, isCheck);
@@ -51,8 +55,11 @@ export const stepCaption = <V>(isPeerCheck?: PeerCheckTest<V>): Glyph<TaskInProg
   kind: 'caption',
   label: 'Current step',
   applies: isCooperative,
-  read: ({ run }, _host, values, agent) =>
-    run ? describeWork(run, agent, (step) => isPeerCheck?.(run, values, agent, step) ?? false) : undefined,
+  read({ run }, _host, values, agent) {
+    if (!run) return undefined;
+    const isCheck: IsCheck = (step) => isPeerCheck?.(run, values, agent, step) ?? false;
+    return describeWork(run, agent, isCheck);
+  },
 });
 
 /** For a tree, whose leaves have no room for captions. */
@@ -60,6 +67,7 @@ export const stepBadge: Glyph<TaskInProgress> = {
   kind: 'badge',
   label: 'Step in work or review',
   read({ run }, _host, _values, agent) {
+    // Each is -1 unless the agent is attempting or reviewing a step.
     const step = run ? Math.max(run.currentStep[agent], run.reviewing[agent]) : -1;
     return step < 0 ? undefined : step + 1;
   },

@@ -1,3 +1,7 @@
+/**
+ * What a team has spent and how its tasks ended. Submitting a task adds to the totals, and `metrics.ts` reads
+ * them.
+ */
 /** The activity type after those of `contract/work.ts`: an attempt at a step that was attempted before. */
 export const REWORK = 3;
 

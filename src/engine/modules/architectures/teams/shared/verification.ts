@@ -1,3 +1,7 @@
+/**
+ * Imperfect checks of a step's result, by automated tests or by a reviewer: their parameters and their
+ * verdict.
+ */
 import { number, toggle } from '../../../../contract/params.ts';
 import type { Chance } from '../../../../contract/chance.ts';
 

@@ -1,3 +1,4 @@
+/** The exact error rate of a plurality vote among independent agents, for comparison with a simulated team. */
 import { exp, lgamma, log, sqrt } from '../../../../math/index.ts';
 
 /** Larger votes give NaN, because the sum has about n² terms. */
