@@ -1,6 +1,10 @@
 /**
- * Repeated attempts of one LLM at a set of tasks. Each task has its own success probability, drawn from a Beta
- * distribution, and its wrong answers repeat as in a Chinese restaurant process.
+ * Closed forms for how often n attempts of one LLM solve a task: by any attempt (`passProbability`) or by a
+ * vote (`voteProbability`). The `attempts` environment simulates the same model, and draws these curves
+ * beside its results.
+ *
+ * Each task has its own success probability, drawn from a Beta distribution. Wrong answers follow a Chinese
+ * restaurant process: a wrong answer is either new, or repeats one of the earlier wrong answers at random.
  */
 import { exp, lgamma, log } from '../../math/index.ts';
 
@@ -25,7 +29,23 @@ const clampProbability = (p: number): number => Math.min(1 - MARGIN, Math.max(MA
 const logBeta = (a: number, b: number): number => lgamma(a) + lgamma(b) - lgamma(a + b);
 const logChoose = (n: number, k: number): number => lgamma(n + 1) - lgamma(k + 1) - lgamma(n - k + 1);
 
-/** The parameters a and b of the Beta distribution of a task's success probability. */
+/** The probability that at least one of `n` attempts is correct: pass@n. */
+export const passProbability = (model: AttemptModel, n: number): number =>
+  1 - correctCountProbability(model, n, 0);
+
+/** The probability that the most common of `n` answers is correct. NaN above `MAX_VOTERS`. */
+export function voteProbability(model: AttemptModel, n: number): number {
+  if (n > MAX_VOTERS) return Number.NaN;
+  let success = 0;
+  for (let correct = 1; correct <= n; correct++)
+    success += winProbability(model, correct, n - correct) * correctCountProbability(model, n, correct);
+  return success;
+}
+
+/**
+ * The parameters of the Beta distribution of a task's success probability. Its mean a / (a + b) is the
+ * accuracy, and the correlation is 1 / (a + b + 1).
+ */
 export function betaShape({ accuracy, correlation }: AttemptModel): [a: number, b: number] {
   const sum = 1 / clampProbability(correlation) - 1;
   return [sum * clampProbability(accuracy), sum * (1 - clampProbability(accuracy))];
@@ -34,61 +54,77 @@ export function betaShape({ accuracy, correlation }: AttemptModel): [a: number, 
 /** θ of the process: after k wrong answers to a task, the next is a new one with probability θ / (k + θ). */
 export const errorDiversity = (sameError: number): number => 1 / clampProbability(sameError) - 1;
 
+/** The probability of exactly `k` successes in `n` independent trials. */
 function binomial(n: number, k: number, p: number): number {
-  if (p === 0 || p === 1) return Number(k === p * n);
+  if (p === 0) return k === 0 ? 1 : 0;
+  if (p === 1) return k === n ? 1 : 0;
   return exp(logChoose(n, k) + k * log(p) + (n - k) * log(1 - p));
 }
 
-/** The probability that exactly `correct` of `n` attempts at a task are correct. */
-function correctProbability(model: AttemptModel, n: number, correct: number): number {
+/** The probability that exactly `correct` of `n` attempts at a task are correct: a beta-binomial distribution. */
+function correctCountProbability(model: AttemptModel, n: number, correct: number): number {
   if (model.correlation === 0) return binomial(n, correct, model.accuracy);
   const [a, b] = betaShape(model);
   return exp(logChoose(n, correct) + logBeta(a + correct, b + n - correct) - logBeta(a, b));
 }
 
 /**
- * By the number of wrong answers, up to `maxWrong`: the probability that `correct` equal answers win the vote.
- * It sums Ewens' sampling formula over the partitions with no larger group, and splits ties evenly.
+ * The probability that the correct answer wins the vote, if `correct` attempts give it and `failed` do not.
+ * Some failed attempts give no answer, so this averages over the number of wrong votes.
  */
-function winProbabilities(correct: number, maxWrong: number, theta: number): number[] {
-  // A partition divides the wrong answers into groups of equal ones. Index k holds the total weight of the
-  // partitions of k answers: of all of them, and of those whose groups are all smaller than `correct`.
-  const all = [1];
-  const smaller = [1];
-  for (let k = 1; k <= maxWrong; k++) {
-    let sum = 0;
-    for (let size = 1; size < correct && size <= k; size++) sum += smaller[k - size];
-    smaller.push((theta * sum) / k);
-    all.push((all[k - 1] * (theta + k - 1)) / k);
+function winProbability(model: AttemptModel, correct: number, failed: number): number {
+  const theta = errorDiversity(model.sameError);
+  const weights = weighPartitions(correct, failed, theta);
+  let probability = 0;
+  for (let wrong = 0; wrong <= failed; wrong++) {
+    const winsAgainstWrong = winningWeight(weights, correct, wrong, theta) / weights.all[wrong];
+    probability += winsAgainstWrong * binomial(failed, wrong, 1 - model.noAnswer);
   }
-  return all.map((total, wrong) => {
-    let wins = 0;
-    let weight = 1;
-    // If `tied` groups have exactly `correct` answers, the correct answer wins 1 in `tied` + 1 times.
-    for (let tied = 0; tied * correct <= wrong; tied++) {
-      wins += (weight * smaller[wrong - tied * correct]) / (tied + 1);
-      weight *= theta / correct / (tied + 1);
-    }
-    return wins / total;
-  });
+  return probability;
 }
 
-/** The probability that at least one of `n` attempts is correct: pass@n. */
-export const passProbability = (model: AttemptModel, n: number): number =>
-  1 - correctProbability(model, n, 0);
+/**
+ * A partition divides the wrong votes into groups of identical answers. By Ewens' sampling formula, its
+ * probability is proportional to a weight: the product, over each group size s that occurs m times, of
+ * (θ / s)ᵐ / m!. Index k of each array holds a sum of these weights over partitions of k wrong votes.
+ */
+interface PartitionWeights {
+  all: number[];
+  /** Only the partitions in which every group has fewer votes than the correct answer. */
+  outvoted: number[];
+}
 
-/** The probability that the most common of `n` answers is correct. NaN above 256 voters. */
-export function voteProbability(model: AttemptModel, n: number): number {
-  if (n > MAX_VOTERS) return Number.NaN;
-  const theta = errorDiversity(model.sameError);
-  let success = 0;
-  for (let correct = 1; correct <= n; correct++) {
-    const failed = n - correct;
-    const wins = winProbabilities(correct, failed, theta).reduce(
-      (sum, win, wrong) => sum + win * binomial(failed, wrong, 1 - model.noAnswer),
-      0,
-    );
-    success += wins * correctProbability(model, n, correct);
+/** Both sums satisfy the recurrence w(k) = θ / k × Σ w(k − s), where s runs over the permitted group sizes. */
+function weighPartitions(correct: number, maxWrong: number, theta: number): PartitionWeights {
+  const all = [1];
+  const outvoted = [1];
+  for (let k = 1; k <= maxWrong; k++) {
+    let sum = 0;
+    for (let size = 1; size < correct && size <= k; size++) sum += outvoted[k - size];
+    outvoted.push((theta * sum) / k);
+    // If every size is permitted, the recurrence simplifies to this.
+    all.push((all[k - 1] * (theta + k - 1)) / k);
   }
-  return success;
+  return { all, outvoted };
+}
+
+/**
+ * The total weight of the partitions of `wrong` votes that the correct answer beats. If `ties` groups have as
+ * many votes as the correct answer and the rest have fewer, it wins one time in `ties` + 1.
+ */
+function winningWeight(
+  { outvoted }: PartitionWeights,
+  correct: number,
+  wrong: number,
+  theta: number,
+): number {
+  let total = 0;
+  // The tied groups' factor in the weight: (θ / correct)^ties / ties!.
+  let tiedWeight = 1;
+  for (let ties = 0; ties * correct <= wrong; ties++) {
+    const otherVotes = wrong - ties * correct;
+    total += (tiedWeight * outvoted[otherVotes]) / (ties + 1);
+    tiedWeight *= theta / correct / (ties + 1);
+  }
+  return total;
 }

@@ -1,3 +1,7 @@
+/**
+ * The interface between a reinforcement learning algorithm, such as Q-learning, and `defineRlLearner`, which
+ * runs it against the environment and calls its hooks. `RlAlgorithm` is the main type.
+ */
 import type { Entry } from '../../../contract/entry.ts';
 import type { AlgorithmRule, MessageKind, MetricInfo } from '../../../contract/frame.ts';
 import type { Host } from '../../../contract/host.ts';
@@ -42,8 +46,10 @@ export type ValueCheck = (agent: number, newValue: number) => void;
 
 /** What an algorithm can read besides its own memory. */
 export interface Context<V> {
+  /** The environment: its states, actions and features. */
   play: Play;
   host: Host;
+  /** The values of the algorithm's parameters. */
   values: V;
   /** The number of completed environment steps. */
   time: number;
@@ -70,7 +76,10 @@ export interface AlgorithmMetric<M, C> extends MetricInfo {
   count?: (memory: M, context: C) => number;
 }
 
-/** An algorithm in plain words. `defineRlLearner` reports these four rules, and the algorithm any others. */
+/**
+ * An algorithm in plain words, for the panel that highlights the rule that an agent has just followed.
+ * `defineRlLearner` logs the use of these four rules, and the algorithm logs any others.
+ */
 export type RlRules = Readonly<Record<string, AlgorithmRule>> & {
   select: AlgorithmRule;
   /** Replaces `select` when the action does not have the highest of the `actionValues`. */
@@ -95,7 +104,7 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
   beforeStep?(memory: M, context: C): void | Resumable;
   /** Must not explore if the agent is `exploiting`. */
   selectAction(memory: M, context: C, agent: number, state: number): number;
-  /** Whether the action just selected was exploratory, where the present `actionValues` would mislead. */
+  /** Whether the action just selected was exploratory. Needed if the values have changed since it was chosen. */
   hasExplored?(memory: M, context: C, agent: number): boolean | undefined;
   /** Learns from the agent's own transition. */
   update?(memory: M, context: C, agent: number, step: Transition): number;

@@ -4,6 +4,7 @@
  * a fixed number of items at a time, each in a slot, so a sender may have to wait (see sendWindow.ts).
  */
 import type { AlgorithmRule } from '../../../contract/explanation.ts';
+import type { Host } from '../../../contract/host.ts';
 import type { LatencyInfo } from '../../../contract/module.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
 import { isPauseDue, type Resumable } from '../../../contract/resumable.ts';
@@ -23,6 +24,7 @@ import {
   forEachTransition,
   isBatchFull,
   type SharedItem,
+  type SharedTable,
   shareEncodedPolicy,
   shareTable,
   shareTransitions,
@@ -133,41 +135,70 @@ function sharePolicy<P extends RlParams & Params, M>(
 
 /** Learns from an item. `origin` is the agent that created it, not the one that forwarded it. */
 export function applySharedItem<P extends RlParams & Params, M>(
-  { algorithm, state, memory }: Instance<P, M>,
+  instance: Instance<P, M>,
   context: Context<ValuesOf<P>>,
   agent: number,
   origin: number,
   item: SharedItem,
 ): void {
+  const { algorithm, state, memory } = instance;
   const { host, time } = context;
-  const { label, quantityName } = algorithm;
-  const countApplied = (rule: AlgorithmRule, updates = 1): void => {
-    host.log?.followed(agent, rule);
-    state.peerUpdates[agent] += updates;
-    countPeerUpdates(state.peerCounts, agent, origin, updates);
-  };
   if ('sighting' in item) {
     if (state.peerSightings !== null && acceptSighting(state.peerSightings, agent, item))
-      countApplied(SHARING_RULES.useSighting);
+      countApplied(state, host, agent, origin, SHARING_RULES.useSighting);
   } else if ('table' in item) {
-    const table = algorithm.sharedTable?.(memory);
-    if (!table || state.tableAveraging === null) return;
-    const reportMerge = observeMerge(state.peerLessons, context, agent, table);
-    mergeTable(state.tableAveraging, table, agent, state.resetAt[agent], item);
-    reportMerge?.();
-    if (!isBounded(item.largest))
-      checkDivergence(host, label, agent, time, `the table received from agent ${origin}`, item.largest);
-    countApplied(SHARING_RULES.mergePolicy);
+    applyTable(instance, context, agent, origin, item);
   } else if ('policy' in item) {
+    const { label, quantityName } = algorithm;
     const newValue = algorithm.applyPolicy?.(memory, context, agent, item.policy) ?? 0;
     checkDivergence(host, label, agent, time, `${quantityName} received from agent ${origin}`, newValue);
-    countApplied(SHARING_RULES.mergePolicy);
+    countApplied(state, host, agent, origin, SHARING_RULES.mergePolicy);
   } else {
     const update = algorithm.updateFromPeer ?? algorithm.update;
     if (!update) return;
-    countApplied(SHARING_RULES.replaySteps, countTransitions(item.transitions));
+    countApplied(state, host, agent, origin, SHARING_RULES.replaySteps, countTransitions(item.transitions));
     forEachTransition(item.transitions, (step) => {
       checkUpdate(algorithm, context, agent, step, update(memory, context, agent, step));
     });
   }
+}
+
+/** Averages a peer's table into the agent's own. */
+function applyTable<P extends RlParams & Params, M>(
+  { algorithm, state, memory }: Instance<P, M>,
+  context: Context<ValuesOf<P>>,
+  agent: number,
+  origin: number,
+  item: SharedTable,
+): void {
+  const { host, time } = context;
+  const tables = algorithm.sharedTable?.(memory);
+  if (!tables || state.tableAveraging === null) return;
+  const reportMerge = observeMerge(state.peerLessons, context, agent, tables);
+  mergeTable(state.tableAveraging, tables, agent, state.resetAt[agent], item);
+  reportMerge?.();
+  if (!isBounded(item.largest))
+    checkDivergence(
+      host,
+      algorithm.label,
+      agent,
+      time,
+      `the table received from agent ${origin}`,
+      item.largest,
+    );
+  countApplied(state, host, agent, origin, SHARING_RULES.mergePolicy);
+}
+
+/** Logs the rule by which the agent has learned from `origin`, and counts the updates for the metrics. */
+function countApplied(
+  state: RlState<unknown>,
+  host: Host,
+  agent: number,
+  origin: number,
+  rule: AlgorithmRule,
+  updates = 1,
+): void {
+  host.log?.followed(agent, rule);
+  state.peerUpdates[agent] += updates;
+  countPeerUpdates(state.peerCounts, agent, origin, updates);
 }

@@ -1,7 +1,13 @@
 /**
- * Averages Q-tables that arrive late. A peer's table is a snapshot from an earlier step, so averaging it into
- * the current table would erase part of what the agent has learned since. Instead, the agent averages it with
- * its own snapshot from that step, and adds (mean − own snapshot) to its current table.
+ * Averages the Q-tables that agents share, although they arrive late. `sharing.ts` calls `takeSnapshot` when
+ * the agents send their tables, and `mergeTable` when one arrives.
+ *
+ * A peer's table dates from an earlier step, so averaging it into the current table would erase part of what
+ * the agent has learned since. Instead, the agent averages it with its own snapshot from that step, and adds
+ * the difference to its current table. For example, an agent had Q = 2 when a peer sent Q = 6, and has since
+ * learned Q = 3. The mean of 2 and 6 is 4, so the correction is +2, and its Q becomes 5.
+ *
+ * Each array of tables holds those of all agents, one after another.
  */
 import type { Host } from '../../../contract/host.ts';
 import type { Resumable } from '../../../contract/resumable.ts';
@@ -9,18 +15,21 @@ import type { SharedTable } from './sharedItems.ts';
 
 /** All agents' tables at one sharing step. */
 interface Snapshot {
-  /**
-   * Frozen, so that saved simulation states share it. The tables are stored minus `corrections` at that step.
-   */
-  readonly data: Readonly<{ step: number; tables: Float64Array }>;
+  /** Frozen, so that saved simulation states share it instead of copying it. */
+  readonly data: Readonly<{
+    step: number;
+    /** The tables minus `corrections` at that step, which leaves what each agent had learned by itself. */
+    tables: Float64Array;
+  }>;
   /** The number of peer tables that each agent has averaged into this snapshot. */
   readonly mergedCount: Int32Array;
 }
 
 export interface TableAveraging {
   /**
-   * The sum of all changes that averaging has made to each table entry. Adding it to a snapshot gives the
-   * current table without the agent's own learning since then. This keeps overlapping exchanges stable.
+   * The sum of all changes that averaging has made to each table entry. A snapshot plus the latest corrections
+   * is the agent's table of that step, with every merge so far applied to it. Without this, overlapping
+   * exchanges would correct the same difference twice.
    */
   corrections: Float64Array;
   /** Oldest first. */
@@ -32,7 +41,7 @@ export const createTableAveraging = (size: number): TableAveraging => ({
   snapshots: [],
 });
 
-/** Records the tables of all agents, and drops snapshots that no item in transit can refer to. */
+/** Records the tables of all agents, and drops snapshots that are older than any table in transit. */
 export function* takeSnapshot(
   { corrections, snapshots }: TableAveraging,
   host: Host,
@@ -40,18 +49,20 @@ export function* takeSnapshot(
   step: number,
 ): Resumable {
   const tables = new Float64Array(current.length);
-  const width = current.length / host.n;
+  const tableSize = current.length / host.n;
   for (let agent = 0; agent < host.n; agent++) {
-    for (let i = agent * width; i < (agent + 1) * width; i++) tables[i] = current[i] - corrections[i];
+    for (let i = agent * tableSize; i < (agent + 1) * tableSize; i++) tables[i] = current[i] - corrections[i];
     yield;
   }
   snapshots.push({ data: Object.freeze({ step, tables }), mergedCount: new Int32Array(host.n) });
+  // At most `items.capacity` tables are in transit at once, and an exchange sends one per agent.
   const exchangesInTransit = Math.ceil(host.items.capacity / host.n);
   if (snapshots.length > exchangesInTransit + 1) snapshots.shift();
 }
 
 /**
- * Averages a peer's table from `step` into the agent's part of `current`. All tables of a step count equally.
+ * Averages a peer's table, which was sent at `step`, into the agent's table in `current`. `resetAt` is the
+ * step at which the agent last forgot everything.
  */
 export function mergeTable(
   { corrections, snapshots }: TableAveraging,
@@ -62,32 +73,47 @@ export function mergeTable(
 ): void {
   const snapshot = snapshots.findLast(({ data }) => data.step <= step) ?? snapshots[0];
   snapshot.mergedCount[agent] += 1;
+  // A running mean, in which the agent's own table and each peer's table of this step count equally.
   const weight = 1 / (1 + snapshot.mergedCount[agent]);
   const offset = agent * table.length;
-  // A snapshot from before a reset holds what the agent has forgotten.
-  if (snapshot.data.step < resetAt) {
-    for (let i = 0; i < table.length; i++) {
-      const correction = weight * (table[i] - current[offset + i]);
-      current[offset + i] += correction;
-      corrections[offset + i] += correction;
-    }
-  } else mergeWithSnapshot(current, corrections, snapshot.data.tables, offset, table, weight);
+  const isSnapshotForgotten = snapshot.data.step < resetAt;
+  if (isSnapshotForgotten) mergeWithCurrent(current, corrections, offset, table, weight);
+  else mergeWithSnapshot(current, corrections, snapshot.data.tables, offset, table, weight);
 }
 
-/** The hot loop of policy sharing. `| 0` spares the JIT an overflow check per entry. */
+/** Moves the agent's table, which starts at `offset`, towards the peer's by `weight`. */
+function mergeWithCurrent(
+  current: Float64Array,
+  corrections: Float64Array,
+  offset: number,
+  peerTable: Readonly<Float64Array>,
+  weight: number,
+): void {
+  for (let i = 0; i < peerTable.length; i++) {
+    const correction = weight * (peerTable[i] - current[offset + i]);
+    current[offset + i] += correction;
+    corrections[offset + i] += correction;
+  }
+}
+
+/**
+ * The same, but the peer's table is compared with the agent's snapshot. This is the hot loop of policy sharing,
+ * and `| 0` spares the JIT an overflow check per entry.
+ */
 function mergeWithSnapshot(
   current: Float64Array,
   corrections: Float64Array,
   snapshot: Float64Array,
   offset: number,
-  table: Readonly<Float64Array>,
+  peerTable: Readonly<Float64Array>,
   weight: number,
 ): void {
-  const width = table.length | 0;
-  for (let i = 0, index = offset | 0; i < width; i++, index = (index + 1) | 0) {
-    const corrected = corrections[index];
-    const correction = weight * (table[i] - (snapshot[index] + corrected));
-    corrections[index] = corrected + correction;
+  const tableSize = peerTable.length | 0;
+  for (let i = 0, index = offset | 0; i < tableSize; i++, index = (index + 1) | 0) {
+    const earlierCorrections = corrections[index];
+    const ownValue = snapshot[index] + earlierCorrections;
+    const correction = weight * (peerTable[i] - ownValue);
+    corrections[index] = earlierCorrections + correction;
     current[index] += correction;
   }
 }

@@ -1,4 +1,4 @@
-import { integer, number } from '../../../contract/params.ts';
+import { integer, number, type ValuesOf } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
@@ -115,18 +115,7 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
     const index = updateModel(memory, agent, step, context.time);
     if (context.values.curiosity > 0) addUntriedActions(memory, context, agent, step.state);
     const newValue = updateFromModel(memory, context, agent, index, 0);
-    const chance = context.host.chance.at(agent);
-    const modelEntries = memory.modelEntries[agent];
-    const observer = observePlanning(memory, context, agent);
-    observer?.stepped(index);
-    for (let k = 0; k < context.values.planning; k++) {
-      const entry = modelEntries[chance.below(modelEntries.length)];
-      const kappa = context.values.curiosity;
-      const bonus = kappa > 0 ? kappa * Math.sqrt(context.time - memory.lastTriedAt[entry]) : 0;
-      const before = memory.q[entry];
-      updateFromModel(memory, context, agent, entry, bonus);
-      observer?.replayed(entry, memory.q[entry] - before);
-    }
+    plan(memory, context, agent, index);
     return newValue;
   },
   updateFromPeer: (memory, context, agent, step) =>
@@ -141,6 +130,27 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
     memory.modelEntries[agent] = [];
   },
 });
+
+/** Repeats the update on random entries of the model. `latestEntry` is that of the real step just taken. */
+function plan(
+  memory: Memory,
+  context: Context<ValuesOf<typeof params>>,
+  agent: number,
+  latestEntry: number,
+): void {
+  const { planning, curiosity: kappa } = context.values;
+  const chance = context.host.chance.at(agent);
+  const modelEntries = memory.modelEntries[agent];
+  const observer = observePlanning(memory, context, agent);
+  observer?.stepped(latestEntry);
+  for (let k = 0; k < planning; k++) {
+    const entry = modelEntries[chance.below(modelEntries.length)];
+    const bonus = kappa > 0 ? kappa * Math.sqrt(context.time - memory.lastTriedAt[entry]) : 0;
+    const before = memory.q[entry];
+    updateFromModel(memory, context, agent, entry, bonus);
+    observer?.replayed(entry, memory.q[entry] - before);
+  }
+}
 
 /**
  * Models each untried action as a zero-reward self-loop, so that planning samples it and its bonus grows

@@ -94,15 +94,45 @@ export function onRetransmitTimeout(state: State, host: Host, values: Values): v
   const key = popDueTimer(state.timers, host, RETRANSMIT_TIMER);
   const sender = state.senders.get(key);
   if (sender === undefined || sender.sent === 0) return;
+  if (values.scheme === 'back') resendWindow(state, host, values, key, sender, dueTime);
+  else resendTimedOut(state, host, values, key, sender, dueTime);
+}
+
+const hasTimedOut = ({ isAcked, timeoutAt }: PendingMessage, time: number): boolean =>
+  !isAcked && timeoutAt <= time;
+
+/** Go-back-N: if the first message of the window has timed out, the whole window is sent again. */
+function resendWindow(
+  state: State,
+  host: Host,
+  values: Values,
+  key: number,
+  sender: Sender,
+  time: number,
+): void {
   const { pending, sent } = sender;
-  const isGoBackN = values.scheme === 'back';
-  const hasTimedOut = ({ isAcked, timeoutAt }: PendingMessage): boolean => !isAcked && timeoutAt <= dueTime;
-  if (isGoBackN && !hasTimedOut(pending[0])) return;
+  if (!hasTimedOut(pending[0], time)) return;
+  pending[0].timeouts += 1;
+  for (let index = 0; index < sent; index++) {
+    if (pending[index].timeouts > values.repeats) return abandonSession(state, key, sender);
+    transmit(state, host, values, key, sender, index);
+  }
+}
+
+/** Stop-and-wait and selective repeat send only the messages that have timed out again. */
+function resendTimedOut(
+  state: State,
+  host: Host,
+  values: Values,
+  key: number,
+  sender: Sender,
+  time: number,
+): void {
+  const { pending, sent } = sender;
   for (let index = 0; index < sent; index++) {
     const message = pending[index];
-    // Go-back-N resends the whole window, but only its first message counts as timed out.
-    if (!isGoBackN && !hasTimedOut(message)) continue;
-    if (!isGoBackN || index === 0) message.timeouts += 1;
+    if (!hasTimedOut(message, time)) continue;
+    message.timeouts += 1;
     if (message.timeouts > values.repeats) return abandonSession(state, key, sender);
     transmit(state, host, values, key, sender, index);
   }
@@ -126,10 +156,16 @@ export function onAck(state: State, host: Host, values: Values, key: number, ack
   // An Ack is also cumulative: it covers everything before the number that the receiver expects next.
   for (let index = 0; index < Math.min(ack.nextExpected - base, pending.length); index++)
     pending[index].isAcked = true;
+  slideWindow(sender);
+  fillWindow(state, host, values, key, sender);
+}
+
+/** Drops the acknowledged messages at the front of the window. */
+function slideWindow(sender: Sender): void {
+  const { pending } = sender;
   let ackedCount = 0;
   while (ackedCount < pending.length && pending[ackedCount].isAcked) ackedCount += 1;
   pending.splice(0, ackedCount);
   sender.base += ackedCount;
   sender.sent -= ackedCount;
-  fillWindow(state, host, values, key, sender);
 }

@@ -173,12 +173,10 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
   wake(state, host, values, agent, timer) {
     if (timer === ANALYSIS_TIMER) onAnalysisDone(state, host, values, agent);
     else if (timer === TIMEOUT_TIMER) onTimeout(state, host, values);
-    else if (!state.isOpen) {
-      state.usesArchitecture = offerToArchitecture(state, host, values);
-      if (!state.usesArchitecture) startRound(state, host, values);
-    }
+    else if (!state.isOpen) openRound(state, host, values);
   },
   receive(state, host, values, to, from, kind, value, payload) {
+    // Earlier forecasts carry their round as the value. A report carries the signal, and its round as the payload.
     if (kind === EARLIER_FORECASTS) onEarlierForecasts(state, host, values, to, value);
     else if (state.isOpen && payload === state.round) onReport(state, host, values, from, value);
     else host.redundant();
@@ -191,6 +189,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
   },
   answered(state, host, values, answer) {
     if (!state.usesArchitecture || answer.serial !== state.round) return;
+    // `partial` is the share of the task's steps that are correct.
     const isMajorityCorrect = 2 * answer.partial > 1;
     recordDecision(state, host, values, isMajorityCorrect);
   },
@@ -204,6 +203,12 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
   },
   paceSeconds: (values) => 10 * values.thinkSeconds,
 });
+
+/** The scenario's architecture (a team of agents) decides the round if there is one, and else the analysts do. */
+function openRound(state: AnalystsState, host: Host, values: Values): void {
+  state.usesArchitecture = offerToArchitecture(state, host, values);
+  if (!state.usesArchitecture) startRound(state, host, values);
+}
 
 /**
  * Offers the next round as a task with one independent step per signal. Returns false, and leaves the round

@@ -32,17 +32,7 @@ export function startRound(state: AnalystsState, host: Host, values: Values): vo
   state.startedAt = host.now;
   sampleSignals(state, host, values);
   host.log?.followed(NO_AGENT, RULES.signal);
-  state.forecast.fill(SILENT);
-  state.overruledSignal.fill(0);
-  state.publicLogOdds = 0;
-  state.cascadeStart = -1;
-  state.turn = 0;
-  state.weightedSum = 0;
-  state.totalWeight = 0;
-  state.reports = [];
-  state.hasReported.fill(0);
-  state.bestReport = 0;
-  state.bestPrecision = -1;
+  clearForecasts(state);
   // The running analysts in random order.
   state.sequence = Array.from(host.dice.sample(host.n, host.n)).filter((agent) => host.alive[agent]);
   if (state.sequence.length === 0) {
@@ -54,6 +44,20 @@ export function startRound(state: AnalystsState, host: Host, values: Values): vo
   resetTimeout(host, values);
 }
 
+function clearForecasts(state: AnalystsState): void {
+  state.forecast.fill(SILENT);
+  state.overruledSignal.fill(0);
+  state.publicLogOdds = 0;
+  state.cascadeStart = -1;
+  state.turn = 0;
+  state.weightedSum = 0;
+  state.totalWeight = 0;
+  state.reports = [];
+  state.hasReported.fill(0);
+  state.bestReport = 0;
+  state.bestPrecision = -1;
+}
+
 function startAnalysis(host: Host, values: Values, agent: number): void {
   host.after(agent, ANALYSIS_TIMER, host.chance.at(agent).exponential(values.thinkSeconds));
 }
@@ -63,24 +67,30 @@ function resetTimeout(host: Host, values: Values): void {
   host.after(NO_AGENT, TIMEOUT_TIMER, TIMEOUT_ANALYSES * values.thinkSeconds + TIMEOUT_LATENCIES * latency);
 }
 
-/** The analyst reports its signal to the aggregator, or makes its forecast and passes the turn on. */
 export function onAnalysisDone(state: AnalystsState, host: Host, values: Values, agent: number): void {
   if (!state.isOpen || state.forecast[agent] !== SILENT) return;
-  if (values.order === 'at-once') {
-    const report = decidesToLie(host, agent) ? -state.signal[agent] : state.signal[agent];
-    recordForecast(state, agent, report);
-    host.log?.followed(agent, RULES.report);
-    if (agent === AGGREGATOR) onReport(state, host, values, agent, report);
-    else host.route(agent, AGGREGATOR, REPORT, report, state.round, MESSAGE_BYTES);
-    return;
-  }
-  if (state.sequence[state.turn] !== agent) return;
+  if (values.order === 'at-once') reportSignal(state, host, values, agent);
+  else if (state.sequence[state.turn] === agent) forecastInTurn(state, host, values, agent);
+}
+
+/** The analyst sends its private signal to the aggregator. */
+function reportSignal(state: AnalystsState, host: Host, values: Values, agent: number): void {
+  const report = decidesToLie(host, agent) ? -state.signal[agent] : state.signal[agent];
+  recordForecast(state, agent, report);
+  host.log?.followed(agent, RULES.report);
+  if (agent === AGGREGATOR) onReport(state, host, values, agent, report);
+  else host.route(agent, AGGREGATOR, REPORT, report, state.round, MESSAGE_BYTES);
+}
+
+/** The analyst weighs its signal against the earlier forecasts, and passes the turn on. */
+function forecastInTurn(state: AnalystsState, host: Host, values: Values, agent: number): void {
   const forecast =
     values.evidence === 'binary'
       ? forecastBinary(state, host, values, agent)
       : forecastGaussian(state, host, values, agent);
   recordForecast(state, agent, decidesToLie(host, agent) ? -forecast : forecast);
-  host.log?.followed(agent, state.cascadeStart < 0 ? RULES.weigh : RULES.copy);
+  const isInCascade = state.cascadeStart >= 0;
+  host.log?.followed(agent, isInCascade ? RULES.copy : RULES.weigh);
   passTurn(state, host, values);
 }
 
@@ -188,6 +198,7 @@ function finishRound(state: AnalystsState, host: Host, values: Values): void {
   recordDecision(state, host, values, isCorrect);
 }
 
+/** In a sequence, the signals of the analysts in a cascade have no effect on the decision. */
 function countSignalsUsed(
   { reports, cascadeStart, turn }: AnalystsState,
   { order, combine }: Values,

@@ -20,6 +20,9 @@ const NOTABLE_LOSS = 1000;
  */
 const REFERENCE_SKILL = 0.5;
 
+/** The `rank` of an alert that is in review. It equals nothing, so it matches no entry in the queue. */
+const IN_REVIEW = Number.NaN;
+
 const sigmoid = (logOdds: number): number => 1 / (1 + exp(-logOdds));
 
 /**
@@ -115,8 +118,7 @@ export function startReviews(state: FraudReviewState, host: Host, values: Values
     const alert = state.alerts.get(job) as Alert;
     startService(state.servers, agent, host.now);
     host.log?.followed(agent, RULES.review);
-    // NaN marks an alert that is in review, and matches no entry in the queue.
-    alert.rank = Number.NaN;
+    alert.rank = IN_REVIEW;
     state.waiting -= 1;
     state.currentAlert[agent] = job;
     host.after(agent, REVIEW_TIMER, host.chance.at(agent).exponential(values.reviewSeconds));
@@ -131,16 +133,21 @@ export function finishReview(state: FraudReviewState, host: Host, values: Values
   endService(state.servers, host.now);
   markIdle(state.servers, agent, host.now);
   if (alert !== undefined) {
-    const { skill, skills } = host.traits;
-    const firstSkill = skill[agent * skills];
-    const dPrime = (values.skill * Math.max(0, firstSkill)) / REFERENCE_SKILL;
-    const evidence = host.chance.at(agent).normal(alert.isFraud ? dPrime / 2 : -dPrime / 2, 1);
-    const pFraud = sigmoid(alert.logOdds + dPrime * evidence);
+    const pFraud = assessAlert(host, values, agent, alert);
     const isDeclined = pFraud * alert.amount > (1 - pFraud) * values.alarmCost;
     host.log?.followed(agent, isDeclined ? RULES.decline : RULES.approve);
     resolveAlert(state, alert, isDeclined);
   }
   startReviews(state, host, values);
+}
+
+/** Draws the evidence that a reviewer sees, and returns the probability of fraud given it and the alert's score. */
+function assessAlert(host: Host, values: Values, agent: number, alert: Alert): number {
+  const { skill, skills } = host.traits;
+  const firstSkill = skill[agent * skills];
+  const dPrime = (values.skill * Math.max(0, firstSkill)) / REFERENCE_SKILL;
+  const evidence = host.chance.at(agent).normal(alert.isFraud ? dPrime / 2 : -dPrime / 2, 1);
+  return sigmoid(alert.logOdds + dPrime * evidence);
 }
 
 export function resolveAlert(state: FraudReviewState, alert: Alert, isDeclined: boolean): void {

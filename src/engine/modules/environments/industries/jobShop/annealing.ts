@@ -1,7 +1,8 @@
 /**
  * Job shop scheduling by simulated annealing (van Laarhoven, Aarts & Lenstra, Operations Research 40(1),
  * 1992, section 2). A move swaps two operations that are adjacent on one machine and on a critical path,
- * which can never create a cycle. The search starts from the MWKR schedule and cools geometrically.
+ * which can never create a cycle. The search starts from the schedule of the most-work-remaining rule,
+ * and cools geometrically.
  */
 import type { Chance } from '../../../../contract/chance.ts';
 import { exp, log } from '../../../../math/index.ts';
@@ -9,7 +10,8 @@ import { scheduleByRule, makespanLowerBound } from '../../../tasks/jobShop.ts';
 import type { JobShop } from '../../../tasks/read/jobShop.ts';
 
 /**
- * The oriented disjunctive graph. Arrays are indexed by operation, and -1 means that there is no neighbour.
+ * A schedule as an oriented disjunctive graph: each operation is linked to its neighbours within its job and
+ * on its machine. Arrays are indexed by operation, and -1 means that there is no neighbour.
  */
 interface DisjunctiveGraph {
   machine: Int32Array;
@@ -55,9 +57,10 @@ export function* planByAnnealing(
     const makespan = computeStartTimes(graph, starts);
     if (makespan <= current || rng.uniform() < exp((current - makespan) / temperature)) {
       current = makespan;
-      if (current >= best) continue;
-      best = current;
-      orders = readMachineOrders(graph, shop.machines);
+      if (current < best) {
+        best = current;
+        orders = readMachineOrders(graph, shop.machines);
+      }
     } else {
       // Undo the rejected move.
       swapWithNext(graph, graph.machinePrevious[operation]);
@@ -69,26 +72,22 @@ export function* planByAnnealing(
 
 function buildInitialGraph(shop: JobShop): DisjunctiveGraph {
   const { starts } = scheduleByRule(shop, 'most-work-left');
-  const operations: { job: number; machine: number; duration: number; start: number; isLast: boolean }[] = [];
-  shop.jobs.forEach((jobOperations, job) =>
-    jobOperations.forEach(({ machine, duration }, index) =>
-      operations.push({
-        job,
-        machine,
-        duration,
-        start: starts[job][index],
-        isLast: index === jobOperations.length - 1,
-      }),
-    ),
+  const operations = shop.jobs.flatMap((jobOperations, job) =>
+    jobOperations.map(({ machine, duration }, index) => ({
+      job,
+      machine,
+      duration,
+      start: starts[job][index],
+      isFirst: index === 0,
+      isLast: index === jobOperations.length - 1,
+    })),
   );
   const n = operations.length;
   const graph: DisjunctiveGraph = {
     machine: Int32Array.from(operations, ({ machine }) => machine),
     job: Int32Array.from(operations, ({ job }) => job),
     duration: Float64Array.from(operations, ({ duration }) => duration),
-    jobPrevious: Int32Array.from(operations, ({ job }, i) =>
-      i > 0 && operations[i - 1].job === job ? i - 1 : -1,
-    ),
+    jobPrevious: Int32Array.from(operations, ({ isFirst }, i) => (isFirst ? -1 : i - 1)),
     jobNext: Int32Array.from(operations, ({ isLast }, i) => (isLast ? -1 : i + 1)),
     machinePrevious: new Int32Array(n).fill(-1),
     machineNext: new Int32Array(n).fill(-1),
@@ -138,7 +137,7 @@ function computeStartTimes(
   return makespan;
 }
 
-/** Follows one critical path backwards, and returns the first operation of each machine arc on it. */
+/** Follows one critical path backwards, and returns each operation on it that can swap with its successor. */
 function findCriticalSwaps(
   { job, duration, jobPrevious, machinePrevious }: DisjunctiveGraph,
   starts: Float64Array,
@@ -148,11 +147,14 @@ function findCriticalSwaps(
   let operation = starts.findIndex((start, i) => start + duration[i] === makespan);
   while (operation >= 0) {
     const onMachine = machinePrevious[operation];
-    const isCritical = onMachine >= 0 && starts[onMachine] + duration[onMachine] === starts[operation];
-    if (isCritical && job[onMachine] !== job[operation]) swaps.push(onMachine);
     const inJob = jobPrevious[operation];
-    if (isCritical) operation = onMachine;
-    else operation = inJob >= 0 && starts[inJob] + duration[inJob] === starts[operation] ? inJob : -1;
+    const start = starts[operation];
+    // The path continues with the predecessor that ends exactly when this operation starts.
+    if (onMachine >= 0 && starts[onMachine] + duration[onMachine] === start) {
+      if (job[onMachine] !== job[operation]) swaps.push(onMachine);
+      operation = onMachine;
+    } else if (inJob >= 0 && starts[inJob] + duration[inJob] === start) operation = inJob;
+    else break;
   }
   return swaps;
 }

@@ -1,3 +1,7 @@
+/**
+ * The review queue: suspicious items are flagged, ranked, and then removed or cleared by a moderator. An
+ * `item` is an index into a ring buffer of the latest uploads, and a `serial` numbers all uploads of the run.
+ */
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Step } from '../../../../contract/task.ts';
 import { inChunks, type Resumable } from '../../../../contract/resumable.ts';
@@ -15,11 +19,6 @@ import {
   QUEUED,
 } from './state.ts';
 
-/**
- * The review queue: suspicious items are flagged, ranked, and then removed or cleared by a moderator. An
- * `item` is an index into a ring buffer of the latest uploads, and a `serial` numbers all uploads of the run.
- */
-
 export const VISIT_TIMER = 0;
 export const UPLOAD_TIMER = 1;
 export const REFRESH_TIMER = 2;
@@ -33,6 +32,8 @@ const VIEW_RATE_SMOOTHING = 0.2;
 const BASE_VIEW_RATE = 0.01;
 /** An item is requeued only if its rank has changed by more than this fraction. */
 const REQUEUE_THRESHOLD = 0.2;
+/** The difficulty of a review for a team, on the scale of the agents' skill. */
+const REVIEW_DIFFICULTY = 0.3;
 
 /**
  * Flags an item for review if its probability of harm has reached the threshold. Each is flagged only once.
@@ -42,7 +43,8 @@ export function flagIfSuspicious(state: ModerationState, host: Host, values: Val
   state.status[item] = QUEUED;
   state.waiting += 1;
   host.log?.followed(NO_AGENT, RULES.flag);
-  // Set before the offer, because the architecture may answer synchronously.
+  // If the scenario has an architecture (a team of agents), it does the review instead of the moderators. The
+  // flag is set first, because the team may answer before the offer returns.
   state.usesArchitecture = true;
   if (!offerToArchitecture(state, host, values, item)) state.usesArchitecture = false;
   if (state.usesArchitecture || state.status[item] !== QUEUED) return;
@@ -77,15 +79,19 @@ function refreshItems(state: ModerationState, host: Host, values: Values, from: 
     viewsAtRefresh[item] = itemViews[item];
     viewRate[item] += VIEW_RATE_SMOOTHING * (newViews / REFRESH_SECONDS - viewRate[item]);
     if (status[item] === UNFLAGGED) {
-      // The negated comparison also passes an invalidated (NaN) estimate.
-      if (!(cachedHarm[item] < reviewFrom)) flagIfSuspicious(state, host, values, item);
-    } else if (status[item] === QUEUED && !state.usesArchitecture && isPrioritized) {
-      const rank = queueRank(state, host, values, item);
-      if (Math.abs(rank - state.rank[item]) <= REQUEUE_THRESHOLD * Math.abs(state.rank[item])) continue;
-      state.rank[item] = rank;
-      enqueueJob(state.servers, rank, item);
-    }
+      // `cachedHarm` is NaN when it is out of date, so such an item is checked too.
+      const isKnownHarmless = cachedHarm[item] < reviewFrom;
+      if (!isKnownHarmless) flagIfSuspicious(state, host, values, item);
+    } else if (status[item] === QUEUED && !state.usesArchitecture && isPrioritized)
+      requeueIfRankChanged(state, host, values, item);
   }
+}
+
+function requeueIfRankChanged(state: ModerationState, host: Host, values: Values, item: number): void {
+  const rank = queueRank(state, host, values, item);
+  if (Math.abs(rank - state.rank[item]) <= REQUEUE_THRESHOLD * Math.abs(state.rank[item])) return;
+  state.rank[item] = rank;
+  enqueueJob(state.servers, rank, item);
 }
 
 /** Assigns queued items to idle reviewers. */
@@ -116,7 +122,8 @@ export function finishReview(state: ModerationState, host: Host, values: Values,
   // A newer upload may have replaced the item during the review.
   if (state.serial[item] === serial) {
     const isMistaken = host.chance.at(agent).flip(values.reviewErrs);
-    const shouldRemove = (state.isHarmful[item] === 1) !== isMistaken;
+    const isHarmful = state.isHarmful[item] === 1;
+    const shouldRemove = isMistaken ? !isHarmful : isHarmful;
     host.log?.followed(agent, shouldRemove ? RULES.remove : RULES.clear);
     resolveItem(state, item, shouldRemove);
   }
@@ -157,7 +164,7 @@ function offerToArchitecture(state: ModerationState, host: Host, values: Values,
   const step: Step = Object.freeze({
     needs: [],
     skill: state.serial[item] % host.traits.skills,
-    difficulty: 0.3,
+    difficulty: REVIEW_DIFFICULTY,
     work: values.reviewSeconds,
     tools: 0,
     evidence: 1,

@@ -1,10 +1,9 @@
-import type { Host } from '../../../../contract/host.ts';
-import type { Values } from './params.ts';
-
 /**
  * The bandit's arms: their true means in each context, how they change over time, and the adversary that
  * blocks an agent's favourite.
  */
+import type { Host } from '../../../../contract/host.ts';
+import type { Values } from './params.ts';
 
 /** There are 2^features contexts, so the number of binary features is capped. */
 const MAX_BINARY_FEATURES = 10;
@@ -24,7 +23,10 @@ export interface Arms {
   recentPulls: Float64Array;
 }
 
-/** Every row after the first defines one binary feature. Returns 0 if rows are separate contexts. */
+/**
+ * The `arms` parameter is a table of means with one column per arm. Its rows are either separate contexts, in
+ * which case this returns 0, or a baseline followed by one row for each binary feature.
+ */
 export const countBinaryFeatures = ({ arms, contexts }: Pick<Values, 'arms' | 'contexts'>): number =>
   contexts === 'bits' ? Math.min(MAX_BINARY_FEATURES, arms.length - 1) : 0;
 
@@ -83,11 +85,11 @@ export function replaceMeans(arms: Arms, values: Values, previousTable: Values['
   const previous = meansByContext({ ...values, arms: previousTable }).flat();
   if (next.length !== arms.contextCount * arms.armCount || values.arms[0].length !== arms.armCount)
     return false;
-  arms.means = arms.means.map((mean, i) =>
-    arms.stride === 0
-      ? clampMean(values, next[i])
-      : clampMean(values, mean + next[i % next.length] - previous[i % previous.length]),
-  );
+  const isHeterogeneous = arms.stride > 0;
+  arms.means = arms.means.map((mean, i) => {
+    const edited = isHeterogeneous ? mean + next[i % next.length] - previous[i % previous.length] : next[i];
+    return clampMean(values, edited);
+  });
   return true;
 }
 
@@ -101,9 +103,11 @@ export const firstArmIndex = ({ stride, context, armCount }: Arms, agent: number
  */
 export function blockedArm({ recentPulls, armCount }: Arms, agent: number): number {
   if (recentPulls.length === 0) return -1;
-  let top = agent * armCount;
-  for (let i = top + 1; i < (agent + 1) * armCount; i++) if (recentPulls[i] > recentPulls[top]) top = i;
-  return recentPulls[top] > 0 ? top - agent * armCount : -1;
+  const first = agent * armCount;
+  let favourite = 0;
+  for (let arm = 1; arm < armCount; arm++)
+    if (recentPulls[first + arm] > recentPulls[first + favourite]) favourite = arm;
+  return recentPulls[first + favourite] > 0 ? favourite : -1;
 }
 
 /** Updates the adversary's counts and samples the agent's next context. */
@@ -126,12 +130,16 @@ export function applyNonStationarity(
   if (values.change === 'drift' && values.drift > 0)
     for (let i = 0; i < means.length; i++)
       means[i] = clampMean(values, host.dice.normal(means[i], values.drift));
-  if (values.change === 'rotate' && steps % values.every === 0)
-    for (let first = 0; first < means.length; first += armCount) {
-      const last = means[first + armCount - 1];
-      means.copyWithin(first + 1, first, first + armCount - 1);
-      means[first] = last;
-    }
+  if (values.change === 'rotate' && steps % values.every === 0) rotateMeans(means, armCount);
+}
+
+/** In every row, each arm takes the mean of the arm before it, and the first takes that of the last. */
+function rotateMeans(means: Float64Array, armCount: number): void {
+  for (let first = 0; first < means.length; first += armCount) {
+    const last = means[first + armCount - 1];
+    means.copyWithin(first + 1, first, first + armCount - 1);
+    means[first] = last;
+  }
 }
 
 /** The means that an agent faces now. */

@@ -4,6 +4,7 @@
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import type { Host } from '../../../../contract/host.ts';
 import {
   boards,
   CLIFF,
@@ -207,32 +208,35 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   },
 
   board: ({ map, cell }) => toBoard(map, cell),
-  // The user has painted one cell of the map.
-  place(state, host, _values, index, kind) {
-    // The edited map, or the reason why the edit is refused.
-    const map = editCell(state.map, index, kind);
-    const where = `column ${(index % state.map.width) + 1}, row ${Math.floor(index / state.map.width) + 1}`;
-    if (typeof map === 'string') {
-      host.note('place', map, undefined, 'bad');
-      return;
-    }
-    const wasReachable = state.convergence.shortestPath < Infinity;
-    state.map = map;
-    state.convergence = createConvergence(map, host.n);
-    const isReachable = state.convergence.shortestPath < Infinity;
-    // An agent that is walled in would never finish its episode.
-    const enclosed = isReachable ? findEnclosedCells(map) : null;
-    for (let agent = 0; agent < host.n; agent++)
-      if (isBlocked(map, state.cell[agent]) || enclosed?.[state.cell[agent]]) state.cell[agent] = map.start;
-    host.note('place', `Cell at ${where} set to ${kind}.`, undefined, 'command');
-    if (wasReachable && !isReachable) host.note('place', UNREACHABLE_GOAL, undefined, 'bad');
-  },
+  place: (state, host, _values, index, kind) => paintCell(state, host, index, kind),
 
+  // `stepsToConverge` is negative for an agent that has not converged.
   verdict: ({ convergence }, _host, { ends }) =>
     ends === 'known' && convergence.stepsToConverge.every((steps) => steps >= 0)
       ? { state: 'done', text: 'Every agent has learned a near-optimal path.' }
       : null,
 });
+
+/** Applies the user's edit of one cell, and returns the agents that it traps to the start. */
+function paintCell(state: GridWorldState, host: Host, index: number, kind: string): void {
+  const mapOrRefusal = editCell(state.map, index, kind);
+  if (typeof mapOrRefusal === 'string') {
+    host.note('place', mapOrRefusal, undefined, 'bad');
+    return;
+  }
+  const map = mapOrRefusal;
+  const wasReachable = state.convergence.shortestPath < Infinity;
+  state.map = map;
+  state.convergence = createConvergence(map, host.n);
+  const isReachable = state.convergence.shortestPath < Infinity;
+  // An agent that is walled in would never finish its episode.
+  const enclosed = isReachable ? findEnclosedCells(map) : null;
+  for (let agent = 0; agent < host.n; agent++)
+    if (isBlocked(map, state.cell[agent]) || enclosed?.[state.cell[agent]]) state.cell[agent] = map.start;
+  const where = `column ${(index % map.width) + 1}, row ${Math.floor(index / map.width) + 1}`;
+  host.note('place', `Cell at ${where} set to ${kind}.`, undefined, 'command');
+  if (wasReachable && !isReachable) host.note('place', UNREACHABLE_GOAL, undefined, 'bad');
+}
 
 function classifyPosition(map: GridMap, cell: number): number {
   if (cell === map.start) return AT_START;

@@ -1,22 +1,21 @@
-import { type Host, NO_AGENT } from '../../../../contract/host.ts';
-import type { Values } from './params.ts';
-import { type Operation, type RecordCommand, SHOWN_COMMANDS, type State } from './state.ts';
-
 /**
  * The clients of the key-value store: they submit commands, retry at another agent after a timeout, and get a
  * response once their agent has applied the command.
  */
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
+import type { Values } from './params.ts';
+import { type Operation, type RecordCommand, SHOWN_COMMANDS, type State } from './state.ts';
 
 export const ARRIVAL_TIMER = 0;
 export const TIMEOUT_TIMER = 1;
 
-/** A command's key packs its client and its sequence number, which is below this, into one number. */
+/** A command's id packs its client and its sequence number, which is below this, into one number. */
 const SEQUENCES_PER_CLIENT = 0x1_0000_0000;
 
-const commandKey = (client: number, sequence: number): number => client * SEQUENCES_PER_CLIENT + sequence;
+const commandId = (client: number, sequence: number): number => client * SEQUENCES_PER_CLIENT + sequence;
 
 export const isPending = ({ pending }: State, { client, sequence }: RecordCommand): boolean =>
-  pending.has(commandKey(client, sequence));
+  pending.has(commandId(client, sequence));
 
 /** A client arrives at an agent and submits a random command. */
 export function submit(state: State, host: Host, values: Values, agent: number): void {
@@ -25,21 +24,8 @@ export function submit(state: State, host: Host, values: Values, agent: number):
     return;
   }
   state.arrived += 1;
-  const { dice } = host;
-  const key = values.keySkew > 0 ? dice.zipf(values.keys, values.keySkew) - 1 : dice.below(values.keys);
-  const write = dice.uniform() < values.writeShare;
-  const sequence = state.nextSequence[agent]++;
-  const value = state.arrived;
-  const text = write ? `write register ${key}: ${value}` : `read register ${key}`;
-  const command: RecordCommand = Object.freeze({
-    client: agent,
-    sequence,
-    key,
-    write,
-    value,
-    bytes: values.bytes,
-    text,
-  });
+  const command = drawCommand(state, host, values, agent);
+  // The first operations are kept in a history, which can be checked for linearizability.
   const isRecorded = state.recordedCount < values.remembered;
   const operation: Operation = {
     command,
@@ -56,13 +42,24 @@ export function submit(state: State, host: Host, values: Values, agent: number):
   sendAttempt(state, host, values, operation, agent);
 }
 
+/** A read or a write of a random register. The number of arrivals is its value, so that every write is unique. */
+function drawCommand(state: State, { dice }: Host, values: Values, client: number): RecordCommand {
+  // Zipf ranks start at 1.
+  const key = values.keySkew > 0 ? dice.zipf(values.keys, values.keySkew) - 1 : dice.below(values.keys);
+  const write = dice.uniform() < values.writeShare;
+  const sequence = state.nextSequence[client]++;
+  const value = state.arrived;
+  const text = write ? `write register ${key}: ${value}` : `read register ${key}`;
+  return Object.freeze({ client, sequence, key, write, value, bytes: values.bytes, text });
+}
+
 /** Sends the command to an agent and starts the client's timeout. */
 function sendAttempt(state: State, host: Host, values: Values, operation: Operation, agent: number): void {
   const { client, sequence } = operation.command;
   operation.agent = agent;
   operation.attempts += 1;
   if (state.pending.size === 0) host.after(NO_AGENT, TIMEOUT_TIMER, values.timeoutSeconds);
-  state.pending.set(commandKey(client, sequence), { operation, deadline: host.now + values.timeoutSeconds });
+  state.pending.set(commandId(client, sequence), { operation, deadline: host.now + values.timeoutSeconds });
   // An agent that has applied the command since the first attempt responds immediately.
   const isApplied = operation.index >= 0 && state.lastIndex[agent] >= operation.index;
   if (isApplied) {
@@ -92,7 +89,7 @@ export function retryTimedOut(state: State, host: Host, values: Values): void {
   }
   for (const operation of timedOut) {
     const { client, sequence } = operation.command;
-    state.pending.delete(commandKey(client, sequence));
+    state.pending.delete(commandId(client, sequence));
     state.retried += 1;
     sendAttempt(state, host, values, operation, drawOtherAgent(host, operation.agent));
   }
@@ -119,10 +116,11 @@ export function applyCommand(
     recent.push({ index, command, result: registers[register] });
     if (recent.length > SHOWN_COMMANDS) recent.shift();
   }
-  const waiting = pending.get(commandKey(command.client, command.sequence));
+  const waiting = pending.get(commandId(command.client, command.sequence));
   if (waiting === undefined) return;
   const { operation } = waiting;
-  if (operation.index < 0) {
+  const isFirstToApply = operation.index < 0;
+  if (isFirstToApply) {
     operation.index = index;
     operation.result = registers[register];
   }
@@ -133,7 +131,7 @@ export function applyCommand(
 
 /** The client takes the first reply from any agent. */
 export function acceptReply(state: State, host: Host, command: RecordCommand, result: number): void {
-  const waiting = state.pending.get(commandKey(command.client, command.sequence));
+  const waiting = state.pending.get(commandId(command.client, command.sequence));
   if (waiting === undefined) return;
   waiting.operation.result = result;
   respond(state, host, waiting.operation);
@@ -141,7 +139,7 @@ export function acceptReply(state: State, host: Host, command: RecordCommand, re
 
 function respond(state: State, host: Host, operation: Operation): void {
   const { client, sequence } = operation.command;
-  state.pending.delete(commandKey(client, sequence));
+  state.pending.delete(commandId(client, sequence));
   state.latencies[state.completed % state.latencies.length] = host.now - operation.invokedAt;
   state.completed += 1;
   if (!operation.isRecorded) return;

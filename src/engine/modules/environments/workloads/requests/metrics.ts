@@ -1,3 +1,7 @@
+/**
+ * The state of the request workload, and the metrics that are read from it: throughput, latency and
+ * availability.
+ */
 import type { Metric } from '../../../../contract/metric.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Task } from '../../../../contract/task.ts';

@@ -1,74 +1,103 @@
 /**
- * Closed forms for the mean time of a workflow's run, which are shown beside the simulated time. NaN means
- * that there is none. A visit of a node starts one model call for each of the node's copies.
+ * The exact mean time of a workflow's run, which is shown beside the simulated time. Only simple workflows
+ * have a closed form, and every function here returns NaN for the others.
+ *
+ * A run walks through the workflow's graph. At each node it starts one model call for each of the node's
+ * parallel copies, waits for all of them, and then takes one of the node's branches at random.
  */
 import { evaluateLaw, variationOf } from './laws.ts';
 import type { Settings } from './params.ts';
 import { copiesOf, type Plan, type PlannedBranch, type PlannedNode } from './plan.ts';
 import { weighBranches } from './unroll.ts';
 
-/** The most combinations of loop counts that are worked through. */
+/** A workflow with more states than this (see `Recursion`) would take too long to compute. */
 const MAX_STATES = 500;
 /** The index of the node at which a run starts. It takes no time. */
 const START_NODE = 0;
 
+/** How often a run has taken each branch so far. */
+type BranchCounts = ReadonlyMap<PlannedBranch, number>;
+
+/** A recursion over the states of a run. A state is the current node and the counts of the bounded branches. */
+interface Recursion {
+  nodes: readonly PlannedNode[];
+  settings: Settings;
+  /** The branches that a run may take only a limited number of times, such as a loop back to a writer. */
+  boundedBranches: readonly PlannedBranch[];
+  /** The results of `remainingSeconds` so far. */
+  secondsByState: Map<string, number>;
+}
+
+export function expectedSeconds({ nodes }: Plan, settings: Settings): number {
+  if (runsNodesInParallel(nodes) || hasSharedLimits(settings)) return Number.NaN;
+  const boundedBranches = nodes.flatMap(({ branches }) => branches).filter(({ atMost }) => atMost < Infinity);
+  const stateCount = boundedBranches.reduce((states, { atMost }) => states * (atMost + 1), nodes.length);
+  if (stateCount > MAX_STATES) return Number.NaN;
+  const recursion: Recursion = { nodes, settings, boundedBranches, secondsByState: new Map() };
+  return remainingSeconds(recursion, START_NODE, new Map());
+}
+
+/** Whether some branch leads to several nodes at once, or some node waits for several. */
+const runsNodesInParallel = (nodes: readonly PlannedNode[]): boolean =>
+  nodes.some(({ branches, join }) => join.length > 1 || branches.some(({ to }) => to.length > 1));
+
+/** Whether calls delay each other, through a rate limit or by sharing the user's own server. */
+const hasSharedLimits = ({ tokensPerMinute, requestsPerMinute, server }: Settings): boolean =>
+  tokensPerMinute > 0 || requestsPerMinute > 0 || server !== 'provider';
+
+/** The mean time from arriving at a node to the end of the run. */
+function remainingSeconds(recursion: Recursion, nodeIndex: number, taken: BranchCounts): number {
+  const { nodes, settings, boundedBranches, secondsByState } = recursion;
+  const counts = boundedBranches.map((branch) => taken.get(branch) ?? 0);
+  const state = [nodeIndex, ...counts].join();
+  const known = secondsByState.get(state);
+  if (known !== undefined) return known;
+
+  const node = nodes[nodeIndex];
+  let seconds = nodeIndex === START_NODE ? 0 : nodeSeconds(node, settings);
+  const probabilities = weighBranches(node, taken);
+  for (const [i, branch] of node.branches.entries()) {
+    const endsRun = branch.to.length === 0;
+    if (probabilities[i] === 0 || endsRun) continue;
+    const takenAfter = new Map(taken).set(branch, (taken.get(branch) ?? 0) + 1);
+    seconds += probabilities[i] * remainingSeconds(recursion, branch.to[0], takenAfter);
+  }
+  secondsByState.set(state, seconds);
+  return seconds;
+}
+
+/** The mean time until the calls of all copies of a node have finished. */
+function nodeSeconds(node: PlannedNode, settings: Settings): number {
+  const { width, concurrency, whenFull } = settings;
+  const calls = copiesOf(node, width);
+  // The concurrency limit applies to model calls, and not to tools. 0 means no limit.
+  const isLimited = concurrency > 0 && !node.written.tool;
+  const callsAtOnce = isLimited ? Math.min(concurrency, calls) : calls;
+  if (callsAtOnce < calls && whenFull === 'reject') return Number.NaN;
+
+  const mean = callSeconds(node, settings);
+  // The standard deviation of a call's time, divided by its mean.
+  const variation = variationOf(node.seconds, settings.variation);
+  if (variation === 0 || callsAtOnce === 1) return Math.ceil(calls / callsAtOnce) * mean;
+  const isExponential = variation === 1;
+  if (!isExponential) return Number.NaN;
+  // While calls are queued, one ends every mean ÷ `callsAtOnce`. After that, the node waits for the slowest of
+  // the calls in progress, and the maximum of k exponential times has a mean of harmonic(k) times theirs.
+  return mean * ((calls - callsAtOnce) / callsAtOnce + harmonic(callsAtOnce));
+}
+
+/** The mean time of one call. It is known if the call cannot fail, and its formula depends only on the width. */
+function callSeconds({ seconds: formula, written }: PlannedNode, { width, failureRate }: Settings): number {
+  const dependsOnTokens = formula.terms.some((term) => term.of !== 'width' && term.of !== 'one');
+  const hasRecordedNoise = formula.noise.length > 0;
+  const canFail = (written.failure?.p ?? failureRate) > 0;
+  if (dependsOnTokens || hasRecordedNoise || canFail) return Number.NaN;
+  return Math.max(0, evaluateLaw(formula, { width, input: 0, output: 0, outputs: [], recordedRun: 0 }));
+}
+
+/** 1 + 1/2 + … + 1/n. */
 function harmonic(n: number): number {
   let sum = 0;
   for (let i = n; i >= 1; i--) sum += 1 / i;
   return sum;
-}
-
-/** The mean time until the last copy of a visit has finished. */
-function visitSeconds(node: PlannedNode, settings: Settings): number {
-  const { width, concurrency, whenFull, failureRate } = settings;
-  const { seconds: timeLaw, written } = node;
-  const dependsOnTokens = timeLaw.terms.some(({ of }) => of !== 'width' && of !== 'one');
-  const canFail = (written.failure?.p ?? failureRate) > 0;
-  if (dependsOnTokens || timeLaw.noise.length > 0 || canFail) return Number.NaN;
-  const mean = Math.max(0, evaluateLaw(timeLaw, { width, input: 0, output: 0, outputs: [], recordedRun: 0 }));
-  const copies = copiesOf(node, width);
-  const isLimited = concurrency > 0 && !written.tool;
-  const parallelCalls = isLimited ? Math.min(concurrency, copies) : copies;
-  if (parallelCalls < copies && whenFull === 'reject') return Number.NaN;
-  const variation = variationOf(timeLaw, settings.variation);
-  if (variation === 0 || parallelCalls === 1) return Math.ceil(copies / parallelCalls) * mean;
-  const isExponential = variation === 1;
-  if (!isExponential) return Number.NaN;
-  // While calls are queued, one ends every mean ÷ `parallelCalls`. After that, the visit waits for the slowest of
-  // the calls in progress, and the maximum of k exponential times has a mean of harmonic(k) times theirs.
-  return mean * ((copies - parallelCalls) / parallelCalls + harmonic(parallelCalls));
-}
-
-/**
- * NaN unless one node runs at a time, call times are constant or exponential wherever copies overlap, no call fails
- * or is rejected, no rate is limited, and no server is shared.
- */
-export function expectedSeconds({ nodes }: Plan, settings: Settings): number {
-  const branches = nodes.flatMap((node) => node.branches);
-  const isParallel = branches.some(({ to }) => to.length > 1) || nodes.some(({ join }) => join.length > 1);
-  const { tokensPerMinute, requestsPerMinute, server } = settings;
-  if (isParallel || tokensPerMinute + requestsPerMinute > 0 || server !== 'provider') return Number.NaN;
-  // A state of a run is its current node, and how often it has taken each branch that has a limit.
-  const bounded = branches.filter(({ atMost }) => atMost < Infinity);
-  const stateCount = bounded.reduce((states, { atMost }) => states * (atMost + 1), nodes.length);
-  if (stateCount > MAX_STATES) return Number.NaN;
-
-  const known = new Map<string, number>();
-  /** The mean time from a state to the end of the run, memoized in `known`. */
-  function secondsFrom(index: number, taken: ReadonlyMap<PlannedBranch, number>): number {
-    const key = [index, ...bounded.map((branch) => taken.get(branch) ?? 0)].join();
-    let seconds = known.get(key);
-    if (seconds !== undefined) return seconds;
-    const node = nodes[index];
-    seconds = index === START_NODE ? 0 : visitSeconds(node, settings);
-    for (const [choice, p] of weighBranches(node, taken).entries()) {
-      const branch = node.branches[choice];
-      if (p === 0 || branch.to.length === 0) continue;
-      const takenAfter = new Map(taken).set(branch, (taken.get(branch) ?? 0) + 1);
-      seconds += p * secondsFrom(branch.to[0], takenAfter);
-    }
-    known.set(key, seconds);
-    return seconds;
-  }
-  return secondsFrom(START_NODE, new Map());
 }

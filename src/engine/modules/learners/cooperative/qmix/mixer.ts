@@ -1,3 +1,8 @@
+/**
+ * QMIX's mixing network, which combines the Q-values of a team's members into one team value, Q_tot. A
+ * training step calls `forward`, `backpropagate` and `applyGradient`. Long loops yield, so that they can be
+ * paused.
+ */
 import type { Chance } from '../../../../contract/chance.ts';
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { exp } from '../../../../math/index.ts';
@@ -39,9 +44,10 @@ export interface Gradient {
   readout: Float64Array;
 }
 
+/** Each unit has one weight of W₁ per member, and one each of b₁, w₂ and h. */
 export const weightsPerFeature = (teamSize: number, width: number): number => (teamSize + 3) * width;
 
-/** Where b₁, w₂ and h start in a block of weights. W₁ comes first, indexed by position × width + unit. */
+/** Where b₁, w₂ and h start in a block of weights. W₁ comes first, indexed by member × width + unit. */
 const blockOffsets = (teamSize: number, width: number) => ({
   b1: teamSize * width,
   w2: (teamSize + 1) * width,
@@ -86,15 +92,16 @@ export const createGradient = ({ teamSize, blockSize, width }: Mixer): Gradient 
 const elu = (x: number): number => (x > 0 ? x : exp(x) - 1);
 const eluDerivative = (x: number): number => (x > 0 ? 1 : exp(x));
 
+/** Adds `scale` times `count` entries of `source` to `target`, each from its own offset. */
 function addScaled(
-  into: Float64Array,
-  index: number,
-  values: Float64Array,
-  from: number,
+  target: Float64Array,
+  targetOffset: number,
+  source: Float64Array,
+  sourceOffset: number,
   count: number,
   scale: number,
 ): void {
-  for (let i = 0; i < count; i++) into[index + i] += scale * values[from + i];
+  for (let i = 0; i < count; i++) target[targetOffset + i] += scale * source[sourceOffset + i];
 }
 
 /** Computes Q_tot from the members' values `q` (0 for an absent member) and the active state features. */
@@ -115,8 +122,8 @@ export function* forward(
   let value = readout[width];
   for (let unit = 0; unit < width; unit++) {
     let sum = weights[b1 + unit];
-    for (let position = 0; position < teamSize; position++)
-      sum += Math.abs(weights[position * width + unit]) * q[position];
+    for (let member = 0; member < teamSize; member++)
+      sum += Math.abs(weights[member * width + unit]) * q[member];
     preActivations[unit] = sum;
     value += Math.abs(weights[w2 + unit]) * elu(sum);
     value += readout[unit] * Math.max(0, weights[h + unit]);
@@ -140,10 +147,10 @@ export function backpropagate(
     const hiddenGradient = Math.abs(weights[w2 + unit]) * eluDerivative(preActivations[unit]);
     gradient.hyperWeights[w2 + unit] = absDerivative(weights[w2 + unit]) * elu(preActivations[unit]);
     gradient.hyperWeights[b1 + unit] = hiddenGradient;
-    for (let position = 0; position < teamSize; position++) {
-      const index = position * width + unit;
-      gradient.values[position] += hiddenGradient * Math.abs(weights[index]);
-      gradient.hyperWeights[index] = hiddenGradient * absDerivative(weights[index]) * q[position];
+    for (let member = 0; member < teamSize; member++) {
+      const index = member * width + unit;
+      gradient.values[member] += hiddenGradient * Math.abs(weights[index]);
+      gradient.hyperWeights[index] = hiddenGradient * absDerivative(weights[index]) * q[member];
     }
     const hidden = weights[h + unit];
     gradient.hyperWeights[h + unit] = hidden > 0 ? readout[unit] : 0;

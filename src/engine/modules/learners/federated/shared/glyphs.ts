@@ -1,5 +1,9 @@
+/**
+ * What the nodes of the network view show during federated learning. An attacker poisons the model by sending
+ * the parameter `attack` as the value of every weight.
+ */
 import type { Glyph } from '../../../../contract/explanation.ts';
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { agentModel, type ModelState } from './models.ts';
 import { isAlwaysLying } from './unreliableAgents.ts';
 
@@ -10,6 +14,9 @@ export const hasAttackers = (host: Host): boolean =>
   host.byzantine.some((_, agent) => isAlwaysLying(host, agent)) ||
   host.traits.honesty.some((honesty) => honesty < 1);
 
+const isPoisoningServer = (host: Host, server: number, attack: number): boolean =>
+  server !== NO_AGENT && attack !== 0 && hasAttackers(host);
+
 /** An agent's mean weight as a share of the poisoned value, from 0 to 1. */
 function poisonShare(state: ModelState, attack: number, agent: number): number {
   const mean = agentModel(state, agent).reduce((sum, weight) => sum + weight, 0) / state.dimension;
@@ -19,12 +26,15 @@ function poisonShare(state: ModelState, attack: number, agent: number): number {
 /**
  * Under attack, nodes show the size of their weights, and the server how far the poison has pulled it.
  * Otherwise they show their data, or a model of one number.
- * `server` is the agent that holds the global model, or -1.
+ * `server` is the agent that holds the global model, if there is one.
  */
-export const trainingGlyphs = (server = -1): Glyph<ModelState, { attack: number }>[] => [
+export const trainingGlyphs = (server = NO_AGENT): Glyph<ModelState, { attack: number }>[] => [
   {
     kind: 'pie',
-    label: server < 0 ? 'Classes that an agent holds' : 'Classes held by a client or predicted by the server',
+    label:
+      server === NO_AGENT
+        ? 'Classes that an agent holds'
+        : 'Classes held by a client or predicted by the server',
     parts: (_state, { training }) => training?.classNames() ?? [],
     applies(_state, host) {
       const classes = host.training?.classNames().length ?? 0;
@@ -53,14 +63,14 @@ export const trainingGlyphs = (server = -1): Glyph<ModelState, { attack: number 
     kind: 'fill',
     label: 'Poison in the global model',
     colour: 'wrong',
-    applies: (_state, host, { attack }) => server >= 0 && attack !== 0 && hasAttackers(host),
+    applies: (_state, host, { attack }) => isPoisoningServer(host, server, attack),
     read: (state, _host, { attack }, agent) =>
       agent === server ? poisonShare(state, attack, agent) : undefined,
   },
   {
     kind: 'caption',
     label: 'Global model',
-    applies: (_state, host, { attack }) => server >= 0 && attack !== 0 && hasAttackers(host),
+    applies: (_state, host, { attack }) => isPoisoningServer(host, server, attack),
     read(state, _host, { attack }, agent) {
       const share = agent === server ? poisonShare(state, attack, agent) : Number.NaN;
       return Number.isNaN(share) ? undefined : `pulled ${Math.round(100 * share)}% of the way to the poison`;

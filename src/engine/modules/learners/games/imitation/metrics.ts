@@ -11,6 +11,7 @@ import { DEFECTOR } from './strategies.ts';
 
 type ImitationMetric = Metric<RlState<ImitationMemory>>;
 
+/** The part of a metric that reports a count as a percentage of all moves. */
 const shareOfMoves = (
   countMoves: (memory: ImitationMemory) => number,
 ): Pick<ImitationMetric, 'unit' | 'count' | 'read'> => ({
@@ -71,6 +72,7 @@ export const imitationMetrics: readonly ImitationMetric[] = [
   },
 ];
 
+/** The explanation that the Scaling view offers if cooperation and this payoff both fall with more mistakes. */
 const RETALIATION: Mechanism = {
   text: 'A mistake sets off retaliation, so reciprocators lose their lead over defectors',
   explains: 'falls',
@@ -95,6 +97,7 @@ const INTENDED_COOPERATION: ScalingMeasure = {
 export function imitationScaling(values: Readonly<Record<string, Value>>, scenario: Scenario): Scaling {
   const { measures = [] } = reinforcementScaling(values, scenario);
   const { game, pairs, remembers, matchRounds } = scenario.environment;
+  // Retaliation needs matches of several rounds, in which an agent remembers its partner's last move.
   const isRepeated = pairs === 'matches' && remembers === true && Number(matchRounds) > 1;
   const mistakesHelpDefectors = game === 'prisoners-dilemma' && isRepeated && Number(values.defectors) > 0;
   return {
