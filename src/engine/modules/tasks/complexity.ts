@@ -4,6 +4,9 @@ import { successProbability } from './success.ts';
 import type { Step } from '../../contract/task.ts';
 import { isPauseDue, type Resumable } from '../../contract/resumable.ts';
 
+/** The loops yield after this many steps, so that a large task does not block the simulation. */
+const STEPS_PER_PAUSE = 32;
+
 /** Each value is between 0 and 1. */
 export interface Complexity {
   /**
@@ -27,30 +30,43 @@ export function* measureComplexity(
   meanSkill: (skillType: number) => number,
 ): Resumable<Complexity> {
   const n = steps.length;
-  // Per step: the steps on the longest chain that ends in it, and 1 for each earlier step on which it depends,
-  // directly or not.
-  const chainLength = new Int32Array(n);
-  const dependsOn: Uint8Array[] = [];
-  let longest = 1;
-  let orderedPairs = 0;
   let uncertainty = 0;
   for (const [i, step] of steps.entries()) {
-    if (isPauseDue(i, 32)) yield;
+    if (isPauseDue(i, STEPS_PER_PAUSE)) yield;
+    uncertainty += binaryEntropy(successProbability(step, meanSkill(step.skill), 0)) / n;
+  }
+  const { longestChain, orderedPairs } = yield* measureDependencies(steps);
+  const depth = n < 2 ? 0 : (longestChain - 1) / (n - 1);
+  const coupling = n < 2 ? 0 : (2 * orderedPairs) / (n * (n - 1));
+  return { depth, coupling, uncertainty, overall: (depth + coupling + uncertainty) / 3 };
+}
+
+/**
+ * Counts the steps on the longest chain of dependencies, and the pairs of steps in which one depends on the other,
+ * directly or not. A step needs only earlier steps, so one pass in order is enough.
+ */
+function* measureDependencies(
+  steps: readonly Step[],
+): Resumable<{ longestChain: number; orderedPairs: number }> {
+  // The number of steps on the longest chain that ends in each step.
+  const chainLength = new Int32Array(steps.length).fill(1);
+  // The transitive closure: dependsOn[i][j] is 1 if step i depends on the earlier step j.
+  const dependsOn: Uint8Array[] = [];
+  let longestChain = 1;
+  let orderedPairs = 0;
+  for (const [i, { needs }] of steps.entries()) {
+    if (isPauseDue(i, STEPS_PER_PAUSE)) yield;
     dependsOn.push(new Uint8Array(i));
-    chainLength[i] = 1;
-    for (const [k, need] of step.needs.entries()) {
-      if (isPauseDue(k, 32)) yield;
+    for (const [k, need] of needs.entries()) {
+      if (isPauseDue(k, STEPS_PER_PAUSE)) yield;
       chainLength[i] = Math.max(chainLength[i], chainLength[need] + 1);
       dependsOn[i][need] = 1;
       for (let j = 0; j < need; j++) if (dependsOn[need][j]) dependsOn[i][j] = 1;
     }
-    longest = Math.max(longest, chainLength[i]);
+    longestChain = Math.max(longestChain, chainLength[i]);
     for (let j = 0; j < i; j++) orderedPairs += dependsOn[i][j];
-    uncertainty += binaryEntropy(successProbability(step, meanSkill(step.skill), 0)) / n;
   }
-  const depth = n < 2 ? 0 : (longest - 1) / (n - 1);
-  const coupling = n < 2 ? 0 : (2 * orderedPairs) / (n * (n - 1));
-  return { depth, coupling, uncertainty, overall: (depth + coupling + uncertainty) / 3 };
+  return { longestChain, orderedPairs };
 }
 
 export function meanComplexity(samples: readonly Complexity[]): Complexity {

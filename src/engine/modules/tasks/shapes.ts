@@ -27,15 +27,18 @@ export function mixedGraph({
   parallelShare,
 }: Pick<ShapeParams, 'steps' | 'parallelShare'>): Dependencies {
   if (steps === 1) return [[]];
-  const subtasks = Math.round(parallelShare * (steps - 1));
+  const mergeStep = steps - 1;
+  const subtasks = Math.round(parallelShare * mergeStep);
   const graph: Dependencies = [];
   const mergeInputs: number[] = [];
   for (let i = 0; i < subtasks; i++) {
     graph.push([]);
     mergeInputs.push(i);
   }
-  for (let i = subtasks; i < steps - 1; i++) graph.push(i === subtasks ? [] : [i - 1]);
-  if (subtasks < steps - 1) mergeInputs.push(steps - 2);
+  // The steps between the subtasks and the merge form the chain.
+  for (let i = subtasks; i < mergeStep; i++) graph.push(i === subtasks ? [] : [i - 1]);
+  const hasChain = subtasks < mergeStep;
+  if (hasChain) mergeInputs.push(mergeStep - 1);
   graph.push(mergeInputs);
   return graph;
 }

@@ -1,3 +1,4 @@
+/** How likely a simulated LLM agent is to get one step of a task right. */
 import { exp, log1p, log2 } from '../../math/index.ts';
 import type { Traits } from '../../contract/traits.ts';
 import type { Step, Workload } from '../../contract/task.ts';
@@ -33,12 +34,12 @@ export const agentSkill = ({ skill, skills }: Traits, agent: number, skillType: 
 /** An agent's step error rate with an empty context, averaged over the workload's range of difficulty. */
 export function meanErrorRate({ difficulty, spread }: Workload, tools: number, skill: number): number {
   if (spread < 1e-6) return 1 - successProbability({ difficulty, tools }, skill, 0);
-  // Difficulty is uniform within ± spread and clamped at 0. `integral` is the antiderivative of the logistic
-  // error rate, and `clamped` is the contribution of the range below 0.
-  const margin = skill - toolBurden(tools);
-  const integral = (upTo: number): number => log1p(exp(STEEPNESS * (upTo - margin))) / STEEPNESS;
-  const clamped = Math.max(0, spread - difficulty) / (1 + exp(STEEPNESS * margin));
-  return (
-    (clamped + integral(difficulty + spread) - integral(Math.max(0, difficulty - spread))) / (2 * spread)
-  );
+  // Difficulty is uniform within ± spread, and values below 0 are raised to 0.
+  const netSkill = skill - toolBurden(tools);
+  const errorAntiderivative = (upTo: number): number => log1p(exp(STEEPNESS * (upTo - netSkill))) / STEEPNESS;
+  const easiest = Math.max(0, difficulty - spread);
+  const hardest = difficulty + spread;
+  // The part of the range below 0 has the error rate of difficulty 0 throughout.
+  const belowZero = Math.max(0, spread - difficulty) / (1 + exp(STEEPNESS * netSkill));
+  return (belowZero + errorAntiderivative(hardest) - errorAntiderivative(easiest)) / (2 * spread);
 }

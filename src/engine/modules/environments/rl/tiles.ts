@@ -9,6 +9,9 @@ export interface Tiling {
   tilings: number;
 }
 
+/** Tiling k is shifted by k columns and by this many times k rows, modulo the size of a tile. */
+const ROW_DISPLACEMENT = 3;
+
 /** Includes one extra tile to cover the offset. */
 const tilesPerSide = (cells: number, tilings: number): number => Math.ceil(cells / tilings) + 1;
 
@@ -22,8 +25,8 @@ export function writeActiveTiles({ width, height, tilings }: Tiling, cell: numbe
   const columns = tilesPerSide(width, tilings);
   const rows = tilesPerSide(height, tilings);
   for (let k = 0; k < tilings; k++) {
-    const column = Math.floor((x + (k % tilings)) / tilings);
-    const row = Math.floor((y + ((3 * k) % tilings)) / tilings);
+    const column = Math.floor((x + k) / tilings);
+    const row = Math.floor((y + ((ROW_DISPLACEMENT * k) % tilings)) / tilings);
     out[k] = (k * rows + row) * columns + column;
   }
   return tilings;
@@ -38,7 +41,7 @@ export function listActiveTiles(
   const y = Math.floor(cell / width);
   return Array.from({ length: tilings }, (_, k) => {
     const left = x - ((x + k) % tilings);
-    const bottom = y - ((y + 3 * k) % tilings);
+    const bottom = y - ((y + ROW_DISPLACEMENT * k) % tilings);
     return {
       left: Math.max(0, left),
       right: Math.min(width, left + tilings),

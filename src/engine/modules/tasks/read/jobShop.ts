@@ -31,16 +31,10 @@ export function* readJobShop(text: string): Resumable<JobShop> {
   if (lines.length === 0)
     throw new RangeError('job shop: line 1: nothing; expected the numbers of jobs and machines');
   const [sizeLine, ...jobLines] = lines;
-  const sizes = sizeLine.content.split(/\s+/);
-  if (sizes.length !== 2)
-    throw new RangeError(
-      `job shop: line ${sizeLine.line}: ${sizes.length} numbers; expected jobs and machines`,
-    );
-  const jobCount = parseInteger(sizes[0], sizeLine.line, 'jobs', 1, 10_000);
-  const machines = parseInteger(sizes[1], sizeLine.line, 'machines', 1, 10_000);
+  const { jobCount, machines } = readSizes(sizeLine.content.split(/\s+/), sizeLine.line);
   if (jobLines.length !== jobCount) {
-    const lastLine =
-      jobLines.length === 0 ? sizeLine.line : jobLines[Math.min(jobLines.length, jobCount) - 1].line;
+    // The error points at the last job that was expected, or at the end of a file with too few.
+    const lastLine = lines[Math.min(jobLines.length, jobCount)].line;
     throw new RangeError(
       `job shop: line ${lastLine}: ${jobLines.length} jobs in the file; expected ${jobCount} (is it truncated?)`,
     );
@@ -53,7 +47,17 @@ export function* readJobShop(text: string): Resumable<JobShop> {
   return { machines, jobs };
 }
 
+/** Parses the instance that a user supplies, and caches the result. */
 export const givenShops = new CachedParser(readJobShop);
+
+function readSizes(fields: readonly string[], line: number): { jobCount: number; machines: number } {
+  if (fields.length !== 2)
+    throw new RangeError(`job shop: line ${line}: ${fields.length} numbers; expected jobs and machines`);
+  return {
+    jobCount: parseInteger(fields[0], line, 'jobs', 1, 10_000),
+    machines: parseInteger(fields[1], line, 'machines', 1, 10_000),
+  };
+}
 
 function readJob(fields: readonly string[], line: number, machines: number): Operation[] {
   if (fields.length !== 2 * machines)

@@ -1,12 +1,11 @@
+/**
+ * Per-class counts for the pictures: the samples that an agent holds, and a model's answers on the test set.
+ */
 import { type Dataset, readSample } from './data.ts';
 import { createScratch } from './model.ts';
 import { predictClass, selectModel } from './models.ts';
 import { getModelShape } from './objective.ts';
 import type { DatasetValues } from './params.ts';
-
-/**
- * Per-class counts for the pictures: the samples that an agent holds, and a model's answers on the test set.
- */
 
 /** These counts are drawn in every frame, so they use only this many evenly spaced samples of a larger set. */
 export const MAX_COUNTED_SAMPLES = 200;
@@ -53,7 +52,9 @@ function countOutcomes(
   const shape = getModelShape(data, values);
   const { predictor } = selectModel(values.model, data.classes);
   const scratch = createScratch(shape);
-  return countLabels(bins, data.offsets[data.offsets.length - 1], data.samples, (sample) => {
+  // The test set follows the last agent's samples.
+  const firstTestSample = data.offsets[data.offsets.length - 1];
+  return countLabels(bins, firstTestSample, data.samples, (sample) => {
     const label = readSample(data, sample, seconds, values, scratch.x);
     predictor.forward(model, shape, scratch);
     return selectBin(predictClass(scratch.scores, shape), label);
@@ -79,5 +80,7 @@ export function measureRecall(
   const counts = countOutcomes(data, seconds, values, model, 2 * data.classes, (prediction, label) =>
     prediction === label ? data.classes + label : label,
   );
-  return counts.slice(data.classes).map((correct, label) => correct / (correct + counts[label]));
+  const mistakes = counts.subarray(0, data.classes);
+  const correct = counts.subarray(data.classes);
+  return correct.map((count, label) => count / (count + mistakes[label]));
 }

@@ -62,6 +62,7 @@ export const dataset = defineEnvironment<typeof params, DatasetState>({
     predictor.initialize(initialWeights, shape, host.dice);
     return { data, initialWeights };
   },
+  // The hooks through which a learner trains. `weight` is an agent's number of samples.
   dimension: ({ initialWeights }) => initialWeights.length,
   beginModel: ({ initialWeights }, _host, _values, into) => into.set(initialWeights),
   weight: ({ data }, _host, _values, agent) => data.offsets[agent + 1] - data.offsets[agent],
@@ -73,6 +74,7 @@ export const dataset = defineEnvironment<typeof params, DatasetState>({
   countClasses: ({ data }, { now }, values, agent) => countClasses(data, now, values, agent),
   countPredictions: ({ data }, { now }, values, model) => countPredictions(data, now, values, model),
   modelScenes: ({ data }, { now }, values, models) => listModelScenes(data, now, values, models),
+  // Whether the task is regression: from the loaded data, and from the parameters alone.
   foretellsNumbers: ({ data }) => data.classes === 0,
   isRegression,
   optimum: ({ data }, host, values, weighAgentsEqually, firstAgent = 0) =>

@@ -1,3 +1,7 @@
+/**
+ * The exact optimum of a linear model with squared error, against which training is measured.
+ * `NormalEquations` is the entry point.
+ */
 /** A pivot below this fraction of the largest entry counts as zero, so the matrix is singular. */
 const SINGULAR_TOLERANCE = 1e-12;
 
@@ -5,7 +9,7 @@ const SINGULAR_TOLERANCE = 1e-12;
  * Solves A X = B in place by Gaussian elimination with partial pivoting. `a` is n × n and `b` is n × m, both
  * row-major; the solution replaces `b`. Returns false if A is singular.
  */
-function solve(a: Float64Array, b: Float64Array, n: number, m: number): boolean {
+function solveLinearSystem(a: Float64Array, b: Float64Array, n: number, m: number): boolean {
   let largest = 0;
   for (const entry of a) largest = Math.max(largest, Math.abs(entry));
   for (let column = 0; column < n; column++) {
@@ -24,13 +28,18 @@ function solve(a: Float64Array, b: Float64Array, n: number, m: number): boolean 
       for (let k = 0; k < m; k++) b[row * m + k] -= factor * b[column * m + k];
     }
   }
+  substituteBack(a, b, n, m);
+  return true;
+}
+
+/** Replaces `b` with the solution, once `a` is upper triangular. */
+function substituteBack(a: Float64Array, b: Float64Array, n: number, m: number): void {
   for (let row = n - 1; row >= 0; row--)
     for (let k = 0; k < m; k++) {
       let sum = b[row * m + k];
       for (let other = row + 1; other < n; other++) sum -= a[row * n + other] * b[other * m + k];
       b[row * m + k] = sum / a[row * n + row];
     }
-  return true;
 }
 
 function swapRows(matrix: Float64Array, rowA: number, rowB: number, width: number): void {
@@ -46,8 +55,10 @@ function swapRows(matrix: Float64Array, rowA: number, rowB: number, width: numbe
  * time. S holds the sample weights, T the targets, and D is the identity without the bias entry.
  */
 export class NormalEquations {
+  /** The features, plus a last input of 1 for the bias. */
   private readonly width: number;
   private readonly outputs: number;
+  /** XᵀSX and XᵀST, row-major. */
   private readonly a: Float64Array;
   private readonly b: Float64Array;
 
@@ -76,7 +87,7 @@ export class NormalEquations {
     const a = this.a.slice();
     const b = this.b.slice();
     for (let i = 0; i < width - 1; i++) a[i * width + i] += l2;
-    if (!solve(a, b, width, outputs)) return false;
+    if (!solveLinearSystem(a, b, width, outputs)) return false;
     for (let output = 0; output < outputs; output++)
       for (let i = 0; i < width; i++) into[output * width + i] = b[i * outputs + output];
     return true;

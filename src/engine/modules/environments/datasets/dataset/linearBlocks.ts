@@ -36,6 +36,7 @@ export class LinearBlocks {
     const startB = b * features;
     const startC = c * features;
     const startD = d * features;
+    // The forward pass. Each output has a row of weights, with the bias last.
     for (let output = 0; output < scoresA.length; output++) {
       const row = output * (features + 1);
       let sumA = weights[row + features];
@@ -54,10 +55,12 @@ export class LinearBlocks {
       scoresC[output] = sumC;
       scoresD[output] = sumD;
     }
+    // These overwrite the scores with the loss's derivatives. The loss itself is not needed.
     this.lossFunction(scoresA, y[a], false);
     this.lossFunction(scoresB, y[b], false);
     this.lossFunction(scoresC, y[c], false);
     this.lossFunction(scoresD, y[d], false);
+    // The backward pass. `+=` would change the order of the additions.
     for (let output = 0; output < scoresA.length; output++) {
       const row = output * (features + 1);
       const factorA = scale * scoresA[output];

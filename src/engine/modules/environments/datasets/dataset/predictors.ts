@@ -1,3 +1,9 @@
+/**
+ * The forward and backward passes of the two model families: linear, and a neural network with one hidden
+ * layer. A model's weights are one flat array. `forward` reads the features from `scratch.x` and writes
+ * `scratch.scores`. `backward` expects the gradient of the loss in `scratch.scores` instead, and adds `scale`
+ * times the gradient of the weights to `into`.
+ */
 import { tanh } from '../../../../math/index.ts';
 import type { Predictor } from './model.ts';
 

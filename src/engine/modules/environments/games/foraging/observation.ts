@@ -1,16 +1,17 @@
-import { distance, type Field } from './field.ts';
-import type { Values } from './params.ts';
-
 /**
  * Encodes what a forager observes as a state index: (food offset × `LOAD_STATES` + load state) × `BEARINGS` +
  * teammate direction. The last part is left out if agents observe only food.
  */
+import { distance, type Field } from './field.ts';
+import type { Values } from './params.ts';
 
 /** Load states: the nearest item can be loaded (collected) alone, with the agents next to it, or not yet. */
 const [CAN_LOAD_ALONE, CAN_LOAD_TOGETHER, TOO_HEAVY] = [0, 1, 2];
 const LOAD_STATES = 3;
 /** The nearest teammate is out of sight or in one of eight directions. */
 const BEARINGS = 9;
+/** The offset of food, or the direction of a teammate, if none is in sight. */
+const NOT_VISIBLE = 0;
 /** The centre of the 3 × 3 cells around an agent. */
 const OWN_CELL = 4;
 
@@ -28,9 +29,9 @@ export const countFeatures = ({ sight, senses }: Values): number =>
 /** Writes the active features of a state and returns their count. */
 export function writeFeatures({ sight, senses }: Values, state: number, out: Int32Array): number {
   const seesTeammate = senses === 'fellow';
-  const rest = seesTeammate ? Math.floor(state / BEARINGS) : state;
-  out[0] = Math.floor(rest / LOAD_STATES);
-  out[1] = countOffsets(sight) + (rest % LOAD_STATES);
+  const foodState = seesTeammate ? Math.floor(state / BEARINGS) : state;
+  out[0] = Math.floor(foodState / LOAD_STATES);
+  out[1] = countOffsets(sight) + (foodState % LOAD_STATES);
   if (!seesTeammate) return 2;
   out[2] = countOffsets(sight) + LOAD_STATES + (state % BEARINGS);
   return 3;
@@ -40,8 +41,11 @@ export function writeFeatures({ sight, senses }: Values, state: number, out: Int
 export function observe(field: Field, values: Values, agent: number, position: number): number {
   const { size, sight, senses } = values;
   const item = nearestFood(field, values, position);
-  const offset = item < 0 ? 0 : offsetIndex(size, sight, position, field.food[item]);
-  const state = offset * LOAD_STATES + (item < 0 ? 0 : loadState(field, size, agent, position, item));
+  let state = NOT_VISIBLE;
+  if (item >= 0) {
+    const offset = offsetIndex(size, sight, position, field.food[item]);
+    state = offset * LOAD_STATES + loadState(field, size, agent, item);
+  }
   return senses === 'fellow' ? state * BEARINGS + teammateDirection(field, values, agent, position) : state;
 }
 
@@ -77,16 +81,13 @@ function loadState(
   { level, cell, food, foodLevel }: Field,
   size: number,
   agent: number,
-  position: number,
   item: number,
 ): number {
   if (level[agent] >= foodLevel[item]) return CAN_LOAD_ALONE;
-  // The agent's own level always counts. If it is next to the item, the loop adds it.
-  let sum = distance(size, position, food[item]) === 1 ? 0 : level[agent];
-  for (let other = 0; other < cell.length; other++) {
-    const otherPosition = other === agent ? position : cell[other];
-    if (distance(size, otherPosition, food[item]) === 1) sum += level[other];
-  }
+  // The agent counts itself wherever it is, and the others if they are next to the item.
+  let sum = level[agent];
+  for (let other = 0; other < cell.length; other++)
+    if (other !== agent && distance(size, cell[other], food[item]) === 1) sum += level[other];
   return sum >= foodLevel[item] ? CAN_LOAD_TOGETHER : TOO_HEAVY;
 }
 
@@ -102,13 +103,13 @@ function teammateDirection({ cell }: Field, values: Values, agent: number, posit
       best = other;
     }
   }
-  if (best < 0) return 0;
+  if (best < 0) return NOT_VISIBLE;
   const dx = Math.sign((cell[best] % values.size) - (position % values.size));
   const dy = Math.sign(Math.floor(cell[best] / values.size) - Math.floor(position / values.size));
   // An index into the 3 × 3 cells around the agent, row by row.
   const bearing = (dy + 1) * 3 + dx + 1;
   // Two agents share a cell only on an overcrowded grid.
-  if (bearing === OWN_CELL) return 0;
+  if (bearing === OWN_CELL) return NOT_VISIBLE;
   // The other eight cells are numbered from 1.
   return bearing < OWN_CELL ? bearing + 1 : bearing;
 }

@@ -25,20 +25,26 @@ const ATTEMPTS_SHOWN = 6;
 const totalLevel = ({ levels }: Attempt): number => levels.reduce((sum, level) => sum + level, 0);
 const isSuccess = (attempt: Attempt): boolean => totalLevel(attempt) >= attempt.needed;
 
-/** Call it before the food is loaded. A failure that repeats the previous attempt is left out. */
+/**
+ * Records this step's attempts, before the food is loaded. `loads` is 1 for each agent that tries to load. A
+ * failure that repeats the previous attempt is left out.
+ */
 export function recordAttempts(attempts: Attempt[], field: Field, size: number, loads: Uint8Array): void {
-  field.food.forEach((cell, item) => {
-    if (cell < 0) return;
+  for (let item = 0; item < field.food.length; item++) {
+    const cell = field.food[item];
+    const isCollected = cell < 0;
+    if (isCollected) continue;
     const levels = [...field.level].filter(
       (_, agent) => loads[agent] && distance(size, field.cell[agent], cell) === 1,
     );
+    if (levels.length === 0) continue;
     const attempt = { levels, needed: field.foodLevel[item] };
     const last = attempts.at(-1);
     const isRepeat = last?.needed === attempt.needed && totalLevel(last) === totalLevel(attempt);
-    if (levels.length === 0 || (isRepeat && !isSuccess(attempt))) return;
+    if (isRepeat && !isSuccess(attempt)) continue;
     attempts.push(attempt);
     if (attempts.length > ATTEMPTS_SHOWN) attempts.shift();
-  });
+  }
 }
 
 export function fieldScene(field: Field, activity: Uint8Array, size: number): GridScene {

@@ -1,14 +1,14 @@
+/**
+ * Derives the game's payoff matrices and action names from the parameters, and maps edits of the payoff table
+ * back to parameters.
+ */
 import type { Value } from '../../../../contract/params.ts';
 import type { CellField } from '../../../../contract/scene.ts';
 import { completions, games, type Payoffs } from '../../../../math/matrixGames.ts';
 import type { Values } from './params.ts';
 import { lookUpPayoff, type MatrixGameState } from './state.ts';
 
-/**
- * Derives the game's payoff matrices and action names from the parameters, and maps edits of the payoff table
- * back to parameters.
- */
-
+/** The paths of the two tables among the scenario's parameters. They apply if `game` is 'own' (custom). */
 const PAYOFFS = 'environment.payoffs';
 const COLUMN_PAYOFFS = 'environment.columnPayoffs';
 
@@ -59,5 +59,6 @@ export function listFields(values: Values, row: number, column: number): CellFie
   if (symmetry === 'opposite') return [own];
   const label = 'Column player';
   if (symmetry === 'separate') return [own, { label, path: COLUMN_PAYOFFS, row, column }];
+  // In a symmetric game, the column player's payoff is the row player's for the swapped actions.
   return [own, { label, path: PAYOFFS, row: column, column: row }];
 }

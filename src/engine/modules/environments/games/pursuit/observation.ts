@@ -4,27 +4,35 @@
  */
 import { displacement, type PursuitRules } from './rules.ts';
 
-/** The number of offsets within the vision range, plus one for "not visible". */
-const countLocalOffsets = ({ depth }: PursuitRules): number => (2 * depth + 1) * (2 * depth + 1) + 1;
+// `depth` is the vision range in cells. `senses` says what a hunter observes: the nearest prey that it sees
+// ('prey'), also the nearest hunter ('both'), any prey that some hunter sees ('shared'), or also the prey that a
+// message has reported ('told').
+
+/** The number of offsets of at most `range` along each axis, plus one for "not visible". */
+const countOffsets = (range: number): number => (2 * range + 1) * (2 * range + 1) + 1;
+
+/** Numbers those offsets row by row, from 1. */
+const encodeOffset = (dx: number, dy: number, range: number): number =>
+  1 + (dy + range) * (2 * range + 1) + dx + range;
 
 /** Encodes an offset within the vision range. Returns 0 if the cell is out of range. */
 function encodeLocalOffset(rules: PursuitRules, from: number, to: number): number {
   const { depth } = rules;
   const [dx, dy] = displacement(rules, from, to);
   if (Math.abs(dx) > depth || Math.abs(dy) > depth) return 0;
-  return 1 + (dy + depth) * (2 * depth + 1) + dx + depth;
+  return encodeOffset(dx, dy, depth);
 }
 
 /** Encodes an offset of any length, for prey that another hunter has seen. */
 function encodeGlobalOffset(rules: PursuitRules, from: number, to: number): number {
   const [dx, dy] = displacement(rules, from, to);
-  return 1 + (dy + rules.size - 1) * (2 * rules.size - 1) + dx + rules.size - 1;
+  return encodeOffset(dx, dy, rules.size - 1);
 }
 
 export function countStates(rules: PursuitRules): number {
-  if (rules.senses === 'prey') return countLocalOffsets(rules);
-  if (rules.senses === 'both') return countLocalOffsets(rules) * countLocalOffsets(rules);
-  return (2 * rules.size - 1) * (2 * rules.size - 1) + 1;
+  if (rules.senses === 'prey') return countOffsets(rules.depth);
+  if (rules.senses === 'both') return countOffsets(rules.depth) * countOffsets(rules.depth);
+  return countOffsets(rules.size - 1);
 }
 
 /** A hunter's observation when it has received no report. */
@@ -37,7 +45,7 @@ export function observe(rules: PursuitRules, cells: Int32Array, hunters: number,
   // With 'both', the observation also has the offset to the nearest other hunter.
   const partner = findNearest(rules, cells, cells[agent], 0, hunters, (other) => other !== agent);
   const partnerOffset = partner < 0 ? 0 : encodeLocalOffset(rules, cells[agent], cells[partner]);
-  return preyOffset * countLocalOffsets(rules) + partnerOffset;
+  return preyOffset * countOffsets(rules.depth) + partnerOffset;
 }
 
 /** The offset from this hunter to the nearest prey that any hunter can see. */

@@ -1,3 +1,7 @@
+/**
+ * Movement and capture in the pursuit game, in which hunters chase prey on a square grid. `cells` holds each
+ * agent's cell as row × size + column: first those of the `hunters`, and then those of the prey.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { DIRECTIONS } from '../../rl/gridMap.ts';
 
@@ -5,7 +9,9 @@ import { DIRECTIONS } from '../../rl/gridMap.ts';
 export interface PursuitRules {
   size: number;
   prey: number;
+  /** How many hunters a capture needs. */
   captors: 'one' | 'two';
+  /** A hunter's vision range, in cells. */
   depth: number;
   senses: 'prey' | 'both' | 'shared' | 'told';
   borders: 'walls' | 'torus';
@@ -86,6 +92,7 @@ export function repositionCaptors(
 ): void {
   const cellCount = size * size;
   const occupied = new Set(cells);
+  // Twice as many distinct cells as agents are certain to include a free one for every agent.
   const candidates = host.dice.sample(cellCount, Math.min(cellCount, 2 * cells.length));
   const free = Array.from(candidates).filter((cell) => !occupied.has(cell));
   for (let agent = 0; agent < cells.length; agent++)

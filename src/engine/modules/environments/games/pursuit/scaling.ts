@@ -1,3 +1,7 @@
+/**
+ * What the Scaling view measures in the pursuit game, and how it can grow the grid with the number of
+ * hunters.
+ */
 import type { ValuesOf } from '../../../../contract/params.ts';
 import type { Scaling } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';

@@ -1,3 +1,7 @@
+/**
+ * The state of the pursuit game. Most of it records what each hunter knew in each step, for the pictures and
+ * metrics.
+ */
 import type { Returns } from '../../rl/episodeReturns.ts';
 
 /** What a hunter knew in a step, or that it took part in a capture. 0 is a step before the run began. */

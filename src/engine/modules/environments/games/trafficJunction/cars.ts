@@ -1,7 +1,6 @@
+/** The cars at the junction: where each is, what it observes, and which have collided. */
 import { longestPath, buildPaths, ROUTES } from './roads.ts';
 import type { Values } from './params.ts';
-
-/** The cars at the junction: where each is, what it observes, and which have collided. */
 
 /** Observation flags: the next cell is occupied; another car could enter it; this car arrived first. */
 const OCCUPIED = 1;
@@ -11,6 +10,7 @@ const FLAG_COMBINATIONS = 8;
 
 /** Car state by agent. */
 export interface Cars {
+  /** The width and height of the grid, in cells. */
   size: number;
   /** Each car's index into `pathsFor`: its road of entry (arm) × `ROUTES` + its route, or -1 outside. */
   path: Int32Array;
@@ -47,6 +47,7 @@ export const nextCell = (cars: Cars, paths: readonly Int32Array[], agent: number
 export const countStates = (size: number, values: Values): number =>
   ROUTES * longestPath(size) * (values.senses === 'ahead' ? FLAG_COMBINATIONS : 1);
 
+/** A car's route and position, followed by its traffic flags if it senses ahead. -1 outside the junction. */
 export function observeCar(cars: Cars, values: Values, agent: number): number {
   if (cars.path[agent] < 0) return -1;
   const location = (cars.path[agent] % ROUTES) * longestPath(cars.size) + cars.position[agent];
@@ -100,6 +101,7 @@ export function markCollisions(cars: Cars): number {
   const carsInCell = new Uint8Array(cars.size * cars.size);
   for (let agent = 0; agent < cars.path.length; agent++) {
     const cell = cellOf(cars, paths, agent);
+    // Counting stops at 2, so that a byte cannot overflow.
     if (cell >= 0) carsInCell[cell] = Math.min(2, carsInCell[cell] + 1);
   }
   let collisions = 0;

@@ -17,7 +17,7 @@ export const createHistory = (size: number): History => ({
   decisions: SITUATIONS.map(() => []),
 });
 
-/** Call it before any car moves. */
+/** Call it before any car moves. `brake` is the number of the braking action. */
 export function recordDecisions(
   { decisions }: History,
   cars: Cars,
@@ -27,7 +27,8 @@ export function recordDecisions(
   actions.forEach((action, agent) => {
     if (cars.path[agent] < 0 || action < 0) return;
     const latest = decisions[SITUATIONS.indexOf(findSituation(cars, agent))];
-    if (latest.push(Number(action === brake)) > KEPT_DECISIONS) latest.shift();
+    latest.push(action === brake ? 1 : 0);
+    if (latest.length > KEPT_DECISIONS) latest.shift();
   });
 }
 

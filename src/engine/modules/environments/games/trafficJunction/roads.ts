@@ -1,3 +1,4 @@
+/** The geometry of the traffic junction: the cells that a car passes on each route through it. */
 /** The routes that a car can take through the junction, and their number. */
 const RIGHT_TURN = 0;
 export const STRAIGHT = 1;

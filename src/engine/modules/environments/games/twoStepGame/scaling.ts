@@ -1,3 +1,7 @@
+/**
+ * What the Scaling view measures in the two-step game. A mechanism is an explanation that is offered if the
+ * curve moves as in `explains` and the mechanism's metric as in `shows`.
+ */
 import type { Scaling } from '../../../../contract/scaling.ts';
 import { GAME_A, listPayoffs, type Values } from './game.ts';
 

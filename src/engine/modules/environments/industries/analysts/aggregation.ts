@@ -1,9 +1,8 @@
+/** How the analysts' signals or reports are combined into the group's forecast. */
 import type { Host } from '../../../../contract/host.ts';
 import type { Values } from './params.ts';
 import { noiseDeviation } from './signals.ts';
 import { type AnalystsState, GOOD, SILENT } from './state.ts';
-
-/** How the analysts' signals or reports are combined into the group's forecast. */
 
 /**
  * Adds the analyst's Gaussian signal to the running estimate, and returns a number with the estimate's sign.
@@ -39,21 +38,30 @@ export function addReport(
 
 /** The group's estimate of the true value. Its sign is the forecast, and 0 means that there is none. */
 export function groupForecast(state: AnalystsState, host: Host, values: Values): number {
-  const { evidence: signalType, order, combine, prior } = values;
+  const { order, combine } = values;
   const { weightedSum, totalWeight } = state;
-  const priorPrecision = 1 / (prior * prior);
-  // Dividing by the precision of the signals plus that of the prior, whose mean is 0, gives the posterior mean.
-  if (order === 'sequence')
-    return signalType === 'binary' ? lastForecast(state) : weightedSum / (totalWeight + priorPrecision);
+  const isBinary = values.evidence === 'binary';
+  if (order === 'sequence') return isBinary ? lastForecast(state) : posteriorMean(state, values);
   if (combine === 'best') return state.bestReport;
   if (combine === 'median') return median(state.reports);
-  // A tied vote is decided by a coin flip.
-  if (signalType === 'binary' && weightedSum === 0) return host.dice.flip(0.5) ? 1 : -1;
-  if (signalType === 'binary') return weightedSum;
+  if (isBinary) return voteMargin(state, host);
   if (totalWeight === 0) return 0;
-  return weightedSum / (totalWeight + (combine === 'precision' ? priorPrecision : 0));
+  return combine === 'precision' ? posteriorMean(state, values) : weightedSum / totalWeight;
 }
 
+/** For signals that are weighted by their precision. The prior has mean 0 and standard deviation `prior`. */
+function posteriorMean({ weightedSum, totalWeight }: AnalystsState, { prior }: Values): number {
+  const priorPrecision = 1 / (prior * prior);
+  return weightedSum / (totalWeight + priorPrecision);
+}
+
+/** The lead of the good reports over the bad ones. A tie is decided by a coin flip. */
+function voteMargin({ weightedSum }: AnalystsState, host: Host): number {
+  if (weightedSum !== 0) return weightedSum;
+  return host.dice.flip(0.5) ? 1 : -1;
+}
+
+/** The latest forecast of a sequence: 1 for good, −1 for bad, and 0 if there is none. */
 function lastForecast({ sequence, turn, forecast }: AnalystsState): number {
   const agent = sequence[Math.min(turn, sequence.length) - 1];
   if (agent === undefined || forecast[agent] === SILENT) return 0;

@@ -24,28 +24,35 @@ function probabilityOfGood(logOdds: number, signal: number, tieRule: Values['tie
 /** Returns the analyst's Bayesian forecast (+1 or −1), and updates the public belief with what it reveals. */
 export function forecastBinary(state: AnalystsState, host: Host, values: Values, agent: number): number {
   const strength = signalLogOdds(values);
-  const { precision: accuracy, tie } = values;
   const signal = state.signal[agent] > 0 ? 1 : -1;
-  const probability = probabilityOfGood(state.publicLogOdds + signal * strength, signal, tie);
+  const probability = probabilityOfGood(state.publicLogOdds + signal * strength, signal, values.tie);
   const saysGood = probability === 0.5 ? host.chance.at(agent).flip(0.5) : probability > 0.5;
   const forecast = saysGood ? 1 : -1;
+  updatePublicBelief(state, values, forecast);
+  return forecast;
+}
 
-  // Observers work out how likely a "good" forecast was under each private signal, and so under each truth.
+/**
+ * Bayes' rule as the other analysts apply it to a forecast. If either private signal would have led to the same
+ * forecast, it reveals nothing, and a cascade has started.
+ */
+function updatePublicBelief(state: AnalystsState, values: Values, forecast: 1 | -1): void {
+  const strength = signalLogOdds(values);
+  const { precision: accuracy, tie } = values;
+  // How likely a "good" forecast was under each private signal, and so under each truth.
   const givenGoodSignal = probabilityOfGood(state.publicLogOdds + strength, 1, tie);
   const givenBadSignal = probabilityOfGood(state.publicLogOdds - strength, -1, tie);
   if (givenGoodSignal === givenBadSignal) {
     if (state.cascadeStart < 0) state.cascadeStart = state.turn;
-    return forecast;
+    return;
   }
   const givenGoodStock = accuracy * givenGoodSignal + (1 - accuracy) * givenBadSignal;
   const givenBadStock = (1 - accuracy) * givenGoodSignal + accuracy * givenBadSignal;
-  const likelihoodRatio = saysGood
-    ? givenGoodStock / givenBadStock
-    : (1 - givenGoodStock) / (1 - givenBadStock);
+  const likelihoodRatio =
+    forecast > 0 ? givenGoodStock / givenBadStock : (1 - givenGoodStock) / (1 - givenBadStock);
   // With perfect signals the ratio is 0 or infinite.
-  state.publicLogOdds +=
-    likelihoodRatio > 0 && likelihoodRatio < Infinity ? log(likelihoodRatio) : CERTAIN_LOG_ODDS * forecast;
-  return forecast;
+  const isConclusive = !(likelihoodRatio > 0 && likelihoodRatio < Infinity);
+  state.publicLogOdds += isConclusive ? CERTAIN_LOG_ODDS * forecast : log(likelihoodRatio);
 }
 
 /**

@@ -24,7 +24,9 @@ function cascadeAccuracy(n: number, { precision: p, tie }: Values): number {
   const pairCancels = (tie === 'coin' ? 1 : 2) * p * (1 - p);
   const pairStartsRightCascade = tie === 'coin' ? (p * (1 + p)) / 2 : p * p;
   const noCascadeYet = pow(pairCancels, Math.floor((n - 1) / 2));
-  return (pairStartsRightCascade * (1 - noCascadeYet)) / (1 - pairCancels) + noCascadeYet * p;
+  // A geometric series over the pairs that come before the nth analyst.
+  const inRightCascade = (pairStartsRightCascade * (1 - noCascadeYet)) / (1 - pairCancels);
+  return inRightCascade + noCascadeYet * p;
 }
 
 /**
@@ -40,6 +42,7 @@ function findFormula(values: Values, { faults = [], population, network }: Scena
   return { label: 'Condorcet’s formula', at: (n) => 100 * majorityAccuracy(Math.round(n), values.precision) };
 }
 
+// A mechanism is an explanation of the curve. The study offers it only if its metric behaves as `shows` says.
 const SIGNALS_USED = {
   label: 'Signals used per decision',
   unit: '',
@@ -62,10 +65,18 @@ const POOLING: Mechanism = {
   shows: 'rises',
 };
 
+/** A cascade explains a flat curve, and also one that rises only until cascades start. */
+const CASCADE_MECHANISMS: Mechanism[] = [
+  { ...CASCADE, explains: 'flat' },
+  { ...CASCADE, explains: 'rises' },
+];
+
 export function analystsScaling(values: Values, scenario: Scenario): Scaling {
   if (scenario.architecture) return {};
   const formula = findFormula(values, scenario);
   const canCascade = values.order === 'sequence' && values.evidence === 'binary';
+  // Independent signals lead to certainty, so a fitted curve with a limit below 100% would be false.
+  const approachesCertainty = !canCascade && values.shared === 0;
   return {
     sizes: [3, 49],
     // Odd sizes only, so that a vote cannot tie.
@@ -73,14 +84,8 @@ export function analystsScaling(values: Values, scenario: Scenario): Scaling {
     formulas: formula ? { 'environment.right': formula } : undefined,
     refine: {
       'environment.right': {
-        // Independent signals lead to certainty, so a fitted limit below 100% would be false.
-        ...(!canCascade && values.shared === 0 && { laws: ['constant'] }),
-        mechanisms: canCascade
-          ? [
-              { ...CASCADE, explains: 'flat' },
-              { ...CASCADE, explains: 'rises' },
-            ]
-          : [POOLING],
+        ...(approachesCertainty && { laws: ['constant'] }),
+        mechanisms: canCascade ? CASCADE_MECHANISMS : [POOLING],
       },
     },
   };

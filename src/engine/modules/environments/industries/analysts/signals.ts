@@ -1,3 +1,6 @@
+/**
+ * The analysts' private signals about the stock: binary (good or bad), or the true value plus Gaussian noise.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { log, pow } from '../../../../math/index.ts';
 import type { Values } from './params.ts';
@@ -7,7 +10,8 @@ import type { AnalystsState } from './state.ts';
 export const CERTAIN_LOG_ODDS = 50;
 
 /**
- * Standard deviation of an analyst's noise. It is log-spaced, from the best analyst (agent 0) to the worst.
+ * Standard deviation of an analyst's noise. It is log-spaced, from `noise` ÷ `unequal` for the best analyst
+ * (agent 0) to `noise` × `unequal` for the worst.
  */
 export const noiseDeviation = ({ noise, unequal }: Values, agent: number, n: number): number =>
   n === 1 ? noise : noise * pow(unequal, (2 * agent) / (n - 1) - 1);
@@ -16,19 +20,27 @@ export const noiseDeviation = ({ noise, unequal }: Values, agent: number, n: num
 export const signalLogOdds = ({ precision: accuracy }: Values): number =>
   accuracy >= 1 ? CERTAIN_LOG_ODDS : log(accuracy / (1 - accuracy));
 
-/** Samples the true value and every analyst's private signal. Correlation comes from a common component. */
+/** Samples the true value and every analyst's private signal. `dice` and `chance` are random streams. */
 export function sampleSignals(state: AnalystsState, host: Host, values: Values): void {
-  const { dice, chance, n } = host;
-  const { evidence: signalType, precision: accuracy, prior, shared: correlation } = values;
-  if (signalType === 'binary') {
-    state.truth = dice.flip(0.5) ? 1 : -1;
-    const commonSignal = dice.flip(accuracy) ? state.truth : -state.truth;
-    for (let agent = 0; agent < n; agent++) {
-      const ownSignal = chance.at(agent).flip(accuracy) ? state.truth : -state.truth;
-      state.signal[agent] = correlation > 0 && chance.at(agent).flip(correlation) ? commonSignal : ownSignal;
-    }
-    return;
+  if (values.evidence === 'binary') sampleBinarySignals(state, host, values);
+  else sampleGaussianSignals(state, host, values);
+}
+
+/** With probability `correlation`, an analyst gets the common signal instead of its own. */
+function sampleBinarySignals(state: AnalystsState, { dice, chance, n }: Host, values: Values): void {
+  const { precision: accuracy, shared: correlation } = values;
+  state.truth = dice.flip(0.5) ? 1 : -1;
+  const commonSignal = dice.flip(accuracy) ? state.truth : -state.truth;
+  for (let agent = 0; agent < n; agent++) {
+    const ownSignal = chance.at(agent).flip(accuracy) ? state.truth : -state.truth;
+    const getsCommonSignal = correlation > 0 && chance.at(agent).flip(correlation);
+    state.signal[agent] = getsCommonSignal ? commonSignal : ownSignal;
   }
+}
+
+/** The share `correlation` of the noise's variance is common to all analysts. */
+function sampleGaussianSignals(state: AnalystsState, { dice, chance, n }: Host, values: Values): void {
+  const { prior, shared: correlation } = values;
   state.truth = dice.normal(0, prior);
   const commonNoise = dice.normal(0, 1);
   const ownWeight = Math.sqrt(1 - correlation);

@@ -1,3 +1,6 @@
+/**
+ * The state of the analysts: the current round of forecasts about one stock, and the totals over all rounds.
+ */
 /** The values of `AnalystsState.forecast`. */
 export const SILENT = 0;
 export const GOOD = 1;

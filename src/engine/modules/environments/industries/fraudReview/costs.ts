@@ -1,14 +1,13 @@
+/**
+ * What fraud and its review cost: the total, a metric for each of its parts, and the scaling study that
+ * breaks it down.
+ */
 import type { Metric } from '../../../../contract/metric.ts';
 import type { Scaling } from '../../../../contract/scaling.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import { staffScaling } from '../shared/scaling.ts';
 import type { Values } from './params.ts';
 import type { FraudReviewState } from './state.ts';
-
-/**
- * What fraud and its review cost: the total, a metric for each of its parts, and the scaling study that
- * breaks it down.
- */
 
 export const fraudLoss = (state: FraudReviewState): number =>
   state.unflaggedLoss + state.expiredLoss + state.approvedLoss;

@@ -1,3 +1,7 @@
+/**
+ * What the Scaling view measures in a job shop. Each measure is a quantity to plot against the number of
+ * agents, and its `laws` are the curves that may be fitted to it.
+ */
 import type { Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
 import { params, type Values } from './params.ts';

@@ -1,3 +1,7 @@
+/**
+ * The state of a job shop, in which each job visits a fixed sequence of machines, and agents run the
+ * machines.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { createTimeQueue, type TimeQueue } from '../../../../math/timeQueue.ts';
 import type { JobShop, Operation } from '../../../tasks/read/jobShop.ts';

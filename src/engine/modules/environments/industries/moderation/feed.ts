@@ -1,3 +1,7 @@
+/**
+ * The recommender: it ranks the catalogue into a feed, and simulates the visitors who view, report and click
+ * its items.
+ */
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { log } from '../../../../math/index.ts';
 import type { Values } from './params.ts';
@@ -6,17 +10,15 @@ import { harmProbability, ITEMS_PER_CHUNK, REMOVED, type ModerationState } from 
 import { inChunks, type Resumable } from '../../../../contract/resumable.ts';
 
 /**
- * The recommender: it ranks the catalogue into a feed, and simulates the visitors who view, report and click
- * its items.
- */
-
-/**
  * CascadeUCB1's confidence radius is √(1.5 ln t / views) (Kveton, Szepesvári, Wen & Ashkan 2015, algorithm
  * 1).
  */
 const CONFIDENCE = 1.5;
+/** An unseen item scores above the cap for all other items, so that it is tried first. */
+const UNSEEN_SCORE = 2;
+const MAX_UPPER_BOUND = 1.99;
 
-/** The computation charged to the host for scoring one item, in loop steps. */
+/** Scoring one item counts as this many loop iterations towards the run's work limit. */
 const WORK_PER_ITEM = 20;
 
 /** The state of a top-k selection over the catalogue. */
@@ -88,11 +90,13 @@ function scanNewestFirst(
 /** The posterior mean under a uniform prior. */
 const clickRate = (clicks: number, views: number): number => (clicks + 1) / (views + 2);
 
-/** An unseen item gets 2, which is above the cap for all other items, so that it is tried first. */
+/** The upper confidence bound on an item's click rate. */
 const upperBound = (clicks: number, views: number, logVisits: number): number =>
-  views === 0 ? 2 : Math.min(1.99, clicks / views + Math.sqrt((CONFIDENCE * logVisits) / views));
+  views === 0
+    ? UNSEEN_SCORE
+    : Math.min(MAX_UPPER_BOUND, clicks / views + Math.sqrt((CONFIDENCE * logVisits) / views));
 
-/** The score that an item must exceed to get a slot. */
+/** The score that an item must exceed to get one of the feed's positions (slots). */
 const cutoffScore = ({ scores }: Selection, slots: number): number =>
   scores.length < slots ? -Infinity : scores[slots - 1];
 
@@ -124,6 +128,7 @@ export function simulateVisit(state: ModerationState, host: Host, values: Values
     state.harmfulViews += isHarmful[item];
     state.harmfulViewsByStatus[status[item]] += isHarmful[item];
     itemViews[item] += 1;
+    // A view is evidence about harm, so the cached estimate is out of date.
     cachedHarm[item] = Number.NaN;
     if (dice.flip(isHarmful[item] ? reportsBad : reportsGood)) {
       state.itemReports[item] += 1;

@@ -1,3 +1,7 @@
+/**
+ * The state of a content platform under moderation: its catalogue of uploaded items, the feed and the
+ * counters. Also the upload of an item, and the estimate of whether an item is harmful.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { exp, log, pow } from '../../../../math/index.ts';
 import { createServerPool, type ServerPool } from '../shared/serverPool.ts';
@@ -10,6 +14,7 @@ export const IN_REVIEW = 2;
 export const CLEARED = 3;
 export const REMOVED = 4;
 
+/** An item's attraction falls as a power of its popularity rank, which is drawn from this many. */
 const POPULARITY_RANKS = 100;
 const MAX_ATTRACTION = 0.95;
 /** A scan of the catalogue yields to the simulation loop after this many items. */
@@ -89,6 +94,7 @@ export function createState(n: number, { catalogue, slots }: Values): Moderation
     clicks: 0,
     views: 0,
     harmfulViews: 0,
+    // One entry for each status before REMOVED, in which an item has no views.
     harmfulViewsByStatus: new Float64Array(REMOVED),
     clicksBySlot: new Float64Array(slots),
     correctRemovals: 0,
@@ -107,8 +113,9 @@ export function uploadItem(state: ModerationState, host: Host, values: Values): 
   const item = state.uploaded % state.serial.length;
   if (state.status[item] === QUEUED) state.waiting -= 1;
   const isHarmful = dice.flip(values.badShare);
-  const attraction =
-    values.top * pow(1 + dice.below(POPULARITY_RANKS), -values.skew) * (isHarmful ? values.lure : 1);
+  const { top: topAttraction, lure: harmfulFactor } = values;
+  const popularityRank = 1 + dice.below(POPULARITY_RANKS);
+  const attraction = topAttraction * pow(popularityRank, -values.skew) * (isHarmful ? harmfulFactor : 1);
   const dPrime = values.separation;
   state.serial[item] = state.uploaded++;
   state.uploadedAt[item] = host.now;
@@ -136,9 +143,14 @@ export function harmProbability(state: ModerationState, values: Values, item: nu
 
 function computeHarmProbability(state: ModerationState, values: Values, item: number): number {
   const { badShare } = values;
-  return badShare <= 0 || badShare >= 1 ? badShare : 1 / (1 + exp(-harmLogOdds(state, values, item)));
+  const isPriorCertain = badShare <= 0 || badShare >= 1;
+  return isPriorCertain ? badShare : 1 / (1 + exp(-harmLogOdds(state, values, item)));
 }
 
+/**
+ * Bayes' rule in log-odds. `badShare` is the prior, and `reportsBad` and `reportsGood` are the probabilities
+ * that a viewer reports a harmful and a harmless item.
+ */
 export function harmLogOdds(
   state: ModerationState,
   { badShare, reportsBad, reportsGood }: Values,

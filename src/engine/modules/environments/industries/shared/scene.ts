@@ -1,6 +1,5 @@
-import type { QueueItem } from '../../../../contract/scene.ts';
-
 /** Limits and helpers for the queue pictures of triage, fraud review and moderation. */
+import type { QueueItem } from '../../../../contract/scene.ts';
 
 /** The most items that one row of a scene shows. */
 export const MAX_ROW_ITEMS = 200;
@@ -16,13 +15,15 @@ export function keepLargest(items: readonly QueueItem[]): QueueItem[] {
   const kept: QueueItem[] = [];
   for (const [place, item] of items.entries()) {
     const run = Math.floor(place / stride);
-    if (run === kept.length || (item.size ?? 0) > (kept[run].size ?? 0)) kept[run] = item;
+    const startsRun = run === kept.length;
+    if (startsRun || (item.size ?? 0) > (kept[run].size ?? 0)) kept[run] = item;
   }
   return kept;
 }
 
 /** "850", "1.2k", "31k" or "2.5M", for labels with little room. */
 export function abbreviate(value: number): string {
+  // Each limit is the value that would round up to the next format.
   if (value < 999.5) return value.toFixed(0);
   const [scaled, suffix] = value < 999_500 ? [value / 1e3, 'k'] : [value / 1e6, 'M'];
   return `${scaled.toFixed(scaled < 9.95 ? 1 : 0)}${suffix}`;

@@ -1,3 +1,7 @@
+/**
+ * How clinicians diagnose a patient: the evidence that each one sees, whom they consult, and how their
+ * opinions are combined.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { log } from '../../../../math/index.ts';
 import { logLikelihoodRatio, loadPatientData } from './cases.ts';

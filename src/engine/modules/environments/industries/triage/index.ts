@@ -109,6 +109,7 @@ export const triage = defineEnvironment<typeof params, TriageState>({
   },
 
   receive(state, host, values, to, from, kind, value, payload) {
+    // Both messages carry the patient's id as their value. An opinion carries its evidence as the payload.
     if (kind !== OPINION) {
       onConsultRequest(state, host, values, to, from, value);
       return;
@@ -130,11 +131,14 @@ export const triage = defineEnvironment<typeof params, TriageState>({
     startTreatments(state, host, values);
   },
 
+  // If the scenario has an architecture (a team of agents), each patient is one of its tasks.
   answered(state, host, values, answer) {
     const patient = state.patients.get(answer.serial);
     if (!state.usesArchitecture || patient === undefined) return;
     markSeen(state, host, values, patient);
-    discharge(state, host, patient, patient.sick === answer.right);
+    // The team's diagnosis is correct exactly if it solved the task.
+    const isDiagnosedSick = answer.right ? patient.sick : !patient.sick;
+    discharge(state, host, patient, isDiagnosedSick);
   },
 
   verdict(state, _host, values) {

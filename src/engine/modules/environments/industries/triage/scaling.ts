@@ -1,3 +1,8 @@
+/**
+ * What the Scaling view measures in an emergency department. `refine` adjusts how single metrics are studied,
+ * and their `laws` are the curves that may be fitted. A mechanism is an explanation that is offered if the
+ * curve moves as in `explains` and the mechanism's metric as in `shows`.
+ */
 import type { Scaling } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
 import { staffScaling } from '../shared/scaling.ts';

@@ -1,3 +1,6 @@
+/**
+ * The state of the emergency department: its patients, what each clinician (agent) is doing, and the totals.
+ */
 import { createTimeQueue, type TimeQueue } from '../../../../math/timeQueue.ts';
 import { createServerPool, type ServerPool } from '../shared/serverPool.ts';
 

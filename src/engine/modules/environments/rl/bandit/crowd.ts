@@ -14,8 +14,9 @@ const EXPLORING: SceneStyle = { label: 'Exploring', colour: 'grey' };
 export interface Crowd extends Arms {
   /** Per agent: 1 if its latest pull was of an optimal arm. */
   choseBest: Uint8Array;
-  /** For scenes, per agent: the arm of its latest pull or -1, and 1 if it rated another arm higher. */
+  /** Per agent: the arm of its latest pull, or -1 before the first. */
   latestArm: Int32Array;
+  /** Per agent: 1 if it rated another arm higher than the one that it pulled. */
   isExploring: Uint8Array;
   exploration: Exploration;
 }
@@ -42,7 +43,8 @@ function labelArms(arms: Arms): Omit<PlotStack, 'groups'>[] {
  * arm lies between them.
  */
 function markStuckAgents(labels: ReturnType<typeof labelArms>, onWorse: number[]): PlotScene['bracket'] {
-  const [from, to] = [onWorse.findIndex(Boolean), onWorse.findLastIndex(Boolean)];
+  const from = onWorse.findIndex((agents) => agents > 0);
+  const to = onWorse.findLastIndex((agents) => agents > 0);
   const count = onWorse.reduce((sum, agents) => sum + agents, 0);
   // Only the best arm's label has a colour.
   const spansBestArm = labels.slice(from, to + 1).some(({ colour }) => colour);
@@ -63,7 +65,8 @@ export function crowdScene(crowd: Crowd, { n, alive }: Host): PlotScene {
     else if (choseBest[agent]) onBest[arm] += 1;
     else onWorse[arm] += 1;
   }
-  const isSettled = hasCommonMeans(crowd) && hasStoppedExploring(exploration) && !exploring.some(Boolean);
+  const isAnyExploring = exploring.some((agents) => agents > 0);
+  const isSettled = hasCommonMeans(crowd) && hasStoppedExploring(exploration) && !isAnyExploring;
   return {
     kind: 'plot',
     label: 'Agents on each arm',

@@ -1,5 +1,6 @@
 // Observes how often agents pull an arm that they do not rate highest, for the picture. No learner reads this.
 
+/** The caption compares this many first pulls with this many latest ones, counted over all agents. */
 const EARLY_PULLS = 400;
 const RECENT_PULLS = 800;
 
@@ -27,6 +28,7 @@ export function countPull(tally: Exploration, isExploratory: boolean): void {
 export const hasStoppedExploring = ({ pulls, recent }: Exploration): boolean =>
   pulls >= EARLY_PULLS && !recent.includes(1);
 
+/** A caption for the share of exploratory pulls, or undefined before the first pull. */
 export function describeExploration({ pulls, early, recent }: Exploration): string | undefined {
   if (pulls === 0) return undefined;
   const formatShare = (count: number, limit: number) =>

@@ -1,3 +1,4 @@
+/** Remembers where agents have recently fallen off the cliff, for a metric and for the picture of the grid. */
 /** Falls are counted in this many of the latest episodes, over all agents. */
 export const RECENT_EPISODES = 100;
 

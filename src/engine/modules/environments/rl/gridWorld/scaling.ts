@@ -1,3 +1,8 @@
+/**
+ * What the Scaling view measures in a gridworld. Each measure is a quantity to plot against the number of
+ * agents, and its `laws` are the curves that may be fitted to it. A mechanism is an explanation that is
+ * offered if the curve moves as in `explains` and the mechanism's metric as in `shows`.
+ */
 import type { Quantity, Scaling } from '../../../../contract/scaling.ts';
 
 const EPISODES: Quantity = { label: 'Episodes needed', unit: '', metric: 'environment.walksToKnow' };

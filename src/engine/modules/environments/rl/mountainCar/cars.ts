@@ -1,3 +1,4 @@
+/** The constants, state and energy of the mountain car (Sutton & Barto 2018, example 10.1). */
 import { cos } from '../../../../math/index.ts';
 
 export const MIN_POSITION = -1.2;

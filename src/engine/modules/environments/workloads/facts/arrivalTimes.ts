@@ -1,3 +1,7 @@
+/**
+ * Records when the updates that a protocol spreads reach each agent. It has two representations, a log and a
+ * table (see `ArrivalTimes`), and the functions here hide which one is in use.
+ */
 import { incrementAll } from '../../../../math/tally.ts';
 
 /** Arrivals indexed by agent. */
@@ -29,7 +33,7 @@ export interface ArrivalTimes {
 
 const isLog = (arrivals: ArrivalLog | ArrivalTable): arrivals is ArrivalLog => 'count' in arrivals;
 
-/** A recorded run starts with the table, because its channels read it in every frame. */
+/** A run that is recorded for display starts with the table, because the node colours read it in every frame. */
 export function createArrivals(n: number, isRecorded: boolean): ArrivalLog | ArrivalTable {
   const times = new Float64Array(n).fill(Infinity);
   return isRecorded

@@ -1,3 +1,4 @@
+/** A picture of how fast an update has spread through a group that is too large to show agent by agent. */
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene } from '../../../../contract/scene.ts';
 import { type ArrivalTimes, readReceivedAt } from './arrivalTimes.ts';
@@ -27,9 +28,22 @@ function chooseRingSeconds(elapsed: number, latencySeconds: number): number {
   return RING_SECONDS.find((seconds) => seconds >= minSeconds) ?? 60 * Math.ceil(minSeconds / 60);
 }
 
+/** The number of agents that had the update by the end of each interval of `step` seconds since its creation. */
+function countInformedByInterval(
+  receivedAt: Float64Array,
+  bornAt: number,
+  elapsed: number,
+  step: number,
+): number[] {
+  const counts = new Uint32Array(Math.floor(elapsed / step) + 1);
+  for (const time of receivedAt) if (time < Infinity) counts[Math.floor((time - bornAt) / step)] += 1;
+  for (let interval = 1; interval < counts.length; interval++) counts[interval] += counts[interval - 1];
+  return Array.from(counts);
+}
+
 /**
  * Draws all agents as a disc that fills from the centre. Each ring is one interval of time, and its area is
- * the number of agents that received the update in `slot` during it.
+ * the number of agents that received the update during it. `slot` is the update's index in `host.items`, or -1.
  */
 export function crowdScenes(state: ArrivalTimes, host: Host, slot: number): Scene[] {
   const { n, now, items, expectedLatencySeconds } = host;
@@ -40,13 +54,9 @@ export function crowdScenes(state: ArrivalTimes, host: Host, slot: number): Scen
   const lastAt = receivedAt.reduce((latest, time) => Math.max(latest, time));
   const elapsed = Math.min(now, lastAt) - bornAt;
   const step = chooseRingSeconds(elapsed, expectedLatencySeconds);
-  const arrivals = new Uint32Array(Math.floor(elapsed / step) + 1);
-  for (const time of receivedAt) if (time < Infinity) arrivals[Math.floor((time - bornAt) / step)] += 1;
-  let informed = 0;
-  const rings = Array.from(arrivals, (count) => {
-    informed += count;
-    return { area: informed, text: groupThousands(informed) };
-  });
+  const totals = countInformedByInterval(receivedAt, bornAt, elapsed, step);
+  const rings = totals.map((total) => ({ area: total, text: groupThousands(total) }));
+  const informed = totals.at(-1) ?? 0;
   return [
     {
       kind: 'plot',

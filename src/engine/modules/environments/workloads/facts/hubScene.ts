@@ -3,7 +3,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Scene } from '../../../../contract/scene.ts';
 import { type ArrivalTimes, readReceivedAt } from './arrivalTimes.ts';
 
-/** The scene is rebuilt in every frame. */
+/** The scene scans all agents in every frame, which is too slow for more than this. */
 const MAX_AGENTS = 2000;
 
 interface Tally {
@@ -11,7 +11,10 @@ interface Tally {
   informed: number;
 }
 
-/** On a graph with hubs: how far the update in `slot` has spread among them, and among the other agents. */
+/**
+ * On a graph with hubs: how far an update has spread among them, and among the other agents. `slot` is the
+ * update's index in `host.items`, or -1 if there is none.
+ */
 export function hubScenes(state: ArrivalTimes, { graph, n }: Host, slot: number): Scene[] {
   if (graph.complete || n > MAX_AGENTS || slot < 0) return [];
   const hubDegree = minHubDegree(graph);

@@ -1,3 +1,7 @@
+/**
+ * The metrics of how updates spread. `host.items` holds the updates in numbered slots, and `newestSlot` is
+ * that of the latest one, or -1 before the first.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { log } from '../../../../math/index.ts';
@@ -12,7 +16,8 @@ function doublingSeconds({ newestSlot, halfSeconds }: FactsState, { items, now, 
   if (newestSlot < 0) return Number.NaN;
   // Before the first doubling, the time so far is a lower bound.
   const informed = Math.max(2, Math.min(items.reached[newestSlot], Math.ceil(n / 2)));
-  const seconds = halfSeconds < 0 ? now - items.bornAt[newestSlot] : halfSeconds;
+  const hasReachedHalf = halfSeconds >= 0;
+  const seconds = hasReachedHalf ? halfSeconds : now - items.bornAt[newestSlot];
   return (seconds * log(2)) / log(informed);
 }
 

@@ -1,3 +1,4 @@
+/** Checks that the replicas of the key-value store commit the same commands in the same order. */
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import { isRecordCommand } from './clients.ts';
 import type { Values } from './params.ts';
@@ -13,11 +14,12 @@ export function checkOrder(
   command: unknown,
 ): void {
   const { committedOrder } = state;
-  if (host.byzantine[agent] !== HONEST || state.replicatedAtDivergence >= 0) return;
-  if (index < committedOrder.length) {
-    if (!isSameCommand(committedOrder[index], command))
-      state.replicatedAtDivergence = countFullyReplicated(state, host);
-  } else if (index === committedOrder.length && index < values.remembered) committedOrder.push(command);
+  const hasDiverged = state.replicatedAtDivergence >= 0;
+  if (host.byzantine[agent] !== HONEST || hasDiverged) return;
+  // The first honest agent to commit a position sets its command, up to the length of the history.
+  if (index === committedOrder.length && index < values.remembered) committedOrder.push(command);
+  else if (index < committedOrder.length && !isSameCommand(committedOrder[index], command))
+    state.replicatedAtDivergence = countFullyReplicated(state, host);
 }
 
 /** Record commands are compared by id, and other commands by identity. */

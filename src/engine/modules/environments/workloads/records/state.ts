@@ -1,3 +1,7 @@
+/**
+ * The state of the replicated key-value store: each agent's copy of the registers, and the clients'
+ * operations.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { Values } from './params.ts';
 

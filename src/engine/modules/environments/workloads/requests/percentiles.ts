@@ -1,3 +1,7 @@
+/**
+ * A histogram of latencies with logarithmic bins, from which percentiles are read without keeping every
+ * sample.
+ */
 import { exp, log } from '../../../../math/index.ts';
 
 /** Bin edges grow geometrically by this ratio, so a percentile is accurate to 0.5%. */

@@ -1,3 +1,4 @@
+/** The mean complexity of a workload's tasks, which four of its metrics report. */
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { type Complexity, measureComplexity, meanComplexity } from '../../../tasks/complexity.ts';

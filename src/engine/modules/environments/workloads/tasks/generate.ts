@@ -1,3 +1,4 @@
+/** Generates the steps and the value of each task that is offered to a team. */
 import type { ValuesOf } from '../../../../contract/params.ts';
 import { Chance } from '../../../../math/chance.ts';
 import type { Host } from '../../../../contract/host.ts';

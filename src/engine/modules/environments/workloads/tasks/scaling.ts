@@ -1,3 +1,7 @@
+/**
+ * What the Scaling view measures for a team that solves tasks. Each measure is a quantity to plot against the
+ * number of agents, and its `laws` are the curves that may be fitted to it.
+ */
 import type { Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 
 const TASKS = 30;
