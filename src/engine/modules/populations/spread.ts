@@ -65,8 +65,9 @@ export const spread = definePopulation<typeof params, null>({
     const traits = createTraits(host, values, kinds);
     for (let agent = 0; agent < host.n; agent++) {
       if (models > 0 && agent >= models) {
-        traits.skill.copyWithin(agent * kinds, (agent - models) * kinds, (agent - models + 1) * kinds);
-        traits.speed[agent] = traits.speed[agent - models];
+        const original = agent - models;
+        traits.skill.copyWithin(agent * kinds, original * kinds, (original + 1) * kinds);
+        traits.speed[agent] = traits.speed[original];
         continue;
       }
       for (let kind = 0; kind < kinds; kind++)

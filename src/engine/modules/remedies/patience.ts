@@ -62,14 +62,14 @@ export const patience = defineRemedy<typeof params, State>({
   ],
 
   init: () => ({ estimates: new Map(), waits: 0, timeoutSum: 0, timeouts: 0 }),
+  // A module asks how long `agent` should wait for `other`. `seconds` is the fixed timeout that it would use.
   patience({ estimates }, { n }, { atLeastSeconds: minSeconds }, agent, other, seconds) {
     const rtt = estimates.get(pairKey(n, agent, other));
     if (rtt === undefined) return seconds;
-    return Math.max(
-      minSeconds,
-      estimateTimeout(rtt, seconds) * (1 << Math.min(MAX_DOUBLINGS, rtt.consecutiveTimeouts)),
-    );
+    const doublings = Math.min(MAX_DOUBLINGS, rtt.consecutiveTimeouts);
+    return Math.max(minSeconds, estimateTimeout(rtt, seconds) * (1 << doublings));
   },
+  // A module reports that a wait has ended after `seconds`, with a reply or a timeout.
   waited(state, { n }, _values, agent, other, seconds, gotReply) {
     const key = pairKey(n, agent, other);
     const rtt = state.estimates.get(key) ?? { ...createRttEstimate(), consecutiveTimeouts: 0 };

@@ -29,6 +29,7 @@ export const createCreditLog = (n: number): CreditLog => ({
   lastProbability: new Float32Array(n),
 });
 
+/** The learner reports each reward to this observer. `Infinity` records it for every agent. */
 export const observeCredit = defineObserver(
   (log: CreditLog, _context: Context<unknown>, agent) => ({
     credited(reward: number, probability: number): void {
@@ -39,6 +40,7 @@ export const observeCredit = defineObserver(
   Infinity,
 );
 
+/** The learner's drawing hook. `readProbabilities` writes EXP3's action probabilities in a state. */
 export const createExp3Pictures = <M extends ObservedCredits>(
   readProbabilities: (memory: M, gamma: number, agent: number, state: number, into: Float64Array) => void,
 ) => ({

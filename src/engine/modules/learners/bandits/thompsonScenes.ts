@@ -21,6 +21,7 @@ export const createSampleLog = ({ host, play }: Context<unknown>): SampleLog => 
   samples: new Float32Array(host.n * play.actionCount()).fill(NaN),
 });
 
+/** The learner reports its draws to this observer. `Infinity` records them for every agent. */
 export const observeSamples = defineObserver(
   ({ samples, actions }: ObservedBeliefs, _context: Context<unknown>, agent) => ({
     sampled(action: number, sample: number): void {
@@ -33,14 +34,16 @@ export const observeSamples = defineObserver(
   Infinity,
 );
 
+/** The posterior of the entry at `index`, if rewards are normal with the standard deviation `noise`. */
+type NormalPosterior = (memory: SampleAverages, noise: number, index: number) => Normal;
+
+interface Normal {
+  mean: number;
+  deviation: number;
+}
+
 /** The learner's `interval` and `describeEstimates` hooks, for the normal and the Beta posterior. */
-export const createThompsonPictures = (
-  normalPosterior: (
-    memory: SampleAverages,
-    noise: number,
-    index: number,
-  ) => { mean: number; deviation: number },
-) => ({
+export const createThompsonPictures = (normalPosterior: NormalPosterior) => ({
   interval: {
     label: 'Belief: ±2 standard deviations',
     read(
@@ -49,38 +52,51 @@ export const createThompsonPictures = (
       agent: number,
       state: number,
       action: number,
-    ): [number, number] {
+    ): Interval {
       const index = rowIndex(memory, agent, state) + action;
-      const pulls = memory.count[index];
-      if (values.belief === 'normal') {
-        const { mean, deviation } = normalPosterior(memory, values.deviation, index);
-        return [mean - 2 * deviation, mean + 2 * deviation];
-      }
-      // The mean and twice the standard deviation of Beta(1 + successes, 1 + failures).
-      const mean = (1 + memory.successes[index]) / (2 + pulls);
-      const halfWidth = 2 * Math.sqrt((mean * (1 - mean)) / (3 + pulls));
-      return [Math.max(0, mean - halfWidth), Math.min(1, mean + halfWidth)];
+      if (values.belief === 'normal') return normalInterval(normalPosterior(memory, values.deviation, index));
+      return betaInterval(memory.successes[index], memory.count[index]);
     },
   },
-  describeEstimates: (
+  describeEstimates(
     memory: ObservedBeliefs,
     { values }: BeliefContext,
     agent: number,
     state: number,
-  ): Pick<PolicyView, 'posterior'> => ({
-    posterior: {
-      samples: memory.samples.slice(agent * memory.actions, (agent + 1) * memory.actions),
-      logDensity(action, value) {
-        const index = rowIndex(memory, agent, state) + action;
-        if (values.belief === 'normal') {
-          const { mean, deviation } = normalPosterior(memory, values.deviation, index);
-          const zScore = (value - mean) / deviation;
-          return (-zScore * zScore) / 2;
-        }
-        if (value <= 0 || value >= 1) return -Infinity;
-        const successes = memory.successes[index];
-        return successes * log(value) + (memory.count[index] - successes) * log(1 - value);
-      },
-    },
-  }),
+  ): Pick<PolicyView, 'posterior'> {
+    const samples = memory.samples.slice(agent * memory.actions, (agent + 1) * memory.actions);
+    const logDensity = (action: number, value: number): number => {
+      const index = rowIndex(memory, agent, state) + action;
+      if (values.belief === 'normal')
+        return normalLogDensity(normalPosterior(memory, values.deviation, index), value);
+      return betaLogDensity(memory.successes[index], memory.count[index], value);
+    };
+    return { posterior: { samples, logDensity } };
+  },
 });
+
+/** The mean ± 2 standard deviations. */
+type Interval = [low: number, high: number];
+
+const normalInterval = ({ mean, deviation }: Normal): Interval => [
+  mean - 2 * deviation,
+  mean + 2 * deviation,
+];
+
+/** Of Beta(1 + successes, 1 + failures), cut off at 0 and 1. */
+function betaInterval(successes: number, pulls: number): Interval {
+  const mean = (1 + successes) / (2 + pulls);
+  const halfWidth = 2 * Math.sqrt((mean * (1 - mean)) / (3 + pulls));
+  return [Math.max(0, mean - halfWidth), Math.min(1, mean + halfWidth)];
+}
+
+/** Both log densities leave out their normalizing constant. */
+function normalLogDensity({ mean, deviation }: Normal, value: number): number {
+  const zScore = (value - mean) / deviation;
+  return (-zScore * zScore) / 2;
+}
+
+function betaLogDensity(successes: number, pulls: number, value: number): number {
+  if (value <= 0 || value >= 1) return -Infinity;
+  return successes * log(value) + (pulls - successes) * log(1 - value);
+}

@@ -68,6 +68,20 @@ function findUntried({ count, actions }: SampleAverages, row: number, rank: numb
 const bonusNumerator = (memory: SampleAverages, width: number, agent: number, state: number): number =>
   width * log(memory.stateVisits[agent * memory.states + state] + 1);
 
+/** The action with the highest mean plus bonus (the first on a tie). All must have been tried. */
+function argmaxUpperBound({ count, mean, actions }: SampleAverages, row: number, numerator: number): number {
+  let best = 0;
+  let bestBound = -Infinity;
+  for (let i = 0; i < actions; i++) {
+    const upperBound = mean[row + i] + Math.sqrt(numerator / count[row + i]);
+    if (upperBound > bestBound) {
+      bestBound = upperBound;
+      best = i;
+    }
+  }
+  return best;
+}
+
 /**
  * UCB1. The agent tries every action once, then takes the one that maximizes mean + √(c ln t / n).
  * Transitions that peers share count towards t and n like its own.
@@ -95,7 +109,7 @@ export const ucb1 = defineRlLearner<typeof params, SampleAverages>({
   selectAction(memory, { host, values, exploiting }, agent, state) {
     const row = rowIndex(memory, agent, state);
     if (exploiting[agent]) return argmaxRandomTies(memory.mean, row, memory.actions, host.chance.at(agent));
-    const { count, mean, actions } = memory;
+    const { count, actions } = memory;
     let untried = 0;
     for (let i = 0; i < actions; i++) if (count[row + i] === 0) untried += 1;
     host.log?.followed(agent, untried > 0 ? RULES.tryEach : RULES.bound);
@@ -104,16 +118,7 @@ export const ucb1 = defineRlLearner<typeof params, SampleAverages>({
       return findUntried(memory, row, rank);
     }
     const numerator = bonusNumerator(memory, values.width, agent, state);
-    let best = 0;
-    let bestBound = -Infinity;
-    for (let i = 0; i < actions; i++) {
-      const upperBound = mean[row + i] + Math.sqrt(numerator / count[row + i]);
-      if (upperBound > bestBound) {
-        bestBound = upperBound;
-        best = i;
-      }
-    }
-    return best;
+    return argmaxUpperBound(memory, row, numerator);
   },
   update: (memory, _context, agent, step) => recordReward(memory, agent, step),
   actionValues: readMeanRewards,

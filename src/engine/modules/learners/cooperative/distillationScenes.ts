@@ -14,7 +14,9 @@ const STUDENT: SceneStyle = { label: 'Student’s probabilities', colour: 'ink' 
 interface Lesson {
   student: number;
   state: number;
+  /** The KL divergence before the step. */
   loss: number;
+  /** Action probabilities: the teacher's, and the student's before and after the step. */
   target: number[];
   before: number[];
   after: number[];
@@ -49,49 +51,55 @@ export function observeLesson(
   };
 }
 
-export const createDistillationPictures = (
-  isStudent: (context: Context<{ students: number }>, agent: number) => boolean,
-) => ({
-  scene(
-    { lesson, actions }: ObservedLessons,
-    { play }: Context<{ students: number; sharpness: number }>,
-  ): MatrixScene | null {
-    if (!lesson || !fitsTable(actions)) return null;
-    const { student, state, target, before, after } = lesson;
-    const best = target.indexOf(Math.max(...target));
-    const listCells = (probabilities: number[], style?: SceneStyle) =>
-      probabilities.map((p, action) => percentCell(p, action === best ? style : undefined));
-    return workingsScene({
-      label: `Student ${student} moves towards a teacher`,
-      caption: stateName(play, state).toLowerCase(),
-      columns: actionNames(play),
-      rows: [
-        { label: 'Student before', cells: listCells(before) },
-        { label: 'Student after', cells: listCells(after, TAUGHT) },
-        { label: 'Teacher', cells: listCells(target, { ...TEACHER, label: '' }) },
-      ],
-    });
-  },
-  /** Compares the agent with the first teacher or the last student. */
-  annotateGrid(
-    memory: ObservedLessons,
-    context: Context<{ students: number; sharpness: number }>,
-    agent: number,
-  ): GridAnnotation | null {
-    const [teacher, student] = isStudent(context, agent) ? [0, agent] : [agent, context.host.n - 1];
+type DistillationContext = Context<{ students: number; sharpness: number }>;
+type StudentTest = (context: Context<{ students: number }>, agent: number) => boolean;
+
+/** The learner's drawing hooks. */
+export const createDistillationPictures = (isStudent: StudentTest) => ({
+  scene: lessonScene,
+  /** Compares a student with the first teacher, or a teacher with the last student. */
+  annotateGrid(memory: ObservedLessons, context: DistillationContext, agent: number): GridAnnotation | null {
+    const teacher = isStudent(context, agent) ? 0 : agent;
+    const student = isStudent(context, agent) ? agent : context.host.n - 1;
     if (!isStudent(context, student)) return null;
-    const markSoftmax = (owner: number, temperature: number, style: SceneStyle) =>
-      markPolicy(memory, style, (state, into) =>
-        softmax(memory.q, qRow(memory, owner, state), memory.actions, temperature, into),
-      );
+    const { lesson } = memory;
+    const justTaught = lesson?.student === student ? [{ state: lesson.state, style: TAUGHT }] : [];
     return {
       marks: [
-        ...(memory.lesson?.student === student ? [{ state: memory.lesson.state, style: TAUGHT }] : []),
-        ...markSoftmax(teacher, context.values.sharpness, TEACHER),
-        ...markSoftmax(student, 1, STUDENT),
+        ...justTaught,
+        ...markSoftmax(memory, teacher, context.values.sharpness, TEACHER),
+        ...markSoftmax(memory, student, 1, STUDENT),
       ],
       caption: `student ${student} copies teacher ${teacher}`,
       valueLabel: agent === teacher ? 'Teacher’s value' : 'Student’s preference',
     };
   },
 });
+
+/** A table of the student's action probabilities before and after the latest lesson, and of the teacher's. */
+function lessonScene(
+  { lesson, actions }: ObservedLessons,
+  { play }: DistillationContext,
+): MatrixScene | null {
+  if (!lesson || !fitsTable(actions)) return null;
+  const { student, state, target, before, after } = lesson;
+  const best = target.indexOf(Math.max(...target));
+  const listCells = (probabilities: number[], style?: SceneStyle) =>
+    probabilities.map((p, action) => percentCell(p, action === best ? style : undefined));
+  return workingsScene({
+    label: `Student ${student} moves towards a teacher`,
+    caption: stateName(play, state).toLowerCase(),
+    columns: actionNames(play),
+    rows: [
+      { label: 'Student before', cells: listCells(before) },
+      { label: 'Student after', cells: listCells(after, TAUGHT) },
+      { label: 'Teacher', cells: listCells(target, { ...TEACHER, label: '' }) },
+    ],
+  });
+}
+
+/** Marks on the grid for the softmax of an agent's table in every state. */
+const markSoftmax = (table: QTable, agent: number, temperature: number, style: SceneStyle) =>
+  markPolicy(table, style, (state, into) =>
+    softmax(table.q, qRow(table, agent, state), table.actions, temperature, into),
+  );

@@ -65,7 +65,8 @@ export const vdn = defineRlLearner<typeof params, QTable & { teamError: RunningM
       let target = teamReward(members, reward);
       for (const agent of members) {
         teamValue += table.q[qRow(table, agent, state[agent]) + action[agent]];
-        if (next[agent] < 0) continue;
+        const isTerminal = next[agent] < 0;
+        if (isTerminal) continue;
         const futureValue = maxValue(table.q, qRow(table, agent, next[agent]), table.actions);
         target += agentDiscount(context, agent, values.gamma) * futureValue;
       }

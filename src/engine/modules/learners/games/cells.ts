@@ -1,3 +1,4 @@
+/** Formats numbers for the tables that show what a learner in a game has computed. */
 import type { MatrixCell } from '../../../contract/scene.ts';
 import { formatValue, textCell } from '../shared/workings.ts';
 

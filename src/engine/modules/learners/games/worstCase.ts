@@ -7,6 +7,7 @@ import { formatShare } from './cells.ts';
 interface LearnedGame {
   /** Indexed by own action × actions + the opponent's action. */
   q: Float64Array;
+  /** The probability of each own action, and the expected payoff that this mix guarantees. */
   policy: readonly number[];
   value: number;
 }
@@ -28,8 +29,9 @@ function envelopeScene(
   agent: number,
 ): PlotScene {
   const payoffAt = (share: number, reply: number): number => payoffAgainst(q, [share, 1 - share], reply);
-  // The probability at which the two lines meet.
-  const crossing = (q[3] - q[2]) / (q[0] - q[1] - q[2] + q[3]);
+  // The probability at which the two lines meet. qij is the payoff of action i against reply j.
+  const [q00, q01, q10, q11] = q;
+  const crossing = (q11 - q10) / (q00 - q01 - q10 + q11);
   const corners = crossing > 0 && crossing < 1 ? [0, crossing, 1] : [0, 1];
   const replies = REPLY_COLOURS.map(
     (colour, reply): PlotLine => ({

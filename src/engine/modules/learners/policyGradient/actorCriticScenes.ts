@@ -24,6 +24,7 @@ interface ActorCriticUpdate extends Update {
   policyAfter: number[];
 }
 
+/** The part of the learner's memory that the pictures read. `actorCritic.ts` explains the fields. */
 export interface ObservedActorCritic {
   states: number;
   actions: number;
@@ -34,6 +35,7 @@ export interface ObservedActorCritic {
   latest: (ActorCriticUpdate | undefined)[];
 }
 
+/** The learner reports each update to this observer, which exists only for the agents that can be drawn. */
 export const observeActorCritic = defineObserver(
   (memory: ObservedActorCritic, context: Context<{ gamma: number }>, agent) => ({
     /** Call it while `probabilities` hold the policy before the update. */
@@ -53,6 +55,7 @@ export const observeActorCritic = defineObserver(
   }),
 );
 
+/** The learner's drawing hooks. `readPolicy` writes the actor's action probabilities in a state. */
 export const createActorCriticPictures = <M extends ObservedActorCritic>(
   readPolicy: (
     memory: M,

@@ -1,3 +1,4 @@
+/** Stops a run with a message when a learner's values grow without bound, as with too high a learning rate. */
 import type { Host } from '../../../contract/host.ts';
 import type { Context, Transition } from './algorithm.ts';
 

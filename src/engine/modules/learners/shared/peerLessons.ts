@@ -48,9 +48,12 @@ export function observeMerge(
   };
 }
 
-export const markPeerLessons = (lessons: PeerLessons, agent: number, time: number): GridAnnotation['marks'] =>
-  Array.from(lessons[agent] ?? [], ([state, step]) => ({
-    state,
-    style: FROM_PEERS,
-    weight: 1 - (time - step) / STEPS_SHOWN,
-  })).filter(({ weight }) => weight > 0);
+/** The marks of an agent's recent lessons. Their weight fades from 1 to 0. */
+export function markPeerLessons(lessons: PeerLessons, agent: number, time: number): GridAnnotation['marks'] {
+  const marks = [];
+  for (const [state, step] of lessons[agent] ?? []) {
+    const weight = 1 - (time - step) / STEPS_SHOWN;
+    if (weight > 0) marks.push({ state, style: FROM_PEERS, weight });
+  }
+  return marks;
+}

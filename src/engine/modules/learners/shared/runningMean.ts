@@ -1,3 +1,7 @@
+/**
+ * The mean of a quantity that a learner reports at every update, such as its TD error, and the metric that
+ * shows it.
+ */
 import type { MetricInfo } from '../../../contract/frame.ts';
 import { ratio } from '../../../math/ratio.ts';
 import type { AlgorithmMetric } from './algorithm.ts';

@@ -16,7 +16,9 @@ import { type Backup, blankCells, markBackup, readRow } from './backupScenes.ts'
 const PICKED: SceneStyle = { label: 'One table picks', colour: 'cyan', pale: true };
 const VALUED = sourceStyle('The other values it');
 
+/** The record of one update (a backup). */
 interface DoubleBackup extends Backup {
+  /** Whether `q1` was updated, and not `q2`. */
   updatesFirst: boolean;
   /** The updated table's values in the next state. `nextValues` are the other table's. */
   pickedFrom: number[];
@@ -29,6 +31,7 @@ export interface ObservedTables extends QTable {
   backups: (DoubleBackup | undefined)[];
 }
 
+/** The learner reports each update to this observer, which exists only for the agents that can be drawn. */
 export const observeUpdate = defineObserver(
   (memory: ObservedTables, context: Context<{ gamma: number }>, agent) => ({
     /** Call it before the new value `after` is stored. */

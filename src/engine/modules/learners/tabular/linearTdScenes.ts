@@ -13,12 +13,14 @@ const MAX_FEATURES_SHOWN = 8;
 export interface ObservedWeights extends SelectionLog {
   actions: number;
   features: number;
+  /** Laid out as agents × features × actions. */
   weights: Float64Array;
   active: ActiveFeatures;
   /** The latest update of each recorded agent, with the active features' weights after it. */
   latest: ((Update & { weights: number[] }) | undefined)[];
 }
 
+/** The learner reports each update to this observer, which exists only for the agents that can be drawn. */
 export const observeWeights = defineObserver(
   (memory: ObservedWeights, context: Context<{ gamma: number }>, agent) => ({
     /** Call it while the features of the updated state are `active`. */

@@ -14,6 +14,7 @@ export interface SelectionLog {
 
 export const createSelectionLog = (n: number): SelectionLog => ({ explored: new Uint8Array(n) });
 
+/** The learner reports each selection to this observer. `Infinity` records it for every agent. */
 export const observeSelection = defineObserver(
   ({ explored, actions }: SelectionLog & { actions: number }, _context: Context<unknown>, agent) => ({
     /** The state's action values start at `row`. */
@@ -24,6 +25,7 @@ export const observeSelection = defineObserver(
   Infinity,
 );
 
+/** The hook of the same name. At ε = 1 every action counts as exploratory, and otherwise the log decides. */
 export const hasExplored = (
   table: QTable & SelectionLog,
   context: Context<QTableValues>,

@@ -21,26 +21,26 @@ export function beginCall(
 ): boolean {
   const guard = state.services.get(service) ?? { name, circuit: createCircuit(), inFlight: 0 };
   state.services.set(service, guard);
-  if (
-    !hasCapacity(values.places, guard.inFlight) ||
-    !allowRequest(guard.circuit, host.now, values.openSeconds)
-  ) {
+  const isAllowed =
+    hasCapacity(values.places, guard.inFlight) && allowRequest(guard.circuit, host.now, values.openSeconds);
+  if (!isAllowed) {
     state.blocked += 1;
     return false;
   }
   guard.inFlight += 1;
   state.allowed += 1;
   state.calls.set(call, { service, startedAt: host.now });
-  if (enqueue(state.slowCallTimers, host.now + values.slowCallSeconds, call))
-    host.after(NO_AGENT, SLOW_CALL_TIMER, values.slowCallSeconds);
+  const isEarliest = enqueue(state.slowCallTimers, host.now + values.slowCallSeconds, call);
+  if (isEarliest) host.after(NO_AGENT, SLOW_CALL_TIMER, values.slowCallSeconds);
   return true;
 }
 
 /** Records the outcome of a call when it ends or becomes slow, whichever comes first. */
 export function endCall(state: State, host: Host, values: Values, call: number, ok: boolean): void {
   const pending = state.calls.get(call);
-  const guard = state.services.get(pending?.service ?? -1);
-  if (pending === undefined || guard === undefined) return;
+  if (pending === undefined) return;
+  const guard = state.services.get(pending.service);
+  if (guard === undefined) return;
   state.calls.delete(call);
   guard.inFlight -= 1;
   const { opensAt: threshold, openSeconds } = values;

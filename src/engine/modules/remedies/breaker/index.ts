@@ -52,9 +52,11 @@ export const breaker = defineRemedy<typeof params, State>({
   init: createState,
   beginCall,
   endCall,
+  // Every message of the other modules passes through this hook, wrapped in an envelope.
   carry(state, host, values, envelope) {
-    // Dropping the messages of an allowed call would only leave its caller waiting.
-    if (state.services.size > 0) sendData(host, envelope);
+    // Where breakers guard calls, dropping the messages of an allowed call would only leave its caller waiting.
+    const guardsCalls = state.services.size > 0;
+    if (guardsCalls) sendData(host, envelope);
     else sendGuarded(state, host, values, envelope);
   },
   receive(state, host, values, _to, _from, kind, serial, payload) {

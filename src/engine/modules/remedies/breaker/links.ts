@@ -24,10 +24,9 @@ export function sendGuarded(state: State, host: Host, values: Values, envelope: 
   const key = envelope.from * host.n + envelope.to;
   const link = state.links.get(key) ?? { circuit: createCircuit(), rtt: createRttEstimate(), inFlight: 0 };
   state.links.set(key, link);
-  if (
-    !hasCapacity(values.places, link.inFlight) ||
-    !allowRequest(link.circuit, host.now, values.openSeconds)
-  ) {
+  const isAllowed =
+    hasCapacity(values.places, link.inFlight) && allowRequest(link.circuit, host.now, values.openSeconds);
+  if (!isAllowed) {
     state.blocked += 1;
     return;
   }
@@ -37,7 +36,8 @@ export function sendGuarded(state: State, host: Host, values: Values, envelope: 
   const sentAt = host.now + host.backlogSeconds(envelope.from);
   state.unacked.set(serial, { key, startedAt: host.now, sentAt });
   const timeoutAt = sentAt + currentTimeout(values, link.rtt, initialTimeout(host));
-  if (enqueue(state.ackTimers, timeoutAt, serial)) host.after(NO_AGENT, ACK_TIMER, timeoutAt - host.now);
+  const isEarliest = enqueue(state.ackTimers, timeoutAt, serial);
+  if (isEarliest) host.after(NO_AGENT, ACK_TIMER, timeoutAt - host.now);
 }
 
 export function sendData(host: Host, envelope: Envelope, serial = UNTRACKED, headerBytes = 0): void {
@@ -60,8 +60,9 @@ export function acknowledge(
 /** Records the outcome of a message, unless it has already been acknowledged or timed out. */
 export function onAckOrTimeout(state: State, host: Host, values: Values, serial: number, ok: boolean): void {
   const message = state.unacked.get(serial);
-  const link = state.links.get(message?.key ?? -1);
-  if (message === undefined || link === undefined) return;
+  if (message === undefined) return;
+  const link = state.links.get(message.key);
+  if (link === undefined) return;
   state.unacked.delete(serial);
   link.inFlight -= 1;
   if (ok) addRttSample(link.rtt, host.now - message.sentAt);

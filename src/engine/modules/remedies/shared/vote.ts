@@ -5,6 +5,7 @@
 export interface Votes {
   /** The head of each question's list, as an index into the arrays below, or -1 if it has no votes. */
   first: Int32Array;
+  /** By list entry: the index of the next entry or -1, the result, and its votes. */
   next: number[];
   result: number[];
   count: number[];
@@ -20,6 +21,7 @@ export const createVotes = (questions: number): Votes => ({
   passed: [],
 });
 
+/** Adds `count` votes for a result, of which `passed` have passed a test. A new result joins the end of the list. */
 export function castVote(votes: Votes, question: number, result: number, count = 1, passed = 0): void {
   let last = -1;
   for (let i = votes.first[question]; i >= 0; i = votes.next[i]) {
@@ -52,8 +54,9 @@ export function mostCommon(votes: Votes, question: number): number {
   let best = votes.first[question];
   if (best < 0) return 0;
   for (let i = votes.next[best]; i >= 0; i = votes.next[i]) {
-    const lead = votes.passed[i] - votes.passed[best] || votes.count[i] - votes.count[best];
-    if (lead > 0) best = i;
+    const leadInTests = votes.passed[i] - votes.passed[best];
+    const isBetter = leadInTests === 0 ? votes.count[i] > votes.count[best] : leadInTests > 0;
+    if (isBetter) best = i;
   }
   return votes.result[best];
 }

@@ -31,7 +31,10 @@ export function createCritic(states: number, actions: number, teams: number, mem
   };
 }
 
-/** A 32-bit hash of a member’s identity, observation and action. */
+/**
+ * A 32-bit hash of a member’s identity, observation and action, by rounds of xorshift and multiplication with
+ * large odd constants.
+ */
 function hashMember(team: number, position: number, state: number, action: number): number {
   let x = Math.imul(team + 1, 0x9e3779b1) ^ Math.imul(position + 1, 0x85ebca6b);
   x = Math.imul(x ^ (x >>> 15) ^ (state + 1), 0x2c1b3c6d);
@@ -54,11 +57,13 @@ export function memberKey(
   return part;
 }
 
+/** Adds a `memberKey` to a joint key, which starts at 0. `removeKey` undoes it. */
 export const addKey = (critic: Critic, key: number, part: number): number =>
   critic.exact ? key + part : key ^ part;
 
 export const removeKey = (critic: Critic, key: number, part: number): number =>
   critic.exact ? key - part : key ^ part;
 
+/** Where a team's joint key is stored in `value`. */
 export const valueIndex = (critic: Critic, team: number, key: number): number =>
   critic.exact ? team * critic.span + key : (key >>> 0) % MAX_ENTRIES;

@@ -15,19 +15,9 @@ export const geometricMedian: AggregationRule = {
     for (const model of models) for (let d = 0; d < into.length; d++) into[d] += model[d] / models.length;
     const next = new Float64Array(into.length);
     for (let step = 0; step < MAX_ITERATIONS; step++) {
-      let total = 0;
-      next.fill(0);
-      for (const model of models) {
-        let squares = 0;
-        for (let d = 0; d < into.length; d++) squares += (model[d] - into[d]) * (model[d] - into[d]);
-        // The floor avoids dividing by 0 when the estimate coincides with a model.
-        const weight = 1 / Math.max(TOLERANCE, Math.sqrt(squares));
-        total += weight;
-        for (let d = 0; d < into.length; d++) next[d] += weight * model[d];
-      }
+      weiszfeldStep(models, into, next);
       let largestChange = 0;
       for (let d = 0; d < into.length; d++) {
-        next[d] /= total;
         largestChange = Math.max(largestChange, Math.abs(next[d] - into[d]));
         into[d] = next[d];
       }
@@ -35,3 +25,18 @@ export const geometricMedian: AggregationRule = {
     }
   },
 };
+
+/** Writes the mean of the models into `next`, each weighted by the inverse of its distance from `estimate`. */
+function weiszfeldStep(models: readonly Float64Array[], estimate: Float64Array, next: Float64Array): void {
+  let totalWeight = 0;
+  next.fill(0);
+  for (const model of models) {
+    let squares = 0;
+    for (let d = 0; d < next.length; d++) squares += (model[d] - estimate[d]) * (model[d] - estimate[d]);
+    // The floor avoids dividing by 0 when the estimate coincides with a model.
+    const weight = 1 / Math.max(TOLERANCE, Math.sqrt(squares));
+    totalWeight += weight;
+    for (let d = 0; d < next.length; d++) next[d] += weight * model[d];
+  }
+  for (let d = 0; d < next.length; d++) next[d] /= totalWeight;
+}

@@ -1,3 +1,7 @@
+/**
+ * The parameters that FedAvg and SCAFFOLD share, which agents are their clients, and warnings about the
+ * settings.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { choice, number, toggle, type ValuesOf } from '../../../../contract/params.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';

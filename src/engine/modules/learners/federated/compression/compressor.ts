@@ -1,3 +1,4 @@
+/** The interface of the ways to compress a model update before it is sent. `index.ts` lists them. */
 import type { Chance } from '../../../../contract/chance.ts';
 
 export interface CompressionValues {

@@ -1,6 +1,7 @@
 import { choice, integer, number, type ValuesOf } from '../../../../contract/params.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from '../shared/params.ts';
 
+// A parameter server has no rounds of fixed length.
 const { periodSeconds: _unused, ...localTrainingParams } = trainingParams;
 
 export const params = {

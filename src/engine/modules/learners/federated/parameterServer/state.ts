@@ -1,3 +1,7 @@
+/**
+ * The state of training with a parameter server. Workers pull the global model from it, train, and push their
+ * updates.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { ModelState } from '../shared/models.ts';
 

@@ -1,3 +1,6 @@
+/**
+ * The metrics of every learner that trains one model on distributed data, such as FedAvg or gossip learning.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { agentModel, globalModel, meanModel, type ModelState, squaredDistance } from './models.ts';
@@ -100,11 +103,10 @@ export const trainingMetrics = <V extends object>(
     better: 'less',
     *read(state, host, values) {
       const { n, training } = host;
-      const optimum =
-        training && (yield* training.optimum(hasUniformWeights(values), firstTrainer(host, values)));
-      return optimum === null
-        ? Number.NaN
-        : Math.sqrt(squaredDistance(globalModel(state, n, server), optimum));
+      if (training === null) return Number.NaN;
+      const optimum = yield* training.optimum(hasUniformWeights(values), firstTrainer(host, values));
+      if (optimum === null) return Number.NaN;
+      return Math.sqrt(squaredDistance(globalModel(state, n, server), optimum));
     },
   },
   {
@@ -124,9 +126,6 @@ function worstPrivacyLoss(
   { privacy = 'none', noise = 0, delta = 1e-5 }: Partial<PrivacyValues>,
 ): number {
   if (privacy === 'none') return 0;
-  return privacyLoss(
-    releases.reduce((max, count) => Math.max(max, count), 0),
-    noise,
-    delta,
-  );
+  const mostReleases = releases.reduce((max, count) => Math.max(max, count), 0);
+  return privacyLoss(mostReleases, noise, delta);
 }

@@ -1,3 +1,7 @@
+/**
+ * The state of the imitation learner, whose agents play matches with fixed strategies and copy those that
+ * earn more.
+ */
 /** One player's part in a match. */
 export interface MatchRecord {
   /** Its first moves, in recorded runs. Entries from `rounds` on belong to an earlier match. */
