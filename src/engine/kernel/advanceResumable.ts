@@ -3,19 +3,16 @@ import { atOnce, type Resumable } from '../contract/resumable.ts';
 import type { StopCheck } from './stopCheck.ts';
 import type { World } from './world.ts';
 
-/** Work between calls of `isLate`. Reading the clock costs about half as much as a cheap event. */
+/** Units of work between calls of `isLate`. Reading the clock costs about half as much as a cheap event. */
 const CLOCK_INTERVAL = 8;
-/** The same from this many agents on, where a run is feasible only if its events are cheap. */
+/** The interval from `MANY_AGENTS` on, where a run is feasible only if its events are cheap. */
 const LARGE_CLOCK_INTERVAL = 64;
 const MANY_AGENTS = 10_000;
 
 /**
- * The resumable form of `world.advance`, with identical results. It yields wherever a hook yields, and
- * between events when `isLate` returns true. Returns false if `maxWork` was used up first.
- *
- * It calls the synchronous `world.advance` in a loop, and makes it return early for three reasons: a hook has
- * yielded, the outbox holds messages that were too many to send at once, or a yield is due between two events.
- * Work is counted in `world.handled`, and the outbox starts to hold messages when that reaches `deferFrom`.
+ * `world.advance` as a generator, with identical results, so that a worker stays responsive during a run. It
+ * yields wherever a module's hook yields, and between events when `isLate` says that the time slice is used up.
+ * Returns false if `maxWork` was used up first. Work is counted in `world.handled`.
  */
 export function* advanceResumable(
   world: World,
@@ -31,60 +28,104 @@ export function* advanceResumable(
     const hasStarted = yield* runAndFlush(world, world.startup.advanceResumable(maxWork));
     if (!hasStarted) return false;
   }
-  const { queue } = world;
-  const { outbox } = world.wire;
-  const interval = world.n < MANY_AGENTS ? CLOCK_INTERVAL : LARGE_CLOCK_INTERVAL;
-  let checkAt = world.handled + interval;
-  /** Why `world.advance` returned early: a hook yielded, or a yield is due between two events. */
-  const paused: { restOfHook: Resumable | null; isBetweenEvents: boolean } = {
-    restOfHook: null,
-    isBetweenEvents: false,
-  };
-  const onPause = (rest: Resumable): void => {
-    paused.restOfHook = rest;
-  };
-  const isYieldDue = (): boolean => {
-    checkAt = world.handled + interval;
-    outbox.deferFrom = world.handled + HOPS_PER_YIELD;
-    paused.isBetweenEvents = queue.needsNextBucket || queue.isNearlyFull || (isLate?.() ?? false);
-    return paused.isBetweenEvents;
-  };
-  const stopsExactly = check !== 'chunk';
-  const shouldReturn = (): boolean => {
-    // `stop` must not see a half-finished event.
-    if (paused.restOfHook !== null) return true;
-    const isCheckDue = world.handled >= checkAt || world.isIdle || queue.needsNextBucket;
-    if (!isCheckDue) return stopsExactly && stop();
-    return outbox.held.length > 0 || stop() || isYieldDue();
-  };
+  const { queue, wire } = world;
+  const slicer = new TimeSlicer(world, stop, isLate, check);
   for (;;) {
-    // Slow work on the queue is done here, where it can yield. `advance` would do it all at once.
+    // Slow work on the queue is done here, where it can yield. `world.advance` would do it all at once.
     if (queue.isNearlyFull) yield* queue.expand();
     if (queue.needsNextBucket) yield* queue.nextBucket();
-    world.onPause = onPause;
-    outbox.deferFrom = world.handled + HOPS_PER_YIELD;
-    const hasArrived = world.advance(until, workLimit - world.handled, shouldReturn, check);
-    world.onPause = atOnce;
-    outbox.deferFrom = Infinity;
-    const isEventUnfinished = paused.restOfHook !== null || outbox.held.length > 0;
-    if (!isEventUnfinished && !paused.isBetweenEvents) return hasArrived;
+    const result = slicer.runSlice(until, workLimit);
+    const { restOfHook, isYieldDue } = slicer;
+    const isEventUnfinished = restOfHook !== null || wire.outbox.held.length > 0;
+    if (!isEventUnfinished && !isYieldDue) return result;
     if (isEventUnfinished) {
-      yield* paused.restOfHook ? runAndFlush(world, paused.restOfHook) : world.wire.flush();
+      yield* restOfHook ? runAndFlush(world, restOfHook) : wire.flush();
       if (stop()) return true;
     }
-    paused.restOfHook = null;
-    paused.isBetweenEvents = false;
     yield;
   }
+}
+
+/**
+ * Calls the synchronous `world.advance`, and makes it return early for any of three reasons: a hook has yielded,
+ * the outbox holds messages that were too many to send at once, or a yield is due between two events.
+ */
+class TimeSlicer {
+  /** The part of a hook that has not run, if the last slice ended because the hook yielded. */
+  restOfHook: Resumable | null = null;
+  /** Whether the last slice ended between two events, because time ran out or the queue needs slow work. */
+  isYieldDue = false;
+  private readonly world: World;
+  private readonly stop: () => boolean;
+  private readonly isLate: (() => boolean) | undefined;
+  private readonly check: StopCheck;
+  /** The work between two checks for a yield, and the value of `world.handled` at which the next is due. */
+  private readonly interval: number;
+  private nextCheckAt: number;
+
+  constructor(world: World, stop: () => boolean, isLate: (() => boolean) | undefined, check: StopCheck) {
+    this.world = world;
+    this.stop = stop;
+    this.isLate = isLate;
+    this.check = check;
+    this.interval = world.n < MANY_AGENTS ? CLOCK_INTERVAL : LARGE_CLOCK_INTERVAL;
+    this.nextCheckAt = world.handled + this.interval;
+  }
+
+  /** Returns the result of `world.advance`, which is final only if the slice did not end early. */
+  runSlice(until: number, workLimit: number): boolean {
+    const { world } = this;
+    this.restOfHook = null;
+    this.isYieldDue = false;
+    world.onPause = this.keepRestOfHook;
+    limitSending(world);
+    const result = world.advance(until, workLimit - world.handled, this.shouldEndSlice, this.check);
+    world.onPause = atOnce;
+    liftSendingLimit(world);
+    return result;
+  }
+
+  private readonly keepRestOfHook = (rest: Resumable): void => {
+    this.restOfHook = rest;
+  };
+
+  /** `world.advance` calls this after each event. */
+  private readonly shouldEndSlice = (): boolean => {
+    // `stop` must not see a half-finished event.
+    if (this.restOfHook !== null) return true;
+    const { world } = this;
+    const isCheckDue = world.handled >= this.nextCheckAt || world.isIdle || world.queue.needsNextBucket;
+    // A stop condition of the kind 'chunk' is tested only at the checks, and the others after every event.
+    if (!isCheckDue) return this.check !== 'chunk' && this.stop();
+    return world.wire.outbox.held.length > 0 || this.stop() || this.checkForYield();
+  };
+
+  private checkForYield(): boolean {
+    const { world } = this;
+    this.nextCheckAt = world.handled + this.interval;
+    limitSending(world);
+    const queueNeedsWork = world.queue.needsNextBucket || world.queue.isNearlyFull;
+    this.isYieldDue = queueNeedsWork || (this.isLate?.() ?? false);
+    return this.isYieldDue;
+  }
+}
+
+/** After `HOPS_PER_YIELD` more units of work, costly messages wait in the outbox, whose flush can yield. */
+function limitSending(world: World): void {
+  world.wire.outbox.deferFrom = world.handled + HOPS_PER_YIELD;
+}
+
+function liftSendingLimit(world: World): void {
+  world.wire.outbox.deferFrom = Infinity;
 }
 
 /** Runs a resumable hook, flushing the outbox after each of its steps. */
 function* runAndFlush<T>(world: World, work: Resumable<T>): Resumable<T> {
   const { outbox } = world.wire;
   for (;;) {
-    outbox.deferFrom = world.handled + HOPS_PER_YIELD;
+    limitSending(world);
     const step = work.next();
-    outbox.deferFrom = Infinity;
+    liftSendingLimit(world);
     if (outbox.held.length > 0) yield* world.wire.flush();
     if (world.queue.isNearlyFull) yield* world.queue.expand();
     if (step.done) return step.value;

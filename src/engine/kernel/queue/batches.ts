@@ -21,36 +21,37 @@ export interface Batch {
   /** 1 for each lost message. All zero unless `hasLosses`. */
   lost: Uint8Array;
   hasLosses: boolean;
-  /** The value and size of all messages, unless they differ and are listed. */
+  /** All messages have `value` and `bytes`, until one differs. From then on, `values` or `sizes` lists each. */
   value: number;
   values: Float64Array | null;
   bytes: number;
   sizes: Int32Array | null;
-  /** Sent on a fault-free network. A stop condition is then tested per chunk, not per message. */
+  /** Sent on a fault-free network. A run's stop condition is then tested after groups of messages, not after each. */
   isIdeal: boolean;
 }
 
-/** The batches in flight, by the number in the `to` field of their slots. Finished ones are reused. */
+/** The batches in flight, by id. The queue keeps a batch's id in its slot. Finished ones are reused. */
 export class BatchPool {
   all: Batch[] = [];
-  private unused: number[] = [];
+  private freeIds: number[] = [];
 
   get size(): number {
-    return this.all.length - this.unused.length;
+    return this.all.length - this.freeIds.length;
   }
 
-  /** Returns the number of an empty batch for messages like this one. */
+  /** Returns the id of an empty batch for messages like this one. */
   create({ value, bytes }: Message, serial: number, isIdeal: boolean): number {
-    const number = this.unused.pop() ?? this.all.length;
-    const old: Batch | undefined = this.all[number];
-    if (old?.hasLosses) old.lost.fill(0, 0, old.count);
-    this.all[number] = {
+    const id = this.freeIds.pop() ?? this.all.length;
+    // The arrays of the previous batch with this id are reused.
+    const previous: Batch | undefined = this.all[id];
+    if (previous?.hasLosses) previous.lost.fill(0, 0, previous.count);
+    this.all[id] = {
       serial,
       head: 0,
       count: 0,
-      to: old?.to ?? new Int32Array(INITIAL_CAPACITY),
-      from: old?.from ?? new Int32Array(INITIAL_CAPACITY),
-      lost: old?.lost ?? new Uint8Array(INITIAL_CAPACITY),
+      to: previous?.to ?? new Int32Array(INITIAL_CAPACITY),
+      from: previous?.from ?? new Int32Array(INITIAL_CAPACITY),
+      lost: previous?.lost ?? new Uint8Array(INITIAL_CAPACITY),
       hasLosses: false,
       value,
       values: null,
@@ -58,26 +59,26 @@ export class BatchPool {
       sizes: null,
       isIdeal,
     };
-    return number;
+    return id;
   }
 
-  release(number: number): void {
-    this.unused.push(number);
+  release(id: number): void {
+    this.freeIds.push(id);
   }
 
   save(): SavedBatches {
-    return clone({ all: this.all, unused: this.unused });
+    return clone({ all: this.all, freeIds: this.freeIds });
   }
 
   load(saved: SavedBatches): void {
     this.all = clone(saved.all);
-    this.unused = saved.unused.slice();
+    this.freeIds = saved.freeIds.slice();
   }
 }
 
 export interface SavedBatches {
   all: Batch[];
-  unused: number[];
+  freeIds: number[];
 }
 
 export function markLost(batch: Batch, index: number): void {
@@ -88,7 +89,7 @@ export function markLost(batch: Batch, index: number): void {
 export function append(batch: Batch, message: Message): void {
   const { value, bytes } = message;
   const index = batch.count++;
-  if (index === batch.to.length) reserve(batch, index + 1);
+  if (index === batch.to.length) growBatch(batch, index + 1);
   batch.to[index] = message.to;
   batch.from[index] = message.from;
   if (message.meta & LOST) markLost(batch, index);
@@ -111,7 +112,7 @@ export function appendMany(
 ): void {
   const start = batch.count;
   batch.count += to.length;
-  if (batch.count > batch.to.length) reserve(batch, batch.count);
+  if (batch.count > batch.to.length) growBatch(batch, batch.count);
   batch.to.set(to, start);
   batch.from.set(from, start);
   batch.values?.fill(batch.values[start - 1], start, batch.count);
@@ -121,7 +122,7 @@ export function appendMany(
   batch.hasLosses = true;
 }
 
-function reserve(batch: Batch, needed: number): void {
+function growBatch(batch: Batch, needed: number): void {
   const length = Math.min(MAX_BATCH, 4 * needed);
   batch.to = copyInto(batch.to, new Int32Array(length));
   batch.from = copyInto(batch.from, new Int32Array(length));

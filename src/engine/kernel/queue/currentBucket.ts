@@ -1,21 +1,26 @@
-import { keys, INDEX_BITS, SORT_CAPACITY, slots, sortKeys } from './radixSort.ts';
+import { sortKeys, INDEX_BITS, SORT_CAPACITY, sortSlots, radixSort } from './radixSort.ts';
 import { Heap } from './heap.ts';
 import type { EventRecords } from './eventRecords.ts';
 
 /** Up to this many events, the heap is faster than the radix sort. */
 const MAX_HEAP_ONLY = 12;
-/** Maximum insertion sort moves among events with equal keys. */
+/** An event goes to the heap if sorting it among those with the same rounded time would move more than this. */
 const MAX_MOVES = 4;
 /** One comparison with the heap covers up to this many sorted events. */
 const LOOKAHEAD = 16;
 
-const none = new Int32Array(0);
+const NO_SLOTS = new Int32Array(0);
 
-/** The current bucket: a sorted array, plus a heap for events added after sorting. */
+/**
+ * The earliest events of the ladder queue (ladder.ts), in exact order. The events that the bucket starts with are
+ * sorted into an array, and those added later go to a heap. The next event is the earlier of the two first ones.
+ * An event is known by its slot, the index of its record.
+ */
 export class CurrentBucket {
   private readonly records: EventRecords;
   private readonly heap: Heap;
-  private sorted = none;
+  /** The sorted events that remain are those from index `next` up to `end`. */
+  private sorted = NO_SLOTS;
   private next = 0;
   private end = 0;
   /** The sorted events below this index are known to come before all in the heap. */
@@ -26,31 +31,31 @@ export class CurrentBucket {
     this.heap = new Heap(records);
   }
 
-  /** Starts a bucket whose `count` events are in `slots` and `keys`. The previous one must be empty. */
+  /** Starts a bucket whose `count` events are in `sortSlots` and `sortKeys`. The previous one must be empty. */
   begin(count: number): void {
     if (count <= MAX_HEAP_ONLY) {
-      for (let i = 0; i < count; i++) this.add(slots[i]);
+      for (let i = 0; i < count; i++) this.add(sortSlots[i]);
       return;
     }
-    sortKeys(count);
+    radixSort(count);
     if (this.sorted.length < count) this.sorted = new Int32Array(2 * count);
     const { sorted } = this;
     let end = 0;
-    // A key holds a rounded time above an index into `slots`. Equal rounded times need an exact comparison.
+    // A key holds a rounded time above an index into `sortSlots`. Equal rounded times need an exact comparison.
     for (let i = 0, previousTime = -1; i < count; i++) {
-      const key = keys[i];
-      const slot = slots[key & (SORT_CAPACITY - 1)];
+      const key = sortKeys[i];
+      const slot = sortSlots[key & (SORT_CAPACITY - 1)];
       const roundedTime = key >> INDEX_BITS;
       if (roundedTime !== previousTime) sorted[end++] = slot;
-      else if (this.insert(slot, end)) end += 1;
+      else if (this.insertAmongTies(slot, end)) end += 1;
       previousTime = roundedTime;
     }
     this.next = this.endBeforeHeap = 0;
     this.end = end;
   }
 
-  /** Insertion sort among equal keys. Returns false if the event went to the heap instead. */
-  private insert(slot: number, end: number): boolean {
+  /** One step of insertion sort into the first `end` sorted events. Returns false if the event went to the heap instead. */
+  private insertAmongTies(slot: number, end: number): boolean {
     const { sorted, records } = this;
     let at = end;
     for (; at > 0 && records.before(slot, sorted[at - 1]); at--)
@@ -89,12 +94,15 @@ export class CurrentBucket {
     else this.heap.pop();
   }
 
+  /** The slot of the next event, or -1. If that is a sorted event, it also moves `endBeforeHeap` past it. */
   private compareWithHeap(): number {
     const { records, sorted, next, end } = this;
-    const top = this.heap.size > 0 ? this.heap.first() : -1;
-    if (next >= end || (top >= 0 && records.before(top, sorted[next]))) return top;
-    const last = Math.min(end, next + LOOKAHEAD) - 1;
-    this.endBeforeHeap = (top >= 0 && records.before(top, sorted[last]) ? next : last) + 1;
+    const heapFirst = this.heap.size > 0 ? this.heap.first() : -1;
+    const isHeapNext = next >= end || (heapFirst >= 0 && records.before(heapFirst, sorted[next]));
+    if (isHeapNext) return heapFirst;
+    const lastAhead = Math.min(end, next + LOOKAHEAD) - 1;
+    const heapComesBetween = heapFirst >= 0 && records.before(heapFirst, sorted[lastAhead]);
+    this.endBeforeHeap = (heapComesBetween ? next : lastAhead) + 1;
     return sorted[next];
   }
 }

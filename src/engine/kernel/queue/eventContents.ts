@@ -4,18 +4,17 @@ import { isNearlyFull, growArray } from './growArray.ts';
 
 /** Field offsets in a 32-byte content record: one float64, then int32 fields. */
 export const VALUE = 0;
-/** The event's order above bit 32. */
-export const HIGH = 3;
+/** The high 32 bits of the event's `order`: see events.ts. */
+export const HIGH_ORDER = 3;
 export const META = 4;
 export const BYTES = 5;
-/** The reference count. */
-const USES = 6;
+const REFERENCE_COUNT = 6;
 /** In a free record: the next free one, or 0. */
-const NEXT = 7;
+const NEXT_FREE = 7;
 /** log2 of the float64 and int32 elements per record. Shifts need no overflow check. */
 export const FLOAT_SHIFT = 2;
 export const INT_SHIFT = 3;
-/** Cache entries per event type. */
+/** Entries of the `recent` cache per event type. */
 const CACHE_SIZE = 64;
 
 /**
@@ -32,7 +31,7 @@ export class EventContents {
   /** By content index, up to the last content that has a payload. */
   protected readonly payloads: unknown[] = [];
   /** A hash cache of recent contents, separate per event type so that messages do not evict timers. */
-  private readonly recent = new Int32Array(8 * CACHE_SIZE);
+  private readonly recent = new Int32Array((TYPE_MASK + 1) * CACHE_SIZE);
   /** The head of the list of free records, or 0. */
   private firstFreeContent = 0;
   /** Records from this index on have never been used. */
@@ -43,71 +42,72 @@ export class EventContents {
   }
 
   /**
-   * Returns the index of a content and adds a reference, which `releaseContent` removes. `high` is the event's order
-   * above bit 32.
+   * Returns the index of a content with these fields, and adds a reference, which `releaseContent` removes. It
+   * reuses an equal content if the cache has one, and otherwise stores a new one.
    */
-  protected intern(high: number, meta: number, value: number, bytes: number, payload: unknown): number {
+  protected intern(highOrder: number, meta: number, value: number, bytes: number, payload: unknown): number {
     const { contentFloats, contentInts } = this;
     // -0 equals 0 but has different bits, so it is never shared.
     const isMinusZero = Object.is(value, -0);
+    // The shifts bring the layer and the kind of `meta` into the low bits.
     const hash = ((meta >> 3) ^ (meta >> 7) ^ value) & (CACHE_SIZE - 1);
-    const at = (meta & TYPE_MASK) * CACHE_SIZE + hash;
-    const cached = this.recent[at];
-    if (
+    const cacheIndex = (meta & TYPE_MASK) * CACHE_SIZE + hash;
+    const cached = this.recent[cacheIndex];
+    const isEqual =
       contentInts[(cached << INT_SHIFT) | META] === meta &&
       contentFloats[(cached << FLOAT_SHIFT) | VALUE] === value &&
       !isMinusZero &&
       contentInts[(cached << INT_SHIFT) | BYTES] === bytes &&
-      contentInts[(cached << INT_SHIFT) | HIGH] === high &&
-      (payload === undefined || this.payloads[cached] === payload)
-    ) {
-      contentInts[(cached << INT_SHIFT) | USES] += 1;
+      contentInts[(cached << INT_SHIFT) | HIGH_ORDER] === highOrder &&
+      (payload === undefined || this.payloads[cached] === payload);
+    if (isEqual) {
+      contentInts[(cached << INT_SHIFT) | REFERENCE_COUNT] += 1;
       return cached;
     }
-    const content = this.allocateContent(high, meta, value, bytes, payload);
-    this.recent[at] = isMinusZero ? 0 : content;
+    const content = this.allocateContent(highOrder, meta, value, bytes, payload);
+    this.recent[cacheIndex] = isMinusZero ? 0 : content;
     return content;
   }
 
   private allocateContent(
-    high: number,
+    highOrder: number,
     meta: number,
     value: number,
     bytes: number,
     payload: unknown,
   ): number {
     const content = this.nextFreeContent();
-    this.contentInts[(content << INT_SHIFT) | HIGH] = high;
+    this.contentInts[(content << INT_SHIFT) | HIGH_ORDER] = highOrder;
     this.contentFloats[(content << FLOAT_SHIFT) | VALUE] = value;
     this.contentInts[(content << INT_SHIFT) | META] = meta;
     this.contentInts[(content << INT_SHIFT) | BYTES] = bytes;
-    this.contentInts[(content << INT_SHIFT) | USES] = 1;
-    if (payload !== undefined) this.attach(content, payload);
+    this.contentInts[(content << INT_SHIFT) | REFERENCE_COUNT] = 1;
+    if (payload !== undefined) this.setPayload(content, payload);
     return content;
   }
 
   private nextFreeContent(): number {
     const content = this.firstFreeContent;
     if (content !== 0) {
-      this.firstFreeContent = this.contentInts[(content << INT_SHIFT) | NEXT];
+      this.firstFreeContent = this.contentInts[(content << INT_SHIFT) | NEXT_FREE];
       return content;
     }
     if (this.contentCount << INT_SHIFT === this.contentInts.length) atOnce(this.growContents());
     return this.contentCount++;
   }
 
-  private attach(content: number, payload: unknown): void {
+  private setPayload(content: number, payload: unknown): void {
     while (this.payloads.length <= content) this.payloads.push(null);
     this.payloads[content] = payload;
   }
 
   protected retainContent(content: number, references: number): void {
-    this.contentInts[(content << INT_SHIFT) | USES] += references;
+    this.contentInts[(content << INT_SHIFT) | REFERENCE_COUNT] += references;
   }
 
   /** Removes a reference. */
   protected releaseContent(content: number): void {
-    if (--this.contentInts[(content << INT_SHIFT) | USES] === 0) this.recycleContent(content);
+    if (--this.contentInts[(content << INT_SHIFT) | REFERENCE_COUNT] === 0) this.recycleContent(content);
   }
 
   private recycleContent(content: number): void {
@@ -115,7 +115,7 @@ export class EventContents {
     const at = content << INT_SHIFT;
     if (contentInts[at + META] & PAYLOAD) this.payloads[content] = null;
     contentInts[at + META] = FREE;
-    contentInts[at + NEXT] = this.firstFreeContent;
+    contentInts[at + NEXT_FREE] = this.firstFreeContent;
     this.firstFreeContent = content;
   }
 
@@ -126,6 +126,7 @@ export class EventContents {
   protected *growContents(): Resumable {
     this.contentFloats = yield* growArray(this.contentFloats, Math.max(64, this.contentFloats.length * 2));
     this.contentInts = new Int32Array(this.contentFloats.buffer);
+    // Empty cache entries and free event slots refer to content 0, which must match no event.
     this.contentInts[META] = FREE;
   }
 

@@ -1,26 +1,31 @@
 import { BATCH, highOf, PRIORITY_UNIT, TYPE_MASK } from './events.ts';
-import { Ladder, LANE } from './ladder.ts';
+import { Ladder, FIFO_LIST } from './ladder.ts';
 import { Message } from '../transport/message.ts';
 import type { SavedRecords } from './eventRecords.ts';
 
-/** By event type. Simultaneous events run in this order: messages, timers, rounds, samples, commands. */
+/**
+ * Indexed by the event types of events.ts. Simultaneous events run in this order: messages (including lost ones
+ * and batches), timers, rounds, samples, commands.
+ */
 const PRIORITY = [1, 1, 2, 3, 5, 4, 1];
 
 /**
  * Pending events in one total order: by time, then priority, then sequence number.
  *
- * Messages with constant latency arrive in the order they were sent, and wait in a FIFO list, the lane. All
- * other events wait in a ladder queue. The order does not depend on which of the two holds an event.
+ * Messages with constant latency arrive in the order they were sent, and wait in a FIFO list. All
+ * other events wait in a ladder queue. The order does not depend on which of the two holds an event. A slot
+ * is the index of an event's record.
  */
 export class EventQueue extends Ladder {
+  /** The sequence number of the next event. */
   sequence = 0;
-  /** First slot of the lane, or -1, and the time of its last event. */
-  private laneHead = -1;
-  private laneTime = 0;
-  private readonly entering = new Message();
+  /** The first slot of the FIFO list, or -1, and the time of its last event. */
+  private fifoHead = -1;
+  private fifoLastTime = 0;
+  private readonly scratchEvent = new Message();
 
   /**
-   * Adds an event and returns its slot, which is valid until the next event is added. `ascending` is a hint
+   * Adds an event and returns its slot, which is valid until the next event is added. `isInTimeOrder` is a hint
    * that such events come in time order.
    */
   push(
@@ -30,12 +35,12 @@ export class EventQueue extends Ladder {
     to: number,
     from: number,
     value: number,
-    ascending: boolean,
+    isInTimeOrder: boolean,
     sentAt = 0,
     bytes = 0,
     payload?: unknown,
   ): number {
-    const event = this.entering;
+    const event = this.scratchEvent;
     event.meta = meta | type;
     event.time = time;
     event.to = to;
@@ -44,20 +49,21 @@ export class EventQueue extends Ladder {
     event.sentAt = sentAt;
     event.bytes = bytes;
     event.payload = payload;
-    return this.pushMessage(event, ascending);
+    return this.pushMessage(event, isInTimeOrder);
   }
 
   /** `push` with the fields in an object, whose `order` it sets. */
-  pushMessage(event: Message, ascending: boolean): number {
+  pushMessage(event: Message, isInTimeOrder: boolean): number {
     const { time } = event;
     if (!(time < Infinity)) throwInvalidTime(time);
     event.order = PRIORITY[event.meta & TYPE_MASK] * PRIORITY_UNIT + this.sequence++;
     const content = this.intern(event.highOrder, event.meta, event.value, event.bytes, event.payload);
-    if (!ascending || (this.laneHead >= 0 && time < this.laneTime)) return this.put(event, content);
-    const slot = this.allocateSlot(LANE);
-    this.write(slot, event, content);
-    if (this.laneHead < 0) this.laneHead = slot;
-    this.laneTime = time;
+    const needsSorting = !isInTimeOrder || (this.fifoHead >= 0 && time < this.fifoLastTime);
+    if (needsSorting) return this.addToLadder(event, content);
+    const slot = this.allocateSlot(FIFO_LIST);
+    this.writeRecord(slot, event, content);
+    if (this.fifoHead < 0) this.fifoHead = slot;
+    this.fifoLastTime = time;
     return slot;
   }
 
@@ -66,7 +72,10 @@ export class EventQueue extends Ladder {
     return highOf(this.sequence) === highOf(this.sequence + count);
   }
 
-  /** Takes sequence numbers for equal messages whose arrival times are not known yet, and returns their content. */
+  /**
+   * Takes sequence numbers for equal messages whose arrival times are not known yet. Returns the index of the
+   * content that they share, with one reference for each.
+   */
   reserveMessages(count: number, meta: number, value: number, bytes: number, payload: unknown): number {
     const content = this.intern(highOf(PRIORITY_UNIT + this.sequence), meta, value, bytes, payload);
     if (count > 1) this.retainContent(content, count - 1);
@@ -76,9 +85,10 @@ export class EventQueue extends Ladder {
 
   /** The slot of the next event, or -1. */
   peek(): number {
-    const lane = this.laneHead;
-    const first = this.first();
-    return first < 0 || (lane >= 0 && this.before(lane, first)) ? lane : first;
+    const fifoFirst = this.fifoHead;
+    const ladderFirst = this.firstInLadder();
+    const isFifoNext = ladderFirst < 0 || (fifoFirst >= 0 && this.before(fifoFirst, ladderFirst));
+    return isFifoNext ? fifoFirst : ladderFirst;
   }
 
   hasDue(until: number): boolean {
@@ -99,8 +109,8 @@ export class EventQueue extends Ladder {
   /** Removes the event that `peek` returned. Its slot stays readable until `release`. */
   take(slot: number): void {
     this.size -= 1;
-    if (slot === this.laneHead) this.laneHead = this.advanceHead(LANE, slot);
-    else this.pop();
+    if (slot === this.fifoHead) this.fifoHead = this.advanceHead(FIFO_LIST, slot);
+    else this.removeFromLadder();
   }
 
   save(): SavedQueue {
@@ -108,8 +118,8 @@ export class EventQueue extends Ladder {
   }
 
   load(saved: SavedQueue): void {
-    // Written only if it differs: see `assignChanged`.
-    if (this.laneHead >= 0) this.laneHead = -1;
+    // Written only if it differs, because V8 treats a field that never changes as a constant.
+    if (this.fifoHead >= 0) this.fifoHead = -1;
     this.loadEvents(saved);
     this.sequence = saved.sequence;
   }

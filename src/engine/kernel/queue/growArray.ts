@@ -1,8 +1,8 @@
 import { inChunks, type Resumable } from '../../contract/resumable.ts';
 
 /** Copies an array to the start of a larger one and returns that. */
-export function copyInto<A extends Int32Array | Uint8Array | Float64Array>(list: A, into: A): A {
-  into.set(list);
+export function copyInto<A extends Int32Array | Uint8Array | Float64Array>(array: A, into: A): A {
+  into.set(array);
   return into;
 }
 
@@ -10,12 +10,14 @@ export function copyInto<A extends Int32Array | Uint8Array | Float64Array>(list:
 const ELEMENTS_PER_YIELD = 500_000;
 
 /** A resumable copy into a larger array. */
-export function* growArray(list: Float64Array, length: number): Resumable<Float64Array<ArrayBuffer>> {
+export function* growArray(array: Float64Array, length: number): Resumable<Float64Array<ArrayBuffer>> {
   const into = new Float64Array(length);
-  yield* inChunks(list.length, ELEMENTS_PER_YIELD, (from, to) => into.set(list.subarray(from, to), from));
+  yield* inChunks(array.length, ELEMENTS_PER_YIELD, (from, to) => into.set(array.subarray(from, to), from));
   return into;
 }
 
-/** Whether an array that is too large to copy in one step is nearly full. */
-export const isNearlyFull = (list: Float64Array, used: number): boolean =>
-  used > ELEMENTS_PER_YIELD && used > 0.9 * list.length;
+/**
+ * Whether to call `growArray` ahead of need: the array is over 90% full, and too large to copy without yielding.
+ */
+export const isNearlyFull = (array: Float64Array, used: number): boolean =>
+  used > ELEMENTS_PER_YIELD && used > 0.9 * array.length;

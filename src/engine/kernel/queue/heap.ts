@@ -1,15 +1,20 @@
 import { copyInto } from './growArray.ts';
 import type { EventRecords } from './eventRecords.ts';
 
-/** A 4-ary min-heap of event slots. */
+/**
+ * A min-heap of events for `CurrentBucket`, ordered by time and then by `order`. It holds their slots, which are
+ * indices into `records`. Node i has the four children 4i + 1 to 4i + 4.
+ */
 export class Heap {
   private readonly records: EventRecords;
-  private heap = new Int32Array(64);
+  /** By node: the event's slot, and a copy of its time, which spares reading the record. */
+  private slots = new Int32Array(64);
   private times = new Float64Array(64);
-  private length = 0;
+  private nodeCount = 0;
   /** The first event, kept outside the heap, or -1. A new event is often the next one, and then needs no sifting. */
   private front = -1;
   private frontTime = NaN;
+  /** The number of events, including `front`. */
   size = 0;
 
   constructor(records: EventRecords) {
@@ -18,15 +23,15 @@ export class Heap {
 
   /** The slot of the first event. The heap must not be empty. */
   first(): number {
-    return this.front >= 0 ? this.front : this.heap[0];
+    return this.front >= 0 ? this.front : this.slots[0];
   }
 
   /** Removes all events. The unordered result is valid until the next `push`. */
   takeAll(): Int32Array {
     if (this.front >= 0) this.siftUp(this.front);
-    const all = this.heap.subarray(0, this.length);
+    const all = this.slots.subarray(0, this.nodeCount);
     this.front = -1;
-    this.size = this.length = 0;
+    this.size = this.nodeCount = 0;
     return all;
   }
 
@@ -35,8 +40,8 @@ export class Heap {
     const time = this.records.time(slot);
     const isFirst =
       front >= 0
-        ? time < this.frontTime || (time === this.frontTime && this.isBefore(slot, front))
-        : this.length === 0 || time < this.times[0];
+        ? time < this.frontTime || (time === this.frontTime && this.winsTie(slot, front))
+        : this.nodeCount === 0 || time < this.times[0];
     this.size += 1;
     if (!isFirst) return this.siftUp(slot);
     this.front = slot;
@@ -51,31 +56,33 @@ export class Heap {
     else this.removeRoot();
   }
 
+  /** Inserts an event as the last node, and moves it up to its place. */
   private siftUp(slot: number): void {
     const time = this.records.time(slot);
-    if (this.length === this.heap.length) {
-      this.heap = copyInto(this.heap, new Int32Array(this.length * 2));
-      this.times = copyInto(this.times, new Float64Array(this.length * 2));
+    if (this.nodeCount === this.slots.length) {
+      this.slots = copyInto(this.slots, new Int32Array(this.nodeCount * 2));
+      this.times = copyInto(this.times, new Float64Array(this.nodeCount * 2));
     }
-    const { heap, times } = this;
-    let at = this.length++;
+    const { slots, times } = this;
+    let at = this.nodeCount++;
     while (at > 0) {
       const parent = (at - 1) >> 2;
-      const above = times[parent];
-      if (above < time || (above === time && this.isBefore(heap[parent], slot))) break;
-      heap[at] = heap[parent];
-      times[at] = above;
+      const parentTime = times[parent];
+      if (parentTime < time || (parentTime === time && this.winsTie(slots[parent], slot))) break;
+      slots[at] = slots[parent];
+      times[at] = parentTime;
       at = parent;
     }
-    heap[at] = slot;
+    slots[at] = slot;
     times[at] = time;
   }
 
+  /** Replaces the root with the last node, and moves that down to its place. */
   private removeRoot(): void {
-    const { heap, times } = this;
-    const size = --this.length;
+    const { slots, times } = this;
+    const size = --this.nodeCount;
     if (size === 0) return;
-    const last = heap[size];
+    const last = slots[size];
     const time = times[size];
     let at = 0;
     for (;;) {
@@ -86,22 +93,22 @@ export class Heap {
       let leastTime = times[child];
       for (let other = child + 1; other < end; other++) {
         const otherTime = times[other];
-        if (otherTime < leastTime || (otherTime === leastTime && this.isBefore(heap[other], heap[least]))) {
+        if (otherTime < leastTime || (otherTime === leastTime && this.winsTie(slots[other], slots[least]))) {
           least = other;
           leastTime = otherTime;
         }
       }
-      if (time < leastTime || (time === leastTime && this.isBefore(last, heap[least]))) break;
-      heap[at] = heap[least];
+      if (time < leastTime || (time === leastTime && this.winsTie(last, slots[least]))) break;
+      slots[at] = slots[least];
       times[at] = leastTime;
       at = least;
     }
-    heap[at] = last;
+    slots[at] = last;
     times[at] = time;
   }
 
-  /** Breaks a tie between simultaneous events. */
-  private isBefore(a: number, b: number): boolean {
+  /** Whether `a` comes before `b`, when both have the same time. */
+  private winsTie(a: number, b: number): boolean {
     return this.records.order(a) < this.records.order(b);
   }
 }

@@ -12,38 +12,50 @@ import { isSampled, Message } from '../transport/message.ts';
 import { EventQueue, type SavedQueue } from './eventQueue.ts';
 
 /** A batch starts after this many similar messages in a row. Fewer are cheaper in slots of their own. */
-const MIN_RUN = 32;
+const MAX_UNBATCHED = 32;
+/** The hint to `push` that these events need no sorting. */
+const IN_TIME_ORDER = true;
 
 export interface SavedMessageQueue extends SavedQueue {
   batches: SavedBatches;
 }
 
-/** The event queue with access to messages, whether they have a slot of their own or are part of a batch. */
+/**
+ * The simulation's event queue. It adds batches to `EventQueue`: in a round, thousands of similar messages may be
+ * sent and arrive together, and a batch holds them in one slot (one event record) instead of one each. A message's
+ * serial number is its sequence number in the queue.
+ */
 export class MessageQueue extends EventQueue {
   readonly batches = new BatchPool();
-  /** The current run of similar messages, and the batch that it is filling. */
-  private readonly run = { length: 0, nextSerial: NaN, time: NaN, sentAt: NaN, meta: 0, isIdeal: false };
-  private open: Batch | null = null;
+  /** The latest series of similar messages: what they share, and the serial number that would continue it. */
+  private readonly series = { length: 0, nextSerial: NaN, time: NaN, sentAt: NaN, meta: 0, isIdeal: false };
+  /** The batch that the series is filling, if it is long enough to have one. */
+  private openBatch: Batch | null = null;
   /** The latest arrival time of any message sent on a fault-free network. */
   private lastIdealArrival = 0;
 
   /**
    * Queues a message that has the network's constant latency. Such messages need no sorting. Consecutive ones
-   * with the same times and `meta` form a run, and a long run goes on in a batch. `isIdeal` means a
+   * with the same times and `meta` form a series, and a long series goes on in a batch. `isIdeal` means a
    * fault-free network.
    */
   pushConstant(message: Message, isIdeal: boolean): void {
-    const { run } = this;
+    const { series } = this;
     const meta = message.meta & ~LOST;
-    const isSimilar = run.time === message.time && run.sentAt === message.sentAt && run.meta === meta;
-    const continuesRun = isSimilar && run.nextSerial === this.sequence && run.isIdeal === isIdeal;
-    if (!continuesRun) this.startRun(message, isIdeal);
-    run.nextSerial = this.sequence + 1;
-    if (this.open !== null && this.open.count < MAX_BATCH) {
-      append(this.open, message);
+    const isSimilar =
+      series.time === message.time && series.sentAt === message.sentAt && series.meta === meta;
+    const continuesSeries = isSimilar && series.nextSerial === this.sequence && series.isIdeal === isIdeal;
+    if (!continuesSeries) this.startSeries(message, isIdeal);
+    series.nextSerial = this.sequence + 1;
+    if (this.openBatch !== null && this.openBatch.count < MAX_BATCH) {
+      append(this.openBatch, message);
       this.sequence += 1;
-    } else if (++run.length > MIN_RUN && !(meta & PAYLOAD)) this.startBatch(message);
-    else this.pushMessage(message, true);
+      return;
+    }
+    series.length += 1;
+    const deservesBatch = series.length > MAX_UNBATCHED && !(meta & PAYLOAD);
+    if (deservesBatch) this.startBatch(message);
+    else this.pushMessage(message, IN_TIME_ORDER);
   }
 
   /** `pushConstant` for messages that differ from `message` only in sender, receiver and loss. */
@@ -57,24 +69,26 @@ export class MessageQueue extends EventQueue {
     for (let i = 0; i < to.length; ) {
       message.from = from[i];
       message.to = to[i];
+      // `lost[i]` is 0 or 1, and 1 is also the LOST flag.
       message.meta = (message.meta & ~LOST) | (lost?.[i] ?? 0);
       this.pushConstant(message, isIdeal);
       i += 1;
       // Once a batch is open, as many as fit are copied into it at once.
-      if (this.open === null) continue;
-      const end = Math.min(to.length, i + MAX_BATCH - this.open.count);
-      appendMany(this.open, from.subarray(i, end), to.subarray(i, end), lost?.subarray(i, end));
+      if (this.openBatch === null) continue;
+      const end = Math.min(to.length, i + MAX_BATCH - this.openBatch.count);
+      appendMany(this.openBatch, from.subarray(i, end), to.subarray(i, end), lost?.subarray(i, end));
       this.sequence += end - i;
-      this.run.nextSerial = this.sequence;
+      this.series.nextSerial = this.sequence;
       i = end;
     }
   }
 
-  /** A batch's slot keeps the batch's number in the field for the receiver. */
+  /** A batch's slot keeps the batch's id in the field for the receiver. */
   batchAt(slot: number): Batch {
     return this.batches.all[this.to(slot)];
   }
 
+  /** Reads message `index` of the batch in `slot`. */
   readBatched(slot: number, index: number, into: Message): Message {
     const batch = this.batchAt(slot);
     into.meta = (this.meta(slot) & ~TYPE_MASK) | batch.lost[index];
@@ -91,9 +105,9 @@ export class MessageQueue extends EventQueue {
 
   /** Removes the next message from the batch that `peek` returned. */
   takeBatched(slot: number, into: Message): void {
-    const number = this.to(slot);
+    const batchId = this.to(slot);
     this.readBatched(slot, this.batchAt(slot).head, into);
-    if (this.consume(slot, 1)) this.batches.release(number);
+    if (this.consume(slot, 1)) this.batches.release(batchId);
   }
 
   /** Removes messages from the batch that `peek` returned. If true, it is empty and the caller must release it. */
@@ -101,7 +115,7 @@ export class MessageQueue extends EventQueue {
     const batch = this.batchAt(slot);
     batch.head += count;
     if (batch.head < batch.count) return false;
-    if (this.open === batch) this.open = null;
+    if (this.openBatch === batch) this.openBatch = null;
     this.take(slot);
     this.release(slot);
     return true;
@@ -146,27 +160,28 @@ export class MessageQueue extends EventQueue {
   override load(saved: SavedMessageQueue): void {
     super.load(saved);
     this.batches.load(saved.batches);
-    this.run.nextSerial = NaN;
+    // NaN equals no serial number, so the next message starts a series.
+    this.series.nextSerial = NaN;
     this.lastIdealArrival = 0;
   }
 
-  private startRun({ time, sentAt, meta }: Message, isIdeal: boolean): void {
-    const { run } = this;
-    run.length = 0;
-    run.time = time;
-    run.sentAt = sentAt;
-    run.meta = meta & ~LOST;
-    run.isIdeal = isIdeal;
-    this.open = null;
+  private startSeries({ time, sentAt, meta }: Message, isIdeal: boolean): void {
+    const { series } = this;
+    series.length = 0;
+    series.time = time;
+    series.sentAt = sentAt;
+    series.meta = meta & ~LOST;
+    series.isIdeal = isIdeal;
+    this.openBatch = null;
     if (isIdeal && time > this.lastIdealArrival) this.lastIdealArrival = time;
   }
 
   private startBatch(message: Message): void {
-    const { time, sentAt, meta, isIdeal } = this.run;
+    const { time, sentAt, meta, isIdeal } = this.series;
     // Messages that overtake earlier ones, after the latency was lowered, do not count as fault-free.
-    const number = this.batches.create(message, this.sequence, isIdeal && time >= this.lastIdealArrival);
-    this.open = this.batches.all[number];
-    append(this.open, message);
-    this.push(BATCH, time, meta, number, 0, 0, true, sentAt);
+    const batchId = this.batches.create(message, this.sequence, isIdeal && time >= this.lastIdealArrival);
+    this.openBatch = this.batches.all[batchId];
+    append(this.openBatch, message);
+    this.push(BATCH, time, meta, batchId, 0, 0, IN_TIME_ORDER, sentAt);
   }
 }

@@ -7,88 +7,97 @@ const PAGE_SHIFT = 5;
 /** The last offset in a page, and so also a mask: `slot & LAST_IN_PAGE` is the offset of a slot. */
 const LAST_IN_PAGE = (1 << PAGE_SHIFT) - 1;
 
+/** In place of a slot or a page: there is none. Code tests for it with `< 0`. */
+export const NONE = -1;
+
 /**
- * Numbered append-only lists of events. Each has its own pages, so that reading a list accesses memory
- * sequentially. A page is a block of 32 consecutive slots, and a list is a chain of pages. A page is reused once
- * all its events have been released.
+ * Allocates the slots of `EventRecords`, and groups them into numbered append-only lists, which `Ladder` uses as
+ * its buckets. A slot is the index of an event's record, a page is a block of 32 consecutive slots, and a list is a
+ * chain of pages. Each list has its own pages, so that reading it accesses memory sequentially. Releasing an event
+ * leaves a gap, and a page is reused once all its events have been released.
  */
 export class PagedLists extends EventRecords {
-  /** By list: its first page, -1 if it has none, and the slot after its last one. */
-  private heads = new Int32Array(0);
-  private end = new Int32Array(0);
-  /** By page: the next of its list, or the next free one; -1 if there is none. */
+  /** By list: its first page, or NONE. */
+  private firstPage = new Int32Array(0);
+  /** By list: the slot after its last one, or 0 if it is empty. */
+  private endSlot = new Int32Array(0);
+  /** By page: the next of its list, or the next free one; NONE if there is none. */
   private nextPage = new Int32Array(0);
-  /** By page: its number of events, plus one while it is the tail of a list. */
-  private pageUses = new Uint8Array(0);
-  private firstFreePage = -1;
+  /** By page: a reference count, which is its number of events, plus one while it is the last page of a list. */
+  private pageReferences = new Uint8Array(0);
+  private firstFreePage = NONE;
   /** Slots from this index on have never been used. */
   top = 0;
+  /** The number of events in the queue. */
   size = 0;
 
   /** Ensures that `count` lists exist. */
-  protected makeLists(count: number): void {
-    if (count <= this.heads.length) return;
-    this.heads = copyInto(this.heads, new Int32Array(count * 2).fill(-1));
-    this.end = copyInto(this.end, new Int32Array(count * 2));
+  protected ensureLists(count: number): void {
+    if (count <= this.firstPage.length) return;
+    this.firstPage = copyInto(this.firstPage, new Int32Array(count * 2).fill(NONE));
+    this.endSlot = copyInto(this.endSlot, new Int32Array(count * 2));
   }
 
-  /** The first event of a list, or -1. */
-  protected firstIn(list: number): number {
-    const page = this.heads[list];
-    if (page < 0) return -1;
+  /** The first event of a list, or NONE. */
+  protected firstInList(list: number): number {
+    const page = this.firstPage[list];
+    if (page < 0) return NONE;
     const slot = page << PAGE_SHIFT;
-    return this.isFree(slot) ? this.after(slot) : slot;
+    return this.isFree(slot) ? this.nextInList(slot) : slot;
   }
 
-  /** The event after another in its list, or -1. */
-  protected after(slot: number): number {
+  /** The event after another in its list, or NONE. */
+  protected nextInList(slot: number): number {
     for (let next = slot + 1; ; next++) {
-      // Past the end of a page, go on in the next. A page number of -1 gives a negative slot.
+      // Past the end of a page, go on in the next. NONE, shifted, gives a negative slot.
       if ((next & LAST_IN_PAGE) === 0) next = this.nextPage[(next - 1) >> PAGE_SHIFT] << PAGE_SHIFT;
-      if (next < 0) return -1;
+      if (next < 0) return NONE;
       if (!this.isFree(next)) return next;
     }
   }
 
-  /** Copies the slots of a detached list without gaps, as far as they fit, and returns their number. */
-  protected listFrom(first: number, into: Int32Array): number {
+  /**
+   * Copies the slots of a detached list that has no gaps, and returns their number. It stops when `into` has no
+   * room for a whole page.
+   */
+  protected copySlots(first: number, into: Int32Array): number {
     let count = 0;
-    for (
-      let page = first >> PAGE_SHIFT;
-      page >= 0 && count + LAST_IN_PAGE < into.length;
-      page = this.nextPage[page]
-    ) {
-      const events = this.pageUses[page];
-      for (let i = 0; i < events; i++) into[count++] = (page << PAGE_SHIFT) | i;
+    let page = first >> PAGE_SHIFT;
+    while (page >= 0 && count + LAST_IN_PAGE < into.length) {
+      const eventCount = this.pageReferences[page];
+      for (let i = 0; i < eventCount; i++) into[count++] = (page << PAGE_SHIFT) | i;
+      page = this.nextPage[page];
     }
     return count;
   }
 
   /** Allocates a slot at the end of a list. */
   protected allocateSlot(list: number): number {
-    const end = this.end[list];
-    const slot = (end & LAST_IN_PAGE) === 0 ? this.addPage(list) : end;
-    this.end[list] = slot + 1;
-    this.pageUses[slot >> PAGE_SHIFT] += 1;
+    const end = this.endSlot[list];
+    const needsPage = (end & LAST_IN_PAGE) === 0;
+    const slot = needsPage ? this.addPage(list) : end;
+    this.endSlot[list] = slot + 1;
+    this.pageReferences[slot >> PAGE_SHIFT] += 1;
     this.size += 1;
     return slot;
   }
 
+  /** Appends an empty page to a list, and returns the page's first slot. */
   private addPage(list: number): number {
     const page = this.allocatePage();
-    this.nextPage[page] = -1;
-    this.pageUses[page] = 1;
-    this.append(page, list);
+    this.nextPage[page] = NONE;
+    this.pageReferences[page] = 1;
+    this.linkAfterTail(page, list);
     return page << PAGE_SHIFT;
   }
 
-  /** Links pages after a list's tail page, which is then closed. */
-  private append(page: number, list: number): void {
-    if (this.heads[list] < 0) {
-      this.heads[list] = page;
+  /** Appends the chain that starts at `page` to a list. The list's former last page loses its extra reference. */
+  private linkAfterTail(page: number, list: number): void {
+    if (this.firstPage[list] < 0) {
+      this.firstPage[list] = page;
       return;
     }
-    const last = (this.end[list] - 1) >> PAGE_SHIFT;
+    const last = (this.endSlot[list] - 1) >> PAGE_SHIFT;
     this.nextPage[last] = page;
     this.releasePage(last);
   }
@@ -99,7 +108,7 @@ export class PagedLists extends EventRecords {
       this.firstFreePage = this.nextPage[page];
       return page;
     }
-    if (this.top === this.pageUses.length << PAGE_SHIFT) atOnce(this.grow());
+    if (this.top === this.pageReferences.length << PAGE_SHIFT) atOnce(this.grow());
     this.top += 1 << PAGE_SHIFT;
     return (this.top >> PAGE_SHIFT) - 1;
   }
@@ -116,14 +125,15 @@ export class PagedLists extends EventRecords {
 
   private *grow(): Resumable {
     // Growing by half instead of doubling wastes less memory.
-    const pages = Math.max(2, Math.ceil(this.pageUses.length * 1.5));
+    const pages = Math.max(2, Math.ceil(this.pageReferences.length * 1.5));
     yield* this.growRecords(pages << PAGE_SHIFT);
     this.nextPage = copyInto(this.nextPage, new Int32Array(pages));
-    this.pageUses = copyInto(this.pageUses, new Uint8Array(pages));
+    this.pageReferences = copyInto(this.pageReferences, new Uint8Array(pages));
   }
 
+  /** Removes one reference to a page, and frees the page with the last. */
   private releasePage(page: number): void {
-    if (--this.pageUses[page] === 0) this.recyclePage(page);
+    if (--this.pageReferences[page] === 0) this.recyclePage(page);
   }
 
   private recyclePage(page: number): void {
@@ -133,61 +143,61 @@ export class PagedLists extends EventRecords {
 
   /** Frees the slot of an event that has been taken. */
   release(slot: number): void {
-    this.clear(slot);
+    this.clearSlot(slot);
     this.releasePage(slot >> PAGE_SHIFT);
   }
 
   /** Moves an event to the end of a list and returns its new slot. */
-  protected move(slot: number, list: number): number {
-    const place = this.allocateSlot(list);
-    this.moveRecord(slot, place);
+  protected moveToList(slot: number, list: number): number {
+    const newSlot = this.allocateSlot(list);
+    this.moveRecord(slot, newSlot);
     this.releasePage(slot >> PAGE_SHIFT);
     this.size -= 1;
-    return place;
+    return newSlot;
   }
 
   /** Puts the events of a list at the end of another. */
-  protected join(list: number, onto: number): void {
-    if (this.heads[list] < 0) return;
-    this.append(this.heads[list], onto);
-    this.end[onto] = this.end[list];
-    this.heads[list] = -1;
-    this.end[list] = 0;
+  protected joinLists(list: number, onto: number): void {
+    if (this.firstPage[list] < 0) return;
+    this.linkAfterTail(this.firstPage[list], onto);
+    this.endSlot[onto] = this.endSlot[list];
+    this.firstPage[list] = NONE;
+    this.endSlot[list] = 0;
   }
 
   /**
-   * Empties a list and returns its first slot, or -1. The events stay linked, and each page is freed with its
+   * Empties a list and returns its first slot, or NONE. The events stay linked, and each page is freed with its
    * last event.
    */
-  protected detach(list: number): number {
-    const first = this.firstIn(list);
-    if (first >= 0) this.close(list);
+  protected detachList(list: number): number {
+    const first = this.firstInList(list);
+    if (first >= 0) this.closeList(list);
     return first;
   }
 
-  private close(list: number): void {
-    this.releasePage((this.end[list] - 1) >> PAGE_SHIFT);
-    this.heads[list] = -1;
-    this.end[list] = 0;
+  private closeList(list: number): void {
+    this.releasePage((this.endSlot[list] - 1) >> PAGE_SHIFT);
+    this.firstPage[list] = NONE;
+    this.endSlot[list] = 0;
   }
 
-  /** Advances a list's head past `slot`. Returns the new head, or -1. */
+  /** Removes `slot`, the first of a list without gaps, from that list. Returns the new first slot, or NONE. */
   protected advanceHead(list: number, slot: number): number {
-    if (slot + 1 === this.end[list]) {
-      this.close(list);
-      return -1;
+    if (slot + 1 === this.endSlot[list]) {
+      this.closeList(list);
+      return NONE;
     }
     if ((slot & LAST_IN_PAGE) < LAST_IN_PAGE) return slot + 1;
-    this.heads[list] = this.nextPage[slot >> PAGE_SHIFT];
-    return this.heads[list] << PAGE_SHIFT;
+    this.firstPage[list] = this.nextPage[slot >> PAGE_SHIFT];
+    return this.firstPage[list] << PAGE_SHIFT;
   }
 
   /** Removes all events. */
-  protected empty(): void {
+  protected clearLists(): void {
     this.clearRecords();
-    this.heads.fill(-1);
-    this.end.fill(0);
-    this.firstFreePage = -1;
+    this.firstPage.fill(NONE);
+    this.endSlot.fill(0);
+    this.firstFreePage = NONE;
     this.top = this.size = 0;
   }
 }
