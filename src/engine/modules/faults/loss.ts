@@ -10,6 +10,7 @@ import {
   type Timing,
 } from './schedule/timing.ts';
 
+/** Bursts that affect all links at once. `loss` wraps this fault, and adds the option of bursts per link. */
 const networkWide = defineBurstFault('loss', {
   label: 'Packet loss bursts',
   summary: 'During a burst, many messages are dropped.',
@@ -32,7 +33,8 @@ const params = {
 
 /** The Gilbert–Elliott state of one directed link, with the state of its own random generator. */
 interface LinkState {
-  isBad: boolean;
+  /** Whether the link is in the bad state, in which it drops messages. */
+  isInBurst: boolean;
   nextChangeAt: number;
   generatorState: Int32Array;
 }
@@ -40,11 +42,13 @@ interface LinkState {
 export interface LossState {
   /** The state of the `networkWide` fault, which this one wraps. */
   networkWide: unknown;
+  /** Seeds the links' random generators. It is drawn only if each link has its own bursts. */
   seed: number;
-  /** By from × n + to. */
+  /** The links that have carried a message, by from × n + to. */
   links: Map<number, LinkState>;
 }
 
+/** The parameter values. `networkWide` declares the timing and `share`, but its type does not list them. */
 type Values = ValuesOf<typeof params> & Timing & { share: number };
 
 /**
@@ -65,39 +69,48 @@ export const loss = defineFault<typeof params, LossState>({
   wake: (state, host, values, agent, timer, value) =>
     networkWide.wake?.(state.networkWide, host, values, agent, timer, value),
 
-  // With bursts per link, the kernel asks `letsArrive` about every message.
+  // If `heedsMessages` is true, the kernel asks `letsArrive` whether to deliver each message.
   heedsMessages: ({ eachLink }) => eachLink,
   letsArrive(state, host, values, from, to) {
     const lossValues = values as unknown as Values;
-    const isDropped =
-      isInBurst(state, lossValues, from * host.n + to, host.now) && host.dice.flip(lossValues.share);
+    const link = linkState(state, lossValues, from * host.n + to);
+    if (link.nextChangeAt <= host.now) advanceLink(link, lossValues, host.now);
+    const isDropped = link.isInBurst && host.dice.flip(lossValues.share);
     return !isDropped;
   },
 }) as unknown as Fault;
 
 /**
- * Whether a link is in the bad state at `now`. The link's state is advanced lazily from its own random
- * stream, so bursts do not depend on the traffic and every design gets the same ones.
+ * A link's state, which is created at its first message. Each link draws from its own random generator, so its
+ * bursts do not depend on the traffic, and every design gets the same ones.
  */
-function isInBurst({ links, seed }: LossState, values: Values, key: number, now: number): boolean {
-  let link = links.get(key);
-  if (link === undefined) {
-    const dice = new Chance(seed, String(key));
-    link = {
-      isBad: false,
-      nextChangeAt: sampleFirstDelay({ dice, now: 0 }, values),
-      generatorState: dice.words,
-    };
-    links.set(key, link);
-  }
-  if (now < link.nextChangeAt) return link.isBad;
-  // State must be plain data, so a link stores only its generator's words. A new generator advances them in place.
-  const dice = new Chance(seed, '');
-  dice.words = link.generatorState;
+function linkState({ links, seed }: LossState, values: Values, key: number): LinkState {
+  const known = links.get(key);
+  if (known) return known;
+  const generator = new Chance(seed, String(key));
+  const nextChangeAt = sampleFirstDelay({ dice: generator, now: 0 }, values);
+  const link = { isInBurst: false, nextChangeAt, generatorState: generator.words };
+  links.set(key, link);
+  return link;
+}
+
+/** Applies every start and end of a burst up to `now`. */
+function advanceLink(link: LinkState, values: Values, now: number): void {
+  const generator = resumeGenerator(link.generatorState);
   while (link.nextChangeAt <= now) {
-    const clock = { dice, now: link.nextChangeAt };
-    link.isBad = !link.isBad && !hasScheduleEnded(clock, values);
-    link.nextChangeAt += link.isBad ? sampleFaultDuration(clock, values) : sampleInterval(clock, values);
+    // The schedule's functions read a time and a generator, which are usually the host's.
+    const atChange = { dice: generator, now: link.nextChangeAt };
+    const startsBurst = !link.isInBurst && !hasScheduleEnded(atChange, values);
+    link.isInBurst = startsBurst;
+    link.nextChangeAt += startsBurst
+      ? sampleFaultDuration(atChange, values)
+      : sampleInterval(atChange, values);
   }
-  return link.isBad;
+}
+
+/** A module's state must be plain data, so a link stores only the generator's state, which this updates in place. */
+function resumeGenerator(generatorState: Int32Array): Chance {
+  const generator = new Chance(0, '');
+  generator.words = generatorState;
+  return generator;
 }

@@ -7,24 +7,27 @@
  * 4. After its own work, the job calls its downstream services (`onWorkDone`), and replies when they have.
  * 5. After a failure or a timeout the caller may retry (`retryOrFail`). Otherwise the call ends (`finishCall`).
  *
- * A call from the client, or from an agent to itself, needs no message.
+ * A call from the client, or from an agent to itself, needs no message. A `task` is the client's request, and each
+ * of its steps is the work of one service. callLimits.ts has the bulkheads and the retry budget.
  */
+import { NO_AGENT } from '../../../contract/host.ts';
 import type { Task } from '../../../contract/task.ts';
 import { enqueue } from '../../../math/timeQueue.ts';
 import { sampleBackoff } from '../../remedies/shared/backoff.ts';
-import { hasCapacity } from '../../remedies/shared/capacity.ts';
 import { popDueTimer } from '../../remedies/shared/timers.ts';
 import { breakersAllow, updateBreakers } from './breaker.ts';
+import { entrySteps, isOptional, NO_STEPS, nextSteps, serviceOfStep, WHOLE_TASK } from './callGraph.ts';
 import {
-  entrySteps,
-  isOptional,
-  NO_STEPS,
-  nextSteps,
-  serviceOfStep,
-  WHOLE_TASK,
-  workOfStep,
-} from './callGraph.ts';
+  clearInFlight,
+  earnRetryToken,
+  isBulkheadFull,
+  markInFlight,
+  mayRetry,
+  spendRetryToken,
+  usesRetries,
+} from './callLimits.ts';
 import { RULES } from './explanation.ts';
+import { createJob, drawErrors, drawsCrash } from './jobs.ts';
 import { chooseReplica } from './loadBalancer.ts';
 import {
   MESSAGE_BYTES,
@@ -44,9 +47,6 @@ import { admitJob } from './station.ts';
 /** Indices into the module's `timers`. */
 export const CALL_TIMER = 1;
 export const RESTART_TIMER = 5;
-
-/** Capacity of the retry budget's token bucket, which limits a burst of retries. */
-const MAX_RETRY_TOKENS = 10;
 
 /** The `parentJobId` of a client's call. Ids start at 1. */
 const NO_PARENT_JOB = 0;
@@ -68,7 +68,7 @@ function startCall(
   parentJobId: number,
   caller: number,
 ): void {
-  const { state, host, values } = deployment;
+  const { state, host } = deployment;
   const service = serviceOfStep(task, step, state.serviceCount);
   const call: Call = {
     id: state.nextId++,
@@ -80,13 +80,11 @@ function startCall(
     startedAt: host.now,
     attempt: 0,
     isInFlight: false,
-    callee: -1,
+    callee: NO_AGENT,
     sentAt: host.now,
   };
   state.calls.set(call.id, call);
-  // Each new call earns a fraction of a retry.
-  if (values.retryBudget > 0)
-    state.retryTokens[service] = Math.min(MAX_RETRY_TOKENS, state.retryTokens[service] + values.retryBudget);
+  earnRetryToken(deployment, call);
   sendAttempt(deployment, call);
 }
 
@@ -99,7 +97,8 @@ function sendAttempt(deployment: Deployment, call: Call): void {
     retryOrFail(deployment, call, null);
     return;
   }
-  const callee = chooseReplica(deployment, call.service, call.task.without);
+  const excludedAgents = call.task.without;
+  const callee = chooseReplica(deployment, call.service, excludedAgents);
   if (callee < 0) {
     updateBreakers(deployment, call, false);
     retryOrFail(deployment, call, null);
@@ -115,8 +114,7 @@ function sendToReplica(deployment: Deployment, call: Call, callee: number): void
   const request = state.requests.get(call.task.serial);
   if (request) request.attempts += 1;
 
-  state.callsInFlight[bulkheadIndex(deployment, call)] += 1;
-  call.isInFlight = true;
+  markInFlight(deployment, call);
   call.callee = callee;
   if (values.timeoutSeconds > 0 && usesRetries(deployment, call)) {
     // Mitigations may adapt the timeout.
@@ -131,19 +129,6 @@ function sendToReplica(deployment: Deployment, call: Call, callee: number): void
   }
 }
 
-/** A bulkhead limits the attempts in flight from one caller to one service. */
-const isBulkheadFull = (deployment: Deployment, call: Call): boolean =>
-  !deployment.isMonolith &&
-  !hasCapacity(deployment.values.bulkhead, deployment.state.callsInFlight[bulkheadIndex(deployment, call)]);
-
-/** The call's index in `callsInFlight`. */
-const bulkheadIndex = ({ state, host }: Deployment, { caller, service }: Call): number =>
-  (caller === CLIENT ? host.n : caller) * state.serviceCount + service;
-
-/** Whether the caller uses timeouts and retries. For external clients this is optional. */
-const usesRetries = ({ values }: Deployment, call: Call): boolean =>
-  call.caller !== CLIENT || values.clientRetries;
-
 // The callee serves an attempt.
 
 /** Queues an attempt as a job at the callee, or rejects it if the queue is full. */
@@ -152,34 +137,16 @@ export function onRequest(
   agent: number,
   caller: number,
   callId: number,
-  { task, step, attempt }: RequestPayload,
+  payload: RequestPayload,
 ): void {
   const { state, host } = deployment;
-  const work = workOfStep(task, step);
-  const job: Job = {
-    id: state.nextId++,
-    callId,
-    attempt,
-    agent,
-    caller,
-    task,
-    step,
-    work,
-    arrivedAt: host.now,
-    serviceSeconds: 0,
-    queueSeconds: 0,
-    isInCriticalSection: false,
-    lockRequestedAt: 0,
-    pendingCalls: 0,
-    failed: false,
-    isDegraded: false,
-  };
-  state.offeredSeconds[serviceOfStep(task, step, state.serviceCount)] += work;
+  const job = createJob(deployment, agent, caller, callId, payload);
+  state.offeredSeconds[serviceOfStep(job.task, job.step, state.serviceCount)] += job.work;
   host.log?.followed(agent, RULES.admit);
   if (admitJob(deployment, agent, job)) return;
   state.rejected += 1;
   job.failed = true;
-  reply(deployment, job, 0);
+  reply(deployment, job);
 }
 
 /** After a job's own work, calls its downstream services, or replies if there are none. */
@@ -187,15 +154,14 @@ export function onWorkDone(deployment: Deployment, job: Job): void {
   const { values, host } = deployment;
   const { task, step } = job;
   if (host.log) traceWork(deployment, job);
-  const ranLastStep = step === WHOLE_TASK || step === task.steps.length - 1;
-  if (values.crashing > 0 && ranLastStep && host.dice.uniform() < values.crashing) {
+  if (drawsCrash(deployment, job)) {
     crashOnJob(deployment, job);
     return;
   }
   const next = step === WHOLE_TASK ? NO_STEPS : nextSteps(task, step);
   if (next.length === 0) {
     if (values.failing > 0) drawErrors(deployment, job);
-    reply(deployment, job, 0);
+    reply(deployment, job);
     return;
   }
   host.log?.followed(job.agent, RULES.callNext);
@@ -213,23 +179,8 @@ function crashOnJob(deployment: Deployment, job: Job): void {
   onJobLost(deployment, job);
 }
 
-/** Each leaf of the call graph can fail. A monolith runs them all, and survives an error in an optional one. */
-function drawErrors({ host, values }: Deployment, job: Job): void {
-  const { task } = job;
-  if (job.step !== WHOLE_TASK || task.steps.length === 0) {
-    job.failed = host.dice.uniform() < values.failing;
-    return;
-  }
-  for (let step = 0; step < task.steps.length; step++) {
-    const isLeaf = nextSteps(task, step).length === 0;
-    if (!isLeaf || host.dice.uniform() >= values.failing) continue;
-    if (isOptional(task, step)) job.isDegraded = true;
-    else job.failed = true;
-  }
-}
-
 /** Ends a job and sends its result to the caller. `retrySeconds` is the time that its own calls lost. */
-function reply(deployment: Deployment, job: Job, retrySeconds: number): void {
+function reply(deployment: Deployment, job: Job, retrySeconds = 0): void {
   const { state, host } = deployment;
   const { agent, caller, callId, attempt, serviceSeconds, queueSeconds, isDegraded } = job;
   const result: CallResult = { serviceSeconds, queueSeconds, retrySeconds, isDegraded };
@@ -278,29 +229,21 @@ function reportAttempt(deployment: Deployment, call: Call, outcome: Outcome | 't
   const { state, host } = deployment;
   const ok = outcome === 'succeeded';
   clearInFlight(deployment, call);
-  // The quarantine mitigation asks for results by setting `without`.
+  // The quarantine mitigation sets `without`, the agents to avoid, and needs each callee's outcome in return.
   if (call.task.without) state.judged.push({ agent: call.callee, right: Number(ok), wrong: Number(!ok) });
   host.waited(call.caller, call.callee, host.now - call.sentAt, outcome !== 'timedOut');
   updateBreakers(deployment, call, ok);
 }
 
-/** Marks the current attempt as ended, which makes room in its bulkhead. */
-export function clearInFlight(deployment: Deployment, call: Call): void {
-  call.isInFlight = false;
-  deployment.state.callsInFlight[bulkheadIndex(deployment, call)] -= 1;
-}
-
 /** After a failed attempt, retries if the retry limit and budget allow it, and otherwise fails the call. */
 function retryOrFail(deployment: Deployment, call: Call, result: CallResult | null): void {
-  const { state, values, host } = deployment;
-  const hasRetriesLeft = usesRetries(deployment, call) && call.attempt <= values.retries;
-  const isWithinBudget = values.retryBudget === 0 || state.retryTokens[call.service] >= 1;
-  if (!hasRetriesLeft || !isWithinBudget) {
+  const { values, host } = deployment;
+  if (!mayRetry(deployment, call)) {
     finishCall(deployment, call, 'failed', result);
     return;
   }
   host.log?.followed(call.caller, RULES.retry);
-  if (values.retryBudget > 0) state.retryTokens[call.service] -= 1;
+  spendRetryToken(deployment, call);
   if (values.backoffSeconds === 0) sendAttempt(deployment, call);
   else
     setCallTimer(deployment, call, sampleBackoff(host.dice, values.backoffSeconds, call.attempt), 'backoff');
@@ -325,9 +268,7 @@ function finishCall(deployment: Deployment, call: Call, outcome: Outcome, result
   else parent.failed = true;
   if (parent.pendingCalls > 0) return;
 
-  // Without a reply, all of the call's time was lost. With one, the time before its last attempt was.
-  const retrySeconds =
-    result === null ? host.now - call.startedAt : call.sentAt - call.startedAt + result.retrySeconds;
+  const retrySeconds = secondsLostToRetries(call, result, host.now);
   const isRequest = 'openedAt' in parent;
   if (isRequest) {
     closeRequest(deployment, parent, result, retrySeconds);
@@ -338,6 +279,14 @@ function finishCall(deployment: Deployment, call: Call, outcome: Outcome, result
   reply(deployment, parent, retrySeconds);
 }
 
+/** Without a reply, all of the call's time was lost. With one, the time before its last attempt was. */
+function secondsLostToRetries(call: Call, result: CallResult | null, now: number): number {
+  if (result === null) return now - call.startedAt;
+  return call.sentAt - call.startedAt + result.retrySeconds;
+}
+
+// Timeouts and backoff.
+
 /** All calls share one queue of timers, and the module's CALL_TIMER is set for the earliest. */
 function setCallTimer(
   { state, host }: Deployment,
@@ -347,7 +296,7 @@ function setCallTimer(
 ): void {
   const key = pack(call.id, call.attempt, kind === 'backoff');
   const isEarliest = enqueue(state.callTimers, host.now + seconds, key);
-  if (isEarliest) host.after(-1, CALL_TIMER, seconds);
+  if (isEarliest) host.after(NO_AGENT, CALL_TIMER, seconds);
 }
 
 /** Handles the earliest timer: either a backoff has elapsed or an attempt has timed out. */
@@ -355,6 +304,7 @@ export function onCallTimer(deployment: Deployment): void {
   const { state, host } = deployment;
   const key = popDueTimer(state.callTimers, host, CALL_TIMER);
   const call = state.calls.get(unpackCallId(key));
+  // Timers are never cancelled, so the call may have ended or gone on to another attempt.
   if (key < 0 || call === undefined || call.attempt !== unpackAttempt(key)) return;
   const isBackoff = unpackFlag(key);
   if (isBackoff) sendAttempt(deployment, call);

@@ -1,6 +1,7 @@
 /** What happens to jobs, calls and costs when a machine crashes or restarts. */
 import { changeBilledReplicas, STARTUP_TIMER } from './autoscaler.ts';
-import { clearInFlight, onJobLost } from './calls.ts';
+import { clearInFlight } from './callLimits.ts';
+import { onJobLost } from './calls.ts';
 import { updateLiveReplicas } from './load.ts';
 import { type Deployment, type Job, SPARE, STARTING } from './state.ts';
 import { dropAllJobs } from './station.ts';

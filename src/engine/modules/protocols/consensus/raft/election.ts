@@ -3,7 +3,9 @@
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
 import { recordVote, recordWinner } from './conflictScenes.ts';
 import { RULES } from './explanation.ts';
-import { acknowledgeOwnEntries, advanceConfiguration, initLeaderState, sendHeartbeats } from './leader.ts';
+import { initLeaderState } from './leader.ts';
+import { advanceConfiguration } from './membership.ts';
+import { acknowledgeOwnEntries, sendHeartbeats } from './replication.ts';
 import {
   append,
   type Entry,

@@ -10,7 +10,7 @@
 //   Rules for all servers                server.ts, and `receive` below
 //   Candidates, RequestVote receiver     election.ts
 //   Followers, AppendEntries receiver    follower.ts
-//   Leaders                              leader.ts
+//   Leaders                              leader.ts, replication.ts, membership.ts
 //
 // The conditions that safety depends on are in rules.ts, and invariants.ts checks the properties of Figure 3.
 //
@@ -38,13 +38,9 @@ import { glyphs, RULES } from './explanation.ts';
 import { handleAppendEntries, handleInstallSnapshot } from './follower.ts';
 import { describeMessage, inspect } from './inspect.ts';
 import { checkInvariants, resetObservation } from './invariants.ts';
-import {
-  advanceConfiguration,
-  handleAppendEntriesReply,
-  handleInstallSnapshotReply,
-  initLeaderState,
-  sendHeartbeats,
-} from './leader.ts';
+import { advanceConfiguration } from './membership.ts';
+import { sendHeartbeats } from './replication.ts';
+import { handleAppendEntriesReply, handleInstallSnapshotReply, initLeaderState } from './leader.ts';
 import { channels, metrics, verdict } from './metrics.ts';
 import { params, type Values, warnings } from './params.ts';
 import { type Raft, type Rules, standardRules } from './rules.ts';

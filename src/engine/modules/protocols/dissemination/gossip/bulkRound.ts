@@ -1,3 +1,8 @@
+// One gossip round for many agents at once. The result equals that of `contactPeers` in contacts.ts, but the work is
+// done in short loops over many agents, which V8 compiles early and the CPU pipelines well.
+//
+// A set of updates is a bit mask, with one bit for each slot of `host.items`. A message's value is such a set.
+
 import { degree, type Graph } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { BitArray } from '../../shared/seenSet.ts';
@@ -16,31 +21,45 @@ const peers = new Int32Array(CHUNK_SIZE);
 const groupCallers = new Int32Array(CHUNK_SIZE);
 const groupPeers = new Int32Array(CHUNK_SIZE);
 
-/**
- * A fast path for a round in which no contact fails and an agent's updates fit in one word. It gives the same
- * result as `contactPeers`, but runs in short loops over many agents, which V8 compiles early and the CPU
- * pipelines well. Each step rewrites the first `count` entries of `callers` and returns the new count.
- */
+/** `state.informed` has one bit per agent, in 32-bit integers. A block is the agents of one such integer. */
+const AGENTS_PER_BLOCK = 32;
+
+/** Runs a round in which no contact fails and an agent's set of updates fits in one integer. */
 export function contactInBulk(state: GossipState, host: Host, mode: string, fanout: number): void {
-  const { graph, n } = host;
-  const { seen, informed } = state;
-  // `first` and `end` count words of `informed`, each of which covers 32 agents.
-  const wordsPerChunk = Math.floor(CHUNK_SIZE / 32 / fanout);
-  for (let first = 0; first < informed.length; first += wordsPerChunk) {
-    const end = Math.min(informed.length, first + wordsPerChunk);
-    let count =
-      mode === 'push'
-        ? listInformed(informed, first, end, callers)
-        : listAll(32 * first, Math.min(n, 32 * end));
-    if (host.down > 0) count = keepRunning(host.alive, count);
-    if (!graph.complete || n === 1) count = keepConnected(graph, count);
-    if (count === 0) continue;
-    reportEach(host, callers, count, RULES.contact);
-    if (fanout > 1) count = repeatCallers(count, fanout);
-    drawPeers(host, count);
-    state.contacts += count;
-    sendContacts(host, seen.bits, mode, count);
+  const blockCount = state.informed.length;
+  const blocksPerChunk = Math.floor(CHUNK_SIZE / AGENTS_PER_BLOCK / fanout);
+  for (let firstBlock = 0; firstBlock < blockCount; firstBlock += blocksPerChunk) {
+    const endBlock = Math.min(blockCount, firstBlock + blocksPerChunk);
+    const callerCount = listCallers(state, host, mode, firstBlock, endBlock);
+    if (callerCount === 0) continue;
+    reportEach(host, callers, callerCount, RULES.contact);
+    const contactCount = fanout > 1 ? repeatCallers(callerCount, fanout) : callerCount;
+    drawPeers(host, contactCount);
+    state.contacts += contactCount;
+    sendContacts(host, state.seen.bits, mode, contactCount);
   }
+}
+
+/**
+ * Fills `callers` with the agents of these blocks that make contacts, and returns their number. Each helper
+ * rewrites the start of `callers` and returns the new count.
+ */
+function listCallers(
+  { informed }: GossipState,
+  host: Host,
+  mode: string,
+  firstBlock: number,
+  endBlock: number,
+): number {
+  const { graph, n } = host;
+  // Only informed agents have something to push, but any agent can pull.
+  let count =
+    mode === 'push'
+      ? listInformed(informed, firstBlock, endBlock, callers)
+      : listAll(AGENTS_PER_BLOCK * firstBlock, Math.min(n, AGENTS_PER_BLOCK * endBlock));
+  if (host.down > 0) count = keepRunning(host.alive, count);
+  if (!graph.complete || n === 1) count = keepConnected(graph, count);
+  return count;
 }
 
 function listAll(first: number, end: number): number {
@@ -72,36 +91,38 @@ function drawPeers({ graph, chance }: Host, count: number): void {
   const { offsets, targets } = graph;
   for (let i = 0; i < count; i++) {
     const agent = callers[i];
-    const row = offsets[agent];
-    peers[i] = targets[row + chance.at(agent).below(offsets[agent + 1] - row)];
+    const firstEdge = offsets[agent];
+    const neighbourCount = offsets[agent + 1] - firstEdge;
+    peers[i] = targets[firstEdge + chance.at(agent).below(neighbourCount)];
   }
 }
 
-/** `bits[agent]` is the agent's set of updates, which is the value of the messages that it pushes. */
-function sendContacts(host: Host, bits: BitArray, mode: string, count: number): void {
+/** `updatesOf[agent]` is the agent's set of updates, which is the value of the messages that it pushes. */
+function sendContacts(host: Host, updatesOf: BitArray, mode: string, count: number): void {
   if (mode === 'pull')
     return host.sendMany(callers, peers, count, PULL_REQUEST, 0, wordMessageBytes(host, 0));
-  if (mode === 'push-pull') return sendInGroups(host, bits, PUSH_PULL, count);
+  if (mode === 'push-pull') return sendInGroups(host, updatesOf, PUSH_PULL, count);
   const slot = soleLiveSlot(host);
-  if (slot < 0) return sendInGroups(host, bits, PUSH, count);
+  const hasSoleUpdate = slot >= 0;
+  if (!hasSoleUpdate) return sendInGroups(host, updatesOf, PUSH, count);
   // Only one update is being spread, so all callers have the same set.
-  const word = 1 << slot;
-  host.sendMany(callers, peers, count, PUSH, word, wordMessageBytes(host, word));
+  const updates = 1 << slot;
+  host.sendMany(callers, peers, count, PUSH, updates, wordMessageBytes(host, updates));
 }
 
 /** Consecutive callers with the same updates share one `sendMany`. Those with none send a pull request. */
-function sendInGroups(host: Host, bits: BitArray, kind: number, count: number): void {
+function sendInGroups(host: Host, updatesOf: BitArray, kind: number, count: number): void {
   let next = 0;
   while (next < count) {
-    const word = bits[callers[next]];
+    const updates = updatesOf[callers[next]];
     let size = 0;
-    while (next < count && bits[callers[next]] === word) {
+    while (next < count && updatesOf[callers[next]] === updates) {
       groupCallers[size] = callers[next];
       groupPeers[size] = peers[next];
       size += 1;
       next += 1;
     }
-    const groupKind = word === 0 ? PULL_REQUEST : kind;
-    host.sendMany(groupCallers, groupPeers, size, groupKind, word, wordMessageBytes(host, word));
+    const groupKind = updates === 0 ? PULL_REQUEST : kind;
+    host.sendMany(groupCallers, groupPeers, size, groupKind, updates, wordMessageBytes(host, updates));
   }
 }
