@@ -20,7 +20,10 @@ export function perAgent({ n }: Pick<Host, 'n'>, numberOf: (agent: number) => nu
   return numbers;
 }
 
-/** Counters that divide a role or an activity into periods. They are recorded as often as the categorical channels. */
+/**
+ * By the id of a categorical channel: the ids of the counter channels that divide it into periods, as Raft's term
+ * divides a server's role. They are recorded as often as the categorical channels.
+ */
 export const periodCounters: Readonly<Record<string, readonly string[] | undefined>> = {
   role: ['term', 'view', 'ballot'],
   doing: ['reviews'],

@@ -16,28 +16,32 @@ export function largestRunningComponent(
   addedLinks: ArrayLike<number>,
 ): Float32Array {
   if (complete) return Float32Array.from(alive);
-  // Union-find with path halving.
+  // Union-find: each agent's parent leads to the root of its component.
   const parents = new Int32Array(n).map((_, agent) => agent);
-  const findRoot = (start: number): number => {
-    let agent = start;
-    while (parents[agent] !== agent) {
-      parents[agent] = parents[parents[agent]];
-      agent = parents[agent];
-    }
-    return agent;
-  };
   const join = (a: number, b: number): void => {
-    if (alive[a] && alive[b]) parents[findRoot(b)] = findRoot(a);
+    if (alive[a] && alive[b]) parents[findRoot(parents, b)] = findRoot(parents, a);
   };
   for (let agent = 0; agent < n; agent++)
     for (let k = offsets[agent]; k < offsets[agent + 1]; k++) if (targets[k] < agent) join(targets[k], agent);
   for (let i = 0; i < addedLinks.length; i += 2) join(addedLinks[i], addedLinks[i + 1]);
   const sizes = new Int32Array(n);
-  let largest = 0;
+  let largestRoot = 0;
   for (let agent = 0; agent < n; agent++) {
-    const root = findRoot(agent);
+    const root = findRoot(parents, agent);
     sizes[root] += alive[agent];
-    if (sizes[root] > sizes[largest]) largest = root;
+    if (sizes[root] > sizes[largestRoot]) largestRoot = root;
   }
-  return new Float32Array(n).map((_, agent) => Number(alive[agent] === 1 && findRoot(agent) === largest));
+  return new Float32Array(n).map((_, agent) =>
+    Number(alive[agent] === 1 && findRoot(parents, agent) === largestRoot),
+  );
+}
+
+/** It also halves the path to the root, which speeds up later searches. */
+function findRoot(parents: Int32Array, start: number): number {
+  let agent = start;
+  while (parents[agent] !== agent) {
+    parents[agent] = parents[parents[agent]];
+    agent = parents[agent];
+  }
+  return agent;
 }

@@ -13,7 +13,10 @@ export const DEFAULT_ATTEMPTS = 3;
 /** The most calls that one run may unroll into, with every loop at its bound. */
 export const MAX_CALLS = 10_000;
 
-/** `base` plus a sum of terms, with noise. A result below 0 counts as 0. */
+/**
+ * A linear model of a call's tokens or seconds: `base` plus a sum of terms, with noise. A result below 0 counts as 0.
+ * Here and below, "width" is the number of agents, and a node's copies are the calls that it makes side by side.
+ */
 export interface Law {
   base?: number;
   /**
@@ -61,6 +64,7 @@ export interface FailureRule {
 }
 
 /**
+ * The properties of a node that can be marked as assumed. Most are fields of `WorkflowNode`.
  * "kind" stands for `tool` and `instant`, "routing" for how the targets are divided into branches, "entry" for whether
  * the start leads to the node, and "loop" for `atMost`.
  */

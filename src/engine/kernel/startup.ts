@@ -8,7 +8,10 @@ interface StartingWorld extends WorldContext {
   addCommand(command: Command): void;
 }
 
-/** Runs the `init`, `start` and `begin` hooks before the first event. This can be long, so it is resumable. */
+/**
+ * Runs the `init`, `start` and `begin` hooks of each layer (a module of the run) before the first event. This can be
+ * long, so it is resumable, and a call does only a limited amount of work. Work is counted in `world.handled`.
+ */
 export class Startup {
   isOver = false;
   /** Runs the `init` hooks. Layers have no state until it is finished. */
@@ -39,12 +42,7 @@ export class Startup {
     this.limit = this.world.handled + maxWork;
     while (!this.isOver) {
       if (this.world.handled >= this.limit) return false;
-      let step = this.steps.next();
-      // A step without a number is only a chance to pause, at which the limit must not end the call.
-      while (!step.done && step.value === undefined) {
-        yield;
-        step = this.steps.next();
-      }
+      const step = yield* this.runToNextLimitCheck();
       if (step.done) this.isOver = true;
       else this.limit -= Number(step.value);
       yield;
@@ -52,11 +50,22 @@ export class Startup {
     return true;
   }
 
+  /** Runs `steps` until it yields a number or ends. Any other yield is only a chance to pause. */
+  private *runToNextLimitCheck(): Resumable<IteratorResult<unknown>> {
+    for (;;) {
+      const step = this.steps.next();
+      if (step.done || step.value !== undefined) return step;
+      yield;
+    }
+  }
+
   private *startLayers(commands: readonly Command[]): Resumable {
     const { world } = this;
     for (const layer of world.layers) {
-      for (let agent = 0; layer.module.start && agent < world.n; ) {
-        agent = this.startAgents(layer, agent);
+      let nextAgent = 0;
+      while (layer.module.start && nextAgent < world.n) {
+        nextAgent = this.startAgents(layer, nextAgent);
+        // `startAgents` has already counted its work.
         yield 0;
       }
       yield* layer.begin();
@@ -69,13 +78,13 @@ export class Startup {
   /** Starts a few agents, stopping after one that sends messages. Returns the next agent. */
   private startAgents({ module, state, host, values }: Layer, first: number): number {
     const { world } = this;
-    const { handled } = world;
+    const handledBefore = world.handled;
     for (let agent = first; agent < world.n; agent++) {
       module.start?.(state, host, values, agent);
       // Starting an agent costs one unit of work.
       this.limit -= 1;
-      const hasSent = world.handled !== handled;
-      if (handled >= this.limit || hasSent || isPauseDue(agent, 32)) return agent + 1;
+      const hasSent = world.handled !== handledBefore;
+      if (handledBefore >= this.limit || hasSent || isPauseDue(agent, 32)) return agent + 1;
     }
     return world.n;
   }
@@ -83,8 +92,9 @@ export class Startup {
 
 function* initializeLayers({ layers }: WorldContext): Resumable {
   // The population goes first, because other layers read its traits in their `init`.
-  const order = [...layers].sort((a, b) => Number(b.path === 'population') - Number(a.path === 'population'));
-  for (const layer of order) {
+  const population = layers.filter(({ path }) => path === 'population');
+  const others = layers.filter(({ path }) => path !== 'population');
+  for (const layer of [...population, ...others]) {
     yield;
     layer.state = yield* resultOf(layer.module.init(layer.host, layer.values));
   }

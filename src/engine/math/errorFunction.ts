@@ -1,3 +1,6 @@
+// The complementary error function, for `normalCdf`. Each range of |x| has its own rational approximation: P/Q near 0
+// (coefficients PP, QQ) and near 1 (PA, QA), and R/S in the tail (RA, SA, then RB, SB).
+
 import { expOfSum } from './exponential.ts';
 
 /** erf(1) to 24 bits: the centre of the second interval. */
@@ -69,6 +72,7 @@ const SB7 = -2.24409524465858183362e1;
 export function erfcOfSum(x: number, xLow: number): number {
   const absX = Math.abs(x);
   if (absX >= 1.25) {
+    // Beyond 28 and -6, the result rounds to 0 and 2.
     if (x > 0) return x < 28 ? erfcTail(x, xLow) : 0;
     return x > -6 ? 2 - erfcTail(absX, -xLow) : 2;
   }

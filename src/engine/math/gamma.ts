@@ -77,12 +77,14 @@ export function lgamma(x: number): number {
   if (x < 2) return belowTwo(x);
   if (x < 8) return belowEight(x);
   if (x > 1e17) return x * (log(x) - 1);
+  // Stirling's series.
   const z = 1 / x;
   const y = z * z;
   const w = W0 + z * (W1 + y * (W2 + y * (W3 + y * (W4 + y * (W5 + y * W6)))));
   return (x - 0.5) * (log(x) - 1) + w;
 }
 
+/** Picks the nearest of three approximations. Up to 0.9 it uses log Γ(x) = log Γ(x + 1) - log x. */
 function belowTwo(x: number): number {
   if (x === 1) return 0;
   if (x > 0.9) {

@@ -20,33 +20,35 @@ export function expm1(x: number): number {
   if (x > EXP_OVERFLOW) return Infinity;
   if (x < -40) return -1;
   if (x !== x || Math.abs(x) < 1e-17) return x;
-  // x = k·ln2 + r, and c is the rounding error of r.
+  // x = k·ln2 + r, and `rError` is the rounding error of r.
   let k = 0;
   let r = x;
-  let c = 0;
+  let rError = 0;
   if (Math.abs(x) > HALF_LN2) {
     k = Math.floor(INVERSE_LN2 * x + 0.5);
     const high = x - k * LN2_HIGH;
     const low = k * LN2_LOW;
     r = high - low;
-    c = high - r - low;
+    rError = high - r - low;
   }
+  // A rational approximation gives the small term by which e^r - 1 differs from r.
   const halfR = 0.5 * r;
   const halfSquare = r * halfR;
   const r1 =
     1 + halfSquare * (Q1 + halfSquare * (Q2 + halfSquare * (Q3 + halfSquare * (Q4 + halfSquare * Q5))));
   const t = 3 - r1 * halfR;
-  let e = halfSquare * ((r1 - t) / (6 - r * t));
-  if (k === 0) return r - (r * e - halfSquare);
-  e = r * (e - c) - c - halfSquare;
-  if (k === -1) return 0.5 * (r - e) - 0.5;
-  if (k === 1) return r < -0.25 ? -2 * (e - (r + 0.5)) : 1 + 2 * (r - e);
+  let shortfall = halfSquare * ((r1 - t) / (6 - r * t));
+  if (k === 0) return r - (r * shortfall - halfSquare);
+  shortfall = r * (shortfall - rError) - rError - halfSquare;
+  // From here, e^r - 1 = r - shortfall, and the result is 2^k·e^r - 1. Each range of k has its most accurate form.
+  if (k === -1) return 0.5 * (r - shortfall) - 0.5;
+  if (k === 1) return r < -0.25 ? -2 * (shortfall - (r + 0.5)) : 1 + 2 * (r - shortfall);
   if (k > 56) {
-    const y = 1 - (e - r);
+    const y = 1 - (shortfall - r);
     return (k === 1024 ? y * 2 * powerOfTwo(1023) : y * powerOfTwo(k)) - 1;
   }
-  if (k < 20) return (1 - powerOfTwo(-k) - (e - r)) * powerOfTwo(k);
-  return (r - (e + powerOfTwo(-k)) + 1) * powerOfTwo(k);
+  if (k < 20) return (1 - powerOfTwo(-k) - (shortfall - r)) * powerOfTwo(k);
+  return (r - (shortfall + powerOfTwo(-k)) + 1) * powerOfTwo(k);
 }
 
 /** Coefficients of a rational approximation in x² to (tanh(x)/x - 1)/x², for |x| < 5/8. */

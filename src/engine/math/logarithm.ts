@@ -1,3 +1,7 @@
+// Logarithms that give the same bits in every JavaScript engine. Each writes x as 2^k·(1 + f) with √½ ≤ 1 + f < √2, and
+// approximates log(1 + f) by a polynomial. k comes from the double's exponent field, which starts at bit 20 of its
+// high word and holds the exponent plus 1023. A subnormal x is first multiplied by 2^54.
+
 import { HIGH_WORD_INDEX, highWord, powerOfTwo } from './bits.ts';
 
 /** ln2 = LN2_HIGH + LN2_LOW. The first has few enough bits for its product with an exponent to be exact. */
@@ -42,7 +46,6 @@ export function log(x: number): number {
     x *= TWO_54;
   }
   if (!(x < Infinity)) return x;
-  // x = 2^k·(1 + f) with √½ ≤ 1 + f < √2.
   const exponent = (highWord(x) + ROUND_TO_ROOT_HALF) >> 20;
   k += exponent;
   const f = x * powerOfTwo(1023 - exponent) - 1;

@@ -1,3 +1,5 @@
+// Argument reduction for `sin` and `cos`: subtracts the nearest multiple of π/2 from an angle, without losing precision.
+
 import { powerOfTwo } from './bits.ts';
 
 /** The output of `reduceAngle`, where x = quadrant·π/2 + high + low. It is valid until the next call. */
@@ -25,26 +27,27 @@ const SECOND_CANCELLATION_LIMIT = 1 / 562949953421312;
 export function reduceAngle(x: number): number {
   if (Math.abs(x) > CODY_WAITE_LIMIT) return reduceLarge(x);
   const quadrant = Math.floor(x * TWO_OVER_PI + 0.5);
+  // Each stage subtracts one part of π/2 exactly, and estimates the effect of the other parts as `correction`.
   let remainder = x - quadrant * HALF_PI_1;
-  let w = quadrant * HALF_PI_1_TAIL;
-  let high = remainder - w;
+  let correction = quadrant * HALF_PI_1_TAIL;
+  let high = remainder - correction;
   const magnitude = Math.abs(x);
   if (Math.abs(high) < magnitude * FIRST_CANCELLATION_LIMIT) {
     let previous = remainder;
-    w = quadrant * HALF_PI_2;
-    remainder = previous - w;
-    w = quadrant * HALF_PI_2_TAIL - (previous - remainder - w);
-    high = remainder - w;
+    correction = quadrant * HALF_PI_2;
+    remainder = previous - correction;
+    correction = quadrant * HALF_PI_2_TAIL - (previous - remainder - correction);
+    high = remainder - correction;
     if (Math.abs(high) < magnitude * SECOND_CANCELLATION_LIMIT) {
       previous = remainder;
-      w = quadrant * HALF_PI_3;
-      remainder = previous - w;
-      w = quadrant * HALF_PI_3_TAIL - (previous - remainder - w);
-      high = remainder - w;
+      correction = quadrant * HALF_PI_3;
+      remainder = previous - correction;
+      correction = quadrant * HALF_PI_3_TAIL - (previous - remainder - correction);
+      high = remainder - correction;
     }
   }
   reduced.high = high;
-  reduced.low = remainder - high - w;
+  reduced.low = remainder - high - correction;
   return quadrant & 3;
 }
 
@@ -59,9 +62,12 @@ const TWO_OVER_PI_BITS = BigInt(
 const TWO_OVER_PI_LENGTH = 1216;
 /** π/2 times 2^192. */
 const HALF_PI = BigInt('0x1921fb54442d18469898cc51701b839a252049c1114cf98e8');
+const TWO_32 = 4294967296;
+const TWO_53 = 9007199254740992;
+/** `reduceLarge` uses fixed-point numbers with this many bits after the point. */
 const FRACTION_BITS = 192;
 const HALF = 1n << BigInt(FRACTION_BITS - 1);
-const MASK = (1n << BigInt(FRACTION_BITS)) - 1n;
+const FRACTION_MASK = (1n << BigInt(FRACTION_BITS)) - 1n;
 
 /**
  * Computes x·2/π with 192 fraction bits. The result needs 53 of them, and the double that is closest to a
@@ -70,18 +76,20 @@ const MASK = (1n << BigInt(FRACTION_BITS)) - 1n;
 function reduceLarge(x: number): number {
   let exponent = 0;
   let magnitude = Math.abs(x);
-  while (magnitude >= 9007199254740992) {
-    magnitude *= 1 / 4294967296;
+  while (magnitude >= TWO_53) {
+    magnitude *= 1 / TWO_32;
     exponent += 32;
   }
   // The magnitude now has at most 53 significant bits, and at most 32 of them are fraction bits.
-  const integer = BigInt(magnitude * 4294967296);
+  const integer = BigInt(magnitude * TWO_32);
   exponent -= 32;
+  // |x| = integer·2^exponent, so this is |x|·2/π in fixed point: the quadrant, followed by the fraction.
   const product = (integer * TWO_OVER_PI_BITS) >> BigInt(TWO_OVER_PI_LENGTH - FRACTION_BITS - exponent);
   let quadrant = Number((product >> BigInt(FRACTION_BITS)) & 3n);
-  let fraction = product & MASK;
+  let fraction = product & FRACTION_MASK;
+  // Round to the nearest quadrant.
   if (fraction >= HALF) {
-    fraction -= MASK + 1n;
+    fraction -= FRACTION_MASK + 1n;
     quadrant = (quadrant + 1) & 3;
   }
   const angle = (fraction * HALF_PI) >> BigInt(FRACTION_BITS);

@@ -1,3 +1,8 @@
+// The sfc32 random number generator, on which `Chance` is built. Many independent streams share one Int32Array,
+// `words`, in which each has four entries: a, b, c and a counter. A stream's `offset` is a multiple of 4, so
+// `offset | 1` is `offset + 1` without an overflow check. `nextBits` defines one step. The other functions repeat it
+// inline, for speed.
+
 /** Three words of state and a counter. */
 export const WORDS_PER_STREAM = 4;
 /** Enough steps for every bit of the seed to affect every bit of the state, even with a poorly mixed seed. */
@@ -38,6 +43,7 @@ export function nextUniform(words: Int32Array, offset: number): number {
   words[offset | 1] = (nextC + (nextC << 3)) | 0;
   words[offset | 2] = (((nextC << 21) | (nextC >>> 11)) + second) | 0;
   words[offset | 3] = (counter + 2) | 0;
+  // 27 bits of the first step, followed by 26 of the second.
   return (first >>> 5) * INVERSE_TWO_27 + (second >>> 6) * INVERSE_TWO_53;
 }
 
@@ -81,11 +87,13 @@ const scratch = new Int32Array(8192);
 export function nextOtherStreams(words: Int32Array, streams: Int32Array): Int32Array {
   const count = Math.min(streams.length, scratch.length) | 0;
   scratch.set(streams.subarray(0, count));
-  const others = (words.length >> 2) - 1;
+  const streamCount = words.length >> 2;
+  const others = streamCount - 1;
   const scale = others / TWO_32;
   let i = 0;
   // Unrolled by two, because the JIT reloads the address of `words` in each iteration.
-  for (const last = count & ~1; i < last; i += 2) {
+  const evenCount = count & ~1;
+  for (; i < evenCount; i += 2) {
     const second = scratch[i | 1];
     if (!nextOtherStream(words, scratch[i], i, others, scale)) break;
     if (!nextOtherStream(words, second, i | 1, others, scale)) return scratch.subarray(0, i | 1);
@@ -109,7 +117,9 @@ const nextOtherStream = (
   const c = words[offset + 2];
   const counter = words[offset + 3];
   const bits = (words[offset] + b + counter) | 0;
-  if (Math.imul(bits, others) >>> 0 < others >>> 0) return false;
+  // Lemire's test, as in `Chance.below`: only such a small low half of the product can cause bias.
+  const mayNeedRejection = Math.imul(bits, others) >>> 0 < others >>> 0;
+  if (mayNeedRejection) return false;
   words[offset] = b ^ (b >>> 9);
   words[offset + 1] = (c + (c << 3)) | 0;
   words[offset + 2] = (((c << 21) | (c >>> 11)) + bits) | 0;
@@ -126,6 +136,7 @@ const nextOtherStream = (
  * All counters start at 1 and advance by one per step, so no two streams can overlap within 2^32 draws.
  */
 export function seedStreams(words: Int32Array, seed: number, label: string): void {
+  // The constants are arbitrary. These three are the leading fraction bits of the golden ratio, π and e.
   const keyA = hashSeed(0x9e3779b9, seed, label) | 0;
   const keyB = hashSeed(0x243f6a88, seed, label) | 0;
   const keyC = hashSeed(0xb7e15162, seed, label) | 0;

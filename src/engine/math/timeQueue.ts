@@ -21,8 +21,11 @@ export const earliestTime = ({ times }: TimeQueue): number => (times.length === 
 export function enqueue(queue: TimeQueue, time: number, key: number, order = queue.nextOrder++): boolean {
   const { times, orders } = queue;
   let hole = times.length;
-  for (let parent = (hole - 1) >> 1; hole > 0; parent = (hole - 1) >> 1) {
-    if (!(time < times[parent] || (time === times[parent] && order < orders[parent]))) break;
+  // Sift up: move the hole at the end towards the root until the new entry fits in it.
+  while (hole > 0) {
+    const parent = (hole - 1) >> 1;
+    const precedesParent = time < times[parent] || (time === times[parent] && order < orders[parent]);
+    if (!precedesParent) break;
     copyEntry(queue, parent, hole);
     hole = parent;
   }
@@ -45,10 +48,11 @@ export function dequeue(queue: TimeQueue): number {
   for (let child = 1; child < last; child = 2 * hole + 1) {
     const left = times[child];
     const right = times[child + 1];
-    // Adding the comparison avoids a branch that cannot be predicted.
+    // Choose the earlier child. Adding the comparison as 0 or 1 avoids a branch that cannot be predicted.
     if (left === right) child += +(orders[child + 1] < orders[child]);
     else child += +(right < left);
-    if (!(times[child] < time || (times[child] === time && orders[child] < order))) break;
+    const childPrecedes = times[child] < time || (times[child] === time && orders[child] < order);
+    if (!childPrecedes) break;
     times[hole] = times[child];
     orders[hole] = orders[child];
     keys[hole] = keys[child];

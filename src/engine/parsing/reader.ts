@@ -1,10 +1,13 @@
 import type { Resumable } from '../contract/resumable.ts';
 import { errorText } from '../contract/values.ts';
 
+type Outcome<T> = { value: T } | { error: string };
+
+/** One parse of one text. It has an `outcome` once it has finished. */
 interface ParseJob<T> {
   text: string;
   progress: Resumable<T>;
-  outcome?: { value: T } | { error: string };
+  outcome?: Outcome<T>;
 }
 
 /**
@@ -39,19 +42,18 @@ export class CachedParser<T> {
   }
 
   private getJob(text: string, owner?: object): ParseJob<T> {
-    const cached = [owner && this.jobsByOwner.get(owner), this.last].find(
-      (candidate) => candidate?.text === text,
-    );
+    const ownersJob = owner && this.jobsByOwner.get(owner);
+    const cached = [ownersJob, this.last].find((candidate) => candidate?.text === text);
     const job = cached ?? { text, progress: this.parse(text) };
     if (!cached) this.last = job;
-    // Keep this instance: identical strings compare in O(1), and equal copies character by character.
+    // Keep the caller's copy of the text, since identical strings compare in O(1) and equal copies in O(n).
     job.text = text;
     if (owner) this.jobsByOwner.set(owner, job);
     return job;
   }
 }
 
-function* finishJob<T>(job: ParseJob<T>): Resumable<NonNullable<ParseJob<T>['outcome']>> {
+function* finishJob<T>(job: ParseJob<T>): Resumable<Outcome<T>> {
   while (!job.outcome) {
     try {
       const step = job.progress.next();

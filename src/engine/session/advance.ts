@@ -6,7 +6,7 @@ import type { World } from '../kernel/world.ts';
 export const MAX_MESSAGES_IN_FLIGHT = 4_000_000;
 const MAX_WORK_PER_INSTANT = 50_000_000;
 /** The most work done in one call of `advanceResumable`. */
-const CHUNK = 20_000;
+const MAX_WORK_PER_CALL = 20_000;
 
 /** Real time, supplied by the caller. It decides when to pause and take checkpoints, and never affects results. */
 export interface Timer {
@@ -26,13 +26,16 @@ export function* advanceSlice(
   timer: Timer,
   afterEvent?: () => boolean,
 ): Resumable {
+  // The timer starts a new time slice after each yield, so this remembers that one has run out.
   let wasLate = false;
   const isLate = (): boolean => {
     wasLate ||= timer.isLate();
     return wasLate;
   };
   const shouldStop = (): boolean => afterEvent?.() || wasLate || world.isIdle;
-  const work = advanceResumable(world, until, CHUNK, shouldStop, isLate, afterEvent ? 'message' : 'chunk');
+  // `afterEvent` must see every event. Without it, testing `shouldStop` every few events is enough.
+  const stopCheck = afterEvent ? 'message' : 'chunk';
+  const work = advanceResumable(world, until, MAX_WORK_PER_CALL, shouldStop, isLate, stopCheck);
   while (!work.next().done) {
     isLate();
     yield;
@@ -48,10 +51,18 @@ export const startModules = (world: World, timer: Timer): Resumable => advanceWi
 export const finishInstant = (world: World, timer: Timer): Resumable =>
   advanceWithinLimits(world, world.now, timer);
 
+/** Advances all the way to `until`, and throws a RangeError if the run exceeds one of the limits. */
 function* advanceWithinLimits(world: World, until: number, timer: Timer): Resumable {
   const limit = world.handled + MAX_WORK_PER_INSTANT;
   for (;;) {
-    const isDone = yield* advanceResumable(world, until, CHUNK, () => false, timer.isLate, 'chunk');
+    const isDone = yield* advanceResumable(
+      world,
+      until,
+      MAX_WORK_PER_CALL,
+      () => false,
+      timer.isLate,
+      'chunk',
+    );
     if (world.wire.inFlight > MAX_MESSAGES_IN_FLIGHT)
       throw new RangeError(
         `agents: ${world.n} agents have more than ${MAX_MESSAGES_IN_FLIGHT / 1e6} million messages in flight; use fewer agents or a sparser topology`,

@@ -16,7 +16,10 @@ export interface Checkpoint<T> {
   state: T;
 }
 
-/** Saved states in time order, thinned to stay within a memory budget. The first one is always kept. */
+/**
+ * The saved states from which a live run rewinds, in time order. They are thinned to stay within a memory budget,
+ * and the first one is always kept.
+ */
 export class Checkpoints<T> {
   /** Simulated seconds per second of playback. */
   pace = 1;
@@ -28,7 +31,8 @@ export class Checkpoints<T> {
 
   add(checkpoint: Checkpoint<T>): void {
     const { list } = this;
-    list.splice(list.findLastIndex(({ time }) => time <= checkpoint.time) + 1, 0, checkpoint);
+    const position = list.findLastIndex(({ time }) => time <= checkpoint.time) + 1;
+    list.splice(position, 0, checkpoint);
     while (this.isOverBudget) list.splice(this.leastUseful(checkpoint), 1);
   }
 
@@ -46,8 +50,10 @@ export class Checkpoints<T> {
     // A second checkpoint keeps short rewinds quick, so only the upper bound applies to it.
     if (list.length <= 2) return list.length === 2 && bytes > MAX_BYTES;
     const { time, cost } = list[list.length - 1];
-    const share = Math.min(1, Math.max(time / this.pace / FULL_PLAYBACK_SECONDS, cost / FULL_COST_MS));
-    return list.length > MAX_COUNT || bytes > Math.max(MIN_BYTES, share * MAX_BYTES);
+    const playbackSeconds = time / this.pace;
+    const share = Math.min(1, Math.max(playbackSeconds / FULL_PLAYBACK_SECONDS, cost / FULL_COST_MS));
+    const budgetBytes = Math.max(MIN_BYTES, share * MAX_BYTES);
+    return list.length > MAX_COUNT || bytes > budgetBytes;
   }
 
   /**
@@ -59,8 +65,13 @@ export class Checkpoints<T> {
     let index = list.length - 1;
     let smallest = Infinity;
     for (let i = 1; i < list.length - 1; i++) {
-      const gap = (list[i + 1].cost - list[i - 1].cost) / Math.sqrt(Math.abs(newest.cost - list[i].cost));
-      if (gap < smallest) [index, smallest] = [i, gap];
+      const gap = list[i + 1].cost - list[i - 1].cost;
+      const distanceFromNewest = Math.abs(newest.cost - list[i].cost);
+      const weightedGap = gap / Math.sqrt(distanceFromNewest);
+      if (weightedGap < smallest) {
+        smallest = weightedGap;
+        index = i;
+      }
     }
     return index;
   }
@@ -79,7 +90,7 @@ export function estimateBytes(value: unknown, seen = new Set<object>()): number 
   if (ArrayBuffer.isView(value)) return CONTAINER_BYTES + value.byteLength;
   const isKeyed = value instanceof Map || value instanceof Set;
   let bytes = isKeyed ? CONTAINER_BYTES + KEYED_ENTRY_BYTES * value.size : OBJECT_BYTES;
-  for (const entry of isKeyed || Array.isArray(value) ? value.values() : Object.values(value))
-    bytes += estimateBytes(entry, seen);
+  const entries = isKeyed || Array.isArray(value) ? value.values() : Object.values(value);
+  for (const entry of entries) bytes += estimateBytes(entry, seen);
   return bytes;
 }

@@ -8,19 +8,20 @@ import type { World } from '../kernel/world.ts';
 const BEHAVIOURS = ['Honest', 'Silent', 'Equivocating', 'Delaying', 'Lying'];
 const MAX_ACTIONS = 50;
 
-/** An agent's status, followed by the channels and details of each module. */
+/** An agent's status, followed by each module's channels (its per-agent values) and details, for the inspector. */
 export function* inspectAgent(world: World, agent: number): Resumable<Inspection['sections']> {
   const sections = [{ label: 'Agent', details: statusOf(world, agent) }];
   for (const layer of world.layers) {
     const { module, state, host, values } = layer;
-    const own = module.inspect?.(state, host, values, agent) ?? [];
+    const moduleDetails = module.inspect?.(state, host, values, agent) ?? [];
     const details: Detail[] = [];
     for (const channel of module.channels ?? []) {
-      if (own.some(({ label }) => label === channel.label)) continue;
+      const isAlreadyListed = moduleDetails.some(({ label }) => label === channel.label);
+      if (isAlreadyListed) continue;
       const value = (yield* resultOf(channel.read(state, host, values)))[agent];
       details.push({ label: channel.label, value: channel.categories?.[value] ?? value });
     }
-    details.push(...own, ...actionValues(layer, agent));
+    details.push(...moduleDetails, ...actionValues(layer, agent));
     if (details.length > 0) sections.push({ label: module.label, details });
   }
   return sections;
@@ -41,12 +42,12 @@ function statusOf({ alive, byzantine, graph, links, wire }: World, agent: number
 function actionValues({ module, state, host, values }: Layer, agent: number): Detail[] {
   if (!module.policy) return [];
   // `sense` gives the agent's observation, which is the number of a state.
-  const current = host.play?.sense(agent) ?? -1;
-  if (current < 0) return [];
-  const view = module.policy(state, host, values, agent, Int32Array.of(current));
+  const observation = host.play?.sense(agent) ?? -1;
+  if (observation < 0) return [];
+  const view = module.policy(state, host, values, agent, Int32Array.of(observation));
   if (!view) return [];
-  const candidates = { 'Q-value': view.values, Probability: view.chances, Visits: view.counts };
-  const columns = Object.entries(candidates).flatMap(([label, cells]) => (cells ? [{ label, cells }] : []));
+  const cellsByLabel = { 'Q-value': view.values, Probability: view.chances, Visits: view.counts };
+  const columns = Object.entries(cellsByLabel).flatMap(([label, cells]) => (cells ? [{ label, cells }] : []));
   if (columns.length === 0) return [];
   const names = host.play?.actionNames?.();
   const rows = Array.from({ length: Math.min(view.actions, MAX_ACTIONS) }, (_, action) => [

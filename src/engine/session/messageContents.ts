@@ -38,19 +38,25 @@ export class MessageContents {
 
   /** Empty if the message is neither in flight nor remembered. */
   describe(serial: number): Detail[] {
+    // A message that is still in flight has not been kept yet.
     this.world.queue.forEachMessage((message) => {
       if (message.serial === serial) this.keep(message);
     });
     // Newest first: a command after a rewind gives old serial numbers to new messages.
     for (let i = this.next - 1; i >= this.oldest; i--) {
       const at = i % CAPACITY;
-      if (this.serials[at] !== serial) continue;
-      if (serial < 0) return [{ label: 'Text', value: String(this.payloads[at]) }];
-      const meta = this.metas[at];
-      const details = this.detailsOf(layerOf(meta), kindOf(meta), this.values[at], this.payloads[at]);
-      return this.sizes[at] > 0 ? [...details, { label: 'Size', value: this.sizes[at], unit: 'B' }] : details;
+      if (this.serials[at] === serial) return this.describeEntry(at);
     }
     return [];
+  }
+
+  private describeEntry(at: number): Detail[] {
+    const isDirect = this.serials[at] < 0;
+    if (isDirect) return [{ label: 'Text', value: String(this.payloads[at]) }];
+    const meta = this.metas[at];
+    const size = this.sizes[at];
+    const details = this.detailsOf(layerOf(meta), kindOf(meta), this.values[at], this.payloads[at]);
+    return size > 0 ? [...details, { label: 'Size', value: size, unit: 'B' }] : details;
   }
 
   private add(serial: number, meta: number, value: number, payload: unknown, size: number): void {
@@ -74,15 +80,15 @@ export class MessageContents {
    */
   private detailsOf(layer: number, kind: number, value: number, payload: unknown): Detail[] {
     const { module, values } = this.world.layers[layer];
-    const own = module.describeMessage?.(kind, value, payload, values);
+    const fromModule = module.describeMessage?.(kind, value, payload, values);
     const fields = isRecord(payload) ? Object.entries(payload).slice(0, MAX_FIELDS) : [];
-    const carried = [payload, ...fields.map(([, field]) => field)].find(isEnvelope);
-    if (carried) {
-      const label = this.world.layers[carried.layer].module.messages?.[carried.kind]?.label ?? 'Message';
-      const inner = this.detailsOf(carried.layer, carried.kind, carried.value, carried.payload);
-      return [...(own ?? []), { label: 'Carries', value: label }, ...inner];
+    const envelope = [payload, ...fields.map(([, field]) => field)].find(isEnvelope);
+    if (envelope) {
+      const label = this.world.layers[envelope.layer].module.messages?.[envelope.kind]?.label ?? 'Message';
+      const inner = this.detailsOf(envelope.layer, envelope.kind, envelope.value, envelope.payload);
+      return [...(fromModule ?? []), { label: 'Carries', value: label }, ...inner];
     }
-    if (own) return own;
+    if (fromModule) return fromModule;
     const scalars = fields.flatMap(([label, field]) =>
       typeof field === 'number' || typeof field === 'string' ? [{ label, value: field }] : [],
     );

@@ -1,15 +1,21 @@
 import type { AnyModule } from '../parts.ts';
 
-const NAMES = ['receive', 'receiveMany', 'wake', 'check', 'verdict'] as const;
+const HOOK_NAMES = ['receive', 'receiveMany', 'wake', 'check', 'verdict'] as const;
 
-/** The hooks that run for every event. Modules all differ in shape, which makes looking them up there slow. */
-export type EventHooks = { readonly [K in (typeof NAMES)[number]]: AnyModule[K] };
+/**
+ * The hooks that run for every event, copied out of a module. Modules have different sets of fields, which makes V8
+ * slow at looking up a hook in them. These objects all have the same fields.
+ */
+export type EventHooks = { readonly [K in (typeof HOOK_NAMES)[number]]: AnyModule[K] };
 
-/** Runs share the bound functions, so that V8 can inline them, until a hook is replaced, as by a test's spy. */
+/**
+ * All runs of a module share its bound functions, so that V8 can inline them. `originals` detects a hook that has
+ * been replaced since, as by a test's spy.
+ */
 const cache = new WeakMap<AnyModule, { originals: unknown[]; hooks: EventHooks }>();
 
 export function eventHooksOf(module: AnyModule): EventHooks {
-  const originals = NAMES.map((name) => module[name]);
+  const originals = HOOK_NAMES.map((name) => module[name]);
   const cached = cache.get(module);
   if (cached?.originals.every((hook, i) => hook === originals[i])) return cached.hooks;
   const hooks: EventHooks = {

@@ -1,10 +1,10 @@
 /**
  * The chains that mitigations form. A task passes through the interceptors, in order, to the architecture, and its
- * answer passes back through them. A message passes through the carriers to the network.
+ * answer passes back through them. A message passes through the carriers to the network. A layer is one module of
+ * the run, an interceptor is a layer that handles both tasks and answers, and a carrier is one with a `carry` hook.
  */
 import type { Layer } from './layer.ts';
 
-/** This depends on a layer's hooks, not on its family: see `Remedy`. */
 const isInterceptor = ({ module }: Layer): boolean =>
   module.offered !== undefined && module.answered !== undefined;
 

@@ -1,7 +1,11 @@
 import { clone } from '../clone.ts';
 import type { Items } from '../../contract/items.ts';
 
-/** Implements `Items`. `onRetire` tells the modules to clear a slot before it is reused. */
+/**
+ * The updates that a run is spreading, which modules see as `host.items`. Each update, or item, takes one slot: an
+ * index into all of these arrays. `Items` documents them. `onRetire` tells the modules to clear a slot before it is
+ * reused.
+ */
 export class ItemTable implements Items {
   readonly capacity: number;
   readonly live: Uint8Array;

@@ -1,7 +1,10 @@
+// Implements `host.learned` and `host.learnedMany`, by which a protocol reports that an agent has received an update.
+// An update is an item in a `slot` of `world.items`, and a layer is one module of the run.
+
 import type { Host } from '../../contract/host.ts';
 import type { WorldContext } from '../worldContext.ts';
 
-/** Notifies all layers that an agent has an item. */
+/** Counts the agent as reached, records it, and calls every layer's `learned` hook. */
 export function learned(world: WorldContext, agent: number, slot: number, from: number): void {
   world.items.reached[slot] += 1;
   world.options.log?.heard(agent, slot, from);

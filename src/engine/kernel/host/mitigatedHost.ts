@@ -12,7 +12,10 @@ export const createHost = (world: WorldContext, { layers }: Parts, layer: Layer)
 /** A host that passes messages through the mitigations before they reach the network. */
 class MitigatedHost extends LayerHost {
   protected override readonly isDirect = false;
-  /** Looked up on the first message, when all layers exist. Null means the network. */
+  /**
+   * The mitigation that gets this module's messages, or null if they go to the network. It is undefined until the
+   * first message, because the layers (the run's modules) do not all exist when a host is created.
+   */
   private carrier: Layer | null | undefined;
 
   override send(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
@@ -27,11 +30,12 @@ class MitigatedHost extends LayerHost {
 
   override sendParts(envelope: Envelope, count: number, payload: unknown, bytes: number): void {
     for (let part = 0; part < count; part++)
-      // Without a carrier, this returns at the first fragment.
+      // Fragments have kind 0 and their index as value. Without a carrier, this returns at the first one.
       if (!this.passToCarrier(envelope.from, envelope.to, 0, part, payload, bytes, envelope.routed))
         return super.sendParts(envelope, count, payload, bytes);
   }
 
+  /** Hands a message, wrapped in an envelope, to the next mitigation. Returns false if there is none. */
   private passToCarrier(
     from: number,
     to: number,

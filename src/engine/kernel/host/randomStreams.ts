@@ -6,8 +6,9 @@ export class RandomStreams {
   private readonly seed: number;
   private readonly label: string;
   private readonly count: number;
-  /** Kept after a rewind to before the first use, so that compiled code stays valid. */
+  /** After a rewind to before the first use, it is reseeded instead of dropped, which would discard compiled code. */
   private streams: Chance | null = null;
+  /** Whether it has been used by the current simulated time. If not, a snapshot need not store it. */
   private isUsed = false;
 
   constructor(seed: number, label: string, count = 1) {

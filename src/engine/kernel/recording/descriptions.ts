@@ -10,25 +10,29 @@ export interface ChannelReader {
   read(): Resumable<Float32Array>;
 }
 
-/** The channels of all layers, protocol first. Duplicate labels and ids get their module's name. */
+/** The channels of all layers (the run's modules), protocol first. Duplicate labels and ids get their module's name. */
 export function channelReaders({ layers }: World): ChannelReader[] {
   const labels = layers.flatMap(({ module }) => module.channels ?? []).map(({ label }) => label);
-  const ids = new Set<string>();
-  return layers.flatMap((layer) =>
-    (layer.module.channels ?? []).map((channel) => {
+  const usedIds = new Set<string>();
+  const readers: ChannelReader[] = [];
+  for (const layer of layers) {
+    const { module } = layer;
+    for (const channel of module.channels ?? []) {
       const { read: _read, categoryLabels, ...info } = channel;
       if (categoryLabels) info.categories = categoryLabels(layer.values);
-      const isShared = labels.indexOf(info.label) !== labels.lastIndexOf(info.label);
-      const id = ids.has(info.id) ? `${layer.module.id}.${info.id}` : info.id;
-      ids.add(id);
-      return {
-        info: { ...info, id, label: isShared ? `${info.label} (${layer.module.label})` : info.label },
+      const isLabelRepeated = labels.indexOf(info.label) !== labels.lastIndexOf(info.label);
+      if (isLabelRepeated) info.label = `${info.label} (${module.label})`;
+      if (usedIds.has(info.id)) info.id = `${module.id}.${info.id}`;
+      usedIds.add(info.id);
+      readers.push({
+        info,
         *read() {
           return new Float32Array(yield* resultOf(channel.read(layer.state, layer.host, layer.values)));
         },
-      };
-    }),
-  );
+      });
+    }
+  }
+  return readers;
 }
 
 /** The commands that this simulation supports, besides `set`. */
@@ -53,7 +57,7 @@ export function kindOffsets({ layers }: World): number[] {
   });
 }
 
-/** Names from the graph, or else from the topmost module that gives them. Undefined if no agent has one. */
+/** Names from the graph, or else from the last module that gives them. Undefined if no agent has one. */
 export function agentNames({ graph, layers, n }: World): readonly string[] | undefined {
   if (graph.names) return graph.names;
   for (const { module, state, host, values } of layers.toReversed()) {

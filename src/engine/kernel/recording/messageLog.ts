@@ -47,7 +47,9 @@ export class MessageLog {
   private readonly offsets: number[];
   /** Scratch space for `inFlight`. */
   private readonly pending = messageTable();
+  /** The recent peak of messages in flight: see `PEAK_DECAY`. */
   private peak = 0;
+  /** The number of messages so far that bypassed the network. */
   private directCount = 0;
 
   constructor(world: World, maxInFlight: number) {
@@ -122,12 +124,14 @@ export class MessageLog {
 
   private addRow(table: MessageLog['table'], message: Message, lost: boolean): void {
     const { wire, layers } = this.world;
+    // A layer is one module of the run. It may have a message drawn as another of its kinds.
     const { meta, from, to, sentAt, time, serial } = message;
     const layer = layerOf(meta);
     const kindInLayer = layers[layer].module.drawnKind?.(toSentMessage(message)) ?? kindOf(meta);
     const kind = this.offsets[layer] + kindInLayer;
     // A message that waited for bandwidth is drawn from the time at which it left its sender.
-    const departure = wire.departures?.size ? (wire.departures.get(serial) ?? sentAt) : sentAt;
+    const delayedDeparture = wire.departures?.size ? wire.departures.get(serial) : undefined;
+    const departure = delayedDeparture ?? sentAt;
     table.add(from, to, departure, time, kind, lost ? 1 : 0, this.isWrong(message) ? 1 : 0, serial);
   }
 

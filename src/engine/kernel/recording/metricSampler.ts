@@ -26,6 +26,7 @@ export class MetricSampler {
   samples: Sample[] = [];
   private readonly world: World;
   private readonly readers: readonly MetricReader[];
+  /** A sample is kept at one in `interval` sample events. `ticks` counts those events. */
   private interval = 1;
   private ticks = 0;
 
@@ -77,6 +78,7 @@ export class MetricSampler {
   }
 }
 
+/** Packs samples into flat arrays, with one row per sample and one column per metric. */
 export function toSeries(samples: readonly Sample[]): Series {
   const width = samples[0]?.values.length ?? 0;
   const values = new Float64Array(samples.length * width);

@@ -1,7 +1,11 @@
 import type { SampledHistogram } from '../../contract/series.ts';
 import type { MetricReader } from '../outcome.ts';
 
-/** One sample of `SeriesTotals`, by metric. */
+/**
+ * The running totals behind each metric at one time, from which charts compute it over a trailing window. They are
+ * indexed by metric: its number of samples, the total that it divides by, and for a percentile its histogram.
+ * NaN means that the metric has no such total.
+ */
 export interface Totals {
   counts: number[];
   weights: number[];
@@ -14,15 +18,15 @@ export function readTotals(readers: readonly MetricReader[]): Totals {
   const weights = readers.map(() => Number.NaN);
   const histograms: Totals['histograms'] = {};
   // The percentiles of one quantity share their histogram.
-  const shared = new Map<unknown, Float64Array>();
+  const pairsByHistogram = new Map<unknown, Float64Array>();
   for (const [column, { source }] of readers.entries()) {
     if (!source) continue;
     const { metric, layer } = source;
     const { state, host, values } = layer;
     if (metric.percentile) {
       const { rank, histogram } = metric.percentile;
-      const pairs = shared.get(histogram) ?? toSortedPairs(histogram(state));
-      shared.set(histogram, pairs);
+      const pairs = pairsByHistogram.get(histogram) ?? toSortedPairs(histogram(state));
+      pairsByHistogram.set(histogram, pairs);
       histograms[column] = { rank, pairs };
       counts[column] = countSamples(pairs);
     }

@@ -6,6 +6,7 @@ export class Outages {
   down = 0;
   falls = 0;
   returns = 0;
+  /** The total downtime up to the time `accumulatedAt`. */
   private seconds = 0;
   private accumulatedAt = 0;
 
@@ -24,10 +25,10 @@ export class Outages {
     this.returns += 1;
   }
 
-  private accumulate(now: number, more: number): void {
+  private accumulate(now: number, downChange: number): void {
     this.seconds = this.secondsUntil(now);
     this.accumulatedAt = now;
-    this.down += more;
+    this.down += downChange;
   }
 
   save(): number[] {
@@ -35,7 +36,7 @@ export class Outages {
   }
 
   load([down, ...rest]: readonly number[]): void {
-    // Every delivery reads `down`: see `assignChanged`.
+    // Every delivery reads `down`, and a needless write would make V8 discard that compiled code.
     assignChanged<Outages>(this, { down });
     [this.falls, this.returns, this.seconds, this.accumulatedAt] = rest;
   }

@@ -12,10 +12,10 @@ export const eventsFor = (steps: number): number => Math.floor(steps / STEPS_PER
  */
 export function countSent(core: CoreState, count: number): void {
   core.handled += count;
-  if (core.handled > core.eventWorkLimit) refuse(core);
+  if (core.handled > core.eventWorkLimit) throwTooManyMessages(core);
 }
 
-function refuse({ n, now, options }: CoreState): never {
+function throwTooManyMessages({ n, now, options }: CoreState): never {
   throw new RangeError(
     `agents: ${n} agents send more than ${options.maxWorkPerEvent} messages at ${now} s, counting each hop; expected fewer agents`,
   );

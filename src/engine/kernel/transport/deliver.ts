@@ -1,3 +1,6 @@
+// Delivers one message to the module that sent it. A layer is one module of the run with its state, and `wire` is the
+// transport, which counts messages and knows which links work.
+
 import type { Envelope } from '../../contract/envelope.ts';
 import { followedBy, isResumable, type Resumable } from '../../contract/resumable.ts';
 import { kindOf, layerOf, MESSAGE, TYPE_MASK } from '../queue/events.ts';
@@ -16,12 +19,13 @@ export function deliverMessage(world: WorldContext, message: Message): void {
   const { wire } = world;
   const { meta, to, from } = message;
   const layer = world.layers[layerOf(meta)];
+  // Some faults look at every message, to drop it or to follow who hears from whom.
   const isObserved = world.layersByHook.messageObservers.length > 0;
   world.now = message.time;
   world.handled += 1;
   // A message that the network has lost is still queued, with the type LOST.
   let fate: Fate = (meta & TYPE_MASK) === MESSAGE && wire.arrives(from, to);
-  if (fate && (isObserved || world.noise.isActive)) fate = fateOf(world, message, layer);
+  if (fate && (isObserved || world.noise.isActive)) fate = applyFaults(world, message, layer);
   if (world.onArrival !== null) reportArrival(world, message, fate === false);
   world.count(message);
   world.sentAt = message.sentAt;
@@ -32,11 +36,11 @@ export function deliverMessage(world: WorldContext, message: Message): void {
   wire.delivered += 1;
   const { module, hooks, state, host, values } = layer;
   if (isObserved) host.hears(to, from);
-  const rest =
+  const restOfHook =
     fate === true
       ? hooks.receive?.(state, host, values, to, from, kindOf(meta), message.value, message.payload)
       : module.garbled?.(state, host, values, to, from, kindOf(meta), message.payload, fate);
-  finishHook(world, layer, rest);
+  finishHook(world, layer, restOfHook);
 }
 
 function reportArrival(world: WorldContext, message: Message, isLost: boolean): void {
@@ -46,24 +50,24 @@ function reportArrival(world: WorldContext, message: Message, isLost: boolean): 
 }
 
 /**
- * Finishes a hook, then checks the layer's invariants. `rest` is what the hook returned: a generator if it
+ * Finishes a hook, then checks the layer's invariants. `restOfHook` is what the hook returned: a generator if it
  * has more to do.
  */
-export function finishHook(world: WorldContext, layer: Layer, rest: void | Resumable): void {
+export function finishHook(world: WorldContext, layer: Layer, restOfHook: void | Resumable): void {
   const needsCheck = layer.hooks.check !== undefined && world.options.checks;
-  if (rest !== undefined && isResumable(rest))
-    world.onPause(needsCheck ? followedBy(rest, layer.check.bind(layer)) : rest);
+  if (restOfHook !== undefined && isResumable(restOfHook))
+    world.onPause(needsCheck ? followedBy(restOfHook, layer.check.bind(layer)) : restOfHook);
   else if (needsCheck) layer.check();
 }
 
-/** Delivers an envelope that a mitigation has carried. */
+/** Delivers a message that a mitigation has carried in an envelope. This runs inside that mitigation's own hook. */
 export function deliverEnvelope(world: WorldContext, envelope: Envelope): void | Resumable {
   if (!world.alive[envelope.to]) return;
   const layer = world.layers[envelope.layer];
   const { module, state, host, values } = layer;
   const { sentAt } = world;
   world.sentAt = envelope.sentAt;
-  const rest = module.receive?.(
+  const restOfHook = module.receive?.(
     state,
     host,
     values,
@@ -73,15 +77,15 @@ export function deliverEnvelope(world: WorldContext, envelope: Envelope): void |
     envelope.value,
     envelope.payload,
   );
-  const end = (): void => {
+  const afterReceive = (): void => {
     world.sentAt = sentAt;
     if (world.options.checks) layer.check();
   };
-  return isResumable(rest) ? followedBy(rest, end) : end();
+  return isResumable(restOfHook) ? followedBy(restOfHook, afterReceive) : afterReceive();
 }
 
 /** Applies faults and bit errors to an arriving message. */
-function fateOf(world: WorldContext, { from, to, bytes }: Message, layer: Layer): Fate {
+function applyFaults(world: WorldContext, { from, to, bytes }: Message, layer: Layer): Fate {
   const { noise } = world;
   for (const { module, state, host, values } of world.layersByHook.messageObservers)
     if (module.letsArrive?.(state, host, values, from, to) === false) return false;

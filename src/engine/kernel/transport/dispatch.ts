@@ -12,6 +12,7 @@ import type { CoreState } from '../coreState.ts';
  * bandwidth they leave one after another through the sender's uplink.
  */
 export interface PendingSend {
+  /** The module and kind: see queue/events.ts. */
   meta: number;
   from: number;
   to: number;
@@ -34,10 +35,12 @@ interface TransportState {
   readonly network: Network;
   readonly values: Record<string, Value> & Common;
   readonly chance: Chance;
+  /** For the views: when each message that waited for bandwidth began to leave, by serial number. */
   readonly departures: Map<number, number> | null;
   duplicated: number;
   /** The latency of a constant network, otherwise NaN. */
   readonly constantLatency: number;
+  /** Fills a reused `Message` with these fields. */
   compose(meta: number, from: number, to: number, value: number, payload: unknown, bytes: number): Message;
 }
 
@@ -50,15 +53,17 @@ export function dispatch(core: CoreState, wire: TransportState, pending: Pending
   pending.value += 1;
   pending.count -= 1;
   const chance = wire.chance.at(from);
-  const lost =
-    isCut || (values.loss > 0 && isLost(values.loss, chance, hops)) || core.byzantine[from] === SILENT;
+  const isLostInNetwork = isCut || (values.loss > 0 && isLost(values.loss, chance, hops));
+  const lost = isLostInNetwork || core.byzantine[from] === SILENT;
+  // A lost message is queued too, with the LOST flag, and is dropped at its arrival time.
   const message = wire.compose(lost ? meta | LOST : meta, from, to, value, payload, bytes);
   message.time = departure + drawLatency(core, network, values, chance, from, to, hops);
   if (lost) message.time = lossTime(now, message.time);
   // `departure` is when the last byte has left. Views draw a message that had to wait from its first byte.
   if (departure > now) wire.departures?.set(queue.sequence, departure - bytes / values.bandwidth);
   enqueue(core, wire, message);
-  if (values.duplication > 0 && !lost && chance.uniform() < values.duplication) {
+  const isDuplicated = values.duplication > 0 && !lost && chance.uniform() < values.duplication;
+  if (isDuplicated) {
     wire.duplicated += 1;
     message.time = departure + drawLatency(core, network, values, chance, from, to, hops);
     enqueue(core, wire, message);
@@ -68,6 +73,7 @@ export function dispatch(core: CoreState, wire: TransportState, pending: Pending
 /** When a lost message ends. Rounding can make it differ from `arrival` in the last bit, and digests include that bit. */
 export const lossTime = (now: number, arrival: number): number => now + (arrival - now);
 
+/** Messages with the constant latency arrive in the order of sending, so the queue need not sort them. */
 function enqueue({ queue, now }: CoreState, wire: TransportState, message: Message): void {
   if (message.time === now + wire.constantLatency) queue.pushConstant(message, false);
   else queue.pushMessage(message, false);

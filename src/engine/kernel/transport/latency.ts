@@ -45,7 +45,9 @@ export function drawLatency(
   }
   if (values.reordering > 0 && chance.uniform() < values.reordering)
     total += chance.uniform() * REORDERING_FACTOR * network.mean(values);
+  // `between` multiplies the latency between two groups of the topology, such as clusters.
   if (values.between !== 1 && groups && groups[from] !== groups[to]) total *= values.between;
+  // `touched` means that some link is slow or cut. A cut link has the factor 0, and keeps its latency.
   if (core.links.touched) total *= core.links.factor(from, to) || 1;
   if (core.byzantine[from] === DELAYING) total += DELAYING_FACTOR * network.mean(values);
   return total;

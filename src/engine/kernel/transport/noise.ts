@@ -9,47 +9,47 @@ const MAX_BITS = 0x7fffffff;
 /** Independent bit errors in the messages of selected senders. */
 export class Noise {
   /** Bit error rate by sender. */
-  private chances = new Map<number, number>();
+  private errorRates = new Map<number, number>();
   /** One random stream per sender. */
-  private readonly bank: RandomStreams;
+  private readonly streams: RandomStreams;
   /** True if any sender has bit errors. */
   isActive = false;
 
   constructor(seed: number, n: number) {
-    this.bank = new RandomStreams(seed, 'noise', n);
+    this.streams = new RandomStreams(seed, 'noise', n);
   }
 
   set(agent: number, errorRate: number): void {
-    if (errorRate > 0) this.chances.set(agent, errorRate);
-    else this.chances.delete(agent);
-    this.isActive = this.chances.size > 0;
+    if (errorRate > 0) this.errorRates.set(agent, errorRate);
+    else this.errorRates.delete(agent);
+    this.isActive = this.errorRates.size > 0;
   }
 
   /** Draws the number of bit errors in a message. */
   flips(from: number, bytes: number): number {
-    const errorRate = this.chances.get(from);
+    const errorRate = this.errorRates.get(from);
     if (errorRate === undefined) return 0;
-    return this.bank.chance.at(from).binomial(contentBits(bytes), errorRate);
+    return this.streams.chance.at(from).binomial(contentBits(bytes), errorRate);
   }
 
   /** Draws their positions, unordered. Null if there are too many. */
   places(from: number, bytes: number, flips: number): Int32Array | null {
     const bits = contentBits(bytes);
-    return flips > MAX_FLIPS || bits > MAX_BITS ? null : this.bank.chance.at(from).sample(bits, flips);
+    return flips > MAX_FLIPS || bits > MAX_BITS ? null : this.streams.chance.at(from).sample(bits, flips);
   }
 
   save(): SavedNoise {
-    return { chances: new Map(this.chances), bank: this.bank.save() };
+    return { errorRates: new Map(this.errorRates), streams: this.streams.save() };
   }
 
-  load({ chances, bank }: SavedNoise): void {
-    this.chances = new Map(chances);
-    assignChanged<Noise>(this, { isActive: chances.size > 0 });
-    this.bank.load(bank);
+  load({ errorRates, streams }: SavedNoise): void {
+    this.errorRates = new Map(errorRates);
+    assignChanged<Noise>(this, { isActive: errorRates.size > 0 });
+    this.streams.load(streams);
   }
 }
 
 export interface SavedNoise {
-  chances: Map<number, number>;
-  bank: Int32Array | null;
+  errorRates: Map<number, number>;
+  streams: Int32Array | null;
 }

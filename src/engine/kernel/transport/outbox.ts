@@ -12,10 +12,11 @@ export const HOPS_PER_YIELD = 4000;
  */
 export class Outbox {
   /**
-   * Beyond this value of `world.handled`, routed and fragmented messages are deferred. The caller must flush before
-   * the next event.
+   * Beyond this value of `world.handled`, the count of work done, routed and fragmented messages are deferred. The
+   * caller must flush before the next event.
    */
   deferFrom = Infinity;
+  /** The deferred messages, in the order of sending. */
   readonly held: PendingSend[] = [];
   private readonly queue: EventQueue;
 
@@ -28,21 +29,21 @@ export class Outbox {
     const { queue, held } = this;
     const { sequence } = queue;
     // The serial numbers that the held messages, and their duplicates, have taken so far.
-    let queued = 0;
+    let serialsUsed = 0;
     let hopsSinceYield = 0;
     for (const message of held)
       while (message.count > 0) {
         // Use the serial number that the message would have had without deferral.
-        queue.sequence = message.sequence + queued;
+        queue.sequence = message.sequence + serialsUsed;
         dispatch(message);
-        queued = queue.sequence - message.sequence;
+        serialsUsed = queue.sequence - message.sequence;
         hopsSinceYield += message.hops + 1;
         if (hopsSinceYield < HOPS_PER_YIELD) continue;
         hopsSinceYield = 0;
         if (queue.isNearlyFull) yield* queue.expand();
         yield;
       }
-    queue.sequence = sequence + queued;
+    queue.sequence = sequence + serialsUsed;
     held.length = 0;
   }
 }

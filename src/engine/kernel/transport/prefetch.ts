@@ -1,3 +1,6 @@
+// A speed optimization for large graphs, which has no effect on results. JavaScript has no prefetch instruction, so
+// memory that will soon be needed is simply read early.
+
 import type { Graph } from '../../contract/graph.ts';
 import type { Transport } from './transport.ts';
 
@@ -23,6 +26,7 @@ export function prefetchSender(
   const meanDegree = (targets.length / n) | 0;
   const first = agent * meanDegree;
   const last = Math.max(first, first + meanDegree - 1);
+  // XOR only combines the values, so that none of the reads is unused.
   sink[0] =
     targets[first] ^ targets[last] ^ offsets[agent] ^ wire.sentBy[agent] ^ wire.bank.touch(agent) ^ alsoRead;
 }

@@ -19,6 +19,7 @@ import {
 
 /** Scratch space. Nothing is kept between calls. */
 const latencies = new Float64Array(STAGED_CAPACITY);
+/** 1 for each message that is lost. */
 const losses = new Int32Array(STAGED_CAPACITY);
 
 /** The part of the transport that the buffer uses. */
@@ -40,6 +41,7 @@ interface TransportState {
 export class SendBuffer {
   /** Messages wait only while this is true. Whoever sets it must call `flush` after each event. */
   isHolding = false;
+  /** The number of waiting messages. */
   count = 0;
   private readonly core: CoreState;
   private readonly wire: TransportState;
@@ -49,6 +51,7 @@ export class SendBuffer {
     this.wire = wire;
   }
 
+  /** `meta` packs the message's module and kind: see queue/events.ts. */
   add(meta: number, from: number, to: number, value: number, payload: unknown, bytes: number): void {
     const { queue } = this.core;
     const index = this.count++;
@@ -72,12 +75,12 @@ export class SendBuffer {
     const { queue } = this.core;
     const { sequence } = queue;
     const content = queue.reserveMessages(count, meta, value, bytes, payload);
-    for (let done = 0; done < count; ) {
+    for (let copied = 0; copied < count; ) {
       let index = this.count;
-      for (; done < count && index < STAGED_CAPACITY; done++, index++) {
-        senders[index] = from[done];
-        receivers[index] = to[done];
-        lowOrders[index] = sequence + done;
+      for (; copied < count && index < STAGED_CAPACITY; copied++, index++) {
+        senders[index] = from[copied];
+        receivers[index] = to[copied];
+        lowOrders[index] = sequence + copied;
         contents[index] = content;
       }
       this.count = index;
@@ -85,11 +88,12 @@ export class SendBuffer {
     }
   }
 
+  /** Draws the loss and latency of the waiting messages, and moves them into the queue. */
   flush(): void {
     const { count } = this;
     if (count === 0) return;
     this.count = 0;
-    if (this.wire.network.quantiles) this.drawTogether(count);
+    if (this.wire.network.quantiles) this.drawInBulk(count);
     else this.drawEach(count);
     this.enqueue(count);
   }
@@ -98,13 +102,14 @@ export class SendBuffer {
    * For a network that can turn many uniform draws into latencies in one call. `from << 2` is the offset of
    * the sender's random stream in `words`.
    */
-  private drawTogether(count: number): void {
+  private drawInBulk(count: number): void {
     const { network, values, loss, sentBy, chance } = this.wire;
     const { words } = chance;
     for (let i = 0; i < count; i++) {
       const from = senders[i];
       const sent = sentBy[from];
       losses[i] = loss > 0 ? +(nextUniform(words, from << 2) < loss) : 0;
+      // `quantiles` turns this uniform number into a latency.
       latencies[i] = nextUniform(words, from << 2);
       sentBy[from] = sent + 1;
     }
@@ -134,6 +139,7 @@ export class SendBuffer {
     }
     sentAt[0] = now;
     queue.putStaged(count);
-    if (anyLost === 1) for (let i = 0; i < count; i++) if (losses[i] === 1) queue.markSlotLost(slots[i]);
+    if (anyLost === 0) return;
+    for (let i = 0; i < count; i++) if (losses[i] === 1) queue.markSlotLost(slots[i]);
   }
 }

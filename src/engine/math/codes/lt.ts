@@ -12,15 +12,20 @@ import { log } from '../logarithm.ts';
 const RIPPLE_CONSTANT = 0.2;
 const FAILURE_BOUND = 0.05;
 
-/** The CDF of the robust soliton distribution for k blocks. Entry i − 1 is P(degree ≤ i). */
+/**
+ * The CDF of the robust soliton distribution for k blocks. A symbol's degree is the number of blocks that it
+ * combines, and entry i − 1 is P(degree ≤ i). The ripple is the set of symbols with exactly one unknown block.
+ */
 export function robustSoliton(k: number): Float64Array {
   const ripple = RIPPLE_CONSTANT * log(k / FAILURE_BOUND) * Math.sqrt(k);
   const spike = Math.min(k, Math.max(1, Math.round(k / ripple)));
   const weights = Float64Array.from({ length: k }, (_, index) => {
     const i = index + 1;
     const ideal = i === 1 ? 1 / k : 1 / (i * (i - 1));
+    // The ideal soliton distribution gets extra weight at low degrees and at one high degree, the spike.
     if (i < spike) return ideal + ripple / (i * k);
-    return i === spike ? ideal + (ripple * Math.max(0, log(ripple / FAILURE_BOUND))) / k : ideal;
+    if (i === spike) return ideal + (ripple * Math.max(0, log(ripple / FAILURE_BOUND))) / k;
+    return ideal;
   });
   const total = weights.reduce((sum, weight) => sum + weight, 0);
   let sum = 0;
@@ -37,7 +42,9 @@ export function symbolBlocks(symbol: number, soliton: Float64Array): Int32Array 
   const rng = new Chance(symbol, 'LT');
   const u = rng.uniform();
   const index = soliton.findIndex((cumulative) => u < cumulative);
-  return rng.sample(soliton.length, index < 0 ? soliton.length : index + 1);
+  const blockCount = soliton.length;
+  const degree = index < 0 ? blockCount : index + 1;
+  return rng.sample(blockCount, degree);
 }
 
 export function encodeLt(blocks: readonly Uint8Array[], symbol: number, soliton: Float64Array): Uint8Array {

@@ -4,6 +4,10 @@ import { inChunks, type Resumable } from '../../contract/resumable.ts';
 const MAX_LENGTH = 2147483647;
 /** Up to this sample size, a linear scan for duplicates is faster than a hash table. */
 const MAX_SCAN_SIZE = 24;
+/** An unused entry of the hash table. */
+const EMPTY = -1;
+/** About 2^32 divided by the golden ratio. The high bits of a product with it are a good hash. */
+const FIBONACCI_HASH = 0x9e3779b1;
 
 /** An index with probability proportional to its weight. */
 export function categorical(source: RandomSource, weights: ArrayLike<number>): number {
@@ -106,14 +110,15 @@ function sampleByScan(source: RandomSource, n: number, k: number): Int32Array {
 
 /** Redraws duplicates, which it finds in an open-addressing hash table that is at most half full. */
 function sampleByHash(source: RandomSource, n: number, k: number): Int32Array {
+  // The table's size is the smallest power of two that is at least 2k.
   const bits = 32 - Math.clz32(2 * k - 1);
-  const table = new Int32Array(1 << bits).fill(-1);
+  const table = new Int32Array(1 << bits).fill(EMPTY);
   const mask = table.length - 1;
   const chosen = new Int32Array(k);
   for (let count = 0; count < k; ) {
     const candidate = source.below(n);
-    let slot = Math.imul(candidate, 0x9e3779b1) >>> (32 - bits);
-    while (table[slot] !== -1 && table[slot] !== candidate) slot = (slot + 1) & mask;
+    let slot = Math.imul(candidate, FIBONACCI_HASH) >>> (32 - bits);
+    while (table[slot] !== EMPTY && table[slot] !== candidate) slot = (slot + 1) & mask;
     if (table[slot] === candidate) continue;
     table[slot] = candidate;
     chosen[count++] = candidate;

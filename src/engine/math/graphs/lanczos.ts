@@ -28,37 +28,54 @@ export interface LanczosResult extends RitzValue {
  * start vector is fixed, so the result is deterministic.
  */
 export function* lanczos(operator: SymmetricOperator, options: LanczosOptions): Resumable<LanczosResult> {
-  const { n } = operator;
-  const limit = options.steps ?? Math.max(200, 20 * n);
-  const diagonal: number[] = [];
-  const offDiagonal: number[] = [];
-  const relative = options.relative ?? 1e-9;
-  let estimate: RitzValue = { value: 0, residual: 0 };
-  let converged = false;
-  let nextCheck = 2;
-  let norm = 0;
-  // Extends the tridiagonal matrix by one row, and returns whether to go on.
-  const addRow = (alpha: number, beta: number): boolean => {
-    diagonal.push(alpha);
-    offDiagonal.push(beta);
-    norm = Math.max(norm, Math.abs(alpha) + beta);
-    const steps = diagonal.length;
-    // A β of about 0 means that the Krylov subspace is invariant, so its Ritz values are exact.
-    const isExhausted = beta <= 1e-14 * norm;
-    // A convergence test costs more than a step, so it is made only after about 10% more steps.
-    const isCheckDue = isExhausted || steps >= nextCheck || steps >= limit;
-    if (!isCheckDue) return true;
-    nextCheck = Math.ceil(steps * 1.1) + 2;
-    estimate = extremeRitzValue(diagonal, offDiagonal, options.end);
-    const tolerance = Math.max(relative * Math.abs(estimate.value), 1e-13 * norm);
-    converged = isExhausted || estimate.residual <= tolerance;
-    return !converged && steps < limit;
-  };
-  yield* iterate(operator, options.withoutConstant, addRow);
+  const search = new EigenvalueSearch(operator.n, options);
+  yield* iterate(operator, options.withoutConstant, (alpha, beta) => search.addRow(alpha, beta));
+  const { diagonal, offDiagonal, estimate, converged, norm } = search;
   const vector = options.vector
     ? yield* computeEigenvector(operator, options, diagonal, offDiagonal, estimate.value)
     : null;
   return { ...estimate, converged, rounding: 1e-15 * norm, vector };
+}
+
+/**
+ * The tridiagonal matrix that the recurrence builds. Its eigenvalues, the Ritz values, approach those of the
+ * large matrix as rows are added.
+ */
+class EigenvalueSearch {
+  readonly diagonal: number[] = [];
+  readonly offDiagonal: number[] = [];
+  estimate: RitzValue = { value: 0, residual: 0 };
+  converged = false;
+  /** An estimate of the matrix norm, which sets the scale of rounding errors. */
+  norm = 0;
+  private readonly options: LanczosOptions;
+  private readonly maxSteps: number;
+  private nextCheck = 2;
+
+  constructor(size: number, options: LanczosOptions) {
+    this.options = options;
+    this.maxSteps = options.steps ?? Math.max(200, 20 * size);
+  }
+
+  /** Adds a row with `alpha` on the diagonal and `beta` beside it, and returns whether to go on. */
+  addRow(alpha: number, beta: number): boolean {
+    const { diagonal, offDiagonal, maxSteps } = this;
+    diagonal.push(alpha);
+    offDiagonal.push(beta);
+    this.norm = Math.max(this.norm, Math.abs(alpha) + beta);
+    const steps = diagonal.length;
+    // A β of about 0 means that the Krylov subspace is invariant, so its Ritz values are exact.
+    const isExhausted = beta <= 1e-14 * this.norm;
+    // A convergence test costs more than a step, so it is made only after about 10% more steps.
+    const isCheckDue = isExhausted || steps >= this.nextCheck || steps >= maxSteps;
+    if (!isCheckDue) return true;
+    this.nextCheck = Math.ceil(steps * 1.1) + 2;
+    const { end, relative = 1e-9 } = this.options;
+    this.estimate = extremeRitzValue(diagonal, offDiagonal, end);
+    const tolerance = Math.max(relative * Math.abs(this.estimate.value), 1e-13 * this.norm);
+    this.converged = isExhausted || this.estimate.residual <= tolerance;
+    return !this.converged && steps < maxSteps;
+  }
 }
 
 /**
