@@ -1,3 +1,7 @@
+/**
+ * Helpers for the code that runs evidence cases: statistics over replicates (runs with different seeds), and
+ * readers for the numbers in a case's free text.
+ */
 import { quantile } from 'd3';
 import type { Case, Effort, Outcome } from './types.ts';
 
@@ -66,6 +70,15 @@ export function numberIn(text: string, name = ''): number {
 export function numberInOr(text: string, name: string, fallback: number): number {
   const found = numberIn(text, name);
   return Number.isNaN(found) ? fallback : found;
+}
+
+/**
+ * The named groups of a pattern as numbers: /(?<servers>\d+) servers/ gives { servers: 5 } for "5 servers". The
+ * result is empty if the pattern does not match.
+ */
+export function captureNumbers(pattern: RegExp, text: string): Partial<Record<string, number>> {
+  const groups = Object.entries(pattern.exec(text)?.groups ?? {});
+  return Object.fromEntries(groups.map(([name, digits]) => [name, Number(digits)]));
 }
 
 /** A scenario's value as text, or '' unless it is a string or a number. */

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on the team architectures of arXiv:2512.08296. A case is a reference figure, with
+ * its experiment described in the source's own terms.
+ */
 import { withTasks } from '../paper/runTasks.ts';
 import { BENCHMARK_RUNS, TASKS_PER_RUN } from '../../content/questions/architecture/comparison.ts';
 import {

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on distributed averaging. A case is a reference figure, with its experiment
+ * described in the source's own terms.
+ */
 import type { Graph } from '../../engine/contract/graph.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
 import { fiedlerVector } from '../../engine/math/graphs/spectrum.ts';

@@ -1,10 +1,22 @@
+/**
+ * Runs the cases of cases.json on multi-armed bandits. A case is a reference figure, with its experiment described
+ * in the source's own terms.
+ */
 import type { World } from '../../engine/kernel/world.ts';
 import type { BanditState } from '../../engine/modules/environments/rl/bandit/index.ts';
 import { ucbRegretBound } from '../../engine/modules/environments/rl/bandit/theory.ts';
 import { openWorld } from '../../engine/open.ts';
 import type { Json } from '../experiments/learning/runs.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, numberIn, numberInOr, replicate, replicateWithin, textOf } from '../summary.ts';
+import {
+  captureNumbers,
+  meanOf,
+  numberIn,
+  numberInOr,
+  replicate,
+  replicateWithin,
+  textOf,
+} from '../summary.ts';
 import { laiRobbinsConstant } from '../theory/bandits.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
@@ -142,8 +154,7 @@ function slopeCase(testCase: Case, effort: Effort): Outcome | null {
   const { scenario, note = '' } = testCase;
   const learner = parseLearner(scenario);
   if (learner === null) return null;
-  const range = /T=(\d+)\D+(\d+)/.exec(note);
-  const [from, to] = range ? [Number(range[1]), Number(range[2])] : [SLOPE_FROM, SLOPE_TO];
+  const { from = SLOPE_FROM, to = SLOPE_TO } = captureNumbers(/T=(?<from>\d+)\D+(?<to>\d+)/, note);
   const slopesFrom = (seed: number): number[] => {
     const [before, after] = independentRegrets(scenario, learner, [from, to], {
       reps: AGENTS_PER_WORLD,

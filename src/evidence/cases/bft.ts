@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on Byzantine fault tolerance. A case is a reference figure, with its experiment
+ * described in the source's own terms.
+ */
 import { verdictOf } from '../../engine/kernel/outcome.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import {
@@ -10,7 +14,7 @@ import { countMessages } from '../../engine/modules/protocols/byzantine/oralMess
 import { maxFaulty } from '../../engine/modules/protocols/byzantine/shared/quorums.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, numberIn, textOf } from '../summary.ts';
+import { captureNumbers, meanOf, textOf } from '../summary.ts';
 import type { Effort, Outcome, Translator } from '../types.ts';
 import type { State as HotStuffState } from '../../engine/modules/protocols/byzantine/hotstuff/state.ts';
 import type { State as OralState } from '../../engine/modules/protocols/byzantine/oralMessages/state.ts';
@@ -152,13 +156,13 @@ function countConflicts(scenario: Fields, { seed }: Effort): Outcome {
   const sizes = (Array.isArray(scenario.n) ? scenario.n : [scenario.n]).map(Number);
   const seeds = Number(scenario.seeds ?? 1000);
   const faultDescription = textOf(scenario.byzantine);
-  // The description has a form such as "f = 1" or "f + 1".
+  // f is the number of liars that the protocol should tolerate. The description has a form such as "f = 1" or "f + 1".
   const beyondBound = /f\s*\+\s*1/.test(faultDescription) ? 1 : 0;
-  const statedF = /f\s*=\s*\d/.test(faultDescription) ? numberIn(faultDescription, 'f') : Number.NaN;
+  const { statedF } = captureNumbers(/f\s*=\s*(?<statedF>\d+)/, faultDescription);
   let value = 0;
   for (const n of sizes)
     for (let r = 0; r < seeds; r++) {
-      const liars = (Number.isNaN(statedF) ? maxFaulty(n) : statedF) + beyondBound;
+      const liars = (statedF ?? maxFaulty(n)) + beyondBound;
       if (violatesSafety(byzantineScenario(n, liars, seed + r), 12)) value += 1;
     }
   const reps = sizes.length * seeds;

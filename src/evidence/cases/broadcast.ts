@@ -1,14 +1,17 @@
+/**
+ * Runs the broadcast cases of cases.json: flooding on a named graph, and the broadcast challenge of Gossip Glomers,
+ * Fly.io's exercises in distributed systems.
+ */
 import type { FactsState } from '../../engine/modules/environments/workloads/facts/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { quantileOf, textOf } from '../summary.ts';
+import { captureNumbers, quantileOf, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 /** The measured duration of the challenge, which follows a warm-up in which the tree is built. */
 const CHALLENGE_SECONDS = 30;
 const WARM_UP_SECONDS = 2;
 
-/** Flooding on a named graph, and the broadcast challenge of Gossip Glomers. */
 export const broadcastCases: Translator = (testCase, effort) => {
   const { scenario } = testCase;
   if (textOf(scenario.protocol).startsWith('flooding')) return floodingCase(testCase, effort);
@@ -18,19 +21,20 @@ export const broadcastCases: Translator = (testCase, effort) => {
 
 /** Parses a case's graph name, such as "line25", "grid5x5", "tree25", "ring n=16" or "total25". */
 function parseGraph(text: string): { agents: number; topology: Record<string, string | number> } | null {
-  const sides = /(\d+)\s*x\s*(\d+)/.exec(text);
-  const agents = sides ? Number(sides[1]) * Number(sides[2]) : Number(/\d+/.exec(text)?.[0]);
+  const { rows, columns = 0 } = captureNumbers(/(?<rows>\d+)\s*x\s*(?<columns>\d+)/, text);
+  const { size = 0 } = captureNumbers(/(?<size>\d+)/, text);
+  const agents = rows === undefined ? size : rows * columns;
   const name = /line|path|grid|tree|ring|star|total|complete/.exec(text)?.[0] ?? '';
   const topologyIds: Record<string, string> = { line: 'path', total: 'complete' };
   if (name === '' || !(agents > 0)) return null;
-  if (name === 'grid') return { agents, topology: { id: 'grid', columns: sides ? Number(sides[2]) : 0 } };
+  if (name === 'grid') return { agents, topology: { id: 'grid', columns } };
   return { agents, topology: { id: topologyIds[name] ?? name } };
 }
 
 function floodingCase({ scenario, metric }: Case, { seed }: Effort): Outcome | null {
   const graph = parseGraph(textOf(scenario.graph).toLowerCase());
   if (graph === null || metric !== 'messages; completion time') return null;
-  const hopSeconds = Number(/constant\s+([\d.]+)/.exec(textOf(scenario.latency))?.[1] ?? 1);
+  const { hopSeconds = 1 } = captureNumbers(/constant\s+(?<hopSeconds>[\d.]+)/, textOf(scenario.latency));
   const scenarioToRun = {
     version: 1,
     seed,
@@ -48,10 +52,10 @@ function floodingCase({ scenario, metric }: Case, { seed }: Effort): Outcome | n
 /** Messages per operation, and the median and maximum time to full coverage, of the default spanning tree. */
 function challengeCase({ scenario }: Case, { seed }: Effort): Outcome | null {
   const text = textOf(scenario.challenge);
-  const parseNumber = (pattern: RegExp) => Number(pattern.exec(text)?.[1]);
-  const agents = parseNumber(/(\d+) nodes/);
-  const hopSeconds = parseNumber(/(\d+) ms per hop/) / 1000;
-  const rate = parseNumber(/(\d+) ops\/s/);
+  const { agents = 0 } = captureNumbers(/(?<agents>\d+) nodes/, text);
+  const { hopMs = 0 } = captureNumbers(/(?<hopMs>\d+) ms per hop/, text);
+  const { rate = 0 } = captureNumbers(/(?<rate>\d+) ops\/s/, text);
+  const hopSeconds = hopMs / 1000;
   if (!(agents > 0 && hopSeconds > 0 && rate > 0)) return null;
   const scenarioToRun = {
     version: 1,
@@ -69,6 +73,7 @@ function challengeCase({ scenario }: Case, { seed }: Effort): Outcome | null {
   const createdBefore = facts.created;
   const latenciesMs: number[] = [];
   let completed = facts.completed;
+  // The stop condition runs after every event. It never stops the run, and only records each completed broadcast.
   world.advance(WARM_UP_SECONDS + CHALLENGE_SECONDS, Infinity, () => {
     if (facts.completed > completed) latenciesMs.push(1000 * facts.lastCompletionSeconds);
     completed = facts.completed;

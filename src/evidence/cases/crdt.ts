@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on conflict-free replicated data types. A case is a reference figure, with its
+ * experiment described in the source's own terms.
+ */
 import { Chance } from '../../engine/math/chance.ts';
 import { dataTypes } from '../../engine/modules/protocols/replication/crdt/dataTypes.ts';
 import type { ReplicatedType } from '../../engine/modules/protocols/replication/crdt/replicatedType.ts';

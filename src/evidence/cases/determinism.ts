@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on determinism. A case is a reference figure, with its experiment described in the
+ * source's own terms.
+ */
 import { openWorld } from '../../engine/open.ts';
 import { catalog } from '../../engine/catalog.ts';
 import { fingerprint } from '../../analysis/conformance/worlds.ts';

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on selfish routing and auctions. A case is a reference figure, with its experiment
+ * described in the source's own terms.
+ */
 import { Chance } from '../../engine/math/chance.ts';
 import { pigou } from '../theory/pigou.ts';
 import { secondPriceRevenue } from '../theory/secondPrice.ts';
@@ -6,7 +10,6 @@ import type { Translator } from '../types.ts';
 
 const AUCTIONS = 100_000;
 
-/** Selfish routing and auctions. */
 export const economyCases: Translator = ({ scenario, family }, { reps, seed }) => {
   if (family !== 'econ') return null;
   const network = /^Pigou: two links, latency ([\d.]+) and ([\d.]*)x/.exec(textOf(scenario.network));

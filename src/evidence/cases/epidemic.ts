@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on epidemics. A case is a reference figure, with its experiment described in the
+ * source's own terms.
+ */
 import type { World } from '../../engine/kernel/world.ts';
 import type { EpidemicState } from '../../engine/modules/protocols/epidemics/compartments.ts';
 import { openWorld } from '../../engine/open.ts';

@@ -1,3 +1,6 @@
+/**
+ * Reads the graph that a case of cases.json describes, in fields or in words such as "ring of 20", and builds it.
+ */
 import { catalog } from '../../engine/catalog.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { completeScenario } from '../../engine/scenario/parse.ts';
@@ -19,7 +22,9 @@ type CaseFields = Record<string, unknown>;
 function findNumber(fields: CaseFields, text: string, ...names: string[]): number {
   for (const name of names) {
     if (typeof fields[name] === 'number') return fields[name];
-    const found = numberIn(text, `\\b${name.replace(/[_ ]/g, '[ _-]')}`);
+    // "mean_degree" also matches "mean degree" and "mean-degree".
+    const namePattern = name.replace(/[_ ]/g, '[ _-]');
+    const found = numberIn(text, `\\b${namePattern}`);
     if (!Number.isNaN(found)) return found;
   }
   return Number.NaN;

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on Lifeguard, an extension of SWIM. A case is a reference figure, with its
+ * experiment described in the source's own terms.
+ */
 import type { Command } from '../../engine/contract/command.ts';
 import { openWorld } from '../../engine/open.ts';
 import type { Case, Effort, Outcome } from '../types.ts';

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on linear consensus. A case is a reference figure, with its experiment described in
+ * the source's own terms.
+ */
 import type { Command } from '../../engine/contract/command.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { LinearConsensusState } from '../../engine/modules/protocols/aggregation/linearConsensus.ts';
@@ -5,6 +9,7 @@ import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { secondLargestEigenvalue, secondLargestModulus } from '../theory/graphs/spectrum.ts';
 import { maximumDegreeWeights, metropolisWeights } from '../theory/graphs/weights.ts';
+import { captureNumbers } from '../summary.ts';
 import type { Case, Effort, Outcome } from '../types.ts';
 import { environment, LATENCY_SECONDS, network, parseInitialValues } from './averagingScenarios.ts';
 import { buildCaseGraph, parseGraphSpec, type GraphSpec } from './graphs.ts';
@@ -12,7 +17,7 @@ import { buildCaseGraph, parseGraphSpec, type GraphSpec } from './graphs.ts';
 const MAX_ROUNDS = 200_000;
 
 /** Matches a case's `stubborn` text. The groups are the agent, its value and the value of the others. */
-const STUBBORN = /node (\d+) keeps value (-?[\d.]+), others start at (-?[\d.]+)/;
+const STUBBORN = /node \d+ keeps value (?<kept>-?[\d.]+), others start at (?<others>-?[\d.]+)/;
 /** Matches a cut link such as "(3, 4)". */
 const CUT_LINK = /\((\d+),\s*(\d+)\)/g;
 
@@ -62,9 +67,9 @@ function parseGraph(scenario: Fields, description: string): GraphSpec | null {
 
 /** The protocol's parameters for the initial values. A stubborn agent never changes its value. */
 function parseStart(scenario: Fields): Fields {
-  const stubborn = STUBBORN.exec(String(scenario.stubborn ?? ''));
-  if (!stubborn) return parseInitialValues(String(scenario.x0 ?? ''));
-  return { initial: 'one', high: Number(stubborn[2]), low: Number(stubborn[3]), stubborn: 1 };
+  const { kept, others } = captureNumbers(STUBBORN, String(scenario.stubborn ?? ''));
+  if (kept === undefined) return parseInitialValues(String(scenario.x0 ?? ''));
+  return { initial: 'one', high: kept, low: others, stubborn: 1 };
 }
 
 const parseCuts = (description: string): Command[] =>

@@ -1,9 +1,13 @@
+/**
+ * Runs the cases of cases.json on reinforcement learning in gridworlds. A case is a reference figure, with its
+ * experiment described in the source's own terms.
+ */
 import type { World } from '../../engine/kernel/world.ts';
 import { boards, parseMap } from '../../engine/modules/environments/rl/gridMap.ts';
 import type { QTable } from '../../engine/modules/learners/shared/qTable.ts';
 import { openWorld } from '../../engine/open.ts';
 import { episodeReturns, type Json, learnerMemory, rlScenario } from '../experiments/learning/runs.ts';
-import { meanOf, numberIn, numberInOr, replicate, textOf } from '../summary.ts';
+import { captureNumbers, meanOf, numberIn, numberInOr, replicate, textOf } from '../summary.ts';
 import { greedySteps, gridProcess, optimalValues } from '../theory/valueIteration.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
@@ -102,18 +106,18 @@ function parsePursuit(scenario: Json): { environment: Json; agents: number } {
     .map(textOf)
     .join(' ')
     .toLowerCase();
-  const parseCount = (pattern: RegExp, fallback: number): number => {
-    const found = pattern.exec(text);
-    return found ? Number(found[1]) : fallback;
-  };
-  const hunters = Number(scenario.hunters ?? parseCount(/(\d+) hunter/, 1));
-  const prey = Number(scenario.prey ?? parseCount(/(\d+) prey/, 1));
+  const { hunterCount = 1 } = captureNumbers(/(?<hunterCount>\d+) hunter/, text);
+  const { preyCount = 1 } = captureNumbers(/(?<preyCount>\d+) prey/, text);
+  const { size = 10 } = captureNumbers(/(?<size>\d+)\s*[x×]\s*\d+/, text);
+  const { depth = 4 } = captureNumbers(/depth\s*(?<depth>\d+)/, text);
+  const hunters = Number(scenario.hunters ?? hunterCount);
+  const prey = Number(scenario.prey ?? preyCount);
   const isJointCapture = /joint|both hunters|by two|two hunters next/.test(rules);
   const environment = {
     id: 'pursuit',
-    size: parseCount(/(\d+)\s*[x×]\s*\d+/, 10),
+    size,
     prey,
-    depth: Number(scenario.depth ?? parseCount(/depth\s*(\d+)/, 4)),
+    depth: Number(scenario.depth ?? depth),
     captors: isJointCapture ? 'two' : 'one',
     borders: /torus|wrap/.test(rules) ? 'torus' : 'walls',
     order: /simultaneous|at once|together/.test(rules) ? 'at once' : 'in turn',
@@ -137,8 +141,8 @@ function pursuitCase({ scenario, metric }: Case, effort: Effort): Outcome | null
     return { ...meanOf(randomCaptureTimes(engineScenario, effort)), scenario: engineScenario(effort.seed) };
   }
   const policy = textOf(scenario.policy).toLowerCase();
-  const parsed = /trials (\d+)\D+(\d+)/.exec(metric);
-  const [from, to] = parsed ? [Number(parsed[1]), Number(parsed[2])] : DEFAULT_TRIALS;
+  const [defaultFrom, defaultTo] = DEFAULT_TRIALS;
+  const { from = defaultFrom, to = defaultTo } = captureNumbers(/trials (?<from>\d+)\D+(?<to>\d+)/, metric);
   const sharesTable = /same|common|one table|shared (policy|q|table)/.test(policy);
   const learner = {
     ...tanLearner(scenario),

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on failure detection. A case is a reference figure, with its experiment described in
+ * the source's own terms.
+ */
 import {
   currentPhi,
   type PhiAccrualState,

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on random graphs. A case is a reference figure, with its experiment described in the
+ * source's own terms.
+ */
 import { edgeCount, type Graph } from '../../engine/contract/graph.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { isConnected } from '../../engine/math/graphs/components.ts';

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on queueing. A case is a reference figure, with its experiment described in the
+ * source's own terms.
+ */
 import { openWorld } from '../../engine/open.ts';
 import type { DeploymentState } from '../../engine/modules/architectures/services/state.ts';
 import type { RequestState } from '../../engine/modules/environments/workloads/requests/metrics.ts';

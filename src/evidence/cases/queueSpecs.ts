@@ -1,5 +1,9 @@
-/** Reads the texts in which a case describes a queueing system and what to measure in it. */
-import { numberIn, textOf } from '../summary.ts';
+/**
+ * Reads the texts in which a case of cases.json describes a queueing system and what to measure in it. queue.ts
+ * runs the result. Kendall's notation names a queue as arrivals/service/servers, where M is exponential, D is
+ * deterministic and G is any distribution.
+ */
+import { captureNumbers, numberIn, textOf } from '../summary.ts';
 import type { Case } from '../types.ts';
 import type { ServiceMeasurement, ServiceSetup } from './serving.ts';
 
@@ -7,6 +11,12 @@ type ParamValues = Record<string, unknown>;
 
 /** A common default deadline lets all metrics of one queue share a cached run. */
 const DEFAULT_DEADLINE_SECONDS = 5;
+
+/** Captures the "D" of "M/D/4". */
+const SERVICE_CODE = /\/([A-Z])\//;
+/** Captures the "4" of "M/D/4", or the "inf" of "M/G/inf". */
+const SERVER_COUNT = /^M\/[A-Z]\/(\d+|inf)/;
+const KENDALL_NOTATION = /^M\/[A-Z]\/[^ ]+/;
 
 /** The arrival rate λ, from the key `lam` or from a description such as "tandem of 3 M/M/1, lam=0.5". */
 export const parseArrivalRate = ({ lam, system }: ParamValues): number =>
@@ -26,26 +36,42 @@ function parseMeanService({ mean_service: mean, mu, system }: ParamValues): numb
 export function parseOpenSystem({ scenario, metric }: Case): ServiceSetup | null {
   const system = textOf(scenario.system);
   const mean = parseMeanService(scenario);
-  const serviceCode = /\/([A-Z])\//.exec(system)?.[1];
+  const serviceCode = SERVICE_CODE.exec(system)?.[1];
   const work = parseServiceTime(textOf(scenario.service), mean, serviceCode);
   if (work === null) return null;
   const deadlineSeconds = numberIn(metric, 'sojourn>') || DEFAULT_DEADLINE_SECONDS;
   const environment = { rate: parseArrivalRate(scenario), deadlineSeconds, ...work };
 
-  const tandem = /^tandem of (\d+)/.exec(system);
-  const network = tandem ?? /^(\d+)-queue fork-join/.exec(system);
-  if (network) {
-    const services = Number(network[1]);
-    const means = new Array<number>(services).fill(mean);
-    return {
-      agents: services,
-      environment: { ...environment, services: [means], shape: tandem ? 'chain' : 'parallel' },
-      architecture: { id: 'microservices', services },
-    };
-  }
+  const { inSeries } = captureNumbers(/^tandem of (?<inSeries>\d+)/, system);
+  if (inSeries !== undefined) return createQueueNetwork('chain', inSeries, mean, environment);
+  const { inParallel } = captureNumbers(/^(?<inParallel>\d+)-queue fork-join/, system);
+  if (inParallel !== undefined) return createQueueNetwork('parallel', inParallel, mean, environment);
+  return parseSingleQueue(scenario, environment);
+}
 
-  const servers = /^M\/[A-Z]\/(\d+|inf)/.exec(system)?.[1];
-  const afterNotation = system.replace(/^M\/[A-Z]\/[^ ]+/, '').trim();
+/** Several queues with one server each and the same mean service time. */
+function createQueueNetwork(
+  shape: 'chain' | 'parallel',
+  services: number,
+  mean: number,
+  environment: ServiceSetup['environment'],
+): ServiceSetup {
+  const means = new Array<number>(services).fill(mean);
+  return {
+    agents: services,
+    environment: { ...environment, services: [means], shape },
+    architecture: { id: 'microservices', services },
+  };
+}
+
+/** One queue in Kendall's notation. The key `K` limits the number of requests in the system. */
+function parseSingleQueue(
+  scenario: ParamValues,
+  environment: ServiceSetup['environment'],
+): ServiceSetup | null {
+  const system = textOf(scenario.system);
+  const servers = SERVER_COUNT.exec(system)?.[1];
+  const afterNotation = system.replace(KENDALL_NOTATION, '').trim();
   const discipline = parseDiscipline(afterNotation);
   if (servers === undefined || discipline === null) return null;
   const capacity = scenario.K === undefined ? {} : { capacity: Number(scenario.K) };
@@ -76,9 +102,10 @@ export function parseDemands(description: string): number[] {
 
 /** Parses the queue discipline that follows Kendall's notation. Returns null if it is not supported. */
 function parseDiscipline(description: string): ParamValues | null {
-  if (/^(FCFS( one queue)?|\(K incl\. in service\))?$/.test(description)) return {};
-  if (/^processor sharing$/.test(description)) return { discipline: 'sharing' };
-  return /^(LIFO|LCFS)$/.test(description) ? { discipline: 'lifo' } : null;
+  // First come, first served is the default.
+  if (['', 'FCFS', 'FCFS one queue', '(K incl. in service)'].includes(description)) return {};
+  if (description === 'processor sharing') return { discipline: 'sharing' };
+  return ['LIFO', 'LCFS'].includes(description) ? { discipline: 'lifo' } : null;
 }
 
 /**
@@ -87,17 +114,19 @@ function parseDiscipline(description: string): ParamValues | null {
  */
 function parseServiceTime(description: string, defaultMean: number, kendallCode = 'M'): ParamValues | null {
   const mean = numberIn(description, 'mean') || defaultMean;
-  const phaseMeans = [...description.matchAll(/exp\(([\d.]+)\)/g)].map(([, text]) => Number(text));
-  const weights = /^([\d./]+)\s*exp/.exec(description)?.[1].split('/').map(Number) ?? [];
-  if (/^deterministic/.test(description) || (kendallCode === 'D' && description === ''))
+  const code = description === '' ? kendallCode : undefined;
+  if (description.startsWith('deterministic') || code === 'D')
     return { services: [[mean]], distribution: 'deterministic' };
-  if (phaseMeans.length > 1) {
-    const phases = phaseMeans.map((phaseMean, i) => [weights[i] / 100, phaseMean]);
-    return { services: [[1]], distribution: 'hyperexponential', phases };
-  }
+  const phases = parsePhases(description);
+  if (phases.length > 1) return { services: [[1]], distribution: 'hyperexponential', phases };
   // A distribution more variable than the exponential is the stronger test of an insensitivity result.
   if (/^any/i.test(description)) return { services: [[mean]], distribution: 'hyperexponential' };
-  return /^exp/.test(description) || (kendallCode === 'M' && description === '')
-    ? { services: [[mean]] }
-    : null;
+  return description.startsWith('exp') || code === 'M' ? { services: [[mean]] } : null;
+}
+
+/** The parts of a mixture of exponentials, such as "50/50 exp(0.2)/exp(1.8)". */
+function parsePhases(description: string): [probability: number, mean: number][] {
+  const percentages = /^([\d./]+)\s*exp/.exec(description)?.[1].split('/').map(Number) ?? [];
+  const means = Array.from(description.matchAll(/exp\(([\d.]+)\)/g), ([, mean]) => Number(mean));
+  return means.map((mean, i) => [percentages[i] / 100, mean]);
 }

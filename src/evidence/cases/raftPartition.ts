@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on Raft under a network partition. A case is a reference figure, with its experiment
+ * described in the source's own terms.
+ */
 import { sum } from 'd3';
 import type { Command } from '../../engine/contract/command.ts';
 import { entryAt, lastLogIndex } from '../../engine/modules/protocols/consensus/raft/log.ts';

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on random numbers. A case is a reference figure, with its experiment described in
+ * the source's own terms.
+ */
 import { Chance } from '../../engine/math/chance.ts';
 import { nextBits } from '../../engine/math/sfc32.ts';
 import { meanOf, numberIn } from '../summary.ts';

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on redundancy and error-correcting codes. A case is a reference figure, with its
+ * experiment described in the source's own terms.
+ */
 import { metricValues } from '../../engine/kernel/outcome.ts';
 import { openWorld } from '../../engine/open.ts';
 import { Chance } from '../../engine/math/chance.ts';
@@ -9,7 +13,7 @@ import { hammingBitError, hammingBlockError } from '../theory/hamming.ts';
 import { kOutOfNReliability, relayAccuracy } from '../theory/reliability.ts';
 import { summarizeRuns, type ServiceSetup, serviceScenario, measureReplicates, WARM_UP } from './serving.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
+import { captureNumbers, meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 type CaseScenario = Record<string, unknown>;
@@ -69,12 +73,12 @@ const crashScenario = (agents: number, betweenSeconds: number, downSeconds: numb
 /** The k and n of a system that works while at least k of its n agents do. */
 function parseRedundancy({ scenario, id }: Case): { needed: number; agents: number } {
   const system = textOf(scenario.system);
-  const replicas = /^(\d+) replicas/.exec(system);
-  if (replicas) return { needed: 1, agents: Number(replicas[1]) };
+  const { replicas } = captureNumbers(/^(?<replicas>\d+) replicas/, system);
+  if (replicas !== undefined) return { needed: 1, agents: replicas };
   if (/^TMR/.test(system)) return { needed: 2, agents: 3 };
   // If the scenario has no keys k and n, they are at the end of the case's id.
-  const [, kInId, nInId] = /-(\d+)-(\d+)$/.exec(id) ?? [];
-  return { needed: Number(scenario.k ?? kInId), agents: Number(scenario.n ?? nInId) };
+  const inId = captureNumbers(/-(?<k>\d+)-(?<n>\d+)$/, id);
+  return { needed: Number(scenario.k ?? inId.k), agents: Number(scenario.n ?? inId.n) };
 }
 
 /** The mean time until fewer than k of n agents are alive. */

@@ -1,7 +1,12 @@
+/**
+ * Runs the cases of cases.json on rumour mongering (Demers et al. 1987). Agents, which the paper calls sites, pass
+ * on an update in each cycle until they lose interest. They do so after k contacts (counter) or with probability
+ * 1/k per contact (coin), counting either every contact (blind) or only those that knew the update (feedback).
+ */
 import type { RumourState } from '../../engine/modules/protocols/dissemination/rumour/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, textOf } from '../summary.ts';
+import { captureNumbers, meanOf, textOf } from '../summary.ts';
 import type { Effort, Outcome, Translator } from '../types.ts';
 import { readArrivalTimes } from './spread.ts';
 
@@ -11,14 +16,16 @@ const DEFAULT_SITES = 1000;
 /** Stops a run whose rumour never dies out. */
 const MAX_CYCLES = 5000;
 
-/**
- * The measures of Demers et al. for one run: `m` is the traffic per site, and times are in cycles (rounds).
- */
+/** The measures of Demers et al. for one run. Times are in cycles (rounds). */
 interface RunResult {
+  /** The share of sites that never got the update. */
   residue: number;
+  /** Messages per site. */
   m: number;
+  /** The mean and the latest time at which a site got the update. */
   tAve: number;
   tLast: number;
+  /** When the last site lost interest. */
   tQuiesce: number;
   /** 1 if the number of messages differs from (k + 1) × sites reached − 1, otherwise 0. */
   identityViolated: number;
@@ -46,6 +53,7 @@ export const rumourCases: Translator = ({ scenario, metric }, effort) => {
   return { ...outcome, scenario: { ...scenarioToRun, seed: effort.seed } };
 };
 
+/** What each of the cases' metrics reads from a run. Runs are averaged, or added up if `isTotal`. */
 const measures: { pattern: RegExp; read: (run: RunResult) => number; isTotal?: boolean }[] = [
   { pattern: /^residue$/, read: (run) => run.residue },
   { pattern: /^m$/, read: (run) => run.m },
@@ -57,30 +65,30 @@ const measures: { pattern: RegExp; read: (run: RunResult) => number; isTotal?: b
 
 /** Raises the number of replicates to the case's own minimum, as in "reps": ">=1000". */
 function requiredEffort(scenario: Record<string, unknown>, { reps, seed }: Effort): Effort {
-  const minimum = /\d+/.exec(textOf(scenario.reps));
-  return { reps: Math.max(reps, minimum ? Number(minimum[0]) : 0), seed };
+  const { minimum = 0 } = captureNumbers(/(?<minimum>\d+)/, textOf(scenario.reps));
+  return { reps: Math.max(reps, minimum), seed };
 }
 
 /** The protocol's parameters, from the case's keys (mode, feedback, coin, reset, …) or its `variant` text. */
 function parseVariant(scenario: Record<string, unknown>): Record<string, string | number | boolean> {
   const variant = textOf(scenario.variant).toLowerCase();
-  const parseFlag = (key: string, pattern: RegExp) =>
-    key in scenario ? scenario[key] === true : pattern.test(variant);
-  const parseNumber = (key: string, pattern: RegExp) =>
-    Number(scenario[key] ?? pattern.exec(variant)?.[1] ?? 0);
-  const mode = textOf(scenario.mode ?? /push-?pull|push|pull/.exec(variant)?.[0] ?? 'push');
-  const coin = parseFlag('coin', /\bcoin\b/);
+  const parseFlag = (key: string, phrase: RegExp): boolean =>
+    key in scenario ? scenario[key] === true : phrase.test(variant);
+  const parseCount = (key: string, phrase: RegExp): number =>
+    Number(scenario[key] ?? captureNumbers(phrase, variant).count ?? 0);
+  const modeInVariant = /push-?pull|push|pull/.exec(variant)?.[0];
+  const mode = textOf(scenario.mode ?? modeInVariant ?? 'push');
+  const hasFeedback = parseFlag('feedback', /\bfeedback\b/) && !parseFlag('blind', /\bblind\b/);
   return {
     mode: /push.?pull/.test(mode) ? 'push-pull' : mode,
-    response:
-      parseFlag('feedback', /\bfeedback\b/) && !parseFlag('blind', /\bblind\b/) ? 'feedback' : 'blind',
-    tiring: coin ? 'coin' : 'counter',
+    response: hasFeedback ? 'feedback' : 'blind',
+    tiring: parseFlag('coin', /\bcoin\b/) ? 'coin' : 'counter',
     reset: parseFlag('reset', /\bresets?\b/) && !/without reset|no reset/.test(variant),
     // Feedback uses the state at the start of the cycle only if the variant says so.
     judged: /start-of-cycle|per cycle/.test(variant) ? 'round' : 'live',
-    fanout: parseNumber('fanout', /fan-?out (\d+)/) || 1,
-    connectionLimit: parseNumber('connection_limit', /connection limit (\d+)/),
-    hunts: parseNumber('hunt', /hunt(?:ing|s)? (?:limit )?(\d+)/),
+    fanout: parseCount('fanout', /fan-?out (?<count>\d+)/) || 1,
+    connectionLimit: parseCount('connection_limit', /connection limit (?<count>\d+)/),
+    hunts: parseCount('hunt', /hunt(?:ing|s)? (?:limit )?(?<count>\d+)/),
   };
 }
 

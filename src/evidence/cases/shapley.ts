@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on Shapley values. A case is a reference figure, with its experiment described in
+ * the source's own terms.
+ */
 import { shapleyValues } from '../../engine/math/shapley.ts';
 import { textOf } from '../summary.ts';
 import type { Translator } from '../types.ts';

@@ -1,9 +1,13 @@
+/**
+ * Runs the cases of cases.json on gossip. A case is a reference figure, with its experiment described in the
+ * source's own terms.
+ */
 import type { World } from '../../engine/kernel/world.ts';
 import { readReceivedAt } from '../../engine/modules/environments/workloads/facts/arrivalTimes.ts';
 import type { FactsState } from '../../engine/modules/environments/workloads/facts/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, numberIn, quantileOf, replicateWithin, textOf } from '../summary.ts';
+import { captureNumbers, meanOf, numberIn, quantileOf, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 /** When each agent received the newest update, or Infinity if it has not. */
@@ -87,13 +91,13 @@ function gossipCase(testCase: Case, effort: Effort): Outcome | null {
     return isSynchronous ? Math.floor(world.now / periodSeconds) + 1 : world.now / periodSeconds;
   };
   if (metric.startsWith('E[T]') || /^T\b/.test(metric)) return estimateMean(completionTime);
-  const percentile = /^(\d+)th percentile of T/.exec(metric);
-  if (percentile) {
+  const { percentile } = captureNumbers(/^(?<percentile>\d+)th percentile of T/, metric);
+  if (percentile !== undefined) {
     const values = sample(completionTime, Math.max(effort.reps, PERCENTILE_REPS));
-    return { value: quantileOf(values, Number(percentile[1]) / 100), reps: values.length, scenario: example };
+    return { value: quantileOf(values, percentile / 100), reps: values.length, scenario: example };
   }
-  const round = /^E\[informed after round (\d+)\]/.exec(metric);
-  if (round) return estimateMean((world) => countReachedBefore(world, Number(round[1]) * periodSeconds));
+  const { round } = captureNumbers(/^E\[informed after round (?<round>\d+)\]/, metric);
+  if (round !== undefined) return estimateMean((world) => countReachedBefore(world, round * periodSeconds));
   if (metric.startsWith('E[push messages until completion]/n')) return estimateMean(countMessagesPerAgent);
   return null;
 }

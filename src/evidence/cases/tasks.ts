@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on dividing tasks among workers. A case is a reference figure, with its experiment
+ * described in the source's own terms.
+ */
 import { openWorld } from '../../engine/open.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';

@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on reputation. A case is a reference figure, with its experiment described in the
+ * source's own terms.
+ */
 import { betaReputation, eigenTrust } from '../theory/eigenTrust.ts';
 import { numberIn } from '../summary.ts';
 import type { Case, Translator } from '../types.ts';

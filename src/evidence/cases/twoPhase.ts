@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on two-phase commit. A case is a reference figure, with its experiment described in
+ * the source's own terms.
+ */
 import { reachableStates } from '../theory/twoPhaseModel.ts';
 import { numberIn } from '../summary.ts';
 import type { Translator } from '../types.ts';

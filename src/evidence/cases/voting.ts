@@ -1,3 +1,7 @@
+/**
+ * Runs the cases of cases.json on voting. A case is a reference figure, with its experiment described in the
+ * source's own terms.
+ */
 import { Chance } from '../../engine/math/chance.ts';
 import type { PollState } from '../../engine/modules/protocols/opinions/polling/state.ts';
 import type { QuorumState } from '../../engine/modules/protocols/replication/partialQuorum/state.ts';

@@ -1,0 +1,23 @@
+/** The simulated cluster that the Raft cases share. */
+import type { World } from '../../engine/kernel/world.ts';
+import type { State } from '../../engine/modules/protocols/consensus/raft/state.ts';
+import { layerState } from '../layerState.ts';
+
+export type Fields = Record<string, unknown>;
+
+export const raftState = (world: World): State => layerState<State>(world);
+
+/** A cluster with almost no background client load. Cases inject the commands they need. */
+export const clusterScenario = (
+  n: number,
+  protocol: Fields,
+  network: Fields = { id: 'constant', meanSeconds: 0.0075 },
+): Fields => ({
+  version: 1,
+  seed: 1,
+  agents: n,
+  topology: { id: 'complete' },
+  network,
+  protocol: { id: 'raft', ...protocol },
+  environment: { id: 'records', rate: 0.01, writeShare: 1 },
+});
