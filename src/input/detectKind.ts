@@ -33,6 +33,13 @@ const MAX_SHARED_CATEGORIES = 12;
 
 const MIN_SENTENCE_WORDS = 8;
 
+/** The comment that starts a CSV file of results that this program exported. */
+const RESULTS_HEADER = /^"?# \{"+murmuration"/;
+const GRAPH_EXTENSION = /\.(?:edges|edgelist|adjlist|ncol|sif|metis)$/i;
+const GRAPH_COMMENT = /^# ?(?:adjacency|format: ?edge list)/i;
+/** A number that is not whole: "0.5", but not "2.0". */
+const FRACTION = /^-?\d*[.,]0*[1-9]\d*$/;
+
 const GRAPH: KindGuess = { kind: 'graph' };
 const DATASET: KindGuess = { kind: 'dataset' };
 const PROBABLY_GRAPH: KindGuess = { kind: 'graph', alternative: 'dataset' };
@@ -63,7 +70,7 @@ function describePairs(body: readonly string[][], source: number, target: number
     sharesNames: [...targets].some((name) => sources.has(name)),
     hasFewNames: new Set([...sources, ...targets]).size <= MAX_SHARED_CATEGORIES,
     repeatsPairs: pairs.size <= body.length / 2,
-    hasFractions: [...sources, ...targets].some((cell) => /^-?\d*[.,]0*[1-9]\d*$/.test(cell)),
+    hasFractions: [...sources, ...targets].some((cell) => FRACTION.test(cell)),
   };
 }
 
@@ -71,10 +78,12 @@ function describePairs(body: readonly string[][], source: number, target: number
 function guessFromText(body: readonly string[][], width: number, isDelimited: boolean): KindGuess | null {
   const { sharesNames, hasFewNames, repeatsPairs } = describePairs(body, 0, 1);
   if (body.every((cells) => cells.slice(0, 2).some(isDate))) return DATASET;
-  const isProse = width <= 3 && 4 * body.filter(isSentence).length >= body.length;
+  const isProse = width <= 3 && body.filter(isSentence).length >= body.length / 4;
   if (isProse && !sharesNames && !repeatsPairs) return null;
   if (width === 2) return GRAPH;
-  if (sharesNames && !(hasFewNames && repeatsPairs)) return GRAPH;
+  const mayBeCategories = hasFewNames && repeatsPairs;
+  if (sharesNames && !mayBeCategories) return GRAPH;
+  // From here on, the more columns there are, the likelier it is a dataset.
   if (sharesNames) return width > 4 ? PROBABLY_DATASET : PROBABLY_GRAPH;
   const hasNumbers = body.some((cells) => cells.some(isNumeric));
   // Words with spaces between them are prose.
@@ -89,6 +98,7 @@ function guessFromNumbers(body: readonly string[][], width: number, names?: read
   if (hasFractions || !body.every((cells) => cells.every(isNumeric))) return DATASET;
   if (width === 2) return GRAPH;
   if (width > 3) return DATASET;
+  // Three columns of whole numbers may be edges with weights.
   if (!names || (isPandasDefaultHeader(names) && sharesNames)) return PROBABLY_GRAPH;
   return /weight/i.test(names.join()) ? PROBABLY_GRAPH : DATASET;
 }
@@ -102,14 +112,17 @@ function detectTabularKind(text: string): KindGuess | null {
   if (header?.isInferred === false) {
     // A data table can also have columns named "source" and "target", or "start" and "end".
     const { sharesNames, repeatsPairs, hasFractions } = describePairs(below, header.source, header.target);
-    return fullWidth > 2 && (hasFractions || (repeatsPairs && !sharesNames)) ? PROBABLY_DATASET : GRAPH;
+    const looksLikeData = hasFractions || (repeatsPairs && !sharesNames);
+    return fullWidth > 2 && looksLikeData ? PROBABLY_DATASET : GRAPH;
   }
   if (readAdjacencyMatrix(rows, new GraphBuilder(), createReport())) return GRAPH;
   const names = header ? rows[header.row].cells : undefined;
   const indexColumns = names && isIndexName(names[0]) ? 1 : 0;
   const body = below.map((cells) => cells.slice(indexColumns));
   const width = fullWidth - indexColumns;
-  const isNumberFirst = 2 * body.filter((cells) => cells.slice(0, 2).some(isNumeric)).length > body.length;
+  const rowsStartingWithNumbers = body.filter((cells) => cells.slice(0, 2).some(isNumeric));
+  const isNumberFirst = rowsStartingWithNumbers.length > body.length / 2;
+  // A column such as "label" names what a model should predict, which suggests a dataset.
   if (names?.some(isTargetName)) {
     const { sharesNames, hasFractions } = describePairs(body, 0, 1);
     if (hasFractions || (width > 2 && (isNumberFirst || !sharesNames))) return DATASET;
@@ -121,14 +134,11 @@ function detectTabularKind(text: string): KindGuess | null {
 /** Guesses which kind of data a file holds. Returns null for anything else, such as a scenario or a trace. */
 export function guessKind(text: string, fileName = ''): KindGuess | null {
   const clean = normalizeText(text);
-  // A CSV file of results that this program exported starts with such a comment.
-  if (/^"?# \{"+murmuration"/.test(clean)) return null;
+  if (RESULTS_HEADER.test(clean)) return null;
   const isJson = /^\s*[{[]/.test(clean);
   try {
     if (isJson) return detectJsonKind(JSON.parse(clean));
-    if (/\.(?:edges|edgelist|adjlist|ncol|sif|metis)$/i.test(fileName) || detectGraphFormat(clean))
-      return GRAPH;
-    if (/^# ?(?:adjacency|format: ?edge list)/i.test(clean)) return GRAPH;
+    if (GRAPH_EXTENSION.test(fileName) || detectGraphFormat(clean) || GRAPH_COMMENT.test(clean)) return GRAPH;
     if (!clean.trim().includes('\n') || /\.jsonl?$/i.test(fileName)) return null;
     const sample = clean.split('\n', SAMPLE_LINES).join('\n');
     if (looksLikeJobShop(sample)) return { kind: 'jobShop' };

@@ -1,6 +1,6 @@
 /** Tolerant access to parsed JSON: a value of the wrong type counts as absent. */
 import { isObject, type JsonObject } from '../engine/contract/values.ts';
-import { scanValue } from './jsonValues.ts';
+import { scanValue } from './scanJson.ts';
 
 export { isObject, type JsonObject };
 

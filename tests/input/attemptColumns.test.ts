@@ -1,7 +1,7 @@
 /** Columns that only their values identify, and answers that must be taken out of lists, tallies and replies. */
 import { describe, expect, it } from 'vitest';
 import { holdsAttempts } from '../../src/input/attempts/layout.ts';
-import { findStatedAnswer } from '../../src/input/attempts/marks.ts';
+import { findStatedAnswer } from '../../src/input/attempts/answers.ts';
 import { readAttemptTable } from '../../src/input/attempts/table.ts';
 import { relativePaths } from '../../src/input/paths.ts';
 import { csv, EXPECTED, jsonLines, read, rows, tasks } from './attemptHelpers.ts';

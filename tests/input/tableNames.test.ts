@@ -1,5 +1,6 @@
 /** The words by which the readers know a column or a cell, and the near misses that they must leave alone. */
 import { describe, expect, it } from 'vitest';
+import { canCompare, isCutOff, isNoAnswerMarker, normalizeAnswer } from '../../src/input/attempts/answers.ts';
 import * as kinds from '../../src/input/attempts/columnKinds.ts';
 import * as marks from '../../src/input/attempts/marks.ts';
 import * as attempts from '../../src/input/attempts/names.ts';
@@ -42,7 +43,7 @@ it.each<Vocabulary>([
   ['no mark', marks.isUnmarked, '|NA|None|skip|skipped|pending|—', 'depending|skipper|-1|0'],
   [
     'no answer',
-    marks.isNoAnswerMarker,
+    isNoAnswerMarker,
     '|none|[invalid]|<invalidanswer>|no answer|no_answer found|unparsable|unparseable|parse error',
     'none of these|terror|0',
   ],
@@ -245,12 +246,12 @@ describe('answers', () => {
     ['(a) or (b)', '(a)or(b)'],
     ['#### 7 is a heading', '####7isaheading'],
   ])('%s is compared as %s', (cell, answer) => {
-    expect(marks.normalizeAnswer(cell)).toBe(answer);
+    expect(normalizeAnswer(cell)).toBe(answer);
   });
 
   it('are cut off only if long, unfinished and without a result', () => {
     const long = 'So. '.repeat(100);
-    expect([long, `${long}and`, `${long}done.`, `${long}#### 4`].map(marks.isCutOff)).toEqual([
+    expect([long, `${long}and`, `${long}done.`, `${long}#### 4`].map(isCutOff)).toEqual([
       false,
       true,
       false,
@@ -267,7 +268,7 @@ describe('answers', () => {
     [`1|${'x'.repeat(41)}`, '1|2', false],
     ['1|2', `1|${'x'.repeat(41)}`, false],
   ])('%s can be marked by %s: %s', (answers, keys, isPossible) => {
-    expect(marks.canCompare(split(answers), split(keys))).toBe(isPossible);
+    expect(canCompare(split(answers), split(keys))).toBe(isPossible);
   });
 });
 

@@ -9,7 +9,8 @@ import { cellsOf } from '../tables/cells.ts';
 import { gradesOf } from './columns.ts';
 import type { ColumnFinder } from './finder.ts';
 import { combine, divides, type Levels } from './levels.ts';
-import { isShortText, isUnmarked } from './marks.ts';
+import { isShortText } from './answers.ts';
+import { isUnmarked } from './marks.ts';
 import { isRepeatName, isReplyName } from './columnKinds.ts';
 
 /** Columns with fewer distinct values are flags. */

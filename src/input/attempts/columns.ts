@@ -8,7 +8,8 @@ import { quote } from '../report.ts';
 import { type CellTable, cellsOf } from '../tables/cells.ts';
 import type { ColumnFinder } from './finder.ts';
 import { divides, levelsOf } from './levels.ts';
-import { canCompare, compareWithKeys, createGrader, isVerdict, profileMarks } from './marks.ts';
+import { canCompare, compareWithKeys } from './answers.ts';
+import { createGrader, isVerdict, profileMarks } from './marks.ts';
 import { isErrorName, isRequestStatusName } from './columnKinds.ts';
 import { findCandidates, NO_COLUMN, suitsRole, wordsOf } from './names.ts';
 

@@ -8,7 +8,7 @@ import { quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
 import { hasBinaryMark } from './expansion.ts';
 import { parseList } from './listCells.ts';
-import { canCompare } from './marks.ts';
+import { canCompare } from './answers.ts';
 import { type AttemptColumns, findCandidates } from './names.ts';
 
 const LETTERS = 'ABCDEFGHIJ'.split('');

@@ -7,7 +7,8 @@ import { cleanCell } from '../delimited.ts';
 import { quote } from '../report.ts';
 import { cellsOf, type CellTable } from '../tables/cells.ts';
 import { type Expansion, hasBinaryMark } from './expansion.ts';
-import { canCompare, profileMarks } from './marks.ts';
+import { canCompare } from './answers.ts';
+import { profileMarks } from './marks.ts';
 import { isReplyName, isTallyName, isVagueKeyName } from './columnKinds.ts';
 import { type AttemptColumns, findCandidates, suitsRole, wordsOf } from './names.ts';
 

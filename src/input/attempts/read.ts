@@ -10,16 +10,8 @@ import { type CellTable, cellsOf } from '../tables/cells.ts';
 import { parseQuantity } from '../tables/quantity.ts';
 import type { Doubt } from './finder.ts';
 import { type AttemptLayout, findLayout } from './layout.ts';
-import {
-  createGrader,
-  findStatedAnswer,
-  isCutOff,
-  isErrorMark,
-  isNoAnswerMarker,
-  isUnmarked,
-  listFailureKinds,
-  normalizeAnswer,
-} from './marks.ts';
+import { findStatedAnswer, isCutOff, isNoAnswerMarker, normalizeAnswer } from './answers.ts';
+import { createGrader, isErrorMark, isUnmarked, listFailureKinds } from './marks.ts';
 import { isAverageName, isCrashName, isErrorName } from './columnKinds.ts';
 import type { AttemptColumns, AttemptRole } from './names.ts';
 import { dropReruns, dropRetries } from './repeats.ts';

@@ -73,10 +73,14 @@ function readWithHeader(
   report: ImportReport,
 ): void {
   const { line, cells } = rows[header.row];
-  const body = rows.slice(header.row + 1).filter((row) => cells.some((name, i) => row.cells[i] !== name));
-  // R quotes its header. Without quotes, an unnamed extra column is more likely a weight at the end.
-  const names = text.split('\n', line)[line - 1].startsWith('"') ? padHeader(cells, body) : cells;
-  const columns = [header.source, header.target].map((i) => i + names.length - cells.length);
+  const repeatsHeader = (row: TextRow): boolean => cells.every((name, i) => row.cells[i] === name);
+  const body = rows.slice(header.row + 1).filter((row) => !repeatsHeader(row));
+  // R quotes its header, and gives its first column no name. Without quotes, an unnamed extra column is more likely
+  // a weight at the end.
+  const isQuoted = text.split('\n', line)[line - 1].startsWith('"');
+  const names = isQuoted ? padHeader(cells, body) : cells;
+  const unnamedColumns = names.length - cells.length;
+  const columns = [header.source + unnamedColumns, header.target + unnamedColumns];
   report.columns = columns.map((i) => names[i]);
   report.endpoints = { names: names.filter(Boolean), used: report.columns };
   reportSkipped(report, rows.slice(0, header.row), 'above the header');
@@ -150,17 +154,18 @@ function checkExtraCells(
 
 /** "1 2 3" alone may be a weighted edge, so an adjacency list needs further evidence. */
 function isAdjacencyList(text: string, rows: readonly TextRow[]): boolean {
-  if (/^[#%].{0,80}\badj(?:acency)?[ _-]?list/im.test(text.slice(0, 1000))) return true;
+  const isDeclaredInComment = /^[#%].{0,80}\badj(?:acency)?[ _-]?list/im.test(text.slice(0, 1000));
+  if (isDeclaredInComment) return true;
   if (rows.every(({ cells }) => cells[0].endsWith(':'))) return true;
   const long = rows.filter(({ cells }) => cells.length > 2);
-  if (!long.some(({ cells }) => cells.length > 3 || !isNumeric(cells[2]))) return false;
-  const heads = new Set(rows.map(({ cells }) => cells[0]));
-  const isRagged = new Set(rows.map(countFilled)).size > 1;
-  return (
-    heads.size === rows.length &&
-    (isRagged || !isNumeric(long[0].cells[2])) &&
-    long.every(({ cells }) => cells.every((cell) => cell === '' || heads.has(cell)))
-  );
+  const mayBeWeightedEdges = long.every(({ cells }) => cells.length === 3 && isNumeric(cells[2]));
+  if (mayBeWeightedEdges) return false;
+  // In an adjacency list, every node starts exactly one row.
+  const nodes = new Set(rows.map(({ cells }) => cells[0]));
+  if (nodes.size !== rows.length) return false;
+  const haveSameLength = new Set(rows.map(countFilled)).size === 1;
+  if (haveSameLength && isNumeric(long[0].cells[2])) return false;
+  return long.every(({ cells }) => cells.every((cell) => cell === '' || nodes.has(cell)));
 }
 
 function readAdjacencyList(rows: readonly TextRow[], graph: GraphBuilder): void {

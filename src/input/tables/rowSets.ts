@@ -23,7 +23,9 @@ interface Place {
   isKeyed: boolean;
 }
 
+/** The shape of a set is judged by its first rows. */
 const SAMPLE_ROWS = 30;
+/** Limits on the levels of sets within sets, and on the keys that lead from one level to the next. */
 const MAX_NESTING = 3;
 const MAX_PATH = 3;
 const MAX_SETS = 300;
@@ -39,28 +41,36 @@ const itemsOf = (value: unknown): JsonObject[] => {
   return Array.isArray(value) ? objectsIn(value.flat()) : [];
 };
 
-const hasFewScalars = (values: readonly unknown[]): boolean =>
-  values.filter((value) => itemsOf(value).length > 0).length >=
-  MIN_ROWS_PER_SCALAR * values.filter(isScalar).length;
+function hasFewScalars(values: readonly unknown[]): boolean {
+  const rows = values.filter((value) => itemsOf(value).length > 0);
+  return rows.length >= MIN_ROWS_PER_SCALAR * values.filter(isScalar).length;
+}
 
-/** Whether the values of an object are alike, as the rows of a table are and the fields of a row are not. */
+/** Whether a value is true, false, 0 or 1, or a list of these. */
+const isFlags = (value: unknown): boolean =>
+  [value].flat().every((item) => item === true || item === false || item === 0 || item === 1);
+
+/** Whether over three quarters of the lists share most of their keys with the first list. */
+function haveSimilarKeys(keyLists: readonly string[][]): boolean {
+  const first = new Set(keyLists[0]);
+  const similar = keyLists.filter((keys) => {
+    const shared = keys.filter((key) => first.has(key));
+    return shared.length > Math.min(first.size, keys.length) / 2;
+  });
+  return similar.length > 0.75 * keyLists.length;
+}
+
+/** Whether an object is keyed by an id: its values are alike, as the rows of a table are and a row's fields are not. */
 function isKeyed(object: JsonObject): boolean {
   const values = Object.values(object).slice(0, SAMPLE_ROWS);
-  const isFlags = (value: unknown): boolean =>
-    [value].flat().every((one) => one === true || one === false || one === 0 || one === 1);
+  // As in {"task1": true, "task2": false, "task3": true}.
   if (values.length > 2 && values.every(isFlags)) return true;
-  if (values.length === 0 || (values.some(isScalar) && !hasFewScalars(values))) return false;
-  // The keys of the first object in each value.
-  const shapes = values.flatMap((value) => itemsOf(value).slice(0, 1)).map((item) => Object.keys(item));
+  if (!hasFewScalars(values)) return false;
+  const containers = values.filter((value) => itemsOf(value).length > 0);
+  if (containers.length === 0) return false;
   // As in {"results": [...]}, where the rows are the list's items and not the object's entries.
-  const wrapsOneList =
-    shapes.length === 1 && Array.isArray(Object.values(object).find((value) => itemsOf(value).length > 0));
-  if (shapes.length === 0 || wrapsOneList) return false;
-  const first = new Set(shapes[0]);
-  const alike = shapes.filter(
-    (keys) => 2 * keys.filter((key) => first.has(key)).length > Math.min(first.size, keys.length),
-  );
-  return alike.length > 0.75 * shapes.length;
+  if (containers.length === 1 && Array.isArray(containers[0])) return false;
+  return haveSimilarKeys(containers.map((value) => Object.keys(itemsOf(value)[0])));
 }
 
 /** The places within one object that may hold rows, including the object itself. */
@@ -99,6 +109,7 @@ function readFrame(json: JsonObject): JsonObject[] | null {
   const { columns, data } = json;
   if (Array.isArray(columns) && Array.isArray(data) && data.every(Array.isArray))
     return data.map((cells) => Object.fromEntries(columns.map((name, i) => [name, cells[i]])));
+  // By column, a frame is {"name": {"0": "a", "1": "b"}, "score": {"0": 1, "1": 0}}.
   const byColumn = Object.entries(json).flatMap(([name, cells]) =>
     isObject(cells) && '0' in cells && isScalar(cells[0] ?? '') ? { name, cells } : [],
   );

@@ -1,4 +1,7 @@
-/** Splits text into cells: delimited, in Markdown, as a database prints it, or aligned with spaces. */
+/**
+ * Splits the text of a table into cells. The table may be delimited like CSV, drawn with bars as in Markdown or a
+ * database's output, or aligned with spaces. `splitLines`, at the end, decides which.
+ */
 import {
   cleanCell,
   type Delimiter,
@@ -20,9 +23,10 @@ export interface SplitText {
   split(line: string): string[];
 }
 
+/** A vertical bar or box-drawing line that is not escaped. */
 const BAR = /(?<!\\)[|│┃║┆]/;
 
-/** A horizontal line of a table. */
+/** Whether a line is a rule: a horizontal line of a table, such as "|---|:--:|". */
 export const isRule = (line: string): boolean =>
   /^[\s\-=:+|\u2500-\u257f]*$/.test(line) && /[-=─━═]/.test(line);
 
@@ -52,7 +56,8 @@ function splitWords(line: string): string[] {
     const previous = cells.at(-1) ?? '';
     const isSign = /^(?:±|\+\/?-)$/.test(word);
     const isUnit = /\d$/.test(previous) && isKnownUnit(word) && parseQuantity(previous) !== null;
-    const joins = joinsNext || isSign || isUnit || /^(?:±|[[(].*[\])]$)/.test(word);
+    const isBracketed = /^[[(].*[\])]$/.test(word);
+    const joins = joinsNext || isSign || isUnit || isBracketed || word.startsWith('±');
     if (joins && previous) cells[cells.length - 1] += ` ${word}`;
     else cells.push(word);
     joinsNext = isSign;
@@ -85,20 +90,36 @@ function splitUnderRule(rule: string): SplitText['split'] {
  * space, whichever gives more rows the same width.
  */
 function chooseSpaceSplitter(lines: readonly string[], sample: readonly string[]): SplitText['split'] {
-  const data = sample.filter((line) => splitWords(line).some((word) => parseQuantity(word)));
+  const rowsWithNumbers = sample.filter((line) => splitWords(line).some((word) => parseQuantity(word)));
   const rule = lines.find((line) => isRule(line) && /[-=] +[-=]/.test(line));
-  const gaps = [...(rule ?? '').matchAll(/ (?=[-=])/g)].map(({ index }) => index);
-  const fitsRule = (line: string): boolean => gaps.every((at) => (line[at] ?? ' ') === ' ');
-  if (rule && 2 * data.filter(fitsRule).length > data.length) return splitUnderRule(rule);
-  const [byGaps, byWords] = [splitAtGaps, splitWords].map((split) =>
-    mostFrequent(data.map((line) => split(line).length)),
-  );
-  const hasGaps = byGaps.value > 1 && byGaps.count >= byWords.count;
-  const [first, second] = hasGaps ? [splitAtGaps, splitWords] : [splitWords, splitAtGaps];
-  const width = hasGaps ? byGaps.value : byWords.value;
+  if (rule && fitsMostRows(rule, rowsWithNumbers)) return splitUnderRule(rule);
+  const commonWidth = (split: SplitText['split']) =>
+    mostFrequent(rowsWithNumbers.map((line) => split(line).length));
+  const byGaps = commonWidth(splitAtGaps);
+  const byWords = commonWidth(splitWords);
+  if (byGaps.value > 1 && byGaps.count >= byWords.count)
+    return withFallback(splitAtGaps, splitWords, byGaps.value);
+  return withFallback(splitWords, splitAtGaps, byWords.value);
+}
+
+/** Whether most rows are blank wherever the rule has a gap between its segments. */
+function fitsMostRows(rule: string, rows: readonly string[]): boolean {
+  const gaps = [...rule.matchAll(/ (?=[-=])/g)].map(({ index }) => index);
+  const fitting = rows.filter((line) => gaps.every((at) => (line[at] ?? ' ') === ' '));
+  return fitting.length > rows.length / 2;
+}
+
+/** Splits with `preferred`, except for a line in which only `fallback` finds the expected number of cells. */
+function withFallback(
+  preferred: SplitText['split'],
+  fallback: SplitText['split'],
+  width: number,
+): SplitText['split'] {
   return (line) => {
-    const cells = first(line);
-    return cells.length !== width && second(line).length === width ? second(line) : cells;
+    const cells = preferred(line);
+    if (cells.length === width) return cells;
+    const otherCells = fallback(line);
+    return otherCells.length === width ? otherCells : cells;
   };
 }
 

@@ -1,6 +1,6 @@
 /**
  * Guesses from the label of a flowchart's node whether a language model or plain code does its work, by looking its
- * words up in the lists below.
+ * words up in the lists below. `readActivity`, at the end, is the entry point.
  */
 
 import type { ChartNode } from './flowchart.ts';
@@ -15,12 +15,12 @@ const ENDING = /(?<=.{3})(?:(?:ic)?at(?:e|ion|or|ing)|ion|ing|[eo]r|ment|e)$/;
 /** The part that "summarize", "summariser" and "summarization" share. It need not be a word. */
 const toStem = (word: string): string =>
   word
-    .replace(/(?<!s)s$/, '')
+    .replace(/(?<!s)s$/, '') // The plural.
     .replace(ENDING, '')
-    .replace(ENDING, '')
-    .replace(/(.)\1$/, '$1')
-    .replace(/z$/, 's')
-    .replace(/y$/, 'i');
+    .replace(ENDING, '') // A word may have two suffixes, as "refinement" does.
+    .replace(/(.)\1$/, '$1') // The doubled letter of "planner".
+    .replace(/z$/, 's') // American spelling.
+    .replace(/y$/, 'i'); // "classify" and "classifier".
 
 const list = (words: string): string[] => words.trim().split(/\s+/);
 
@@ -66,6 +66,7 @@ const NOUNS: Record<Activity, string[]> = {
 };
 
 const VERB_FORMS = new Set([...Object.values(VERBS), ...Object.values(LIGHT_VERBS)].flat());
+/** Lookup tables from a word, or from its stem, to its activity. Of two entries for one key, the later wins. */
 const byWord = (table: Partial<Record<Activity, string[]>>): [string, Activity][] =>
   (['model', 'code', 'either'] as const).flatMap((activity) =>
     (table[activity] ?? []).map((word): [string, Activity] => [word, activity]),
@@ -77,8 +78,12 @@ const STEMS = byStem([...WORDS]);
 const LIGHT_WORDS = new Map(byWord(LIGHT_VERBS));
 const LIGHT_STEMS = byStem([...LIGHT_WORDS]);
 
-const readWord = (word: string): Activity | undefined =>
-  WORDS.get(word) ?? (LIGHT_WORDS.has(word) ? undefined : STEMS.get(toStem(word)));
+function readWord(word: string): Activity | undefined {
+  if (WORDS.has(word)) return WORDS.get(word);
+  // A light verb must not be taken for another word with the same stem.
+  return LIGHT_WORDS.has(word) ? undefined : STEMS.get(toStem(word));
+}
+
 const readLightWord = (word: string): Activity | undefined =>
   LIGHT_WORDS.get(word) ?? LIGHT_STEMS.get(toStem(word));
 
@@ -101,6 +106,7 @@ const CODE_OBJECT =
   /\b(?:embed|cross encoder|ml |xgboost|whisper)|(?:retriever|knowledge base)$|^write (?:\S+ )?(?:to|files?|disk)\b/;
 /** As in "Search agent" or "Test writer", whose first word is no verb. */
 const ACTOR = /(?:er|or|ing|agent|tool|service|gate)$/;
+/** A preposition and all that follows it. */
 const PREPOSITION = / (?:to|for|from|with|via|in|into|by|using|of|on|if|per|as) .*/;
 
 /** Whether the label names a language model, or shows a robot. */
@@ -126,12 +132,12 @@ export function readPhrase(phrase: string): Activity | undefined {
     ...(firstWordDecides ? [words[0]] : []),
     ...words.toReversed(),
   ];
+  const known = wordsByPriority.map(readWord).find(Boolean);
+  if (known) return known;
   const light = wordsByPriority.map(readLightWord).find(Boolean);
-  return (
-    wordsByPriority.map(readWord).find(Boolean) ??
-    (light && words.length === 1 ? 'either' : light) ??
-    CHINESE.find(([pattern]) => pattern.test(phrase))?.[1]
-  );
+  // A light verb on its own, such as "Process", could be any kind of work.
+  if (light) return words.length === 1 ? 'either' : light;
+  return CHINESE.find(([pattern]) => pattern.test(phrase))?.[1];
 }
 
 /** What the label states outright comes first, then its title, and then its further lines. */

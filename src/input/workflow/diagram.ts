@@ -133,27 +133,31 @@ function findOutermost(diagram: Diagram, group: string, side: 'entry' | 'exit'):
   const ids = members.map(({ id }) => id);
   const memberAround = (id: string): string | undefined =>
     listAncestors(diagram, id).find((one) => ids.includes(one));
-  const covered = new Set(
+  const linkedInside = new Set(
     diagram.links.flatMap((link) => {
       const [source, target] = [memberAround(link.source), memberAround(link.target)];
       if (source === undefined || target === undefined || source === target) return [];
       return side === 'entry' ? target : source;
     }),
   );
-  const outermost = ids.filter((id) => !covered.has(id));
+  const outermost = ids.filter((id) => !linkedInside.has(id));
   // A member with an arrow of its own to an end does not also follow the subgraph's arrow.
   const isEnd = (id: string): boolean =>
     ENDING.test(toWords(diagram.boxes.get(id)?.label ?? id)) &&
     diagram.links.every(({ source }) => source !== id);
-  const goingOn = outermost.filter(
-    (id) => side === 'entry' || !diagram.links.some(({ source, target }) => source === id && isEnd(target)),
-  );
-  if (goingOn.length > 0) return goingOn;
+  const leadsToEnd = (id: string): boolean =>
+    diagram.links.some(({ source, target }) => source === id && isEnd(target));
+  const continuing = side === 'entry' ? outermost : outermost.filter((id) => !leadsToEnd(id));
+  if (continuing.length > 0) return continuing;
   if (outermost.length > 0) return outermost;
+  // The members form a cycle, so their order in the text decides.
   return side === 'entry' ? ids.slice(0, 1) : ids.slice(-1);
 }
 
-/** Gives each linked subgraph a junction before its first nodes, or after its last, so that links do not multiply. */
+/**
+ * Redirects each link of a subgraph to a junction: an added box that does no work, before the subgraph's first
+ * nodes or after its last. Linking those nodes directly would multiply the links.
+ */
 export function resolveGroupLinks(diagram: Diagram): void {
   const junctions = new Map<string, Box>();
   const links: Link[] = [];
@@ -163,6 +167,7 @@ export function resolveGroupLinks(diagram: Diagram): void {
     const junction = `${id}\n${side}`;
     if (junctions.has(junction)) return junction;
     const title = group.label || id;
+    // Entering a composite state starts all of its regions, and leaving it takes one transition.
     const stateTakes = side === 'entry' ? 'all' : 'one';
     junctions.set(junction, {
       id: junction,
@@ -188,19 +193,19 @@ export function bypassJunction(diagram: Diagram, { id, takes }: Box): void {
   const into = links.filter(({ target }) => target === id);
   const onward = links.filter(({ source }) => source === id);
   if (into.length === 0 || onward.some(({ target }) => target === id)) return;
-  const predecessor = boxes.get(into[0].source);
   if (onward.length === 1) {
     const [{ target, label }] = onward;
     for (const link of into) Object.assign(link, { target, label: link.label || label });
     diagram.links = links.filter((link) => link !== onward[0]);
-  } else if (
-    predecessor &&
-    into.length === 1 &&
-    links.filter(({ source }) => source === predecessor.id).length === 1
-  ) {
-    for (const link of onward) link.source = predecessor.id;
-    predecessor.takes = takes;
-    diagram.links = links.filter((link) => link !== into[0]);
-  } else return;
+    boxes.delete(id);
+    return;
+  }
+  const predecessor = boxes.get(into[0].source);
+  if (!predecessor || into.length > 1) return;
+  const isOnlySuccessor = links.filter(({ source }) => source === predecessor.id).length === 1;
+  if (!isOnlySuccessor) return;
+  for (const link of onward) link.source = predecessor.id;
+  predecessor.takes = takes;
+  diagram.links = links.filter((link) => link !== into[0]);
   boxes.delete(id);
 }

@@ -104,8 +104,9 @@ export function runWithReport(scenario: unknown, options: RunOptions): RunReport
 function applicableOverrides(scenario: RunSpec['scenario'], overrides: ByPath): ByPath {
   const target = patched(scenario, overrides);
   const applies = (path: string): boolean => {
-    const owner = path.split('.').slice(0, -1).join('.');
-    return owner === '' || valueAt(target, `${owner}.id`) !== undefined;
+    // The "protocol" of "protocol.fanout". It is empty for a top-level field, such as "seed".
+    const modulePath = path.split('.').slice(0, -1).join('.');
+    return modulePath === '' || valueAt(target, `${modulePath}.id`) !== undefined;
   };
   return Object.fromEntries(Object.entries(overrides).filter(([path]) => applies(path)));
 }

@@ -1,5 +1,5 @@
 /**
- * Draws one run of Check, called a trial. A plain trial has faults at random times. In an aimed trial, an adversary
+ * Check tests a user's program in many runs with random faults. This draws one such run, called a trial. A plain trial has faults at random times. In an aimed trial, an adversary
  * times them by what the program does. Either way the faults become ordinary commands, so that any trial can be
  * replayed in the Playground.
  */
@@ -95,12 +95,22 @@ function drawClients({ choosesClients, scenario, settings }: CheckPlan, chance: 
   return Object.fromEntries(Object.entries(clients).filter(([key]) => !(key in scenario.environment)));
 }
 
+/** Updates or requests at random times and agents. */
+function drawNewWork(size: number, faultSeconds: number, chance: Chance): Step[] {
+  return Array.from({ length: PLAIN_WORK }, (): Step => {
+    const time = roundTime(chance.uniform() * faultSeconds);
+    return [{ time, do: 'inject', agent: chance.below(size) }];
+  });
+}
+
 /** Each trial uses a random subset of the fault kinds, because some faults hide the effects of others. */
 export function* drawPlainTrial(plan: CheckPlan, seed: number, agents: number): Resumable<Trial> {
   // The topology may round the number of agents.
-  const size = (yield* assembleParts(yield* completing({ ...plan.scenario, seed, agents }))).graph.n;
+  const scenario = yield* completing({ ...plan.scenario, seed, agents });
+  const { graph } = yield* assembleParts(scenario);
+  const size = graph.n;
   const { faultSeconds = CHECK_DEFAULTS.faultSeconds } = plan.settings;
-  // Delays use up a budget through no fault of the program.
+  // Delays would exceed a budget, such as `maxMessages`, through no fault of the program.
   const faults = plan.faults.filter((kind) => kind !== 'delay' || !plan.hasBudget);
   const chance = new Chance(seed, 'check');
   const kinds = faults.filter(() => faults.length === 1 || chance.flip(2 / 3));
@@ -113,11 +123,7 @@ export function* drawPlainTrial(plan: CheckPlan, seed: number, agents: number): 
     drawEpisode(pick(chance, episodeKinds), size, faultSeconds, chance),
   );
   const { hasMoreWork, addsWork, hasBudget } = plan;
-  const workCount = addsWork && !hasMoreWork && !hasBudget ? PLAIN_WORK : 0;
-  for (let i = 0; i < workCount; i++)
-    steps.push([
-      { time: roundTime(chance.uniform() * faultSeconds), do: 'inject', agent: chance.below(size) },
-    ]);
+  if (addsWork && !hasMoreWork && !hasBudget) steps.push(...drawNewWork(size, faultSeconds, chance));
   return {
     seed,
     agents,
@@ -163,17 +169,13 @@ export function scenarioOf({ scenario, hasMoreWork }: CheckPlan, trial: Trial): 
 /** The commands in time order. After the last one there are no faults and no new work. */
 export function commandsOf(trial: Trial): Command[] {
   const { faultSeconds: time, rates, clients, hasMoreWork, steps } = trial;
-  const finalValues = {
-    ...Object.fromEntries(Object.keys(rates).map((key) => [`network.${key}`, 0])),
-    // The limit has been reached by then, so no more work arrives.
-    ...(hasMoreWork && { 'environment.limit': 1 }),
-    ...(Number(clients.timeoutSeconds) > CALM_CLIENT_TIMEOUT && {
-      'environment.timeoutSeconds': CALM_CLIENT_TIMEOUT,
-    }),
-  };
   const commands = steps.flat().sort((a, b) => a.time - b.time);
   const isSplit = commands.findLast((one) => one.do === 'partition' || one.do === 'heal')?.do === 'partition';
   if (isSplit) commands.push({ time, do: 'heal' });
-  for (const [path, value] of Object.entries(finalValues)) commands.push({ time, do: 'set', path, value });
+  for (const key of Object.keys(rates)) commands.push({ time, do: 'set', path: `network.${key}`, value: 0 });
+  // The limit has been reached by then, so no more work arrives.
+  if (hasMoreWork) commands.push({ time, do: 'set', path: 'environment.limit', value: 1 });
+  if (Number(clients.timeoutSeconds) > CALM_CLIENT_TIMEOUT)
+    commands.push({ time, do: 'set', path: 'environment.timeoutSeconds', value: CALM_CLIENT_TIMEOUT });
   return commands;
 }

@@ -59,10 +59,13 @@ function findNestedGraphs({ spans, records }: SpanTree): Map<number, string> {
   for (const [index, { kind, parent }] of spans.entries()) {
     if (parent >= 0) graphs[index] = spans[parent].kind === 'tool' ? index : graphs[parent];
     const graph = graphs[index];
-    if (kind !== 'llm' || graph < 0 || records[index].fallbackAgent !== CALLING_TOOL) continue;
+    const isUnnamedCallInTool = kind === 'llm' && graph >= 0 && records[index].fallbackAgent === CALLING_TOOL;
+    if (!isUnnamedCallInTool || spans[graph].kind !== 'other') continue;
     const { name, parent: tool } = spans[graph];
-    if (spans[graph].kind === 'other' && records[index].agent === records[tool].agent)
-      names.set(graph, DEFAULT_NAME.test(name) || name.startsWith('Runnable') ? spans[tool].name : name);
+    const repeatsCaller = records[index].agent === records[tool].agent;
+    // LangChain names a chain that has no name after its class, such as "RunnableSequence".
+    const isPlaceholder = DEFAULT_NAME.test(name) || name.startsWith('Runnable');
+    if (repeatsCaller) names.set(graph, isPlaceholder ? spans[tool].name : name);
   }
   return names;
 }
@@ -73,11 +76,11 @@ function findNestedGraphs({ spans, records }: SpanTree): Map<number, string> {
  */
 function findWrapperName(records: readonly SpanRecord[], warnings: Warnings): string | undefined {
   const named = records.filter(({ agent, kind }) => agent && kind !== 'human');
-  if (named.length === 0 || named.some(({ agent, kind }) => kind !== 'agent' || agent !== named[0].agent))
-    return undefined;
-  const members = new Set(
-    records.flatMap(({ kind, fallbackAgent }) => (kind === 'llm' && fallbackAgent) || []),
-  );
+  const hasOneAgent =
+    named.length > 0 && named.every(({ agent, kind }) => kind === 'agent' && agent === named[0].agent);
+  if (!hasOneAgent) return undefined;
+  const modelCalls = records.filter(({ kind }) => kind === 'llm');
+  const members = new Set(modelCalls.map(({ fallbackAgent }) => fallbackAgent).filter(Boolean));
   members.delete(CALLING_TOOL);
   if (members.size < 2) return undefined;
   if (named[0].agentSource === SPAN_NAME_SOURCE) return named[0].agent;

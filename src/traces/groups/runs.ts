@@ -11,8 +11,11 @@ import { lookUpScore, parseScore, type ScoreTable, TABLE_SCORE, withoutExtension
 
 const SCORE_KEY = /^score\.|^(?:metadata\.|eval\.)?(?:score|reward|resolved|passed|correct)$/;
 /** Scores that measure a fault or an expense, unless their name negates it, as in "hallucination_free". */
-const FAULT_SCORE =
-  /hallucinat|toxic|harmful|unsafe|jailbreak|violation|violen|sexual|profan|decepti|injection|malicious|leak|vulnerab|ungrounded|incorrect|perplexity|latency|(?<![a-z])(?:harms?|hate(?:ful)?|pii|attack|risk|abuse|bias(?:ed)?|errors?|loss|cost|distance|refusal|fail(?:ed|ures?)|[cw]er|r?mse|mae)(?![a-z])/i;
+const FAULT_STEM =
+  /hallucinat|toxic|harmful|unsafe|jailbreak|violation|violen|sexual|profan|decepti|injection|malicious|leak|vulnerab|ungrounded|incorrect|perplexity|latency/i;
+/** More such names, which count only as whole words. CER and WER are the character and word error rates. */
+const FAULT_WORD =
+  /(?<![a-z])(?:harms?|hate(?:ful)?|pii|attack|risk|abuse|bias(?:ed)?|errors?|loss|cost|distance|refusal|fail(?:ed|ures?)|[cw]er|r?mse|mae)(?![a-z])/i;
 const NEGATION = /(?<![a-z])(?:no|non|not|free|without|resistance)(?![a-z])|nontoxic/i;
 const VERDICT = /^(?:pass|fail)(?:ed)?$/i;
 const TASK_KEY =
@@ -71,7 +74,8 @@ export function attributeOf(attributes: Record<string, string>, key: string): st
 
 function guessDirection(key: string): ScoreDirection {
   const words = key.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ');
-  return FAULT_SCORE.test(words) && !NEGATION.test(words) ? 'lower' : 'higher';
+  const namesFault = FAULT_STEM.test(words) || FAULT_WORD.test(words);
+  return namesFault && !NEGATION.test(words) ? 'lower' : 'higher';
 }
 
 /** "pass" is the better result in either direction, whereas "true" says that the named fault occurred. */
@@ -144,6 +148,7 @@ function makeLabelsUnique(runs: readonly Run[]): void {
     if (namesakes.get(run.label) !== 1) run.label += ` (${asLabel(run.row.id.slice(-6))})`;
 }
 
+/** The entry point: gives each run its label, task, score and totals. */
 export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options: RunOptions): RunSet {
   const { scores } = options;
   const paths = relativePaths(rows.map(({ file }) => file ?? undefined));
@@ -155,6 +160,7 @@ export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options:
   const runs = rows.map((row, index): Run => {
     const attributes = attributesOfRuns[index];
     const path = paths[index];
+    // A file's path can name a run only if the file holds no other run.
     const ownFile = path && tracesPerFile.get(row.file) === 1 ? path : undefined;
     const task = taskKey === undefined ? undefined : attributeOf(attributes, taskKey);
     const folder = path && path.length > 1 ? path[0] : row.file?.split('/').at(-2);

@@ -1,4 +1,8 @@
-/** Decides, at each axis value of a sweep, whether one design wins, several tie, or the runs cannot tell. */
+/**
+ * Decides whether one design wins, several tie, or the runs cannot tell. A sweep runs every design (a variant of a
+ * scenario) with several seeds at each value of one axis, such as the number of agents, and each value gets its own
+ * verdict. `compareDesigns` is the entry point.
+ */
 import { difference, type Estimate, estimate, meanOf } from '../../statistics/interval.ts';
 import { allDesigns, type DesignLabel, type Sample, type Sweep, type SweepMetric } from './sweep.ts';
 
@@ -11,9 +15,10 @@ const RELATIVE_MARGIN = 0.1;
  */
 const isSelectionSeed = (index: number): boolean => index % 3 === 2;
 
-/** One design at one axis value. `mean` and `half` are NaN if a reported run has no value. */
+/** One design at one axis value. `mean` and `half`, its interval's half-width, are NaN if a reported run has no value. */
 export interface Result extends Estimate {
   design: DesignLabel;
+  /** The axis value. */
   at: number;
   isBaseline: boolean;
   /** Mean over the selection seeds, signed so that higher is better. */

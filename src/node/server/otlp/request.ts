@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { gunzipSync } from 'node:zlib';
-import { scanValue } from '../../../traces/jsonValues.ts';
+import { scanValue } from '../../../traces/scanJson.ts';
 import { isObject, type JsonObject } from '../../../traces/values.ts';
 import { MAX_RETAINED_SPANS, type Batch } from './feed.ts';
 import { decodeRequest, type Signal } from './protobuf.ts';

@@ -1,4 +1,8 @@
-/** Turns the attributes of a span, in any of the conventions in names.ts, into a span record. */
+/**
+ * Turns the attributes of a span into a span record: its kind (model call, tool call, agent or other), its agent,
+ * tokens and cost. `interpretSpan`, at the end, is the entry point. Each framework names its attributes
+ * differently, and names.ts maps those names to the keys that are read here.
+ */
 import { SPAN_NAME_SOURCE, type SpanKind, type SpanRecord } from '../../model.ts';
 import { addKnown, createUsage, readUsageBuckets, reportsCacheBeside, withAudio } from '../../usage.ts';
 import { asNumber, asObject, asString, parseEmbedded, shorten } from '../../values.ts';
@@ -18,6 +22,7 @@ export type SpanHeader = Pick<
   'id' | 'parentId' | 'name' | 'start' | 'end' | 'error' | 'scope' | 'resource'
 >;
 
+/** The kind according to Claude Code's span name, the Vercel AI SDK's operation, or an attribute for the kind. */
 function statedKind(name: string, attributes: SpanAttributes): SpanKind | undefined {
   if (name.startsWith(CLAUDE_CODE_PREFIX)) return CLAUDE_CODE_KINDS.get(name) ?? 'other';
   const operation = attributes.text('vercelOperation');
@@ -30,9 +35,11 @@ function statedKind(name: string, attributes: SpanAttributes): SpanKind | undefi
   return kind === undefined ? undefined : (kindNamed(kind) ?? 'other');
 }
 
+/** The kind of a span that states none, from the attributes that it has. */
 function guessKind(name: string, attributes: SpanAttributes): SpanKind {
   if (attributes.get('statedTool')) return 'tool';
   if (name.endsWith('.agent') || name.startsWith('invoke_agent')) return 'agent';
+  // Two of a provider, a model and a token count indicate a call to a model.
   const clues = [
     attributes.get('system'),
     attributes.get('model'),
@@ -87,10 +94,11 @@ function readError(attributes: SpanAttributes): string | undefined {
   return failed ? (attributes.text('errorMessage') ?? 'Error') : attributes.text('errorType');
 }
 
+/** The "writer" of "invoke_agent writer", "writer.agent" or "agent_run [writer]". */
 const agentInSpanName = (name: string): string =>
   name.replace(/^(?:invoke_agent|agent_run) |\.agent$/g, '').replace(/^\[(.+)\]$/, '$1');
 
-/** Older versions have the role only in the agent's Python representation, within the span's input. */
+/** CrewAI names a task's span after the agent's role. Older versions have it only in the input, as role='…'. */
 function crewAiRole(name: string, input: unknown): string | undefined {
   const owner = CREWAI_TASK.exec(name)?.[1];
   if (owner !== 'Task') return owner;
@@ -112,6 +120,7 @@ function completeAgentSpan(span: SpanRecord, name: string, attributes: SpanAttri
     attributes.text('agentSpan') ?? span.agentId ?? crewAiRole(name, span.input) ?? agentInSpanName(name);
   span.agentSource ??= attributes.source('agentSpan') ?? attributes.source('agentId') ?? SPAN_NAME_SOURCE;
   span.from = attributes.text('sender');
+  // The OpenAI Agents SDK gives this name to a whole run.
   if (span.agent === 'Agent workflow') span.agent = undefined;
 }
 
@@ -125,7 +134,7 @@ function readFallbackAgent(span: SpanRecord, attributes: SpanAttributes): void {
     : 'LangGraph nodes';
 }
 
-/** Also corrects the kind of a span that is only typed as an agent. */
+/** Sets the span's agent. A span that is typed as an agent without being one gets the kind 'other'. */
 function readAgent(span: SpanRecord, name: string, attributes: SpanAttributes): void {
   if (name.startsWith(CLAUDE_CODE_PREFIX)) return readClaudeCodeAgent(span, attributes);
   span.agent = attributes.text('agent');
@@ -146,6 +155,13 @@ export function transferRecipient(name: string, input: unknown): string | undefi
   if (recipient !== 'agent') return recipient;
   const args = asObject(parseEmbedded(input));
   return asString(args.agent_name ?? args.agentName) ?? recipient;
+}
+
+/** Whether a model's reply asks for a tool to be called. */
+function requestsTool(attributes: SpanAttributes): boolean {
+  if (attributes.get('toolRequest') !== undefined) return true;
+  const reasons = attributes.get('finishReason');
+  return reasons !== undefined && /tool.(?:call|use)/.test(JSON.stringify(reasons));
 }
 
 /** `containerKind` is the kind that the file gives outside the attributes, if any. */
@@ -195,15 +211,12 @@ export function interpretSpan(
     to: undefined,
   };
   readUsage(span, attributes);
-  if (kind === 'tool' && (TOOL_BOOKKEEPING.test(span.name) || (method && method !== 'tools/call')))
-    span.kind = 'other';
+  // The Model Context Protocol also has requests that call no tool, such as one that lists the tools.
+  const isOtherMcpRequest = method && method !== 'tools/call';
+  if (kind === 'tool' && (TOOL_BOOKKEEPING.test(span.name) || isOtherMcpRequest)) span.kind = 'other';
   readAgent(span, header.name, attributes);
-  if (kind === 'llm') {
-    const reasons = attributes.get('finishReason');
-    span.requestsTool =
-      attributes.get('toolRequest') !== undefined ||
-      (reasons !== undefined && /tool.(?:call|use)/.test(JSON.stringify(reasons)));
-  } else if (kind !== 'agent')
+  if (kind === 'llm') span.requestsTool = requestsTool(attributes);
+  else if (kind !== 'agent')
     span.to = attributes.text('recipient') ?? transferRecipient(span.name, span.input);
   return span;
 }

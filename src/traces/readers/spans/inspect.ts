@@ -20,6 +20,9 @@ const ATTACHMENT = 'attachment://';
 const errorText = (error: unknown): string | undefined =>
   error ? (asString(error) ?? asString(asObject(error).message) ?? 'Error') : undefined;
 
+/**
+ * Turns the events of one sample into spans. Those of scorers, which grade the sample afterwards, are left out.
+ */
 class Transcript {
   readonly spans: SpanRecord[] = [];
   scorerCalls = 0;
@@ -27,7 +30,8 @@ class Transcript {
   /** Older logs mark a scorer with step events instead of a span. */
   private isScoring = false;
   private readonly open = new Map<unknown, SpanRecord>();
-  private readonly toolSpans = new Set<SpanRecord>();
+  /** Spans of tools whose call has not been read yet. */
+  private readonly unfilledToolSpans = new Set<SpanRecord>();
   private readonly scorerSpans = new Set<unknown>();
   private readonly attachments: JsonObject;
 
@@ -63,15 +67,21 @@ class Transcript {
   }
 
   private add(event: JsonObject, parentId?: string): void {
-    if (event.event === 'span_begin') this.begin(event);
-    else if (event.event === 'span_end') {
+    const kind = event.event;
+    if (kind === 'span_begin') {
+      this.begin(event);
+    } else if (kind === 'span_end') {
       const span = this.open.get(event.id);
       if (span) span.end = asTime(event.timestamp);
-    } else if (event.event === 'step' && event.type === 'scorer') this.isScoring = event.action === 'begin';
-    else if (this.isScoring || this.scorerSpans.has(parentId))
-      this.scorerCalls += Number(event.event === 'model');
-    else if (event.event === 'model') this.addModelCall(event, parentId);
-    else if (event.event === 'tool') this.addToolCall(event, parentId);
+    } else if (kind === 'step' && event.type === 'scorer') {
+      this.isScoring = event.action === 'begin';
+    } else if (this.isScoring || this.scorerSpans.has(parentId)) {
+      if (kind === 'model') this.scorerCalls += 1;
+    } else if (kind === 'model') {
+      this.addModelCall(event, parentId);
+    } else if (kind === 'tool') {
+      this.addToolCall(event, parentId);
+    }
   }
 
   private begin(event: JsonObject): void {
@@ -90,7 +100,7 @@ class Transcript {
       agentSource: SPAN_NAME_SOURCE,
     });
     this.open.set(id, span);
-    if (type === 'tool') this.toolSpans.add(span);
+    if (type === 'tool') this.unfilledToolSpans.add(span);
   }
 
   private addModelCall(event: JsonObject, parentId?: string): void {
@@ -126,9 +136,9 @@ class Transcript {
       to: transferRecipient(name, event.arguments),
     };
     // A tool's span holds both this event and the agent that the tool runs.
-    const own = this.open.get(parentId);
-    const tool =
-      own && this.toolSpans.delete(own) ? Object.assign(own, call) : this.push(event, { parentId, ...call });
+    const parent = this.open.get(parentId);
+    const fillsParent = parent !== undefined && this.unfilledToolSpans.delete(parent);
+    const tool = fillsParent ? Object.assign(parent, call) : this.push(event, { parentId, ...call });
     // Older logs nest the events of a tool.
     for (const nested of asObjects(event.events)) this.add(nested, tool.id);
   }

@@ -1,4 +1,7 @@
-/** GenAI events, which OpenTelemetry sends as log records: messages, details of calls and evaluation results. */
+/**
+ * Reads the events about generative AI that OpenTelemetry sends as log records: messages, details of calls and
+ * evaluation results. `logEvents` parses them, and `attachEvents` merges them into the spans that they describe.
+ */
 import type { Label, SpanRecord } from '../../model.ts';
 import { asNumber, asObject, asObjects, asString, getOrCreate, type JsonObject } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
@@ -82,8 +85,8 @@ function withEvents(span: SpanRecord, events: readonly SpanRecord[]): SpanRecord
   const merged = { ...span };
   for (const field of ['input', 'output'] as const) {
     const parts = events.flatMap((event) => event[field] ?? []);
-    if (parts.length > 0)
-      merged[field] ??= parts.length === 1 && typeof parts[0] === 'string' ? parts[0] : parts;
+    const isOneText = parts.length === 1 && typeof parts[0] === 'string';
+    if (parts.length > 0) merged[field] ??= isOneText ? parts[0] : parts;
   }
   for (const event of events) {
     if (!merged.usage && event.usage) {
