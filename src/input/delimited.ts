@@ -82,7 +82,8 @@ export function detectDelimiter(lines: readonly string[]): Delimiter {
       .map((line) => splitRecord(line, delimiter)?.length ?? 1)
       .filter((width) => width > 1);
     const { count } = mostFrequent(widths);
-    if (2 * widths.length < lines.length || count <= bestCount) continue;
+    const splitsHalf = widths.length >= lines.length / 2;
+    if (!splitsHalf || count <= bestCount) continue;
     best = delimiter;
     bestCount = count;
   }
@@ -99,7 +100,8 @@ function findClosingLine(lines: readonly string[], from: number, delimiter: Deli
     const text = lines[at].replaceAll('""', '');
     const close = text.indexOf('"');
     if (close < 0) continue;
-    return at - from < MAX_LOOSE_LINES || (text[close + 1] ?? delimiter) === delimiter ? at : -1;
+    const endsCell = close === text.length - 1 || text[close + 1] === delimiter;
+    return endsCell || at - from < MAX_LOOSE_LINES ? at : -1;
   }
   return -1;
 }
@@ -114,9 +116,11 @@ export function readRows(text: string, delimiter: Delimiter, shouldSkip = isComm
     let record = lines[i];
     let cells = splitRecord(record, delimiter);
     let openCells = 0;
+    // A quote is open, so the record takes in the following lines up to the one that closes it.
     while (cells === null) {
       const end = findClosingLine(lines, i + 1, delimiter);
-      if (end < 0 || ++openCells > MAX_LOOSE_LINES)
+      openCells += 1;
+      if (end < 0 || openCells > MAX_LOOSE_LINES)
         throw new RangeError(`line ${line}: unclosed quote; expected a matching "`);
       record += `\n${lines.slice(i + 1, end + 1).join('\n')}`;
       i = end;
@@ -149,12 +153,13 @@ export class UnknownColumnError extends RangeError {}
 
 /** The index of a column that is given by name or by position from 1. `field` names the option in an error. */
 export function findColumn(names: readonly string[], wanted: string, field: string): number {
-  const index = [
-    names.indexOf(wanted),
-    names.findIndex((name) => columnKey(name) !== '' && columnKey(name) === columnKey(wanted)),
-    /^\d+$/.test(wanted) ? Number(wanted) - 1 : -1,
-  ].find((i) => i >= 0 && i < names.length);
-  if (index !== undefined) return index;
+  const byName = names.indexOf(wanted);
+  if (byName >= 0) return byName;
+  const key = columnKey(wanted);
+  const byKey = key === '' ? -1 : names.findIndex((name) => columnKey(name) === key);
+  if (byKey >= 0) return byKey;
+  const position = Number(wanted);
+  if (/^\d+$/.test(wanted) && position >= 1 && position <= names.length) return position - 1;
   throw new UnknownColumnError(
     `${field}: ${quote(wanted)}; expected one of the columns ${listSome(names.map(quote), 20)}, or its position from 1`,
   );

@@ -97,11 +97,13 @@ export function readProviderUsage(value: unknown): Usage | undefined {
 export function readUsageBuckets(value: unknown): Usage | undefined {
   const counts = asObject(parseEmbedded(value));
   if ('prompt_tokens' in counts) return readProviderUsage(counts);
-  const sum = (pattern: RegExp): number | null =>
-    Object.entries(counts).reduce<number | null>(
-      (total, [key, count]) => (pattern.test(key) ? addKnown(total, asNumber(count)) : total),
-      null,
-    );
+  const sum = (bucketName: RegExp): number | null => {
+    let total: number | null = null;
+    for (const [key, count] of Object.entries(counts))
+      if (bucketName.test(key)) total = addKnown(total, asNumber(count));
+    return total;
+  };
+  // Totals and details repeat tokens that other buckets hold.
   const usage = createUsage(
     sum(/^(?!total|prompt_details|completion_details).*input/),
     sum(/^(?!total|prompt_details|completion_details).*output/),

@@ -14,7 +14,15 @@ const objectAt = (value: unknown): JsonObject => (isObject(value) ? value : {});
 const PROVIDER_ERROR = 2;
 
 /** promptfoo gives each repeat of a test a new index, so tasks are identified by their variables and assertions. */
+function identifyPromptfooTask(row: JsonObject): string {
+  const test = objectAt(row.testCase);
+  const variables = Object.entries(objectAt(test.vars ?? row.vars));
+  const ownVariables = variables.filter(([name]) => !name.startsWith('__'));
+  return JSON.stringify([test.description, ownVariables, test.assert, test.options]);
+}
+
 function readPromptfoo(json: unknown): JsonObject[] | null {
+  // The rows are the document itself, its `results`, or its `results.results`.
   const { results } = objectAt(json);
   const rows = objectsIn([json, results, objectAt(results).results].find(Array.isArray));
   if (rows.length === 0 || !rows.every((row) => 'success' in row && 'vars' in row && 'provider' in row))
@@ -26,13 +34,10 @@ function readPromptfoo(json: unknown): JsonObject[] | null {
     JSON.stringify([objectAt(provider).label || objectAt(provider).id, objectAt(prompt).label]);
   const indexCounts = rollup(rows, (own) => new Set(own.map(({ promptIdx }) => promptIdx)).size, labelsOf);
   return rows.map((row) => {
-    const [test, provider, response, prompt] = [row.testCase, row.provider, row.response, row.prompt].map(
-      objectAt,
-    );
-    const variables = Object.entries(objectAt(test.vars ?? row.vars)).filter(
-      ([name]) => !name.startsWith('__'),
-    );
-    const identity = JSON.stringify([test.description, variables, test.assert, test.options]);
+    const provider = objectAt(row.provider);
+    const response = objectAt(row.response);
+    const prompt = objectAt(row.prompt);
+    const identity = identifyPromptfooTask(row);
     if (!tasks.has(identity)) tasks.set(identity, `test ${tasks.size + 1}`);
     return {
       task: tasks.get(identity),
@@ -76,9 +81,12 @@ function readEvalEvents(json: unknown): JsonObject[] | null {
 /** EvalPlus's earlier layout has one list of `[status, details]` for each suite of tests. */
 function listEvalPlusSamples(written: unknown): JsonObject[] {
   if (Array.isArray(written)) return objectsIn(written);
-  const [base, plus] = [objectAt(written).base, objectAt(written).plus].map((suite): unknown[] =>
-    Array.isArray(suite) ? suite.map((result) => (Array.isArray(result) ? result[0] : undefined)) : [],
-  );
+  const listStatuses = (suite: unknown): unknown[] => {
+    if (!Array.isArray(suite)) return [];
+    return suite.map((result) => (Array.isArray(result) ? result[0] : undefined));
+  };
+  const base = listStatuses(objectAt(written).base);
+  const plus = listStatuses(objectAt(written).plus);
   return base.map((status, i) => ({ base_status: status, plus_status: plus[i] }));
 }
 

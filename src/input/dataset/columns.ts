@@ -26,6 +26,8 @@ export const MAX_NUMERIC_CLASSES = 20;
 /** Up to this many distinct words among numbers are typing errors, unless they repeat like categories. */
 const MAX_STRAY_WORDS = 5;
 const MIN_ROWS_FOR_COUNTER = 10;
+const ID_WORDS = new Set(['id', 'uuid', 'guid']);
+const NUMBERING_WORDS = new Set(['no', 'nr', 'number', 'index', 'idx', 'key', 'serial']);
 
 export const isBoolean = (cell: string): boolean => /^(?:true|false)$/i.test(cell);
 
@@ -64,10 +66,11 @@ function isIdentifier(column: Column, values: readonly string[], table: DataTabl
   if (table.names.length <= 2 || (type === 'number' && !isInteger)) return false;
   const words = splitName(name);
   const uniqueShare = distinct / Math.min(filled, SAMPLE_SIZE);
-  if ([words[0], words.at(-1)].some((word) => /^(?:id|uuid|guid)$/.test(word ?? '')))
-    return uniqueShare > 0.5;
-  if (/^(?:no|nr|number|index|idx|key|serial)$/.test(words.at(-1) ?? '') && filled >= MIN_ROWS_FOR_COUNTER)
-    return uniqueShare > 0.9;
+  const firstWord = words.at(0) ?? '';
+  const lastWord = words.at(-1) ?? '';
+  // The weaker the hint in the name, the more of the values must be unique.
+  if (ID_WORDS.has(firstWord) || ID_WORDS.has(lastWord)) return uniqueShare > 0.5;
+  if (NUMBERING_WORDS.has(lastWord) && filled >= MIN_ROWS_FOR_COUNTER) return uniqueShare > 0.9;
   // Without such a name, only a first column of numbers can be one.
   if (index > 0 || type !== 'number') return false;
   const isSerialNumber = !table.hasHeader && uniqueShare > 0.9 && values.every((value) => value.length >= 5);
@@ -92,20 +95,21 @@ export function describeColumns(table: DataTable): Column[] {
     const seen = new Set<string>();
     for (const { cells } of table.rows) {
       if (isMissing(cells[index])) continue;
-      if (values.push(cells[index]) <= SAMPLE_SIZE) seen.add(cells[index]);
+      values.push(cells[index]);
+      if (values.length <= SAMPLE_SIZE) seen.add(cells[index]);
     }
-    const isMarked = header.endsWith(CATEGORY_SUFFIX);
-    const name = isMarked ? header.slice(0, -CATEGORY_SUFFIX.length) : header;
+    const isDeclaredCategory = header.endsWith(CATEGORY_SUFFIX);
+    const name = isDeclaredCategory ? header.slice(0, -CATEGORY_SUFFIX.length) : header;
     const column: Column = {
       index,
       // The engine needs a name that cannot be mistaken for a sample.
       name: name === '' || isNumeric(name) ? `column ${name || index + 1}` : name,
-      type: isMarked ? 'category' : inferType(values, seen.size),
+      type: isDeclaredCategory ? 'category' : inferType(values, seen.size),
       filled: values.length,
       distinct: seen.size,
       isInteger: values.every((cell) => /^-?\d+(?:[.,]0+)?$/.test(cell) || isBoolean(cell)),
     };
-    if (!isMarked && column.type !== 'empty' && isIdentifier(column, values, table))
+    if (!isDeclaredCategory && column.type !== 'empty' && isIdentifier(column, values, table))
       column.type = 'identifier';
     return column;
   });

@@ -73,6 +73,7 @@ export function normalizeDataset(text: string, report: ImportReport, choice: Col
   const selection = selectColumns(table, choice, report);
   const { target, features } = selection;
   const samples = readSamples(table, selection, report);
+  // If the header lists the names of the classes, the last column holds indices into that list.
   const last = features.length;
   if (table.classNames && target.index === table.names.length - 1)
     for (const sample of samples) sample[last] = table.classNames[Number(sample[last])] ?? sample[last];
@@ -80,16 +81,22 @@ export function normalizeDataset(text: string, report: ImportReport, choice: Col
   report.target = target.name;
   const header = features.map(({ name, type }) => (type === 'category' ? name + CATEGORY_SUFFIX : name));
   const normalized = toCsv([[...header, target.name], ...samples]);
-  const { classes, labels, numbers } = atOnce(givenTables.read(normalized));
   report.counts = { samples: samples.length, features: features.length };
-  if (classes.length > 0 && (!numbers || classes.length <= MAX_NUMERIC_CLASSES))
-    report.counts.classes = classes.length;
-  const rare = classes.filter((_, i) => labels.indexOf(i) === labels.lastIndexOf(i));
-  if (!numbers && rare.length > 0)
-    report.warnings.push(`Classes with only one sample: ${listSome(rare.map(quote))}.`);
+  reportClasses(normalized, report);
+  return normalized;
+}
+
+/** Reads the finished CSV as the engine will, and reports the classes of its target. */
+function reportClasses(csv: string, report: ImportReport): void {
+  // `labels` has each sample's index in `classes`. `numbers` is set if the target is numeric.
+  const { classes, labels, numbers } = atOnce(givenTables.read(csv));
+  const isQuantity = numbers && classes.length > MAX_NUMERIC_CLASSES;
+  if (classes.length > 0 && !isQuantity) report.counts.classes = classes.length;
+  const singletons = classes.filter((_, i) => labels.indexOf(i) === labels.lastIndexOf(i));
+  if (!numbers && singletons.length > 0)
+    report.warnings.push(`Classes with only one sample: ${listSome(singletons.map(quote))}.`);
   if (new Set(classes.map((name) => name.toLowerCase())).size < classes.length)
     report.warnings.push('Some class names differ only in case and are treated as different classes.');
-  return normalized;
 }
 
 /** Normalizes the triage environment's patient table, whose header says which class is the sick one. */

@@ -2,6 +2,7 @@
 import { columnKey, countFilled, isIndexName, type TextRow } from '../delimited.ts';
 import { isNumeric } from '../numbers.ts';
 
+/** Names of the two endpoint columns, in the form of `columnKey`: "src", "FromNodeId", "target_name" and so on. */
 const SOURCE =
   /^(?:node|id)?(?:source|src|from|origin|start|sender|caller|parent|head|follower|ego|u|i)(?:node|vertex|agent)?(?:id|name)?$/;
 const TARGET =
@@ -36,13 +37,15 @@ export function findEndpointColumns(cells: readonly string[]): { source: number;
 function isNumberedPair(names: readonly string[], body: readonly TextRow[]): boolean {
   const [first, second] = names.map(columnKey);
   const stem = first.slice(0, -1);
-  return (
-    /^\p{L}+$/u.test(stem) &&
-    ['12', '01', 'ab', 'xy'].some(([a, b]) => first === stem + a && second === stem + b) &&
-    !body.some(({ cells }) =>
-      cells.some((cell) => /^\p{L}{1,20}\d+$/u.test(cell) && cell.startsWith(names[0].slice(0, -1))),
-    )
+  const hasPairedEndings = ['12', '01', 'ab', 'xy'].some(
+    ([a, b]) => first === stem + a && second === stem + b,
   );
+  if (!hasPairedEndings || !/^\p{L}+$/u.test(stem)) return false;
+  // If "node3" appears below, then "node1, node2" is an edge.
+  const writtenStem = names[0].slice(0, -1);
+  const isNamedAlike = (cell: string): boolean =>
+    /^\p{L}{1,20}\d+$/u.test(cell) && cell.startsWith(writtenStem);
+  return !body.some(({ cells }) => cells.some(isNamedAlike));
 }
 
 /** ",0,1,2": what pandas writes above an index and unnamed columns. */
@@ -62,8 +65,10 @@ function findHeaderByNames(rows: readonly TextRow[]): EdgeHeader | null {
     const isStandard = /^(?:source|from|src),(?:target|to|dst)$/i.test(names.join());
     const followsEdges = row > 0 && rows.slice(0, row).every((above) => countFilled(above) === cells.length);
     if (followsEdges || (rows.length === 1 && !isStandard)) break;
-    if ((isStandard && row === 0) || !appearsElsewhere(rows, row, names))
-      return { row, ...columns, isInferred: names[0].length === 1 };
+    const isCertain = isStandard && row === 0;
+    if (!isCertain && appearsElsewhere(rows, row, names)) continue;
+    // Single letters such as "u, v" could also be nodes.
+    return { row, ...columns, isInferred: names[0].length === 1 };
   }
   return null;
 }

@@ -1,4 +1,8 @@
-/** Reads the statements of a Mermaid flowchart. */
+/**
+ * Parses the statements of a Mermaid flowchart by recursive descent, and reports its nodes, links and subgraphs to
+ * a listener. The patterns with the flag `y` are its tokens: `FlowchartReader.match` tries one at the current
+ * position, and advances if it fits.
+ */
 import { quote } from '../report.ts';
 import {
   type DiagramLink,
@@ -11,13 +15,22 @@ import {
 const SEPARATORS = /[\s;]*/y;
 const SPACES = /[ \t]*/y;
 const STATEMENT_END = /[ \t]*(?:[;\n]|(?=%%)|$)/y;
-/** Comments, styles and other statements that do not affect the graph. */
-const IGNORED =
-  /%%\{[^]*?\}%%|%%.*|accDescr\s*\{[^}]*\}|(?:accTitle|accDescr)\s*:.*|(?:classDef|class|style|linkStyle|click|direction)[ \t]+(?![-=&])(?:"[^"\n]*"|[^;\n])*/y;
+/** Statements that do not affect the graph. */
+const IGNORED = [
+  // A directive, and a comment.
+  /%%\{[^]*?\}%%|%%.*/y,
+  // A title or description for screen readers.
+  /accDescr\s*\{[^}]*\}|(?:accTitle|accDescr)\s*:.*/y,
+  // A keyword with its arguments, unless a link follows, which makes the word a node's id.
+  /(?:classDef|class|style|linkStyle|click|direction)[ \t]+(?![-=&])(?:"[^"\n]*"|[^;\n])*/y,
+];
 /** "class a,b name" or "style a fill:#fff". */
 const STYLE = /^(?:class|style)[ \t]+((?:[^\s,]+,[ \t]*)*[^\s,]+)[ \t]+(\S.*)/;
 const MAX_STYLE_LENGTH = 2000;
 const SUBGRAPH_END = /end(?=[ \t]*(?:[;\n]|%%|$))/y;
+/**
+ * Captures the heading after "subgraph". A semicolon in quotes or in an entity such as "&amp;" does not end it.
+ */
 const SUBGRAPH = /subgraph(?![^\s;])[ \t]*((?:"[^"]*"|[#&]\w{1,10};|[^;\n]){0,2000})/y;
 /** A hyphen belongs to an id unless it starts a link. LangGraph escapes other characters, as in "a\3ab". */
 const NODE_ID = /(?:[^\s[\](){}<>|&;:@"=~%-]|-(?![-.>])|:(?!::)){1,500}/y;
@@ -34,7 +47,9 @@ const SHAPES = [
 const CLOSING_BRACKETS: Readonly<Record<string, string | undefined>> = { '[': ']', '(': ')', '{': '}' };
 /** "@{ shape: diamond, label: Check }" after a node. */
 const METADATA = /@\{((?:"[^"]*"|[^}"]){0,2000})\}/y;
+/** Captures a key, and its value in double quotes, single quotes or none. */
 const METADATA_ENTRY = /\b(\w{1,20})"?:[ \t]*(?:"([^"]*)"|'([^']*)'|([^,\n]*))/g;
+/** The ":::name" that gives a node a style class. */
 const CLASS_NAME = /:::(\w+(?:-\w+)*)/y;
 /** The "e1@" of "a e1@--> b". */
 const EDGE_ID = /\w+@(?=[-=<~])/y;
@@ -94,8 +109,16 @@ function readSubgraphHeading(heading: string): DiagramNode {
  * Whether a label without quotes has run on to the closing bracket of a later node. A line break, a link or an
  * opening bracket can each be meant as text, but hardly two of them.
  */
-const runsOn = (label: string, bracket: string): boolean =>
-  [label.includes('\n'), /--[->]|==>|\.->/.test(label), label.includes(bracket)].filter(Boolean).length > 1;
+function runsOn(label: string, bracket: string): boolean {
+  const hasLink = /--[->]|==>|\.->/.test(label);
+  const signs = [label.includes('\n'), hasLink, label.includes(bracket)];
+  return signs.filter(Boolean).length >= 2;
+}
+
+function countArrowheads(link: string): number {
+  if (!link.endsWith('>')) return 0;
+  return link.startsWith('<') ? 2 : 1;
+}
 
 class FlowchartReader {
   private readonly text: string;
@@ -113,20 +136,25 @@ class FlowchartReader {
   }
 
   readStatements(): void {
-    while (this.match(SEPARATORS) && this.position < this.text.length) {
-      const heading = this.match(SUBGRAPH)?.[1];
-      if (heading !== undefined) {
-        const group = readSubgraphHeading(heading);
-        this.groupIds.add(group.id);
-        this.listener.onGroup(group, this.openGroups);
-        this.openGroups.push(group.id);
-      } else if (this.match(SUBGRAPH_END)) this.openGroups.pop();
-      else {
-        const ignored = this.match(IGNORED)?.[0];
-        if (ignored === undefined) this.readChain();
-        else this.readStyle(ignored);
-      }
+    while (this.match(SEPARATORS) && this.position < this.text.length) this.readStatement();
+  }
+
+  private readStatement(): void {
+    const heading = this.match(SUBGRAPH)?.[1];
+    if (heading !== undefined) {
+      const group = readSubgraphHeading(heading);
+      this.groupIds.add(group.id);
+      this.listener.onGroup(group, this.openGroups);
+      this.openGroups.push(group.id);
+      return;
     }
+    if (this.match(SUBGRAPH_END)) {
+      this.openGroups.pop();
+      return;
+    }
+    const ignored = this.matchFirst(IGNORED);
+    if (ignored) this.readStyle(ignored[0]);
+    else this.readChain();
   }
 
   private readStyle(statement: string): void {
@@ -166,7 +194,7 @@ class FlowchartReader {
     return {
       label: label && toPlainText(label.replaceAll('"', '')),
       isDotted: /^[<ox]?-\./.test(link),
-      arrowheads: link.endsWith('>') ? 1 + Number(link.startsWith('<')) : 0,
+      arrowheads: countArrowheads(link),
     };
   }
 
@@ -181,6 +209,7 @@ class FlowchartReader {
     const [id] = this.match(NODE_ID) ?? this.fail('a node id');
     const brackets = this.text.slice(this.position, this.position + 2);
     const written = this.readLabel();
+    // A class may stand before or after the metadata.
     this.readClass(id);
     const entries = readEntries(this.match(METADATA)?.[1] ?? '');
     this.readClass(id);
@@ -198,8 +227,7 @@ class FlowchartReader {
     const start = this.position;
     const quoted = this.match(QUOTED_SHAPE)?.[1];
     if (quoted !== undefined) return quoted;
-    let label: string | undefined;
-    for (const shape of SHAPES) label ??= this.match(shape)?.[1];
+    const label = this.matchFirst(SHAPES)?.[1];
     const bracket = this.text[start];
     const closing = CLOSING_BRACKETS[bracket];
     if (!closing) return label;
@@ -217,6 +245,14 @@ class FlowchartReader {
     const match = pattern.exec(this.text);
     if (match) this.position = pattern.lastIndex;
     return match;
+  }
+
+  private matchFirst(patterns: readonly RegExp[]): RegExpExecArray | null {
+    for (const pattern of patterns) {
+      const match = this.match(pattern);
+      if (match) return match;
+    }
+    return null;
   }
 
   private describeProblem(position: number, expected: string): string {

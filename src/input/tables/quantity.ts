@@ -10,18 +10,18 @@ export interface Quantity {
 }
 
 const MAX_CELL_LENGTH = 60;
+const TIME_UNITS = [
+  { seconds: 1e-9, names: 'ns nsec nanos nanosecond nanoseconds' },
+  { seconds: 1e-6, names: 'us µs μs usec micros microsecond microseconds' },
+  { seconds: 1e-3, names: 'ms msec msecs millis millisecond milliseconds' },
+  { seconds: 1, names: 's sec secs second seconds' },
+  { seconds: 60, names: 'm min mins minute minutes' },
+  { seconds: 3600, names: 'h hr hrs hour hours' },
+  { seconds: 86_400, names: 'd day days' },
+];
+/** The length of a unit of time, by any of its names. */
 const SECONDS = new Map(
-  (
-    [
-      [1e-9, 'ns nsec nanos nanosecond nanoseconds'],
-      [1e-6, 'us µs μs usec micros microsecond microseconds'],
-      [1e-3, 'ms msec msecs millis millisecond milliseconds'],
-      [1, 's sec secs second seconds'],
-      [60, 'm min mins minute minutes'],
-      [3600, 'h hr hrs hour hours'],
-      [86_400, 'd day days'],
-    ] as const
-  ).flatMap(([factor, names]) => names.split(' ').map((name): [string, number] => [name, factor])),
+  TIME_UNITS.flatMap(({ seconds, names }) => names.split(' ').map((name) => [name, seconds] as const)),
 );
 const PREFIXES = 'KMGT';
 /** The dimension of all units of time. Other dimensions are units in lower case, so none can equal it. */
@@ -35,8 +35,19 @@ const CLOCK = /^(?:(\d+)(?:-| days?,? ))?(?:(\d+):)?(\d+):([0-5]\d(?:[.,]\d+)?)$
 /** The "1m" or the "30.5s" of "1m30.5s". */
 const DURATION_PART = /(\d[\d.,]{0,15}) ?([a-zµμ]{1,7}) ?/g;
 
+const APPROXIMATELY = /^[~≈] ?/;
+const FINAL_REMARK = / ?\([^()]{1,40}\)$/;
+const PLUS_MINUS = / ?(?:±|\+\/?-) ?/;
+/** Captures a prefix and the rest of the unit, if no letter follows the prefix: "k/s", but not "kB". */
+const PREFIX_AS_FACTOR = /^([kKMG])(?![\p{L}]) ?(.*)$/u;
+/** Captures the prefix, the "i" for powers of 1024, and the base of a unit such as "MiB" or "GFLOPS". */
+const SIZE_UNIT = /^([kKMGT]?)(i?)(B|bit|ops|flops?|FLOPS?)$/;
+/** A rate that is written without a slash, such as "qps" or "kHz". */
+const RATE_UNIT = /^[kmg]?(?:[rqtf]ps|bps|hz|iops|flops)$/i;
+
 /** 1 for "k", 2 for "M" and so on, and 0 without a prefix. */
 const powerOf = (prefix: string): number => (prefix ? PREFIXES.indexOf(prefix.toUpperCase()) + 1 : 0);
+/** A duration of several parts has no single number as written, so all of it goes into the scale. */
 const inSeconds = (seconds: number): Quantity => ({ digits: '1', scale: seconds, unit: 's' });
 const toNumber = (digits = '0'): number => Number(digits.replace(',', '.'));
 
@@ -60,16 +71,13 @@ function parseDuration(text: string): Quantity | null {
 export function parseQuantity(cell: string): Quantity | null {
   if (isNumeric(cell)) return { digits: cell, scale: 1, unit: '' };
   if (cell.length > MAX_CELL_LENGTH || !/\d/.test(cell)) return null;
-  const [value, spread = ''] = cell
-    .replace(/^[~≈] ?/, '')
-    .replace(/ ?\([^()]{1,40}\)$/, '')
-    .split(/ ?(?:±|\+\/?-) ?/);
+  const [value, spread = ''] = cell.replace(APPROXIMATELY, '').replace(FINAL_REMARK, '').split(PLUS_MINUS);
   const [, currency, digits, ownUnit] = NUMBER_AND_UNIT.exec(value) ?? [];
   if (digits === undefined || !isNumeric(digits)) return parseDuration(value);
   // In "12.3 ± 0.4 ms" the unit follows the spread, but in "12.3 ± 3%" it is the spread's own.
-  const written = ownUnit ?? NUMBER_AND_UNIT.exec(spread)?.[3]?.replace('%', '') ?? '';
-  // A prefix counts as a factor only if no letter follows it: "1.2k/s", but not "1.2 kB".
-  const [, prefix = '', unit = written] = /^([kKMG])(?![\p{L}]) ?(.*)$/u.exec(written) ?? [];
+  const spreadUnit = NUMBER_AND_UNIT.exec(spread)?.[3] ?? '';
+  const written = ownUnit ?? spreadUnit.replace('%', '');
+  const [, prefix = '', unit = written] = PREFIX_AS_FACTOR.exec(written) ?? [];
   return { digits, scale: 1000 ** powerOf(prefix), unit: currency || unit.replace(/^x$/i, '×') };
 }
 
@@ -82,7 +90,7 @@ interface Measure {
 function measureOf(unit: string): Measure {
   const seconds = SECONDS.get(unit.toLowerCase());
   if (seconds) return { dimension: DURATION, factor: seconds };
-  const [, prefix, binary, base] = /^([kKMGT]?)(i?)(B|bit|ops|flops?|FLOPS?)$/.exec(unit) ?? [];
+  const [, prefix, binary, base] = SIZE_UNIT.exec(unit) ?? [];
   if (base) return { dimension: base.toLowerCase(), factor: (binary ? 1024 : 1000) ** powerOf(prefix) };
   // "1 thread" and "2 threads" have one unit.
   return { dimension: unit.toLowerCase().replace(/s$/, ''), factor: 1 };
@@ -104,7 +112,7 @@ export function conversionFactor(from: string, to: string): number {
 /** Whether a unit is a duration, such as "ms" or "ns/op", or something per duration. */
 export function classifyUnit(unit: string): 'time' | 'rate' | undefined {
   const [numerator, ...denominators] = unit.split('/').map((part) => measureOf(part.trim()).dimension);
-  if (denominators.includes(DURATION) || /^[kmg]?(?:[rqtf]ps|bps|hz|iops|flops)$/i.test(unit)) return 'rate';
+  if (denominators.includes(DURATION) || RATE_UNIT.test(unit)) return 'rate';
   return numerator === DURATION ? 'time' : undefined;
 }
 

@@ -94,6 +94,7 @@ async function runMissing(
   const progress = new Progress(definition, planned, shard === undefined ? undefined : parseShard(shard));
   preflight(definition, cells, Math.min(options.threads, progress.size), warnings, onNotice);
   const header = createHeader(definition, cells.length, shard);
+  // `failure` rejects if a thread fails, so each wait below races it.
   const { runners, failure, close } = createThreadPool(Math.min(options.threads, progress.size));
   let writer: TableWriter | undefined;
   try {
@@ -147,6 +148,7 @@ function preflight(
       ', ',
     );
     withContext(label, () => checkMemory(completeScenario(normalized.scenario), threads));
+    // Every cell (one design at one point) is validated, but simulations are built only while there is time.
     deadline ??= performance.now() + PREFLIGHT_MS;
     if (performance.now() > deadline) continue;
     const open = () => watch(normalized.scenario, () => openWorld(normalized.scenario, commands));

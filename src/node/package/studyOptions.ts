@@ -53,6 +53,10 @@ export interface StudyOptions
   closer?: number;
 }
 
+const DEFAULT_SEEDS = 20;
+/** The default for a study that stops by itself, at a precision (`until`) or a time limit. */
+const DEFAULT_MAX_SEEDS = 200;
+
 /** The labels of a question's designs, by id. */
 export type DesignLabels = ReadonlyMap<string, string>;
 
@@ -83,19 +87,23 @@ export function defineStudy(options: StudyOptions): {
     timeLimit = options.spend,
     seconds = defaults?.seconds,
   } = options;
+  // The question's axis is varied unless the user gives points or fixes its value.
   const defaultAxes = Object.entries(points ? {} : (defaults?.vary ?? {})).filter(([path]) => !(path in set));
+  // `typedValues`, `typedDesigns` and `typedAxes` convert values to the types of the parameters that they set.
   const written = defaults?.scenario ?? scenario;
   const base = patched(written, typedValues(written, set));
   const designPatches = options.designs
     ? typedDesigns(base, options.designs)
     : (defaults?.designs ?? { [DEFAULT_DESIGN]: {} });
+  const stopsEarly = until !== undefined || timeLimit !== undefined;
+  // The definition is stored in the table's header, so an option that is not given leaves no key.
   const definition: Study = {
     scenario: base,
     ...(commands.length > 0 && { commands }),
     vary: options.vary ? typedAxes(base, designPatches, options.vary) : Object.fromEntries(defaultAxes),
     ...(points && { points }),
     designs: designPatches,
-    seeds: options.seeds ?? (until !== undefined || timeLimit !== undefined ? 200 : 20),
+    seeds: options.seeds ?? (stopsEarly ? DEFAULT_MAX_SEEDS : DEFAULT_SEEDS),
     ...(until !== undefined && { until }),
     measure: options.measure ?? defaults?.measure ?? [],
     ...(!options.designs && defaults?.called && { called: defaults.called }),

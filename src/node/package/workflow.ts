@@ -1,5 +1,7 @@
 /**
  * The library's `learnWorkflow`: validates the settings, learns a workflow from traces, and reports its prediction.
+ * A workflow's width is the number of copies of a step that it fans out to. The pilot is the recorded runs from
+ * which it is learned.
  */
 import { learnedWorkflowDocument } from '../../content/documents/learnedWorkflow.ts';
 import { defaultsOf, integer, type Param } from '../../engine/contract/params.ts';

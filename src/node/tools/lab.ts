@@ -1,4 +1,7 @@
-/** `npm run lab`: an adapter over the study runner. */
+/**
+ * `npm run lab`: a development script that runs a scenario over the values of one parameter (`--sweep`, the rows)
+ * and optionally a second (`--against`, the columns), and prints tables of means.
+ */
 import { readFileSync } from 'node:fs';
 import { Command } from 'commander';
 import { formatColumns } from '../cli/text/columns.ts';

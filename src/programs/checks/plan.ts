@@ -1,6 +1,7 @@
 /**
- * Works out what all trials of a Check share: the goals that the program must meet, the environment that exercises
- * them, and the numbers of agents. "Work" means the updates to broadcast or the client requests to serve.
+ * Check tests a user's program in many runs with random faults, called trials. This works out what all trials
+ * share: the goals that the program must meet, the environment that exercises them, and the numbers of agents.
+ * "Work" means the updates to broadcast or the client requests to serve.
  */
 import {
   type ProgramModule,
@@ -49,6 +50,7 @@ export interface CheckPlan {
   choosesClients: boolean;
   /** What a run without faults showed about the program. Null if the protocol is not a program. */
   pilot: Pilot | null;
+  /** A run yields to its caller whenever this returns true. */
   isLate?: () => boolean;
 }
 
@@ -118,6 +120,7 @@ function findWorkload(goals: readonly ProtocolGoal[]): CheckPlan['workload'] {
 }
 
 export function* planCheck(request: CheckRequest, isLate?: () => boolean): Resumable<CheckPlan> {
+  // `varies` says what the user has left for Check to choose.
   const { settings, varies } = request;
   // The scenario's own faults would never stop, so that liveness could not be checked.
   const { faults: _faults, ...given } = normalizeScenario(request.scenario).scenario as unknown as Scenario;

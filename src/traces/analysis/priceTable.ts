@@ -6,6 +6,7 @@ import type { ListPrice, PriceQuery } from './cost.ts';
 /** The table has no date of its own. This is the day on which this version was published; update both together. */
 export const PRICE_TABLE = { name: '@pydantic/genai-prices', version: '0.1.13', date: '2026-10-15' };
 
+/** The id of a model on Amazon Bedrock, such as "us.anthropic.claude-…". */
 const BEDROCK_ID = /^(?:[a-z]+\.)?(?:amazon|anthropic|cohere|deepseek|meta|mistral)\./;
 /** Programs that serve a model on the user's own hardware, and the default ports of Ollama and LM Studio. */
 const LOCAL_PROVIDER =
@@ -20,11 +21,13 @@ const CLIENT =
   /^(?:openai(?:$|[._])|litellm|langchain|crewai|autogen|strands|gateway|models$|gcp\.vertex\.agent)/i;
 /** Models that only their maker licenses, so that its list price holds elsewhere too. */
 const PROPRIETARY_MODEL = /^(?:gpt-(?!oss)|o\d|claude|gemini|grok)/i;
+/** The table's prices are per million tokens ("mtok"). */
 const FREE: ModelPrice = { input_mtok: 0, output_mtok: 0 };
 
 /** Caches `matchModel` by provider, server and model. */
 const matches = new Map<string, PriceCalculation | 'local' | null>();
 
+/** The table's entry for a model, if it has a price. `calcPrice` with no usage serves as a lookup. */
 function findModel(model: string, providerId?: string): PriceCalculation | null {
   const found = calcPrice({}, model, { providerId });
   return found?.model_price.input_mtok === undefined ? null : found;
@@ -57,7 +60,10 @@ function splitPrefix(name: string): Route | undefined {
 function listRoutes({ model, provider, server }: PriceQuery): Route[] {
   const host = server?.replace(/^\w+:\/\//, '').split(/[:/]/, 1)[0];
   const domain = host?.split('.').slice(-2).join('.');
-  const named = [provider ? { provider, model } : [], splitPrefix(model) ?? []].flat();
+  const named: Route[] = [];
+  if (provider) named.push({ provider, model });
+  const prefixed = splitPrefix(model);
+  if (prefixed) named.push(prefixed);
   if (!domain) return named;
   const route = { provider: domain, model };
   return findProviderId(domain) ? [route, ...named] : [...named, route];
@@ -85,7 +91,9 @@ function findPrices(query: PriceQuery): ModelPrice | undefined {
   const { model, provider, server, calledAt } = query;
   const match = getOrCreate(matches, `${provider} ${server} ${model}`, () => matchModel(query));
   if (match === 'local') return FREE;
-  if (!match || !Array.isArray(match.model.prices)) return match?.model_price;
+  if (!match) return undefined;
+  const dependsOnTime = Array.isArray(match.model.prices);
+  if (!dependsOnTime) return match.model_price;
   // A call without a time gets a fixed one, so that a trace costs the same whenever it is opened.
   const timestamp = new Date(calledAt ? 1000 * calledAt : `${PRICE_TABLE.date}T12:00:00Z`);
   // Evaluate the matched model's dated prices through a provider that holds only that model.

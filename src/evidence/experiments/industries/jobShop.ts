@@ -1,3 +1,7 @@
+/**
+ * Checks the job-shop environment against known optima. Each job is a sequence of operations on machines. The
+ * makespan is the time at which the last job ends, and a job's flow time is the time until it ends.
+ */
 import type { JobShopState } from '../../../engine/modules/environments/industries/jobShop/state.ts';
 import { layerState } from '../../layerState.ts';
 import { industryScenario, simulate, readMetric } from './run.ts';

@@ -9,8 +9,12 @@ const LANGCHAIN_ROLES = new Map<unknown, string>([
   ['system', 'system'],
 ]);
 
-const langChainType = ({ lc, id, type }: JsonObject): unknown =>
-  lc && Array.isArray(id) ? /^(.+?)Message/.exec(asString(id.at(-1)) ?? '')?.[1].toLowerCase() : type;
+/** A serialized message (`lc`) has its class at the end of `id`, as in ["langchain_core", "messages", "AIMessage"]. */
+function langChainType({ lc, id, type }: JsonObject): unknown {
+  if (!lc || !Array.isArray(id)) return type;
+  const className = asString(id.at(-1)) ?? '';
+  return /^(.+?)Message/.exec(className)?.[1].toLowerCase();
+}
 
 /** Reads all three forms: `JSON.stringify` (`kwargs`), `messages_to_dict` (`data`) and `model_dump`. */
 function fromLangChain(message: JsonObject): JsonObject | undefined {
@@ -40,11 +44,14 @@ export const toolCallOf = (item: JsonObject): { id: unknown; name: string; input
   input: item.arguments ?? item.input ?? item.action,
 });
 
-export const isMessageShape = (value: JsonObject): boolean =>
-  (typeof value.role === 'string' && ('content' in value || 'tool_calls' in value || 'parts' in value)) ||
-  fromLangChain(value) !== undefined ||
-  value.object === 'response' ||
-  ((isToolCallItem(value) || isToolResultItem(value)) && Boolean(toolCallOf(value).id));
+/** Whether `normalizeMessages` understands the value. */
+export function isMessageShape(value: JsonObject): boolean {
+  const hasBody = 'content' in value || 'tool_calls' in value || 'parts' in value;
+  if (typeof value.role === 'string' && hasBody) return true;
+  if (fromLangChain(value) !== undefined || value.object === 'response') return true;
+  const isToolItem = isToolCallItem(value) || isToolResultItem(value);
+  return isToolItem && Boolean(toolCallOf(value).id);
+}
 
 /** Gemini's `parts` as content blocks. */
 function geminiBlock(part: JsonObject): JsonObject {
@@ -66,12 +73,14 @@ function vercelBlock(part: unknown): unknown {
   return { type: 'tool_result', tool_use_id: toolCallId, content, is_error: isError };
 }
 
+/** Gives a message's content the form of Anthropic's content blocks, such as `tool_use` and `tool_result`. */
 function withBlocks(message: JsonObject): JsonObject {
   if (message.parts && !message.content)
     return { ...message, content: asObjects(message.parts).map(geminiBlock) };
   return Array.isArray(message.content) ? { ...message, content: message.content.map(vercelBlock) } : message;
 }
 
+/** A whole response of OpenAI's Responses API as one reply. */
 function fromResponse(response: JsonObject): JsonObject {
   const items = asObjects(response.output);
   return {
