@@ -25,6 +25,8 @@ import { type Benchmark, benchmarks } from '../../content/questions/architecture
 const CONSTANTS_FILE = 'src/evidence/paper/constants.json';
 const MAP_FILE = 'src/content/questions/architecture/map.json';
 const RESULTS_FILE = 'src/content/questions/architecture/results.json';
+/** The rows of the map of best designs: the success rates of a single agent. */
+const MAP_SINGLE_SUCCESS = [0.8, 0.65, 0.5, 0.35, 0.2];
 
 const HELP = `Compares the team model with arXiv:2512.08296.
   --engine         run the 16 comparisons in the engine, fitted and with each benchmark left out (default)
@@ -70,8 +72,18 @@ function readRates(file: string): Rates {
   return rates;
 }
 
+/** A number in a column of fixed width. */
+const formatCell = (value: number): string => value.toFixed(1).padStart(6);
+const formatNames = (benchmark: string, team: string): string => `${benchmark.padEnd(17)} ${team.padEnd(14)}`;
+
 function printRegression(): void {
-  const { model, leftOut, changes, signs, error, picks } = regression;
+  printCoefficients();
+  printGoodnessOfFit();
+  printResiduals();
+}
+
+function printCoefficients(): void {
+  const { model } = regression;
   console.log(
     `Regression with ${regression.parameters} coefficients. It has an intercept per benchmark and says nothing about the engine:`,
   );
@@ -81,12 +93,17 @@ function printRegression(): void {
     `  slope in single-step skill           ${model.transfer.toFixed(3)} (mean skill ${model.meanSkill.toFixed(3)})`,
   );
   console.log(`  penalty for independent agents       ${model.isolation.toFixed(3)}\n`);
+}
+
+/** How well the regression reproduces the paper's changes in success, and its best team for each benchmark. */
+function printGoodnessOfFit(): void {
+  const { leftOut, changes, signs, error, picks } = regression;
   console.log(
     'change against the single agent, percent (published: nine models; observed and calibrated: six)',
   );
-  for (const one of changes)
+  for (const { benchmark, team, published, observed, calibrated } of changes)
     console.log(
-      `  ${one.benchmark.padEnd(17)} ${one.team.padEnd(14)} published ${one.published.toFixed(1).padStart(6)}  observed ${one.observed.toFixed(1).padStart(6)}  calibrated ${one.calibrated.toFixed(1).padStart(6)}`,
+      `  ${formatNames(benchmark, team)} published ${formatCell(published)}  observed ${formatCell(observed)}  calibrated ${formatCell(calibrated)}`,
     );
   console.log(`\nsigns of published changes above 2 points: ${signs.agree} of ${signs.of}`);
   console.log(`mean absolute error against the 16 observed changes: ${error.toFixed(1)} points`);
@@ -97,10 +114,13 @@ function printRegression(): void {
     console.log(
       `best on ${one.benchmark.padEnd(17)} calibrated ${one.calibrated.padEnd(14)} observed ${one.observed}`,
     );
+}
+
+function printResiduals(): void {
   console.log('\nnot explained (largest residuals, success rates):');
   for (const { cell, expected } of regression.unexplained)
     console.log(
-      `  ${cell.benchmark.padEnd(17)} ${cell.team.padEnd(14)} ${cell.model.padEnd(18)} ${cell.rate.toFixed(2)} against ${expected.toFixed(2)}`,
+      `  ${formatNames(cell.benchmark, cell.team)} ${cell.model.padEnd(18)} ${cell.rate.toFixed(2)} against ${expected.toFixed(2)}`,
     );
   console.log(
     '\nThe sample is only six models. The benchmark that measures skill was chosen with all six in view, so the figure for',
@@ -112,15 +132,14 @@ function printRegression(): void {
 
 function printValidation(): void {
   const { points, predictors } = validate();
-  const cell = (value: number): string => value.toFixed(1).padStart(6);
   console.log('Change in success against a single agent (%), simulated by the engine:');
   for (const { benchmark, team, measured, fitted, leftOut } of points)
     console.log(
-      `  ${benchmark.padEnd(16)} ${team.padEnd(14)} measured ${cell(measured)}  fitted ${cell(fitted.mean)} ± ${fitted.margin.toFixed(1)}  left out ${cell(leftOut)}`,
+      `  ${benchmark.padEnd(16)} ${team.padEnd(14)} measured ${formatCell(measured)}  fitted ${formatCell(fitted.mean)} ± ${fitted.margin.toFixed(1)}  left out ${formatCell(leftOut)}`,
     );
   console.log('\nMean absolute error (points), and correct signs among the 10 changes above 10%:');
   const format = ({ error, largeSigns }: Score): string =>
-    `${cell(error)}, ${String(largeSigns).padStart(2)}`;
+    `${formatCell(error)}, ${String(largeSigns).padStart(2)}`;
   for (const { label, fitted, leftOut } of predictors)
     console.log(`  ${label.padEnd(33)} fitted ${format(fitted)}  left out ${format(leftOut)}`);
 }
@@ -163,7 +182,7 @@ function writeResults(): void {
     validation: validate(),
     benchmarks: Object.fromEntries(benchmarks.map((benchmark) => [benchmark.id, meansOf(benchmark)])),
   };
-  writeFileSync(MAP_FILE, `${JSON.stringify([0.8, 0.65, 0.5, 0.35, 0.2].map(mapRow))}\n`);
+  writeFileSync(MAP_FILE, `${JSON.stringify(MAP_SINGLE_SUCCESS.map(mapRow))}\n`);
   const round = (_key: string, value: unknown): unknown =>
     typeof value === 'number' ? Number(value.toFixed(3)) : value;
   writeFileSync(RESULTS_FILE, `${JSON.stringify(results, round)}\n`);

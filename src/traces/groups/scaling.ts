@@ -8,6 +8,7 @@ import type { GroupReport } from './report.ts';
 const TIME_PARTS = ['Model calls (s)', 'Tools (s)', 'Waiting for a human (s)', 'Other (s)'];
 const TOKEN_PARTS = ['Input tokens', 'Output tokens'];
 const COST_PARTS = ['Input cost (US$)', 'Output cost (US$)'];
+/** The columns that are sums of other columns. `total` names the sum in a sentence. */
 const BREAKDOWNS = [
   { column: 'Time (s)', total: 'the time', parts: TIME_PARTS },
   { column: 'Tokens', total: 'the tokens', parts: TOKEN_PARTS },
@@ -38,6 +39,18 @@ export function splitDuration(trace: Trace): number[] | null {
 
 export const hasSeveralSizes = ({ groups }: GroupReport): boolean =>
   new Set(groups.map(({ agents }) => agents)).size > 1;
+
+/** Whether every run with a total has all its parts. Otherwise the parts would not add up to the plotted value. */
+function isComplete(
+  { column, parts }: (typeof BREAKDOWNS)[number],
+  columns: readonly string[],
+  rows: ScalingTable['rows'],
+): boolean {
+  const totalAt = columns.indexOf(column);
+  const partsAt = parts.map((part) => columns.indexOf(part));
+  const withTotal = rows.filter((row) => row[totalAt] !== null);
+  return withTotal.length > 0 && withTotal.every((row) => partsAt.every((at) => row[at] !== null));
+}
 
 /** One row per run, at the size of its group: a team keeps its size in a run that leaves an agent unused. */
 export function createScalingTable(
@@ -75,21 +88,13 @@ export function createScalingTable(
       roundDollars(outputDollars),
     ]);
   const isKnown = columns.map((_, column) => rows.some((row) => row[column] !== null));
-  // Parts that only some runs record would not add up to the plotted value.
-  const isComplete = ({ column, parts }: (typeof BREAKDOWNS)[number]): boolean => {
-    const totalAt = columns.indexOf(column);
-    const partsAt = parts.map((part) => columns.indexOf(part));
-    return (
-      isKnown[totalAt] &&
-      rows.every((row) => row[totalAt] === null || partsAt.every((at) => row[at] !== null))
-    );
-  };
   const table = {
     columns: columns.filter((_, column) => isKnown[column]),
     rows: rows.map((row) => row.filter((_, column) => isKnown[column])),
     x: 'Agents',
-    breakdowns: BREAKDOWNS.filter(isComplete),
+    breakdowns: BREAKDOWNS.filter((breakdown) => isComplete(breakdown, columns, rows)),
   };
+  // The view first plots the time, or else the tokens, or else the score.
   if (table.columns.includes('Time (s)')) return { ...table, y: 'Time (s)', kind: 'time' };
   if (table.columns.includes('Tokens')) return { ...table, y: 'Tokens', kind: 'cost' };
   if (table.columns.includes(scoreColumn))

@@ -1,4 +1,7 @@
-/** Runs a learned workflow in the engine, with intervals from relearning it on resampled runs. */
+/**
+ * Predicts the time, tokens and cost of a workflow by simulating it. The workflow was learned from recorded runs,
+ * called the pilot, and the intervals are a bootstrap: they come from relearning it on resamples of those runs.
+ */
 import { group, mean, quantile } from 'd3';
 import type { Bounded } from '../../analysis/statistics/regression.ts';
 import type { Workflow } from '../../engine/contract/workflow.ts';

@@ -1,8 +1,9 @@
 /**
  * Finds the width of each recorded run: the number of copies in its main fan-out, such as parallel workers. A node
- * is wide if its number of copies follows the width. `assignWidths` is the entry point.
+ * is wide if its number of copies follows the width. A visit is one pass of a run through a node, with all its
+ * copies. `assignWidths` is the entry point.
  */
-import { greatest, group, sum, variance } from 'd3';
+import { greatest, group, variance } from 'd3';
 import { TOOL_NODE } from '../readers/attributes/names.ts';
 import { isSetting } from './counts.ts';
 import { attemptsOf, type RecordedRun, type Visit, visitsOf } from './runs.ts';
@@ -27,12 +28,13 @@ function isFanOut(visits: readonly Visit[]): boolean {
 /** The nodes whose number of copies is the width of each run. */
 export function findWideNodes(runs: readonly RecordedRun[]): Set<string> {
   const visits = runs.flatMap((run) => visitsOf(run).map((visit) => ({ visit, width: run.width })));
-  const wide = [...group(visits, ({ visit }) => visit.node)].filter(
-    ([, own]) =>
-      isFanOut(own.map(({ visit }) => visit)) &&
-      sum(own, ({ visit, width }) => Number(visit.copies.length === width)) >= WIDTH_AGREEMENT * own.length,
-  );
-  return new Set(wide.map(([node]) => node));
+  const wide = new Set<string>();
+  for (const [node, own] of group(visits, ({ visit }) => visit.node)) {
+    if (!isFanOut(own.map(({ visit }) => visit))) continue;
+    const agreeing = own.filter(({ visit, width }) => visit.copies.length === width);
+    if (agreeing.length >= WIDTH_AGREEMENT * own.length) wide.add(node);
+  }
+  return wide;
 }
 
 /** Each run's width if `node` sets it: its copies in the first visit, or NaN. */

@@ -1,3 +1,8 @@
+/**
+ * What the page can ask of the worker that runs simulations. A session is a run that the user watches, seeks in and
+ * sends commands to. A series is a run that only records metrics. Each has a scheduler that does its work in short
+ * slices, so that the worker stays responsive.
+ */
 import type { AxisPlan, ScalingPlan } from '../../analysis/studies/scaling/experiment.ts';
 import type { RunSpec } from '../../content/documents/document.ts';
 import type { FamilyDescription, PartDescription } from '../../engine/contract/description.ts';

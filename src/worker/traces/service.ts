@@ -1,3 +1,7 @@
+/**
+ * What the page's Traces section can ask of its worker: open files or follow a live receiver of OpenTelemetry
+ * spans, list the traces, and replay, inspect or analyze them by id.
+ */
 import type { AnalysisOptions } from '../../analysis/attempts/report.ts';
 import type { Recording } from '../../engine/contract/recording.ts';
 import type { AttemptColumns } from '../../input/attempts/names.ts';

@@ -1,4 +1,7 @@
-/** The sentences that back a headline. Each quotes at most two measured values, rounded; the chart has the rest. */
+/**
+ * Writes the sentences that back the headline of a comparison of designs. Each quotes at most two measured values,
+ * rounded; the chart has the rest.
+ */
 import { meanOf } from '../../statistics/interval.ts';
 import { type Comparison, measureLead, type Result } from './comparison.ts';
 import { axisPhrase, formatMetricValue, listDesigns } from './format.ts';

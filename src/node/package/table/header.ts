@@ -31,22 +31,24 @@ export const createHeader = (study: Study, cells: number, shard?: string): Heade
   ...(shard !== undefined && { shard }),
 });
 
+const isListOf = (list: unknown, test: (item: unknown) => boolean): boolean =>
+  Array.isArray(list) && list.every(test);
+const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) > 0;
+
+function isReadableStudy(study: unknown): boolean {
+  if (!isObject(study)) return false;
+  const { vary, points = [], designs, measure, seeds } = study;
+  const hasAxes = isObject(vary) && Object.values(vary).every(Array.isArray) && isListOf(points, isObject);
+  const hasDesigns = isObject(designs) && Object.values(designs).every(isObject);
+  const hasMetrics = isListOf(measure, (name) => typeof name === 'string');
+  return hasAxes && hasDesigns && hasMetrics && isCount(seeds);
+}
+
 /** Checks the fields that reading a table depends on. */
 export function isHeader(json: unknown): json is Header {
-  if (!isObject(json) || !isObject(json.study)) return false;
-  const { vary, points = [], designs, measure, seeds } = json.study;
-  const isListOf = (list: unknown, test: (item: unknown) => boolean): boolean =>
-    Array.isArray(list) && list.every(test);
-  return (
-    typeof json.engine === 'string' &&
-    ['string', 'undefined'].includes(typeof json.shard) &&
-    [json.runs, seeds].every((count) => Number.isSafeInteger(count) && Number(count) > 0) &&
-    isObject(vary) &&
-    Object.values(vary).every(Array.isArray) &&
-    isObject(designs) &&
-    [Object.values(designs), points, json.modules].every((list) => isListOf(list, isObject)) &&
-    isListOf(measure, (name) => typeof name === 'string')
-  );
+  if (!isObject(json) || typeof json.engine !== 'string') return false;
+  if (json.shard !== undefined && typeof json.shard !== 'string') return false;
+  return isCount(json.runs) && isListOf(json.modules, isObject) && isReadableStudy(json.study);
 }
 
 /**

@@ -33,7 +33,9 @@ interface Alias {
 interface KeyInfo {
   key: string;
   aliases: Alias[];
+  /** Its value is kept in `labels`. */
   isLabel: boolean;
+  /** Its value may be JSON inside a string. */
   isEmbedded: boolean;
   /** Set if the key is one part of a flattened list of messages. */
   textOf?: 'input' | 'output';
@@ -53,10 +55,10 @@ export const kindNamed = (name: unknown): SpanKind | undefined =>
 
 /** MLflow stores every value as JSON in a string, even a string. */
 function parseEncoded(value: unknown): unknown {
-  const isQuoted = typeof value === 'string' && value.startsWith('"');
-  const parsed = parseEmbedded(isQuoted ? `[${value}]` : value);
-  if (!isQuoted) return parsed;
-  return Array.isArray(parsed) ? parsed[0] : value;
+  if (typeof value !== 'string' || !value.startsWith('"')) return parseEmbedded(value);
+  // `parseEmbedded` reads only objects and lists, so a quoted string is wrapped in a list.
+  const list = parseEmbedded(`[${value}]`);
+  return Array.isArray(list) ? list[0] : value;
 }
 
 function describeKey(original: string): KeyInfo {
@@ -82,6 +84,7 @@ export class SpanAttributes {
   readonly labels: Label[] = [];
   /** The parts of flattened message lists. */
   texts?: Record<'input' | 'output', string[]>;
+  /** By index into `FIELDS`: the best value so far, and the name under which it was found. */
   private readonly values: unknown[] = Array(FIELDS.length);
   private readonly aliases: (Alias | undefined)[] = Array(FIELDS.length);
 
@@ -92,9 +95,13 @@ export class SpanAttributes {
     for (const alias of aliases) this.offer(alias, value);
     if (typeof value === 'object') {
       if (aliases.length === 0 && depth < MAX_NESTING) this.addAll(value, `${key}.`, depth + 1);
-    } else if (textOf) (this.texts ??= { input: [], output: [] })[textOf].push(String(value));
-    else if (isLabel && this.labels.length < MAX_LABELS && String(value).length <= MAX_LABEL_LENGTH)
-      this.labels.push([key, String(value)]);
+    } else if (textOf) {
+      this.texts ??= { input: [], output: [] };
+      this.texts[textOf].push(String(value));
+    } else if (isLabel && this.labels.length < MAX_LABELS) {
+      const text = String(value);
+      if (text.length <= MAX_LABEL_LENGTH) this.labels.push([key, text]);
+    }
     return this;
   }
 
