@@ -85,6 +85,8 @@ export interface GridScene extends SceneHeading, Board, GridPaths {
   policy?: Int32Array;
   /** Whose `values` they are. Default: "Value". */
   valueLabel?: string;
+  /** A large label under the grid, which makes `values` the subject: strongly shaded, and written along `routes`. */
+  valueCaption?: string;
   /** What the agents are called in the legend. Default: "Agent". */
   agentLabel?: string;
   /** The look of each agent, for agents that differ, such as two sides. It replaces `agentLabel`. */
@@ -309,8 +311,8 @@ export type PlotPosition = readonly [x: number, y: number];
 export interface PlotLine {
   positions: readonly PlotPosition[];
   style: SceneStyle;
-  /** `ground` fills the area below the line. Default: a solid line. */
-  look?: 'thin' | 'thick' | 'dashed' | 'ground';
+  /** `ground` fills the area below the line, and `area` tints the one that it encloses. Default: a solid line. */
+  look?: 'thin' | 'thick' | 'dashed' | 'ground' | 'area';
 }
 
 export interface PlotPoint {
@@ -361,6 +363,8 @@ export interface PlotScene extends SceneHeading {
   y: PlotAxis;
   /** The ratio of width to height, if the shape matters. */
   aspect?: number;
+  /** The pixels that it needs beside another scene. Default: enough for two axes. */
+  minWidth?: number;
   /** A raster behind everything else, in rows from the bottom. `cells` are indices into `styles`. */
   regions?: { columns: number; cells: Uint8Array; styles: readonly SceneStyle[] };
   lines: readonly PlotLine[];

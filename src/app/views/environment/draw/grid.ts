@@ -19,6 +19,7 @@ import {
   STEPS_SHARE,
   TITLES_HEIGHT,
 } from './gridPaths.ts';
+import { drawValueCaption } from './gridValues.ts';
 import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
 import { ScenePainter } from './scenePainter.ts';
 
@@ -29,13 +30,16 @@ const WIDE_RATIO = 2.5;
 const countRows = ({ height, falls }: GridScene): number => height + (falls ? FALL_ROWS : 0);
 const countColumns = ({ width, steps }: GridScene): number => width * (steps ? 1 + STEPS_SHARE : 1);
 const measureTitles = ({ titles }: GridScene): number => (titles ? TITLES_HEIGHT : 0);
+/** The height of the texts above and below the grid. */
+const measureTexts = (scene: GridScene): number =>
+  measureTitles(scene) + (scene.valueCaption ? TITLES_HEIGHT : 0);
 
 /** The distance from one cell to the next, including the gap. */
 const measurePitch = (scene: GridScene, { width, height }: Size): number =>
   Math.min(
     MAX_CELL_SIZE,
     width / countColumns(scene),
-    Math.max(1, height - measureTitles(scene)) / countRows(scene),
+    Math.max(1, height - measureTexts(scene)) / countRows(scene),
   );
 
 /** The rectangle of the whole grid, centred under its titles, and that of each cell. */
@@ -69,6 +73,7 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   legend.push(...drawFalls(surface, palette, scene, grid));
   legend.push(...drawSteps(surface, context, scene, grid, titleFont));
   drawTitles(surface, palette, scene, scene.steps ? grid : { ...rect, y: grid.y }, titleFont);
+  drawValueCaption(surface, palette, scene, grid, titleFont);
   const painter = new ScenePainter(surface, palette);
   const agents = drawAgents(surface, context, scene, boxes, painter);
   legend.push(...listAgentLegend(palette, scene, painter, legend, agents.length));
@@ -94,12 +99,12 @@ const isWide = ({ width, height }: GridScene): boolean => width >= WIDE_RATIO * 
 export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
   isUntitled: scene.titles !== undefined,
-  minHeight: measureTitles(scene) + Math.min(240, (isWide(scene) ? 40 : 28) * countRows(scene)),
+  minHeight: measureTexts(scene) + Math.min(240, (isWide(scene) ? 40 : 28) * countRows(scene)),
   minWidth: isWide(scene) ? undefined : 20 * countColumns(scene),
-  maxHeight: measureTitles(scene) + MAX_CELL_SIZE * countRows(scene),
+  maxHeight: measureTexts(scene) + MAX_CELL_SIZE * countRows(scene),
   fill(room) {
     const pitch = measurePitch(scene, room);
-    return { width: pitch * countColumns(scene), height: measureTitles(scene) + pitch * countRows(scene) };
+    return { width: pitch * countColumns(scene), height: measureTexts(scene) + pitch * countRows(scene) };
   },
   draw: (surface, rect) => drawGrid(surface, rect, context, scene),
   table: () => ({

@@ -2,11 +2,11 @@
  * The cells of a grid scene: their fills, names and greedy actions. The greedy action is the move that the learned
  * policy prefers.
  */
-import { extent, group, nice, range } from 'd3';
+import { group } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
-import { capitalize, formatNumber } from '../../../common/format.ts';
+import { capitalize } from '../../../common/format.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE, GREEN, hueColours, mix, OCHRE, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
+import { GREEN, hueColours, mix, OCHRE, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
 import { arrow, circle, roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Font, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
@@ -14,6 +14,7 @@ import { type TileStyle, tileLegendItem } from '../../timeline/activities.ts';
 import { drawRoutes } from './gridLines.ts';
 import { highlight } from './gridMarks.ts';
 import { drawTrail } from './gridPaths.ts';
+import { createValueScale, drawValueTag, hasNumberedRoute } from './gridValues.ts';
 import type { PanelContext } from './panel.ts';
 import { MAX_GLYPH_SIZE, MAX_TEXT_SIZE } from './scenePainter.ts';
 
@@ -21,9 +22,6 @@ const MIN_ARROW_CELL = 12;
 const MIN_WORD_SIZE = 10;
 /** The kinds of cell that are labelled with their name where it fits, in place of a legend entry. */
 export const NAMED_KINDS = ['start', 'goal', 'prey'];
-const RAMP_STEPS = 32;
-/** The share of blue in the highest value. It stays pale, so that the agents stand out. */
-const RAMP_STRENGTH = 0.38;
 const OFF_ROUTE_OPACITY = 0.35;
 /** Pale cells mark an area, such as a field of view, and stay fainter than the agents in it. */
 const AREA_STRENGTH = 0.4;
@@ -52,26 +50,11 @@ function shadedValues(scene: GridScene): number[] {
   return [...(values ?? [])].filter((value, cell) => Number.isFinite(value) && !styles[cells[cell]]);
 }
 
-/** The colour scale of the cells' values, which compared runs share. */
-function createValueScale(
-  { palette, peers = [], time }: PanelContext,
-  scene: GridScene,
-): { shadeOf(cell: number): string; legend: LegendItem[] } {
+/** The values that share a colour scale: those of this grid and of the compared runs' grids. */
+function listComparedValues({ peers = [], time }: PanelContext, scene: GridScene): number[] {
+  if (!scene.values) return [];
   const grids = peers.flatMap((peer) => peer.scenesAt(time)).filter((other) => other.kind === 'grid');
-  const [least = 0, most = 0] = extent([scene, ...(scene.values ? grids : [])].flatMap(shadedValues));
-  // The ends are rounded, so that the scale seldom changes.
-  const [min, max] = nice(Number(least.toPrecision(3)), Number(most.toPrecision(3)), 5);
-  const ramp = range(RAMP_STEPS + 1).map((step) =>
-    mix(palette.grid, palette.series[BLUE], (RAMP_STRENGTH * step) / RAMP_STEPS),
-  );
-  const label = `${scene.valueLabel ?? 'Value'}: ${formatNumber(min, 2)} to ${formatNumber(max, 2)}`;
-  return {
-    shadeOf(cell) {
-      const share = ((scene.values?.[cell] ?? min) - min) / (max - min) || 0;
-      return ramp[clamp(Math.round(share * RAMP_STEPS), 0, RAMP_STEPS)];
-    },
-    legend: min < max ? [{ label, mark: 'ramp', colour: ramp[RAMP_STEPS], secondColour: ramp[0] }] : [],
-  };
+  return [scene, ...grids].flatMap(shadedValues);
 }
 
 /** The look of each of `cellKinds`, as a legend item. Null for kinds that are shaded by value. */
@@ -152,7 +135,7 @@ interface CellLayers {
   onRoute: ReadonlySet<number>;
 }
 
-/** Draws the names, glyphs and greedy actions on the cells. Returns whether it drew any greedy action. */
+/** Draws the names, glyphs, values and greedy actions on the cells. Returns whether it drew any greedy action. */
 function drawCellContents(surface: Surface, palette: Palette, scene: GridScene, layers: CellLayers): boolean {
   const { boxes, looks, fills, marksByCell, onRoute } = layers;
   const size = boxes[0].width;
@@ -170,6 +153,10 @@ function drawCellContents(surface: Surface, palette: Palette, scene: GridScene, 
     if (wordFont && NAMED_KINDS.includes(kind)) {
       const style = { ...wordFont, fill: look?.secondColour ?? palette.ink, anchor: 'middle' } as const;
       surface.text(capitalize(kind), box.x + size / 2, box.y + size / 2, style);
+      continue;
+    }
+    if (scene.values && onRoute.has(cell) && hasNumberedRoute(scene, size)) {
+      drawValueTag(surface, palette, box, scene.values[cell]);
       continue;
     }
     drawCellGlyphs(surface, palette, scene, cell, box, look, ink);
@@ -193,7 +180,7 @@ export function drawCells(
 ): LegendItem[] {
   const { palette } = context;
   const looks = listKindLooks(palette, scene);
-  const valueScale = createValueScale(context, scene);
+  const valueScale = createValueScale(palette, scene, listComparedValues(context, scene));
   const marksByCell = group(scene.marks ?? [], ({ cell }) => cell);
   const size = boxes[0].width;
 
@@ -222,7 +209,8 @@ export function drawCells(
   if (!wordFont && scene.cells.includes(scene.cellKinds.indexOf('start')))
     legend.push({ label: 'Start', mark: 'box', colour: palette.grid, secondColour: palette.ink, glyph: 'S' });
   legend.push(...valueScale.legend);
-  if (scene.policy && scene.moves && (drewGreedyArrow || !scene.marks?.length))
+  const hasReplacedArrows = Boolean(scene.marks?.length) || hasNumberedRoute(scene, size);
+  if (scene.policy && scene.moves && (drewGreedyArrow || !hasReplacedArrows))
     legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
   return legend;
 }

@@ -26,6 +26,7 @@ const TITLE_GAP = 16;
 export const FALL_ROWS = 3;
 /** A trail misses a cell's centre by up to this share of the cell, so that repeated visits stay apart. */
 const SCATTER = 0.3;
+const TRAIL_OPACITY = 0.3;
 /** A longer trail has a thinner line. */
 const MAX_BOLD_STEPS = 100;
 /** The widths of the tiles of steps and of the gap before them, as shares of the grid's. */
@@ -91,7 +92,7 @@ export function drawTrail(
   const lastCell = trail[trail.length - 1];
   const drawn = cellKinds[cells[lastCell]] === 'floor' ? points : points.slice(0, -1);
   const width = trail.length > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
-  surface.path({ stroke: palette.muted, width }, (path) => {
+  surface.path({ stroke: palette.soft, width, opacity: TRAIL_OPACITY }, (path) => {
     for (const [step, { x, y }] of drawn.entries()) {
       const [from, to] = [findJoint(step, step - 1), findJoint(step, step + 1)];
       path.moveTo(from.x, from.y);

@@ -38,6 +38,7 @@ const MAX_NODE_RADIUS = 36;
 const RING_SCALE = 1.3;
 const NOTE_OFFSET = 17;
 const LINE_WIDTHS = { thin: 1.25, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
+const AREA_OPACITY = 0.2;
 const DASH = [5, 4];
 /** With more points, the description counts them by style. */
 const MAX_DESCRIBED_POINTS = 12;
@@ -150,7 +151,11 @@ function drawLine(
       path.lineTo(plot.x + plot.width, plot.y + plot.height);
     });
   const dash = look === 'dashed' ? DASH : undefined;
-  surface.path({ stroke: colour, width: LINE_WIDTHS[look ?? 'solid'], dash }, (path) => {
+  const paint =
+    look === 'area'
+      ? { fill: colour, opacity: AREA_OPACITY }
+      : { stroke: colour, width: LINE_WIDTHS[look ?? 'solid'], dash };
+  surface.path(paint, (path) => {
     for (const [index, [left, top]] of pixels.entries()) path[index === 0 ? 'moveTo' : 'lineTo'](left, top);
   });
   return { label: style.label, mark: 'line', colour, dash };
@@ -298,7 +303,7 @@ const planePanel = (context: PanelContext, scene: PlotScene): Panel => ({
   minHeight:
     measureFrameHeight(scene) + Math.max(MIN_PLOT_HEIGHT, MIN_PLOT_WIDTH / (scene.aspect ?? Infinity)),
   maxHeight: MAX_HEIGHT,
-  minWidth: 270,
+  minWidth: scene.minWidth ?? 270,
   fill: (room) => measureFill(scene, room),
   draw: (surface, rect) => drawPlot(surface, rect, context, scene),
   table: () => ({

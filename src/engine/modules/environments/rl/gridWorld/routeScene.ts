@@ -46,6 +46,16 @@ function describeCliff({ map, recentFalls }: GridWorldState, route?: readonly nu
   };
 }
 
+/** Values need not rise along a route: they are estimates, and the agent may slip. */
+function explainValues(values: Float32Array, route?: readonly number[]): string {
+  if (!route) return 'The agent is learning what each cell is worth';
+  const passed = route.slice(0, -1).map((cell) => values[cell]);
+  const isRising = passed.every((value, step) => step === 0 || value > passed[step - 1]);
+  return isRising
+    ? 'Value spreads back from the goal, and the route climbs it'
+    : 'The route takes the best-valued move in each cell';
+}
+
 /** The value of the first agent's best move in each cell, and the moves along its route, or all until it has one. */
 function describePolicy(map: GridMap, host: Host, route?: readonly number[]): Partial<GridScene> {
   const cells = Int32Array.from(map.cells.keys());
@@ -53,12 +63,14 @@ function describePolicy(map: GridMap, host: Host, route?: readonly number[]): Pa
   const actionValues = host.policy(0, cells)?.values;
   const valueAt = (cell: number): number =>
     actionValues?.[cell * DIRECTIONS.length + (movesAt(cell)[0] ?? 0)] ?? NaN;
+  const values = Float32Array.from(cells, valueAt);
   const hasArrow = (cell: number): boolean => !route || route.includes(cell);
   return {
     moves: DIRECTIONS,
     policy: cells.map((cell) => (hasArrow(cell) ? (movesAt(cell)[0] ?? -1) : -1)),
-    values: Float32Array.from(cells, valueAt),
+    values,
     valueLabel: 'Learned value',
+    valueCaption: explainValues(values, route),
   };
 }
 
