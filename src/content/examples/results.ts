@@ -67,7 +67,7 @@ function describeHubs(run: Reading): string {
 /** Who is in quarantine, if that is charted and the picture has every agent. */
 function describeTrust(run: Reading): string {
   const scene = run.scenes.find(({ label }) => label === 'Trust');
-  const agents = scene?.kind === 'plot' ? scene.points : [];
+  const agents = scene?.kind === 'plot' ? scene.points.filter(({ agent }) => agent !== undefined) : [];
   if (agents.length !== run.setting('agents') || !run.isCharted('remedies.0.quarantined'))
     return `Honest agents have a trust score of ${run.text('remedies.0.trust-honest')}, and dishonest ones of ${run.text('remedies.0.trust-untrustworthy')}.`;
   const [dishonest, honest] = ['Dishonest', 'Honest'].map((kind) => {

@@ -184,7 +184,7 @@ describe('the result sentence', () => {
   it.each([5, 20, 50])('divides the quarantined agents by honesty at %d s', (time) => {
     const { sentence, data } = stateLive('trust', time);
     const [caught, dishonest, wronged, honest] = numbersIn(sentence);
-    expect([dishonest, honest]).toEqual([2, 8]);
+    expect([dishonest, honest]).toEqual([4, 6]);
     expect(caught + wronged).toBe(data.metricAt('remedies.0.quarantined', time));
   });
 

@@ -163,11 +163,9 @@ test('9. five architectures run side by side under their names', { tag: '@all' }
   await expect(panes.last()).toContainText('Centralized');
 });
 
-test('10. trust in a dishonest fifth of the agents falls over time', { tag: '@all' }, async ({
-  playground,
-}) => {
+test('10. trust in the dishonest agents falls over time', { tag: '@all' }, async ({ playground }) => {
   await playground.openExample('trust');
-  await expect(playground.field('Dishonest agents')).toHaveValue('20%');
+  await expect(playground.field('Dishonest agents')).toHaveValue('40%');
   await playground.choose('Add chart', 'remedies.0.trust-untrustworthy');
   await playground.choose('Add chart', 'remedies.0.trust-honest');
   await playground.seek(0.02);

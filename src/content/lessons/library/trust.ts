@@ -102,7 +102,7 @@ export const trust: BuiltInLesson = {
         title: 'Different honesty',
         text: 'Ten agents vote on answers. Two are dishonest, and agree on wrong ones. Honest agents make mistakes too. The team does not know who is which, but keeps a trust score for each, which starts at 0.5.',
         ...fromExample('trust', {
-          pinned: {},
+          changes: { population: { dishonest: 0.2 } },
           views: ['environment', 'network'],
           controls: ['population.dishonest'],
           view: { time: 5, pace: 12, charts: undefined },
@@ -122,7 +122,7 @@ export const trust: BuiltInLesson = {
         title: 'How suspicious should you be?',
         text: 'Now four agents in ten are dishonest. Set “Trust threshold”, a percentage of the mean score, to quarantine them without shutting out much good work.',
         ...fromExample('trust', {
-          changes: { population: { dishonest: 0.4 }, remedies: [{ id: 'quarantine', below: 0.05 }] },
+          changes: { remedies: [{ id: 'quarantine', below: 0.05 }] },
           views,
           controls: ['remedies.0.below', 'remedies.0.tasks'],
           view: {

@@ -207,6 +207,7 @@ export const quarantine = defineRemedy<typeof params, State>({
   scenes: ({ right, wrong, releaseAt, tasks }, host, { below }) => [
     trustScene(
       Array.from(right, (_, agent) => ({
+        agent,
         score: reputation(right[agent], wrong[agent]),
         errorRate: wrong[agent] / (right[agent] + wrong[agent]),
         isHonest: isHonest(host, agent),

@@ -1,28 +1,32 @@
-/** The quarantine mitigation's picture: each agent's trust score as a disc, and the threshold as a line. */
+/**
+ * The quarantine mitigation's picture. Each agent has a column, with its share of wrong results above its trust score.
+ * The honest agents stand on the left. Heights are in units of the score, and the columns span a width of 1.
+ */
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../contract/scene.ts';
 
-/** With more agents, the discs are small, and have no room for labels. */
-const MAX_AGENTS_LABELLED = 12;
 const MAX_AGENTS_SHOWN = 100;
-/** The score of an agent without results. */
-const NEUTRAL = 0.5;
-/** The distance of a label below its disc, in units of the score, for labels of one line and of two. */
-const [LABEL_OFFSET, TWO_LINE_OFFSET] = [0.12, 0.08];
-const LOWEST_LABEL = 0.04;
-/** The width and height of a disc, in agents and in units of the score. */
-const DISC_ROOM: PlotPosition = [0.7, 0.1];
+/** A narrower column has no room for its percentage. */
+const MIN_LABELLED_WIDTH = 0.075;
+/** The width of the rows' names, of the gap between the groups, and the least width of a group. */
+const [NAMES_WIDTH, GROUP_GAP, MIN_GROUP_WIDTH] = [0.28, 0.04, 0.28];
+const [ERRORS_Y, ERRORS_HEIGHT, HEADER_Y, HEADER_HEIGHT] = [1.02, 0.36, 1.62, 0.22];
+/** From a text's middle to the mark that it belongs to. */
+const TEXT_OFFSET = 0.05;
+/** The width of a bar or a disc, as a share of its column. */
+const MARK_SHARE = 0.68;
+const DISC_HEIGHT = 0.15;
 /** Under a lower threshold, the quarantine zone has no room for its name. */
-const MIN_LABELLED_THRESHOLD = 0.08;
-/** The room to the right of the agents for the label of the starting score, as a share of their width. */
-const START_LABEL_SHARE = 0.14;
+const MIN_LABELLED_THRESHOLD = 0.14;
 
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong', glyph: '×' };
+const QUARANTINED: SceneStyle = { label: 'In quarantine', colour: 'ink' };
 
-type Labels = NonNullable<PlotScene['landmarks']>;
+type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
 /** What the picture shows of one agent. */
 export interface Standing {
+  agent: number;
   score: number;
   /** The share of its recent results that were wrong. NaN without results. */
   errorRate: number;
@@ -30,73 +34,144 @@ export interface Standing {
   isQuarantined: boolean;
 }
 
-/** Only an agent in quarantine needs its reason stated. */
-function labelAgent({ score, errorRate, isHonest, isQuarantined }: Standing, agent: number): Labels {
-  if (!isQuarantined || Number.isNaN(errorRate)) return [];
-  const errors = `${Math.round(100 * errorRate)}% wrong`;
-  if (isHonest) {
-    const height = Math.max(2 * LOWEST_LABEL, score - TWO_LINE_OFFSET);
-    return [{ at: [agent, height], text: 'Honest', note: errors, colour: HONEST.colour }];
-  }
-  const height = Math.max(LOWEST_LABEL, score - LABEL_OFFSET);
-  return [{ at: [agent, height], text: errors, colour: DISHONEST.colour }];
+/** A stretch of the x-axis, with `x` in its middle. */
+interface Span {
+  x: number;
+  width: number;
 }
 
-/** The name of the area below the threshold, just under the line and a tenth of the way from its left end. */
-function labelQuarantineZone(left: number, agents: number, threshold: number): Labels {
-  if (threshold < MIN_LABELLED_THRESHOLD) return [];
-  return [{ at: [left + 0.1 * agents, threshold - 0.04], text: 'Quarantine', colour: 'ink' }];
+interface Group extends Span {
+  members: readonly Standing[];
 }
+
+type Column = Standing & Span;
 
 const styleOf = ({ isHonest }: Standing): SceneStyle => (isHonest ? HONEST : DISHONEST);
+const formatShare = (share: number): string => `${Math.round(100 * share)}%`;
 
-/** A vertical line from the neutral score to the agent's. */
-const drawStem = (standing: Standing, agent: number): PlotLine => ({
-  positions: [
-    [agent, NEUTRAL],
-    [agent, standing.score],
-  ],
-  style: { ...styleOf(standing), label: '', pale: true },
-  look: 'thick',
+function layOutGroups(standings: readonly Standing[]): Group[] {
+  const honest = standings.filter(({ isHonest }) => isHonest);
+  const dishonest = standings.filter(({ isHonest }) => !isHonest);
+  if (honest.length === 0 || dishonest.length === 0) return [{ members: standings, x: 0.5, width: 1 }];
+  const room = 1 - GROUP_GAP;
+  const proportional = (room * honest.length) / standings.length;
+  const left = Math.min(Math.max(proportional, MIN_GROUP_WIDTH), room - MIN_GROUP_WIDTH);
+  const right = room - left;
+  return [
+    { members: honest, x: left / 2, width: left },
+    { members: dishonest, x: 1 - right / 2, width: right },
+  ];
+}
+
+/** Columns of the given width, centred in their group. */
+const layOutColumns = ({ members, x }: Group, width: number): Column[] =>
+  members.map((standing, place) => ({
+    ...standing,
+    x: x + width * (place - (members.length - 1) / 2),
+    width,
+  }));
+
+function drawHeader({ members, x, width }: Group): PlotPoint {
+  const working = members.filter(({ isQuarantined }) => !isQuarantined).length;
+  const { label } = styleOf(members[0]);
+  return {
+    name: label,
+    text: label,
+    note: `${working} of ${members.length} at work`,
+    at: [x, HEADER_Y],
+    size: 'tile',
+    room: [width, HEADER_HEIGHT],
+    style: { label: '', colour: members[0].isHonest ? 'paleBlue' : 'paleWrong' },
+  };
+}
+
+function drawErrorBar({ agent, errorRate, x, width }: Column): PlotPoint {
+  const height = ERRORS_HEIGHT * errorRate;
+  return {
+    name: `Agent ${agent}: ${formatShare(errorRate)} of recent results wrong`,
+    at: [x, ERRORS_Y + height / 2],
+    size: 'tile',
+    room: [MARK_SHARE * width, height],
+    style: { label: '', colour: 'wrong' },
+  };
+}
+
+const labelErrorBar = ({ errorRate, x }: Column): Landmark => ({
+  at: [x, ERRORS_Y + ERRORS_HEIGHT * errorRate + TEXT_OFFSET],
+  text: String(Math.round(100 * errorRate)),
 });
 
-function drawDisc(standing: Standing, agent: number): PlotPoint {
-  const style = styleOf(standing);
-  const name = `Agent ${agent}, ${style.label.toLowerCase()}${standing.isQuarantined ? ', in quarantine' : ''}`;
-  return { name, at: [agent, standing.score], style, agent };
+/** Joins an agent's errors to its score. */
+const drawStem = ({ score, x }: Column): PlotLine => ({
+  positions: [
+    [x, ERRORS_Y],
+    [x, score],
+  ],
+  style: { label: '', colour: 'grey' },
+  look: 'thin',
+});
+
+function drawDisc(column: Column): PlotPoint {
+  const { agent, score, isQuarantined, x, width } = column;
+  const style = styleOf(column);
+  return {
+    name: `Agent ${agent}, ${style.label.toLowerCase()}${isQuarantined ? ', in quarantine' : ''}`,
+    note: `trust score ${score.toFixed(2)}`,
+    at: [x, score],
+    size: 'node',
+    room: [MARK_SHARE * width, DISC_HEIGHT],
+    style,
+    agent,
+    ...(isQuarantined && { ring: QUARANTINED }),
+  };
 }
+
+function nameRows(threshold: number): Landmark[] {
+  const x = -NAMES_WIDTH / 2;
+  const name = (y: number, text: string, note: string): Landmark => ({
+    at: [x, y + TEXT_OFFSET / 2],
+    text,
+    note,
+    colour: 'ink',
+  });
+  const names = [
+    name(ERRORS_Y + ERRORS_HEIGHT / 2, 'Errors', 'recent, in %'),
+    name((1 + threshold) / 2, 'Trust', 'score'),
+  ];
+  if (threshold >= MIN_LABELLED_THRESHOLD) names.push(name(threshold / 2, 'Quarantine', 'no work'));
+  return names;
+}
+
+const spanWidth = (y: number): PlotPosition[] => [
+  [-NAMES_WIDTH, y],
+  [1, y],
+];
 
 /** `below` is the threshold as a share of the mean score outside quarantine. */
 export function trustScene(standings: readonly Standing[], below: number): PlotScene {
   const active = standings.filter(({ isQuarantined }) => !isQuarantined);
-  const mean = active.reduce((sum, { score }) => sum + score, 0) / active.length;
-  const threshold = below * mean;
-  const share = `${Math.round(100 * below)}%`;
-  const shown = standings.slice(0, MAX_AGENTS_SHOWN);
-  const hasLabels = shown.length <= MAX_AGENTS_LABELLED;
-  const startLabelWidth = START_LABEL_SHARE * shown.length;
-  const range = [-0.6, shown.length - 0.4 + startLabelWidth] as const;
-  const thresholdLine = range.map((end): PlotPosition => [end, threshold]);
-  const startLine = range.map((end): PlotPosition => [end, NEUTRAL]);
-  const discs = shown.map(drawDisc);
+  const threshold = (below * active.reduce((sum, { score }) => sum + score, 0)) / active.length;
+  const groups = layOutGroups(standings.slice(0, MAX_AGENTS_SHOWN));
+  const columnWidth = Math.min(...groups.map(({ width, members }) => width / members.length));
+  const columns = groups.flatMap((group) => layOutColumns(group, columnWidth));
+  const judged = columns.filter(({ errorRate }) => !Number.isNaN(errorRate));
   return {
     kind: 'plot',
     label: 'Trust',
-    caption: `wrong results lower it; quarantine is below ${share} of the active agents’ mean`,
+    caption: `the dashed line is at ${formatShare(below)} of the active agents’ mean score`,
     showsFigure: true,
-    x: hasLabels ? { label: 'Agent', range, categories: shown.map((_, agent) => String(agent)) } : { range },
-    y: { label: 'Trust score', range: [0, 1.05] },
+    x: { range: [-NAMES_WIDTH, 1] },
+    y: { range: [0, HEADER_Y + HEADER_HEIGHT / 2] },
     lines: [
-      { positions: thresholdLine, style: { label: '', colour: 'paleGrey' }, look: 'ground' },
-      { positions: startLine, style: { label: '', colour: 'grey' } },
-      ...shown.map(drawStem),
-      { positions: thresholdLine, style: { label: '', colour: 'ink' }, look: 'dashed' },
+      { positions: spanWidth(threshold), style: { label: '', colour: 'paleGrey' }, look: 'ground' },
+      { positions: spanWidth(ERRORS_Y), style: { label: '', colour: 'grey' }, look: 'thin' },
+      ...columns.map(drawStem),
+      { positions: spanWidth(threshold), style: { label: '', colour: 'ink' }, look: 'dashed' },
     ],
-    points: hasLabels ? discs.map((disc) => ({ ...disc, size: 'node', room: DISC_ROOM })) : discs,
+    points: [...groups.map(drawHeader), ...judged.map(drawErrorBar), ...columns.map(drawDisc)],
     landmarks: [
-      { at: [range[1] - startLabelWidth / 2, NEUTRAL + 0.03], text: `Start: ${NEUTRAL}`, colour: 'ink' },
-      ...labelQuarantineZone(range[0], shown.length, threshold),
-      ...(hasLabels ? shown.flatMap(labelAgent) : []),
+      ...nameRows(threshold),
+      ...(columnWidth >= MIN_LABELLED_WIDTH ? judged.map(labelErrorBar) : []),
     ],
   };
 }
