@@ -183,7 +183,7 @@ export const learningExamples: Example[] = defineExamples([
     nameRun(setting) {
       const alpha = Number(setting('environment.alpha'));
       if (setting('environment.split') !== 'labels' || alpha <= FEW_CLASSES_ALPHA) return undefined;
-      return `${alpha < EVEN_ALPHA ? 'Uneven' : 'Nearly even'} classes (α = ${alpha})`;
+      return `${alpha < EVEN_ALPHA ? 'Uneven' : 'Nearly even'} data (α = ${alpha})`;
     },
     keywords:
       'FedAvg, federated averaging, distributed learning, label skew, client drift, data heterogeneity',
@@ -195,8 +195,8 @@ export const learningExamples: Example[] = defineExamples([
       environment: clientData,
       learner: { id: 'fedavg', rate: 0.12, participation: 0.15 },
     },
-    label: 'Few classes each',
-    pinned: { 'All classes each': { environment: { ...clientData, split: 'alike' } } },
+    label: 'Uneven data',
+    pinned: { 'Even data': { environment: { ...clientData, split: 'alike' } } },
     view: {
       main: 'environment',
       panel: 'Accuracy by class',

@@ -152,9 +152,9 @@ const effects: Record<string, (read: ReadMetric) => void> = {
     expect(read('learner.accuracy', { at: 20 })).toBeGreaterThan(read('learner.accuracy', { at: 5 }) + 10);
     expect(read('learner.accuracy', { at: 60 })).toBeGreaterThan(read('learner.accuracy', { at: 20 }) + 5);
     const iidLead = (at: number) =>
-      read('learner.accuracy', { at, pinned: 'All classes each' }) - read('learner.accuracy', { at });
+      read('learner.accuracy', { at, pinned: 'Even data' }) - read('learner.accuracy', { at });
     expect(read('learner.drift', { at: 10 })).toBeGreaterThan(
-      read('learner.drift', { at: 10, pinned: 'All classes each' }),
+      read('learner.drift', { at: 10, pinned: 'Even data' }),
     );
     expect(iidLead(10)).toBeGreaterThan(5);
     expect(iidLead(20)).toBeGreaterThan(0);
@@ -185,9 +185,14 @@ const effects: Record<string, (read: ReadMetric) => void> = {
   },
   trust(read) {
     expect(read('remedies.0.trust-honest')).toBeGreaterThan(read('remedies.0.trust-untrustworthy') * 1.5);
-    expect(read('remedies.0.quarantined', { set: { 'population.dishonest': 0.4 } })).toBeGreaterThan(
+    expect(read('remedies.0.quarantined', { set: { 'population.dishonest': 0.2 } })).toBeLessThan(
       read('remedies.0.quarantined'),
     );
+    for (const dishonest of [0.4, 0.6]) {
+      const correct = (pinned?: string) =>
+        read('environment.stepsRight', { pinned, set: { 'population.dishonest': dishonest } });
+      expect(correct()).toBeGreaterThan(correct('No quarantine') + 5);
+    }
   },
   'majority-vote'(read) {
     const accuracy = (agents: number, pinned?: string) =>

@@ -36,8 +36,7 @@ const showsAnswer: Record<string, (read: Read) => boolean> = {
   'Sixteen agents compare notes': (read) => read('environment.episodes') > 60,
   'Learning to coordinate': (read) =>
     read('environment.greedy') === 8 && read('environment.greedy', 'Summed values (VDN)') === 7,
-  'Sharing models, not data': (read) =>
-    read('learner.accuracy', 'All classes each') > read('learner.accuracy') + 5,
+  'Sharing models, not data': (read) => read('learner.accuracy', 'Even data') > read('learner.accuracy') + 5,
   'Different skills': (read) =>
     read(correct) > read(correct, 'First free') + 10 &&
     read(correct, 'First free') < read(correct, 'Generalists') + 4,

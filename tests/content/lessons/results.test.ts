@@ -236,7 +236,7 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
   },
   'Sharing models, not data'({ read }) {
     const accuracy = (variation = {}) => read('learner.accuracy', { at: 10, ...variation });
-    above(accuracy({ pinned: 'All classes each' }), accuracy() + 5);
+    above(accuracy({ pinned: 'Even data' }), accuracy() + 5);
     above(accuracy({ set: { 'learner.participation': 1 } }), accuracy() + 3);
   },
 

@@ -14,7 +14,7 @@ const RARE_FRACTION = 0.5;
 /** Each class has one unit of width. */
 const BAR_WIDTH = 0.84;
 /** The share of the width that the names of the rows take. */
-const NAMES_SHARE = 0.17;
+const NAMES_SHARE = 0.19;
 /** About this many characters fit under all the bars. */
 const AXIS_CHARACTERS = 48;
 /** With more classes, a bar has no room for its share. */
@@ -122,11 +122,16 @@ function accuracyScene(columns: readonly ClassColumn[]): PlotScene {
   const namesWidth = (columns.length * NAMES_SHARE) / (1 - NAMES_SHARE);
   const namesX = -0.55 * namesWidth;
   const rowNames: Landmark[] = [
-    { at: [namesX, 0.5], text: 'Accuracy', colour: RIGHT.colour },
+    { at: [namesX, 0.5], text: 'Accuracy', note: 'per class', colour: RIGHT.colour },
     { at: [namesX, CLASS_NAME_Y], text: 'Class' },
   ];
   if (hasTraining)
-    rowNames.push({ at: [namesX, TRAINING_Y + LABEL_HEIGHT], text: 'Training', colour: TRAINED.colour });
+    rowNames.push({
+      at: [namesX, TRAINING_Y + TRAINING_HEIGHT / 2],
+      text: 'Samples',
+      note: 'trained on',
+      colour: TRAINED.colour,
+    });
   const classNames = columns.map(
     ({ name, x }): Landmark => ({
       at: [x, CLASS_NAME_Y],
