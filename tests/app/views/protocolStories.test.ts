@@ -197,8 +197,9 @@ it('a crowd has a ring with the informed count for every 2 s, until all know', (
 it('push-sum’s lines end within the measured error, and its example moves towards the neighbour', () => {
   const run = look('push-sum', 10);
   const [{ lines, points }] = run.ofKind('plot');
-  const ends = lines.map(({ positions }) => positions[positions.length - 1][1]);
+  const [bandTop, ...ends] = lines.map(({ positions }) => positions[positions.length - 1][1]);
   const mean = ends[24];
+  expect(bandTop - mean).toBeCloseTo(run.metrics['protocol.error'], 9);
   expect(Math.max(...ends.slice(0, 24).map((end) => Math.abs(end - mean)))).toBeCloseTo(
     run.metrics['protocol.error'],
     9,

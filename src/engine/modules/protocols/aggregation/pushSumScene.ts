@@ -3,7 +3,7 @@
 
 import type { Host } from '../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../contract/scene.ts';
-import type { GroundTruth } from '../shared/averaging/convergence.ts';
+import { type GroundTruth, maxError } from '../shared/averaging/convergence.ts';
 
 const MAX_SHOWN_AGENTS = 50;
 /** Above this size the picture is omitted, because the shown agents are too small a sample. */
@@ -21,6 +21,7 @@ const VERTICAL_MARGIN = 0.05;
 const ESTIMATE: SceneStyle = { label: 'An agent’s estimate', colour: 'blue', pale: true };
 const RECEIVER: SceneStyle = { label: '', colour: 'blue' };
 const SENDER: SceneStyle = { label: 'Half of a neighbour’s sum and weight', colour: 'ochre' };
+const ERROR_BAND: SceneStyle = { label: '', colour: 'green' };
 const MEAN: SceneStyle = { label: '', colour: 'ink' };
 
 /** The arrival of one message at an agent. An estimate is a sum divided by its weight. */
@@ -62,9 +63,11 @@ export function estimateScenes(state: EstimateHistory, host: Host): PlotScene[] 
     label: host.n > MAX_SHOWN_AGENTS ? `Estimates of ${MAX_SHOWN_AGENTS} agents` : 'Estimates',
     x: { label: 'Time', unit: 's', range: [start - leftMargin, end + rightMargin] },
     y: { label: 'Estimate of the mean', range: padInitialRange(truth) },
-    lines: [...estimateLines, meanLine],
+    lines: [drawErrorBand(state, host, start, end + rightMargin), ...estimateLines, meanLine],
     points: [],
-    landmarks: [{ at: [end + rightMargin / 2, truth.mean], text: meanLabel, colour: 'ink' }],
+    landmarks: [
+      { at: [end + rightMargin / 2, truth.mean], text: meanLabel, note: '± max error', colour: 'ink' },
+    ],
   };
   // The example is an agent's first receipt, so it is shown only while the plot begins at time 0.
   const example = start === 0 ? chooseExample(receipts) : undefined;
@@ -103,6 +106,20 @@ function drawEstimateLine(receipts: readonly Receipt[], currentEstimate: number,
   }
   positions.push([host.now, currentEstimate]);
   return { positions, style: ESTIMATE, look: 'thin' };
+}
+
+/** The narrowest band around the mean that holds the present estimate of every running agent. */
+function drawErrorBand({ s, w, truth }: EstimateHistory, host: Host, start: number, end: number): PlotLine {
+  const x = s.map((sum, agent) => sum / w[agent]);
+  const error = maxError({ x, truth }, host);
+  const [low, high] = [truth.mean - error, truth.mean + error];
+  const positions: PlotPosition[] = [
+    [start, low],
+    [end, low],
+    [end, high],
+    [start, high],
+  ];
+  return { positions, style: ERROR_BAND, look: 'area' };
 }
 
 /** From the earliest time that all lines cover until now. It is never empty. */
