@@ -2,6 +2,7 @@ import { sum } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { clamp, type Point, type Rect, type TextStyle } from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
+import { textWidth } from '../../drawing/draw/text.ts';
 import { findEnds } from './directLabels.ts';
 import {
   type ChartLayout,
@@ -96,7 +97,9 @@ function writeAlongLine(
     );
 
   const places = listPlacesAlong(layout, series);
-  const clearOfLines = places.filter((at) => fitsAt(at, isNearLine));
+  // Under a rising line, there is room only for a name that starts at the line.
+  const startingAtLine = places.map((at) => ({ ...at, x: at.x + textWidth(text, style) }));
+  const clearOfLines = [...places, ...startingAtLine].filter((at) => fitsAt(at, isNearLine));
   const best = clearOfLines.find((at) => fitsAt(at, crossesMarker)) ?? clearOfLines.at(0);
   if (best) return placer.write(text, best.x, best.y, rightAligned);
   // A line must have its name, so as a last resort the name hides a stretch of another line.
