@@ -4,7 +4,7 @@ import { Chart } from '../../views/charts/Chart.tsx';
 import { useController } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { isStaged } from '../store/frame.ts';
-import { smallCurveCharts } from './draw/smallCurveCharts.ts';
+import { isBeyondCurve, smallCurveCharts } from './draw/smallCurveCharts.ts';
 import { runPoint } from './runPoint.ts';
 import { hasCurve } from './store/setup.ts';
 import { type Scaling, useScaling } from './useScaling.ts';
@@ -16,14 +16,16 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   const state = useStore(controller.store);
   const { catalog, document } = state;
   const hasStage = isStaged(catalog, document);
-  const snapshot = useSnapshot(hasStage);
   const { setup, curves: all, isStale, isMeasuring } = useSmallCurves(scaling);
+  const isBeyond = isBeyondCurve(setup, document.scenario.agents);
+  const snapshot = useSnapshot(hasStage || isBeyond);
   // A run that is not on the stage has no line beside it.
   const curves = document.view.main === 'stage' ? all.filter(({ variant }) => variant.index === 0) : all;
   const charts = smallCurveCharts({ state, setup, curves, hasStage, snapshot }).slice(0, limit);
+  const settingMeaning = isBeyond ? 'this run alone' : 'the present setting';
   const dotMeaning = hasStage
     ? 'the runs on the stage so far, with 95% intervals for success'
-    : 'the present setting';
+    : settingMeaning;
 
   return charts.map((chart, position) => (
     <div key={chart.y.label} className="playground-tile" aria-busy={isMeasuring} data-outdated={isStale}>

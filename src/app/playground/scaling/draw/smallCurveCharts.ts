@@ -4,6 +4,7 @@
  * it is shown, the dots are at the runs' live figures.
  */
 import { range as d3Range, extent, max, scaleLinear } from 'd3';
+import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import { withCosts } from '../../../../analysis/studies/scaling/costCurves.ts';
 import { formatTick } from '../../../../analysis/studies/sweep/format.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
@@ -64,6 +65,13 @@ interface Horizontal {
   x: Quantity;
   isLog: boolean;
 }
+
+/**
+ * Whether a run has more agents than a study allows, so that its own result is its point. Only a time
+ * qualifies, because it is final as soon as it has a value.
+ */
+export const isBeyondCurve = ({ axis, measure }: ScalingSetup, agents: number): boolean =>
+  axis.path === 'agents' && measure.kind === 'time' && agents > MAX_STUDY_AGENTS;
 
 /** The chart of the measure, and then that of a cost if the setup plots one. */
 export function smallCurveCharts(inputs: ChartInputs): ChartSpec[] {
@@ -182,7 +190,9 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
   });
   const dots = curves
     .map((curve): ChartSeries => {
-      const position = hasStage ? liveDot(curve.variant.index, x, y) : dotOnLine(curve, horizontal, y);
+      const run = curve.variant.index;
+      const isLive = hasStage || isBeyondCurve(setup, swept.ofRun(run));
+      const position = isLive ? liveDot(run, x, y) : dotOnLine(curve, horizontal, y);
       return { label: curve.label, colour: curve.colour, decoration: true, live: true, ...position };
     })
     .filter((dot) => Number.isFinite(dot.y[0]));
@@ -190,7 +200,7 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
   const marksSetting = !hasStage && x === swept && dots.length > 0 && Number.isFinite(setting);
   return {
     x: { ...x.axis, log: isLog },
-    y: y.axis,
+    y: isBeyondCurve(setup, setting) ? { ...y.axis, include: dots.map((dot) => dot.y[0]) } : y.axis,
     subtitle: subtitleOf(inputs, y),
     series: [...lines, ...dots],
     markers: marksSetting ? [{ x: setting, label: subjectOf(setup).formatSize(setting) }] : [],
