@@ -36,6 +36,13 @@ interface Target {
   focus: number;
 }
 
+/** A command, with the clock's time and its number of jumps when the command was given. */
+interface GivenCommand {
+  command: LiveCommand;
+  time: number;
+  jumps: number;
+}
+
 /**
  * The page's handle on a simulation in the worker. It sends the worker one request at a time, and merges the updates
  * that come back into `data`. After `close`, its methods do nothing.
@@ -55,6 +62,8 @@ export class LiveSession implements RunSource {
   private readonly id: number;
   /** The latest request of the clock, which `followTarget` works towards. Each request is a new object. */
   private target: Target = { time: 0, playing: false, focus: 0 };
+  /** How often the target's time has changed other than by playback. */
+  private jumps = 0;
   private previousEventTime = 0;
   private isClosed = false;
   /** Settles when the last queued request has. */
@@ -64,7 +73,7 @@ export class LiveSession implements RunSource {
   /** By parameter path: the wall-clock time at which a `set` command was last sent. */
   private readonly lastSetAt = new Map<string, number>();
   /** By parameter path: the latest `set` command that has not been sent yet. A newer one replaces it. */
-  private readonly waitingSets = new Map<string, { command: LiveCommand; sent: Promise<void> }>();
+  private readonly waitingSets = new Map<string, { given: GivenCommand; sent: Promise<void> }>();
 
   static async open(
     connection: Connection,
@@ -110,6 +119,7 @@ export class LiveSession implements RunSource {
   }
 
   seek(time: number, playing = false): Promise<void> {
+    if (!playing && time !== this.target.time) this.jumps++;
     this.target = { ...this.target, time, playing };
     if (playing && this.isAt(time)) return this.seeking ?? Promise.resolve();
     this.seeking ??= this.followTarget();
@@ -148,13 +158,14 @@ export class LiveSession implements RunSource {
 
   /** Applies a command at the clock's time. Rejects if it is invalid, and the run continues unchanged. */
   async command(command: LiveCommand): Promise<void> {
+    const given = { command, time: this.target.time, jumps: this.jumps };
     if (command.do !== 'set') {
-      await this.enqueue(() => this.send(command));
+      await this.enqueue(() => this.send(given));
       return;
     }
     const path = command.path ?? '';
-    const waiting = this.waitingSets.get(path) ?? { command, sent: this.sendLatestSet(path) };
-    waiting.command = command;
+    const waiting = this.waitingSets.get(path) ?? { given, sent: this.sendLatestSet(path) };
+    waiting.given = given;
     this.waitingSets.set(path, waiting);
     return waiting.sent;
   }
@@ -272,8 +283,13 @@ export class LiveSession implements RunSource {
     return target;
   }
 
-  private async send(command: LiveCommand): Promise<void> {
-    await this.reachTarget();
+  /** A command that had to wait follows playback, which spares a rewind. After a jump it keeps its own time. */
+  private async send({ command, time, jumps }: GivenCommand): Promise<void> {
+    const playedTime = this.target.time;
+    const goal = (): number => (jumps === this.jumps ? playedTime : time);
+    while (!this.isAt(goal())) await this.moveTowards({ ...this.target, time: goal() });
+    // The run may already have been at the target, so that nothing else would take it back there.
+    if (jumps !== this.jumps) this.seeking ??= this.followTarget();
     this.apply(await this.connection.call((service) => service.command(this.id, command)));
   }
 
@@ -284,7 +300,7 @@ export class LiveSession implements RunSource {
       const waiting = this.waitingSets.get(path);
       this.waitingSets.delete(path);
       this.lastSetAt.set(path, performance.now());
-      if (waiting) await this.send(waiting.command);
+      if (waiting) await this.send(waiting.given);
     });
   }
 

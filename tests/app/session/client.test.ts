@@ -35,6 +35,21 @@ describe('a live session', () => {
     expect(data.commands).toEqual([{ time: 2, do: 'set', path: 'protocol.fanout', value: 4 }]);
   });
 
+  it.each([1, 3])(
+    'keeps the time of waiting commands when the clock jumps from 2 s to %d s',
+    async (time) => {
+      const { session, clock, data } = await open(gossip);
+      const setFanout = (value: number) => session.command({ do: 'set', path: 'protocol.fanout', value });
+      await clock.seek(2);
+      await setFanout(2);
+      // The second value of a slider is held back, so the jump overtakes it.
+      await Promise.all([session.command({ do: 'crash', agent: 1 }), setFanout(3), clock.seek(time)]);
+      expect(data.commands).toContainEqual({ time: 2, do: 'crash', agent: 1 });
+      expect(data.commands.at(-1)).toEqual({ time: 2, do: 'set', path: 'protocol.fanout', value: 3 });
+      await expect.poll(() => data.time).toBe(time);
+    },
+  );
+
   it('inspects agents, and messages both in flight and delivered', async () => {
     const { session, clock, data } = await open(raft);
     while (serialsInFlight(data, clock.time).length === 0) await clock.step(1);
