@@ -80,6 +80,7 @@ test('a dropped program opens in the Code tab, even with a syntax error', async 
 });
 
 test('the Paxos exercise is solved from its counterexample', { tag: '@all' }, async ({ lab, page }) => {
+  test.slow();
   await lab.open('lessons/programming/5');
   await lab.button('Check').click();
   await lab.button('Replay it').click({ timeout: 30_000 });

@@ -104,6 +104,15 @@ function useProgressText(hasCharts: boolean): string {
   return hasCharts && remaining > 0 ? `Computing ${formatCount(remaining, 'run')} for the charts…` : '';
 }
 
+/** Whether the run on the screen still lacks a command or a rewind, which are too brief for a progress text. */
+function useIsOutdated(): boolean {
+  const { clock } = useController();
+  const { data, error } = useSession();
+  const { time, playing } = useStore(clock.status);
+  const pendingCommands = usePlayground('pendingCommands');
+  return pendingCommands.length > 0 || (!playing && !error && data.time > time);
+}
+
 /** `suffix` names the run, if it is compared with others. */
 function describeEnd({ verdict, notes, names }: LiveSession['data']['recording'], suffix: string): string {
   const isViolated = verdict.state === 'violated';
@@ -148,6 +157,7 @@ export function RunStatus({ hasCharts, lineTarget }: RunStatusProps): ReactNode 
   const labels = useRunLabels();
   const progress = useProgressText(hasCharts);
   const outcome = useOutcomeText();
+  const isOutdated = useIsOutdated();
 
   const { notes, names } = session.data.recording;
   const cautions = notes.filter(({ kind }) => kind === 'caution').map(({ text }) => text);
@@ -162,7 +172,7 @@ export function RunStatus({ hasCharts, lineTarget }: RunStatusProps): ReactNode 
 
   const line = (
     <p title={lineTarget ? outcome : undefined}>
-      <span role="status" aria-label="Run status">
+      <span role="status" aria-label="Run status" aria-busy={isOutdated}>
         {errors.length > 0 && <strong className="control-error">{errors.join(' ')} </strong>}
         {outcome}
       </span>{' '}

@@ -39,11 +39,11 @@ export class PlaygroundDriver {
     await this.open(`playground?example=${id}`);
   }
 
-  /** Waits until nothing is being loaded or computed. */
+  /** Waits until nothing is being loaded or computed, and the worker has answered every command. */
   async settle(): Promise<void> {
     await this.page.waitForFunction(
       () =>
-        document.querySelector('.playground-status > p:has([role=status])')?.textContent.includes('…') ===
+        document.querySelector('.playground-status > p:has([aria-busy=false])')?.textContent.includes('…') ===
         false,
     );
   }
