@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
-import type { Page } from '@playwright/test';
 import { manualPages } from '../../src/app/help/store/manual.ts';
 import { findings } from './axe.ts';
+import { holdWorkerMessages } from './holdWorkerMessages.ts';
 import { expect, test } from './lab.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -64,23 +64,6 @@ test('a term explains itself on focus, and the Playground survives a visit to an
   await page.getByRole('link', { name: 'Playground', exact: true }).click();
   await expect(loss).toHaveValue('12%');
 });
-
-/** Holds back what the page sends to its workers, as a busy device does. Returns a function that sends it. */
-async function holdWorkerMessages(page: Page) {
-  const hold = await page.evaluateHandle(() => {
-    // oxlint-disable-next-line typescript/unbound-method -- it is applied to each worker below
-    const post = Worker.prototype.postMessage;
-    const held: (() => void)[] = [];
-    Worker.prototype.postMessage = function (...message: unknown[]) {
-      held.push(() => Reflect.apply(post, this, message));
-    };
-    return () => {
-      Worker.prototype.postMessage = post;
-      for (const send of held) send();
-    };
-  });
-  return () => hold.evaluate((release) => release());
-}
 
 for (const [kind, key] of [
   ['a restart', 'Home'],

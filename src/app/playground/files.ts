@@ -1,7 +1,7 @@
 /** The Playground's Save and Open commands. */
 import { encodeFile } from '../../content/documents/savedFile.ts';
 import type { PlaygroundController } from './store/controller.ts';
-import type { PlaygroundState } from './store/state.ts';
+import { isEditUnderWay } from './store/state.ts';
 import { showError } from '../common/store/errors.ts';
 import { showNotice } from '../common/store/notices.ts';
 import { editors } from './code/store/editors.ts';
@@ -15,14 +15,11 @@ function downloadDocument({ state }: PlaygroundController): void {
   );
 }
 
-const isApplyingChange = ({ draft, pendingCommands }: PlaygroundState): boolean =>
-  draft !== null || pendingCommands.length > 0;
-
 /** A change that is under way and edits in the Code tab are applied first, so that the file contains them. */
 export function saveDocument(controller: PlaygroundController): void {
-  if (isApplyingChange(controller.state)) {
+  if (isEditUnderWay(controller.state)) {
     const unsubscribe = controller.store.subscribe((state) => {
-      if (isApplyingChange(state)) return;
+      if (isEditUnderWay(state)) return;
       unsubscribe();
       saveDocument(controller);
     });

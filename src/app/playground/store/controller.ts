@@ -177,6 +177,17 @@ export class PlaygroundController {
     }
   }
 
+  /** Calls `act` once the document has the commands that are under way, unless the run is closed first. */
+  afterCommands(act: () => void): void {
+    if (this.state.pendingCommands.length === 0) return act();
+    const unsubscribe = this.store.subscribe(({ pendingCommands, session }) => {
+      if (pendingCommands.length > 0) return;
+      unsubscribe();
+      // Whatever changed the store finishes first.
+      if (session) queueMicrotask(act);
+    });
+  }
+
   setView(patch: Partial<ViewSettings>): void {
     this.amend((document) => ({ ...document, view: { ...document.view, ...patch } }));
   }
@@ -192,6 +203,7 @@ export class PlaygroundController {
   };
 
   moveInHistory(direction: 'undo' | 'redo'): void {
+    if (this.state.pendingCommands.length > 0) return this.afterCommands(() => this.moveInHistory(direction));
     const { document, draft } = this.state;
     const current = { document: draft ?? document, time: this.clock.time, origin: this.origin };
     const entry = this.history.move(direction, current);

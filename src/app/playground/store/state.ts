@@ -44,7 +44,7 @@ export interface PlaygroundState {
   loading: boolean;
   /** Number of commands at or before the clock's time. */
   appliedCommands: number;
-  /** Slider changes that the session has not confirmed yet. */
+  /** Actions and slider changes that the session has not confirmed yet. */
   pendingCommands: readonly LiveCommand[];
   /** Simulated seconds on the timeline and the charts. It grows in steps as the run goes on. */
   horizon: number;
@@ -83,6 +83,10 @@ export const initialState: PlaygroundState = {
   canUndo: false,
   canRedo: false,
 };
+
+/** Whether an edit waits for the worker. It reaches `document` only once it has been accepted. */
+export const isEditUnderWay = ({ draft, pendingCommands }: PlaygroundState): boolean =>
+  draft !== null || pendingCommands.length > 0;
 
 /** The settings that the controls show: the scenario with the live changes made up to the clock's time. */
 export function currentSettings({

@@ -9,7 +9,7 @@ import { replaceHash, sectionOf } from '../../common/store/route.ts';
 import type { OpenOptions, PlaygroundController } from './controller.ts';
 import { openLink } from './editing.ts';
 import { showError } from '../../common/store/errors.ts';
-import type { PlaygroundState } from './state.ts';
+import { isEditUnderWay } from './state.ts';
 import { storeDocument } from './storedDocuments.ts';
 
 /** Safari refuses more than 100 history updates in 30 seconds. */
@@ -27,9 +27,6 @@ async function linkOf(document: PlaygroundDocument): Promise<string | null> {
   const link = encodeLink(document);
   return link.length > MAX_LINK_LENGTH ? null : link;
 }
-
-const isEditUnderWay = ({ draft, pendingCommands }: PlaygroundState): boolean =>
-  draft !== null || pendingCommands.length > 0;
 
 /** How a run stood when the user left for another section. */
 interface SavedPlayback {

@@ -96,6 +96,8 @@ export function showAlone(controller: PlaygroundController): void {
 
 /** Keeps the current run, and shows it beside whatever the user changes it to. */
 export function keepRun(controller: PlaygroundController): void {
-  pinRun(controller);
-  if (isOneRun(controller.state.document.view.main ?? 'network')) showSideBySide(controller);
+  controller.afterCommands(() => {
+    pinRun(controller);
+    if (isOneRun(controller.state.document.view.main ?? 'network')) showSideBySide(controller);
+  });
 }
