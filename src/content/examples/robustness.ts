@@ -112,6 +112,7 @@ export const robustnessExamples: Example[] = defineExamples([
     suggestion: 'remove the mitigation.',
     action: { replace: { remedies: [] }, from: 4 },
     menu: 'topology',
+    hidesLiveChart: true,
     sliderRanges: { agents: [20, 500], 'topology.links': [1, 5], 'remedies.0.noticeSeconds': [0, 12] },
     keywords: 'adaptation, self-healing, targeted attack, single point of failure, resilience, robustness',
     scenario: {

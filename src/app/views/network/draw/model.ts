@@ -144,9 +144,10 @@ export class NetworkModel {
     const labelled = alike.some(hasOuterLabels);
     const mayWrap = (layout === 'topology' || layout === 'grid') && !source.graph.complete;
     const { camera, adjustment, onProjection } = this;
-    const inputs = [placement, size.width, size.height, camera, data, roomy, labelled, adjustment];
+    const sized = Boolean(sizeScale);
+    const inputs = [placement, size.width, size.height, camera, data, roomy, sized, labelled, adjustment];
     return this.projection.get(inputs, () => {
-      const fitted = project(placement, size, camera, { curved, labelled, roomy, mayWrap });
+      const fitted = project(placement, size, camera, { curved, labelled, roomy, sized, mayWrap });
       if (onProjection) queueMicrotask(onProjection);
       return adjustment?.(fitted, data, camera) ?? fitted;
     });

@@ -39,6 +39,8 @@ export interface ProjectionOptions {
   labelled: boolean;
   /** Makes the nodes larger, to hold glyphs. */
   roomy?: boolean;
+  /** The nodes differ in size, so that most are smaller than the average. */
+  sized?: boolean;
   /** The positions are the topology's own, in which links may wrap around. */
   mayWrap?: boolean;
 }
@@ -66,10 +68,11 @@ function roomInsideMargins(n: number, size: Size, options: ProjectionOptions): S
 }
 
 /** The node radius before zooming. It follows `gap`, the median distance between neighbours. */
-function fitNodeRadius(n: number, gap: number, room: Size, { roomy }: ProjectionOptions): number {
+function fitNodeRadius(n: number, gap: number, room: Size, { roomy, sized }: ProjectionOptions): number {
   // The gap that the nodes would have if they were spread evenly over the room.
   const evenGap = Math.sqrt((room.width * room.height) / n);
-  const evenShare = roomy ? 0.26 : 0.15;
+  const plainShare = sized ? 0.19 : 0.15;
+  const evenShare = roomy ? 0.26 : plainShare;
   const ideal = n <= 16 ? 0.36 * gap : Math.min(0.38 * gap, evenShare * evenGap);
   const smallest = Math.min(2.4, 0.25 * evenGap);
   return Math.max(ideal, smallest);
