@@ -53,6 +53,7 @@ export const replicationExamples: Example[] = defineExamples([
       'Both sides keep counting. A G-Counter merges one count per replica and loses nothing, while last writer wins discards one side’s work.',
     suggestion: 'shorten the partition to 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },
+    hidesLiveChart: true,
     sliderRanges: {
       agents: [3, 16],
       'faults.0.lastsSeconds': [0.5, 20],

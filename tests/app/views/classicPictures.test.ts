@@ -81,7 +81,17 @@ it('each side has a tile for each of its updates, and the single total loses all
   expect([0, 1].map((run) => new Set(listSides(run, 'Update kept')).size)).toEqual([2, 1]);
   expect([4, 12].map((time) => updatesAt(time, 0).landmarks?.map(({ text }) => text))).toEqual([
     ['Side 1', 'Side 2'],
-    ['Side 1', 'Side 2', 'After healing'],
+    ['Side 1', 'Side 2'],
+  ]);
+  const listValues = (time: number, run: number) =>
+    updatesAt(time, run).points.flatMap(({ text }) => text ?? []);
+  expect(listValues(4, 0)).toEqual([
+    expect.stringMatching(/^Value: \d+$/),
+    expect.stringMatching(/^Value: \d+$/),
+  ]);
+  expect([0, 1].flatMap((run) => listValues(12, run))).toEqual([
+    'Merged value: 20',
+    `Merged value: ${total}`,
   ]);
 });
 

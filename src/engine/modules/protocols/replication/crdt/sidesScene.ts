@@ -22,11 +22,10 @@ const BLOCK = { bottom: 0.37, height: 0.46, width: 0.8 };
 /** The share of its cell that a tile fills. */
 const TILE_FILL = 0.88;
 const HEADING_Y = 0.98;
-/** The centre and the height of a replica's value. */
+/** The centre and the height of a replica's value, and its width as a share of the picture's. */
 const VALUE_Y = 0.1;
-const VALUE_HEIGHT = 0.26;
-/** The distance from the merged value to the text of the merge rule, as a share of the picture's width. */
-const RULE_OFFSET = 0.29;
+const VALUE_HEIGHT = 0.22;
+const VALUE_WIDTH = { split: 0.3, merged: 0.5 };
 
 const KEPT: SceneStyle = { label: 'Update kept', colour: 'blue' };
 const LOST: SceneStyle = { label: 'Lost in a merge', colour: 'wrong', glyph: '×' };
@@ -58,7 +57,6 @@ type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
 export function sidesScene(state: CrdtState, host: Host, values: Values): PlotScene {
   const sides = readSides(state, host);
-  const headings = createHeadings(sides);
   return {
     kind: 'plot',
     label: 'Updates',
@@ -67,7 +65,7 @@ export function sidesScene(state: CrdtState, host: Host, values: Values): PlotSc
     y: { range: [0, 1] },
     lines: [...drawBorders(sides), ...drawMergeLines(sides)],
     points: [...drawTiles(sides), ...drawValues(sides, state, values)],
-    landmarks: sides.isSplit ? headings : [...headings, labelMergeRule(sides, state, values)],
+    landmarks: createHeadings(sides),
   };
 }
 
@@ -157,15 +155,20 @@ const valuePosition = (sides: Sides, side: number): PlotPosition => [
 
 function drawValues(sides: Sides, { replicas }: CrdtState, { kind }: Values): PlotPoint[] {
   const type = dataTypes[kind];
+  const rule = type.countRetained ? 'only the newest stays' : 'every update stays';
+  const width = sides.tallies.length * (sides.isSplit ? VALUE_WIDTH.split : VALUE_WIDTH.merged);
   return sides.observers.map((agent, side) => {
     const { data, retained, versionVector } = replicas[agent];
+    const kept = sumCounts(retained ?? versionVector);
+    const value = type.toNumber ? `Value: ${type.toNumber(data)}` : `Updates: ${kept}`;
     return {
-      name: `Agent ${agent} has kept ${sumCounts(retained ?? versionVector)} updates`,
+      name: `Agent ${agent} has kept ${kept} updates`,
       at: valuePosition(sides, side),
       style: INK,
-      text: type.toNumber && String(type.toNumber(data)),
-      size: 'node',
-      room: [1, VALUE_HEIGHT],
+      text: sides.isSplit ? value : `Merged ${value.toLowerCase()}`,
+      note: sides.isSplit ? undefined : rule,
+      size: 'tile',
+      room: [width, VALUE_HEIGHT],
       agent,
     };
   });
@@ -208,14 +211,4 @@ function createHeadings({ tallies, updatesPerTile }: Sides): Landmark[] {
     note: `made ${made} ${made === 1 ? 'update' : 'updates'}${scale}`,
     colour: INK.colour,
   }));
-}
-
-function labelMergeRule(sides: Sides, state: CrdtState, { kind }: Values): Landmark {
-  const canLoseUpdates = dataTypes[kind].countRetained !== undefined;
-  return {
-    at: [centreX(sides) + RULE_OFFSET * sides.tallies.length, VALUE_Y + 0.01],
-    text: state.sides ? 'After healing' : 'Merged',
-    note: canLoseUpdates ? 'only the newest stays' : 'every update stays',
-    colour: INK.colour,
-  };
 }
