@@ -115,7 +115,11 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
         {showsRules && (
           <Lazy
             load={loadRules}
-            props={{ isComparing: main === 'compare', offersCode: offered.includes('code') }}
+            props={{
+              isComparing: main === 'compare',
+              offersCode: offered.includes('code'),
+              isBrief: showsState && isStateBelow,
+            }}
           />
         )}
         {showsCharts && (

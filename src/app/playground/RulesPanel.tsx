@@ -8,13 +8,19 @@ import { useController, usePlayground, useRunLabels, useSession } from './contex
 import { subjectOf } from './store/presentation.ts';
 import { usePinnedSession } from './usePinnedSession.ts';
 
-function RunRules({ run, session }: { run: RunSpec; session: LiveSession }): ReactNode {
+interface RunRulesProps {
+  run: RunSpec;
+  session: LiveSession;
+  isBrief?: boolean;
+}
+
+function RunRules({ run, session, isBrief }: RunRulesProps): ReactNode {
   const { clock } = useController();
   const agent = selectedAgent(usePlayground('selection'), session.data.n);
   const algorithms = session.data.recording.rules ?? [];
   const listed = algorithms.find(({ path }) => path === subjectOf(run.scenario)) ?? algorithms.at(0);
   if (!listed) return <p className="muted">This run’s algorithm lists no rules.</p>;
-  return <RuleList {...{ session, clock, agent }} subject={listed.path} title="Rules" />;
+  return <RuleList {...{ session, clock, agent, isBrief }} subject={listed.path} title="Rules" />;
 }
 
 function PinnedRules({ run }: { run: RunSpec }): ReactNode {
@@ -27,9 +33,11 @@ function PinnedRules({ run }: { run: RunSpec }): ReactNode {
 export function RulesPanel({
   isComparing,
   offersCode,
+  isBrief,
 }: {
   isComparing: boolean;
   offersCode: boolean;
+  isBrief: boolean;
 }): ReactNode {
   const controller = useController();
   const document = usePlayground('document');
@@ -53,7 +61,11 @@ export function RulesPanel({
           ))}
         </select>
       )}
-      {pinned ? <PinnedRules key={choice} run={pinned} /> : <RunRules run={document} session={session} />}
+      {pinned ? (
+        <PinnedRules key={choice} run={pinned} />
+      ) : (
+        <RunRules run={document} session={session} isBrief={isBrief} />
+      )}
       {offersCode && !pinned && findStarterId(document.scenario) && (
         <button type="button" className="link" onClick={() => controller.setView({ main: 'code' })}>
           Edit a short version as code

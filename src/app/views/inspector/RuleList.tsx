@@ -14,6 +14,8 @@ interface RuleListProps {
   /** The path of the module whose rules are listed from the start. Others appear once one of theirs fires. */
   subject: string;
   title: string;
+  /** Shows only the highlighted rule's action, until the pointer or the focus is on the list. */
+  isBrief?: boolean;
   /** Shown after the rules. */
   children?: ReactNode;
 }
@@ -77,7 +79,7 @@ export function RuleList(props: RuleListProps): ReactNode {
 
   const shownOutcome = outcome?.time === clock.time ? outcome : null;
   return (
-    <div className="rules" aria-busy={isSearching}>
+    <div className="rules" aria-busy={isSearching} data-brief={props.isBrief}>
       <h2>
         <b>{props.title}</b>{' '}
         {actor >= 0 && (
@@ -96,7 +98,8 @@ export function RuleList(props: RuleListProps): ReactNode {
                 aria-describedby={hintId}
                 onClick={() => run(rule)}
               >
-                <b>{rule.when}:</b> {rule.action}
+                <b>{rule.when}</b>
+                <span className="rules-action">: {rule.action}</span>
               </button>
             </li>
           ))}
