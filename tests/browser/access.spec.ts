@@ -32,7 +32,7 @@ test('a screen reader hears the result after a change and on pause, and Ctrl+S s
   const sentence = page.locator('.playground-result');
   await playground.click('Play');
   await expect(region).toContainText(
-    /^No server has called an election|no command has been committed|Finding a leader took/,
+    /^No agent has called an election|no command has been committed|first agent to time out|Finding a leader took/,
   );
   await playground.click('Pause');
   await expect

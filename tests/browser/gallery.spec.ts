@@ -2,7 +2,7 @@ import { topics } from '../../src/content/gallery/topics.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './playground/fixture.ts';
 
-const RAFT_QUESTION = 'How do servers agree on a leader?';
+const RAFT_QUESTION = 'How do agents agree on a leader?';
 
 test('the Examples page keeps the run, and opens an example, which links to its question and lesson and back', async ({
   playground,

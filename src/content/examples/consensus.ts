@@ -17,9 +17,9 @@ export const consensusExamples: Example[] = defineExamples([
   {
     id: 'raft',
     title: 'Raft leader election',
-    question: 'How do servers agree on a leader?',
+    question: 'How do agents agree on a leader?',
     description:
-      'A server that hears no heartbeat calls an election. The winner copies its log to the others.',
+      'An agent that hears no heartbeat calls an election. The winner copies its log to the others.',
     summary: 'A follower that hears no heartbeat starts an election, and the winner replicates the log.',
     suggestion: 'crash the leader.',
     action: { crash: { latest: 'elected' }, from: 0.5, pauseAt: 'elected' },
@@ -33,7 +33,7 @@ export const consensusExamples: Example[] = defineExamples([
       'network.meanSeconds': [0.001, 0.2],
       'network.loss': [0, 0.6],
     },
-    keywords: 'consensus, log replication, state machine replication, quorum, split vote',
+    keywords: 'consensus, servers, log replication, state machine replication, quorum, split vote',
     scenario: { agents: 5, network, protocol: { id: 'raft' }, environment },
     view: {
       charts: ['protocol.committed'],

@@ -55,6 +55,19 @@ function describeLatency(services: Reading, monolith: Reading): string | undefin
   return ratioOf(LATENCY, (as) => `Requests take ${as} long as in the monolith${queues}`)(services, monolith);
 }
 
+function describeElections(run: Reading): string {
+  if (run.value('protocol.elections') === 0) return 'No agent has called an election yet.';
+  const elections = count(run, 'protocol.elections', 'election');
+  if (run.value(COMMITTED) === 0) return `After ${elections}, no command has been committed yet.`;
+  const commands = count(run, COMMITTED, 'command');
+  // A failed pre-vote is a timeout without an election, and an initial leader commits without one.
+  const isPlainRaft =
+    run.setting('protocol.preVote') === false && run.setting('protocol.leaderAtStart') === -1;
+  return isPlainRaft && run.value('protocol.elections') === 1
+    ? `The first agent to time out won the election, and has committed ${commands}.`
+    : `Finding a leader took ${elections} and ${run.text('protocol.leaderless')}; the agents have committed ${commands}.`;
+}
+
 function describeHubs(run: Reading): string {
   if (run.has(FULL_COVERAGE)) return `The rumour reached everyone in ${run.text(FULL_COVERAGE)}.`;
   const bars = run.scenes.flatMap((scene) => (scene.kind === 'bars' ? scene.bars : []));
@@ -194,15 +207,11 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
       ? `${aware}, with ${count(run, 'protocol.false-suspicions', 'false alarm')}.`
       : `${aware}.`;
   },
-  raft(run) {
-    if (run.value('protocol.elections') === 0) return 'No server has called an election yet.';
-    const elections = count(run, 'protocol.elections', 'election');
-    return run.value(COMMITTED) === 0
-      ? `After ${elections}, no command has been committed yet.`
-      : `Finding a leader took ${elections} and ${run.text('protocol.leaderless')}; the servers have committed ${count(run, COMMITTED, 'command')}.`;
-  },
+  raft: describeElections,
   'raft-figure-8'(cutOff, replicated) {
     const lost = 'protocol.overwritten';
+    if (cutOff.value(lost) > 0 && replicated.value(lost) === 0)
+      return `A rival overwrote ${count(cutOff, lost, 'entry', 'entries')} on a majority, but none where a newer one was replicated.`;
     return cutOff.value(lost) + replicated.value(lost) === 0
       ? 'No entry that reached a majority has been overwritten so far.'
       : `Entries lost from a majority: ${cutOff.value(lost)} if the newer entry is cut off, ${replicated.value(lost)} if it is replicated.`;

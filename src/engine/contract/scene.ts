@@ -372,7 +372,7 @@ export interface PlotScene extends SceneHeading {
   points: readonly PlotPoint[];
   intervalLabel?: string;
   /** Names of places, centred on their positions. One with a colour is bold. A `note` is a second line. */
-  landmarks?: readonly { at: PlotPosition; text: string; note?: string; colour?: Hue }[];
+  landmarks?: readonly { at: PlotPosition; text: string; note?: string; colour?: Hue; isLarge?: boolean }[];
   /** Columns of equal width, which take the place of axes, lines and points. */
   stacks?: readonly PlotStack[];
   /** A remark over the stacks `from` to `to`, inclusive. */

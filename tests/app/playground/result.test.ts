@@ -81,11 +81,7 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   plumtree: (read) => read('world.redundant'),
   'push-sum': (read, time) => [time, ...read('protocol.error')],
   swim: (read, time) => [time, ...read('protocol.aware')],
-  raft: (read) => [
-    ...read('protocol.elections'),
-    1000 * read('protocol.leaderless')[0],
-    ...read('protocol.committed'),
-  ],
+  raft: (read) => read('protocol.committed'),
   'raft-figure-8': (read) => read('protocol.overwritten'),
   'paxos-duel': (read, time) => [time, ...read('protocol.committed')],
   pbft: (read) => read('protocol.committed'),
@@ -193,6 +189,13 @@ describe('the result sentence', () => {
     const { start = 0, pace = 0 } = document.view;
     expect(stateAt(document, 20)).toMatch(/^Most requests fail.* [\d.]+ times as frequent\.$/);
     expect(stateAt(document, start + 15 * pace)).toMatch(/^100% of requests .* and 0% with one\.$/);
+  });
+
+  it('credits the first timeout only while Raft has had one election', () => {
+    const { document } = findExample('raft');
+    const commands: Command[] = [{ time: 0.5, do: 'crash', agent: 2 }];
+    expect(stateAt(document, 2)).toMatch(/^The first agent to time out won/);
+    expect(stateAt({ ...document, commands }, 2)).toMatch(/^Finding a leader took \d+ elections/);
   });
 
   it('follows an edit that takes the effect away', () => {

@@ -95,31 +95,38 @@ const readTexts = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ 
 describe('Figure 8', () => {
   const pictureAt = (time: number, run: number): PlotScene =>
     look('raft-figure-8', time, run).ofKind('plot')[0];
-  const listVoters = ({ points }: PlotScene, glyph: string) =>
-    points.filter(({ style }) => style.glyph === glyph).map(({ agent }) => agent);
+  const listVoters = ({ points }: PlotScene, answer: string) =>
+    points.filter(({ text }) => text === answer).map(({ agent }) => agent);
 
   it('erases the majority’s entry only if the newer one is on a minority', () => {
     const [erased, kept] = [0, 1].map((run) => pictureAt(1.6, run));
-    expect(readNotes(erased)).toEqual([
-      'on 3 of 5',
-      'wins with 4 of 5',
-      'term 3 beats term 2',
-      'no copy is left',
+    expect(readTexts(erased)).toEqual([
+      'A is on 3 of 5',
+      'B wins 4 of 5',
+      'crashed',
+      'B is newer than A',
+      'A is lost',
     ]);
-    expect(readNotes(kept)).toEqual(['on 3 of 5', 'has 2 of 5', 'term 4 beats term 3', 'on 3 of 5']);
-    expect(readTexts(erased).slice(-3)).toEqual(['crashed', 'Yes: B is newer than A', 'A is lost']);
-    expect(readTexts(kept).slice(-3)).toEqual(['crashed', 'No: C is newer than B', 'A still there']);
-    expect([listVoters(erased, '✓'), listVoters(erased, '×')]).toEqual([[1, 2, 3, 4], []]);
+    expect(readTexts(kept)).toEqual([
+      'A is on 3 of 5',
+      'B gets 2 of 5',
+      'crashed',
+      'C is newer than B',
+      'A remains',
+    ]);
+    const countCopies = ({ points }: PlotScene) =>
+      points.filter(({ name }) => name.endsWith('now: entry A')).length;
+    expect([erased, kept].map(countCopies)).toEqual([0, 3]);
+    expect([listVoters(erased, 'votes for B'), listVoters(erased, 'refuses')]).toEqual([[1, 2, 3, 4], []]);
     const tiles = kept.points.flatMap(({ style, note }) => (note ? `${style.glyph}: ${note}` : []));
     expect(new Set(tiles)).toEqual(new Set(['A: term 2', 'B: term 3', 'C: term 4']));
-    expect(listVoters(kept, '✓')).toEqual([3, 4]);
-    expect(listVoters(kept, '×')).toEqual([1, 2]);
+    expect(listVoters(kept, 'votes for B')).toEqual([3, 4]);
+    expect(listVoters(kept, 'refuses')).toEqual([1, 2]);
   });
 
   it('shows no election before the crash, and no winner or reason before the votes', () => {
-    expect(readTexts(pictureAt(0.8, 0))).toEqual(['Server', 'Majority has A']);
-    expect(readNotes(pictureAt(1.1, 0))).toEqual(['on 3 of 5', 'has 0 of 5', 'on 3 of 5']);
-    expect(readTexts(pictureAt(1.1, 0)).slice(-3)).toEqual(['B seeks votes', 'crashed', 'A still there']);
+    expect(readTexts(pictureAt(0.8, 0))).toEqual(['A is on 3 of 5']);
+    expect(readTexts(pictureAt(1.1, 0))).toEqual(['A is on 3 of 5', 'B gets 0 of 5', 'crashed', 'A remains']);
   });
 });
 
@@ -167,6 +174,16 @@ it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware 
   expect(points).toHaveLength(12);
   expect(lines).toHaveLength(Math.round((11 * run.metrics['protocol.aware']) / 100));
   expect(lines.filter(({ look }) => look === 'dashed').length).toBeGreaterThan(0);
+});
+
+it('SWIM’s tree says when each member learned of the crash, starting at the detection time', () => {
+  const run = look('swim', 50);
+  const delays = run.ofKind('plot')[0].points.flatMap(({ text }) => (text ? Number.parseFloat(text) : []));
+  expect(delays).toHaveLength(11);
+  expect(Math.min(...delays)).toBeCloseTo(run.metrics['protocol.detection'], 1);
+  // The crash is at 1 s.
+  const awareAfterNineSeconds = look('swim', 10).metrics['protocol.aware'];
+  expect((100 * delays.filter((delay) => delay < 9).length) / 11).toBeCloseTo(awareAfterNineSeconds);
 });
 
 it.each(['small-world-gossip', 'scale-free-gossip'])('%s links each informed agent to its informer', (id) => {

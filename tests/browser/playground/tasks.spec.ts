@@ -73,7 +73,7 @@ test('4. PBFT replaces Raft and tolerates one Byzantine replica of four, but not
   await playground.picker('Protocol').selectOption('PBFT');
   await expect(playground.title).toContainText('PBFT');
   await playground.click('Undo');
-  await expect(playground.title).toHaveText('How do servers agree on a leader?');
+  await expect(playground.title).toHaveText('How do agents agree on a leader?');
   await playground.click('Redo');
   await expect(playground.field('Agents')).toHaveValue('4');
   await expect(playground.field('Byzantine agents')).toHaveValue('1');

@@ -12,5 +12,5 @@ it('Figure 8 shows a no-op protecting the entry, although the later command is c
   world.advance(1.6);
   const [{ points, landmarks }] = readScenes(world, 0).filter((scene) => scene.kind === 'plot');
   expect(points.filter(({ style }) => style.label === 'Newer entry, a no-op')).toHaveLength(3);
-  expect(landmarks?.at(-1)?.text).toBe('A still there');
+  expect(landmarks?.at(-1)?.text).toBe('A remains');
 });

@@ -259,13 +259,15 @@ function drawLandmarks(
   { plot, x, y }: PlotLayout,
 ): void {
   const size = clamp(Math.floor(plot.width / 32), 11, 13);
+  const largeSize = clamp(Math.floor(plot.width / 25), 12, 18);
   const font = { size, anchor: 'middle', fill: palette.ink, halo: palette.paper } as const;
-  for (const { at, text, note, colour } of landmarks) {
+  for (const { at, text, note, colour, isLarge } of landmarks) {
     const [left, top] = [x.scale(at[0]), y.scale(at[1])];
+    const plainSize = note ? size + 2 : size;
     surface.text(text, left, top, {
       ...font,
       ...(colour && { fill: resolveColour(palette, hueColours[colour]), bold: true }),
-      size: note ? size + 2 : size,
+      size: isLarge ? largeSize : plainSize,
     });
     if (note) surface.text(note, left, top + NOTE_OFFSET, font);
   }
@@ -275,7 +277,9 @@ function describePlot(scene: PlotScene): string {
   const { points, landmarks = [] } = scene;
   const counts = points.length > MAX_DESCRIBED_POINTS && countStyles(points.map(({ style }) => style));
   const sentences = [
-    ...landmarks.flatMap(({ text, note }) => (note ? `${text}: ${note}` : [])),
+    ...landmarks
+      .filter(({ note, isLarge }) => note !== undefined || isLarge)
+      .map(({ text, note }) => (note ? `${text}: ${note}` : text)),
     ...(counts ? [counts] : points.map((point) => describePoint(scene, point).join(', '))),
   ];
   return sentences.map((sentence) => `${sentence}.`).join(' ');

@@ -2,6 +2,7 @@
 // B from a later term at the same index. If the leader crashes, the rival may win and overwrite A, unless the
 // leader has already replicated a newer entry C. No server reads what is recorded here.
 
+import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { createOutline } from '../../shared/outline.ts';
@@ -12,30 +13,29 @@ const MAX_SERVERS = 25;
 /** The picture gives way to the logs once they have grown by more entries than this. */
 const MAX_LATER_ENTRIES = 1;
 
-/** The centres of the columns, the width of a tile and the height of all rows, as shares of the picture. */
-const X = { server: 0.03, before: 0.175, newer: 0.325, vote: 0.56, after: 0.865 };
+/** The centres of the columns, the widths of tiles and the height of all rows, as shares of the picture. */
+const X = { server: 0.03, before: 0.175, newer: 0.325, vote: 0.585, after: 0.885 };
 const TILE_WIDTH = 0.125;
-const ROWS_HEIGHT = 0.83;
+const VOTE_WIDTH = 0.26;
+const ROWS_HEIGHT = 0.89;
 /** The heights of the texts above and below the rows. */
-const Y = { heading: 0.985, columnName: 0.84, reason: -0.035, bottom: -0.09 };
-/** Where the arrows before the second and third columns point, and half their height. */
-const ARROW = { toVote: 0.465, toAfter: 0.735, length: 0.035, halfHeight: 0.045 };
+const Y = { heading: 0.965, reason: -0.05, bottom: -0.08 };
 
 const OLD_ENTRY: SceneStyle = { label: 'Old entry', colour: 'blue', glyph: 'A' };
 const RIVAL_ENTRY: SceneStyle = { label: 'Rival entry', colour: 'wrong', glyph: 'B' };
-const NEWER_ENTRY: SceneStyle = { label: 'Newer entry', colour: 'paleBlue', glyph: 'C' };
+const NEWER_ENTRY: SceneStyle = { label: 'Newer entry', colour: 'green', glyph: 'C' };
 const NO_OP: SceneStyle = { ...NEWER_ENTRY, label: 'Newer entry, a no-op' };
 const OTHER_ENTRY: SceneStyle = { label: '', colour: 'grey', glyph: 'other' };
-/** An answer has the colour of the entry that it favours. */
-const GRANTED: SceneStyle = { label: '', colour: RIVAL_ENTRY.colour, glyph: '✓' };
-const REFUSED: SceneStyle = { label: '', colour: OLD_ENTRY.colour, glyph: '×' };
+/** An answer has the colour of the entry that decides it. */
+const GRANTED: SceneStyle = { label: '', colour: RIVAL_ENTRY.colour, pale: true };
+const REFUSED: SceneStyle = { label: '', colour: NEWER_ENTRY.colour, pale: true };
 const SERVER: SceneStyle = { label: '', colour: 'grey', pale: true };
 const MAJORITY: SceneStyle = { label: '', colour: 'ink' };
-const NEXT_STEP: SceneStyle = { label: '', colour: 'grey' };
 const ROW: SceneStyle = { label: '', colour: 'paleGrey' };
 
 /** One of the picture's three columns. */
 type Step = Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>>;
+type Landmark = Step['landmarks'][number];
 
 /** The term of each server's entry at `index`. It is below 1 if the server has no such entry. */
 const readTerms = ({ servers }: State, index: number): number[] =>
@@ -164,19 +164,12 @@ function createRowLine(conflict: Conflict, agent: number): PlotLine {
   };
 }
 
-/** An arrowhead on the middle row, which leads to the next column. */
-function createArrow(tip: number): PlotLine {
-  const [tail, y] = [tip - ARROW.length, ROWS_HEIGHT / 2];
-  return {
-    positions: [
-      [tail, y + ARROW.halfHeight],
-      [tip, y],
-      [tail, y - ARROW.halfHeight],
-    ],
-    style: NEXT_STEP,
-    look: 'thick',
-  };
-}
+const createHeading = (x: number, text: string, colour: Hue = 'ink'): Landmark => ({
+  at: [x, Y.heading],
+  text,
+  colour,
+  isLarge: true,
+});
 
 /** The servers and their logs, up to the leader's crash. */
 function drawBefore(conflict: Conflict): Step {
@@ -187,7 +180,7 @@ function drawBefore(conflict: Conflict): Step {
     .map((agent) =>
       createTile(conflict, agent, X.newer, isNoOp ? NO_OP : NEWER_ENTRY, lastTerms[agent], 'before'),
     );
-  const note = `on ${countCopies(terms, term)} of ${terms.length}`;
+  const heading = `A is on ${countCopies(terms, term)} of ${terms.length}`;
   return {
     lines: [...agents.map((agent) => createRowLine(conflict, agent)), ...ringMajority(conflict, X.before)],
     points: [
@@ -195,10 +188,7 @@ function drawBefore(conflict: Conflict): Step {
       ...listEntries(conflict, terms, X.before, 'before'),
       ...newerEntries,
     ],
-    landmarks: [
-      { at: [X.server, Y.columnName], text: 'Server' },
-      { at: [X.before, Y.heading], text: 'Majority has A', note, colour: 'ink' },
-    ],
+    landmarks: [createHeading(X.before, heading, OLD_ENTRY.colour)],
   };
 }
 
@@ -207,59 +197,47 @@ function createVote(conflict: Conflict, agent: number, isGranted: boolean): Plot
     name: `Agent ${agent} ${isGranted ? 'votes for' : 'refuses'} agent ${conflict.rival}`,
     at: [X.vote, rowOf(conflict, agent)],
     style: isGranted ? GRANTED : REFUSED,
-    size: 'node',
-    room: [0.1, measureMarkHeight(conflict)],
+    text: isGranted ? 'votes for B' : 'refuses',
+    size: 'tile',
+    room: [VOTE_WIDTH, 0.65 * measureMarkHeight(conflict)],
     agent,
   };
 }
 
 /** Why the servers that hold the old entry, and so decide the election, answered as they did. */
-function explainVotes(conflict: Conflict): Step['landmarks'] {
-  const { votes, terms, term, lastTerms, rival, hasWon } = conflict;
+function explainVotes(conflict: Conflict): Landmark[] {
+  const { votes, terms, term, hasWon } = conflict;
   const at = [X.vote, Y.reason] as const;
-  const refuser = votes.findIndex((vote, agent) => vote === false && hasNewerEntry(conflict, agent));
-  if (refuser >= 0 && !hasWon) {
-    const note = `term ${lastTerms[refuser]} beats term ${lastTerms[rival]}`;
-    return [{ at, text: 'No: C is newer than B', note, colour: REFUSED.colour }];
-  }
-  const note = `term ${lastTerms[rival]} beats term ${term}`;
+  const isRefused = votes.some((vote, agent) => vote === false && hasNewerEntry(conflict, agent));
+  if (isRefused && !hasWon) return [{ at, text: 'C is newer than B', colour: REFUSED.colour, isLarge: true }];
   const isGranted = votes.some((vote, agent) => vote === true && terms[agent] === term);
-  return isGranted ? [{ at, text: 'Yes: B is newer than A', note, colour: GRANTED.colour }] : [];
+  return isGranted ? [{ at, text: 'B is newer than A', colour: GRANTED.colour, isLarge: true }] : [];
 }
 
 /** The rival's latest election since the leader's crash. */
 function drawElection(conflict: Conflict): Step {
   const { votes, leader, hasWon } = conflict;
-  const note = `${hasWon ? 'wins with' : 'has'} ${votes.filter(Boolean).length} of ${votes.length}`;
-  const absence: Step['landmarks'] =
+  const heading = `B ${hasWon ? 'wins' : 'gets'} ${votes.filter(Boolean).length} of ${votes.length}`;
+  const absence: Landmark[] =
     votes[leader] === null ? [{ at: [X.vote, rowOf(conflict, leader)], text: 'crashed' }] : [];
   return {
-    lines: [createArrow(ARROW.toVote)],
+    lines: [],
     points: votes.flatMap((vote, agent) => (vote === null ? [] : createVote(conflict, agent, vote))),
-    landmarks: [
-      { at: [X.vote, Y.heading], text: 'B seeks votes', note, colour: 'ink' },
-      ...absence,
-      ...explainVotes(conflict),
-    ],
+    landmarks: [createHeading(X.vote, heading), ...absence, ...explainVotes(conflict)],
   };
 }
 
 /** The contested entry as each server has it now. */
 function drawAfter(state: State, conflict: Conflict): Step {
   const terms = readTerms(state, conflict.index);
-  const copies = countCopies(terms, conflict.term);
-  const isLost = 2 * copies <= terms.length;
+  const isLost = 2 * countCopies(terms, conflict.term) <= terms.length;
+  const heading = isLost
+    ? createHeading(X.after, 'A is lost', RIVAL_ENTRY.colour)
+    : createHeading(X.after, 'A remains', OLD_ENTRY.colour);
   return {
-    lines: [createArrow(ARROW.toAfter), ...ringMajority(conflict, X.after)],
+    lines: ringMajority(conflict, X.after),
     points: listEntries(conflict, terms, X.after, 'now'),
-    landmarks: [
-      {
-        at: [X.after, Y.heading],
-        text: isLost ? 'A is lost' : 'A still there',
-        note: copies === 0 ? 'no copy is left' : `on ${copies} of ${terms.length}`,
-        colour: isLost ? RIVAL_ENTRY.colour : OLD_ENTRY.colour,
-      },
-    ],
+    landmarks: [heading],
   };
 }
 

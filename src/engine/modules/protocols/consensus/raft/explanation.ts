@@ -5,7 +5,7 @@ import { CANDIDATE, LEADER, PRE_CANDIDATE, type State } from './state.ts';
 
 export const RULES = {
   timeout: { when: 'Election timer expires', action: 'Request votes.' },
-  requestVote: { when: 'Asked to vote', action: 'Back one up-to-date server a term.' },
+  requestVote: { when: 'Asked to vote', action: 'Back one up-to-date agent a term.' },
   vote: { when: 'A vote arrives', action: 'With a majority, become leader.' },
   heartbeat: { when: 'A heartbeat is due', action: 'Send AppendEntries.' },
   appendEntries: {

@@ -9,7 +9,6 @@ import { CANDIDATE, LEADER, type State } from './state.ts';
 
 /** Up to this many entries of several terms get cells that are wide enough for longer texts. */
 const MAX_WIDE_ENTRIES = 4;
-const MIN_SHOWN_ENTRIES = 8;
 const MAX_SHOWN_ENTRIES = 10;
 const MAX_SHOWN_SERVERS = 50;
 
@@ -59,7 +58,8 @@ function createCell(state: State, agent: number, index: number, prefix?: string)
   if (lastOverwrite?.index === index && lastOverwrite.servers.includes(agent))
     return { style: OVERWRITTEN, text: `${prefix ?? ''}${lastOverwrite.oldTerm}→${term}` };
   // Terms are left out only while there is one, whose no-op is the first entry.
-  const plainText = isNoOp ? 'start' : undefined;
+  const commandText = isCommitted ? '✓' : undefined;
+  const plainText = isNoOp ? 'start' : commandText;
   const isAtStake =
     !isCommitted &&
     lastOverwrite?.index !== index &&
@@ -163,7 +163,7 @@ export function scenes(state: State, host: Host): Scene[] {
   const longest = Math.max(...shown.map(({ log }) => lastLogIndex(log)));
   const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
   const hasRoom = hasSeveralTerms && longest <= MAX_WIDE_ENTRIES;
-  const last = hasRoom ? MAX_WIDE_ENTRIES : Math.max(MIN_SHOWN_ENTRIES, longest);
+  const last = Math.max(MAX_WIDE_ENTRIES, longest);
   const count = Math.min(last, MAX_SHOWN_ENTRIES);
   const indices = Array.from({ length: count }, (_, i) => last - count + 1 + i);
   // In a longer log, entries pass through this state too quickly to read about it.

@@ -8,7 +8,7 @@ import { findLatestCrash } from './channels.ts';
 import { ALIVE, type SwimState } from './state.ts';
 
 const MAX_MEMBERS = 128;
-/** Up to these numbers of members, they are drawn as numbered nodes and as large points. */
+/** Up to these numbers of members, they are drawn as nodes with a text and as large points. */
 const MAX_NODES = 16;
 const MAX_LARGE_POINTS = 40;
 /** The x axis reaches at least this depth, so that it seldom changes while the tree grows. */
@@ -20,8 +20,12 @@ const COLUMN_SPACING = { nodes: 0.8, points: 0.4 };
 const GRID_ASPECT = 3;
 /** Above the members, whose heights are between 0 and 1. */
 const HEADING_HEIGHT = 1.06;
+/** The width of a node in levels of the tree, and its height in rows. */
+const NODE_ROOM = { width: 0.72, height: 0.92 };
+/** From the crashed member up to its label. */
+const LABEL_OFFSET = 0.13;
 
-const CRASHED: SceneStyle = { label: '', colour: 'ink', glyph: '×' };
+const CRASHED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
 const UNAWARE: SceneStyle = { label: 'Unaware', colour: 'grey' };
 const NOTICED: SceneStyle = { label: 'Noticed', colour: 'purple' };
 const INFORMED: SceneStyle = { label: 'Was told', colour: 'blue' };
@@ -47,14 +51,17 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
   if (host.n > MAX_MEMBERS) return [];
   const tree = buildTree(state, host);
   const grid = layOutUnaware(tree, host);
+  const leafCount = tree.positions.size - new Set(tree.parents.values()).size;
+  const rowCount = Math.max(leafCount, countGridRows(host));
   const points = [...tree.positions, ...grid.positions].map(
     ([agent, at]): PlotPoint => ({
       name: `Agent ${agent}`,
       agent,
       at,
       style: styleMember(state, tree, agent),
-      text: agent === tree.crashed ? undefined : String(agent),
+      text: tree.parents.has(agent) ? describeDelay(state, tree, agent) : undefined,
       size: choosePointSize(host),
+      room: [NODE_ROOM.width, NODE_ROOM.height / rowCount],
     }),
   );
   return [
@@ -91,6 +98,20 @@ function findParents({ status, told }: SwimState, { n, alive }: Host, crashed: n
   return parents;
 }
 
+/** How long after the crash a member learned of it. Undefined if it last learned of another crash. */
+function describeDelay(
+  { learned, crashedAt }: SwimState,
+  { crashed }: NewsTree,
+  agent: number,
+): string | undefined {
+  const news = learned[agent];
+  if (news?.about !== crashed || news.at < crashedAt[crashed]) return undefined;
+  const seconds = news.at - crashedAt[crashed];
+  return `+${seconds.toFixed(seconds < 10 ? 1 : 0)} s`;
+}
+
+const countGridRows = ({ n }: Host): number => Math.ceil(Math.sqrt(GRID_ASPECT * n));
+
 /** The y of the centre of a row, counted from the top. */
 const rowToY = (row: number, rowCount: number): number => 1 - (row + 0.5) / rowCount;
 
@@ -113,12 +134,10 @@ function layOutTree(root: number, parents: ReadonlyMap<number, number>): Map<num
 /**
  * Places the running members outside the tree in columns, from the picture's `right` edge towards the tree.
  */
-function layOutUnaware(
-  tree: NewsTree,
-  { n, alive }: Host,
-): { positions: Map<number, PlotPosition>; right: number } {
+function layOutUnaware(tree: NewsTree, host: Host): { positions: Map<number, PlotPosition>; right: number } {
+  const { n, alive } = host;
   const unaware = [...alive.keys()].filter((agent) => alive[agent] && !tree.positions.has(agent));
-  const rowCount = Math.ceil(Math.sqrt(GRID_ASPECT * n));
+  const rowCount = countGridRows(host);
   const columnCount = Math.ceil(unaware.length / rowCount);
   const spacing = n <= MAX_NODES ? COLUMN_SPACING.nodes : COLUMN_SPACING.points;
   const neededWidth = columnCount > 0 ? tree.depth + 1 + spacing * (columnCount - 1) : tree.depth;
@@ -160,11 +179,12 @@ function drawEdges({ crashed, parents }: NewsTree, positions: ReadonlyMap<number
 }
 
 /** Names the levels of the tree that exist so far. The last heading is centred on all levels from 2 on. */
-function createHeadings({ crashed, depth }: NewsTree): Landmark[] {
-  const headings: Landmark[] = [];
-  if (crashed >= 0) headings.push({ at: [0, HEADING_HEIGHT], text: 'Crashed', colour: CRASHED.colour });
+function createHeadings({ crashed, positions, depth }: NewsTree): Landmark[] {
+  const root = positions.get(crashed);
+  if (!root) return [];
+  const headings: Landmark[] = [{ at: [0, root[1] + LABEL_OFFSET], text: 'Crashed', colour: CRASHED.colour }];
   if (depth >= 1) headings.push({ at: [1, HEADING_HEIGHT], text: 'Noticed', colour: NOTICED.colour });
   if (depth >= 2)
     headings.push({ at: [1 + depth / 2, HEADING_HEIGHT], text: 'Were told', colour: TOLD.colour });
-  return headings;
+  return headings.map((heading) => ({ ...heading, isLarge: true }));
 }

@@ -69,6 +69,8 @@ export interface SwimState {
   relays: number[][];
   /** The agent whose message last told each one of a real crash, and which member had crashed. */
   told: ({ by: number; about: number } | null)[];
+  /** When each agent last stopped listing a crashed member as alive, and which member that was. */
+  learned: ({ at: number; about: number } | null)[];
   /** The number of running agents that have marked each member as suspect, and as dead. */
   suspectedBy: Int32Array;
   deadBy: Int32Array;
@@ -141,6 +143,7 @@ export function* createSwimState(host: Host, values: Values): Resumable<SwimStat
     seen: createSeenSet(host),
     relays: createLists(),
     told: Array.from({ length: n }, () => null),
+    learned: Array.from({ length: n }, () => null),
     suspectedBy: new Int32Array(n),
     deadBy: new Int32Array(n),
     crashedAt: new Float64Array(n).fill(Infinity),
@@ -192,7 +195,9 @@ export function setStatus(
   if (status === DEAD) state.liveMembers[agent] -= 1;
   countStatus(state, member, before, -1);
   countStatus(state, member, status, 1);
-  if (status !== ALIVE && state.crashedAt[member] < Infinity) recordDetection(state, host, member);
+  if (status === ALIVE || state.crashedAt[member] === Infinity) return;
+  if (before === ALIVE) state.learned[agent] = { at: host.now, about: member };
+  recordDetection(state, host, member);
 }
 
 /** Adds an agent's list to `suspectedBy` and `deadBy` when it restarts, or subtracts it when it crashes. */
