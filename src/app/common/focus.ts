@@ -40,11 +40,11 @@ export function manageFocus(root: Element): () => void {
   const observer = new MutationObserver(() => {
     const { activeElement, body } = document;
     const isLost = activeElement === body && last.element?.isConnected === false;
-    const hasNavigated =
-      last.visit !== routeStore.getState().visit &&
-      (activeElement === body || Boolean(activeElement?.closest('.shell-header')));
+    const isOutsideContent = activeElement === body || Boolean(activeElement?.closest('.shell-header'));
+    const hasNavigated = isOutsideContent && last.visit !== routeStore.getState().visit;
+    if (!isLost && !hasNavigated) return;
     // An embedded page must not take the focus from its host.
-    if ((!isLost && !hasNavigated) || !document.hasFocus()) return;
+    if (!document.hasFocus()) return;
     const heading = findHeading();
     if (!heading) return;
     const isNewPage = heading !== last.heading || heading.textContent !== last.title;

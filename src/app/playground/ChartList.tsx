@@ -21,6 +21,24 @@ const channelMetric = (id: string, label: string): MetricInfo => ({
   help: 'Each agent’s value in the current run.',
 });
 
+/** A chart's settings. The first chart also has the button that adds another. */
+function ChartMenus(props: { index: number; metric: MetricInfo; isPerAgent: boolean }): ReactNode {
+  return (
+    <>
+      {props.index === 0 && (
+        <Menu label={<Plus />} name="Add chart" className="viz-button on-hover">
+          <div className="playground-chart-menu">
+            <Lazy load={loadAddChart} props={{}} />
+          </div>
+        </Menu>
+      )}
+      <Menu label={<Settings2 />} name={`Chart settings: ${props.metric.label}`} className="viz-button on-hover">
+        <Lazy load={loadSettings} props={props} />
+      </Menu>
+    </>
+  );
+}
+
 /** The document's charts, or at most `limit` of them after the first `from`. */
 export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit?: number }): ReactNode {
   const { metrics, channels } = useSession().data.recording;
@@ -32,20 +50,7 @@ export function ChartList({ from = 0, limit = Infinity }: { from?: number; limit
     const isPerAgent = channel >= 0;
     const metric = isPerAgent ? channelMetric(chart, channels[channel].label) : chartMetric(metrics, chart);
     if (!metric) return null;
-    const menu = (
-      <>
-        {index === 0 && (
-          <Menu label={<Plus />} name="Add chart" className="viz-button on-hover">
-            <div className="playground-chart-menu">
-              <Lazy load={loadAddChart} props={{}} />
-            </div>
-          </Menu>
-        )}
-        <Menu label={<Settings2 />} name={`Chart settings: ${metric.label}`} className="viz-button on-hover">
-          <Lazy load={loadSettings} props={{ index, metric, isPerAgent }} />
-        </Menu>
-      </>
-    );
+    const menu = <ChartMenus index={index} metric={metric} isPerAgent={isPerAgent} />;
     return (
       <div key={index} className="playground-tile">
         {!isPerAgent ? (

@@ -19,10 +19,12 @@ export function DataTable({ comparison }: { comparison: Comparison }): ReactNode
   const [copyStatus, setCopyStatus] = useState('');
   const { headers, rows } = comparisonTable(comparison, question.details);
   const column = comparison.columns[question.axis.values.indexOf(setting.at)];
-  const single = column.results.findLast(({ isBaseline }) => isBaseline)?.sample.means;
+  const singleAgent = column.results.findLast(({ isBaseline }) => isBaseline)?.sample.means;
   const teams = column.results
     .filter(({ isBaseline }) => !isBaseline)
     .map(({ design, sample }) => ({ label: design.label, metrics: sample.means }));
+  // Only runs of LLM agents count turns.
+  const comparesTeams = singleAgent && 'architecture.agentTurns' in singleAgent && teams.length > 0;
   const caption = `${captionOf(state)} ${describeSeeds(comparison)}`;
 
   async function copyCitation(): Promise<void> {
@@ -64,6 +66,7 @@ export function DataTable({ comparison }: { comparison: Comparison }): ReactNode
         </thead>
         <tbody>
           {rows.map((cells) => (
+            // The first two cells are the axis value and the design.
             <tr key={`${cells[0]} ${cells[1]}`} aria-current={cells[0] === setting.at}>
               {cells.map((cell, index) => (
                 <td key={headers[index]}>{typeof cell === 'number' ? formatNumber(cell) : cell}</td>
@@ -72,9 +75,9 @@ export function DataTable({ comparison }: { comparison: Comparison }): ReactNode
           ))}
         </tbody>
       </table>
-      {single && 'architecture.agentTurns' in single && teams.length > 0 && (
+      {singleAgent && comparesTeams && (
         <CoordinationTable
-          single={single}
+          single={singleAgent}
           designs={teams}
           caption={`Coordination metrics with ${axisPhrase(question.axis, setting.at)}, against the single agent that stops`}
         />

@@ -35,11 +35,9 @@ interface ToolbarProps {
 export function Toolbar({ views, view, hasDialogs, shortcuts, slotRefs }: ToolbarProps): ReactNode {
   const { pictures, settings, exports } = slotRefs;
   const [, model] = useQuestion();
-  useShortcuts(
-    shortcuts
-      ? Object.fromEntries(views.map((name, index) => [index + 1, () => model.update({ view: name })]))
-      : {},
-  );
+  // The keys 1, 2 and 3 choose a tab.
+  const tabKeys = Object.fromEntries(views.map((name, index) => [index + 1, () => model.update({ view: name })]));
+  useShortcuts(shortcuts ? tabKeys : {});
   const open = () => openInPlayground(model).catch((error: Error) => model.update({ notice: error.message }));
   const rows = (
     <>

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { LiveSession } from '../session/liveSession.ts';
 import { type RunScope, RunSync } from './store/runSync.ts';
 import { prefersReducedMotion } from '../common/store/motion.ts';
+import type { PlaygroundController } from '../playground/store/controller.ts';
 import { useSearchableAgents } from '../playground/useSearchableAgents.ts';
 import { studiesUseAllCores } from '../views/sweep/store/workers.ts';
 import { useQuestion } from './context.ts';
@@ -18,6 +19,20 @@ export function useHasEnded(): boolean {
   return useStore(playground.clock.status, ({ ended }) => ended) || hasReachedDuration;
 }
 
+/** Starts playback again shortly after it ends, unless the reader is inspecting something or prefers less motion. */
+function useRepeat({ store, clock }: PlaygroundController, isEnabled: boolean): void {
+  const isInspecting = useStore(store, ({ selection }) => selection !== null);
+  const repeats = useHasEnded() && isEnabled && !isInspecting && !prefersReducedMotion();
+  useEffect(() => {
+    if (!repeats) return;
+    const timer = setTimeout(() => {
+      void clock.seek(0);
+      clock.play();
+    }, REPLAY_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [repeats, clock]);
+}
+
 /** Runs the question's designs in its Playground, or none without a `scope`. Returns the selected design's run. */
 export function useRuns(scope: RunScope | null, isMeasuring: boolean): LiveSession | null {
   const [, model] = useQuestion();
@@ -29,19 +44,11 @@ export function useRuns(scope: RunScope | null, isMeasuring: boolean): LiveSessi
   useEffect(() => (isShown ? () => sync.close() : undefined), [sync, isShown]);
   useSearchableAgents(playground);
 
-  // Beside the Curve the run is an illustration, so it repeats.
-  const isInspecting = useStore(playground.store, ({ selection }) => selection !== null);
-  const repeats = useHasEnded() && scope === 'selected' && !isInspecting && !prefersReducedMotion();
-  useEffect(() => {
-    if (!repeats) return;
-    const timer = setTimeout(() => {
-      void clock.seek(0);
-      clock.play();
-    }, REPLAY_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, [repeats, clock]);
+  // Beside the Curve only the selected design runs. It is an illustration, so it repeats.
+  const isIllustration = scope === 'selected';
+  useRepeat(playground, isIllustration);
 
-  const yieldsToStudy = scope === 'selected' && isMeasuring && studiesUseAllCores;
+  const yieldsToStudy = isIllustration && isMeasuring && studiesUseAllCores;
   useEffect(
     () => (yieldsToStudy ? clock.limitFrameRate(BUSY_FRAME_RATE) : undefined),
     [yieldsToStudy, clock],

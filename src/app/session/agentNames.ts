@@ -35,13 +35,9 @@ export function detailsWithAgentNames(
   };
   return details.map((detail) => {
     const label = withAgentNames(detail.label, names);
-    return 'rows' in detail
-      ? {
-          ...detail,
-          label,
-          rows: detail.rows.map((row) => row.map((cell, i) => rename(cell, detail.columns[i]))),
-        }
-      : { ...detail, label, value: rename(detail.value) };
+    if (!('rows' in detail)) return { ...detail, label, value: rename(detail.value) };
+    const rows = detail.rows.map((row) => row.map((cell, i) => rename(cell, detail.columns[i])));
+    return { ...detail, label, rows };
   });
 }
 

@@ -20,6 +20,7 @@ export interface OnePass {
 export function expectOnePass(inputs: AdvisorInputs): OnePass {
   const { steps, accuracy, parallel } = inputs;
   const { skill, ...workload } = fitAccuracy(inputs);
+  // Averages over difficulties spread uniformly around the mean, by the midpoint rule.
   let withSpread = 0;
   for (let i = 0; i < DIFFICULTY_NODES; i++) {
     const offset = workload.spread * ((2 * i + 1) / DIFFICULTY_NODES - 1);
@@ -36,12 +37,13 @@ export function expectOnePass(inputs: AdvisorInputs): OnePass {
   };
 }
 
-const formatShare = (percent: number): string =>
-  percent < 0.1
-    ? 'under 0.1%'
-    : `${formatNumber(Number(percent.toFixed(percent < 10 || percent > 99 ? 1 : 0)))}%`;
+function formatShare(percent: number): string {
+  if (percent < 0.1) return 'under 0.1%';
+  const decimals = percent < 10 || percent > 99 ? 1 : 0;
+  return `${formatNumber(Number(percent.toFixed(decimals)))}%`;
+}
 
-/** Leads from the accuracy to the power of the steps to what the model expects of one pass. */
+/** Explains one pass's success rate: it starts with independent errors, and adds each effect that changes the figure. */
 export function describeOnePass(inputs: AdvisorInputs): string {
   const { steps, accuracy } = inputs;
   const expected = expectOnePass(inputs);

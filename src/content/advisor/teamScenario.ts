@@ -1,3 +1,7 @@
+/**
+ * Builds scenarios for the LLM team setups of the paper in `questions/architecture/paper.ts`, on tasks whose
+ * difficulty is chosen to give a single agent a stated success rate.
+ */
 import { overlookProbability } from '../../engine/modules/architectures/teams/shared/coverage.ts';
 import { teamParams } from '../../engine/modules/architectures/teams/shared/params.ts';
 import { classifySteps } from '../../engine/modules/architectures/teams/shared/structure.ts';
@@ -26,6 +30,7 @@ export const TEAM_BUDGET = 31;
 const SPREAD = 0.45;
 /** Only skill minus difficulty matters. This value keeps difficulty within 0 to 1 for success rates of 10% to 90%. */
 const SKILL = 0.9;
+const DIFFICULTY_NODES = 40;
 
 /**
  * The paper's team sizes (three workers, plus any orchestrator) and rounds. Its single and independent agents
@@ -39,31 +44,38 @@ const setups: Record<ArchitectureId, { agents: number; stopping: Record<string, 
   hybrid: { agents: 4, stopping: { attempts: 5 } },
 };
 
-/** The difficulty at which one agent, in one pass, has the profile's success rate in expectation. No team result enters it. */
-function fitDifficulty({ parallelShare, tools, singleSuccess }: TaskProfile, overlook: number): number {
-  const graph = mixedGraph({ steps: STEPS, parallelShare });
-  const subtasks = classifySteps(graph.map((needs) => ({ needs }))).filter(
-    (role) => role === 'parallel',
-  ).length;
-  const nodes = 40;
-  const expectedSuccess = (mean: number): number => {
-    let allCorrect = 0;
-    for (let i = 0; i < nodes; i++) {
-      const difficulty = Math.max(0, mean + SPREAD * ((2 * i + 1) / nodes - 1));
-      allCorrect += pow(successProbability({ difficulty, tools }, SKILL, 0), STEPS) / nodes;
-    }
-    const noticed = 1 - overlookProbability(overlook, { difficulty: mean, spread: SPREAD }, tools, SKILL);
-    return allCorrect * pow(noticed, subtasks);
-  };
+/** The probability that one agent solves a task in one pass, if the mean difficulty of tasks is `mean`. */
+function expectSuccess({ parallelShare, tools }: TaskProfile, overlook: number, mean: number): number {
+  // Averages over difficulties spread uniformly around the mean, by the midpoint rule.
+  let allCorrect = 0;
+  for (let i = 0; i < DIFFICULTY_NODES; i++) {
+    const difficulty = Math.max(0, mean + SPREAD * ((2 * i + 1) / DIFFICULTY_NODES - 1));
+    allCorrect += pow(successProbability({ difficulty, tools }, SKILL, 0), STEPS) / DIFFICULTY_NODES;
+  }
+  // The agent must also notice each of the parallel subtasks.
+  const graph = mixedGraph({ steps: STEPS, parallelShare }).map((needs) => ({ needs }));
+  const subtasks = classifySteps(graph).filter((role) => role === 'parallel').length;
+  const noticed = 1 - overlookProbability(overlook, { difficulty: mean, spread: SPREAD }, tools, SKILL);
+  return allCorrect * pow(noticed, subtasks);
+}
+
+/** Finds by bisection the difficulty at which one agent has the profile's success rate. No team result enters it. */
+function fitDifficulty(profile: TaskProfile, overlook: number): number {
   let low = 0;
   let high = 1;
   while (high - low > 1e-4) {
     const middle = (low + high) / 2;
-    if (expectedSuccess(middle) > singleSuccess) low = middle;
+    if (expectSuccess(profile, overlook, middle) > profile.singleSuccess) low = middle;
     else high = middle;
   }
   return Math.round(1000 * low) / 1000;
 }
+
+/** The constants that apply to a design. Independent agents have no handoffs at which to lose state. */
+const constantsFor = (
+  id: ArchitectureId,
+  { overlook, stateLoss, splitLoss }: TeamConstants,
+): Record<string, number> => (id === 'independent' ? { overlook, splitLoss } : { overlook, stateLoss });
 
 /** One of the paper's five setups on an endless stream of tasks. Without `constants`, the engine's defaults apply. */
 export function architectureScenario(
@@ -95,9 +107,7 @@ export function architectureScenario(
       budget: 1000,
       tests: false,
       ...setups[id].stopping,
-      ...(constants && { overlook: constants.overlook }),
-      ...(constants &&
-        (id === 'independent' ? { splitLoss: constants.splitLoss } : { stateLoss: constants.stateLoss })),
+      ...(constants && constantsFor(id, constants)),
     },
   };
 }

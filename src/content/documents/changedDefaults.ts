@@ -18,6 +18,7 @@ export interface ChangedDefault {
   when?(choice: Choice, scenario: Scenario): boolean;
 }
 
+/** Whether the stages of a request take different times, or cannot be divided equally among the services. */
 function hasUnevenLoad({ services: serviceCount = 3 }: Choice, { environment }: Scenario): boolean {
   const times: readonly number[] = Array.isArray(environment.services) ? environment.services[0] : [1, 1, 1];
   return times.length % Number(serviceCount) !== 0 || times.some((time) => time !== times[0]);
@@ -97,21 +98,27 @@ function choicesOf(scenario: Scenario): { family: string; path: string; choice: 
   );
 }
 
+function reliesOnDefault(
+  change: ChangedDefault,
+  family: string,
+  choice: Choice,
+  scenario: Scenario,
+): boolean {
+  if (!change.modules.includes(`${family}.${choice?.id}`)) return false;
+  const isOmitted = choice[change.parameter] === undefined;
+  return isOmitted && (change.when?.(choice, scenario) ?? true);
+}
+
 /** A notice for each default that the scenario relies on and that has changed since `revision`. */
 export function describeChangedDefaults(
   scenario: Scenario,
   revision: number,
   changes: readonly ChangedDefault[] = changedDefaults,
 ): string[] {
+  const laterChanges = changes.filter((change) => change.revision > revision);
   return choicesOf(scenario).flatMap(({ family, path, choice }) =>
-    changes
-      .filter(
-        (change) =>
-          change.revision > revision &&
-          change.modules.includes(`${family}.${choice?.id}`) &&
-          choice[change.parameter] === undefined &&
-          (change.when?.(choice, scenario) ?? true),
-      )
+    laterChanges
+      .filter((change) => reliesOnDefault(change, family, choice, scenario))
       .map(
         ({ parameter, advice }) => `${path}.${parameter} is not set, and its default has changed. ${advice}`,
       ),

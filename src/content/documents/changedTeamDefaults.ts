@@ -1,6 +1,7 @@
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 
 const architectures = (...ids: string[]): string[] => ids.map((id) => `architecture.${id}`);
+/** The teams that divide a task's steps among their agents. */
 const dividing = architectures('decentralized', 'centralized', 'hybrid', 'hierarchy');
 const allTeams = [...dividing, ...architectures('single', 'independent', 'chain', 'pool')];
 

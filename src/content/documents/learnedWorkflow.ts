@@ -12,17 +12,20 @@ import { workflowView } from './workflowView.ts';
 
 /** By the id of the workflow's scaling measure. */
 const COLUMNS = { time: 'Time (s)', tokens: 'Tokens', median: 'Median time (s)', p95: 'p95 time (s)' };
+/** The number of parallel copies where the workflow fans out. The scenario's `agents` sets it. */
 const WIDTH = 'Width';
 
-/** One row per run, and one per width with its percentiles. */
+/** One row per run, and one per width with its percentiles. A row has the width and then `COLUMNS`, or null in their place. */
 function recordedRuns({ recorded, widths, hasTokens, work }: LearnedWorkflow): MeasuredData {
+  // If there are too many runs for the table, only one in `stride` is listed.
   const stride = Math.ceil(recorded.length / (MAX_MEASUREMENT_ROWS - widths.length));
   const runs = recorded
     .filter((_, index) => index % stride === 0)
     .map(({ width, seconds, tokens }) => [width, seconds, hasTokens ? tokens : null, null, null]);
   const percentiles = widths.map((width) => {
     const times = recorded.filter((run) => run.width === width).map(({ seconds }) => seconds);
-    return [width, null, null, ...[0.5, 0.95].map((share) => round(quantile(times, share) ?? 0, 4))];
+    const percentile = (share: number): number => round(quantile(times, share) ?? 0, 4);
+    return [width, null, null, percentile(0.5), percentile(0.95)];
   });
   return {
     name: 'recorded runs',

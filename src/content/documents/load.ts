@@ -46,17 +46,20 @@ function readRevision(json: unknown): number {
   return models as number;
 }
 
+/** A link that holds a whole document, compressed: "v2." followed by the packed JSON. */
+function readPackedLink(version: string, packed: string): ReadDocument {
+  if (version === '1') return { ...readJson(unpackJson(packed)), revision: 1 };
+  if (version !== '2')
+    throw invalidField('link version', Number(version), '1 or 2 (the link may need a newer release)');
+  const json = requireObject(unpackJson(packed), 'link');
+  checkNesting(json);
+  return { ...readDocument(json), revision: readRevision(json) };
+}
+
 function readLink(link: string): ReadDocument {
   const fragment = fragmentOf(link);
   const [, version, packed] = /^v(\d+)\.(.*)$/s.exec(fragment) ?? [];
-  if (version === '1') return { ...readJson(unpackJson(packed)), revision: 1 };
-  if (version === '2') {
-    const json = requireObject(unpackJson(packed), 'link');
-    checkNesting(json);
-    return { ...readDocument(json), revision: readRevision(json) };
-  }
-  if (version)
-    throw invalidField('link version', Number(version), '1 or 2 (the link may need a newer release)');
+  if (version) return readPackedLink(version, packed);
 
   const example = findExample(link);
   if (example)
@@ -73,6 +76,7 @@ function readLink(link: string): ReadDocument {
   );
 }
 
+/** Tells the formats apart by their keys. Only current saved files name their format. */
 function readJson(json: unknown): LoadedDocument {
   checkNesting(json);
   if (!isObject(json)) throw invalidField('scenario', json, 'an object with a scenario');
@@ -85,7 +89,9 @@ function readJson(json: unknown): LoadedDocument {
   }
   if (typeof json.address === 'string') return readQuestionFile(json);
   if ('pinned' in json) return readDocument(json);
-  return 'scenario' in json ? readVersion1(json) : readDocument({ scenario: json });
+  if ('scenario' in json) return readVersion1(json);
+  // Anything else is taken as a bare scenario.
+  return readDocument({ scenario: json });
 }
 
 /** Returns the warnings about embedded data. Throws a RangeError if the scenario is invalid. */

@@ -11,6 +11,7 @@ const MAX_RECENT_TEXTS = 6;
 /** The most recently referenced texts, by reference. */
 export const recentTexts = new Map<string, string>();
 
+/** Whether a value is a text that would not fit in a link once it is URL-encoded. */
 export function isLongText(value: unknown): value is string {
   if (typeof value !== 'string' || value.length <= RESERVED_LENGTH) return false;
   if (value.length > MAX_LINK_LENGTH) return true;
@@ -49,7 +50,8 @@ export function textReference(text: string): string {
 export const cacheKey = (value: unknown): string =>
   JSON.stringify(value, (_, field: unknown) => (isLongText(field) ? textReference(field) : field));
 
-export const longTextsIn = (value: unknown): string[] =>
-  typeof value === 'object' && value !== null
-    ? Object.values(value).flatMap(longTextsIn)
-    : [value].filter(isLongText);
+/** The long texts at any depth of a value. */
+export function longTextsIn(value: unknown): string[] {
+  if (typeof value === 'object' && value !== null) return Object.values(value).flatMap(longTextsIn);
+  return isLongText(value) ? [value] : [];
+}

@@ -14,6 +14,7 @@ import { formatLinkValue, parseValue } from './valueText.ts';
 export const STORED_ELSEWHERE =
   'This scenario is too large for a link. Open it in the browser that created it, or from its saved file.';
 
+/** Such as "environment.steps", or "faults.0.many" for a kind of module of which a scenario has a list. */
 const PARAMETER_PATH = new RegExp(
   `^(${single.join('|')}|(${several.join('|')})\\.\\d)\\.[a-zA-Z][a-zA-Z0-9]{0,40}$`,
 );
@@ -70,13 +71,18 @@ const oneOfIds = (ids: readonly string[]): FieldRule => ({
   accepts: (value) => ids.includes(String(value)),
 });
 
-/** The keys of a question's links, for both reading and writing. */
-function linkFields(question: Question): LinkField[] {
-  const { axis, parameters, task, addedDesign } = question;
-  const parameterIds = parameters.map(({ id }) => id);
+/** The keys of a question's links, for both reading and writing, in the order in which they are written. */
+const linkFields = (question: Question): LinkField[] => [
+  ...scenarioFields(question),
+  ...pageFields(question),
+];
 
+/** The keys that say what is simulated. `side` is the selected design, and `rival` a design that the reader added. */
+function scenarioFields(question: Question): LinkField[] {
+  const { axis, parameters, task, addedDesign } = question;
   return [
     {
+      // The last part of the axis's path, such as "agents".
       key: axis.path.slice(axis.path.lastIndexOf('.') + 1),
       rule: { ...oneOf(axis.values), accepts: (value) => axis.values.includes(Number(value)) },
       get: ({ setting }) => setting.at,
@@ -106,6 +112,13 @@ function linkFields(question: Question): LinkField[] {
       rule: shortText,
       get: ({ setting }) => (addedDesign === setting.design ? null : addedDesign),
     },
+  ];
+}
+
+/** The keys that say what the page shows. `scale` is the tab, `follow` the charted metric and `door` the open panel. */
+function pageFields({ parameters, task }: Question): LinkField[] {
+  const parameterIds = parameters.map(({ id }) => id);
+  return [
     {
       key: 'scale',
       rule: oneOf(views),
@@ -132,6 +145,7 @@ function linkFields(question: Question): LinkField[] {
     },
     {
       key: 'door',
+      // "mine" opens the advisor, which needs a task.
       rule: oneOf(panels.filter((panel) => panel !== 'mine' || task)),
       get: ({ panel }) => panel,
       set: (value) => ({ panel: value as QuestionPanel }),
@@ -170,10 +184,12 @@ export function parseQuestionLink(link: string, question: Question): ParsedQuest
       if (field.rule.accepts(value)) Object.assign(state, field.set?.(value, state));
       else reject(field.rule.expected);
     } else if (key === 'hand') {
+      // An action that the reader took by hand, such as crashing an agent.
       const command = parseCommand(text);
       if (command) commands.push(command);
       else reject('a command such as crash_agent_3_at_12.5');
     } else if (key === 'kept') {
+      // It stands for a state that was too long for a link, and is kept in its author's browser.
       problems.push(STORED_ELSEWHERE);
     } else if (PARAMETER_PATH.test(key)) {
       changes[key] = value;

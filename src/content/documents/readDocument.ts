@@ -69,9 +69,24 @@ const scalingRules: Record<keyof ScalingSettings, FieldRule> = {
   tile: oneOf([true, false]),
 };
 
-const areLimits = (value: unknown): boolean =>
-  value === undefined ||
-  (Array.isArray(value) && value.length === 2 && value.every(Number.isFinite) && value[0] < value[1]);
+/** Absent, or an ascending pair of numbers. */
+function areLimits(value: unknown): boolean {
+  if (value === undefined) return true;
+  const isPair = Array.isArray(value) && value.length === 2 && value.every(Number.isFinite);
+  return isPair && value[0] < value[1];
+}
+
+/** The limits and scale that the user chose for one chart. */
+function isChartRange(range: unknown): boolean {
+  if (!isObject(range)) return false;
+  const { x, y, log } = range;
+  return areLimits(x) && (y === 'all' || areLimits(y)) && (log === undefined || typeof log === 'boolean');
+}
+
+function isScalingEntry([key, value]: [string, unknown]): boolean {
+  if (!Object.hasOwn(scalingRules, key)) return false;
+  return value === undefined || scalingRules[key as keyof ScalingSettings].accepts(value);
+}
 
 const viewRules: Record<keyof ViewSettings, FieldRule> = {
   main: oneOf(viewNames),
@@ -88,15 +103,7 @@ const viewRules: Record<keyof ViewSettings, FieldRule> = {
   logScale: oneOf([true, false]),
   window: nonNegative,
   ranges: {
-    accepts: (value) =>
-      isObject(value) &&
-      Object.values(value).every(
-        (range) =>
-          isObject(range) &&
-          areLimits(range.x) &&
-          (range.y === 'all' || areLimits(range.y)) &&
-          (range.log === undefined || typeof range.log === 'boolean'),
-      ),
+    accepts: (value) => isObject(value) && Object.values(value).every(isChartRange),
     expected: 'ascending limits by metric id, such as { "environment.steps": { "y": [0, 50] } }',
   },
   smoothing: nonNegative,
@@ -109,13 +116,7 @@ const viewRules: Record<keyof ViewSettings, FieldRule> = {
   agent: wholeNumber,
   speed: positive,
   scaling: {
-    accepts: (value) =>
-      isObject(value) &&
-      Object.entries(value).every(
-        ([key, one]) =>
-          Object.hasOwn(scalingRules, key) &&
-          (one === undefined || scalingRules[key as keyof ScalingSettings].accepts(one)),
-      ),
+    accepts: (value) => isObject(value) && Object.entries(value).every(isScalingEntry),
     expected: `an object with valid values for some of ${Object.keys(scalingRules).join(', ')}`,
   },
   measured: measuredDataRule,

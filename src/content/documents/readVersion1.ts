@@ -1,4 +1,7 @@
-/** Reads version 1 links and files: `{ scenario, commands, beside, time, view }`. Variants become pinned runs. */
+/**
+ * Reads version 1 links and files: `{ scenario, commands, beside, time, view }`. `beside` lists variants of the
+ * main run, each of which states only the modules and parameters in which it differs. They become pinned runs.
+ */
 import type { Command } from '../../engine/contract/command.ts';
 import { type Choice, type Scenario, single, type SingleFamily } from '../../engine/contract/scenario.ts';
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
@@ -43,6 +46,7 @@ function mergeChoice(family: SingleFamily, main: Choice | undefined, own: JsonOb
   if (main?.id === own.id) return { ...main, ...own };
   const params = findModule(family, own.id)?.params ?? {};
   const isAccepted = (key: string, value: unknown): boolean => {
+    // An old parameter may have been replaced by several, which the variant's module must all accept.
     const { id: _id, ...successors } = upgradeChoice(family, family, { id: own.id, [key]: value }, []);
     return Object.entries(successors).every(([name, next]) => acceptsValue(params, name, next));
   };
@@ -63,7 +67,8 @@ function commandsForVariant(
   return commands.filter((command) => {
     const [family, key] = (command.path ?? '').split('.');
     const own = variant[family];
-    if (isObject(own) && (Object.hasOwn(own, key) || !isShared(family, key))) return false;
+    const setsOwnParameter = isObject(own) && (Object.hasOwn(own, key) || !isShared(family, key));
+    if (setsOwnParameter) return false;
     return upgradeCommands(scenario, [command], []).every(
       (current) => validateCommand(world, current) === null,
     );

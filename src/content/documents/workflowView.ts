@@ -11,8 +11,10 @@ import type { ViewSettings } from './document.ts';
 const OPENING_RUNS = 40;
 /** A run and the pause after it take at most this multiple of its time, plus a second. */
 const WITH_PAUSE = 1.25;
+/** The length of the timeline, as a multiple of the time at which it opens. */
 const DURATION_FACTOR = 3;
 
+/** The simulated time by which `OPENING_RUNS` runs of the workflow have ended. */
 function findStart({ environment, agents, seed }: Scenario): number {
   const settings = { ...defaultsOf(params), ...environment, width: agents };
   const plan = planOf(settings);

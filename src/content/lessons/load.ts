@@ -26,6 +26,7 @@ export interface LoadedLesson {
   notices: string[];
 }
 
+/** Throws at the first name that is not known. The error suggests the known names of the same module, if any. */
 function requireKnown(path: string, names: readonly string[] | undefined, known: readonly string[]): void {
   const unknown = names?.find((name) => !known.includes(name));
   if (unknown === undefined) return;
@@ -38,7 +39,9 @@ function requireKnown(path: string, names: readonly string[] | undefined, known:
   );
 }
 
+/** The paths of all parameters of a scenario whose defaults are filled in, such as "faults.0.many". */
 function parameterPaths(complete: Scenario): string[] {
+  // `single` and `several` are the kinds of module of which a scenario has at most one, and a list.
   const listed = several.flatMap((family) =>
     (complete[family] ?? []).map((_, index) => `${family}.${index}`),
   );
@@ -107,6 +110,7 @@ function checkQuestion(step: WrittenStep, link: string): void {
   requireKnown('views', step.views, controls ? questionViews : []);
   requireKnown('controls', step.controls, controls?.map(({ id }) => id) ?? []);
   if (step.design === undefined) return;
+  // A question with a page of its own has no controls, and no designs to choose from.
   const designs = (controls && findQuestion(link, [])?.designs) ?? [];
   requireKnown(
     'design',

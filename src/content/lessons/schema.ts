@@ -54,6 +54,10 @@ export const flag = optional(oneOf([true, false]));
 export const object = optional({ accepts: isObject, expected: 'an object' });
 const bound = optional({ accepts: Number.isFinite, expected: 'a number' });
 
+/**
+ * Returns `json` if it has only the fields of `rules`, and each is valid. Errors put `prefix` before a field's
+ * name.
+ */
 export function readFields<T>(json: JsonObject, prefix: string, rules: Record<keyof T, FieldRule>): T {
   const unknown = Object.keys(json).find((key) => !Object.hasOwn(rules, key));
   if (unknown !== undefined)
@@ -129,6 +133,15 @@ function checkChallenge(json: unknown): void {
 /** A step whose Playground state is still a link or unchecked JSON. */
 export type WrittenStep = Omit<Step, 'playground'> & { playground?: unknown };
 
+function checkExercise({ exercise, challenge, question }: WrittenStep): void {
+  const solution = optional({ accepts: (value) => typeof value === 'string', expected: 'a program' });
+  readObject<Exercise>(exercise, 'exercise', { hint: prose, explanation: prose, solution });
+  if (challenge || question !== undefined)
+    throw new RangeError(
+      'exercise: found beside a challenge or question; expected a playground with a program',
+    );
+}
+
 export function readStepFields(json: unknown): WrittenStep {
   const step = readFields<WrittenStep>(requireObject(json, 'step'), '', {
     title,
@@ -153,14 +166,7 @@ export function readStepFields(json: unknown): WrittenStep {
     throw new RangeError('design: found beside a playground; expected a step with a question');
   if (step.prediction) checkPrediction(step.prediction);
   if (step.challenge) checkChallenge(step.challenge);
-  if (step.exercise) {
-    const solution = optional({ accepts: (value) => typeof value === 'string', expected: 'a program' });
-    readObject<Exercise>(step.exercise, 'exercise', { hint: prose, explanation: prose, solution });
-    if (step.challenge || step.question !== undefined)
-      throw new RangeError(
-        'exercise: found beside a challenge or question; expected a playground with a program',
-      );
-  }
+  if (step.exercise) checkExercise(step);
   return step;
 }
 

@@ -3,13 +3,17 @@ import { allDesigns, sweptValues } from '../../analysis/studies/sweep/sweep.ts';
 import type { Question, Setting } from './question.ts';
 import { baseScenario, type Catalog, designPatch } from './setting.ts';
 
+/** The path that chooses a metric's module: "learner.id" for "learner.loss". */
+const moduleIdPath = (metric: string): string => metric.replace(/[^.]+$/, 'id');
+
 /** The study behind one Curve: every design at every axis value. */
 export function questionStudy(question: Question, setting: Setting, catalog?: Catalog): Study {
   const { axis, metric, details, seeds, seconds } = question;
   const designs = allDesigns(question);
-  const renamed = designs.flatMap((design) => (design.metric ? [[design.id, design.metric]] : []));
-  // A replaced module may not have the secondary metrics of the original.
-  const secondary = details.filter(({ id }) => setting.changes?.[id.replace(/[^.]+$/, 'id')] === undefined);
+  // Some designs measure the question's metric under another id.
+  const metricByDesign = designs.flatMap((design) => (design.metric ? [[design.id, design.metric]] : []));
+  // A module that the reader has replaced may not have the secondary metrics of the original.
+  const secondary = details.filter(({ id }) => setting.changes?.[moduleIdPath(id)] === undefined);
   return {
     scenario: baseScenario(question, setting),
     vary: { [axis.path]: sweptValues(axis) },
@@ -18,7 +22,7 @@ export function questionStudy(question: Question, setting: Setting, catalog?: Ca
     ),
     seeds,
     measure: [metric, ...secondary].map(({ id }) => id),
-    ...(renamed.length > 0 && { called: Object.fromEntries(renamed) }),
+    ...(metricByDesign.length > 0 && { called: Object.fromEntries(metricByDesign) }),
     ...(seconds !== undefined && { seconds }),
   };
 }

@@ -16,6 +16,7 @@ const WORD = /^\w*$/;
 function isAgentField(state: EditorState, position: number): boolean {
   let node = syntaxTree(state).resolveInner(position, -1);
   while (node.parent && ['PropertyDefinition', 'Property'].includes(node.name)) node = node.parent;
+  // In the syntax tree, the object's parent is the argument list, which follows the name of the called function.
   const callee = node.name === 'ObjectExpression' ? node.parent?.prevSibling : null;
   return callee ? state.sliceDoc(callee.from, callee.to) === 'agent' : false;
 }
@@ -63,6 +64,7 @@ function explain(state: EditorState, position: number): Tooltip | null {
 
 export const apiHelp = (family: ProgramFamily): Extension => [
   javascriptLanguage.data.of({ autocomplete: (context: CompletionContext) => complete(context, family) }),
+  // Of the global objects, only Math is offered.
   javascriptLanguage.data.of({
     autocomplete: scopeCompletionSource(Object.assign(Object.create(null), { Math })),
   }),

@@ -19,6 +19,15 @@ export interface ScheduleTrackProps {
   onEdit?(key: string): void;
 }
 
+/** The items of each marker, in order of time. The held items have a marker of their own. */
+function groupIntoMarkers(items: readonly ScheduledItem[], heldKeys: readonly string[], minGapSeconds: number): ScheduledItem[][] {
+  const held = items.filter(({ key }) => heldKeys.includes(key));
+  const free = items.filter(({ key }) => !heldKeys.includes(key));
+  const others = clusterItems(free, minGapSeconds);
+  const clusters = held.length > 0 ? [held, ...others] : others;
+  return clusters.sort((a, b) => a[0].time - b[0].time);
+}
+
 /** The markers of a run's commands and scheduled faults, laid over the timeline. */
 export function ScheduleTrack({ end, onEdit }: ScheduleTrackProps): ReactNode {
   const { items } = useSchedule();
@@ -37,13 +46,7 @@ export function ScheduleTrack({ end, onEdit }: ScheduleTrackProps): ReactNode {
   }, []);
 
   const visible = width > 0 ? items.filter(({ time }) => time <= end) : [];
-  const isHeld = ({ key }: ScheduledItem): boolean => heldKeys.includes(key);
-  const held = visible.filter(isHeld);
-  const others = clusterItems(
-    visible.filter((item) => !isHeld(item)),
-    (MARKER_PIXELS * end) / width,
-  );
-  const clusters = (held.length > 0 ? [held, ...others] : others).sort((a, b) => a[0].time - b[0].time);
+  const clusters = groupIntoMarkers(visible, heldKeys, (MARKER_PIXELS * end) / width);
   return (
     <div ref={track} className="schedule-track" data-crowded={clusters.length > MAX_PINS}>
       {clusters.map((cluster, index) => (

@@ -36,13 +36,14 @@ export async function openMeasurements(controller: PlaygroundController, file: F
   if (!read) return;
   const { table, reading, ambiguities, warnings } = read;
   const { scaling, measured } = controller.state.document.view;
+  const isShownAlone = measured?.alone ?? true;
   controller.setView({
     main: 'scaling',
     scaling: { ...scaling, show: undefined, axes: undefined },
-    measured: { name: file.name, ...table, ...reading, alone: measured?.alone ?? true },
+    measured: { name: file.name, ...table, ...reading, alone: isShownAlone },
   });
   // The run is hidden while the data stands alone.
-  if (measured?.alone ?? true) controller.clock.pause();
+  if (isShownAlone) controller.clock.pause();
   const lines = [...ambiguities.map(describeAmbiguity), ...warnings];
   controller.store.setState({
     report: { title: `Opened ${file.name}.`, lines, request },

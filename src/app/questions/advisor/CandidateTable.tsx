@@ -13,25 +13,27 @@ interface CandidateTableProps {
   onSelect: (candidate: Candidate) => void;
 }
 
-/** The advisor's table of designs, with the recommended one first and the reason why each other one is not. */
-export function CandidateTable({
-  advice: { all, front, recommendation, failure },
-  selected,
-  onSelect,
-}: CandidateTableProps): ReactNode {
+/** The Pareto front, the best size of each design, and the selection. `all` has the most successful first. */
+function listRows({ all, front, recommendation, failure }: Advice, selected?: Candidate): Candidate[] {
   const recommended = recommendation?.design;
-  const listed = failure ? all.slice(0, MAX_FAILED_ROWS) : front;
-  const statusOf = (one: Candidate): string => {
-    if (one === recommended) return 'Best in the model';
-    if (recommendation && explainUnspentShares(one, all))
-      return 'Fails more, with part of its budget unspent';
-    if (recommendation) return explainLoss(one, recommendation);
-    return failure ? 'Fails' : '';
-  };
+  const leading = failure ? all.slice(0, MAX_FAILED_ROWS) : front;
   const isBestOfDesign = (one: Candidate): boolean => all.find(({ design }) => design === one.design) === one;
-  const shown = all
-    .filter((one) => listed.includes(one) || isBestOfDesign(one) || one === selected)
+  return all
+    .filter((one) => leading.includes(one) || isBestOfDesign(one) || one === selected)
     .toSorted((a, b) => Number(b === recommended) - Number(a === recommended));
+}
+
+function describeVerdict(candidate: Candidate, { all, recommendation, failure }: Advice): string {
+  if (!recommendation) return failure ? 'Fails' : '';
+  if (candidate === recommendation.design) return 'Best in the model';
+  if (explainUnspentShares(candidate, all)) return 'Fails more, with part of its budget unspent';
+  return explainLoss(candidate, recommendation);
+}
+
+/** The advisor's table of designs, with the recommended one first and the reason why each other one is not. */
+export function CandidateTable({ advice, selected, onSelect }: CandidateTableProps): ReactNode {
+  const { all, recommendation, failure } = advice;
+  const shown = listRows(advice, selected);
   // One explanation serves all such rows: that of the least successful.
   const unspentShares =
     recommendation && shown.map((one) => explainUnspentShares(one, all)).findLast(Boolean);
@@ -66,7 +68,7 @@ export function CandidateTable({
             `${formatNumber(one.minutes)} min`,
             formatMoney(one.dollars),
             fails(one) ? '–' : formatMoney(costPerSuccess(one)),
-            statusOf(one),
+            describeVerdict(one, advice),
           ],
         }))}
       />

@@ -47,12 +47,12 @@ export async function findProblems(question: Question, setting: Setting): Promis
 /** The question extended by each catalog module that can run as a further design. */
 export async function addableDesigns(question: Question, setting: Setting): Promise<Question[]> {
   const extended: Question[] = [];
-  for (const { family, parts } of await loadCatalog()) {
+  for (const { family, parts: modules } of await loadCatalog()) {
     if (!comparesFamily(question, family)) continue;
     // A design that names no module of the family has the scenario's own.
-    const original = [question.scenario[family]].flat()[0]?.id;
-    const taken = allDesigns(question).flatMap(({ id, patch }) => [id, patch[`${family}.id`] ?? original]);
-    for (const module of parts.filter(({ id }) => !taken.includes(id))) {
+    const [scenarioModule] = [question.scenario[family]].flat();
+    const taken = allDesigns(question).flatMap(({ id, patch }) => [id, patch[`${family}.id`] ?? scenarioModule?.id]);
+    for (const module of modules.filter(({ id }) => !taken.includes(id))) {
       const candidate = withAddedDesign(question, family, module);
       if ((await findProblems(candidate, setting)).length === 0) extended.push(candidate);
     }

@@ -24,9 +24,10 @@ export function stageLink({ playground, question = '' }: Stage): string {
 /** True if a link only refers to data that is stored in this browser. */
 export function needsLocalData(link: string): boolean {
   const { query } = splitFragment(link);
-  return (
-    query !== null && (query.has('kept') || query.has('stored') || [...query.values()].some(isTextReference))
-  );
+  if (query === null) return false;
+  // These keys take the place of a whole state that is too long for a link.
+  const isWhollyLocal = query.has('kept') || query.has('stored');
+  return isWhollyLocal || [...query.values()].some(isTextReference);
 }
 
 /** The names and addresses by which a computer refers to itself. */

@@ -19,8 +19,10 @@ function toBase85(bytes: Uint8Array): string {
   for (let group = 0; group < text.length / 5; group++) {
     let value = 0;
     for (let byte = 0; byte < 4; byte++) value = 256 * value + (bytes[4 * group + byte] ?? 0);
-    for (let digit = 4; digit >= 0; digit--, value = Math.floor(value / 85))
+    for (let digit = 4; digit >= 0; digit--) {
       text[5 * group + digit] = DIGITS.charCodeAt(value % 85);
+      value = Math.floor(value / 85);
+    }
   }
   return new TextDecoder().decode(text);
 }
@@ -62,6 +64,7 @@ export async function buildStandaloneHtml(title: string, start: string): Promise
   const paths = [MANIFEST, ...manifest.files];
   const files = await Promise.all(paths.map(readBuiltFile));
   const sizes = paths.map((path, index) => [path, files[index].size]);
+  // "<" is escaped, so that no text can end the script element that holds the archive.
   const archive = JSON.stringify({ start, sizes, ...(await compress(files)) }).replaceAll('<', '\\u003c');
   const launcher = await files[paths.indexOf(manifest.launcher)].text();
   const nonce = crypto.getRandomValues(new Uint32Array(4)).join('-');

@@ -12,7 +12,7 @@ import { priceStore, toPricing } from '../store/prices.ts';
 import { TraceList, useListedRuns } from '../TraceList.tsx';
 import { RunOverview } from './RunOverview.tsx';
 
-/** Used until the user chooses, if they give several groups. */
+/** Until the user chooses, runs are grouped by the first of these keys that gives several groups. */
 const DEFAULT_KEYS = ['folder', 'agents'];
 
 /** The runs of an import, grouped and priced as the user chose. */
@@ -22,6 +22,7 @@ function useRunReport({ rows, connection }: TraceSource): GroupReport {
   return useMemo(() => {
     const report = (groupBy?: string): GroupReport =>
       reportGroups(rows, toPricing(prices), { ...choices, groupBy });
+    // `groupBy` is undefined until the user chooses, and null if they chose no grouping.
     if (choices?.groupBy !== undefined) return report(choices.groupBy ?? undefined);
     const ungrouped = report();
     const key = DEFAULT_KEYS.find((name) => ungrouped.grouping.keys.includes(name));

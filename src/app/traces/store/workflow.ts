@@ -55,9 +55,11 @@ export async function openDroppedTraces(files: readonly File[]): Promise<void> {
   if (source?.files !== files || !source.hasWorkflow) return;
   // The overview is still of use if nothing can be learned, and its button then gives the reason.
   const shown = await learn(source.connection).catch(() => null);
-  if (!shown || shown.learned.widths.length === 0 || sectionOf(location.hash) !== 'traces') return;
+  const hasLeftTraces = sectionOf(location.hash) !== 'traces';
+  if (!shown || hasLeftTraces) return;
   const { needsWork, recorded, widths, isMixed } = shown.learned;
-  if (isMixed) return;
+  const hasFanOut = widths.length > 0;
+  if (!hasFanOut || isMixed) return;
   if (needsWork || shown.warnings.length > 0) return showDialog(shown);
   const report = {
     title: describePilot(recorded.length, widths),

@@ -9,6 +9,8 @@ import { capitalize, formatCount } from '../../common/format.ts';
 /** Differences below this many seconds are within the precision of the clocks. */
 const PRECISION = 0.002;
 
+const roundToZero = (seconds: number): number => (Math.abs(seconds) < PRECISION ? 0 : seconds);
+
 export function listChanges(
   { speeds, concurrency, parallel }: Changes,
   targets: readonly Target[],
@@ -21,11 +23,8 @@ export function listChanges(
   const together = parallel.map(
     (group) => `running ${group.map((target) => targets[target].name).join(' and ')} in parallel`,
   );
-  return [
-    ...faster,
-    ...together,
-    ...(concurrency > 0 ? [`a limit of ${formatCount(concurrency, 'model call')}`] : []),
-  ];
+  const limit = concurrency > 0 ? [`a limit of ${formatCount(concurrency, 'model call')}`] : [];
+  return [...faster, ...together, ...limit];
 }
 
 /** `recorded` is the length of the trace, and `shown` that length without waits for a human. */
@@ -41,9 +40,8 @@ export function describeResult(
   const subject = listed.length > 1 ? 'Together, the changes' : capitalize(listed[0]);
   const verb = (stem: string): string => (listed.length > 1 ? stem : `${stem}s`);
   // The replayed time is a range, so the seconds saved are too. A negative saving is a loss.
-  const [least, most] = [recorded - high, recorded - low].map((saved) =>
-    Math.abs(saved) < PRECISION ? 0 : saved,
-  );
+  const least = roundToZero(recorded - high);
+  const most = roundToZero(recorded - low);
   if (least === 0 && most === 0) return `${subject} ${verb('leave')} the time at ${total}.`;
   if (least >= 0) return `${subject} ${verb('save')} ${formatSpread(least, most)} of ${total}.`;
   if (most <= 0) {

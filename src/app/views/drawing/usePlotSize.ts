@@ -10,6 +10,7 @@ export interface PlotSize extends Size {
   scale: number;
 }
 
+/** Returns a ref for an element, and that element's current size. The size is zero until it is first measured. */
 export function usePlotSize(): [RefObject<HTMLDivElement | null>, PlotSize] {
   const ref = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<PlotSize>({ width: 0, height: 0, scale: 1 });

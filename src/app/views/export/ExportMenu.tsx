@@ -9,6 +9,9 @@ import type { ExportMenuProps } from './ExportItems.tsx';
 
 const loadItems = async () => (await import('./ExportItems.tsx')).ExportItems;
 
+/**
+ * A figure's export button and its entry in the View menu. While a video records, it is the button that stops it.
+ */
 export const ExportMenu = memo(function ExportMenu({
   runName,
   ...props

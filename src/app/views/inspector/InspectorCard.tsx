@@ -17,11 +17,9 @@ export function InspectorCard({ selection, isBeside, children }: InspectorCardPr
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const card = ref.current;
-    const anchor =
-      isBeside &&
-      innerWidth >= MIN_WIDTH &&
-      selection.kind === 'agent' &&
-      card?.parentElement?.querySelector('[data-agent-anchor]');
+    const followsAgent = isBeside && innerWidth >= MIN_WIDTH && selection.kind === 'agent';
+    // `AgentAnchor` puts this element over the selected agent's node.
+    const anchor = followsAgent && card?.parentElement?.querySelector('[data-agent-anchor]');
     if (!card || !anchor) return;
     card.dataset.anchored = '';
     // The tabs and menus above the picture stay within reach.

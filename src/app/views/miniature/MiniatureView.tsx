@@ -9,7 +9,7 @@ import { useRunCanvas } from '../drawing/useRunCanvas.ts';
 import type { Miniature } from './draw/miniature.ts';
 import './miniature.css';
 
-/** Real seconds. */
+/** A message takes at least this many seconds of playback to cross its link, so that it can be seen. */
 const MIN_FLIGHT = 0.7;
 const NO_SUMMARY = { legend: [], description: '' };
 

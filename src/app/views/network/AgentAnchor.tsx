@@ -13,7 +13,7 @@ interface AgentAnchorProps {
 
 /** An invisible box over an agent's node, beside which the page places the agent's card. */
 export function AgentAnchor({ agent, clock, getFrame, scale }: AgentAnchorProps): ReactNode {
-  // A layout can still be moving.
+  // Renders again on every tick of the clock, because the layout can still be moving.
   useStore(clock.status);
   const place = (box: HTMLElement | null): void => {
     if (!box) return;

@@ -13,6 +13,7 @@ interface MessageFilterProps {
   onChange(hidden: ReadonlySet<string>): void;
 }
 
+/** Checkboxes that hide message types, by label, in a sequence diagram. They go in the View menu if there is one. */
 export function MessageFilter({ styles, hidden, onChange }: MessageFilterProps): ReactNode {
   const palette = usePalette();
   if (styles.length === 0) return null;

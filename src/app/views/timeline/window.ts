@@ -26,7 +26,10 @@ export function visibleRange(
 ): TimeRange {
   const span = window.span ?? defaultSpan;
   if (span === Infinity) return { from: 0, to: latest > 0 ? latest / (1 - LEAD) : 1 };
-  const end = window.end !== undefined && window.end - span < latest ? window.end : time + LEAD * span;
+  // A fixed window that starts after the latest time would be empty, so it follows the playhead instead.
+  const fixedEnd = window.end;
+  const isFixed = fixedEnd !== undefined && fixedEnd - span < latest;
+  const end = isFixed ? fixedEnd : time + LEAD * span;
   const to = Math.max(span, end);
   return { from: to - span, to };
 }

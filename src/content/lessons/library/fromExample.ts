@@ -1,4 +1,4 @@
-import type { ViewName, ViewSettings } from '../../documents/document.ts';
+import type { PinnedRun, ViewName, ViewSettings } from '../../documents/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { type Scenario, type SingleFamily, single } from '../../../engine/contract/scenario.ts';
@@ -28,7 +28,15 @@ function withChanges(base: Scenario, changes: Changes): Scenario {
   return { ...base, ...changes, ...Object.fromEntries(merged) };
 }
 
-/** A step's stage, derived from a Playground example. */
+const toPinnedRuns = (base: Scenario, changesByLabel: Variation['pinned'] = {}): PinnedRun[] =>
+  Object.entries(changesByLabel).map(([label, changes]) => ({
+    label,
+    linked: true,
+    scenario: withChanges(base, changes),
+    commands: [],
+  }));
+
+/** What a step of a built-in lesson runs and shows, as a variation of a Playground example. */
 export function fromExample(id: string, variation: Variation): Stage {
   const example = examples.find((candidate) => candidate.id === id);
   if (!example) throw new RangeError(`example: "${id}"; expected the id of a Playground example`);
@@ -36,14 +44,7 @@ export function fromExample(id: string, variation: Variation): Stage {
   const { document, title } = example;
   const scenario = withChanges({ ...document.scenario, title }, changes ?? {});
   const keepsPinned = !changes && !variation.pinned;
-  const pinned = keepsPinned
-    ? document.pinned
-    : Object.entries(variation.pinned ?? {}).map(([label, differences]) => ({
-        label,
-        linked: true,
-        scenario: withChanges(scenario, differences),
-        commands: [],
-      }));
+  const pinned = keepsPinned ? document.pinned : toPinnedRuns(scenario, variation.pinned);
   const label = variation.label ?? (keepsPinned ? document.label : undefined);
   // A step chooses its own starting point, and its text describes a single seed.
   const { start: _start, seeds: _seeds, window: _window, ...inherited } = document.view;

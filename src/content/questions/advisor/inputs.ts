@@ -146,6 +146,7 @@ export function parseInputs(text: string): AdvisorInputs | null {
   const numbers = Object.fromEntries(
     parts.map((part, i) => [keys[i], part === '' ? Number.NaN : Number(part)]),
   );
+  // The values before `numbers` are for shorter links, which do not state them.
   const inputs = {
     outputPrice: numbers.inputPrice,
     cachePrice: numbers.inputPrice,
@@ -157,7 +158,7 @@ export function parseInputs(text: string): AdvisorInputs | null {
     steps: Math.round(numbers.steps),
     tests: tests === 'tests',
   } as AdvisorInputs;
-  return keys.every((key) => inputs[key] >= advisorFields[key].min && inputs[key] <= advisorFields[key].max)
-    ? inputs
-    : null;
+  const isInRange = (key: AdvisorField): boolean =>
+    inputs[key] >= advisorFields[key].min && inputs[key] <= advisorFields[key].max;
+  return keys.every(isInRange) ? inputs : null;
 }

@@ -3,4 +3,5 @@ import { lanes, lock, updates } from './servers.ts';
 import { sharing } from './sharing.ts';
 import { votes } from './votes.ts';
 
+/** The small animated pictures on the Overview page, by the name that a system gives as its `picture`. */
 export const miniatures = { lanes, lock, updates, sharing, votes, relay };

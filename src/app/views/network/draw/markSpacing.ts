@@ -3,13 +3,14 @@ import type { MessageMark } from './messageMarks.ts';
 
 /** Leaves out the arrows that would cover an earlier one on their link. Lost, wrong and selected messages stay. */
 export class MarkSpacing {
-  /** The serial numbers left out of the last frame. They stay out, so that arrows do not flicker. */
+  /** The serial numbers of the messages left out of the last frame. They stay out, so that arrows do not flicker. */
   private hidden = new Set<number>();
 
   apply(frame: NetworkFrame, selectedSerial?: number): MessageMark[] {
     const { from, to, wrong, serial } = frame.data.recording.messages;
     const wasHidden = this.hidden;
     const hidden = new Set<number>();
+    // The positions of the arrows kept so far, for each directed link.
     const progressByLink = new Map<number, number[]>();
     this.hidden = hidden;
     return frame.marks.filter(({ row, progress, state }) => {
