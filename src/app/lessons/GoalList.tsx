@@ -26,6 +26,12 @@ function formatMeasured(value: number, { atLeast, atMost, unit }: Goal): string 
   return looksLikeBound ? formatQuantity(value, unit, PRECISE_DIGITS) : text;
 }
 
+/** `isMet` is undefined until the goal has been checked. */
+function GoalIcon({ isMet }: { isMet?: boolean }): ReactNode {
+  if (isMet === undefined) return <Circle />;
+  return isMet ? <Check role="img" aria-label="Met" /> : <X role="img" aria-label="Not met" />;
+}
+
 /** A challenge's goals with their bounds. After a check, each also has its measured value and whether it was met. */
 export function GoalList({ goals, result }: { goals: readonly Goal[]; result?: ChallengeResult }): ReactNode {
   return (
@@ -34,13 +40,7 @@ export function GoalList({ goals, result }: { goals: readonly Goal[]; result?: C
         const measured = result?.goals[index];
         return (
           <li key={index} data-met={measured?.isMet}>
-            {!measured && <Circle />}
-            {measured &&
-              (measured.isMet ? (
-                <Check role="img" aria-label="Met" />
-              ) : (
-                <X role="img" aria-label="Not met" />
-              ))}
+            <GoalIcon isMet={measured?.isMet} />
             <span>
               {goal.label}: {describeBounds(goal)}
             </span>

@@ -29,25 +29,27 @@ export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): Re
     () => (isForTeacher ? { id, lesson } : { id: toStudentId(id, lesson), lesson: toStudentCopy(lesson) }),
     [id, lesson, isForTeacher],
   );
+  const isBuiltIn = !id.startsWith(PACKED_PREFIX);
+  const hasTeacherCopy = lesson.teacherNotes !== false;
   return (
     <Dialog title="Share lesson" onClose={onClose}>
       <div className="share-form">
         {step !== undefined && (
           <Checkbox label={`Open at step ${step}`} checked={startsAtStep} onChange={setStartsAtStep} />
         )}
-        {lesson.teacherNotes !== false && (
+        {hasTeacherCopy && (
           <Checkbox
             label="Teacher’s copy, with notes and Edit"
             checked={isForTeacher}
             onChange={setForTeacher}
           />
         )}
-        {!isForTeacher && !id.startsWith(PACKED_PREFIX) && (
+        {!isForTeacher && isBuiltIn && (
           <p className="muted">
             Built-in lessons are public: anyone can find their notes and answers under Lessons.
           </p>
         )}
-        {id.startsWith(PACKED_PREFIX) && lesson.teacherNotes !== false && (
+        {!isBuiltIn && hasTeacherCopy && (
           <p className="muted">
             For homework, download the lesson file and keep it: students’ results are verified against it.
           </p>

@@ -32,7 +32,11 @@ function ChartMenus(props: { index: number; metric: MetricInfo; isPerAgent: bool
           </div>
         </Menu>
       )}
-      <Menu label={<Settings2 />} name={`Chart settings: ${props.metric.label}`} className="viz-button on-hover">
+      <Menu
+        label={<Settings2 />}
+        name={`Chart settings: ${props.metric.label}`}
+        className="viz-button on-hover"
+      >
         <Lazy load={loadSettings} props={props} />
       </Menu>
     </>

@@ -35,6 +35,7 @@ export function FrameCharts({
   const hasGoals = use(ChartGoalsContext) !== null;
   const allowsCurve = offered.includes('scaling') && !hidesCurves && !hasGoals;
   const plan = planFrame(usePlayground('catalog'), document, allowsCurve);
+  // How many live charts and how many scaling curves to show.
   const { live, curves } = fitFrame(plan, limit, prefersCurve);
   const placeholder = <div className="playground-tile" aria-busy="true" />;
   const fallback = <ChartList from={live} limit={curves} />;

@@ -7,6 +7,7 @@ import type { PlaybackClock } from '../session/clock.ts';
 import type { LiveSession } from '../session/liveSession.ts';
 import { useController } from './context.ts';
 
+/** Opens a session, and resolves once it has been simulated up to the clock's time. */
 async function openAtClock(spec: RunSpec, clock: PlaybackClock, signal: AbortSignal): Promise<LiveSession> {
   const session = await openSession(spec, { signal });
   const close = (): void => session.close();
@@ -30,7 +31,8 @@ export function usePinnedSession({ scenario, commands }: RunSpec): { session?: L
   useEffect(() => {
     const request = new AbortController();
     const { signal } = request;
-    (hasSession.current ? openAtClock(spec, clock, signal) : openSession(spec, { signal })).then(
+    const opening = hasSession.current ? openAtClock(spec, clock, signal) : openSession(spec, { signal });
+    opening.then(
       (session) => (signal.aborted ? session.close() : setResult({ session })),
       (error) => signal.aborted || setResult({ error: errorText(error) }),
     );

@@ -24,11 +24,14 @@ export function QuestionCurve({ comparison, provisional }: QuestionCurveProps): 
   const [state, model] = useQuestion();
   const { question, setting, previous, catalog } = state;
   const design = selectedDesign(question, setting);
-  const { results } = useMeasurements(previous ? [interactiveStudy(question, previous, catalog)] : [], false);
+  const previousStudies = previous ? [interactiveStudy(question, previous, catalog)] : [];
+  // Passing false shows the results that are known already, and starts no runs for the previous setting.
+  const { results } = useMeasurements(previousStudies, false);
   const extraSeries = results.map(({ samples }): ChartSeries => {
     const { x, y } = curveSeries(compareDesigns(question, samples))[allDesigns(question).indexOf(design)];
     return { label: `${design.label} before`, x, y, colour: 'muted', dashed: true };
   });
+  // "Law and cause" replaces the Curve with scaling laws fitted to it, so it needs results at every size.
   const [showsLaws, setShowsLaws] = useState(false);
   const hasLaws = question.axis.path === 'agents' && comparison.columns.every(({ isComplete }) => isComplete);
   const actions = hasLaws && (

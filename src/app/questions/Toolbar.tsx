@@ -36,7 +36,9 @@ export function Toolbar({ views, view, hasDialogs, shortcuts, slotRefs }: Toolba
   const { pictures, settings, exports } = slotRefs;
   const [, model] = useQuestion();
   // The keys 1, 2 and 3 choose a tab.
-  const tabKeys = Object.fromEntries(views.map((name, index) => [index + 1, () => model.update({ view: name })]));
+  const tabKeys = Object.fromEntries(
+    views.map((name, index) => [index + 1, () => model.update({ view: name })]),
+  );
   useShortcuts(shortcuts ? tabKeys : {});
   const open = () => openInPlayground(model).catch((error: Error) => model.update({ notice: error.message }));
   const rows = (

@@ -18,6 +18,7 @@ export class RecordedRun implements RunSource {
     this.time = time;
   }
 
+  /** The time of the nearest event after `time` (direction 1) or before it (-1), or null if there is none. */
   async eventTime(time: number, direction: 1 | -1): Promise<number | null> {
     const { messages, activities, alive, states, places } = this.data.recording;
     const columns = [

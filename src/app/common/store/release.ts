@@ -21,8 +21,9 @@ export async function hasNewRelease(): Promise<boolean> {
 export function watchForRelease(onUpdate: () => void): void {
   const listening = new AbortController();
   const checkForUpdate = async (): Promise<void> => {
-    if (document.visibilityState !== 'visible' || !(await hasNewRelease()) || listening.signal.aborted)
-      return;
+    if (document.visibilityState !== 'visible' || !(await hasNewRelease())) return;
+    // Another check may have found the release meanwhile.
+    if (listening.signal.aborted) return;
     listening.abort();
     clearInterval(timer);
     onUpdate();

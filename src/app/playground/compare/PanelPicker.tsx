@@ -13,11 +13,19 @@ export function PanelPicker(): ReactNode {
   const { data } = useSession();
   const palette = usePalette();
   // Joined, so that the options are rendered again only when the list changes.
-  const titles = useStore(controller.clock.status, ({ time }) =>
-    environmentPanels({ data, palette, time, until: time, range: { from: 0, to: 1 }, agent: -1 })
-      .map(({ title }) => title)
-      .join('\n'),
-  ).split('\n');
+  const joinedTitles = useStore(controller.clock.status, ({ time }) => {
+    // Only the titles are read, so the time range and the selected agent are placeholders.
+    const panels = environmentPanels({
+      data,
+      palette,
+      time,
+      until: time,
+      range: { from: 0, to: 1 },
+      agent: -1,
+    });
+    return panels.map(({ title }) => title).join('\n');
+  });
+  const titles = joinedTitles.split('\n');
   if (titles.length < 2 && !panel) return null;
   const options = [...new Set(['', ...titles, panel])].map((value) => ({
     value,

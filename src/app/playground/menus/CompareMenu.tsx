@@ -26,7 +26,7 @@ export function CompareItems({ main }: { main: ViewName }): ReactNode {
           help="Show all runs, or this one alone"
           keywords="compare, show alone"
           checked={main === 'compare'}
-          onSelect={() => (main === 'compare' ? showAlone : showSideBySide)(controller)}
+          onSelect={() => (main === 'compare' ? showAlone(controller) : showSideBySide(controller))}
         />
       )}
     </>

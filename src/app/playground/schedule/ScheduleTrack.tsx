@@ -20,7 +20,11 @@ export interface ScheduleTrackProps {
 }
 
 /** The items of each marker, in order of time. The held items have a marker of their own. */
-function groupIntoMarkers(items: readonly ScheduledItem[], heldKeys: readonly string[], minGapSeconds: number): ScheduledItem[][] {
+function groupIntoMarkers(
+  items: readonly ScheduledItem[],
+  heldKeys: readonly string[],
+  minGapSeconds: number,
+): ScheduledItem[][] {
   const held = items.filter(({ key }) => heldKeys.includes(key));
   const free = items.filter(({ key }) => !heldKeys.includes(key));
   const others = clusterItems(free, minGapSeconds);

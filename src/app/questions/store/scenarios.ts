@@ -51,7 +51,10 @@ export async function addableDesigns(question: Question, setting: Setting): Prom
     if (!comparesFamily(question, family)) continue;
     // A design that names no module of the family has the scenario's own.
     const [scenarioModule] = [question.scenario[family]].flat();
-    const taken = allDesigns(question).flatMap(({ id, patch }) => [id, patch[`${family}.id`] ?? scenarioModule?.id]);
+    const taken = allDesigns(question).flatMap(({ id, patch }) => [
+      id,
+      patch[`${family}.id`] ?? scenarioModule?.id,
+    ]);
     for (const module of modules.filter(({ id }) => !taken.includes(id))) {
       const candidate = withAddedDesign(question, family, module);
       if ((await findProblems(candidate, setting)).length === 0) extended.push(candidate);

@@ -22,6 +22,7 @@ export function findRunSource([latest]: readonly TraceSource[]): TraceSource | u
 }
 
 export function chooseGrouping({ connection }: TraceSource, change: GroupChoices): void {
+  // The choices for imports that have been closed are dropped here.
   const open = new Set(library.getState().sources.map((source) => source.connection));
   const choices = new Map([...groupingStore.getState().choices].filter(([key]) => open.has(key)));
   groupingStore.setState({ choices: choices.set(connection, { ...choices.get(connection), ...change }) });
