@@ -21,8 +21,12 @@ export function canTakeEffect(
   return provides.includes('messages') || (slowsAgent && provides.includes('timedWork'));
 }
 
-/** Splits the agents in two by number. The smaller half starts at `first`. */
-export const partitionFrom = (n: number, first: number): LiveCommand => ({
-  do: 'partition',
-  groups: Array.from({ length: n }, (_, agent) => Number((agent - first + n) % n < Math.floor(n / 2))),
-});
+/** Splits the agents in two by number. The smaller half, group 1, starts at `first` and wraps around to agent 0. */
+export function partitionFrom(n: number, first: number): LiveCommand {
+  const smallerSize = Math.floor(n / 2);
+  const groups = Array.from({ length: n }, (_, agent) => {
+    const placesAfterFirst = (agent - first + n) % n;
+    return placesAfterFirst < smallerSize ? 1 : 0;
+  });
+  return { do: 'partition', groups };
+}

@@ -6,6 +6,7 @@ export class StateCursor<T extends Values> {
   private readonly times: Float64Array;
   private readonly applyRow: (values: T, row: number) => void;
   private values: T;
+  /** The first row that has not been applied. */
   private next = 0;
 
   constructor(initial: T, times: Float64Array, applyRow: (values: T, row: number) => void) {
@@ -18,10 +19,12 @@ export class StateCursor<T extends Values> {
   /** Returns the same array until a row is applied, so that views can cache by identity. */
   at(time: number): T {
     const { times } = this;
-    if (this.next > 0 && times[this.next - 1] > time) {
+    const movesBack = this.next > 0 && times[this.next - 1] > time;
+    if (movesBack) {
       this.values = this.initial;
       this.next = 0;
     }
+    // Past the last row the time is undefined, so these comparisons are false.
     if (times[this.next] <= time) this.values = this.values.slice() as T;
     while (times[this.next] <= time) this.applyRow(this.values, this.next++);
     return this.values;

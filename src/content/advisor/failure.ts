@@ -12,6 +12,10 @@ export interface Failure {
 
 const removeDeadline: Failure['fix'] = { label: 'Remove the deadline', changes: { deadline: 0 } };
 
+/**
+ * The deadline or token budget, if it is what stops the best design. `best` is absent if no design gets a step
+ * right.
+ */
 function bindingLimit({ deadline, passes }: AdvisorInputs, best?: Candidate): Failure | undefined {
   const deadlineName = `The ${formatNumber(deadline)} min deadline`;
   if (!best) {

@@ -14,6 +14,7 @@ export function findQuestion(link: string, catalog: Catalog): Question | null {
   const question = questions.find(({ id }) => id === name);
   if (!question) return null;
 
+  // `side` is the selected design, and `rival` one that the reader has added. Either can be a module of the catalog.
   const design = query?.get('rival') ?? query?.get('side');
   if (question.designs.some(({ id }) => id === design)) return question;
   for (const { family, parts } of catalog) {

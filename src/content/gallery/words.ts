@@ -2,6 +2,13 @@
 
 const greekLetters: Record<string, string> = { α: 'alpha', β: 'beta', γ: 'gamma', ε: 'epsilon', λ: 'lambda' };
 
+/** "colours" becomes "color", and "optimise" "optimize". The lookbehinds spare short words, such as "hour" and "rise". */
+const normalizeSpelling = (word: string): string =>
+  word
+    .replace(/(?<=...)s$/, '')
+    .replace(/(?<=...)our/, 'or')
+    .replace(/(?<=...)is(?=e|ation)/, 'iz');
+
 /** Words without case, accents, plural endings or the differences between British and American spelling. */
 export function tokenize(text: string): string[] {
   return text
@@ -11,10 +18,5 @@ export function tokenize(text: string): string[] {
     .replace(/[αβγελ]/g, (letter) => greekLetters[letter])
     .split(/[^\p{L}\p{N}]/u)
     .filter((word) => word !== '')
-    .map((word) =>
-      word
-        .replace(/(?<=...)s$/, '')
-        .replace(/(?<=...)our/, 'or')
-        .replace(/(?<=...)is(?=e|ation)/, 'iz'),
-    );
+    .map(normalizeSpelling);
 }

@@ -11,7 +11,8 @@ export const isRestricted = ({ views, controls, actions }: EmbedOptions): boolea
 export function formatEmbedQuery({ views, controls, actions }: EmbedOptions): string {
   const list = (key: string, names?: readonly string[]): string =>
     names ? `&${key}=${names.map(encodeURIComponent).join()}` : '';
-  return `?embed${list('views', views)}${list('controls', controls)}${actions === false ? '&actions=off' : ''}`;
+  const actionsKey = actions === false ? '&actions=off' : '';
+  return `?embed${list('views', views)}${list('controls', controls)}${actionsKey}`;
 }
 
 export function parseEmbedQuery(search: string): EmbedOptions {

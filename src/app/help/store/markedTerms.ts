@@ -12,6 +12,7 @@ const bySpelling = new Map(
   ),
 );
 const longestFirst = [...bySpelling.keys()].sort((a, b) => b.length - a.length);
+/** Matches a term as whole words. Its group makes `split` keep the matches as segments. */
 const anyTerm = new RegExp(`(?<![\\w-])(${longestFirst.join('|')})(?![\\w-])`, 'i');
 
 export interface TextSegment {

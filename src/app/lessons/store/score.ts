@@ -4,23 +4,24 @@ import { workOf } from './work.ts';
 
 /** How the reader did. Only first answers count, and a prediction that was revealed without a choice is not wrong. */
 export function describeScore(lesson: Lesson, progress: Progress): string {
-  const { steps } = lesson;
   const work = workOf(lesson, progress).steps;
-  const predictions = steps.flatMap(({ prediction }, index) => {
-    const { answer } = work[index];
-    return prediction && answer !== undefined && answer in prediction.options
-      ? [answer === prediction.answer]
-      : [];
-  });
-  const challenges = steps.flatMap(({ challenge, exercise }, index) =>
-    challenge || exercise ? [work[index].isSolved === true] : [],
-  );
+  let answered = 0;
+  let correct = 0;
+  let tasks = 0;
+  let solved = 0;
+  for (const [index, { prediction, challenge, exercise }] of lesson.steps.entries()) {
+    const { answer, isSolved } = work[index];
+    if (prediction && answer !== undefined && answer in prediction.options) {
+      answered++;
+      if (answer === prediction.answer) correct++;
+    }
+    if (challenge || exercise) {
+      tasks++;
+      if (isSolved === true) solved++;
+    }
+  }
   const sentences: string[] = [];
-  if (predictions.length > 0)
-    sentences.push(
-      `Correct predictions: ${predictions.filter(Boolean).length} of ${predictions.length} answered.`,
-    );
-  if (challenges.includes(true))
-    sentences.push(`Challenges solved: ${challenges.filter(Boolean).length} of ${challenges.length}.`);
+  if (answered > 0) sentences.push(`Correct predictions: ${correct} of ${answered} answered.`);
+  if (solved > 0) sentences.push(`Challenges solved: ${solved} of ${tasks}.`);
   return sentences.join(' ');
 }

@@ -9,7 +9,7 @@ export interface AgentLines {
   initialMean: number;
 }
 
-/** A channel's history up to a time, for evenly spaced agents. */
+/** The history of a channel (a value that each agent has) up to a time. In a large run, only one agent in `stride` gets a line. */
 export function readAgentLines({ states, n }: Recording, channel: number, until: number): AgentLines {
   const stride = Math.ceil(n / MAX_AGENT_LINES);
   const lines = Array.from({ length: Math.ceil(n / stride) }, (_, i) => ({
@@ -28,6 +28,7 @@ export function readAgentLines({ states, n }: Recording, channel: number, until:
     if (time > 0) x.push(time);
     y[x.length - 1] = value;
   }
+  // Each line holds its last value up to `until`.
   for (const { x, y } of lines) {
     x.push(until);
     y.push(y[y.length - 1]);

@@ -3,7 +3,12 @@ import { checkSize, isReadFromFolder } from '../../../traces/limits.ts';
 /** Puts a file's folders in its name, which is all that reaches the worker. The content is not copied. */
 export const withPath = (file: File, path: string): File => new File([file], path || file.name);
 
+const readFile = (entry: FileSystemFileEntry): Promise<File> =>
+  new Promise((resolve, reject) => entry.file(resolve, reject));
+
+/** Adds a folder's traces and scores, at any depth, to `files`. Throws once there are too many. */
 async function collect(folder: FileSystemDirectoryEntry, files: File[]): Promise<void> {
+  // The browser lists a folder in batches, of which the last is empty.
   const reader = folder.createReader();
   const nextBatch = (): Promise<FileSystemEntry[]> =>
     new Promise((resolve, reject) => reader.readEntries(resolve, reject));
@@ -11,10 +16,10 @@ async function collect(folder: FileSystemDirectoryEntry, files: File[]): Promise
     for (const entry of batch) {
       if (entry.isDirectory) await collect(entry as FileSystemDirectoryEntry, files);
       else if (isReadFromFolder(entry.name)) {
-        const file = await new Promise<File>((resolve, reject) =>
-          (entry as FileSystemFileEntry).file(resolve, reject),
-        );
-        if (isReadFromFolder(entry.name, file.size)) files.push(withPath(file, entry.fullPath.slice(1)));
+        // The size is known only once the file is open, so it is tested again.
+        const file = await readFile(entry as FileSystemFileEntry);
+        const relativePath = entry.fullPath.slice(1);
+        if (isReadFromFolder(entry.name, file.size)) files.push(withPath(file, relativePath));
       }
       checkSize(0, files.length);
     }
