@@ -16,22 +16,21 @@ const params = {
   }),
 };
 
+/** A burst fault's catalog entry, and the timeline's texts for the start and the end of a burst. */
+interface BurstTexts {
+  label: string;
+  summary: string;
+  listing: Listing;
+  words?: string;
+  source: string;
+  startNote: string;
+  endNote: string;
+}
+
 /** Defines a fault that raises the network's loss, duplication or reordering probability during bursts. */
 export const defineBurstFault = (
   key: 'loss' | 'duplication' | 'reordering',
-  {
-    startNote,
-    endNote,
-    ...entry
-  }: {
-    label: string;
-    summary: string;
-    listing: Listing;
-    words?: string;
-    source: string;
-    startNote: string;
-    endNote: string;
-  },
+  { startNote, endNote, ...entry }: BurstTexts,
 ): Fault =>
   defineNetworkFault({
     id: key,

@@ -29,8 +29,8 @@ const params = {
 };
 
 /**
- * The Motter–Lai cascade. An agent's load is the number of shortest paths through it, and its capacity is (1
- * + tolerance) times its initial load. After a crash the loads are recomputed and every overloaded agent
+ * The Motter–Lai cascade. An agent's load is the number of shortest paths through it, and its capacity is
+ * (1 + tolerance) times its initial load. After a crash the loads are recomputed and every overloaded agent
  * crashes too. The first crash must come from another fault or from the user.
  */
 export const cascade = defineFault<typeof params, { initialLoads: Float64Array }>({

@@ -1,3 +1,6 @@
+// What the Scaling view measures for a partition: the commit rate while the network is split. It also keeps the
+// split comparable as the number of agents grows.
+
 import type { Scaling, ScalingMeasure } from '../../contract/scaling.ts';
 import type { Scenario } from '../../contract/scenario.ts';
 
@@ -35,6 +38,7 @@ function commitsInPartition(seconds: number, path: string): ScalingMeasure {
     kind: 'rate',
     metric: 'environment.throughput',
     set: { [`${path}.law`]: 'once', [`${path}.atSeconds`]: 0 },
+    // A duration of 0 means that the partition never heals.
     until: seconds || PERMANENT_SECONDS,
     laws: ['constant'],
     axes: 'log-x',
@@ -49,6 +53,7 @@ export function partitionScaling(
   path: string,
 ): Scaling {
   return {
+    // 'records' is the workload of client commands.
     measures: environment.id === 'records' ? [commitsInPartition(Number(lastsSeconds), path)] : [],
     fixed: how === 'named' ? keepMinority(String(named), agents, path) : undefined,
   };

@@ -1,7 +1,8 @@
 import { integer } from '../../contract/params.ts';
 import { EdgeList, checkEdgeCount, checkAgentCount } from './build/edges.ts';
 import type { Topology } from '../../contract/topology.ts';
-import { isPauseDue } from '../../contract/resumable.ts';
+import type { Chance } from '../../contract/chance.ts';
+import { isPauseDue, type Resumable } from '../../contract/resumable.ts';
 
 const params = {
   links: integer({
@@ -29,34 +30,38 @@ export const barabasiAlbert: Topology<typeof params> = {
   params,
   *build(n, values, chance) {
     checkAgentCount(n);
-    const m = values.links;
-    const cliqueSize = Math.min(n, m + 1);
-    const edgeTotal = (cliqueSize * (cliqueSize - 1)) / 2 + (n - cliqueSize) * m;
-    checkEdgeCount('topology.links', edgeTotal);
-    const edges = new EdgeList(edgeTotal);
-    // Each node appears once per incident edge, so a uniform draw is proportional to degree.
-    const endpoints = new Int32Array(2 * edgeTotal);
-    let filled = 0;
-    const addEdge = (a: number, b: number) => {
-      edges.push(a, b);
-      endpoints[filled++] = a;
-      endpoints[filled++] = b;
-    };
-    for (let a = 1; a < cliqueSize; a++) {
-      for (let b = 0; b < a; b++) addEdge(a, b);
-    }
-    const chosenBy = new Int32Array(n).fill(-1);
-    for (let node = cliqueSize; node < n; node++) {
-      if (isPauseDue(node, 256)) yield;
-      // All m draws use the degrees from before this node was added.
-      const candidates = filled;
-      for (let link = 0; link < m; link++) {
-        let target = endpoints[chance.below(candidates)];
-        while (chosenBy[target] === node) target = endpoints[chance.below(candidates)];
-        chosenBy[target] = node;
-        addEdge(node, target);
-      }
-    }
+    const edges = yield* growByAttachment(n, values.links, chance);
     return yield* edges.graph(n);
   },
 };
+
+function* growByAttachment(n: number, m: number, chance: Chance): Resumable<EdgeList> {
+  const cliqueSize = Math.min(n, m + 1);
+  const edgeTotal = (cliqueSize * (cliqueSize - 1)) / 2 + (n - cliqueSize) * m;
+  checkEdgeCount('topology.links', edgeTotal);
+  const edges = new EdgeList(edgeTotal);
+  // Each node appears once per incident edge, so a uniform draw is proportional to degree.
+  const endpoints = new Int32Array(2 * edgeTotal);
+  const addEdge = (a: number, b: number) => {
+    endpoints[2 * edges.length] = a;
+    endpoints[2 * edges.length + 1] = b;
+    edges.push(a, b);
+  };
+  for (let a = 1; a < cliqueSize; a++) {
+    for (let b = 0; b < a; b++) addEdge(a, b);
+  }
+  // By node: the latest new node that linked to it. This keeps a new node from choosing a target twice.
+  const lastChosenBy = new Int32Array(n).fill(-1);
+  for (let node = cliqueSize; node < n; node++) {
+    if (isPauseDue(node, 256)) yield;
+    // All m draws use the degrees from before this node was added.
+    const endpointCount = 2 * edges.length;
+    for (let link = 0; link < m; link++) {
+      let target = endpoints[chance.below(endpointCount)];
+      while (lastChosenBy[target] === node) target = endpoints[chance.below(endpointCount)];
+      lastChosenBy[target] = node;
+      addEdge(node, target);
+    }
+  }
+  return edges;
+}

@@ -74,12 +74,13 @@ function* buildFromText(source: string, requested: number): Resumable<Graph> {
 
 /** The number of different edges if direction counts, without self-loops. */
 function* countDirectedEdges({ edges: { sources, targets, length } }: ParsedGraph): Resumable<number> {
+  // An `EdgeSet` ignores direction, so each direction gets its own.
   const ascending = new EdgeSet();
   const descending = new EdgeSet();
   yield* inChunks(length, EDGES_PER_YIELD, (from, to) => {
     for (let e = from; e < to; e++)
-      if (sources[e] !== targets[e])
-        (sources[e] < targets[e] ? ascending : descending).add(sources[e], targets[e]);
+      if (sources[e] < targets[e]) ascending.add(sources[e], targets[e]);
+      else if (sources[e] > targets[e]) descending.add(sources[e], targets[e]);
   });
   return ascending.size + descending.size;
 }

@@ -39,16 +39,13 @@ export const gnp: Topology<typeof params> = {
     if (p >= 1) return yield* withWarnings(yield* resultOf(complete.build(n, {}, chance)), warnings);
     const expected = (p * n * (n - 1)) / 2;
     // Allow six standard deviations above the mean, so that sampling does not hit the limit.
-    checkEdgeCount(`topology.${byDegree ? 'meanDegree' : 'probability'}`, expected + 6 * Math.sqrt(expected));
-    const edges = new EdgeList(expected + 6 * Math.sqrt(expected) + 16);
-    yield* visitRandomPairs(
-      n,
-      p,
-      chance,
-      () => 0,
-      (row) => row,
-      (a, b) => edges.push(a, b),
-    );
+    const edgeBound = expected + 6 * Math.sqrt(expected);
+    checkEdgeCount(`topology.${byDegree ? 'meanDegree' : 'probability'}`, edgeBound);
+    const edges = new EdgeList(edgeBound + 16);
+    // Each agent is paired with all earlier ones.
+    const firstPartner = () => 0;
+    const endOfPartners = (agent: number) => agent;
+    yield* visitRandomPairs(n, p, chance, firstPartner, endOfPartners, (a, b) => edges.push(a, b));
     return yield* withWarnings(yield* edges.graph(n), warnings);
   },
 };

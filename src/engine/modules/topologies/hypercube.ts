@@ -37,8 +37,10 @@ export const hypercube: Topology<typeof params> = {
 
 /** The exponent of the power of two nearest to n. Ties round up. */
 function nearestDimension(n: number): number {
-  const lower = 31 - Math.clz32(n);
-  return n - (1 << lower) < (2 << lower) - n ? lower : lower + 1;
+  const floorLog2 = 31 - Math.clz32(n);
+  const powerBelow = 1 << floorLog2;
+  const powerAbove = 2 << floorLog2;
+  return n - powerBelow < powerAbove - n ? floorLog2 : floorLog2 + 1;
 }
 
 /**

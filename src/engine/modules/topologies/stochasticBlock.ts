@@ -43,11 +43,9 @@ export const stochasticBlock: Topology<typeof params> = {
   *build(n, values, chance) {
     checkAgentCount(n);
     const clusterCount = Math.min(values.clusters, n);
-    const groups = Int32Array.from({ length: n }, (_, i) => Math.floor((i * clusterCount) / n));
-    const clusterStarts = Int32Array.from({ length: clusterCount }, (_, group) =>
-      Math.ceil((group * n) / clusterCount),
-    );
+    const { groups, clusterStarts } = assignClusters(n, clusterCount);
     const pairs = (n * (n - 1)) / 2;
+    // Each agent forms a pair with every earlier agent of its cluster.
     let pairsInside = 0;
     for (let i = 0; i < n; i++) pairsInside += i - clusterStarts[groups[i]];
     const pInside = edgeProbability((values.inside * n) / 2, pairsInside);
@@ -68,6 +66,16 @@ export const stochasticBlock: Topology<typeof params> = {
     return yield* withWarnings(graph, clampWarnings(n, values, clusterCount, pInside, pOutside));
   },
 };
+
+/** Each cluster is a range of consecutive agents. Returns each agent's cluster, and each cluster's first agent. */
+function assignClusters(n: number, clusterCount: number): { groups: Int32Array; clusterStarts: Int32Array } {
+  return {
+    groups: Int32Array.from({ length: n }, (_, agent) => Math.floor((agent * clusterCount) / n)),
+    clusterStarts: Int32Array.from({ length: clusterCount }, (_, group) =>
+      Math.ceil((group * n) / clusterCount),
+    ),
+  };
+}
 
 /** The probability that gives the expected number of edges among `pairs` candidates. */
 const edgeProbability = (expectedEdges: number, pairs: number): number =>

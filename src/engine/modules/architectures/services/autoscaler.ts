@@ -1,5 +1,5 @@
 /** The autoscaler, which starts spare agents as replicas of busy services and drains those of idle ones. */
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import {
   DRAINING,
   type DeploymentState,
@@ -33,7 +33,7 @@ export function changeBilledReplicas(state: DeploymentState, host: Host, change:
  */
 export function autoscale(deployment: Deployment): void {
   const { state, host, values } = deployment;
-  host.after(-1, AUTOSCALE_TIMER, values.checkSeconds);
+  host.after(NO_AGENT, AUTOSCALE_TIMER, values.checkSeconds);
   releaseDrainedReplicas(deployment);
   for (let service = 0; service < state.serviceCount; service++) {
     const desired = recommendReplicas(deployment, service);
@@ -51,11 +51,12 @@ export function autoscale(deployment: Deployment): void {
 function recommendReplicas(deployment: Deployment, service: number): number {
   const { state, host, values } = deployment;
   const live = state.replicas[service].filter((agent) => host.alive[agent]);
-  if (live.length === 0) return state.recommendations[service].at(-1)?.count ?? values.fewest;
+  const minReplicas = values.fewest;
+  if (live.length === 0) return state.recommendations[service].at(-1)?.count ?? minReplicas;
   const ratio = measureUtilisation(deployment, service, live) / values.targetShare;
   const isNearTarget = Math.abs(ratio - 1) <= TOLERANCE;
   const desired = isNearTarget ? live.length : Math.ceil(live.length * ratio - EPSILON);
-  return Math.max(values.fewest, desired);
+  return Math.max(minReplicas, desired);
 }
 
 /** The mean utilization of the agents since the last check. Starts their next measurement interval. */

@@ -1,8 +1,10 @@
 /**
- * The values by which the views can colour or size agents (channels). A pooled monolith has only station 0, so
- * its agents all read from that one, and agent i stands for the station's running job i.
+ * The values by which the views can colour or size agents (channels). A station is one queue with its workers, and
+ * each agent has its own. A pooled monolith has only station 0, so its agents all read from that one, and agent i
+ * stands for the station's running job i.
  */
 import { type Channel, perAgent } from '../../../contract/channel.ts';
+import type { Host } from '../../../contract/host.ts';
 import { SERVICE_COLOURS, serviceLegend } from './names.ts';
 import type { DeploymentValues } from './params.ts';
 import { type DeploymentState, jobsOnInstance } from './state.ts';
@@ -28,6 +30,7 @@ const serviceRole: DeploymentChannel = {
   ),
   colours: ['blue', 'green', 'purple', 'cyan', 'ochre', 'paleBlue', 'ink', 'grey'],
   categoryLabels: serviceLegend,
+  // A spare agent has service -1, and is drawn like the first service.
   read: ({ serviceOf }, host) => perAgent(host, (agent) => Math.max(0, serviceOf[agent]) % SERVICE_COLOURS),
 };
 
@@ -52,19 +55,29 @@ const lockChannel: DeploymentChannel = {
   },
 };
 
+/** How much of the agent's running job is done, from 0 to 1. It is 0 for an idle agent. */
+function readProgress(
+  { stations, jobs }: DeploymentState,
+  host: Host,
+  { layout, discipline }: DeploymentValues,
+  agent: number,
+): number {
+  const isPooled = layout === 'pooled';
+  const { running, endsAt, attainedService } = stations[isPooled ? 0 : agent];
+  const jobIndex = isPooled ? agent : 0;
+  const job = jobs.get(running[jobIndex]);
+  if (!job?.serviceSeconds) return 0;
+  if (job.isInCriticalSection) return 1;
+  // Under processor sharing, `endsAt` counts seconds of service received instead of simulated time.
+  const clock = discipline === 'sharing' ? attainedService : host.now;
+  const remaining = endsAt[jobIndex] - clock;
+  return Math.max(0, 1 - remaining / job.serviceSeconds);
+}
+
 const progressChannel: DeploymentChannel = {
   id: 'progress',
   label: 'Share of request done',
-  read: ({ stations, jobs }, host, { layout, discipline }) =>
-    perAgent(host, (agent) => {
-      const { running, endsAt, attainedService } = stations[layout === 'pooled' ? 0 : agent];
-      const index = layout === 'pooled' ? agent : 0;
-      const job = jobs.get(running[index]);
-      if (!job?.serviceSeconds) return 0;
-      if (job.isInCriticalSection) return 1;
-      const remaining = endsAt[index] - (discipline === 'sharing' ? attainedService : host.now);
-      return Math.max(0, 1 - remaining / job.serviceSeconds);
-    }),
+  read: (state, host, values) => perAgent(host, (agent) => readProgress(state, host, values, agent)),
 };
 
 export const deploymentChannels = (isMonolith: boolean): DeploymentChannel[] => [

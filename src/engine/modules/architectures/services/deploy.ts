@@ -1,36 +1,41 @@
 /**
- * Deploys, which restart replicas all at once or one after another (rolling). `state.deploying` is the agent that
- * is down in a rolling deploy, 0 during one that stops all, and -1 between deploys.
+ * Deploys, which restart replicas all at once or one after another (rolling). A replica is in scope if the deploy
+ * changes its service. A station is one queue with its workers.
  */
+import { NO_AGENT } from '../../../contract/host.ts';
 import { failJobs } from './crashes.ts';
 import { jobsOnInstance, queueOwner, type Deployment, isInScope } from './state.ts';
 import { updateBusyTime, evictJobs, resumeStation, SERVICE_TIMER } from './station.ts';
 
 export const DEPLOY_TIMER = 2;
 
+/** Values of `state.deploying`. In a rolling deploy it is instead the agent that is down. */
+const NO_DEPLOY = -1;
+const ALL_STOPPED = 0;
+
 /** Advances a deploy: restarts what the previous step stopped, then stops the next replicas or finishes. */
 export function advanceDeploy(deployment: Deployment): void {
   const { state, host, values } = deployment;
   const isRolling = values.deployStrategy === 'rolling';
-  if (state.deploying < 0)
+  if (state.deploying === NO_DEPLOY)
     host.note('deploy', isRolling ? 'Rolling deploy started.' : 'All-at-once deploy started.');
   if (!isRolling) replaceAll(deployment);
   else if (deployment.isPooled && host.n > 1) replaceNextInstance(deployment);
   else replaceNextReplica(deployment);
-  if (state.deploying >= 0) {
-    host.after(-1, DEPLOY_TIMER, values.deploySeconds);
+  if (state.deploying !== NO_DEPLOY) {
+    host.after(NO_AGENT, DEPLOY_TIMER, values.deploySeconds);
     return;
   }
   state.deploys += 1;
   host.note('deploy', 'Deploy finished.', undefined, 'good');
-  if (values.deployEverySeconds > 0) host.after(-1, DEPLOY_TIMER, values.deployEverySeconds);
+  if (values.deployEverySeconds > 0) host.after(NO_AGENT, DEPLOY_TIMER, values.deployEverySeconds);
 }
 
 /** The first call stops every replica in scope, and the second restarts them. */
 function replaceAll(deployment: Deployment): void {
   const { state, host } = deployment;
-  const isFinishing = state.deploying >= 0;
-  state.deploying = isFinishing ? -1 : 0;
+  const isFinishing = state.deploying !== NO_DEPLOY;
+  state.deploying = isFinishing ? NO_DEPLOY : ALL_STOPPED;
   for (let agent = 0; agent < host.n; agent++) {
     if (!isInScope(deployment, agent)) continue;
     if (isFinishing) host.restart(agent);
@@ -40,10 +45,11 @@ function replaceAll(deployment: Deployment): void {
 
 function replaceNextReplica(deployment: Deployment): void {
   const { state, host } = deployment;
-  if (state.deploying >= 0) host.restart(state.deploying);
+  if (state.deploying !== NO_DEPLOY) host.restart(state.deploying);
+  // At the start of a deploy, this is agent 0.
   let next = state.deploying + 1;
   while (next < host.n && !isInScope(deployment, next)) next += 1;
-  state.deploying = next < host.n ? next : -1;
+  state.deploying = next < host.n ? next : NO_DEPLOY;
   if (next < host.n) host.crash(next);
 }
 
@@ -55,19 +61,19 @@ function replaceNextInstance(deployment: Deployment): void {
   const { state, host } = deployment;
   const [station] = state.stations;
   const previous = state.deploying;
-  const next = previous + 1 < host.n ? previous + 1 : -1;
+  const next = previous + 1 < host.n ? previous + 1 : NO_DEPLOY;
   const owner = queueOwner(deployment);
   updateBusyTime(deployment, station);
   state.deploying = next;
   // A fault has taken the whole monolith down, and its recovery restarts every instance.
   if (!host.alive[owner]) return;
   host.cancel(owner, SERVICE_TIMER);
-  // A planned restart does not propagate through the failure domain.
+  // A crash normally takes down all instances of the pool. This flag keeps a planned restart from doing so.
   state.isPropagating = true;
-  if (previous >= 0) host.restart(previous);
-  if (next >= 0) host.crash(next);
+  if (previous !== NO_DEPLOY) host.restart(previous);
+  if (next !== NO_DEPLOY) host.crash(next);
   state.isPropagating = false;
-  if (next < 0) {
+  if (next === NO_DEPLOY) {
     resumeStation(deployment, 0);
     return;
   }

@@ -1,4 +1,7 @@
-/** What the views show of a deployment: its rules in plain words, and the marks (glyphs) on each agent. */
+/**
+ * What the views show of a deployment: its rules in plain words, and the marks (glyphs) on each agent. A station is
+ * one queue with its workers. Each agent has its own, except that a pooled monolith shares station 0.
+ */
 import type { AlgorithmRule, Glyph } from '../../../contract/explanation.ts';
 import type { DeploymentValues } from './params.ts';
 import { type DeploymentState, jobsOnInstance } from './state.ts';
@@ -24,6 +27,7 @@ export const glyphs: Glyph<DeploymentState, DeploymentValues>[] = [
     read({ stations }, { n }, { layout }, agent) {
       const { running, workers } = stations[layout === 'pooled' ? 0 : agent];
       if (workers === 0 || workers === Infinity) return undefined;
+      // Each of the pool's n instances has 1/n of its workers.
       if (layout === 'pooled') return (n * jobsOnInstance(running.length, agent, n)) / workers;
       return running.length / workers;
     },
@@ -34,7 +38,9 @@ export const glyphs: Glyph<DeploymentState, DeploymentValues>[] = [
     read({ stations }, _host, { layout }, agent) {
       // A pooled monolith has one queue, which is shown at its first instance.
       if (layout === 'pooled' && agent > 0) return undefined;
-      const waiting = stations[agent].queue.length - stations[agent].head;
+      // The jobs before `head` have already left the queue.
+      const { queue, head } = stations[agent];
+      const waiting = queue.length - head;
       return waiting > 0 ? waiting : undefined;
     },
   },

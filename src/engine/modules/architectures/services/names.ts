@@ -1,3 +1,5 @@
+/** The display names of the services, which the `serviceNames` parameter lists with commas between them. */
+
 interface Values {
   services: number;
   serviceNames: string;
@@ -15,8 +17,10 @@ export const serviceName = (
   service: number,
 ): string => serviceNames.split(',').at(service)?.trim() || `Service ${service + 1}`;
 
+/** One legend entry per colour, named after the first service that has it. */
 export const serviceLegend = (values: Values): string[] =>
   Array.from({ length: Math.min(values.services, SERVICE_COLOURS) }, (_, service) => {
     const name = serviceName(values, service);
-    return service + SERVICE_COLOURS < values.services ? `${name} and others` : name;
+    const isColourShared = service + SERVICE_COLOURS < values.services;
+    return isColourShared ? `${name} and others` : name;
   });

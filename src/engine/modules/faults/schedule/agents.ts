@@ -96,17 +96,7 @@ export function defineAgentFault<P extends Params>({
       if (hasScheduleEnded(host, values)) return;
       const interval = sampleInterval(host, values, rateMultiplier(host, values));
       if (interval < Infinity) host.after(NO_AGENT, INJECT_TIMER, interval);
-      const targets = selectNewTargets(state, host, values);
-      if (targets.length === 0) return;
-      const seconds = sampleFaultDuration(host, values);
-      for (const target of targets) {
-        state.scheduled.add(target);
-        enqueue(state.ends, host.now + seconds, target);
-        if (!host.alive[target]) continue;
-        state.affected.add(target);
-        inject(host, faultValues, target);
-        if (seconds < Infinity) host.after(target, RECOVER_TIMER, seconds);
-      }
+      startFaults(state, host, values, (target) => inject(host, faultValues, target));
     },
 
     /** Any restart clears the fault, whether the schedule, the user or another module caused it. */
@@ -121,6 +111,26 @@ export function defineAgentFault<P extends Params>({
 
 const rateMultiplier = ({ n }: Host, { each: isPerAgent }: { each: boolean }): number => (isPerAgent ? n : 1);
 
+/** Chooses the targets and the duration of one occurrence, and calls `inject` for each target that is running. */
+function startFaults(
+  state: ScheduleState,
+  host: Host,
+  values: ValuesOf<typeof scheduleParams>,
+  inject: (target: number) => void,
+): void {
+  const targets = selectNewTargets(state, host, values);
+  if (targets.length === 0) return;
+  const seconds = sampleFaultDuration(host, values);
+  for (const target of targets) {
+    state.scheduled.add(target);
+    enqueue(state.ends, host.now + seconds, target);
+    if (!host.alive[target]) continue;
+    state.affected.add(target);
+    inject(target);
+    if (seconds < Infinity) host.after(target, RECOVER_TIMER, seconds);
+  }
+}
+
 /** The next targets, without agents whose fault is still scheduled, up to the limit on concurrent faults. */
 function selectNewTargets(
   { scheduled, ends }: ScheduleState,
@@ -129,7 +139,8 @@ function selectNewTargets(
 ): number[] {
   const { many: agentsPerFault, atMost: maxConcurrent } = values;
   while (earliestTime(ends) <= host.now) scheduled.delete(dequeue(ends));
-  const count = Math.min(host.n, Math.round(agentsPerFault < 1 ? agentsPerFault * host.n : agentsPerFault));
+  const isShare = agentsPerFault < 1;
+  const count = Math.min(host.n, Math.round(isShare ? agentsPerFault * host.n : agentsPerFault));
   const candidates = Array.from(selectTargets(host, values, count)).filter((agent) => !scheduled.has(agent));
   return maxConcurrent > 0 ? candidates.slice(0, Math.max(0, maxConcurrent - scheduled.size)) : candidates;
 }

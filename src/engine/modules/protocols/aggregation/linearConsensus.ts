@@ -143,8 +143,9 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
       description: RULES.update,
       nextValue: (_agent, mean) => mean,
     });
-    if (!state.wasComplete || values.stubborn > 0 || Number.isNaN(state.expectedSum))
-      state.expectedSum = sumValues(state.x);
+    // Missing messages, and stubborn agents that never change their values, do not conserve the sum.
+    const conservesSum = state.wasComplete && values.stubborn === 0;
+    if (!conservesSum || Number.isNaN(state.expectedSum)) state.expectedSum = sumValues(state.x);
   },
 
   restart(state, host, values, agent, wiped) {
@@ -160,23 +161,10 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
   check(state, host, values) {
     // Values change only at the start of a round, so check once, before its first message arrives.
     if (state.received > 0 || host.now !== state.roundStartedAt) return;
-    const { x, truth } = state;
     if (Number.isNaN(state.expectedSum)) return;
-    const error = sumValues(x) - state.expectedSum;
-    if (Math.abs(error) > SUM_TOLERANCE * Math.max(truth.magnitude, Math.abs(state.expectedSum)))
-      host.violate(
-        'Sum conservation',
-        `the sum changed by ${formatNumber(error)} in a round without message loss`,
-      );
+    checkSum(state, host);
     // Only a fixed weight can make a self-weight negative. Otherwise means stay within the initial range.
-    if (values.weights === 'fixed') return;
-    const slack = SUM_TOLERANCE * (state.high - state.low);
-    for (let agent = 0; agent < host.n; agent++)
-      if (x[agent] < state.low - slack || x[agent] > state.high + slack)
-        host.violate(
-          'Range',
-          `agent ${agent} holds ${formatNumber(x[agent])}, outside the range of the initial values`,
-        );
+    if (values.weights !== 'fixed') checkRange(state, host);
   },
 
   verdict: (state, host) => averagingVerdict(state.x, state.truth, host),
@@ -192,6 +180,25 @@ function linkWeight(
   if (values.weights === 'fixed') return values.weight;
   if (values.weights === 'maximum-degree') return 1 / (1 + maxDegree);
   return 1 / (1 + Math.max(degree(graph, i), degree(graph, j)));
+}
+
+function checkSum({ x, truth, expectedSum }: LinearConsensusState, host: Host): void {
+  const error = sumValues(x) - expectedSum;
+  if (Math.abs(error) > SUM_TOLERANCE * Math.max(truth.magnitude, Math.abs(expectedSum)))
+    host.violate(
+      'Sum conservation',
+      `the sum changed by ${formatNumber(error)} in a round without message loss`,
+    );
+}
+
+function checkRange({ x, low, high }: LinearConsensusState, host: Host): void {
+  const slack = SUM_TOLERANCE * (high - low);
+  for (let agent = 0; agent < host.n; agent++)
+    if (x[agent] < low - slack || x[agent] > high + slack)
+      host.violate(
+        'Range',
+        `agent ${agent} holds ${formatNumber(x[agent])}, outside the range of the initial values`,
+      );
 }
 
 function sumValues(x: Float64Array): number {

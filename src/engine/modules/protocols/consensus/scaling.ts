@@ -1,5 +1,6 @@
 // The `scaling` hooks of Raft, Multi-Paxos and two-phase commit: the group sizes, formulas and explanations
-// that the Scaling view uses.
+// that the Scaling view uses. `refine` adds to a measure that another module declares, by its id. A mechanism is a
+// cause that the view states if the runs support it. A phase groups message ids, for a breakdown of the traffic.
 import type { Mechanism, Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { phasesOfCommit } from '../shared/scaling.ts';
@@ -104,7 +105,8 @@ export function twoPhaseScaling(
   { timeoutSeconds }: { timeoutSeconds: number },
   { faults = [] }: Scenario,
 ): Scaling {
-  const crash = faults.findIndex(({ id, law }) => id === 'crash' && law === 'once');
+  // `law` is a fault's schedule.
+  const crashIndex = faults.findIndex(({ id, law }) => id === 'crash' && law === 'once');
   const phases = phasesOfCommit({
     Voting: ['prepare', 'prepared', 'refused'],
     Decision: ['commit', 'abort', 'done', 'doubt'],
@@ -120,7 +122,7 @@ export function twoPhaseScaling(
   };
   return {
     ...phases,
-    measures: crash < 0 ? [] : [blockedTime(`faults.${crash}`, timeoutSeconds)],
+    measures: crashIndex < 0 ? [] : [blockedTime(`faults.${crashIndex}`, timeoutSeconds)],
     refine: {
       ...phases.refine,
       'partition-commits': { mechanisms: [unanimity] },

@@ -2,7 +2,10 @@ import type { AgentAction } from '../../../contract/action.ts';
 import { firstSourceAction } from '../../actions/firstSource.ts';
 import { type EpidemicState, SUSCEPTIBLE } from './compartments.ts';
 
-/** The spreading workload's actions, in the words of epidemiology. */
+/**
+ * What the user can do to an agent in an epidemic. An outbreak is an update of the 'facts' workload, so these are
+ * that workload's actions, relabelled in the words of epidemiology.
+ */
 export const epidemicActions: readonly AgentAction<EpidemicState>[] = [
   {
     ...firstSourceAction,

@@ -1,5 +1,6 @@
 // The `scaling` hooks of the epidemic models. An outbreak rarely reaches everyone, so they replace the measures
-// of a broadcast with their own.
+// of a broadcast with their own. The Scaling view plots each measure, and states a mechanism's text as the cause
+// if the runs support it. R₀, the basic reproduction number, is contact rate × recovery time.
 import type { Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { exp } from '../../../math/index.ts';
@@ -79,10 +80,11 @@ export function sirScaling(rates: Rates, scenario: Scenario): Scaling {
   const scaling = againstReproduction(finalSize, rates);
   // `witnesses` is the share of agents that are infected at the start.
   const infectedShare = Number(scenario.environment.witnesses);
-  const at = (n: number): number =>
-    isIdeal(scenario) && infectedShare * n >= MIN_FIRST_CASES
-      ? 100 * solveFinalSize(rates.contactRate * rates.recoverySeconds, infectedShare)
-      : Number.NaN;
+  const reproduction = rates.contactRate * rates.recoverySeconds;
+  const at = (n: number): number => {
+    const formulaApplies = isIdeal(scenario) && infectedShare * n >= MIN_FIRST_CASES;
+    return formulaApplies ? 100 * solveFinalSize(reproduction, infectedShare) : Number.NaN;
+  };
   return {
     ...scaling,
     measures: [...(scaling.measures ?? []), duration],
@@ -115,11 +117,12 @@ export function sisScaling(rates: Rates, scenario: Scenario): Scaling {
  */
 export function reedFrostScaling({ chance }: { chance: number }, { topology }: Scenario): Scaling {
   const isComplete = topology.id === 'complete';
+  const measure = { ...finalSize, seeds: 24 };
   const against = { path: 'protocol.chance', from: 0.05, to: 0.75, steps: 8 };
   return {
     isExclusive: true,
     sizes: [4, 128],
-    measures: [{ ...finalSize, seeds: 24, ...(!isComplete && { against, axes: 'linear' }) }],
+    measures: [isComplete ? measure : { ...measure, against, axes: 'linear' }],
     thresholds: isComplete && chance > 0 ? { agents: { at: 1 + 1 / chance, label: 'R₀ = 1' } } : {},
   };
 }

@@ -1,3 +1,6 @@
+// The `scaling` hooks of the membership protocols: what the Scaling view measures as the group grows. `set` lists
+// the parameter values of the experiment, and `laws` the curves that may be fitted to its results.
+
 import type { Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { isIdeal, withoutUpdates } from '../shared/scaling.ts';

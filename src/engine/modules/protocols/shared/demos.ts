@@ -1,10 +1,10 @@
-/** Parts of the demos that several protocols share. */
+/** Environments, networks and faults for the protocols' demos. 'facts' is the workload that creates updates. */
 import type { Choice } from '../../../contract/scenario.ts';
 
-/** For a protocol with work of its own. */
+/** An idle environment, for a protocol with work of its own. */
 export const noUpdates: Choice = { id: 'facts', updates: false };
 
-/** Random arrivals would leave the picture empty for a while, and then overlap. */
+/** Updates at regular intervals. Random arrivals would leave the picture empty for a while, and then overlap. */
 export const updatesEvery = (meanSeconds: number): Choice => ({ id: 'facts', meanSeconds, regular: true });
 
 /** Latencies vary, so that messages that were sent together can be told apart. */

@@ -10,13 +10,17 @@ export const isFaultless = ({ network, faults = [] }: Scenario): boolean =>
 export const isIdeal = (scenario: Scenario): boolean =>
   isFaultless(scenario) && scenario.topology.id === 'complete';
 
-/** Turns off the updates that would add their own traffic and verdict to a protocol with work of its own. */
+/**
+ * Parameter values that stop the default workload, 'facts', from creating updates. Those would add their own
+ * traffic and verdict to a protocol that has work of its own.
+ */
 export const withoutUpdates = ({ environment }: Scenario): ScalingMeasure['set'] =>
   environment.id === 'facts' ? { 'environment.updates': false } : {};
 
 /** Splits the messages per commit into the protocol's phases, each given as the ids of its messages. */
 export function phasesOfCommit(phases: Readonly<Record<string, readonly string[]>>): Scaling {
   const parts = Object.entries(phases).map(([label, ids]) => {
+    // A part is one metric, `plus` any others that count towards it.
     const [metric, ...plus] = ids.map((id) => `protocol.sent:${id}` as const);
     return { label, metric, plus };
   });

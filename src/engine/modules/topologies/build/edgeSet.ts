@@ -4,8 +4,9 @@
  */
 export class EdgeSet {
   size = 0;
-  /** Pairs (smaller + 1, larger); 0 marks an empty slot. */
+  /** Slot i is entries 2i and 2i + 1: the edge's smaller agent plus 1, and its larger agent. 0 means empty. */
   private slots: Int32Array;
+  /** The number of slots, a power of two, minus 1. */
   private mask: number;
 
   constructor(expected = 64) {
@@ -27,7 +28,9 @@ export class EdgeSet {
     if (this.slots[2 * slot] !== 0) return false;
     this.slots[2 * slot] = low + 1;
     this.slots[2 * slot + 1] = high;
-    if (++this.size * 2 > this.mask) this.grow();
+    this.size += 1;
+    const isHalfFull = this.size * 2 > this.mask;
+    if (isHalfFull) this.grow();
     return true;
   }
 
@@ -41,6 +44,7 @@ export class EdgeSet {
     return slot;
   }
 
+  /** A multiplicative hash. The factors are large odd numbers that mix the bits well. */
   private hash(low: number, high: number): number {
     const mixed = Math.imul(Math.imul(low, 0x9e3779b1) ^ high, 0x85ebca6b);
     return (mixed ^ (mixed >>> 15)) & this.mask;

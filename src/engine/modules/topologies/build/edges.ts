@@ -13,26 +13,39 @@ export const EDGES_PER_YIELD = 4096;
 export function* fromEdges(n: number, sources: Int32Array, targets: Int32Array): Resumable<Graph> {
   checkAgentCount(n);
   const offsets = yield* computeOffsets(n, sources, targets);
-  const unsorted = new Int32Array(offsets[n]);
-  const cursor = offsets.slice(0, n);
+  const unsorted = yield* fillRows(offsets, sources, targets);
+  const sorted = yield* sortRows(offsets, unsorted);
+  return { n, offsets, targets: yield* removeDuplicates(offsets, sorted), complete: false };
+}
+
+/** Lists each edge in the rows of both its agents. Row i starts at `offsets[i]`. */
+function* fillRows(offsets: Int32Array, sources: Int32Array, targets: Int32Array): Resumable<Int32Array> {
+  const n = offsets.length - 1;
+  const neighbours = new Int32Array(offsets[n]);
+  const nextInRow = offsets.slice(0, n);
   yield* inChunks(sources.length, EDGES_PER_YIELD, (from, to) => {
     for (let e = from; e < to; e++) {
       const a = sources[e];
       const b = targets[e];
       if (a === b) continue;
-      unsorted[cursor[a]++] = b;
-      unsorted[cursor[b]++] = a;
+      neighbours[nextInRow[a]++] = b;
+      neighbours[nextInRow[b]++] = a;
     }
   });
-  // The matrix is symmetric, so transposing it keeps the edges and leaves every row sorted.
-  cursor.set(offsets.subarray(0, n));
+  return neighbours;
+}
+
+/** The adjacency matrix is symmetric, so transposing it keeps the edges and leaves every row sorted. */
+function* sortRows(offsets: Int32Array, unsorted: Int32Array): Resumable<Int32Array> {
+  const n = offsets.length - 1;
+  const nextInRow = offsets.slice(0, n);
   const sorted = new Int32Array(unsorted.length);
   yield* inChunks(n, rowsPerYield(n, sorted), (from, to) => {
     for (let agent = from; agent < to; agent++) {
-      for (let k = offsets[agent]; k < offsets[agent + 1]; k++) sorted[cursor[unsorted[k]]++] = agent;
+      for (let k = offsets[agent]; k < offsets[agent + 1]; k++) sorted[nextInRow[unsorted[k]]++] = agent;
     }
   });
-  return { n, offsets, targets: yield* removeDuplicates(offsets, sorted), complete: false };
+  return sorted;
 }
 
 const rowsPerYield = (n: number, adjacency: Int32Array): number =>
@@ -87,6 +100,7 @@ export function checkEdgeCount(field: string, edges: number): void {
   );
 }
 
+/** Where each agent's row starts, followed by the total length. It also validates the edges. */
 function* computeOffsets(n: number, sources: Int32Array, targets: Int32Array): Resumable<Int32Array> {
   if (sources.length !== targets.length) {
     throw new RangeError(

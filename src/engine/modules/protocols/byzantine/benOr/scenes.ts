@@ -1,3 +1,5 @@
+// The picture of Ben-Or's agreement: tables with a row per agent. t is the number of faults tolerated.
+
 import { HONEST } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene } from '../../../../contract/scene.ts';
 import { agentRows, listShownAgents } from '../../shared/agentRows.ts';
@@ -12,6 +14,7 @@ const describeVote = (vote: number): MatrixCell =>
 /** The votes that each honest agent has counted in its current step, sorted by value. */
 function tallyScene({ state, host, rules, n, t, byzantine }: BenOr): MatrixScene {
   const quorum = rules.quorum(n, t);
+  // One unlabelled column for each vote that a step waits for.
   const columns = listShownAgents(host)
     .slice(0, quorum)
     .map(() => '');

@@ -1,3 +1,6 @@
+// What the inspector shows of Bracha's agreement. A message's value packs a vote with the id of the reliable
+// broadcast that carries it. A vote is a bit, plus DECIDE_FLAG if its sender is ready to decide that bit.
+
 import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { fields } from '../../shared/details.ts';

@@ -1,3 +1,6 @@
+// The picture of Bracha's agreement. Every vote is sent by reliable broadcast, in which an agent echoes it, then
+// sends Ready, and then delivers it. A delivered vote is held until it is valid. t is the number of faults tolerated.
+
 import { HONEST } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, listShownAgents } from '../../shared/agentRows.ts';

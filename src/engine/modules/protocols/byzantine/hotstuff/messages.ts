@@ -9,6 +9,7 @@ export const COMMIT = 4;
 export const DECIDE = 5;
 export const NEW_VIEW = 6;
 export const REPLY = 7;
+/** Sent after a timeout: the sender wishes to enter a later view. */
 export const WISH = 8;
 export const SYNC = 9;
 export const BLOCK_REQUEST = 10;
@@ -53,6 +54,7 @@ export interface Block {
   readonly height: number;
   readonly view: number;
   readonly batch: Batch;
+  /** The quorum certificate (QC) for the earlier block that this one builds on. */
   readonly justify: QuorumCertificate;
 }
 
@@ -77,6 +79,7 @@ export interface Sync {
 }
 
 export interface Reply {
+  /** The `requestKey` of the request that it answers. */
   readonly key: number;
   /** The command's position in the total order. */
   readonly result: number;

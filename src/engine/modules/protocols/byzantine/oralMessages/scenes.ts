@@ -11,7 +11,8 @@ const ORDERS: readonly SceneStyle[] = [
 
 /** The orders that each lieutenant has from the commander and from one relay, and its decision. */
 export function scenes({ received, decided }: State, host: Host): Scene[] {
-  // The code of a path with at most one relay is the number of its sender.
+  // `received` is keyed by a code for the path that an order took (paths.ts). With at most one relay, that code is
+  // the number of the sender. A decision of -1 means none yet.
   const senders = listShownAgents(host);
   const rows = agentRows(host, (agent) => {
     const orders = senders.map((sender): MatrixCell | null => {

@@ -1,4 +1,5 @@
-// Garbage collection (section 4.3).
+// Garbage collection (section 4.3 of the PBFT paper). Replicas exchange digests of their state at intervals. A
+// checkpoint with a quorum of matching digests is stable, and the log up to it can be discarded.
 
 import { addAgent, createAgentSet, listAgents } from '../shared/agentSet.ts';
 import { unicast } from '../shared/send.ts';
@@ -45,25 +46,32 @@ export function handleCheckpoint(
  * Discards the log up to a checkpoint that has a quorum. A replica that has not executed that far must fetch
  * the state first.
  */
-export function makeStable(pbft: Pbft, agent: number, stableCheckpoint: StableCheckpoint): void {
-  const { state, values } = pbft;
-  const replica = state.replicas[agent];
-  if (stableCheckpoint.sequence <= replica.stableCheckpoint.sequence) return;
-  checkStableCheckpoint(pbft, agent, stableCheckpoint);
-  if (stableCheckpoint.sequence > replica.lastExecuted) {
-    if (replica.checkpointToFetch === null || stableCheckpoint.sequence > replica.checkpointToFetch.sequence)
-      replica.checkpointToFetch = stableCheckpoint;
-    // A replica that is only slightly behind will catch up without a state transfer.
-    if (stableCheckpoint.sequence > replica.stableCheckpoint.sequence + values.checkpointPeriod)
-      requestState(pbft, agent);
-    return;
-  }
-  replica.stableCheckpoint = stableCheckpoint;
-  if (replica.checkpointToFetch !== null && replica.checkpointToFetch.sequence <= stableCheckpoint.sequence)
+export function makeStable(pbft: Pbft, agent: number, checkpoint: StableCheckpoint): void {
+  const replica = pbft.state.replicas[agent];
+  if (checkpoint.sequence <= replica.stableCheckpoint.sequence) return;
+  checkStableCheckpoint(pbft, agent, checkpoint);
+  if (checkpoint.sequence > replica.lastExecuted) catchUpTo(pbft, agent, checkpoint);
+  else discardLogUpTo(pbft, agent, checkpoint);
+}
+
+function catchUpTo(pbft: Pbft, agent: number, checkpoint: StableCheckpoint): void {
+  const replica = pbft.state.replicas[agent];
+  if (replica.checkpointToFetch === null || checkpoint.sequence > replica.checkpointToFetch.sequence)
+    replica.checkpointToFetch = checkpoint;
+  // A replica that is only slightly behind will catch up without a state transfer.
+  const isFarBehind = checkpoint.sequence > replica.stableCheckpoint.sequence + pbft.values.checkpointPeriod;
+  if (isFarBehind) requestState(pbft, agent);
+}
+
+function discardLogUpTo(pbft: Pbft, agent: number, checkpoint: StableCheckpoint): void {
+  const replica = pbft.state.replicas[agent];
+  replica.stableCheckpoint = checkpoint;
+  if (replica.checkpointToFetch !== null && replica.checkpointToFetch.sequence <= checkpoint.sequence)
     replica.checkpointToFetch = null;
   for (const sequence of replica.log.keys())
-    if (sequence <= stableCheckpoint.sequence) replica.log.delete(sequence);
-  replica.checkpoints = replica.checkpoints.filter((tally) => tally.sequence > stableCheckpoint.sequence);
+    if (sequence <= checkpoint.sequence) replica.log.delete(sequence);
+  replica.checkpoints = replica.checkpoints.filter((tally) => tally.sequence > checkpoint.sequence);
+  // The watermarks have moved, so a primary may assign further sequence numbers.
   pbft.callbacks.propose(pbft, agent);
 }
 

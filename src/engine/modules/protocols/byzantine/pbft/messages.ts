@@ -1,3 +1,5 @@
+// PBFT's messages. In the paper's notation, v is a view, n a sequence number and d the digest of a batch.
+
 import type { MessageKind } from '../../../../contract/frame.ts';
 import type { Batch, Request } from '../shared/requests.ts';
 
@@ -63,7 +65,7 @@ export interface StableCheckpoint {
   readonly signers: Uint32Array;
 }
 
-/** ⟨VIEW-CHANGE, v + 1, n, C, P⟩. */
+/** ⟨VIEW-CHANGE, v + 1, n, C, P⟩: C proves the sender's stable checkpoint n, and P the batches prepared after it. */
 export interface ViewChange {
   readonly view: number;
   readonly agent: number;
@@ -71,7 +73,7 @@ export interface ViewChange {
   readonly prepared: readonly Certificate[];
 }
 
-/** ⟨NEW-VIEW, v + 1, V, O⟩. */
+/** ⟨NEW-VIEW, v + 1, V, O⟩: V is a quorum of view changes, and O the pre-prepares that follow from them. */
 export interface NewView {
   readonly view: number;
   readonly viewChanges: readonly ViewChange[];
@@ -81,13 +83,16 @@ export interface NewView {
 
 export interface Reply {
   readonly view: number;
+  /** The `requestKey` of the request that it answers. */
   readonly key: number;
   /** The command's position in the total order. */
   readonly result: number;
 }
 
+/** Tells the others how far the sender has got, so that they can resend what it has missed. */
 export interface Status {
   readonly view: number;
+  /** False during a view change. */
   readonly active: boolean;
   readonly lastExecuted: number;
   /** The sequence number of the sender's stable checkpoint. */

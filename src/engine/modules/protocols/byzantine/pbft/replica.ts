@@ -1,4 +1,5 @@
-// A replica's message log and timers.
+// A PBFT replica's message log and timers. `timerKey` is the request that the view-change timer is waiting for, or
+// null. Parameters named `…Delays` are times in multiples of the mean latency.
 
 import { createAgentSet } from '../shared/agentSet.ts';
 import type { Pbft } from './rules.ts';
@@ -12,11 +13,9 @@ export function getLogEntry({ state, values }: Pbft, agent: number, sequence: nu
   const { log, stableCheckpoint } = state.replicas[agent];
   let entry = log.get(sequence);
   if (entry !== undefined) return entry;
-  if (
-    sequence <= stableCheckpoint.sequence ||
-    sequence > stableCheckpoint.sequence + 2 * values.checkpointPeriod
-  )
-    return null;
+  const lowWatermark = stableCheckpoint.sequence;
+  const highWatermark = lowWatermark + 2 * values.checkpointPeriod;
+  if (sequence <= lowWatermark || sequence > highWatermark) return null;
   entry = {
     sequence,
     view: -1,

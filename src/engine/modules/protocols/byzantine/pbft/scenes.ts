@@ -15,6 +15,7 @@ const IN_PROGRESS: SceneStyle = { label: '', colour: 'blue', pale: true };
  */
 function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
   const quorum = byzantineQuorum(host.n);
+  // Sequence numbers start at 1, so `history.length` is that of the latest batch that any replica has executed.
   const isFinishing = replicas.some(
     ({ lastExecuted }, agent) => host.alive[agent] && lastExecuted === history.length - 1,
   );

@@ -78,11 +78,11 @@ export function explainMissingQuorum(host: Host): string | null {
   if (honest.length < quorum)
     return `${honest.length} honest replicas are running, but a quorum needs ${quorum}`;
   let mostReachable = 0;
-  for (let agent = 0; agent < host.n; agent++)
-    mostReachable = Math.max(
-      mostReachable,
-      honest.filter((other) => other === agent || host.links.distance(agent, other) > 0).length,
-    );
+  for (let agent = 0; agent < host.n; agent++) {
+    // The distance is 0 if there is no path.
+    const reachable = honest.filter((other) => other === agent || host.links.distance(agent, other) > 0);
+    mostReachable = Math.max(mostReachable, reachable.length);
+  }
   return mostReachable < quorum
     ? `no replica reaches more than ${mostReachable} honest replicas, but a quorum needs ${quorum}`
     : null;

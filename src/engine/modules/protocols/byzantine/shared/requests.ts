@@ -16,7 +16,10 @@ export interface Batch {
 /** A digest has 31 high bits and 22 low bits. This is 2²², the place value of the high part. */
 const HIGH_UNIT = 0x400000;
 
-/** Adds a word to a 53-bit digest. It is not cryptographic, but accidental collisions are negligible. */
+/**
+ * Adds a 32-bit integer to a 53-bit digest, by multiplying and shifting as in MurmurHash3. It is not cryptographic,
+ * but accidental collisions are negligible.
+ */
 export function mixDigest(digest: number, word: number): number {
   let high = Math.floor(digest / HIGH_UNIT) | 0;
   let low = digest | 0;
@@ -33,6 +36,7 @@ export function mixDigest(digest: number, word: number): number {
 export const NULL_BATCH: Batch = Object.freeze({ digest: 1, requests: Object.freeze([]), bytes: 0 });
 
 export function createBatch(requests: readonly Request[]): Batch {
+  // The start value and the codes for authentic and forged requests are arbitrary.
   let digest = 7;
   let bytes = 0;
   for (const request of requests) {

@@ -1,3 +1,6 @@
+// The `scaling` hooks of the Byzantine protocols: the group sizes, formulas and measures of the Scaling view.
+// `phasesOfCommit` breaks down the messages per command into the named groups of message ids.
+
 import type { Scaling } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
 import { isIdeal, phasesOfCommit, withoutUpdates } from '../../shared/scaling.ts';

@@ -1,3 +1,5 @@
+// What the page shows of Paxos: its rules in plain words, and the marks (glyphs) on each agent in the network view.
+
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Values } from './params.ts';

@@ -3,7 +3,7 @@
 
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import type { Paxos } from './rules.ts';
-import { type Entry, MIN_PRUNE_THRESHOLD } from './state.ts';
+import { type Entry, MIN_PRUNE_THRESHOLD, type State } from './state.ts';
 
 /** A value accepted by a majority in one ballot is chosen, and a slot must not have two chosen values. */
 export function recordAcceptance(
@@ -15,18 +15,13 @@ export function recordAcceptance(
 ): void {
   const { state, host } = paxos;
   const known = state.chosenValues.get(slot) ?? historyAt(state.history, slot);
-  const ballots = state.acceptances.get(slot) ?? [];
-  if (ballots.length === 0) state.acceptances.set(slot, ballots);
-  let tallied = ballots.find((candidate) => candidate.ballot === ballot);
-  if (tallied === undefined) {
-    tallied = { ballot, entry, voters: [] };
-    ballots.push(tallied);
-  }
-  if (!isSameValue(tallied.entry, entry))
+  const tally = getTally(state, slot, ballot, entry);
+  if (!isSameValue(tally.entry, entry))
     host.violate('One value per ballot', `two values were proposed for slot ${slot} in ballot ${ballot}.`);
-  if (tallied.voters.includes(agent)) return;
-  tallied.voters.push(agent);
-  if (2 * tallied.voters.length <= state.acceptors) return;
+  if (tally.voters.includes(agent)) return;
+  tally.voters.push(agent);
+  const hasMajority = 2 * tally.voters.length > state.acceptors;
+  if (!hasMajority) return;
   if (known === undefined) state.chosenValues.set(slot, entry);
   else if (!isSameValue(known, entry))
     host.violate(
@@ -36,6 +31,23 @@ export function recordAcceptance(
   if (state.acceptances.size > state.pruneThreshold) pruneExecutedSlots(paxos);
 }
 
+/** Finds or creates the record of who has accepted a slot's value in one ballot. */
+function getTally(
+  { acceptances }: State,
+  slot: number,
+  ballot: number,
+  entry: Entry,
+): { entry: Entry; voters: number[] } {
+  const tallies = acceptances.get(slot) ?? [];
+  if (tallies.length === 0) acceptances.set(slot, tallies);
+  const existing = tallies.find((tally) => tally.ballot === ballot);
+  if (existing) return existing;
+  const tally = { ballot, entry, voters: [] };
+  tallies.push(tally);
+  return tally;
+}
+
+/** Forgets the slots that every agent has executed. `slotOut` is the next slot that an agent will execute. */
 function pruneExecutedSlots({ state }: Paxos): void {
   let lowestSlotOut = Infinity;
   for (const { slotOut } of state.servers) lowestSlotOut = Math.min(lowestSlotOut, slotOut);

@@ -1,3 +1,6 @@
+// What Paxos reports: per-agent values for the views (channels), metrics, and the verdict on a stalled run.
+// A ballot is round × n + proposer, so dividing it by n gives its round.
+
 import type { Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
 import { commitLatencyMetric, committedMetric } from '../../shared/replicatedLog/leader.ts';
@@ -90,6 +93,7 @@ function explainStall({ acceptors }: State, host: Host, values: Values): string 
   for (let agent = 0; agent < acceptors; agent++) alive += host.alive[agent];
   if (2 * alive <= acceptors)
     return `only ${alive} of ${acceptors} acceptors are up, which is not a majority`;
+  // `touched` is false in a healthy network.
   if (host.links.touched) return 'links are cut, and no acceptor reaches a majority';
   const twoRoundTrips = 4 * (host.expectedLatencySeconds + values.diskSeconds);
   return twoRoundTrips > values.timeoutMin

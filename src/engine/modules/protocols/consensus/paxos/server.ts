@@ -1,4 +1,5 @@
-// Behaviour common to all roles: the election timer, stepping down and persistence.
+// Behaviour common to all Paxos roles: the election timer, stepping down and persistence. A slot is a position in
+// the replicated log, and `slotOut` is the next one that the agent will execute.
 
 import { beginWrite, discardPendingWrites } from '../../shared/replicatedLog/disk.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
@@ -36,7 +37,10 @@ export function becomeFollower({ state, host }: Paxos, agent: number): void {
   if (server.leaderId === agent) server.leaderId = -1;
 }
 
-/** Call before changing promisedBallot, accepted or slotOut. */
+/**
+ * Starts a simulated disk write, with a record of how a crash would undo it. Call it before changing
+ * promisedBallot, accepted or slotOut.
+ */
 export function persist(paxos: Paxos, agent: number): void {
   const { promisedBallot, accepted, slotOut } = paxos.state.servers[agent];
   beginWrite(paxos, agent, () => ({ promisedBallot, accepted: new Map(accepted), slotOut }));
@@ -46,10 +50,10 @@ export function persist(paxos: Paxos, agent: number): void {
 export function discardVolatileState(paxos: Paxos, agent: number): void {
   const { state, rules } = paxos;
   const server = state.servers[agent];
-  const { slotOut } = server;
+  const slotOutBeforeCrash = server.slotOut;
   for (const undo of discardPendingWrites(paxos, agent)) Object.assign(server, undo);
   Object.assign(server, createVolatileState());
-  if (server.slotOut < slotOut) rebuildSessions(state, server);
+  if (server.slotOut < slotOutBeforeCrash) rebuildSessions(state, server);
   rules.afterCrash(server);
 }
 

@@ -12,6 +12,7 @@ export function recordOverwrite(raft: Raft, agent: number, index: number, newTer
     termAt(state.servers[server].log, at) === termAt(log, at);
 
   const oldTerm = termAt(log, index);
+  // Followers that replace the same entry share one record.
   if (state.lastOverwrite?.index !== index || state.lastOverwrite.oldTerm !== oldTerm) {
     const copies = state.servers.filter((_, server) => stores(server, index)).length;
     state.lastOverwrite = { index, oldTerm, newTerm, copies, servers: [] };

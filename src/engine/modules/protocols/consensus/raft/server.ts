@@ -1,5 +1,6 @@
 // Rules for all servers (Figure 2): terms, applying committed entries, log compaction and persistence.
 
+import type { Host } from '../../../../contract/host.ts';
 import { beginWrite, discardPendingWrites } from '../../shared/replicatedLog/disk.ts';
 import { copySessions, markApplied, requestKey } from '../../shared/replicatedLog/sessions.ts';
 import {
@@ -21,6 +22,7 @@ import {
   LEADER,
   recordCommitted,
   type Server,
+  type State,
   type Undo,
 } from './state.ts';
 
@@ -75,16 +77,23 @@ export function becomeFollower(raft: Raft, agent: number): void {
 
 /** Updates `currentLeader` and the leaderless time. Call whenever a server gains or loses leadership. */
 export function trackCurrentLeader({ state, host }: Raft): void {
-  let leader = -1;
-  state.servers.forEach(({ role, currentTerm }, agent) => {
-    if (role !== LEADER || !host.alive[agent]) return;
-    if (leader < 0 || currentTerm > state.servers[leader].currentTerm) leader = agent;
-  });
+  const leader = findCurrentLeader(state, host);
   if (leader === state.currentLeader) return;
   if (state.currentLeader < 0) state.leaderlessSeconds += host.now - state.leaderlessSince;
   else if (leader < 0) state.leaderlessSince = host.now;
   state.currentLeader = leader;
   host.log?.leads(leader);
+}
+
+/** The running leader with the highest term, or -1 if there is none. */
+function findCurrentLeader({ servers }: State, host: Host): number {
+  let leader = -1;
+  for (let agent = 0; agent < servers.length; agent++) {
+    const { role, currentTerm } = servers[agent];
+    if (role !== LEADER || !host.alive[agent]) continue;
+    if (leader < 0 || currentTerm > servers[leader].currentTerm) leader = agent;
+  }
+  return leader;
 }
 
 /**
@@ -101,7 +110,8 @@ export function applyCommitted(raft: Raft, agent: number): number[] {
     const entry = entryAt(log, index);
     if (entry === undefined) break;
     server.lastApplied = index;
-    if (index > state.history.length) {
+    const isFirstToApply = index > state.history.length;
+    if (isFirstToApply) {
       recordCommitted(state, entry, server.currentTerm);
       if (entry.kind === CONFIGURATION_ENTRY)
         host.note('membership', describeConfiguration(raft, agent), agent, 'good');
@@ -113,8 +123,8 @@ export function applyCommitted(raft: Raft, agent: number): number[] {
       server.unappliedRequests.delete(key);
       if (entry.via !== agent && !forwarders.includes(entry.via)) forwarders.push(entry.via);
     }
-    if (markApplied(server.sessions, entry.client, entry.sequence))
-      deliverCommand(raft, agent, entry.command, entry.submittedAt);
+    const isNewCommand = markApplied(server.sessions, entry.client, entry.sequence);
+    if (isNewCommand) deliverCommand(raft, agent, entry.command, entry.submittedAt);
   }
   return forwarders;
 }
@@ -134,10 +144,12 @@ export function deliverCommand(
   submittedAt: number,
 ): void {
   const position = state.servers[agent].commandsApplied++;
+  // The metrics count a command when the first server applies it.
   if (position >= state.committed) {
     state.committed = position + 1;
     state.latencySum += host.now - submittedAt;
   }
+  // After a restart, a server applies its log again.
   if (position < state.commandsDelivered[agent]) return;
   state.commandsDelivered[agent] = position + 1;
   host.committed(agent, position, command);
@@ -158,7 +170,10 @@ export function maybeTakeSnapshot(raft: Raft, agent: number): void {
   compact(server.log, server.lastApplied - Math.floor(snapshotEntries * TRAILING_FRACTION));
 }
 
-/** Call before changing currentTerm, votedFor or the log. Entries after `keptIndex` may be deleted. */
+/**
+ * Starts a simulated disk write, with a record of how a crash would undo it. Call it before changing currentTerm,
+ * votedFor or the log. Entries after `keptIndex` may be deleted.
+ */
 export function persist(raft: Raft, agent: number, keptIndex = Infinity): void {
   const { currentTerm, votedFor, log } = raft.state.servers[agent];
   beginWrite(raft, agent, () => ({

@@ -106,14 +106,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
     init: createState,
 
     agree(state, host, values, agent, command) {
-      const twoPhase = context(state, host, values);
-      const participant = state.participants[agent];
-      const request = createRequest(command, agent, host.now, state.nextSequence);
-      if (wasApplied(participant.sessions, request.client, request.sequence)) return;
-      if (participant.pendingRequests.size === 0) host.after(agent, RETRY_TIMER, 2 * values.timeoutSeconds);
-      participant.pendingRequests.set(requestKey(request.client, request.sequence), request);
-      sendToCoordinator(twoPhase, agent, request);
-      recordTimeline(state, host);
+      submitCommand(context(state, host, values), agent, command);
     },
 
     receive(state, host, values, to, from, kind, transaction, payload) {
@@ -144,33 +137,30 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
       if (agent !== COORDINATOR) return;
       state.active = new Map();
       state.activeRequests = new Set();
-      if (activeRules.remembersDecisions()) return;
-      state.commitLog = new Map();
-      state.unacknowledged = new Map();
+      if (!activeRules.remembersDecisions()) forgetDecisions(state);
     },
 
     restart(state, host, values, agent, wiped) {
-      if (wiped) {
-        state.participants[agent] = createParticipant();
-        state.commandsDelivered[agent] = 0;
-        if (agent === COORDINATOR) {
-          state.commitLog = new Map();
-          state.unacknowledged = new Map();
-        }
-      }
-      const participant = state.participants[agent];
-      if (agent === COORDINATOR) {
-        // Presumed abort: the coordinator's own prepared transactions have no logged decision, so they abort.
-        for (const [transaction, request] of [...participant.prepared])
-          applyDecision(context(state, host, values), agent, transaction, { commitIndex: ABORTED, request });
-        host.after(agent, COORDINATOR_TIMER, values.timeoutSeconds / 2);
-      } else if (participant.prepared.size > 0) host.after(agent, IN_DOUBT_TIMER, values.timeoutSeconds);
+      if (wiped) wipeDisk(state, agent);
+      recover(context(state, host, values), agent);
       recordTimeline(state, host);
     },
   });
 }
 
 export const twoPhaseCommit = createTwoPhaseCommit();
+
+/** The client side: sends a command to the coordinator, and keeps it for retransmission until it is applied. */
+function submitCommand(twoPhase: TwoPhase, agent: number, command: unknown): void {
+  const { state, host, values } = twoPhase;
+  const participant = state.participants[agent];
+  const request = createRequest(command, agent, host.now, state.nextSequence);
+  if (wasApplied(participant.sessions, request.client, request.sequence)) return;
+  if (participant.pendingRequests.size === 0) host.after(agent, RETRY_TIMER, 2 * values.timeoutSeconds);
+  participant.pendingRequests.set(requestKey(request.client, request.sequence), request);
+  sendToCoordinator(twoPhase, agent, request);
+  recordTimeline(state, host);
+}
 
 function sendToCoordinator(twoPhase: TwoPhase, agent: number, request: ClientRequest): void {
   if (agent === COORDINATOR) beginTransaction(twoPhase, request);
@@ -183,4 +173,29 @@ function resubmitPending(twoPhase: TwoPhase, agent: number): void {
   if (pendingRequests.size > 0) host.after(agent, RETRY_TIMER, 2 * values.timeoutSeconds);
   for (const request of [...pendingRequests.values()].slice(0, MAX_RESUBMIT_BATCH))
     sendToCoordinator(twoPhase, agent, request);
+}
+
+/** After a restart, resolves the transactions that the agent had prepared. */
+function recover(twoPhase: TwoPhase, agent: number): void {
+  const { state, host, values } = twoPhase;
+  const { prepared } = state.participants[agent];
+  if (agent !== COORDINATOR) {
+    if (prepared.size > 0) host.after(agent, IN_DOUBT_TIMER, values.timeoutSeconds);
+    return;
+  }
+  // Presumed abort: the coordinator's own prepared transactions have no logged decision, so they abort.
+  for (const [transaction, request] of [...prepared])
+    applyDecision(twoPhase, agent, transaction, { commitIndex: ABORTED, request });
+  host.after(agent, COORDINATOR_TIMER, values.timeoutSeconds / 2);
+}
+
+function wipeDisk(state: State, agent: number): void {
+  state.participants[agent] = createParticipant();
+  state.commandsDelivered[agent] = 0;
+  if (agent === COORDINATOR) forgetDecisions(state);
+}
+
+function forgetDecisions(state: State): void {
+  state.commitLog = new Map();
+  state.unacknowledged = new Map();
 }

@@ -1,4 +1,4 @@
-// When each participant committed, waited or was blocked, for the picture.
+// Records when each participant committed, waited or was blocked, for a timeline picture with one lane per agent.
 
 import type { Host } from '../../../../contract/host.ts';
 import {

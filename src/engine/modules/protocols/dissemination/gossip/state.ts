@@ -13,6 +13,9 @@ export interface GossipState extends ExchangeState, ObservedInformers {
   informed: Int32Array;
 }
 
+/** As a signed 32-bit integer. */
+const ALL_BITS_SET = -1;
+
 export const createInformedSet = (n: number): Int32Array => new Int32Array(Math.ceil(n / 32));
 
 export function markInformed(informed: Int32Array, agent: number): void {
@@ -43,17 +46,19 @@ export function refreshAllInformed(state: GossipState): void {
 export function listInformed(informed: Int32Array, first: number, end: number, into: Int32Array): number {
   let count = 0;
   for (let w = first | 0; w < end; w++) {
-    const base = w << 5;
+    const firstAgent = w << 5;
     let word = informed[w];
-    // -1 has all 32 bits set. Such a word is listed by an unrolled loop, without testing bits.
-    if (word !== -1) for (; word !== 0; word &= word - 1) into[count++] = base | lowestBit(word);
-    else
-      for (let agent = base; agent < base + 32; agent += 4, count += 4) {
+    if (word === ALL_BITS_SET) {
+      // All 32 agents are informed, so an unrolled loop lists them without testing bits.
+      for (let agent = firstAgent; agent < firstAgent + 32; agent += 4, count += 4) {
         into[count] = agent;
         into[count + 1] = agent | 1;
         into[count + 2] = agent | 2;
         into[count + 3] = agent | 3;
       }
+    } else {
+      for (; word !== 0; word &= word - 1) into[count++] = firstAgent | lowestBit(word);
+    }
   }
   return count;
 }

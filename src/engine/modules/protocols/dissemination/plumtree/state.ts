@@ -1,3 +1,6 @@
+// Plumtree sends whole updates to eager peers, whose links form a tree, and only announcements to lazy peers.
+// The overlay is the graph of peers. An agent's links are `overlay.offsets[agent]` up to the next agent's offset.
+
 import type { Host } from '../../../../contract/host.ts';
 import { type CopyCounts, createCopyCounts } from '../../shared/copyCounts.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';

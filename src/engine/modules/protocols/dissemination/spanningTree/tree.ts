@@ -1,6 +1,7 @@
 // Builds and repairs the spanning tree, and forwards updates along it. An update is identified by its slot in
 // `host.items`. Join and Request carry a set of updates, in their value or their payload
-// (shared/updateSets.ts).
+// (shared/updateSets.ts). The root floods a numbered Hello at intervals, and each agent joins the neighbour from
+// which it first hears each one. A `root` or `parent` of -1 means that the agent has none.
 
 import type { Host } from '../../../../contract/host.ts';
 import { hasSeen, HEADER_BYTES, markSeen } from '../../shared/seenSet.ts';
@@ -101,9 +102,8 @@ export function receiveHello(
 function prefersRoot(state: TreeState, host: Host, values: Values, agent: number, root: number): boolean {
   const current = state.root[agent];
   if (current < 0 || root < current) return true;
-  return (
-    current !== agent && host.now > state.lastHelloAt[agent] + STALE_ROOT_INTERVALS * values.helloSeconds
-  );
+  const isRootSilent = host.now > state.lastHelloAt[agent] + STALE_ROOT_INTERVALS * values.helloSeconds;
+  return current !== agent && isRootSilent;
 }
 
 /** Registers a child, sends it the updates that it lacks, and requests those that only it has. */
@@ -119,15 +119,15 @@ export function receiveJoin(
   host.log?.followed(agent, RULES.join);
   addChild(state, agent, child, state.sequence[agent]);
   const { words, bits } = state.seen;
-  const onlyChild = new Int32Array(words);
-  const onlyParent = new Int32Array(words);
+  const onlyAtChild = new Int32Array(words);
+  const onlyAtParent = new Int32Array(words);
   for (let w = 0; w < words; w++) {
     const local = bits[agent * words + w];
-    onlyChild[w] = readWord(value, childSet, w) & ~local;
-    onlyParent[w] = local & ~readWord(value, childSet, w);
+    onlyAtChild[w] = readWord(value, childSet, w) & ~local;
+    onlyAtParent[w] = local & ~readWord(value, childSet, w);
   }
-  if (!isEmpty(onlyParent)) sendUpdates(state, host, agent, child, onlyParent[0], onlyParent);
-  if (!isEmpty(onlyChild)) sendSet(host, agent, child, REQUEST, onlyChild, updateListBytes(state));
+  if (!isEmpty(onlyAtParent)) sendUpdates(state, host, agent, child, onlyAtParent[0], onlyAtParent);
+  if (!isEmpty(onlyAtChild)) sendSet(host, agent, child, REQUEST, onlyAtChild, updateListBytes(state));
 }
 
 /** Sends each update in a set that the sender has, in a message of its own. */

@@ -1,3 +1,6 @@
+// What the views show of φ, an agent's level of suspicion that a neighbour has crashed: marks on each agent
+// (glyphs), and a value per agent for colours and charts (a channel).
+
 import type { Channel } from '../../../../contract/channel.ts';
 import type { Glyph } from '../../../../contract/explanation.ts';
 import { degree, neighbour } from '../../../../contract/graph.ts';
@@ -25,12 +28,10 @@ export const glyphs: Glyph<PhiAccrualState, Values>[] = [
   {
     kind: 'caption',
     label: 'Suspicions',
-    read: (state, host, _values, agent) =>
-      describeSuspects(
-        listNeighbours(host, agent).filter(
-          (peer) => state.suspects[findLink(state, host, agent, peer)] === 1,
-        ),
-      ),
+    read(state, host, _values, agent) {
+      const isSuspected = (peer: number) => state.suspects[findLink(state, host, agent, peer)] === 1;
+      return describeSuspects(listNeighbours(host, agent).filter(isSuspected));
+    },
   },
 ];
 

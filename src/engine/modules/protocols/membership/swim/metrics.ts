@@ -98,17 +98,20 @@ export function verdict(state: SwimState, host: Host): Omit<Verdict, 'time'> | n
   const running = countRunning(host);
   let down = 0;
   for (let member = 0; member < host.n; member++) {
-    if (host.alive[member]) {
-      if (2 * state.deadBy[member] > running)
-        return {
-          state: 'diverged',
-          text: `Agent ${member} is running, but ${state.deadBy[member]} of ${running} members have marked it dead.`,
-        };
-      if (state.suspectedBy[member] + state.deadBy[member] > 0) return null;
-    } else {
+    const deadBy = state.deadBy[member];
+    if (!host.alive[member]) {
       down += 1;
-      if (state.deadBy[member] < running) return null;
+      const isKnownToAll = deadBy >= running;
+      if (!isKnownToAll) return null;
+      continue;
     }
+    if (2 * deadBy > running)
+      return {
+        state: 'diverged',
+        text: `Agent ${member} is running, but ${deadBy} of ${running} members have marked it dead.`,
+      };
+    const isFalselyAccused = state.suspectedBy[member] + deadBy > 0;
+    if (isFalselyAccused) return null;
   }
   if (down === 0 || running === 0) return null;
   return {

@@ -22,6 +22,17 @@ function describeBelief({ suspicions, status }: SwimState, { n }: Host, agent: n
   return dead < 0 ? null : { style: DECLARED_DEAD, text: `${dead} dead` };
 }
 
+function listCells(state: SwimState, host: Host, agent: number): (MatrixCell | null)[] {
+  const belief = describeBelief(state, host, agent);
+  const target = state.target[agent];
+  const isProbing = target >= 0;
+  if (!isProbing) return [null, null, belief];
+  const relays = state.relays[agent];
+  const ping = { style: state.acked[agent] ? ACKED : WAITING, text: String(target) };
+  const indirectPing = relays.length === 0 ? null : { style: INDIRECT, text: relays.join(', ') };
+  return [ping, indirectPing, belief];
+}
+
 /** Each agent's probe in its current period, and what it believes. */
 export const scenes = (state: SwimState, host: Host): Scene[] => [
   {
@@ -29,17 +40,7 @@ export const scenes = (state: SwimState, host: Host): Scene[] => [
     label: 'Probes',
     main: true,
     columns: ['Latest Ping', 'Ping-req via', 'Belief'],
-    rows: agentRows(host, (agent) => {
-      if (!host.alive[agent]) return { cells: [] };
-      const [target, relays] = [state.target[agent], state.relays[agent]];
-      return {
-        cells: [
-          target < 0 ? null : { style: state.acked[agent] ? ACKED : WAITING, text: String(target) },
-          target < 0 || relays.length === 0 ? null : { style: INDIRECT, text: relays.join(', ') },
-          describeBelief(state, host, agent),
-        ],
-      };
-    }),
+    rows: agentRows(host, (agent) => ({ cells: host.alive[agent] ? listCells(state, host, agent) : [] })),
   },
   ...newsScenes(state, host),
 ];

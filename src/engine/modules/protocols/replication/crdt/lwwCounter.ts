@@ -4,12 +4,16 @@ interface Total {
   readonly count: number;
   /** A logical clock (Lamport 1978). Ties are broken by actor and then by count, so the order is total. */
   readonly timestamp: number;
+  /** The replica that wrote the count, or -1 before the first write. */
   readonly actor: number;
 }
 
+/** The size of the count, the timestamp and the actor in a message. */
+const STATE_BYTES = 20;
+
 /**
- * A count in a last-writer-wins register (lwwRegister.ts): an increment reads the total and writes it back. Replicas converge, but of
- * concurrent increments only one survives, which is the problem that the G-Counter solves.
+ * A count in a last-writer-wins register (lwwRegister.ts): an increment reads the total and writes it back. Replicas
+ * converge, but of concurrent increments only one survives, which is the problem that the G-Counter solves.
  */
 export const lwwCounter: ReplicatedType<Total> = {
   empty: Object.freeze({ count: 0, timestamp: 0, actor: -1 }),
@@ -19,7 +23,7 @@ export const lwwCounter: ReplicatedType<Total> = {
   format: ({ count }) => String(count),
   toNumber: ({ count }) => count,
   countRetained: ({ timestamp }) => timestamp,
-  bytes: () => 20,
+  bytes: () => STATE_BYTES,
 };
 
 const add = ({ count, timestamp }: Total, actor: number, amount: number): Total =>

@@ -1,3 +1,5 @@
+// What the Scaling view measures for a CRDT: how the size of a replica grows with the number of agents.
+
 import type { Mechanism, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
 import type { Values } from './params.ts';
@@ -9,6 +11,7 @@ const stateSize: ScalingMeasure = {
   help: 'Size of a replica’s data, which every message carries whole, once each agent has written and all have merged.',
   kind: 'cost',
   metric: 'protocol.size',
+  // Every agent starts with one update of its own.
   set: { 'environment.own': 1, 'environment.memory': 1024 },
   until: 'verdict',
   laws: ['constant', 'linear'],
@@ -24,6 +27,7 @@ const entryPerWriter: Mechanism = {
 };
 
 export function crdtScaling({ kind }: Values, { environment }: Scenario): Scaling {
+  // 'facts' is the workload that creates updates.
   if (environment.id !== 'facts' || !environment.updates) return {};
   // A G-Set keeps only its elements, whoever has added them.
   const mechanisms = kind === 'g-set' ? [] : [entryPerWriter];

@@ -33,7 +33,9 @@ export const glyphs: Glyph<State, Values>[] = [
     colour: 'ochre',
     read({ replicas }, { now, skew }, _values, agent) {
       const { primary, failoverTimerSetAt, failoverTimeout } = replicas[agent];
-      return primary === null ? (now - failoverTimerSetAt) / skew[agent] / failoverTimeout : undefined;
+      const isBackup = primary === null;
+      const elapsedOnOwnClock = (now - failoverTimerSetAt) / skew[agent];
+      return isBackup ? elapsedOnOwnClock / failoverTimeout : undefined;
     },
   },
 ];

@@ -10,7 +10,10 @@ const STORED: SceneStyle = { label: 'Stored', colour: 'blue', pale: true };
 const ACKNOWLEDGED: SceneStyle = { label: 'Acknowledged', colour: 'blue', glyph: '✓' };
 const STRANDED: SceneStyle = { label: 'Not on the new primary', colour: 'wrong', glyph: '×' };
 
-/** The ids of write `last` and its ancestors, by position, back to position `first`. */
+/**
+ * A log is a chain of writes, each of which names the previous one. This follows it back from the write `last` to
+ * position `first`, and returns the ids by position.
+ */
 function listWrites({ history }: State, last: number, first: number): Map<number, number> {
   const ids = new Map<number, number>();
   for (let id = last; id >= 0; ) {
@@ -22,30 +25,37 @@ function listWrites({ history }: State, last: number, first: number): Map<number
   return ids;
 }
 
+/**
+ * A replica's cell for the write `id`. `primaryId` is the write at the same position in the log of the latest
+ * primary. Either is undefined if that log is shorter.
+ */
+function describeWrite(
+  state: State,
+  agent: number,
+  id: number | undefined,
+  primaryId: number | undefined,
+): MatrixCell | null {
+  if (id === undefined) return null;
+  const replica = state.replicas[agent];
+  const missedFailover = replica.view < state.view;
+  if (missedFailover && id !== primaryId) return { style: STRANDED };
+  return { style: id <= replica.lastAcknowledged ? ACKNOWLEDGED : STORED };
+}
+
 /** The end of each replica's log, compared with that of the latest primary. */
 export function scenes(state: State, host: Host): Scene[] {
   const { replicas, history, view } = state;
   const lengths = replicas.map(({ lastStored }) => logLength(history, lastStored));
   const positions = latestIndices(Math.max(...lengths), SHOWN_WRITES);
-  const primaryWrites = listWrites(state, replicas[view % host.n].lastStored, positions[0]);
-  return [
-    {
-      kind: 'matrix',
-      label: 'Logs',
-      main: true,
-      rowTitle: 'Write',
-      columns: positions.map((position) => String(position + 1)),
-      rows: agentRows(host, (agent) => {
-        const replica = replicas[agent];
-        const stored = listWrites(state, replica.lastStored, positions[0]);
-        const cells = positions.map((position): MatrixCell | null => {
-          const id = stored.get(position);
-          if (id === undefined) return null;
-          if (replica.view < view && id !== primaryWrites.get(position)) return { style: STRANDED };
-          return { style: id <= replica.lastAcknowledged ? ACKNOWLEDGED : STORED };
-        });
-        return { cells, note: replica.primary ? 'primary' : undefined };
-      }),
-    },
-  ];
+  const primary = replicas[view % host.n];
+  const primaryWrites = listWrites(state, primary.lastStored, positions[0]);
+  const rows = agentRows(host, (agent) => {
+    const stored = listWrites(state, replicas[agent].lastStored, positions[0]);
+    return {
+      cells: positions.map((at) => describeWrite(state, agent, stored.get(at), primaryWrites.get(at))),
+      note: replicas[agent].primary ? 'primary' : undefined,
+    };
+  });
+  const columns = positions.map((position) => String(position + 1));
+  return [{ kind: 'matrix', label: 'Logs', main: true, rowTitle: 'Write', columns, rows }];
 }

@@ -1,3 +1,5 @@
+// Colours the agents of an averaging protocol by how close their estimates are to the true mean.
+
 import type { ChannelInfo } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { GroundTruth } from './convergence.ts';
@@ -5,6 +7,7 @@ import type { GroundTruth } from './convergence.ts';
 /** An estimate is close if its error is at most this share of the initial range. */
 const CLOSE_SHARE = 0.02;
 
+/** Indices into the channel's `categories`. */
 const FAR = 0;
 const CLOSE = 1;
 const WORST = 2;
