@@ -12,8 +12,9 @@ test('a screen reader hears the user’s actions and the election that follows',
   await playground.inspect(2);
   await playground.click('Crash');
   await expect(region).toContainText('Agent 2 crashed');
-  await playground.click('Reset');
   await playground.choose('Speed', '4×');
+  // The result is read 4 s after a restart and replaces unread events, so Play follows at once.
+  await playground.click('Reset');
   await playground.click('Play');
   await expect(region).toContainText(/Agent \d is elected leader/);
 });

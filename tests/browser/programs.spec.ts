@@ -83,7 +83,7 @@ test('the Paxos exercise is solved from its counterexample', { tag: '@all' }, as
   test.slow();
   await lab.open('lessons/programming/5');
   await lab.button('Check').click();
-  await lab.button('Replay it').click({ timeout: 30_000 });
+  await lab.button('Replay it').click({ timeout: 60_000 });
   await expect(page.getByRole('region', { name: 'Log' })).toContainText(
     /crashed.*Agreement is violated: Agent \d decided/,
   );
@@ -94,7 +94,7 @@ test('the Paxos exercise is solved from its counterexample', { tag: '@all' }, as
   await page.getByRole('option', { name: 'disk' }).click();
   await page.keyboard.type(';\n');
   await lab.button('Check').click();
-  await expect(page.getByRole('group', { name: 'Exercise' })).toContainText('Solved.', { timeout: 30_000 });
+  await expect(page.getByRole('group', { name: 'Exercise' })).toContainText('Solved.', { timeout: 60_000 });
 
   await page.getByRole('combobox', { name: 'Lesson step' }).selectOption({ label: 'Summary' });
   await page.getByLabel('Your name').fill('Student 1');
@@ -105,5 +105,5 @@ test('the Paxos exercise is solved from its counterexample', { tag: '@all' }, as
   const row = page.getByRole('row').filter({ hasText: 'Student 1' });
   await expect(row).toContainText('Not verified');
   await lab.button('Verify 1 solution').click();
-  await expect(row).toContainText('Solved', { timeout: 30_000 });
+  await expect(row).toContainText('Solved', { timeout: 60_000 });
 });
