@@ -145,7 +145,6 @@ export const gossipExamples: Example[] = defineExamples([
     pinned: { 'Half the contacts (R₀ = 1.5)': { protocol: { ...outbreak, contactRate: 0.375 } } },
     view: {
       main: 'environment',
-      panel: 'Population',
       charts: ['protocol.infective'],
       scaling: { tile: false },
       controls: ['agents', 'protocol.contactRate', 'protocol.recoverySeconds', 'environment.witnesses'],

@@ -96,7 +96,8 @@ it('each side has a tile for each of its updates, and the single total loses all
 });
 
 it('a case’s contacts infect in proportion to the susceptible share of the population', () => {
-  const [population, contacts] = look('sir-epidemic', 12).scenes;
+  const [oneCase, population, contacts] = look('sir-epidemic', 12).scenes;
+  expect(oneCase.kind === 'plot' && oneCase.lines).toHaveLength(3);
   const cells = (population as MatrixScene).rows.flatMap((row) => row.cells);
   const susceptible = cells.filter((cell) => cell?.style?.label === 'Susceptible').length;
   const [all, wasted, infecting] = (contacts as BarsScene).bars.map(({ value }) => value);

@@ -1,5 +1,14 @@
 import type { Host } from '../../../contract/host.ts';
-import type { BarsScene, MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../contract/scene.ts';
+import type {
+  BarsScene,
+  MatrixCell,
+  MatrixScene,
+  PlotPoint,
+  PlotPosition,
+  PlotScene,
+  Scene,
+  SceneStyle,
+} from '../../../contract/scene.ts';
 import {
   type EpidemicState,
   INFECTIVE,
@@ -14,6 +23,14 @@ const MAX_AGENTS = 5000;
 /** A larger population is shown as an even sample. */
 const MAX_CELLS = 900;
 const ASPECT_RATIO = 25 / 16;
+
+/** More contacts than this are drawn as this many. */
+const MAX_CONTACTS = 60;
+/** A case and its contacts stand in a unit square. */
+const CASE_AT: PlotPosition = [0.15, 0.5];
+const CONTACTS_X = 0.85;
+const DISC_ROOM: PlotPosition = [0.42, 0.16];
+const MAX_CONTACT_PITCH = 0.24;
 
 /** By compartment. */
 const STYLES: readonly SceneStyle[] = [
@@ -42,12 +59,46 @@ function populationScene(state: EpidemicState, host: Host): MatrixScene {
     label: 'Population',
     caption: stride > 1 ? `${shares}; 1 in ${stride} shown` : shares,
     main: true,
-    minWidth: 120,
+    minWidth: 210,
     columns,
     rows: Array.from({ length: height }, (_, row) => ({
       label: '',
       cells: columns.map((_name, column) => createCell(column * height + row)),
     })),
+  };
+}
+
+/** A column of discs. A fraction of a contact has that share of a disc's area. */
+function drawContacts(contacts: number): PlotPoint[] {
+  const count = Math.min(Math.ceil(contacts), MAX_CONTACTS);
+  const pitch = Math.min(MAX_CONTACT_PITCH, 1 / count);
+  return Array.from({ length: count }, (_, index) => {
+    const share = Math.min(1, roundToTenth(contacts - index));
+    const scale = Math.sqrt(share);
+    return {
+      name: `Contact ${index + 1}`,
+      at: [CONTACTS_X, CASE_AT[1] + pitch * ((count - 1) / 2 - index)],
+      style: { label: 'Contact', colour: 'grey' },
+      text: share < 1 ? String(share) : '',
+      size: 'node',
+      room: [scale * DISC_ROOM[0], scale * Math.min(DISC_ROOM[1], pitch)],
+    };
+  });
+}
+
+/** One case, with a line to each agent that it meets on average. */
+function caseScene(contacts: number): PlotScene {
+  const met = drawContacts(roundToTenth(contacts));
+  const infected = { ...STYLES[INFECTIVE], label: '' };
+  return {
+    kind: 'plot',
+    label: 'One case',
+    main: true,
+    minWidth: 80,
+    x: { range: [0, 1] },
+    y: { range: [0, 1] },
+    lines: met.map(({ at }) => ({ positions: [CASE_AT, at], style: { label: '', colour: 'pink' } })),
+    points: [{ name: 'A case', at: CASE_AT, style: infected, size: 'node', room: DISC_ROOM }, ...met],
   };
 }
 
@@ -65,7 +116,6 @@ function contactsScene(state: EpidemicState, host: Host, contacts: number): Bars
     kind: 'bars',
     label: 'Contacts of one case',
     caption: contacts > 1 ? describeTrend(state, newCases) : 'Too few contacts to sustain an outbreak',
-    main: true,
     bars: [
       { label: 'All contacts (R₀)', value: roundToTenth(contacts), colour: 'grey' },
       { label: 'Already immune or infected', value: roundToTenth(contacts - newCases), colour: 'blue' },
@@ -76,4 +126,6 @@ function contactsScene(state: EpidemicState, host: Host, contacts: number): Bars
 
 /** `contacts` is the mean number that a case makes while it is infectious. */
 export const outbreakScenes = (state: EpidemicState, host: Host, contacts: number): Scene[] =>
-  host.n > MAX_AGENTS ? [] : [populationScene(state, host), contactsScene(state, host, contacts)];
+  host.n > MAX_AGENTS
+    ? []
+    : [caseScene(contacts), populationScene(state, host), contactsScene(state, host, contacts)];
