@@ -1,3 +1,4 @@
+/** The kinds of data file that a user can import, and the scenario parameter into which each goes. */
 export type DataKind = 'graph' | 'dataset' | 'patients' | 'jobShop' | 'tasks' | 'workflow';
 
 /** The columns to use, by name or by position from 1. What is left out is inferred from the file. */

@@ -37,10 +37,15 @@ export function detectDecimalMark(rows: readonly { cells: string[] }[], delimite
   for (const { cells } of rows)
     for (const cell of cells) {
       const last = Math.max(cell.lastIndexOf('.'), cell.lastIndexOf(','));
-      if (last < 0 || marks.has(cell[last])) continue;
-      if (AMBIGUOUS.test(cell)) hasAmbiguousComma ||= cell[last] === ',';
-      else if (cell.indexOf(cell[last]) === last && isNumeric(cell)) marks.add(cell[last]);
+      if (last < 0) continue;
+      const mark = cell[last];
+      if (marks.has(mark)) continue;
+      // A mark that occurs several times groups digits.
+      const occursOnce = cell.indexOf(mark) === last;
+      if (AMBIGUOUS.test(cell)) hasAmbiguousComma ||= mark === ',';
+      else if (occursOnce && isNumeric(cell)) marks.add(mark);
     }
   if (marks.size === 1) return marks.has(',') ? ',' : '.';
+  // Spreadsheets separate cells with semicolons where the decimal mark is a comma.
   return marks.size === 0 && hasAmbiguousComma && delimiter === ';' ? ',' : 'unknown';
 }

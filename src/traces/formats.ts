@@ -1,3 +1,4 @@
+/** The names of the trace formats, and a quick test for a trace that needs none of the readers. */
 import type { TraceFormat } from './model.ts';
 
 export const formatLabels: Record<TraceFormat, string> = {
@@ -78,5 +79,7 @@ export function looksLikeTrace(head: string, { isSure = false } = {}): boolean {
   const isOtherDocument = /^\s*\{\s*"(?:\$schema|version|scenario|directed|nodes|tasks)"/.test(head);
   // An Inspect log starts with a version, as a saved scenario does.
   if (/"eval"\s*:\s*\{\s*"[a-z_]+"\s*:\s*[^\s[]/.test(head.slice(0, 300))) return true;
-  return !isOtherDocument && [...KEY_SETS, ...(isSure ? [] : [CHAT_KEYS])].some((keys) => keys.every(hasKey));
+  if (isOtherDocument) return false;
+  if (KEY_SETS.some((keys) => keys.every(hasKey))) return true;
+  return !isSure && CHAT_KEYS.every(hasKey);
 }

@@ -25,8 +25,8 @@ export function checkSpanCount(count: number): void {
 export const isTableFileName = (name: string): boolean => /\.[ct]sv$/i.test(name);
 
 /** Which files of a folder are read: traces, and tables that may hold their scores. A file that is chosen directly may have any name. */
-export const isReadFromFolder = (name: string, bytes = 0): boolean =>
-  !name.startsWith('.') &&
-  !name.endsWith('.meta.json') &&
-  (/\.(?:jsonl?|ndjson|traj|eval|log|gz|zst)$/i.test(name) ||
-    (isTableFileName(name) && bytes <= MAX_SCORE_BYTES));
+export function isReadFromFolder(name: string, bytes = 0): boolean {
+  if (name.startsWith('.') || name.endsWith('.meta.json')) return false;
+  if (isTableFileName(name)) return bytes <= MAX_SCORE_BYTES;
+  return /\.(?:jsonl?|ndjson|traj|eval|log|gz|zst)$/i.test(name);
+}

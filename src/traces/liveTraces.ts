@@ -1,3 +1,7 @@
+/**
+ * Collects the traces that a live OpenTelemetry receiver streams to the page. Each event holds one export request,
+ * its serial number, and the serial number of the oldest request that the receiver still keeps.
+ */
 import type { LiveEvent } from './live.ts';
 import type { SpanRecord } from './model.ts';
 import type { RecordSet } from './read.ts';

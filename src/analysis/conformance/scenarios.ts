@@ -1,3 +1,4 @@
+/** The scenarios and parameter values with which the conformance checks exercise each module of the catalog. */
 import { catalog } from '../../engine/catalog.ts';
 import type { Entry } from '../../engine/contract/entry.ts';
 import type { Param, Value } from '../../engine/contract/params.ts';

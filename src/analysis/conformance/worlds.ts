@@ -1,3 +1,4 @@
+/** Helpers with which the conformance checks open, restore and compare simulations. */
 import { openWorld } from '../../engine/open.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { defaultTraits } from '../../engine/contract/traits.ts';
@@ -34,6 +35,7 @@ export function fingerprint(world: World): string {
   digest.data({ ...rest, traits: rest.traits ?? defaultTraits(world.n) });
   for (const { armed, ...layer } of layers) {
     digest.data(layer);
+    // Of each timer, only whether it is set counts, and not its sequence number.
     digest.data(armed.map((order) => (order === 0 ? 0 : 1)));
   }
   return digest.toString();

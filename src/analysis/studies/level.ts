@@ -1,3 +1,7 @@
+/**
+ * Monitors that end a study's run early: when a metric reaches a threshold (`reach`), or when it has stopped
+ * changing (`settle`). The caller advances the run to the monitor's `next` time, and then calls `check`.
+ */
 import type { World } from '../../engine/kernel/world.ts';
 import { readMetrics } from './metrics.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';

@@ -1,7 +1,9 @@
 /**
- * State counts for Lamport's TwoPhase.tla (Gray & Lamport, TODS 31(1), 2006). A state is inconsistent if one
- * resource manager has committed and another has aborted.
+ * Counts the states of two-phase commit as Lamport's TwoPhase.tla specifies it (Gray & Lamport, TODS 31(1), 2006).
+ * A transaction manager (TM) commits once every resource manager (RM) has prepared. A state is inconsistent if one
+ * RM has committed and another has aborted.
  */
+
 interface StateCounts {
   states: number;
   inconsistent: number;
@@ -11,29 +13,33 @@ const WORKING = 0;
 const PREPARED = 1;
 const COMMITTED = 2;
 const ABORTED = 3;
-/** Transaction manager states. 0 is "init". */
+const TM_INIT = 0;
 const TM_COMMITTED = 1;
 const TM_ABORTED = 2;
 
-/**
- * Enumerates the reachable states for 1 to 6 resource managers, breadth first. A state is packed into one
- * number: two bits per resource manager, two for the transaction manager, one per Prepared message sent and
- * received, and one each for the Commit and Abort messages.
- */
+/** Enumerates the reachable states for 1 to 6 resource managers, breadth first. */
 export function reachableStates(managers: number): StateCounts {
   if (!Number.isInteger(managers) || managers < 1 || managers > 6)
     throw new RangeError(`reachableStates: managers is ${managers}; expected a whole number from 1 to 6`);
-  const seen = new Set<number>([0]);
-  const queue = [0];
+  const initial: ModelState = {
+    rmState: new Array<number>(managers).fill(WORKING),
+    tmState: TM_INIT,
+    tmPrepared: 0,
+    preparedMessages: 0,
+    commitSent: false,
+    abortSent: false,
+  };
+  const seen = new Set([keyOf(initial)]);
+  const queue = [initial];
   let inconsistent = 0;
-  for (let head = 0; head < queue.length; head++) {
-    const state = unpack(queue[head], managers);
+  // The loop also visits the states that it appends.
+  for (const state of queue) {
     if (state.rmState.includes(COMMITTED) && state.rmState.includes(ABORTED)) inconsistent += 1;
     for (const next of successors(state)) {
-      const packed = pack(next);
-      if (seen.has(packed)) continue;
-      seen.add(packed);
-      queue.push(packed);
+      const key = keyOf(next);
+      if (seen.has(key)) continue;
+      seen.add(key);
+      queue.push(next);
     }
   }
   return { states: seen.size, inconsistent };
@@ -57,7 +63,7 @@ function* successors(state: ModelState): Generator<ModelState> {
     ...state,
     rmState: rmState.map((current, i) => (i === manager ? value : current)),
   });
-  if (tmState === 0) {
+  if (tmState === TM_INIT) {
     // TMCommit, TMAbort
     if (tmPrepared === allManagers) yield { ...state, tmState: TM_COMMITTED, commitSent: true };
     yield { ...state, tmState: TM_ABORTED, abortSent: true };
@@ -65,7 +71,8 @@ function* successors(state: ModelState): Generator<ModelState> {
   for (let manager = 0; manager < rmState.length; manager++) {
     const bit = 1 << manager;
     // TMRcvPrepared
-    if (tmState === 0 && (preparedMessages & bit) !== 0) yield { ...state, tmPrepared: tmPrepared | bit };
+    if (tmState === TM_INIT && (preparedMessages & bit) !== 0)
+      yield { ...state, tmPrepared: tmPrepared | bit };
     // RMPrepare, RMChooseToAbort
     if (rmState[manager] === WORKING) {
       yield { ...withRmState(manager, PREPARED), preparedMessages: preparedMessages | bit };
@@ -77,28 +84,16 @@ function* successors(state: ModelState): Generator<ModelState> {
   }
 }
 
-function pack({ rmState, tmState, tmPrepared, preparedMessages, commitSent, abortSent }: ModelState): number {
+/** A number that identifies a state: one bit for each flag, two for each manager, and six for each bit set. */
+function keyOf({
+  rmState,
+  tmState,
+  tmPrepared,
+  preparedMessages,
+  commitSent,
+  abortSent,
+}: ModelState): number {
   let packed = tmState * 4 + Number(commitSent) * 2 + Number(abortSent);
   for (const current of rmState) packed = packed * 4 + current;
   return (packed * 64 + tmPrepared) * 64 + preparedMessages;
-}
-
-function unpack(packed: number, managers: number): ModelState {
-  const preparedMessages = packed % 64;
-  let rest = Math.floor(packed / 64);
-  const tmPrepared = rest % 64;
-  rest = Math.floor(rest / 64);
-  const rmState = new Array<number>(managers);
-  for (let i = managers - 1; i >= 0; i--) {
-    rmState[i] = rest % 4;
-    rest = Math.floor(rest / 4);
-  }
-  return {
-    rmState,
-    tmPrepared,
-    preparedMessages,
-    tmState: rest >> 2,
-    commitSent: (rest & 2) !== 0,
-    abortSent: (rest & 1) !== 0,
-  };
 }

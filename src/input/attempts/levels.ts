@@ -16,14 +16,16 @@ export function levelsOf(values: readonly (string | number)[]): Levels {
 }
 
 /** One level for each combination that occurs. */
-export const combine = (first: Levels, ...others: readonly Levels[]): Levels =>
-  others.reduce(
-    (outer, inner) =>
-      inner.count < 2
-        ? outer
-        : levelsOf(Array.from(outer.codes, (code, row) => code * inner.count + inner.codes[row])),
-    first,
-  );
+export function combine(first: Levels, ...others: readonly Levels[]): Levels {
+  let combined = first;
+  for (const { codes, count } of others) {
+    if (count < 2) continue;
+    // Each pair of levels gets a distinct number, like a cell's index in a table with `count` columns.
+    const pairs = Array.from(combined.codes, (code, row) => code * count + codes[row]);
+    combined = levelsOf(pairs);
+  }
+  return combined;
+}
 
 /** Whether some rows that agree in `outer` differ in `inner`. */
 export function divides(inner: Levels, outer: Levels): boolean {

@@ -1,3 +1,6 @@
+/**
+ * Tells whether a scenario that release 0.2 saved would learn from other columns of its dataset in this release.
+ */
 import type { Choice } from '../../engine/contract/scenario.ts';
 import { normalizeText } from '../decode.ts';
 import { columnKey } from '../delimited.ts';

@@ -9,12 +9,18 @@ function checkEntryCount(entries: readonly TextRow[], expected: number): void {
 /** Adds coordinates to the entries of the array format: column by column, and only the lower triangle unless general. */
 function addCoordinates(entries: TextRow[], size: number, banner: string): void {
   const isGeneral = banner.includes('general');
-  const offset = banner.includes('skew') ? 1 : 0;
-  checkEntryCount(entries, isGeneral ? size * size : (size * (size + 1)) / 2 - offset * size);
+  // A skew-symmetric matrix also leaves out its diagonal, which is zero.
+  const omitsDiagonal = banner.includes('skew');
+  const triangleSize = (size * (size + 1)) / 2 - (omitsDiagonal ? size : 0);
+  checkEntryCount(entries, isGeneral ? size * size : triangleSize);
   let next = 0;
-  for (let column = 1; column <= size; column++)
-    for (let row = isGeneral ? 1 : column + offset; row <= size; row++)
-      entries[next++].cells.unshift(String(row), String(column));
+  for (let column = 1; column <= size; column++) {
+    const triangleStart = omitsDiagonal ? column + 1 : column;
+    for (let row = isGeneral ? 1 : triangleStart; row <= size; row++) {
+      entries[next].cells.unshift(String(row), String(column));
+      next += 1;
+    }
+  }
 }
 
 /** Reads a square Matrix Market matrix. Each nonzero entry is an edge. */

@@ -1,14 +1,27 @@
+/** Finds a Mermaid diagram in a text, and hands it to the parser for flowcharts or for state diagrams. */
 import type { GraphBuilder } from './builder.ts';
 import { readFlowchart } from './mermaidFlowchart.ts';
 import { readStates } from './mermaidStates.ts';
 import type { DiagramListener } from './mermaidSyntax.ts';
 
-/**
- * The start of a flowchart or state diagram: of the text or of a Markdown block, optional front matter and comments,
- * then the keyword. In DOT and GML, a brace or bracket follows "graph".
- */
-export const MERMAID_HEADER =
-  /(?:^|```(?:mermaid)?[ \t]*\n)\s*(?:---\n[^]{0,5000}?\n---\s*)?(?:%%(?:\{[^%]*\}%%|(?!\{).*\n)\s*){0,200}(?:(stateDiagram)(?:-v2)?[ \t]*(?:\n|$)|(?:flowchart(?:-\w+)?|graph)(?:[ \t]+(?:TB|TD|BT|RL|LR))?[ \t]*(?:;|\n|$|(?=%%))(?!\s*[{[]))/;
+const START_OF_TEXT_OR_BLOCK = /(?:^|```(?:mermaid)?[ \t]*\n)\s*/;
+const OPTIONAL_FRONT_MATTER = /(?:---\n[^]{0,5000}?\n---\s*)?/;
+/** Directives such as "%%{init: …}%%", and comments. */
+const OPTIONAL_COMMENTS = /(?:%%(?:\{[^%]*\}%%|(?!\{).*\n)\s*){0,200}/;
+const STATES_KEYWORD = /(stateDiagram)(?:-v2)?[ \t]*(?:\n|$)/;
+/** As in "flowchart LR". No brace or bracket may follow, as one does after "graph" in DOT and GML. */
+const FLOWCHART_KEYWORD =
+  /(?:flowchart(?:-\w+)?|graph)(?:[ \t]+(?:TB|TD|BT|RL|LR))?[ \t]*(?:;|\n|$|(?=%%))(?!\s*[{[])/;
+
+/** The start of a diagram, up to its first statement. Its one group matches only in a state diagram. */
+export const MERMAID_HEADER = new RegExp(
+  [
+    START_OF_TEXT_OR_BLOCK.source,
+    OPTIONAL_FRONT_MATTER.source,
+    OPTIONAL_COMMENTS.source,
+    `(?:${STATES_KEYWORD.source}|${FLOWCHART_KEYWORD.source})`,
+  ].join(''),
+);
 
 /** Reads a diagram, on its own or as the first one in a Markdown file. Returns its type. */
 export function readDiagram(
@@ -24,9 +37,10 @@ export function readDiagram(
   const start = header.index + header[0].length;
   const fence = text.indexOf('```', start);
   if (fence >= 0 && MERMAID_HEADER.test(text.slice(fence))) warnings.push('Only the first diagram was read.');
-  const read = header[1] ? readStates : readFlowchart;
+  const isStateDiagram = header[1] !== undefined;
+  const read = isStateDiagram ? readStates : readFlowchart;
   read(fence < 0 ? text : text.slice(0, fence), start, listener);
-  return header[1] ? 'states' : 'flowchart';
+  return isStateDiagram ? 'states' : 'flowchart';
 }
 
 /** Reads a diagram as a network. Subgraphs are flattened, and a state diagram's "[*]" is left out. */

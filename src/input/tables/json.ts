@@ -27,6 +27,7 @@ function parsePythonJson(text: string): unknown {
  */
 export function parseJsonOrLines(text: string, warnings?: string[]): unknown {
   const trimmed = text.trim();
+  // In JSON Lines, the first line is a whole object.
   const isLines = /^\{[^\n]*\}[ \t]*\n/.test(trimmed);
   if (!isLines) {
     // Several indented objects in a row are read as a list.
@@ -56,10 +57,14 @@ export function flatten(object: Record<string, unknown>): CellRecord {
     if (isScalar(value)) fields.set(key, String(value));
   };
   for (const [key, value] of Object.entries(object)) add(key, value);
-  for (const [key, value] of Object.entries(object))
-    if (isObject(value))
-      for (const [inner, leaf] of Object.entries(value))
-        add(/^param(?:eter)?s$/.test(key) && !fields.has(inner) ? inner : `${key}.${inner}`, leaf);
+  for (const [key, value] of Object.entries(object)) {
+    if (!isObject(value)) continue;
+    const isParams = key === 'params' || key === 'parameters';
+    for (const [inner, leaf] of Object.entries(value)) {
+      const keepsKey = isParams && !fields.has(inner);
+      add(keepsKey ? inner : `${key}.${inner}`, leaf);
+    }
+  }
   return fields;
 }
 

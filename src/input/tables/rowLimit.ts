@@ -1,10 +1,18 @@
 /** Refuses a table with too many rows before its text is split or parsed, which takes many times its size in memory. */
 
-const [NEWLINE, RETURN, QUOTE, COMMA, BACKSLASH] = [0x0a, 0x0d, 0x22, 0x2c, 0x5c];
-const [OPEN_LIST, CLOSE_LIST, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
+const NEWLINE = 0x0a;
+const RETURN = 0x0d;
+const QUOTE = 0x22;
+const COMMA = 0x2c;
+const BACKSLASH = 0x5c;
+const OPEN_LIST = 0x5b;
+const CLOSE_LIST = 0x5d;
+const OPEN_OBJECT = 0x7b;
+const CLOSE_OBJECT = 0x7d;
 /** Titles and headers, which are no rows. */
 const SPARE_LINES = 1000;
 
+/** Whether the text starts with an object, or with a list that is empty or holds lists or objects. */
 export const isJsonText = (text: string): boolean => /^\s*(?:\{|\[\s*(?:[[{\]]|$))/.test(text);
 
 /** Counts the lines with text, except those inside a quoted cell. */
@@ -28,6 +36,7 @@ function hasMoreItems(text: string, limit: number): boolean {
   for (let at = 0; at < text.length && items <= limit; at++) {
     const code = text.charCodeAt(at);
     if (code === QUOTE) {
+      // Skips to the end of the string.
       for (at += 1; at < text.length && text.charCodeAt(at) !== QUOTE; at++)
         if (text.charCodeAt(at) === BACKSLASH) at += 1;
     } else if (code === COMMA) items += 1;
@@ -53,6 +62,7 @@ export function checkRowCount(rows: number, limit: number): void {
 
 /** The count is rough, so the reader also calls `checkRowCount` on what it finds. */
 export function checkTextRows(text: string, limit: number): void {
-  if (text.length > limit && (isJsonText(text) ? hasMoreItems : hasMoreLines)(text, limit + SPARE_LINES))
-    throw new TooManyRowsError(limit);
+  if (text.length <= limit) return;
+  const hasMore = isJsonText(text) ? hasMoreItems : hasMoreLines;
+  if (hasMore(text, limit + SPARE_LINES)) throw new TooManyRowsError(limit);
 }

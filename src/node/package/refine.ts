@@ -1,3 +1,7 @@
+/**
+ * The `refine` option of a study: adds values to its axis where the results change most, and keeps the runs that
+ * are already done. A cell is one design at one point, and runs are numbered through all cells, seed by seed.
+ */
 import { bordersOf, finer } from '../../analysis/studies/findings/borders.ts';
 import { pointOf } from '../../analysis/studies/point.ts';
 import type { Cell, Plan, Row, Study } from '../../analysis/studies/study.ts';
@@ -12,13 +16,13 @@ export function refineStudy(study: Study, { shares }: Plan, rows: readonly Row[]
   const [axis, ...others] = Object.entries(study.vary);
   if (!axis || others.length > 0) return null;
   const [path, values] = axis;
-  const cells = new Map<string, Row[]>();
-  for (const row of rows) cells.set(keyOf(row), [...(cells.get(keyOf(row)) ?? []), row]);
-  const points = [...cells.values()].map((cellRows) => pointOf(study, cellRows, shares));
+  const rowsByCell = new Map<string, Row[]>();
+  for (const row of rows) rowsByCell.set(keyOf(row), [...(rowsByCell.get(keyOf(row)) ?? []), row]);
+  const points = [...rowsByCell.values()].map((cellRows) => pointOf(study, cellRows, shares));
   // A study does not say whether higher or lower is better, so both are refined.
   const borders = (['more', 'less'] as const).flatMap((better) => bordersOf(points, values, better));
-  const more = finer(values, borders);
-  return more.length > values.length ? { ...study, vary: { [path]: more } } : null;
+  const withMidpoints = finer(values, borders);
+  return withMidpoints.length > values.length ? { ...study, vary: { [path]: withMidpoints } } : null;
 }
 
 /** Renumbers rows for a plan with more cells. */

@@ -1,4 +1,4 @@
-/** `npm run duel`: an adapter over `compare`. */
+/** `npm run duel`: compares a single agent with a team at equal budget, on parallel and on sequential tasks. */
 import { Command } from 'commander';
 import type { Estimate } from '../../analysis/statistics/interval.ts';
 import { compare } from '../package/compare.ts';

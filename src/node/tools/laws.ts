@@ -1,4 +1,7 @@
-/** `npm run laws`: an adapter over `study`. */
+/**
+ * `npm run laws`: simulates teams of several sizes and architectures, and fits the three laws of arXiv:2512.08296
+ * to them: turns against team size, success against message density, and errors against a single agent's.
+ */
 import { Command } from 'commander';
 import { linearRegression, linearRegressionLine, mean, rSquared } from 'simple-statistics';
 import { study } from '../package/study.ts';

@@ -18,6 +18,7 @@ import { readAnswers, selectQuestions, writeAnswers } from './answerFiles.ts';
 import { computeSamples } from './computeSamples.ts';
 import { rangesOf } from './ranges.ts';
 
+/** The number of random settings of the constants, and the runs of each design in each. */
 const SETTINGS = 50;
 const SEEDS = 2;
 const FIRST_SEED = 100_001;
@@ -35,11 +36,14 @@ function analyse(question: Question, setting: Setting, { first, second }: Lead):
   const [winner, loser] = [first.design.id, second.design.id];
   const at = first.isBaseline ? second.at : first.at;
   const designs = { winner: study.designs[winner], loser: study.designs[loser] };
+  // By how much the winner is ahead with these constants, at the axis value of the claim.
   const leadAt = (point: ByPath, seed: number): number => {
     const points = [{ ...point, [question.axis.path]: at }];
     const trial = { ...study, vary: {}, points, designs, seeds: SEEDS, measure: [question.metric.id] };
-    const [a, b] = computeSamples(trial, seed).map(({ outcomes }) => meanOf(outcomes.map(Number)));
-    return direction(question.metric) * (a - b);
+    const [winnerMean, loserMean] = computeSamples(trial, seed).map(({ outcomes }) =>
+      meanOf(outcomes.map(Number)),
+    );
+    return direction(question.metric) * (winnerMean - loserMean);
   };
   const holds = settingsWithin(ranges, SETTINGS, random).filter(
     (point, i) => leadAt(point, FIRST_SEED + i * SEEDS) > 0,

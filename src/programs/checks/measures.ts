@@ -1,4 +1,7 @@
-/** What happened in a trial, how hard that is to follow, and what it cost. */
+/**
+ * Measures a trial, which is one run of a user's program under random faults: what happened in it, how hard it is
+ * for a person to follow, and how much computing it took.
+ */
 import type { Command } from '../../engine/contract/command.ts';
 import type { Tally } from '../check.ts';
 import type { ProtocolState } from '../sandbox/module/reports.ts';
@@ -31,11 +34,13 @@ export function tallyOf(
   };
 }
 
+/** How hard a trial is to follow, in faults. Of two counterexamples, the one with the lower value is simpler. */
 export function complexityOf({ world: { wire }, trial }: TrialResult): number {
   const { loss, duplication } = trial.rates;
   const steadyFaults = (loss ? wire.dropped : 0) + (duplication ? wire.duplicated : 0);
   return trial.steps.length + steadyFaults + wire.sent / MESSAGES_PER_STEP;
 }
 
+/** The computing that a trial took, in events. Unlike elapsed time, it is the same on every machine. */
 export const workOf = ({ world }: TrialResult): number =>
   START_WORK + world.handled + world.wire.bytes / BYTES_PER_EVENT;

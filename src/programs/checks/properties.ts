@@ -1,3 +1,4 @@
+/** The properties that Check tests a user's program for, with the sentence that the report shows for each. */
 import type { ProtocolGoal } from '../../engine/contract/program.ts';
 import { type CheckSettings, ERROR_PROPERTY, type Property } from '../check.ts';
 
@@ -37,6 +38,8 @@ export function listProperties(
     { [ERROR_PROPERTY]: 'The program runs without errors' },
     ...goals.map((goal) => labelsByGoal[goal]),
   );
+  // `reports` names the API calls that the program uses. One that replies without committing keeps no log, so the
+  // properties of a log do not apply to it.
   if (reports.includes('reply') && labels.replication) {
     const hasLog = reports.includes('commit');
     labels.replication = hasLog

@@ -1,3 +1,7 @@
+/**
+ * Performs the runs of Check, which tests a user's program under random faults. A run's number determines its trial
+ * (its seed, size and faults), so any thread can repeat it, and shrink it to a smaller failure.
+ */
 import { atOnce, type Resumable } from '../../engine/contract/resumable.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import type { CheckRunner, RunOutcome } from '../runCheck.ts';
@@ -39,8 +43,11 @@ export function createCheckRunner(finish: Finish = (_request, start) => atOnce(s
     perform: (request, runs) =>
       withPlan(request, function* (plan) {
         const outcomes: RunOutcome[] = [];
-        for (const run of runs)
-          outcomes.push(outcomeOf(plan, yield* judgeTrial(plan, yield* drawTrial(plan, run))));
+        for (const run of runs) {
+          const trial = yield* drawTrial(plan, run);
+          const result = yield* judgeTrial(plan, trial);
+          outcomes.push(outcomeOf(plan, result));
+        }
         return outcomes;
       }),
     shrink: (request, run, property) =>

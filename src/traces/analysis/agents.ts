@@ -1,3 +1,4 @@
+/** Totals of time, calls and tokens for each agent, over one or more traces. */
 import { type Interval, totalLength } from '../intervals.ts';
 import type { Span, Trace } from '../model.ts';
 import { getOrCreate } from '../values.ts';

@@ -1,3 +1,7 @@
+/**
+ * Works out where the time of a trace went: who worked, who waited for whom, and the critical path. A step is a
+ * period of work or of waiting for a human, and `needs` lists the steps that it followed.
+ */
 import { type Interval, subtract, totalLength, union } from '../intervals.ts';
 import type { Step, Trace } from '../model.ts';
 
@@ -35,6 +39,7 @@ export function analyzeTiming(trace: Trace): Timing {
   const { spans, participants } = trace;
   const steps = participants.map((): Step[] => []);
   for (const step of trace.steps) steps[spans[step.span].participant].push(step);
+  // For each agent, the periods in which others worked for it. Each is clipped so that none overlap.
   const delegated = participants.map((): Wait[] => []);
   for (const { kind, from, span } of trace.handoffs) {
     if (kind !== 'delegation') continue;
@@ -42,13 +47,14 @@ export function analyzeTiming(trace: Trace): Timing {
     if (start < spans[span].end) delegated[from].push({ start, end: spans[span].end, span });
   }
   const active = union(trace.steps.filter(isWork));
+  const awaitingHuman = union(trace.steps.filter((step) => !isWork(step)));
   return {
     steps,
     waits: delegated.map((periods, index) =>
       periods.length > 0 ? subtract(periods, union(steps[index])) : [],
     ),
     active,
-    humanWait: totalLength(subtract(union(trace.steps.filter((step) => !isWork(step))), active)),
+    humanWait: totalLength(subtract(awaitingHuman, active)),
     criticalPath: findCriticalPath(trace.steps).filter(isWork),
   };
 }

@@ -1,3 +1,4 @@
+/** Totals of calls, errors, tokens and time, for any set of spans or for a whole trace. */
 import type { Span, Trace, Usage } from '../model.ts';
 import { addUsage, emptyUsage } from '../usage.ts';
 import { getOrCreate } from '../values.ts';

@@ -15,12 +15,17 @@ export function findPredecessors<T extends Interval>(
 ): T[][] {
   const ends = items.map((item) => endOf(item));
   const byEnd = [...items.keys()].toSorted((a, b) => ends[a] - ends[b]);
+  // The position in `byEnd` of the first item that is not yet anyone's predecessor.
   let next = 0;
   let shared: T[] = [];
   return items.map(({ start }, index) => {
     const ended: T[] = [];
-    while (next < items.length && byEnd[next] < index && ends[byEnd[next]] <= start + CLOCK_TOLERANCE)
-      ended.push(items[byEnd[next++]]);
+    for (; next < items.length; next++) {
+      const candidate = byEnd[next];
+      const precedes = candidate < index && ends[candidate] <= start + CLOCK_TOLERANCE;
+      if (!precedes) break;
+      ended.push(items[candidate]);
+    }
     if (ended.length === 0) return shared;
     shared = ended.slice(-MAX_SHARED_PREDECESSORS);
     return ended;

@@ -1,4 +1,8 @@
-/** The Vercel AI SDK keeps the span of a streamed model call open until the tools that it requested have ended. */
+/**
+ * Corrects the end times of streamed model calls ("streams"). The Vercel AI SDK keeps the span of such a call open
+ * until the tools that it requested have ended, so their time would count as the model's. `byStart` lists the
+ * indices of all spans in order of their start.
+ */
 import { union } from '../intervals.ts';
 import type { Span } from '../model.ts';
 import { getOrCreate } from '../values.ts';

@@ -1,3 +1,4 @@
+/** The graph of which agent handed work to which, for one trace or merged over the runs of a group. */
 import type { Trace } from '../model.ts';
 import { getOrCreate } from '../values.ts';
 

@@ -1,3 +1,4 @@
+/** Reads the `.eval` logs of Inspect AI, which are zip archives of JSON files. */
 import { type AsyncFlateStreamHandler, Unzip, UnzipInflate } from 'fflate';
 import { decompress, joinChunks } from '../../input/decode.ts';
 import { checkSize, MAX_TRACE_BYTES } from '../limits.ts';
@@ -5,10 +6,14 @@ import { checkSize, MAX_TRACE_BYTES } from '../limits.ts';
 /** The reader recurses for each file in a step, and must not inflate much at once. */
 const STEP_BYTES = 16_384;
 
+/** The zip format's number for an uncompressed file. */
+const STORED = 0;
+
+/** A zip archive starts with "PK" and the byte 3. */
 export const isZip = (bytes: Uint8Array): boolean =>
   bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2] === 0x03;
 
-/** Inspect's default compression. */
+/** A decoder in fflate's interface for Zstandard, Inspect's default compression, which is number 93 in zip. */
 class UnzipZstandard {
   static compression = 93;
   ondata!: AsyncFlateStreamHandler;
@@ -27,7 +32,7 @@ function readEntries(bytes: Uint8Array): Map<string, string> {
   let size = 0;
   const archive = new Unzip((file) => {
     if (!/^(?:header|_journal\/start|samples\/.+)\.json$/.test(file.name)) return;
-    if (![0, UnzipInflate.compression, UnzipZstandard.compression].includes(file.compression))
+    if (![STORED, UnzipInflate.compression, UnzipZstandard.compression].includes(file.compression))
       throw new RangeError('this compression is not supported; run "inspect log convert --to json" first');
     const chunks: Uint8Array[] = [];
     file.ondata = (error, chunk, isLast) => {
@@ -52,5 +57,7 @@ export function readEvalArchive(bytes: Uint8Array): string {
   const header = entries.get('header.json') ?? entries.get('_journal/start.json');
   if (!header) throw new RangeError('the zip archive is not an Inspect log; unpack it and open the folder');
   const samples = [...entries].flatMap(([name, text]) => (name.startsWith('samples/') ? text : []));
-  return `${header.trimEnd().slice(0, -1)},"samples":[${samples.join()}]}`;
+  // The samples are spliced in as text, which saves parsing them twice.
+  const unclosedHeader = header.trimEnd().slice(0, -1);
+  return `${unclosedHeader},"samples":[${samples.join()}]}`;
 }

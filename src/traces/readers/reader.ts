@@ -1,3 +1,4 @@
+/** The interface that the reader of each trace format implements, and helpers that the readers share. */
 import { checkSpanCount } from '../limits.ts';
 import type { Label, SpanRecord, TraceFormat, TraceRecord } from '../model.ts';
 import { asObject, asObjects, asString, getOrCreate, isObject, type JsonObject } from '../values.ts';

@@ -1,3 +1,4 @@
+/** Lays out the bars of a trace's timeline. Each agent gets as many rows as it has simultaneous calls. */
 import { type Columns, Table } from '../../engine/contract/columns.ts';
 import type { Timing } from '../analysis/timing.ts';
 import type { Interval } from '../intervals.ts';
@@ -31,6 +32,7 @@ export interface TimelineBars {
   bars: Columns<'span' | 'kind' | 'from' | 'to' | 'critical' | 'tokens' | 'unfinished'>;
 }
 
+/** Puts each bar into the first row that is free at its start. */
 function packRows(bars: readonly Bar[], tolerance: number): Bar[][] {
   const rows: Bar[][] = [[]];
   for (const bar of bars.toSorted((a, b) => a.start - b.start || a.end - b.end)) {

@@ -1,3 +1,7 @@
+/**
+ * Shortens the long idle gaps of a trace, so that its playback does not stand still. A shortened gap is a fold.
+ * Trace time is as recorded, and playback time is the time after folding.
+ */
 import { bisector } from 'd3';
 import { type Interval, subtract, totalLength } from '../intervals.ts';
 

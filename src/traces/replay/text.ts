@@ -1,3 +1,6 @@
+/**
+ * Formats the input or output of a span for the inspector: chat messages as a transcript, and other data as JSON.
+ */
 import {
   asObject,
   asObjects,
@@ -10,24 +13,30 @@ import {
 
 const MAX_TEXT_LENGTH = 20_000;
 
+/** The text of one part of a message, or else the whole part as JSON. */
+function partText(part: unknown): string {
+  const { text, content } = asObject(part);
+  return asString(text ?? content ?? part) ?? JSON.stringify(part);
+}
+
 function messageText(message: JsonObject): string {
   const body = message.parts ?? message.content;
-  const parts = Array.isArray(body)
-    ? body.map(
-        (part) => asString(asObject(part).text ?? asObject(part).content ?? part) ?? JSON.stringify(part),
-      )
-    : [contentText(body)];
+  const parts = Array.isArray(body) ? body.map(partText) : [contentText(body)];
   const calls = asObjects(message.tool_calls).map((call) => JSON.stringify(call.function ?? call));
   return `[${asString(message.role)}]\n${[...parts, ...calls].filter(Boolean).join('\n')}`;
+}
+
+/** The objects that may be messages: those under a provider's usual key, or else the value itself. */
+function findMessages(value: unknown): JsonObject[] {
+  const { messages, contents, content } = asObject(value);
+  const oneOrMany = messages ?? contents ?? (isObject(content) ? content : value);
+  return asObjects([oneOrMany].flat());
 }
 
 function format(value: unknown): string {
   const parsed = parseEmbedded(value);
   if (typeof parsed === 'string') return parsed;
-  const body = asObject(parsed);
-  const messages = asObjects(
-    [body.messages ?? body.contents ?? (isObject(body.content) ? body.content : parsed)].flat(),
-  );
+  const messages = findMessages(parsed);
   const isChat = messages.length > 0 && messages.every(({ role }) => typeof role === 'string');
   return isChat ? messages.map(messageText).join('\n\n') : JSON.stringify(parsed, null, 2);
 }

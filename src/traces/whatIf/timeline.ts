@@ -48,12 +48,18 @@ function retime(trace: Trace, { starts, ends, blockers, seconds }: Schedule): Tr
   };
   const steps = trace.steps.map((step, index) => {
     cover(step.span, starts[index], ends[index]);
+    // A step's blocker is the step that it last waited for, or -1.
     const needs = blockers[index] < 0 ? [] : [blockers[index]];
     return { ...step, start: starts[index], end: ends[index], needs };
   });
+  // Children come after their parents, so in reverse order a span is complete before it extends its parent.
   for (const { parent, start, end } of spans.toReversed()) if (parent >= 0) cover(parent, start, end);
-  for (const span of spans)
-    if (span.start === Infinity) span.start = span.end = spans[span.parent]?.start ?? 0;
+  // A span without any step shrinks to the moment at which its parent starts.
+  for (const span of spans) {
+    if (span.start !== Infinity) continue;
+    span.start = spans[span.parent]?.start ?? 0;
+    span.end = span.start;
+  }
   const handoffs = trace.handoffs
     .map((handoff) => ({
       ...handoff,

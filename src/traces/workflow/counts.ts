@@ -1,4 +1,7 @@
-/** What the numbers of copies in recorded runs say about the settings of those runs. */
+/**
+ * Infers how recorded runs were configured from the numbers of copies of a step that they ran, such as parallel
+ * workers: whether the user set that number, and whether a concurrency limit applied.
+ */
 import { max, rollup } from 'd3';
 import { MIN_RUNS_PER_WIDTH } from './runs.ts';
 
@@ -13,14 +16,19 @@ export interface CopyCount {
  * returns to an earlier value. One that a model chooses, such as the rounds of a loop, changes from run to run.
  */
 export function isSetting(counts: readonly number[]): boolean {
-  const starts = [...counts.keys()].filter((index) => counts[index] !== counts[index - 1]);
-  const isLong = (start: number, block: number): boolean =>
-    (starts[block + 1] ?? counts.length) - start >= MIN_RUNS_PER_WIDTH;
-  return starts.length > 1 && starts.length === new Set(counts).size && starts.every(isLong);
+  const streaks: { count: number; length: number }[] = [];
+  for (const count of counts) {
+    const current = streaks.at(-1);
+    if (current?.count === count) current.length += 1;
+    else streaks.push({ count, length: 1 });
+  }
+  const neverReturns = streaks.length === new Set(counts).size;
+  return streaks.length > 1 && neverReturns && streaks.every(({ length }) => length >= MIN_RUNS_PER_WIDTH);
 }
 
 /** The limit that held copies back, if at every number of copies as many ran at once as it allows. */
 export function findLimit(counts: readonly CopyCount[]): number | undefined {
+  // By number of copies, the most that ever ran at once.
   const peaks = rollup(
     counts,
     (own) => max(own, ({ concurrent }) => concurrent) ?? 0,

@@ -1,4 +1,7 @@
-/** The engine has no price table, so each node gets the mean price of its recorded calls. */
+/**
+ * Prices the nodes of a workflow that was learned from traces. The engine has no price table, so each node gets the
+ * mean price of its recorded calls, in US dollars per million input and output tokens.
+ */
 import { sum } from 'd3';
 import type { Workflow, WorkflowNode } from '../../engine/contract/workflow.ts';
 import { listSome } from '../../input/report.ts';

@@ -1,3 +1,7 @@
+/**
+ * Refines a graph layout by minimizing stress: the mismatch between distances on screen and in hops. Only the
+ * distances to neighbours and to a few pivot nodes count. `positions` holds x and y for each node in turn.
+ */
 import { randomLcg, range, shuffler } from 'd3';
 import type { Adjacency } from './adjacency.ts';
 import type { Pivots } from './pivots.ts';

@@ -1,4 +1,4 @@
-/** Cache storage is shared by a whole origin, so each deployment's caches carry its URL in their name. */
+/** The service worker's caches: one for each release of each deployment. `scope` is the deployment's base URL. */
 export const cacheNameFor = (scope: string, version: string): string => `murmuration:${scope} ${version}`;
 
 /** Version 0.1 left the URL out of the name. Such a cache is ours if it holds our page and no other deployment's. */

@@ -1,3 +1,7 @@
+/**
+ * Decides which modules the Playground's pickers offer for the current scenario, and gives the reason for the
+ * others.
+ */
 import { exercisesProtocol, type FindModule, profileOf } from '../../engine/contract/profile.ts';
 import type { Scenario, SeveralFamily, SingleFamily } from '../../engine/contract/scenario.ts';
 import { unmetPrerequisite } from '../../engine/scenario/prerequisites.ts';

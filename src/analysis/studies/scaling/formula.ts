@@ -23,6 +23,7 @@ export function matchFormula(
   const agrees = (point: CurvePoint, i: number): boolean =>
     misses[i] <= Math.max(INTERVALS * marginOf(point), TOLERANCE * Math.max(Math.abs(expected[i]), floor));
   if (points.length < 2 || !points.every(agrees)) return undefined;
+  // The gap between two percentages is given in percentage points, and any other relative to the formula.
   const isInPoints = unit === '%';
   const inPercent = (miss: number, i: number): number => {
     if (miss === 0) return 0;

@@ -1,4 +1,7 @@
-/** Derives a declared quantity from the metrics that a study records. */
+/**
+ * Derives a quantity that a module declares for the Scaling view, such as messages per agent, from the metrics that
+ * a study records. The measure is the quantity that is plotted; others explain it.
+ */
 import type { Quantity } from '../../../engine/contract/scaling.ts';
 import { meanOf } from '../../statistics/interval.ts';
 import type { Sample } from '../sweep/sweep.ts';

@@ -1,4 +1,7 @@
-/** Decides at which points runs have no result or fail, so that nothing may be concluded from them. */
+/**
+ * Finds the points of a scaling curve from which nothing may be concluded, because some runs gave no result or too
+ * much of their work failed. A sample holds the runs at one axis value, `at`.
+ */
 import type { ScalingMeasure } from '../../../engine/contract/scaling.ts';
 import { isFinished } from './curve.ts';
 import { type MeasuredSample, meanOfQuantity } from './quantity.ts';

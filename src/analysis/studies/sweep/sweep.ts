@@ -1,3 +1,7 @@
+/**
+ * The types of a sweep: a study that runs several designs (variants of a scenario) at each value of one parameter,
+ * and compares them by one metric. The page shows a sweep as a line chart (Curve) or as a grid of winners (Map).
+ */
 import type { Point } from '../point.ts';
 
 /** The swept parameter: the x-axis of a Curve and the columns of a Map. */

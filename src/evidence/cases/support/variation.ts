@@ -1,3 +1,7 @@
+/**
+ * A user may edit a case of cases.json and run it. These are the rules that say which edits the code that runs the
+ * case (its translator) understands. variations.ts lists the rules, and check.ts applies them.
+ */
 import type { Case } from '../../types.ts';
 
 /** Accepted values of a key: a test, or a text template in which `#` is any number and `{a|b}` lists alternatives. */

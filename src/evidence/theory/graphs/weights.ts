@@ -1,3 +1,7 @@
+/**
+ * The weight matrices of linear consensus, in which each node repeatedly takes a weighted mean of itself and its
+ * neighbours.
+ */
 import { degree, type Graph } from '../../../engine/contract/graph.ts';
 import { maximumDegree, type SymmetricOperator } from '../../../engine/math/graphs/operator.ts';
 

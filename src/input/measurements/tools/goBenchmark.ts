@@ -1,24 +1,29 @@
 import { type CellRecord, tableOfRecords } from '../../tables/cells.ts';
 import type { Tool } from './tool.ts';
 
-/** `go test -bench`: "BenchmarkGet/workers=4-8  1000  123 ns/op  45 B/op". */
+/** Go adds GOMAXPROCS to a benchmark's name, as in "BenchmarkGet-8", unless it is 1. */
+const NAME_AND_PROCESSORS = /^(.*?)(?:-(\d{1,9}))?$/;
+
+/** `results` alternates between a value and its unit, which becomes the name of a column. */
+function readResult(fullName: string, packageName: string, results: readonly string[]): CellRecord {
+  const fields: CellRecord = new Map(Object.entries({ Benchmark: fullName, pkg: packageName }));
+  for (let at = 0; at + 1 < results.length; at += 2) fields.set(results[at + 1], results[at]);
+  const [, name, processors = '1'] = NAME_AND_PROCESSORS.exec(fullName) ?? [];
+  return fields.set('Benchmark', name).set('GOMAXPROCS', processors);
+}
+
+/** Reads the output of `go test -bench`: "BenchmarkGet/workers=4-8  1000  123 ns/op  45 B/op". */
 export const goBenchmark: Tool = {
   readText(lines) {
+    const records: { line: number; fields: CellRecord }[] = [];
     let packageName = '';
-    const records = lines.flatMap((text, i) => {
-      const [name, iterations, ...results] = text.trim().split(/\s+/);
-      if (name === 'pkg:') packageName = iterations;
-      if (!name.startsWith('Benchmark') || !/^\d+$/.test(iterations) || !results.includes('ns/op')) return [];
-      const fields: CellRecord = new Map(Object.entries({ Benchmark: name, pkg: packageName }));
-      for (let at = 0; at + 1 < results.length; at += 2) fields.set(results[at + 1], results[at]);
-      return [{ line: i + 1, fields }];
-    });
-    if (records.length === 0) return null;
-    // The suffix is GOMAXPROCS. Go leaves it out where that is 1.
-    for (const { fields } of records) {
-      const [, name, processors = '1'] = /^(.*?)(?:-(\d{1,9}))?$/.exec(fields.get('Benchmark') ?? '') ?? [];
-      fields.set('Benchmark', name).set('GOMAXPROCS', processors);
+    for (const [i, text] of lines.entries()) {
+      const [first, second, ...results] = text.trim().split(/\s+/);
+      if (first === 'pkg:') packageName = second;
+      const isResult = first.startsWith('Benchmark') && /^\d+$/.test(second) && results.includes('ns/op');
+      if (isResult) records.push({ line: i + 1, fields: readResult(first, packageName, results) });
     }
+    if (records.length === 0) return null;
     // Also in a parallel benchmark, ns/op is the elapsed time over the operations of all goroutines.
     return { ...tableOfRecords(records), sizesIn: 'Benchmark', value: { name: 'ns/op', kind: 'time' } };
   },

@@ -1,3 +1,7 @@
+/**
+ * Reads the run times of cluster jobs from the output of Slurm's `sacct`. A job has an id such as "12", and its
+ * steps have ids such as "12.0" and "12.batch".
+ */
 import { describeFailures, recordsOf, tableOfRecords } from '../../tables/cells.ts';
 import type { Tool } from './tool.ts';
 
@@ -11,9 +15,9 @@ export const slurm: Tool = {
     const id = ['JobID', 'JobIDRaw'].find((one) => table.names.includes(one));
     if (!name || !id) return null;
     const records = recordsOf(table).map((record) => ({ ...record, id: record.fields.get(id) ?? '' }));
-    const whole = records.filter((record) => !record.id.includes('.'));
+    const wholeJobs = records.filter((record) => !record.id.includes('.'));
     // One job can also run a numbered step for each size.
-    const jobs = whole.length > 1 ? whole : records.filter((record) => /\.\d+$/.test(record.id));
+    const jobs = wholeJobs.length > 1 ? wholeJobs : records.filter((record) => /\.\d+$/.test(record.id));
     const failed = jobs.filter(({ fields }) => !(fields.get('State') ?? 'COMPLETED').startsWith('COMPLETED'));
     const completed = jobs
       .filter((job) => !failed.includes(job))

@@ -17,8 +17,9 @@ export function formatColumns(rows: readonly (readonly string[])[], alignsNumber
 /** "43.2 ± 1.4", rounded to two significant digits of the half-width. */
 export function formatInterval({ mean, half }: { mean: number; half: number }): string {
   if (!Number.isFinite(half)) return String(Number(mean.toPrecision(4)));
-  const digits = half > 0 ? Math.max(0, 1 - Math.floor(Math.log10(half))) : 0;
-  return half > 0 ? `${mean.toFixed(digits)} ± ${half.toFixed(digits)}` : `${Number(mean.toPrecision(6))}`;
+  if (half <= 0) return String(Number(mean.toPrecision(6)));
+  const decimals = Math.max(0, 1 - Math.floor(Math.log10(half)));
+  return `${mean.toFixed(decimals)} ± ${half.toFixed(decimals)}`;
 }
 
 /** Fits a long or multi-line value into one cell. */

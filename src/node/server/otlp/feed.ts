@@ -1,3 +1,7 @@
+/**
+ * Relays the spans that the OpenTelemetry receiver accepts to open pages, as server-sent events. Batches are
+ * numbered in order of arrival (`serial`), so that a page can tell which ones it has missed.
+ */
 import { randomUUID } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 
@@ -48,14 +52,13 @@ export class LiveFeed {
 
   private flush(response: ServerResponse): void {
     let serial = Math.max(this.oldest, this.cursors.get(response) ?? 0);
-    for (
-      let batch = this.batches.get(serial);
-      batch && !response.writableNeedDrain;
-      batch = this.batches.get(++serial)
-    ) {
+    while (!response.writableNeedDrain) {
+      const batch = this.batches.get(serial);
+      if (!batch) break;
       response.write(`data: {"receiver":"${this.id}","serial":${serial},"oldest":${this.oldest},"request":`);
       response.write(batch.json);
       response.write('}\n\n');
+      serial += 1;
     }
     this.cursors.set(response, serial);
   }

@@ -30,6 +30,7 @@ export const contentType = ({ headers }: IncomingMessage): string =>
 
 function parseJson(body: Buffer): JsonObject {
   const text = new TextDecoder().decode(body);
+  // This throws if the JSON is nested too deeply.
   scanValue(text, 0);
   const json: unknown = JSON.parse(text);
   if (isObject(json)) return json;
