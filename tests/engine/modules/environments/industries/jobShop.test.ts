@@ -1,5 +1,6 @@
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
-import { openWorld } from '../../../../../src/engine/open.ts';
+import { RunData } from '../../../../../src/app/session/runData.ts';
+import { openWorld, record } from '../../../../../src/engine/open.ts';
 import { describe, expect, it } from 'vitest';
 import type { JobShopState } from '../../../../../src/engine/modules/environments/industries/jobShop/state.ts';
 import { ft06 } from '../../../../../src/engine/modules/environments/industries/jobShop/instances.ts';
@@ -119,4 +120,18 @@ it('rejects a truncated instance and names the line', () => {
   const parsed = parseScenario(scenario({ shop: 'file', instance: '3 2\n0 1 1 2\n0 1' }));
   expect(parsed.ok).toBe(false);
   if (!parsed.ok) expect(parsed.problems[0].message).toMatch(/line 3/);
+});
+
+it('an agent with several machines shows their mean utilization', () => {
+  const readUtilization = (agents: number): number[] => {
+    const data = new RunData(record(scenario({ transport: 'at-once' }, { agents }), [], 1e3));
+    const channel = data.recording.channels.findIndex(({ id }) => id === 'busy');
+    return Array.from(data.channelAt(channel, data.end));
+  };
+  const byMachine = readUtilization(6);
+  expect(new Set(byMachine).size).toBeGreaterThan(1);
+  const byAgent = readUtilization(3);
+  expect(byAgent).toHaveLength(3);
+  for (const [agent, utilization] of byAgent.entries())
+    expect(utilization).toBeCloseTo((byMachine[agent] + byMachine[agent + 3]) / 2);
 });

@@ -35,8 +35,12 @@ export const channels: readonly Channel<JobShopState, Values>[] = [
     label: 'Utilization',
     read: (state, host) =>
       perAgent(host, (agent) => {
-        const last = agentMachines(state, host, agent).at(-1);
-        return last === undefined ? 0 : machineUtilization(state, host.now, last);
+        const machines = agentMachines(state, host, agent);
+        const total = machines.reduce(
+          (sum, machine) => sum + machineUtilization(state, host.now, machine),
+          0,
+        );
+        return machines.length === 0 ? 0 : total / machines.length;
       }),
   },
 ];
