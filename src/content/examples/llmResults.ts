@@ -14,6 +14,8 @@ import {
 
 const TASK_SUCCESS = 'environment.allRight';
 const SUCCESS = 'environment.success';
+const LOST_AT_HANDOFF = 'architecture.failedByStateLost';
+const NOT_CHOSEN = 'environment.notChosen';
 const COST = 'environment.cost';
 
 /** Completes "for …": "1.6 times the tokens", "about as many tokens" or "60% of the tokens". */
@@ -23,6 +25,10 @@ function compareTokens(team: Reading, single: Reading): string | undefined {
     return 'about as many tokens';
   return ratio && `${ratio.replace(/% as$/, '% of').replace(/ as$/, '')} the tokens`;
 }
+
+/** Whether one kind of failure, as a percentage of tasks, amounts to most of the points by which a run trails. */
+const explainsGap = (run: Reading, failure: string, gap: number): boolean =>
+  gap > 0 && run.has(failure) && run.value(failure) > gap / 2;
 
 /** Any number of teams against one agent. */
 export const describeTeams = unlessShort(TASK_SUCCESS, 'tasks', (...runs) => {
@@ -34,9 +40,22 @@ export const describeTeams = unlessShort(TASK_SUCCESS, 'tasks', (...runs) => {
   const [team] = teams;
   const tokens = compareTokens(team, single);
   const cost = tokens ? `, for ${tokens}` : '';
-  return isWithinNoise(TASK_SUCCESS, team, single)
-    ? `The team (${team.text(TASK_SUCCESS)}) ties with one agent (${alone}) within the noise${cost}.`
-    : `One agent solves ${alone} of tasks. The team solves ${team.text(TASK_SUCCESS)}${cost}.`;
+  const together = team.text(TASK_SUCCESS);
+  if (isWithinNoise(TASK_SUCCESS, team, single))
+    return `The team (${together}) ties with one agent (${alone}) within the noise${cost}.`;
+  const shortfall = single.value(TASK_SUCCESS) - team.value(TASK_SUCCESS);
+  const ending = explainsGap(team, LOST_AT_HANDOFF, shortfall)
+    ? `, and loses ${team.text(LOST_AT_HANDOFF)} at handoffs`
+    : cost;
+  return `One agent solves ${alone} of tasks. The team solves ${together}${ending}.`;
+});
+
+export const describeChecker = unlessShort(SUCCESS, 'tasks', (checker, vote) => {
+  const scores = `A checker solves ${checker.text(SUCCESS)} of tasks and a vote ${vote.text(SUCCESS)}`;
+  const lead = checker.value(SUCCESS) - vote.value(SUCCESS);
+  return !isWithinNoise(SUCCESS, checker, vote) && explainsGap(vote, NOT_CHOSEN, lead)
+    ? `${scores}. In ${vote.text(NOT_CHOSEN)}, a right answer loses the vote.`
+    : `${scores}${endWithTie(SUCCESS, checker, vote)}`;
 });
 
 const successAndCost = (run: Reading): string => `${run.text(SUCCESS)} for ${run.text(COST)}`;

@@ -4,6 +4,7 @@
  */
 import {
   describeAttempts,
+  describeChecker,
   describeFailingWorkflows,
   describeRateLimit,
   describeTeams,
@@ -155,14 +156,7 @@ export const unorderedStatements: Readonly<Partial<Record<string, ResultStatemen
 /** By example. These take its runs in its own order, and are used only while all of their names are true. */
 export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>> = {
   'votes-level-off': describeAttempts('The vote', 'stopping at a lead'),
-  'finding-and-choosing': unlessShort(
-    'environment.success',
-    'tasks',
-    valuesOf(
-      'environment.success',
-      ([checker, vote]) => `The checker solves ${checker} of the tasks, and the vote ${vote}`,
-    ),
-  ),
+  'finding-and-choosing': describeChecker,
   'cheap-or-strong': describeAttempts('The vote', 'the strong model'),
   'debate-or-vote': describeAttempts('Debate', 'the vote'),
   'workflow-patterns': describeWorkflow,

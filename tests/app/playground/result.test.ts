@@ -64,12 +64,14 @@ const successAndCost = (read: ReadRuns): number[] =>
 /** The numbers that each sentence must contain, in order. */
 const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]> = {
   'team-designs': (read) => [...read('environment.allRight').toReversed(), ratio(read('environment.tokens'))],
-  // Both spend about as many tokens.
-  'sequential-task': (read) => read('environment.allRight').toReversed(),
+  'sequential-task': (read) => [
+    ...read('environment.allRight').toReversed(),
+    read('architecture.failedByStateLost')[0],
+  ],
   'workflow-patterns': (read) => ['seconds', 'time-slowest'].flatMap((id) => read(`environment.${id}`)),
   'rate-limit': (read) => read('environment.seconds').slice(0, 2),
   'votes-level-off': successAndCost,
-  'finding-and-choosing': (read) => read('environment.success'),
+  'finding-and-choosing': (read) => [...read('environment.success'), read('environment.notChosen')[1]],
   'cheap-or-strong': successAndCost,
   'debate-or-vote': successAndCost,
   microservices: (read) => [ratio(read('environment.sojourn')), ratio(read('environment.latency-queueing'))],
@@ -211,6 +213,17 @@ describe('the result sentence', () => {
     expect(stateAt(edited, 300)).toMatch(/^Effort: \d+% in both runs\.$/);
     expect(headingOf(catalog, document).description).toContain('One team splits its reward');
     expect(headingOf(catalog, edited).description).not.toContain('One team splits its reward');
+  });
+
+  it.each([
+    ['sequential-task', { 'architecture.stateLoss': 0 }, /handoffs/],
+    ['finding-and-choosing', { 'architecture.testCatches': 0 }, /loses the vote/],
+  ])('names no cause in %s once it explains no gap', (id, set, cause) => {
+    const { document } = findExample(id);
+    const edited = reviseDocument(catalog, document, applySettings(document.scenario, { set }));
+    expect(stateAt(document, 1200)).toMatch(cause);
+    expect(stateAt(edited, 1200)).toMatch(/\d%/);
+    expect(stateAt(edited, 1200)).not.toMatch(cause);
   });
 
   it('gives the range of several teams, as in a link of release 0.4', () => {
