@@ -32,7 +32,7 @@ export const robustnessExamples: Example[] = defineExamples([
       'A vote is far more accurate than any one agent if their mistakes differ, and no better if they all err together.',
     suggestion: 'lower Agents to 3.',
     action: { set: { agents: 3 } },
-    sliderRanges: { agents: [1, 31], 'environment.difficulty': [0.3, 0.9] },
+    sliderRanges: { agents: [3, 31], 'environment.difficulty': [0.3, 0.9] },
     nameRun(setting) {
       const correlation = percent(setting('architecture.correlation'));
       return correlation === '0%'
