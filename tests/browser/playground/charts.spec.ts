@@ -103,3 +103,17 @@ test('the clock, the sentence and the charts count the same steps', async ({ pla
   await expect(page.locator('.playground-result').first()).toContainText(`at step ${steps}.`);
   await expect(playground.chart('Episode length')).toContainText('Step');
 });
+
+test('a compared picture is dimmed while it shows the earlier setting', async ({ playground, page }) => {
+  await playground.openExample('majority-vote');
+  const picture = page.locator('.playground-pane-picture').last();
+  await expect(picture).toHaveAttribute('data-stale', 'false');
+  const seen = await picture.evaluateHandle((element) => {
+    const values: (string | null)[] = [];
+    const observer = new MutationObserver(() => values.push(element.getAttribute('data-stale')));
+    observer.observe(element, { attributeFilter: ['data-stale'] });
+    return values;
+  });
+  await page.getByRole('slider', { name: 'Agents', exact: true }).press('End');
+  await expect.poll(() => seen.jsonValue()).toEqual(['true', 'false']);
+});

@@ -25,7 +25,8 @@ import {
   useRunLabels,
   useSession,
 } from '../context.ts';
-import { type PinnedResult, PinnedSource } from './PinnedSource.tsx';
+import type { PinnedResult } from '../usePinnedSession.ts';
+import { PinnedSource } from './PinnedSource.tsx';
 
 const MAX_COLUMNS = 4;
 /** Seconds of playback for which a link stays in a diagram after carrying a message. */

@@ -30,12 +30,23 @@ interface PaneProps {
   /** Absent until the run has started. */
   session?: LiveSession;
   error?: string;
+  /** The session is of an earlier setting. */
+  isOutdated?: boolean;
   editable?: boolean;
   /** Whether the heading shows the run's main result. False if `Summary` does. */
   hasNumber: boolean;
 }
 
-function RunPane({ index, picture, peers, session, error, editable, hasNumber }: PaneProps): ReactNode {
+function RunPane({
+  index,
+  picture,
+  peers,
+  session,
+  error,
+  isOutdated,
+  editable,
+  hasNumber,
+}: PaneProps): ReactNode {
   const controller = useController();
   const label = useRunLabels()[index];
   const { panel } = usePlayground('document').view;
@@ -66,7 +77,7 @@ function RunPane({ index, picture, peers, session, error, editable, hasNumber }:
     </>
   );
   return (
-    <Pane label={label} header={header} error={failure}>
+    <Pane label={label} header={header} error={failure} isOutdated={isOutdated}>
       {session && (
         <RunView
           picture={picture}
@@ -93,9 +104,9 @@ interface PinnedPaneProps extends PaneProps {
 
 /** A pane that simulates a pinned run in a session of its own. */
 function PinnedPane({ run, addPeer, ...pane }: PinnedPaneProps): ReactNode {
-  const { session, error } = usePinnedSession(run);
+  const { session, error, isOutdated } = usePinnedSession(run);
   useEffect(() => session && addPeer(session.data), [session, addPeer]);
-  return <RunPane {...pane} session={session} error={error} />;
+  return <RunPane {...pane} session={session} error={error} isOutdated={isOutdated} />;
 }
 
 /** Every run's main result, for a narrow screen on which only the first panes are visible without scrolling. */

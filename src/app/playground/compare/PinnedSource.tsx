@@ -1,8 +1,6 @@
 import { type ReactNode, useEffect } from 'react';
 import type { RunSpec } from '../../../content/documents/document.ts';
-import { usePinnedSession } from '../usePinnedSession.ts';
-
-export type PinnedResult = ReturnType<typeof usePinnedSession>;
+import { type PinnedResult, usePinnedSession } from '../usePinnedSession.ts';
 
 interface PinnedSourceProps {
   run: RunSpec;

@@ -16,16 +16,18 @@ interface PaneProps {
   /** The run's name and its number. */
   header: ReactNode;
   error?: string | null;
+  /** The picture is of an earlier setting, and is dimmed. */
+  isOutdated?: boolean;
   /** The picture, once the run has started. */
   children: ReactNode;
 }
 
-export function Pane({ label, header, error, children }: PaneProps): ReactNode {
+export function Pane({ label, header, error, isOutdated, children }: PaneProps): ReactNode {
   return (
     <section className="playground-pane" aria-label={label}>
       <header>{header}</header>
       {error && <p className="control-error">{error}</p>}
-      <div className="playground-pane-picture">
+      <div className="playground-pane-picture" data-stale={isOutdated}>
         {children || (!error && <p className="playground-hint">Starting…</p>)}
       </div>
     </section>

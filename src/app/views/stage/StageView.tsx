@@ -77,6 +77,8 @@ export function StageView({
   const plan = useMemo(() => planStage(agentCounts, replays, size), [agentCounts, replays, size]);
   const tallies = useTallies(sources, replays, isEmpty);
   const wall = useWall(runs, tallies);
+  // The last task stays until a team of a new size has finished one.
+  const isOutdated = runs.some(({ agents }, row) => (replays[row]?.agents ?? agents) !== agents);
   const isNarrow = isNarrowStage(size.width);
   const shownTasks = isEmpty ? [] : listShownTasks(runs, replays);
   // Seconds into the replay. A negative time draws the teams without a task.
@@ -163,7 +165,7 @@ export function StageView({
   } as CSSProperties;
   return (
     <>
-      <div className={isNarrow ? 'stage narrow' : 'stage'} style={style}>
+      <div className={isNarrow ? 'stage narrow' : 'stage'} style={style} data-outdated={isOutdated}>
         <FigureFrame
           {...figure}
           className="viz-stage"
@@ -198,7 +200,7 @@ export function StageView({
           />
         </ViewMenuItems>
       </div>
-      {wall && <TaskWall {...wall} isStale={isEmpty} />}
+      {wall && <TaskWall {...wall} isStale={isEmpty || isOutdated} />}
     </>
   );
 }
