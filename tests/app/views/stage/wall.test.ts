@@ -59,9 +59,15 @@ it('a perfect checker alone solves the tasks on which a vote passes a right answ
   const rescued = checker.tasks.filter(({ isSolved, winsVote }) => isSolved && !winsVote);
   expect(rescued).toHaveLength(countSolved(checker) - countSolved(vote));
   expect(barsOf(checker).map(({ value, label }) => `${value} ${label}`)).toEqual([
-    `${countSolved(vote)} solved by a vote too`,
-    `${rescued.length} solved only by the checker`,
-    `${TASKS - countSolved(checker)} without a right answer`,
+    `${countSolved(vote)} solved by both`,
+    `${rescued.length} by the checker only`,
+    `${TASKS - countSolved(checker)} had no right answer`,
+  ]);
+  expect(buildWall([checker])?.rules).toEqual(['Vote', 'Checker']);
+  expect(barsOf(checker).map(({ verdicts }) => verdicts)).toEqual([
+    [true, true],
+    [false, true],
+    [false, false],
   ]);
 });
 
@@ -71,6 +77,7 @@ it('a debate’s two bars differ by what it gained over a vote on its first answ
   const [won, lost] = bars.map(({ value }) => Number(value));
   expect(Math.min(won, lost)).toBeGreaterThan(0);
   expect(won - lost).toBe(countSolved(row) - row.tasks.filter(({ winsVote }) => winsVote).length);
+  expect(buildWall([row])?.subtitle).toBe(`${TASKS - won - lost} of them unchanged`);
   expect(bars[0].share / bars[1].share).toBeCloseTo(won / lost);
 });
 
@@ -83,6 +90,7 @@ it('a task that is lost at a handoff goes wrong right after one', () => {
   expect([states.indexOf('arrow'), states.lastIndexOf('arrow')]).toEqual([2, 5]);
   expect(states[states.indexOf('wrong') - 1]).toBe('arrow');
   expect(findLost(0)).toMatchObject({ value: '0', tiles: [] });
+  expect(findLost(0).isCause).toBeUndefined();
 });
 
 it('parts go to experts only in a team that has them', () => {

@@ -22,8 +22,8 @@ const MIN_RAISED_FLOOR = 30;
 const PERCENTAGE_MARGIN = 1;
 /** Percentages that span fewer points get limits in fives instead of tens. */
 const FINE_SPAN = 15;
-/** Another mark within this many percentage points leaves no room for a value beside a run's dot. */
-const CROWDED_POINTS = 5;
+/** Another mark within this share of the axis leaves no room for a value beside a run's dot. */
+const CROWDED_SHARE = 0.125;
 /** Against cost, every line reaches at least this multiple of its lowest cost. */
 const MIN_COST_SPAN = 4;
 /** Values that span less than this ratio are easier to read on a linear axis. */
@@ -53,8 +53,8 @@ interface Quantity {
 interface Plotted extends Quantity {
   references: { y: number; label: string }[];
   isLowerBetter: boolean;
-  /** Whether another mark is too close to the current run's dot for its value to be written. */
-  isCrowded: boolean;
+  /** Whether a run's dot has room for its value. */
+  isLabelled(run: number): boolean;
   /** Half of the 95% interval of a run's live value, where the axis is magnified enough to need it. */
   marginOfRun?(run: number): number;
 }
@@ -85,6 +85,8 @@ export function smallCurveCharts(inputs: ChartInputs): ChartSpec[] {
   if (plottedCost) plotted.push(costQuantity(inputs, plottedCost));
   return plotted.map((y) => buildChart(inputs, { swept, x, isLog }, y));
 }
+
+const isCurrentRun = (run: number): boolean => run === 0;
 
 function readLive({ snapshot }: ChartInputs, run: number, metric: string): number {
   const figure = snapshot?.read(run, metric);
@@ -125,8 +127,17 @@ function costQuantity(inputs: ChartInputs, { id, label, unit }: SweepMetric): Pl
     ofRun: (run) => readLive(inputs, run, id),
     references: [],
     isLowerBetter: false,
-    isCrowded: false,
+    isLabelled: isCurrentRun,
   };
+}
+
+/** The level that the first run's line approaches, if a formula gives it. */
+function listPlateau({ setup, curves, hasStage }: ChartInputs): Plotted['references'] {
+  const { plateau } = setup.variants[0].along;
+  if (!plateau || !hasStage || curves.length === 0) return [];
+  // Between several lines, a longer label would find no room.
+  if (curves.length > 1) return [plateau];
+  return [{ y: plateau.y, label: `${formatReading(plateau.y, setup.measure.unit)}: ${plateau.label}` }];
 }
 
 function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
@@ -139,25 +150,28 @@ function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
     return subtractFrom === undefined ? value : subtractFrom - value;
   }
 
-  const { plateau } = setup.variants[0].along;
-  const references = plateau && hasStage && curves.length > 0 ? [plateau] : [];
+  const references = listPlateau(inputs);
   const common = { ofCurve, ofRun, references, isLowerBetter: better === 'less' && kind !== 'time' };
   const [lowest = 0, highest = 0] = extent(curves.flatMap(ofCurve));
   const isSuccessRate = unit === '%' && kind === 'score' && better === 'more';
   if (!isSuccessRate) {
     const log = prefersLog && lowest > 0 && highest > LOG_RATIO * lowest;
-    return { ...common, axis: { label, unit, log }, isCrowded: false };
+    return { ...common, axis: { label, unit, log }, isLabelled: isCurrentRun };
   }
 
   const liveValues = hasStage ? curves.map(({ variant }) => ofRun(variant.index)) : [];
   const marks = [...liveValues, ...references.map(({ y }) => y)];
   const shown = curves.length > 0 ? [lowest, highest, ...marks] : [];
-  const [current, ...others] = marks;
+  const limits = fitPercentages(shown);
+  const minGap = CROWDED_SHARE * (limits.domain[1] - limits.domain[0]);
+  // A run's own dot is one of the marks.
+  const hasRoom = (run: number): boolean =>
+    marks.filter((y) => Math.abs(y - ofRun(run)) < minGap).length <= 1;
   return {
     ...common,
-    axis: { label, unit, log: false, ...fitPercentages(shown) },
+    axis: { label, unit, log: false, ...limits },
     marginOfRun: (run) => (metric ? (inputs.snapshot?.read(run, metric).margin ?? NaN) : NaN),
-    isCrowded: others.some((other) => Math.abs(other - current) < CROWDED_POINTS),
+    isLabelled: hasRoom,
   };
 }
 
@@ -230,7 +244,8 @@ function liveDot(run: number, x: Quantity, y: Plotted): Dot {
     x: [x.ofRun(run)],
     y: [value],
     ...(margin > 0 && { low: [value - margin], high: [value + margin] }),
-    valueLabel: run === 0 && !y.isCrowded ? text : undefined,
+    // A dot at another size, such as a single agent's, would have its value on the axis or on another line.
+    valueLabel: x.ofRun(run) === x.ofRun(0) && y.isLabelled(run) ? text : undefined,
   };
 }
 

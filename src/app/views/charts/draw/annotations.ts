@@ -3,7 +3,7 @@ import { cross, least } from 'd3';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
-import type { Rect, Surface } from '../../drawing/draw/surface.ts';
+import type { Point, Rect, Surface, TextStyle } from '../../drawing/draw/surface.ts';
 import { isPlottable } from './axis.ts';
 import { type ChartLayout, lastDefined, positionOf } from './layout.ts';
 import { createLineTest } from './lineTest.ts';
@@ -13,6 +13,15 @@ import type { SeriesStyle } from './series.ts';
 const MAX_POINT_LABELS = 30;
 /** Vertical offsets from a reference line at which its label may stand, in order of preference. */
 const REFERENCE_LABEL_OFFSETS = [-9, 10, -20, 21];
+
+/** Where a point's value may stand, relative to the point and in order of preference. */
+const VALUE_LABEL_PLACES = [
+  { dx: 0, dy: -14, anchor: 'middle' },
+  { dx: -6, dy: -13, anchor: 'end' },
+  { dx: 6, dy: -13, anchor: 'start' },
+  { dx: 7, dy: 14, anchor: 'start' },
+  { dx: 0, dy: 15, anchor: 'middle' },
+] as const;
 
 /** Names points on the side away from their nearest neighbour, with a short line to the point. */
 function drawPointLabels(surface: Surface, palette: Palette, layout: ChartLayout, labels: LabelPlacer): void {
@@ -46,7 +55,20 @@ function drawPointLabels(surface: Surface, palette: Palette, layout: ChartLayout
   }
 }
 
-/** Labels a horizontal line at either end, clear of the series if possible, or else wherever the label fits. */
+/** Writes a text at the first place that is clear of the series, or else at the first where it fits. */
+function writeClearOfLines(
+  text: string,
+  places: readonly (Point & { style: TextStyle })[],
+  labels: LabelPlacer,
+  crossesLine: (area: Rect) => boolean,
+): void {
+  const findPlace = (isBlocked?: (area: Rect) => boolean) =>
+    places.find(({ x, y, style }) => labels.fits(text, x, y, style, isBlocked));
+  const place = findPlace(crossesLine) ?? findPlace();
+  if (place) labels.write(text, place.x, place.y, place.style);
+}
+
+/** Labels a horizontal line at either end. */
 function drawReferenceLabel(
   palette: Palette,
   { plot, y }: ChartLayout,
@@ -56,20 +78,17 @@ function drawReferenceLabel(
 ): void {
   const look = { fill: palette.soft, halo: palette.paper };
   const sides = [
-    { column: plot.x + plot.width - 2, style: { ...look, anchor: 'end' } as const },
-    { column: plot.x + 4, style: { ...look, anchor: 'start' } as const },
+    { x: plot.x + plot.width - 2, style: { ...look, anchor: 'end' } as const },
+    { x: plot.x + 4, style: { ...look, anchor: 'start' } as const },
   ];
   const places = cross(REFERENCE_LABEL_OFFSETS, sides, (rise, side) => ({
     ...side,
-    row: y.scale(reference.y) + rise,
+    y: y.scale(reference.y) + rise,
   }));
-  const findPlace = (isBlocked?: (area: Rect) => boolean) =>
-    places.find(({ column, row, style }) => labels.fits(reference.label, column, row, style, isBlocked));
-  const place = findPlace(crossesLine) ?? findPlace();
-  if (place) labels.write(reference.label, place.column, place.row, place.style);
+  writeClearOfLines(reference.label, places, labels, crossesLine);
 }
 
-/** Writes a series' `valueLabel` above its last point, or below it if there is no room. */
+/** Writes a series' `valueLabel` beside its last point, clear of the lines if possible. */
 export function drawValueLabels(
   palette: Palette,
   layout: ChartLayout,
@@ -81,15 +100,13 @@ export function drawValueLabels(
     if (!valueLabel) continue;
     const at = positionOf(layout, { series: i, index: lastDefined(layout, series) });
     if (!at) continue;
-    const style = {
-      fill: styles[i].colour,
-      size: 14,
-      bold: true,
-      anchor: 'middle',
-      halo: palette.paper,
-    } as const;
-    const fitsAbove = labels.place(valueLabel, at.x, at.y - 14, style);
-    if (!fitsAbove) labels.place(valueLabel, at.x, at.y + 15, style);
+    const look = { fill: styles[i].colour, size: 14, bold: true, halo: palette.paper };
+    const places = VALUE_LABEL_PLACES.map(({ dx, dy, anchor }) => ({
+      x: at.x + dx,
+      y: at.y + dy,
+      style: { ...look, anchor },
+    }));
+    writeClearOfLines(valueLabel, places, labels, createLineTest(layout));
   }
 }
 

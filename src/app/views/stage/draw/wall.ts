@@ -14,7 +14,7 @@ const MAX_TILES = 12;
 const MAX_ROWS = 3;
 
 export interface WallTile {
-  /** An arrow stands between tiles, for a handoff or a debate. 'none' is an answer that was not asked for. */
+  /** An arrow stands between tiles, for a handoff. 'none' is an answer that was not asked for. */
   state: PartTally['state'] | 'none' | 'arrow';
   /** A part's number, or a mistake's letter. As on the stage, equal letters are equal mistakes. */
   text?: string;
@@ -31,11 +31,19 @@ export interface WallBar {
   share: number;
   /** A typical task among those that the bar counts. */
   tiles: WallTile[];
+  /** Whether that task is solved, for each of the wall's `rules`. */
+  verdicts: boolean[];
+  /** The outcome that explains the result is highlighted. */
+  isCause?: boolean;
 }
 
 export interface Wall {
   title: string;
   subtitle: string;
+  /** The heading of the tiles. */
+  tilesHeading: string;
+  /** The headings of the verdicts: the rules that choose an answer from the tiles. */
+  rules: string[];
   bars: WallBar[];
 }
 
@@ -53,9 +61,20 @@ interface Outcome {
   matches(task: TaskTally): boolean;
   /** It has no bar while no task matches. */
   isOptional?: boolean;
+  isCause?: boolean;
+}
+
+/** How a wall sorts tasks, and how it draws a typical one. */
+interface WallDesign {
+  outcomes: readonly Outcome[];
+  tilesHeading: string;
+  toTiles(task: TaskTally): WallTile[];
+  /** By heading, whether a rule solves the task. */
+  rules: Record<string, (task: TaskTally) => boolean>;
 }
 
 const isSolved = (task: TaskTally): boolean => task.isSolved;
+const winsVote = (task: TaskTally): boolean => task.winsVote;
 const OTHER_FAILURES: Outcome = {
   label: 'other failures',
   tone: 'soft',
@@ -69,15 +88,16 @@ const VOTE_OUTCOMES: readonly Outcome[] = [
     label: 'won by a shared mistake',
     tone: 'wrong',
     matches: (task) => !task.winsVote && task.mistakes[0] > 1,
+    isCause: true,
   },
   OTHER_FAILURES,
 ];
 
 const CHECK_OUTCOMES: readonly Outcome[] = [
-  { label: 'solved by a vote too', tone: 'soft', matches: (task) => task.isSolved && task.winsVote },
-  { label: 'solved only by the checker', tone: 'right', matches: isSolved },
+  { label: 'solved by both', tone: 'soft', matches: (task) => task.isSolved && task.winsVote },
+  { label: 'by the checker only', tone: 'right', matches: isSolved, isCause: true },
   { label: 'missed by the checker', tone: 'wrong', matches: (task) => task.right > 0, isOptional: true },
-  { label: 'without a right answer', tone: 'wrong', matches: () => true },
+  { label: 'had no right answer', tone: 'wrong', matches: () => true },
 ];
 
 const DEBATE_OUTCOMES: readonly Outcome[] = [
@@ -91,7 +111,7 @@ const DEBATE_OUTCOMES: readonly Outcome[] = [
 
 const HANDOFF_OUTCOMES: readonly Outcome[] = [
   { label: 'solved', tone: 'right', matches: isSolved },
-  { label: 'lost at a handoff', tone: 'wrong', matches: (task) => task.isLostAtHandoff },
+  { label: 'lost at a handoff', tone: 'wrong', matches: (task) => task.isLostAtHandoff, isCause: true },
   OTHER_FAILURES,
 ];
 
@@ -108,23 +128,26 @@ function findTypical(tasks: readonly TaskTally[]): TaskTally | undefined {
   return least(tasks, (task) => sum(traits, (trait, i) => Math.abs(trait(task) - means[i])));
 }
 
-/** A bar for each outcome. The commonest has the full length. */
+/** A wall with a bar for each outcome. The commonest has the full length. */
 function countOutcomes(
-  tasks: readonly TaskTally[],
-  outcomes: readonly Outcome[],
-  toTiles: (task: TaskTally) => WallTile[],
-): WallBar[] {
+  { name, tasks }: WallRow,
+  { outcomes, tilesHeading, toTiles, rules }: WallDesign,
+): Wall {
   const outcomeOf = (task: TaskTally): Outcome | undefined => outcomes.find((one) => one.matches(task));
   const groups = outcomes
     .map((outcome) => ({ ...outcome, members: tasks.filter((task) => outcomeOf(task) === outcome) }))
     .filter(({ members, isOptional }) => members.length > 0 || !isOptional);
   const longest = max(groups, ({ members }) => members.length) || 1;
-  return groups.map(({ label, tone, members }) => {
+  const bars = groups.map(({ label, tone, isCause, members }): WallBar => {
+    const bar = { value: formatNumber(members.length), label, tone, share: members.length / longest };
     // Failures for mixed reasons have no typical task.
     const typical = label === OTHER_FAILURES.label ? undefined : findTypical(members);
-    const value = formatNumber(members.length);
-    return { value, label, tone, share: members.length / longest, tiles: typical ? toTiles(typical) : [] };
+    if (!typical) return { ...bar, tiles: [], verdicts: [] };
+    const verdicts = Object.values(rules).map((solves) => solves(typical));
+    return { ...bar, tiles: toTiles(typical), verdicts, isCause };
   });
+  const title = `${name}: ${formatCount(tasks.length, 'task')}`;
+  return { title, subtitle: 'by outcome', tilesHeading, rules: Object.keys(rules), bars };
 }
 
 /** The answers before any debate: the right ones, the commonest mistake if agents share it, and the rest. */
@@ -141,29 +164,31 @@ function listAnswers({ right, mistakes }: TaskTally, agents: number): WallTile[]
     .flatMap((block) => (agents > MAX_TILES ? block : range(block.size).map(() => ({ ...block, size: 1 }))));
 }
 
-function buildAnswerWall({ name, replay: { agents, rule }, tasks }: WallRow): Wall {
-  const outcomes = rule === 'check' ? CHECK_OUTCOMES : VOTE_OUTCOMES;
-  return {
-    title: `${name}: ${formatCount(tasks.length, 'task')}`,
-    subtitle: 'by outcome, with typical answers',
-    bars: countOutcomes(tasks, outcomes, (task) => listAnswers(task, agents)),
+function buildAnswerWall(row: WallRow): Wall {
+  const { agents, rule } = row.replay;
+  const answers = {
+    tilesHeading: 'Typical answers',
+    toTiles: (task: TaskTally) => listAnswers(task, agents),
   };
+  if (rule === 'check')
+    return countOutcomes(row, {
+      ...answers,
+      outcomes: CHECK_OUTCOMES,
+      rules: { Vote: winsVote, Checker: isSolved },
+    });
+  if (rule !== 'debate')
+    return countOutcomes(row, { ...answers, outcomes: VOTE_OUTCOMES, rules: { Vote: isSolved } });
+  const wall = countOutcomes(row, {
+    ...answers,
+    outcomes: DEBATE_OUTCOMES,
+    rules: { Vote: winsVote, Debate: isSolved },
+  });
+  const unchanged = row.tasks.filter((task) => isSolved(task) === winsVote(task));
+  return { ...wall, subtitle: `${formatNumber(unchanged.length)} of them unchanged` };
 }
 
-function buildDebateWall({ name, replay: { agents }, tasks }: WallRow): Wall {
-  const toTiles = (task: TaskTally): WallTile[] => [
-    ...listAnswers(task, agents),
-    ARROW,
-    { state: task.isSolved ? 'right' : 'wrong', size: 1 },
-  ];
-  return {
-    title: `${name}: majorities overturned`,
-    subtitle: `in ${formatCount(tasks.length, 'task')}`,
-    bars: countOutcomes(tasks, DEBATE_OUTCOMES, toTiles),
-  };
-}
-
-function buildHandoffWall({ name, replay: { steps, attempts }, tasks }: WallRow): Wall {
+function buildHandoffWall(row: WallRow): Wall {
+  const { steps, attempts } = row.replay;
   const authors = steps.map((_, step) => attempts.find((attempt) => attempt.step === step)?.agent);
   const followsHandoff = (step: number): boolean =>
     step > 0 && authors[step] !== undefined && authors[step] !== authors[step - 1];
@@ -172,11 +197,8 @@ function buildHandoffWall({ name, replay: { steps, attempts }, tasks }: WallRow)
       const tile = { state, size: 1, text: state === 'wrong' ? undefined : String(step + 1) };
       return followsHandoff(step) ? [ARROW, tile] : [tile];
     });
-  return {
-    title: `${name}: ${formatCount(tasks.length, 'task')}`,
-    subtitle: 'by outcome; an arrow is a handoff',
-    bars: countOutcomes(tasks, HANDOFF_OUTCOMES, toTiles),
-  };
+  const tilesHeading = 'Typical task; → is a handoff';
+  return countOutcomes(row, { outcomes: HANDOFF_OUTCOMES, tilesHeading, toTiles, rules: {} });
 }
 
 function describeAuthors(expertShare: number): string {
@@ -196,10 +218,11 @@ function buildSkillWall(rows: readonly WallRow[]): Wall {
       tone: 'right',
       share,
       tiles: typicalParts.map(({ state }) => ({ state, size: 1 })),
+      verdicts: [],
     };
   });
-  const subtitle = `with a typical task, which needs all ${rows[0].replay.steps.length}`;
-  return { title: 'Parts right', subtitle, bars };
+  const subtitle = `a task needs all ${rows[0].replay.steps.length}`;
+  return { title: 'Parts right', subtitle, tilesHeading: 'Typical task', rules: [], bars };
 }
 
 /** The picture follows from the first team's design, never from an outcome. Some designs have none. */
@@ -215,6 +238,6 @@ export function buildWall(rows: readonly WallRow[]): Wall | undefined {
     return specialties && rule === undefined ? buildSkillWall(skilled) : undefined;
   }
   if (links !== undefined) return undefined;
-  if (rule === 'debate') return buildDebateWall(first);
-  return rule === 'vote' || rule === 'lead' || rule === 'check' ? buildAnswerWall(first) : undefined;
+  const choosesAnswer = rule === 'vote' || rule === 'lead' || rule === 'check' || rule === 'debate';
+  return choosesAnswer ? buildAnswerWall(first) : undefined;
 }
