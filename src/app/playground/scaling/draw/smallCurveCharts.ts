@@ -275,7 +275,7 @@ function interpolate(
   return logY ? Math.exp(value) : value;
 }
 
-function subtitleOf({ setup, hasStage }: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
+function subtitleOf({ state, setup, hasStage }: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
   if (hasStage && !isLowerBetter) {
     const pluralNoun = subjectOf(setup).formatSize(2).slice('2 '.length);
     return setup.axis.path === 'agents' ? `with more ${pluralNoun}` : undefined;
@@ -283,6 +283,7 @@ function subtitleOf({ setup, hasStage }: ChartInputs, { isLowerBetter }: Plotted
   const remarks: string[] = [];
   // This explains why a point can differ from the live figure, which is that of one moment.
   if (!hasStage && setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
+  if (isBeyondCurve(setup, state.document.scenario.agents)) remarks.push('last point: one run');
   if (isLowerBetter) remarks.push('lower is better');
   return remarks.join('; ');
 }
