@@ -77,7 +77,7 @@ it('a debate’s two bars differ by what it gained over a vote on its first answ
   const [won, lost] = bars.map(({ value }) => Number(value));
   expect(Math.min(won, lost)).toBeGreaterThan(0);
   expect(won - lost).toBe(countSolved(row) - row.tasks.filter(({ winsVote }) => winsVote).length);
-  expect(buildWall([row])?.subtitle).toBe(`${TASKS - won - lost} of them unchanged`);
+  expect(buildWall([row])?.subtitle).toBe(`of one seed; ${TASKS - won - lost} unchanged`);
   expect(bars[0].share / bars[1].share).toBeCloseTo(won / lost);
 });
 

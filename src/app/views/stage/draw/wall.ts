@@ -45,6 +45,8 @@ export interface Wall {
   /** The headings of the verdicts: the rules that choose an answer from the tiles. */
   rules: string[];
   bars: WallBar[];
+  /** Whether it takes half of the height. Debates and specialists need that height on the stage. */
+  isLarge: boolean;
 }
 
 /** A row of the stage: the task that it replays, and the tasks up to that one. */
@@ -147,7 +149,14 @@ function countOutcomes(
     return { ...bar, tiles: toTiles(typical), verdicts, isCause };
   });
   const title = `${name}: ${formatCount(tasks.length, 'task')}`;
-  return { title, subtitle: 'by outcome', tilesHeading, rules: Object.keys(rules), bars };
+  return {
+    title,
+    subtitle: 'of one seed, by outcome',
+    tilesHeading,
+    rules: Object.keys(rules),
+    bars,
+    isLarge: true,
+  };
 }
 
 /** The answers before any debate: the right ones, the commonest mistake if agents share it, and the rest. */
@@ -184,7 +193,7 @@ function buildAnswerWall(row: WallRow): Wall {
     rules: { Vote: winsVote, Debate: isSolved },
   });
   const unchanged = row.tasks.filter((task) => isSolved(task) === winsVote(task));
-  return { ...wall, subtitle: `${formatNumber(unchanged.length)} of them unchanged` };
+  return { ...wall, subtitle: `of one seed; ${formatNumber(unchanged.length)} unchanged`, isLarge: false };
 }
 
 function buildHandoffWall(row: WallRow): Wall {
@@ -222,7 +231,7 @@ function buildSkillWall(rows: readonly WallRow[]): Wall {
     };
   });
   const subtitle = `a task needs all ${rows[0].replay.steps.length}`;
-  return { title: 'Parts right', subtitle, tilesHeading: 'Typical task', rules: [], bars };
+  return { title: 'Parts right', subtitle, tilesHeading: 'Typical task', rules: [], bars, isLarge: false };
 }
 
 /** The picture follows from the first team's design, never from an outcome. Some designs have none. */
