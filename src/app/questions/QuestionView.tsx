@@ -134,13 +134,14 @@ function useResults(design: string | undefined): Results {
 function Layout({
   design,
   views = allViews,
-  controls: named,
+  controls: requestedControls,
   shortcuts = true,
 }: QuestionViewProps): ReactNode {
   const [state] = useQuestion();
   const { question, setting, isRevealed } = state;
   const { measuring, comparison, plotted, headline } = useResults(design);
   const [{ provisional }] = measuring.results;
+  // A tab that is not offered gives way to the first that is, once the reader has guessed.
   const view = views.includes(state.view) || !isRevealed ? state.view : (views[0] ?? state.view);
   const [menuSlots, menuSlotRefs] = useSlots(emptyViewMenu);
   const usesTeamModel = question.topic === 'LLM agent teams' && question.scenario.environment.id === 'tasks';
@@ -151,14 +152,17 @@ function Layout({
   );
   const isPresenting = useStore(presentingStore);
   const mainControls = [...question.parameters.map(({ id }) => id), question.axis.path, 'design'];
-  const controls = named ?? (isPresenting ? mainControls : undefined);
+  // Undefined means every control, and with them the dialogs and editing.
+  const controls = requestedControls ?? (isPresenting ? mainControls : undefined);
   // A slide has one picture, so the Curve takes the place of the run beside it.
   const hasIllustration = view === 'curve' && views.includes('run') && !(isPresenting && isRevealed);
+  // The name of a recorded log that illustrates the question in place of a simulated run.
   const log = hasIllustration ? question.run.recording : undefined;
   // The Run tab plays all designs. Beside the Curve, the selected one plays unless a recorded log takes its place.
   const illustrationScope = hasIllustration && !log ? 'selected' : null;
   const scope = view === 'run' ? 'all' : illustrationScope;
-  const session = useRuns(scope, measuring.progress < 1 && !measuring.isStopped);
+  const isMeasuring = measuring.progress < 1 && !measuring.isStopped;
+  const session = useRuns(scope, isMeasuring);
   const showsRuns = scope !== null && session !== null;
 
   return (

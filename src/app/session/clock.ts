@@ -55,6 +55,7 @@ export class PlaybackClock {
   /** The runs that are attached. */
   sources: readonly RunSource[] = [];
   private frameRequested = false;
+  /** The timestamp of the last frame of playback, in milliseconds. Null makes the next frame take no time. */
   private lastFrameAt: number | null = null;
   /** Real seconds since `status` was updated. */
   private sinceStatus = 0;
@@ -64,6 +65,7 @@ export class PlaybackClock {
   private measured = { real: 0, simulated: 0 };
   /** See `takeSteps`. */
   private ownStep: ((direction: 1 | -1) => Promise<void>) | null = null;
+  /** Settles when the last step has, so that quick key presses are taken one after another. */
   private stepping: Promise<void> = Promise.resolve();
 
   /** Adds a run and brings it to the clock's time. Returns a function that removes it. */
@@ -122,6 +124,7 @@ export class PlaybackClock {
     const arrivals = this.sources.map((source) => source.seek(this.time));
     if (isJump) this.jumps.notify();
     await Promise.all(arrivals);
+    // The runs may have turned out to end before that time.
     this.time = Math.min(this.time, this.finalTime);
     this.publish();
   }
@@ -172,7 +175,9 @@ export class PlaybackClock {
   private advance(seconds: number): void {
     const { pace, speed } = this.status.getState();
     const rate = pace * speed;
-    const lead = MAX_LEAD * Math.min(rate, Math.max(this.recentRate, pace * MIN_LEAD_SPEED));
+    // Rates are in simulated seconds per real second.
+    const leadRate = Math.min(rate, Math.max(this.recentRate, pace * MIN_LEAD_SPEED));
+    const lead = MAX_LEAD * leadRate;
     const limit = Math.min(...this.sources.map(({ readyUntil }) => readyUntil)) + lead;
     const elapsed = Math.max(0, Math.min(seconds * rate, limit - this.time));
     this.time = Math.min(this.time + elapsed, this.finalTime);
@@ -184,7 +189,7 @@ export class PlaybackClock {
   /** Records that a frame of `real` seconds played `simulated` seconds, and reports if playback is too slow. */
   private measureSpeed(real: number, simulated: number): void {
     const { pace, speed } = this.status.getState();
-    // An exponential moving average with a time constant of `MAX_FRAME`.
+    // Moves towards simulated ÷ real by the share real ÷ `MAX_FRAME`, in a form that allows `real` to be 0.
     this.recentRate += (simulated - this.recentRate * real) / Math.max(MAX_FRAME, real);
     this.measured.real += real;
     this.measured.simulated += simulated;

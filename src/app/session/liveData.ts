@@ -68,6 +68,7 @@ export class LiveData extends RunData {
   /** Where the simulation is. After a rewind, this is before `end`. */
   time = 0;
   private readonly windows: Map<TableName, TableWindow>;
+  /** Agent state, scenes and metrics at `time`. Null until an update has brought them. */
   private current: CurrentState | null = null;
 
   constructor(empty: Recording) {
@@ -131,11 +132,16 @@ export class LiveData extends RunData {
   }
 
   override metricAt(id: string, time: number): number {
+    // `current` has the values at `this.time`. They also hold later if the run has gone no further than that.
     const isCurrent = time === this.time || (time > this.time && this.time === this.end);
     if (!this.current || !isCurrent) return super.metricAt(id, time);
     return this.current.metrics[this.recording.metrics.findIndex((metric) => metric.id === id)] ?? NaN;
   }
 
+  /**
+   * Merges the tables' new rows into `next`, and updates the indices by time. `pending` rows are the messages in flight
+   * and the activities in progress, which every update replaces.
+   */
   private applyTables(next: Recording, update: SessionUpdate): void {
     for (const [name, table] of this.windows) {
       const pending = name === 'messages' || name === 'activities' ? update.pending?.[name] : undefined;

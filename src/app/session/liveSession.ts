@@ -64,6 +64,7 @@ export class LiveSession implements RunSource {
   private target: Target = { time: 0, playing: false, focus: 0 };
   /** How often the target's time has changed other than by playback. */
   private jumps = 0;
+  /** The time of the last event before `data.time`, as the worker reported it. */
   private previousEventTime = 0;
   private isClosed = false;
   /** Settles when the last queued request has. */
@@ -114,10 +115,12 @@ export class LiveSession implements RunSource {
     this.apply(update);
   }
 
+  /** Infinity once nothing more will be simulated, so that the clock does not wait for this run. */
   get readyUntil(): number {
     return this.isClosed || this.isAtEnd ? Infinity : this.data.time;
   }
 
+  /** Sets the target. Calls that overlap share one `followTarget`, which ends at the latest target. */
   seek(time: number, playing = false): Promise<void> {
     if (!playing && time !== this.target.time) this.jumps++;
     this.target = { ...this.target, time, playing };
@@ -128,6 +131,7 @@ export class LiveSession implements RunSource {
 
   async eventTime(time: number, direction: 1 | -1): Promise<number | null> {
     await this.seek(time);
+    // A run that ended before `time` has its last event at its end.
     if (direction < 0) return time > this.data.time ? this.data.time : this.previousEventTime;
     await this.enqueue(async () =>
       this.apply(await this.connection.call((service) => service.step(this.id))),
@@ -163,6 +167,7 @@ export class LiveSession implements RunSource {
       await this.enqueue(() => this.send(given));
       return;
     }
+    // A slider's commands are throttled: each joins the send that is scheduled for its path, and replaces its value.
     const path = command.path ?? '';
     const waiting = this.waitingSets.get(path) ?? { given, sent: this.sendLatestSet(path) };
     waiting.given = given;
@@ -283,12 +288,15 @@ export class LiveSession implements RunSource {
     return target;
   }
 
-  /** A command that had to wait follows playback, which spares a rewind. After a jump it keeps its own time. */
+  /**
+   * Brings the run to a command's time and applies it. If the clock has only played on since it was given, that is the
+   * clock's present time, which spares a rewind. If the user has jumped meanwhile, it is the time when it was given.
+   */
   private async send({ command, time, jumps }: GivenCommand): Promise<void> {
     const playedTime = this.target.time;
     const goal = (): number => (jumps === this.jumps ? playedTime : time);
     while (!this.isAt(goal())) await this.moveTowards({ ...this.target, time: goal() });
-    // The run may already have been at the target, so that nothing else would take it back there.
+    // After a jump, the run has left the clock's time for the command's. This queues its return.
     if (jumps !== this.jumps) this.seeking ??= this.followTarget();
     this.apply(await this.connection.call((service) => service.command(this.id, command)));
   }

@@ -39,7 +39,7 @@ export const describeKnownIds = (): string =>
 /** A document as read. Examples and questions have no revision, because they always use the current models. */
 type ReadDocument = LoadedDocument & { revision?: number };
 
-/** The revision of the models with which a document was saved. */
+/** The revision of the simulator's models when a document was saved. Defaults may have changed since. */
 function readRevision(json: unknown): number {
   const { models = 1 } = isObject(json) ? json : {};
   if (!wholeNumber.accepts(models)) throw invalidField('models', models, wholeNumber.expected);
@@ -65,6 +65,7 @@ function readLink(link: string): ReadDocument {
   if (example)
     return { document: { ...structuredClone(example.document), example: example.id }, notices: [] };
   const { name, query } = splitFragment(link);
+  // A link such as "playground?example=raft", whose example does not exist.
   if (name === 'playground') throw invalidField('example', query?.get('example'), `one of ${exampleIds()}`);
 
   const architecture = readArchitectureLink(fragment);
@@ -87,6 +88,7 @@ function readJson(json: unknown): LoadedDocument {
     }
     return readDocument(json);
   }
+  // A file saved from a question has the question's link as its `address`.
   if (typeof json.address === 'string') return readQuestionFile(json);
   if ('pinned' in json) return readDocument(json);
   if ('scenario' in json) return readVersion1(json);

@@ -1,4 +1,8 @@
-/** Turns question links, and files saved from a question, into documents. */
+/**
+ * Turns question links, and files saved from a question, into documents. A question compares designs, each a patch to
+ * its scenario, and a `setting` holds the reader's choices. A file has both the link (`address`) and the scenario that
+ * the link gave, so an edit by hand makes the two differ.
+ */
 import { catalog } from '../../engine/catalog.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import { type Scenario, single } from '../../engine/contract/scenario.ts';
@@ -21,7 +25,10 @@ import { findQuestion } from './questionLookup.ts';
 import { readDocument } from './readDocument.ts';
 import { FORMAT_VERSION } from './savedFile.ts';
 
-/** Parses a question link and replaces its text references by `texts`. Null if it names no question. */
+/**
+ * Parses a question link. In place of a long text, a link has a reference, which is looked up in `texts`. Null if it
+ * names no question.
+ */
 export function resolveQuestionLink(link: string, texts: readonly string[] = []): ParsedQuestionLink | null {
   const question = findQuestion(link, describe());
   if (!question) return null;
@@ -58,7 +65,10 @@ export function readQuestionLink(link: string): LoadedDocument | null {
   return { ...loaded, question: { link, texts: [], edited: false } };
 }
 
-/** Where a module of the question was replaced, its parameters were saved under the replacement's id. */
+/**
+ * Where the setting replaces a module of the question, a file can still have the original's parameters under the
+ * replacement's id. Drops those that the replacement does not accept.
+ */
 function dropLeftoverParameters(saved: Scenario, { question, setting }: QuestionState): Scenario {
   const scenario = { ...saved };
   const patch = settingPatch(question, setting);
@@ -138,12 +148,12 @@ function moveVotingEdit(
   { question, setting }: QuestionState,
   edits: JsonObject,
 ): { designs: Question['designs']; sharedEdits: JsonObject } {
-  const saved = selectedDesign(question, setting);
+  const savedDesign = selectedDesign(question, setting);
   const { 'architecture.voting': voting, ...otherEdits } = edits;
-  if (typeof voting !== 'string' || !('architecture.id' in saved.patch))
+  if (typeof voting !== 'string' || !('architecture.id' in savedDesign.patch))
     return { designs: question.designs, sharedEdits: edits };
-  const patch = { ...saved.patch, 'architecture.voting': voting };
-  const designs = question.designs.map((design) => (design === saved ? { ...design, patch } : design));
+  const patch = { ...savedDesign.patch, 'architecture.voting': voting };
+  const designs = question.designs.map((design) => (design === savedDesign ? { ...design, patch } : design));
   return { designs, sharedEdits: otherEdits };
 }
 
@@ -156,11 +166,12 @@ export function sourceQuestion({
   if (!state || !source.edited) return state ?? null;
 
   const { question, setting } = state;
-  const linked = scenarioOf(state);
-  const edits = editsBetween(linked, { ...document.scenario });
+  // The link's own changes and the file's edits both move into the question's scenario, where the edits win.
+  const edits = editsBetween(scenarioOf(state), { ...document.scenario });
+  // An edit of "network" covers "network.loss". The dots keep a name from matching a longer one.
   const isUnedited = (path: string): boolean =>
     !Object.keys(edits).some((edit) => `${path}.`.startsWith(`${edit}.`));
-  const changes = Object.entries(setting.changes ?? {}).filter(([path]) => isUnedited(path));
+  const linkChanges = Object.entries(setting.changes ?? {}).filter(([path]) => isUnedited(path));
   const values = Object.fromEntries(
     question.parameters.map(({ id, path }) => [
       id,
@@ -168,7 +179,10 @@ export function sourceQuestion({
     ]),
   );
   const { designs, sharedEdits } = moveVotingEdit(state, edits);
-  const edited = patched(question.scenario, { ...Object.fromEntries(changes), ...(sharedEdits as ByPath) });
+  const edited = patched(question.scenario, {
+    ...Object.fromEntries(linkChanges),
+    ...(sharedEdits as ByPath),
+  });
   // A round trip through JSON removes the fields that the edits set to undefined.
   const scenario: Scenario = JSON.parse(JSON.stringify(edited));
   return { question: { ...question, scenario, designs }, setting: { ...setting, values, changes: {} } };

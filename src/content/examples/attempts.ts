@@ -1,13 +1,17 @@
+/** Examples in which LLMs make several attempts at each task of a benchmark, and a strategy picks one answer. */
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { teamNetwork } from './teamSettings.ts';
 
 const benchmark = { id: 'attempts' };
-const code = { ...benchmark, preset: 'cruxeval' };
+const codeBenchmark = { ...benchmark, preset: 'cruxeval' };
+/** The sampling architecture, whose default strategy is a majority vote. */
 const vote = { id: 'sampling' };
-const ownNumbers = ['environment.accuracy', 'environment.correlation', 'environment.sameError'];
+/** These sliders appear when the user describes a model of their own in place of a preset. */
+const customModelControls = ['environment.accuracy', 'environment.correlation', 'environment.sameError'];
 const sliderRanges = { agents: [1, 128], 'environment.price': [0.01, 100] } as const;
-const ownModel = { offersEvaluation: true, conditionalControls: ownNumbers, sliderRanges };
+/** Lets the user enter their model's numbers, or import them from an evaluation. */
+const customModelOptions = { offersEvaluation: true, conditionalControls: customModelControls };
 const view = {
   main: 'stage',
   charts: ['environment.success', 'environment.cost'],
@@ -32,7 +36,8 @@ export const attemptExamples: Example[] = defineExamples([
     action: { set: { agents: 32 } },
     keywords:
       'self-consistency, majority vote, number of samples, voters, plateau, correlated errors, early stopping, GPQA',
-    ...ownModel,
+    ...customModelOptions,
+    sliderRanges,
     scenario: { agents: 8, network: teamNetwork, environment: benchmark, architecture: vote },
     label: 'Vote',
     pinned: { 'Stop at a lead of 3': { architecture: { ...vote, strategy: 'lead' } } },
@@ -54,7 +59,8 @@ export const attemptExamples: Example[] = defineExamples([
     action: { set: { 'architecture.testCatches': 0.5 } },
     keywords:
       'best of N, pass@k, verifier, unit tests, reward model, LLM judge, coverage, generation-verification gap',
-    ...ownModel,
+    ...customModelOptions,
+    sliderRanges,
     scenario: {
       agents: 5,
       network: teamNetwork,
@@ -86,14 +92,14 @@ export const attemptExamples: Example[] = defineExamples([
     },
     keywords:
       'cheap vs strong model, small model, large model, weak, expensive, cost, price, budget, cascade, routing, CRUXEval',
-    ...ownModel,
+    ...customModelOptions,
     // The cheap model stays the cheaper one.
     sliderRanges: { ...sliderRanges, 'environment.price': [0.01, 5], 'environment.strongPrice': [2, 100] },
-    conditionalControls: [...ownNumbers, 'environment.strongAccuracy'],
-    scenario: { agents: 10, network: teamNetwork, environment: code, architecture: vote },
+    conditionalControls: [...customModelControls, 'environment.strongAccuracy'],
+    scenario: { agents: 10, network: teamNetwork, environment: codeBenchmark, architecture: vote },
     label: 'Cheap vote',
     pinned: {
-      'Strong model': { agents: 1, environment: { ...code, model: 'strong' } },
+      'Strong model': { agents: 1, environment: { ...codeBenchmark, model: 'strong' } },
       Cascade: { agents: 3, architecture: { ...vote, strategy: 'cascade' } },
     },
     view: {
@@ -116,7 +122,8 @@ export const attemptExamples: Example[] = defineExamples([
     action: { set: { 'architecture.persuasion': 3 } },
     keywords:
       'multi-agent debate, discussion, deliberation, debate vs voting at equal cost, debate versus majority vote, compute-matched, same budget, MMLU, DyLAN',
-    ...ownModel,
+    ...customModelOptions,
+    sliderRanges,
     scenario: {
       agents: 3,
       network: teamNetwork,

@@ -1,6 +1,10 @@
 /**
  * Each example's result in one sentence. A sentence reports what its runs measure and names no cause, so that it
  * is true for any parameter values. It gives a ratio or a time where the figures change faster than one reads.
+ *
+ * A statement takes one `Reading` per run. `valuesOf` gives its callback the formatted values of two runs. `ratioOf`
+ * gives it `as`, a phrase such as "2.4 times as" or "about as", and `inverseRatioOf` swaps the runs first.
+ * `unlessShort` reports a shortage of samples in place of the statement.
  */
 import {
   describeAttempts,
@@ -37,6 +41,7 @@ const LATENCY = 'environment.sojourn';
 const QUEUEING = 'environment.latency-queueing';
 const ROUTE = 'environment.routeSteps';
 
+/** Begins a title in the grid's picture, which goes on with the length of the first episode. */
 const FIRST_TRIP = 'First trip: ';
 
 /** A smaller error is rounding noise, and would need an exponent. */
@@ -62,8 +67,8 @@ function describeElections(run: Reading): string {
   if (run.value(COMMITTED) === 0) return `After ${elections}, no command has been committed yet.`;
   const commands = count(run, COMMITTED, 'command');
   // A failed pre-vote is a timeout without an election, and an initial leader commits without one.
-  const isPlainRaft =
-    run.setting('protocol.preVote') === false && run.setting('protocol.leaderAtStart') === -1;
+  const startsLeaderless = run.setting('protocol.leaderAtStart') === -1;
+  const isPlainRaft = run.setting('protocol.preVote') === false && startsLeaderless;
   return isPlainRaft && run.value('protocol.elections') === 1
     ? `The first agent to time out won the election, and has committed ${commands}.`
     : `Finding a leader took ${elections} and ${run.text('protocol.leaderless')}; the agents have committed ${commands}.`;
@@ -106,6 +111,7 @@ function describeGroupSizes(...runs: Reading[]): string | undefined {
   const [small, large] = [bySize[0], bySize[bySize.length - 1]];
   const ratio = large.has(FULL_COVERAGE) && small.has(FULL_COVERAGE) && compare(FULL_COVERAGE, large, small);
   if (ratio) return `Reaching ${large.label} took ${ratio} long as reaching ${small.label}.`;
+  // Growth is exponential only until about half of the agents know.
   return large.has('environment.doubling') && large.value(COVERAGE) < 50
     ? `In the largest group, the number who know doubles about every ${large.text('environment.doubling')}.`
     : `After ${large.time}, the rumour had reached ${large.text(COVERAGE)} of the largest group.`;
@@ -153,7 +159,7 @@ export const unorderedStatements: Readonly<Partial<Record<string, ResultStatemen
   'large-gossip': describeGroupSizes,
 };
 
-/** By example. These take its runs in its own order, and are used only while all of their names are true. */
+/** By example. These take the runs in the example's order, and are used only while each has its original label. */
 export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>> = {
   'votes-level-off': describeAttempts('The vote', 'stopping at a lead'),
   'finding-and-choosing': describeChecker,
@@ -324,6 +330,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     ),
   ),
   manufacturing: (local, central) =>
+    // Each value is the percentage of steps done, so 200 means that both runs have finished.
     local.value('environment.operations') + central.value('environment.operations') === 200
       ? ratioOf(
           'environment.earliest-finish',

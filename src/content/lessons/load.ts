@@ -80,6 +80,7 @@ function checkExercise({ exercise, views }: WrittenStep, scenario: Scenario): vo
   if (problem !== null) throw new RangeError(problem);
 }
 
+/** `revision` is that of the simulator's models when the lesson was written. Changed defaults are reported. */
 function loadPlayground(
   step: WrittenStep,
   revision: number,
@@ -106,11 +107,11 @@ function checkQuestion(step: WrittenStep, link: string): void {
     questionEntries.map(({ id }) => id),
   );
   withContext('question', () => loadLink(link));
+  // Null for a question with a page of its own, which has no views, controls or designs to choose from.
   const controls = questionControls(link);
   requireKnown('views', step.views, controls ? questionViews : []);
   requireKnown('controls', step.controls, controls?.map(({ id }) => id) ?? []);
   if (step.design === undefined) return;
-  // A question with a page of its own has no controls, and no designs to choose from.
   const designs = (controls && findQuestion(link, [])?.designs) ?? [];
   requireKnown(
     'design',

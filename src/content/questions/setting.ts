@@ -52,7 +52,7 @@ export function presetSettings(question: Question): Setting[] {
   );
 }
 
-/** The designs that run at an axis value. */
+/** The designs that run at an axis value. At `baselineAt`, such as one agent, the baselines run in their place. */
 export function designsAt(question: Question, at: number): readonly Design[] {
   return at === question.axis.baselineAt ? (question.baselines ?? []) : allDesigns(question);
 }
@@ -64,6 +64,7 @@ export function selectedDesign(question: Question, { at, design }: Setting): Des
 
 /** Drops the changes to parameters that only another design's module has. */
 function supportedChanges(question: Question, design: Design, changes: Patch, catalog: Catalog): Patch {
+  // Whether, in a design, the module that owns a path such as "architecture.voting" has that parameter.
   const supports = ({ patch }: Design, path: string): boolean => {
     const keys = path.split('.');
     const key = keys.pop() ?? '';
@@ -79,7 +80,10 @@ function supportedChanges(question: Question, design: Design, changes: Patch, ca
   );
 }
 
-/** Renumbers mitigations without gaps: an added one follows those that only some designs have. */
+/**
+ * Renumbers mitigations without gaps. One that the reader adds is numbered after those of every design, so in a design
+ * that has none, "remedies.1" must become "remedies.0".
+ */
 function closeMitigationGaps(scenario: Scenario, patch: Patch): Patch {
   const indexOf = (path: string) => Number(/^remedies\.(\d+)\./.exec(path)?.[1]);
   const used = [
@@ -102,14 +106,14 @@ export function designPatch(
   setting: Setting,
   catalog: Catalog = [],
 ): Patch {
-  // Where two parameters set the same path, the first one wins.
-  const linked = question.parameters.toReversed().flatMap((parameter) => {
+  // A parameter's chosen option may bring a patch for this design. Where two set one path, the first parameter wins.
+  const optionPatches = question.parameters.toReversed().flatMap((parameter) => {
     const option = acceptedOptions(parameter).find(({ value }) => value === setting.values[parameter.id]);
     return Object.entries(option?.patches?.[design.id] ?? {});
   });
   const changes = supportedChanges(question, design, setting.changes ?? {}, catalog);
   return closeMitigationGaps(question.scenario, {
-    ...Object.fromEntries(linked),
+    ...Object.fromEntries(optionPatches),
     ...changes,
     ...design.patch,
   });

@@ -22,12 +22,14 @@ export interface NodeField {
   text: string;
   /** The unit, and the terms that a law adds to the number. */
   suffix: string;
+  /** The value was neither measured nor given by the user. Setting it ends that. */
   isAssumed: boolean;
   /** The workflow with this field set. Throws a RangeError if the text is not a value that it can have. */
   set(text: string): Workflow;
 }
 
 interface FieldSpec {
+  /** The name under which the node's `assumed` lists this field. */
   key: AssumableField;
   label: string;
   value: number | string;
@@ -143,7 +145,7 @@ function readChange(
   const typed = text.trim().toLowerCase();
   if (typed === word?.text) return word.change;
   if (key === 'seconds')
-    // The field shows seconds, so a bare number is never milliseconds.
+    // A bare number takes the unit in which the last argument is displayed. 1 makes that seconds, as the field shows.
     return change(withContext(label, () => parseQuantity(typed, { min, max, unit: 's' }, 1)));
   // Accepts a typographic minus, a percent sign at the end and commas between thousands.
   const digits = typed
@@ -159,6 +161,7 @@ function readChange(
 /** `failureRate` is the scenario's, which applies to a node without its own. */
 export function listNodeFields(workflow: Workflow, name: string, failureRate: number): NodeField[] {
   const { assumed = [], ...node } = workflow.nodes[name];
+  // The start and an instant node make no call, so they have only their branches.
   const isWork = name !== START && !node.instant;
   const specs = [...(isWork ? callFields(node, failureRate) : []), ...branchFields(node.next ?? [])];
   return specs.map((spec) => {

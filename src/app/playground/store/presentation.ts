@@ -31,7 +31,7 @@ export const agentChartId = (channel: { id: string }): string => AGENTS_PREFIX +
 
 export const metricOfChart = (chart: string): string => chart.replace(RATE_PREFIX, '');
 
-/** What a chart plots for one run. 0 is the current run. */
+/** What a chart plots for one run: 0 is the current run and 1 the first pinned one, which may name its own metric. */
 export const chartOfRun = ({ pinned }: PlaygroundDocument, run: number, chart: string): string =>
   pinned[run - 1]?.chartAliases?.[chart] ?? chart;
 
@@ -96,8 +96,8 @@ export const hasStage = (catalog: Catalog, scenario: Scenario): boolean =>
 export function comparedPicture(catalog: Catalog, document: PlaygroundDocument): ComparedPicture {
   const { scenario, view } = document;
   const { main, compared } = exampleOf(document)?.document.view ?? {};
-  const own = main === 'environment' || main === 'sequence' ? main : compared;
-  const chosen = view.compared ?? own;
+  const examplePicture = main === 'environment' || main === 'sequence' ? main : compared;
+  const chosen = view.compared ?? examplePicture;
   return chosen && (chosen !== 'stage' || hasStage(catalog, scenario))
     ? chosen
     : defaultPicture(catalog, scenario);
@@ -136,6 +136,7 @@ export function findExampleRuns(catalog: Catalog, document: PlaygroundDocument):
 function titleFromModules(catalog: Catalog, document: PlaygroundDocument): string {
   const { scenario, view } = document;
   const subject = shownFamily(document);
+  // If the user chose a module of another family, such as a topology, what runs on it is named second.
   const usualSubject = subjectOf(scenario);
   const usualSetting = subject === 'protocol' ? 'topology' : 'environment';
   const setting = subject === usualSubject ? usualSetting : usualSubject;
@@ -180,7 +181,7 @@ export function leadingControls(module: ScenarioModule, count: number): string[]
 export function controlsOf(catalog: Catalog, { scenario, view }: PlaygroundDocument): readonly string[] {
   if (view.controls) return view.controls;
   const subject = subjectOf(scenario);
-  // The number of sliders for each module family.
+  // The number of sliders for each module family. If the subject is the environment, its 3 replaces the 2.
   const counts: Record<string, number> = {
     [subject === 'protocol' ? 'network' : 'environment']: 2,
     [subject]: 3,
@@ -209,15 +210,17 @@ const MESSAGE_RATE = `${RATE_PREFIX}world.sent`;
 
 /** Two charts: those that the profile names, or else the modules' primary metrics, and the message rate if needed. */
 export function defaultCharts(catalog: Catalog, scenario: Scenario): string[] {
+  // A metric with `axis` counts episodes or rounds, and serves only as an x-axis.
   const primaryOf = (family: string): string[] =>
     (describeFamily(catalog, scenario, family)?.metrics ?? [])
       .filter(({ primary, axis }) => primary && !axis)
       .map(({ id }) => `${family}.${id}`);
   const subject = subjectOf(scenario);
-  const first = subject === 'protocol' ? 'protocol' : 'environment';
-  const [leading, ...others] = [first, 'environment', subject].flatMap(primaryOf);
-  // A team that takes over an industry's work bypasses its queues, so the team's own effort comes second.
-  const candidates = profileOf(finderOf(catalog), scenario, first).charts ?? [
+  const leadingFamily = subject === 'protocol' ? 'protocol' : 'environment';
+  const [leading, ...others] = [leadingFamily, 'environment', subject].flatMap(primaryOf);
+  // The agents' turns come second: an environment's other metrics may be about queues that an architecture bypasses.
+  // Without an architecture, `hasChart` drops them.
+  const candidates = profileOf(finderOf(catalog), scenario, leadingFamily).charts ?? [
     leading ?? MESSAGE_RATE,
     'architecture.agentTurns',
     ...others,

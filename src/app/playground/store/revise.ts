@@ -1,6 +1,6 @@
 /**
  * Adapts a document to a changed scenario: its sliders, charts, pinned runs, label and example follow where they
- * can.
+ * can. Throughout, `document` still holds the old scenario, and the parameter `scenario` is the new one.
  */
 import {
   type PlaygroundDocument,
@@ -35,6 +35,7 @@ function reviseControls(catalog: Catalog, document: PlaygroundDocument, scenario
   const controls = controlsOf(catalog, document);
   const previous = modulesOf(catalog, document.scenario);
   const paths = modulesOf(catalog, scenario).flatMap((module) => {
+    // A module that remains may have moved, as from "faults.1" to "faults.0", and its sliders move with it.
     const same = counterpart(module, previous);
     const oldPath = same?.path ?? module.path;
     const kept = controls
@@ -73,12 +74,14 @@ function withSecondChart(
  */
 function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Scenario): ViewSettings {
   const before = document.scenario;
+  // `measured` is the user's imported data. It stays, except with another environment if it records the old one.
   const { main, measured } = document.view;
   if (scenario.environment.id !== before.environment.id)
     return {
       main: main === 'scaling' ? main : defaultPicture(catalog, scenario),
       ...(measured && !recordsScenario(measured) && { measured }),
     };
+  // The run restarts, so its time and selected agent are dropped.
   const { time: _time, agent: _agent, ...view } = document.view;
   view.controls = reviseControls(catalog, document, scenario);
   if (scenario.topology.id !== before.topology.id) delete view.layout;
@@ -104,10 +107,10 @@ function reviseView(catalog: Catalog, document: PlaygroundDocument, scenario: Sc
 /** An example's text still holds after parameters change or faults are added, but not once one of its modules is gone. */
 function keepsModules(document: PlaygroundDocument, after: Scenario): boolean {
   const before = document.scenario;
-  const isFree = (family: string): boolean =>
+  const mayChange = (family: string): boolean =>
     family === 'network' || (family === 'architecture' && offersDesign(document, after.architecture?.id));
   return (
-    single.every((family) => isFree(family) || before[family]?.id === after[family]?.id) &&
+    single.every((family) => mayChange(family) || before[family]?.id === after[family]?.id) &&
     several.every((family) =>
       (before[family] ?? []).every(({ id }) => after[family]?.some((choice) => choice.id === id)),
     )
@@ -135,6 +138,7 @@ export function reviseDocument(
     ? labelAfterChange(catalog, document.label, document.scenario, scenario)
     : undefined;
   const revised = { example: document.example, label: document.label, scenario, commands, pinned, view };
+  // The revised document is also the run to be labelled. An example's own label comes before `label`.
   return { ...revised, label: reviseLabel(catalog, revised, revised, label) };
 }
 

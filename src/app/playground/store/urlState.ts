@@ -45,6 +45,7 @@ function savePlayback({ clock, state }: PlaygroundController): SavedPlayback {
 async function resume(controller: PlaygroundController, saved: SavedPlayback | null): Promise<void> {
   const { session, document, catalog } = controller.state;
   if (session) return;
+  // The catalog is empty until the first document has been opened.
   const isFirstVisit = catalog.length === 0;
   await controller.open(isFirstVisit ? defaultExample.document : document, saved?.options);
   if (saved && controller.state.document === document) controller.clock.setSpeed(saved.speed);
@@ -85,7 +86,7 @@ export class UrlState {
   async read(hash: string): Promise<void> {
     const { query } = splitFragment(hash);
     const module = query?.get('module');
-    // An earlier address may still be opening. An edit that is under way continues.
+    // `beginRequest` cancels whatever is opening. That is wanted for an earlier address, but not for an edit.
     if (this.isReading) this.controller.beginRequest();
     this.latestRead.abort();
     this.latestRead = new AbortController();
@@ -102,6 +103,7 @@ export class UrlState {
       this.writtenDocument = hasEarlierWork ? null : this.controller.state.document;
       showError(`The link could not be opened. ${errorText(error)}`);
     }
+    // `opened` is the document as it was before any edit.
     this.entryOrigin = this.controller.state.opened;
     this.isReading = false;
     await this.write();
@@ -192,6 +194,7 @@ export class UrlState {
     this.writtenDocument = document;
     // If the code that compresses a link cannot be loaded, the document is stored like one that is too large.
     const link = await linkOf(document).catch(() => null);
+    // A later write or read has taken over while the link was being made.
     if (document !== this.writtenDocument) return;
     const isReturning = !this.isWatching && sectionOf(location.hash) === 'playground';
     if (this.isReading || isReturning) {

@@ -1,3 +1,7 @@
+/**
+ * Draws a trace as bars over time. An agent, or participant, has one or more rows. `replay.bars` holds parallel arrays
+ * that are indexed by bar, in which each row is a range in time order. `TRACE_STYLES` is indexed by a bar's kind.
+ */
 import { formatDuration } from '../../../traces/display.ts';
 import { barKinds } from '../../../traces/replay/bars.ts';
 import type { Replay } from '../../../traces/replay/replay.ts';
@@ -29,7 +33,7 @@ export interface TimelineMarks {
   agent: number;
   /** By bar: 1 if it belongs to the chosen finding. The others are dimmed. */
   highlighted: Uint8Array | null;
-  /** For a replay: where the recording ended, and the seconds saved. */
+  /** If the timeline shows a what-if replay: when the original trace ended, and the seconds that the replay saves. */
   recorded?: { end: number; saved: number };
 }
 
@@ -61,6 +65,7 @@ interface Extent {
 /** The widest part of a bar that no error cross covers. `crosses` is in ascending order. */
 function widestGap({ left, right }: Extent, crosses: readonly number[]): Extent {
   const inside = crosses.filter((x) => x > left - CROSS_RADIUS && x < right + CROSS_RADIUS);
+  // A gap starts at the bar's left end or after a cross, and ends before the next cross or at the bar's right end.
   return [left, ...inside.map((x) => x + CROSS_RADIUS)]
     .map((start, index) => ({
       left: start,
@@ -158,7 +163,7 @@ function drawErrors(
   }
 }
 
-/** Shades the time that a replay saves, and marks the end of its recording. */
+/** Shades the time from the end of a what-if replay to that of the original trace, which gets a dashed line. */
 function drawSaving(
   surface: Surface,
   { replay, plot, scale }: TimelineFrame,

@@ -15,6 +15,7 @@ const MAX_SOURCES = 6;
 /** One import, such as a file or a folder, with the list of its traces and the worker that holds them. */
 export interface TraceSource extends TraceListing {
   connection: TraceConnection;
+  /** The user's files, a live stream, or one of the bundled examples. */
   origin: 'file' | 'live' | ExampleId;
   /** Set if the import was a single file. */
   fileName?: string;
@@ -110,6 +111,7 @@ function addSources(added: readonly TraceSource[]): void {
   library.setState({ sources: sources.filter((source) => !unused.includes(source)) });
 }
 
+/** Performs an import. It starts workers through `connect`, so that cancelling ends them, and returns what to show. */
 type Loader = (connect: () => TraceConnection) => Promise<{ sources: TraceSource[]; traces: ShownTrace[] }>;
 
 /** Shows the traces that an import has opened. Without any, the user chooses one from its list. */
@@ -136,10 +138,11 @@ async function load(label: string, loader: Loader): Promise<void> {
     // The import has succeeded, so a later abort must not close its workers.
     pending = new AbortController();
     addSources(sources);
-    const { choosing } = library.getState();
+    // Read before `showLoaded` resets it. The sample stays if the user's file is to be compared with it.
+    const isComparing = library.getState().choosing === 'compare';
     showLoaded(traces);
     if (sample && sources.some(({ origin }) => origin === 'file')) {
-      if (choosing !== 'compare') closeSource(sample);
+      if (!isComparing) closeSource(sample);
       sample = undefined;
     }
   } catch (error) {
@@ -167,6 +170,7 @@ export async function identifyAgents({ connection }: TraceSource, key?: string):
         source && trace.source.connection === connection ? fetchTrace(source, trace.id) : trace,
       ),
     );
+    // The user may have opened another trace meanwhile.
     if (library.getState().shown === shown) library.setState({ shown: reloaded });
   } catch (error) {
     reportError(error);

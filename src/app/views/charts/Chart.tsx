@@ -48,6 +48,7 @@ export interface ChartProps extends ChartSpec, FigureProps {
   name?: string;
 }
 
+/** Converts a layout from drawing units, each of which is `scale` CSS pixels. */
 function geometryOf({ x, y, plot }: ChartLayout, scale: number): ChartGeometry {
   const toPixels = (axis: Scale): Scale => axis.copy().range(axis.range().map((end) => end * scale));
   return {
@@ -153,6 +154,7 @@ export function Chart(props: ChartProps): ReactNode {
     if (event.key === 'Enter' && cursorPosition) select(cursor);
     if (event.key === 'Escape') setCursor(null);
     const next = movePoint(layout, cursor ?? props.selected ?? null, event.key);
+    // The key does not move the cursor, or there is no point to move to.
     if (!next || next.index < 0) return;
     event.preventDefault();
     event.stopPropagation();
@@ -191,6 +193,7 @@ export function Chart(props: ChartProps): ReactNode {
           zoomDrag.move(event);
         }}
         onLostPointerCapture={zoomDrag.finish}
+        // A finger leaves as soon as it is lifted, so its tooltip stays.
         onPointerLeave={(event) => event.pointerType !== 'touch' && setCursor(null)}
         onBlur={() => setCursor(null)}
         onClick={onClick}

@@ -60,6 +60,7 @@ const formatCell = (value: string | number, unit?: string): string =>
 function useInspection({ source, clock, selection }: RunInspectorProps): Inspection | null {
   const [inspection, setInspection] = useState<Inspection | null>(null);
   useEffect(() => {
+    // A link needs no request: `inspectLink` reads it from the run's data.
     if (selection.kind === 'edge') return;
     let isActive = true;
     let shownState = '';
@@ -190,6 +191,7 @@ function listOffers(
   return inspection?.actions?.filter(({ sets }) => !sets || onRestartWith) ?? [];
 }
 
+/** `sets` is the path of a parameter that takes the agent's number. `injects` stands for the `inject` command. */
 function applyOffer(props: RunInspectorProps, { id, sets, injects }: ActionOffer, value?: Value): void {
   const { selection, onCommand, onRestartWith } = props;
   if (selection.kind !== 'agent') return;

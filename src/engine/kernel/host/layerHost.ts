@@ -24,6 +24,7 @@ import type { WorldContext } from '../worldContext.ts';
 
 /** The protocol is always the first layer. */
 const PROTOCOL_LAYER = 0;
+const ONE_HOP = 1;
 
 /**
  * Implements `Host`, through which a module reaches the simulation, for one layer (one module instance). Most
@@ -34,11 +35,12 @@ export class LayerHost implements Host {
   readonly graph: Graph;
   protected readonly layer: Layer;
   protected readonly world: WorldContext;
-  /** True if messages go straight to the network, which allows bulk sends. */
+  /** True if messages go straight to the network, which allows bulk sends. `MitigatedHost` sets it to false. */
   protected readonly isDirect: boolean = true;
   /** Looked up on first use, when all layers exist. */
   private taskHandler: Layer | undefined = undefined;
   private answerHandlers: readonly Layer[] | undefined = undefined;
+  /** Undefined until first use, and null if the scenario has none. */
   private boundPlay: Play | null | undefined;
   private boundTraining: Training | null | undefined = undefined;
 
@@ -96,10 +98,11 @@ export class LayerHost implements Host {
   }
 
   send(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
-    this.world.wire.send(this.layer.index, from, to, kind, value, payload, bytes, 1);
+    this.world.wire.send(this.layer.index, from, to, kind, value, payload, bytes, ONE_HOP);
   }
   sendAround(from: number, except: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
     const { graph, world, layer } = this;
+    // The bulk path is for networks that draw a random latency for each message.
     if (this.isDirect && !world.wire.isConstant)
       return sendAround(world.wire, graph, layer.index, from, except, kind, value, payload, bytes);
     for (let k = 0, count = degree(graph, from); k < count; k++) {
@@ -118,7 +121,7 @@ export class LayerHost implements Host {
   }
   sendParts({ from, to, routed }: Envelope, count: number, payload: unknown, bytes: number): void {
     const { wire, links } = this.world;
-    const hops = routed ? links.distance(from, to) : 1;
+    const hops = routed ? links.distance(from, to) : ONE_HOP;
     wire.sendGeneral(metaOf(this.layer.index, 0, payload), from, to, 0, payload, bytes, hops, count);
   }
   deliver(envelope: Envelope): void | Resumable {
@@ -165,11 +168,12 @@ export class LayerHost implements Host {
     return true;
   }
 
+  /** Hands a task to the layer that takes this one's tasks. Returns false if there is none. */
   offer(task: Task): boolean {
     this.taskHandler ??= nextTaskHandler(this.world.layers, this.layer);
     const taker = this.taskHandler;
     if (!taker) return false;
-    // Scoring a task visits every agent and step.
+    // `handled` counts work against the run's limits. Scoring a task visits every agent and step.
     this.world.handled += this.n * task.steps.length;
     taker.module.offered?.(taker.state, taker.host, taker.values, task);
     return true;
@@ -223,6 +227,7 @@ export class LayerHost implements Host {
     for (const { module, state, host, values } of this.world.layersByHook.patience)
       module.waited?.(state, host, values, agent, other, seconds, hasHeard);
   }
+  /** False if a mitigation refuses the call. `endCall` tells the same mitigations how a call ended. */
   beginCall(call: number, service: number, name: string): boolean {
     for (const { module, state, host, values } of this.world.layersByHook.beginCall)
       if (!module.beginCall?.(state, host, values, call, service, name)) return false;

@@ -40,6 +40,7 @@ const LARGE_QUEUE = 100_000;
  * A time is located by its position, (time - `startTime`) ÷ bucket width, whose whole part numbers its bucket. The
  * buckets form a ring that covers the positions after the current one, and later events wait in an overflow
  * list. A rebuild chooses the width and number of the buckets anew. A slot is the index of an event's record.
+ * A `Resumable` is a generator that yields so that its caller can pause, and `atOnce` runs one to its end.
  * events.ts lists the classes that make up the queue.
  */
 export class Ladder extends PagedLists {
@@ -137,6 +138,7 @@ export class Ladder extends PagedLists {
     // The negation sends NaN to the current bucket. Positions are NaN before the first rebuild, and also for the
     // earliest events if half of all events are simultaneous, because the bucket width is then 0.
     if (!(position >= this.currentPosition + 1)) return CURRENT_LIST;
+    // The bit mask both drops the position's fraction and wraps it around the ring.
     if (position < this.currentPosition + this.bucketCount)
       return FIRST_BUCKET_LIST + (position & (this.bucketCount - 1));
     if (position < this.overflowPosition) this.overflowPosition = position;
@@ -154,6 +156,7 @@ export class Ladder extends PagedLists {
       this.currentPosition += 1;
       const indexInRing = this.currentPosition & (this.bucketCount - 1);
       const firstUnsorted = this.sortBucket(FIRST_BUCKET_LIST + indexInRing);
+      // What did not fit the sort buffer goes into the current bucket's heap.
       if (firstUnsorted >= 0) yield* this.forEachSlot(firstUnsorted, (slot) => this.addToCurrent(slot));
       const first = this.current.first();
       if (first >= 0) return first;
@@ -206,6 +209,7 @@ export class Ladder extends PagedLists {
     this.ensureLists(FIRST_BUCKET_LIST + this.bucketCount);
     const medianWait = yield* this.measureSpread();
     // Without buckets, every event has position 0.
+    // With them, the width is the ring's span, `MEDIAN_WAITS_PER_RING` × `medianWait`, divided by their number.
     this.inverseWidth = usesBuckets ? this.bucketCount / MEDIAN_WAITS_PER_RING / medianWait : 0;
     // The next bucket to be sorted is then the one at position 0.
     this.currentPosition = -1;

@@ -87,6 +87,7 @@ function ensureNonEmpty([min, max]: Limits, { log, unit }: ChartAxis): Limits {
 /** Widens the limits to round numbers of the display unit. A logarithmic x-axis keeps its limits. */
 function roundLimits(limits: Limits, { log, unit }: ChartAxis, factor: number, side: 'x' | 'y'): Limits {
   let [min, max] = limits;
+  // `low` and `high` are in the display unit, and `min` and `max` in the base unit.
   const [low, high] = [min / factor, max / factor];
   if (!log) [min, max] = nice(low, high, side === 'y' ? Y_TICKS : 10).map((limit) => limit * factor);
   else if (side === 'y') [min, max] = [roundLog(low, 'down') * factor, roundLog(high, 'up') * factor];
@@ -98,6 +99,7 @@ function roundLimits(limits: Limits, { log, unit }: ChartAxis, factor: number, s
 /** Chooses the limits and the display unit. Unless the axis states its limits or ticks, the limits are rounded. */
 export function fitAxis(axis: ChartAxis, columns: readonly ArrayLike<number>[], side: 'x' | 'y'): FittedAxis {
   const { log, unit = '', limit: maxMagnitude = Infinity } = axis;
+  // A y-axis includes 0, unless it is logarithmic and cannot plot it.
   const baseline = side === 'y' ? [0] : [];
   const data = measureValues([...columns, axis.include ?? [], axis.ticks ?? [], baseline], log);
   const dataLimits: Limits = [Math.max(data.min, -maxMagnitude), Math.min(data.max, maxMagnitude)];
@@ -115,9 +117,11 @@ export function fitAxis(axis: ChartAxis, columns: readonly ArrayLike<number>[], 
 function logTicks(min: number, max: number, count: number): number[] {
   const decades = Math.log10(max / min);
   if (decades < 0.8) return ticks(min, max, count);
+  // The number of decades from one labelled power of ten to the next.
   const stride = Math.ceil(decades / (count + 1));
   const multiples = decades < 2 || 3 * decades <= count + 2 ? [1, 2, 5] : [1];
   const values: number[] = [];
+  // The factors 1.001 and 0.999 keep a tick that misses a limit by a rounding error.
   for (let power = Math.floor(Math.log10(min) / stride) * stride; 10 ** power <= max * 1.001; power += stride)
     values.push(...multiples.map((multiple) => multiple * 10 ** power));
   return values.filter((value) => value >= min * 0.999 && value <= max * 1.001);

@@ -37,6 +37,7 @@ export function chartLegend(
 export function describeValue(layout: ChartLayout, { series, index }: ChartPoint): string {
   const { low, high, intervalX } = layout.series[series];
   const value = formatOnAxis(layout.y, valueOf(layout.series[series], index));
+  // With `intervalX`, the intervals have x values of their own, so none belongs to this point.
   if (!low || !high || intervalX || !(high[index] > low[index])) return value;
   return `${value} (${formatOnAxis(layout.y, low[index])} to ${formatOnAxis(layout.y, high[index])})`;
 }

@@ -126,6 +126,7 @@ function listUnbrokenPoints(layout: ChartLayout, series: ChartSeries): Point[] {
   if (!drawn.every(defined)) return [];
   const points = drawn.map((i) => ({ x: column(i), y: layout.y.scale(series.y[i]) }));
   if (series.mark !== 'step') return points;
+  // A step keeps the previous value up to the next point's x, which adds a corner.
   return points.flatMap((point, i) => (i === 0 ? point : [{ x: point.x, y: points[i - 1].y }, point]));
 }
 
@@ -146,6 +147,7 @@ function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, 
   const defined = (i: number): boolean => isDefined(layout, series, i);
   const column = (i: number): number => layout.x.scale(series.x[i]);
   const row = (i: number): number => layout.y.scale(series.y[i]);
+  // Without symbols, points that share a column of pixels are thinned out.
   const indices = style.symbol
     ? range(series.y.length)
     : decimate(series.y, (i) => Math.floor(column(i)), defined);
@@ -176,15 +178,18 @@ export function drawChart(
   const styles = series.map((one, i) => seriesStyle(one, i, palette));
   if (spec.shadesGap) drawGap(surface, palette, layout);
   drawAxes(surface, palette, layout);
+  // The clip is a little larger than the plot, so that dots on its edges stay whole.
   surface.clip({ x: plot.x - 5, y: plot.y - 6, width: plot.width + 11, height: plot.height + 12 }, () => {
     // Every band goes under every line, and the first series is on top.
     series.forEach((one, i) => drawInterval(surface, layout, one, styles[i].colour));
     for (let i = series.length - 1; i >= 0; i--) drawSeries(surface, layout, series[i], styles[i]);
     series.forEach((one, i) => {
+      // A series that is still growing ends in a dot.
       const at = one.live && positionOf(layout, { series: i, index: lastDefined(layout, one) });
       if (at) surface.path({ fill: styles[i].colour }, (path) => circle(path, at.x, at.y, 4.5));
     });
   });
+  // With `hasDirectLabels`, the names of the series stand either where each line ends or in the right margin.
   const hasEndLabels = spec.labels === 'ends';
   // The names of lines may reach into the margins above and beside the plot.
   const room = { x: plot.x, y: plot.y - 8, width: layout.width - plot.x, height: plot.height + 8 };

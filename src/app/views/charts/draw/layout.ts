@@ -74,6 +74,7 @@ function wrapName(name: string, room: number): string[] {
 function layOutNames(labels: string[], width: number, height: number): string[][] {
   const names = shortenNames(labels, MARGIN_SHARE * width - DIRECT_LABEL_GAP);
   const wrapped = names.map((name) => wrapName(name, WRAP_SHARE * width));
+  // A decoration has an empty name, which takes no row.
   const rowCount = sum(wrapped, (rows) => (rows[0] ? rows.length : 0));
   return rowCount * END_LABEL_HEIGHT <= height ? wrapped : names.map((name) => [name]);
 }
@@ -95,7 +96,11 @@ const countDataSeries = (spec: ChartSpec): number =>
 
 const hasEndLabels = (spec: ChartSpec): boolean => spec.labels === 'ends' && countDataSeries(spec) > 1;
 
-/** What stands to the right of the plot: the names of the series and the x-axis title, each if it fits. */
+/**
+ * What stands to the right of the plot: the names of the series and the x-axis title, each if it fits. With `labels`
+ * set to 'direct' the names stand in a column, and with 'ends' each stands where its line ends. Only 'ends' may also
+ * move the title there.
+ */
 function planRightMargin(spec: ChartSpec, xTitle: string, width: number, plotHeight: number) {
   const isAtEnds = hasEndLabels(spec);
   const labels = spec.series.map(({ label, decoration }) => (decoration ? '' : label));

@@ -29,6 +29,7 @@ import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './mess
 import type { NetworkInputs } from './model.ts';
 import type { Selection } from './selection.ts';
 
+/** A longer legend loses the entries that the picture can do without. */
 const MAX_PLAIN_ENTRIES = 5;
 const MAX_LISTED_PARTITIONS = 5;
 /** A narrower picture, on a phone or in a comparison, lists only a few types of message under it. */
@@ -58,13 +59,15 @@ function messageLegend(frame: NetworkFrame, listed: readonly LegendItem[]): Lege
     head: style.networkHead,
   });
   if (namesMessages(frame)) {
-    const values = used.filter(({ keepsColour }) => keepsColour).map(toItem);
-    const unexplained = values.filter(({ colour }) => !listed.some((item) => item.colour === colour));
-    return values.length < used.length ? [toItem(UNTYPED), ...unexplained] : unexplained;
+    // A colour that stands for a value or a fault still needs an entry, unless one of those `listed` has that colour.
+    const coloured = used.filter(({ keepsColour }) => keepsColour).map(toItem);
+    const unexplained = coloured.filter(({ colour }) => !listed.some((item) => item.colour === colour));
+    return coloured.length < used.length ? [toItem(UNTYPED), ...unexplained] : unexplained;
   }
   const anyReply: MessageStyle = { ...UNTYPED, label: 'Hollow: reply', hollow: true };
   const replies = used.filter(({ hollow }) => hollow);
   const styles = replies.length > 1 ? [...used.filter(({ hollow }) => !hollow), anyReply] : used;
+  // A `minor` entry may be put behind a button. That of wrong messages, whose head is a burst, never is.
   const isNarrow = frame.projection.width < MIN_WIDTH_FOR_ALL_MESSAGES;
   return styles.map((style) => ({
     ...toItem(style),
@@ -77,7 +80,8 @@ function nodeLegend(frame: NetworkFrame): LegendItem[] {
   const { colours, palette } = frame;
   const isCaptioned = hasCaptions(frame) && findGlyph(frame.glyphs, 'caption') !== undefined;
   const isEnlarged = frame.data.n > MAX_CAPTIONED_AGENTS;
-  // A caption gives the count of the pips in words, and an enlarged pie names its parts.
+  // A caption gives the count of the pips in words. In a large run, one pie that `isCounted` is drawn enlarged, with
+  // the names of its parts. A number may have its label in the node, as in "Term 3".
   const glyphs = frame.glyphs
     .filter(({ kind, isCounted }) => !(isCounted && isEnlarged) && !(isCaptioned && kind === 'pips'))
     .filter(({ label }) => label !== findNumberName(frame));
@@ -125,9 +129,11 @@ function linkLegend(frame: NetworkFrame, { run, edges }: NetworkInputs): LegendI
     addLine('Inferred link', { stroke: palette.muted, dash: INDIRECT_DASH });
   // A change with a factor of 0 cuts a link, and any other slows it.
   const changes = [...links.links, ...links.agents];
-  if ((links.groups && !judgesSides(frame)) || changes.some(({ factor }) => factor === 0))
+  const hasUnlabelledPartition = links.groups && !judgesSides(frame);
+  if (hasUnlabelledPartition || changes.some(({ factor }) => factor === 0))
     addLine('Cut off', cutStyle(palette));
   if (changes.some(({ factor }) => factor > 0)) addLine('Slowed', slowStyle(palette));
+  // The sides of a partition share one grey if their regions are apart. Otherwise each has a colour to explain.
   if (!usesRaster(frame.projection) && listSides(frame).every(({ isApart }) => isApart)) return items;
   const partitions = [...new Set(links.groups)].sort((a, b) => a - b);
   for (const group of partitions.slice(0, MAX_LISTED_PARTITIONS))
@@ -163,8 +169,9 @@ function describeStates(
   crashed: number,
   byzantine: number,
 ): string[] {
-  const { classes } = frame.colours;
-  const running = crashed > 0 ? classes.filter((_, agent) => frame.alive[agent]) : classes;
+  // For each agent, the index of its state among the channel's categories.
+  const states = frame.colours.classes;
+  const running = crashed > 0 ? states.filter((_, agent) => frame.alive[agent]) : states;
   const sentences = (colourScale?.channel.categories ?? [])
     .map((name, index) => ({ name, count: countEqual(running, index) }))
     .concat({ name: 'Crashed', count: crashed }, { name: 'Byzantine', count: byzantine })

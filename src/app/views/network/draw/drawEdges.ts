@@ -16,6 +16,7 @@ import { listPairs } from './traffic.ts';
 
 /** Canvas takes more than linear time over one path with many crossings, so edges are stroked in batches. */
 const EDGES_PER_PATH = 16;
+/** A shortcut is a long-range link across a ring, as in a small world. With more, none is singled out. */
 const MAX_SHORTCUTS = 250;
 /** More shortcuts or repair links than this fade, so that the agents stay in front. */
 const MAX_STRONG_LINKS = 20;
@@ -64,6 +65,7 @@ function drawTraffic(surface: Surface, frame: NetworkFrame): void {
     .filter(({ from, to }) => isBlocked(from, to))
     .map(({ from, to }): [number, number] => [Math.min(from, to), Math.max(from, to)]);
   strokeEdges(surface, frame, blocked, cutStyle(palette));
+  // Measured traffic is that of a trace.
   const isMeasured = Boolean(open[0]?.unit);
   // A module's own directed links, such as who informed whom, would be lost among the recent traffic.
   if (findGlyph(frame.glyphs, 'links')?.isDirected && !isMeasured) return;
@@ -125,11 +127,14 @@ function drawTrafficArrows(
 /** On a ring of mostly short links, the few that span more than a tenth of it. */
 export function listShortcuts(frame: NetworkFrame): [number, number][] {
   const { n, targets } = frame.data.graph;
+  // Only a ring has curved links.
   if (!frame.projection.curved) return [];
   const shortcuts: [number, number][] = [];
   forEachLink(frame, (a, b) => {
-    if (Math.min(b - a, n - b + a) > Math.max(4, n / 10)) shortcuts.push([a, b]);
+    const distanceAlongRing = Math.min(b - a, n - b + a);
+    if (distanceAlongRing > Math.max(4, n / 10)) shortcuts.push([a, b]);
   });
+  // `targets` lists each link twice, so this allows a quarter of the links.
   return shortcuts.length <= Math.min(MAX_SHORTCUTS, targets.length / 8) ? shortcuts : [];
 }
 
@@ -139,7 +144,10 @@ export function drawAddedLinks(surface: Surface, frame: NetworkFrame): void {
   strokeEdges(surface, frame, links, { ...repairStyle(frame.palette), opacity });
 }
 
-/** A cross stays where a message was lost, with a count if there were several. Fragments get a small one. */
+/**
+ * A cross stays where a message was lost, with a count if there were several. If the nodes' pies count the
+ * fragments of an update, each lost fragment gets only a small cross.
+ */
 function drawLosses(surface: Surface, { losses, projection, palette, glyphs }: NetworkFrame): void {
   const areFragments = findGlyph(glyphs, 'pie')?.isCounted;
   const [size, width] = areFragments ? [2.5, 1.2] : [6, 3];
@@ -152,7 +160,7 @@ function drawLosses(surface: Surface, { losses, projection, palette, glyphs }: N
   }
 }
 
-/** Links that were cut or slowed one by one. */
+/** Links that were cut (a latency factor of 0) or slowed one by one. */
 export function drawChangedLinks(surface: Surface, frame: NetworkFrame): void {
   for (const { from, to, factor } of frame.links.links) {
     const style = (factor === 0 ? cutStyle : slowStyle)(frame.palette);

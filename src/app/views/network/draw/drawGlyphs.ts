@@ -76,6 +76,7 @@ export class GlyphPainter {
     const node = { x: projection.x[agent], y: projection.y[agent], radius: nodeRadius(frame, agent) };
     const style = colours.styles[colours.classes[agent]];
 
+    // A reading is this agent's numbers in a glyph: one, except for a pie's weights and the pips' count and target.
     const fill = findGlyph(glyphs, 'fill');
     const level = glyphReading(fill, agent);
     if (fill) {

@@ -42,6 +42,7 @@ export const isComet = (frame: NetworkFrame, { networkHead, hollow }: MessageSty
 /** The letter that tells which of its conflicting values a Byzantine agent has sent, if the message kind has `versions`. */
 function versionOf({ data, byzantine }: NetworkFrame, row: number): string | undefined {
   const { from, wrong } = data.recording.messages;
+  // `versions` is [genuine, forged], and `wrong` is 0 or 1.
   return byzantine[from[row]] ? data.messageKind(row).versions?.[wrong[row]] : undefined;
 }
 
@@ -50,8 +51,9 @@ export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void
   const { data, palette, marks } = frame;
   if (!namesMessages(frame)) return;
   const { sentAt, serial } = data.recording.messages;
-  for (const { x, y } of marks.map((mark) => markSegment(frame, mark)[1]))
-    placer.reserve({ x: x - 7, y: y - 7, width: 14, height: 14 });
+  // Names keep clear of every message's tip.
+  const tips = marks.map((mark) => markSegment(frame, mark)[1]);
+  for (const { x, y } of tips) placer.reserve({ x: x - 7, y: y - 7, width: 14, height: 14 });
   const candidates = marks
     .filter(({ state }) => state === 'dropped' || (state === 'moving' && marks.length <= MAX_NAMED_MARKS))
     .filter(({ row }) => !versionOf(frame, row))
@@ -128,7 +130,7 @@ export function drawMessages(surface: Surface, frame: NetworkFrame): void {
   drawLinkGlyph(surface, frame);
   const { from, to } = frame.data.recording.messages;
   const { n } = frame.data;
-  // A link with recent losses has its cross already.
+  // A link with recent losses has its cross already. `from * n + to` is a link's key.
   const lossy = new Set(frame.losses.map((link) => link.from * n + link.to));
   const marks = frame.marks.filter(
     ({ row, state }) => state !== 'dropped' || !lossy.has(from[row] * n + to[row]),
@@ -145,6 +147,7 @@ export function drawHighlights(surface: Surface, frame: NetworkFrame): void {
     surface.path(style, (path) =>
       circle(path, projection.x[agent], projection.y[agent], outerRadius(frame, agent) + gap),
     );
+  // The factor multiplies the latency of the agent's links, and 0 means that they are cut.
   for (const { agent, factor } of frame.links.agents)
     ring(agent, 7.5, { ...(factor === 0 ? cutStyle : slowStyle)(palette), width: 2 });
   const style = { stroke: palette.ink, width: 2 };
@@ -175,6 +178,7 @@ function drawLinkGlyph(surface: Surface, frame: NetworkFrame): void {
   strokeEdges(surface, frame, links, { stroke, width: shaft });
   const head = Math.min(18, 6.4 * shaft);
   for (const [from, to] of links) {
+    // The share of the link at which it meets the node's rim. A very short arrow there adds just the head.
     const end = 1 - outerRadius(frame, to) / edgeLength(projection, from, to);
     const [tail, tip] = [end - 0.01, end].map((share) => pointOnEdge(projection, from, to, share));
     surface.path({ fill: stroke }, (path) => arrow(path, tail.x, tail.y, tip.x, tip.y, head));

@@ -54,7 +54,7 @@ export function hasOuterLabels({ n, recording, glyphs }: RunData): boolean {
   return recording.names.some((name) => needsFullName(name, n));
 }
 
-/** Whether each node has its name written beside it. */
+/** Whether nodes are labelled beside them with name, state and caption. Any glyph needs the room inside a node. */
 export const hasCaptions = ({
   data,
   glyphs,
@@ -62,7 +62,7 @@ export const hasCaptions = ({
 }: Pick<NetworkFrame, 'data' | 'glyphs' | 'projection'>): boolean =>
   glyphs.length > 0 && data.n <= MAX_CAPTIONED_AGENTS && projection.radius >= MIN_CAPTIONED_RADIUS;
 
-/** Whether the captions include the states, as in "Agent 3 · candidate". */
+/** Whether the captions include the states, as in "Agent 3 · candidate". Most of their names must be short. */
 export function namesStates(frame: NetworkFrame): boolean {
   if (!hasCaptions(frame) || frame.projection.width < MIN_STATE_NAMING_WIDTH) return false;
   const states = frame.colours.legend;
@@ -133,6 +133,7 @@ function writeCaption(frame: NetworkFrame, label: AgentLabeller, caption: string
   const brief = NUMBERED_NAME.test(name) ? short : label.truncated(BRIEF_NAME_WIDTH);
   const full = data.n > MAX_UNCROWDED_AGENTS ? brief : label.truncated(FULL_NAME_WIDTH);
   const headings = projection.width < MIN_NAMING_WIDTH ? [] : listHeadings(frame, agent, [full, brief]);
+  // The empty heading comes last, and leaves the caption to stand alone.
   const headingsOrNone = [...headings, ''];
 
   // First choice: the whole caption, with a line for each clause.
@@ -169,9 +170,10 @@ function writeFullName(label: AgentLabeller, names: readonly string[]): void {
   const { name, short } = label;
   if (label.inside(name)) return;
   const isBeside = label.beside(label.truncated(FULL_NAME_WIDTH));
-  // The first letters of a word look cut off, so they are used only to tell such names apart.
-  const isOnlyWord = names.every((other) => other === name || NUMBERED_NAME.test(other));
-  if ((!isBeside && !isOnlyWord) || NUMBERED_NAME.test(name)) label.inside(short);
+  // A numbered name always gets its short form, such as "S3". That of any other name looks cut off, so it is written
+  // only if there was no room beside the node and there are other unnumbered names to tell it from.
+  const isOnlyUnnumbered = names.every((other) => other === name || NUMBERED_NAME.test(other));
+  if ((!isBeside && !isOnlyUnnumbered) || NUMBERED_NAME.test(name)) label.inside(short);
 }
 
 /** A placer whose labels keep clear of the agents' nodes and badges. */

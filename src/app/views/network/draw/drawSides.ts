@@ -51,6 +51,7 @@ export function drawSides(surface: Surface, frame: NetworkFrame): void {
     for (const agent of members)
       surface.path({ fill }, (path) => circle(path, x[agent], y[agent], nodeRadius(frame, agent) + padding));
     if (!isApart) continue;
+    // The wide stroke grows the hull, which passes through the nodes' centres, to enclose them.
     surface.path({ fill, stroke: fill, width: 2 * (radius + padding) }, (path) => {
       path.moveTo(...hull[0]);
       for (const corner of hull.slice(1)) path.lineTo(...corner);
@@ -66,6 +67,7 @@ export function judgeSide(
   time: number,
 ): 'commits' | 'blocked' | undefined {
   const { agent, place: logIndex, at, count } = data.recording.committed;
+  // The present partition began with the first state of the links after the last one without `groups`.
   const history = data.recording.links?.filter((state) => state.at <= time) ?? [];
   const lastUnpartitioned = history.findLastIndex(({ groups }) => !groups);
   const splitAt = history[lastUnpartitioned + 1]?.at ?? time;
@@ -76,6 +78,7 @@ export function judgeSide(
     else if (members.includes(agent[row])) lastCommitAt = at[row];
   }
   if (indicesBeforeSplit.size === 0) return undefined;
+  // The mean gap between commits is the time before the split divided by the number of entries committed in it.
   const maxSilence = (SILENT_GAPS * splitAt) / indicesBeforeSplit.size;
   if (time - splitAt <= maxSilence) return undefined;
   // A side that has committed long after the split is not blocked by a lull in the commands.

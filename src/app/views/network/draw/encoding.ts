@@ -52,16 +52,17 @@ export interface NodeColours {
 export function categoryColour({ categories = [], colours }: ChannelInfo, index: number): Colour {
   if (colours?.[index]) return hueColours[colours[index]];
   if (isByzantine(categories[index])) return ORANGE;
-  const harmful = categories.findIndex((name) => HARMFUL_CATEGORY.test(name));
-  if (HARMFUL_CATEGORY.test(categories[index])) return index === harmful ? ORANGE : PURPLE;
+  const firstHarmful = categories.findIndex((name) => HARMFUL_CATEGORY.test(name));
+  if (HARMFUL_CATEGORY.test(categories[index])) return index === firstHarmful ? ORANGE : PURPLE;
   const leading = categories.findIndex((name) => MAIN_CATEGORY.test(name));
-  const defaultMain = categories.length <= 3 && harmful < 0 ? categories.length - 1 : 1;
+  const defaultMain = categories.length <= 3 && firstHarmful < 0 ? categories.length - 1 : 1;
   const main = leading >= 0 ? leading : defaultMain;
   if (index === main) return BLUE;
   if (index === 0) return 'muted';
-  // The remaining categories take the colours after blue, counted from 1.
+  // A numeric colour is an index into the palette's seven. The remaining categories take those after blue, which is 0:
+  // first the categories before the main one, backwards, and then those after it.
   const rank = index < main ? main - index : index - Math.min(main, 1);
-  // Orange is skipped, and the cycle of seven colours starts again after it.
+  // Orange, at index 5 of each cycle, is skipped: ranks 4, 5, 10 and 11 become 4, 6, 11 and 13.
   return rank + Math.floor((rank + 1) / 6);
 }
 
@@ -135,6 +136,7 @@ export class ChannelScale {
 
   /** Factors on the node radius. Area grows with the value, and the mean area stays the same. */
   sizes(values: ArrayLike<number>): Float32Array {
+    // The largest value has 14 times the area of the smallest. A missing value counts as the smallest.
     const areas = this.normalize(values).map((share) => 1 + 13 * (share || 0));
     const mean = areas.reduce((sum, area) => sum + area, 0) / areas.length;
     return areas.map((area) => Math.sqrt(area / mean));

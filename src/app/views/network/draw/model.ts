@@ -26,13 +26,16 @@ const MAX_CURVED_AGENTS = 1200;
 const MAX_PROVISIONAL_LINKS = 1000;
 
 export interface NetworkInputs {
+  /** What the simulation has produced. */
   data: RunData;
   clock: PlaybackClock;
+  /** What the view remembers about that run between frames, such as its recent traffic. */
   run: NetworkRunState;
   palette: Palette;
   layout: LayoutId;
   colourScale?: ChannelScale;
   sizeScale?: ChannelScale;
+  /** Fixed edges, such as all the calls of a trace, which replace the recent traffic. */
   edges?: readonly WeightedEdge[];
   selection?: Selection | null;
   hovered?: Selection | null;
@@ -59,6 +62,7 @@ function haveEqualContents(a: ArrayLike<number>, b: ArrayLike<number>): boolean 
 /** Returns the previous array while the contents are equal, because cached layers compare by identity. */
 function stabilizer<T extends ArrayLike<number>>(): (values: T) => T {
   let stable: T | undefined;
+  // The last argument, so that the same array is not compared twice.
   let latest: T | undefined;
   return (values) => {
     if (stable && values === latest) return stable;
@@ -74,7 +78,7 @@ function exists(target: Selection | null | undefined, n: number): target is Sele
 }
 
 /** The agent at which something happens at time 0, such as the source of an update, or else the first one. */
-function findSource({ recording, n }: RunData): number {
+function findOriginAgent({ recording, n }: RunData): number {
   const { time, agent = 0 } = recording.notes[0] ?? {};
   return time === 0 && agent >= 0 && agent < n ? agent : 0;
 }
@@ -96,6 +100,7 @@ export class NetworkModel {
   isPointerTaken = false;
   private adjustment: Adjustment | null = null;
   private onProjection: (() => void) | null = null;
+  /** The clock's time in the last frame of playback. Any other time was reached by a step or a seek. */
   private lastPlayedTime = Number.NaN;
   private readonly onChange: () => void;
   private readonly projection = new Memo<Projection>();
@@ -131,18 +136,19 @@ export class NetworkModel {
   }
 
   private project({ data, run, layout, sizeScale, peers = [] }: NetworkInputs, size: Size): Projection {
-    const source = findLayoutSource(data, peers);
-    const { hub, layoutGraph } = source === data ? run : NetworkRunState.of(source);
-    const centre = layout === 'distance' ? findSource(source) : hub;
-    this.layout.choose(layout, layoutGraph, source.recording.scenario?.topology?.id, centre);
+    const layoutSource = findLayoutSource(data, peers);
+    const { hub, layoutGraph } = layoutSource === data ? run : NetworkRunState.of(layoutSource);
+    const centre = layout === 'distance' ? findOriginAgent(layoutSource) : hub;
+    this.layout.choose(layout, layoutGraph, layoutSource.recording.scenario?.topology?.id, centre);
     const placement = this.layout.current();
     const curved = layout === 'ring' && !data.graph.complete && data.n > 12 && data.n <= MAX_CURVED_AGENTS;
+    // Compared runs of one size all get large nodes (`roomy`) and a margin for names (`labelled`) if one needs them.
     const alike = [data, ...peers.filter(({ n }) => n === data.n)];
-    // Links need no room inside a node, and nodes of different sizes would overlap if they were enlarged.
+    // Nodes of different sizes would overlap if enlarged, so they are not if the only glyphs are links between them.
     const keepsSizes = sizeScale && alike.every(({ glyphs }) => glyphs.every(({ kind }) => kind === 'links'));
     const roomy = !keepsSizes && alike.some((one) => favoursNodes(one.glyphs, one));
     const labelled = alike.some(hasOuterLabels);
-    const mayWrap = (layout === 'topology' || layout === 'grid') && !source.graph.complete;
+    const mayWrap = (layout === 'topology' || layout === 'grid') && !layoutSource.graph.complete;
     const { camera, adjustment, onProjection } = this;
     const sized = Boolean(sizeScale);
     const inputs = [placement, size.width, size.height, camera, data, roomy, sized, labelled, adjustment];
@@ -205,6 +211,7 @@ export class NetworkModel {
       alive: this.stableAlive(data.aliveAt(time)),
       byzantine: this.stableByzantine(data.byzantineAt(time)),
       links: data.linksAt(time),
+      // `targets` lists each link from both of its ends.
       showsLinks: !this.layout.pending || data.graph.targets.length <= 2 * MAX_PROVISIONAL_LINKS,
       traffic: run.traffic,
       losses: run.losses,

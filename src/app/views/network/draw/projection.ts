@@ -30,10 +30,12 @@ export interface Projection extends Size {
 const STRIP_STRETCH = 1.7;
 /** Below 3 × 3, a link from one side to the other is part of a drawing, and stays straight. */
 const MIN_TORUS_AGENTS = 9;
+/** A smaller view leaves only a narrow margin for captions. */
 const MIN_CAPTIONED_HEIGHT = 250;
 const MIN_CAPTIONED_WIDTH = 400;
 
 export interface ProjectionOptions {
+  /** The layout is a ring, whose links bend towards the centre. */
   curved: boolean;
   /** Leaves a margin for names beside the nodes. */
   labelled: boolean;
@@ -71,6 +73,7 @@ function roomInsideMargins(n: number, size: Size, options: ProjectionOptions): S
 function fitNodeRadius(n: number, gap: number, room: Size, { roomy, sized }: ProjectionOptions): number {
   // The gap that the nodes would have if they were spread evenly over the room.
   const evenGap = Math.sqrt((room.width * room.height) / n);
+  // The radius is a share of either gap. The even gap keeps the nodes of a large run small.
   const plainShare = sized ? 0.19 : 0.15;
   const evenShare = roomy ? 0.26 : plainShare;
   const ideal = n <= 16 ? 0.36 * gap : Math.min(0.38 * gap, evenShare * evenGap);
@@ -106,6 +109,7 @@ export function project(
   const n = positions.length / 2;
   const room = roomInsideMargins(n, size, options);
 
+  // The layout takes the room's shape as far as `stretch` allows, and is then made as large as fits.
   const aspect = clamp(room.width / room.height, placement.aspect / stretch, placement.aspect * stretch);
   const fittedWidth = Math.min(room.width, room.height * aspect);
   const isStrip = width > 2 * height && !options.mayWrap;
@@ -116,6 +120,7 @@ export function project(
   const extent = { width: fittedWidth * widening * camera.k, height: (fittedWidth / aspect) * camera.k };
   const centre = { x: width * (camera.x + camera.k / 2), y: height * (camera.y + camera.k / 2) };
 
+  // The median distance between nearest nodes, which `spacing` gives as a share of the layout's longer side.
   const gap =
     spacing * Math.max(fittedWidth, fittedWidth / aspect) * (options.roomy ? 1 : Math.sqrt(widening));
   // Zooming enlarges the nodes less than the distances, so that crowded nodes come apart.
@@ -140,6 +145,7 @@ function controlPoint({ x, y, centre, curved, extent, wrapBulge }: Projection, a
   // On a ring, links between adjacent agents stay straight.
   if (!curved || Math.abs(a - b) === 1 || Math.abs(a - b) === x.length - 1) return middle;
   const toCentre = Math.hypot(centre.x - middle.x, centre.y - middle.y);
+  // The share of the way from the midpoint to the centre. Longer links bend more.
   const pull = Math.min(0.45, Math.hypot(x[a] - x[b], y[a] - y[b]) / (toCentre || 1));
   return { x: middle.x + (centre.x - middle.x) * pull, y: middle.y + (centre.y - middle.y) * pull };
 }
@@ -159,6 +165,7 @@ export const edgeLength = ({ x, y }: Projection, a: number, b: number): number =
 export function pointOnEdge(projection: Projection, a: number, b: number, t: number, offset = 0): Point {
   const { x, y } = projection;
   const control = controlPoint(projection, a, b);
+  // A quadratic Bézier curve, plus the link's perpendicular scaled to the length `offset`.
   const side = offset && offset / edgeLength(projection, a, b);
   return {
     x: (1 - t) ** 2 * x[a] + 2 * t * (1 - t) * control.x + t * t * x[b] - (y[b] - y[a]) * side,

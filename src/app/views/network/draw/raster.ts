@@ -87,6 +87,7 @@ export class RasterRenderer {
     const { width, height, edgeLayer } = this;
     // The more edges the average pixel has, the fainter each one is.
     const opacity = clamp((0.16 * width * height) / total, 0.01, 0.4);
+    // `count` layers together cover 1 − (1 − opacity)^count of what is behind them.
     const shades = range(256).map((count) =>
       pack(mix(palette.paper, palette.muted, 0.7 * (1 - (1 - opacity) ** count))),
     );
@@ -167,12 +168,13 @@ export class RasterRenderer {
     if (centreX < 0 || centreX >= width || centreY < 0 || centreY >= height) return;
     layer[(centreY | 0) * width + (centreX | 0)] = colour;
     if (reach < 0.7) return;
+    // Adding 0.5 before truncating rounds an edge of the circle to the pixels whose centres it encloses.
     const bottom = Math.min(height, (centreY + reach + 0.5) | 0);
     for (let row = Math.max(0, (centreY - reach + 0.5) | 0); row < bottom; row++) {
       const rise = row + 0.5 - centreY;
-      const half = Math.sqrt(reach * reach - rise * rise);
-      const right = Math.min(width, (centreX + half + 0.5) | 0);
-      for (let column = Math.max(0, (centreX - half + 0.5) | 0); column < right; column++)
+      const halfChord = Math.sqrt(reach * reach - rise * rise);
+      const right = Math.min(width, (centreX + halfChord + 0.5) | 0);
+      for (let column = Math.max(0, (centreX - halfChord + 0.5) | 0); column < right; column++)
         layer[row * width + column] = colour;
     }
   }

@@ -52,6 +52,7 @@ export class NetworkRunState {
   /** The numbers of traffic edges and of `addedLinks` entries when `layoutGraph` was last built from them. */
   private layoutEdges = 0;
   private layoutRepairs = 0;
+  /** `layoutGraph` is an architecture's tree, and stays so: see `adoptTree`. */
   private hasTree = false;
   /** The recent maximum of the number of messages in flight, which decides `sampling`. */
   private peakMessages = 0;
@@ -95,6 +96,7 @@ export class NetworkRunState {
     const { data } = this;
     if (data.graph.complete || data.n > MAX_TRAFFIC_LAYOUT_AGENTS) return;
     const losses = recentLosses(data, time, window);
+    // An empty list is not replaced by another, because cached layers compare by identity.
     if (losses.length + this.losses.length > 0) this.losses = losses;
   }
 
@@ -111,7 +113,7 @@ export class NetworkRunState {
     if (!hasElectedLeader(data)) this.hub = findHub(traffic);
   }
 
-  /** Includes the links that mitigations have added in the layout. Otherwise they would stretch across the picture. */
+  /** Lays the graph out with the links that mitigations have added. Otherwise they would cross the picture. */
   private followRepairs(time: number): void {
     const { data } = this;
     const { graph, n, addedLinks } = data;
@@ -140,6 +142,7 @@ export class NetworkRunState {
 
   /** The messages to draw: about `budget` at most. */
   sampleMarks(options: Omit<MarkOptions, 'sampling'>, budget: number, playing: boolean): MessageMark[] {
+    // The previous frame's sampling usually still holds. If the total shows otherwise, the marks are collected again.
     const sample = collectMarks(this.data, { ...options, sampling: this.sampling });
     this.peakMessages = Math.max(sample.total, playing ? this.peakMessages * PEAK_DECAY : 0);
     const sampling = Math.max(1, Math.ceil(this.peakMessages / budget));

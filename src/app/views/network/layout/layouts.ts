@@ -28,7 +28,10 @@ export function availableLayouts(graph: Graph): LayoutId[] {
   return graph.positions ? [...general, 'distance', 'topology'] : [...general, 'distance'];
 }
 
-/** The requested layout if it is available, otherwise one that suits the architecture or topology. */
+/**
+ * The requested layout if it is available, otherwise one that suits the topology. A complete graph has no shape of its
+ * own, so there the architecture decides.
+ */
 export function chooseLayout(
   graph: Graph,
   topology: string | undefined,
@@ -116,11 +119,13 @@ export function distanceLayout({ n, offsets, targets }: Graph, source: number): 
   let ring = [source];
   while (placed < n) {
     const next: number[] = [];
+    // `offsets` delimits each agent's neighbours in `targets`.
     for (const agent of ring)
       for (const other of targets.subarray(offsets[agent], offsets[agent + 1])) {
         if (!isReached[other]) next.push(other);
         isReached[other] = 1;
       }
+    // Once the search is exhausted, the unreachable agents form the last ring.
     ring = next.length > 0 ? next : [...isReached.keys()].filter((agent) => !isReached[agent]);
     for (const [index, agent] of ring.entries()) {
       // A ring's area grows with its number of agents, and the golden ratio spreads them across its width.
@@ -139,7 +144,7 @@ export interface Placement {
   positions: Float32Array;
   /** Width divided by height before normalization. */
   aspect: number;
-  /** The factor by which the aspect ratio may change to fill the view. */
+  /** The factor by which the aspect ratio may change to fill the view: 1 keeps it, and Infinity sets no limit. */
   stretch: number;
   /** Median distance to the nearest node, as a share of the longer side. */
   spacing: number;
