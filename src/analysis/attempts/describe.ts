@@ -26,6 +26,7 @@ export type Selection = 'vote' | 'pass';
 export const nameSelection = (kind: Selection, attempts: number): string =>
   `${kind === 'vote' ? 'a vote' : 'the best'} of ${attempts}`;
 
+/** The recorded points for 1, 2, 3… attempts, for as long as nearly all tasks have that many. */
 export const representativeCurve = ({ curve, tasks }: ModelReport): CurvePoint[] =>
   curve.filter((point) => point.tasks >= MIN_COVERAGE * tasks);
 
@@ -47,7 +48,7 @@ const nameCurve = (kind: Curve, attempts: number): string =>
 
 /**
  * Where more attempts stop paying. It compares recorded values if they reach the largest size, and otherwise only
- * forecasts, since the difference between the two kinds is no gain.
+ * forecasts, since the difference between the two kinds is no gain. `recorded[n - 1]` is the point for n attempts.
  */
 function describeOutlook(report: ModelReport, kind: Curve, recorded: readonly CurvePoint[]): string {
   const forecast = report.forecast.flatMap(({ n, [kind]: value }) => (value ? { n, ...value } : []));
@@ -58,8 +59,8 @@ function describeOutlook(report: ModelReport, kind: Curve, recorded: readonly Cu
     margin: isRecorded ? 0 : value - low,
   }));
   const last = points[points.length - 1];
-  const little = Math.min(LITTLE_GAIN.max, Math.max(LITTLE_GAIN.min, last.margin));
-  const enough = points.find(({ value }) => value >= last.value - little) ?? last;
+  const littleGain = Math.min(LITTLE_GAIN.max, Math.max(LITTLE_GAIN.min, last.margin));
+  const enough = points.find(({ value }) => value >= last.value - littleGain) ?? last;
   const resultOf = ({ n, value }: typeof last): string =>
     formatScore(value) + (kind === 'checked' ? '' : describeCost(report, n));
   const outlook = `${nameCurve(kind, last.n)} ${isRecorded ? 'solves' : 'is forecast to solve'} ${resultOf(last)}`;
@@ -80,6 +81,7 @@ export function describeGains(report: ModelReport): string {
   const recorded = representativeCurve(report).filter(({ n }) => n <= last.n);
   const { n, vote, pass } = recorded[recorded.length - 1];
   const cost = describeCost(report, n);
+  // `vote` is null where the answers allow no vote. `pass` is the share of tasks with at least one correct attempt.
   const advice = hasEnoughTasks(report)
     ? describeOutlook(report, vote === null ? 'pass' : 'vote', recorded)
     : `Advice on the number of attempts needs at least ${TESTED_PILOT.tasks} tasks.`;

@@ -42,6 +42,7 @@ function resultWith(report: ModelReport, kind: Selection, affordable: number): E
   const hasLevelledOff = kind !== 'pass' && most >= LEVEL_VOTE;
   if (affordable > most && !hasLevelledOff) return undefined;
   const n = Math.min(affordable, most);
+  // With single attempts there is no forecast, only the accuracy and its binomial interval.
   if (most === 1) {
     const value = report.curve[0].pass;
     const margin = Z_90 * Math.sqrt((value * (100 - value)) / report.tasks);

@@ -27,7 +27,7 @@ export interface ForecastPoint {
   checked?: ForecastValue;
 }
 
-/** Of a share of tasks. */
+/** The mean and variance of the share of tasks that one run solves. */
 interface Moments {
   mean: number;
   variance: number;
@@ -88,16 +88,22 @@ function solveWithChecker(checker: Checker, n: number): Solver {
   return (task) => expectPicked(chances, task);
 }
 
+/**
+ * The moments for each solver, computed without simulation. `posterior` lists the Beta(a, b) distributions that the
+ * tasks' chances may come from, each with its probability as `weight`.
+ */
 function forecastSolved(
   tasks: readonly TaskTally[],
   posterior: readonly BetaNode[],
   solvers: readonly Solver[],
 ): Moments[] {
+  // Tasks with the same record have the same forecast, so it is computed once for each record.
   const patterns = groups(tasks, ({ attempts, correct }) => `${correct}/${attempts}`);
   return solvers.map((solve) => {
     // The first and second moments of the share of solved tasks, over the posterior.
     let [first, second] = [0, 0];
     for (const { a, b, weight } of posterior) {
+      // `noise` is the variance of the share, since each task is either solved or not.
       let [share, noise] = [0, 0];
       for (const [, alike] of patterns) {
         const { attempts, correct } = alike[0];
@@ -116,7 +122,7 @@ function forecastSolved(
 interface Draw {
   success: BetaNode;
   silence?: BetaNode;
-  /** θ = 1/q − 1, the weight of a wrong answer that nobody has given yet. */
+  /** θ = 1/q − 1, the weight of a wrong answer that nobody has given yet. Two wrong answers match with chance q. */
   novelty: number;
 }
 
@@ -144,6 +150,7 @@ function createVoteSimulator(task: TaskTally, sizes: readonly number[], weight: 
     let leaders = 0;
     for (let at = 0; at < sizes.length; at++) {
       for (; n < sizes[at]; n++) {
+        // The chance of success is (a + correct so far) / (a + b + attempts so far), the pilot's included.
         const urnSize = success.a + success.b + task.attempts + n;
         if (chance.uniform() * urnSize < success.a + task.correct + right) {
           right += 1;

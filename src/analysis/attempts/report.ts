@@ -1,4 +1,7 @@
-/** What recorded attempts say about voting and about taking the best of several, for each model. */
+/**
+ * What recorded attempts say about voting and about taking the best of several, for each model. The recorded attempts
+ * are the pilot, and a task's key is the answer that counts as correct.
+ */
 import { extent, groups, mean } from 'd3';
 import type { Doubt } from '../../input/attempts/finder.ts';
 import type { AttemptColumns } from '../../input/attempts/names.ts';
@@ -71,6 +74,7 @@ export interface AttemptsReport {
 /** Why no vote can be counted, or null if one can. */
 function explainMissingVote(tasks: readonly TaskTally[]): string | null {
   const hasFailures = tasks.some(({ attempts, correct }) => correct < attempts);
+  // If no attempt failed, only the correct answers can show whether answers were recorded at all.
   if (tasks.every((task) => (hasFailures ? task.wrongAnswers : task.correctAnswers).size === 0))
     return 'Wrong answers were not recorded, so there is no vote. Record each attempt’s final answer to get one.';
   const mixed = tasks.filter((task) => task.wrongAnswers.size > 0 && task.correctAnswers.size > 0);
@@ -126,7 +130,7 @@ function reportModel(model: string, all: readonly Attempt[], options: AnalysisOp
   const used = byTask.flat();
   const tasks = byTask.map(tallyTask);
   const missingVote = explainMissingVote(tasks);
-  const hasAnswers = missingVote === null;
+  const canVote = missingVote === null;
   const isRepeated = used.length > tasks.length;
   const { at, catches, alarms } = options;
   const sizes = listSizes(options.forecast ?? DEFAULT_FORECAST, at === undefined ? [] : [at]);
@@ -136,15 +140,15 @@ function reportModel(model: string, all: readonly Attempt[], options: AnalysisOp
     model,
     tasks: tasks.length,
     attempts: used.length,
-    parameters: estimateParameters(tasks, hasAnswers),
+    parameters: estimateParameters(tasks, canVote),
     tokens: mean(used, ({ tokens }) => tokens) ?? null,
     cost: mean(used, ({ cost }) => cost) ?? null,
-    curve: recordedCurve(tasks, hasAnswers),
-    forecast: isRepeated ? forecastAttempts(tasks, hasAnswers, sizes, checker) : [],
+    curve: recordedCurve(tasks, canVote),
+    forecast: isRepeated ? forecastAttempts(tasks, canVote, sizes, checker) : [],
     ...(at !== undefined && { at }),
     ...(checker && { checker }),
-    suspectKeys: hasAnswers ? findSuspectKeys(tasks) : [],
-    notes: [...describePilot(tasks), ...(hasAnswers ? describeSplitAnswers(tasks) : [missingVote])],
+    suspectKeys: canVote ? findSuspectKeys(tasks) : [],
+    notes: [...describePilot(tasks), ...(canVote ? describeSplitAnswers(tasks) : [missingVote])],
   };
 }
 

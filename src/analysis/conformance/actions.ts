@@ -44,6 +44,7 @@ function* findTrials(family: Family, id: string, action: string): Generator<Tria
   const base = { ...scenarioWith(family, id), ...quiet, agents: AGENTS, topology: { id: 'complete' } };
   for (const environment of [...(WORKLOADS[family] ?? []), base.environment]) {
     const scenario = { ...base, environment };
+    // A first run finds how much simulated time the work limit allows.
     const probe = openCheckedWorld(scenario);
     probe.advance(MAX_SECONDS, MAX_WORK);
     const until = probe.now;
@@ -97,6 +98,7 @@ export const actionChecks: readonly ConformanceCheck[] = [
     says: 'has actions that change the run, are deterministic and survive snapshots',
     check(family, entry) {
       for (const { id, apply, sets, injects } of (entry as Partial<Module>).actions ?? []) {
+        // An action has its effect in exactly one of three ways. Only `apply` is the module's own code, and is tried.
         const effects = [apply, sets, injects].filter(Boolean).length;
         expectSame(effects, 1, `number of apply, sets and injects in action ${id}`);
         if (!apply) continue;

@@ -1,4 +1,7 @@
-/** What a built-in module needs in order to be shown well. Custom modules work without any of it. */
+/**
+ * What a built-in module needs in order to be shown well. Custom modules work without any of it. A demo is the scenario
+ * and view in which a module opens, and a channel is a value that each agent has.
+ */
 import { findInCatalog } from '../../engine/catalog.ts';
 import { type Demo, type DemoFamily, demoFamilies, demoScenario } from '../../engine/contract/demo.ts';
 import type { Learner } from '../../engine/contract/learner.ts';
@@ -139,6 +142,7 @@ export const demoChecks: readonly ConformanceCheck[] = [
     const world = open();
     const { values } = ownLayer(world, family);
     const environment = ownLayer(world, 'environment').module.profile;
+    // A learner's hook has the most arguments, and the other families ignore the rest.
     const scaling = (module as Learner).scaling?.(
       values as Record<string, Value>,
       world.scenario,

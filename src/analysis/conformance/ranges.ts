@@ -16,6 +16,7 @@ function findProblem(scenario: Scenario, events = MAX_WORK): string | null {
     const world = openCheckedWorld(scenario);
     const isIntermittent = metricReaders(world).map(({ source }) => source?.metric.intermittent);
     let hadValue: boolean[] = [];
+    // Outputs are read three times, each after another 10 simulated seconds or a third of the allowed work.
     for (let stop = 1; stop <= 3; stop++) {
       world.advance(10 * stop, events / 3);
       const { channels, metrics } = readOutputs(world);

@@ -32,6 +32,7 @@ function runUntil(scenario: Scenario, until: number, commands: readonly Command[
 /** Commands that crash, restart, cut, slow, heal and inject, and set each live parameter to an extreme. */
 function sampleCommands(world: World, family: Family, entry: Entry, until: number): Command[] {
   const { graph } = world;
+  // The first agent that has a neighbour, for the commands that need a link.
   const linked = Array.from({ length: world.n }, (_, agent) => agent).find(
     (agent) => degree(graph, agent) > 0,
   );

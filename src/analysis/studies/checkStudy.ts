@@ -49,8 +49,12 @@ function checkStopConditions({ seconds, maxEvents, until, reach, settle }: Study
     fail(`maxEvents: ${show(maxEvents)}; expected a positive whole number`);
   if (until !== undefined && !(until > 0 && until < Infinity))
     fail(`until: ${show(until)}; expected an interval width above 0`);
-  if (reach && ((reach.atLeast === undefined) === (reach.atMost === undefined) || !((reach.every ?? 1) > 0)))
-    fail(`reach: ${reach.measure}; expected either atLeast or atMost, and a check interval above 0`);
+  if (reach) {
+    const hasOneBound = (reach.atLeast === undefined) !== (reach.atMost === undefined);
+    const hasValidInterval = (reach.every ?? 1) > 0;
+    if (!hasOneBound || !hasValidInterval)
+      fail(`reach: ${reach.measure}; expected either atLeast or atMost, and a check interval above 0`);
+  }
   if (settle && !(settle.seconds > 0))
     fail(`settle.seconds: ${show(settle.seconds)}; expected simulated seconds above 0`);
 }

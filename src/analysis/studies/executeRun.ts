@@ -91,6 +91,7 @@ function* simulate(study: Study, scenario: Scenario, isLate?: () => boolean): Re
     maxWorkPerEvent: Math.max(4 * MAX_PENDING_EVENTS, study.maxEvents ?? 0),
   });
   yield* world.startup.initialization;
+  // Absent unless the study waits for a metric to reach a threshold or to settle.
   const monitor = monitorOf(world, study);
   const isCutShort = yield* advanceToEnd(world, study, monitor, isLate);
   const programError = programErrorIn(world.verdict);
@@ -112,6 +113,7 @@ function* advanceToEnd(
 ): Resumable<boolean> {
   const end = study.seconds ?? study.maxSeconds ?? MAX_SECONDS;
   const stopsAtVerdict = study.seconds === undefined && !monitor;
+  // `hasVerdict` includes a module's verdict, such as success. `world.verdict` stops any run, as after a violation.
   const isSettled = () => stopsAtVerdict && hasVerdict(world);
   const maxEvents = study.maxEvents ?? defaultEventLimit(world.n, study.seconds);
   const nextChunkEnd = () => Math.min(world.handled + CHUNK, maxEvents);
@@ -132,6 +134,7 @@ function* advanceToEnd(
     );
     yield;
     if (world.verdict !== null) return false;
+    // Either `until` or a verdict was reached, or else the chunk was used up first.
     if (hasArrived) {
       if (world.now >= until) monitor?.check();
       if (world.now >= end || monitor?.isReached || isSettled()) return false;

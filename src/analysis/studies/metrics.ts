@@ -79,6 +79,7 @@ export function* readMetrics(world: World, wanted: readonly string[]): Resumable
   for (const name of wanted) {
     const [numerator, denominator] = termsOf(name);
     found[name] = yield* readTerm(numerator);
+    // A denominator of 0 gives NaN, not Infinity.
     if (denominator !== undefined) found[name] /= (yield* readTerm(denominator)) || Number.NaN;
   }
   return found;

@@ -43,7 +43,9 @@ export function* planResumable(study: Study, maxAgents = Infinity): Resumable<Pl
       for (const path of Object.keys(values)) usedPaths.add(path);
       const cell = { design, values };
       const key = JSON.stringify(cell);
+      // Points that differ only in values that this design sets or lacks share one cell.
       if (cells.has(key)) continue;
+      // The design overrides the point, and values that follow the number of agents override both.
       const allValues = { ...values, ...patch, ...scaledValues(study, values) };
       const scenario = yield* validatedScenario(study, design, allValues, notices);
       const excess = excessOf(scenario, maxAgents);
@@ -72,6 +74,7 @@ function surveyMetrics(
   const available = [...metrics.keys()];
   if (study.reach) resolveMetricId(study.reach.measure, available);
   if (study.settle) resolveMetricId(study.settle.measure, available);
+  // `name` is the measure as this design calls it, which for the first one may differ from the study's name.
   for (const [position, name] of namesFor(study, design).entries()) {
     const measure = study.measure[position];
     // A measure such as "tokens/tasks" is a ratio of two terms.
@@ -107,6 +110,7 @@ function pointsOf({ vary, points: others = [] }: Study): ByPath[] {
 
 /** A point's values for one design: overridden by the design, and without paths that it lacks. */
 function* valuesForDesign(study: Study, point: ByPath, design: string, patch: ByPath): Resumable<ByPath> {
+  // The choice of modules decides which paths exist, so it is applied first.
   const moduleIds = Object.fromEntries(Object.entries(point).filter(([path]) => path.endsWith('.id')));
   const scenario = yield* validatedScenario(study, design, { ...moduleIds, ...patch });
   return Object.fromEntries(

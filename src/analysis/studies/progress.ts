@@ -1,7 +1,8 @@
 /**
  * Decides which runs of a study are made next, and when there are enough. A cell is one design at one point. Its
  * seeds are run in stages of growing size, and after each stage the cell may stop if its estimate is precise
- * enough.
+ * enough: if its 95% interval is narrower than `study.until`. In a paired comparison (`study.against`), the interval
+ * is that of its difference from the reference design. A shard runs every `shard.of`-th seed of each cell.
  */
 import type { Value } from '../../engine/contract/params.ts';
 import { referenceCell, comparisonGroups } from './comparisonGroups.ts';
@@ -13,6 +14,7 @@ import type { Cell, Plan, Row, Run, Study } from './study.ts';
 const STAGES = [6, 12, 20, 60, 200];
 /** Earlier stages for paired comparisons. They report results at two seeds, but never stop there. */
 const PAIRED_STAGES = [2, 4];
+/** The base of the number into which `rank` packs its keys. */
 const RANK_BASE = 1000;
 
 /** A cell's run on its nth seed, counted from 0. All cells use the same seeds. */
@@ -47,7 +49,7 @@ interface CellProgress {
   scheduled: number;
   /** Indices into `seeds` that are scheduled but not assigned to a thread. */
   unassigned: number[];
-  /** By the index of the seed. */
+  /** The results, in the order of `seeds`, with gaps for those that have not arrived. */
   rows: Row[];
   /** The number of leading rows without a gap. */
   ready: number;
@@ -152,6 +154,7 @@ export class Progress {
   resume(rows: readonly Row[]): void {
     const { cells } = this.plan;
     for (const row of rows) {
+      // Inverts the numbering of `runOf`, and then finds the seed's place among those of this shard.
       const cell = row.run % cells.length;
       const { seeds, rows: own } = this.cellProgress[cell];
       const index = (Math.floor(row.run / cells.length) - (seeds[0] ?? 0)) / this.shard.of;
@@ -213,6 +216,7 @@ export class Progress {
   private hasEnough(cell: number): boolean {
     const { until, skipsUnfinished, measure } = this.study;
     const { scheduled, rows } = this.cellProgress[cell];
+    // A cell whose first run has no value for the main measure gets no further seeds.
     if (skipsUnfinished && scheduled === 1 && Number.isNaN(rows[0]?.measures[measure[0]])) return true;
     if (until === undefined || scheduled <= 1) return false;
     if (this.references.length > 0) return this.isDifferenceKnown(cell, scheduled, until);
@@ -229,11 +233,12 @@ export class Progress {
     const base = this.references[cell];
     if (base === cell) return false;
     if (Math.min(this.reached(cell), this.reached(base)) < scheduled) return true;
-    const over = this.pointOf(cell)?.over;
-    if (over === undefined || scheduled === PAIRED_STAGES[0]) return false;
+    const difference = this.pointOf(cell)?.over;
+    if (difference === undefined || scheduled === PAIRED_STAGES[0]) return false;
     // Identical results can stop too, although the interval of a binary outcome stays wide.
     return (
-      2 * over.half < until || Object.values(over.means).every((more) => more === 0 || Number.isNaN(more))
+      2 * difference.half < until ||
+      Object.values(difference.means).every((mean) => mean === 0 || Number.isNaN(mean))
     );
   }
 

@@ -39,6 +39,7 @@ function declarationsOf(scenario: Scenario): Scaling[] {
     const [family, key] = path.split('.');
     return family === 'environment' && Boolean(key) && environment?.params[key] === undefined;
   };
+  // A measure's `set` holds the parameter values, by path, that its experiment needs.
   const fitsEnvironment = ({ set = {} }: ScalingMeasure): boolean => !Object.keys(set).some(isAbsent);
   return declarations.filter(({ measures = [] }) => measures.length === 0 || measures.some(fitsEnvironment));
 }
@@ -160,6 +161,7 @@ interface GridPoint {
   declared: readonly Scaling[];
 }
 
+/** Closed forms that the runs should match, idealized ones, and measurements of the real system. */
 type FormulaKind = 'formulas' | 'textbook' | 'recorded';
 
 const findFormula = ({ declared }: GridPoint, kind: FormulaKind, measureId: string) =>
@@ -193,6 +195,7 @@ export function planAxis(
   const scenarioAt = (at: number): Scenario =>
     patched(scenario, {
       ...set,
+      // A measure that searches for a parameter's highest value starts from `from`, whatever the scenario has.
       ...(search && { [search.path]: search.from }),
       ...fixedAt(at),
       ...(path !== null && { [path]: at }),

@@ -22,6 +22,7 @@ interface AttemptPlotProps {
 /** Takes the place of a second goal where there is only one. */
 function fitAttemptAxis(attempts: readonly CheckedAttempt[]): GoalAxis {
   const numbers = attempts.map(({ number }) => number);
+  // A made-up goal without bounds, whose axis reaches at least to the third attempt.
   return fitGoalAxis({ label: 'Attempt', kind: 'action', id: '' }, [numbers[0] ?? 1, 3, ...new Set(numbers)]);
 }
 

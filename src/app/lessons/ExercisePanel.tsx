@@ -58,6 +58,7 @@ export function ExercisePanel({
   /** The reader's own program, while the starter or the solution has replaced it. */
   const [savedOwn, setSavedOwn] = useState<string | null>(null);
   const markSolved = useEffectEvent((scenario: Scenario) => {
+    // Passing with the text of Show a solution does not count as solving the exercise.
     const isShownSolution = source === exercise.solution && savedOwn !== null;
     if (isShownSolution) return;
     onWork({ kind: 'passed', program: programOf(scenario) });

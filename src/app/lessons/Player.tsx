@@ -148,6 +148,7 @@ export function Player(props: PlayerProps): ReactNode {
   const key = useMemo(() => progressKey(id), [id]);
   const isPresenting = useStore(presentingStore);
   const [progress, update] = useProgress(key, isPresenting);
+  // Set while a question step waits for the reader's guess. A prediction, in contrast, is stored in `answers`.
   const [pendingGuess, setPendingGuess] = useState<PendingGuess | null>(null);
   const [index, goTo] = usePosition(props, key);
   // All steps share one controller, so the catalog is loaded once.
@@ -157,7 +158,9 @@ export function Player(props: PlayerProps): ReactNode {
   const answer = progress.answers[index];
   // A prediction's result is concealed until the reader answers, and then awaited until the run has shown it.
   const isConcealed = step?.prediction !== undefined && answer === undefined;
-  const verdict = useVerdict(controller, step, `${index} ${isPresenting}`);
+  // Changes with the step, and when a presentation begins or ends.
+  const visitKey = `${index} ${isPresenting}`;
+  const verdict = useVerdict(controller, step, visitKey);
   const isWaiting = answer !== undefined && verdict.isPending;
 
   // These store the reader's work on the current step.
@@ -201,7 +204,7 @@ export function Player(props: PlayerProps): ReactNode {
   let waitingText = isWaiting ? verdict.waitingText : undefined;
   if (pendingGuess) waitingText = 'The answer follows your guess.';
   // A new key restarts a challenge or question when a presentation begins. Other steps keep their sliders.
-  const stepKey = step?.challenge || step?.question ? `${index} ${isPresenting}` : index;
+  const stepKey = step?.challenge || step?.question ? visitKey : index;
   const text = step && (
     <StepText
       step={step}

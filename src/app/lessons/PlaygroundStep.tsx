@@ -45,6 +45,7 @@ interface PlaygroundStepProps {
 
 /** A view that shows the setup and gives no result away. Views with a time axis are empty at time 0. */
 function setupView({ view: { main, compared, time }, scenario }: PlaygroundDocument): ViewName {
+  // `time` is the moment at which the step opens, and `compared` the picture that each pane of a comparison shows.
   const hasPicture = Boolean(time) || scenario.learner !== undefined;
   const picture = main === 'compare' && time ? compared : main;
   return picture === 'environment' && hasPicture ? picture : 'network';

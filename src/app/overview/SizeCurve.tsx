@@ -41,6 +41,7 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
   // Beyond the largest size that was measured on a real system, the line is dashed.
   const lastSolid = Math.min(MAX_AGENTS, recorded?.largest ?? MAX_AGENTS);
   const solid = curve.filter((point) => point.agents <= lastSolid);
+  // It starts at the last solid point, so that the two lines meet.
   const dashed = curve.slice(solid.length - 1);
   const pathOf = (part: readonly CurvePoint[]): string => line().curve(curveMonotoneX)(part.map(toXY)) ?? '';
   const areaUnder = area()

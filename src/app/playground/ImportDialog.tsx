@@ -24,6 +24,7 @@ const KIND_LABELS: Record<DataKind | TableKind, string> = {
   measurements: 'Measurements',
 };
 
+/** Unlike a `DataKind`, these do not become part of a scenario, and so have a form of their own, `TableImport`. */
 const TABLE_KINDS: readonly TableKind[] = ['evaluation', 'measurements'];
 
 /** The latest preview. It stays on screen while the next one is computed. */

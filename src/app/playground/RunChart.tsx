@@ -59,6 +59,7 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   const followed = useFollowedChanges();
   const series = useRunLabels().flatMap((name, index): ChartSeries[] => {
     const curve = shown[index];
+    // `followed` has the changes that each pinned run has taken over. The pinned runs start at index 1.
     const label = followed[index - 1]?.length ? `${name} + your change` : name;
     return curve ? [{ ...curve, label, colour: runColour(index), live: curve === live }] : [];
   });
@@ -132,6 +133,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const [range, setRange] = useChartRange(metric.id);
   const group = useRunCurves(useChartGroup(metric));
   const series = useSeries(group[0]);
+  // The whole curves, also beyond the playhead, so that the axes hold still. `group[0]` is this chart's own.
   const known = group.flatMap((curves) => curves.known);
   const until = range.x ? horizon : chartedTime(time, horizon);
   // The wide intervals of the first few samples must not set the range.

@@ -69,6 +69,7 @@ export function EditReport(): ReactNode {
 function Caveats(): ReactNode {
   const find = finderOf(usePlayground('catalog'));
   const document = usePlayground('document');
+  // The user's measurements are then shown without any simulated curve, so no caveat applies.
   if (document.view.main === 'scaling' && document.view.measured?.alone) return null;
   const caveats = [document, ...document.pinned].flatMap(
     ({ scenario }) => profileOf(find, scenario, 'architecture').caveat ?? [],
@@ -126,6 +127,7 @@ function describeEnd({ verdict, notes, names }: LiveSession['data']['recording']
 /** Why the run is not playing, or else which messages arrive at the instant where it is paused. */
 function useOutcomeText(): string {
   const { clock, keyEvents, store } = useController();
+  // The key event at which playback has paused, if any.
   const callout = useStore(keyEvents.callout);
   const { data, error } = useSession();
   const { time, playing, ended } = useStore(clock.status);

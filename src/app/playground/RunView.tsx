@@ -108,7 +108,8 @@ export function RunView({
   const showsWholeRun = isShowingCounterexample(controller);
 
   if (picture === 'environment') {
-    // A panel that was chosen for a comparison is not meant for a single run.
+    // A panel that was chosen for a comparison (`view.compared`) is not meant for a single run. The panel of a demo,
+    // which has a `subject`, always applies.
     const firstPanel = view.subject || !view.compared ? view.panel : undefined;
     const editors = canEditScene ? sceneEditors : undefined;
     return (

@@ -113,6 +113,7 @@ function useLayout(
   const document = usePlayground('document');
   const selection = usePlayground('selection');
   const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
+  // The stage is the animated picture of a team. Like a comparison, it has its charts below it.
   const isStage = picture === 'stage';
   const showsRules = rules?.isOn === true;
   // The seed's control is in the playback bar.
@@ -141,7 +142,8 @@ export function Workspace(props: WorkspaceProps): ReactNode {
   // The full Playground, as opposed to a lesson or an embed that offers only some controls.
   const isEditor = controls === undefined;
   const views = useViews({ allowed: props.views, canWriteCode: isEditor, shortcuts });
-  const panels = usePanels(sidebar === undefined && !isNarrow);
+  const hasRoomForRules = sidebar === undefined && !isNarrow;
+  const panels = usePanels(hasRoomForRules);
   const allParameters = useAllParameters(isNarrow, isEditor && sidebar === undefined);
   // On a narrow screen, All parameters opens as a sheet over the page.
   const isSheetOpen = isNarrow && allParameters.isOn;

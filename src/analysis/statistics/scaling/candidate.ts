@@ -1,4 +1,8 @@
-/** Fits one law to the sizes, and judges whether the data support it. */
+/**
+ * Fits one law to the sizes, and judges whether the data support it. A size's scale is what its noise is proportional
+ * to, usually its mean. `intervalOf` gives the 95% interval of a function of the parameters, which it calls with
+ * slightly `moved` ones.
+ */
 import { meanOf } from '../interval.ts';
 import {
   type Bounded,
@@ -56,6 +60,7 @@ export interface Candidate {
   score: number;
   /** The typical standard error of a mean, in the unit of `fit.error`. */
   noise: number;
+  /** False if the law only imitates another, or claims a parameter or a limit that the data do not show. */
   isGenuine: boolean;
   /** The law's value without the bounds, and half the width of its 95% interval. */
   extrapolate(n: number): { value: number; half: number };
@@ -85,7 +90,9 @@ function observe(
   const values = sizes.map(({ n, mean }) => view.convert(n, mean));
   const ownScales = noiseScales(sizes, bounds);
   const errors = relativeErrors(sizes, ownScales);
+  // The same scales in the unit of the converted values. A mean of 0 gives NaN, and leaves its scale as it is.
   const scales = ownScales.map((scale, i) => scale * (values[i] / sizes[i].mean || 1));
+  // The inverse of each mean's relative error. Unweighted, the factor `scales[i]` cancels the division by it below.
   const precisions = sizes.map(({ values: { length } }, i) =>
     isUnweighted ? Math.sqrt(length) * scales[i] : 1 / Math.hypot(errors[i], EXACT / Math.sqrt(length)),
   );
@@ -102,6 +109,7 @@ function positiveInterval(intervalOf: IntervalOf, quantity: Parameters<IntervalO
   return { value: Math.exp(value), low: Math.exp(low), high: Math.exp(high) };
 }
 
+/** The law's peak, or else its plateau, for the fitted parameter `values`. */
 function describeLimits(
   { law, view, bounds }: Method,
   values: readonly number[],
@@ -117,6 +125,7 @@ function describeLimits(
   if (limit === undefined || view === views.latency) return {};
   const limitOf = (moved: readonly number[]): number => law.limit?.(moved) ?? limit;
   const { low, high } = view ? positiveInterval(intervalOf, limitOf) : intervalOf(limitOf);
+  // Only the latency view depends on n, so any size will do. A conversion may swap the two ends.
   const [plateau, ...ends] = [limit, low, high].map((one) =>
     clamp((view ?? views.same).convert(0, one), bounds),
   );
@@ -131,6 +140,7 @@ function limitRange(sizes: readonly Size[], bounds: Bounds, scatter: number): Bo
   const scales = noiseScales(sizes, bounds);
   const errors = relativeErrors(sizes, scales);
   const direction = sizes[sizes.length - 1].mean < sizes[0].mean ? -1 : 1;
+  // How far each size has surely got, allowing three standard errors. Multiplying by `direction` makes a fall a rise.
   const reached = sizes.map(({ mean }, i) => direction * mean - 3 * (errors[i] || scatter) * scales[i]);
   const furthest = clamp(direction * Math.max(...reached), bounds);
   return direction > 0 ? { ...bounds, min: furthest } : { ...bounds, max: furthest };
@@ -211,6 +221,7 @@ export function fitLaw(sizes: readonly Size[], method: Method): Candidate | null
   return {
     method,
     fit,
+    // For normal errors, −2 log likelihood is n·ln(mean square) plus a constant. Fitting below the noise gains nothing.
     score: data.length * Math.log(Math.max(meanSquare, variance) + EXACT ** 2) + PENALTY * complexity,
     noise: Math.sqrt(variance),
     isGenuine:

@@ -22,6 +22,7 @@ const NEAR_POWER = 0.1;
 
 /** The usual name of a power law, such as "√n", if its exponent is known well enough to have one. */
 export function namePower({ parameters: { b } }: LawFit): string | undefined {
+  // The named exponent must also lie within the interval, which is widened if the fit is almost exact.
   const isNear = (exponent: number): boolean =>
     Math.max(exponent - b.low, b.high - exponent) <= NEAR_POWER &&
     Math.abs(b.value - exponent) <= Math.max(b.high - b.value, NEAR_POWER / 10);

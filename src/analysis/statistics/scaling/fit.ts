@@ -1,4 +1,8 @@
-/** Fits the possible scaling laws to measurements against size and ranks them. */
+/**
+ * Fits the possible scaling laws to measurements against size and ranks them. A law may have several forms, and each
+ * form that was fitted is a `Candidate`, with a score that is lower for a better fit. A `View` converts the values to
+ * the throughput that some laws describe.
+ */
 import type { Bounded } from '../regression.ts';
 import { type Candidate, fitLaw, type LawFit, type Method, PENALTY, type View, views } from './candidate.ts';
 import { fitExponent } from './exponent.ts';
@@ -45,7 +49,7 @@ export const MIN_SIZES = 3;
 const MAX_ERROR = 0.1;
 /** Laws whose predictions at four times the largest size differ by less than this fraction agree. */
 const SAME_PREDICTION = 0.15;
-/** A withheld law casts doubt on the best one if its error, taken as at least `floor`, is `factor` times smaller. */
+/** A law that is not genuine still rivals the best if its error, taken as at least `floor`, is `factor` times less. */
 const FAR_BETTER = { factor: 4, floor: 0.01 };
 /** Values that grow faster than this power of n are no throughput, whatever they are called. */
 const MAX_RATE_EXPONENT = 1.25;
@@ -91,6 +95,7 @@ function fitNamed(sizes: readonly Size[], id: LawId, kind: ValueKind, bounds: Bo
     .flatMap((law) => fitLaw(usable, { law, view, bounds, isUnweighted: isThroughput }) ?? []);
 }
 
+/** Fits every form of the laws `ids` that can take these values. */
 function fitPossible(
   sizes: readonly Size[],
   ids: readonly LawId[],
@@ -143,6 +148,7 @@ function requireSizes(sizes: readonly Size[], needed: number, needsPositive = fa
   );
 }
 
+/** The measurements pooled by size, without a first size at which a cost is trivially 0. */
 function sizesToFit(measurements: readonly Measurement[], { kind, bounds }: FitOptions): Size[] {
   const sizes = poolSizes(measurements.filter(([n]) => n > 0));
   const [first, ...rest] = sizes;
@@ -158,6 +164,7 @@ function boundsOf(sizes: readonly Size[], { min = 0, max = Infinity }: Bounds = 
   };
 }
 
+/** The laws that make the first one doubtful. `PENALTY` is what one more parameter adds to a score. */
 function findRivals([best, ...others]: readonly Candidate[], sizes: readonly Size[]): Candidate[] {
   const beyond = 4 * sizes[sizes.length - 1].n;
   const disagrees = ({ predict }: LawFit): boolean =>
@@ -219,6 +226,7 @@ function rankLaws(sizes: readonly Size[], options: FitOptions): ScalingFit | nul
   const shape = shapeOfSizes(sizes);
   const exponent = sizes.every(({ mean }) => mean > 0) ? fitExponent(sizes) : undefined;
   const possible = options.laws ?? defaultLaws(kind, bounds, exponent);
+  // `defaultLaws` offers n log n for a rate only if the values grow too fast to be a throughput.
   const isAtMostLinear = kind === 'rate' && !possible.includes('nlogn');
   const candidates = law
     ? fitNamed(sizes, law, kind, bounds)

@@ -49,6 +49,7 @@ function testOnLargestSize(sizes: readonly Size[], { method }: Candidate, scale:
   if (!refitted) return null;
   const last = sizes[sizes.length - 1];
   const miss = Math.abs(refitted.fit.predict(last.n) - last.mean) / scale;
+  // The prediction and the measurement are both noisy, so their difference has √2 times the noise.
   const explainedByNoise = Math.SQRT2 * estimateNoise(sizes, refitted, sizes.length - 1);
   return miss <= Math.min(MAX_MISS, Math.max(SMALL_MISS, explainedByNoise)) ? miss : null;
 }
@@ -56,6 +57,7 @@ function testOnLargestSize(sizes: readonly Size[], { method }: Candidate, scale:
 /** The relative error of the law itself, `steps` times as far beyond the data as the last two sizes are apart. */
 function estimateModelError(miss: number, noise: number, steps: number): number {
   // Only the part of the miss that noise does not explain is the law's own.
+  // `noise` is half of a 95% interval, so half of it is about one standard error.
   const bias = Math.sqrt(Math.max(0, miss ** 2 - (noise / 2) ** 2));
   // It grows with the distance up to two steps, and with its square root from there.
   const distanceFactor = Math.max(1, Math.min(steps, Math.sqrt(2 * steps)));

@@ -84,6 +84,7 @@ function shiftedPower(id: LawId, label: string, exponent: number): Law {
     model: ([a, b], n) => a * (n - b) ** exponent,
     fit(data) {
       // The kth root of the values is a straight line in n.
+      // An error of e in y is about e·root / (k·y) in the root, hence the weights. The constant k does not matter.
       const roots = data.map(({ x, y, weight }) => {
         const root = y ** (1 / exponent);
         return { x, y: root, weight: (weight * y) / root };
@@ -114,6 +115,7 @@ export const growthLaws: readonly Law[] = [
   {
     ...linearLaw('nlogn', 'n log n', 'a·n·ln n + b·n', (n) => [n * Math.log(n), n]),
     // The logarithm must dominate, and a curve that starts far to the right imitates a steeper law.
+    // It starts, with a value of 0, at n = e^(−b/a).
     isGenuine: ([a, b], largest) => a * Math.log(largest) >= b && -b <= a * Math.log(MAX_SHIFT),
   },
   shiftedPower('quadratic', 'n²', 2),
@@ -144,7 +146,7 @@ export const growthLaws: readonly Law[] = [
       const [logFactor, rate] = fitLinear(logarithms(data), (n) => [1, n]);
       return [Math.exp(logFactor), rate];
     },
-    // A curve that changes no faster than a cube anywhere is no evidence of an exponential.
+    // The slope on log-log axes is b·n. A curve that nowhere changes faster than a cube is no evidence for this law.
     isGenuine: ([, b], largest) => Math.abs(b) * largest >= 3,
   },
 ];
@@ -236,7 +238,8 @@ function fitUsl(data: readonly Observation[], free: { alpha: boolean; beta: bool
     const rest = [...freeValues];
     return isFree.map((isFitted) => (isFitted ? (rest.shift() as number) : 0));
   };
-  // n / X is linear in α/γ, β/γ and 1/γ, which gives the starting values.
+  // n / X is linear in α/γ, β/γ and 1/γ, which gives the starting values. An error of e in the throughput X is about
+  // e·n / X² in n / X, hence the weights.
   const inverted = data.map(({ x, y, weight }) => ({ x, y: x / y, weight: (weight * y * y) / x }));
   const linearFit = fitLinear(inverted, (n) => dropHeld([n - 1, n * (n - 1), 1]));
   const [alphaOverGamma, betaOverGamma, inverseGamma] = restoreHeld(linearFit);

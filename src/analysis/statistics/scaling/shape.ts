@@ -58,6 +58,7 @@ function toPoints(sizes: readonly Size[]): Point[] {
 /** The change from the first point to the last along a line through all of them, taken as evenly spaced. */
 function fitChange(points: readonly Point[]): { change: number; error: number } {
   const offsets = points.map((_, i) => i - (points.length - 1) / 2);
+  // The least-squares slope is Σ offset·mean / Σ offset², and the line spans one step fewer than it has points.
   const factor = (points.length - 1) / offsets.reduce((sum, offset) => sum + offset ** 2, 0);
   return {
     change: factor * points.reduce((sum, { mean }, i) => sum + offsets[i] * (mean - points[0].mean), 0),

@@ -1,7 +1,7 @@
 /**
  * Decides what explains a curve. A cause is either the leading part of a breakdown, such as one type of message
  * among all messages, or a mechanism that a module declares and the runs confirm. `causeSentences.ts` puts it into
- * words.
+ * words. A sample holds the runs at one axis value, and is sound if they all finished and few of them failed.
  */
 import type {
   Breakdown,
@@ -233,8 +233,9 @@ export function findLeadingPart(
   const contribution = ({ amounts }: Part): number => direction * changeOf(amounts);
   const leading = parts.reduce((a, b) => (contribution(b) > contribution(a) ? b : a));
 
-  // That more useful messages are sent only restates the measure.
+  // The first outcome is the useful messages. That more of them are sent only restates the measure.
   if (breakdown.id === MESSAGES_BY_OUTCOME && leading.index === 0) return undefined;
+  // The parts of a complement or of a capacity are in percentage points.
   if (sum !== 'measure' && contribution(leading) < MIN_POINTS) return undefined;
   if (isCapacity) {
     // Losses that shrink cannot explain a curve that gets worse.
@@ -299,6 +300,7 @@ function mechanismsAtWork({ measure, shape, samples }: DesignRuns, path: string)
   const applies = ({ against = 'agents', explains, when }: Mechanism): boolean =>
     against === path &&
     explains === EXPLAINED[shape.trend] &&
+    // `when` sets limits that another quantity must keep at the curve's last point.
     (!when || sound.slice(-1).every((last) => isWithin(meanOfQuantity(when, last), when)));
   return (measure.mechanisms ?? []).filter(applies).flatMap((mechanism): MechanismCause[] => {
     const values = sound.map((sample) => meanOfQuantity(mechanism, sample));

@@ -48,6 +48,7 @@ function resultAt({ label, points }: CostCurve, cost: number): ResultAtCost {
   return {
     label,
     mean: between(({ mean }) => mean),
+    // `high` is NaN with a single seed.
     margin: between(({ mean, high }) => high - mean || 0),
     isInterpolated: share < 1,
   };
@@ -114,6 +115,7 @@ function describeWidestGap(
   formatCost: (cost: number) => string,
 ): string {
   const widestGap = Math.max(...clear.map(({ gap }) => gap));
+  // The cheapest ranking whose gap is nearly the widest.
   const [{ cost, ranked }] = clear.filter(({ gap }) => gap >= widestGap - NEAR_BEST);
   const [first, second] = ranked;
   const values = ranked.map(

@@ -1,6 +1,7 @@
 /**
  * Decides which shape may be stated for a curve of values against size. It starts from `shapeOfSizes`, which
- * selects the laws to fit, and demands more evidence. `sign` is 1 for a rising curve and -1 for a falling one.
+ * selects the laws to fit, and demands more evidence. `sign` is 1 for a rising curve and -1 for a falling one. A size's
+ * `values` are in the order of their seeds, and `half` is half the width of a 95% interval.
  */
 import { difference, estimate, meanOf } from '../../statistics/interval.ts';
 import { type Shape, shapeOfSizes } from '../../statistics/scaling/shape.ts';

@@ -1,4 +1,7 @@
-/** Turns a scenario's scaling declarations and the user's choices into a study. */
+/**
+ * Turns a scenario's scaling declarations and the user's choices into a study. A metric is any number that a run
+ * records. A measure is a metric together with the experiment that reads it, such as when each run ends.
+ */
 import type { Breakdown, Scaling, ScalingMeasure } from '../../../engine/contract/scaling.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { ByPath, ScaledParameter, Study } from '../study.ts';
@@ -72,6 +75,7 @@ export function measureOfMetric(metric: SweepMetric): ScalingMeasure {
 
 /** A metric read at the end of the run, with what the modules declare about a measure of the same metric. */
 export function measureLike(plan: ScalingPlan, metric: SweepMetric): ScalingMeasure {
+  // Only a measure that shows the metric unconverted qualifies.
   const declared = plan.measures.find(
     (one) =>
       recordedName(one) === metric.id && !one.isPerAgent && !one.factor && one.subtractFrom === undefined,
@@ -101,7 +105,8 @@ export function scaleWork(
 ): ScaledParameter | undefined {
   if (!work || isPerAgent === undefined || isPerAgent === work.isPerAgent) return undefined;
   const { path, value, min, max, integer } = work;
-  // Rounded, so that moving along the curve does not change the study.
+  // With n agents the parameter is factor·n^exponent, which is its present value at the present size. The factor is
+  // rounded, so that moving along the curve does not change the study.
   const factor = Number((isPerAgent ? value / agents : value * agents).toPrecision(6));
   return { path, factor, exponent: isPerAgent ? 1 : -1, min, max, integer };
 }

@@ -42,6 +42,7 @@ function describeRange(from: number, to: number, { formatSize, parameter }: Subj
   if (from === to) return formatSize(to);
   const format = parameter?.format ?? ((n: number) => n.toLocaleString('en-US'));
   const end = formatSize(to);
+  // The range replaces the number, so that the noun or name around it appears once.
   return end.includes(format(to))
     ? end.replace(format(to), () => `${format(from)} ${link} ${format(to)}`)
     : `${formatSize(from)} ${link} ${end}`;
@@ -55,6 +56,7 @@ function describePlaces(places: readonly number[], axis: readonly number[], subj
     : list.format(places.map((n) => subject.formatSize(n)));
 }
 
+/** Each entry of `missing` is a point at which `count` of the `seeds` that were run have no result. */
 function describeMissing(missing: Shortfalls['missing']): string {
   const counts = missing.map(({ count }) => count);
   const [least, most] = [Math.min(...counts), Math.max(...counts)];
@@ -186,7 +188,8 @@ export function describeShape(curve: ScalingCurve, subject: Subject): string {
   const moves = `${label} ${directionOf(curve, subject)}`;
   const movesFromStart = `${moves} from ${format(curve.points[0].mean)}`;
   const endsAt = `${conjugate(label, 'end')} at ${format(last.mean)}`;
-  const trend = decideTrend(curve, !parameter);
+  const isAgainstSize = !parameter;
+  const trend = decideTrend(curve, isAgainstSize);
   switch (trend.kind) {
     case 'steady':
       return `${describeLevel(curve, subject, trend.level, last.n)} ${describeAxis(curve, subject)}`;
@@ -248,6 +251,7 @@ export function describeDesigns(curves: readonly ScalingCurve[], subject: Subjec
   };
   if (place === 'nowhere') return tie(shared[0], nameAll(curves));
   const values = ranks.map((rank) => describeRank(rank, subject));
+  // With fewer ranks than designs, some rank is a tie, whose list of names may have commas of its own.
   const separator = ranks.length < curves.length ? '; ' : ', ';
   const standing = `${place === 'widest' ? 'The gap is widest with' : 'With'} ${formatSize(n)}: ${values.join(separator)}.`;
   if (crossing) {

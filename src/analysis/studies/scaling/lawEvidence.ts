@@ -79,6 +79,7 @@ function suitsLimit(curve: ScalingCurve, limit: number): boolean {
     return Math.abs(limit - level) <= Math.max(LIMIT_TOLERANCE * Math.abs(level), noise || 0);
   const lastStep = last.mean - before.mean;
   const isMoving = Math.abs(lastStep) > noise;
+  // A limit that the last point has already passed gives a negative ratio, and is too near as well.
   const isLimitTooNear = (limit - last.mean) / lastStep < MIN_REMAINDER;
   return !(isMoving && isLimitTooNear);
 }

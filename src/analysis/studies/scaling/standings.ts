@@ -70,6 +70,7 @@ function differ(a: Entry, b: Entry, comparisons: number): boolean {
   const freedom = Math.min(a.values.length, b.values.length) - 1;
   if (gap <= MIN_LEAD * larger || freedom < 1) return false;
   if (gap > Math.hypot(a.margin, b.margin)) return true;
+  // The designs share their seeds, so a paired test may still find a smaller difference.
   // Any of the comparisons could show a difference by chance (Bonferroni's correction).
   const widening = studentQuantile(1 - 0.025 / comparisons, freedom) / quantile95(freedom);
   return gap > Math.max(MIN_PAIRED_LEAD * larger, widening * difference(a.values, b.values).half);

@@ -79,6 +79,7 @@ function findLevel(curve: ScalingCurve, isBottleneck: boolean): Level | undefine
 /** The law's limit, if it lies beyond the last point and is known well enough. */
 function findLimit({ points }: ScalingCurve, { plateau, plateauInterval }: LawFit): number | undefined {
   if (plateau === undefined || !plateauInterval) return undefined;
+  // The first and the last point are on the same side of the limit.
   const isAhead = (plateau - points[points.length - 1].mean) / (plateau - points[0].mean) > 0;
   const isSure = plateauInterval.high - plateauInterval.low <= SURE_LIMIT * Math.abs(plateau);
   return isAhead && isSure ? plateau : undefined;
@@ -91,6 +92,7 @@ function findSteepening({ points, threshold = -Infinity }: ScalingCurve): Trend 
   if (knee < 1 || knee === end) return undefined;
   const slopeOf = (from: number, to: number): number =>
     (points[to].mean - points[from].mean) / (points[to].n - points[from].n);
+  // Compared with the slope up to the threshold. The first test spans two steps, where the curve has them.
   const isSteep = (from: number, to: number): boolean =>
     slopeOf(from, to) / slopeOf(0, knee) >= MIN_STEEPENING;
   if (!isSteep(knee, Math.min(end, knee + 2))) return undefined;

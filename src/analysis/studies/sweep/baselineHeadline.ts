@@ -1,4 +1,7 @@
-/** The headline that says whether a team beats the baselines, such as one agent, and how large it has to be. */
+/**
+ * The headline that says whether a team beats the baselines, such as one agent, and how large it has to be. A `Lead`
+ * compares two results, and its `relation` says where `first` stands against `second`.
+ */
 
 import { type Comparison, type Lead, measureLead, type Result, selectBest, tieMargin } from './comparison.ts';
 import { quoteFigures } from './figures.ts';
@@ -17,6 +20,7 @@ import type { SweepMetric } from './sweep.ts';
 export function writeBaseline(comparison: Comparison, subject: Subject): Headline {
   const { sweep, columns } = comparison;
   const { metric } = sweep;
+  // The best team of each size, smallest first.
   const teams = columns
     .filter(({ verdict }) => verdict)
     .map(({ results }) => selectBest(results.filter(({ isBaseline }) => !isBaseline)));

@@ -21,7 +21,7 @@ export interface Result extends Estimate {
   /** The axis value. */
   at: number;
   isBaseline: boolean;
-  /** Mean over the selection seeds, signed so that higher is better. */
+  /** Mean over the selection seeds, signed so that higher is better. -Infinity if any run has no value. */
   score: number;
   /** Outcomes of the reported seeds. */
   values: readonly number[];
@@ -138,6 +138,7 @@ function judge(metric: SweepMetric, results: readonly Result[]): Verdict {
 export function compareDesigns(sweep: Sweep, samples: readonly Sample[]): Comparison {
   const { axis, baselines = [], metric } = sweep;
   const columns = axis.values.map((at): Column => {
+    // Baselines, such as a single agent, compete at every value. At `baselineAt` they run alone.
     const designs = at === axis.baselineAt ? baselines : allDesigns(sweep);
     const results = designs.flatMap((design) => {
       // A baseline, or a design that the axis does not affect, has one sample for all axis values.

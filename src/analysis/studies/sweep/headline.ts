@@ -1,6 +1,7 @@
 /**
  * Writes the answer to a question from its sweep, in which several designs were measured along one axis. Each question
- * chooses one of the `templates` at the end. A `line` holds the results of one design in the order of the axis.
+ * chooses one of the `templates` at the end. A `line` holds the results of one design in the order of the axis. A
+ * `Lead` compares two results: its `relation` says where `first` stands, and its `mean` by how much it is better.
  */
 
 import { formatNumber } from '../../format.ts';
@@ -54,6 +55,7 @@ function writeThreshold(comparison: Comparison, { design, reference }: Subject):
   const { axis, metric } = comparison.sweep;
   const line = resultsOf(comparison, design);
   const steps = line.slice(1).map((result, i) => measureLead(metric, line[i], result));
+  // Scores come from separate seeds, so choosing the steepest step does not inflate the lead that is reported.
   const lossOf = ({ first, second }: Lead): number => first.score - second.score;
   const steepest = steps.reduce((worst, step) => (lossOf(step) > lossOf(worst) ? step : worst));
   const isSharp =

@@ -10,6 +10,7 @@ export function describeVerdict(
   { kind, leader, best, unresolved, lead }: Verdict,
 ): string {
   if (kind === 'inconclusive') {
+    // The leader is chosen on separate selection seeds, so it can trail on the reported ones.
     if (lead.relation === 'behind')
       return `Not enough data: ${leader.design.label} trailed ${lead.second.design.label} here, but led on the selection seeds.`;
     const tied = best.filter((result) => !unresolved.includes(result));
@@ -20,6 +21,7 @@ export function describeVerdict(
     const margin = metric.margin === undefined ? '10%' : formatDifference(metric, metric.margin);
     return `${listDesigns(best)} tied (tie margin: ${margin}).`;
   }
+  // A lead is infinite over a design with a run that has no result.
   if (!Number.isFinite(lead.mean)) return `Only ${listDesigns(best)} had a result in every run.`;
   return `${listDesigns(best)} led the next best by ${formatLead(metric, lead)}.`;
 }

@@ -67,6 +67,7 @@ function describeOutcome(
   { sweep, columns }: Comparison,
   { values, verdict: { kind, best } }: Stretch,
 ): string {
+  // An unranked baseline is drawn but does not compete, so the claim must not seem to cover it.
   const scope = sweep.baselines?.some(({ unranked }) => unranked) ? ' among the teams' : '';
   if (kind === 'winner') {
     const isNarrow = columns

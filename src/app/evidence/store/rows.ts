@@ -16,7 +16,7 @@ export interface EvidenceRow {
   metric: string;
   parameters: Readonly<Record<string, unknown>>;
   expected: unknown;
-  /** `reading` says how the source was interpreted, or why the result differs. */
+  /** `se` is the standard error. `reading` says how the source was interpreted, or why the result differs. */
   ours?: { value: unknown; se?: number; reading?: string; criteria?: string[]; scenario?: Scenario } | null;
   verdict: keyof typeof verdictLabels;
   criterion?: Criterion;

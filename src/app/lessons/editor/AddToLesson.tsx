@@ -18,7 +18,10 @@ import { StageOptions } from '../../share/StageOptions.tsx';
 import { useCatalog } from '../../share/useCatalog.ts';
 import { LineField, SelectField, TextField } from './fields.tsx';
 
-/** A step with the captured state. One that replaces another keeps its texts, and whatever else still applies. */
+/**
+ * A step with the captured `stage`, which is a Playground document or a question. One that replaces another keeps its
+ * texts, and whatever else still applies.
+ */
 function stepFrom({ title, stage }: Capture, catalog: Catalog, replaced?: Step): Step {
   const choices = stageChoices(stage, catalog);
   const fresh = newStep(title, stage, catalog);

@@ -111,6 +111,7 @@ interface GoalPickerProps {
 }
 
 function GoalPicker({ groups, error, onPick }: GoalPickerProps): ReactNode {
+  // A quantity is a goal without bounds. An option's value is its index in this list.
   const quantities = groups.flatMap(([, members]) => members);
   return (
     <SelectField label="Add a goal" value="" onChange={(index) => onPick(quantities[Number(index)])}>

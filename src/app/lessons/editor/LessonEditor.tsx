@@ -68,6 +68,7 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
   const step = lesson.steps[selected];
   const update = (patch: Partial<Lesson>): void => saveDraft(id, { ...lesson, ...patch });
   const changeStep = (next: Step): void => update({ steps: lesson.steps.with(selected, next) });
+  // The preview restarts when what the step runs changes, but not while its texts are edited.
   const previewKey = `${selected} ${JSON.stringify(step?.playground ?? step?.question)}`;
   const publish = (onValid: (packedId: string) => void): void => {
     setError('');

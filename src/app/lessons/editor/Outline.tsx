@@ -33,6 +33,7 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
   function remove(): void {
     deleteStep(id, lesson, selected);
     const remaining = steps.length - 1;
+    // With no step left, this is -1, which selects `DETAILS`.
     onSelect(Math.min(selected, remaining - 1));
   }
   function append({ steps: added, sources = [] }: Lesson): void {

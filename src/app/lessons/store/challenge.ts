@@ -75,6 +75,7 @@ export async function checkChallenge(
   catalog: Catalog,
 ): Promise<ChallengeResult> {
   const { seconds } = challenge;
+  // A goal with `since` bounds a metric's increase from that time to the deadline, so the run is read there too.
   const times = [...challenge.goals.flatMap(({ since }) => since ?? []), seconds].toSorted((a, b) => a - b);
   const snapshots = new Map<number, MetricSeries>();
   for (const time of new Set(times)) snapshots.set(time, await run.extend(time));

@@ -62,6 +62,7 @@ export function workOf(lesson: Lesson, progress: Progress): Work {
   const stored = isWork(progress.work) ? progress.work : undefined;
   const steps = lesson.steps.map((step, index): StepWork => {
     const work = stored ? stored.steps.at(index) : migrateStep(step, index, progress);
+    // The stored answer must still be one of the prediction's options.
     const isOption = work?.answer !== undefined && work.answer < (step.prediction?.options.length ?? -1);
     return {
       ...work,

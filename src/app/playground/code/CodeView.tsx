@@ -47,6 +47,7 @@ function useError(isRunning: boolean): { text: string | null; showsStatus: boole
 function findIntendedRole(error: string | null): ProgramFamily | undefined {
   // A learner without `act`, or a team without `assign`, gives an error such as "act: nothing; expected …".
   if (/^(Line \d+: )?(act|assign): nothing/.test(error ?? '')) return 'protocol';
+  // As in "… is for the learner, but this program runs as the protocol."
   return programFamilies.find((family) => error?.includes(` is for the ${family}`));
 }
 
@@ -106,7 +107,7 @@ function describeStatus(
 export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewProps): ReactNode {
   const editor = useCodeEditor();
   const { scenario } = usePlayground('document');
-  const [family, source, side] = [useCode('family'), useCode('source'), useCode('side')];
+  const [family, source, sideContent] = [useCode('family'), useCode('source'), useCode('side')];
   useLayoutEffect(() => editor.follow(scenario), [editor, scenario]);
   const programs = programsOf(scenario);
   const running = programs.find((program) => program.family === family);
@@ -153,7 +154,7 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
         )}
       </p>
       <CheckResults />
-      {(placement === 'below' || (placement === 'hidden' && side === 'help')) && <CodeSide />}
+      {(placement === 'below' || (placement === 'hidden' && sideContent === 'help')) && <CodeSide />}
     </div>
   );
 }

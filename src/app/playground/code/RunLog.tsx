@@ -92,6 +92,7 @@ export function RunLog(): ReactNode {
   const { data } = useSession();
   const agent = selectedAgent(usePlayground('selection'), data.n);
   const showsAllAgents = agent < 0;
+  // An event without an agent is shown for every agent.
   const entries = useEntries()
     .filter((entry) => showsAllAgents || (entry.agent ?? agent) === agent)
     .slice(-MAX_SHOWN_LINES);

@@ -48,6 +48,7 @@ function useComparison(results: Record<number, PinnedResult | undefined>): () =>
   const { runNotes = {} } = exampleOf(document) ?? {};
   return () => {
     const { time } = clock;
+    // `pace` converts seconds of playback to simulated ones.
     const trafficSeconds = TRAFFIC_WINDOW * clock.status.getState().pace;
     const sources = [
       { data, error: undefined },
@@ -77,6 +78,7 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const canvas = useRef<HTMLCanvasElement>(null);
+  // Each `PinnedSource` below simulates one pinned run, and reports its session or error here, by its index.
   const [results, setResults] = useState<Record<number, PinnedResult | undefined>>({});
   const setResult = useCallback(
     (index: number, result: PinnedResult) => setResults((all) => ({ ...all, [index]: result })),

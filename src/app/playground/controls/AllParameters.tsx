@@ -86,11 +86,11 @@ interface ParametersProps {
 function Parameters({ parameters, featured, showsAll }: ParametersProps): ReactNode {
   const [isExpanded, setExpanded] = useState(false);
   const first = parameters.filter(({ path }) => featured.includes(path));
-  const leading = Math.max(first.length, LEADING_PARAMETERS);
-  const rest = parameters.length - leading;
-  const canFold = rest > 1 && !showsAll;
+  const leadingCount = Math.max(first.length, LEADING_PARAMETERS);
+  const foldedCount = parameters.length - leadingCount;
+  const canFold = foldedCount > 1 && !showsAll;
   const ordered = [...new Set([...first, ...parameters])];
-  const shown = canFold && !isExpanded ? ordered.slice(0, leading) : ordered;
+  const shown = canFold && !isExpanded ? ordered.slice(0, leadingCount) : ordered;
   return (
     <>
       {shown.map((parameter) => (
@@ -103,7 +103,7 @@ function Parameters({ parameters, featured, showsAll }: ParametersProps): ReactN
           aria-expanded={isExpanded}
           onClick={() => setExpanded(!isExpanded)}
         >
-          {isExpanded ? 'Fewer' : `${rest} more`}
+          {isExpanded ? 'Fewer' : `${foldedCount} more`}
         </button>
       )}
     </>
@@ -169,7 +169,7 @@ export function AllParameters(): ReactNode {
   const [query, setQuery] = useState('');
   // By group path: whether the user has opened or closed it. Absent: the default of `isUnfolded`.
   const [toggled, setToggled] = useState<Record<string, boolean | undefined>>({});
-  // The group to which Search has led.
+  // The group to which the site's Search has led, as opposed to this panel's filter, `query`.
   const [searched, setSearched] = useState<string>();
   const featured = controlsOf(state.catalog, state.opened);
   // Without an example this panel opens first, so it shows the sliders that the document names.

@@ -17,7 +17,7 @@ const openPanels = storedRecords<object>('murmuration.open-panel.', () => true);
 
 /**
  * Whether the All parameters panel is open. The full editor on a wide screen remembers the user's choice. It also
- * starts with the panel open for a scenario that has no sliders chosen for it, as examples and module demos do.
+ * starts with the panel open for a scenario without chosen sliders, which only examples and module demos have.
  */
 export function useAllParameters(isNarrow: boolean, isEditor: boolean): Switch {
   const remembers = isEditor && !isNarrow;

@@ -32,6 +32,7 @@ export function NamedControl({ path }: { path: string }): ReactNode {
   const scenario = currentSettings(state);
   if (path === 'agents' && scenario.topology.id === 'given')
     return <p className="muted playground-agents">{formatCount(n, 'agent')}, set by the graph</p>;
+  // The catalog has one section per module family, so a path without one names a parameter.
   const section = state.catalog.find(({ family }) => family === path);
   if (!section) {
     const parameter = findParameter(state.catalog, scenario, path);
@@ -63,6 +64,7 @@ interface NamedControlsProps {
 }
 
 export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactNode {
+  // The control that the example's suggested experiment changes, if it is among these.
   const tried = useStore(useController().store, ({ document }) => triedPath(document, paths));
   return (
     <div className="playground-panel">

@@ -83,6 +83,7 @@ export function ModulePicker({ section, scenario }: PickerProps): ReactNode {
   const isList = isListFamily(family);
   const current = isList ? '' : (scenario[family]?.id ?? '');
   const choice = isList ? undefined : scenario[family];
+  // The user's own program is offered only while it is the chosen module.
   const program = choice?.id === PROGRAM_ID && findDescription(section, choice);
   const picker = useRef<HTMLSelectElement>(null);
   useEffect(() => {

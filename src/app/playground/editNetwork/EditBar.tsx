@@ -44,6 +44,7 @@ interface FieldsProps {
 function GraphFields({ editor, selection }: FieldsProps): ReactNode {
   const { data } = useSession();
   const { pending } = useStore(editor.store);
+  // An edit whose run has not started yet is ahead of the session's data.
   const names = pending?.graph.agents.map(({ name }) => name);
   const count = names?.length ?? data.n;
   const agent = selection?.kind === 'agent' && selection.agent < count ? selection.agent : undefined;
@@ -195,12 +196,14 @@ export function EditBar({ canvas, selection, ...view }: EditorProps): ReactNode 
   const { tool: chosen, message } = useStore(editor.store);
   const canUndo = usePlayground('canUndo');
   const groupName = useId();
+  // Why agents and links cannot be edited, or null. A partition is possible either way.
   const { obstacle } = editor;
   const chooseTool = (tool: Tool): void => editor.store.setState({ tool, message: null, marked: [] });
 
   useEffect(() => {
     const listeners = new AbortController();
     const { signal } = listeners;
+    // `attach` starts editing at once, and returns the function that ends it.
     signal.addEventListener('abort', editor.attach());
     attachPointer(canvas, editor, signal);
     const targets = { getSelection: () => latest.current.selection, focusName: () => focusName(bar.current) };

@@ -79,9 +79,11 @@ export function GridEditor({ scene, cells, bar, onClose }: EditorProps<GridScene
   const helpId = useId();
   const empty = emptyKind(scene);
   const kinds = scene.placeable.filter((kind) => kind !== empty);
+  // Painting the empty kind is the eraser. A move leaves an empty cell behind, so it needs that kind too.
   const tools = [...kinds, ...(scene.placeable.includes(empty) ? [empty, MOVE] : [])];
   const [tool, setTool] = useState(tools[0]);
   const [chosenCell, setCursor] = useState(0);
+  // The grid may have shrunk since the cell was chosen.
   const cursor = Math.min(chosenCell, cells.length - 1);
   /** The cells that the present gesture has painted so far. */
   const [stroke, setStroke] = useState<readonly number[]>([]);

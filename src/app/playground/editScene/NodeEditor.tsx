@@ -100,6 +100,7 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
     }
   }
 
+  /** A workflow's width is set by the slider for the number of agents. */
   function showWidthSlider(): void {
     const { controls } = controller.state.document.view;
     if (controls && !controls.includes('agents')) controller.setView({ controls: ['agents', ...controls] });

@@ -19,6 +19,7 @@ function ChannelOptions(): ReactNode {
   const charts = useCharts();
   const isFirstWithId = (id: string, index: number): boolean =>
     channels.findIndex((one) => one.id === id) === index;
+  // A channel with `categories` holds named states, which cannot be plotted as a line.
   const numeric = channels.filter(({ id, categories }, index) => !categories && isFirstWithId(id, index));
   if (states.count === 0 || numeric.length === 0) return null;
   return (
@@ -99,6 +100,7 @@ function WindowSetting(): ReactNode {
   const describe = (seconds: number): string =>
     describeWindow(seconds, lines, { horizon, counts: counter && countedNoun(counter) }) ??
     formatTime(seconds, horizon);
+  // In seconds. 0 stands for the whole time since the start.
   const lengths = new Set([...windowFactors.map((factor) => factor * automatic), 0, chosen]);
   const choose = (seconds: number): void =>
     controller.setView({ window: seconds === automatic ? undefined : seconds });

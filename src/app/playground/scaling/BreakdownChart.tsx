@@ -57,6 +57,7 @@ export function BreakdownChart(props: BreakdownChartProps): ReactNode {
   const parts = breakdown.parts.map((part) => ({ ...part, amounts: scale(part.amounts) }));
   const lines: ChartSeries[] = [];
   if (busiest) {
+    // The colour "live" is the theme's accent.
     const isAccentTaken = parts.some(({ label }) => looks?.get(label)?.colour === 'live');
     const colour = isAccentTaken ? 'ink' : 'live';
     lines.push({ label: 'Busiest agent', colour, mark: 'line+points', x: sizes, y: scale(busiest) });

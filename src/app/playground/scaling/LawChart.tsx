@@ -79,6 +79,7 @@ interface Extent {
 /** The lines beside the curves: references, then means with many failures, then measurements of real systems. */
 function comparisonSeries(props: LawChartProps, { smallest, largest, highest }: Extent): ChartSeries[] {
   const { curves, show, reference, failing = [], recorded = [] } = props;
+  // A reference line must not have the colour of a curve.
   const colour: Colour = curves.some((curve) => curve.colour === 'soft') ? 'live' : 'soft';
   if (show === 'speed-up' && highest > MIN_NOTABLE_SPEED_UP)
     return [{ ...idealSpeedUp(smallest, largest, highest), colour }];
@@ -116,6 +117,7 @@ export function LawChart(props: LawChartProps): ReactNode {
   const smallest = Math.min(...curves.map((curve) => curve.points[0].n));
   const largest = Math.max(...[...points, ...laws].flatMap((series) => Array.from(series.x)));
   const highest = Math.max(...points.flatMap(({ y }) => Array.from(y)));
+  // The end of each law's line and of its band, which the y-axis must cover. The 0 for no band is filtered out.
   const predicted = laws
     .flatMap(({ y, high }) => [y[y.length - 1], high?.[high.length - 1] ?? 0])
     .filter((end) => end > 0 && (isLogY(axes) || end < MAX_PREDICTION_RATIO * highest));
@@ -143,6 +145,7 @@ export function LawChart(props: LawChartProps): ReactNode {
             index: Array.from(points[selected.curve]?.x ?? []).indexOf(selected.n),
           }
         }
+        // The curves' points are the first series, and only they can be selected.
         onSelect={onSelect && (({ series, x: n }) => series < curves.length && onSelect(series, n))}
         onSelectLabel={onSelect && ((series) => series < curves.length && onSelect(series))}
       />

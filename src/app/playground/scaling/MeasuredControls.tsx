@@ -69,6 +69,7 @@ export function MeasuredControls({ data }: { data: MeasuredData }): ReactNode {
   const columns = numericColumns(data).map(toOption);
   const groupings = useMemo(() => groupOptions(data), [data]);
   const { groups, chosen } = useMemo(() => measuredGroups(data), [data]);
+  // Grouping is offered only if it is in use, or if a size occurs twice. A Map of the pairs has each size once.
   const repeatsSizes = groups.length > 1 || groups.some(({ pairs }) => new Map(pairs).size < pairs.length);
   return (
     <div

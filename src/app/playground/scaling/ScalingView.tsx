@@ -65,6 +65,7 @@ export function ScalingView({ editable }: ScalingViewProps): ReactNode {
   const isAgainstAgents = range.path === 'agents' && !rowParameter;
   const cost = costAxisOf(scaling.variants[0]);
   const isAgainstCost = cost !== undefined && settings.against === cost.id;
+  // The user's data, drawn over the curves. It has `measures` if it comes from traces of the simulated system.
   const overlay = isAgainstAgents && !isAgainstCost ? besideMeasure(measured, measure.id) : undefined;
   // Where the number of agents means nothing, it is plotted only if the user asks for it.
   const isCurvePointless = whySizeIsIrrelevant && isAgainstAgents && settings.against === undefined;

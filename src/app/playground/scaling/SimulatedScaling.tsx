@@ -131,6 +131,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
       const spacing = range.log ? 'log' : 'linear';
       changeSettings({ against: axis.path, from: range.from, to: range.to, spacing });
     }
+    // The run also gets the values that the study derives from x, such as a load that grows with the agents.
     const study = scalingStudies(scaling, [x])[scaling.variants.indexOf(variant)];
     const point = { [axis.path]: x };
     runPoint(controller, variant.index, { ...point, ...scaledValues(study, point) });

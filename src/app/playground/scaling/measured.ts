@@ -19,6 +19,7 @@ const GROUP_COLOURS = [BLUE, OCHRE, GREEN, PURPLE, CYAN, ORANGE];
 
 /** The groups, and the position of the one that the answer is about. */
 export function measuredGroups(data: MeasuredData): { groups: Group[]; chosen: number } {
+  // `data` is both the table and the choice of its columns.
   const groups = groupsOf(data, data)
     .map(({ name, pairs }) => ({ name, pairs: pairs.filter(([n]) => n > 0) }))
     .filter(({ pairs }) => pairs.length > 0);

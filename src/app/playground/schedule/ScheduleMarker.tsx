@@ -29,6 +29,7 @@ interface ScheduleMarkerProps {
   isPast: boolean;
   /** Reports the items of the focused marker, which the track then keeps in one marker. */
   onHold(keys: readonly string[]): void;
+  /** Absent where the timeline cannot be edited. */
   onEdit?(key: string): void;
 }
 
@@ -71,6 +72,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
   const label = joinLabels(labels);
   const when = describeTiming(items, time);
 
+  /** Successive moves with the same `control`, as by the arrow keys, are one undo step. */
   function moveTo(target: number, control?: string): void {
     if (target === first.time || !items.some(isMovable)) return;
     announce(`Moved to ${formatSeconds(target)}: ${label}.`);
@@ -97,6 +99,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
       const seconds = stepsPerKey[key] * (shiftKey ? 10 : 1) * timeStep(end);
       moveTo(Math.min(end, snapTime(first.time + seconds, end)), first.key);
     } else if (key === 'Delete' || key === 'Backspace') {
+      // The marker is about to disappear, so the focus moves to the timeline's slider.
       currentTarget.closest('.transport-timeline')?.querySelector('input')?.focus();
       announce(`Deleted: ${label}.`);
       applyEdit(controller, removeItems(items)).catch(showError);
@@ -143,6 +146,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
   return (
     <>
       {items.map((item) => {
+        // During a drag, all bars shift as far as the pin.
         const start = item.time + time - first.time;
         const seconds = Math.min(end - start, (item.end ?? item.time) - item.time);
         const style = { left: percent(start), width: percent(seconds) };

@@ -72,6 +72,7 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
   const labels = useRunLabels();
   const charts = useCharts().slice(0, 2);
   const pinned = isCompared ? document.pinned : [];
+  // Each `PinnedSource` below simulates one pinned run, and reports its session or error here, by its index.
   const [results, setResults] = useState<Record<number, PinnedResult | undefined>>({});
   const setResult = useCallback(
     (index: number, result: PinnedResult) => setResults((all) => ({ ...all, [index]: result })),

@@ -70,6 +70,7 @@ function splitPercentage(read: (id: string) => number, id: string, isBetterHigh:
   const share = read(id) / 100;
   const failures = id === INTACT ? [] : FAILURES[id];
   if (!failures) return [{ kind: isBetterHigh ? 'right' : 'cost', share }];
+  // Only a team's bar is divided by cause. Any other score is simply right or wrong.
   if (failures !== teamFailures)
     return [
       { kind: 'right', share },
@@ -90,6 +91,7 @@ function splitPercentage(read: (id: string) => number, id: string, isBetterHigh:
 /** The most common reasons first, as shares of all tasks: "18% not chosen", "14% none right". */
 function describeFailures(read: (id: string) => number, id: string): string[] {
   if (id === INTACT) return [`${formatReading(100 - read(id), '%')} lost`];
+  // A reason that would round to 0% is left out.
   const present = (FAILURES[id] ?? []).filter(({ metric }) => read(metric) >= 0.5);
   return sort(present, ({ metric }) => -read(metric))
     .slice(0, MAX_CAUSES)

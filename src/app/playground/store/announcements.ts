@@ -84,6 +84,7 @@ class Announcer {
     const isToggled = playing !== this.wasPlaying && !isAutomatic;
     this.wasPlaying = playing;
     const result = shownResults.get(this.controller) ?? '';
+    // A pause by the user reads the result at once.
     const isResultDue = isToggled ? !playing : Date.now() >= this.resultDueAt;
     if (result !== '' && isResultDue) return this.announceResult(isToggled ? `Paused. ${result}` : result);
     const playback = playing ? 'Playing.' : 'Paused.';
@@ -106,6 +107,7 @@ class Announcer {
     const from = this.readUntil;
     const until = Math.min(clock.time, readyUntil);
     this.readUntil = until;
+    // After a rewind, the collected events are dropped, with no period of silence.
     if (until < from) this.events.reset(0);
     if (until <= from) return;
     // A seek or step while paused reads only the events at its target.

@@ -99,6 +99,7 @@ export class BackgroundRuns {
 
   private async compute(job: Job): Promise<void> {
     const { seconds } = this;
+    // Only a run's first seed is drawn while it is being computed.
     const showProgress = (partial: MetricSeries): void => {
       const isFirstSeed = this.rows.some(([first]) => first === job);
       if (!isFirstSeed || partial.seconds <= (job.result?.seconds ?? 0)) return;
@@ -115,6 +116,7 @@ export class BackgroundRuns {
       job.seconds = seconds;
     } catch (error) {
       job.error = errorText(error);
+      // A job that never completed keeps no partial result.
       if (job.seconds === 0) job.result = undefined;
     }
     job.outdated = undefined;

@@ -40,6 +40,7 @@ async function applyChoice(controller: PlaygroundController, family: Family, id:
     controller,
     callEditor((editor) => editor.chooseModule(before, family, id, horizon)),
   );
+  // A later request has cancelled this one.
   if (!after) return;
   const adjustments = describeAdjustments(catalog, before, after, family);
   await controller.restart(after, { report: adjustments ? { lines: [adjustments] } : null });
@@ -110,6 +111,7 @@ async function revealParameter(
     throw new RangeError(
       `parameter: "${key}"; expected one of ${Object.keys(module.description.params).join(', ')}`,
     );
+  // The parameter applies only while its sibling `when.key` has one of the values `when.is`.
   const { when } = parameter.param;
   const condition = when && findParameter(catalog, settings, `${module.path}.${when.key}`);
   if (condition && !when.is.some((value) => value === condition.value))

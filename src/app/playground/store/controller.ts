@@ -24,7 +24,7 @@ import { completeCatalog } from './programCatalog.ts';
 import { reviseDocument } from './revise.ts';
 import { currentSettings, initialState, type PlaygroundState, type Report } from './state.ts';
 
-/** What a document started from. */
+/** What a document started from: itself before any change, and which settings of a demo the user had chosen. */
 type Origin = Pick<PlaygroundState, 'opened' | 'chosen'>;
 
 export interface OpenOptions {
@@ -56,6 +56,7 @@ export class PlaygroundController {
     time: number;
     origin: Origin;
   }>();
+  /** Settles when the last choice in the queue has finished. Null while the queue is empty. */
   private moduleChoice: Promise<unknown> | null = null;
   /** The commands that were given to the running simulation, as opposed to scheduled or opened with it. */
   private liveCommands: Command[] = [];
@@ -106,6 +107,7 @@ export class PlaygroundController {
       ]);
       if (signal.aborted) return session.close();
       this.store.setState({ catalog });
+      // The view or the pinned runs of the draft may have been edited while the session opened.
       const opened = this.state.draft ?? document;
       if (!carriedFrom) return this.adopt(session, opened, options);
       // The session has dropped the commands that the new scenario does not allow.
@@ -135,10 +137,12 @@ export class PlaygroundController {
     const { catalog, draft, document, appliedCommands, pendingCommands } = this.state;
     const source = draft ?? document;
     const scheduled = commandsWithout(source.commands, this.liveCommands);
-    const applied = commandsWithout(source.commands.slice(0, draft ? 0 : appliedCommands), scheduled);
-    const scenario = withLiveValues(source.scenario, [...applied, ...pendingCommands]);
+    // The playhead belongs to the outgoing run, so none of a draft's commands has been applied.
+    const elapsed = source.commands.slice(0, draft ? 0 : appliedCommands);
+    const appliedLive = commandsWithout(elapsed, scheduled);
+    const scenario = withLiveValues(source.scenario, [...appliedLive, ...pendingCommands]);
     const revised = reviseDocument(catalog, source, scenario, scheduled);
-    const gridEdits = applied.filter((one) => one.do === 'place').map((one) => ({ ...one, time: 0 }));
+    const gridEdits = appliedLive.filter((one) => one.do === 'place').map((one) => ({ ...one, time: 0 }));
     const commands = [...scheduled, ...gridEdits].sort((a, b) => a.time - b.time);
     const pinned = followCommands(catalog, revised, commands);
     return this.open({ ...revised, commands, pinned }, { isRevision: true, time: 0 });
@@ -361,6 +365,7 @@ export class PlaygroundController {
     const { document, horizon, reachedDuration } = this.state;
     const { duration = Infinity } = document.view;
     this.countAppliedCommands();
+    // `horizon` is the end of the timeline. Once it has grown past the duration, playback does not stop there.
     if (playing && previous.time < duration && time >= duration && horizon === duration) {
       // Set first, so that pausing does not report the overshoot and stretch the axes.
       this.clock.time = duration;

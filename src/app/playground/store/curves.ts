@@ -96,6 +96,7 @@ export function rateOf(
   const interval = times[2] - times[1];
   const width = 4 * Math.max(1, Math.round(horizon / RATE_WINDOWS / interval / 4));
   return values.map((value, row) => {
+    // The window does not reach back past the latest live change. If it is empty, the rate is NaN and leaves a gap.
     const available = row - Math.max(0, firstRowAfterChange(times, row, changes));
     const start = row - Math.min(width, available - (available % 4));
     return (value - values[start]) / (times[row] - times[start]);
@@ -144,6 +145,7 @@ function meanCurve(curves: readonly Curve[], unit?: string): Curve {
   const end = Math.min(...curves.map((curve) => curve.x.at(-1) ?? -Infinity));
   const x = curves[0].x.filter((at) => at <= end);
   const { span, times } = curves[0];
+  // Only a curve with a `span` is taken over windows, and so may have gaps.
   const required = span ? Math.ceil(MIN_SEED_SHARE * curves.length) : curves.length;
   // By the number of seeds with a value: the factor that turns their standard deviation into half the interval.
   const factors = range(curves.length + 1).map((count) =>

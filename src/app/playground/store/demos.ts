@@ -50,7 +50,10 @@ type DemoService = {
   ) => ReturnType<Editor[Name]> | Promise<ReturnType<Editor[Name]>>;
 };
 
-/** The runs whose settings and actions the user did not choose. */
+/**
+ * The runs whose settings and actions the user did not choose. `opened` is the document before any change, and
+ * `chosen` is set only if that is a demo.
+ */
 function presetsOf({
   catalog,
   opened,
@@ -94,6 +97,7 @@ function fitView(catalog: Catalog, scenario: Scenario, view: DemoView): ViewSett
   const charts = view.charts.filter((chart) => hasChart(catalog, scenario, chart));
   const controls = view.controls.filter((path) => findParameter(catalog, scenario, path));
   const subject = subjectOf(scenario);
+  // Sliders from the main module's own demo fill the places of those that have gone.
   const spare = findDemo(catalog, subject, scenario[subject]?.id)?.view.controls ?? [];
   const replacements = spare.filter((path) => ownerOf(path) === subject);
   return {
@@ -171,6 +175,7 @@ function planTimeline(
   const current = state.draft ?? state.document;
   const presetCommands = presetsOf(state).flatMap(({ commands }) => commands);
   const actions = isInPlace ? current.commands : commandsWithout(current.commands, presetCommands);
+  // `carryCommands` drops the parameter changes among the first so many commands. A demo keeps none of them.
   const appliedCount = isInPlace ? state.appliedCommands : Infinity;
   const carried = carryCommands({ ...current, commands: actions }, scenario, appliedCount);
   const scripted = isInPlace ? [] : (demo.commands ?? []);
@@ -218,6 +223,7 @@ export async function prepareDemo(
   if (!demo) throw new RangeError(`${family}: "${id}" has no demo; expected a built-in module`);
   const current = draft ?? state.document;
   const before = currentSettings(state);
+  // Whether the user has kept a run. The linked runs that come with an example do not count.
   const isComparing = current.pinned.some(({ linked }) => !linked || opened.example === undefined);
   const choice = await service.chooseDemo({
     family,

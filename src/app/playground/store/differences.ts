@@ -82,6 +82,7 @@ export function scenarioDifferences(catalog: Catalog, scenario: Scenario, base: 
 
 /** The commands that `others` does not contain. */
 export function commandsWithout(commands: readonly Command[], others: readonly Command[]): Command[] {
+  // The list of keys fixes their order in the JSON.
   const keyOf = (command: Command): string => JSON.stringify(command, Object.keys(command).sort());
   const known = new Set(others.map(keyOf));
   return commands.filter((command) => !known.has(keyOf(command)));
@@ -92,6 +93,7 @@ export function runDifferences(catalog: Catalog, run: RunSpec, base: RunSpec): D
   const found = scenarioDifferences(catalog, run.scenario, base.scenario);
   for (const command of mergeDrags(commandsWithout(run.commands, base.commands), Infinity))
     found.push({ path: command.path ?? 'commands', text: describeRunCommand(catalog, run, command) });
+  // For a parameter that only `base` changes in this way, the value with which `run` ends is named.
   for (const command of commandsWithout(base.commands, run.commands)) {
     const { path = 'commands' } = command;
     if (found.some((difference) => difference.path === path)) continue;

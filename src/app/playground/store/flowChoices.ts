@@ -1,6 +1,7 @@
 /**
  * The node editor's choices that decide where a workflow goes after a node. A node's `next` lists its branches, of
- * which a run takes one. Each branch starts all the targets in its `to`; an "arrow" leads to one target.
+ * which a run takes one. Each branch starts all the targets in its `to`; an "arrow" leads to one target. A branch's
+ * `p` is its probability, and `atMost` limits how often one run takes it, which is what bounds a loop.
  */
 import {
   type AssumableField,
@@ -52,6 +53,7 @@ function rewire(workflow: Workflow, name: string, changed: WorkflowNode): Workfl
   );
   return {
     ...workflow,
+    // Such a join waits only for the paths that can still reach it, and so not for a branch that was not taken.
     joins: 'inclusive',
     nodes: mapNodes(nodes, (node, other) => (later.has(other) ? { ...node, join: joins.get(other) } : node)),
   };
@@ -158,6 +160,7 @@ function percentageChoices(workflow: Workflow, name: string): ChoiceSpec[] {
   const withoutProbabilities = next.map(({ p: _p, ...branch }) => branch);
   return next.flatMap(({ label = '', p }, index): ChoiceSpec[] => {
     const share = readShare(label);
+    // `share` is NaN if the label has no percentage.
     if (next.length < 2 || !(share <= 1)) return [];
     const isUsed = p !== undefined && Math.abs(p - share) < 1e-6;
     const options: OptionSpec[] = [
@@ -185,6 +188,7 @@ function withTarget(next: readonly Branch[], target: string): Branch[] {
     : [{ to: [target] }];
 }
 
+/** A branch that loses its only target ends the run, and then has no loop to bound. */
 const withoutTarget = (next: readonly Branch[], target: string): Branch[] =>
   next.map(({ atMost, ...branch }) => {
     const to = branch.to.filter((other) => other !== target);
@@ -197,6 +201,7 @@ function optionalChoices(workflow: Workflow, name: string): ChoiceSpec[] {
   const { next = [], optional = [] } = node;
   return optional.map((target) => {
     const isFollowed = listTargets(node).includes(target);
+    // Only the option that is not chosen is ever applied, so both can share this toggle.
     const apply = (): Workflow =>
       rewire(workflow, name, { ...node, next: (isFollowed ? withoutTarget : withTarget)(next, target) });
     const options = [

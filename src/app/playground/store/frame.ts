@@ -25,6 +25,7 @@ export const hasSettledMeans = (document: PlaygroundDocument): boolean =>
  * the user or a lesson chose are all shown.
  */
 export function planFrame(catalog: Catalog, document: PlaygroundDocument, allowsCurve: boolean): FramePlan {
+  // `scaling.tile` asks for the scaling curve beside the picture. A `window` of 0 plots means since the start.
   const { charts, scaling, window } = document.view;
   if (isStaged(catalog, document)) {
     if (!allowsCurve || scaling?.tile === false) return { live: MAX_CHARTS, curves: 0 };

@@ -58,6 +58,7 @@ function followScenario(
   for (const field of ['agents', 'seed'] as const)
     if (scenario[field] === before[field] && !contrast.includes(field))
       scenario = { ...scenario, [field]: after[field] };
+  // Every module family: those with one module, such as the protocol, and the lists, such as the faults.
   for (const family of [...single, ...several]) {
     if (isSameValue(before[family], after[family])) continue;
     const definesRun = contrast.some((path) => path.split('.')[0] === family);
@@ -87,6 +88,7 @@ function withUpdatedLabels(
   revised: PlaygroundDocument,
 ): PinnedRun[] {
   if (revised.pinned.length !== before.pinned.length) return [...revised.pinned];
+  // The revised runs under their old labels, by which `reviseLabel` recognizes those of an example.
   const pinned = revised.pinned.map((run, index) => ({ ...run, label: before.pinned[index].label }));
   return revised.pinned.map((run, index) =>
     run.linked
@@ -119,6 +121,7 @@ export function followRestart(
 /** Whether a command of the current run means the same in the pinned run. */
 function appliesTo(catalog: Catalog, pinned: Scenario, current: Scenario, command: Command): boolean {
   const { path, value } = command;
+  // A command with a path changes a parameter. "act" is a module's own action, and "place" edits a grid.
   if (path !== undefined)
     return (
       canFollow(catalog, pinned, current, path, value) &&

@@ -121,6 +121,7 @@ export function eventMarkers(notes: readonly Note[], kinds: readonly string[]): 
 /** What the modules reported, without warnings and without the echoes of commands, which have their own markers. */
 export function timelineNotes(notes: readonly Note[], commands: readonly Command[]): Note[] {
   const commandTimes = new Set(commands.map(({ time }) => time));
+  // A note that a command had "no effect" stays, since the command's marker does not say so.
   return notes.filter(
     ({ kind, tone, time }) =>
       kind === 'no effect' || (kind !== 'caution' && tone !== 'command' && !commandTimes.has(time)),

@@ -72,7 +72,9 @@ function kindChoice(workflow: Workflow, name: string): ChoiceSpec {
 function fanOutChoice(workflow: Workflow, name: string): ChoiceSpec {
   const node = workflow.nodes[name];
   const { copies = 1 } = node;
+  // With "width", the number of copies follows the number of agents.
   const isWide = copies === 'width';
+  // Only the option that is not chosen is ever applied, so both can share this toggle.
   const apply = (): Workflow => withNode(workflow, name, { ...node, copies: isWide ? 1 : 'width' });
   return {
     key: 'copies',
@@ -115,6 +117,7 @@ export function cautionAt({ nodes }: Workflow, name: string): string | undefined
   const reached = findReached(nodes);
   if (!reached.has(name)) return 'No path from the start leads here, so this node never runs.';
   if (runsOut(nodes[name])) return 'No arrow leaves this loop, so the run ends here after its last repeat.';
+  // A time or token count may be a law, whose `per` has terms such as "width" and "NODE.output/width".
   const dependsOnWidth = ({ copies, seconds, input, output }: WorkflowNode): boolean =>
     copies === 'width' ||
     [seconds, input, output].some(

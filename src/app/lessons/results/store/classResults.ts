@@ -144,5 +144,6 @@ export async function addResultFiles(dropped: readonly File[]): Promise<void> {
     const verifications = roster.lesson === before.roster.lesson ? before.verifications : new Map();
     return { files, lessons, unread: [...before.unread, ...problems], roster, verifications };
   });
+  // Without the exercises: students' programs run only when the teacher asks for that.
   void verifyAll(false);
 }

@@ -21,6 +21,7 @@ export function solutionKey({ models, steps }: StudentResult, index: number): st
 
 export const hasTask = ({ challenge, exercise }: Step): boolean => Boolean(challenge ?? exercise);
 
+/** Only the latest attempts are stored, so the last one's number counts them all. */
 export const countAttempts = ({ attempts }: StepWork): number => attempts?.at(-1)?.number ?? 0;
 
 const outcomeLabels = {
@@ -66,7 +67,11 @@ export function describeAnswer({ answer }: StepWork): string {
 
 type Column = [header: string, read: (result: StudentResult) => CsvCell];
 
-function stepColumns({ prediction, challenge, exercise }: Step, at: number, checks: Verifications): Column[] {
+function stepColumns(
+  { prediction, challenge, exercise }: Step,
+  at: number,
+  verifications: Verifications,
+): Column[] {
   const columns: Column[] = [];
   if (prediction)
     columns.push(
@@ -75,7 +80,7 @@ function stepColumns({ prediction, challenge, exercise }: Step, at: number, chec
     );
   if (challenge ?? exercise)
     columns.push(
-      ['result', (result) => gradeTask(result, at, checks).label],
+      ['result', (result) => gradeTask(result, at, verifications).label],
       ['saw the solution', ({ steps }) => steps[at].sawSolution],
     );
   if (challenge) columns.push(['attempts', ({ steps }) => countAttempts(steps[at])]);
@@ -86,19 +91,19 @@ function stepColumns({ prediction, challenge, exercise }: Step, at: number, chec
 export function toGradebook(
   lesson: Lesson,
   students: readonly ResultFile[],
-  checks: Verifications,
+  verifications: Verifications,
 ): CsvCell[][] {
   const { steps } = lesson;
   const predictions = steps.filter(({ prediction }) => prediction).length;
   const columns: Column[] = [
     ['Name', ({ name }) => name],
-    [`Correct predictions (of ${predictions})`, (result) => scoreOf(lesson, result, checks).correct],
+    [`Correct predictions (of ${predictions})`, (result) => scoreOf(lesson, result, verifications).correct],
     [
       `Solved unaided (of ${steps.filter(hasTask).length})`,
-      (result) => scoreOf(lesson, result, checks).solved,
+      (result) => scoreOf(lesson, result, verifications).solved,
     ],
     ['Times started over', ({ restarts }) => restarts],
-    ...steps.flatMap((step, index) => stepColumns(step, index, checks)),
+    ...steps.flatMap((step, index) => stepColumns(step, index, verifications)),
   ];
   return [
     [...columns.map(([header]) => header), 'File'],

@@ -15,7 +15,7 @@ export interface Roster {
 
 /**
  * Whether a result file belongs to a lesson. A file from another model revision has other scenarios, so it is
- * accepted without them, and later not verified.
+ * accepted without them, and later not verified. `tasks` and `runs` are hashes of a lesson's tasks and scenarios.
  */
 const belongsTo = ({ lesson, models }: StudentResult, own: LessonIdentity): boolean =>
   lesson.title === own.title &&

@@ -79,6 +79,7 @@ export function reviseProgram(
   const { family } = program;
   const wasProgram = document.scenario[family]?.id === PROGRAM_ID;
   const scenario = withProgram(catalog, { ...document.scenario, [family]: settings[family] }, program);
+  // Live changes of the program's own sliders are dropped, since `settings` has their values.
   const commands = wasProgram ? document.commands.filter(({ path = '' }) => ownerOf(path) !== family) : [];
   const revised = reviseDocument(catalog, document, scenario);
   const view = wasProgram ? { ...revised.view, ...document.view, time: undefined } : revised.view;

@@ -31,7 +31,7 @@ export interface Column {
 
 type Options = Pick<CurveOptions, 'horizon' | 'window'> & { until: number };
 
-/** Wilson's interval is exact for yes-or-no outcomes, and too wide for other percentages from 0 to 100. */
+/** Wilson's interval suits yes-or-no outcomes, and is too wide for other percentages from 0 to 100. */
 function findInterval(
   { metrics, series: { times, totals } }: SampledRun,
   { id, unit }: MetricInfo,
@@ -40,6 +40,7 @@ function findInterval(
 ): Measurement['interval'] {
   if (unit !== '%' || !totals || !(value >= 0 && value <= 100)) return undefined;
   const column = metrics.findIndex((metric) => metric.id === id);
+  // `cells` holds running totals, with a row per sample time and a column per metric.
   const totalAt = (cells: ArrayLike<number>, time: number): number =>
     cells[(bisectRight(times, time) - 1) * metrics.length + column] ?? 0;
   const count = totalAt(totals.counts, to) - totalAt(totals.counts, from);

@@ -70,6 +70,7 @@ function drawHeading(surface: Surface, palette: Palette, column: Column, x: numb
     surface.text(line, x, y, method);
     y += KEY_LINE_HEIGHT;
   }
+  // The key: a swatch and a label for each part, which flow from left to right and wrap.
   let left = x;
   for (const { label, colour } of column.parts) {
     const itemWidth = 14 + textWidth(label, KEY_FONT);
@@ -124,6 +125,7 @@ function drawBar(surface: Surface, palette: Palette, column: Column, bar: Measur
 
   const isStacked = bar.parts.some((value) => value > 0);
   if (!isStacked) fillBar(rect.x, lengthOf(bar.value), palette.series[BLUE]);
+  // `bar.parts` has the values of the parts, and the column's `parts` their colours, in the same order.
   const texts = formatParts(bar, unit);
   let x = rect.x;
   for (const [part, value] of bar.parts.entries()) {

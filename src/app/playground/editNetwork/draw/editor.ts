@@ -63,6 +63,7 @@ const afterNextPaint = (): Promise<void> =>
 
 /** Only the ring layout bends links apart, so it stays for as long as it puts the agents in the same places. */
 function keepsRingLayout({ view, scenario }: PlaygroundDocument, edit: GraphEdit, sheet: Sheet): boolean {
+  // The topology "given" is a custom graph, which is what an edit produces.
   const isOnRing = sheet.curved && (view.layout === 'ring' || scenario.topology.id !== 'given');
   return isOnRing && ['link', 'unlink', 'rename'].includes(edit.kind);
 }
@@ -208,6 +209,7 @@ export class NetworkEditor {
       return this.report('Wait for the run to restart, then try again.', true);
     if (agents.length === 0 || agents.length === data.n)
       return this.report('A partition needs some agents inside the loop and some outside.', true);
+    // Each agent's side of the partitions so far. Without any, all are on side 0.
     const groups = Array.from(data.linksAt(this.controller.clock.time).groups ?? new Int32Array(data.n));
     const group = groups.reduce((max, other) => Math.max(max, other)) + 1;
     for (const agent of agents) groups[agent] = group;
@@ -238,6 +240,7 @@ export class NetworkEditor {
     return this.drawings.get(recording.scenario?.topology.graph);
   }
 
+  /** Reads the drawing from the picture on screen, without its pan and zoom (`camera.k`). */
   private capture(): Drawing {
     const { projection, data } = this.host.getFrame();
     const { camera } = this.host.model;
@@ -285,6 +288,7 @@ export class NetworkEditor {
       this.report(`The edit was not applied. ${errorText(error)}`, true);
     }
     this.isOpening = false;
+    // The document was invalid, or another request took its place while it opened.
     if (controller.state.document.scenario !== document.scenario) return this.cancelEdits();
     this.base = document.scenario;
     this.report([describeChange(change), ...notices].join(' '));

@@ -19,9 +19,11 @@ interface Gesture {
   reach: number;
 }
 
+/** The agent within `reach` of a point, or -1. */
 function findAgent(editor: NetworkEditor, point: Point, reach: number): number {
   const frame = editor.host.getFrame();
   const { projection } = editor;
+  // A pending edit may have added or removed an agent, and the frame's sizes then do not fit the positions.
   const sizes = frame.data.n === projection.x.length ? frame.sizes : undefined;
   return agentAt({ ...frame, projection, sizes }, point, reach);
 }
@@ -108,6 +110,7 @@ export function attachPointer(canvas: HTMLCanvasElement, editor: NetworkEditor, 
     const point = locate(event);
     const agent = findAgent(editor, point, tolerances.reach);
     gesture = { pointer: event.pointerId, points: [point], agent, isDrag: false, ...tolerances };
+    // While the pointer is taken, the view does not pan.
     model.isPointerTaken = agent >= 0 || editor.store.getState().tool === 'partition';
     canvas.setPointerCapture(event.pointerId);
   };

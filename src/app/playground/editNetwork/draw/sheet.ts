@@ -42,6 +42,7 @@ export function captureSheet(projection: Projection, { k: zoom }: Camera): Sheet
 /** Where the sheet's centre is in the view, and the view's units per unit of the sheet. */
 export function placeSheet(sheet: Sheet, { width, height }: Size, camera: Camera): Point & { scale: number } {
   const isResized = Math.max(Math.abs(width - sheet.width), Math.abs(height - sheet.height)) > SIZE_TOLERANCE;
+  // The camera's `x` and `y` are its pan, as shares of the view's size, and `k` is its zoom.
   const shown = isResized ? { width, height } : sheet;
   return {
     x: width * camera.x + (shown.width * camera.k) / 2,

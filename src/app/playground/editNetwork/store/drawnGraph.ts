@@ -90,6 +90,7 @@ function addAgent(graph: DrawnGraph, at: Position, linkTo?: number): DrawnGraph 
     throw new RangeError(
       `An edited network can have at most ${MAX_EDITED_AGENTS.toLocaleString('en-US')} agents.`,
     );
+  // The new agent joins the group of the one that it is linked to, or else of the nearest.
   const { group } = agents[linkTo ?? nearestAgent(graph, at)];
   const added = { agents: [...agents, { name: nextName(graph), x: at.x, y: at.y, group }], links };
   return linkTo === undefined ? added : addLink(added, linkTo, agents.length);

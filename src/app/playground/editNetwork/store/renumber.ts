@@ -25,6 +25,7 @@ const isAgent = (index: number, { agents }: DrawnGraph): boolean => index >= 0 &
 
 /** One agent's index. If it is removed, the parameter names agent 0, or nobody if its default is negative. */
 function renumberIndex(param: NumberParam, agent: number, { edit, after }: GraphChange): Renumbered {
+  // -1 for the removed agent.
   const index = indexAfter(edit, agent);
   if (index >= 0) return { value: index };
   const fallback = Math.min(0, param.default);

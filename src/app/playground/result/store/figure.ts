@@ -73,6 +73,7 @@ function batchMargin(window: TrailingWindow, from: number, to: number): number {
   if (length < 3 || window.isPercentile) return NaN;
   const weight = sum(batches, (batch) => batch.weight);
   const overall = sum(batches, ({ total }) => total) / weight;
+  // The batches differ in weight, so this is the standard error of a ratio, total / weight, from their residuals.
   const squares = sum(batches, (batch) => (batch.total - overall * batch.weight) ** 2);
   return (quantile95(length - 1) * Math.sqrt((squares * length) / (length - 1))) / weight;
 }
@@ -96,6 +97,7 @@ function readSeed(seed: SeedSource, chart: string, options: FigureOptions, seedC
     const latestSample = series.values[row * metrics.length + column];
     return { ...missingFigure, value: current?.[column] ?? latestSample };
   }
+  // `from` is the row at which the window starts. `count`, `weight` and `sum` are running totals from time 0.
   const { value, from, span } = window.at(row);
   const count = window.count(row) - window.count(from);
   // A weighted mean is not a share of its samples.

@@ -38,9 +38,10 @@ const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0
 function findExampleStatement(catalog: Catalog, document: PlaygroundDocument): ResultStatement | undefined {
   const example = exampleOf(document);
   if (!example || !document.pinned.every(({ linked }) => linked)) return undefined;
+  // A result statement takes the runs in the example's own order, and an unordered one in any order.
   const statement = resultStatements[example.id];
   if (!statement) return document.pinned.length > 0 ? unorderedStatements[example.id] : undefined;
-  // Editing a pinned run makes it the first.
+  // Where each of the example's runs is in the document, or -1. Editing a pinned run makes it the first.
   const order = findExampleRuns(catalog, document);
   if (order.length !== 1 + document.pinned.length || order.includes(-1)) return undefined;
   return (...runs) => statement(...order.map((index) => runs[index]));
@@ -132,6 +133,7 @@ function createReadings(
       bySeed: (chart) => read(chart).bySeed ?? [],
       shortage(chart) {
         const figure = read(chart);
+        // `count` is the number of samples in the trailing window, or NaN for a metric that does not count them.
         const lacksSamples = Number.isNaN(figure.value) && !Number.isNaN(figure.count);
         // Before the first window is full, too few samples are to be expected.
         if (!lacksSamples || time < defaultWindow(horizon)) return undefined;
@@ -170,7 +172,7 @@ export function stateResult(
   const leading = chartsOf(catalog, document)
     .flatMap((chart) => snapshot.describe(0, chart) ?? [])
     .at(0);
-  // Several runs reach different counts at one time.
+  // A counter, such as episodes, names the moment of a single run only, as several runs reach different counts.
   const counter = runs.length === 1 ? snapshot.describe(0, document.view.xAxis ?? '') : undefined;
   // From the most specific wording to the most general. The first whose figures all have values is used.
   const statements = [

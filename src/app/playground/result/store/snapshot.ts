@@ -46,6 +46,7 @@ export interface Snapshot {
 
 /** The latest time up to the playhead for which every run has a value, so that none is read ahead of another. */
 function findCommonTime({ runs, time, horizon }: SnapshotInput): number {
+  // Only a live run's seed has `current`, its values at the playhead. `seconds` is how far a seed is simulated.
   function isKnownAtPlayhead({ current, seconds, finished }: RunInput['seeds'][number]): boolean {
     const isLive = current !== undefined && seconds >= time - MAX_LIVE_LAG * horizon;
     const hasEnded = finished && seconds <= time;

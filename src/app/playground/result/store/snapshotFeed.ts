@@ -90,6 +90,7 @@ export class SnapshotFeed {
     );
   }
 
+  /** The session of each run, the current one first. A pinned run has one only while a picture plays it. */
   private findSessions(): (LiveSession | undefined)[] {
     const { clock, state } = this.controller;
     const others = clock.sources
@@ -108,6 +109,7 @@ export class SnapshotFeed {
     const { draft, horizon } = state;
     const hasReached = ({ seconds, finished }: Pick<MetricSeries, 'seconds' | 'finished'>): boolean =>
       finished || seconds >= time - MAX_LAG * horizon;
+    // While another document opens, no run has a seed that is up to date.
     if (draft) return sessions.map(() => ({ seeds: [] }));
     const results = background.store.getState().runs;
     const computed = sessions.map((_, run) => results.at(run)?.current.filter(hasReached) ?? []);

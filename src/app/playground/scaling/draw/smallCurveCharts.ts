@@ -142,6 +142,7 @@ function listPlateau({ setup, curves, hasStage }: ChartInputs): Plotted['referen
 
 function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {
   const { setup, curves, hasStage } = inputs;
+  // `subtractFrom` makes the measure the complement of its metric, such as 100 minus a success rate.
   const { label, unit, kind, metric, subtractFrom } = setup.measure;
   const { better } = subjectOf(setup);
   const ofCurve = ({ points }: SimulatedCurve): number[] => points.map(({ mean }) => mean);
@@ -252,9 +253,9 @@ function liveDot(run: number, x: Quantity, y: Plotted): Dot {
 /** The point of a run's line at its present setting. Its y is NaN if the line does not reach that far. */
 function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Quantity): Dot {
   const setting = swept.ofRun(curve.variant.index);
-  const settings = swept.ofCurve(curve);
+  const sweptValues = swept.ofCurve(curve);
   const valueOf = (quantity: Quantity): number =>
-    interpolate(settings, quantity.ofCurve(curve), setting, {
+    interpolate(sweptValues, quantity.ofCurve(curve), setting, {
       logX: isLog,
       logY: quantity.axis.log === true,
     });
@@ -277,6 +278,7 @@ function interpolate(
 
 function subtitleOf({ state, setup, hasStage }: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
   if (hasStage && !isLowerBetter) {
+    // Takes "agents" from "2 agents".
     const pluralNoun = subjectOf(setup).formatSize(2).slice('2 '.length);
     return setup.axis.path === 'agents' ? `with more ${pluralNoun}` : undefined;
   }

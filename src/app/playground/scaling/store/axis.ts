@@ -57,11 +57,11 @@ export function presentationFor(
     return { show: 'value', axes: settings.axes ?? usual };
   }
   const show = presentationsOf(kind).find((one) => one === settings.show) ?? 'value';
-  const isLinear = kind === 'rate' || kind === 'latency' || show === 'speed-up';
+  const prefersLinearX = kind === 'rate' || kind === 'latency' || show === 'speed-up';
   // On a logarithmic x-axis alone, linear growth would look exponential.
   const mayBePower =
     kind === 'cost' || (kind === 'time' && show === 'value' && (laws?.includes('linear') ?? true));
-  const usual = combineScales(mayBePower || !isLinear, mayBePower);
+  const usual = combineScales(mayBePower || !prefersLinearX, mayBePower);
   // A measure's declared axes are for its plain values.
   const preferred = show === 'value' && declared ? declared : usual;
   return { show, axes: settings.axes ?? preferred };
@@ -89,6 +89,7 @@ function usualRange(
   return parameter.path === 'agents' ? sizeRange(plan, parameter) : defaultRange(parameter);
 }
 
+/** The usual range, overridden by the user's settings, within the parameter's limits. */
 function rangeOf(
   settings: ScalingSettings,
   plan: ScalingPlan,
@@ -120,7 +121,7 @@ function axisOf(range: SweepRange, param: NumberParam): Axis {
     : parameterAxis(range, param);
 }
 
-/** The nearest number of agents that the scenario allows. */
+/** The nearest number of agents that the scenario allows. `sizeForm` restricts it to a form such as 3k + 1. */
 function nearestSize({ sizeForm }: ScalingPlan, { min, max }: NumberParam, n: number): number {
   const { step, offset } = sizeForm ?? { step: 1, offset: 0 };
   const size = offset + step * Math.round((n - offset) / step);
@@ -184,6 +185,7 @@ export function sweptAxis(
   const axis = axisOf(range, param);
   const gridOf = (to: number): number[] => rangeValues({ ...range, to, steps: GRID_STEPS }, param);
   if (range.path !== 'agents') {
+    // `asSwept` returns a copy only where it turns a count into a share.
     const isShareAxis = param !== found.param;
     const beyond = valueToPredict(axis, range, param, isShareAxis);
     const grid = ascending([...axis.values, ...gridOf(beyond ?? range.to)]);

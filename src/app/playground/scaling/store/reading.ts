@@ -95,12 +95,12 @@ export const deriveSamples = (
 export function simulatedCurves(setup: ScalingSetup, results: readonly Measurement[]): SimulatedCurve[] {
   return setup.variants.map((variant, i) => {
     const { provisional = [], samples: measured, progress } = results[i];
-    // A design without the swept parameter has the same result at every value.
-    const spread = measured
-      .reduce(withSample, provisional)
-      .flatMap((sample) =>
-        sample.at === null ? setup.axis.values.map((at) => ({ ...sample, at })) : sample,
-      );
+    // A measured sample replaces the provisional one, of a single seed, at its axis value.
+    const latest = measured.reduce(withSample, provisional);
+    // A design without the swept parameter has one sample, with a null `at`, which holds at every value.
+    const spread = latest.flatMap((sample) =>
+      sample.at === null ? setup.axis.values.map((at) => ({ ...sample, at })) : sample,
+    );
     const samples = deriveSamples(setup, variant, spread);
     const { label, measure, plan } = variant;
     const failing = samples.filter((sample) => isFailing(measure, sample));
@@ -137,7 +137,10 @@ function withWiderLimit(curve: SimulatedCurve, bounds: Bounds = {}): SimulatedCu
   return { ...curve, fit: { ...fit, fits: [{ ...best, plateauInterval }, ...others] } };
 }
 
-/** Gives a final curve its declared formula if the runs agree with that, and otherwise a fitted law. */
+/**
+ * Gives a final curve its declared formula if the runs agree with that, and otherwise a fitted law. It adds a
+ * prediction for `beyond`, a value past the end of the axis: by the formula, a clear law or a level stretch.
+ */
 export function withLaw(
   { axis, beyond }: ScalingSetup,
   curve: SimulatedCurve,
@@ -225,6 +228,7 @@ export function describeMethod(setup: ScalingSetup, curves: readonly SimulatedCu
       `The measure “${settings.measure}” does not apply to this scenario, so its usual one is shown.`,
     );
   sentences.push(`Simulated: means of ${seeds} seeds with 95% confidence intervals.`);
+  // Without `until`, a run lasts a fixed time. If it is an object, the run ends when a metric reaches a target.
   if (!isMetric || measure.until !== undefined) sentences.push(measure.help);
   if (measure.until === undefined) sentences.push(`Read after ${formatQuantity(seconds, 's')}.`);
   if (typeof measure.until === 'object')

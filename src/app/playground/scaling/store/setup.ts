@@ -25,7 +25,10 @@ import type { ScenarioParameter } from '../../../views/sweep/store/parameters.ts
 import { furtherValues, type SweptAxis, sweptAxis } from './axis.ts';
 import { applicableValues, finalValues, sweepableParameters, type Variant } from './variants.ts';
 
-/** Comparing designs on a Map sets a third of the seeds aside, so it needs more. */
+/**
+ * The default seeds for a curve against the number of agents, and for anything else. A Map, which adds a second
+ * parameter (`settings.mapBy`), sets a third of the seeds aside to compare designs, so it needs more.
+ */
 const SEEDS = { agents: 6, other: 12 };
 
 /** The operations that need the engine, in this thread or in a worker. */
@@ -131,6 +134,7 @@ async function planVariant(
   const { catalog, axis, beyond, grid, further } = setup;
   const measure = findMeasure(run.plan, setup.measure.id);
   if (!measure) return undefined;
+  // Only the path matters here, so the value is arbitrary.
   const isSwept = axis.path in applicableValues(catalog, run, { [axis.path]: 0 });
   const request = {
     path: isSwept ? axis.path : null,
@@ -197,6 +201,7 @@ export function scalingStudies(
 ): Study[] {
   const { catalog, variants, settings, seeds, seconds, target, axis, plottedCost } = setup;
   const [{ scenario: current }] = variants;
+  // Undefined leaves the amount of work as the scenario sets it.
   const isPerAgent =
     settings.work === undefined || axis.path !== 'agents' ? undefined : settings.work === 'per-agent';
   return variants.map((variant) => {

@@ -1,4 +1,8 @@
-/** Edits of the timeline. Each returns a new document, which is then run again up to the playhead. */
+/**
+ * Edits of the timeline. Each returns a new document, which is then run again up to the playhead. An item on the
+ * timeline is either commands, with perhaps a `closing` one that ends their effect, or an occurrence of a `fault`,
+ * whose times are parameters of the scenario.
+ */
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import type { Command } from '../../../../engine/contract/command.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
@@ -90,7 +94,7 @@ export const setDuration =
         document,
         withValue(document.scenario, `${fault.path}.lastsSeconds`, seconds),
       );
-    // The closing command ends what the first one began, as a restart ends a crash.
+    // A restart closes a crash, for example.
     const newClosing = seconds > 0 ? closingCommand(command, roundNoise(time + seconds)) : undefined;
     const added = newClosing ? [newClosing] : [];
     if (closing) return replaceCommands(document, new Map([[closing, added]]));

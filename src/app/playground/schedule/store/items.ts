@@ -128,6 +128,7 @@ export function readSchedule(
   const randomFaults: string[] = [];
   for (const fault of modulesOf(catalog, run.scenario)) {
     const { label } = fault.description;
+    // Null if the times are random, and empty for a module that is not a scheduled fault.
     const periods = listFaultPeriods(fault, run, horizon);
     if (!periods) randomFaults.push(label);
     for (const period of periods ?? [])
