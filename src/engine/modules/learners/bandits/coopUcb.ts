@@ -111,7 +111,7 @@ const maxDegree = ({ n, graph }: Pick<Host, 'n' | 'graph'>): number => {
 
 /**
  * Bonus of coop-UCB2: σ √((2γ/G) · (n̂ + √ln t)/(M n̂) · ln t / n̂) with G = 1 − η²/16 (Landgren et al., CDC
- * 2016, equation 7).
+ * 2016, equation 7). n̂ is `count`, M is `agents`, and t is `time`, the agent's own pulls in the state.
  */
 export function explorationBonus(
   { deviation: sigma, boldness: gamma, looseness: eta }: Values,
@@ -127,7 +127,7 @@ export function explorationBonus(
 
 /**
  * One step of running consensus: x ← (1 − w·k) x + w Σ x(neighbour) over the k estimates received, with w =
- * κ/d. The weight of a missing neighbour stays with the agent.
+ * κ/d for the graph's maximum degree d. The weight of a missing neighbour stays with the agent.
  */
 function applyConsensusStep(memory: CoopUcbMemory, host: Host, agent: number, weight: number): void {
   const width = memory.states * memory.actions;

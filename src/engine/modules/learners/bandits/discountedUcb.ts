@@ -70,13 +70,17 @@ interface Memory {
   /** Ring buffers of the latest pulls, by agent and state. Empty without a sliding window. */
   windowActions: Int16Array;
   windowRewards: Float64Array;
+  /** All pulls so far, undiscounted, by agent and state. */
   stateVisits: Float64Array;
 }
 
 /** An action whose discounted count is at most this is treated as untried. */
 const MIN_WEIGHT = 1e-9;
 
-/** An action's exploration bonus is √(this / its pulls). `values.width` is ξ. */
+/**
+ * An action's exploration bonus is √(this / its pulls N). SW-UCB's is √(ξ ln min(t, τ) / N). D-UCB's is
+ * 2√(ξ ln n / N) for the total discounted count n, whose 2 becomes 4 under the root. `values.width` is ξ.
+ */
 function bonusNumerator(
   memory: Memory,
   values: ValuesOf<typeof params>,

@@ -37,6 +37,7 @@ const params = {
 };
 
 interface Memory {
+  /** The numbers of actions and of features. */
   actions: number;
   features: number;
   /**
@@ -48,6 +49,7 @@ interface Memory {
   inverse: Float64Array;
   /** b = Σ reward · x by agent and action. */
   b: Float64Array;
+  /** Scratch space: the indices at which x is 1 in the state that was last read. */
   active: ActiveFeatures;
   /** Scratch space: the estimate and standard deviation of each action, and A⁻¹x for one action. */
   mean: Float64Array;
@@ -222,6 +224,7 @@ export const linUcb = defineRlLearner<typeof params, Memory>({
     const { b, active } = memory;
     readFeatures(limitFeatures(play), state, active);
     updateInverse(memory, agent, action, state);
+    // The result is only checked for divergence, so the last entry of b that changed will do.
     let newValue = 0;
     for (let k = 0; k < active.count; k++) {
       const index = bOffset(memory, agent, action) + active.indices[k];

@@ -117,7 +117,7 @@ function meanTemperature({ temperatures, actions }: LenientQMemory, row: number)
   return sum / actions;
 }
 
-/** The probability of applying an update that lowers Q (Wei & Luke 2016, section 4). */
+/** Strictness: the probability of applying an update that lowers Q (Wei & Luke 2016, section 4). */
 export const negativeUpdateProbability = (theta: number, temperature: number): number =>
   1 - exp(-1 / (theta * temperature));
 
@@ -203,6 +203,7 @@ export const lenientQ = defineRlLearner<typeof params, LenientQMemory>({
     const { q, temperatures, tried } = memory;
     const index = qRow(memory, agent, transition.state) + transition.action;
     const target = transition.reward + futureValue(memory, context, agent, transition);
+    // For the picture. An untried action has no value yet, so it starts at the target.
     const before = tried[index] ? q[index] : target;
     const strictness = negativeUpdateProbability(theta, temperatures[index]);
     if (tried[index] === 0) {
@@ -254,7 +255,10 @@ function decayTemperature(
   memory.temperatures[index] = delta * temperature;
 }
 
-/** Writes the policy into `into`. Untried actions come first. After that the selected exploration strategy applies. */
+/**
+ * Writes the policy into `into`. Untried actions come first. After that the selected exploration strategy applies. An
+ * agent that the user has told to exploit takes the best action that it has tried, if there is one.
+ */
 function lenientProbabilities(
   memory: LenientQMemory,
   context: Context<Values>,

@@ -1,6 +1,6 @@
 /**
  * The pictures and the error metric that VDN and QMIX share. They show how the members' own Q-values make up
- * a team's value.
+ * a team's value: VDN adds them, and QMIX passes them through a learned monotonic function, the mixer.
  */
 import type { Host } from '../../../contract/host.ts';
 import type { Play } from '../../../contract/play.ts';
@@ -75,21 +75,21 @@ export const showIfOnlyPair = (scene: Scene, { n }: Host): Scene => ({ ...scene,
 /** A column for each joint action, which adds up to the team's value. */
 export function sumScene({ agents, state, own }: PairValues, play: Play): MatrixScene {
   const names = actionNames(play);
-  const joints = [
+  const jointActions = [
     [0, 0],
     [0, 1],
     [1, 0],
     [1, 1],
   ];
-  const sums = joints.map(([first, second]) => own[0][first] + own[1][second]);
+  const sums = jointActions.map(([first, second]) => own[0][first] + own[1][second]);
   return workingsScene({
     label: `Value decomposition${nameState(play, state)}`,
     caption: 'the team’s value is the sum of two own values',
-    columns: joints.map(([first, second]) => `${names[first]} and ${names[second]}`),
+    columns: jointActions.map(([first, second]) => `${names[first]} and ${names[second]}`),
     rows: [
       ...agents.map((agent, member) => ({
         label: `${member > 0 ? '+ ' : ''}Agent ${agent}`,
-        cells: joints.map((joint) => numberCell(own[member][joint[member]])),
+        cells: jointActions.map((joint) => numberCell(own[member][joint[member]])),
       })),
       {
         label: '= Team',

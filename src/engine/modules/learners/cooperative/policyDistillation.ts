@@ -80,8 +80,8 @@ function klDivergence(p: ArrayLike<number>, q: ArrayLike<number>): number {
 }
 
 /**
- * One gradient step on KL(target ‖ softmax θ) for a state. Returns the divergence before the step;
- * `probabilities` is scratch space.
+ * One gradient step on KL(target ‖ softmax θ), where θ is the state's `row` of `preference`. The gradient is
+ * softmax θ − target. Returns the KL divergence before the step. `probabilities` is scratch space.
  */
 export function distill(
   preference: Float64Array,
@@ -204,9 +204,10 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
   applyPolicy(memory, context, agent, message) {
     if (!isStudent(context, agent)) return 0;
     const step = agentLearningRate(context, agent, context.values.studentStep);
-    // The caller checks this for divergence.
+    // The caller checks that this has not grown without bound.
     let largestValue = 0;
     const observer = observeLesson(memory, context, agent);
+    // The message repeats a state and its action probabilities, as `encodePolicy` wrote them.
     for (let index = 0; index < message.length; index += memory.actions + 1) {
       const state = message[index];
       const row = qRow(memory, agent, state);

@@ -60,6 +60,7 @@ export function observeGossip(
   agent: number,
 ): GossipObserver | undefined {
   const own = agentModel(state, agent);
+  // `state.rounds` already counts this round, which the trace draws from `rounds - 1` to `rounds`.
   const moves = observeRound(state.trace, host, agent, state.rounds - 1, own);
   if (!moves) return undefined;
   let merged: Journey['merged'] = [];

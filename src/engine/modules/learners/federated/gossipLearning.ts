@@ -140,6 +140,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
     let isWindowFull = false;
     for (let i = 0; i < host.n; i++) {
       const agent = (firstSender + i) % host.n;
+      // An agent whose last training is still taking simulated time skips the round.
       if (!host.alive[agent] || host.now < state.busyUntil[agent]) continue;
       yield* mergeAndTrain(state, host, values, agent);
       checkModelDivergence(host, 'Gossip learning', state, agent);
@@ -158,6 +159,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
     if (!body?.model) return;
     const round = body.round ?? 0;
     observeArrivals(state, host, periodSeconds, agent)?.arrived(origin, round, from);
+    // The protocol also delivers a model to the agent that shared it.
     if (origin === agent) return;
     host.log?.followed(agent, RULES.collect);
     state.inbox[agent].push({
@@ -201,6 +203,7 @@ function* train(state: State, host: Host, values: Values, agent: number): Resuma
   if (values.privacy === 'none') return;
   const delta = own.map((weight, d) => weight - before[d]);
   clipAndAddNoise(host, values, agent, delta);
+  // Each noised update counts against the agent's privacy budget.
   state.releases[agent] += 1;
   for (let d = 0; d < own.length; d++) own[d] = before[d] + delta[d];
 }
@@ -218,6 +221,7 @@ function encodeModel(state: State, host: Host, values: Values, agent: number): R
   const model = reportedModel(host, values, agent, agentModel(state, agent));
   if (values.compression === 'top-k') {
     const initial = new Float64Array(model.length);
+    // Writes the initial model into `initial`.
     host.training?.begin(initial);
     const indices = topKIndices(
       model.map((weight, d) => weight - initial[d]),

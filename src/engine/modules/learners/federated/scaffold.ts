@@ -29,6 +29,7 @@ import { modelScenes } from './shared/scenes.ts';
 import { traceScene } from './shared/trace.ts';
 import { clientScaling } from './clientServer/scaling.ts';
 
+// SCAFFOLD weights all clients equally, so it has no parameter for that.
 const { weights: _unused, ...unweightedParams } = clientParams;
 const rules = {
   ...RULES,
@@ -84,6 +85,7 @@ function createAlgorithm(state: State, host: Host, values: Values): ClientAlgori
     afterAggregation(updates) {
       const { serverControl } = state;
       const clientCount = host.n - firstClient(host, values);
+      // c ← c + Σ Δcᵢ / N, where N counts all clients, sampled or not. A reply's `extra` is its Δcᵢ.
       for (const { from, update } of updates) {
         state.acceptedRound[from] = state.rounds;
         if (update.extra)
@@ -116,15 +118,18 @@ function* train(state: State, host: Host, values: Values, client: number, reques
   const controlDelta = new Float64Array(model.length);
   for (let d = 0; d < model.length; d++)
     controlDelta[d] = state.frozen[client] ? 0 : (globalModel[d] - model[d]) / totalStep - serverControl[d];
+  // Only quantization applies to Δcᵢ. The client adds what it sends, so that its cᵢ and the server's c agree.
   const isQuantized = values.compression === 'qsgd';
   const sentDelta = isQuantized
     ? compressWithFeedback(state, host, values, client, controlDelta)
     : controlDelta;
   for (let d = 0; d < model.length; d++) pendingControl[d] = clientControl[d] + sentDelta[d];
   state.pendingRound[client] = request.round;
+  // The size of Δcᵢ. `encodeUpdate` adds that of the model.
   state.bytes += isQuantized ? updateBytes(state, values) : state.dimension * BYTES_PER_NUMBER;
   const sentModel = encodeUpdate(state, host, values, client, globalModel, model);
   return {
+    // The server only aggregates models, so its learning rate is applied to each update here.
     model: sentModel.map((weight, d) => globalModel[d] + values.globalRate * (weight - globalModel[d])),
     extra: sentDelta,
   };
@@ -160,6 +165,8 @@ function controlScene(state: State, host: Host, values: Values): Scene {
     ],
   });
 }
+
+const hasUniformWeights = (): boolean => true;
 
 const hooks = clientServerHooks(createAlgorithm, (values) => ({ ...values, weights: 'uniform' }));
 
@@ -210,7 +217,7 @@ export const scaffold = defineLearner<typeof params, State>({
   describeMessage: describeRoundMessage,
   channels: clientChannels,
   agentName,
-  metrics: clientMetrics(() => true),
+  metrics: clientMetrics(hasUniformWeights),
   scaling: clientScaling,
 
   init(host) {

@@ -65,7 +65,8 @@ export function equilibria(
 
 /**
  * The fully mixed equilibrium of a 2 × 2 game, if it has one. The row player takes its first action with the
- * probability p that makes the column player indifferent, and likewise the column player with q.
+ * probability p that makes the column player indifferent, and likewise the column player with q. With the column
+ * player's payoffs c, that is p c₀ + (1 − p) c₂ = p c₁ + (1 − p) c₃, so p = (c₃ − c₂) / (c₀ − c₁ − c₂ + c₃).
  */
 function mixedEquilibrium(row: Float64Array, column: Float64Array): Equilibrium | null {
   const columnDenominator = column[0] - column[1] - column[2] + column[3];
@@ -109,6 +110,7 @@ function maximinStrategies(
   const transposed = new Float64Array(rows * columns);
   for (let i = 0; i < rows; i++)
     for (let j = 0; j < columns; j++) transposed[j * rows + i] = column[i * columns + j];
+  // Each player solves its own payoffs as a zero-sum game, in which it chooses the row.
   const first = solveZeroSum(row, rows, columns);
   const second = solveZeroSum(transposed, columns, rows);
   return { row: first.row, column: second.row, rowPayoff: first.value, columnPayoff: second.value };

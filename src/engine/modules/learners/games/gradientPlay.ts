@@ -51,6 +51,7 @@ export interface GradientPlayMemory {
   actions: number;
   /** Each agent's mixed strategy: agents × actions. */
   strategies: Float64Array;
+  /** Scratch space for one agent's strategy. */
   probabilities: Float64Array;
 }
 
@@ -166,13 +167,14 @@ function isLosing(play: Play, agent: number, own: Float64Array, actionPayoffs: F
     { length: length * length },
     (_, index) => play.payoff?.(agent, Math.floor(index / length), index % length) ?? 0,
   );
+  // Treating the agent's own payoffs as a zero-sum game gives the strategy that is safest against any opponent.
   const maximin = solveZeroSum(payoffs, length, length).row;
   return dot(own, actionPayoffs) < dot(maximin, actionPayoffs);
 }
 
 /**
- * One projected gradient step. It is scaled so that, with two actions, the first one's probability changes by
- * step × (u₁ − u₂).
+ * One projected gradient step. With k actions whose payoffs are uᵢ, probability i changes by step × (uᵢ − the mean of
+ * the others), which equals step × (uᵢ − the mean of all) × k / (k − 1). With two actions that is step × (u₁ − u₂).
  */
 function ascendGradient(own: Float64Array, actionPayoffs: Float64Array, step: number): Float64Array {
   const { length } = own;

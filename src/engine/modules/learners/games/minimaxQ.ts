@@ -45,7 +45,9 @@ export interface MinimaxQMemory {
   /** π(state, action) and V(state) by agent. */
   policy: Float64Array;
   value: Float64Array;
+  /** By agent. */
   learningRates: Float64Array;
+  /** Scratch space for one agent's policy. */
   probabilities: Float64Array;
 }
 
@@ -111,6 +113,7 @@ export const minimaxQ = defineRlLearner<typeof params, MinimaxQMemory>({
       short: 'Worst-case payoff',
       unit: '',
       help: 'What agent 0 expects in its present state against the opponent’s most harmful action: the minimax value V.',
+      // Agent 0's values come first, so the index is its observed state.
       read: ({ value }, { play }) => value[Math.max(0, play.sense(0))],
     },
   ],

@@ -67,7 +67,7 @@ interface Memory {
 const jointIndex = (memory: Memory, agent: number, state: number, action: number, reply: number): number =>
   ((agent * memory.states + state) * memory.actions + action) * memory.actions + reply;
 
-/** Adds the parameters that the shared exploration schedule expects. */
+/** Adds the parameters that the shared exploration schedule expects. ε-greedy ignores the temperature. */
 const withEpsilonGreedy = <V extends Values>(context: Context<V>) => ({
   ...context,
   values: { ...context.values, exploration: exploration.default, temperature: 1 },
@@ -92,7 +92,8 @@ const swapPlayers = ({ row, column, rowPayoff, columnPayoff }: Equilibrium): Equ
 
 /**
  * Equilibrium of a state’s stage game with the agent as row player. It is selected from the view of the
- * lower-numbered player, so that both select the same one.
+ * lower-numbered player, so that both select the same one. In the result, `row` is the agent's mixed strategy and
+ * `column` its opponent's.
  */
 function stageEquilibrium(
   memory: Memory,
@@ -221,7 +222,8 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
       const index = jointIndex(memory, agent, joint.state[agent], joint.action[agent], joint.action[partner]);
       let ownFuture = 0;
       let otherFuture = 0;
-      if (joint.next[agent] >= 0) {
+      const isTerminal = joint.next[agent] < 0;
+      if (!isTerminal) {
         const nextEquilibrium = stageEquilibrium(memory, context, agent, joint.next[agent]);
         const discount = agentDiscount(context, agent, values.gamma);
         ownFuture = discount * nextEquilibrium.rowPayoff;

@@ -38,6 +38,7 @@ export interface ReplicatorMemory {
   strategies: Float64Array;
   /** The initial frequencies, for resets. */
   initial: Float64Array;
+  /** Scratch space for one agent's frequencies. */
   probabilities: Float64Array;
 }
 
@@ -119,7 +120,7 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
     const step = values.roundSeconds / values.substeps;
     for (let agent = 0; agent < host.n; agent++) {
       const partner = findOpponent(context, agent);
-      // A pair is integrated together, when its lower id comes up.
+      // A pair is integrated together, when its lower id comes up. This also skips an agent without an opponent (-1).
       if (partner >= agent)
         for (let substep = 0; substep < values.substeps; substep++) {
           rungeKuttaStep(memory, play, agent, partner, step, frozen);

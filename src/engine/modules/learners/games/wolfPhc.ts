@@ -62,6 +62,7 @@ export interface WolfPhcMemory extends ObservedClimb {
   average: Float64Array;
   /** Visit counts by agent and state. */
   visits: Float64Array;
+  /** Scratch space for one agent's policy. */
   probabilities: Float64Array;
   losingSteps: RunningMean;
 }

@@ -114,6 +114,7 @@ function pivot({ cells, basis, rows, width }: Tableau, row: number, entering: nu
 function readSolution({ cells, basis, rows, columns, width, min, range }: Tableau): ZeroSumSolution {
   const row = new Float64Array(rows);
   const column = new Float64Array(columns);
+  // The primal and the dual have the same optimum, so this sum of the dual solution is also Σy.
   let rowSum = 0;
   for (let i = 0; i < rows; i++) {
     if (basis[i] < columns) column[basis[i]] = cells[rightSideIndex(width, i)];

@@ -109,7 +109,7 @@ function computePreferences(
   return preference;
 }
 
-/** The baseline v̂ of the state whose features are in `active`. */
+/** The baseline v̂ of the state whose features are in `active`. Its weights are a table of one column. */
 const baselineValue = ({ baseline, features, active }: ReinforceMemory, agent: number): number =>
   sumWeights(baseline, agent * features, 1, 0, active);
 
@@ -226,7 +226,7 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
   },
 });
 
-/** The policy in the stored episode's first state. Overwrites the scratch space. */
+/** For the picture: the policy in the stored episode's first state. Overwrites the scratch space. */
 function firstStatePolicy(memory: ReinforceMemory, context: Context<unknown>, agent: number): Float64Array {
   const [state] = memory.episode[agent];
   softmax(computePreferences(memory, context, agent, state), 0, memory.actions, 1, memory.probabilities);
@@ -258,8 +258,8 @@ function followScore(memory: ReinforceMemory, agent: number, action: number, ste
 }
 
 /**
- * Applies θ ← θ + α γᵗ (G − v̂) ∇ ln π for each step of the stored episode, then clears it. Returns the
- * preference of largest magnitude, or NaN, for the divergence check.
+ * Applies θ ← θ + α γᵗ (G − v̂) ∇ ln π for each step t of the stored episode, then clears it. α is `actorStep`, G the
+ * return and v̂ the baseline. Returns the preference of largest magnitude, or NaN, for the divergence check.
  */
 function updateFromEpisode(
   memory: ReinforceMemory,

@@ -8,7 +8,8 @@ import type { RlParams } from './params.ts';
 /**
  * An agent's policy and values in the given states, for display. Invalid states give NaN. Action counts are
  * not kept per state, so they are included only if the environment has a single state. Intervals, posteriors
- * and weights are included only if a single state is asked for.
+ * and weights are included only if a single state is asked for. In the view, `chances` are the action probabilities,
+ * `values` the action values and `worth` the state values.
  */
 export function createPolicyView<P extends RlParams & Params, M>(
   algorithm: RlAlgorithm<P, M>,
@@ -73,7 +74,10 @@ function describeUncertainty<P extends RlParams & Params, M>(
   return { intervals: { label: interval.label, low, high }, ...estimates };
 }
 
-/** The mixed strategy to draw, if any. `RlAlgorithm.strategy` describes the kinds and the default. */
+/**
+ * The mixed strategy to draw, if any: the policy's probabilities or, for 'frequencies', the shares of the actions taken
+ * so far. An algorithm that declares no kind shows its policy, unless it has action values to show.
+ */
 function readStrategy(
   declared: RlAlgorithm<RlParams, unknown>['strategy'],
   { actions, chances, values, counts }: PolicyView,

@@ -50,7 +50,8 @@ export function defineRlLearner<P extends RlParams & Params, M>(
   function readScenes(state: RlState<M>, host: Host, values: V, agent: number): Scene[] {
     const context = createContext(state, host, values);
     const { memory, observations } = state;
-    if (context === null || memory === null || !(observations[agent] >= 0)) return [];
+    const hasActed = observations[agent] >= 0;
+    if (context === null || memory === null || !hasActed) return [];
     return [algorithm.scene?.(memory, context, agent, observations) ?? []].flat();
   }
 
@@ -126,7 +127,8 @@ export function defineRlLearner<P extends RlParams & Params, M>(
         host.note('no game', missingEnvironmentWarning(algorithm.label), undefined, 'bad');
         return;
       }
-      if (commonValues(values).shares === 'sensation' && host.play.sights === null)
+      const sharesObservations = commonValues(values).shares === 'sensation';
+      if (sharesObservations && host.play.sights === null)
         host.note('caution', 'This environment has no observations that agents can share.', undefined, 'bad');
       for (const warning of algorithm.startWarnings?.(host.play, values) ?? [])
         host.note('caution', warning, undefined, 'bad');
@@ -135,8 +137,9 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     *round(state, host, values) {
       const context = createContext(state, host, values);
       const { memory } = state;
-      const { rounds } = commonValues(values);
-      const isFinished = rounds > 0 && state.time >= rounds;
+      // `state.time` counts steps. A limit of 0 means none.
+      const { rounds: stepLimit } = commonValues(values);
+      const isFinished = stepLimit > 0 && state.time >= stepLimit;
       if (context === null || memory === null || isFinished) return;
       yield* runStep({ algorithm, state, memory }, context);
     },
@@ -160,6 +163,7 @@ export function defineRlLearner<P extends RlParams & Params, M>(
       countPeerUpdates(state.peerCounts, to, from, 1);
     },
 
+    // A crash breaks off the agent's trajectory. It keeps what it has learned, unless its storage was `wiped`.
     restart(state, host, values, agent, wiped) {
       const context = createContext(state, host, values);
       if (context === null || state.memory === null) return;
@@ -209,9 +213,9 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     },
 
     verdict(state, _host, values) {
-      const { rounds } = commonValues(values);
-      if (rounds === 0 || state.time < rounds) return null;
-      return { state: 'done', text: `Completed all ${rounds} steps.` };
+      const { rounds: stepLimit } = commonValues(values);
+      if (stepLimit === 0 || state.time < stepLimit) return null;
+      return { state: 'done', text: `Completed all ${stepLimit} steps.` };
     },
   });
 }

@@ -37,6 +37,7 @@ export function* runStep<P extends RlParams & Params, M>(
   }
   play.perform(state.actions, state.rewards, state.done);
 
+  // An agent that cares about others learns from a blend of their rewards and its own. The metrics use its own.
   const learningRewards = prosocialRewards(host.traits, play, state.actions, state.rewards);
   const nextStates = algorithm.updateJoint ? new Int32Array(host.n).fill(NONE) : null;
   for (let first = 0; first < host.n; first += AGENTS_PER_CHUNK) {

@@ -41,6 +41,7 @@ function explainIndependence(
 ): string | undefined {
   const { shares, tables } = commonValues(values);
   if (shares !== 'nothing' || tables === 'common' || coupling.usesNeighbours) return undefined;
+  // `separates` is set by an environment whose agents, or pairs of agents, never meet each other.
   if (coupling.separates === 'pairs' && (environment.pairs ?? 'fixed') === 'fixed')
     return 'The game has two players, so more agents only add independent pairs.';
   return coupling.separates === 'agents' && !coupling.learnsJointly
@@ -62,11 +63,14 @@ function learningCurve(values: Values): Partial<ScalingMeasure> {
  * possibly random, action, so a high α makes some runs far longer and the steps do not fall as 1/α.
  */
 function learningRateCurve({ learner }: Scenario): Partial<ScalingMeasure> {
-  const isSampled = learner?.id === 'sarsa';
-  return { against: LEARNING_RATE_AXIS, ...(isSampled && { lawsAgainst: {} }) };
+  const isSarsa = learner?.id === 'sarsa';
+  return { against: LEARNING_RATE_AXIS, ...(isSarsa && { lawsAgainst: {} }) };
 }
 
-/** A mechanism is a cause that a study offers for its result, if the given metric bears it out. */
+/**
+ * A mechanism is a cause that a study offers for its result, if the study's measure does what `explains` says and the
+ * mechanism's own metric does what `shows` says.
+ */
 const SHARED_SEARCH: Mechanism = {
   text: 'Agents share the search, although each still tries every option once',
   explains: 'falls',
@@ -88,6 +92,7 @@ const endlessExploration = (epsilon: number): Mechanism => ({
   subtractFrom: 100,
 });
 
+/** Whether ε-greedy exploration keeps a positive ε. `fading` is the schedule by which ε decays. */
 const exploresForever = ({ epsilon, exploration = 'epsilon', fading, decay }: Values): boolean =>
   exploration === 'epsilon' &&
   Number(epsilon) > 0 &&

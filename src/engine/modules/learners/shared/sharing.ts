@@ -2,6 +2,9 @@
  * How reinforcement learners share experience. An agent publishes an item (an observation, transitions or its
  * policy), the scenario's protocol spreads it, and each agent that it reaches learns from it. The simulator holds
  * a fixed number of items at a time, each in a slot, so a sender may have to wait (see sendWindow.ts).
+ *
+ * The parameter `shares` selects the item: 'sensation' is an observation (a sighting), 'experience' each transition,
+ * 'episode' the transitions of a finished episode, and 'policy' a table or a policy in the algorithm's own encoding.
  */
 import type { AlgorithmRule } from '../../../contract/explanation.ts';
 import type { Host } from '../../../contract/host.ts';
@@ -43,8 +46,7 @@ interface Instance<P extends RlParams & Params, M> {
 export function sharingSlots(values: unknown, n: number, host?: LatencyInfo, scenario?: Scenario): number {
   const { shares, shareEvery = 1, roundSeconds } = commonValues(values);
   if (shares === 'nothing') return 1;
-  // Shared observations ('sensation', or sightings) are useless after a few steps, so they need not outlive a
-  // long transit.
+  // Shared observations are useless after a few steps, so they need not outlive a long transit.
   if (shares === 'sensation') return requiredSlots(n, roundSeconds);
   const interval = shares === 'policy' ? shareEvery * roundSeconds : roundSeconds;
   return requiredSlots(n, interval, host, forwardingSeconds(n, host, scenario));
@@ -79,10 +81,12 @@ export function* shareWithPeers<P extends RlParams & Params, M>(
   const { host, values, play, time } = context;
   const { shares, shareEvery = 1 } = commonValues(values);
   const { outbox, actions, isShareDue, sendWindow: window } = instance.state;
+  // There is no window if the agents share nothing.
   if (window === null) return;
   if (shares === 'sensation') {
     for (let agent = 0; agent < host.n; agent++) {
-      if (actions[agent] >= 0) shareSighting(window, host, play, agent, time);
+      const hasActed = actions[agent] >= 0;
+      if (hasActed) shareSighting(window, host, play, agent, time);
       if (isPauseDue(agent)) yield;
     }
     return;

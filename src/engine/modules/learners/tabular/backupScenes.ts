@@ -72,6 +72,8 @@ export const observeBackup = defineObserver(
             const nextValues = terminal ? [] : readRow(table, table.q, qRow(table, agent, next));
             // If the step stayed in its state, the update has already changed this entry.
             if (next === state) nextValues[action] = before;
+            // SARSA has chosen its next action. Otherwise it is the action whose value the target took, if there is
+            // one.
             const chosen = table.nextAction?.[agent] ?? -1;
             const nextAction = chosen >= 0 ? chosen : nextValues.indexOf(nextValue);
             const discount = agentDiscount(context, agent, context.values.gamma);
@@ -150,6 +152,7 @@ export const expectedSarsaPictures = {
         },
         {
           label: 'Q in next state',
+          // The expected value follows the actions' values, and is the highlighted cell.
           cells: terminal ? blank : valueCells([...nextValues, nextValue], actions, AVERAGED),
         },
       ],

@@ -246,10 +246,11 @@ function pushHalf(state: PushSumState, host: Host, values: Values, agent: number
     host.byzantine[agent] === HONEST
       ? s[agent]
       : w[agent] * reportedValue(host, agent, peer, s[agent] / w[agent], truth.low, truth.high);
+  // The message has two numbers, s and w.
   host.send(agent, peer, PUSH, reportedSum, payload, bytesWithPiggyback(host, piggyback, 2));
 }
 
-/** The paper's potential function, as log₁₀ of its ratio to the initial value. */
+/** The paper's potential Σ (s − w · mean)², as log₁₀ of its ratio to the initial value, `truth.disagreement`. */
 function measurePotential({ s, w, truth }: PushSumState): number {
   let potential = 0;
   for (let agent = 0; agent < s.length; agent++) {
@@ -261,7 +262,7 @@ function measurePotential({ s, w, truth }: PushSumState): number {
 
 /** The totals of s and of w, over all agents and undelivered messages, must keep their initial values. */
 function checkMassConservation(state: PushSumState, host: Host): void {
-  // The sums cost O(n), so they are checked only once per n events.
+  // The sums cost O(n), so they are checked only once per n events. False reports do change the total.
   if (state.events % host.n !== 0 || hasFalseReports(host)) return;
   const { s, w, undelivered, addedByWipes, truth } = state;
   let sumError = undelivered.s - addedByWipes.s - truth.sum;

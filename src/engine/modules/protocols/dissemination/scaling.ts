@@ -1,5 +1,7 @@
 // The `scaling` hooks of the dissemination protocols: the formulas, expected growth laws and explanations that
-// the Scaling view shows for the time and cost of spreading an update.
+// the Scaling view shows for the time and cost of spreading an update. A hook's `formulas` are closed forms that the
+// runs should match, while `textbook` ones are drawn only for reference. `refine` adds to the environment's measures,
+// by id. `isIdeal` means a complete graph without loss or faults.
 import type { Formula, Mechanism, Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { log, log2, pow } from '../../../math/index.ts';
@@ -26,7 +28,10 @@ const WITH_HUBS = ['barabasi-albert', 'star'];
 /** Enough for the first update, which floods every link, to be a small part of Plumtree's cost. */
 const PLUMTREE_UPDATES = 20;
 
-/** Quantities that the Scaling view measures to test an explanation (a `Mechanism`). */
+/**
+ * Quantities that the Scaling view measures to test an explanation (a `Mechanism`). The explanation is stated only if
+ * the study's measure does what `explains` says, and the quantity does what `shows` says.
+ */
 const doubling = { label: 'Doubling time', unit: 's', metric: 'environment.doubling' } as const;
 const copies = { label: 'Copies per agent', unit: '', per: 'environment.facts', isPerAgent: true } as const;
 
@@ -115,6 +120,7 @@ export function floodingScaling(_values: unknown, scenario: Scenario): Scaling {
       bytes: {
         ...costLaws,
         mechanisms: [
+          // The copies per agent stay flat on a sparse graph and rise on a dense one. The reason holds for both.
           { ...everyLink, shows: 'flat' },
           { ...everyLink, shows: 'rises' },
         ],

@@ -138,7 +138,8 @@ interface Variant extends Omit<Entry, 'params'> {
 /**
  * A stochastic epidemic in continuous time. An infective agent contacts random neighbours as a Poisson
  * process with rate β, infects those that are susceptible, and recovers after an exponential time with mean
- * 1/γ. Unlike in the textbook model, each contact is a message, so it has a latency and can be lost.
+ * 1/γ. Unlike in the textbook model, each contact is a message, so it has a latency and can be lost. The infection is
+ * an update that the workload shares: `carriedSlot` identifies the one that an agent is spreading, or is -1.
  */
 export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, EpidemicState> {
   const { nextCompartment, ...entry } = variant;
@@ -172,6 +173,7 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
     init: createEpidemicState,
 
     share(state, host, values, agent, slot) {
+      // The first case has no infector, which is -1.
       if (infect(state, host, agent, slot, -1)) startInfectiousPeriod(host, values, agent);
     },
 

@@ -1,4 +1,9 @@
-/** The pictures of a workflow: the current run as a graph, which this file describes, and a Gantt chart. */
+/**
+ * The pictures of a workflow: the current run as a graph, which this file describes, and a Gantt chart. A run is
+ * simulated in full when it starts, so everything after the `Moment`'s time must be left out. A visit is one execution
+ * of a node, with a call for each of its parallel copies. A span is one attempt or wait of a call. The width is the
+ * number of agents, and a node's `written` is its definition in the workflow's JSON.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene, WorkflowScene } from '../../../../contract/scene.ts';
 import type {
@@ -175,7 +180,7 @@ function describeProvider({ nodes }: Plan, moment: Moment, settings: Settings): 
     waiting: count(waitsAs),
     bucket: describeBucket(tokenBucket(settings), refillSeconds, lastAttempt?.tokensLeft),
     requestBucket: describeBucket(requestBucket(settings), refillSeconds, lastAttempt?.requestsLeft),
-    // If steps take no time, the ratio is 0 / 0 and nothing is slowed.
+    // The speed of a call, relative to running alone. If steps take no time, that is 0 / 0, and nothing is slowed.
     speed: server && (stepSeconds(server, 1) / stepSeconds(server, Math.max(1, running)) || 1),
   };
 }

@@ -1,4 +1,7 @@
-/** Draws one run's branches, loops, tokens and failures, which leaves an acyclic graph of calls. */
+/**
+ * Draws one run's branches, loops, tokens and failures, which leaves an acyclic graph of calls. A law is the formula,
+ * with noise, for a call's tokens or time. A node's `written` is its definition in the workflow's JSON.
+ */
 import type { Chance } from '../../../../contract/chance.ts';
 import { DEFAULT_ATTEMPTS } from '../../../../contract/workflow.ts';
 import { drawLaw, type Inputs, type PlannedLaw } from './laws.ts';
@@ -15,6 +18,7 @@ export const STREAMS = 3;
 export interface Call {
   visit: number;
   copy: number;
+  /** `input` and `output` count tokens. */
   input: number;
   output: number;
   /** The duration of the successful attempt, if no other call slows it. */
@@ -110,6 +114,7 @@ function drawTargets(
 /** The nodes that can follow `pending` without another round of a loop. */
 function findAhead(nodes: readonly PlannedNode[], pending: readonly number[]): Set<number> {
   const ahead = new Set(pending.flatMap((node) => unboundedTargets(nodes[node])));
+  // Iterating over a set also visits what is added to it, so this follows every path to its end.
   for (const node of ahead) for (const target of unboundedTargets(nodes[node])) ahead.add(target);
   return ahead;
 }
@@ -165,12 +170,14 @@ export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Ch
   const visitCounts = nodes.map(() => 0);
   const taken = new Map<PlannedBranch, number>();
   const waitingJoins: WaitingJoins = new Map();
+  // What the laws can refer to. `recordedRun`, from 0 to 1, picks the recorded run whose noise they draw from.
   const inputs = { width, input: 0, output: 0, outputs, recordedRun: chance.at(BRANCH_STREAM).uniform() };
 
   /** Adds a visit with its calls, and returns its index. */
   function addVisit(node: number, sources: number[], previousStep: number[]): number {
     const visit = visits.length;
     const copies = copiesOf(nodes[node], width);
+    // Unless the schedule is eager, a visit waits for the whole previous step.
     const needs = workflow.schedule === 'eager' ? sources : previousStep;
     const repeat = visitCounts[node]++;
     visits.push({ node, sources, needs, repeat, firstCall: calls.length, copies, isLast: false });

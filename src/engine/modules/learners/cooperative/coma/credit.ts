@@ -36,7 +36,8 @@ export const actorRow = (memory: ComaMemory, agent: number, state: number): numb
 
 /**
  * Counterfactual advantage Q(s, u) − Σ π(u′) Q(s, (u₋ₐ, u′)) of one member. `key` is the `jointKey` of (s,
- * u). Leaves the member’s policy in `memory.probabilities`.
+ * u). The sum is over the member’s own actions u′ under its policy π, while the others keep their actions u₋ₐ. Leaves
+ * that policy in `memory.probabilities`.
  */
 export function advantage(
   memory: ComaMemory,
@@ -56,7 +57,10 @@ export function advantage(
   return critic.value[valueIndex(critic, team, key)] - baseline;
 }
 
-/** One policy gradient step using `memory.probabilities`. Returns the action’s new preference. */
+/**
+ * θ ← θ + `step` ∇ ln π(action), for the softmax policy π in `memory.probabilities`. Returns the action’s new
+ * preference.
+ */
 function updatePolicy(memory: ComaMemory, row: number, action: number, step: number): number {
   for (let i = 0; i < memory.actions; i++)
     memory.preference[row + i] += step * ((i === action ? 1 : 0) - memory.probabilities[i]);
@@ -81,7 +85,10 @@ export function jointKey(
   return key;
 }
 
-/** Trains the critic and the actors of one team on a step. `members` are the team's agents that acted. */
+/**
+ * Trains the critic and the actors of one team on a step. `members` are the team's agents that acted. `joint.next` is
+ * -1 for an agent whose step was terminal, and `checkValue` watches for values that diverge.
+ */
 type TeamUpdate = (
   memory: ComaMemory,
   context: Context<Values>,

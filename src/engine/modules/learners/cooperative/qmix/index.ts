@@ -209,6 +209,7 @@ function* updateTeam(
   const mixer = memory.mixers[team];
 
   let target = teamReward(members, reward);
+  // `next` is -1 for an agent whose step was terminal.
   const continuing = members.filter((agent) => next[agent] >= 0);
   if (continuing.length > 0) {
     const bestNextValue = yield* jointValue(memory, play, team, continuing, next, null);

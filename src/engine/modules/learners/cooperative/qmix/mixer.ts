@@ -16,7 +16,7 @@ import { exp } from '../../../../math/index.ts';
  */
 export interface Mixer {
   teamSize: number;
-  /** Units per hidden layer. */
+  /** Units per hidden layer. In the formula, j is a unit, i a member and qᵢ its Q-value. */
   width: number;
   /** Hypernetwork weights per feature: W₁ (by member and unit), then b₁, w₂ and h. */
   blockSize: number;
@@ -132,7 +132,10 @@ export function* forward(
   return value;
 }
 
-/** Computes the gradient of the latest forward pass and returns its squared norm. */
+/**
+ * Computes the gradient of the latest forward pass and returns its squared norm. Every active feature has a block of
+ * weights with the same gradient, so that block counts once per feature.
+ */
 export function backpropagate(
   { teamSize, width, readout }: Mixer,
   features: readonly number[],

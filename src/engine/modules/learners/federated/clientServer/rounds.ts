@@ -54,6 +54,7 @@ function updateGlobalModel(
   // Sorting makes the floating-point result independent of the order of arrival.
   const updates = state.received.sort((a, b) => a.from - b.from);
   state.updateSpread = measureSpread(updates);
+  // For the scenes only.
   const [firstWeightBefore] = agentModel(state, SERVER);
   aggregate(state, host, values, updates);
   if (host.log) recordRound(state, host, values, updates, firstWeightBefore);
@@ -102,7 +103,10 @@ function* sendRequests(
   }
 }
 
-/** A new request replaces any training in progress. */
+/**
+ * A client receives a request. It waits for as long as training takes, and only then computes its update. A new request
+ * replaces any training in progress.
+ */
 function* onRequest(
   state: ClientServerState,
   host: Host,
@@ -152,6 +156,7 @@ function onUpdate(
   round: number,
   update: ClientReply,
 ): void {
+  // A round in which no update arrives is repeated under the same number, so `attempt` tells its requests apart.
   const isLate = round !== state.rounds || update.attempt !== state.attempt;
   const isDuplicate = state.lastReplyRound[from] === round;
   if (isLate || isDuplicate) return;
@@ -193,9 +198,9 @@ function aggregate(
  * Central differential privacy. The noise is σ times the sensitivity of the mean, which is the largest client
  * weight times the clipping norm (McMahan et al., ICLR 2018).
  */
-function addServerNoise(host: Host, values: ClientValues, weight: number, model: Float64Array): void {
+function addServerNoise(host: Host, values: ClientValues, largestWeight: number, model: Float64Array): void {
   if (noiseSource(values) === 'server')
-    addGaussianNoise(model, (values.noise ?? 0) * (values.clip ?? 1) * weight, host.dice);
+    addGaussianNoise(model, (values.noise ?? 0) * (values.clip ?? 1) * largestWeight, host.dice);
 }
 
 /**

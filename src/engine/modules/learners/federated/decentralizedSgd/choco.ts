@@ -6,7 +6,8 @@ import { agentModel, agentVector, type ModelState } from '../shared/models.ts';
 
 /**
  * CHOCO-SGD's state. Neighbours know each model only through a public copy x̂, which compressed deltas
- * update.
+ * update. In the paper every neighbour stores its own x̂. Those of one version are equal, so the simulation stores one
+ * copy per model, and tracks only which version each neighbour has reached.
  */
 export interface ChocoState extends ModelState {
   /** The public copies, laid out like `models`. Empty without compression. */
@@ -26,7 +27,9 @@ export const createChocoState = (
 });
 
 /**
- * Applies a neighbour's delta if it is the next version. After a gap, the agent must request the full copy.
+ * Advances the agent's version of a neighbour's public copy, if the delta is the next in sequence. No weights change
+ * here: the message carries the resulting copy, which the caller uses if the outcome is 'applied'. After a gap, the
+ * agent must request the full copy.
  */
 export function acceptDelta(
   { receivedVersions }: ChocoState,

@@ -190,6 +190,7 @@ function sendModel(state: State, host: Host, values: Values, agent: number, roun
   const bytes = updateBytes(state, values);
   state.bytes += degree(host.graph, agent) * bytes;
   host.log?.followed(agent, RULES.send);
+  // -1 means that no neighbour is skipped.
   if (isCompressed) host.sendAround(agent, -1, DELTA, state.publishedVersion[agent], model, bytes);
   else host.sendAround(agent, -1, MODEL, round, model, bytes);
 }
@@ -202,7 +203,10 @@ function sendFullCopy(state: State, host: Host, values: Values, agent: number, n
   host.send(agent, neighbour, FULL_COPY, state.publishedVersion[agent], copy, bytes);
 }
 
-/** x ← W x − η ∇f(x) for all agents at once. The weight of a missing neighbour stays with the agent. */
+/**
+ * x ← W x − η ∇f(x) for all agents at once, where x is the models, W the mixing weights and η the learning rate. The
+ * weight of a missing neighbour stays with the agent.
+ */
 function* averageAndDescend(state: State, host: Host, values: Values): Resumable {
   const { models, dimension } = state;
   const next = models.slice();
@@ -217,6 +221,7 @@ function* averageAndDescend(state: State, host: Host, values: Values): Resumable
     else aggregateModels(values, [own, ...inbox.map(({ model }) => model)], into);
     const observer = observeRound(state.trace, host, agent, state.rounds, own);
     observer?.merged(inbox, into);
+    // A straggler that is still computing its previous gradient only averages.
     if (host.now >= state.busyUntil[agent]) yield* addGradientStep(state, host, values, agent, own, into);
     observer?.trained(into);
     yield;
@@ -278,6 +283,7 @@ function* addGradientStep(
   }
   const delta = gradient.map((component) => -learningRate * component);
   clipAndAddNoise(host, values, agent, delta);
+  // Each noised update counts against the agent's privacy budget.
   state.releases[agent] += 1;
   for (let d = 0; d < own.length; d++) into[d] += delta[d];
 }

@@ -176,6 +176,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     else onBarrierTimeout(state, host, values);
   },
   crash(state, host, values, agent) {
+    // `waiting` is the worker's view: it has no model to train. `blocked` is the server's: it withholds the reply.
     state.waiting[agent] = 0;
     state.blocked[agent] = 0;
     observeWorker(state, host, values, agent)?.crashed();
@@ -194,6 +195,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
   hand: (state, host, _values, command, agent, on) => applyCommand(state, host, command, agent, on),
 
   paceSeconds: ({ stepSeconds, localSteps }) => Math.max(0.5, 2 * stepSeconds * localSteps),
+  // Unless the workers are synchronous ('together'), the server aggregates `buffer` updates at a time.
   warnings: (host, { pace, buffer, merging }) => [
     ...missingDataWarnings(host, 'The parameter server'),
     ...(pace !== 'together' && merging !== 'mean' && buffer < 3

@@ -1,6 +1,7 @@
 /**
  * The server's side of the parameter server: it buffers pushes, applies them, and decides when a worker may
  * go on. A push is a worker's update, and its clock counts that worker's pushes. The server is also a worker.
+ * Each aggregation makes a new version of the model, and a push's `baseVersion` is the one that it was trained from.
  */
 import type { Host } from '../../../../contract/host.ts';
 import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
@@ -37,6 +38,7 @@ export function onPush(
   const weighted = new Float64Array(delta.length);
   for (let d = 0; d < delta.length; d++) weighted[d] = weight * delta[d];
   state.buffered.push({ from, delta: weighted });
+  // The worker gets no new model until `reply` releases it.
   state.blocked[from] = 1;
   host.log?.followed(SERVER, RULES.buffer);
   const required = isSynchronous(values) ? countAlive(host) : Math.min(values.buffer, countAlive(host));

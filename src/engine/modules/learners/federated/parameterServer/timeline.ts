@@ -7,7 +7,8 @@ import { type ComputeSpan, type ParameterServerState, SERVER } from './state.ts'
 
 /**
  * The parameter server's two pictures over time, with the observers that record them: when each worker
- * computed or waited, and how the models changed.
+ * computed or waited, and how the models changed. The second plots only the first weight of each model, as a trace
+ * of moves from one [time, weight] to another.
  */
 
 const MAX_WORKERS_SHOWN = 12;
@@ -154,6 +155,7 @@ export function modelsScene(state: ParameterServerState, host: Host, values: Ser
   const seconds = TRACE_COMPUTATIONS * normalSeconds(values);
   const start = Math.max(0, host.now - seconds);
   const [weight] = agentModel(state, SERVER);
+  // The global model has stayed level since its latest version.
   const present = {
     kind: 'global',
     agent: SERVER,

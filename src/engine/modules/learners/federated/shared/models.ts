@@ -111,7 +111,7 @@ export function* runLocalSgd(
 /** Modifies a gradient in place before the step is taken. */
 export type GradientCorrection = (model: Float64Array, gradient: Float64Array) => void;
 
-/** Combines `models` into `into` with the selected aggregation rule. */
+/** Combines `models` into `into` with the rule that `merging` names. A robust rule allows for `liars` poisoned ones. */
 export function aggregateModels(
   values: Pick<TrainingValues, 'merging' | 'liars'>,
   models: readonly Float64Array[],

@@ -65,13 +65,16 @@ const RULES = {
 
 const meanPoints = ({ points, rounds }: MatchRecord): number => points / rounds;
 
-/** The next match overwrites the moves. */
+/** The recorded moves are left in place, because the next match overwrites them. */
 function clearMatch(match: MatchRecord): void {
   match.rounds = 0;
   match.points = 0;
 }
 
-/** Counts a move for the metrics. An intended defection exploits if the agent always defects, and else retaliates. */
+/**
+ * Counts a move for the metrics. An intended defection counts as exploitation if the agent's strategy is to always
+ * defect, and otherwise as retaliation.
+ */
 function countMove(memory: ImitationMemory, agent: number, intended: number, move: number): void {
   memory.moves += 1;
   if (move === COOPERATE) memory.cooperativeMoves += 1;
@@ -91,12 +94,15 @@ function countMutualMatches(memory: ImitationMemory, play: Play): void {
   }
 }
 
-/** All agents whose match has ended compare at once, so each copies the strategy that earned the points. */
+/**
+ * Lets every agent whose match has ended imitate a neighbour. The changes take effect together, so that an agent copies
+ * the strategy that earned the points and not one that its neighbour has just adopted.
+ */
 function finishMatches(memory: ImitationMemory, { host, play, values, frozen }: Context<Values>): void {
   const { matches, hasFinished } = memory;
   if (!hasFinished.includes(1)) return;
   countMutualMatches(memory, play);
-  const next = [...memory.strategy];
+  const nextStrategy = [...memory.strategy];
   for (let agent = 0; agent < host.n; agent++) {
     const canImitate = hasFinished[agent] && !frozen[agent] && host.alive[agent];
     if (!canImitate || degree(host.graph, agent) === 0) continue;
@@ -106,10 +112,10 @@ function finishMatches(memory: ImitationMemory, { host, play, values, frozen }: 
     const lead = hasFinished[peer] ? meanPoints(matches[peer]) - meanPoints(matches[agent]) : 0;
     if (lead <= 0) continue;
     host.log?.followed(agent, RULES.imitate);
-    if (rng.flip(Math.min(1, values.imitation * lead))) next[agent] = memory.strategy[peer];
+    if (rng.flip(Math.min(1, values.imitation * lead))) nextStrategy[agent] = memory.strategy[peer];
   }
-  if (host.log) recordMatches(memory, play, next);
-  memory.strategy = next;
+  if (host.log) recordMatches(memory, play, nextStrategy);
+  memory.strategy = nextStrategy;
   for (let agent = 0; agent < host.n; agent++) if (hasFinished[agent]) clearMatch(matches[agent]);
   hasFinished.fill(0);
 }
@@ -174,6 +180,7 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
   beforeStep: finishMatches,
   selectAction(memory, { host, play, values, exploiting }, agent, state) {
     const intended = chooseMove(memory.strategy[agent], state, play.stateCount());
+    // An agent that the user has told to exploit makes no mistakes.
     const errs = !exploiting[agent] && values.mistakes > 0 && host.chance.at(agent).flip(values.mistakes);
     // The moves are 0 and 1, but an unsuitable environment may have only one action.
     const move = Math.min(errs ? 1 - intended : intended, play.actionCount() - 1);

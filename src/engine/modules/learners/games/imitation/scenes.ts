@@ -34,6 +34,7 @@ export const observeMatch = defineObserver(
       if (round < MAX_ROUNDS_SHOWN) matches[agent].moves[round] = move;
     },
   }),
+  // The number of agents to record.
   Infinity,
 );
 
@@ -52,6 +53,7 @@ const copyMatch = (match: MatchRecord): MatchRecord => ({
 function keepLatestMatches(memory: ImitationMemory, play: Play): void {
   const { strategy, matches, hasFinished, latestMatches } = memory;
   const isKept = new Uint8Array(STRATEGIES.length * STRATEGIES.length);
+  // Of the matches of a pairing that ended together, that of the highest-numbered agent is kept.
   for (let agent = strategy.length - 1; agent >= 0; agent--) {
     const partner = hasFinished[agent] ? (play.partner?.(agent) ?? -1) : -1;
     if (partner < 0 || !hasFinished[partner]) continue;

@@ -1,6 +1,7 @@
 // The rounds of Ben-Or's algorithm. Each has two steps, in which every agent sends a vote to all and waits
 // for n − t votes: first a report of its value, then a proposal. t is the number of faults tolerated, and
-// `byzantine` selects the thresholds of protocol B instead of A.
+// `byzantine` selects the thresholds of the paper's protocol B (Byzantine faults) instead of A (crashes). A vote is
+// 0, 1 or NO_PROPOSAL (2), and a tally's `counts` are indexed by it. A message's kind is its step.
 
 import { EQUIVOCATING, LYING } from '../../../../contract/host.ts';
 import { fixedSplit, randomSplit } from '../shared/adversary.ts';
@@ -97,14 +98,14 @@ function advance(benOr: BenOr, agent: number): void {
   broadcastStep(benOr, agent, REPORT, self.value);
 }
 
-/** Step 2: propose a value that enough agents have reported. */
+/** The paper's step 2, after the reports: propose a value that enough agents have reported. */
 function chooseProposal({ rules, n, t, byzantine }: BenOr, { counts }: StepTally): number {
   const needed = rules.proposeThreshold(n, t, byzantine);
   if (counts[0] >= needed) return 0;
   return counts[1] >= needed ? 1 : NO_PROPOSAL;
 }
 
-/** Step 3: decide, adopt the proposed value or flip a coin. */
+/** The paper's step 3, after the proposals: decide, adopt the proposed value or flip a coin. */
 function finishRound(
   { state, host, values, rules, n, t, byzantine }: BenOr,
   agent: number,

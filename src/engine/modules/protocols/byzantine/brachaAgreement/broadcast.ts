@@ -1,6 +1,7 @@
 // Reliable broadcast (Bracha 1987, Figure 1), by which every agent sends its vote in every step. The sender
 // of a vote is its origin. The others relay it in echo and ready messages, so that all deliver the same vote
-// or none. A `message` is a number that holds the step, the origin and the vote (see `packMessage`).
+// or none. A `message` is a number that holds the step, the origin and the vote (see `packMessage`). A vote is
+// 0 or 1, plus DECIDE_FLAG (2) if its sender is ready to decide, so there are four. At most t agents are faulty.
 
 import { EQUIVOCATING, HONEST, LYING } from '../../../../contract/host.ts';
 import { fixedSplit, isMalicious } from '../shared/adversary.ts';
@@ -73,6 +74,7 @@ export function handleBroadcastMessage(
     relayVote(bracha, agent, READY, message);
     countOnce(instance.readies, instance.readyCounts, agent, vote);
   }
+  // Of 2t + 1 readies, t + 1 are honest. Those make every other honest agent send its own, so all will deliver.
   if (instance.delivered || instance.readyCounts[vote] <= 2 * t) return -1;
   instance.delivered = true;
   return vote;

@@ -1,5 +1,7 @@
 // What an agent does in Bracha's reliable broadcast. `slot` identifies the broadcast, and `version` is an
-// index into VERSIONS. An agent counts its own Echo and Ready without sending itself a message.
+// index into VERSIONS. An agent counts its own Echo and Ready without sending itself a message. The versions
+// are the original item and the false one that a Byzantine agent may claim. `echoed`, `readied`, `delivered` and
+// `firstDelivered` store 1 + version, so that 0 means none.
 
 import type { AlgorithmRule } from '../../../../contract/explanation.ts';
 import { EQUIVOCATING, HONEST, type Host, LYING } from '../../../../contract/host.ts';

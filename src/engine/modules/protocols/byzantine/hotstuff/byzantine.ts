@@ -63,6 +63,7 @@ function equivocate(hotstuff: HotStuff, agent: number, block: messages.Block): m
   const replica = state.replicas[agent];
   const parent = replica.blocks.get(block.parent) ?? GENESIS;
   const fakeBlock = createLeaf(parent, block.view, inventBatch(hotstuff, agent), block.justify);
+  // `side[to]` is 0 for a replica that gets the real block, and 1 for one that gets the invented block.
   const side = randomSplit(host, agent);
   replica.equivocation = { view: block.view, blocks: [block.id, fakeBlock.id], side };
   storeBlock(hotstuff, agent, fakeBlock);

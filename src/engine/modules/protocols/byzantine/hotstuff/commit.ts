@@ -75,6 +75,7 @@ export function commit(hotstuff: HotStuff, agent: number, from: number, id: numb
   if (target !== undefined) checkCommitted(hotstuff, agent, target);
   const branch = unexecutedBranch(replica, id);
   if (branch === null) {
+    // The commit is tried again when the missing blocks arrive. 0 means that none is waiting.
     replica.pendingCommit = id;
     requestBlock(hotstuff, agent, from, id);
     return;
@@ -111,6 +112,7 @@ function execute(hotstuff: HotStuff, agent: number, block: Block): void {
   });
 }
 
+/** `via` is the agent at which the client submitted the request, and `result` its position in the executed order. */
 function sendReply(
   hotstuff: HotStuff,
   agent: number,

@@ -1,5 +1,7 @@
 // HotStuff's safety properties, checked whenever an honest replica accepts a QC, commits or executes. The
-// checks do not use `hotstuff.rules`, which a mutation test may have broken.
+// checks do not use `hotstuff.rules`, which a mutation test may have broken. A QC is a quorum certificate, and
+// view 0 is that of the genesis block. `state.history` is the simulation's one record of what honest replicas have
+// executed, and `commandCount` is the number of distinct requests up to a block.
 
 import { HONEST } from '../../../../contract/host.ts';
 import { appendToHistory } from '../../shared/replicatedLog/history.ts';
@@ -14,6 +16,7 @@ import { certificateKey, MIN_PRUNE_THRESHOLD } from './state.ts';
 /** When `certifiedBlocks` reaches this size, keys more than half of it below the newest are dropped. */
 const MAX_CERTIFIED_BLOCKS = 8192;
 
+/** Keeps the first violation, which the `check` hook reports after the event. */
 function recordViolation({ state }: HotStuff, invariant: string, text: string): void {
   state.violation ??= { invariant, text };
 }

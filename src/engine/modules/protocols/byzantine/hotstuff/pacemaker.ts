@@ -1,6 +1,8 @@
 // The pacemaker, which the paper leaves open. Views are synchronized by broadcast (Naor et al., "Cogsworth",
 // 2019, section 3): a replica that times out multicasts a wish for a later view. It echoes a wish that f + 1
-// replicas have made, and enters a view that a quorum has wished for.
+// replicas have made, and enters a view that a quorum has wished for. `replica.wishes` has the highest view that
+// each replica is known to wish for. A QC is a quorum certificate; `highQC` is the latest that a replica knows, and
+// `commitQC` the latest that decided a block.
 
 import { HONEST } from '../../../../contract/host.ts';
 import { isMalicious } from '../shared/adversary.ts';
@@ -25,7 +27,7 @@ export function onViewTimeout(hotstuff: HotStuff, agent: number): void {
   startViewTimer(hotstuff, agent);
 }
 
-/** After a timeout, the failed leader's remaining views are skipped. */
+/** Views start at 1, and each leader has `tenure` in a row. After a timeout, its remaining views are skipped. */
 const firstViewOfNextLeader = ({ values }: HotStuff, view: number): number =>
   Math.floor((view - 1) / values.tenure + 1) * values.tenure + 1;
 
@@ -83,6 +85,7 @@ export function handleSync(
 function countWishes(hotstuff: HotStuff, agent: number): void {
   const { state, f, quorum, n } = hotstuff;
   const replica = state.replicas[agent];
+  // A typed array sorts numerically, in ascending order, so k replicas wish for at least `sorted[n - k]`.
   const sorted = replica.wishes.slice().sort();
   const echoView = sorted[n - 1 - f];
   const quorumView = sorted[n - quorum];
@@ -102,6 +105,7 @@ export function enterView(
   if (host.byzantine[agent] === HONEST) state.highestView = Math.max(state.highestView, view);
   stopViewTimer(hotstuff, agent);
   startViewTimer(hotstuff, agent);
+  // A chained leader is still counting the votes of the previous view.
   replica.tallies = replica.tallies.filter((tally) => tally.view >= view - 1);
   replica.newViews = replica.newViews.filter((candidate) => candidate.view >= view);
   if (notifyLeader) sendNewView(hotstuff, agent);
@@ -131,6 +135,7 @@ export function sendNewView(hotstuff: HotStuff, agent: number): void {
 export function onResendTimeout(hotstuff: HotStuff, agent: number): void {
   const { state, host, values } = hotstuff;
   const replica = state.replicas[agent];
+  // Without a view timer, the replica is not waiting for anything.
   if (!replica.isTimerRunning) return;
   const period = values.resendDelays * host.expectedLatencySeconds;
   const remaining = replica.lastSentAt + period - host.now;

@@ -125,6 +125,7 @@ function listStageCells(chain: Chain, proposedIn: number): (MatrixCell | null)[]
  */
 function findExecutionColumn({ replica, blocks }: Chain, proposedIn: number): number {
   if (stageOf(replica, blocks[proposedIn]) !== EXECUTED) return Infinity;
+  // A block takes one column each to become certified, locked and executed.
   for (let column = proposedIn + 3; column < blocks.length; column++)
     if (standardRules.isThreeChain(blocks[column - 3], blocks[column - 2], blocks[column - 1])) return column;
   return Infinity;
@@ -147,6 +148,7 @@ function listVoterRows({ replicas }: State, host: Host, values: Values, blocks: 
       if (agent === leaderOf(view)) return { style: LEADER, text: isCounted ? 'Led, voted' : 'Led' };
       if (isCounted) return { style: COUNTED, text: 'Voted' };
       const isLatest = column === blocks.length - 1;
+      // Chained HotStuff has a single voting phase, which is stored as the prepare phase.
       const hasVoted = replicas[agent].lastVotedView[PREPARE_PHASE] === view;
       return isHonest && isLatest && hasVoted ? { style: SENT, text: 'Sent' } : null;
     });

@@ -1,5 +1,7 @@
 // Proposing and voting in Basic and Chained HotStuff. A quorum of votes on a block forms a quorum certificate
 // (QC). A block's `justify` is the QC that it carries, and `highQC` is the latest that a replica knows.
+// Basic votes on each block in three phases. Chained votes once per view, and that vote also advances the earlier
+// blocks. `rules` has the safety conditions. Algorithm numbers refer to the HotStuff paper.
 
 import { isMalicious } from '../shared/adversary.ts';
 import { addAgent, createAgentSet } from '../shared/agentSet.ts';
@@ -58,6 +60,7 @@ export function tryPropose(hotstuff: HotStuff, agent: number): void {
   const parent = replica.blocks.get(highQC.block);
   const keysOnBranch = parent && requestKeysOnBranch(replica, parent.id);
   if (parent === undefined || !keysOnBranch) {
+    // The leader lacks a block of the branch to extend. With -1, a random signer of highQC is asked for it.
     requestBlock(hotstuff, agent, -1, highQC.block);
     return;
   }
@@ -85,6 +88,7 @@ export function handleProposal(hotstuff: HotStuff, agent: number, from: number, 
   if (isMalicious(host, agent)) voteBlindly(hotstuff, agent, block);
   storeBlock(hotstuff, agent, block);
   updateHighQC(hotstuff, agent, from, justify);
+  // A QC for the view before the block's proves that a quorum has moved on, so a lagging replica follows.
   if (view > replica.view && justify.view === view - 1)
     hotstuff.callbacks.enterView(hotstuff, agent, view, { notifyLeader: false });
   // The vote must wait until the replica is in the block's view and has its parent.
@@ -133,6 +137,7 @@ export function handleVote(
 ): void {
   const { state, rules, n, quorum, chained } = hotstuff;
   const replica = state.replicas[agent];
+  // Votes for the previous view still count: a chained leader enters its view as soon as it has cast its own vote.
   if (view < replica.view - 1 || leaderOfView(hotstuff, chained ? view + 1 : view) !== agent) return;
   let tally = replica.tallies.find(
     (candidate) => candidate.view === view && candidate.phase === phase && candidate.block === block,
@@ -178,6 +183,7 @@ export function handlePhaseQC(
   if (rules.isDecidingPhase(phase)) {
     if (view >= replica.view || replica.commitQC === null || view > replica.commitQC.view)
       decide(hotstuff, agent, from, qc);
+    // Only a mutation test makes an earlier phase decide, and voting then goes on.
     if (phase === messages.COMMIT_PHASE) return;
   }
   if (view < replica.view) return;

@@ -90,6 +90,8 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
     const { n } = host;
     const m = recursionDepth(n, values);
     state.round = round;
+    // Round 1 sends the commander's order, rounds 2 to m + 1 relay, and round m + 2 decides. An order that is sent in
+    // round r has r − 1 lieutenants on its path.
     if (round === 1) {
       if (host.alive[0])
         yield* relay(state, host, 0, COMMANDER_PATH, values.order === 'attack' ? ATTACK : RETREAT);
@@ -104,8 +106,8 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
       for (const [code, value] of state.received[agent]) {
         yield;
         const path = decodePath(n, code);
-        if (path.relays.length === round - 2)
-          yield* relay(state, host, agent, extendPath(n, path, agent), value);
+        const isFromPreviousRound = path.relays.length === round - 2;
+        if (isFromPreviousRound) yield* relay(state, host, agent, extendPath(n, path, agent), value);
       }
     }
   },
@@ -143,7 +145,10 @@ function* relay(state: State, host: Host, from: number, path: Path, value: numbe
   }
 }
 
-/** A lying traitor inverts the order, and an equivocating one alternates between attack and retreat. */
+/**
+ * A lying traitor inverts the order, and an equivocating one alternates between attack and retreat. RETREAT is 0 and
+ * ATTACK is 1.
+ */
 function valueToSend(host: Host, agent: number, to: number, value: number): number {
   if (host.byzantine[agent] === LYING) return 1 - value;
   return host.byzantine[agent] === EQUIVOCATING ? to % 2 : value;

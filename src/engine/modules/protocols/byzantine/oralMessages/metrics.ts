@@ -1,5 +1,6 @@
 // The channels, metrics, verdict and warnings of the oral messages algorithm. An honest agent is called
-// loyal.
+// loyal. `received[agent]` has the order that reached an agent over each path of relays, by the path's code, and
+// `decided[agent]` is -1 until it decides.
 
 import { perAgent } from '../../../../contract/channel.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';

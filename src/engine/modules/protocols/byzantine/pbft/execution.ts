@@ -62,7 +62,8 @@ export function execute(pbft: Pbft, agent: number, sequence: number, batch: Batc
     sendReply(pbft, agent, request, firstPosition + i);
   });
   if (newRequests.length > 0) replica.backoffExponent = 0;
-  // Between views the timer is waiting for the new-view message, not for a request.
+  // The timer waits for the request in `timerKey`. Once that has been executed, it starts again for the next one.
+  // Between views (not `active`), it is waiting for the new-view message instead.
   if (replica.active && replica.timerKey !== null && !replica.pendingRequests.has(replica.timerKey)) {
     stopViewChangeTimer(pbft, agent);
     startViewChangeTimer(pbft, agent);
@@ -70,7 +71,7 @@ export function execute(pbft: Pbft, agent: number, sequence: number, batch: Batc
   if (sequence % values.checkpointPeriod === 0) takeCheckpoint(pbft, agent, sequence);
 }
 
-/** The result of a request is its position in the total order. */
+/** The result of a request is its position in the total order. `via` is the agent at which its client submitted it. */
 function sendReply(pbft: Pbft, agent: number, { client, sequence, via }: Request, result: number): void {
   const { view } = pbft.state.replicas[agent];
   const payload = Object.freeze({

@@ -1,5 +1,6 @@
 // PBFT's safety properties, checked whenever an honest replica prepares, commits, executes or accepts a
-// stable checkpoint. The checks do not use `pbft.rules`, which a mutation test may have broken.
+// stable checkpoint. The checks do not use `pbft.rules`, which a mutation test may have broken. They compare with
+// `state.history`, the simulation's one record of what honest replicas have executed.
 
 import { HONEST } from '../../../../contract/host.ts';
 import { appendToHistory } from '../../shared/replicatedLog/history.ts';
@@ -11,6 +12,7 @@ import type { StableCheckpoint } from './messages.ts';
 import type { Pbft } from './rules.ts';
 import type { ExecutedBatch } from './state.ts';
 
+/** Keeps the first violation, which the `check` hook reports after the event. */
 function recordViolation({ state }: Pbft, invariant: string, text: string): void {
   state.violation ??= { invariant, text };
 }
@@ -39,6 +41,7 @@ export function checkCommitted(pbft: Pbft, agent: number, sequence: number, batc
   const { state, host } = pbft;
   if (host.byzantine[agent] !== HONEST) return;
   const executed = executedAt(state.history, sequence);
+  // `committedDigests` covers a sequence number only until the history does.
   const other = executed?.batch.digest ?? state.committedDigests.get(sequence);
   if (other === undefined) state.committedDigests.set(sequence, batch.digest);
   else if (other !== batch.digest)
@@ -150,8 +153,9 @@ const MAX_RETAINED_SEQUENCES = 4096;
 function oldestReferencedSequence({ state }: Pbft, sequence: number): number {
   let oldest = sequence;
   state.replicas.forEach(({ active, viewChanges }, agent) => {
-    const sent = active ? null : viewChanges[agent];
-    if (sent !== null) oldest = Math.min(oldest, sent.stableCheckpoint.sequence);
+    // A replica is not `active` during a view change.
+    const ownChange = active ? null : viewChanges[agent];
+    if (ownChange !== null) oldest = Math.min(oldest, ownChange.stableCheckpoint.sequence);
   });
   return Math.max(oldest, sequence - MAX_RETAINED_SEQUENCES);
 }

@@ -1,4 +1,6 @@
-// Normal-case operation (section 4.2): pre-prepare, prepare and commit.
+// Normal-case operation (section 4.2): pre-prepare, prepare and commit. A replica's log has an entry per sequence
+// number, and `getLogEntry` returns null outside the watermarks. An entry has a tally of votes for each view and
+// digest. A Byzantine replica sends its votes in `voteBlindly`, so it skips the honest multicasts.
 
 import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { isMalicious } from '../shared/adversary.ts';
@@ -57,12 +59,14 @@ export function handlePrePrepare(pbft: Pbft, agent: number, from: number, prePre
   if (isMalicious(pbft.host, agent))
     voteBlindly(pbft, agent, view, sequence, batch.digest, getTally(pbft, entry, view, batch.digest));
   if (view > replica.view || !replica.active) {
+    // The replica has not entered this view yet. It handles the message when it does.
     entry.earlyPrePrepare = prePrepare;
     return;
   }
   pbft.host.log?.followed(agent, RULES.prePrepare);
   if (!rules.isFirstPrePrepare(entry, view, batch)) return;
-  if (entry.batch !== null && entry.view === view && entry.batch.digest === batch.digest) return;
+  const isDuplicate = entry.batch !== null && entry.view === view && entry.batch.digest === batch.digest;
+  if (isDuplicate) return;
   for (const request of batch.requests)
     if (!wasApplied(replica.sessions, request.client, request.sequence))
       replica.pendingRequests.set(requestKey(request.client, request.sequence), request);
@@ -81,6 +85,7 @@ export function acceptPrePrepare(
   const { state, n } = pbft;
   entry.view = view;
   entry.batch = batch;
+  // For display only.
   entry.firstProposal ??= { view, digest: batch.digest };
   entry.prepared = false;
   entry.earlyPrePrepare = null;
@@ -128,6 +133,7 @@ export function handleVote(
   if (isMalicious(pbft.host, agent)) voteBlindly(pbft, agent, view, sequence, digest, tally);
   if (kind === PREPARE) countPrepare(pbft, tally, from);
   else countCommit(pbft, tally, from);
+  // A vote without its pre-prepare suggests a lost message, which the status timer asks for again.
   if (entry.batch === null) startStatusTimer(pbft, agent);
   else if (replica.active && view === replica.view) checkQuorums(pbft, agent, entry, tally);
 }
@@ -153,6 +159,7 @@ function checkQuorums(pbft: Pbft, agent: number, entry: LogEntry, tally: VoteTal
     pbft.host.log?.followed(agent, RULES.prepared);
     entry.prepared = true;
     entry.preparedCertificate = Object.freeze({ view, sequence, batch, signers: tally.prepares.slice() });
+    // A Byzantine replica keeps its first certificate, to present it in a view change when it is out of date.
     if (isMalicious(pbft.host, agent)) entry.firstCertificate ??= entry.preparedCertificate;
     checkPrepared(pbft, agent, view, sequence, batch);
     sign(state.signatures, n, sequence, commitStatement(view, batch.digest), agent);

@@ -1,6 +1,6 @@
 // Recovery from message loss (Castro & Liskov 2002, section 5.2). A replica that is stuck multicasts a status
 // message, and the others retransmit what it lacks. If they have discarded that part of the log, they send
-// their stable checkpoint instead.
+// their stable checkpoint instead. A replica is `active` unless it is in the middle of a view change.
 
 import { isMalicious } from '../shared/adversary.ts';
 import { hasAgent } from '../shared/agentSet.ts';
@@ -36,6 +36,7 @@ export function onStatusTimeout(pbft: Pbft, agent: number): void {
   const { lastStatusCheck, view, lastExecuted, active } = replica;
   const stableCheckpoint = replica.stableCheckpoint.sequence;
   replica.statusArmed = false;
+  // It has received a message above its high watermark, so the others are ahead.
   const isBehind = replica.sawHigherSequence;
   replica.sawHigherSequence = false;
   if (!isBehind && !hasUnfinishedWork(pbft, agent)) return;

@@ -1,6 +1,7 @@
 // Draws how PBFT survives a lying primary. From left to right: the primary, the version of one batch that it
 // told each backup, and a row of votes for each version. Positions and sizes are shares of the picture, with
-// y upwards.
+// y upwards. `batch.votes[agent]` lists the versions for which a replica has voted. An honest one votes for the first
+// that it is told, so its vote also shows what the primary sent it.
 
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';

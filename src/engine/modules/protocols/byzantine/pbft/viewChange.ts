@@ -44,6 +44,7 @@ export function startViewChange(pbft: Pbft, agent: number, view: number): void {
   const truthful = Object.freeze({ view, agent, stableCheckpoint: replica.stableCheckpoint, prepared });
   // Only a Byzantine replica alters its message.
   const change = corruptViewChange(pbft, agent, truthful);
+  // This record stands for the signature: a new-view may quote an honest replica only with a message recorded here.
   state.signedViewChanges.set(view * n + agent, change);
   if (state.signedViewChanges.size > MAX_SIGNED_VIEW_CHANGES) pruneSignedViewChanges(pbft);
   replica.viewChanges[agent] = change;
@@ -94,6 +95,7 @@ export function handleViewChange(pbft: Pbft, agent: number, from: number, change
   if (!rules.isValidViewChange(pbft, change)) return;
   replica.viewChanges[from] = change;
   startStatusTimer(pbft, agent);
+  // A Byzantine replica joins any view change at once, without waiting for f + 1 requests.
   if (isMalicious(pbft.host, agent) && change.view > replica.view) {
     startViewChange(pbft, agent, change.view);
     return;
@@ -128,6 +130,7 @@ function checkViewChangeQuorum(pbft: Pbft, agent: number): void {
     sendNewView(pbft, agent, changes);
     return;
   }
+  // The key is what the timer waits for: a request or, as here, a view.
   const isTimerRunning = replica.timerKey !== null;
   if (isTimerRunning) return;
   replica.timerKey = replica.view;
@@ -213,6 +216,7 @@ function adoptPrePrepares(pbft: Pbft, agent: number, { view, prePrepares, stable
     replica.lastAssigned = sequence;
     for (const request of batch.requests) orderedKeys.add(requestKey(request.client, request.sequence));
     const entry = getLogEntry(pbft, agent, sequence);
+    // There is no entry for a sequence number outside this replica's watermarks.
     if (entry !== null) acceptPrePrepare(pbft, agent, entry, { view, sequence, batch });
   }
   replica.lastAssigned = Math.max(replica.lastAssigned, replica.lastExecuted);

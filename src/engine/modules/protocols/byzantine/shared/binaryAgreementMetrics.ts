@@ -192,6 +192,7 @@ function measureAgreementPercent({ inputs, roundEnds }: Decisions, host: Host): 
 function reportAgreement(decisions: Decisions, host: Host): Omit<Verdict, 'time'> | null {
   const { honest, decidedCount } = countDecided(decisions, host);
   if (honest === 0 || decidedCount < honest) return null;
+  // Any honest running agent's decision stands for all.
   const value = decisions.decided.find(
     (_, agent) => host.byzantine[agent] === HONEST && host.alive[agent] === 1,
   );
@@ -211,6 +212,7 @@ function reportStall<S, V extends AgreementValues>(
 ): Omit<Verdict, 'time'> | null {
   const decisions = adapter.getDecisions(state);
   const idleSeconds = host.now - decisions.lastProgressAt;
+  // The retransmission timeout is `repeatDelays` message latencies.
   const isStalled = idleSeconds > STALLED_TIMEOUTS * values.repeatDelays * host.expectedLatencySeconds;
   if (!isStalled) return null;
   const { honest } = countDecided(decisions, host);

@@ -1,5 +1,6 @@
 // The safety properties of Paxos, checked with global knowledge at every acceptance, choice and execution.
-// The checks count majorities themselves, because a mutation test may have broken `paxos.rules`.
+// The checks count majorities themselves, because a mutation test may have broken `paxos.rules`. A slot's chosen
+// value is in `state.chosenValues` until that is pruned, and in `state.history` once any agent has executed it.
 
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import type { Paxos } from './rules.ts';

@@ -1,5 +1,6 @@
 // The proposer. Phase 1 wins a ballot and makes the agent leader. Phase 2 has a majority accept a value for
-// each slot, which is a position in the replicated log.
+// each slot, which is a position in the replicated log. A server's `slotOut` is the next slot to execute, and a
+// leader's `slotIn` the next free one. Agents below `state.acceptors` are acceptors, and the rest only learn.
 
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
 import { type ClientRequest, requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
@@ -74,6 +75,10 @@ export function handlePromise(
   return maybeStartPhase2(paxos, agent);
 }
 
+/**
+ * Keeps, for each slot, the value that was accepted in the highest ballot (a pvalue is a ballot with its value). Also
+ * learns any values that the acceptor knows to be chosen.
+ */
 function mergePromise(paxos: Paxos, agent: number, { accepted, chosen }: PromiseReply): void {
   const { highestAccepted } = paxos.state.servers[agent];
   for (const [slot, pvalue] of accepted) {

@@ -45,6 +45,7 @@ export function handleAppendEntries(
 
   // 1. Reply false if term < currentTerm.
   if (!rules.acceptsTerm(server, term)) {
+    // The reply's term makes the stale leader step down, so its indices are only placeholders.
     reply(raft, agent, leaderId, kind, {
       success: false,
       prevLogIndex: -1,
@@ -83,6 +84,7 @@ function acceptEntries(
   const { log } = server;
 
   // 3 and 4. Delete conflicting entries, and append those that are not already in the log.
+  // The log already agrees with the request up to `keptIndex`, and will up to `matchIndex` once it is stored.
   const matchIndex = prevLogIndex + entries.length;
   const keptIndex = lastMatchingIndex(log, prevLogIndex, entries);
   if (keptIndex < matchIndex) persist(raft, agent, keptIndex);
@@ -111,7 +113,7 @@ function followLeader(raft: Raft, agent: number, leaderId: number): void {
 
 /**
  * Tells the leader where to retry: one entry back or, with fast backtracking, at the first entry of the
- * conflicting term (end of section 5.3).
+ * conflicting term (end of section 5.3). A rejection's `matchIndex` is that index.
  */
 function createRejection({ state, values }: Raft, agent: number, prevLogIndex: number): AppendEntriesReply {
   const { log } = state.servers[agent];
@@ -159,8 +161,10 @@ function installSnapshot(
   const { log } = server;
   // Step 6: if the log contains the snapshot's last entry, retain what follows it. Otherwise discard the log.
   const hasLastEntry = index <= lastLogIndex(log) && termAt(log, index) === term;
+  // The old and the new log agree up to this index: entirely if the log is retained, else on what is committed.
   persistSnapshot(raft, agent, hasLastEntry ? lastLogIndex(log) : server.commitIndex);
   if (hasLastEntry) {
+    // A copy, because a crash before the disk write ends must restore the old log.
     server.log = { ...log, entries: log.entries.slice(), configurations: log.configurations.slice() };
     compact(server.log, index);
   } else server.log = { ...createLog(configuration), baseIndex: index, baseTerm: term };

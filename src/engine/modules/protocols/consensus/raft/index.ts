@@ -109,6 +109,7 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
     start(state, host, values, agent) {
       const raft = context(state, host, values);
       const server = state.servers[agent];
+      // -1 starts with an election. Otherwise every server starts as if this one had won term 1.
       const initialLeader = values.leaderAtStart;
       if (initialLeader >= 0 && initialLeader < host.n) {
         server.currentTerm = 1;
@@ -158,6 +159,7 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
     },
 
     changed(state, host, values, key) {
+      // The user has changed the number of voting servers, which starts a membership change.
       if (key !== 'servers') return;
       const raft = context(state, host, values);
       for (let agent = 0; agent < host.n; agent++) {
@@ -182,6 +184,7 @@ function receive(raft: Raft, to: number, from: number, kind: number, term: numbe
   if (kind === messages.PRE_VOTE) return handlePreVote(raft, to, from, term, payload as messages.RequestVote);
   if (kind === messages.PRE_VOTE_REPLY && (payload as messages.RequestVoteReply).voteGranted)
     return handlePreVoteReply(raft, to, from, term, payload as messages.RequestVoteReply);
+  // Leader stickiness: a server that has heard from a leader ignores candidates, so removed ones cannot disrupt it.
   if (kind === messages.REQUEST_VOTE && raft.values.disregardRivals && hasCurrentLeader(raft, to)) return;
 
   // All servers: if a request or response contains term T > currentTerm, convert to follower (section 5.1).

@@ -1,3 +1,7 @@
+// Checks Raft's safety properties from outside the protocol. `state.touched` lists the servers that the latest event
+// changed, and `state.observed` has each server as it was at its previous check. `state.history` has every entry that
+// any server has committed, counted from 0, so log index i is at i - 1.
+
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import {
   type Configuration,
@@ -101,7 +105,10 @@ function checkLeaderCompleteness(
     );
 }
 
-/** The highest index that was committed in an earlier term, or 0. */
+/**
+ * The highest index that was committed in an earlier term, or 0. `commitTerms` divides the history into ascending
+ * stretches: the entries from index `from` on were committed in `term`.
+ */
 function lastCommittedBeforeTerm({ commitTerms, history }: State, term: number): number {
   let lastIndex = history.length;
   for (let i = commitTerms.length - 1; i >= 0; i--) {
@@ -116,7 +123,8 @@ function lastCommittedBeforeTerm({ commitTerms, history }: State, term: number):
  * induction, it is enough to compare the entry and the term of its predecessor.
  */
 function checkLogMatching({ state, host }: Raft, agent: number, { log }: Server): void {
-  if (log.firstUncheckedIndex === Infinity) return;
+  const hasNewWrites = log.firstUncheckedIndex !== Infinity;
+  if (!hasNewWrites) return;
   const last = lastLogIndex(log);
   for (let index = Math.max(log.firstUncheckedIndex, log.baseIndex + 1); index <= last; index++) {
     const entry = entryAt(log, index) as Entry;

@@ -1,6 +1,7 @@
 // Rules for leaders (Figure 2 of the Raft paper): append clients' commands, track the followers' replies and advance
 // commitIndex. replication.ts sends the log, and membership.ts changes the voters. `agent` is always the leader.
 // Beyond the paper, `inFlightIndex[peer]` is the last index sent to a peer and not yet acknowledged.
+// `unappliedRequests` has the client requests that are in the log but not applied yet, so that a retry adds no entry.
 
 import { type ClientRequest, requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import {
@@ -79,7 +80,8 @@ export function handleAppendEntriesReply(
   server.lastReplyAt[from] = host.now;
   if (reply.success) {
     recordMatch(raft, agent, from, reply);
-    // Committing a configuration without this server makes it step down.
+    // Committing a configuration without this server makes it step down. A reply from the leader itself only says
+    // that its own entries are on disk.
     if (server.role !== LEADER || from === agent) return;
   } else {
     const answersLatestAttempt = reply.prevLogIndex === server.nextIndex[from] - 1;

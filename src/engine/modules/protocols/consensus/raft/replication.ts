@@ -99,6 +99,7 @@ export function sendAppendEntries(raft: Raft, agent: number, peer: number): void
     sendInstallSnapshot(raft, agent, peer);
     return;
   }
+  // `log.entries` starts after `baseIndex`, the last entry that compaction has discarded.
   const offset = firstIndex - log.baseIndex - 1;
   const hasEntriesToSend = offset < log.entries.length;
   const entries = hasEntriesToSend ? log.entries.slice(offset, offset + values.batch) : NO_ENTRIES;
@@ -112,6 +113,7 @@ export function sendAppendEntries(raft: Raft, agent: number, peer: number): void
   for (const entry of entries) bytes += ENTRY_HEADER_BYTES + entry.bytes;
   inFlightIndex[peer] = entries.length > 0 ? firstIndex - 1 + entries.length : NOTHING_IN_FLIGHT;
   heartbeatsSinceSend[peer] = 0;
+  // The message carries the commit index, which a peer that forwarded a command is waiting for.
   needsCommitNotice[peer] = 0;
   host.route(agent, peer, entries.length > 0 ? APPEND_ENTRIES : HEARTBEAT, currentTerm, request, bytes);
 }

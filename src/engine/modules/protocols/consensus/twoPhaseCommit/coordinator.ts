@@ -1,4 +1,6 @@
 // The coordinator collects the votes on each transaction (phase 1) and announces its decision (phase 2).
+// `state.active` has the undecided transactions, and `activeRequests` their client requests, so that a retry starts no
+// second one. A decision's `commitIndex` is its position in the order of commits, or ABORTED.
 
 import { type ClientRequest, requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { RULES } from './explanation.ts';
@@ -52,6 +54,7 @@ export function handleVoteCommit(twoPhase: TwoPhase, from: number, transaction: 
   if (active === undefined) return;
   active.prepared.add(from);
   if (!rules.mayCommit(active.prepared.size, host.n)) return;
+  // An invariant check against the votes that were really cast, which the coordinator itself cannot see.
   if (state.abortVotes.has(transaction) || state.commitVotes.get(transaction)?.size !== host.n)
     host.violate(
       'Commit validity',

@@ -133,10 +133,12 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
 
     crash(state, host, _values, agent) {
       recordTimeline(state, host);
+      // A crash loses the client's requests and the coordinator's undecided transactions. The rest is on disk.
       state.participants[agent].pendingRequests = new Map();
       if (agent !== COORDINATOR) return;
       state.active = new Map();
       state.activeRequests = new Set();
+      // Only a mutation test makes the coordinator lose its log of commits.
       if (!activeRules.remembersDecisions()) forgetDecisions(state);
     },
 

@@ -1,4 +1,6 @@
-// A participant votes on each transaction, and then commits or aborts as the coordinator decides.
+// A participant votes on each transaction, and then commits or aborts as the coordinator decides. Between its
+// vote to commit and the decision, the transaction is `prepared` and the participant is in doubt. A decision's
+// `commitIndex` is its position in the order of commits, or ABORTED, and `applied` is the next position to apply.
 
 import { type ClientRequest, markApplied, requestKey } from '../../shared/replicatedLog/sessions.ts';
 import { RULES } from './explanation.ts';
@@ -68,6 +70,7 @@ export function requestDecisions(twoPhase: TwoPhase, agent: number): void {
   if (agent === COORDINATOR) return;
   host.log?.followed(agent, RULES.inDoubt);
   for (const [transaction, request] of prepared) {
+    // Only a mutation test makes a participant give up and abort on its own.
     if (rules.waitsInDoubt())
       host.route(agent, COORDINATOR, DECISION_REQUEST, transaction, request, HEADER_BYTES);
     else applyDecision(twoPhase, agent, transaction, { commitIndex: ABORTED, request });
@@ -132,10 +135,12 @@ function applyCommit(
 ): void {
   const participant = state.participants[agent];
   participant.pendingRequests.delete(requestKey(client, sequence));
+  // The metrics count a commit when the first participant applies it.
   if (commitIndex >= state.committed) {
     state.committed = commitIndex + 1;
     state.latencySum += host.now - submittedAt;
   }
+  // A retried request can commit twice. The host hears of it once per agent.
   const isNew = markApplied(participant.sessions, client, sequence);
   if (!isNew || commitIndex < state.commandsDelivered[agent]) return;
   participant.committed += 1;

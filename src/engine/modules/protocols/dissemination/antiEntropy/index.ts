@@ -167,6 +167,7 @@ function receiveDigest(
   value: number,
   digest: SetPayload,
 ): void {
+  // `onlyLocal` starts as all of those updates. The loop then takes out the ones that the peer has too.
   const onlyLocal = copyWordsExcept(state.seen, state.newThisRound, agent);
   const onlyRemote = new Int32Array(onlyLocal.length);
   for (let w = 0; w < onlyLocal.length; w++) {

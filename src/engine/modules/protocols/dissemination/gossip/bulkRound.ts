@@ -58,6 +58,7 @@ function listCallers(
       ? listInformed(informed, firstBlock, endBlock, callers)
       : listAll(AGENTS_PER_BLOCK * firstBlock, Math.min(n, AGENTS_PER_BLOCK * endBlock));
   if (host.down > 0) count = keepRunning(host.alive, count);
+  // On a complete graph every agent has a neighbour, unless it is alone.
   if (!graph.complete || n === 1) count = keepConnected(graph, count);
   return count;
 }

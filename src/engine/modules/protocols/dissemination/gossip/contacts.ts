@@ -60,6 +60,7 @@ export function contactPeers(
     const { chance } = host;
     for (let i = 0; i < fanout; i++) {
       const peer = neighbour(graph, agent, chance.at(agent).below(neighbourCount));
+      // `chance` is still on the agent's random stream, which `at` has selected.
       if (failureRate > 0 && chance.flip(failureRate)) state.failedContacts += 1;
       else host.send(agent, peer, kind, word, payload, bytes);
     }

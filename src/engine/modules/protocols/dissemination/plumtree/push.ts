@@ -1,5 +1,7 @@
 // Plumtree's message handlers. An agent sends whole updates (Gossip) over its eager links, which form the
 // tree, and only their ids (IHave) over its lazy links. An update is identified by its slot in `host.items`.
+// Slots are reused, so `isCurrent` drops a message about an earlier occupant. Graft asks for a missing update and
+// makes the link eager, and Prune makes it lazy. An agent's links start at `overlay.offsets[agent]`.
 
 import type { Host } from '../../../../contract/host.ts';
 import { countCopy } from '../../shared/copyCounts.ts';
@@ -106,7 +108,10 @@ export function sendIHave(
       sendSet(host, agent, overlay.targets[link], IHAVE, set, HEADER_BYTES + ID_BYTES * count);
 }
 
-/** Records the sender as an announcer of each listed update that the agent lacks. */
+/**
+ * Records the sender as an announcer of each listed update that the agent lacks. The list is a bit set, which arrives
+ * in `set` or, if that is undefined, in `value`.
+ */
 export function receiveIHave(
   state: PlumtreeState,
   host: Host,
@@ -137,6 +142,7 @@ function scheduleGraft(state: PlumtreeState, host: Host, agent: number): void {
     const entry = state.missing.get(missingKey(host, agent, slot));
     if (entry && entry.dueAt < earliest) earliest = entry.dueAt;
   }
+  // A timer lasts its delay times the agent's clock skew, which the division undoes.
   if (earliest < Infinity)
     host.after(agent, MISSING_TIMER, Math.max(0, earliest - host.now) / host.skew[agent]);
   else host.cancel(agent, MISSING_TIMER);

@@ -2,7 +2,8 @@
 // peer's, or both. Under a connection limit, the peer must first accept a Connect message. The receiver of a
 // rumour answers with feedback, from which stopping.ts decides when the sender stops.
 //
-// A rumour is identified by its slot in `host.items`.
+// A rumour is identified by its slot in `host.items`. Slots are reused, so `isCurrent` drops a message about an
+// earlier occupant.
 
 import type { Host } from '../../../../contract/host.ts';
 import { randomNeighbour } from '../../shared/gossipTiming.ts';
@@ -123,6 +124,7 @@ export function receiveRumour(
 ): void {
   if (!isCurrent(host, slot)) return;
   const isDuplicate = hasSeen(state.seen, to, slot);
+  // If copies are judged by the start of the round, all that arrive in the first round count as needed.
   const wasMissingAtRoundStart = judgesByRoundStart(values) && isNewThisRound(state, to, slot);
   const wasNeeded = !isDuplicate || wasMissingAtRoundStart;
   if (isDuplicate) host.redundant();

@@ -115,6 +115,7 @@ export function receiveJoin(
   value: number,
   childSet: SetPayload,
 ): void {
+  // Accepting its own parent as a child would make a cycle.
   if (state.parent[agent] === child) return;
   host.log?.followed(agent, RULES.join);
   addChild(state, agent, child, state.sequence[agent]);

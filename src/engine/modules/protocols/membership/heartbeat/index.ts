@@ -161,13 +161,14 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
 
   receive(state, host, values, to, from, _kind, _value, payload) {
     const index = linkIndex(host, to, from);
-    // Lets an adaptive-timeout mitigation observe the interval.
+    // Lets an adaptive-timeout mitigation observe the interval. `true` says that the wait ended with a message.
     host.waited(to, from, host.now - state.lastHeartbeatAt[index], true);
     state.lastHeartbeatAt[index] = host.now;
     host.log?.followed(to, state.suspects[index] ? RULES.withdraw : RULES.reset);
     if (state.suspects[index]) {
       state.suspects[index] = 0;
       withdrawSuspicion(state, from);
+      // A suspected peer has no deadline, so the timer may not be running.
       checkTimeouts(state, host, values.timeoutSeconds, to);
     }
     acceptPiggyback(state.seen, host, to, from, payload as SetPayload);
@@ -204,7 +205,7 @@ function* sendHeartbeats(state: HeartbeatState, host: Host, periodSeconds: numbe
   host.after(agent, HEARTBEAT_TIMER, periodSeconds);
   host.log?.followed(agent, RULES.beat);
   state.heartbeatRounds += 1;
-  // If another module has updates to spread, they travel with the heartbeats.
+  // A scenario has one protocol. If another module has updates to spread, they travel with the heartbeats.
   const piggyback = createPiggyback(state.seen, agent);
   const bytes = bytesWithPiggyback(host, piggyback, 0);
   for (let peer = 0; peer < host.n; peer++) {

@@ -1,6 +1,7 @@
 // How HyParView maintains each agent's two views: joining, replacing failed neighbours and shuffling. The
 // active view lists the agent's neighbours, and the passive view its spare addresses. Section numbers refer
-// to the paper.
+// to the paper. `values.active` is the capacity of the active view. `activeWalk` is the length of a random walk (the
+// paper's ARWL), and `passiveWalk` the number of hops left at which it fills a passive view (PRWL).
 
 import type { Host } from '../../../../contract/host.ts';
 import { RULES } from './explanation.ts';
@@ -98,6 +99,7 @@ export function receiveNeighbour(
   host.route(to, from, isAccepted ? ACCEPT : REJECT, 0, undefined, MESSAGE_BYTES);
 }
 
+/** Handles Accept or Reject. `pendingPeer` is the member that the agent has asked to be its neighbour, or -1. */
 export function receiveReply(
   state: HyParViewState,
   host: Host,
@@ -210,6 +212,7 @@ export function receiveShuffle(
   if (origin === to) return;
   const reply = sampleMembers(host, to, state.passive[to], members.length);
   sendShuffle(host, to, origin, SHUFFLE_REPLY, { origin, hopsLeft: 0, members: reply });
+  // In a full view, the new members first replace those just sent away. The origin does the same with `offered`.
   for (const member of members) addPassive(state, host, values, to, member, reply);
 }
 

@@ -145,6 +145,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
       state.passive[agent] = [];
       clearAgent(state.seen, host, agent);
     }
+    // The crash added the active members to the passive view, which may exceed its capacity.
     state.passive[agent] = state.passive[agent].slice(0, values.passive);
     state.joined[agent] = 1;
     host.after(agent, KEEP_ALIVE_TIMER, values.periodSeconds);
@@ -164,6 +165,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
   describeMessage,
 
   check(state, host, values) {
+    // Only the agent whose views changed last is checked. It is -1 until any have.
     if (state.lastChanged < 0 || host.alive[state.lastChanged] === 0) return;
     const violation = findViolation(state, values, state.lastChanged);
     if (violation !== '') host.violate('Views', violation);

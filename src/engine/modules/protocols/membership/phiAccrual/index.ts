@@ -53,6 +53,9 @@ const MIN_INTERVAL_SECONDS = 0.001;
  *
  * In the paper, applications query φ. Here each agent computes when φ will cross the threshold and sets a
  * timer.
+ *
+ * A scenario has one protocol, so this one must also spread any updates that the workload or learner shares. They
+ * are piggybacked on the heartbeats and play no part in failure detection.
  */
 export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
   id: 'phi-accrual',
@@ -131,7 +134,10 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
 
   receive(state, host, values, to, from, _kind, _value, payload) {
     acceptPiggyback(state.seen, host, to, from, payload as SetPayload);
+    // A link is the index under which `to` keeps its records of one neighbour.
     const link = findLink(state, host, to, from);
+    // The time is -Infinity until a heartbeat arrives, and again after the receiver has crashed.
+    const isFirstHeartbeat = state.lastHeartbeatAt[link] === Number.NEGATIVE_INFINITY;
     const interval = host.now - state.lastHeartbeatAt[link];
     state.lastHeartbeatAt[link] = host.now;
     host.log?.followed(to, state.suspects[link] ? RULES.withdraw : RULES.reset);
@@ -140,7 +146,6 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
       state.mistakes += 1;
       withdrawSuspicion(state, from);
     }
-    const isFirstHeartbeat = interval === Infinity;
     if (!isFirstHeartbeat) {
       state.intervals += 1;
       if (values.estimate === 'window') recordInterval(state.windows, link, interval);
@@ -151,6 +156,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
   },
 
   changed(state, host, values) {
+    // A parameter was changed during the run, which can move the time at which each φ crosses the threshold.
     state.thresholdDeviations = deviationsAt(values.threshold);
     for (let agent = 0; agent < host.n; agent++)
       if (host.alive[agent]) checkThresholds(state, host, values, agent);

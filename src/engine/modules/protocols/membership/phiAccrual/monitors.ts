@@ -11,6 +11,10 @@ import {
 import type { Values } from './params.ts';
 import { deviationsAt, phi } from './phi.ts';
 
+// The receiving side of the φ accrual detector. The suspicion level φ is −log₁₀ of the probability that a running
+// neighbour would stay silent for this long. The distribution of intervals is estimated from a window of recent ones,
+// or else is 'known': taken from the senders' parameters.
+
 export const HEARTBEAT_TIMER = 0;
 export const THRESHOLD_TIMER = 1;
 
@@ -40,6 +44,7 @@ export interface PhiAccrualState extends DetectorStats {
   /** Heartbeat intervals observed, and those in which φ reached the threshold before the heartbeat arrived. */
   intervals: number;
   mistakes: number;
+  /** Other modules' updates, which are piggybacked on the heartbeats. */
   seen: SeenSet;
 }
 
@@ -130,6 +135,7 @@ export function thresholdCrossingTime(state: PhiAccrualState, values: Values, li
 
 export function setThresholdTimer(state: PhiAccrualState, host: Host, agent: number, time: number): void {
   state.timerDueAt[agent] = time;
+  // A timer lasts its delay times the agent's clock skew, which the division undoes.
   host.after(agent, THRESHOLD_TIMER, Math.max(0, time - host.now) / host.skew[agent]);
 }
 

@@ -112,6 +112,7 @@ export const swim = defineProtocol<typeof params, SwimState>({
 
   // The member list and the seen set are persistent. Probes, suspicion timers and buffers are lost.
   crash(state, host, _values, agent) {
+    // The counts of who is suspected or dead cover only running agents, so this one's list is subtracted.
     countStatuses(state, host, agent, -1);
     state.target[agent] = -1;
     state.relayedPings[agent] = [];
@@ -120,6 +121,7 @@ export const swim = defineProtocol<typeof params, SwimState>({
     state.itemBuffer[agent] = [];
     state.health[agent] = 0;
     state.crashedAt[agent] = host.now;
+    // For the metrics: the times at which the others react to this crash are not known yet.
     state.pingedAt[agent] = Infinity;
     state.detectedAt[agent] = Infinity;
     state.disseminatedAt[agent] = Infinity;
@@ -128,6 +130,7 @@ export const swim = defineProtocol<typeof params, SwimState>({
 
   restart(state, host, values, agent, wiped) {
     const { n } = host;
+    // The agent's own member list starts at this index of `status` and `incarnation`.
     const row = agent * n;
     state.crashedAt[agent] = Infinity;
     if (wiped) {

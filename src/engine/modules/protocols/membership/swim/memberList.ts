@@ -1,5 +1,6 @@
 // Each member's list of the others: how updates change it, and how a suspicion ends in a refutation or a
-// death.
+// death. `status` and `incarnation` hold what an agent believes about a member, at agent × n + member. Only a member
+// itself raises its incarnation, which lets its news override older claims. Lifeguard is a set of extensions to SWIM.
 
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import { announceAlive, enqueueUpdate } from './dissemination.ts';
@@ -16,6 +17,9 @@ import {
   SUSPICION_TIMER,
   type SwimState,
 } from './state.ts';
+
+/** Rounding can fire a timer up to this long before its deadline. */
+const ROUNDING_SECONDS = 1e-9;
 
 /**
  * Applies a received update by the precedence rules of SWIM, section 4.2. Alive overrides only a lower
@@ -73,6 +77,7 @@ function refute(state: SwimState, host: Host, values: Values, agent: number, inc
   state.incarnation[agent * host.n + agent] = incarnation + 1;
   host.log?.followed(agent, RULES.refute);
   state.counts.refutations += 1;
+  // Lifeguard: having been suspected is a sign that this member is itself slow.
   adjustHealth(state, values, agent, 1);
   announceAlive(state, host, agent);
 }
@@ -109,6 +114,7 @@ export function confirmSuspicion(
 ): void {
   if (!values.dynamicSuspicion) return;
   const suspicion = state.suspicions[agent].find(({ member }) => member === update.member);
+  // The first suspector raised the suspicion, and each further one is a confirmation.
   if (!suspicion || suspicion.suspectors.length > CONFIRMATIONS || suspicion.suspectors.includes(update.from))
     return;
   suspicion.suspectors.push(update.from);
@@ -148,6 +154,7 @@ export function declareDead(
  * faults.
  */
 function isAccuracyGuaranteed(state: SwimState, host: Host, values: Values): boolean {
+  // `maxHops` bounds the graph's diameter, and is 0 if the graph is disconnected.
   const maxRoundTrip = 2 * state.maxHops * host.longestLatencySeconds;
   if (state.mayHaveLostMessages || state.maxHops === 0 || maxRoundTrip > values.timeoutSeconds) return false;
   if (values.timeoutSeconds >= values.periodSeconds || host.links.touched) return false;
@@ -166,7 +173,7 @@ const updateSuspicionTimer = (state: SwimState, host: Host, agent: number): void
 
 /** Declares dead every suspect whose timeout has expired. */
 export function expireSuspicions(state: SwimState, host: Host, values: Values, agent: number): void {
-  const due = state.suspicions[agent].filter(({ deadline }) => deadline <= host.now + 1e-9);
+  const due = state.suspicions[agent].filter(({ deadline }) => deadline <= host.now + ROUNDING_SECONDS);
   for (const { member, incarnation } of due) declareDead(state, host, values, agent, member, incarnation);
   updateSuspicionTimer(state, host, agent);
 }

@@ -1,6 +1,9 @@
 // SWIM's failure detector. In each period a member, the origin, pings one target. If no Ack arrives in time,
 // it asks some relays to ping the target for it (relay.ts). A target that is still silent when the period
-// ends is suspected.
+// ends is suspected. `state.target[agent]` is -1 while the agent has no probe under way.
+//
+// With the Lifeguard extension (`values.health`), a relay that hears nothing from the target sends a Nack, and a
+// member keeps a score that rises with signs that it is itself at fault.
 
 import type { Host } from '../../../../contract/host.ts';
 import { addDelay } from '../meanDelay.ts';
@@ -132,6 +135,7 @@ function suspectTarget(state: SwimState, host: Host, values: Values, agent: numb
 /** For the metrics, which include the time from a crash to the first ping of the crashed member. */
 function countProbe({ counts, crashedAt, pingedAt }: SwimState, { now }: Host, target: number): void {
   counts.probes += 1;
+  // `crashedAt` is Infinity while a member is running, and `pingedAt` until its first ping after the crash.
   const isFirstSinceCrash = crashedAt[target] < Infinity && pingedAt[target] === Infinity;
   if (!isFirstSinceCrash) return;
   pingedAt[target] = now;
