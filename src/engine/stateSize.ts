@@ -43,6 +43,7 @@ function* measureLargestBurst(world: World): Resumable<number> {
   let largest = 0;
   for (let event = 0; event < PROBE_EVENTS && world.handled < PROBE_WORK; event++) {
     const before = world.wire.inFlight;
+    // A work limit of 1 handles a single event.
     const isDone = yield* advanceResumable(world, PROBE_SECONDS, 1, () => false);
     largest = Math.max(largest, world.wire.inFlight - before);
     if (isDone || world.verdict !== null) break;
@@ -76,6 +77,7 @@ function* measureState(
 
 /** Extrapolates sizes measured at 1, 2 and 3 times `PROBE_AGENTS`, linearly or with a quadratic term. */
 function extrapolate([small, medium, large]: number[], agents: number): number {
+  // A size a s + b s² has the second difference 2b. The first difference stands in for a, and constants are ignored.
   const slope = medium - small;
   const curvature = large - medium - slope;
   const scale = agents / PROBE_AGENTS;

@@ -8,6 +8,10 @@ export function judge(testCase: Case, outcome: Outcome | null): Judgement {
   return isWithinTolerance(testCase.expected, outcome.value, testCase.tol, outcome) ? 'pass' : 'fail';
 }
 
+/**
+ * z standard errors of the difference between our mean of `reps` replicates, each with deviation `sd`, and a reference
+ * with standard error `se_ref`, plus an allowance for bias.
+ */
 const statisticalMargin = (
   { sd, se_ref, z, bias }: Extract<Tolerance, { type: 'stat' }>,
   reps: number,

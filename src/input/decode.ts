@@ -24,6 +24,7 @@ function detectUtf16(bytes: Uint8Array): Encoding | null {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
   const sample = bytes.subarray(0, 512);
+  // The zero bytes at even and at odd positions. In little-endian order, an ASCII character's zero comes second.
   const zeros = [0, 0];
   for (const [i, byte] of sample.entries()) if (byte === 0) zeros[i % 2] += 1;
   if (Math.abs(zeros[1] - zeros[0]) <= sample.length / 8) return null;
@@ -37,6 +38,7 @@ export function detectEncoding(bytes: Uint8Array, isComplete = true): Encoding {
   const utf16 = detectUtf16(bytes);
   if (utf16) return utf16;
   if (bytes.subarray(0, 16).includes(0)) throw new RangeError('the file is binary; expected text');
+  // The byte order mark of UTF-8.
   if (bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf) return 'utf-8';
   try {
     new TextDecoder('utf-8', { fatal: true }).decode(bytes, { stream: !isComplete });
@@ -104,8 +106,9 @@ function detectCompression(bytes: Uint8Array): keyof typeof STEP_BYTES | null {
 export function decodeVerbatim(file: Uint8Array, maxUnpackedBytes = MAX_DECOMPRESSED_BYTES): string {
   const format = detectCompression(file);
   const bytes = format ? withContext(format, () => decompress(file, format, maxUnpackedBytes)) : file;
-  if (detectEncoding(bytes.subarray(0, 512), false) === 'utf-8') {
-    // Valid UTF-8, the usual case, needs only one pass.
+  const isComplete = false;
+  if (detectEncoding(bytes.subarray(0, 512), isComplete) === 'utf-8') {
+    // Valid UTF-8, the usual case, needs only one pass. An invalid byte is decoded as U+FFFD.
     const text = new TextDecoder().decode(bytes);
     if (!text.includes('\uFFFD')) return text;
   }

@@ -38,6 +38,7 @@ export function splitRecord(record: string, delimiter: Delimiter): string[] | nu
   for (let position = 0; position <= text.length; ) {
     let start = position;
     while (text[start] === ' ') start += 1;
+    // A cell is its quoted part, if any, and then whatever stands before the next delimiter.
     let quoted = '';
     if (text[start] === '"') {
       const close = findClosingQuote(text, start);
@@ -73,7 +74,7 @@ export const sampleLines = (text: string): string[] =>
     .filter((line) => /[^\s,;]/.test(line) && !isComment(line))
     .slice(0, SAMPLE_LINES);
 
-/** Picks the delimiter that splits the most lines into the same number of cells. */
+/** Picks the delimiter that splits the most lines into equally many cells, or a space if none splits half of them. */
 export function detectDelimiter(lines: readonly string[]): Delimiter {
   let best: Delimiter = ' ';
   let bestCount = 0;
@@ -115,12 +116,13 @@ export function readRows(text: string, delimiter: Delimiter, shouldSkip = isComm
     const line = i + 1;
     let record = lines[i];
     let cells = splitRecord(record, delimiter);
-    let openCells = 0;
+    // The cells of this record that span lines. They have the same limit as the lines of one cell.
+    let multilineCells = 0;
     // A quote is open, so the record takes in the following lines up to the one that closes it.
     while (cells === null) {
       const end = findClosingLine(lines, i + 1, delimiter);
-      openCells += 1;
-      if (end < 0 || openCells > MAX_LOOSE_LINES)
+      multilineCells += 1;
+      if (end < 0 || multilineCells > MAX_LOOSE_LINES)
         throw new RangeError(`line ${line}: unclosed quote; expected a matching "`);
       record += `\n${lines.slice(i + 1, end + 1).join('\n')}`;
       i = end;

@@ -59,8 +59,8 @@ function detectJsonKind(json: unknown): KindGuess | null {
 }
 
 /**
- * Whether two columns look like the endpoints of edges, which share names, rarely repeat a pair and have no
- * fractions.
+ * The evidence on whether two columns are the endpoints of edges. Endpoints share names, since a node is the source
+ * of one edge and the target of another. They also rarely repeat a pair, and have no fractions.
  */
 function describePairs(body: readonly string[][], source: number, target: number) {
   const sources = new Set(body.map((cells) => cells[source]));
@@ -86,7 +86,7 @@ function guessFromText(body: readonly string[][], width: number, isDelimited: bo
   // From here on, the more columns there are, the likelier it is a dataset.
   if (sharesNames) return width > 4 ? PROBABLY_DATASET : PROBABLY_GRAPH;
   const hasNumbers = body.some((cells) => cells.some(isNumeric));
-  // Words with spaces between them are prose.
+  // Without numbers, the text is taken for prose, unless it has a real delimiter and repeats pairs as categories do.
   if (!hasNumbers && !(isDelimited && repeatsPairs)) return null;
   if (repeatsPairs) return DATASET;
   return width > 3 ? PROBABLY_DATASET : PROBABLY_GRAPH;
@@ -109,12 +109,14 @@ function detectTabularKind(text: string): KindGuess | null {
   if (fullWidth === 0) return null;
   const header = findEdgeHeader(rows);
   const below = rows.slice(header ? header.row + 1 : 0).map(({ cells }) => cells);
+  // A header is inferred if only its shape gives it away. Otherwise it names two columns as endpoints.
   if (header?.isInferred === false) {
     // A data table can also have columns named "source" and "target", or "start" and "end".
     const { sharesNames, repeatsPairs, hasFractions } = describePairs(below, header.source, header.target);
     const looksLikeData = hasFractions || (repeatsPairs && !sharesNames);
     return fullWidth > 2 && looksLikeData ? PROBABLY_DATASET : GRAPH;
   }
+  // Only whether it reads as a matrix matters, so the graph and the report are discarded.
   if (readAdjacencyMatrix(rows, new GraphBuilder(), createReport())) return GRAPH;
   const names = header ? rows[header.row].cells : undefined;
   const indexColumns = names && isIndexName(names[0]) ? 1 : 0;

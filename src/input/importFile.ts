@@ -89,6 +89,7 @@ export function importFile(
     throw new RangeError(NOT_RECOGNIZED);
   }
   const { kind, alternative } = guess;
+  // A scenario keeps the text but not the file's name, so a format that only the name reveals is noted in the text.
   const written = kind === 'graph' ? withFormatDirective(text, fileName) : text;
   const imported = importGuessed(written, guess, options, report);
   const guessWarnings = alternative

@@ -1,6 +1,7 @@
 /**
  * Reads a job shop instance: a line "jobs machines", then one row per job of alternating machine numbers and
- * durations. Taillard's layout has the durations and the machines as two matrices instead.
+ * durations: "2 3", and then two rows such as "0 5 2 3 1 4", whose job starts with 5 units of time on machine 0.
+ * Taillard's layout has the durations and the machines as two matrices instead.
  */
 
 import { atOnce } from '../engine/contract/resumable.ts';
@@ -81,6 +82,7 @@ function checkShape(rows: readonly TextRow[], instance: Instance): void {
         `line ${line}: ${cells.length} numbers; expected ${width} for ${machines} machines`,
       );
   const next = rows[rows.indexOf(body[body.length - 1]) + 1];
+  // Further rows may be another instance. One that follows directly and is as wide means that the size line is wrong.
   const hasSurplusRow = extra.length > 0 && next === extra[0] && next.cells.length === width;
   if (body.length !== rowCount || hasSurplusRow)
     throw new RangeError(
@@ -108,6 +110,7 @@ export function normalizeJobShop(text: string, report: ImportReport): string {
     lines[line - 1] = cells
       .map((cell, i) => (i % 2 === 0 && /^\d+$/.test(cell) ? Number(cell) - firstMachine : cell))
       .join(' ');
+  // The engine's reader runs only to report its errors here.
   atOnce(givenShops.read(lines.join('\n')));
   report.format = `Job shop (${isTaillard ? 'Taillard' : 'OR-Library'} layout)`;
   report.counts = { jobs, machines };

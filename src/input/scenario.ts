@@ -35,12 +35,14 @@ export function readColumnChoice({ targetColumn, featureColumns }: JsonObject): 
 
 /**
  * Converts the graphs, tables, job shops and task lists inside a scenario to the forms that the engine reads.
- * Every entry point calls this before parsing a scenario. Throws a RangeError for unreadable data and leaves all other validation to the parser.
+ * Every entry point calls this before parsing a scenario. Throws a RangeError for unreadable data and leaves all other
+ * validation to the parser.
  */
 export function normalizeScenario<T>(json: T): NormalizedScenario<T> {
   const result: NormalizedScenario<T> = { scenario: json, reports: [], warnings: [] };
   if (!isObject(json)) return result;
   for (const kind of DATA_KINDS) {
+    // Each kind of data is the text of one parameter of one module. That module uses it only with the required values.
     const { family, module, parameter, requires } = DATA_SLOTS[kind];
     const choice = json[family];
     if (!isObject(choice) || choice.id !== module) continue;

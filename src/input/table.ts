@@ -88,6 +88,7 @@ function findTableStart(rows: readonly TextRow[], width: number): number {
   const isAllText = (row?: TextRow): boolean => row !== undefined && isFull(row) && !row.cells.some(isValue);
   let start = rows.findIndex((row) => isFull(row) || isScikitHeader(row, width));
   const firstNumbers = rows.findIndex((row, i) => i > start && row.cells.some(isNumeric));
+  // The samples are text if no row has a number, or if several rows of text follow the first that has.
   const hasTextSamples = firstNumbers < 0 || rows.slice(firstNumbers, -1).filter(isAllText).length > 2;
   if (hasTextSamples) return start;
   // Where samples have numbers, the last of several rows of text is the header, and the others are titles.
@@ -122,6 +123,7 @@ function isHeader({ cells }: TextRow, body: readonly TextRow[]): boolean {
   if (filled.length > 2 && filled.every((cell, i) => cell === String(i))) return true;
   const isText = (cell: string): boolean => !isNumeric(cell) && !isMissing(cell);
   const repeatsBelow = (cell: string, i: number): boolean => body.some((row) => row.cells[i] === cell);
+  // A row that has numbers is a header only if some word in it never recurs in its column.
   if (!filled.every(isText)) return cells.some((cell, i) => isText(cell) && !repeatsBelow(cell, i));
   // In a table of categories, a first row whose values all recur in their columns is a sample.
   const isSample = cells.every(repeatsBelow) && !body.some((row) => row.cells.some(isNumeric));

@@ -1,4 +1,7 @@
-/** Validates the JSON of a scenario. A choice is its entry for one module: the id and the parameter values. */
+/**
+ * Validates the JSON of a scenario. A choice is its entry for one module: the id and the parameter values. `single`
+ * lists the families with one choice, as in `"protocol": {"id": "flooding"}`, and `several` those with a list of them.
+ */
 import { catalog } from '../catalog.ts';
 import type { Entry } from '../contract/entry.ts';
 import { migrate } from './migrate.ts';
@@ -104,6 +107,7 @@ function* parseChoice(
     return null;
   }
   const { id, ...written } = given;
+  // A program is a module that the user wrote. It comes from the text in `source`, not from the catalog.
   if (isProgram(family, id)) {
     const problem = findProgramProblem(family, written.source, `${path}.source`);
     if (problem !== null) {
@@ -119,6 +123,7 @@ function* parseChoice(
     );
     return null;
   }
+  // A parameter may be written under a former name.
   const values = Object.fromEntries(
     Object.entries(written).map(([key, value]) => [currentKey(entry.params, key), value]),
   );

@@ -13,6 +13,7 @@ interface Chosen extends Profile {
   /** Undefined if the module does not say. A protocol is then assumed to do both. */
   sendsMessages?: boolean;
   hasTimers?: boolean;
+  /** A parameter's value in the scenario, or else its default. */
   value(key: string): Value | undefined;
 }
 
@@ -21,6 +22,7 @@ interface System {
   environment: Chosen;
   architecture?: Chosen;
   learner?: Chosen;
+  /** The topology links every pair of agents. */
   isComplete: boolean;
 }
 
@@ -62,6 +64,7 @@ const hasTeam = ({ architecture }: System): boolean =>
 function learnersCommunicate({ learner, environment }: System): boolean {
   if (learner === undefined) return false;
   if (environment.trainsModel) return true;
+  // A learner whose profile does not say communicates if its parameter `shares` names something to share.
   const shares = learner.value('shares') ?? 'nothing';
   return learner.sendsMessages ?? shares !== 'nothing';
 }
@@ -80,6 +83,7 @@ function sendsToNeighbours(system: System): boolean {
   if (learner?.sendsToNeighbours) return true;
   if (protocol.sendsToNeighbours === false) return false;
   if (protocol.sendsMessages ?? true) return true;
+  // The protocol sends nothing of its own, but it carries to neighbours whatever another module shares through it.
   if (environment.trainsModel) return learner?.sharesThroughProtocol ?? false;
   return environment.sharesThroughProtocol ?? learnersCommunicate(system);
 }

@@ -39,6 +39,7 @@ export function upgradeChoice(
   for (const [key, rule] of Object.entries(rulesFor(family, String(choice.id)))) {
     const value = choice[key];
     if (value === undefined || acceptsValue(module.params, key, value)) continue;
+    // A rule gives the parameters and values that take the old one's place, or nothing if it does not know the value.
     const replacement = rule(value, choice);
     if (!replacement) continue;
     // Modules share rules, so a rule may name parameters that this module lacks.

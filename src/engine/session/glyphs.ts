@@ -1,3 +1,4 @@
+/** Reads the glyphs, the small marks that modules draw on each agent, into flat arrays for the page. */
 import { type Glyph, type GlyphValues, MAX_GLYPH_AGENTS } from '../contract/explanation.ts';
 import type { Layer } from '../kernel/host/layer.ts';
 import type { World } from '../kernel/world.ts';
@@ -7,7 +8,8 @@ function readLinks({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
   const { kind, label, colour, isDirected } = glyph;
   const { n } = host;
   const counts = new Float64Array(n);
-  // The link from a to b has the key a × n + b. An undirected link starts at its lower end.
+  // The link from a to b has the key a × n + b. A directed link leads from the listed peer to the agent, and an
+  // undirected one starts at its lower end.
   const keys = new Set<number>();
   for (let agent = 0; agent < n; agent++) {
     const reading = glyph.read(state, host, values, agent);
@@ -44,6 +46,7 @@ function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
 export function readGlyphs({ layers, n }: World): GlyphValues[] {
   if (n > MAX_GLYPH_AGENTS) return [];
   const bySlot = new Map<string, GlyphValues>();
+  // The first glyph to take a slot keeps it, so later modules take precedence.
   for (const layer of layers.toReversed()) {
     for (const glyph of layer.module.glyphs ?? []) {
       const slot = glyph.kind === 'pie' ? 'fill' : glyph.kind;

@@ -8,7 +8,7 @@ import type { World } from '../kernel/world.ts';
 export function readScenes(world: World, agent: number): Scene[] {
   const scenes = clone(collectScenes(world, agent));
   const lastMain = scenes.findLastIndex(({ main, isFooter }) => main && !isFooter);
-  // A fallback is a main scene only if no later module has one.
+  // The view opens with the `main` scenes. A fallback is one only if no later module has one, footers aside.
   return scenes
     .map((scene, index) => (scene.isFallback && index < lastMain ? { ...scene, main: false } : scene))
     .map((scene) => (scene.kind === 'grid' ? withPolicy(world, scene, agent) : scene));
@@ -43,6 +43,7 @@ function withPolicy(world: World, grid: GridScene, agent: number): GridScene {
   for (const [cell, state] of grid.states.entries()) {
     if (state < 0) continue;
     const action = greedyAction(view, row);
+    // In a tie there is no greedy action, and any action's value will do. `worth`, if given, is the state's value.
     const actionValue = view.values?.[row * view.actions + Math.max(0, action)];
     policy[cell] = action;
     values[cell] = view.worth?.[row] ?? actionValue ?? NaN;

@@ -62,8 +62,11 @@ export class Session {
   readonly replays = new ReplayLog();
   readonly checkpoints = new Checkpoints<SavedSession>();
   private readonly recorder: Recorder;
+  /** Tracks which of the recorded rows the page has yet to receive. */
   private readonly changes: Changes;
+  /** Measures computing time in milliseconds, for budgets and costs. `world.now` is the simulated time. */
   private readonly timer: Timer;
+  /** The simulated time at which the run ends. */
   private readonly seconds: number;
   /** The world reads this list once its modules are initialized. */
   private readonly initialCommands: Command[] = [];
@@ -122,8 +125,8 @@ export class Session {
 
   /** Advances to the next instant with an event, or to the end of the run. */
   *step(): Resumable {
-    const { events } = this.world;
-    yield* this.advance(Infinity, Infinity, () => this.world.events > events);
+    const eventsBefore = this.world.events;
+    yield* this.advance(Infinity, Infinity, () => this.world.events > eventsBefore);
   }
 
   /** Like a forward `seek`, but stops at the instant when a rule is next followed. Returns whether it was. */
@@ -221,6 +224,7 @@ export class Session {
         yield;
       }
     } catch (error) {
+      // An error while the run already has one is not recovered from, which keeps the replay below from recursing.
       if (this.error !== null) throw error;
       // The failed event is half done, so the run ends at the last complete instant.
       this.error = errorText(error);

@@ -1,6 +1,7 @@
 /**
  * Runs the cases of cases.json on distributed averaging. A case is a reference figure, with its experiment
- * described in the source's own terms.
+ * described in the source's own terms. In a protocol's state, `truth` describes the initial values: their `sum`, their
+ * `mean`, and their `disagreement`, which is the sum of squared deviations from the mean.
  */
 import type { Graph } from '../../engine/contract/graph.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
@@ -118,6 +119,7 @@ function pairwiseCase({ scenario, metric }: Case, { reps, seed }: Effort): Outco
       id: 'pairwise-averaging',
       clocks: 'ticks',
       choose: samplesEdges ? 'links' : 'agents',
+      // A period has one tick per agent.
       periodSeconds: graph.n * TICK_SECONDS,
       initial: /fiedler/i.test(description) ? 'slowest' : 'random',
     },

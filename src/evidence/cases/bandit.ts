@@ -1,6 +1,7 @@
 /**
  * Runs the cases of cases.json on multi-armed bandits. A case is a reference figure, with its experiment described
- * in the source's own terms.
+ * in the source's own terms, such as { arms: [0.9, 0.6], algorithm: "eps0.1", T: 1000 }: each arm's mean reward, the
+ * learner and the number of steps. Functions that take a `scenario` take this description, not the engine's scenario.
  */
 import type { World } from '../../engine/kernel/world.ts';
 import type { BanditState } from '../../engine/modules/environments/rl/bandit/index.ts';
@@ -89,7 +90,7 @@ function banditScenario(scenario: Json, learner: Json, agents: number, seed: num
 
 /** Advances the world, and returns each agent's regret after this many steps in all. */
 function regretsAfter(world: World, steps: number): Float64Array {
-  // Step k happens at time k − 1.
+  // Step k happens at time k − 1, so this stops midway between the last step and the next.
   world.advance(steps - 0.5);
   return layerState<BanditState>(world, 'environment').regret;
 }
@@ -178,6 +179,7 @@ function invarianceCase(scenario: Json, { reps, seed }: Effort): Outcome | null 
   const sizes = Array.isArray(scenario.agents) ? scenario.agents.map(Number) : [1, 4, 16];
   if (learner === null) return null;
   const steps = Number(scenario.T ?? DEFAULT_STEPS);
+  // As in the cooperative cases, UCB1 first tries the arms in random order.
   const chosen = learner.id === 'ucb1' ? { ...learner, untried: 'at random' } : learner;
   const means = sizes.map((agents, k) => {
     const run = (runSeed: number): number =>

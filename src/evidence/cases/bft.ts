@@ -37,14 +37,19 @@ export const bftCases: Translator = ({ scenario, metric }, effort) => {
     if (/slope/i.test(metric)) return messageGrowthExponent(scenario.n as readonly number[], effort.seed);
     return /messages/i.test(metric) ? pbftMessages(Number(scenario.n), effort.seed) : null;
   }
-  if (/hotstuff/.test(protocol) && /messages per view/i.test(metric))
-    return hotstuffMessagesPerView(Number(scenario.n), !/basic/.test(protocol), effort.seed);
+  if (/hotstuff/.test(protocol) && /messages per view/i.test(metric)) {
+    const isChained = !/basic/.test(protocol);
+    return hotstuffMessagesPerView(Number(scenario.n), isChained, effort.seed);
+  }
   if (/om\(m\)|oral/.test(protocol) && /messages/i.test(metric))
     return oralMessages(Number(scenario.n), Number(scenario.m), effort.seed);
   return null;
 };
 
-/** A scenario with `limit` requests, so far apart that each completes long before the next. */
+/**
+ * A scenario with `limit` requests, so far apart that each completes long before the next. The protocols' timers, here
+ * and in the callers, are set to 1,000 message delays, so that no timeout or retransmission adds to the counts.
+ */
 const isolatedRequests = (agents: number, seed: number, protocol: Fields, limit: number): Fields => ({
   version: 1,
   seed,

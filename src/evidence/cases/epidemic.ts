@@ -1,6 +1,7 @@
 /**
  * Runs the cases of cases.json on epidemics. A case is a reference figure, with its experiment described in the
- * source's own terms.
+ * source's own terms. An outbreak is simulated as the spread of one fact. The environment's `witnesses` is the fraction
+ * of agents that start infective, where 0 means a single agent.
  */
 import type { World } from '../../engine/kernel/world.ts';
 import type { EpidemicState } from '../../engine/modules/protocols/epidemics/compartments.ts';
@@ -93,6 +94,7 @@ function sirCase(testCase: Case, effort: Effort, model: string): Outcome | null 
     return { ...meanOf(values), scenario: { ...scenarioToRun, seed: effort.seed } };
   };
   const reps = isDeterministicLimit ? LIMIT_REPS : effort.reps;
+  // At extinction, every agent that was ever infected has been removed.
   if (metric.startsWith('final size')) return estimate(reps, ({ removed }) => removed / agents);
   if (metric.startsWith('peak infective fraction')) return estimate(reps, ({ peak }) => peak / agents);
   if (metric.startsWith('E[final size')) return estimate(reps, ({ removed }) => removed);
@@ -138,6 +140,7 @@ function reedFrostCase({ scenario, metric }: Case, effort: Effort): Outcome | nu
   };
   const values = replicate(effort.reps, effort.seed, (seed) => {
     const { removed } = layerState<EpidemicState>(runToExtinction(scenarioToRun, seed));
+    // The metric may exclude those who were infective at the start.
     return /excl/.test(metric) ? removed - initial : removed;
   });
   return { ...meanOf(values), scenario: { ...scenarioToRun, seed: effort.seed } };

@@ -1,6 +1,6 @@
 /**
  * Runs the cases of cases.json on federated learning. A case is a reference figure, with its experiment described
- * in the source's own terms.
+ * in the source's own terms. In them, W names the mixing weights, n counts the agents and f the Byzantine ones.
  */
 import { atOnce } from '../../engine/contract/resumable.ts';
 import {
@@ -88,9 +88,16 @@ function fedAvgCase({ scenario, metric }: Case): Outcome {
     weights: 'uniform',
     serverTrains: true,
   };
-  const run = quadraticScenario(curvatures.length, { curvatures, minima: toNumbers(scenario.b) }, learner);
+  const scenarioToRun = quadraticScenario(
+    curvatures.length,
+    { curvatures, minima: toNumbers(scenario.b) },
+    learner,
+  );
   const start = Number(scenario.x0 ?? 0);
-  const world = openWorld({ ...run, environment: { ...(run.environment as Json), start } });
+  const world = openWorld({
+    ...scenarioToRun,
+    environment: { ...(scenarioToRun.environment as Json), start },
+  });
   const rounds = Number(scenario.rounds ?? FEDAVG_ROUNDS);
   const values: number[] = [];
   for (let round = 1; round <= rounds; round++) {
@@ -102,7 +109,7 @@ function fedAvgCase({ scenario, metric }: Case): Outcome {
   return {
     value: trajectory ? values : values[values.length - 1],
     reps: 1,
-    scenario: run,
+    scenario: scenarioToRun,
     reading: 'run in the engine; agent 0 is the server and a client',
   };
 }
@@ -113,15 +120,18 @@ function decentralizedSgdCase({ scenario, metric }: Case): Outcome | null {
   const noise = Number(scenario.noise_sd ?? 0);
   const objectives = { curvatures: [Number(scenario.a)], minima: toNumbers(scenario.b), noise };
   const learner = { id: 'decentralized-sgd', rate: Number(scenario.eta) };
-  const run = { ...quadraticScenario(Number(scenario.n), objectives, learner), topology: { id: 'ring' } };
-  const world = openWorld(run);
-  if (noise > 0) return /E\[mean_i/.test(metric) ? measureVariances(world, run) : null;
+  const scenarioToRun = {
+    ...quadraticScenario(Number(scenario.n), objectives, learner),
+    topology: { id: 'ring' },
+  };
+  const world = openWorld(scenarioToRun);
+  if (noise > 0) return /E\[mean_i/.test(metric) ? measureVariances(world, scenarioToRun) : null;
   world.advance(DECENTRALIZED_ROUNDS);
-  return { value: [...modelState(world).models], reps: 1, scenario: run };
+  return { value: [...modelState(world).models], reps: 1, scenario: scenarioToRun };
 }
 
 /** The time averages of the variance among the agents' models, and of the square of their mean. */
-function measureVariances(world: World, run: Json): Outcome {
+function measureVariances(world: World, scenarioToRun: Json): Outcome {
   const { n } = world;
   let consensusError = 0;
   let meanModelSquare = 0;
@@ -136,7 +146,7 @@ function measureVariances(world: World, run: Json): Outcome {
   return {
     value: [consensusError / MEASURED_ROUNDS, meanModelSquare / MEASURED_ROUNDS],
     reps: MEASURED_ROUNDS,
-    scenario: run,
+    scenario: scenarioToRun,
     reading: 'time average of one run after 1,000 rounds',
   };
 }
@@ -159,16 +169,16 @@ function attackCase({ scenario }: Case, { reps, seed }: Effort): Outcome {
     liars,
     attack,
   };
-  const run = {
+  const scenarioToRun = {
     ...quadraticScenario(n, { curvatures: [1], minima: [0], noise: 1 }, learner),
     faults: [{ id: 'byzantine', liars, behaviour: 'lying' }],
   };
   const errors = replicate(Math.max(reps, MIN_ATTACK_REPS), seed, (replicateSeed) => {
-    const world = openWorld({ ...run, seed: replicateSeed });
+    const world = openWorld({ ...scenarioToRun, seed: replicateSeed });
     world.advance(1);
     return agentModel(modelState(world), 0)[0] ** 2;
   });
-  return { ...meanOf(errors), scenario: run };
+  return { ...meanOf(errors), scenario: scenarioToRun };
 }
 
 /** Applies a rule that expects `liars` Byzantine vectors. */
@@ -179,7 +189,10 @@ function aggregate(rule: AggregationRule, vectors: number[][], liars: number): n
   return [...into];
 }
 
-/** The largest number of arbitrary values, out of n, for which a rule's result stays bounded. */
+/**
+ * The largest number of arbitrary values, out of n, for which a rule's result stays bounded. `trimmed` is the number
+ * that the rule is told to expect, which a trimmed mean drops at each end.
+ */
 function breakdown(rule: AggregationRule, n: number, trimmed: number): number {
   let tolerated = 0;
   for (let liars = 1; liars < n; liars++) {
@@ -211,6 +224,7 @@ function aggregationCase({ scenario }: Case): Outcome | null {
     const models = vectors.map((vector) => Float64Array.from(vector));
     const f = Number(scenario.f);
     const [selected] = krumOrder(models, f);
+    // The index of the vector that Krum selects, and every vector's score.
     return { value: [selected, [...krumScores(models, f)]], reps: 1 };
   }
   if (/trimmed/.test(rule))

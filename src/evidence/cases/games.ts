@@ -1,6 +1,7 @@
 /**
  * Runs the bundled cases on two-player matrix games. A case describes its learner, dynamics and metric in
- * free text, from which regular expressions pick the words that matter.
+ * free text, from which regular expressions pick the words that matter: for example, { game: "hawk-dove", dynamics:
+ * "replicator from x0=0.9" }. A `Game` has the payoff matrices of the `row` player and of the `column` player.
  */
 import type { World } from '../../engine/kernel/world.ts';
 import type { ReplicatorMemory } from '../../engine/modules/learners/games/replicator.ts';
@@ -42,6 +43,7 @@ function parseLearner(scenario: Json): Json | null {
     alpha: Number(scenario.alpha ?? 0.1),
     temperature: Number(scenario.tau0 ?? 16),
     decay: Number(scenario.decay ?? 0.995),
+    // The temperature τ decays to this floor.
     least: Number(scenario.tau_min ?? 0.05),
     roundSeconds: 1,
   };
@@ -120,6 +122,7 @@ function replicatorCase({ scenario, metric }: Case, dynamics: string): Outcome |
     roundSeconds: SAMPLE_SECONDS,
     substeps: 1,
   };
+  // One run of two agents, with seed 1.
   const engineScenario = rlScenario(game.environment, learner, 2, 1);
   const world = openWorld(engineScenario, [], { checks: false });
   return { value: measureOrbit(world, metric), reps: 1, scenario: engineScenario };
@@ -127,7 +130,7 @@ function replicatorCase({ scenario, metric }: Case, dynamics: string): Outcome |
 
 /** The fractions of the first population (x) and of the second (y) that play the first action. */
 function readFractions(world: World): { x: number; y: number } {
-  // Each population has one entry per action.
+  // `strategies` is [x, 1 − x, y, 1 − y].
   const { strategies } = learnerMemory<ReplicatorMemory>(world);
   return { x: strategies[0], y: strategies[2] };
 }

@@ -16,7 +16,7 @@ import { buildCaseGraph, parseGraphSpec, type GraphSpec } from './graphs.ts';
 
 const MAX_ROUNDS = 200_000;
 
-/** Matches a case's `stubborn` text. The groups are the agent, its value and the value of the others. */
+/** Matches a case's `stubborn` text. The groups are the stubborn agent's value and that of the others. */
 const STUBBORN = /node \d+ keeps value (?<kept>-?[\d.]+), others start at (?<others>-?[\d.]+)/;
 /** Matches a cut link such as "(3, 4)". */
 const CUT_LINK = /\((\d+),\s*(\d+)\)/g;
@@ -69,6 +69,7 @@ function parseGraph(scenario: Fields, description: string): GraphSpec | null {
 function parseStart(scenario: Fields): Fields {
   const { kept, others } = captureNumbers(STUBBORN, String(scenario.stubborn ?? ''));
   if (kept === undefined) return parseInitialValues(String(scenario.x0 ?? ''));
+  // One agent starts at `high` and the others at `low`. `stubborn` is the number of stubborn agents.
   return { initial: 'one', high: kept, low: others, stubborn: 1 };
 }
 
@@ -109,7 +110,7 @@ function measureState(world: World, metric: string, rounds: number): number | nu
   }
   const { x } = state;
   if (/halves|parts|components/.test(metric)) return componentRepresentatives(world).map((agent) => x[agent]);
-  // The value farthest from that of agent 0, the stubborn agent.
+  // All should reach the value of agent 0, the stubborn agent, so the one farthest from it is the strictest test.
   return x.reduce((worst, value) => (Math.abs(value - x[0]) > Math.abs(worst - x[0]) ? value : worst), x[0]);
 }
 
@@ -117,6 +118,7 @@ function measureState(world: World, metric: string, rounds: number): number | nu
 function componentRepresentatives(world: World): number[] {
   const representatives: number[] = [];
   for (let agent = 0; agent < world.n; agent++)
+    // A distance of 0 means that there is no path.
     if (!representatives.some((other) => world.links.distance(other, agent) > 0)) representatives.push(agent);
   return representatives;
 }

@@ -1,6 +1,8 @@
 /**
  * Runs the cases of cases.json on reinforcement learning in gridworlds. A case is a reference figure, with its
- * experiment described in the source's own terms.
+ * experiment described in the source's own terms, such as { env: "cliff walking", algorithm: "Q-learning", eps: 0.1 }.
+ * That description is `scenario`, and what is simulated for it is `engineScenario`. The pursuit cases follow Tan
+ * (1993), in which hunters learn to catch prey, and a trial is an episode.
  */
 import type { World } from '../../engine/kernel/world.ts';
 import { boards, parseMap } from '../../engine/modules/environments/rl/gridMap.ts';
@@ -71,6 +73,7 @@ function parseLearner({ algorithm, eps, alpha, gamma, n, lambda, planning }: Jso
     .toLowerCase()
     .replace(/[^a-z0-9λ]/g, '');
   const common = { epsilon: Number(eps ?? 0.1), alpha: Number(alpha ?? 0.5), gamma: Number(gamma ?? 1) };
+  // Expected SARSA has no translation here, and must not be taken for SARSA below.
   if (/expectedsarsa/.test(text)) return null;
   if (/nstep/.test(text)) return { id: 'n-step-sarsa', stepsBack: Number(n ?? 4), ...common };
   if (/doubleq/.test(text)) return { id: 'double-q', ...common };
@@ -136,6 +139,7 @@ function parseSenses(policy: string, isJointCapture: boolean): string {
 function pursuitCase({ scenario, metric }: Case, effort: Effort): Outcome | null {
   const { environment, agents } = parsePursuit(scenario);
   if (scenario.policy === undefined) {
+    // With ε = 1, every move is random.
     const learner = { id: 'q-learning', exploration: 'epsilon', epsilon: 1 };
     const engineScenario = (seed: number) => rlScenario(environment, learner, agents, seed);
     return { ...meanOf(randomCaptureTimes(engineScenario, effort)), scenario: engineScenario(effort.seed) };
@@ -160,7 +164,7 @@ function pursuitCase({ scenario, metric }: Case, effort: Effort): Outcome | null
   return { ...meanOf(values), scenario: engineScenario(effort.seed) };
 }
 
-/** Tan's learner settings, unless the case overrides them. */
+/** Tan's learner settings, unless the case overrides them. Its β is the learning rate, and T the temperature. */
 const tanLearner = ({ beta, alpha, gamma, T, temperature }: Json): Json => ({
   id: 'q-learning',
   exploration: 'boltzmann',
@@ -179,7 +183,7 @@ function parseSharing(policy: string): Json {
   return { shares: 'nothing' };
 }
 
-/** The lengths of `reps` episodes. */
+/** The steps to a capture in each of `reps` episodes, which are run in batches to save opening a world for each. */
 function randomCaptureTimes(engineScenario: (seed: number) => Json, { reps, seed }: Effort): Float64Array {
   const steps = new Float64Array(reps);
   for (let first = 0; first < reps; first += HUNTS_PER_WORLD) {

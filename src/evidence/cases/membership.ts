@@ -1,6 +1,7 @@
 /**
  * Runs the cases of cases.json on failure detection. A case is a reference figure, with its experiment described in
- * the source's own terms.
+ * the source's own terms, such as { protocol: "SWIM", n: 10, loss: 0 }. That description is `scenario`, and what is
+ * simulated for it is `scenarioToRun`.
  */
 import {
   currentPhi,
@@ -72,7 +73,7 @@ function swimCase(testCase: Case, effort: Effort): Outcome | null {
   if (/P\(false positive per probe\)/.test(metric)) return measureFailedProbes(setup, effort);
   if (/E\[messages sent per probe\]/.test(metric)) return measureMessagesPerProbe(setup, effort);
   if (/messages per member per period/.test(metric))
-    return measureLoad(createSwimScenario(n, {}), effort.seed, 3);
+    return measureLoad(createSwimScenario(n, {}), { seed: effort.seed, periods: 3 });
   return null;
 }
 
@@ -109,7 +110,7 @@ function measureMessagesPerProbe(setup: ProbeSetup, { reps, seed }: Effort): Out
 }
 
 /** Messages per member and period, over a whole number of periods. */
-function measureLoad(scenarioToRun: Fields, seed: number, periods: number): Outcome {
+function measureLoad(scenarioToRun: Fields, { seed, periods }: { seed: number; periods: number }): Outcome {
   const seeded = { ...scenarioToRun, seed };
   const world = openWorld(seeded, [], { checks: false });
   world.advance(periods * PERIOD_SECONDS - INSTANT_SECONDS);
@@ -119,7 +120,7 @@ function measureLoad(scenarioToRun: Fields, seed: number, periods: number): Outc
 function heartbeatCase({ scenario, metric }: Case, { seed }: Effort): Outcome | null {
   if (!/messages per member per period/.test(metric)) return null;
   const protocol = { id: 'heartbeat', periodSeconds: PERIOD_SECONDS, timeoutSeconds: 3 };
-  return measureLoad({ ...createSwimScenario(Number(scenario.n), {}), protocol }, seed, 2);
+  return measureLoad({ ...createSwimScenario(Number(scenario.n), {}), protocol }, { seed, periods: 2 });
 }
 
 /** The number of the first period after a crash in which the crashed member is pinged, counting from 1. */
@@ -131,6 +132,7 @@ function measureFirstPing(n: number, isRoundRobin: boolean, { reps, seed }: Effo
   const run = (runSeed: number): number => {
     const world = openWorld({ ...scenarioToRun, seed: runSeed }, [crash], { checks: false });
     const state = layerState<SwimState>(world);
+    // `pingedAt` is Infinity until the crashed member is first pinged.
     world.advance(1000 * n * PERIOD_SECONDS, Infinity, () => state.pingedAt[n - 1] < Infinity);
     return Math.ceil((state.pingedAt[n - 1] - crashAt) / PERIOD_SECONDS);
   };
@@ -203,7 +205,8 @@ function measurePhi(scenario: Fields, { seed }: Effort): Outcome {
   const world = openWorld(scenarioToRun, [], { checks: false });
   const state = layerState<PhiAccrualState>(world);
   const values = world.layer('protocol')?.values as Values;
-  // Agent 1 crashes after its first heartbeat, so φ at agent 0 depends only on the elapsed time.
+  // Agent 1 crashes after its first heartbeat, so φ at agent 0 depends only on the elapsed time. `lastHeartbeatAt[0]`
+  // is when that heartbeat arrived, and -Infinity before then.
   world.advance(Infinity, Infinity, () => state.lastHeartbeatAt[0] > Number.NEGATIVE_INFINITY);
   world.crash(1);
   world.advance(state.lastHeartbeatAt[0] + Number(scenario.elapsed_ms) / 1000);
@@ -231,6 +234,7 @@ function retransmissionTimeoutCase(scenario: Fields): Outcome | null {
   const estimator = createRttEstimate();
   const value = (scenario.rtt as number[]).map((seconds) => {
     addRttSample(estimator, seconds);
+    // The zeros are the timeout before the first sample and the least margin, which the case does not have.
     return estimateTimeout(estimator, 0, 0);
   });
   return { value, reps: 1 };

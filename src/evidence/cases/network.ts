@@ -57,7 +57,7 @@ export const networkCases: Translator = (testCase, effort) => {
   if (/^L\(p\) ?\/ ?L\(0\)/.test(metric)) return measureRelativeToRing(graphSpec, pathLength, effort);
   const measure = sampledMeasures.find(({ pattern }) => pattern.test(metric));
   if (!measure) return null;
-  const count = countGraphs(testCase, measure.reps ?? 0, effort);
+  const count = countGraphs(testCase, measure.reps, effort);
   const values = replicate(count, effort.seed, (seed) =>
     measure.read(buildCaseGraph(graphSpec, seed), seed, scenario, metric),
   );
@@ -76,6 +76,7 @@ function measureDeterministic(graphSpec: GraphSpec, metric: string, seed: number
     const built = graph();
     return [edgeCount(built), diameter(built).value, pathLength(built)];
   }
+  // The epidemic threshold: the reciprocal of the adjacency matrix's largest eigenvalue.
   if (/1 ?\/ ?lambda_1/.test(metric)) return 1 / spectralRadius(graph()).value;
   return null;
 }
@@ -97,8 +98,8 @@ function measureRelativeToRing(
  * A fixed tolerance implies no sample size, so each measure names one that makes the sampling error small
  * enough.
  */
-function countGraphs({ tol }: Case, measureReps: number, { reps }: Effort): number {
-  return tol.type === 'stat' ? reps : Math.min(MAX_GRAPHS, measureReps || reps);
+function countGraphs({ tol }: Case, measureReps: number | undefined, { reps }: Effort): number {
+  return tol.type === 'stat' ? reps : Math.min(MAX_GRAPHS, measureReps ?? reps);
 }
 
 /**

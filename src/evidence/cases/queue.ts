@@ -1,6 +1,7 @@
 /**
  * Runs the cases of cases.json on queueing. A case is a reference figure, with its experiment described in the
- * source's own terms.
+ * source's own terms, such as { system: "M/M/1 FCFS", lam: 0.8, mu: 1 } for arrivals at rate λ and service at rate μ.
+ * In the setups that simulate them, `environment.services` holds one row: the mean seconds of work at each service.
  */
 import { openWorld } from '../../engine/open.ts';
 import type { DeploymentState } from '../../engine/modules/architectures/services/state.ts';
@@ -47,6 +48,7 @@ export const queueCases: Translator = (testCase, effort) => {
   const { scenario } = testCase;
   const system = textOf(scenario.system);
   if (scenario.offered_erlangs !== undefined) return erlangCase(testCase, effort);
+  // "same, n=100" refers to the preceding cases on the shortest queue.
   if (/join shortest/.test(system) || /^same, n=/.test(system)) return shortestQueueCase(testCase, effort);
   if (/^any stable run/.test(system)) return littlesLawCase(effort);
   if (/^closed/.test(system)) return closedNetworkCase(scenario, effort);
@@ -63,6 +65,7 @@ function openSystemCase(testCase: Case, { reps, seed }: Effort): Outcome | null 
   const setup = parseOpenSystem(testCase);
   const measurements = parseMetric(testCase.metric);
   if (setup === null || measurements === null) return null;
+  // Only a statistical tolerance states how many replicates it needs.
   const replicates = testCase.tol.type === 'stat' ? Math.max(REPLICATES, reps) : REPLICATES;
   const end = secondsToComplete(completionsFor(testCase), parseArrivalRate(testCase.scenario));
   const runs = measureReplicates(setup, seed, replicates, end * WARM_UP, end);
@@ -82,6 +85,7 @@ function erlangCase({ scenario, metric }: Case, { seed }: Effort): Outcome {
   const servers = Number(scenario.servers);
   const offered = Number(scenario.offered_erlangs);
   const isLoss = /^blocking/.test(metric);
+  // With a mean service time of 1 s, the arrival rate equals the offered load in erlangs.
   const setup: ServiceSetup = {
     agents: servers,
     environment: { rate: offered, services: [[1]] },
@@ -125,7 +129,7 @@ function shortestQueueCase({ scenario, id, metric }: Case, { reps, seed }: Effor
   return { ...summarizeRuns(runs, 'sojourn'), scenario: { ...serviceScenario(setup), seed } };
 }
 
-/** Little's law is exact between two instants at which the system is empty, so the run ends at one. */
+/** The relative error of Little's law, L = λW. It is exact between two empty states, so the run ends in one. */
 function littlesLawCase({ seed }: Effort): Outcome {
   const setup: ServiceSetup = {
     agents: 1,
@@ -225,11 +229,13 @@ function retryAmplificationCase(scenario: CaseScenario, { seed }: Effort): Outco
       distribution: 'deterministic',
       limit: 20,
     },
+    // `failing` is the error rate of the last service, and 0 workers means no limit.
     architecture: { id: 'microservices', services: count, retries, failing: 1, workers: 0 },
   };
   const world = openWorld({ ...serviceScenario(setup), seed }, [], { checks: false });
   world.advance(1e6);
   const deployment = layerState<DeploymentState>(world, 'architecture');
+  // Every call offers the same work, so the work offered to the last service counts its calls.
   const bottomCalls = Math.round(deployment.offeredSeconds[count - 1] / callSeconds);
   return {
     value: retryAmplification(count, retries),

@@ -114,10 +114,12 @@ function parseDiscipline(description: string): ParamValues | null {
  */
 function parseServiceTime(description: string, defaultMean: number, kendallCode = 'M'): ParamValues | null {
   const mean = numberIn(description, 'mean') || defaultMean;
+  // A description overrides the letter in Kendall's notation.
   const code = description === '' ? kendallCode : undefined;
   if (description.startsWith('deterministic') || code === 'D')
     return { services: [[mean]], distribution: 'deterministic' };
   const phases = parsePhases(description);
+  // A phase's time is a multiple of the service time, so with a service time of 1 it is the phase's own mean.
   if (phases.length > 1) return { services: [[1]], distribution: 'hyperexponential', phases };
   // A distribution more variable than the exponential is the stronger test of an insensitivity result.
   if (/^any/i.test(description)) return { services: [[mean]], distribution: 'hyperexponential' };

@@ -60,6 +60,7 @@ interface Failover {
  * leader.
  */
 function runFailover(scenario: Fields, minTimeout: number, seed: number): Failover {
+  // The crash is uniform within one heartbeat interval, which is half the shortest election timeout.
   const crashAt = (new Chance(seed, 'evidence/raft').uniform() * minTimeout) / 2;
   const world = openWorld({ ...scenario, seed }, [{ time: crashAt, do: 'crash', agent: 0 }], {
     checks: false,
@@ -90,6 +91,7 @@ function parseCluster(scenario: Fields): Cluster {
 /** After a leader crash: the chance of a second candidacy, or the mean, median or minimum downtime in ms. */
 export function measureDowntime({ scenario, metric, tol }: Case, effort: Effort): Outcome | null {
   const { servers, timeoutRangeMs } = parseCluster(scenario);
+  // Variants in which the servers' logs differ are not simulated here.
   const hasEqualLogs = scenario.variant === undefined || scenario.variant === 'equal logs';
   if (!timeoutRangeMs || !hasEqualLogs) return null;
   const { network, protocol, reading } = delayModel(scenario.delay_model === 'S' ? 'S' : 'A');

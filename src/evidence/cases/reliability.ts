@@ -1,6 +1,6 @@
 /**
  * Runs the cases of cases.json on redundancy and error-correcting codes. A case is a reference figure, with its
- * experiment described in the source's own terms.
+ * experiment described in the source's own terms, such as { code: "repetition 3 majority", bit_error: 0.001 }.
  */
 import { metricValues } from '../../engine/kernel/outcome.ts';
 import { openWorld } from '../../engine/open.ts';
@@ -52,8 +52,10 @@ function closedForm(scenario: CaseScenario, metric: string): number | null {
     return (/block/.test(metric) ? hammingBlockError : hammingBitError)(error);
   if (/^Reed-Solomon/.test(code)) return reedSolomonFailure(n, k, error);
   if (/erasure/.test(code)) return decodableFraction(numberIn(code, 'n'), numberIn(code, 'k'));
+  // `received` is written as "k+2", which means two packets beyond the k unknowns.
   if (/fountain/.test(code))
     return fountainDecodeProbability(Number(scenario.k), numberIn(textOf(scenario.received), '\\+'));
+  // A bit is relayed over d hops, each of which flips it with probability e.
   if (scenario.e !== undefined && scenario.d !== undefined)
     return relayAccuracy(Number(scenario.d), Number(scenario.e));
   return null;
@@ -85,18 +87,19 @@ function parseRedundancy({ scenario, id }: Case): { needed: number; agents: numb
 function timeToFailureCase(testCase: Case, effort: Effort): Outcome | null {
   const system = textOf(testCase.scenario.system);
   const { needed, agents } = parseRedundancy(testCase);
+  // `numberIn` gives NaN for a phrase that is absent. The bare "rate" comes last, because it matches "repair rate" too.
   const failRate =
     numberIn(system, 'fail rate') || numberIn(system, 'failure rate') || numberIn(system, 'rate');
   const repairRate = numberIn(system, 'repair rate');
   if (!(agents > 0 && needed > 0 && failRate > 0)) return null;
-  // Rescales time so that the fault interval stays within its parameter's range.
-  const unit = failRate * agents > 10 ? failRate * agents : 1;
-  const repairSeconds = Number.isFinite(repairRate) ? unit / repairRate : null;
-  const simulated = crashScenario(agents, unit / (agents * failRate), repairSeconds);
+  // The simulated seconds per unit of the case's time. High rates are slowed, to keep the fault interval in its range.
+  const secondsPerUnit = failRate * agents > 10 ? failRate * agents : 1;
+  const repairSeconds = Number.isFinite(repairRate) ? secondsPerUnit / repairRate : null;
+  const simulated = crashScenario(agents, secondsPerUnit / (agents * failRate), repairSeconds);
   const values = replicateWithin(testCase, effort, (seed) => {
     const world = openWorld({ ...simulated, seed }, [], { checks: false });
     world.advance(1e15, Infinity, () => agents - world.outages.down < needed);
-    return world.now / unit;
+    return world.now / secondsPerUnit;
   });
   return { ...meanOf(values), scenario: { ...simulated, seed: effort.seed } };
 }
@@ -123,6 +126,7 @@ function churnCase(scenario: CaseScenario, { seed }: Effort): Outcome {
   const setup: ServiceSetup = {
     agents: 1,
     environment: { rate, services: [[mean]] },
+    // 0 workers means no limit, so no session waits.
     architecture: { id: 'monolith', workers: 0 },
   };
   const end = CHURN_SESSIONS * mean;
@@ -162,6 +166,7 @@ function stopAndWaitCase(scenario: CaseScenario, { seed }: Effort): Outcome | nu
   const state = layerState<RequestState>(world, 'environment');
   const deployment = layerState<DeploymentState>(world, 'architecture');
   let answered = 0;
+  // The copies of the current message that have reached the receiver, agent 1.
   let deliveries = 0;
   let duplicated = 0;
   world.onArrival = ({ to }, lost) => {

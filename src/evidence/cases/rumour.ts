@@ -87,6 +87,7 @@ function parseVariant(scenario: Record<string, unknown>): Record<string, string 
     // Feedback uses the state at the start of the cycle only if the variant says so.
     judged: /start-of-cycle|per cycle/.test(variant) ? 'round' : 'live',
     fanout: parseCount('fanout', /fan-?out (?<count>\d+)/) || 1,
+    // A site accepts this many contacts per cycle, where 0 is no limit. A caller that it rejects hunts for another.
     connectionLimit: parseCount('connection_limit', /connection limit (?<count>\d+)/),
     hunts: parseCount('hunt', /hunt(?:ing|s)? (?:limit )?(?<count>\d+)/),
   };
@@ -107,6 +108,7 @@ function simulate(scenario: Record<string, unknown>, k: number): RunResult {
   const world = openWorld(scenario, [], { checks: false });
   const state = layerState<RumourState>(world);
   // Blind senders lose interest as they send, so the run also waits for their last messages to arrive.
+  // Index 0 is the only update.
   const hasEnded = () => state.infective[0] === 0 && world.wire.inFlight === 0;
   world.advance(MAX_CYCLES * PERIOD_SECONDS, Infinity, hasEnded);
   const cycles = readArrivalTimes(world)

@@ -1,6 +1,6 @@
 /**
  * Runs the cases of cases.json on gossip. A case is a reference figure, with its experiment described in the
- * source's own terms.
+ * source's own terms. A run spreads a single update, so `world.items.reached[0]` counts the agents that have it.
  */
 import type { World } from '../../engine/kernel/world.ts';
 import { readReceivedAt } from '../../engine/modules/environments/workloads/facts/arrivalTimes.ts';
@@ -88,6 +88,7 @@ function gossipCase(testCase: Case, effort: Effort): Outcome | null {
   // The time T until every agent has the update: in rounds, or in mean clock periods if asynchronous.
   const completionTime = (world: World) => {
     runUntilFullCoverage(world);
+    // Round 1 starts at time 0.
     return isSynchronous ? Math.floor(world.now / periodSeconds) + 1 : world.now / periodSeconds;
   };
   if (metric.startsWith('E[T]') || /^T\b/.test(metric)) return estimateMean(completionTime);
@@ -137,6 +138,7 @@ function antiEntropyCase(testCase: Case, effort: Effort): Outcome | null {
   const { scenario, metric } = testCase;
   if (!/^E\[susceptible fraction after \d+ rounds?\]/.test(metric)) return null;
   const setting = createBaseScenario(scenario);
+  // Susceptible agents lack the update at the start. The others are the environment's `witnesses`.
   const susceptible = Number(scenario.susceptible_fraction);
   const scenarioToRun: SizedScenario = {
     ...setting,

@@ -1,6 +1,6 @@
 /**
  * Runs the cases of cases.json on dividing tasks among workers. A case is a reference figure, with its experiment
- * described in the source's own terms.
+ * described in the source's own terms, such as { tasks: 100, workers: 10, durations: "Exp(1), independent" }.
  */
 import { openWorld } from '../../engine/open.ts';
 import { Chance } from '../../engine/math/chance.ts';
@@ -54,7 +54,7 @@ const baseScenario = {
 };
 /** Tasks of one step that always succeeds. */
 const trivialTasks = { shape: 'apart', steps: 1, difficulty: 0, spread: 0, tools: 1 };
-/** Accepts every first attempt, so that only timing is measured. */
+/** Takes no turn to read a task, and has tests that reject nothing, so that a task lasts as long as its one step. */
 const singleAttemptPool = { id: 'pool', firstTurn: 0, testCatches: 0, testAlarms: 0, budget: 10_000 };
 
 function runToEnd(scenario: Record<string, unknown>, maxSeconds = 1e9): World {
@@ -73,7 +73,7 @@ const parseExponentialMean = (text: string, index: number): number =>
  * Queueing Systems I, section 3.8).
  */
 function evaluateCoordinatorKnee(model: string): Outcome {
-  // A model "as COORD" states no times, and means those of the COORD cases.
+  // The text "as COORD" refers to the cases with that id, which have work Exp(mean 1) and approval Exp(mean 0.1).
   const statesTimes = /Exp/.test(model);
   const workSeconds = statesTimes ? parseExponentialMean(model, 0) : 1;
   const approvalSeconds = statesTimes ? parseExponentialMean(model, 1) : 0.1;
@@ -121,6 +121,7 @@ function measureMakespan(testCase: Case, { reps, seed }: Effort): Outcome {
   const [count, workers] = [numberAt(testCase, 'tasks'), numberAt(testCase, 'workers')];
   const text = textOf(testCase.scenario.durations);
   const isRandom = /exp/i.test(text);
+  // Equal durations are written as the word "all" and a number.
   const seconds = isRandom ? parseExponentialMean(text, 0) : numberIn(text, 'all');
   const setup = {
     ...baseScenario,
@@ -151,6 +152,7 @@ function measureCoordinatorThroughput(testCase: Case, { seed }: Effort): Outcome
   const text = textOf(testCase.scenario.model);
   const setup = {
     ...baseScenario,
+    // One more agent is the coordinator.
     agents: workers + 1,
     environment: { id: 'tasks', arrivals: 'one', atOnce: workers, workLaw: 'exponential', ...trivialTasks },
     architecture: {
@@ -222,6 +224,7 @@ function measureHighestLoad(testCase: Case, { reps, seed }: Effort): Outcome {
   };
   const loads = replicate(reps, seed, (runSeed) => {
     const world = openWorld({ ...setup, seed: runSeed }, [], { checks: false });
+    // The tasks are dispatched when the world opens, so it need not advance.
     const pool = layerState<PoolState>(world, 'architecture');
     return pool.agentQueues.reduce((highest, _, agent) => Math.max(highest, agentLoad(pool, agent)), 0);
   });

@@ -59,6 +59,7 @@ function opinionCase(
   { reps, seed }: Effort,
 ): Outcome | null {
   const n = Number(scenario.n);
+  // `initial_A` agents start with opinion A, and the others with B.
   const share = Number(scenario.initial_A) / n;
   const samples = /(\d+)-majority/.exec(model)?.[1];
   const isSynchronous = samples !== undefined;
@@ -96,7 +97,7 @@ function runToConsensus(scenarioToRun: Fields, isSynchronous: boolean): Consensu
   const state = layerState<PollState>(world);
   world.advance(MAX_SECONDS, Infinity, () => state.agreedAt < Infinity);
   // Step s starts at s × STEP_SECONDS, and its reply arrives a fifth of a step later. Round r starts at time
-  // r − 1.
+  // r − 1. The 0.05 keeps a rounding error from counting one step too few.
   const steps = isSynchronous
     ? Math.floor(state.agreedAt / ROUND_SECONDS) + 1
     : Math.floor(state.agreedAt / STEP_SECONDS + 0.05);

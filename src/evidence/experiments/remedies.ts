@@ -72,7 +72,11 @@ const LOGIT_SLOPE = 8;
  * The accuracy of a vote on yes/no steps, each answered correctly with probability p. `spread` varies the
  * difficulty between tasks.
  */
-function measureVoteAccuracy(copies: object, p: number, spread: number, seed: number): Outcome {
+function measureVoteAccuracy(
+  copies: object,
+  { p, spread }: { p: number; spread: number },
+  seed: number,
+): Outcome {
   const scenario = {
     version: 1,
     agents: 1,
@@ -88,7 +92,9 @@ function measureVoteAccuracy(copies: object, p: number, spread: number, seed: nu
       spread,
       tools: 1,
     },
+    // This skill gives the log-odds of p at the mean difficulty.
     population: { id: 'alike', skill: DIFFICULTY + log(p / (1 - p)) / LOGIT_SLOPE },
+    // With `sameError` at 1, all wrong answers agree, which makes the step a yes/no question.
     architecture: { id: 'single', tests: false, tries: 'once', sameError: 1, budget: 10_000 },
     remedies: [{ id: 'copies', ...copies }],
   };
@@ -158,6 +164,7 @@ function measureRejectionRate(seed: number): Outcome {
     environment: { rate: OFFERED, services: [[1]] },
     architecture: { id: 'monolith', layout: 'pooled' },
   });
+  // Each server has one place, so no request waits.
   const scenario = { ...base, seed, remedies: [{ id: 'shed', places: 1 }] };
   const world = openWorld(scenario, [], { checks: false });
   world.advance(TRIALS);
@@ -211,7 +218,7 @@ export const remedyCases: readonly Experiment[] = [
       tol: proportionTolerance(bestOfThree),
       source: 'Lyons & Vanderkulk, IBM Journal of Research and Development 6(2), 1962',
     },
-    ({ seed }) => measureVoteAccuracy({ copies: 3 }, 0.7, 0, seed),
+    ({ seed }) => measureVoteAccuracy({ copies: 3 }, { p: 0.7, spread: 0 }, seed),
   ),
   defineExperiment(
     'ahead-by-three',
@@ -222,7 +229,7 @@ export const remedyCases: readonly Experiment[] = [
       tol: proportionTolerance(aheadByThree),
       source: 'Gambler’s ruin, as in arXiv:2511.09030',
     },
-    ({ seed }) => measureVoteAccuracy({ copies: 99, rule: 'ahead', lead: 3 }, 0.7, 0, seed),
+    ({ seed }) => measureVoteAccuracy({ copies: 99, rule: 'ahead', lead: 3 }, { p: 0.7, spread: 0 }, seed),
   ),
   defineExperiment(
     'jury-correlated',
@@ -234,7 +241,7 @@ export const remedyCases: readonly Experiment[] = [
       source:
         'Condorcet 1785, averaged over tasks of unequal difficulty; Ladha, American Journal of Political Science 36(3), 1992',
     },
-    ({ seed }) => measureVoteAccuracy({ copies: 5 }, 0.7, 0.3, seed),
+    ({ seed }) => measureVoteAccuracy({ copies: 5 }, { p: 0.7, spread: 0.3 }, seed),
   ),
   defineExperiment(
     'shed',

@@ -12,6 +12,9 @@ import {
 
 const MAX_SWEEPS = 2000;
 const ACTIONS = MOVES.length;
+/** The players' numbers. A state is encoded from the side of one of them. */
+const FIXED_PLAYER = 0;
+const CHALLENGER = 1;
 
 /** Probabilities that the fixed player wins, loses and draws a game. */
 export interface GameResults {
@@ -23,7 +26,7 @@ export interface GameResults {
 interface Outcome {
   /** The challenger's next state. */
   next: number;
-  /** 0 for the fixed player, 1 for the challenger, and negative if there was no goal. */
+  /** The player who scored, or negative if there was no goal. */
   scorer: Scorer;
 }
 
@@ -37,12 +40,12 @@ interface Match {
   outcomesOf(this: void, state: number, challengerAction: number, fixedAction: number): readonly Outcome[];
 }
 
-/** The two equally likely outcomes of a joint action, one for each move order. The challenger is player 1. */
+/** The two equally likely outcomes of a joint action, one for each move order. */
 function listOutcomes(state: number, challengerAction: number, fixedAction: number): Outcome[] {
   return ([0, 1] as const).map((first) => {
-    const game = decodeState(state, 1);
+    const game = decodeState(state, CHALLENGER);
     const scorer = playStep(game, [fixedAction, challengerAction], first);
-    return { next: encodeState(game, 1), scorer };
+    return { next: encodeState(game, CHALLENGER), scorer };
   });
 }
 
@@ -69,7 +72,7 @@ function createMatch(policy: Float64Array, drawProbability: number): Match {
     states,
     drawProbability,
     fixedPolicyAt(challengerState) {
-      const state = encodeState(decodeState(challengerState, 1), 0);
+      const state = encodeState(decodeState(challengerState, CHALLENGER), FIXED_PLAYER);
       return policy.subarray(state * ACTIONS, (state + 1) * ACTIONS);
     },
     outcomesOf: (state, challengerAction, fixedAction) => outcomes[state][challengerAction][fixedAction],
@@ -82,8 +85,9 @@ function actionValue(match: Match, values: Float64Array, state: number, action: 
   let value = 0;
   for (let fixedAction = 0; fixedAction < ACTIONS; fixedAction++)
     for (const { next, scorer } of match.outcomesOf(state, action, fixedAction)) {
-      const goalValue = scorer === 1 ? 1 : -1;
+      const goalValue = scorer === CHALLENGER ? 1 : -1;
       const result = scorer < 0 ? (1 - match.drawProbability) * values[next] : goalValue;
+      // Each of the two move orders has probability 1/2.
       value += (probabilities[fixedAction] / 2) * result;
     }
   return value;
@@ -119,7 +123,7 @@ function evaluateMatch(
 ): GameResults {
   const results: GameResults = { won: 0, lost: 0, drawn: 0 };
   let distribution = new Float64Array(STATE_COUNT);
-  for (const ball of [0, 1] as const) distribution[encodeState(kickOff(ball), 1)] += 0.5;
+  for (const ball of [0, 1] as const) distribution[encodeState(kickOff(ball), CHALLENGER)] += 0.5;
   for (let undecided = 1; undecided > 1e-9; ) {
     const nextDistribution = new Float64Array(STATE_COUNT);
     undecided = 0;
@@ -129,8 +133,8 @@ function evaluateMatch(
       for (let fixedAction = 0; fixedAction < ACTIONS; fixedAction++)
         for (const { next, scorer } of outcomesOf(state, bestResponse[state], fixedAction)) {
           const mass = (distribution[state] * probabilities[fixedAction]) / 2;
-          if (scorer === 0) results.won += mass;
-          else if (scorer === 1) results.lost += mass;
+          if (scorer === FIXED_PLAYER) results.won += mass;
+          else if (scorer === CHALLENGER) results.lost += mass;
           else {
             results.drawn += mass * drawProbability;
             nextDistribution[next] += mass * (1 - drawProbability);

@@ -1,6 +1,7 @@
 /**
  * Finds the column with each attempt's answer, which voting needs, in a table that already has marks (right or wrong).
- * The key is the right answer. `divides(a, b)` says that `a` varies among rows with the same `b`.
+ * The key is the right answer. `Levels` number the distinct values of a column: `codes` has each row's number, and
+ * `count` says how many there are. `divides(a, b)` says that `a` varies among rows with the same `b`.
  */
 
 import { columnKey } from '../delimited.ts';
@@ -36,6 +37,7 @@ export function chooseAnswer(
     count: 2,
   };
   const named = finder.candidates('answer').filter((column) => !taken.includes(column));
+  // A column "answer" may hold the key instead. Beside it, a column of long replies is not taken for the answer.
   const key = named.find((column) => holdsKey(finder, column, tasks, marks));
   const usable = named.filter((column) => !holdsKey(finder, column, tasks, marks));
   const isFullReply = (column: number): boolean =>
@@ -97,7 +99,7 @@ function holdsKey(finder: ColumnFinder, column: number, tasks: Levels, marks: Le
   return divides(marks, tasks) || !finder.candidates('key').some(holdsOtherKey);
 }
 
-/** Records the `candidates` that could replace the column `answer`: short texts that differ from it and vary within a task. */
+/** Records the `candidates` that could replace `answer`: short texts that differ from it and vary within a task. */
 function doubtAnswer(
   finder: ColumnFinder,
   answer: number,

@@ -1,6 +1,8 @@
 /**
  * Decides how a table of attempts is graded: by a column of marks, which say whether an attempt was correct, or by
  * comparing each answer with the key (the right answer). Columns are given by their position from 0, and -1 means none.
+ * `finder.given(role)` lists the columns that the user chose: it is undefined without a choice, and empty for "none".
+ * `finder.candidates(role)` lists those whose names suit the role.
  */
 
 import { greatest, mean } from 'd3';
@@ -17,12 +19,12 @@ import { findCandidates, NO_COLUMN, suitsRole, wordsOf } from './names.ts';
 const MARK_WORD =
   /^(?:correct|correctness|pass|passed|resolved|solved|verified|success|match|acc|accuracy|score|reward|grade|verdict|ok)$/;
 /** As in "pass@4" or "best_score_idx", which sum up attempts or point at one. */
-const NO_MARK = /[@^]|(?:idx|index|count)$/i;
+const SUMMARY_NAME = /[@^]|(?:idx|index|count)$/i;
 /** A column is a producer's own mark if it agrees with the comparison of answers and keys in this share of the rows. */
 const MIN_AGREEMENT = 0.9;
 
 const hasMarkWord = (name: string): boolean =>
-  wordsOf(name).some((word) => MARK_WORD.test(word)) && !NO_MARK.test(name) && !suitsRole(name, 'key');
+  wordsOf(name).some((word) => MARK_WORD.test(word)) && !SUMMARY_NAME.test(name) && !suitsRole(name, 'key');
 
 /** Either the column of marks, or those of the answer and the key that are compared instead. -1 for none. */
 export interface Marking {
@@ -45,6 +47,7 @@ export function chooseMarking(finder: ColumnFinder): Marking {
 
   const named = listNamedMarks(finder);
   const best = findBestMark(named);
+  // A comparison stands in for a missing mark, and is offered as an alternative to one that gives partial credit.
   const comparison = best?.isBinary ? undefined : findComparison(finder);
   if (!best) {
     const unnamed = findUnnamedMark(finder, comparison);
@@ -98,7 +101,7 @@ function findAgreeing(finder: ColumnFinder, columns: readonly number[], { answer
   const rated = columns.flatMap((column) => {
     const grades = gradesOf(table, column);
     const agreement = mean(grades, (grade, row) => Number(grade === matchesKey[row])) ?? 0;
-    // The mark of a task's vote is the same for all of its attempts.
+    // A column that is constant within each task, although the answers' correctness is not, marks the task's vote.
     const varies =
       grades.includes(0) && grades.includes(1) && (variesInTask(grades) || !variesInTask(matchesKey));
     return varies && column !== answer && column !== key && agreement >= MIN_AGREEMENT
@@ -145,7 +148,8 @@ function findRivalMarks({ table }: ColumnFinder, column: number): number[] {
   const named = findCandidates(table.names, 'correct');
   return [...table.names.keys()].filter((other) => {
     const name = table.names[other];
-    if (other === column || NO_MARK.test(name) || !(named.includes(other) || hasMarkWord(name))) return false;
+    if (other === column || SUMMARY_NAME.test(name) || !(named.includes(other) || hasMarkWord(name)))
+      return false;
     const { isBinary, isAlwaysRight } = profileMarks(cellsOf(table, other));
     if (!isBinary || (isAlwaysRight && isRequestStatusName(name))) return false;
     return gradesOf(table, other).some((grade, row) => grade >= 0 && grade !== grades[row]);

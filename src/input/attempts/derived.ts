@@ -60,6 +60,7 @@ export function withOptionKeys(table: CellTable, chosen: AttemptColumns): CellTa
   if (key === undefined || chosen.key !== undefined || hasBinaryMark(table)) return table;
   const keys = cellsOf(table, key);
   const positions = keys.map((cell) => (/^\d$/.test(cell) ? Number(cell) : LETTERS.indexOf(cell)));
+  // Every key must be a position. If none is the first option, digits may count from 1 or be the answers themselves.
   if (positions.includes(-1) || !positions.includes(0)) return table;
   const answers = findCandidates(names, 'answer').flatMap((column) =>
     column === key ? [] : [cellsOf(table, column)],

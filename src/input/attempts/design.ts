@@ -3,6 +3,7 @@
  * only true repeats are pooled.
  * A column's levels are its distinct values, and `divides(a, b)` says that `a` varies among rows with the same `b`.
  * Columns are given by position, and `taken` lists those that already have another role.
+ * `finder.doubt(role, reason, alternatives)` tells the user of a guess, and offers other columns for that role.
  */
 
 import { quote } from '../report.ts';
@@ -45,7 +46,7 @@ function holdsModels(finder: ColumnFinder, column: number): boolean {
   return hasFewLevels(finder, column) && namesModels([...new Set(cellsOf(finder.table, column))]);
 }
 
-/** `taken` are the columns of the mark, the answer and the key. */
+/** `taken` are the columns of the mark (right or wrong), the answer and the key (the right answer). */
 export function findDesign(finder: ColumnFinder, taken: readonly number[]): Design {
   const [givenTask, givenGroup] = [finder.given('task'), finder.given('group')];
   const models = givenGroup ?? findModelColumn(finder, [...taken, ...(givenTask ?? [])]);
@@ -83,8 +84,10 @@ function checkOverlap(finder: ColumnFinder, models: readonly number[], task: rea
   const [systems, tasks] = [finder.levels(...models), finder.levels(...task)];
   if (task.length === 0 || systems.count < 2) return [...models];
   const name = quote(finder.name(...models));
-  // A "model" deep inside a row is that of one of its steps.
+  // A name such as "model" is believed even without shared tasks, unless it is nested as deeply as "a.b.model": that
+  // is the model of one of the row's steps.
   const isNamed = finder.candidates('group').includes(models[0]) && name.split('.').length <= 2;
+  // Some task was attempted by more than one system.
   const overlaps = divides(systems, tasks);
   if (!overlaps && !isNamed) {
     finder.doubt('group', `${name} changes with the task, so all rows were read as one system.`, [models]);
@@ -185,7 +188,7 @@ function separateCollections(draft: Draft): void {
     numbers.length > 0 &&
     combine(draft.pools, finder.levels(...numbers)).count === rows.length &&
     !isBalanced(combine(draft.pools, finder.levels(column)), 1);
-  // Such as "task_id" beside a question that repeats.
+  // A column that differs in every row of a system, such as "task_id" beside a question that repeats, is no data set.
   const numbersRows = (column: number): boolean =>
     finder.levels(...draft.task).count > 1 && finder.levels(column, ...draft.group).count === rows.length;
   for (const column of names.keys()) {
@@ -212,9 +215,10 @@ function assignCrossedColumns(draft: Draft): void {
     const values = finder.levels(column);
     if (!isCrossed(values, finder.levels(...task))) continue;
     const isFlag = values.count === 2 && profileMarks(cellsOf(finder.table, column)).isBinary;
-    const isOnlyIndex = combine(draft.pools, values).count === rows.length;
+    const tellsRepeatsApart = combine(draft.pools, values).count === rows.length;
     const isRunNumber = countsRuns(finder, column);
-    if (isRunNumber && isOnlyIndex) repeat.push(column);
+    // A run number that leaves some repeats alike is only believed if another column numbers the attempts too.
+    if (isRunNumber && tellsRepeatsApart) repeat.push(column);
     else if (isRunNumber && !isFlag && repeat.length > 0) {
       finder.doubt('group', `Attempts that differ in ${quote(finder.name(column))} were pooled.`, [
         [...group, column],

@@ -45,6 +45,7 @@ export class ColumnFinder {
     const value = this.chosen[role];
     if (value === undefined) return undefined;
     if (value === NO_COLUMN) return [];
+    // Commas separate several columns, unless one column has the whole text as its name.
     const isList = (role === 'task' || role === 'group') && !names.includes(value);
     return (isList ? splitColumnNames(value) : [value]).map((name) => findColumn(names, name, role));
   }

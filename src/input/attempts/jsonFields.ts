@@ -1,6 +1,7 @@
 /**
  * Flattens the JSON objects of an evaluation into the cells of a table: their own fields, under dotted names, and
  * those that they inherit from the objects around them. A tally is an object that counts the votes for each answer.
+ * In `{"id": 7, "samples": [{"usage": {"tokens": 90}}]}`, the sample has the field "usage.tokens" and inherits "id".
  */
 
 import { sum } from 'd3';
@@ -34,6 +35,7 @@ const ATTEMPT_WORDS = [
   'path',
   'chain',
 ];
+/** Whether a path of JSON keys ends in one such as "samples" or "model_outputs". */
 export const namesAttempts = (path: readonly string[]): boolean =>
   wordsOf(path.at(-1) ?? '').some((word) => ATTEMPT_WORDS.includes(word.replace(/s$/, '')));
 
@@ -86,7 +88,10 @@ export function ownFields(object: JsonObject, depth = MAX_FIELD_DEPTH): CellReco
   return fields;
 }
 
-/** What the rows inside a row inherit from it. Its marks, answers and costs sum them up, and are left out. */
+/**
+ * What the rows inside `row` inherit from it. Its marks, answers and costs sum them up, and are left out. The set is
+ * that of the inner rows, so `row` belongs to its `parent`, and its `path` leads from `row` to them.
+ */
 function inheritedFields(
   row: JsonRow,
   { path, parent }: RowSet,
@@ -99,8 +104,10 @@ function inheritedFields(
   const holdsOnlyRows = hasKeyedRows && path.length === 0;
   const { [path[0]]: _innerRows, ...rest } = holdsOnlyRows ? {} : row.object;
   const fields: CellRecord = new Map();
+  // A single outer row describes the whole evaluation, and only its top-level fields are inherited.
   const depth = parent?.rows.length === 1 ? 1 : 2;
   for (const [name, cell] of ownFields(rest, depth)) {
+    // The outer "answer" may be the right one, so it is kept, under a name that differs from the attempt's own.
     if (name === 'answer') fields.set('task answer', cell);
     else if (!isResultName(name)) fields.set(name, cell);
   }

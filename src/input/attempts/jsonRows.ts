@@ -2,6 +2,10 @@
  * Turns a JSON document into a table with one row per attempt. `findRowSets` lists every collection of objects in it,
  * and `tabulateJson` picks the one that holds the attempts and warns of other results. A "mark" says whether an
  * attempt was correct, and a "key" is the right answer.
+ *
+ * `{"tasks": [{"id": 1, "samples": [{"correct": true}, {"correct": false}]}]}` has three sets: the document, the tasks
+ * and the samples. A set's `parent` is the set around it, and its `path` leads there from a row of the parent, here
+ * ["samples"]. If the rows are the values of an object instead of a list, a row's `entry` is its property name.
  */
 
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
@@ -16,6 +20,8 @@ import { findCandidates, wordsOf } from './names.ts';
 import { addNestedSettings } from './nestedSettings.ts';
 
 const SAMPLE_ROWS = 200;
+/** The depth at which an object's own fields are read, but not those of the objects in it. */
+const TOP_LEVEL_ONLY = 1;
 
 /** The parts of one attempt, which have marks of their own. */
 const PART_WORDS =
@@ -48,7 +54,7 @@ function mayBeAttempts({ path, parent, rows }: RowSet): boolean {
   if (!parent || namesAttempts(path)) return true;
 
   const words = path.flatMap(wordsOf);
-  const outer = profileSet(parent, 1);
+  const outer = profileSet(parent, TOP_LEVEL_ONLY);
   const namesParts = words.some((word) => PART_WORDS.test(word));
   const namesTestsOfTask = outer.hasTask && words.some((word) => /^tests?$/.test(word));
   // A single outer object may be a whole evaluation, or one attempt with its own parts.
@@ -64,12 +70,13 @@ const RATING = { none: 0, incomplete: 1, gradable: 2 };
 
 function rateSet(set: RowSet): number {
   const { rows, parent, path } = set;
-  const isDocumentWithoutTask = rows.length === 1 && !parent && !profileSet(set, 1).hasTask;
+  const isDocumentWithoutTask = rows.length === 1 && !parent && !profileSet(set, TOP_LEVEL_ONLY).hasTask;
   if (isDocumentWithoutTask) return RATING.none;
   const { hasBinaryMarks, hasMarks, hasAnswer, hasKey } = profileSet(set, MAX_FIELD_DEPTH);
   if (hasBinaryMarks || (hasMarks && rows.length > 1)) return RATING.gradable;
   if (!hasAnswer) return hasMarks ? RATING.incomplete : RATING.none;
-  const inheritsKey = parent !== undefined && namesAttempts(path) && profileSet(parent, 1).hasKey;
+  const inheritsKey =
+    parent !== undefined && namesAttempts(path) && profileSet(parent, TOP_LEVEL_ONLY).hasKey;
   return hasKey || inheritsKey ? RATING.gradable : RATING.incomplete;
 }
 
@@ -108,6 +115,7 @@ function describeLeftOut(read: RowSet, table: CellTable, others: readonly RowSet
   const covered = new Set(read.rows.flatMap((row) => [row.object, ...listHolders(row, read)]));
   function isLeftOut(row: JsonRow, set: RowSet): boolean {
     if (covered.has(row.object)) return false;
+    // A wrapper is a different object in each set, so the object that holds the value is looked up instead.
     if (isWrappedValue(row) && covered.has(listHolders(row, set).at(-1))) return false;
     return !lineageOf(row).some((object) => readObjects.has(object));
   }

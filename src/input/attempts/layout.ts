@@ -22,11 +22,13 @@ import { expandAttempts } from './reshape.ts';
 /** A table under unknown names is taken for an evaluation only within these limits. */
 const UNNAMED = { minTasks: 8, minAttempts: 3, maxColumns: 15 };
 const TRACE_OR_SIZE_NAME = /^(?:traceid|(?:n|num)?(?:agents|workers|threads))$/;
+
 /** A table with one row per attempt, and the roles of its columns. */
 export interface AttemptLayout {
   table: CellTable;
   /** The positions of the columns by role. -1 or an empty list means that the table has none. */
   at: Marking & Design & { tokens: number; cost: number };
+  /** The same columns by name. */
   columns: AttemptColumns;
   doubts: Doubt[];
   /** The user did not choose the column of marks. */
@@ -38,13 +40,16 @@ export interface AttemptLayout {
  * does not exist.
  */
 export function findLayout(written: CellTable, chosen: AttemptColumns = {}): AttemptLayout {
-  const expanded = withOptionKeys(withTestMarks(expandAttempts(written, chosen), chosen), chosen);
+  const byAttempt = expandAttempts(written, chosen);
+  // Marks may follow from counts of passed tests, and keys from the positions of multiple-choice options.
+  const expanded = withOptionKeys(withTestMarks(byAttempt, chosen), chosen);
   const report = createReport();
   const rows = dropLaterRounds(expanded, report);
   const table = { ...expanded, rows, warnings: [...expanded.warnings, ...report.warnings] };
   const finder = new ColumnFinder(table, chosen);
   const marking = chooseMarking(finder);
   const marked = [marking.correct, marking.answer, marking.key];
+  // The columns of the task, of the system (`group`) and of the attempt's number (`repeat`).
   const design = findDesign(finder, marked);
   const numbered = chosen.task === undefined ? numberTasks(finder, design, marked) : undefined;
   if (numbered) {

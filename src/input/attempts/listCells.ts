@@ -19,6 +19,7 @@ const JSON_WORDS: Record<string, string> = { True: 'true', False: 'false', None:
 const MAX_PYTHON_LIST_LENGTH = 100_000;
 /** A list with one of these words in its name marks the parts of one attempt, such as its tests. */
 const PART_WORD = /^(?:tests?|cases?|steps?|turns?|inst)$/;
+
 function parseArray(text: string): unknown[] | null {
   try {
     const value: unknown = JSON.parse(text);
@@ -92,8 +93,9 @@ function findListColumns(table: CellTable): ListColumn[] {
   });
 }
 
-const filterEquallyLong = (lists: readonly ListColumn[], model: ListColumn): ListColumn[] =>
-  lists.filter(({ values }) => values.every((items, row) => items.length === model.values[row].length));
+/** The lists that have as many items as `reference` in every row, so that their items pair up with its own. */
+const filterEquallyLong = (lists: readonly ListColumn[], reference: ListColumn): ListColumn[] =>
+  lists.filter(({ values }) => values.every((items, row) => items.length === reference.values[row].length));
 
 /** The list that the user chose for a role, or else those whose names suit it. */
 const filterByRole = ({ lists, chosen }: ListSearch, role: 'correct' | 'answer'): ListColumn[] =>
@@ -124,6 +126,7 @@ function findKeyColumn({ table: { names }, lists, hasRowMark }: ListSearch): num
   return findCandidates(names, 'key').find((column) => !isList(column) && !isRowMark(column));
 }
 
+/** The list with the answer of each attempt. It can only be graded if the row has a key. */
 function findAnswerList(search: ListSearch): ListColumn | undefined {
   const { table, lists, chosen, hasRowMark } = search;
   const key = findKeyColumn(search);
@@ -135,6 +138,7 @@ function findAnswerList(search: ListSearch): ListColumn | undefined {
     if (values[0][0]?.startsWith('[')) return false;
     if (name === chosen.answer) return true;
     const lastPart = name.split('.').at(-1) ?? '';
+    // "choices" are the options of a multiple-choice question.
     if (/^choices$/i.test(lastPart)) return false;
     // "answers" are the accepted ones, unless another column is clearly the key.
     if (/^answers?$/i.test(lastPart) && isVagueKeyName(table.names[key])) return false;

@@ -12,12 +12,16 @@ type Setting = [name: string, cell: string];
 
 type KeyTest = (key: string) => boolean;
 
-/** Adds to each row's record the settings in it and around it, if they vary between the rows. */
+/**
+ * Adds to each row's record the settings in it and around it, if they vary between the rows. `records[i]` holds the
+ * cells of `set.rows[i]`. A row is nested in its `parent`, and the set's `path` leads from there to the row.
+ */
 export function addNestedSettings(set: RowSet, records: readonly CellRecord[]): void {
   const isSetting = cacheByKey(isSettingName);
   const settingsByParent = new Map<JsonRow, Setting[]>();
   /** The settings of the rows in which a row is nested, outermost first. */
   function listOuterSettings({ parent, entry }: JsonRow, { path, parent: outerSet }: RowSet): Setting[] {
+    // A single outer row has the same settings for all, so they cannot vary.
     if (!parent || !outerSet || outerSet.rows.length === 1) return [];
     if (!settingsByParent.has(parent)) {
       // Leave out the field that holds the inner rows. If they are the object's own entries, no field is left.

@@ -1,6 +1,9 @@
 /**
  * Rows with the same task and system are pooled as repeated attempts. This file looks for signs that they are not
  * true repeats, and records each as a doubt for the user. A "key" is a task's right answer.
+ * A `Design` lists the columns of the task, of the system (`group`) and of the attempt's number (`repeat`).
+ * `finder.levels(...columns)` numbers the distinct combinations of their values: `codes` has each row's number, and
+ * `count` says how many there are. `divides(a, b)` says that `a` varies among rows with the same `b`.
  */
 
 import { group as groupBy } from 'd3';
@@ -43,10 +46,9 @@ function createRegularityTest(finder: ColumnFinder, { task, group }: Design) {
       const [first, ...others] = byTask.values();
       const mix = mixOf(first);
       const written = mix.join();
+      const hasSeveralValues = mix[0] !== mix.at(-1);
       return (
-        byTask.size >= minTasks &&
-        mix[0] !== mix.at(-1) &&
-        others.every((own) => mixOf(own).join() === written)
+        byTask.size >= minTasks && hasSeveralValues && others.every((own) => mixOf(own).join() === written)
       );
     });
   };
@@ -64,17 +66,17 @@ function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: reado
     if (isMeasurementName(name)) return isRegular(column, MIN_REGULAR_TASKS);
     return isInputName(name) || 2 * finder.levels(column).count <= rows.length || isRegular(column, 1);
   }
-  const dividing = [...names.keys()].filter((column) => {
-    const name = finder.name(column);
-    return (
-      ![...taken, ...task, ...group, ...repeat].includes(column) &&
-      !finder.doubts.some(
-        ({ reason, alternatives }) => reason.includes(quote(name)) || alternatives.includes(name),
-      ) &&
-      divides(finder.levels(column), pooled) &&
-      isSystematic(column)
+  const isAlreadyDoubted = (name: string): boolean =>
+    finder.doubts.some(
+      ({ reason, alternatives }) => reason.includes(quote(name)) || alternatives.includes(name),
     );
-  });
+  const dividing = [...names.keys()].filter(
+    (column) =>
+      ![...taken, ...task, ...group, ...repeat].includes(column) &&
+      !isAlreadyDoubted(finder.name(column)) &&
+      divides(finder.levels(column), pooled) &&
+      isSystematic(column),
+  );
   // A setting is shared between tasks, whereas each value of a finer id belongs to one.
   const settings = dividing.filter((column) => divides(finder.levels(...task), finder.levels(column)));
   const ids = dividing.filter((column) => !settings.includes(column));
@@ -94,7 +96,9 @@ function doubtKindsOfTask(finder: ColumnFinder, { task, repeat }: Design): void 
   if (finder.chosen.task !== undefined || repeat.length > 0) return;
   if (!task.every((column) => isCollectionName(finder.table.names[column]))) return;
   const values = [...new Set(cellsOf(finder.table, task[0]))];
-  if (values.length > MAX_KINDS || !values.every((value) => /\p{L}{3}.*\D$/u.test(value.slice(-100)))) return;
+  // The name of a kind has a word in it and, unlike an id such as "task_12", does not end in a digit.
+  const namesKind = (value: string): boolean => /\p{L}{3}.*\D$/u.test(value.slice(-100));
+  if (values.length > MAX_KINDS || !values.every(namesKind)) return;
   finder.doubts.push({
     role: 'task',
     reason: `${quote(finder.name(task[0]))} may name kinds of task, such as ${quote(values[0])}. If its rows are different questions, they are no repeats: add a column of their ids.`,
@@ -133,6 +137,7 @@ function doubtBareRows(finder: ColumnFinder, { group }: Design, marked: readonly
 
 /**
  * If each row is a task of its own although no column says so, returns the table with a column that tells them apart.
+ * `marked` are the columns of the mark, the answer and the key, with -1 for one that is missing.
  */
 export function numberTasks(
   finder: ColumnFinder,
@@ -141,8 +146,10 @@ export function numberTasks(
 ): CellTable | undefined {
   const { task, group, repeat } = design;
   if (repeat.length > 0) return undefined;
-  if (!(task.length > 0 ? doubtSharedTexts(finder, design) : doubtBareRows(finder, design, marked)))
-    return undefined;
+  const isEachRowATask =
+    task.length > 0 ? doubtSharedTexts(finder, design) : doubtBareRows(finder, design, marked);
+  if (!isEachRowATask) return undefined;
+  // The rows that would be pooled are numbered 1, 2, 3 and so on.
   const { codes, count } = finder.levels(...task, ...group);
   const counts = new Int32Array(count);
   const numbers = codes.map((code) => ++counts[code]);

@@ -17,16 +17,19 @@ const PROVIDER_ERROR = 2;
 function identifyPromptfooTask(row: JsonObject): string {
   const test = objectAt(row.testCase);
   const variables = Object.entries(objectAt(test.vars ?? row.vars));
+  // Names such as "__expected" are promptfoo's own, not the test's inputs.
   const ownVariables = variables.filter(([name]) => !name.startsWith('__'));
   return JSON.stringify([test.description, ownVariables, test.assert, test.options]);
 }
 
+/** A row looks like `{"provider": {"id": "m"}, "vars": {"q": "2+2"}, "success": true, "response": {"output": "4"}}`. */
 function readPromptfoo(json: unknown): JsonObject[] | null {
   // The rows are the document itself, its `results`, or its `results.results`.
   const { results } = objectAt(json);
   const rows = objectsIn([json, results, objectAt(results).results].find(Array.isArray));
   if (rows.length === 0 || !rows.every((row) => 'success' in row && 'vars' in row && 'provider' in row))
     return null;
+  // A short name for each task, by its long identity.
   const tasks = new Map<string, string>();
   // promptfoo gives each pair of a provider and a prompt a `promptIdx`. Several indices under the same labels mean
   // that the settings differ, and the index is then kept as the column "setup".
@@ -57,15 +60,19 @@ function readPromptfoo(json: unknown): JsonObject[] | null {
 function readSweBenchReport(json: unknown): JsonObject[] | null {
   const { submitted_ids: submitted, resolved_ids: resolved, error_ids: errors } = objectAt(json);
   if (!Array.isArray(submitted) || !Array.isArray(resolved)) return null;
-  const [solved, failed] = [resolved, errors].map((ids) => new Set([ids].flat()));
+  const [solved, errored] = [resolved, errors].map((ids) => new Set([ids].flat()));
   return submitted.map((id) => ({
     instance_id: id,
     resolved: solved.has(id),
-    error: failed.has(id) || undefined,
+    error: errored.has(id) || undefined,
   }));
 }
 
-/** OpenAI's evals log several events for each sample, of which one has the mark. */
+/**
+ * OpenAI's evals log several events for each sample, of which one has the mark:
+ * `{"type": "match", "run_id": "r", "event_id": 1, "sample_id": "s", "data": {"correct": true, "picked": "4"}}`.
+ * Another line has the `spec` of the run, whose `completion_fns` names the model.
+ */
 function readEvalEvents(json: unknown): JsonObject[] | null {
   const events = objectsIn(json);
   const matches = events.filter(({ type, sample_id: id }) => type === 'match' && id !== undefined);
@@ -90,7 +97,10 @@ function listEvalPlusSamples(written: unknown): JsonObject[] {
   return base.map((status, i) => ({ base_status: status, plus_status: plus[i] }));
 }
 
-/** EvalPlus counts a sample as correct if it passes the base tests and, where they were run, the added ones. */
+/**
+ * EvalPlus counts a sample as correct if it passes the base tests and, where they were run, the added ones:
+ * `{"eval": {"HumanEval/0": [{"base_status": "pass", "plus_status": "fail"}]}}`.
+ */
 function readEvalPlus(json: unknown, warnings: string[]): JsonObject[] | null {
   const samples = Object.entries(objectAt(objectAt(json).eval)).flatMap(([task, written]) =>
     listEvalPlusSamples(written).map((sample): JsonObject => ({ task_id: task, ...sample })),

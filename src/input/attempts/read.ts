@@ -1,6 +1,8 @@
 /**
  * Reads the rows of a table as attempts, once `layout.ts` has given its columns their roles, and reports every guess
  * and every row that it leaves out. A grade is 1 for a correct attempt, 0 for a wrong one, or partial credit between.
+ * It comes from a mark (a cell such as "pass"), or from comparing the answer with the key (the right answer).
+ * A layout's `at` gives the position of each role's column, or -1 if there is none, and `columns` gives its name.
  */
 
 import type { TextRow } from '../delimited.ts';
@@ -94,6 +96,7 @@ function createRowGrader({ table, at }: AttemptLayout): (row: TextRow) => number
         ? undefined
         : Number(normalizeAnswer(cells[at.answer] ?? '') === normalizeAnswer(cells[at.key]));
   const gradeOf = createGrader(cellsOf(table, at.correct));
+  // Some harnesses give an attempt that crashed no mark, but fill a column such as "failure_mode". It counts as wrong.
   const crashes = [...table.names.keys()].filter((column) => isCrashName(table.names[column]));
   return ({ line, cells }) => {
     const mark = cells[at.correct] ?? '';
@@ -106,7 +109,7 @@ function createRowGrader({ table, at }: AttemptLayout): (row: TextRow) => number
   };
 }
 
-/** "small, temperature = 0.7". A number alone would not say what it is. */
+/** Names a row's system, as in "small, temperature = 0.7". A number or a flag gets the name of its column. */
 function nameModel({ table, at }: AttemptLayout, { cells }: TextRow): string | undefined {
   const parts = at.group.flatMap((column, i) => {
     const cell = cells[column] ?? '';
@@ -202,6 +205,7 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
     table.rows.filter((row) => !isComplete(row)),
     'without a task or a result',
   );
+  // A resumed run writes some attempts twice, and the last row counts.
   const rows = dropReruns({ ...table, rows: table.rows.filter(isComplete) }, at, report);
   const grades = rows.map((row) => gradeOf(row) ?? 0);
   if (layout.isGuessed) refuseAverages(columns.correct ?? '', grades);
@@ -219,6 +223,7 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
     }),
   );
   dropNoAnswerMarkers(all, report);
+  // If attempts always stop at the first success, only each task's first one is a fair sample.
   const attempts = dropRetries(all, report);
   const wrongRows = rows.filter((_, i) => grades[i] === 0);
   const warnings = [

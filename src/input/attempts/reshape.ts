@@ -26,6 +26,7 @@ export const MAX_ATTEMPTS = 1_000_000;
 
 /** Returns the table itself if it already has one row per attempt. */
 export function expandAttempts(written: CellTable, chosen: AttemptColumns = {}): CellTable {
+  // Each search that succeeds gives the new `columns`, where `values[row]` has a cell for each attempt of that row.
   const expansion =
     findLists(written, chosen) ??
     findWideColumns(written, chosen, 'run') ??
@@ -71,7 +72,10 @@ function findCounts(table: CellTable, chosen: AttemptColumns): Expansion | null 
   };
 }
 
-/** A task's own mark, answer and cost sum up its attempts, and would be taken for theirs. */
+/**
+ * A task's own mark, answer and cost sum up its attempts, and would be taken for theirs. A column "answer" or "correct"
+ * may hold the key instead, so it counts as a summary only if the attempts have a column of the same name.
+ */
 function isSummary(name: string, { columns }: Expansion): boolean {
   if (columnKey(name) === 'answer' || columnKey(name) === 'correct')
     return columns.some((one) => one.name === name);
@@ -91,6 +95,7 @@ function applyExpansion(written: CellTable, expansion: Expansion): CellTable {
   const origins = attemptsPerRow.flatMap((length, row) =>
     Array.from({ length }, (_, attempt) => ({ row, attempt })),
   );
+  // The name "task answer" marks it as the key, so that it is not taken for an attempt's answer.
   const keptName = (column: number): string =>
     columnKey(written.names[column]) === 'answer' ? 'task answer' : written.names[column];
   const table = {

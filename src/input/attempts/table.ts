@@ -84,12 +84,14 @@ const hasOneRow = ({ table }: RatedFile): boolean => table.rows.length === 1;
 
 /** The paths become columns, so that the runs of one system are pooled and different systems are not. */
 function joinFiles(files: readonly RatedFile[]): CellTable {
+  // A series is a path without its run number, which the runs of one system share.
   const series = maskRunNumbers(files.map(({ path }) => path));
   const isOnePerAttempt = files.every(hasOneRow);
   const tables = files.map(({ path, table, rating }, i) => {
     const numbered =
       rating === RATING.unnamedTasks ? withColumn(table, ADDED.row, (row) => String(row + 1)) : table;
     const named = withColumn(numbered, ADDED.file, () => path);
+    // Files of one row are single attempts, so their names may differ by task and do not identify a system.
     return isOnePerAttempt ? named : withColumn(named, ADDED.series, () => series[i]);
   });
   return joinTables(tables);

@@ -1,7 +1,8 @@
 /**
  * Chooses the column of a table of attempts that identifies the task. Columns are given by position.
  * `finder.levels(...columns).count` is the number of distinct combinations of values in those columns, so it equals
- * the number of rows if the columns tell all rows apart.
+ * the number of rows if the columns tell all rows apart. `divides(a, b)` says that `a` varies among rows with the same
+ * `b`. A collection is a benchmark or a kind of task, whose column may also be called "task".
  */
 
 import { isNumeric } from '../numbers.ts';
@@ -66,6 +67,7 @@ function preferRepeatedText(
   others: readonly number[],
 ): number {
   const name = quote(finder.name(first));
+  // Each of their values has equally many rows, and at least two.
   const repeated = others.filter((column) => isBalanced(finder.levels(column, ...models), 2));
   const text = repeated.find((column) => isTaskTextName(finder.table.names[column]));
   if (text === undefined) {
@@ -107,6 +109,7 @@ function preferFinerTask(
   const inner = finer.find((column) => namesTasksWithin(finder, models, first, column));
   if (isCollection && inner !== undefined) return chooseInnerTask(finder, models, first, inner);
 
+  // `first` stays the task. The finer columns that could be it instead are offered to the user.
   const repeatsWithinFirst = (column: number): boolean =>
     finder.levels(column, first, ...models).count < rows.length;
   const numbersAttempts = (column: number): boolean =>
@@ -160,6 +163,7 @@ function chooseInnerTask(
 /** A few tasks may share a text, as "What does the picture show?". An id that never repeats then tells them apart. */
 function findIdOfText(finder: ColumnFinder, text: number, models: readonly number[]): number | undefined {
   const { names, rows } = finder.table;
+  // For each text and model, the number of rows that have them.
   const counts = countRows(finder.levels(text, ...models));
   const unsharedCount = counts.filter((count) => count === 1).length;
   const isSeldomShared = counts.length < rows.length && unsharedCount > counts.length / 2;

@@ -1,6 +1,7 @@
 /**
  * Recognizes a table in wide format, with a column for each run or system, for `reshape.ts`. A mark says whether an
- * attempt was correct, and a key is the right answer.
+ * attempt was correct, and a key is the right answer. For example, the header "task,run_1,run_2" has two runs,
+ * "task,gpt-4o,claude" two models, and "task,cot_answer,cot_correct,direct_answer,direct_correct" two systems.
  */
 
 import { listSome, quote } from '../report.ts';
@@ -78,7 +79,8 @@ function stackByStem(
     if (sources.filter(Boolean).length < 2) return [];
     const values = rows.map(({ cells }) => sources.map((source) => (source && cells[source.column]) ?? ''));
     if (stem) return { name: stem, values };
-    // If the keys also look like marks, as in a yes-or-no task, the cells are answers.
+    // A name such as "run_1" does not say what the cells are. If they look like marks, they are, unless the keys do
+    // too, as in a yes-or-no task.
     const isMarks = profileMarks(values.flat()).isMarks && !profileMarks(keys).isMarks;
     return { name: isMarks ? 'correct' : 'prediction', values };
   });
@@ -97,6 +99,7 @@ export function findWideColumns(
   const members = per === 'system' ? keepWholeSystems(named) : named;
   const runs = [...new Set(members.map(({ run }) => run))];
   const isOneChosen = members.some(({ name }) => name === chosen.correct || name === chosen.answer);
+  // A user who chose one of these columns wants that one read, not all of them stacked.
   if (runs.length < 2 || isOneChosen) return null;
 
   const keyColumn = findCandidates(table.names, 'key').at(0);

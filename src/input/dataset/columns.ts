@@ -98,6 +98,7 @@ export function describeColumns(table: DataTable): Column[] {
       values.push(cells[index]);
       if (values.length <= SAMPLE_SIZE) seen.add(cells[index]);
     }
+    // A suffix in the header declares a column to be categories, even if its cells are numbers.
     const isDeclaredCategory = header.endsWith(CATEGORY_SUFFIX);
     const name = isDeclaredCategory ? header.slice(0, -CATEGORY_SUFFIX.length) : header;
     const column: Column = {

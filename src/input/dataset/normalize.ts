@@ -90,6 +90,7 @@ export function normalizeDataset(text: string, report: ImportReport, choice: Col
 function reportClasses(csv: string, report: ImportReport): void {
   // `labels` has each sample's index in `classes`. `numbers` is set if the target is numeric.
   const { classes, labels, numbers } = atOnce(givenTables.read(csv));
+  // A numeric target with many values is predicted by regression, and has no classes to count.
   const isQuantity = numbers && classes.length > MAX_NUMERIC_CLASSES;
   if (classes.length > 0 && !isQuantity) report.counts.classes = classes.length;
   const singletons = classes.filter((_, i) => labels.indexOf(i) === labels.lastIndexOf(i));
@@ -111,6 +112,7 @@ export function normalizePatients(text: string, report: ImportReport): string {
   const samples = readSamples(table, { features, target: columns[features.length] }, report);
   const counts = [String(samples.length), String(features.length)];
   const normalized = toCsv([[...counts, ...table.classNames], ...samples]);
+  // The engine's reader runs only to report its errors here.
   atOnce(givenCases.read(normalized));
   report.counts = { patients: samples.length, features: features.length };
   return normalized;

@@ -67,6 +67,7 @@ export function selectColumns(table: DataTable, choice: ColumnChoice, report: Im
   );
   const others = columns.filter((column) => column !== target);
   const exclusions = new Map(others.map((column) => [column, findExclusion(table, column, target)]));
+  // Columns that the user lists override every exclusion.
   const features = others.filter((column) => requested?.includes(column) ?? !exclusions.get(column));
   report.fields = columns.map((column) => ({
     name: column.name,

@@ -15,6 +15,7 @@ const USUAL_NAME = /^(?:class|y|outcome|response)$/;
 /** Things that people often predict. They count only in the first or last column. */
 const FREQUENT_NAME =
   /^(?:species|survived|diagnosis|churn|churned|exited|default|fraud|isfraud|spam|result|quality|price|saleprice)$/;
+/** Categories that are seldom the target, even if they are the only ones. */
 const USUAL_FEATURE = /^(?:sex|gender)$/;
 
 export const isTargetName = (name: string): boolean =>
@@ -43,6 +44,7 @@ function findByContents(candidates: readonly Column[], hasHeader: boolean): Targ
   const last = candidates[candidates.length - 1];
   const categories = candidates.filter(({ type }) => type === 'category');
   const classLike = candidates.filter(isClassLike);
+  // The last column is certain if it is the only one of categories, or a binary number with no rival at all.
   const isOnlyClass =
     last.type === 'category' ? categories.length === 1 : classLike.length === 1 && last.distinct === 2;
   if (isClassLike(last) && isOnlyClass) return { column: last };
@@ -60,11 +62,11 @@ function findByContents(candidates: readonly Column[], hasHeader: boolean): Targ
 export function guessTarget(columns: readonly Column[], hasHeader: boolean): TargetGuess {
   const usable = columns.filter(({ type }) => type === 'number' || type === 'category');
   // In a very small table, class names do not repeat enough to be distinguished from free text.
-  const fewWords = columns.filter(({ type, filled }) => type === 'text' && filled < 20);
-  const hasWordTarget = fewWords.length > 0 && usable.every(({ type }) => type === 'number');
+  const shortTextColumns = columns.filter(({ type, filled }) => type === 'text' && filled < 20);
+  const hasWordTarget = shortTextColumns.length > 0 && usable.every(({ type }) => type === 'number');
   const named = columns.findLast(({ name, type }) => type === 'text' && EXPLICIT_NAME.test(columnKey(name)));
   if (named) return { column: named };
-  if (hasWordTarget && fewWords.at(-1) === columns.at(-1))
+  if (hasWordTarget && shortTextColumns.at(-1) === columns.at(-1))
     return { column: columns[columns.length - 1], reason: 'its position' };
   if (usable.length === 0)
     throw new RangeError('every column holds free text or identifiers; expected numbers or categories');

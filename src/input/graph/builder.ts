@@ -28,6 +28,7 @@ export class GraphBuilder {
 
   /** Labels of the boxes that are drawn around other nodes, by id. */
   private readonly groups = new Map<string, string | undefined>();
+  /** The edges that `connectOnce` has added. */
   private readonly distinctEdges = new EdgeSet();
 
   /** Declares a box around other nodes. It becomes a node only if an edge ends at it. */
@@ -106,6 +107,7 @@ export class GraphBuilder {
     const { nodes } = this;
     if (nodes.length === 0) throw new RangeError('the graph has no nodes; expected at least one');
     const labels = nodes.map(({ id, label }) => cleanCell(label ?? '') || cleanCell(id));
+    // Labels serve as names only if they tell all nodes apart.
     const names = new Set(labels).size === nodes.length ? labels : nodes.map(({ id }) => id);
     const hasLayout =
       nodes.every(({ x, y }) => Number.isFinite(x) && Number.isFinite(y)) &&

@@ -1,4 +1,10 @@
-/** A one-pass recursive-descent reader for the Graphviz DOT language. */
+/**
+ * A one-pass recursive-descent reader for the Graphviz DOT language:
+ *
+ *     digraph { rankdir = LR; a [label="Ann"]; a -> b -> {c d} [weight=2] }
+ *
+ * `tokens.accept` consumes a token if it is next and says whether it was, and `tokens.expect` throws if it is not.
+ */
 import type { GraphBuilder } from './builder.ts';
 import { DotTokens } from './dotTokens.ts';
 
@@ -36,6 +42,7 @@ class DotReader {
 
   private readStatement(): void {
     const { tokens, graph } = this;
+    // Default attributes, such as "node [shape=box]", and assignments, such as "rankdir = LR", are skipped.
     if (tokens.accept('graph') || tokens.accept('node') || tokens.accept('edge')) {
       this.readAttributes();
       return;
@@ -89,6 +96,7 @@ class DotReader {
       this.readBlock();
       openSubgraphs.pop();
     }
+    // Its nodes also belong to the subgraph around it.
     for (const id of members) openSubgraphs.at(-1)?.add(id);
     return [...members];
   }

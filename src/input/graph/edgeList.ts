@@ -1,6 +1,8 @@
 /**
  * Reads a graph from plain rows of text. `readTabularGraph` decides whether they are an edge list, with or without
  * a header, an adjacency list or an adjacency matrix. Whatever is skipped or guessed goes into the import report.
+ * An edge list has rows such as "a,b" or "1 2 0.5", and an adjacency list rows such as "a: b c d".
+ * `report.endpoints` lists the columns that the user could choose as endpoints, and the two that were used.
  */
 import {
   countFilled,
@@ -52,14 +54,18 @@ function addEdges(
     for (const name of names) {
       if (isMissing(name)) namesLikeMissing.add(name);
       else if (/^\d+$/.test(name)) numberCount += 1;
+      // One name beyond the limit is enough to show that they are not strays.
       else if (textNames.size <= MAX_STRAY_NAMES) textNames.add(name);
     }
     if (names.length === 2) graph.addEdge(names[0], names[1]);
     else if (names.length === 1) graph.addNode(names[0]);
+    // A row with a single cell is an isolated node, not a broken edge.
     if (names.length < Math.min(2, row.cells.length)) incomplete.push(row);
   }
   reportSkipped(report, incomplete, 'with a missing endpoint, keeping any node named there');
-  if (numberCount > rows.length && textNames.size > 0 && textNames.size <= MAX_STRAY_NAMES)
+  // Each row has two endpoints.
+  const isMostlyNumeric = numberCount > rows.length;
+  if (isMostlyNumeric && textNames.size > 0 && textNames.size <= MAX_STRAY_NAMES)
     report.warnings.push(`All node names are numbers except ${[...textNames].map(quote).join(', ')}.`);
   for (const name of namesLikeMissing)
     report.warnings.push(`${quote(name)} was read as a node name, not as a missing value.`);
@@ -195,6 +201,7 @@ export function readTabularGraph(
     report.format = 'Adjacency list';
     readAdjacencyList(rows, graph);
   } else {
+    // Only where spaces separate the cells can an extra word be the rest of a name.
     checkExtraCells(rows, 2, report, { allowText: delimiter !== ' ' });
     readWithoutHeader(rows, graph, report);
   }

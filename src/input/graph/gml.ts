@@ -23,7 +23,11 @@ function unexpectedToken(text: string, index: number, token: string, expected: '
   return new RangeError(`line ${line}: ${quote(token)}; expected a ${expected}`);
 }
 
-/** GML is a list of key-value pairs, where a value may be another list in brackets. */
+/**
+ * GML is a list of key-value pairs, where a value may be another list in brackets:
+ *
+ *     graph [ node [ id 1 label "Ann" ] node [ id 2 ] edge [ source 1 target 2 ] ]
+ */
 function parseBlocks(text: string): Block {
   const stack: Block[] = [{ key: '', values: new Map(), children: [] }];
   /** The key whose value comes next, or null between pairs. */

@@ -41,7 +41,10 @@ export function quoteHashNames(text: string, delimiter: Delimiter): HashNames {
   const firstData = isData.indexOf(true);
   const result: HashNames = { text, commentedOut: [] };
 
-  /** What a line is that starts with "#" and has as many cells as an edge. */
+  /**
+   * What a line is that starts with "#" and has as many cells as an edge. "#news #tech" is an edge if one of its names
+   * ends another edge. "#3 4" among numeric edges is an edge that was commented out.
+   */
   function classifyHashLine(i: number): 'edge' | 'comment' | 'disabledEdge' {
     const [first, second] = rows[i];
     if (secondNames.has(first) || secondNames.has(second)) return 'edge';

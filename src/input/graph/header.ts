@@ -18,7 +18,7 @@ export interface EdgeHeader {
   /** Column indices of the two endpoints. */
   source: number;
   target: number;
-  /** True if the header was recognized by its shape and not by its names. */
+  /** True if the header is a guess: it was recognized by its shape, or by names of a single letter. */
   isInferred: boolean;
 }
 
@@ -64,6 +64,7 @@ function findHeaderByNames(rows: readonly TextRow[]): EdgeHeader | null {
     const names = [cells[columns.source], cells[columns.target]];
     const isStandard = /^(?:source|from|src),(?:target|to|dst)$/i.test(names.join());
     const followsEdges = row > 0 && rows.slice(0, row).every((above) => countFilled(above) === cells.length);
+    // A row is data if the rows above it are as wide as it is, or if it is the only row and its names are unusual.
     if (followsEdges || (rows.length === 1 && !isStandard)) break;
     const isCertain = isStandard && row === 0;
     if (!isCertain && appearsElsewhere(rows, row, names)) continue;

@@ -15,7 +15,10 @@ const readLabel = ({ label, name }: JsonObject): string | undefined =>
 export const isAdjacencyJson = (json: unknown): boolean =>
   isObject(json) && Array.isArray(json.nodes) && Array.isArray(json.adjacency);
 
-/** Reads the output of NetworkX's `adjacency_data`: a list of neighbours for each node. */
+/**
+ * Reads the output of NetworkX's `adjacency_data`, a list of neighbours for each node:
+ * `{"nodes": [{"id": 1}, {"id": 2}], "adjacency": [[{"id": 2}], [{"id": 1}]]}`.
+ */
 export function readAdjacencyJson(json: unknown, graph: GraphBuilder): void {
   const { nodes, adjacency, directed } = expectObject(json, 'the file');
   const ids = expectList(nodes, 'nodes').map((value, i) => {
@@ -53,7 +56,10 @@ export function isCytoscapeJson(json: unknown): boolean {
   );
 }
 
-/** Reads the JSON of Cytoscape and Cytoscape.js. Compound nodes are groups. */
+/**
+ * Reads the JSON of Cytoscape and Cytoscape.js, in which a node is `{"data": {"id": "a"}}` and an edge is
+ * `{"data": {"source": "a", "target": "b"}}`. A node that others name as their `parent` is a group.
+ */
 export function readCytoscapeJson(json: unknown, graph: GraphBuilder): void {
   const elements = listElements(json).map((value, i) => {
     const path = `elements[${i}].data`;

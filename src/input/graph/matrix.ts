@@ -1,4 +1,11 @@
-/** Recognizes and reads an adjacency matrix in rows of text, with or without labels, titles and totals. */
+/**
+ * Recognizes and reads an adjacency matrix in rows of text, with or without labels, titles and totals:
+ *
+ *      ,a,b,c
+ *     a,0,1,1
+ *     b,1,0,0
+ *     c,1,0,0
+ */
 
 import { countFilled, dropEmptyColumns, type TextRow } from '../delimited.ts';
 import { isMissing, isNumeric, parseNumber } from '../numbers.ts';
@@ -44,9 +51,11 @@ function looksLikeMatrix(rows: readonly TextRow[]): boolean {
   const size = rows.length;
   if (size < 3) return false;
   const isBinary = (cell: string): boolean => [0, 1].includes(parseEntry(cell));
+  // Rows of zeros and ones count even if they are not square, so that `parseMatrix` can report the bad row.
   if (rows.every(({ cells }) => cells.length >= Math.min(size, 4) && cells.every(isBinary))) return true;
   if (rows.some(({ cells }) => cells.length !== size || cells.map(parseEntry).some(Number.isNaN)))
     return false;
+  // Up to four columns could be edges with a weight and a time, so a small matrix must have a zero diagonal.
   return size > 4 || rows.every(({ cells }, i) => parseEntry(cells[i]) === 0);
 }
 
@@ -67,6 +76,7 @@ function findMatrix(rows: readonly TextRow[]): { entries: readonly TextRow[]; na
     const ordered = withoutLabels(names.flatMap((name) => byLabel.get(name) ?? []));
     if (ordered.length === body.length && (header[0] === '' || body.length > 3 || looksLikeMatrix(ordered)))
       return { entries: ordered, names };
+    // Otherwise the rows are taken to be in the order of the columns, whatever their labels.
     if (byLabel.size === body.length && looksLikeMatrix(withoutLabels(body)))
       return { entries: withoutLabels(body), names };
   }
@@ -123,12 +133,16 @@ function cropLabelledMatrix(rows: readonly TextRow[]): TextRow[] | null {
 
 /** pandas numbers the rows and columns of an edge list as it does those of a matrix, but the list has no zero diagonal. */
 function isPandasEdgeList([header, ...body]: readonly TextRow[]): boolean {
+  // The first cell of each row is its index.
   const columns = header.cells.length - 1;
+  const hasNonzeroDiagonal = ({ cells }: TextRow, i: number): boolean => parseEntry(cells[i + 1] ?? '') !== 0;
+  // Text parses as NaN, and so counts as a name, as does a number above 1.
+  const namesNode = (cell: string): boolean => !(parseEntry(cell) <= 1);
   return (
     isPandasDefaultHeader(header.cells) &&
     body.length > columns &&
-    body.slice(0, columns).some(({ cells }, i) => parseEntry(cells[i + 1] ?? '') !== 0) &&
-    body.some(({ cells }) => cells.slice(1, 3).some((cell) => !(parseEntry(cell) <= 1)))
+    body.slice(0, columns).some(hasNonzeroDiagonal) &&
+    body.some(({ cells }) => cells.slice(1, 3).some(namesNode))
   );
 }
 
@@ -137,6 +151,7 @@ export function readAdjacencyMatrix(rows: TextRow[], graph: GraphBuilder, report
   // The middle row is unlikely to be a title or a note.
   const width = rows[rows.length >> 1].cells.length;
   const start = rows.findIndex((row) => countFilled(row) > 1);
+  // A table that is much longer than it is wide is an edge list.
   if (start < 0 || width < 3 || rows.length - start < 3 || rows.length - start > 2 * width) return false;
   const filled = dropEmptyColumns(rows.slice(start));
   if (isPandasEdgeList(filled)) return false;

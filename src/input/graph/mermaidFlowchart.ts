@@ -1,7 +1,11 @@
 /**
  * Parses the statements of a Mermaid flowchart by recursive descent, and reports its nodes, links and subgraphs to
  * a listener. The patterns with the flag `y` are its tokens: `FlowchartReader.match` tries one at the current
- * position, and advances if it fits.
+ * position, and advances if it fits. The statements look like this:
+ *
+ *     subgraph review [Review]
+ *       draft[Write] --> check{Good?} -->|no| draft
+ *     end
  */
 import { quote } from '../report.ts';
 import {
@@ -127,7 +131,7 @@ class FlowchartReader {
   private readonly groupIds = new Set<string>();
   private readonly openGroups: string[] = [];
   private position: number;
-  private hasOpenLabel = false;
+  private hasReportedOpenLabel = false;
 
   constructor(text: string, start: number, listener: DiagramListener) {
     this.text = text;
@@ -152,6 +156,7 @@ class FlowchartReader {
       this.openGroups.pop();
       return;
     }
+    // These add no node or link, but the listener is told of a style among them.
     const ignored = this.matchFirst(IGNORED);
     if (ignored) this.readStyle(ignored[0]);
     else this.readChain();
@@ -217,7 +222,9 @@ class FlowchartReader {
     const shapeName = entries.get('shape');
     let shape = written === undefined ? undefined : findShape(SHAPES_BY_BRACKETS, brackets);
     if (shapeName) shape = findShape(SHAPES_BY_NAME, shapeName);
+    // A fork follows all of its outgoing links.
     const takes = shapeName === 'fork' ? 'all' : undefined;
+    // The id of a link or a subgraph can stand where a node's does, and declares no node.
     if (!this.edgeIds.has(id) && !this.groupIds.has(id))
       this.listener.onNode({ id, label: label && toPlainText(label), shape, takes }, this.openGroups);
     return id;
@@ -233,8 +240,8 @@ class FlowchartReader {
     if (!closing) return label;
     const expected = `a closing "${closing}"`;
     if (label === undefined) this.fail(expected);
-    if (!this.hasOpenLabel && runsOn(label, bracket)) {
-      this.hasOpenLabel = true;
+    if (!this.hasReportedOpenLabel && runsOn(label, bracket)) {
+      this.hasReportedOpenLabel = true;
       this.listener.onOpenLabel(this.describeProblem(start, expected));
     }
     return label;

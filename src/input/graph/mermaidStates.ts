@@ -1,4 +1,12 @@
-/** Reads the statements of a Mermaid state diagram, each of which is one line. */
+/**
+ * Reads the statements of a Mermaid state diagram, each of which is one line. "[*]" is the entry where it is the source
+ * of a transition, and the exit where it is the target. A composite state has others in braces:
+ *
+ *     [*] --> Review
+ *     state Review {
+ *       Read --> Approve: looks good
+ *     }
+ */
 import { quote } from '../report.ts';
 import { type DiagramListener, type DiagramNode, toPlainText } from './mermaidSyntax.ts';
 
@@ -26,6 +34,7 @@ class StateReader {
   private readonly described = new Set<string>();
   /** The number of "--" separators so far in each composite state. Each region between them has its own entry. */
   private readonly regions = new Map<string, number>();
+  /** The state that was named last, which a following "{" opens. */
   private latest: DiagramNode | undefined;
 
   constructor(listener: DiagramListener) {
@@ -47,6 +56,7 @@ class StateReader {
   private readDeclaration(line: string): boolean {
     const pseudo = PSEUDO_STATE.exec(line);
     if (pseudo) {
+      // A choice follows one of its outgoing transitions, and a fork or join all of them.
       const takes = pseudo[2].toLowerCase() === 'choice' ? 'one' : 'all';
       this.listener.onNode({ id: pseudo[1], shape: 'junction', takes }, this.openStates);
       return true;
@@ -109,10 +119,10 @@ class StateReader {
 /** `start` is the position after the header. */
 export function readStates(text: string, start: number, listener: DiagramListener): void {
   const reader = new StateReader(listener);
-  let number = text.slice(0, start).split('\n').length - 1;
+  let lineNumber = text.slice(0, start).split('\n').length - 1;
   let blockEnd: RegExp | undefined;
   for (const [, whole] of text.slice(start).matchAll(/(.*)\n?/g)) {
-    number++;
+    lineNumber++;
     const line = whole.slice(0, MAX_LINE_LENGTH).split('%%')[0].replace(CLASS_NAME, '').trim();
     if (blockEnd) {
       if (blockEnd.test(line)) blockEnd = undefined;
@@ -121,7 +131,7 @@ export function readStates(text: string, start: number, listener: DiagramListene
     blockEnd = IGNORED_BLOCKS.find(([first]) => first.test(line))?.[1];
     if (!IGNORED.test(line) && !reader.read(line))
       throw new RangeError(
-        `line ${number}: found ${quote(line)}; expected a state, or a transition such as a --> b`,
+        `line ${lineNumber}: found ${quote(line)}; expected a state, or a transition such as a --> b`,
       );
   }
 }

@@ -1,4 +1,8 @@
-/** METIS: a line "nodes edges [format [weights per node]]", then one line of neighbours per node, from 1. */
+/**
+ * METIS: a line "nodes edges [format [weights per node]]", then one line of neighbours per node, from 1. Each edge is
+ * listed at both of its ends, so a path of three nodes has the lines "3 2", "2", "1 3" and "2". With edge weights,
+ * neighbours and weights alternate.
+ */
 import type { GraphBuilder } from './builder.ts';
 
 const HEADER = /^[ \t]*(\d+)[ \t]+(\d+)(?:[ \t]+([01]{1,3})(?:[ \t]+(\d+))?)?[ \t]*$/;

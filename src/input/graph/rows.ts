@@ -68,6 +68,7 @@ function tidyRows(rows: TextRow[], lines: readonly string[], delimiter: Delimite
   // In the second cell, a space before a comment or attributes does not count.
   const hasSpacedName = ({ cells }: TextRow): boolean =>
     cells.length > 1 && (cells[0].includes(' ') || /^[^#%/]* [^#%/{]*$/.test(cells[1].slice(0, 200)));
+  // With a header, or with names that contain spaces, the delimiter is trusted and no line is split into words.
   const hasSpacedNames = rows.some(hasSpacedName);
   const hasHeader = rows.slice(0, 20).some(({ cells }) => findEndpointColumns(cells));
   return rows.map((row) => {
@@ -76,6 +77,7 @@ function tidyRows(rows: TextRow[], lines: readonly string[], delimiter: Delimite
     const isFreeForm = row.cells.length === 1 || (FREE_FORM_SIGN.test(line) && row.cells.length < 5);
     if (isFreeForm && !hasHeader && !hasSpacedNames) {
       const words = splitWords(line);
+      // The first row may be a title, so it is split only if that gives an edge.
       if (words.length === 2 || row.line > rows[0].line) return { line: row.line, cells: words };
     }
     const end = line.search(LINE_SUFFIX);

@@ -13,7 +13,10 @@ function findAll(parent: XmlElement, name: string, found: XmlElement[] = []): Xm
   return found;
 }
 
-/** Reads GraphML or GEXF, which both consist of `node` and `edge` elements. Nested graphs are flattened. */
+/**
+ * Reads GraphML or GEXF, which both consist of elements such as `<node id="a"/>` and `<edge source="a" target="b"/>`.
+ * Nested graphs are flattened. GEXF has labels and weights as attributes, and yEd has a `NodeLabel` element.
+ */
 export function readXmlGraph(text: string, graph: GraphBuilder): void {
   const { root } = parseXml(text.trimStart());
   const graphs = root?.children.filter(
@@ -23,6 +26,7 @@ export function readXmlGraph(text: string, graph: GraphBuilder): void {
     throw new RangeError(`${graphs?.length ?? 0} <graph> elements; expected one`);
   if (findAll(root, 'hyperedge').length > 0)
     throw new RangeError('found a <hyperedge>; expected ordinary edges');
+  // GraphML declares `<key id="d0" attr.name="weight"/>`, and then gives a value as `<data key="d0">2</data>`.
   const keyNames = new Map(
     findAll(root, 'key').map(({ attributes }) => [attributes.id, attributes['attr.name']]),
   );

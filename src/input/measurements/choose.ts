@@ -47,7 +47,13 @@ const kindOf = (table: MeasurementTable, name: string): MeasuredKind | undefined
 const rank = (names: readonly string[], score: (name: string) => number): { name: string; score: number }[] =>
   names.map((name) => ({ name, score: score(name) })).sort((a, b) => b.score - a.score);
 
-/** How likely a column is to be the size. A name that suggests a size scores 3, or more with three distinct values. */
+/** What `sizeNameScore` gives a name that counts agents, such as "threads". "n" or "size" gets 1, and others 0. */
+const AGENT_COUNT_NAME_SCORE = 2;
+
+/**
+ * How likely a column is to be the size. A column that is named like one scores `named`, plus its `sizeNameScore` if
+ * it has at least three distinct values. An auxiliary column holds labels, error bars or a reference line.
+ */
 const SIZE_SCORE = {
   impossible: -2,
   auxiliary: -1,
@@ -67,6 +73,7 @@ const VALUE_SCORE = {
   unnamed: 3,
   named: 4,
   rate: 5,
+  /** The tool's format says that it is the measurement. Only such a column has a `kind` among its details. */
   declared: 6,
 };
 
@@ -96,6 +103,7 @@ function scoreAsValue(table: MeasurementTable, name: string, x: string): number 
   if (isLabelName(name) || isSpreadName(name) || isReferenceName(name)) return VALUE_SCORE.auxiliary;
   if (scoreAsSize(table, name) >= SIZE_SCORE.named || isFactor(table, name, x)) return VALUE_SCORE.setting;
   if (isSecondaryName(name) || new Set(numbersOf(table, name)).size < 2) return VALUE_SCORE.unlikely;
+  // An exact multiple of the size was probably computed from it.
   if (isProportional(pairsOf(table, x, name)))
     return kindOf(table, name) ? VALUE_SCORE.plausible : VALUE_SCORE.unlikely;
   if (/error|fail/i.test(name)) return VALUE_SCORE.plausible;
@@ -174,7 +182,8 @@ function chooseKind(
   const { x, y } = reading;
   const known = kindOf(table, y);
   const change = overallChange(table, reading);
-  if (known === 'time' && change > CLEAR_CHANGE && sizeNameScore(x) === 2 && !detailOf(table, y).kind) {
+  const risesWithAgents = change > CLEAR_CHANGE && sizeNameScore(x) === AGENT_COUNT_NAME_SCORE;
+  if (known === 'time' && risesWithAgents && !detailOf(table, y).kind) {
     const reason = `${quote(y)} was read as the time for one job, but it rises, as the latency of each of several users does.`;
     ambiguities.push({ option: 'kind', reason, alternatives: ['latency'] });
   }
@@ -194,6 +203,7 @@ function chooseGroup(table: MeasurementTable, x: string, y: string, ambiguities:
     table.columns.filter((name) => name !== x && name !== y),
     x,
   );
+  // The pairs are [size, value], so a map of them has one entry per distinct size.
   const canBeFitted = groupsOf(table, { x, y, group: factors }).some(
     ({ pairs }) => new Map(pairs).size >= MIN_GROUP_SIZES,
   );

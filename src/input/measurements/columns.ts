@@ -14,6 +14,7 @@ export interface Column extends ColumnDetail {
   warnings: string[];
   /** Set if its numbers can be read with either decimal mark: the name of the column with the other reading. */
   twin?: { name: string; reason: string };
+  /** It is that other reading, with a decimal comma. */
   isTwin?: boolean;
 }
 
@@ -30,7 +31,7 @@ function maxOverMin(values: readonly (number | null)[]): number {
   return Math.max(...positive) / Math.min(...positive);
 }
 
-/** The unit of the header if the cells can be converted to it, or else the one that most cells have. */
+/** The unit of the header (`declared`) if the cells can be converted to it, or else the one that most cells have. */
 function chooseUnit(declared: string, quantities: readonly (Quantity | null)[]): string {
   const counts = new Map<string, number>();
   for (const quantity of quantities)
@@ -60,6 +61,7 @@ function readNumbers(
     };
     if (!quantity) return isBlank(cell) ? null : leaveOut('is not a number');
     const number = parseNumber(quantity.digits, mark) * quantity.scale;
+    // Among mixed units, a bare number has a known unit only if the header gives it. Zero is the same in all.
     if (!quantity.unit && hasSeveralUnits && unit !== declared && number !== 0)
       return leaveOut('has no unit');
     const value = number * conversionFactor(quantity.unit || unit, unit);
@@ -85,11 +87,13 @@ function readWithUnknownMark(
   const [point, comma] = (['.', ','] as const).map((mark) => readNumbers(table, column, quantities, mark));
   const row = point.values.findIndex((value, i) => value !== comma.values[i]);
   if (row < 0) return [point];
-  const ratio = maxOverMin(point.values) / maxOverMin(comma.values);
+  // The wrong mark scales some cells by 1,000, which stretches the range. A large ratio thus speaks for the comma.
+  const spanRatio = maxOverMin(point.values) / maxOverMin(comma.values);
   const written = quantities[row]?.digits ?? '';
-  if (ratio > DECISIVE_SPAN && (written.includes(',') || table.delimiter !== ',')) return [comma];
-  const isPlainDecimal = written.includes('.') && (ratio < 1.001 || table.delimiter !== ';');
-  if (ratio < 1 / DECISIVE_SPAN || isPlainDecimal) return [point];
+  if (spanRatio > DECISIVE_SPAN && (written.includes(',') || table.delimiter !== ',')) return [comma];
+  // A point is a decimal point, except where semicolons suggest a decimal comma and that reading has a narrower range.
+  const isPlainDecimal = written.includes('.') && (spanRatio < 1.001 || table.delimiter !== ';');
+  if (spanRatio < 1 / DECISIVE_SPAN || isPlainDecimal) return [point];
   const twin = `${point.name} (decimal comma)`;
   const role = written.includes(',') ? 'a thousands separator' : 'a decimal point';
   const reason = `The mark in ${quote(written)} (line ${table.rows[row].line}) was read as ${role}.`;
@@ -149,6 +153,7 @@ export function readColumns(table: CellTable): { columns: Column[]; warnings: st
     const filled = cells.filter((cell) => !isBlank(cell));
     const readable = quantities[column].filter(Boolean).length;
     const isMeasure = !isLabelName(name) && (kindFromName(name) !== undefined || sizeNameScore(name) > 0);
+    // A column is numeric if most cells are numbers. If it is named like a size or a measurement, two suffice.
     if (2 * readable > filled.length || (isMeasure && readable > 1))
       return mark === 'unknown'
         ? readWithUnknownMark(table, column, quantities[column])

@@ -27,6 +27,7 @@ function nameNumber(text: string, digits: string, at: number): string | null {
   // As in "-T4".
   const followsFlag = /\s-[A-Za-z]$/.test(text.slice(Math.max(0, at - 3), at));
   if (wordBefore && !separator && !followsFlag) return null;
+  // "depth=4" is named "depth". A number without a name of its own, as in "BM_Sort/1024", is an "argument".
   return /[:= ]/.test(separator) ? wordBefore : 'argument';
 }
 
@@ -71,9 +72,9 @@ function extractSizes(table: CellTable, column: number): CellTable {
 }
 
 /** Removes the size from a column of names that all repeat it, as hyperfine's commands do. */
-function maskSize(table: CellTable, column: number, size: number): CellTable {
+function maskSize(table: CellTable, column: number, sizeColumn: number): CellTable {
   const numbers = table.rows.map(({ cells }) =>
-    findNumbers(cells[column] ?? '').filter(({ digits }) => digits === cells[size]),
+    findNumbers(cells[column] ?? '').filter(({ digits }) => digits === cells[sizeColumn]),
   );
   if (numbers.some((own) => own.length === 0)) return table;
   // "seq 8 | xargs -P 8" has the size twice in one row, but only one of its numbers is the size in all rows.
@@ -92,21 +93,23 @@ function maskSize(table: CellTable, column: number, size: number): CellTable {
 /** Moves sizes from the rows' names into columns, or only masks them if a column already holds the size. */
 export function separateEmbeddedSizes(table: CellTable): CellTable {
   const { names, rows, sizesIn } = table;
+  // A tool's format may say which column has sizes in its text.
   if (sizesIn !== undefined) return extractSizes(table, names.indexOf(sizesIn));
   const columns = [...names.keys()];
   const isMostly = (column: number, test: (cell: string) => boolean): boolean =>
     2 * rows.filter(({ cells }) => test(cells[column] ?? '')).length > rows.length;
-  const named = columns.filter(
+  // The columns of names with numbers in them. A cell such as "850 ms" is a measurement, not a name.
+  const nameColumns = columns.filter(
     (column) =>
       !isLabelName(names[column]) &&
       isMostly(column, (cell) => /\p{L}/u.test(cell) && /\d/.test(cell) && !parseQuantity(cell)),
   );
-  if (named.length === 0) return table;
+  if (nameColumns.length === 0) return table;
   const sizes = columns.filter(
     (column) => sizeNameScore(names[column]) > 0 && isMostly(column, (cell) => /^\d+$/.test(cell)),
   );
-  if (sizes.length === 0) return extractSizes(table, named[0]);
+  if (sizes.length === 0) return extractSizes(table, nameColumns[0]);
   let masked = table;
-  for (const column of named) for (const size of sizes) masked = maskSize(masked, column, size);
+  for (const column of nameColumns) for (const size of sizes) masked = maskSize(masked, column, size);
   return masked;
 }

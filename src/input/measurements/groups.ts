@@ -25,15 +25,19 @@ export function isFactor(table: MeasurementTable, name: string, x: string): bool
   // Distinct pairs of a value and a size: `pairs / levels` is the mean number of sizes at which a value occurs.
   const pairs = countDistinct(cells, sizes);
   const { categories, kind } = detailOf(table, name);
+  // A column has a `kind` only if the tool's format says that it is the measurement.
   if (levels < 2 || kind || isLabelName(name) || isSpreadName(name)) return false;
-  if (categories) return pairs >= (pairs > sizeCount ? 2 : 3) * levels;
+  // Text that only changes with the size may just describe it, so each value must then span more sizes.
+  const minSizesPerCategory = pairs > sizeCount ? 2 : 3;
+  if (categories) return pairs >= minSizesPerCategory * levels;
   // With one value per size, the column is a function of the size.
   if (pairs === sizeCount) return false;
   if (sizeNameScore(name) > 0) return pairs >= 2 * levels;
   // A block is a run of consecutive rows with one value, as when each setting was measured in turn.
   const blocks = cells.filter((cell, row) => row === 0 || cell !== cells[row - 1]).length;
   const isInBlocks = blocks === levels && pairs >= 3 * levels;
-  return !isOutcome(table, name) && sizeCount >= 3 && (isInBlocks || pairs >= 0.8 * levels * sizeCount);
+  const coversNearlyAllSizes = pairs >= 0.8 * levels * sizeCount;
+  return !isOutcome(table, name) && sizeCount >= 3 && (isInBlocks || coversNearlyAllSizes);
 }
 
 /**
@@ -63,13 +67,13 @@ export function findGroupColumns(table: MeasurementTable, names: readonly string
 /** Columns with few values that differ between rows which a reading pools as repeats. */
 export function findPooledColumns(table: MeasurementTable, used: readonly string[], y: string): string[] {
   const keys = used.map((name) => valuesOf(table, name));
-  const cells = countDistinct(...keys);
+  const poolCount = countDistinct(...keys);
   return table.columns.filter((name) => {
     if (name === y || used.includes(name) || isLabelName(name)) return false;
     const values = valuesOf(table, name);
     const mayBeSetting = detailOf(table, name).categories || !(isOutcome(table, name) || isSpreadName(name));
     return (
-      mayBeSetting && 2 * countDistinct(values) <= values.length && countDistinct(...keys, values) > cells
+      mayBeSetting && 2 * countDistinct(values) <= values.length && countDistinct(...keys, values) > poolCount
     );
   });
 }

@@ -13,6 +13,7 @@ const AGENTS_NAME = new RegExp(
 );
 const GENERIC_SIZE_NAME = /^(?:[npjcx]|size|load|scale|argument)$/;
 
+/** The lookbehind keeps "hops", "loops" and "drops" from counting as "ops". */
 const RATE_NAME = /throughput|thrpt|tput|goodput|speedup|rate|[rqtf]ps|(?<!h|lo|dr)ops|bandwidth/;
 const LATENCY_NAME = /latenc|^lat(?:[mun]?s)?$|response|wait|delay|sojourn|^p\d\d|^rtt|^ttft/;
 const TIME_NAME = /time|duration|elapsed|makespan|second|minute|^wall|^real$/;
@@ -58,6 +59,7 @@ export function sizeNameScore(name: string): number {
 export function kindFromName(name: string, unit = unitInName(name)): MeasuredKind | undefined {
   const key = columnKey(name);
   const unitKind = classifyUnit(unit);
+  // Names often fit several kinds, so the order matters: "error rate" is a cost, and "success rate" a score.
   if (unitKind === 'time' && !PER_TIME.test(name)) return LATENCY_NAME.test(key) ? 'latency' : 'time';
   if (/error|fail|loss/.test(key)) return 'cost';
   if (unitKind === 'rate' || PER_TIME.test(name)) return 'rate';

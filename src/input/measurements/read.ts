@@ -82,13 +82,15 @@ export interface RunFile {
 
 /** A file may be one run's record. Its name becomes a column, since it may hold the size or name the system. */
 function readRunFiles(files: readonly RunFile[]): CellTable {
+  // "run_1.csv" and "run_2.csv" get the same label, so that they count as repeats.
   const labels = maskRunNumbers(files.map(({ name }) => name));
   const tables = files.map(({ name, text }, i) =>
     withContext(name, () => {
       const json = isJson(text) ? parseJsonOrLines(text) : undefined;
+      // An object without a list of objects in it is a single row.
       const isRecord = isObject(json) && Object.values(json).every((value) => objectsIn(value).length === 0);
       const table = readCells(isRecord ? JSON.stringify([json]) : withoutColours(text));
-      // Without a column of sizes, a number in the name is one.
+      // Without a column of sizes, a number in the name may be the size, so the name is kept whole.
       const hasSize = table.sizes !== undefined || table.names.some((column) => sizeNameScore(column) > 0);
       return withColumn(table, 'source file', () => (hasSize ? labels[i] : name));
     }),
@@ -102,6 +104,7 @@ function applyUnitColumn(table: CellTable): CellTable {
   if (at < 1) return table;
   const followsSize = sizeNameScore(table.names[at - 1]) > 0;
   const holdsNumbers = table.rows.some(({ cells }) => /^\d/.test(cells[at] ?? ''));
+  // "Units" may also count things, and is then a column in its own right.
   if (followsSize || holdsNumbers) return table;
   const rows = table.rows.map(({ line, cells }) => {
     const value = cells[at - 1];
@@ -113,6 +116,7 @@ function applyUnitColumn(table: CellTable): CellTable {
 
 function describeGaps({ rows }: CellTable, size: Column, value: Column): string[] {
   const unsized = rows.filter((_, row) => size.values[row] === null && value.values[row] !== null);
+  // If the size column has warnings of its own, they already name the cells that were left out.
   if (unsized.length === 0 || size.warnings.length > 0) return [];
   return [
     `Left out ${countOf(unsized.length, 'rows')} without a value of ${quote(size.name)}, the first on line ${unsized[0].line}.`,
@@ -158,6 +162,7 @@ export function readMeasurements(
   given: Partial<Reading> = {},
 ): Measurements {
   const cells = separateEmbeddedSizes(applyUnitColumn(readCellsWithinLimits(source)));
+  // `cells` is text, `columns` is that text parsed, and `table` has the parsed values by row.
   const { columns, warnings: unreadable } = readColumns(cells);
   const warnings = [...cells.warnings, ...unreadable];
   if (columns.filter(({ categories, isTwin }) => !categories && !isTwin).length < 2)
@@ -174,6 +179,7 @@ export function readMeasurements(
     columns.filter(({ isTwin }) => isTwin).map(({ name }) => name),
   );
   const [size, value] = [reading.x, reading.y].map((name) => columns[table.columns.indexOf(name)]);
+  // A tool's format may name its main measurement (`cells.value`), and yet be unsure of its kind.
   const kindAmbiguity = reading.y === cells.value?.name && !given.kind ? cells.value.ambiguity : undefined;
   return {
     table,

@@ -1,6 +1,7 @@
 /**
  * Finds where a table starts in a text, which may have titles and comments above it: its header, its row of units and
  * its first row of data. `textTable.ts` then reads the rows. A quantity is a number with an optional unit.
+ * A `line` counts the lines of the text from 1. A position is an index among the rows that `splitLines` made of them.
  */
 
 import {
@@ -79,12 +80,13 @@ function findFirstData(rows: readonly TextRow[]): number {
   const sample = rows.slice(0, SAMPLE_ROWS).filter(hasQuantity);
   const width = mostFrequent(sample.map(({ cells }) => cells.length)).value;
   checkWidth(width);
-  const numeric = Array.from({ length: width }, (_, column) => column).find(
+  // The first column in which most rows have a number.
+  const numericColumn = Array.from({ length: width }, (_, column) => column).find(
     (column) => 2 * sample.filter(({ cells }) => isQuantity(cells[column])).length > sample.length,
   );
-  if (numeric === undefined) return -1;
+  if (numericColumn === undefined) return -1;
   return rows.findIndex(
-    (row) => row.cells.length >= width && countFilled(row) >= 2 && isQuantity(row.cells[numeric]),
+    (row) => row.cells.length >= width && countFilled(row) >= 2 && isQuantity(row.cells[numericColumn]),
   );
 }
 
@@ -158,13 +160,13 @@ function findHeaderLine(
     const names = (splitRecord(line, delimiter) ?? []).map(cleanCell).filter(Boolean);
     return delimiter !== ' ' && names.length > 1 ? { line: index + 1, delimiter, names } : [];
   });
-  const plain = lines.filter(({ names }) => !isComment(names[0]));
-  // A row such as "Task,GSM8K" above the table is narrower than the header.
+  const uncommented = lines.filter(({ names }) => !isComment(names[0]));
   const named = lines.filter(({ names }) => names.some(isIdName));
+  // A title such as "Task,GSM8K" has an id's name too, but a wider header follows it.
   const isFullWidth = ({ line, names }: (typeof lines)[number]): boolean =>
     !named.some(
       (other) =>
         other.line > line && other.line <= line + MAX_LINES_TO_HEADER && other.names.length > names.length,
     );
-  return named.find(isFullWidth) ?? plain.at(0);
+  return named.find(isFullWidth) ?? uncommented.at(0);
 }

@@ -45,10 +45,11 @@ const NO_RESULT = 0;
 /** The saved progress of a task. The arrays are indexed by step. */
 interface TaskProgress {
   task: Task;
+  /** Totals over all submissions of the task, which its final answer reports. */
   tokens: number;
   turns: number;
   /** The total number of crashes when the task was last submitted. */
-  crashes: number;
+  crashesAtSubmission: number;
   arrivedAt: number;
   /** The work time of each completed step. */
   stepSeconds: number[];
@@ -74,6 +75,7 @@ interface State {
   tasks: Map<number, TaskProgress>;
   /** By agent. */
   activeSteps: Map<number, ActiveStep>;
+  /** By agent: 1 if its current crash has been accounted for. */
   isDown: Uint8Array;
   /** Tasks that wait for a spare to start. */
   awaitingFailover: Set<number>;
@@ -175,10 +177,9 @@ export const checkpoints = defineRemedy<typeof params, State>({
   // Tasks pass through `offered` on their way to the architecture, and answers through `answered` on the way back.
   offered(state, host, _values, task) {
     const perStep = (value: number): number[] => task.steps.map(() => value);
-    const { crashes } = state;
     state.tasks.set(task.serial, {
       task,
-      crashes,
+      crashesAtSubmission: state.crashes,
       tokens: 0,
       turns: 0,
       arrivedAt: host.now,
@@ -195,7 +196,8 @@ export const checkpoints = defineRemedy<typeof params, State>({
     if (progress === undefined) return;
     progress.tokens += answer.tokens;
     progress.turns += answer.turns;
-    const wasCutByNewCrash = answer.cut === 'crash' && progress.crashes < state.crashes;
+    // `cut` says why a task is unfinished. It is resubmitted only once per crash, so that it cannot loop forever.
+    const wasCutByNewCrash = answer.cut === 'crash' && progress.crashesAtSubmission < state.crashes;
     if (wasCutByNewCrash) return failOver(state, host, values, progress);
     state.tasks.delete(answer.serial);
     state.lastTaskSeconds = progress.stepSeconds.reduce((sum, seconds) => sum + seconds, 0);
@@ -241,12 +243,12 @@ export const checkpoints = defineRemedy<typeof params, State>({
 /** After the agent responsible for a task has crashed, a spare resumes it with its saved progress. */
 function failOver(state: State, host: Host, { spareSeconds }: Values, progress: TaskProgress): void {
   const { serial } = progress.task;
-  progress.crashes = state.crashes;
+  progress.crashesAtSubmission = state.crashes;
   for (const [step, result] of progress.results.entries())
     if (result !== NO_RESULT) progress.restoredResults[step] = result;
   state.awaitingFailover.add(serial);
   if (spareSeconds === 0) return resumeTask(state, host, serial);
-  // One timer serves all waiting tasks. It belongs to the module (agent -1), and is set for the earliest.
+  // One timer serves all waiting tasks. It belongs to the module (`NO_AGENT`), and is set for the earliest.
   const isEarliest = enqueue(state.timers, host.now + spareSeconds, serial);
   if (isEarliest) host.after(NO_AGENT, FAILOVER_TIMER, spareSeconds);
 }

@@ -186,12 +186,14 @@ export const parity = defineRemedy<typeof params, State>({
     fragmentsSent: 0,
     ...createLatestFragments(n),
   }),
+  // Every message of the other modules passes through `carry`, wrapped in an envelope.
   carry: encodeAndSend,
   wake: sendNextSpacedFragment,
   receive(state, host, { code }, to, _from, _kind, index, payload) {
     const { messageId, needed, envelope } = payload as Fragment;
     const fragments = state.received.get(messageId)?.fragments ?? [];
     const canDecode = decoderOf(code);
+    // A duplicate, or a fragment of a message that has already been delivered.
     if (fragments.includes(index) || canDecode(fragments, needed)) return host.redundant();
     host.log?.followed(to, RULES.collect);
     fragments.push(index);
@@ -249,6 +251,7 @@ function startSpacedSend({ timers, spacedSends }: State, host: Host, send: Space
 
 function sendNextSpacedFragment(state: State, host: Host): void {
   const { timers, spacedSends } = state;
+  // The queue is a heap, so the first key is the one that is due.
   const [dueKey] = timers.keys;
   const send = spacedSends.get(dueKey);
   if (send === undefined) return;

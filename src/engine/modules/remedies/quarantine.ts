@@ -64,7 +64,7 @@ interface State {
   /** Each agent's exponentially discounted counts of right and wrong results. */
   right: Float64Array;
   wrong: Float64Array;
-  /** The value of `tasks` at which each agent is released. It is in quarantine until then. */
+  /** The value of this state's `tasks` at which each agent is released. It is in quarantine until then. */
   releaseAt: Float64Array;
   /** How often each agent has been quarantined. */
   ejections: Int32Array;
@@ -250,6 +250,7 @@ export const quarantine = defineRemedy<typeof params, State>({
   },
   answered(state, host, values, answer) {
     const decay = 1 - 1 / values.memory;
+    // `judged` counts each agent's right and wrong results since the previous answer.
     for (const { agent, right, wrong } of answer.judged ?? []) {
       if (state.quarantined.includes(agent)) continue;
       state.right[agent] = decay * state.right[agent] + right;
@@ -278,6 +279,7 @@ function describeRecord(
 ): string | undefined {
   if (isHonest(host, agent) && releaseAt[agent] <= tasks) return undefined;
   const parts: string[] = [];
+  // `honesty` is the probability of reporting truthfully.
   if (!isHonest(host, agent)) parts.push(host.traits.honesty[agent] === 0 ? 'liar' : 'faulty');
   const total = right[agent] + wrong[agent];
   if (total >= 1) parts.push(`${Math.round((100 * wrong[agent]) / total)}% wrong`);
@@ -322,7 +324,7 @@ function hasHonestMajority({ releaseAt, tasks }: State, host: Host): boolean {
 function quarantineWorst(
   state: State,
   host: Host,
-  { below: threshold, tasks, most: maxFraction }: Values,
+  { below: threshold, tasks: firstLength, most: maxFraction }: Values,
 ): boolean {
   const { right, wrong, quarantined, releaseAt, ejections } = state;
   if (quarantined.length + 1 > maxFraction * host.n) return false;
@@ -340,7 +342,8 @@ function quarantineWorst(
   }
   if (minScore >= (threshold * sum) / (host.n - quarantined.length)) return false;
   ejections[worst] += 1;
-  releaseAt[worst] = state.tasks + 1 + tasks * ejections[worst];
+  // The agent misses `firstLength` × ejections tasks, and returns for the one after them.
+  releaseAt[worst] = state.tasks + 1 + firstLength * ejections[worst];
   state.quarantined = Object.freeze([...quarantined, worst]);
   host.log?.followed(worst, RULES.eject);
   host.note('quarantine', `Agent ${worst} is quarantined for a low trust score.`, worst, 'bad');

@@ -101,6 +101,7 @@ function* describeDroppedEdges(parsed: ParsedGraph, graph: Graph): Resumable<str
   yield* inChunks(length, EDGES_PER_YIELD, (from, to) => {
     for (let e = from; e < to; e++) if (sources[e] === targets[e]) loops++;
   });
+  // Each listed edge that is neither a loop nor kept is the reverse of another, or an exact duplicate.
   const merged = length - loops - edgeCount(graph);
   const twoWay = merged > 0 ? (yield* countDirectedEdges(parsed)) - edgeCount(graph) : 0;
   const duplicates = merged - twoWay;

@@ -23,7 +23,10 @@ const OPTIONAL = new Set([
   ...['run', 'run_length', 'score', 'seed_graph', 'semantics', 'source', 'update', 'votes'],
 ]);
 
-/** Whether a scenario's key may have `value` where the bundled case has `original`. */
+/**
+ * Whether a scenario's key may have `value` where the bundled case has `original`. The `rules` list the values that the
+ * translator understands for that case. Beyond those, a number may replace a number, unless a rule marks it as `fixed`.
+ */
 function isAllowedValue(
   rules: readonly Variation[],
   key: string,
@@ -39,16 +42,16 @@ function isAllowedValue(
 const isOptional = (rules: readonly Variation[], key: string): boolean =>
   OPTIONAL.has(key) || rules.some(({ optional }) => optional?.includes(key));
 
-/** What keeps `testCase` from being a known variation of the bundled case `model`. */
-function differences(testCase: Case, model: Case): string[] {
-  const rules = variations.filter(({ cases }) => cases.test(model.id));
+/** What keeps `testCase` from being a known variation of the bundled case `bundledCase`. */
+function differences(testCase: Case, bundledCase: Case): string[] {
+  const rules = variations.filter(({ cases }) => cases.test(bundledCase.id));
   const found: string[] = [];
   for (const [key, value] of Object.entries(testCase.scenario))
-    if (!isAllowedValue(rules, key, value, model.scenario[key]))
+    if (!isAllowedValue(rules, key, value, bundledCase.scenario[key]))
       found.push(`scenario.${key} = ${JSON.stringify(value)} is not understood`);
-  for (const key of Object.keys(model.scenario))
+  for (const key of Object.keys(bundledCase.scenario))
     if (!(key in testCase.scenario) && !isOptional(rules, key)) found.push(`scenario.${key} is missing`);
-  if (testCase.metric !== model.metric && !rules.some(({ metric }) => accepts(metric, testCase.metric)))
+  if (testCase.metric !== bundledCase.metric && !rules.some(({ metric }) => accepts(metric, testCase.metric)))
     found.push(`metric ${JSON.stringify(testCase.metric)} is not understood`);
   if (found.length === 0 && rules.some((rule) => rule.when?.(testCase) === false))
     found.push('this combination of values is not understood');
@@ -69,11 +72,11 @@ export function findUnsupported(testCase: Case): string | null {
       : `${experiment.id} is a fixed experiment: its scenario and metric cannot be changed.`;
   }
   let closest: { id: string; found: string[] } | undefined;
-  for (const model of bundled as unknown as Case[]) {
-    if (model.family !== testCase.family) continue;
-    const found = differences(testCase, model);
+  for (const bundledCase of bundled as unknown as Case[]) {
+    if (bundledCase.family !== testCase.family) continue;
+    const found = differences(testCase, bundledCase);
     if (found.length === 0) return null;
-    if (closest === undefined || found.length < closest.found.length) closest = { id: model.id, found };
+    if (closest === undefined || found.length < closest.found.length) closest = { id: bundledCase.id, found };
   }
   if (closest === undefined) return `No translator reads the family ${JSON.stringify(testCase.family)}.`;
   return `${closest.found.join('; ')} (closest supported case: ${closest.id}).`;

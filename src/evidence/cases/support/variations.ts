@@ -4,7 +4,9 @@
  *
  * Each entry applies to the bundled cases whose ids match `cases`. Its texts are templates, in which `#` is a
  * number and `{a|b}` lists alternatives, one of which may be empty: 'ring{| n=#}' accepts "ring" and
- * "ring n=16". variation.ts documents the other fields.
+ * "ring n=16". `keys` gives the template or test for each key of the scenario, and `metric` the one for the metric.
+ * A number may be changed unless its key is `fixed`, an `optional` key may be left out, and `when` must hold for the
+ * case as a whole.
  */
 import { numberIn, textOf } from '../../summary.ts';
 import { accepts, isBoolean, isNumber, isNumberList, listOf, type Variation } from './variation.ts';

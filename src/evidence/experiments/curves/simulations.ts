@@ -92,7 +92,11 @@ const debateAccuracy = (agents: number, tasks: Sample, overrides: Settings = {})
  * The baseline of 1, and then the mean speedup of 3 to 5 workers when 20%, 50% and 90% of the work is parallel.
  * A task has twenty steps with tests, as in the source. `orchestrators` are additional agents that do no steps.
  */
-function speedUps(id: string, tasks: Sample, overrides: Settings = {}, orchestrators = 0): number[] {
+function speedUps(
+  id: string,
+  tasks: Sample,
+  { overrides = {}, orchestrators = 0 }: { overrides?: Settings; orchestrators?: number },
+): number[] {
   const teamSizes = [3, 4, 5].map((workers) => workers + orchestrators);
   const meanSpeedUp = (parallelShare: number): number => {
     const environment = { steps: 20, parallelShare };
@@ -114,6 +118,7 @@ const FAULTY_AGENT_RUNS = 40;
  * The percentage of success retained on four sequential steps if one of four agents is nearly always wrong.
  */
 function successRetained(id: string, { limit, seed }: Sample): number {
+  // The experts are the ordinary agents. Any other is a novice of skill 0, who plays the faulty one.
   const successWithExperts = (experts: number): number => {
     const team: Setup = {
       agents: 4,
@@ -170,8 +175,8 @@ export const simulateCurve: Readonly<Record<string, (tasks: Sample) => number[]>
   votes: (tasks) => [singleAnswerAccuracy(tasks), ...[3, 6, 9].map((agents) => voteAccuracy(agents, tasks))],
   // In the source a program assigns the work and every agent is a worker
   // (github.com/emieczkowski/distributed-llm-teams, run_amdahl_experiment.py: --no-lead --pre-assign).
-  'speed-up-handed-out': (tasks) => speedUps('centralized', tasks, {}, 1),
-  'speed-up-self-organised': (tasks) => speedUps('decentralized', tasks, { inTurn: true }),
+  'speed-up-handed-out': (tasks) => speedUps('centralized', tasks, { orchestrators: 1 }),
+  'speed-up-self-organised': (tasks) => speedUps('decentralized', tasks, { overrides: { inTurn: true } }),
   'debate-or-vote': (tasks) => [
     singleAnswerAccuracy(tasks),
     voteAccuracy(5, tasks),

@@ -1,3 +1,7 @@
+/**
+ * Compares gradient compression and differential privacy with their published bounds. QSGD, written Q(v), rounds each
+ * of the d coordinates of v / ‖v‖ at random to a multiple of 1/s, where s is `levels`. Top-k keeps the k largest.
+ */
 import { Chance } from '../../../engine/math/chance.ts';
 import { qsgd, varianceBound } from '../../../engine/modules/learners/federated/compression/qsgd.ts';
 import { topK } from '../../../engine/modules/learners/federated/compression/topK.ts';
@@ -43,6 +47,7 @@ function measureQsgd(
   let largestBias = 0;
   let exact = 0;
   for (let i = 0; i < d; i++) {
+    // The mean error is sum / DRAWS and its standard error is √squares / DRAWS, so DRAWS cancels.
     largestBias = Math.max(largestBias, Math.abs(sum[i]) / Math.sqrt(squares[i]));
     const scaled = (Math.abs(vector[i]) / norm) * levels;
     const roundUpProbability = scaled - Math.floor(scaled);

@@ -11,7 +11,10 @@ const TARGETS = [0, 1, -2, 3];
 /** The learning rate η. */
 const RATE = 0.1;
 
-/** FedAvg's fixed point with K local steps on quadratics: Σ (1 − (1 − ηa)^K) b / Σ (1 − (1 − ηa)^K). */
+/**
+ * FedAvg's fixed point with K local steps on quadratics. They move a client from x by w (b − x), with
+ * w = 1 − (1 − ηa)^K, and these moves cancel at x = Σ w b / Σ w.
+ */
 function fedAvgFixedPoint(steps: number): number {
   const weights = CURVATURES.map((a) => 1 - (1 - RATE * a) ** steps);
   return (
@@ -20,7 +23,7 @@ function fedAvgFixedPoint(steps: number): number {
   );
 }
 
-/** FedProx's fixed point if clients solve their proximal problems exactly. */
+/** FedProx's fixed point if clients solve their proximal problems exactly: Σ ab / (a + μ) over Σ a / (a + μ). */
 const fedProxFixedPoint = (mu: number): number =>
   CURVATURES.reduce((sum, a, i) => sum + (a * TARGETS[i]) / (a + mu), 0) /
   CURVATURES.reduce((sum, a) => sum + a / (a + mu), 0);

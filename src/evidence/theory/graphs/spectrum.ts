@@ -1,3 +1,8 @@
+/**
+ * Extreme eigenvalues of a graph's matrices. An `Estimate` is exact, or has lower and upper bounds. The constant vector
+ * gives the trivial eigenvalue, which is 0 for the Laplacian and 1 for averaging weights. `withoutConstant` leaves it
+ * out, so that the Lanczos method finds the next one.
+ */
 import { edgeCount, type Graph } from '../../../engine/contract/graph.ts';
 import { atOnce } from '../../../engine/contract/resumable.ts';
 import { components } from '../../../engine/math/graphs/components.ts';
@@ -133,10 +138,11 @@ function estimateByLanczos(
   const { value, residual, rounding, converged } = atOnce(
     lanczos(operator, { ...options, steps: maxLanczosSteps(graph) }),
   );
-  const inner = options.end === 'smallest' ? value + rounding : value - rounding;
+  const isSmallest = options.end === 'smallest';
+  const ritzBound = isSmallest ? value + rounding : value - rounding;
   const width = residual + rounding;
-  if (options.end === 'smallest') {
-    return { value, exact: false, lower: converged ? value - width : priorBound, upper: inner };
+  if (isSmallest) {
+    return { value, exact: false, lower: converged ? value - width : priorBound, upper: ritzBound };
   }
-  return { value, exact: false, lower: inner, upper: converged ? value + width : priorBound };
+  return { value, exact: false, lower: ritzBound, upper: converged ? value + width : priorBound };
 }

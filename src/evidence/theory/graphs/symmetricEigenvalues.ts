@@ -27,11 +27,12 @@ function tridiagonalize(a: Float64Array, n: number): { diagonal: Float64Array; o
       offDiagonal[i - 1] = last;
       continue;
     }
-    const norm = tail + last * last;
-    const length = last >= 0 ? -Math.sqrt(norm) : Math.sqrt(norm);
+    const squaredNorm = tail + last * last;
+    // The sign is the opposite of that of `last`, so that their difference does not cancel.
+    const length = last >= 0 ? -Math.sqrt(squaredNorm) : Math.sqrt(squaredNorm);
     offDiagonal[i - 1] = length;
     // The reflection is I - v vᵀ / h, where v is the row with `length` subtracted from its last entry.
-    const h = norm - last * length;
+    const h = squaredNorm - last * length;
     a[row + i - 1] = last - length;
     // Applies the reflection to both sides of the remaining lower triangle: A ← A - v pᵀ - p vᵀ, where
     // p = A v / h, less its component `half` × v.
@@ -62,6 +63,7 @@ function tridiagonalEigenvalues(diagonal: Float64Array, offDiagonal: Float64Arra
   const n = diagonal.length;
   for (let low = 0; low < n; low++) {
     for (let iteration = 0; ; iteration++) {
+      // The block ends at the first negligible off-diagonal entry. A block of one row is an eigenvalue.
       let high = low;
       while (high < n - 1) {
         const scale = Math.abs(diagonal[high]) + Math.abs(diagonal[high + 1]);

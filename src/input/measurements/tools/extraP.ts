@@ -23,6 +23,7 @@ function tableOfMeasurements(measurements: readonly Measurement[]): CellTable {
   for (const { line, point, region = '', metric = 'value', values } of measurements)
     for (const value of [values].flat()) {
       const place = JSON.stringify([region, point]);
+      // The nth repeat of every metric at this place shares one row.
       const repeat = (repeats.get(`${place}${metric}`) ?? 0) + 1;
       repeats.set(`${place}${metric}`, repeat);
       const settings = point.map(([name, setting]): [string, string] => [
@@ -41,7 +42,13 @@ function tableOfMeasurements(measurements: readonly Measurement[]): CellTable {
 
 /**
  * In the text format, PARAMETER names the parameters, POINTS lists their values, and each REGION or METRIC line is
- * followed by one DATA line of repeats per point.
+ * followed by one DATA line of repeats per point:
+ *
+ *     PARAMETER p
+ *     POINTS 2 4
+ *     REGION main
+ *     DATA 8.1 8.3
+ *     DATA 4.2 4.4
  */
 function readTextFormat(lines: readonly string[]): Measurement[] {
   const parameters: string[] = [];
@@ -50,7 +57,8 @@ function readTextFormat(lines: readonly string[]): Measurement[] {
   const measurements: Measurement[] = [];
   const section: { region?: string; metric?: string } = {};
   let pointIndex = 0;
-  const checkComplete = (line: number): void => {
+  // Checks that the section had a DATA line for each point, if it had any, and starts the count again.
+  const closeSection = (line: number): void => {
     const expected = coordinates.length / parameters.length;
     if (pointIndex > 0 && pointIndex !== expected)
       throw new RangeError(
@@ -63,7 +71,7 @@ function readTextFormat(lines: readonly string[]): Measurement[] {
     if (keyword === 'PARAMETER') parameters.push(...words);
     if (keyword === 'POINTS') coordinates.push(...words.join(' ').split(/[() ]/).filter(Boolean));
     if (keyword === 'REGION' || keyword === 'METRIC') {
-      checkComplete(i);
+      closeSection(i);
       section[keyword === 'REGION' ? 'region' : 'metric'] = words.join(' ');
     }
     if (keyword !== 'DATA') continue;
@@ -80,7 +88,7 @@ function readTextFormat(lines: readonly string[]): Measurement[] {
     });
     pointIndex += 1;
   }
-  checkComplete(measurements.at(-1)?.line ?? 0);
+  closeSection(measurements.at(-1)?.line ?? 0);
   return measurements;
 }
 

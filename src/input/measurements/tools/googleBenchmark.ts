@@ -1,4 +1,9 @@
-/** Reads the results of Google Benchmark (C++) from its JSON, CSV or console output. */
+/**
+ * Reads the results of Google Benchmark (C++) from its JSON, CSV or console output:
+ *
+ *     Benchmark              Time      CPU   Iterations
+ *     BM_Queue/threads:4   120 ns   470 ns      1500000 items_per_second=8.3M/s
+ */
 
 import { isObject } from '../../../engine/contract/values.ts';
 import { type CellTable, describeFailures, recordsOf, tableOfRecords } from '../../tables/cells.ts';
@@ -15,6 +20,7 @@ interface Run {
   hasFailed: boolean;
 }
 
+/** The suffix of a row that sums up the repetitions of a benchmark. */
 const AGGREGATE = /_(?:mean|median|stddev|cv|min|max|BigO|RMS)$/;
 /** A result without its header, which is often cut off: a typical name, then Time and CPU in one unit. */
 const RESULT_LINE = /(?:BM_|\/threads:)\S{0,300} {1,300}[\d.]{1,20} ([num]?s) {1,40}[\d.]{1,20} \1 /;
@@ -44,7 +50,8 @@ function describeTime(runs: readonly Run[], version: unknown): NonNullable<CellT
   const threaded = runs.filter(({ name }) => /\/threads:\d+/.test(name));
   if (threaded.length === 0) return { name: 'Time', kind: 'time' };
   const [major, minor] = (/^v?(\d+)\.(\d+)/.exec(String(version)) ?? []).slice(1).map(Number);
-  if (major > 0) return { name: 'Time', kind: major > 1 || minor >= 9 ? 'latency' : 'time' };
+  const hasVersion = major > 0;
+  if (hasVersion) return { name: 'Time', kind: major > 1 || minor >= 9 ? 'latency' : 'time' };
   if (isDividedByThreads(threaded)) return { name: 'Time', kind: 'time' };
   const reason =
     'Time was read as the latency in each thread. Before version 1.9, Google Benchmark divided it by the number of threads.';
@@ -110,6 +117,7 @@ function readConsoleResult(
   if (nameEnd < 1) return null;
   const [time, unit, cpu, _cpuUnit, _iterations, ...counterWords] = words.slice(nameEnd);
   const counters = counterWords.flatMap((word, i): [string, string][] => {
+    // A counter is written as "name=value", or as a bare value under its name in the header.
     const [key, value] = word.includes('=') ? word.split('=') : [counterNames[i], word];
     return key ? [[key, value]] : [];
   });

@@ -39,6 +39,7 @@ export const hyperfine: Tool = {
   },
 
   readText(lines) {
+    // A line "Benchmark 1: ./pack -j 4" is followed by "Time (mean ± σ): 1.204 s ± 0.031 s".
     const records = lines.flatMap((text, i) => {
       const command = /^Benchmark #?\d+: (.*)/.exec(text)?.[1];
       const time = command && /^\s*Time \((?:mean|abs)[^)]*\):\s+(\S+ \S+)/.exec(lines[i + 1] ?? '')?.[1];

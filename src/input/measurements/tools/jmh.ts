@@ -1,4 +1,10 @@
-/** Reads the results of JMH, the Java Microbenchmark Harness, from its CSV, JSON or console output. */
+/**
+ * Reads the results of JMH, the Java Microbenchmark Harness, from its CSV, JSON or console output. The console ends
+ * with a summary, which has the names of parameters in brackets:
+ *
+ *     Benchmark  (size)   Mode  Cnt  Score   Error  Units
+ *     Queue.put      16  thrpt    5  812.4 ± 9.1    ops/s
+ */
 
 import { isObject, type JsonObject } from '../../../engine/contract/values.ts';
 import { listSome } from '../../report.ts';
@@ -8,6 +14,7 @@ import type { Tool } from './tool.ts';
 
 type Result = { line: number; fields: CellRecord };
 
+/** Throughput, average time, sampled time and single-shot time. */
 const MODES = ['thrpt', 'avgt', 'sample', 'ss'];
 
 /** Keeps the primary results of the first mode, because the modes' scores measure different things. */

@@ -18,14 +18,14 @@ import {
 import { majorityGossipDemo } from './demos.ts';
 import { exactMajorityScaling } from './scaling.ts';
 
-/** An agent's state is its vote. The order matters: `transition` takes the lower vote first. */
+/** An agent's state is its vote, which `state.x` holds. The order matters: `transition` takes the lower vote first. */
 const STRONG_A = 0;
 const WEAK_A = 1;
 const WEAK_B = 2;
 const STRONG_B = 3;
 const voteNames = ['strong A', 'weak A', 'weak B', 'strong B'];
 
-/** The states of two agents after an exchange, given the lower and the higher state. */
+/** The new votes of the agent that held `low` and of the one that held `high`, in that order. The swap is included. */
 function transition(low: number, high: number): readonly [number, number] {
   if (low === STRONG_A && high === STRONG_B) return [WEAK_A, WEAK_B];
   if (low === STRONG_A && high === WEAK_B) return [WEAK_A, STRONG_A];

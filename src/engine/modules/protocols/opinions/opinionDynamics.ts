@@ -65,7 +65,7 @@ interface OpinionDynamicsState extends RoundState {
  * DeGroot and Friedkin–Johnsen opinion dynamics. In every round an agent takes a weighted mean of its own and
  * its neighbours' opinions. Its new opinion is initial + λ (mean − initial), where λ is the susceptibility
  * (`openness`). With λ = 1 this is DeGroot's model. The papers allow any influence matrix; here all of an
- * agent's neighbours have equal weight.
+ * agent's neighbours have equal weight. `state.x` holds the opinions, and `values.stubborn` agents never change theirs.
  */
 export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsState>({
   id: 'opinion-dynamics',
@@ -149,7 +149,8 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
   },
 
   receive(state, host, values, to, from, _kind, value, payload) {
-    receiveValue(state, host, to, from, value, (1 - values.self) / degree(host.graph, to), payload);
+    const neighbourWeight = (1 - values.self) / degree(host.graph, to);
+    receiveValue(state, host, to, from, value, neighbourWeight, payload);
   },
 
   *round(state, host, values, round) {
@@ -168,6 +169,7 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
   verdict(state, host, values) {
     const { range, mean } = summarize(state, host);
     if (Number.isNaN(range)) return null;
+    // `high` and `low` are the extremes of the initial opinions.
     const scale = state.high - state.low || 1;
     if (range <= AGREEMENT_TOLERANCE * scale) {
       const isDeGroot = values.stubborn === 0 && values.openness === 1;

@@ -1,6 +1,7 @@
 /**
  * The sender's side of automatic repeat request (ARQ): the sliding window, timeouts and acknowledgements.
- * Each ordered pair of agents has its own `Sender`, stored under the `key` from × n + to.
+ * Each ordered pair of agents has its own `Sender`, stored under the `key` from × n + to. Its `pending` messages
+ * are in order, and the first has the sequence number `base`. The first `sent` of them have been transmitted.
  */
 import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Envelope } from '../../../contract/envelope.ts';
@@ -138,6 +139,7 @@ function resendTimedOut(
   }
 }
 
+/** After more than `values.repeats` timeouts of a message, all pending ones are dropped. The next starts a session. */
 function abandonSession(state: State, key: number, { pending }: Sender): void {
   state.abandoned += pending.filter(({ isAcked }) => !isAcked).length;
   state.senders.delete(key);
@@ -146,6 +148,7 @@ function abandonSession(state: State, key: number, { pending }: Sender): void {
 /** Marks messages as acknowledged and slides the window. */
 export function onAck(state: State, host: Host, values: Values, key: number, ack: Ack): void {
   const sender = state.senders.get(key);
+  // An Ack from an abandoned session must not acknowledge the messages of a later one.
   if (sender === undefined || sender.session !== ack.session) return;
   const { pending, base } = sender;
   const acked = pending[ack.seq - base];

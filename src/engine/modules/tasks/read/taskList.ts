@@ -98,6 +98,7 @@ function readStep(raw: unknown, path: string, stepCount: number): Step {
 
 /** Sorts steps with Kahn's algorithm and renumbers `needs` to match. Throws an error that names any cycle. */
 function* sortTopologically(steps: readonly Step[], path: string): Resumable<Step[]> {
+  // Each step's position in the sorted order. It stays -1 for a step that is in a cycle or depends on one.
   const newIndex = new Int32Array(steps.length).fill(-1);
   const unmetCount = steps.map(({ needs }) => needs.length);
   const dependents: number[][] = steps.map(() => []);
@@ -133,6 +134,7 @@ function* sortTopologically(steps: readonly Step[], path: string): Resumable<Ste
 
 /** Describes one cycle among the steps that the sort could not reach. */
 function describeCycle(steps: readonly Step[], newIndex: Int32Array): string {
+  // Every unsorted step needs another unsorted one, so following those needs must come back to a step.
   const visited: number[] = [];
   let current = newIndex.indexOf(-1);
   while (!visited.includes(current)) {

@@ -48,6 +48,7 @@ function* sortRows(offsets: Int32Array, unsorted: Int32Array): Resumable<Int32Ar
   return sorted;
 }
 
+/** The number of rows that take about `EDGES_PER_YIELD` steps, at one step per row and one per entry. */
 const rowsPerYield = (n: number, adjacency: Int32Array): number =>
   Math.ceil((EDGES_PER_YIELD * n) / (n + adjacency.length));
 

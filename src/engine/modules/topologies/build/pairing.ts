@@ -31,6 +31,7 @@ export function* complement(graph: Graph): Resumable<Graph> {
   const { n, offsets, targets } = graph;
   const edges = new EdgeList((n * (n - 1)) / 2 - targets.length / 2);
   for (let a = 0; a < n; a++) {
+    // The neighbours of a are `targets[offsets[a]]` up to `offsets[a + 1]`, in ascending order, so k only advances.
     let k = offsets[a];
     for (let b = 0; b < a; b++) {
       while (k < offsets[a + 1] && targets[k] < b) k++;

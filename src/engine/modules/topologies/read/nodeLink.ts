@@ -12,6 +12,8 @@ const MAX_NATIVE_LENGTH = 300_000;
  * Reads node-link JSON as written by NetworkX, D3 and graphology: `nodes` with `id` (or `key`, or `name`) and
  * `links` (or `edges`) with `source` and `target`. Endpoints are ids, or indices into `nodes` if no node has
  * an id. `x`, `y` and `group` are used if every node has them. An error names the line or the JSON path.
+ *
+ *     {"nodes": [{"id": "a"}, {"id": "b"}], "links": [{"source": "a", "target": "b"}]}
  */
 export function* readNodeLink(text: string): Resumable<ParsedGraph> {
   const root = yield* parseText(text);
@@ -113,6 +115,7 @@ function getAttribute(node: unknown, name: string): unknown {
   return node[name] ?? (isObject(node.attributes) ? node.attributes[name] : undefined);
 }
 
+/** The x and y of each node in turn. Null unless every node has both. */
 function* readPositions(nodes: readonly unknown[]): Resumable<number[] | null> {
   const positions: number[] = [];
   for (const [i, node] of nodes.entries()) {
@@ -125,6 +128,7 @@ function* readPositions(nodes: readonly unknown[]): Resumable<number[] | null> {
   return positions;
 }
 
+/** Each node's group, numbered by first appearance. Null unless every node has one. */
 function* readGroups(nodes: readonly unknown[]): Resumable<number[] | null> {
   const names = new NameIndex();
   const groups: number[] = [];

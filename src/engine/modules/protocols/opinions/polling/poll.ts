@@ -1,5 +1,6 @@
 // The poll that the voter model and majority dynamics share: an agent asks random neighbours for their
-// opinions, and adopts the majority of the replies.
+// opinions, and adopts the majority of the replies. An opinion is A (1) or B (0). An agent replies with its
+// `published` opinion, which in synchronous rounds is the one that it held at the start of the round.
 
 import type { SentMessage } from '../../../../contract/explanation.ts';
 import type { Verdict } from '../../../../contract/frame.ts';
@@ -66,6 +67,7 @@ export function startPoll(
       continue;
     }
     const peer = neighbour(host.graph, agent, draw);
+    // Each agent has a row of `maxSampleSize` places, of which the first `pendingReplies` are in use.
     state.pendingPeers[agent * state.maxSampleSize + state.pendingReplies[agent]] = peer;
     state.pendingReplies[agent] += 1;
     send(state, host, agent, peer, POLL, 0, state.polls);

@@ -100,6 +100,10 @@ export function recordSides(state: CrdtState, host: Host): void {
   if (sides.length > 1) state.sides = sides;
 }
 
+/**
+ * A replica's `versionVector` counts the updates that it has received from each actor, and `actors` gives each agent's
+ * current id as an actor. `retained` counts those that no merge has displaced, and is absent if the type loses none.
+ */
 function countUpdates({ replicas, actors }: CrdtState, side: readonly number[], replica: Replica): Tally {
   const sumOverSide = (vector: CounterVector): number => {
     const counts = countsByAgent(vector, replicas.length);
@@ -155,6 +159,7 @@ const valuePosition = (sides: Sides, side: number): PlotPosition => [
 
 function drawValues(sides: Sides, { replicas }: CrdtState, { kind }: Values): PlotPoint[] {
   const type = dataTypes[kind];
+  // Only a type whose merge can lose updates counts the retained ones.
   const rule = type.countRetained ? 'only the newest stays' : 'every update stays';
   const width = sides.tallies.length * (sides.isSplit ? VALUE_WIDTH.split : VALUE_WIDTH.merged);
   return sides.observers.map((agent, side) => {

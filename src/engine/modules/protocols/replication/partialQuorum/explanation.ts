@@ -46,10 +46,13 @@ export const glyphs: Glyph<QuorumState, Values>[] = [
 /** One way in which the quorums can meet. The written replicas stand first, and those read are adjacent. */
 interface Row {
   y: number;
+  /** The number of replicas that are drawn. */
   columns: number;
+  /** The sizes of the two quorums, and the number of replicas in both. */
   write: number;
   read: number;
   overlap: number;
+  /** The reads so far that had this overlap. */
   count: number;
 }
 

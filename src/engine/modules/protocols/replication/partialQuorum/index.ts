@@ -1,4 +1,4 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { fields } from '../../shared/details.ts';
 import { partialQuorumDemo } from '../demos.ts';
@@ -71,12 +71,12 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
 
   init: createQuorumState,
 
-  // The client is not an agent, so it uses the global timer, which is that of agent -1.
-  begin: (_state, host, values) => host.after(-1, CLIENT_TIMER, values.periodSeconds),
+  // The client is not an agent, so its timer belongs to none.
+  begin: (_state, host, values) => host.after(NO_AGENT, CLIENT_TIMER, values.periodSeconds),
 
   // The client abandons an unfinished operation, and starts the next.
   wake(state, host, values) {
-    host.after(-1, CLIENT_TIMER, values.periodSeconds);
+    host.after(NO_AGENT, CLIENT_TIMER, values.periodSeconds);
     if (state.pending.length > 0) state.timeouts += 1;
     state.pending = [];
     const coordinator = host.dice.below(host.n);
@@ -103,6 +103,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     }
   },
 
+  // After a lost disk or a change of the quorum sizes, a read may be stale even if R + W > n, and is no violation.
   restart(state, _host, _values, agent, wiped) {
     if (!wiped) return;
     state.version[agent] = 0;

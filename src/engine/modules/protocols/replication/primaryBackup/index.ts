@@ -3,7 +3,7 @@
 // The primary orders all writes and sends them to the backups. It acknowledges a write either immediately
 // (asynchronous) or once every responsive backup has stored it (synchronous). Backups take over in agent
 // order when heartbeats stop. There is no quorum, so a partition can produce two primaries and lose
-// acknowledged writes, which a metric counts.
+// acknowledged writes, which a metric counts. Each failover starts a later view, whose primary is agent view mod n.
 //
 // Simplification: a message carries only the id of the sender's last write. The receiver obtains any earlier
 // writes from a shared history, and their bytes are not counted.
@@ -148,6 +148,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
     const replica = state.replicas[agent];
     if (timer === FAILOVER_TIMER) {
       host.log?.followed(agent, RULES.takeOver);
+      // This is the next view in which the agent is the primary.
       replica.view += successionRank(replica, agent, host.n);
       becomePrimary(state, host, agent);
     } else if (replica.primary !== null) {
@@ -161,6 +162,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
     if (kind === REQUEST) handleRequest(state, host, values, to, payload as ClientRequest);
     else if (kind === ACK) handleAck(state, host, values, to, from, value, payload as PrimaryStatus);
     else {
+      // An update, a heartbeat or a reply from a primary, whose value is the id of its last write.
       const status = payload as PrimaryStatus;
       if (status.view < state.replicas[to].view) return;
       followPrimary(state, host, values, to, value, status);

@@ -1,5 +1,7 @@
 // What a replica does in primary-backup replication: taking over, storing writes and acknowledging them. A
 // write is referred to by its id, and each write links to the one before it, so an id stands for a whole log.
+// The empty log is -1. A view counts the failovers, and its primary is agent view mod n. A replica's `view` and
+// `lastAcknowledged` are what it knows. Those of the state belong to the latest primary, and only serve the metrics.
 
 import type { Host } from '../../../../contract/host.ts';
 import { atOnce, isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
@@ -55,6 +57,7 @@ export function becomePrimary(state: State, host: Host, agent: number): void {
     storedBy: new Float64Array(host.n).fill(-1),
     pendingRequests: new Set(),
   };
+  // The writes that it has stored but not seen acknowledged are pending, so a client's retry is not stored twice.
   for (const { request } of missingWrites(state.history, replica.lastAcknowledged, replica.lastStored))
     replica.primary.pendingRequests.add(requestKey(request.client, request.sequence));
   host.after(agent, HEARTBEAT_TIMER, 0);
@@ -109,6 +112,7 @@ export function acknowledgeWrites(state: State, host: Host, values: Values, agen
   if (isSynchronous)
     for (let backup = 0; backup < host.n; backup++) {
       if (backup === agent || host.now - lastAckAt[backup] > values.timeoutSeconds) continue;
+      // This backup has stored nothing new, so nothing more can be acknowledged.
       if (storedBy[backup] <= replica.lastAcknowledged) return;
       upTo = Math.min(upTo, storedBy[backup]);
     }
@@ -116,6 +120,7 @@ export function acknowledgeWrites(state: State, host: Host, values: Values, agen
   if (newlyAcknowledged > 0)
     host.log?.followed(agent, isSynchronous ? RULES.acknowledge : RULES.acknowledgeAtOnce);
   const applied = applyWrites(state, host, agent, upTo);
+  // `via` is the agent at which a client submitted its request, and to which the reply goes.
   const clients = new Set(applied.map(({ request }) => request.via));
   const status: PrimaryStatus = Object.freeze({
     view: replica.view,

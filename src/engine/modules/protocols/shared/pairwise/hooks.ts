@@ -20,6 +20,12 @@ const CLOCK_TIMER = 0;
 const REPLY_TIMER = 1;
 export const pairwiseTimers = ['clock', 'patience'] as const;
 
+/** In `waitingFor`, which otherwise holds the peer whose reply an agent awaits. */
+const NOT_WAITING = -1;
+
+/** A message has two numbers: a value and the id of the request. */
+const FIELDS_PER_MESSAGE = 2;
+
 /** The relative rounding error allowed in the conserved sum. */
 const SUM_TOLERANCE = 1e-9;
 
@@ -35,7 +41,7 @@ type PairwiseHooks = Required<
  * as atomic. Here it is a request and a reply: the responder applies the rule and returns the initiator's new
  * value. The initiator rejects other requests while it waits, so that exchanges never overlap. A lost reply
  * leaves the exchange half applied, which changes the sum. The state's `outstandingMass` tracks that error, so
- * that `check` can tell it from a bug.
+ * that `check` can tell it from a bug. The values are in `state.x`, and `rule.mass` gives each one's part of the sum.
  */
 export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
   return {
@@ -49,7 +55,7 @@ export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
 
     wake(state, host, values, agent, timer) {
       if (timer === REPLY_TIMER) {
-        state.waitingFor[agent] = -1;
+        state.waitingFor[agent] = NOT_WAITING;
         state.timeouts += 1;
       } else if (agent === GLOBAL_CLOCK) {
         const initiator = chooseInitiator(host, values);
@@ -69,13 +75,13 @@ export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
       if (kind === REQUEST) return receiveRequest(state, host, rule, to, from, value, requestId);
       const isAwaited = state.waitingFor[to] === from && state.requestId[to] === requestId;
       if (!isAwaited) return;
-      state.waitingFor[to] = -1;
+      state.waitingFor[to] = NOT_WAITING;
       host.cancel(to, REPLY_TIMER);
       if (kind === REPLY) adoptReply(state, host, rule, to, value);
     },
 
     crash(state, _host, _values, agent) {
-      state.waitingFor[agent] = -1;
+      state.waitingFor[agent] = NOT_WAITING;
     },
 
     restart(state, host, values, agent, wiped) {
@@ -127,7 +133,7 @@ function chooseInitiator({ graph, n, dice: random }: Host, values: PairwiseValue
 }
 
 function sendRequest(state: PairwiseState, host: Host, values: PairwiseValues, initiator: number): void {
-  if (state.waitingFor[initiator] >= 0) return;
+  if (state.waitingFor[initiator] !== NOT_WAITING) return;
   const responder = randomNeighbour(host, initiator);
   if (responder < 0) return;
   const { patienceSeconds: replyTimeout } = values;
@@ -155,7 +161,7 @@ function receiveRequest(
     if ((state.lastHandled.get(pair) ?? 0) >= requestId) return;
     state.lastHandled.set(pair, requestId);
   }
-  if (state.waitingFor[responder] >= 0) {
+  if (state.waitingFor[responder] !== NOT_WAITING) {
     host.log?.followed(responder, EXCHANGE_RULES.busy);
     state.rejections += 1;
     send(state, host, responder, initiator, BUSY, 0, requestId);
@@ -171,6 +177,7 @@ function receiveRequest(
   });
   state.outstandingMass += rule.mass(initiatorValue) - rule.mass(value);
   state.x[responder] = responderValue;
+  // No agent reads `replyValue`. It lets metrics and the picture see the reply that is on its way.
   if (state.requestId[initiator] === requestId) state.replyValue[initiator] = initiatorValue;
   send(state, host, responder, initiator, REPLY, initiatorValue, requestId);
 }
@@ -203,5 +210,5 @@ function send(
   const payload: ExchangePayload =
     piggyback === undefined ? requestId : Object.freeze({ requestId, piggyback });
   const reported = kind === BUSY ? value : reportedValue(host, from, to, value, state.low, state.high);
-  host.send(from, to, kind, reported, payload, bytesWithPiggyback(host, piggyback, 2));
+  host.send(from, to, kind, reported, payload, bytesWithPiggyback(host, piggyback, FIELDS_PER_MESSAGE));
 }

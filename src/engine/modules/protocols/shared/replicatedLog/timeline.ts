@@ -51,6 +51,7 @@ const isSame = (one: Activity, other: Activity): boolean =>
 export function countReachable({ alive, links }: Host, agent: number, count: number): number {
   let reachable = 0;
   for (let other = 0; other < count; other++)
+    // `links.touched` is false in a healthy network.
     if (alive[other] && (other === agent || !links.touched || links.joins(agent, other))) reachable += 1;
   return reachable;
 }
@@ -69,6 +70,7 @@ export function extendLane(lane: Lane, host: Host, activity: Activity, applied: 
   }
   lane.applied = applied;
   if (!isSame(spans[spans.length - 1].activity, activity)) spans.push({ from: host.now, activity });
+  // The oldest span is dropped once it ends before the window.
   while (spans.length > MAX_SPANS || (spans.length > 1 && spans[1].from < host.now - seconds)) spans.shift();
 }
 
