@@ -95,6 +95,7 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
     if (canExtend && data.time <= time && data.time > (live.x.at(-1) ?? 0))
       addPoint(live, data.time, data.metricAt(chart, data.time));
 
+    // The first background curve is the current run's, over all its seeds.
     const [mean, ...pinned] = backgroundCurves.map((whole, run) => {
       if (!whole) return null;
       const curve = curveUntil(whole, time);
@@ -108,6 +109,7 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
     return {
       shown: [showsMean ? mean : live, ...pinned],
       live,
+      // The earlier run is shown at least as far as it had been played.
       previous: previous && curveUntil(previous, Math.max(time, previousRun.until)),
       known: [showsMean ? null : ownSeed, previous, ...backgroundCurves].filter((curve) => curve !== null),
     };

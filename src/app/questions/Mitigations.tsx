@@ -107,6 +107,7 @@ function MitigationResults({ alternatives, costs, study }: MitigationPlan): Reac
   const measuring = useMeasurements([study]);
   const [costIndex, setCostIndex] = useState(0);
   const cost = costs[costIndex];
+  // The first alternative is the current design, unchanged. One that has not been measured yet is undefined.
   const [current, ...others] = alternatives.map((alternative) => {
     const sample = measuring.results[0].samples.find(({ design }) => design === alternative.id);
     return sample && summarizeSample(question, alternative, setting.at, sample);
@@ -121,6 +122,7 @@ function MitigationResults({ alternatives, costs, study }: MitigationPlan): Reac
   function apply(id: string): void {
     const chosen = alternatives.find((alternative) => alternative.id === id)?.setting ?? setting;
     model.update({ panel: null });
+    // An alternative either adds a mitigation to the current design, or is another design.
     if (chosen.design === setting.design) void model.editChanges(() => chosen.changes ?? {});
     else model.select({ design: chosen.design });
   }

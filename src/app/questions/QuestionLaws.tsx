@@ -72,7 +72,10 @@ function fitDesigns(
   return curves.filter(({ points }) => points.length > 0);
 }
 
-/** A question's curves with their fitted laws, and the breakdown of the selected design. */
+/**
+ * A question's curves with their fitted scaling laws, and the breakdown of the selected design: the further metrics
+ * that explain the shape of its curve.
+ */
 export function QuestionLaws({
   comparison,
   actions,
@@ -90,6 +93,7 @@ export function QuestionLaws({
   const { kind } = measure;
   const [chosenBreakdown, chooseBreakdown] = useState<string>();
   const curves = fitDesigns(question, comparison, measure);
+  // -1 while the selected design has no results, and the first curve is then described.
   const selected = curves.findIndex(({ id }) => id === design.id);
   const axes = metric.logScale ? 'log-log' : 'log-x';
   const x = sizeAxis(axis.label, axis.values, axes);

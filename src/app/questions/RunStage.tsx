@@ -39,6 +39,7 @@ function RunNoise({ comparison }: { comparison: Comparison }): ReactNode {
   const { question, setting } = state;
   const { data } = useSession();
   const { runs, remaining } = useStore(useController().background.store);
+  // The run on screen has ended, and so have those in the background.
   const isFinal = useHasEnded() && remaining === 0;
   const outcomes = orderedDesigns(state).flatMap((design, index) => {
     // The selected design is the run on screen. The others are computed in the background, and their first seed is shown.

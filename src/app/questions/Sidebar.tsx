@@ -21,6 +21,7 @@ function FollowUp(): ReactNode {
   const [answer, setAnswer] = useState('');
   const { followUp } = question.guess;
   if (!followUp) return null;
+  // If the parameter has that value before the reader has answered, the page already shows the result.
   const isGivenAway = !answer && setting.values[followUp.parameter] === followUp.value;
   if (isGivenAway) return null;
   const choose = (choice: string): void => {
@@ -82,6 +83,7 @@ const sortStops = (options: readonly ParameterOption[]): ParameterOption[] =>
 
 /** Adds a stop for the reader's own value, between its neighbours. */
 function withCustomStop(stops: readonly ParameterOption[], value: Value): ParameterOption[] {
+  // The stops are ordered by their labels, so their values may ascend or descend.
   const direction = Math.sign(Number(stops[1].value) - Number(stops[0].value));
   const next = stops.findIndex((stop) => direction * (Number(stop.value) - Number(value)) > 0);
   return stops.toSpliced(next < 0 ? stops.length : next, 0, CUSTOM);

@@ -51,6 +51,7 @@ export class RunData {
     this.graph = recording.graph ?? { n, complete: true, offsets: none, targets: none };
     this.messageIndex.update(messages.sentAt, messages.endedAt);
     this.activityIndex.update(activities.from, activities.to);
+    // A cursor takes the initial values, the times of a table's rows and a function that applies one row.
     this.aliveCursor = new StateCursor<Uint8Array>(new Uint8Array(n).fill(1), alive.at, (values, row) => {
       values[alive.agent[row]] = alive.up[row];
     });

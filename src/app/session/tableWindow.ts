@@ -7,7 +7,10 @@ type Rows = { count: number };
 
 const columnOf = (rows: Rows, name: string): Float64Array => Reflect.get(rows, name);
 
-/** Buffers grow in large steps until they hold a full window, because copying into new memory is slow. */
+/**
+ * Six times the rows needed, but no more than a full window unless more are needed, plus some slack. The steps are
+ * large because copying into new memory is slow.
+ */
 const capacityFor = (rows: number): number =>
   Math.ceil(SLACK * Math.max(rows, Math.min(6 * rows, TABLE_WINDOW * SLACK)));
 

@@ -1,4 +1,7 @@
-/** Turns a mean, rate or percentile since time 0 into its value over a trailing window. */
+/**
+ * Turns a mean, rate or percentile since time 0 into its value over a trailing window. Each row of a series has the
+ * value so far, with the count and weight behind it, so a window's value follows from the difference of two rows.
+ */
 import { bisectLeft, bisectRight, tickStep } from 'd3';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { SampledHistogram, Series } from '../../engine/contract/series.ts';
@@ -67,6 +70,7 @@ function quantileBetween(
   let earlierAt = 0;
   for (let i = 0; i < pairs.length; i += 2) {
     while (earlier[earlierAt] < pairs[i]) earlierAt += 2;
+    // The count of this value now, less its count in the earlier state.
     const count = pairs[i + 1] - (earlier[earlierAt] === pairs[i] ? earlier[earlierAt + 1] : 0);
     cumulative += count;
     if (count > 0 && cumulative >= rank * added) return pairs[i];
@@ -103,9 +107,10 @@ export function trailingWindow(
   const rank = totals.histograms[0][column]?.rank ?? 0;
   const { runs = 1, minSamples = MIN_SAMPLES } = options;
   const required = Math.max(Math.ceil(minSamples / runs), Math.round(1 / (1 - rank)));
+  // Without weights, an earlier row cannot be subtracted, so the window always starts at time 0.
   const canRestart = !Number.isNaN(weight(0));
   const seconds = canRestart ? options.seconds : 0;
-  // A rate per unit of time has no count, and so never has too few samples.
+  // A rate per unit of time has NaN for its count, and so never has too few samples.
   const hasTooFew = (from: number, to: number): boolean => count(to) - count(from) < required;
 
   function valueBetween(from: number, to: number): number {

@@ -63,6 +63,7 @@ export function StageOptions({ stage, time = 0, onChange }: StageOptionsProps): 
   const catalog = useCatalog();
   const choices = catalog && stageChoices(stage, catalog);
   if (!choices) return null;
+  // A stage without `views` or `controls` shows all of them. It has a `playground` unless it shows a question.
   const { playground, controls, views = choices.views } = stage;
   const toggleView = (view: string, checked: boolean): void => {
     const next = choices.views.filter((name) => (name === view ? checked : views.includes(name)));

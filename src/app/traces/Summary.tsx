@@ -64,6 +64,7 @@ function FindingRows({ traces, onFocus }: SummaryProps): ReactNode {
       </button>
     );
   };
+  // Every trace has the same findings in the same order, so one index serves all columns.
   return traces[0].replay.findings.map(({ id, label, detail, value }, row) => (
     <Fragment key={id}>
       <tr>

@@ -66,6 +66,7 @@ function openLink({ hash }: Route): void {
   const { isUnused, loading } = library.getState();
   const isFirstPlainVisit = !ids && isUnused && !loading && !query.has('live');
   if (isFirstPlainVisit) {
+    // Records in the history that this entry shows a trace, not the list.
     markEntry(false);
     void openSample();
   } else if (!ids) {
@@ -123,6 +124,7 @@ function useDropAndPaste(): boolean {
 
 /** The Traces section: the open traces or else the list of imports. Files can be dropped or pasted anywhere on it. */
 export function TracesPage({ hash, visit }: Route): ReactNode {
+  // While the user is choosing a trace, to open or to compare, the list takes the place of those that are open.
   const shown = useStore(library, (state) => (state.choosing ? null : state.shown));
   const isDragging = useDropAndPaste();
   // The trace's name stays out of the title, which browsers keep in their history.

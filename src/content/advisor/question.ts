@@ -16,6 +16,7 @@ const STEPS_PER_RUN = 800;
 
 /** As `ease` goes from 0 to 3, first difficulty falls, then skill rises, then the spread of difficulty shrinks. */
 function settingAt(ease: number, spread: number): Workload & { skill: number } {
+  // How far, from 0 to 1, `ease` has gone through one of its three stages.
   const stage = (index: number): number => Math.min(1, Math.max(0, ease - index));
   const round = (value: number): number => Number(value.toFixed(4));
   return {
@@ -42,6 +43,7 @@ export function fitAccuracy({ accuracy, spread }: AdvisorInputs): Workload & { s
 function advisorScenario(inputs: AdvisorInputs): Scenario {
   const { steps, tokens } = inputs;
   const { skill, ...workload } = fitAccuracy(inputs);
+  // A step's tokens are what it writes (`baseTokens`) and what it reads, at `contextTokens` for each text.
   const baseTokens = Math.max(1, Math.round((tokens * inputs.outputShare) / 100));
   // On average a step reads the task and half of the other results.
   const contextTokens = Number((Math.max(0, tokens - baseTokens) / ((steps + 1) / 2)).toPrecision(4));
@@ -65,6 +67,7 @@ function advisorScenario(inputs: AdvisorInputs): Scenario {
       tests: inputs.tests,
       baseTokens,
       contextTokens,
+      // In thousands of tokens. The user gives it as a multiple of one pass.
       budget: Math.max(1, Math.ceil(inputs.passes * onePass + 1) / 1000),
     },
   };
@@ -85,6 +88,7 @@ export const TEAM_SIZES = [2, 3, 4, 5, 6, 8, 12, 16, 24];
 /** The first question, asked about the user's task. `task` is the link's spelling of the inputs. */
 export function advisorQuestion(inputs: AdvisorInputs, task = formatInputs(inputs)): Question {
   const scenario = advisorScenario(inputs);
+  // A deadline of 0 means none. The offered deadlines are then multiples of the number of steps.
   const turns = Number(scenario.environment.deadlineSeconds) || inputs.steps;
   const deadlines = ascending([0.5, 1, 1.5, 2].map((factor) => Math.min(MAX_DEADLINE_TURNS, factor * turns)));
   // Some budget must be left for the final vote.

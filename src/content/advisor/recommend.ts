@@ -100,8 +100,9 @@ function toCandidate(
   { outcomes, means }: Sample,
   inputs: AdvisorInputs,
 ): Candidate {
+  // `outcomes` has the task success of each seed, and `means` the other metrics over all seeds.
   const successRates = outcomes.map((value) => value ?? 0);
-  const { mean, half } = estimate(successRates, false);
+  const { mean, half } = estimate(successRates);
   return {
     design: design.id,
     agents,
@@ -113,8 +114,10 @@ function toCandidate(
     failures: Object.fromEntries(
       Object.entries(FAILURE_CAUSES).map(([metric, cause]) => [cause, means[metric] ?? 0]),
     ),
+    // The bell is the deadline.
     stoppedByDeadline: means['architecture.endedByBell'],
     stoppedByBudget: means['architecture.endedByTokens'],
+    // A simulated turn stands for one step of the user's task, which takes `inputs.minutes`.
     minutes: Number((means['environment.turns'] * inputs.minutes).toPrecision(3)),
     dollars: Number(costOf(inputs, means).toPrecision(3)),
   };
@@ -152,6 +155,7 @@ export const paretoFront = <T extends TradeOff>(all: readonly T[]): T[] =>
 export function isTied(design: TradeOff, best: TradeOff): boolean {
   const gap = best.success - design.success;
   const negligible = Math.min(MAX_POINTS_LOST, MAX_EXTRA_FAILURES * (100 - best.success));
+  // The margin of a difference is the root of the sum of the two squared margins.
   return gap <= negligible || gap * gap <= best.margin * best.margin + design.margin * design.margin;
 }
 
@@ -196,6 +200,7 @@ export function explainLoss(
 
 /** Set if the single agent's retries clearly made it worse than one try, by spending tokens that it needed later. */
 export function explainWastedBudget(all: readonly Candidate[]): string | undefined {
+  // The ids of the single agent that retries with the full budget, and of the one that stops after one try.
   const [full, once] = ['alone', 'stops'].map((id) => all.find(({ design }) => design === id));
   if (!full || !once || isTied(full, once) || full.failures[OUT_OF_TOKENS] <= once.failures[OUT_OF_TOKENS])
     return undefined;

@@ -40,6 +40,7 @@ const rules: Record<keyof Command, FieldRule> = {
 function readCommand(json: unknown, path: string): Command {
   const fields = requireObject(json, path);
   for (const [key, rule] of Object.entries(rules)) {
+    // Only `time` and `do` are required.
     if (fields[key] === undefined && key !== 'time' && key !== 'do') continue;
     if (!rule.accepts(fields[key])) throw invalidField(`${path}.${key}`, fields[key], rule.expected);
   }

@@ -53,6 +53,7 @@ export function requireObject(value: unknown, path: string): JsonObject {
 /** Refuses JSON that would overflow the call stack when it is copied or shown in a message. */
 export function checkNesting(json: unknown): void {
   const fields = isObject(json) ? json : { scenario: json };
+  // The document itself is level 1, so its fields are at level 2.
   for (const [field, value] of Object.entries(fields))
     if (isTooDeep(value, 2))
       throw new RangeError(

@@ -39,7 +39,11 @@ function recordedRuns({ recorded, widths, hasTokens, work }: LearnedWorkflow): M
   };
 }
 
-/** It opens in Scaling beside the recorded runs, unless there is no width to vary or none can be predicted. */
+/**
+ * It opens in Scaling beside the recorded runs, unless there is no width to vary or none can be predicted
+ * (`widthObstacle`). `priced` is the learned graph with prices. The last argument overrides the width, which defaults
+ * to the largest one recorded, and parameters of the environment.
+ */
 export function learnedWorkflowDocument(
   learned: LearnedWorkflow,
   priced: Workflow,

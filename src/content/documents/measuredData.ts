@@ -1,4 +1,8 @@
-/** Measurements of a real system, as the Scaling view stores them in a document. */
+/**
+ * Measurements of a real system, as the Scaling view stores them in a document. The smallest form is
+ * `{ name: 'API', columns: ['Workers', 'Requests/s'], rows: [[1, 90], [2, 170]], x: 'Workers', y: 'Requests/s',
+ * kind: 'rate' }`. `MeasuredData` documents the optional fields.
+ */
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { MAX_MEASUREMENT_ROWS, pairsOf } from '../../input/measurements/table.ts';
 import type { MeasuredData, PlaygroundDocument } from './document.ts';

@@ -1,6 +1,7 @@
 /**
  * Reads version 1 links and files: `{ scenario, commands, beside, time, view }`. `beside` lists variants of the
- * main run, each of which states only the modules and parameters in which it differs. They become pinned runs.
+ * main run, each of which states only the modules and parameters in which it differs. They become pinned runs:
+ * `beside: { label: 'Vote', variants: [{ label: 'Debate', architecture: { id: 'decentralized' } }] }`.
  */
 import type { Command } from '../../engine/contract/command.ts';
 import { type Choice, type Scenario, single, type SingleFamily } from '../../engine/contract/scenario.ts';
@@ -38,6 +39,7 @@ const LAYOUTS = new Map<unknown, string>([
 const TEAM_MODEL_CHANGED =
   'The team model has changed since format version 1 (budgets now count thousands of tokens, not turns), so results may differ.';
 
+/** Whether a variant inherited a parameter from the main run even though it chose another module. */
 const isShared = (family: string, key: string): boolean =>
   family === 'architecture' && !UNSHARED.includes(key);
 
@@ -56,7 +58,10 @@ function mergeChoice(family: SingleFamily, main: Choice | undefined, own: JsonOb
   return { ...Object.fromEntries(inherited), ...own };
 }
 
-/** Commands reached every variant in which they were valid, unless they set one of its own parameters. */
+/**
+ * Commands reached every variant in which they were valid, except those that set a parameter of a module that the
+ * variant states, unless the variant inherited that parameter.
+ */
 function commandsForVariant(
   commands: readonly Command[],
   variant: JsonObject,

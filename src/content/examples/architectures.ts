@@ -4,6 +4,7 @@ import type { Example } from './example.ts';
 const network = { id: 'constant', meanSeconds: 0.2 };
 const population = { id: 'alike', skill: 0.9 };
 const tasks = { id: 'tasks', arrivals: 'one', steps: 6, difficulty: 0.45 };
+/** A budget of a million tokens, and no automated tests. */
 const effort = { budget: 1000, tests: false };
 const team = { agents: 4, network, population, architecture: { id: 'centralized', ...effort } };
 const singleAgent = { agents: 1, architecture: { id: 'single', ...effort, tries: 'once' } };

@@ -5,6 +5,7 @@ import { commitScript, overwriteScript } from './figure8.ts';
 const network = { id: 'uniform', meanSeconds: 0.015 };
 const environment = { id: 'records', rate: 10 };
 
+/** Crashes the agent given as `named`, once, at `atSeconds`. */
 const crashAfterPrepare = { id: 'crash', who: 'named', law: 'once', lastsSeconds: 9 };
 
 /** The shortest and the longest election timeout. A maximum below the minimum has no effect. */
@@ -102,8 +103,10 @@ export const consensusExamples: Example[] = defineExamples([
       'protocol.timeoutMax': [0.15, 2],
       'network.meanSeconds': [0.01, 0.5],
     },
+    // Keeps a run's label true after edits. `setting` reads this run's parameters, and `others` those of the rest.
     nameRun(setting, others) {
       const [shortest, longest] = timeoutsOf(setting);
+      // A round trip is twice the latency.
       if (longest < 2 * Number(setting('network.meanSeconds')))
         return others.some((other) => timeoutsOf(other)[1] < longest)
           ? 'Longer, but under a round trip'

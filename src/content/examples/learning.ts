@@ -9,6 +9,7 @@ const maze = { id: 'grid-world', board: 'maze' };
 const stepCostMaze = {
   id: 'grid-world',
   board: 'own',
+  // Rows are separated by "/". S is the start, G the goal and # a wall. `step` and `goal` are rewards.
   map: '.......#G/..#....#./S.#....#./..#....../.....#.../.........',
   step: -1,
   goal: -1,

@@ -12,9 +12,11 @@ import {
   unlessShort,
 } from './resultPhrases.ts';
 
+/** The percentage of tasks solved: `TASK_SUCCESS` by a team, and `SUCCESS` by attempts at a benchmark. */
 const TASK_SUCCESS = 'environment.allRight';
 const SUCCESS = 'environment.success';
 const LOST_AT_HANDOFF = 'architecture.failedByStateLost';
+/** The percentage of tasks in which some attempt was right, but another answer was chosen. */
 const NOT_CHOSEN = 'environment.notChosen';
 const COST = 'environment.cost';
 
@@ -23,6 +25,7 @@ function compareTokens(team: Reading, single: Reading): string | undefined {
   const ratio = compare('environment.tokens', team, single);
   if (ratio === 'about as' || isWithinNoise('environment.tokens', team, single))
     return 'about as many tokens';
+  // `compare` gives "60% as" or "1.6 times as", which become "60% of" and "1.6 times".
   return ratio && `${ratio.replace(/% as$/, '% of').replace(/ as$/, '')} the tokens`;
 }
 

@@ -20,7 +20,7 @@ export interface Reading {
   margin(metric: string): number;
   /** The value in each seed. Compared runs have the same seeds. */
   bySeed(metric: string): readonly number[];
-  /** Why a mean is missing although the run has had time to measure it. */
+  /** Why a mean is missing although the run has had time to measure it: it has no samples, or too few. */
   shortage(metric: string): 'none' | 'few' | undefined;
   /** The value, rounded and with its unit. */
   text(metric: string): string;
@@ -54,6 +54,7 @@ function differSeedBySeed(metric: string, a: Sampled, b: Sampled): boolean {
   const [agreeing, opposing] = [direction, -direction].map(
     (wanted) => signs.filter((sign) => sign === wanted).length,
   );
+  // If either sign is equally likely, the difference of the two counts has a standard deviation of √(their sum).
   return agreeing - opposing > MIN_SIGN_SCORE * Math.sqrt(agreeing + opposing);
 }
 
@@ -74,7 +75,7 @@ export function endWithTie(metric: string, a: Reading, b: Reading): string {
     : ': a tie within the noise.';
 }
 
-/** Completes "… often as": "2.4 times as", "about as" or "60% as". Undefined unless both values are positive. */
+/** Completes "… often as": "2.4 times as", "about as" or "60% as". Undefined unless the ratio is 0.01 to 1000. */
 export function compare(metric: string, run: Reading, base: Reading): string | undefined {
   const ratio = run.value(metric) / base.value(metric);
   if (!(ratio >= 0.01 && ratio < 1000)) return undefined;

@@ -56,6 +56,7 @@ function findItems(kind: ItemKind, ids: readonly string[]): Item[] {
   return [...new Set(ids)].flatMap((id) => items[kind].filter((item) => item.id === id));
 }
 
+/** A topic has a row for each example: the ids of the example, and of the question and the lesson that go with it. */
 function readColumn(rows: readonly ExampleLinks[], kind: ItemKind): string[] {
   return rows.map((row) => row[itemKinds.indexOf(kind)]);
 }
@@ -88,6 +89,7 @@ export function listRelated(kind: ItemKind, id: string): Contents {
 export function listModuleNames(id: string, catalog: readonly FamilyDescription[]): string[] {
   const document = examples.find((example) => example.id === id)?.document;
   const runs = document ? [document, ...document.pinned] : [];
+  // A module that an example merely inherits from `plainScenario` is the same object, and is left out.
   const defaults: unknown[] = Object.values(plainScenario);
   const names = catalog
     .filter(({ family }) => family !== 'network')
@@ -134,6 +136,7 @@ export function filterTopics(
   const searched = kinds.length > 0 ? kinds : itemKinds;
   const matches = topics.map((topic) => {
     function rate(kind: ItemKind, item: Item): number {
+      // An empty query matches everything equally.
       if (words.length === 0) return MATCH.inSummary;
       return rateItem(words, item, topic, kind === 'example' ? listModuleNames(item.id, catalog) : []);
     }

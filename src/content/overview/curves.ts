@@ -43,6 +43,7 @@ export function overviewStudy(system: OverviewSystem): Study {
 /** The mean over the seeds at each measured size. */
 export function curveOf({ measure }: OverviewSystem, samples: readonly Sample[]): CurvePoint[] {
   const means = samples.map(({ at, outcomes }) => ({ agents: Number(at), value: mean(outcomes) ?? NaN }));
+  // For the unit ×, the metric is a cost, and the curve shows how many times lower it is than for one agent.
   if (measure.unit !== '×') return means;
   return means.map(({ agents, value }) => ({ agents, value: means[0].value / value }));
 }
@@ -71,6 +72,7 @@ export function recordedCurve({ scenario }: OverviewSystem): RecordedCurve | nul
     Object.entries(relayModels).find(([id]) => id === scenario.architecture?.handoffModel) ?? [];
   if (preset) return toRecordedCurve(preset.cheap.name, preset.sizes, preset.cheap.vote);
   if (!relay) return null;
+  // The first agent of a relay writes, and each later one rewrites.
   const sizes = RECORDED_REWRITES.map((rewrites) => rewrites + 1);
   return toRecordedCurve(relay.name, sizes, relay.intact);
 }

@@ -1,4 +1,7 @@
-/** The actions that modules declare for single agents, and the `act` command that carries them. */
+/**
+ * The actions that modules declare for single agents, and the `act` command that carries them. Of the declared
+ * actions, some are applicable in a scenario, and of those, some are available to one agent at one moment.
+ */
 import {
   type ActionInfo,
   type ActionOffer,
@@ -51,6 +54,7 @@ function applicableActions(world: WorldContext): BoundAction[] {
 }
 
 function isAvailable(world: WorldContext, { layer, action }: BoundAction, agent: number): boolean {
+  // An action that `sets` a parameter restarts the run, so it also works on a crashed agent.
   if (!world.alive[agent] && action.sets === undefined) return false;
   if (action.needsTimer !== undefined && !layer.isPending(agent, action.needsTimer)) return false;
   return action.isAvailable?.(layer.state, layer.host, layer.values, agent) !== false;
@@ -102,6 +106,7 @@ export function readTags(world: WorldContext, applied: readonly Command[]): Agen
 export function validateAction(world: WorldContext, { action: id, value }: Command): string | null {
   const actions = declaredActions(world)
     .map(({ action }) => action)
+    // The others restart the run or send `inject`, and never come as an `act` command.
     .filter(({ apply }) => apply);
   const action = actions.find((candidate) => candidate.id === id);
   if (!action) {

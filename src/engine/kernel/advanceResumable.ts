@@ -12,7 +12,8 @@ const MANY_AGENTS = 10_000;
 /**
  * `world.advance` as a generator, with identical results, so that a worker stays responsive during a run. It
  * yields wherever a module's hook yields, and between events when `isLate` says that the time slice is used up.
- * Returns false if `maxWork` was used up first. Work is counted in `world.handled`.
+ * Returns false if `maxWork` was used up first. Work is counted in `world.handled`. `stop` ends the run early, and
+ * `check` says how often it must be tested.
  */
 export function* advanceResumable(
   world: World,
@@ -77,6 +78,7 @@ class TimeSlicer {
     const { world } = this;
     this.restOfHook = null;
     this.isYieldDue = false;
+    // The world passes a hook that has yielded to `onPause`, which normally runs it to its end.
     world.onPause = this.keepRestOfHook;
     limitSending(world);
     const result = world.advance(until, workLimit - world.handled, this.shouldEndSlice, this.check);

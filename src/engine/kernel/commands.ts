@@ -30,6 +30,7 @@ export function applyCommand(world: WorldContext, command: Command): void {
       world.links.setIsolated(agent, true);
       return mark(`Agent ${agent} was isolated.`, agent);
     case 'slow':
+      // It names either an agent or a link.
       if (from < 0) {
         slowAgent(world, agent, Number(value));
         return mark(`Agent ${agent} was slowed ${Number(value)}×.`, agent);
@@ -44,6 +45,7 @@ export function applyCommand(world: WorldContext, command: Command): void {
     case 'freeze':
     case 'exploit':
     case 'forget':
+      // `freeze` and `exploit` are switches, which a value of false turns off.
       return mark(commandLearners(world, command.do, agent, value !== false), agent);
     case 'place':
       return place(world, command);
@@ -115,7 +117,7 @@ function learnerEffect(command: LearnerCommand, on: boolean): string {
   return on ? 'exploration off' : 'exploration on';
 }
 
-/** Applies a valid `place` command. */
+/** Paints one cell of the environment's grid, or several, with the kind in `value`, such as "wall". */
 function place(world: WorldContext, { cell = 0, cells = [cell], value }: Command): void {
   const layer = world.layer('environment');
   for (const index of cells)

@@ -23,7 +23,9 @@ export interface ScenarioModule {
   family: Family;
   /** "protocol", "faults.0". */
   path: string;
+  /** The scenario's entry: the module's id, and the parameter values that it sets. */
   choice: Choice;
+  /** The catalog's entry, with every parameter and its default. */
   description: PartDescription;
 }
 
@@ -78,6 +80,7 @@ export const sortedModules = ({ parts }: FamilyDescription): PartDescription[] =
 
 export function modulesOf(catalog: Catalog, scenario: Scenario): ScenarioModule[] {
   return catalog.flatMap((section) =>
+    // A family holds one choice, a list of them or none.
     [scenario[section.family] ?? []].flat().flatMap((choice, index) => {
       const { family } = section;
       const description = findDescription(section, choice);
@@ -93,6 +96,7 @@ export function parametersOf({ path, choice, description: { params } }: Scenario
   function applies([key, param]: [string, Param]): boolean {
     // A superseded parameter is shown only in a scenario that still uses it.
     if (param.superseded && valueOf(key) === param.default) return false;
+    // `when` makes a parameter apply only while another one has one of some values.
     const { when } = param;
     if (!when || !(when.key in params)) return true;
     return when.is.some((value) => value === valueOf(when.key));

@@ -104,6 +104,7 @@ export function setField(
   const table = readTable(scene, field).map((row, i) =>
     i === field.row ? row.with(field.column, entry) : row,
   );
+  // `scene.settings` are the parameter values that give the matrix on screen. Any that differ from the run's are set.
   const settings: Record<string, Value> = { ...scene.settings, [field.path]: table };
   return Object.entries(settings)
     .filter(([path, value]) => !isSameValue(findParameter(catalog, scenario, path)?.value, value))

@@ -26,13 +26,15 @@ async function restartWith(controller: PlaygroundController, action: TryAction):
   const { document, horizon, session: replaced } = controller.state;
   const { scenario, commands } = document;
   const until = clock.time;
-  const known = background.store.getState().runs.at(0)?.seeds ?? [];
+  // The seeds of the current run that the background has simulated. They become the "before" curve.
+  const knownSeeds = background.store.getState().runs.at(0)?.seeds ?? [];
   const changed = applySettings(currentSettings(controller.state), action);
   await controller.restart(changed, { play: !prefersReducedMotion(), time: action.from });
   const { session } = controller.state;
+  // The session stays the same if the restart did not take place.
   if (session === replaced) return;
   if (action.pauseAt) keyEvents.pauseAtNext(action.pauseAt);
-  const seeds = known.length > 1 ? known : [await computeSeries(document, horizon)];
+  const seeds = knownSeeds.length > 1 ? knownSeeds : [await computeSeries(document, horizon)];
   if (controller.state.session === session)
     store.setState({ previousRun: { scenario, commands, seeds, until } });
 }
@@ -47,6 +49,7 @@ async function crashAgents(
   if (!data) return;
   const agentOfLatest = (wanted: string): number | undefined =>
     data.recording.notes.findLast(({ kind, time }) => kind === wanted && time <= clock.time)?.agent;
+  // `crash` is a list of agents, or names a kind of event, such as an election, whose latest agent is crashed.
   const agents = 'latest' in crash ? [agentOfLatest(crash.latest)] : crash;
   const running = agents.filter((agent) => agent !== undefined && data.aliveAt(clock.time)[agent]);
   if (running.length === 0)
@@ -62,6 +65,7 @@ function needsOriginalNetwork(
   { set = {}, crash }: TryAction,
 ): boolean {
   const original = examples.find(({ id }) => id === example)?.document.scenario;
+  // "given" is a graph listed link by link, which is what editing the network produces.
   if (!original || scenario.topology.id !== 'given' || isSameValue(scenario.topology, original.topology))
     return false;
   return (

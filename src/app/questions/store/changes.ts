@@ -80,6 +80,7 @@ export function describeChanges(
 ): { path: string; label: string }[] {
   return Object.keys(changes).flatMap((path) => {
     if (lastKey(path) === 'id') return { path, label: describeModule(catalog, changes, path) };
+    // Only faults and mitigations have paths of three parts, such as "faults.0.atSeconds".
     const isOfAddedModule = path.split('.').length === 3 && siblingPath(path, 'id') in changes;
     return isOfAddedModule ? [] : { path, label: describeParameter(catalog, question, changes, path) };
   });

@@ -20,6 +20,7 @@ const STORAGE_KEY = 'guesses';
 export interface Guess {
   /** Index into the axis values. */
   at: number;
+  /** The metric's value, for a value guess. */
   value: number;
   /** The design id, for a design guess. */
   side?: string;
@@ -71,6 +72,7 @@ function gradeDesign(guessedId: string, { kind, best }: Verdict): string {
 /** Whether the guess was right. The headline has the figures, except for a guessed value. */
 export function guessFeedback(question: Question, guess: Guess, comparison: Comparison): string {
   const { axis, metric } = question;
+  // `guess.at` is an index into the axis values, and `at` the value itself, such as 6 agents.
   const { at, verdict } = comparison.columns[guess.at];
   const opening = `You guessed ${describeGuess(question, guess)}`;
   const withGrade = (grade: string | undefined): string => (grade ? `${opening}: ${grade}.` : `${opening}.`);

@@ -62,6 +62,7 @@ export class QuestionModel {
   reveal(guess: Guess | null, comparison: Comparison): void {
     const { question } = this.state;
     if (guess) storeGuess(question, guess);
+    // `side` is the design that the reader guessed would win.
     const design = guess?.side ?? promptedDesign(question);
     const focus = questionHeadline(question, comparison, design)?.focus;
     this.select({ at: focus?.at ?? question.guess.at, design: focus?.design.id ?? design });

@@ -21,6 +21,7 @@ const FETCH_TIMEOUT_MS = 5000;
 
 /** Null if there are no precomputed answers, in which case everything is computed in the page. */
 async function loadAnswers(question: Question): Promise<ShippedAnswers | null> {
+  // Only the advisor's question has a `task`. It is built from the user's inputs, so nothing is precomputed.
   if (question.task !== undefined) return null;
   try {
     const response = await fetch(`./answers/${question.id}.json`, {
@@ -62,6 +63,7 @@ async function usableChanges(
     return {};
   }
   let changes: Patch = loaded;
+  // Each pass drops the change behind the first problem, until the rest are valid.
   while (Object.keys(changes).length > 0) {
     const [problem] = await findProblems(question, { ...setting, changes });
     if (!problem) break;
@@ -104,6 +106,7 @@ export async function openLink(link: string): Promise<QuestionModel> {
   return new QuestionModel({
     ...state,
     setting: { ...state.setting, changes },
+    // A bare question id starts with the guess, and any other link shows the answer.
     isRevealed: hasQuery,
     guess: hasQuery ? storedGuess(plain) : null,
     answers,

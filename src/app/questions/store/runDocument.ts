@@ -48,7 +48,10 @@ export function findChart({ metrics, channels }: Recording, name: string): strin
   return channel && agentChartId(channel);
 }
 
-/** Without `patch`, the runs are those that were measured, so their charts converge on the question's numbers. */
+/**
+ * Without `patch`, the runs are those that were measured, so their charts converge on the question's numbers. A
+ * question's `run` says how its runs are played, and `run.patch` shortens them for that, as to three commands of ten.
+ */
 export async function playgroundDocument(
   state: PageState,
   designs = orderedDesigns(state),
@@ -61,6 +64,7 @@ export async function playgroundDocument(
     designs.map(async (design) => {
       const extra = { ...patch, seed: seedOf(state) };
       const { scenario } = await resolveSetting(question, { ...setting, design: design.id }, extra);
+      // Designs may measure the same thing under different metric ids, and still share one chart.
       const chartAliases = { [metricOf(question, designs[0])]: metricOf(question, design) };
       return { scenario, commands: [], label: design.label, linked: true, chartAliases };
     }),
@@ -89,6 +93,7 @@ async function findDuration(
   pace: number,
 ): Promise<number | undefined> {
   const { id, limit } = scenario.environment;
+  // `limit` is the number of tasks. Only a single task is played to a known end.
   if (id === 'tasks' && limit !== 1) return undefined;
   const scenarios = [scenario, ...pinned.map((run) => run.scenario)];
   const durations = await Promise.all(

@@ -12,8 +12,8 @@ import { findChart, orderedDesigns, runDocument } from './runDocument.ts';
 export type RunScope = 'all' | 'selected';
 
 /**
- * 0 (since the start) at first, because the answer compares whole runs. After the reader changes or charts
- * something else, undefined: the usual trailing window shows that better.
+ * The seconds over which charts average. At first 0, which means since the start, because the answer compares whole
+ * runs. Once the reader changes or charts something else, undefined: the usual trailing window shows that better.
  */
 function defaultWindow({ question, setting, commands, metric }: PageState): number | undefined {
   const isUnchanged = commands.length === 0 && !hasChanges(setting);
@@ -28,6 +28,7 @@ function defaultWindow({ question, setting, commands, metric }: PageState): numb
 export class RunSync {
   private readonly model: QuestionModel;
   private request = new AbortController();
+  /** While runs open, the Playground's changes are not the reader's, and are not copied back. */
   private isOpening = false;
   /** What the Playground was last opened with, and the view settings that the question chose for it. */
   private opened: { scenarioKey: string; designsKey: string; defaults: ViewSettings } | null = null;
@@ -62,9 +63,10 @@ export class RunSync {
     const [chart] = document.view.charts ?? [];
     if (chart !== before.document.view.charts?.[0]) model.update({ metric: chart });
     if (isSameValue(document.commands, before.document.commands)) return;
-    const isDefault = document.view.window === defaultWindow(model.state);
+    // An action can change the default window. The charts follow it, unless the reader has chosen a window.
+    const hadDefaultWindow = document.view.window === defaultWindow(model.state);
     model.update({ commands: document.commands });
-    if (!isDefault || !this.opened) return;
+    if (!hadDefaultWindow || !this.opened) return;
     this.opened.defaults.window = defaultWindow(model.state);
     model.playground.setView({ window: this.opened.defaults.window });
   }

@@ -71,14 +71,17 @@ function OtherKindButton({ file }: { file: File }): ReactNode {
 function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNode {
   const [columns, setColumns] = useState<AttemptColumns>({});
   const [options, setOptions] = useState<AnalysisOptions>({});
-  const [chosen, setChosen] = useState('');
+  const [chosenModel, setChosenModel] = useState('');
   const { value, error, isCurrent } = useAsync(JSON.stringify([columns, options]), () =>
     callTraceWorker((remote) => remote.reportAttempts(source, columns, options)),
   );
   const { doubts = [], report } = value ?? {};
+  // `error` is a failure of the worker, and `value.error` a table that it could not analyse.
   const problem = error ?? value?.error;
   const models = report?.models ?? [];
-  const shown = models.find(({ model }) => model === chosen) ?? models.at(0);
+  const shown = models.find(({ model }) => model === chosenModel) ?? models.at(0);
+  // The source is either files or attempts that were already read from traces.
+  const onlyFile = !('attempts' in source) && source.length === 1 ? source[0] : undefined;
   const verdict = report && describeEqualCost(report);
   const notes = [
     ...doubts.map((doubt) => (value?.preview ? describeDoubt(doubt) : doubt.reason)),
@@ -93,7 +96,7 @@ function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNo
           label="Model"
           value={shown.model}
           options={models.map(({ model }) => ({ value: model, label: model }))}
-          onChange={setChosen}
+          onChange={setChosenModel}
         />
       )}
       {!value && !problem && <output className="muted">Computing…</output>}
@@ -116,7 +119,7 @@ function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNo
           onChange={setColumns}
         />
       )}
-      {!('attempts' in source) && source.length === 1 && <OtherKindButton file={source[0]} />}
+      {onlyFile && <OtherKindButton file={onlyFile} />}
       {shown && (
         <ModelResults
           report={shown}

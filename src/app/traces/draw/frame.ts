@@ -116,6 +116,7 @@ export function barByKey(replay: Replay, current: number, key: string): number |
 
 /** The lines of a bar's tooltip. A trace without timestamps counts steps. */
 export function describeBar({ bars, folds, recording, totals }: Replay, bar: number): string[] {
+  // Bars are in playback time, in which the folds are shortened.
   const start = toTraceTime(folds, bars.from[bar]);
   const end = toTraceTime(folds, bars.to[bar]);
   return [

@@ -35,7 +35,8 @@ function SuccessChart({ report, groups, toolbarTarget }: RunChartProps): ReactNo
   if (!scoreKey)
     return <p className="traces-empty">These traces record no scores. Add a CSV of trace id and score.</p>;
   if (!measure) return <p className="traces-empty">These traces record no cost, tokens or time.</p>;
-  const scale = (value?: number | null): number[] => [(scoreIsShare ? 100 : 1) * (value ?? Number.NaN)];
+  // One point's y values: a share becomes a percentage, and a missing score NaN, which is not drawn.
+  const toColumn = (value?: number | null): number[] => [(scoreIsShare ? 100 : 1) * (value ?? Number.NaN)];
   const means = groups.map((group) => group[measure]?.mean ?? 0);
   return (
     <Chart
@@ -54,9 +55,9 @@ function SuccessChart({ report, groups, toolbarTarget }: RunChartProps): ReactNo
         label: name,
         mark: 'points',
         x: [means[index]],
-        y: scale(score?.mean),
-        low: scale(score?.low),
-        high: scale(score?.high),
+        y: toColumn(score?.mean),
+        low: toColumn(score?.low),
+        high: toColumn(score?.high),
         pointLabels: [name],
       }))}
     />
@@ -94,6 +95,7 @@ function RunScatter({ source, report, groups, toolbarTarget }: RunChartProps): R
 /** Success against cost for each group, or every run as a point that opens its trace. */
 export function RunCharts({ source, report, groups }: RunChartProps): ReactNode {
   const [toolbarTarget, setToolbarTarget] = useState<HTMLElement | null>(null);
+  // Null until the user picks a tab. Until then, scores are shown if there are several groups with scores.
   const [choseRuns, setChoseRuns] = useState<boolean | null>(null);
   const showsRuns = choseRuns ?? !(report.grouping.scoreKey && groups.length > 1);
   const scoreView = report.grouping.scoreDirection === 'lower' ? 'score' : 'success';

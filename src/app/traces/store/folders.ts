@@ -49,6 +49,7 @@ async function replaceSource(source: TraceSource, files: readonly File[]): Promi
   const { scores, scoreKey, scoreDirection } = groupingStore.getState().choices.get(source.connection) ?? {};
   await openFiles(files);
   const [opened] = library.getState().sources;
+  // The newest import comes first. If it is not this one, reading failed or was cancelled.
   if (opened.files !== files) return;
   closeSource(source);
   chooseGrouping(opened, { scores, scoreKey, scoreDirection });

@@ -22,6 +22,7 @@ const isSameList = (a: readonly ShownTrace[], b: readonly ShownTrace[]): boolean
 /** Reloads the shown live traces that have grown, or switches to the newest while following. */
 async function refresh(source: TraceSource): Promise<void> {
   const { shown, following } = library.getState();
+  // A trace has nothing to show until the spans of an agent have arrived.
   const newest = following ? source.rows.findLast(({ agents }) => agents > 0) : undefined;
   const next =
     newest && newest.id !== shown[0]?.id

@@ -102,6 +102,7 @@ export function WhatIfControls(whatIf: WhatIf): ReactNode {
 /** Ranks the agents and tools by the time that doubling their speed would save. A click replays that change. */
 export function Savings({ options: { savings }, selected, changes, update }: WhatIf): ReactNode {
   const shown = savings.slice(0, SHOWN_SAVINGS);
+  // A saving is a range from `seconds` to `atMost`, depending on which earlier calls each step waited for.
   const largest = Math.max(...shown.map(({ atMost }) => atMost)) || 1;
   return (
     <section className="what-if-savings" aria-label="What would save most">

@@ -9,6 +9,7 @@ export const NO_CHANGES: Changes = { speeds: new Map(), concurrency: 0, parallel
 
 interface WhatIfState {
   trace: ShownTrace;
+  /** The trace's targets (its agents and tools), and their ranking by what doubling each one's speed saves. */
   options: WhatIfOptions;
   /** The agent or tool that the controls change. */
   selected: number;
@@ -38,6 +39,7 @@ export function withRanked(changes: Changes, target: number): Pick<WhatIfState, 
   const isOneDoubling =
     concurrency === 0 && parallel.length === 0 && speeds.size === 1 && [...speeds.values()][0] === 2;
   if (isOneDoubling) return twiceAsFast(target);
+  // A speed that the user has already set for the target comes later in the list, and so stays.
   return { selected: target, changes: { ...changes, speeds: new Map([[target, 2], ...speeds]) } };
 }
 

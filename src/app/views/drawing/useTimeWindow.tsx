@@ -99,6 +99,7 @@ export function useTimeWindow(
     fit: () => update(() => ({ span: Infinity })),
   };
 
+  // `end` is set once the user has panned away from the playhead, and a `span` of Infinity shows the whole run.
   const { end, span } = state.window;
   const isFitted = span === Infinity;
   const offersFollow = end !== undefined || (isFitted && !isTrace);

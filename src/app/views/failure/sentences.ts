@@ -30,6 +30,7 @@ function listSteps(causes: readonly Pick<Cause, 'step'>[]): string {
   return `${steps.length > 1 ? 'steps' : 'step'} ${joinList(steps.map(String))}`;
 }
 
+/** Says who built on the wrong result. A cause's `source` is the agent that it came from, or -1. */
 function describePassing(names: Names, causes: readonly Cause[]): string {
   const byAgent = groups(causes, ({ agent }) => agent);
   if (byAgent.length >= MAX_LISTED) return `${listAgents(names, causes)} built ${listSteps(causes)} on it.`;
@@ -43,6 +44,7 @@ function describePassing(names: Names, causes: readonly Cause[]): string {
   return sentences.join(' ');
 }
 
+/** Whether a review rejected the same step earlier. A cause's `from` is the time at which it began. */
 const followsRejection = ({ step, from }: Cause, chain: readonly Cause[]): boolean =>
   chain.some((cause) => cause.kind === 'reviewRejected' && cause.step === step && cause.from < from);
 

@@ -64,6 +64,7 @@ export function RuleList(props: RuleListProps): ReactNode {
   );
   if (!activity || groups.length === 0) return null;
   const current = latestRules(activity, agent);
+  // Without a selected agent, the one that followed the highlighted rule. `latest` is indexed by rule.
   const actor = agent >= 0 ? agent : (activity.latest[current[0]]?.agent ?? -1);
 
   async function run({ when, index }: AlgorithmRule & { index: number }): Promise<void> {
@@ -77,6 +78,7 @@ export function RuleList(props: RuleListProps): ReactNode {
     setOutcome({ text, time: clock.time, found });
   }
 
+  // The result of a search is shown only until the clock moves on.
   const shownOutcome = outcome?.time === clock.time ? outcome : null;
   return (
     <div className="rules" aria-busy={isSearching} data-brief={props.isBrief}>

@@ -16,7 +16,9 @@ export const linkFactor = (data: RunData, time: number, from: number, to: number
   data.linksAt(time).links.find((link) => link.from === from && link.to === to)?.factor ?? 1;
 
 function agentCommands(data: RunData, time: number, agent: number): CommandOffer[] {
+  // The factor on the latency of the agent's links: 0 if it is isolated, and above 1 if it is slowed.
   const factor = data.linksAt(time).agents.find((entry) => entry.agent === agent)?.factor ?? 1;
+  // A command without an agent applies to all, and one whose value is false unfreezes.
   const freeze = data.commands.findLast(
     (command) => command.do === 'freeze' && command.time <= time && (command.agent ?? agent) === agent,
   );

@@ -68,6 +68,7 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
   const [hover, setHover] = useState<{ target: Selection; at: Point } | null>(null);
   const [announcement, announce] = useState('');
   const { pickers, ...encoding } = useNetworkSettings(props);
+  // What the view remembers about `data` between frames, such as its recent traffic.
   const run = useMemo(() => new NetworkRunState(data), [data]);
   const failure = useFailure(data);
   const inputs: NetworkInputs = {
@@ -129,6 +130,7 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
 
   const onKey = (key: string): boolean => {
     const next = selectByKey(getFrame.current(), selection, key);
+    // Null clears the selection. Undefined means that the key selects nothing, so it may be one that zooms.
     if (next === undefined) return zoomByKey(zoom, key);
     select(next);
     announce(next ? describeSelection(inputs, next).join('. ') : 'Nothing selected');

@@ -38,6 +38,7 @@ export function SweepMap(props: SweepMapProps): ReactNode {
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const svg = useRef<SVGSVGElement>(null);
+  // The id of the design whose values are shown, or '' for the best design. A sole design is always shown.
   const [shown, setShown] = useState(props.initialDesign ?? '');
   const design = designs.find(({ id }) => id === shown || designs.length === 1);
   const comparisons = rows.map((row) => row.comparison);

@@ -62,6 +62,7 @@ export const resultStyle = (result: number): TileStyle => RESULT_STYLES[result] 
 
 export function tileLegendItem({ label, colour, pale, glyph }: TileStyle, palette: Palette): LegendItem {
   const full = resolveColour(palette, colour);
+  // The colour of the text or glyph on the tile.
   const secondColour = pale || colour === 'muted' ? palette.ink : palette.paper;
   return { label, mark: 'box', colour: pale ? mix(palette.paper, full, 0.38) : full, secondColour, glyph };
 }

@@ -14,6 +14,7 @@ const MIN_NAME_HEIGHT = 13;
 /** One horizontal lane per agent over a time axis. */
 export interface Lanes extends TimeRange, Ticks {
   title: string;
+  /** The whole area, and the part of it that the names and the time axis leave. */
   rect: Rect;
   plot: Rect;
   laneHeight: number;
@@ -63,6 +64,7 @@ export function drawLanes(
   if (time >= lanes.from && time <= lanes.to) rule(time, palette.ink, 0.45);
   drawXAxis(surface, palette, plot, lanes, lanes.title);
   const names = Array.from(lanes.rows.keys(), (agent) => data.agentName(agent));
+  // If the lanes are lower than a name, only one in this many is named.
   const stride = Math.ceil(MIN_NAME_HEIGHT / lanes.laneHeight);
   [...lanes.rows].forEach(([agent, y], lane) => {
     const style = { fill: palette.ink, bold: agent === selected };
@@ -80,6 +82,7 @@ export function barOf(lanes: Lanes, { agent, from, to }: Interval, height: numbe
 
 /** When the shown agents were crashed, up to `until`. */
 export function outages(data: RunData, lanes: Lanes, until: number): Interval[] {
+  // A row says that an agent crashed (`up` is 0) or restarted.
   const { agent, up, at, count } = data.recording.alive;
   const intervals: Interval[] = [];
   const open = new Map<number, Interval>();

@@ -35,7 +35,8 @@ export function stateBands(
   const { channels, states } = data.recording;
   const categories = channels[channel]?.categories;
   if (!categories) return [];
-  // Where waiting is grey, the resting state is pale grey.
+  // The resting state is known by its colour, grey, or pale grey in a channel that uses grey for waiting. The state
+  // Byzantine counts as resting, and so gets no band.
   const resting = channels[channel].colours?.includes('paleGrey') ? 'grid' : 'muted';
   const colours = categories.map((name, index) =>
     isByzantine(name) ? resting : categoryColour(channels[channel], index),
@@ -56,6 +57,7 @@ export function stateBands(
     const label = namesEpoch ? `${name}, ${channels[epochChannel].id} ${state.epoch}` : name;
     bands.push({ agent, from: state.since, to, category, name, label, colour: colours[category] });
   };
+  // Each row of `states` is a change of one agent's value in one channel, in time order.
   for (let row = 0; row < states.count && states.at[row] <= range.to; row++) {
     if (states.channel[row] !== channel && states.channel[row] !== epochChannel) continue;
     const state = current.get(states.agent[row]);

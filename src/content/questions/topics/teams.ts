@@ -1,3 +1,7 @@
+/**
+ * Questions about LLM teams. In their scenarios, `budget` is in thousands of tokens, a turn takes one second, and a
+ * `deadlineSeconds` of 0 means no deadline. Links use the ids, which is why some differ from their labels.
+ */
 import { numberOptions, percentMetric, percentOptions, sizeAxis, yesIfBetter } from '../common.ts';
 import {
   correctSteps,
@@ -54,6 +58,7 @@ const redundancy: Question = {
       patch: { 'architecture.id': 'centralized' },
     },
   ],
+  // The budget of the largest team, 9 agents, and 8 passes with a vote.
   baselines: singleAgents({ 'architecture.budget': 9 * 19 }, 8),
   headline: 'baseline',
   parameters: [
@@ -273,6 +278,7 @@ const turned: Question = {
     protocol: { id: 'flooding' },
     environment: { id: 'tasks', arrivals: 'one', limit: 20, steps: 10 },
     architecture: { id: 'independent', turnSeconds: 1 },
+    // Agent 2 starts compromised, and `turning` is the chance that one of its messages compromises the reader.
     faults: [{ id: 'byzantine', behaviour: 'lying', who: 'named', named: '2', turning: 0.1 }],
   },
   axis: sizeAxis('Agents', [3, 5, 7, 9]),

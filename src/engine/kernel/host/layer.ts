@@ -90,6 +90,7 @@ export class Layer {
   }
 
   private scheduleRound(round: number, time: number): void {
+    // A round has no receiver or sender, and its number is the event's value.
     this.core.queue.push(ROUND, time, metaOf(this.index, 0, undefined), 0, 0, round, false);
   }
 
@@ -114,6 +115,7 @@ export class Layer {
   arm(agent: number, timer: number, delaySeconds: number, value: number): void {
     const { core } = this;
     if (!(delaySeconds >= 0)) this.rejectDelay(timer, delaySeconds);
+    // An agent's skew scales its timers. No skew is allocated while all clocks are exact.
     const delay =
       agent >= 0 && core.allocatedSkew !== null ? delaySeconds * core.allocatedSkew[agent] : delaySeconds;
     timerEvent.meta = TIMER | metaOf(this.index, timer, undefined);
@@ -132,6 +134,7 @@ export class Layer {
     throw new RangeError(`${id}: timer "${timers?.[timer]}" set to ${delaySeconds} s; expected 0 or more`);
   }
 
+  /** `armed` has a row of `timerCount` entries for the module itself, which is agent -1, and then one per agent. */
   private armedIndex(agent: number, timer: number): number {
     return (agent + 1) * this.timerCount + timer;
   }

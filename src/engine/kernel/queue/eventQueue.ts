@@ -4,8 +4,8 @@ import { Message } from '../transport/message.ts';
 import type { SavedRecords } from './eventRecords.ts';
 
 /**
- * Indexed by the event types of events.ts. Simultaneous events run in this order: messages (including lost ones
- * and batches), timers, rounds, samples, commands.
+ * By event type: MESSAGE, LOST, TIMER, ROUND, COMMAND, SAMPLE and BATCH. The lowest runs first, so simultaneous
+ * events run in this order: messages (including lost ones and batches), timers, rounds, samples, commands.
  */
 const PRIORITY = [1, 1, 2, 3, 5, 4, 1];
 
@@ -57,6 +57,7 @@ export class EventQueue extends Ladder {
     const { time } = event;
     if (!(time < Infinity)) throwInvalidTime(time);
     event.order = PRIORITY[event.meta & TYPE_MASK] * PRIORITY_UNIT + this.sequence++;
+    // A content is the part of an event that many share, and is stored once: see eventContents.ts.
     const content = this.intern(event.highOrder, event.meta, event.value, event.bytes, event.payload);
     const needsSorting = !isInTimeOrder || (this.fifoHead >= 0 && time < this.fifoLastTime);
     if (needsSorting) return this.addToLadder(event, content);

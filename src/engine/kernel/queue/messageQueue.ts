@@ -23,7 +23,8 @@ export interface SavedMessageQueue extends SavedQueue {
 /**
  * The simulation's event queue. It adds batches to `EventQueue`: in a round, thousands of similar messages may be
  * sent and arrive together, and a batch holds them in one slot (one event record) instead of one each. A message's
- * serial number is its sequence number in the queue.
+ * serial number is its sequence number in the queue, and `sequence` is the next one. `meta` packs an event's type
+ * (MESSAGE, LOST, BATCH and so on), its module, its kind and the PAYLOAD flag.
  */
 export class MessageQueue extends EventQueue {
   readonly batches = new BatchPool();
@@ -37,7 +38,7 @@ export class MessageQueue extends EventQueue {
   /**
    * Queues a message that has the network's constant latency. Such messages need no sorting. Consecutive ones
    * with the same times and `meta` form a series, and a long series goes on in a batch. `isIdeal` means a
-   * fault-free network.
+   * fault-free network, whose batches may be delivered with fewer tests of the run's stop condition.
    */
   pushConstant(message: Message, isIdeal: boolean): void {
     const { series } = this;
@@ -53,6 +54,7 @@ export class MessageQueue extends EventQueue {
       return;
     }
     series.length += 1;
+    // A batch has no room for payloads.
     const deservesBatch = series.length > MAX_UNBATCHED && !(meta & PAYLOAD);
     if (deservesBatch) this.startBatch(message);
     else this.pushMessage(message, IN_TIME_ORDER);
@@ -99,6 +101,7 @@ export class MessageQueue extends EventQueue {
     into.bytes = batch.sizes === null ? batch.bytes | 0 : batch.sizes[index];
     into.sentAt = this.sentAt(slot);
     into.time = this.time(slot);
+    // An order is priority × PRIORITY_UNIT + serial number, and messages have priority 1.
     into.order = PRIORITY_UNIT + batch.serial + index;
     return into;
   }
@@ -182,6 +185,7 @@ export class MessageQueue extends EventQueue {
     const batchId = this.batches.create(message, this.sequence, isIdeal && time >= this.lastIdealArrival);
     this.openBatch = this.batches.all[batchId];
     append(this.openBatch, message);
+    // `batchId` takes the place of the receiver. The sender and the value are unused.
     this.push(BATCH, time, meta, batchId, 0, 0, IN_TIME_ORDER, sentAt);
   }
 }

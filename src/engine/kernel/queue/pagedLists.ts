@@ -64,6 +64,7 @@ export class PagedLists extends EventRecords {
     let count = 0;
     let page = first >> PAGE_SHIFT;
     while (page >= 0 && count + LAST_IN_PAGE < into.length) {
+      // The last page of a detached list has lost its extra reference, so each count is exact.
       const eventCount = this.pageReferences[page];
       for (let i = 0; i < eventCount; i++) into[count++] = (page << PAGE_SHIFT) | i;
       page = this.nextPage[page];
@@ -74,6 +75,7 @@ export class PagedLists extends EventRecords {
   /** Allocates a slot at the end of a list. */
   protected allocateSlot(list: number): number {
     const end = this.endSlot[list];
+    // The list is empty, or its last page is full.
     const needsPage = (end & LAST_IN_PAGE) === 0;
     const slot = needsPage ? this.addPage(list) : end;
     this.endSlot[list] = slot + 1;
@@ -108,6 +110,7 @@ export class PagedLists extends EventRecords {
       this.firstFreePage = this.nextPage[page];
       return page;
     }
+    // `top` has reached the end of the storage.
     if (this.top === this.pageReferences.length << PAGE_SHIFT) atOnce(this.grow());
     this.top += 1 << PAGE_SHIFT;
     return (this.top >> PAGE_SHIFT) - 1;

@@ -42,7 +42,8 @@ export function parseAdvisorLink(link: string): { state: AdvisorState; problems:
   const task = query.get('task') ?? '';
   const inputs = parseInputs(task) ?? impliedInputs;
   const { setting, problems } = parseQuestionLink(link, advisorQuestionFor(task));
-  // The link's `work` and `deadline` keys override the values in `task`.
+  // The link's `work` and `deadline` keys override the values in `task`. They are a share and a number of turns, and
+  // become a percentage and minutes.
   const parallel = roundNoise(100 * Number(setting.values.work));
   const deadline = roundNoise(inputs.minutes * Number(setting.values.deadline));
   // `at` is the number of agents.

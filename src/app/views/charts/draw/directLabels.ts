@@ -30,6 +30,7 @@ export function findEnds(layout: ChartLayout): { series: number; x: number; y: n
       const index = lastDefined(layout, one);
       const at = positionOf(layout, { series, index });
       if (!at || one.decoration) return [];
+      // A stacked bar reaches from `base` to `y`.
       const y = one.base ? (at.y + layout.y.scale(one.base[index])) / 2 : at.y;
       return [{ series, x: Math.min(at.x, plot.x + plot.width), y: clamp(y, plot.y, plot.y + plot.height) }];
     })
@@ -106,6 +107,7 @@ export function drawDirectLabels(
         segment(path, x + 6, y, right + 6, y);
         path.lineTo(left - 4, labelY);
       });
+    // These greys are too faint for text.
     const fill = colour === palette.muted || colour === palette.grid ? palette.soft : colour;
     writeWithin(surface, room, layout.series[series].label, left, labelY, { ...DIRECT_LABEL_FONT, fill });
     for (const [line, note] of notes.entries())

@@ -66,6 +66,7 @@ function layOutEndLabels(palette: Palette, layout: ChartLayout, styles: SeriesSt
   );
   return ends.map(({ series, x }, i) => {
     const { colour } = styles[series];
+    // The grey of a line is too faint for text.
     const fill = colour === palette.muted ? palette.soft : colour;
     const style = { ...DIRECT_LABEL_FONT, fill, halo: palette.paper };
     return { series, rows: layout.names[series], x: x + END_LABEL_GAP, y: firstRows[i], style };
@@ -87,7 +88,7 @@ function writeAlongLine(
   const rightAligned = { ...style, anchor: 'end' } as const;
   const fitsAt = (at: Point, isBlocked?: (area: Rect) => boolean): boolean =>
     placer.fits(text, at.x, at.y, rightAligned, isBlocked);
-  // A name just above or below another line would be mistaken for that line's name.
+  // A name just above or below another line would be mistaken for that line's name. The second test skips its own.
   const isNearLine = (area: Rect): boolean =>
     crossesLine(area) ||
     crossesLine({ ...area, y: area.y - CLEARANCE, height: area.height + 2 * CLEARANCE }, series);
@@ -99,6 +100,7 @@ function writeAlongLine(
   const places = listPlacesAlong(layout, series);
   // Under a rising line, there is room only for a name that starts at the line.
   const startingAtLine = places.map((at) => ({ ...at, x: at.x + textWidth(text, style) }));
+  // `fitsAt` rejects a place for which its second argument is true.
   const clearOfLines = [...places, ...startingAtLine].filter((at) => fitsAt(at, isNearLine));
   const best = clearOfLines.find((at) => fitsAt(at, crossesMarker)) ?? clearOfLines.at(0);
   if (best) return placer.write(text, best.x, best.y, rightAligned);

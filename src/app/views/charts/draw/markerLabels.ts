@@ -1,5 +1,5 @@
 /** Labels a chart's markers. A marker is an instant (a vertical line), or a period if it has an `end`. */
-import { cross, range } from 'd3';
+import { cross as cartesianProduct, range } from 'd3';
 import { type LabelPlacer, listShorterForms } from '../../drawing/draw/labels.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
@@ -69,7 +69,7 @@ export function drawMarkerLabels(
     const isInstant = marker.end === undefined;
     if (isInstant && (labelledInstants.size >= maxInstants || labelledInstants.has(marker.label))) continue;
     const more = marker.labels.size > 1 ? ` +${marker.labels.size - 1} more` : '';
-    const candidates = cross(listShorterForms(marker.label), listPlaces(layout, marker));
+    const candidates = cartesianProduct(listShorterForms(marker.label), listPlaces(layout, marker));
     for (const [text, { edge, side, distance }] of candidates) {
       const style = { fill: palette.soft, halo: palette.paper, anchor: side > 0 ? 'start' : 'end' } as const;
       const start = edge + side * distance;

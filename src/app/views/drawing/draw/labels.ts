@@ -78,7 +78,7 @@ export class LabelPlacer {
     this.taken.push(rect);
   }
 
-  /** Leaves the corners around the disc free. */
+  /** Reserves two crossed rectangles that about cover a disc, which leaves the corners around it free. */
   reserveDisc(x: number, y: number, radius: number): void {
     const inner = Math.SQRT1_2 * radius;
     this.reserve({ x: x - radius, y: y - inner, width: 2 * radius, height: 2 * inner });
@@ -119,6 +119,7 @@ export class LabelPlacer {
  */
 export function guardLabels(surface: Surface, { width, height }: Size): Surface {
   const written: Rect[] = [];
+  // Text inside a clip may use another origin, so it is passed on unchecked.
   let isClipped = false;
   return {
     path: (style, build) => surface.path(style, build),

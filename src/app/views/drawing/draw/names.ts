@@ -68,6 +68,7 @@ export function truncateName(name: string, names: readonly string[], width: numb
   const alike = names.filter((other) => other !== name && other.startsWith(withoutEllipsis));
   if (alike.length === 0) return plain;
   const suffix = NUMBER_SUFFIX.exec(name)?.[0] ?? '';
+  // Other names would be cut to the same text, so the shared words give way: "…north 2" for "Research team north 2".
   const stems = [...new Set([name, ...alike].map((one) => one.replace(NUMBER_SUFFIX, '')))];
   const [ownStem] = stems;
   const distinctPart = stems.length > 1 ? withoutSharedWords(stems)[0] : ownStem;

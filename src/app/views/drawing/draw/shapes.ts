@@ -94,6 +94,7 @@ export function arrow(
   head: ArrowHead = 'solid',
 ): void {
   const length = Math.hypot(x1 - x0, y1 - y0) || 1;
+  // (dx, dy) points along the arrow and is `size` long. (−dy, dx) is the same turned by a right angle.
   const dx = ((x1 - x0) / length) * size;
   const dy = ((y1 - y0) / length) * size;
   const headLength = HEAD_LENGTHS[head];
@@ -144,6 +145,7 @@ export function arcFromTop(path: PathBuilder, x: number, y: number, radius: numb
 
 /** The part of a disc below a level, from 0 (empty) to 1 (full). */
 export function discBelow(path: PathBuilder, x: number, y: number, radius: number, level: number): void {
+  // The surface lies (1 − 2 × level) radii below the centre, which gives the angle at which it meets the rim.
   const angle = Math.asin(1 - 2 * level);
   path.moveTo(x + radius * Math.cos(angle), y + radius * Math.sin(angle));
   path.arc(x, y, radius, angle, Math.PI - angle);

@@ -34,6 +34,7 @@ function setAttributes(element: Element, attributes: Attributes): void {
 /** Reuses the elements of the previous drawing in order, so a streaming chart changes only a few attributes. */
 class SvgSurface implements Surface {
   private parent: Element;
+  /** The next child of `parent` that is left from the previous drawing. */
   private cursor: Element | null;
 
   constructor(root: Element) {
@@ -41,6 +42,7 @@ class SvgSurface implements Surface {
     this.cursor = root.firstElementChild;
   }
 
+  /** Reuses the element at the cursor if it has this tag, and otherwise inserts a new one before it. */
   private next(tag: string, attributes: Attributes): Element {
     let element = this.cursor;
     if (element?.localName === tag) this.cursor = element.nextElementSibling;
@@ -117,6 +119,7 @@ class SvgSurface implements Surface {
 
   clip(rect: Rect, draw: () => void, origin: Point = rect): void {
     const { x, y, width, height } = rect;
+    // A nested <svg> clips its contents, and needs no clip path with an id.
     const viewBox = [origin.x, origin.y, width, height].join(' ');
     const viewport = this.next('svg', { x, y, width, height, viewBox });
     const { parent, cursor } = this;

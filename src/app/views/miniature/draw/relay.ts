@@ -1,4 +1,7 @@
-/** A relay of LLM agents, above a lane for each of the latest items that shows how far it got. */
+/**
+ * A relay of LLM agents, above a lane for each of the latest items that shows how far it got. Each agent
+ * rewrites the item as the one before left it, and one wrong rewrite loses it.
+ */
 import { bisectRight, range } from 'd3';
 import { OPEN, RIGHT, WORKING } from '../../../../engine/contract/work.ts';
 import type { RunData } from '../../../session/runData.ts';
@@ -30,6 +33,7 @@ function readItems(data: RunData, time: number): { finished: Item[]; current: It
   // The last agent to have finished with the current item, or -1, and when it did.
   let [holder, finishedAt] = [-1, tasks.at[latest]];
   data.forEachActivity(tasks.at[first], time, (row) => {
+    // Only finished work on a step counts. `account` is the type of an activity.
     if (activities.account[row] !== WORKING || activities.result[row] === OPEN) return;
     // Each item is one task. A piece is a task step, and `tasks.first` has each task's first step.
     const task = bisectRight(tasks.first, activities.piece[row]) - 1;

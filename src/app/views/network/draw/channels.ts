@@ -75,6 +75,7 @@ export function colourChannel(
 }
 
 function hasHubs(graph: Graph): boolean {
+  // `targets` lists every agent's neighbours, so its length per agent is the mean degree.
   const threshold = HUB_RATIO * Math.max(1, graph.targets.length / graph.n);
   for (let agent = 0; agent < graph.n; agent++) if (degree(graph, agent) > threshold) return true;
   return false;

@@ -37,6 +37,7 @@ export interface NetworkFrame {
   sizes?: Float32Array;
   alive: Uint8Array;
   byzantine: Uint8Array;
+  /** The faults of the network: cut or slowed `links`, isolated or slowed `agents`, and a partition's `groups`. */
   links: LinkState;
   /** False while the layout of a large graph is being computed. */
   showsLinks: boolean;
@@ -67,6 +68,7 @@ export function laneOffset({ data, traffic, projection }: NetworkFrame): number 
 
 /** One link in this many is drawn. */
 export function linkSampling({ data, projection }: NetworkFrame): number {
+  // An estimate: all links, each of which `targets` lists twice, times the share of the agents that are in view.
   const inView = (data.graph.targets.length / 2) * (projection.onScreenCount / data.n);
   return Math.ceil(inView / (usesRaster(projection) ? MAX_RASTER_EDGES : MAX_VECTOR_EDGES)) || 1;
 }

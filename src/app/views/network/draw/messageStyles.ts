@@ -38,6 +38,7 @@ const HEADS: Record<Hue, ArrowHead> = {
   paleGrey: 'dot',
   paleWrong: 'kite',
 };
+/** By a kind's `glyph`, which is its role in the protocol. */
 const ROLE_HUES: Record<MessageKind['glyph'], Hue> = {
   payload: 'pink',
   request: 'purple',
@@ -73,6 +74,7 @@ function findRequests(kinds: readonly MessageKind[]): (MessageKind | undefined)[
   return kinds.map(({ glyph, colour, replyTo }, index) => {
     if (replyTo) return kinds.find(({ id }) => id === replyTo);
     const previous = kinds[index - 1];
+    // A reply with a colour of its own keeps it, and a reply never answers another reply.
     const isReply = glyph === 'reply' && !colour && previous?.glyph !== 'reply' && !previous?.replyTo;
     return isReply ? previous : undefined;
   });
@@ -145,6 +147,7 @@ class MessageStyles {
     this.isUsed = new Uint8Array(this.styles.length);
   }
 
+  /** The styles of the first recorded messages and of all that have been drawn. `of` marks a style as used. */
   get used(): MessageStyle[] {
     const { count } = this.data.recording.messages;
     for (let row = 0; row < Math.min(count, MAX_SCANNED_ROWS); row++) this.of(row);
@@ -154,6 +157,7 @@ class MessageStyles {
   of(row: number): MessageStyle {
     const { kind, wrong } = this.data.recording.messages;
     const last = this.styles.length - 1;
+    // The style of kind k is at k + 1. An unknown kind gets the first.
     const ownIndex = kind[row] + 1 < last ? kind[row] + 1 : 0;
     const index = wrong[row] ? last : ownIndex;
     this.isUsed[index] = 1;

@@ -48,6 +48,7 @@ function edgeAt(frame: NetworkFrame, point: Point): Selection | null {
     }
   };
   forEachLink(frame, consider);
+  // Traffic, and links that were cut or slowed, are drawn even where the topology lists no link.
   for (const { from, to } of [...frame.traffic, ...frame.links.links]) consider(from, to);
   return nearest;
 }
@@ -59,6 +60,7 @@ export function pick(frame: NetworkFrame, point: Point): Selection | null {
     return agent < 0 ? null : { kind: 'agent', agent };
   };
   if (usesRaster(frame.projection)) return agentWithin(TOLERANCE);
+  // A direct hit on an agent beats a message, but a near miss does not.
   return agentWithin(2) ?? messageAt(frame, point) ?? agentWithin(TOLERANCE) ?? edgeAt(frame, point);
 }
 

@@ -18,6 +18,7 @@ export interface WeightedEdge {
   inferred?: boolean;
 }
 
+/** Splits a, b, a, b, … into pairs. */
 export const listPairs = (agents: Int32Array): [number, number][] =>
   Array.from({ length: agents.length / 2 }, (_, i) => [agents[2 * i], agents[2 * i + 1]]);
 
@@ -57,9 +58,11 @@ export function recentLosses(data: RunData, time: number, window: number): Weigh
   const { from, to, lost, sentAt, endedAt } = data.recording.messages;
   const { graph, n } = data;
   const alive = data.aliveAt(time);
+  // A note of the kind "fact" marks the creation of an update.
   const update = data.recording.notes.findLast((note) => note.kind === 'fact' && note.time <= time);
   const counts = new Map<number, number>();
   data.forEachMessage(time - window, time, (row) => {
+    // A loss counts once the message has been drawn as far as the place where it is dropped.
     const isLost = lost[row] && time >= sentAt[row] + DROP_PROGRESS * (endedAt[row] - sentAt[row]);
     if (update && sentAt[row] < update.time) return;
     if (!isLost || !alive[to[row]] || !adjacent(graph, from[row], to[row])) return;

@@ -26,7 +26,7 @@ const STRETCH: Record<LayoutId, number> = {
   topology: 1,
 };
 
-/** Layouts that need no worker. */
+/** The positions of a layout that needs no worker, or else undefined. */
 function immediateLayout(
   id: LayoutId,
   graph: Graph,
@@ -102,6 +102,7 @@ export class LayoutState {
     if (!transition || progress >= 1) return target;
     const { from } = transition;
     const t = easeCubicOut(progress);
+    // Asks for another frame, which keeps the transition going.
     this.onChange();
     // The aspect is a ratio, so it is interpolated geometrically. The stretch can be infinite, so its reciprocal is used.
     return {
@@ -116,6 +117,7 @@ export class LayoutState {
   moveNode(node: number, dx: number, dy: number): void {
     this.target.positions[2 * node] += dx;
     this.target.positions[2 * node + 1] += dy;
+    // A new object, because callers cache by identity.
     this.target = { ...this.target };
     this.onChange();
   }

@@ -31,8 +31,11 @@ export interface CellScheme {
 /** The size of a lead as `formatLead` states it: a difference, or the logarithm of a ratio. */
 function leadSize({ metric }: Sweep, { first, second }: Lead): number {
   const [low = 0, high = 0] = extent([first.mean, second.mean]);
+  // A lead over runs that did not finish has no size, and counts as the largest.
   if (first.unfinished > 0 || second.unfinished > 0) return Infinity;
-  return metric.unit !== '%' && metric.margin === undefined ? Math.log(high / low) : high - low;
+  // A metric with a `margin` for ties is compared in its own unit, as a percentage is.
+  const isRatio = metric.unit !== '%' && metric.margin === undefined;
+  return isRatio ? Math.log(high / low) : high - low;
 }
 
 /** Cells name the best design and its lead. Given all `rows` of a Map, a larger lead is a deeper shade. */
@@ -49,6 +52,7 @@ export function winnerCells(sweep: Sweep, palette: Palette, rows: readonly Compa
   const strength = (lead: Lead): number => {
     if (!largest) return WINNER_TINT;
     const share = leadSize(sweep, lead) / leadSize(sweep, largest);
+    // Unlike `Math.min`, the comparison also turns NaN into 1.
     return MIN_LEAD_TINT + (share < 1 ? share : 1) * (MAX_TINT - MIN_LEAD_TINT);
   };
   const ramp: LegendItem | undefined = largest && {

@@ -39,6 +39,7 @@ export function provideSamples(study: Study, samples: readonly Sample[]): void {
 
 function estimateProgress({ vary, designs, seeds }: Study, samples: readonly Sample[]): number {
   const [path, values] = Object.entries(vary).at(0) ?? ['', [0]];
+  // A design that sets the varied parameter itself runs at one point only.
   const cells = Object.values(designs).reduce((sum, patch) => sum + (path in patch ? 1 : values.length), 0);
   return Math.min(0.99, samples.reduce((sum, { outcomes }) => sum + outcomes.length, 0) / (cells * seeds));
 }
@@ -78,6 +79,7 @@ async function measureStudy(study: Study, signal: AbortSignal, options: PoolOpti
     publish(key, { samples, provisional, progress });
   };
   const onPoint = (point: Point): void => {
+    // A one-seed result is final if no more seeds are wanted, or if its run had no value and is not repeated.
     const isFinal = study.seeds === 1 || (study.skipsUnfinished && point.missed);
     if (point.seeds === 1 && !isFinal) provisional = withSample(provisional, toSample(point));
     else samples = withSample(samples, toSample(point));

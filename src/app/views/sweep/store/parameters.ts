@@ -32,9 +32,12 @@ export function listParameters(
       if (!module) return [];
       const prefix = Array.isArray(scenario[family]) ? `${family}.${index}` : family;
       const read = (key: string): Value => choice[key] ?? module.params[key].default;
-      return Object.entries(module.params)
-        .filter(([, { when }]) => !when || when.is.some((value) => value === read(when.key)))
-        .map(([key, param]) => ({ path: `${prefix}.${key}`, group: module.label, param, value: read(key) }));
+      return (
+        Object.entries(module.params)
+          // `when` makes a parameter apply only while another one has one of some values.
+          .filter(([, { when }]) => !when || when.is.some((value) => value === read(when.key)))
+          .map(([key, param]) => ({ path: `${prefix}.${key}`, group: module.label, param, value: read(key) }))
+      );
     }),
   );
 }
@@ -46,6 +49,7 @@ export const isNumeric = (one: ScenarioParameter): one is ScenarioParameter<Numb
 export function defaultRange({ path, param, value }: ScenarioParameter<NumberParam>): SweepRange {
   const { min, max, integer, scale } = param;
   const current = Number(value);
+  // From a quarter to four times the value, unless that is not positive or the parameter is a linear share of 1.
   if (current > 0 && (max > 1 || scale === 'log')) {
     const from = Math.max(min, integer ? Math.ceil(current / 4) : current / 4);
     return { path, from, to: Math.min(max, current * 4), steps: 5, log: true };
