@@ -1,6 +1,8 @@
 /**
  * Collects the boxes, subgraphs and links of a Mermaid diagram, and replaces links to and from subgraphs with links
  * between boxes. This is the first step of importing a workflow; `flowchart.ts` is the next.
+ *
+ * In `subgraph team; a[Plan] --> b[Write]; end; team --> c`, the boxes are a, b and c, and `team` is a group.
  */
 
 import { MAX_NODES } from '../../engine/contract/workflow.ts';
@@ -26,6 +28,7 @@ export interface Link extends DiagramLink {
 
 export interface Diagram {
   boxes: Map<string, Box>;
+  /** The subgraphs that have members. */
   groups: Map<string, Box>;
   links: Link[];
   /** By id, the latest class or style that a box was given. */
@@ -57,6 +60,7 @@ export function collectDiagram(text: string, warnings: string[]): Diagram {
   const groupIds = new Set<string>();
   const links: Link[] = [];
   const styles = new Map<string, string>();
+  /** A node may be mentioned many times, and each mention overrides only what it states. */
   function mention({ id, label, shape, takes, marks }: DiagramNode): Box {
     const box = boxes.get(id) ?? { id, marks };
     box.label = label ?? box.label;
@@ -131,6 +135,7 @@ function findOutermost(diagram: Diagram, group: string, side: 'entry' | 'exit'):
   const marked = members.filter(({ marks }) => marks === side);
   if (marked.length > 0) return marked.map(({ id }) => id);
   const ids = members.map(({ id }) => id);
+  // A link from or to a box in a nested subgraph counts for the member that contains that box.
   const memberAround = (id: string): string | undefined =>
     listAncestors(diagram, id).find((one) => ids.includes(one));
   const linkedInside = new Set(
@@ -164,6 +169,7 @@ export function resolveGroupLinks(diagram: Diagram): void {
   function resolve(id: string, side: 'entry' | 'exit'): string {
     const group = diagram.groups.get(id);
     if (!group) return id;
+    // The line break keeps this id apart from those that an author can write.
     const junction = `${id}\n${side}`;
     if (junctions.has(junction)) return junction;
     const title = group.label || id;
@@ -193,6 +199,7 @@ export function bypassJunction(diagram: Diagram, { id, takes }: Box): void {
   const into = links.filter(({ target }) => target === id);
   const onward = links.filter(({ source }) => source === id);
   if (into.length === 0 || onward.some(({ target }) => target === id)) return;
+  // With one way out, the incoming links go straight to its target.
   if (onward.length === 1) {
     const [{ target, label }] = onward;
     for (const link of into) Object.assign(link, { target, label: link.label || label });
@@ -200,6 +207,7 @@ export function bypassJunction(diagram: Diagram, { id, takes }: Box): void {
     boxes.delete(id);
     return;
   }
+  // Otherwise its only predecessor takes over its outgoing links.
   const predecessor = boxes.get(into[0].source);
   if (!predecessor || into.length > 1) return;
   const isOnlySuccessor = links.filter(({ source }) => source === predecessor.id).length === 1;

@@ -1,6 +1,7 @@
 /**
  * Finds the order of work in a flowchart: where a run starts, and which links pass control, as opposed to supplying
- * data, returning a reply or making a remark.
+ * data, returning a reply or making a remark. `findFlow` is the entry point. A node's kind may be work ('call'
+ * for a model, or 'tool'), a 'store', or a 'terminal', which is an input, an output or another step without work.
  */
 
 import { greatest } from 'd3';
@@ -43,14 +44,16 @@ export interface Flow {
  */
 function isRead(link: Link, links: readonly Link[], kinds: Kinds): boolean {
   if (kinds.get(link.source) !== 'store') return false;
-  const steps = links.filter(({ source }) => kinds.get(source) !== 'store');
+  const nonStoreLinks = links.filter(({ source }) => kinds.get(source) !== 'store');
   const isReached = (along: readonly Link[]): boolean => reachableAlong(along, [START]).has(link.target);
-  if (!link.isDotted && isReached(links) && !isReached(steps)) return false;
+  const isReachedOnlyThroughStores = isReached(links) && !isReached(nonStoreLinks);
+  if (!link.isDotted && isReachedOnlyThroughStores) return false;
   const writers = links.filter(({ target }) => target === link.source).map(({ source }) => source);
-  const afterTarget = reachableAlong(steps, [link.target]);
+  const afterTarget = reachableAlong(nonStoreLinks, [link.target]);
+  // The target runs without the link if another leads to it, or if it comes before a node that fills the store.
   const runsWithout =
-    steps.some(({ target }) => target === link.target) || writers.some((one) => afterTarget.has(one));
-  const backwards = steps.map(({ source, target }) => ({ source: target, target: source }));
+    nonStoreLinks.some(({ target }) => target === link.target) || writers.some((one) => afterTarget.has(one));
+  const backwards = nonStoreLinks.map(({ source, target }) => ({ source: target, target: source }));
   const upstream = reachableAlong(backwards, [link.target]);
   // Documents are often indexed by a flow of their own, which no request runs.
   const isInSameFlow = (writer: string): boolean =>
@@ -77,6 +80,7 @@ function findSources({ nodes }: Chart, links: readonly Link[]): Map<string, Set<
   const sources = new Map<string, Set<string>>();
   for (const [name] of inputsFirst) {
     const own = later.get(name) ?? new Set();
+    // A node that it also reaches is in a cycle with it, and precedes it only if that node was already chosen.
     const isPreceded = [...later].some(
       ([other, reached]) => reached.has(name) && (!own.has(other) || sources.has(other)),
     );
@@ -109,6 +113,7 @@ function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string
     ({ name, reached }) => namesRequest(name) && kinds.get(name) === 'terminal' && reached.size > 2,
   );
   const main = greatest(requests.length > 0 ? requests : sources, ({ name, reached }) => {
+    // +1 for a label that names a request, and -1 for a node that only supplies data.
     const hints = Number(namesRequest(name)) - Number(onlySuppliesData(name));
     return reached.size + START_BONUS * hints;
   });
@@ -138,7 +143,10 @@ function isRemark(link: Link, links: readonly Link[]): boolean {
   return [...reachableAlong(links, [link.target])].every(hasSuccessor);
 }
 
-/** Whether an answer goes back to the code that took the request, in a chart that has no other end. */
+/**
+ * Whether an answer goes back to the code that took the request, in a chart that has no other end. `origins` are
+ * `START` and the input nodes, and that code is a direct successor of one of them.
+ */
 function repliesToEntry(
   { nodes, isLangGraph }: Chart,
   kinds: Kinds,
@@ -154,8 +162,10 @@ function repliesToEntry(
   const hasSuccessor = (name: string): boolean =>
     kinds.get(name) === 'store' ||
     links.some(({ source, target }) => source === name && !origins.includes(target));
+  // With arrows both ways, the link returns from a helper that the entry has called.
   const isService = links.some(({ source, target }) => source === link.target && target === link.source);
-  return onward.length === 1 && !isService && later.includes(link.source) && later.every(hasSuccessor);
+  const closesEndlessLoop = later.includes(link.source) && later.every(hasSuccessor);
+  return onward.length === 1 && !isService && closesEndlessLoop;
 }
 
 /** Sorts the chart's links by their role, and links `START` to the guessed entries if the chart has no start. */

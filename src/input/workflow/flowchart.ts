@@ -1,4 +1,8 @@
-/** Reduces a Mermaid diagram to named nodes and their outgoing links, from `START` to `END`. */
+/**
+ * Reduces a Mermaid diagram, such as `flowchart TD; a[Plan] --> b{Good?}; b -.->|no| a`, to named nodes and their
+ * outgoing links, from `START` to `END`. A `Diagram` is what was drawn: boxes and subgraphs (`groups`) by Mermaid id.
+ * A `Chart` has no subgraphs, and its nodes go by name. `readChart` turns one into the other.
+ */
 import { END, MAX_NODES, START } from '../../engine/contract/workflow.ts';
 import { detectGraphFormat } from '../graph/formats.ts';
 import type { NodeShape } from '../graph/mermaidSyntax.ts';
@@ -115,6 +119,7 @@ function findFanOutTarget({ boxes, groups }: Diagram, { target }: Link): string 
 /** The ids of the boxes that run in parallel copies, by themselves or as part of a subgraph that does. */
 function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
   const { boxes, groups, links } = diagram;
+  // A dispatcher, such as "Fan out" or "For each file", is not copied itself: its only target is.
   const says = (id: string, pattern: RegExp): boolean =>
     boxes.has(id) && pattern.test(toWords(boxes.get(id)?.label ?? id));
   const dispatches = (id: string): boolean => says(id, FAN_OUT) || says(id, FOR_EACH);
@@ -138,6 +143,7 @@ function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
 
 /** `START` or `END`, if the box only marks one of them. */
 function findTerminal(box: Box, links: readonly Link[], isLangGraph: boolean): string | undefined {
+  // `marks` is set on any entry or exit marker, including those of a nested graph, which do not count here.
   const isLast = links.every(({ source }) => source !== box.id);
   if (OUTER_MARKER.test(box.id) && box.marks === 'entry') return START;
   if (OUTER_MARKER.test(box.id) && isLast) return END;
@@ -176,6 +182,7 @@ export function readChart(text: string, warnings: string[]): Chart {
   const isLangGraph = diagram.boxes.has('__start__');
   const isDirected =
     2 * diagram.links.filter(({ arrowheads }) => arrowheads === 1).length > diagram.links.length;
+  // This needs the links as they were drawn, which `simplify` redirects.
   const wide = findWideBoxes(diagram, isLangGraph);
   simplify(diagram);
   const names = nameBoxes(diagram, isLangGraph);
@@ -197,6 +204,7 @@ export function readChart(text: string, warnings: string[]): Chart {
         isWide: wide.has(id),
       });
   }
+  // `START` is always among the nodes, and does not count.
   if (nodes.size === 1) throw new RangeError('the flowchart has no nodes; expected at least one');
   if (nodes.size - 1 > MAX_NODES) throw tooManyNodes();
   const links = diagram.links.map((link) => ({

@@ -1,6 +1,10 @@
 /**
  * Guesses what each node of a flowchart stands for, from its label, shape, style and position. A label that names an
  * action is work (a model call or a tool), and one that names a thing is data. Start at `guessKinds`, at the end.
+ *
+ * A node's `label` is its text as drawn, `words` is that text in lower-case words, and `title` only its first line.
+ * `area` is the title of the subgraph around it. `readActivity` tells from the words who does the work: a 'model',
+ * plain 'code', or 'either'.
  */
 
 import { END, START, type WorkflowNode } from '../../engine/contract/workflow.ts';
@@ -37,7 +41,10 @@ import {
 } from './nodePatterns.ts';
 import { DISPATCHER_NAME, FOR_EACH, PERSON_NAME, toWords } from './vocabulary.ts';
 
-/** A call is a model call, and a tool any other work. A terminal is an input, an output or a result on the way. */
+/**
+ * A call is a model call, and a tool any other work. A terminal is an input, an output, a result on the way or
+ * a test that takes no time. A store is a database or a file, and a junction only joins or splits arrows.
+ */
 export type NodeKind = 'call' | 'tool' | 'terminal' | 'store' | 'junction';
 
 export const ASSUMED_TIME = { seconds: { base: 3, variation: 0.3 } } satisfies WorkflowNode;
@@ -68,11 +75,13 @@ function namesData({ title, words, label }: ChartNode, place: Place): boolean {
   const { isFirst, isLast, isBeforeEnd, isDrawnAsData, before } = place;
   if (isFirst && ENTRY.test(title)) return true;
   if (isLast && (EXIT.test(title) || FIXED_TEXT.test(label))) return true;
+  // A lone participle, such as "Approved".
   if (STATE.test(title)) return true;
 
   const isOuter = isFirst || isLast;
   const isOneWord = !title.includes(' ');
   const hasAdjective = DESCRIBED.test(title);
+  // A word such as "plan" or "answer" names a step about as often as its product.
   const mayBeProduct = PRODUCT_OF_STEP.test(title);
   const followsModel = before.some((one) => readActivity(one) === 'model');
   if (mayBeProduct && hasAdjective && followsModel) return true;
@@ -84,13 +93,17 @@ function namesData({ title, words, label }: ChartNode, place: Place): boolean {
   return isOuter && DESCRIBED.test(words) && PRODUCT_OF_STEP.test(words);
 }
 
-/** The kind of a diamond. Most only test what the step before them has found, which is no work. */
+/**
+ * The kind of a diamond. Most only test what the step before them has found, which is no work. `marksModels` says
+ * that the chart's author marks model calls, so that a diamond without a mark is probably none.
+ */
 function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels: boolean): NodeKind {
   const { title, words, label } = node;
   if (isMarkedAsModel(node)) return 'call';
   if (HUMAN_STEP.test(title) || INTERRUPT.test(label)) return QUESTION.test(label) ? 'terminal' : 'tool';
   if (TEST_IN_CODE.test(label) || FOR_EACH.test(words)) return 'terminal';
   if (QUESTION.test(label) && !JUDGE.test(title)) {
+    // A question such as "Relevant?" needs a model's judgement, unless the step before has made it.
     const isJudged = before.some((one) => JUDGE.test(one.title) || CHECK.test(one.title));
     return QUALITY.test(words) && !marksModels && !isJudged ? 'call' : 'terminal';
   }

@@ -1,6 +1,9 @@
 /**
  * Writes the arrows that leave a node of a flowchart as workflow branches. A chart seldom says whether one arrow is
  * taken or all, so `guessRouting` decides that with the heuristics in `arrows.ts` and `calls.ts`.
+ *
+ * After each visit a run takes one of the node's branches, and starts all targets in that branch's `to`. So "one of
+ * A and B" is two branches, and "both" is one. A node's `takes` is set if the notation itself says 'one' or 'all'.
  */
 
 import { group, sum } from 'd3';
@@ -35,7 +38,10 @@ const ROUNDING = 0.015;
 
 export interface Routing {
   next: Branch[];
-  /** Set if the notation does not say how many arrows are taken. */
+  /**
+   * Set if the notation does not say how many arrows are taken. `calls`: the node calls some targets like subroutines
+   * and then goes on. `always` and `sometimes`: how often an arrow with a condition is assumed to be taken.
+   */
   guess?: 'one' | 'all' | 'calls' | 'always' | 'sometimes';
   /** Links that are taken besides the main flow. */
   sideEffects: Link[];
@@ -54,6 +60,7 @@ interface Arrows {
 
 /** Arrows with the same label are taken together, if another label is the alternative. */
 function groupAlternatives(links: readonly Link[]): Link[][] {
+  // A link without a label is its own key, and so forms a group by itself.
   const byLabel = group(links, (link) => link.label || link);
   const hasSeveralLabels = [...byLabel.keys()].filter((key) => typeof key === 'string').length > 1;
   return hasSeveralLabels ? [...byLabel.values()] : links.map((link) => [link]);
@@ -68,6 +75,7 @@ function readProbabilities(labels: readonly string[]): number[] {
   const stated = labels.map((label, i) =>
     comparesValue(label) || namesMeasure(label) ? Number.NaN : shares[i],
   );
+  // `sum` skips NaN.
   const othersTakeRemainder = stated.some(Number.isNaN) && sum(stated) <= 1;
   return othersTakeRemainder ? stated : labels.map(() => Number.NaN);
 }
@@ -79,7 +87,10 @@ function targetsOf(links: readonly Link[]): string[] {
 
 const toBranchLabel = ({ label }: Link): string => label.replace(/\s+/g, ' ').slice(0, MAX_NAME_LENGTH);
 
-/** One branch for each of the `alternatives`. The rest of the `outgoing` links are taken in every branch. */
+/**
+ * One branch for each of the `alternatives`. The rest of the `outgoing` links are taken in every branch. With no
+ * alternatives, a single branch takes them all.
+ */
 function createBranches(
   outgoing: readonly Link[],
   alternatives: readonly Link[],
@@ -141,6 +152,7 @@ function routeExported(chart: ClassifiedChart, outgoing: readonly Link[], { titl
   // A function that returns a list of nodes is drawn like one that picks a node, but its paths are then joined.
   const fansOut = dotted.length > 1 && FORK_NAME.test(title) && meetAtMerger(chart, dotted);
   if (!fansOut) return { ...createBranches(outgoing, dotted), guess: dotted.length > 1 ? 'one' : undefined };
+  // An arrow straight to the merging node is not one of the parallel paths.
   const parallel = outgoing.filter(({ target }) => !MERGER_NAME.test(chart.nodes.get(target)?.words ?? ''));
   return { ...createBranches(parallel.length > 0 ? parallel : outgoing, []), guess: 'all' };
 }
@@ -176,6 +188,7 @@ function routeDetours({ outgoing, main }: Arrows, { takes }: ChartNode): Route |
   return { next: [{ to: withoutDetours }, { to: targetsOf(outgoing) }], guess: 'sometimes', thresholds: [] };
 }
 
+/** A node that calls subroutines goes to them on its first visit, and onward when they have returned to it. */
 function routeCalls(chart: ClassifiedChart, { outgoing, main }: Arrows, node: ChartNode): Route | undefined {
   const calls = findCalls(chart, main, node);
   if (calls.length === 0) return undefined;

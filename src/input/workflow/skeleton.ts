@@ -1,6 +1,10 @@
 /**
  * Turns a chart into a workflow. Every node and arrow is kept, also if no run takes it, and whatever the chart does not
  * settle is marked as assumed, so that the editor can change it.
+ *
+ * `createSkeleton`, at the end, is the entry point. A `Reading` is a chart's node with its guessed kind and routing.
+ * After a visit a run takes one of the branches in `next`, which has targets (`to`), a probability (`p`) and, in a
+ * loop, a limit on how often it is taken (`atMost`).
  */
 import {
   type AssumableField,
@@ -19,8 +23,11 @@ import { goesBack, reachableAlong } from './shape.ts';
 import { LOOP_LIMIT, REPEAT_LIMIT, toWords } from './vocabulary.ts';
 import { boundLoops, findJoins, findReached, listEntryCandidates, listTargets, mapNodes } from './wiring.ts';
 
-const markAssumed = (node: WorkflowNode, key: AssumableField, isAssumed: boolean): WorkflowNode =>
-  isAssumed ? { ...node, assumed: [...(node.assumed ?? []), key] } : node;
+/** Adds the fields that are set to true to the node's list of assumed fields, in the order given. */
+function markAssumed(node: WorkflowNode, fields: Partial<Record<AssumableField, boolean>>): WorkflowNode {
+  const keys = (Object.keys(fields) as AssumableField[]).filter((key) => fields[key]);
+  return keys.length > 0 ? { ...node, assumed: [...(node.assumed ?? []), ...keys] } : node;
+}
 
 function describeWork(kind: NodeKind, { isWide }: ChartNode): WorkflowNode {
   if (kind === 'junction') return { instant: true };
@@ -29,7 +36,7 @@ function describeWork(kind: NodeKind, { isWide }: ChartNode): WorkflowNode {
     kind === 'tool'
       ? { tool: true, ...ASSUMED_TIME, assumed: ['kind', 'seconds'] }
       : { ...ASSUMED_TOKENS, ...ASSUMED_TIME, assumed: ['kind', 'seconds', 'input', 'output'] };
-  return isWide ? markAssumed({ copies: 'width', ...work }, 'copies', true) : work;
+  return isWide ? markAssumed({ copies: 'width', ...work }, { copies: true }) : work;
 }
 
 /** The links that may or may not start their target. A link without one arrowhead may also run backwards. */
@@ -57,8 +64,8 @@ function createNode(
   const optional = [...new Set(outgoing.map(({ target }) => target))];
   const lacksProbabilities = next.length > 1 && next.some(({ p }) => p === undefined);
   const isRoutingGuessed = guess !== undefined || (sideEffects.length > 0 && listTargets(created).length > 1);
-  const marked = markAssumed(markAssumed(created, 'next', lacksProbabilities), 'routing', isRoutingGuessed);
-  return optional.length > 0 ? markAssumed({ ...marked, optional }, 'optional', true) : marked;
+  const marked = markAssumed(created, { next: lacksProbabilities, routing: isRoutingGuessed });
+  return optional.length > 0 ? markAssumed({ ...marked, optional }, { optional: true }) : marked;
 }
 
 /**
@@ -91,6 +98,7 @@ function withStatedBounds(chart: Chart, name: string, { next = [], ...node }: Wo
   return {
     ...node,
     next: next.map((branch) => {
+      // A branch with p = 1 calls subroutines exactly once, and is no loop that a label could limit.
       if (branch.atMost === undefined || branch.p === 1) return branch;
       const returning = onward.filter((link) => branch.to.includes(link.source) && isInLoop(link));
       const labels = [
@@ -138,12 +146,13 @@ export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
   const joins = findJoins(bounded);
   const reached = findReached(bounded);
   const guessedFirst = flow.hasStart ? [] : listTargets(bounded[START]);
+  // The editor offers a choice of start where it was guessed, and at nodes that no run reaches.
   const entries = listEntryCandidates(bounded).filter(
     (name) => !reached.has(name) || guessedFirst.includes(name),
   );
   const nodes = mapNodes(bounded, (node, name) => {
     const joined = { ...withStatedBounds(chart, name, node), join: joins.get(name) };
-    return markAssumed(markAssumed(joined, 'join', joins.has(name)), 'entry', entries.includes(name));
+    return markAssumed(joined, { join: joins.has(name), entry: entries.includes(name) });
   });
   warnings.unshift(...listGuesses(nodes, flow, readings));
   return { schedule: 'steps', joins: 'inclusive', nodes };

@@ -1,3 +1,7 @@
+/**
+ * The library's `fit`: selects pairs of a size and a value from a file, a study's table or a list, and fits scaling
+ * laws to each group of them. A group is one curve, and ungrouped data is a single group with the name ''.
+ */
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { compareSpeedups } from '../../analysis/statistics/scaling/compareGroups.ts';
@@ -25,7 +29,7 @@ import { looksLikeTable } from './table/reader.ts';
 import { readTraceMeasurements, TRACE_SUMMARY_COMMAND } from './traceMeasurements.ts';
 
 const MAX_GROUPS = 100;
-/** The limit of a table counts the characters of its text. */
+/** `MAX_MEASUREMENT_BYTES` is applied to a text's characters, so its file may be this many times as large. */
 const MAX_BYTES_PER_CHARACTER = 3;
 
 export interface FitOptions extends LawOptions {
@@ -77,6 +81,7 @@ function requireOne(field: string, value: string | undefined, known: readonly st
   throw new RangeError(`${field}: ${value ?? 'not given'}; expected one of ${listSome(known, 40)}`);
 }
 
+/** A row is one run. Its `values` are the varied parameters, by path, and its `measures` are the results. */
 function selectFromStudy({ header: { study }, rows }: Table, options: FitOptions): Selected {
   const paths = [...new Set(rows.flatMap(({ values }) => Object.keys(values)))];
   const x = requireOne('x', options.x ?? (paths.includes('agents') ? 'agents' : undefined), paths);
@@ -88,6 +93,7 @@ function selectFromStudy({ header: { study }, rows }: Table, options: FitOptions
   );
   if (other)
     throw new RangeError(`the study also varies ${other}; expected only ${x} to vary within a design`);
+  // A run that ended with 'events' reached its limit on events before it finished.
   const usable = own.filter(({ ended, measures }) => ended !== 'events' && Number.isFinite(measures[y]));
   const skipped = own.length - usable.length;
   return {
@@ -115,6 +121,7 @@ function selectFromText(
     return { ...reading, groups: groupsOf(traces, reading), warnings: [] };
   }
   const columns = group === undefined ? undefined : splitColumnNames(group === 'none' ? '' : group);
+  // `reading` says which columns were chosen for the size, the value and the groups.
   const { table, reading, ambiguities, warnings } = readMeasurements(text, { x, y, kind, group: columns });
   const all = groupsOf(table, reading);
   const isGrouped = (reading.group ?? []).length > 0;
@@ -160,7 +167,8 @@ function selectFromFile(path: string, options: FitOptions): Selected {
       `${path}, read as a folder of measurements (for traces, fit the output of "${TRACE_SUMMARY_COMMAND}")`,
       () => selectFromText(readFolder(path), options),
     );
-  if (looksLikeTable(path)) return withContext(path, () => selectFromStudy(read(path), options));
+  const isStudyResult = looksLikeTable(path);
+  if (isStudyResult) return withContext(path, () => selectFromStudy(read(path), options));
   withContext(path, () => checkTableSize(path));
   const text = readTextFile(path);
   return withContext(path, () => selectFromText(text, options));
@@ -187,6 +195,7 @@ function fitGroups(
 ): { fits: GroupFit[]; failures: string[] } {
   const fits: GroupFit[] = [];
   const failures: string[] = [];
+  // Without any group, fitting an empty one supplies the reason for the failure.
   for (const { name, pairs } of groups.length > 0 ? groups : [{ name: '', pairs: [] }])
     try {
       fits.push({ name, ...fitPairs(pairs, y, options) });
@@ -213,7 +222,8 @@ export function fit(source: string | Table | readonly Measurement[], options: Fi
       `Sizes at which ${y} is not above 0 were left out, because this law cannot take such values.`,
     );
   const { fits, failures } = fitGroups(groups, y, { ...options, kind });
-  if (fits.length === 0 && groups.length > 1 && options.group === undefined && typeof source === 'string') {
+  const hasGuessedGroups = groups.length > 1 && options.group === undefined && typeof source === 'string';
+  if (fits.length === 0 && hasGuessedGroups) {
     const pooled = fit(source, { ...options, group: 'none' });
     const note = `No group such as ${groups[0].name} could be fitted alone, so all rows were pooled.`;
     return { ...pooled, warnings: [note, ...pooled.warnings] };

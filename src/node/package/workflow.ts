@@ -27,6 +27,7 @@ import { priceNodes, withPrices } from '../../traces/workflow/prices.ts';
 
 const { concurrency, tokensPerMinute, burst, requestsPerMinute, requestBurst } = params;
 const { whenFull, backoffSeconds, maxRetries } = params;
+/** The ranges against which the settings are checked. */
 const SETTINGS = {
   width: integer({ label: 'Width', help: '', default: 1, min: 1, max: MAX_COPIES }),
   ...{ concurrency, tokensPerMinute, burst, requestsPerMinute, requestBurst },
@@ -105,44 +106,55 @@ function checkWidth(
     );
 }
 
+type Overrides = Omit<WorkflowSettings, 'work'>;
+
+/** The caller's values, or else those of the recorded runs: their largest width, and their limit on concurrency. */
+function resolveSettings(learned: LearnedWorkflow, overrides: Overrides) {
+  const asRecorded = {
+    width: learned.widths.at(-1) ?? 1,
+    ...(learned.concurrency && { concurrency: learned.concurrency }),
+  };
+  const withValue = Object.entries(overrides).filter(([, value]) => value !== undefined);
+  return { ...asRecorded, ...Object.fromEntries(withValue) };
+}
+
 /** Like `learnWorkflow`, with the saved file that also holds the recorded runs. */
 export function learnWithDocument(
   { traces }: TraceSet,
-  given: WorkflowSettings,
+  requested: WorkflowSettings,
   { prices, modelPrices }: WorkflowOptions,
 ) {
-  checkSettings(given);
-  const { work, ...stated } = given;
+  checkSettings(requested);
+  // `work` affects what is learned. The other settings affect only the prediction and the scenario.
+  const { work, ...overrides } = requested;
   const pilot = readPilot(traces);
   const learned = learnFromPilot(pilot, work);
-  checkWidth(learned, stated.width);
+  checkWidth(learned, overrides.width);
   const { widths, recorded } = learned;
-  const defined = Object.entries(stated).filter(([, value]) => value !== undefined);
-  const settings = {
-    width: widths.at(-1) ?? 1,
-    ...(learned.concurrency && { concurrency: learned.concurrency }),
-    ...Object.fromEntries(defined),
-  };
-  const isLimited = Boolean(stated.concurrency || stated.tokensPerMinute || stated.requestsPerMinute);
+  const settings = resolveSettings(learned, overrides);
+  const setsLimit = Boolean(
+    overrides.concurrency || overrides.tokensPerMinute || overrides.requestsPerMinute,
+  );
   const plan = planWorkflow(learned.workflow);
   checkSize(plan, settings.width);
-  const values = { ...defaultsOf(params), ...serverValues(learned.server), ...settings };
+  // A prediction needs every parameter of the workflow environment, and the settings are only some of them.
+  const allParams = { ...defaultsOf(params), ...serverValues(learned.server), ...settings };
   const nodePrices = priceNodes(learned, createPricing(prices, modelPrices));
   const document = learnedWorkflowDocument(learned, withPrices(learned.workflow, nodePrices), settings);
-  const p95Reason = explainPercentile(learned, values);
+  const p95Reason = explainPercentile(learned, allParams);
   const report: WorkflowReport = {
     runs: recorded.length,
     widths,
     settings: { ...settings, ...(learned.work && { work: learned.work }) },
     nodes: describeNodes(learned.workflow),
     ...(learned.server && { server: learned.server }),
-    prediction: predictWorkflow(pilot, learned, nodePrices, values),
+    prediction: predictWorkflow(pilot, learned, nodePrices, allParams),
     ...(p95Reason && { p95Reason }),
     scenario: document.scenario,
     warnings: [
       ...learned.warnings,
-      ...(isLimited ? learned.limitWarnings : []),
-      ...warnOfExtrapolation(plan, values),
+      ...(setsLimit ? learned.limitWarnings : []),
+      ...warnOfExtrapolation(plan, allParams),
       ...nodePrices.warnings,
     ],
   };

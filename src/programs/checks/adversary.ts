@@ -3,6 +3,8 @@
  * and the results that it reports (milestones), and times crashes, partitions, message faults and new work to
  * match. The `Strategy` says which of these it uses, and how often. `judge.ts` calls `observe` after every event,
  * and runs the actions from `takeScheduledAction` at their times.
+ *
+ * Durations scale with the program: they are multiples of the network's latency, or of one of its timeouts.
  */
 import type { Command } from '../../engine/contract/command.ts';
 import { meanSeconds } from '../../engine/contract/network.ts';
@@ -44,12 +46,16 @@ export class Adversary {
   private readonly latency: number;
   private readonly chance: Chance;
   private readonly scheduled: ScheduledAction[] = [];
+  /** By message type or kind of milestone. Each is drawn once, and then holds for the whole trial. */
   private readonly reactions = new Map<number | string, Reaction>();
   /** The hash of the latest body, by message type and sender. */
   private readonly latestBodies = new Map<number, number>();
   private readonly messageFaults: MessageFaults;
   private held: HeldMessage[] = [];
-  /** The state of the world at the previous call of `observe`, from which it tells what is new. */
+  /**
+   * The state of the world at the previous call of `observe`, from which it tells what is new. `sequence` is the
+   * serial number that the queue's next event was to get.
+   */
   private seen = { sent: 0, sequence: 0, milestone: null as Milestone | null };
   private workCount = 0;
 
@@ -90,6 +96,7 @@ export class Adversary {
     seen.milestone = latestMilestone;
   }
 
+  /** What the program has reported. The program is the protocol, which is the first layer. */
   private get state(): ProtocolState {
     return this.world.layers[0].state as ProtocolState;
   }
@@ -111,9 +118,10 @@ export class Adversary {
     this.scheduled.splice(later < 0 ? this.scheduled.length : later, 0, { time, act });
   }
 
-  /** Repeats an action at random intervals, whose mean is `timeouts` of the program's timeouts. */
+  /** Repeats an action at random intervals, whose mean is `timeouts` of the program's timeouts. Infinity: never. */
   private repeat(timeouts: number, act: () => void): void {
     if (timeouts === Infinity || this.steps.length >= MAX_STEPS) return;
+    // Uniform from 0 to twice the mean, with a minimum that keeps the number of repeats within `MAX_STEPS`.
     const seconds = Math.max(this.end / MAX_STEPS, 2 * timeouts * this.drawTimeout() * this.chance.uniform());
     this.schedule(this.world.now + seconds, () => {
       act();
@@ -200,11 +208,12 @@ export class Adversary {
     const lag = this.chance.exponential(2 * this.latency);
     if (arrival === 'soon') return lag;
     if (arrival === 'timeout') return 2.5 * this.drawTimeout() * this.chance.uniform();
+    // A phase is a period in which the same links are faulty.
     if (arrival === 'phase') return Math.max(0, this.messageFaults.phaseEnd - due) + lag;
     return Infinity;
   }
 
-  /** Lets about half of the messages that wait for this event arrive just after it, ahead of any answer to it. */
+  /** Lets 60% of the messages that wait for this event arrive just after it, ahead of any answer to it. */
   private release(event: Arrival, agent: number, time: number): void {
     const stillHeld: HeldMessage[] = [];
     for (const message of this.held) {
@@ -232,6 +241,7 @@ export class Adversary {
     if (chance.flip(reaction.workHere)) this.addWork(agent);
     if (chance.flip(reaction.workElsewhere)) this.addWorkAwayFrom(agent);
     if (chance.flip(reaction.partition)) this.cutOff(agent);
+    // If the strategy splits the agents into two overlapping majorities, only the agents in the overlap crash here.
     if (chance.flip(reaction.crash) && this.messageFaults.isInBothMajorities(agent)) this.crash(agent);
   }
 
@@ -288,7 +298,8 @@ export class Adversary {
   /** Heals the partition, or makes a new one, which often cuts off the leader. */
   private repartition(): void {
     const { chance, world } = this;
-    if (world.links.sides && chance.flip(0.3)) return this.issue({ time: world.now, do: 'heal' });
+    const isPartitioned = Boolean(world.links.sides);
+    if (isPartitioned && chance.flip(0.3)) return this.issue({ time: world.now, do: 'heal' });
     const { leader } = this.state;
     this.cutOff(leader && chance.flip(0.5) ? leader.agent : chance.below(world.n));
   }

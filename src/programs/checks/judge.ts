@@ -1,6 +1,9 @@
 /**
  * Runs one trial of Check and finds the properties that it breaks. A trial has a period of faults and new work, and
  * then time to settle, after which the program must have met its goals. `judgeTrial` is the entry point.
+ *
+ * In an aimed trial an adversary times the faults by what the program does. The world has a `verdict` only if the run
+ * was stopped, for example by a broken safety property or by an error in the program.
  */
 import type { Command } from '../../engine/contract/command.ts';
 import { type ProgramModule, programErrorIn, type ProtocolGoal } from '../../engine/contract/program.ts';
@@ -65,6 +68,7 @@ class TrialRun {
       this.messageEvents = sent + delivered + dropped;
       if (sent > (plan.settings.maxMessages ?? Infinity)) this.overBudgetAt ??= world.now;
       this.adversary?.observe();
+      // True would stop the run.
       return false;
     };
     const hasArrived = yield* advanceResumable(world, until, MAX_WORK - world.handled, observe, plan.isLate);
@@ -85,6 +89,7 @@ class TrialRun {
       action.act();
     }
     this.adversary = null;
+    // A partition that remains ends with the other faults.
     if (world.links.sides && world.now === end) world.addCommand({ time: end, do: 'heal' });
     return adversary.steps;
   }
@@ -172,6 +177,7 @@ function* settle(
     const isStillRunning = yield* run.awaitGoals(end, lastFaultAt + MAX_SETTLE_SECONDS);
     if (!isStillRunning && world.verdict) return null;
   }
+  // A goal fails only if it is still unmet, and is reported as it stood when the time to settle was over.
   const remaining = run.findUnmetGoals().map(([goal]) => goal);
   return unmet
     .filter(([goal]) => remaining.includes(goal))
@@ -181,6 +187,7 @@ function* settle(
 const describeStart = (lastFaultAt: number): string =>
   lastFaultAt > 0 ? 'after the last fault or new work' : 'after the start';
 
+/** A trial with a `strategy` gets its steps from the adversary as it runs. One without replays its own steps. */
 export function* judgeTrial(plan: CheckPlan, { strategy, ...given }: Trial): Resumable<TrialResult> {
   const scenario = scenarioOf(plan, given);
   const world = new World(yield* assembleParts(yield* completing(scenario)), commandsOf(given));
@@ -207,6 +214,7 @@ export function* judgeTrial(plan: CheckPlan, { strategy, ...given }: Trial): Res
     const text = `The agents send ${world.wire.sent} messages; expected at most ${maxMessages}.`;
     failures.set('messages', { time: run.overBudgetAt, text });
   }
+  // Null, unlike an empty list, means that the run stopped early.
   if (!unmet) {
     const [property, failure] = explainStop(world, plan);
     failures.set(property, failure);

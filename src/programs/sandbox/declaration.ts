@@ -1,4 +1,10 @@
-/** Validates what a program passes to `agent`. It arrives as JSON from the guest and is untrusted. */
+/**
+ * Validates what a user's program passes to `agent`. It arrives from the sandbox as untrusted JSON, in which a marker
+ * stands for each function:
+ *
+ *   {"name": "Echo", "init": "[function]", "onMessage": {"news": "[function]"},
+ *    "params": {"fanout": {"default": 2, "min": 1, "max": 8}}}
+ */
 import { type NumberParam, number } from '../../engine/contract/params.ts';
 import type { ProgramFamily } from '../../engine/contract/program.ts';
 import { show } from '../../engine/contract/values.ts';
@@ -30,6 +36,7 @@ type Fields = Record<string, unknown>;
 const FUNCTION: FunctionMarker = '[function]';
 const MAX_NAME_LENGTH = 40;
 const MAX_HELP_LENGTH = 300;
+/** Every other field of a declaration is a single function. */
 const DATA_FIELDS = ['name', 'onMessage', 'onTimer', 'params', 'colours', 'metrics'];
 const PARAM_FIELDS = ['default', 'min', 'max', 'step', 'label', 'unit', 'help'];
 
@@ -110,6 +117,7 @@ function readParam(key: string, value: unknown): NumberParam {
   });
 }
 
+/** The names that the module around the program already uses. */
 export interface ReservedNames {
   params: readonly string[];
   metrics: readonly string[];
@@ -129,6 +137,7 @@ export function readDeclaration(json: unknown, family: ProgramFamily, reserved: 
   if (family === 'architecture' && !fields.assign)
     refuse(['assign'], undefined, 'a function that returns a worker’s id');
   const params = readObject(['params'], fields.params ?? {}, 'sliders by name');
+  // A scenario stores a module's id and the program's source beside its parameters.
   checkIdentifiers('params', Object.keys(params), ['id', 'source', ...reserved.params]);
   const metrics = readNameList('metrics', fields.metrics);
   checkIdentifiers('metrics', metrics, reserved.metrics);

@@ -1,6 +1,7 @@
 /**
  * The findings that are shown for one trace, such as its critical path. Each has a function here, and `listFindings`
- * lists them.
+ * lists them. A span is a recorded operation, which may contain others. A step is a period in which a participant
+ * did one thing itself, and its `span` is an index into `Trace.spans`.
  */
 
 import { formatDuration, formatInteger, formatShare, UNKNOWN } from '../display.ts';
@@ -30,6 +31,7 @@ const MAX_NORMALIZED_LENGTH = 2000;
 const absent = (text: string, detail = ''): Result => ({ value: null, text, detail, spans: [] });
 const spansOf = (steps: readonly Step[]): number[] => steps.map(({ span }) => span);
 
+/** The mean number of calls in progress while any is. `totalLength` adds lengths, so overlaps count repeatedly. */
 function parallelism({ steps }: Trace, { active }: Timing): Result {
   if (totalLength(active) === 0) return absent(UNKNOWN, 'No call has a duration.');
   const work = steps.filter(({ kind }) => kind !== 'human').toSorted((a, b) => a.start - b.start);
@@ -66,7 +68,10 @@ function humanWait({ steps }: Trace, { humanWait: value }: Timing): Result {
   return { value, text: value > 0 ? formatDuration(value) : 'none', detail: '', spans: spansOf(waits) };
 }
 
-/** The agent that hands work to the most other agents, if it delegates or reaches more than any other. Else -1. */
+/**
+ * The index of the participant that delegates to the most other agents, or -1. In a trace without delegations, all
+ * handoffs count.
+ */
 export function findCoordinator({ participants, handoffs }: Trace): number {
   const delegations = handoffs.filter(({ kind }) => kind === 'delegation');
   const recipients = new Map<number, Set<number>>();
@@ -180,6 +185,7 @@ function firstError({ spans, participants, startedAt }: Trace): Result {
 }
 
 export function listFindings(trace: Trace, timing: Timing): Finding[] {
+  // In a trace without times, this replaces each finding that is about time.
   const untimed = trace.startedAt === null ? absent(UNKNOWN) : null;
   return [
     { id: 'parallelism', label: 'Achieved parallelism', ...(untimed ?? parallelism(trace, timing)) },

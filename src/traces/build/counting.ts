@@ -1,6 +1,9 @@
 /**
  * Makes sure that each model call and each tool call is counted once, although several instrumentation libraries may
  * have recorded it: nested, side by side ("twins") or in separate traces.
+ *
+ * In a `SpanTree`, `spans[i]` is the span that is counted and changed here, and `records[i]` is what the reader found
+ * for it, including `scope`, the library that recorded it. A duplicate stays in the tree, with the kind 'other'.
  */
 
 import type { Span, SpanRecord, TraceRecord } from '../model.ts';
@@ -53,6 +56,7 @@ export function unwrapNestedCalls(tree: SpanTree): void {
   for (let index = spans.length - 1; index >= 0; index--) {
     const span = spans[index];
     if (span.kind === 'llm') {
+      // Around one call it is a duplicate, around several a mere container, and around none the call itself.
       if (callsBelow[index] === 1) mergeInto(spans[innerCall[index]], span);
       else if (callsBelow[index] > 1) span.kind = 'other';
       else {
@@ -60,6 +64,7 @@ export function unwrapNestedCalls(tree: SpanTree): void {
         innerCall[index] = index;
       }
     }
+    // Pass the count up to the parent, but not out of a tool or an agent.
     if (span.parent < 0 || span.kind === 'tool' || span.kind === 'agent' || callsBelow[index] === 0) continue;
     if (isLaterCall(tree, span.parent, innerCall[index])) continue;
     callsBelow[span.parent] += callsBelow[index];
@@ -67,7 +72,10 @@ export function unwrapNestedCalls(tree: SpanTree): void {
   }
 }
 
-/** A subagent may call the tool that started it, as with Claude Code's `Task`. */
+/**
+ * Whether two nested tool spans are separate calls even if they have one name: a subagent may call the tool that
+ * started it, as with Claude Code's `Task`.
+ */
 function isOtherCall(outer: SpanRecord, inner: SpanRecord): boolean {
   const differ = (key: 'agent' | 'callId'): boolean =>
     Boolean(outer[key] && inner[key]) && outer[key] !== inner[key];
@@ -122,10 +130,14 @@ function haveSameEndAndUsage(a: Span | SpanRecord, b: Span | SpanRecord): boolea
 function couldBeSameCall(a: Span, b: Span): boolean {
   if (b.kind !== 'llm' || a.unfinished || !haveSameEndAndUsage(a, b)) return false;
   if (a.model && b.model && !a.model.includes(b.model) && !b.model.includes(a.model)) return false;
+  // Without token counts to compare, two spans with one parent are taken for parallel calls.
   return Boolean(a.usage && b.usage) || a.parent !== b.parent;
 }
 
-/** Merges calls that two libraries recorded side by side. Parallel calls recorded by one library stay apart. */
+/**
+ * Merges calls that two libraries recorded side by side. Parallel calls recorded by one library stay apart.
+ * `byStart` lists the spans' indices in order of start, and `owners` has each span's agent, if it is known.
+ */
 export function mergeTwinCalls(
   { spans, records }: SpanTree,
   byStart: readonly number[],

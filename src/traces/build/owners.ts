@@ -2,6 +2,10 @@
  * Decides which agent each span belongs to, its owner. A span inherits the agent that the nearest span above it
  * names, with exceptions for the placeholder names of frameworks. Parents come before their children in `spans`,
  * and a root has the parent -1. `findAgents` is the entry point.
+ *
+ * `records[i]` is what the reader found for `spans[i]`. Its `agent` is a stated name, `agentId` tells apart agents of
+ * one name, and `agentSource` is the attribute that gave the name, which a log does not have. `fallbackAgent` is a
+ * weaker clue, such as a LangGraph node, or `CALLING_TOOL` for an agent that goes by the tool in which it runs.
  */
 import { CALLING_TOOL, SPAN_NAME_SOURCE, type Span, type SpanRecord } from '../model.ts';
 import { getOrCreate } from '../values.ts';
@@ -102,6 +106,7 @@ function findStatedAgents(tree: SpanTree, agents: Agents, warnings: Warnings): v
   const statedNames: Owners = [];
   for (const [index, { kind, parent }] of spans.entries()) {
     const { agentId, agentName: displayName, agentSource } = records[index];
+    // A wrapper's name is ignored, so that the calls below it go to their fallback agents.
     const agent = records[index].agent === wrapperName ? undefined : records[index].agent;
     const source = agentSource ?? LOG_SOURCE;
     // A span inherits both from its parent, unless a rule below applies.
@@ -113,6 +118,7 @@ function findStatedAgents(tree: SpanTree, agents: Agents, warnings: Warnings): v
       continue;
     }
     if (!agent) continue;
+    // Agents that share a name are told apart by their ids.
     if (agentId && namesakes.has(agent)) {
       owners[index] = agentId;
       statedNames[index] = agent;
@@ -120,6 +126,7 @@ function findStatedAgents(tree: SpanTree, agents: Agents, warnings: Warnings): v
       sources.add(source).add('agent ids');
       continue;
     }
+    // Repeating the inherited name keeps the inherited owner, which may be more specific.
     if (agent === statedNames[index]) {
       if (kind === 'agent' && spans[parent].kind === 'tool')
         warnings.count(
@@ -154,6 +161,7 @@ function addFallbackAgents({ spans, records }: SpanTree, { owners, sources }: Ag
 /** Uses only the attribute that the user chose. Returns false if no span has it. */
 function findAgentsByKey({ spans, records }: SpanTree, key: string, { owners, sources }: Agents): boolean {
   const values = records.map(({ labels }) => findLabel(labels, key));
+  // The attributes of the recording process (`resource`) count only if no span has the key itself.
   const onSpans = values.some(Boolean);
   const stated = onSpans ? values : records.map(({ resource }) => findLabel(resource, key));
   if (!stated.some(Boolean)) return false;

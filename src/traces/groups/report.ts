@@ -1,4 +1,7 @@
-/** Groups runs, and summarizes and compares the groups. */
+/**
+ * Groups runs, and summarizes and compares the groups. A `RunRow` is the totals of one trace. A `Run` adds what depends
+ * on the options and prices (its label, task, score and cost), and keeps the totals as `row`.
+ */
 import { quantile } from 'd3';
 import type { Pricing } from '../analysis/cost.ts';
 import { asLabel, compareNames, getOrCreate } from '../values.ts';
@@ -26,6 +29,7 @@ const NO_VALUE = '(none)';
 
 const nameSize = (agents: number): string => `${agents} agent${agents === 1 ? '' : 's'}`;
 
+/** The keys to group by that are no attribute, each with a function that names a run's group. */
 const BUILT_IN_KEYS = new Map<string, (run: Run) => string | null | undefined>([
   ['folder', ({ folder }) => folder],
   ['agents', ({ row }) => nameSize(row.agents)],
@@ -148,13 +152,14 @@ function findGroupKeys(runs: readonly Run[]): string[] {
     for (const [key, value] of Object.entries(attributes))
       if (!BUILT_IN_KEYS.has(key) && !key.startsWith('score'))
         getOrCreate(values, key, () => new Set()).add(value);
+  // A key with another value for every run is an id too, unless there are only two runs.
   const limit = Math.min(MAX_OFFERED_GROUPS, Math.max(2, runs.length - 1));
   return [...values].flatMap(([key, { size }]) => (size > 1 && size <= limit ? key : []));
 }
 
 /**
  * Groups the runs by `key`. The baseline comes first, the runs without a value last, and the rest are sorted by
- * size.
+ * their median number of agents.
  */
 export function splitRuns(runs: readonly Run[], key: string, baseline?: string): RunGroup[] {
   const members = new Map<string, Run[]>();
@@ -168,6 +173,7 @@ export function splitRuns(runs: readonly Run[], key: string, baseline?: string):
   );
 }
 
+/** Notes on what the figures leave out. `runs` are those of `all` that have calls. */
 function describeGaps(all: readonly Run[], runs: readonly Run[], groupBy?: string): string[] {
   const notes: string[] = [];
   if (runs.length > 0 && runs.length < all.length)

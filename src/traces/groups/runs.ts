@@ -65,6 +65,7 @@ export const runRow = (trace: Trace): RunRow => ({
 export const hasCalls = ({ llmCalls, toolCalls, inputTokens }: Omit<TraceRow, 'bill'>): boolean =>
   Boolean(llmCalls || toolCalls || inputTokens);
 
+/** The prefixes `metadata.` and `score.` may be left out of the key. */
 export function attributeOf(attributes: Record<string, string>, key: string): string | undefined {
   const found = [canonicalKey(key), `metadata.${key}`, `score.${key}`].find((name) =>
     Object.hasOwn(attributes, name),
@@ -73,6 +74,7 @@ export function attributeOf(attributes: Record<string, string>, key: string): st
 }
 
 function guessDirection(key: string): ScoreDirection {
+  // Splits camelCase, so that "errorRate" has the whole word "error".
   const words = key.replaceAll(/(?<=[a-z])(?=[A-Z])/g, ' ');
   const namesFault = FAULT_STEM.test(words) || FAULT_WORD.test(words);
   return namesFault && !NEGATION.test(words) ? 'lower' : 'higher';
@@ -151,6 +153,7 @@ function makeLabelsUnique(runs: readonly Run[]): void {
 /** The entry point: gives each run its label, task, score and totals. */
 export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options: RunOptions): RunSet {
   const { scores } = options;
+  // Each path is a list of segments, without the folders that all the files share.
   const paths = relativePaths(rows.map(({ file }) => file ?? undefined));
   const fromTable = rows.map((row, index) => scores && lookUpScore(scores, row, paths[index]));
   const attributesOfRuns = rows.map(({ attributes }, index) => ({ ...attributes, ...fromTable[index] }));
@@ -179,6 +182,7 @@ export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options:
     };
   });
   makeLabelsUnique(runs);
+  // The rows of the user's table of scores that no run has used.
   const unmatched = (scores?.size ?? 0) - new Set(fromTable.filter(Boolean)).size;
   return {
     runs,

@@ -1,7 +1,10 @@
 /**
  * Learns the tokens, time and failures of one workflow node from its recorded visits. Each quantity becomes a
  * `Law`: a linear formula in terms such as the width or another node's output, with the recorded residuals as its
- * noise.
+ * noise. It is `base` plus, for each term in `per`, a coefficient times that term.
+ *
+ * A visit is one execution of the node. It has several copies if the node fans out, and each copy makes one or more
+ * attempts. A run's width is the number of copies in its fan-out. `learnNode`, at the end, is the entry point.
  */
 import { group, max, mean, median, sum } from 'd3';
 import {
@@ -32,7 +35,7 @@ export interface Observation {
   /** The index of its run. */
   run: number;
   width: number;
-  /** The output of each other node's latest visit. */
+  /** The output tokens of each other node's latest visit. */
   upstream: ReadonlyMap<string, number>;
 }
 
@@ -57,6 +60,7 @@ export function observeNodes(runs: readonly RecordedRun[]): Map<string, Observat
   const observations = new Map<string, Observation[]>();
   for (const [run, { steps, width }] of runs.entries()) {
     const outputs = new Map<string, number>();
+    // The visits of one step ran side by side, so none of them saw another's output.
     for (const step of steps) {
       for (const visit of step) {
         const upstream = new Map([...outputs].filter(([node]) => node !== visit.node));
@@ -101,7 +105,10 @@ function withNoiseByRun(fit: LinearFit, samples: readonly CallSample[], runCount
   return { ...toLaw(fit), ...(fit.isRelative && { relative: true }), ...noise };
 }
 
-/** Rewrites a law that was recorded at `width` so that the copies share its total at any other width. */
+/**
+ * Rewrites a law that was recorded at `width` so that the copies share its total at any other width w: a copy's
+ * constant c becomes (c × width) / w, and so does its coefficient on another node's output.
+ */
 function shareAmongCopies({ base = 0, per = {}, ...noise }: Law, width: number): Law {
   const terms = Object.entries(per).map(([term, coefficient]) =>
     term.endsWith('.output') ? [`${term}/width`, round(coefficient * width, 4)] : [term, coefficient],
@@ -126,7 +133,10 @@ function learnFailure(visits: readonly Visit[]): FailureRule | undefined {
   };
 }
 
-/** All nodes on a server have its speed, and differ only in the time that they spend outside it. */
+/**
+ * Keeps the coefficients of a server's fit, and fits only the constant to a node's samples. All nodes on a server have
+ * its speed, and differ only in the time that they spend outside it.
+ */
 function shiftTo({ per }: LinearFit, samples: readonly Sample[]): LinearFit {
   const base = median(samples, ({ value, terms }) => value - evaluate({ base: 0, per }, terms)) ?? 0;
   return { base: round(Math.max(0, base), 4), per, isRelative: false };
@@ -187,7 +197,9 @@ function learnSeconds(observations: readonly Observation[], context: NodeContext
     const { delay, isSeries } = observation.visit;
     const slowdown = sum(modelCalls, (call) => server?.slowdownOf(call));
     const tokenTerms = isTool ? [] : Object.entries({ output, input });
+    // A series stands for `width` copies that ran in turn. Other model calls follow the width through their tokens.
     const widthTerms = isTool || isSeries ? listWidthTerms(observation, context) : [];
+    // The gap before the visit counts towards it. The time lost to concurrent calls does not: the server adds it.
     return { value: end - start + delay - slowdown, terms: new Map([...tokenTerms, ...widthTerms]) };
   });
   const fit = server && !isTool ? shiftTo(server.alone, samples) : fitLaw(samples, { isRobust: true });

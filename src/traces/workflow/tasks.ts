@@ -2,6 +2,9 @@
  * Chooses the spans that are the tasks of a workflow. Spans are matched across runs by their path of names from
  * the root. A span that only wraps other work is "opened": the spans within it are considered in its place.
  * `findTasks` is the entry point.
+ *
+ * A `Part` is one span with its children, and has `stated` if a graph framework marked it as a node. A fan-out is
+ * several copies of one step, and the width is their number where the user sets it.
  */
 import { group, sum } from 'd3';
 import { subtract, totalLength, union } from '../intervals.ts';
@@ -22,7 +25,7 @@ export interface Path {
   name: string;
   parent?: Path;
   children: Map<string, Path>;
-  /** Each list holds those with one parent span. */
+  /** Its spans, in one entry for each parent span. `run` is the index of that span's run. */
   siblings: { run: number; parts: Part[] }[];
   /** The time in which these ran and no sibling with calls did. */
   secondsAlone: number;
@@ -79,7 +82,10 @@ function collectPaths(trees: readonly RunTree[]): Path[] {
   return paths;
 }
 
-/** By run, in the first span that holds any. A failed span is not counted, since a retry takes its place. */
+/**
+ * By run, the number of a path's spans with model calls, under the first parent span that has any. A failed span is
+ * not counted, since a retry takes its place.
+ */
 function countCopies({ siblings }: Path): Map<number, CopyCount> {
   const counts = new Map<number, CopyCount>();
   for (const { run, parts } of siblings) {
@@ -112,7 +118,8 @@ function followsFanOut(counts: CountsByRun, fanOuts: readonly CountsByRun[]): bo
 
 /**
  * Spans of one name are copies if they overlap in any run. Those that never do could be the rounds of a loop, so they
- * are copies only if a graph says so, or if their number is a setting or always that of a fan-out.
+ * are copies only if a graph says so, or if their number is always that of a fan-out or is a setting: one that
+ * holds for several runs in a row, and then changes.
  */
 function markCopies(paths: readonly Path[], trees: readonly RunTree[]): void {
   const counted = paths.map((path) => ({
@@ -124,9 +131,10 @@ function markCopies(paths: readonly Path[], trees: readonly RunTree[]): void {
   // Children come first, so that `hasFanOut` is passed up to the root.
   for (const { path, counts } of counted.toReversed()) {
     const isStatedByGraph = partsOf(path).some(({ stated }) => stated);
+    const hasConcurrencyLimit = findLimit([...counts.values()]) !== undefined;
     path.isQueued =
       !isStatedByGraph &&
-      findLimit([...counts.values()]) !== undefined &&
+      hasConcurrencyLimit &&
       (isSetting(listCopies(counts)) || followsFanOut(counts, fanOuts));
     path.isCopied ||= path.isQueued;
     if (path.parent) path.parent.hasFanOut ||= path.isCopied || path.hasFanOut;
@@ -138,6 +146,7 @@ function markCopies(paths: readonly Path[], trees: readonly RunTree[]): void {
  * their names, so that each team gets a path of its own and is opened. Returns true if there are any.
  */
 function separateTeams(paths: readonly Path[]): boolean {
+  // The ancestors of every fan-out whose number of copies is a setting.
   const holdsWidth = new Set<Path | undefined>();
   for (const path of paths.toReversed())
     if (holdsWidth.has(path) || (path.isCopied && isSetting(listCopies(countCopies(path)))))
@@ -206,6 +215,7 @@ export function findTasks(trees: readonly RunTree[]): Task[][] {
     return paths;
   };
   const first = survey();
+  // Separating teams renames their spans, so the paths must be collected again.
   const paths = separateTeams(first) ? survey() : first;
   const opened = findOpened(paths);
   const working = new Set(paths.filter(makesCalls));

@@ -1,4 +1,8 @@
-/** Finds the runs in traces, and names their spans so that those of different runs can be matched. */
+/**
+ * Finds the runs in traces, and names their spans so that those of different runs can be matched. A run is one
+ * execution of a workflow. It is usually a whole trace, but one trace can hold several runs of a graph, such as
+ * LangGraph's, whose spans are marked with their node (`graphTask`). `findRunTrees` is the entry point.
+ */
 import { group, max, min } from 'd3';
 import { UNNAMED } from '../build/participants.ts';
 import type { Interval } from '../intervals.ts';
@@ -28,7 +32,7 @@ export interface Part extends Interval {
   children: Part[];
   /** Set if it is a model call itself. */
   call?: Span;
-  /** Whether it is or contains one. */
+  /** Whether it is or contains a model call, and likewise a tool call. */
   hasModelCalls: boolean;
   hasTools: boolean;
   /** Set on the span of a graph's node. */
@@ -63,7 +67,10 @@ function findGraphNodes(spans: readonly Span[]): Int32Array {
   return nodes;
 }
 
-/** A run's span is exported last, so a graph without one may be cut off. */
+/**
+ * Each parent span of a graph's nodes is one run. It is exported last, so nodes without a parent may belong to a run
+ * that was cut off, and are left out.
+ */
 function findGraphRuns(trace: Trace): RunSpan[] {
   const nodes = findGraphNodes(trace.spans);
   const roots = trace.spans.flatMap(({ parent }, index) =>
@@ -91,7 +98,10 @@ function keepFinished(runs: readonly RunSpan[]): RunSpan[] {
   return whole.filter(({ trace, root }) => !trace.spans[root]?.unfinished);
 }
 
-/** Enough runs of a graph are the workflow, whatever other traces or calls were exported with them. */
+/**
+ * If there are enough runs of a graph, the traces without one are ignored. The others count whole, with their calls
+ * outside the graph, unless that leaves too few runs.
+ */
 function findFinishedRuns(traces: readonly Trace[]): RunSpan[] {
   const timed = traces.filter(({ startedAt, format }) => startedAt !== null && SPAN_FORMATS.has(format));
   const graphRuns = keepFinished(timed.flatMap(findGraphRuns));
@@ -150,6 +160,7 @@ function buildParts(trace: Trace): Part[][] {
   const nodes = findGraphNodes(spans);
   const calls = findModelCalls(spans);
   const childrenOf = Array.from({ length: spans.length + 1 }, (): Part[] => []);
+  // Children are added last to first. Reversing them keeps their recorded order where they start together.
   const sortChildren = (at: number): Part[] =>
     (childrenOf[at] = childrenOf[at].toReversed().toSorted((a, b) => a.start - b.start));
   for (let index = spans.length - 1; index >= 0; index--) {

@@ -1,6 +1,7 @@
 /**
- * Combines a module's demo with the settings that the user has made, which `userSettings.ts` names. A `draft` is the
- * demo's scenario, changed in place as those settings are carried over.
+ * Combines a module's demo with the settings that the user has made, which `userSettings.ts` finds. A setting is named
+ * "agents", "seed", "topology" (the choice of a module), "network.loss" (a value) or "faults.crash" (a whole fault).
+ * A `draft` is the demo's scenario, changed in place as those settings are carried over.
  */
 import { type Demo, type DemoFamily, demoScenario } from '../../engine/contract/demo.ts';
 import { exercisesProtocol } from '../../engine/contract/profile.ts';
@@ -92,6 +93,7 @@ function keepsEnvironment({ scenario, settings }: Source, family: DemoFamily, de
 function canStay(draft: Scenario, demo: Demo, family: SingleFamily, id: string): boolean {
   if (family === 'environment') return false;
   if (family === 'protocol') {
+    // The protocol must carry the demo's work, by agreeing on commands or by spreading updates.
     const doesTheWork = workloadOf(draft.environment.id) === 'commands' || spreadsUpdates(id);
     return demo.scenario.protocol !== undefined && fits(draft, family, id) && doesTheWork;
   }
@@ -159,6 +161,7 @@ function suitsDemo(draft: Scenario, { scenario }: Source): boolean {
   if (workload !== workloadOf(scenario.environment.id))
     limits.push(workloadDefaults[workload].maxAgents, MAX_SIZE_RATIO * draft.agents);
   if (workload === 'updates') limits.push(trafficLimit(draft));
+  // The demo's own size is always allowed.
   const mostAgents = Math.max(Math.min(...limits), draft.agents);
   const canRunAlone = draft.learner !== undefined;
   return scenario.agents <= mostAgents && (scenario.agents > 1 || canRunAlone);
@@ -180,7 +183,7 @@ function latencyLimit(demo: Scenario, { scenario }: Source): number {
 function withUserSettings(plain: Scenario, source: Source, family: DemoFamily, demo: Demo): Scenario {
   const { scenario, settings } = source;
   const draft = { ...plain };
-  for (const carried of single) carryModule(draft, source, carried, family, demo);
+  for (const singleFamily of single) carryModule(draft, source, singleFamily, family, demo);
   carryModuleLists(draft, source);
   if (settings.has('seed')) draft.seed = scenario.seed;
   if (settings.has('agents') && hasEnoughAgents(draft, source, family, demo) && suitsDemo(draft, source))
@@ -226,7 +229,9 @@ export function chooseDemo({ family, id, scenario, presets, chosen, isComparing 
   const result = isInPlace
     ? chooseModule(scenario, family, id, 0)
     : withUserSettings(plain, source, family, demo);
+  // Values that were carried over from the previous module take precedence over the demo's.
   if (isInPlace) result[family] = { ...demo.values, ...result[family], id };
+  // The user has just replaced this family's module, so that choice is not reported as lost.
   const earlier = [...settings].filter((name) => name !== family);
   const kept = earlier.filter((name) => hasSetting(scenario, result, name));
   return { scenario: result, isInPlace, kept, lost: earlier.filter((name) => !kept.includes(name)) };

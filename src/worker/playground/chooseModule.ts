@@ -1,6 +1,7 @@
 /**
  * Puts a module into a scenario and adjusts the others to suit it. `chooseModule` is the entry point. The helpers
- * change their `draft` in place.
+ * change their `draft` in place. A workload is what the environment asks of the agents, such as spreading `updates`
+ * or agreeing on `commands`. A `Choice` is a module's id with its parameter values.
  */
 import { findInCatalog } from '../../engine/catalog.ts';
 import type { Choice, Scenario, SeveralFamily, SingleFamily } from '../../engine/contract/scenario.ts';
@@ -49,6 +50,7 @@ export function replaceChoice(family: SingleFamily, id: string, previous?: Choic
   if (!previous) return choice;
   const previousParams = moduleOf(family, previous.id).params;
   for (const [key, param] of Object.entries(moduleOf(family, id).params)) {
+    // In a family without a list, two parameters mean the same if they have the same key and label.
     const isShared = sharedParameters[family]?.includes(key) ?? previousParams[key]?.label === param.label;
     if (isShared && checkValue(param, previous[key], key) === null) choice[key] = previous[key];
   }
@@ -57,6 +59,7 @@ export function replaceChoice(family: SingleFamily, id: string, previous?: Choic
 
 function resize(draft: Scenario, agents: number): void {
   draft.agents = agents;
+  // The topology 'given' is a fixed graph, which cannot take another size.
   if (draft.topology.id === 'given' || agents < 8) draft.topology = { id: 'complete' };
 }
 
@@ -82,6 +85,7 @@ function switchEnvironment(draft: Scenario, id: string): void {
     if (usual?.learner) draft.learner = usual.learner;
     else delete draft.learner;
   }
+  // Only an environment that needs a team names a usual architecture.
   if (!usualArchitecture) delete draft.architecture;
   else if (!draft.architecture || !architectureFits(draft.architecture.id, id))
     draft.architecture = { id: usualArchitecture };
@@ -152,23 +156,25 @@ function fitBudget(draft: Scenario, id: string): void {
 function enableSharing(draft: Scenario, learner: Choice): void {
   const { shares } = moduleOf('learner', learner.id).params;
   if (shares?.kind !== 'choice' || (learner.shares ?? shares.default) !== 'nothing') return;
+  // 'sensation' shares observations, which only some environments have.
   const option = shares.options.findLast(({ value }) => value !== 'nothing' && value !== 'sensation');
   if (option) draft.learner = { ...learner, shares: option.value };
 }
 
 /** Adds a fault or mitigation. A recurring fault is timed to occur several times within `duration`. */
 function appendModule(draft: Scenario, family: SeveralFamily, id: string, duration: number): void {
-  const { params, garbled } = moduleOf(family, id);
+  const { params, garbled: handlesBitErrors } = moduleOf(family, id);
   const choice: Choice = { id };
   for (const [key, share] of Object.entries({ betweenSeconds: 1 / 6, lastsSeconds: 1 / 12 })) {
     const seconds = Number((duration * share).toPrecision(1));
     if (params[key]?.default && checkValue(params[key], seconds, key) === null) choice[key] = seconds;
   }
+  // The fault's default is to equivocate, which has no effect on some protocols.
   if (id === 'byzantine' && !effectiveBehaviours(findInCatalog, draft).includes('equivocating'))
     choice.behaviour = 'silent';
   draft[family] = [...(draft[family] ?? []), choice];
   // A mitigation of bit errors has an effect only together with the fault that causes them.
-  if (family === 'remedies' && garbled && !draft.faults?.some((fault) => fault.id === 'garbled'))
+  if (family === 'remedies' && handlesBitErrors && !draft.faults?.some((fault) => fault.id === 'garbled'))
     appendModule(draft, 'faults', 'garbled', duration);
 }
 
@@ -180,6 +186,7 @@ function meetPrerequisites(draft: Scenario, family: Family, id: string): void {
   if (needs.includes('sparseTopology') && draft.topology.id === 'complete') draft.topology = { id: 'ring' };
   if (isMet()) return;
   const needsWork = family === 'population' || needs.includes('timedWork') || needs.includes('architecture');
+  // In 'tasks' a team does timed work, and in 'facts' agents spread updates by sending messages.
   switchEnvironment(draft, needsWork ? 'tasks' : 'facts');
   if (!isMet() && (needs.includes('timers') || needs.includes('timeouts')))
     replaceModule(draft, 'protocol', 'heartbeat');
@@ -204,6 +211,7 @@ export function shrinkUntilValid(draft: Scenario): void {
       return;
     } catch (error) {
       if (!(error instanceof RangeError) || draft.agents <= MIN_GROUP) throw error;
+      // A third as many, rounded to one significant digit.
       resize(draft, Math.max(MIN_GROUP, Number((draft.agents / 3).toPrecision(1))));
     }
   }

@@ -1,3 +1,7 @@
+/**
+ * The `trace` command. It summarizes traces, replays one run after a change, learns a workflow from several runs, or
+ * receives traces live. `analyze` chooses among the first three.
+ */
 import { readFile, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
@@ -27,6 +31,7 @@ import { findOnlyRun, findRunToReplay, toChanges } from './traceReplay.ts';
 
 const OTLP_PORT = 4318;
 
+/** In `PricesByModel`, the key of the prices that were given without a model's name. */
 const ALL_MODELS = '';
 const PREDICT_HINT = '--predict width=16,concurrency=4 learns the workflow of these runs, and predicts it.';
 const REPLAY_HINT = '--predict NAME.speed=2,concurrency=2 replays this run after a change.';
@@ -103,6 +108,7 @@ export function addTrace(program: Command): void {
     );
 }
 
+/** Reads "input=3,output=15" or "MODEL:input=3". `previous` holds the earlier uses of the option. */
 function parsePrices(text: string, previous: PricesByModel = new Map()): PricesByModel {
   // A model's name may itself contain colons.
   const colon = text.lastIndexOf(':');
@@ -195,6 +201,7 @@ async function summarize(
 function printSummary({ traces }: TraceSet, summary: TraceSummary, { json }: TraceOptions): void {
   const only = findOnlyRun(traces);
   const savings = only && canReplay(only) ? replayTrace(only).savings : undefined;
+  // Enough runs get a hint on learning their workflow. A single run gets the changes that would save it most time.
   const ranking = savings ? `\n\n${formatSavings(savings)}\n${REPLAY_HINT}` : '';
   const hint = hasWorkflow(traces) ? `\n${PREDICT_HINT}` : ranking;
   console.log(json ? JSON.stringify({ ...summary, savings }, null, 2) : formatTraceSummary(summary) + hint);
@@ -226,6 +233,7 @@ async function analyze(files: string[], options: TraceOptions): Promise<void> {
   const { traces, summary } = await summarize(files, options);
   if (workflow !== undefined) return printWorkflow(traces, summary, options);
   if (predict === undefined) return printSummary(traces, summary, options);
+  // `--predict` replays a single run, and otherwise learns a workflow from several.
   const run = withContext('--predict', () => findRunToReplay(traces.traces, predict));
   return run ? printReplay(run, summary, options) : printWorkflow(traces, summary, options);
 }

@@ -1,6 +1,7 @@
 /**
  * Turns a user's program into a protocol module. The goals that it pursues, such as broadcast or consensus, follow
- * from its handlers and from the members of `me` that it uses (`program.members`).
+ * from its handlers and from the members of `me` that it uses (`program.members`). `me` is the API that the
+ * program's handlers call. The `dispatcher` runs those handlers in the sandbox, and takes their arguments as JSON text.
  */
 import { type ProgramModule, protocolGoals } from '../../../engine/contract/program.ts';
 import type { Protocol } from '../../../engine/contract/protocol.ts';
@@ -83,6 +84,7 @@ export function createProtocol(program: CompiledProgram): ProgramProtocol {
   // An election, say, may be only a step towards another goal, so the last goal decides when a run is done.
   const ending = active.every((goal) => goal.ending) ? active.at(-1)?.ending : undefined;
   const { members } = program;
+  // The environment 'facts' measures how updates spread. A program that spreads none needs measures of its own.
   const ignoresUpdates = ({ environment }: Scenario): boolean =>
     environment.id === 'facts' && !(spreadsUpdates && members.has('deliver'));
   const warning = explainIgnoredUpdates(program, spreadsUpdates);
@@ -99,9 +101,11 @@ export function createProtocol(program: CompiledProgram): ProgramProtocol {
     const request = command as RecordCommand;
     const { key, write, value } = request;
     const known = state.requestIds.get(command);
+    // A program that replies but never calls me.commit keeps no log.
     const isUnloggedWrite = write && members.has('reply') && !members.has('commit');
     // Without a log, a retry at another agent would be a second write.
     if (isUnloggedWrite && known !== undefined) return;
+    // `push` returns the new length, so request ids count from 1.
     const id = known ?? state.requests.push(request);
     state.requestIds.set(command, id);
     if (isUnloggedWrite) state.openWrites.set(id, agent);
@@ -130,6 +134,7 @@ export function createProtocol(program: CompiledProgram): ProgramProtocol {
         : {},
     warnings: (_host, _values, scenario) =>
       scenario && ignoresUpdates(scenario) && (!ending || members.has('deliver')) ? [warning] : [],
+    // A check may ask for a goal that the program does not pursue. Two of the goals cannot start without a handler.
     describeUnmetGoal: (state, host, goal) =>
       goalIds.includes(goal) || (goal !== 'broadcast' && goal !== 'replication')
         ? goals[goal].describeUnmet(state, host)
@@ -141,6 +146,7 @@ export function createProtocol(program: CompiledProgram): ProgramProtocol {
     receive(state, host, ...message) {
       const { deliveryCount } = state;
       void common.receive(state, host, ...message);
+      // A message after which the program delivered no update carried nothing new.
       if (spreadsUpdates && state.deliveryCount === deliveryCount) host.redundant();
     },
     crash: (state, _host, _values, agent) => recordCrash(state, agent),

@@ -1,7 +1,8 @@
 /**
  * Turns the attributes of a span into a span record: its kind (model call, tool call, agent or other), its agent,
  * tokens and cost. `interpretSpan`, at the end, is the entry point. Each framework names its attributes
- * differently, and names.ts maps those names to the keys that are read here.
+ * differently, and names.ts maps those names to the keys that are read here. For example, `attributes.text('model')`
+ * may come from "gen_ai.request.model", and `attributes.source('model')` is then that name.
  */
 import { SPAN_NAME_SOURCE, type SpanKind, type SpanRecord } from '../../model.ts';
 import { addKnown, createUsage, readUsageBuckets, reportsCacheBeside, withAudio } from '../../usage.ts';
@@ -58,6 +59,7 @@ function isEmbedding(name: string, attributes: SpanAttributes): boolean {
 }
 
 function readUsage(span: SpanRecord, attributes: SpanAttributes): void {
+  // Some formats give all token counts in one object, and the others give each in an attribute of its own.
   const buckets = attributes.get('usageBuckets');
   span.usage = buckets ? readUsageBuckets(buckets) : undefined;
   if (span.usage) return;
@@ -70,6 +72,7 @@ function readUsage(span: SpanRecord, attributes: SpanAttributes): void {
   if (!usage) return;
   span.usage = withAudio(usage, attributes.get('audioInput'), attributes.get('audioOutput'));
   const total = asNumber(attributes.get('totalTokens'));
+  // Whether the input count leaves out the cached tokens, as Claude Code's always does.
   span.cacheBeside = span.name.startsWith(CLAUDE_CODE_PREFIX) || reportsCacheBeside(usage, total);
   // Gemini reports reasoning beside the output, which the total reveals.
   const reasoning = asNumber(attributes.get('reasoningTokens'));
@@ -106,6 +109,7 @@ function crewAiRole(name: string, input: unknown): string | undefined {
   return /\brole=(['"])(.+?)(?:\\n)?\1/.exec(agent)?.[2].trim();
 }
 
+/** Only the spans of a subagent have an agent id. All others belong to the main agent. */
 function readClaudeCodeAgent(span: SpanRecord, attributes: SpanAttributes): void {
   const id = attributes.text('agentId');
   span.agent = id ?? (span.kind === 'agent' ? 'main' : undefined);
@@ -134,7 +138,10 @@ function readFallbackAgent(span: SpanRecord, attributes: SpanAttributes): void {
     : 'LangGraph nodes';
 }
 
-/** Sets the span's agent. A span that is typed as an agent without being one gets the kind 'other'. */
+/**
+ * Sets the span's `agent`, which owns it and the spans below it, and `agentSource`, the attribute that named it.
+ * `agentId` tells apart agents of one name. A span that is typed as an agent without being one gets the kind 'other'.
+ */
 function readAgent(span: SpanRecord, name: string, attributes: SpanAttributes): void {
   if (name.startsWith(CLAUDE_CODE_PREFIX)) return readClaudeCodeAgent(span, attributes);
   span.agent = attributes.text('agent');
@@ -146,6 +153,7 @@ function readAgent(span: SpanRecord, name: string, attributes: SpanAttributes): 
   if (span.kind === 'other') return;
   if (span.kind === 'agent') completeAgentSpan(span, name, attributes);
   else if (!span.agent) readFallbackAgent(span, attributes);
+  // A named call may repeat the name of an outer agent, which `build/owners.ts` detects by its graph node.
   else if (span.kind === 'llm') span.fallbackAgent = langGraphAgent(attributes, true);
 }
 
@@ -193,6 +201,7 @@ export function interpretSpan(
     callId: attributes.text('callId'),
     input: attributes.get('input') ?? (attributes.texts?.input.join('\n\n') || undefined),
     output: attributes.get('output') ?? (attributes.texts?.output.join('\n\n') || undefined),
+    // The Vercel AI SDK keeps a streamed call's span open while the tools that it requested run.
     awaitsTools: /\.doStream\b/.test(
       attributes.text('vercelOperation') ?? attributes.text('exportedOperation') ?? header.name,
     ),

@@ -1,4 +1,14 @@
-/** Harbor's Agent Trajectory Interchange Format, with the rewards in the `result.json` of each trial. */
+/**
+ * Reads Harbor's Agent Trajectory Interchange Format. A trial is one run of a task. Its folder has the rewards in
+ * `result.json`, and the steps in `agent/trajectory.json`:
+ *
+ *   {"schema_version": "ATIF-v1.4", "agent": {"name": "coder"}, "steps": [
+ *     {"source": "agent", "message": "…", "metrics": {…}, "tool_calls": [{"tool_call_id": "c1", …}],
+ *      "observation": {"results": [{"source_call_id": "c1", "content": "…"}]}}]}
+ *
+ * A trajectory may continue in another file, and a result may refer to a subagent's trajectory. A thread is one
+ * agent's trajectory with its continuations, and a trace is a thread with those of its subagents.
+ */
 import { isTableFileName } from '../../limits.ts';
 import type { SpanRecord, TraceRecord } from '../../model.ts';
 import { createUsage } from '../../usage.ts';
@@ -58,6 +68,7 @@ export function dropTrialCopies<T extends { name: string }>(files: readonly T[],
 }
 
 function createResolver(trajectories: readonly Trajectory[]): Resolve {
+  // By the trajectory's own id, which is its file's path if it is the first there, and by "file trajectory_id".
   const byKey = new Map<string, Trajectory>();
   for (const trajectory of trajectories) {
     const { id, file, json } = trajectory;
@@ -123,6 +134,7 @@ function addSteps(
   json: JsonObject,
   warnings: Warnings,
 ): [JsonObject, SpanRecord][] {
+  // A copied step repeats one of another trajectory, where it is counted.
   const steps = asObjects(json.steps).filter((step) => !step.is_copied_context);
   const recordsUsage = steps.some(({ metrics }) => metrics);
   const references: [JsonObject, SpanRecord][] = [];
@@ -209,6 +221,7 @@ function addResults(
 /** What is collected while trajectories are read into threads. */
 interface Threading {
   resolve: Resolve;
+  /** A trajectory and its continuations map to the same thread. */
   threads: Map<Trajectory, Thread>;
   /** For a subagent's trajectory, the thread and the tool call that started it. */
   parents: Map<Trajectory, Thread['parent']>;

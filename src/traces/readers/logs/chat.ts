@@ -1,6 +1,9 @@
 /**
  * Reads lists of chat messages, as model APIs and frameworks such as AutoGen save them. Each conversation is one
- * trace.
+ * trace. There are two shapes of message, OpenAI's (to which `normalizeMessages` converts others) and AutoGen's:
+ *
+ *   {"role": "assistant", "content": "…", "tool_calls": [{"id": "c1", "function": {"name": "search", …}}]}
+ *   {"source": "writer", "type": "TextMessage", "content": "…", "models_usage": {"prompt_tokens": 90, …}}
  */
 import type { TraceRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
@@ -26,6 +29,7 @@ const isAutoGen = (value: JsonObject): boolean =>
 
 const isMessage = (value: JsonObject): boolean => isAutoGen(value) || isMessageShape(value);
 
+/** The messages of a list, or of an object that holds them under one of the usual keys. */
 const messagesIn = (value: unknown): JsonObject[] =>
   asObjects(
     isObject(value)
@@ -33,6 +37,7 @@ const messagesIn = (value: unknown): JsonObject[] =>
       : value,
   ).filter(isMessage);
 
+/** `recordsUsage` says whether any message has usage. If none has, every ordinary reply counts as a model call. */
 function addAutoGenMessage(conversation: Conversation, message: JsonObject, recordsUsage: boolean): void {
   const agent = asString(message.source) ?? 'assistant';
   const type = asString(message.type) ?? 'TextMessage';
@@ -67,6 +72,7 @@ function addAssistantMessage(conversation: Conversation, message: JsonObject): v
   const calls =
     listed.length > 0 ? listed : asObjects(message.content).filter(({ type }) => type === 'tool_use');
   conversation.add({
+    // Our readers set `isScripted` on a fixed opening message, for which no model was called.
     kind: message.isScripted ? 'message' : 'llm',
     name: message.isScripted ? 'Message' : 'Model call',
     cost: asNumber(message.cost) || undefined,
@@ -161,11 +167,13 @@ export const chat: Reader = {
       : messagesIn(value).length > 0),
   *read(files, warnings) {
     for (const { name, path, values } of files) {
+      // A value without messages may be a list of conversations, which is flattened.
       const items = [...values].flatMap((value) => (messagesIn(value).length > 0 ? [value] : value));
       // The file itself is a conversation if it has one message per line.
       const chats = [items, ...items].filter((item) => messagesIn(item).length > 0);
       for (const [index, item] of chats.entries()) {
         const log = asObject(item);
+        // `chat_history` marks a result of AG2, whose roles have to be restored from the speakers.
         const messages = log.chat_history ? restoreRoles(messagesIn(item)) : messagesIn(item);
         const trace = readMessages(messages).finish(
           chats.length > 1 ? `${name} #${index + 1}` : name,

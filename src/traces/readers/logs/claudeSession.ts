@@ -1,4 +1,11 @@
-/** Builds the spans of one Claude Code session from its log lines, which must be added in order of time. */
+/**
+ * Builds the spans of one Claude Code session from its log lines, which must be added in order of time. Each line
+ * also has a `uuid` and a `timestamp`, and a subagent's lines have its `agentId`:
+ *
+ *   {"type": "user", "message": {"content": "Fix the test"}}
+ *   {"type": "assistant", "message": {"id": "m1", "usage": {…}, "content": [{"type": "tool_use", "id": "t1", …}]}}
+ *   {"type": "user", "message": {"content": [{"type": "tool_result", "tool_use_id": "t1", "content": "…"}]}}
+ */
 
 import { RETRY_SPAN_NAME, type SpanRecord, type TraceRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
@@ -17,7 +24,9 @@ import type { Warnings } from '../../warnings.ts';
 import { MISSING_SUBAGENTS } from './threads.ts';
 
 const MAIN = 'main';
-/** A background result that waits longer than this was held up at the prompt. */
+/** Starts the message that tells the main thread that a background task has ended. Captures the task's id. */
+const TASK_NOTIFICATION = /^<task-notification>\s*<task-id>([^<]*)/;
+/** A notification that arrives this many seconds late was held up at the prompt. */
 const MAX_NOTIFICATION_DELAY = 30;
 const SIDE_CALLS = new Map<unknown, string>([
   ['advisor_message', 'Advisor'],
@@ -39,10 +48,12 @@ export class Session {
   private readonly spans: SpanRecord[] = [];
   private readonly threads = new Map<string, Thread>();
   private readonly threadOfLine = new Map<unknown, string>();
+  /** Model calls, by the id of their message. */
   private readonly calls = new Map<string, SpanRecord>();
   private readonly sideCalls = new Set<string>();
   /** The model calls whose last line gives a stop reason, so that their usage is final. */
   private readonly stopped = new Set<SpanRecord>();
+  /** By the id of the tool use: its span, and the model call that requested it. */
   private readonly tools = new Map<unknown, { tool: SpanRecord; call: SpanRecord }>();
   /** The tool call that started each subagent, by the subagent's id and by its prompt. */
   private readonly launchByAgent = new Map<string, SpanRecord>();
@@ -117,6 +128,7 @@ export class Session {
   private addAssistantLine(thread: Thread, line: JsonObject, time: number): void {
     const message = asObject(line.message);
     const model = asString(message.model);
+    // Claude Code wrote this reply itself, without a model call.
     if (model === '<synthetic>') return;
     const id = asString(message.id ?? line.requestId ?? line.uuid) ?? '';
     const call = getOrCreate(this.calls, id, () =>
@@ -180,6 +192,7 @@ export class Session {
       thread.input = contentText(result.content);
       const { tool, call } = this.tools.get(result.tool_use_id) ?? {};
       if (!tool || !call) continue;
+      // The request's line may have been written while the model was still replying.
       tool.start = Math.min(call.end, time);
       tool.end = time;
       tool.output = thread.input;
@@ -189,38 +202,60 @@ export class Session {
     }
   }
 
+  /** A user line without tool results: a person's message, a subagent's task, or text that Claude Code inserts. */
   private addPrompt(thread: Thread, line: JsonObject, time: number): void {
     const text = contentText(asObject(line.message).content);
     thread.input = text;
     thread.span.input ??= text;
     if (thread.id !== MAIN || line.isCompactSummary) return;
-    const taskId = /^<task-notification>\s*<task-id>([^<]*)/.exec(text)?.[1];
-    let start = Math.min(time, thread.span.end);
+    const taskId = TASK_NOTIFICATION.exec(text)?.[1];
+    const idleSince = Math.min(time, thread.span.end);
     if (taskId) {
-      start = Math.max(start, this.threads.get(taskId)?.span.end ?? time);
-      if (time - start < MAX_NOTIFICATION_DELAY) return;
+      // While the task ran, the session was waiting for it and not for the user.
+      const dueAt = Math.max(idleSince, this.threads.get(taskId)?.span.end ?? time);
+      if (time - dueAt < MAX_NOTIFICATION_DELAY) return;
+      return this.addWaitForUser(thread, line, dueAt, time);
     }
-    const silent = Boolean(taskId || line.isMeta);
-    if (!silent && !text.startsWith('<')) this.title ??= shorten(text, 60);
+    // `isMeta` marks text that the user did not write.
+    if (line.isMeta) return this.addWaitForUser(thread, line, idleSince, time);
+    // Slash commands and their output are logged in tags such as <command-name>, and would make a poor title.
+    if (!text.startsWith('<')) this.title ??= shorten(text, 60);
+    this.addWaitForUser(thread, line, idleSince, time, text);
+  }
+
+  /** `message` is what the user wrote, if that is what ended the wait. */
+  private addWaitForUser(
+    thread: Thread,
+    line: JsonObject,
+    start: number,
+    end: number,
+    message?: string,
+  ): void {
+    const silent = message === undefined;
     this.addSpan(thread, {
       id: String(line.uuid),
       name: silent ? 'Idle at the prompt' : 'User message',
       kind: 'human',
       agent: 'User',
       start,
-      end: time,
-      output: silent ? undefined : text,
+      end,
+      output: message,
       silent,
     });
   }
 
+  /** The tool call that started a subagent. */
+  private findLaunch({ id, span }: Thread): SpanRecord | undefined {
+    // Streamed output has no agent ids, so `claudeStream.ts` gives a subagent the id of that tool call.
+    return this.launchByAgent.get(id) ?? this.tools.get(id)?.tool ?? this.launchByPrompt.get(span.input);
+  }
+
+  /** Puts each subagent's thread below the tool call that started it, and returns the trace. */
   finish(id: string, warnings: Warnings): TraceRecord {
-    for (const { id: agentId, span } of this.threads.values()) {
+    for (const thread of this.threads.values()) {
+      const { id: agentId, span } = thread;
       if (agentId === MAIN) continue;
-      const launch =
-        this.launchByAgent.get(agentId) ??
-        this.tools.get(agentId)?.tool ??
-        this.launchByPrompt.get(span.input);
+      const launch = this.findLaunch(thread);
       span.kind = 'agent';
       span.parentId = launch?.id;
       const unnamed = agentId.startsWith('aside_question')

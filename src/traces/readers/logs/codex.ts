@@ -1,7 +1,10 @@
 /**
  * Reads the session logs ("rollouts") of the Codex CLI: one file per thread, with lines of `{timestamp, type,
  * payload}`. A thread that was forked or spawned from another may start with a copy of its history, which is left
- * out.
+ * out. A model call has no line of its own: it is a series of items, with a count of tokens before or after them.
+ *
+ *   {"type": "response_item", "payload": {"type": "function_call", "call_id": "c1", "name": "shell", …}}
+ *   {"type": "event_msg", "payload": {"type": "token_count", "info": {"total_token_usage": {"input_tokens": 90, …}}}}
  */
 import type { SpanRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
@@ -114,10 +117,12 @@ class Rollout {
       model: this.model,
       provider: this.provider,
     });
+    // Each item extends the call, unless its usage has already been written, which marks its end.
     if (!this.call.usage) this.call.end = time;
     return this.call;
   }
 
+  /** The totals are cumulative, so a call's usage is their increase, unless the line also states it. */
   private addUsage(line: JsonObject, info: JsonObject): void {
     const total = totalUsage(line);
     if (usageSignature(line) === joinCounts(this.previousTotal)) return;
@@ -128,6 +133,7 @@ class Rollout {
     this.previousTotal = total;
     const usage = readProviderUsage(info.last_token_usage ?? Object.fromEntries(increase));
     if (!usage) return;
+    // Usage separates two calls: it starts the next one if it comes first, and otherwise ends the current one.
     if (this.usageComesFirst) this.call = undefined;
     // A compaction is a call without items.
     (this.call ?? this.openCall(asTime(line.timestamp))).usage = usage;
@@ -141,6 +147,7 @@ class Rollout {
       const output = contentText(item.output);
       conversation.advance(time);
       conversation.finishTool(toolCallOf(item).id, output, FAILED_OUTPUT.test(output.slice(0, 300)));
+      // Without usage, only a tool's result shows that a call has ended.
       if (!this.recordsUsage) this.call = undefined;
     } else if (isToolCallItem(item)) {
       const { id, name, input } = toolCallOf(item);
@@ -174,6 +181,7 @@ function countInherited(
   const origin = logs.get(forkedFrom ?? parentThreadId(meta));
   const original = new Set(origin?.lines.map(usageSignature));
   original.delete('');
+  // Two estimates: up to the last usage that the original also has, and the burst of lines at the start.
   const shared = lines.findLastIndex((line) => original.has(usageSignature(line))) + 1;
   const copied = forkedFrom || parentThreadId(meta) ? countCopiedLines(lines) : 0;
   if (!origin && copied > 0)

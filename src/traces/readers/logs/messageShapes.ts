@@ -1,4 +1,12 @@
-/** Rewrites the messages of other libraries in the shape of OpenAI's chat messages, which chat.ts reads. */
+/**
+ * Rewrites the messages of other libraries in the shape of OpenAI's chat messages, `{role, content, tool_calls}`,
+ * which chat.ts reads. `normalizeMessages` is the entry point, and understands these:
+ *
+ *   LangChain      {"type": "ai", "data": {"content": "…"}}
+ *   Responses API  {"type": "function_call", "call_id": "c1", "name": "search", "arguments": "…"}
+ *   Gemini         {"role": "model", "parts": [{"functionCall": {"name": "search", "args": {…}}}]}
+ *   Vercel AI SDK  {"role": "assistant", "content": [{"type": "tool-call", "toolCallId": "c1", …}]}
+ */
 import { asObject, asObjects, asString, contentText, isObject, type JsonObject } from '../../values.ts';
 import { transferRecipient } from '../attributes/interpret.ts';
 
@@ -109,6 +117,7 @@ export function normalizeMessages(messages: readonly JsonObject[]): JsonObject[]
       appendToolCall(normalized, call, agent);
       nextAgent = transferRecipient(call.name, call.input) ?? nextAgent;
     } else if (isToolResultItem(item)) {
+      // A handoff takes effect with a result, so that the other calls of the same reply stay with its agent.
       agent = nextAgent;
       const content = isObject(item.output) ? (item.output.text ?? item.output) : item.output;
       normalized.push({ ...item, role: 'tool', tool_call_id: toolCallOf(item).id, content });

@@ -1,4 +1,11 @@
-/** Evaluation logs of Inspect AI. Each sample of each epoch is one trace. */
+/**
+ * Reads evaluation logs of Inspect AI. Each sample of each epoch is one trace. A log's `eval`, here called `spec`,
+ * describes the whole evaluation, and each sample has a flat list of events:
+ *
+ *   {"eval": {"task": "qa", …}, "samples": [{"id": 1, "epoch": 1, "scores": {"match": {"value": "C"}}, "events": [
+ *     {"event": "span_begin", "id": "s1", "type": "agent", "name": "writer"},
+ *     {"event": "model", "span_id": "s1", "output": {…}}, {"event": "span_end", "id": "s1"}]}]}
+ */
 import { checkSpanCount } from '../../limits.ts';
 import { type Label, SPAN_NAME_SOURCE, type SpanRecord, type TraceRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
@@ -29,8 +36,9 @@ class Transcript {
   cachedReplies = 0;
   /** Older logs mark a scorer with step events instead of a span. */
   private isScoring = false;
+  /** The spans that have begun, by their id in the log. */
   private readonly open = new Map<unknown, SpanRecord>();
-  /** Spans of tools whose call has not been read yet. */
+  /** Spans of the type "tool". Each becomes a tool call when the `tool` event within it is read. */
   private readonly unfilledToolSpans = new Set<SpanRecord>();
   private readonly scorerSpans = new Set<unknown>();
   private readonly attachments: JsonObject;
@@ -147,9 +155,11 @@ class Transcript {
 function sampleLabels(spec: JsonObject, sample: JsonObject): Label[] {
   const scores = Object.entries(asObject(sample.scores)).flatMap(([scorer, score]) => {
     const { value, answer } = asObject(score);
+    // A scorer gives one grade, or an object of several by name.
     const values: [string, unknown][] = isObject(value) ? Object.entries(value) : [[scorer, value]];
     return values.map(([name, grade]) => ({ name, grade: GRADES.get(grade) ?? grade, answer }));
   });
+  // A single score's answer is already in "inspect.answer".
   const answers = scores.length > 1 ? scores.map(({ name, answer }) => [name, answer]) : [];
   return [
     ...toLabels({ ...asObject(spec.metadata), ...asObject(sample.metadata) }, 'metadata.'),

@@ -1,6 +1,9 @@
 /**
  * Reads the events about generative AI that OpenTelemetry sends as log records: messages, details of calls and
  * evaluation results. `logEvents` parses them, and `attachEvents` merges them into the spans that they describe.
+ *
+ *   {"resourceLogs": [{"scopeLogs": [{"logRecords": [
+ *     {"eventName": "gen_ai.user.message", "traceId": "…", "spanId": "…", "attributes": […], "body": {…}}]}]}]}
  */
 import type { Label, SpanRecord } from '../../model.ts';
 import { asNumber, asObject, asObjects, asString, getOrCreate, type JsonObject } from '../../values.ts';
@@ -36,6 +39,7 @@ export function genAiEventName(record: JsonObject): string | undefined {
 
 function readEvent(record: JsonObject, name: string, resource: Label[]): GenAiEvent {
   const attributes = readAttributes(record.attributes);
+  // An event about a call is emitted when the call ends.
   const end = fromNanoseconds(record.timeUnixNano) || fromNanoseconds(record.observedTimeUnixNano);
   const start = end - (asNumber(attributes.get('durationMs')) ?? 0) / 1000;
   const parentId = normalizeId(record.spanId);
@@ -140,7 +144,11 @@ function findJudgedTraceId({ tracesOfCall }: SpanIndex, ownTraceId: string, call
   return holders.includes(ownTraceId) ? ownTraceId : (holders[0] ?? ownTraceId);
 }
 
-/** Adds each event to the span that it describes. An event counts as a call only where spans record no such calls. */
+/**
+ * Adds each score to the trace that it judges, and each other event to the span that it describes. An event without
+ * such a span becomes a call of its own, but only if its trace or session has no spans of that kind, which might
+ * count the call twice.
+ */
 export function attachEvents(
   events: readonly GenAiEvent[],
   traces: TraceCollector,
