@@ -64,6 +64,7 @@ function openFile(
   if (text.trim() !== '' && !/^[ \t]*[[{]/m.test(text)) throw new RangeError(UNKNOWN_FORMAT);
   const brokenLines: number[] = [];
   const rest = jsonValues(text, { onBroken: (line) => brokenLines.push(line), onProgress });
+  // The values that detection has consumed. The reader gets them first, and then the rest.
   const head: unknown[] = [];
   function* values(): Generator {
     try {
@@ -99,6 +100,7 @@ function openFiles(
   const filesByReader = new Map<Reader, JsonFile[]>();
   const texts = new Set<string>();
   const scoreFiles: ScoreFile[] = [];
+  // Beside traces, a table holds their scores. Without any, it is tried as a trace, so that the error says why not.
   const hasOnlyTables = files.every(({ name }) => isTableFileName(name));
   let firstProblem: string | undefined;
   let decodedSize = 0;
@@ -161,8 +163,8 @@ export function buildTraces(
     return record.spans.length > 0 ? buildTrace(record, format, warnings, agentKey) : [];
   });
   for (const file of scoreFiles) applyScoreFile(file, traces, warnings);
-  const [format = 'otlp', other] = new Set(records.map(([name]) => name));
-  return { format: other ? 'mixed' : format, traces, warnings: [...earlier, ...warnings.list()] };
+  const [format = 'otlp', secondFormat] = new Set(records.map(([name]) => name));
+  return { format: secondFormat ? 'mixed' : format, traces, warnings: [...earlier, ...warnings.list()] };
 }
 
 /**

@@ -93,7 +93,10 @@ export function readProviderUsage(value: unknown): Usage | undefined {
   return isAnthropic || reportsCacheBeside(usage, total) ? includeCache(usage) : usage;
 }
 
-/** Langfuse keeps cache and reasoning tokens in separate buckets, which add up to input and output. */
+/**
+ * Langfuse keeps cache and reasoning tokens in separate buckets, which add up to input and output. So
+ * {"input": 10, "input_cached_tokens": 90, "output": 5, "total": 105} has 100 input tokens, of which 90 were cached.
+ */
 export function readUsageBuckets(value: unknown): Usage | undefined {
   const counts = asObject(parseEmbedded(value));
   if ('prompt_tokens' in counts) return readProviderUsage(counts);

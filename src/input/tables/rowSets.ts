@@ -1,4 +1,8 @@
-/** Lists the places in a JSON document where the rows of a table may be: lists of objects, and objects keyed by an id. */
+/**
+ * Lists the places in a JSON document where the rows of a table may be: lists of objects, and objects keyed by an id.
+ * Sets nest. {"tasks": {"t1": {"runs": [{…}, {…}]}, "t2": {"runs": [{…}]}}} has the document as a set of one row, in
+ * that a keyed set at "tasks", and in that a set of three rows at "runs". `findRowSets` is the entry point.
+ */
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { isScalar, objectsIn } from './json.ts';
 
@@ -95,6 +99,7 @@ function rowsAt(parent: JsonRow, { path, isKeyed: hasEntries }: Place): JsonRow[
   );
   if (!hasEntries) return Array.isArray(value) ? itemsOf(value).map((object) => ({ object, parent })) : [];
   const entries = Object.entries(isObject(value) ? value : {});
+  // A few plain values among many rows are totals. Otherwise they are the rows, as in {"task1": true}.
   const skipsScalars = hasFewScalars(entries.map(([, inner]) => inner));
   return entries.flatMap(([entry, inner]) => {
     if (skipsScalars && isScalar(inner)) return [];

@@ -93,6 +93,7 @@ function chooseSpaceSplitter(lines: readonly string[], sample: readonly string[]
   const rowsWithNumbers = sample.filter((line) => splitWords(line).some((word) => parseQuantity(word)));
   const rule = lines.find((line) => isRule(line) && /[-=] +[-=]/.test(line));
   if (rule && fitsMostRows(rule, rowsWithNumbers)) return splitUnderRule(rule);
+  // The most frequent number of cells (`value`), and how many rows have it (`count`).
   const commonWidth = (split: SplitText['split']) =>
     mostFrequent(rowsWithNumbers.map((line) => split(line).length));
   const byGaps = commonWidth(splitAtGaps);
@@ -135,6 +136,7 @@ const splitDelimited = (
 
 /** With the `known` delimiter of a header, lines that look like comments are kept, since an id may start with "#". */
 export function splitLines(text: string, known?: Delimiter): SplitText {
+  // A bar may be a plain delimiter or part of a drawn table, which is decided below.
   if (known && known !== '|') return splitDelimited(text, known, () => false);
   const lines = text.split('\n');
   const hasBar = (line = ''): boolean => BAR.test(line);

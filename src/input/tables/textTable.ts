@@ -1,4 +1,8 @@
-/** Reads a table of measurements, attempts or scores that was written as text, from where `locateTable.ts` finds it. */
+/**
+ * Reads a table of measurements, attempts or scores that was written as text. `locateTable.ts` gives its `Layout`:
+ * `split.rows` are the text's rows of cells, `first` is the index of the first with data, and `header.end` is the
+ * index of the row below the header. A row's `line` is its line number in the text, from 1.
+ */
 
 import { isComment, padHeader, type TextRow } from '../delimited.ts';
 import { isMissing } from '../numbers.ts';
@@ -23,7 +27,7 @@ function findCommentedHeader(
   { split }: SplitText,
   { line, cells }: TextRow,
 ): string[] {
-  // `line` counts from 1.
+  // The index of the line above, since `line` counts from 1.
   const above = lines[line - 2] ?? '';
   const names = isComment(above) ? split(above.replace(/^\s*(?:#|%|\/\/)/, '')) : [];
   return names.length === cells.length ? names : [];
@@ -130,8 +134,9 @@ function addTitleColumn(table: CellTable, titles: readonly string[]): CellTable 
 }
 
 /**
- * Reads the first table, and further ones with the same header. Their titles become a column, "table". Without
- * `named`, the table is found by its numbers, and its sizes may also run across the first row.
+ * Reads the first table, and further ones with the same header. Their titles become a column, "table". With `named`,
+ * the table is found by the name of the column that identifies its rows, such as "task". Without, it is found by its
+ * numbers, and its sizes may also run across the first row.
  */
 export function readTextTable(text: string, named?: NamedRows): CellTable {
   const layout = named ? locateByName(text, named) : locateByNumbers(text);

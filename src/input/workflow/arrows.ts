@@ -1,6 +1,9 @@
 /**
  * Heuristics for what the arrows of a flowchart mean: a side effect, an exception, a choice or work in parallel.
  * `routing.ts` turns the answers into branches. `outgoing` is always a list of the links that leave one node.
+ *
+ * A node's `takes` is set if the notation says that it takes 'one' arrow, as a diamond or a state does, or 'all'.
+ * Its kind is 'call' for a model call, 'store' for a database or file, and 'terminal' for a step without work.
  */
 
 import { END } from '../../engine/contract/workflow.ts';
@@ -31,6 +34,7 @@ export interface ClassifiedChart extends Chart {
 
 export const isConditional = ({ label }: Link): boolean => isCondition(label);
 
+/** Whether the link lies on a cycle. `goesBack` is stricter: it holds only for the link that closes the cycle. */
 export const loopsBack = ({ links }: ClassifiedChart, { source, target }: Link): boolean =>
   reachableAlong(links, [target]).has(source);
 
@@ -66,6 +70,7 @@ export function isSideEffect(
   if (onlyStores(chart, link)) return true;
   const solidCount = outgoing.filter(isSolidArrow).length;
   if (isSolidArrow(link) || solidCount === 0 || loopsBack(chart, link)) return false;
+  // At a decision with one solid arrow, the other link must be its alternative.
   return node.takes !== 'one' || solidCount > 1;
 }
 
@@ -76,7 +81,7 @@ export function isSideEffect(
 export function isException({ nodes, links }: ClassifiedChart, { source, label }: Link): boolean {
   const { shape, takes } = nodes.get(source) ?? {};
   if (!EXCEPTION.test(toWords(label))) return false;
-  // A state waits until its only transition fires.
+  // With `takes`, the node is a diamond or a state. A state waits until its only transition fires.
   if (takes) return shape === 'decision';
   return !links.filter(({ target }) => target === source).every(isConditional);
 }

@@ -1,6 +1,7 @@
 /**
  * Writes the warnings of a flowchart import: one line for each kind of guess, with all the nodes or arrows that it
- * concerns.
+ * concerns. `nodes` is the finished workflow, `readings` are the guesses behind each node, and `flow` has the chart's
+ * links by their role.
  */
 
 import type { AssumableField, Workflow, WorkflowNode } from '../../engine/contract/workflow.ts';
@@ -27,7 +28,8 @@ const listLine = (text: string, items: readonly string[]): string[] =>
 const isMarked = ({ assumed = [] }: WorkflowNode, key: AssumableField): boolean => assumed.includes(key);
 
 function describeArrows(nodes: Workflow['nodes'], flow: Flow, reachable: readonly Reading[]): string[] {
-  // Each optional arrow is listed once, under the first text that fits.
+  // An optional arrow is one that may only carry data. Each is listed once, under the first text that fits, so
+  // `take` removes those that it lists.
   let arrows = reachable.flatMap(({ name }) =>
     (nodes[name].optional ?? []).map((target) => ({ source: name, target })),
   );

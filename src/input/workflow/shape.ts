@@ -61,7 +61,10 @@ export function goesBack(
   return source === target || (reaches(links) && !reaches(links.filter((link) => link.target !== target)));
 }
 
-/** The nodes from which a run can reach its end without a skipped branch, or where no branch is left. */
+/**
+ * The nodes from which a run can reach its end without a skipped branch, or where no branch is left. A branch starts
+ * all its targets, so each of them must finish. A node without an entry in `successors`, such as `END`, does.
+ */
 function findFinishers(successors: Successors, skipped: ReadonlySet<readonly string[]>): Set<string> {
   const finishers = new Set<string>();
   const finishes = (node: string): boolean => finishers.has(node) || !successors.has(node);
@@ -114,6 +117,7 @@ function limitEndlessLoops(
         !finishers.has(node) &&
         branchesOf(successors, node).some((branch) => closesCycle(successors, limited, node, branch)),
     );
+    // The innermost loop reaches the fewest nodes. `least` takes the first of equals, which is the latest node.
     const last = least(trapped, (node) => reachableFrom(successors, [node], limited).size);
     if (last === undefined) return;
     for (const branch of branchesOf(successors, last))
@@ -139,6 +143,7 @@ function limitLoopsWithExits(
       const hasOther = branches.some((other) => other !== branch && !limited.has(other));
       if (!hasOther || !closesCycle(successors, limited, node, branch)) continue;
       limited.add(branch);
+      // Undo a limit that would leave the node without a way to the end.
       if (!findFinishers(successors, limited).has(node)) limited.delete(branch);
     }
   }

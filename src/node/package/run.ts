@@ -81,6 +81,7 @@ export function runWithReport(scenario: unknown, options: RunOptions): RunReport
     rejectValue('maxEvents', maxEvents, 'a positive whole number');
   const loaded = loadSource(scenario);
   const { document, notices } = loaded;
+  // A scenario that came from a question, and was not edited since, is one of that question's labelled designs.
   const source = loaded.question?.edited ? null : sourceQuestion(loaded);
   const design = source ? selectedDesign(source.question, source.setting) : undefined;
   const set = { ...options.set, ...(options.seed !== undefined && { seed: options.seed }) };
@@ -113,6 +114,7 @@ function applicableOverrides(scenario: RunSpec['scenario'], overrides: ByPath): 
 
 function runOne({ scenario: written, commands }: RunSpec, options: RunOptions): RunDetails {
   const { seconds, maxEvents, set = {} } = options;
+  // `normalized` has its imported data read, and `complete` also has every default filled in.
   const scenario = patched(written, typedValues(written, set));
   const normalized = normalizeScenario(scenario);
   const complete = completeScenario(normalized.scenario);

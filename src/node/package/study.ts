@@ -72,6 +72,7 @@ export async function studyWithLabels(given: StudyOptions): Promise<{ table: Tab
   let table = await runMissing(definition, resolved, warnings);
   for (let round = 0; round < options.refine && !options.signal?.aborted; round++) {
     const before = plan(table.header.study);
+    // Adds values where the result changes. That renumbers the runs, so the finished rows get their new numbers.
     const next = refineStudy(table.header.study, before, table.rows);
     if (!next) break;
     table = await runMissing(next, resolved, warnings, renumberRows(table.rows, before, plan(next)));
@@ -91,6 +92,7 @@ async function runMissing(
   const planned = plan(definition);
   const { cells } = planned;
   warnings.addAll(planned.notices ?? []);
+  // Tracks which runs are finished. Its `size` is the number that this shard has to do.
   const progress = new Progress(definition, planned, shard === undefined ? undefined : parseShard(shard));
   preflight(definition, cells, Math.min(options.threads, progress.size), warnings, onNotice);
   const header = createHeader(definition, cells.length, shard);

@@ -104,6 +104,7 @@ await runScript(program, async () => {
       : loadSource(flags.scenario);
   const { scenario, commands } = loaded.document;
   const sweep = parseAxis('--sweep', flags.sweep ?? `agents=${scenario.agents}`);
+  // An axis that is not given holds only the scenario's own number of agents.
   const against = parseAxis('--against', flags.against ?? `agents=${scenario.agents}`);
   const metrics = flags.metrics?.split(',') ?? (flags.against ? ['success'] : []);
 

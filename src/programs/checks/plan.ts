@@ -77,7 +77,10 @@ export function* tryAssembling(scenario: Scenario): Resumable<Parts | null> {
   }
 }
 
-/** The environment that the main goal needs, if the scenario has another. */
+/**
+ * The environment that the main goal needs, if the scenario has another. `declared` are the program's own goals, and
+ * `goal` is one that the user asked to check.
+ */
 function findNeededEnvironment(
   scenario: Scenario,
   declared: readonly ProtocolGoal[],
@@ -124,6 +127,7 @@ export function* planCheck(request: CheckRequest, isLate?: () => boolean): Resum
   const { settings, varies } = request;
   // The scenario's own faults would never stop, so that liveness could not be checked.
   const { faults: _faults, ...given } = normalizeScenario(request.scenario).scenario as unknown as Scenario;
+  // `complete` has all defaults. The plan keeps `given`, which shows what the user has left unset.
   const complete = yield* completing(given);
   const families = programsOf(complete).map(({ family }) => family);
   const hasProtocolProgram = families.includes('protocol');

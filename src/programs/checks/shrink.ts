@@ -2,6 +2,9 @@
  * Shrinks a failing trial of Check to a small counterexample. A run with fewer agents is a different run, so those
  * are searched afresh. Faults are then removed from the same run by delta debugging (Zeller & Hildebrandt, IEEE TSE
  * 28(2), 2002). "Work" is the number of simulated events. `shrink` is the entry point.
+ *
+ * A trial's `steps` are its faults and new requests, and its `rates` are the network's, such as that of loss. In an
+ * aimed trial an adversary times the faults, and in a plain one they are random.
  */
 import type { Resumable } from '../../engine/contract/resumable.ts';
 import { type Counterexample, listTally } from '../check.ts';
@@ -49,7 +52,10 @@ class Shrinker {
     return failure ? { ...result, failure } : null;
   }
 
-  /** `reseeded` is the first failing trial with a new seed and number of agents. */
+  /**
+   * `reseeded` is the first failing trial with a new seed and number of agents. A trial that `isLikeFirst` reuses its
+   * adversary's strategy, or is plain if it had none. Any other trial gets a newly drawn adversary.
+   */
   private *drawTrial(reseeded: Trial, { isLikeFirst }: { isLikeFirst: boolean }): Resumable<Trial> {
     const { plan } = this;
     const { seed, agents, isAimed } = reseeded;
@@ -90,6 +96,7 @@ class Shrinker {
     return (yield* this.judge({ ...best.trial, ...change })) ?? best;
   }
 
+  /** Tries to drop the steps after the failure, then the environment's further work, each rate, and the other steps. */
   *removeFaults(start: FailingTrial): Resumable<FailingTrial> {
     const limit = this.work + REMOVAL_WORK;
     // Replaying the recorded steps drops the extra commands with which the adversary released held messages.
@@ -126,12 +133,12 @@ class Shrinker {
 function summarize(plan: CheckPlan, result: FailingTrial): string {
   const { world, trial, failure } = result;
   const { updates, requests, ...faults } = tallyOf(plan, result, failure.time);
-  const work = updates + requests > 1 ? listTally({ updates, requests }) : [];
+  const newWork = updates + requests > 1 ? listTally({ updates, requests }) : [];
   const parts = listTally(faults);
   if (trial.rates.reordering) parts.push('reordered messages');
   if (trial.steps.some(([{ path }]) => path === 'network.meanSeconds')) parts.push('a slow network');
   const agents = `${world.n} ${world.n === 1 ? 'agent' : 'agents'}`;
-  return [agents, ...work, ...(parts.length > 0 ? parts : ['no faults'])].join(', ');
+  return [agents, ...newWork, ...(parts.length > 0 ? parts : ['no faults'])].join(', ');
 }
 
 export function* shrink(plan: CheckPlan, trial: Trial, property: string): Resumable<Counterexample> {

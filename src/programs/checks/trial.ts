@@ -1,7 +1,9 @@
 /**
- * Check tests a user's program in many runs with random faults. This draws one such run, called a trial. A plain trial has faults at random times. In an aimed trial, an adversary
- * times them by what the program does. Either way the faults become ordinary commands, so that any trial can be
- * replayed in the Playground.
+ * Check tests a user's program in many runs with random faults. This draws one such run, called a trial. A plain
+ * trial has faults at random times. In an aimed trial, an adversary times them by what the program does. Either way
+ * the faults become ordinary commands, so that any trial can be replayed in the Playground.
+ *
+ * "Work" is updates or client requests. A budget is a bound that the user has set, such as `maxMessages`.
  */
 import type { Command } from '../../engine/contract/command.ts';
 import type { Value } from '../../engine/contract/params.ts';
@@ -22,9 +24,9 @@ export interface Trial {
   agents: number;
   /** When faults and new work stop. */
   faultSeconds: number;
-  /** Probabilities of the network that hold while faults last. */
+  /** The network's probabilities while faults last, by parameter, such as `{ loss: 0.1 }`. */
   rates: Readonly<Record<string, number>>;
-  /** Parameters of the environment. */
+  /** The environment's parameters for its clients, such as their timeout. */
   clients: Readonly<Record<string, Value>>;
   /** False if the environment creates only its first update or request. */
   hasMoreWork: boolean;
@@ -50,7 +52,10 @@ const RATE_PARAMETERS = { loss: 'loss', duplication: 'duplication', delay: 'reor
 /** Half of the crashes are so short that messages from before them arrive after the restart. */
 const QUICK_RESTART_SECONDS = 0.05;
 const LONGEST_EPISODE_SHARE = 0.4;
-/** How long faults last, in timeouts. A decision falls in the first rounds, but a log's bugs need several leaders. */
+/**
+ * How long faults last, in multiples of the program's timeout. Consensus on one value is reached in the first rounds,
+ * but a log's bugs need several leaders.
+ */
 const FAULT_TIMEOUTS = { consensus: [1.5, 2, 3, 5], other: [3, 5, 10, 15] };
 const FAULT_SECONDS = { min: 2, max: 60 };
 /** The clients' timeout in seconds once faults end. It is short, so that they soon find the leader. */
@@ -148,20 +153,23 @@ export function drawAimedTrial(plan: CheckPlan, seed: number, agents: number): T
   return { seed, agents, faultSeconds, rates: {}, clients, hasMoreWork, isAimed: true, steps: [], strategy };
 }
 
+/** An adversary needs the pilot: a run without faults that showed the program's timeouts. */
 export const canAim = ({ pilot }: CheckPlan, agents: number): boolean =>
   pilot !== null && agents <= MAX_AIMED_AGENTS;
 
 /** Budgets such as `maxMessages` hold only for faults at steady rates, so the runs that test them are plain. */
 export function isAimedRun(plan: CheckPlan, run: number, agents: number): boolean {
   if (!canAim(plan, agents)) return false;
+  // With a budget, the requested runs are all plain, and any further ones are aimed.
   if (plan.hasBudget) return run >= (plan.settings.runs ?? CHECK_DEFAULTS.runs);
   return run % PLAIN_EVERY !== PLAIN_EVERY - 1;
 }
 
 export function scenarioOf({ scenario, hasMoreWork }: CheckPlan, trial: Trial): Scenario {
   const { seed, agents, rates, clients } = trial;
-  const limit = hasMoreWork && !trial.hasMoreWork && { limit: 1 };
-  const environment = { ...clients, ...scenario.environment, ...limit };
+  // Shrinking may have switched off the environment's further work. `limit: 1` stops it after the first item.
+  const stopsWork = hasMoreWork && !trial.hasMoreWork;
+  const environment = { ...clients, ...scenario.environment, ...(stopsWork && { limit: 1 }) };
   const network = { ...scenario.network, loss: 0, duplication: 0, ...rates };
   return { ...scenario, seed, agents, environment, network };
 }

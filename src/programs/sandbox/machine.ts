@@ -22,7 +22,11 @@ const MEMORY_BYTES = 2 * MAX_HEAP_BYTES;
 /** Small enough that QuickJS reports deep recursion before the browser's own stack overflows. */
 const GUEST_STACK_BYTES = 48 << 10;
 
-/** The C stack is far larger than the guest may use. Its unused end holds buffers that are not part of images. */
+/**
+ * Memory holds the static data, the C stack, which grows downwards, and the heap. The stack is far larger than the
+ * guest (the code in QuickJS) may use, so its low end holds these buffers, which are not part of images: one argument
+ * pointer, the numbers of an event and its effects, a file name, and a text.
+ */
 const ARGUMENT_ADDRESS = STATIC_END;
 const NUMBERS_ADDRESS = ARGUMENT_ADDRESS + 8;
 const NUMBER_COUNT = HEADER.size + EFFECT_SIZE * (LIMITS.effectsPerHandler + 1);
@@ -141,6 +145,7 @@ export class Machine {
       if (this.exceededLimit !== null) throw new ProgramError(this.exceededLimit, lineInStack(text));
       return text;
     } catch (error) {
+      // Any other error came from outside the guest, and is taken for an overflow of the browser's own stack.
       if (!(error instanceof ProgramError) || this.exceededLimit === TOO_LARGE) this.abandonResident();
       throw error instanceof ProgramError ? error : new ProgramError(this.exceededLimit ?? TOO_DEEP);
     } finally {

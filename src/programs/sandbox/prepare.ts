@@ -1,4 +1,7 @@
-/** Turns the source as typed into JavaScript for the machine, with the same line numbers. */
+/**
+ * Turns a user's program, as typed, into JavaScript for the QuickJS sandbox, with the same line numbers. `me` is the
+ * object through which a program uses the simulator.
+ */
 import { type AnyNode, getLineInfo, parse } from 'acorn';
 import { transform } from 'sucrase';
 import type { ProgramFamily } from '../../engine/contract/program.ts';
@@ -89,7 +92,8 @@ function analyze(code: string, family: ProgramFamily): PreparedSource {
     if (problem !== null) throw new ProgramError(problem, lineOf(node));
     if (name !== null) members.add(name);
     for (const key of paramNames(node)) if (!paramLines.has(key)) paramLines.set(key, lineOf(node));
-    // QuickJS gives an interrupted loop the line of the statement before it, so one without effect is put there.
+    // QuickJS gives an interrupted loop the line of the statement before it. So `loop` becomes `{me;loop}`, in which
+    // `me;` has no effect and is on the loop's own line. A label must stay with its loop, and is wrapped with it.
     if (isLoop(node) && parent?.type !== 'LabeledStatement')
       insertions.push({ at: node.start, text: '{me;' }, { at: node.end, text: '}' });
   });

@@ -76,6 +76,7 @@ function matchModel(query: PriceQuery): PriceCalculation | 'local' | null {
   if (LOCAL_SERVER.test(query.server ?? '') || routes.some(({ provider }) => LOCAL_PROVIDER.test(provider)))
     return 'local';
   if (DOWNLOAD_TAG.test(query.model)) return null;
+  // For "openrouter/meta/llama", `name` is "meta/llama" and `bare` is "llama".
   const name = splitPrefix(query.model)?.model ?? query.model;
   const bare = name.slice(name.lastIndexOf('/') + 1);
   if (BEDROCK_ID.test(bare)) return findModel(bare, 'aws') ?? findModel(bare);
@@ -108,6 +109,7 @@ export function listPrice(query: PriceQuery): ListPrice | undefined {
   const rate = (key: string): number | undefined => {
     const price = prices[key];
     if (typeof price !== 'object') return price;
+    // A tiered price rises with the length of the prompt.
     return price.tiers.findLast(({ start }) => promptTokens > start)?.price ?? price.base;
   };
   const input = rate('input_mtok') ?? 0;

@@ -1,6 +1,6 @@
 /**
  * Groups the spans of a trace into invocations, and finds which invocation started which. Spans are referred to by
- * their index.
+ * their index, and `byStart` lists the indices in order of start. A helper is an invocation that another one started.
  */
 
 import type { Span } from '../model.ts';
@@ -35,14 +35,15 @@ export interface Invocation {
 
 /**
  * Whether this tool span of `owner` may have started `helper`: the helper ran within it, and the tool either has the
- * helper's name or spent most of its time on it.
+ * helper's name (or the helper has none) or spent most of its time on it.
  */
 function mayHaveCalled(owner: Invocation, tool: Span, helper: Invocation, helperName?: string): boolean {
   const endsOutside = tool.end + CLOCK_TOLERANCE < helper.end || tool.end <= helper.start;
   if (tool.participant === helper.participant || endsOutside) return false;
   const isSibling = owner.caller === helper.caller;
   const isParent = owner === helper.caller;
-  if (tool.name.includes(helperName ?? tool.name)) return isSibling || isParent;
+  const nameFits = helperName === undefined || tool.name.includes(helperName);
+  if (nameFits) return isSibling || isParent;
   const fillsTool = helper.end - helper.start > (tool.end - tool.start) / 2;
   return fillsTool && (helper.caller ? isParent : isSibling);
 }
@@ -58,6 +59,7 @@ function inferCallers(
     const helper = invocationOf[index];
     if (spans[index].kind === 'tool') recentTools.push(index);
     if (recentTools.length > MAX_OPEN_TOOLS) recentTools.shift();
+    // Only the outermost span of an agent whose starting tool is not yet known.
     if (helper?.span !== index || helper.tool >= 0 || spans[index].kind !== 'agent') continue;
     const tool = recentTools.findLast((candidate) => {
       const owner = invocationOf[candidate];
@@ -70,10 +72,11 @@ function inferCallers(
   }
 }
 
-/** ADK nests the recipient of a transfer in the sender's span, although the sender never resumes. */
+/** Google's ADK nests the recipient of a transfer in the sender's span, although the sender never resumes. */
 function markTransfers(spans: readonly Span[], invocations: readonly Invocation[]): void {
   for (const invocation of invocations) {
     const { caller, tool, start } = invocation;
+    // The caller must have recorded a handoff, and no other tool of it may have started this invocation.
     if (caller?.transfer === undefined || (tool >= 0 && tool !== caller.transfer)) continue;
     const sentAt = spans[caller.transfer].start;
     const lastCall = caller.turns.findLast((turn) => spans[turn].kind === 'llm');

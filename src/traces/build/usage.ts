@@ -12,6 +12,7 @@ import type { SpanTree } from './tree.ts';
  * that, adds the cached tokens to the input of all of its calls.
  */
 export function addCacheToInput({ spans, records }: SpanTree): void {
+  // `scope` is the library, and `cacheBeside` marks such a call. `records[i]` is the record behind `spans[i]`.
   const reporter = ({ scope, model }: SpanRecord): string => `${scope} ${model}`;
   const separateReporters = new Set(records.filter(({ cacheBeside }) => cacheBeside).map(reporter));
   if (separateReporters.size === 0) return;
@@ -82,12 +83,14 @@ function sumBelow(
 export function resolveCosts(spans: readonly Span[], runCost?: number): void {
   if (!runCost && !spans.some(({ cost }) => cost)) return;
   const run = spans.length;
+  // A span weighs its tokens. A model call without a count weighs 1, so that such calls share a cost equally.
   const weights = spans.map(({ kind, usage }) => totalTokens(usage) ?? Number(kind === 'llm'));
   const { weightBelow, costBelow } = sumBelow(spans, weights);
   // Dollars per unit of weight, which each span inherits from the one above it.
   const rates = new Float64Array(run + 1);
   if (runCost && !costBelow[run]) rates[run] = runCost / weightBelow[run];
   for (const [index, span] of spans.entries()) {
+    // A wrapper's cost is dropped if it repeats costs below, and is otherwise turned into a rate for its subtree.
     rates[index] = rates[span.parent < 0 ? run : span.parent];
     if (span.cost && span.kind !== 'llm') {
       if (costBelow[index]) span.cost = undefined;

@@ -41,6 +41,7 @@ function dropRetriedCopies(runs: readonly Run[]): Run[] {
   const latest = new Map<unknown, Run>();
   for (const run of runs) {
     const { 'inspect.task_id': id, task, epoch } = run.attributes;
+    // A run that is not from Inspect is its own key, and so is always kept.
     latest.set(id === undefined ? run : `${id}\n${task}\n${epoch}`, run);
   }
   return [...latest.values()];
@@ -51,15 +52,19 @@ function separateSettings(runs: readonly Run[], names: Map<Run, string>): string
   const keys = new Set(
     runs.flatMap(({ attributes }) => Object.keys(attributes).filter((key) => SETTING.test(key))),
   );
-  return [...keys].filter((key) => {
-    const labels = runs.map((run) => {
+  const separated: string[] = [];
+  for (const key of keys) {
+    const longerNames = runs.map((run) => {
       const value = run.attributes[key] ?? 'default';
       return `${names.get(run)}, ${key.startsWith('inspect.') ? value : `${key.split('.').at(-1)} = ${value}`}`;
     });
-    if (new Set(labels).size === new Set(runs.map((run) => names.get(run))).size) return false;
-    for (const [i, run] of runs.entries()) names.set(run, labels[i]);
-    return true;
-  });
+    const groupCount = new Set(runs.map((run) => names.get(run))).size;
+    const splitsGroup = new Set(longerNames).size !== groupCount;
+    if (!splitsGroup) continue;
+    for (const [i, run] of runs.entries()) names.set(run, longerNames[i]);
+    separated.push(key);
+  }
+  return separated;
 }
 
 /** In Inspect, each scorer extracts an answer of its own. */
@@ -88,7 +93,10 @@ function listDoubts(settings: readonly string[], scoreKey: string, rivalScores: 
   return doubts;
 }
 
-/** `chosen` holds what the user chose beyond the report's options. Throws a RangeError unless the runs have tasks and scores from 0 to 1. */
+/**
+ * `chosen` holds the attributes that the user chose beyond the report's options, where `NO_COLUMN` means "use none".
+ * Throws a RangeError unless the runs have tasks and scores from 0 to 1.
+ */
 export function attemptsOfRuns(report: GroupReport, chosen: AttemptColumns = {}): AttemptSet {
   const { taskKey, scoreKey, scoreKeys, scoreIsShare, by } = report.grouping;
   if (taskKey === null)
@@ -97,6 +105,7 @@ export function attemptsOfRuns(report: GroupReport, chosen: AttemptColumns = {})
     throw new RangeError(
       `correct: ${scoreKey ?? 'the traces have no score'}; expected a score of 1 for success and 0 for failure`,
     );
+  // The score as recorded. `run.score` differs, because it is 0 for a run that crashed before it was scored.
   const scoreOf = (run: Run, key = scoreKey): number | null => parseScore(attributeOf(run.attributes, key));
   const hasCrashed = (run: Run): boolean => run.row.failed && scoreOf(run) === null;
   // Inspect leaves a sample that ended in an error out of its metrics.
@@ -107,12 +116,13 @@ export function attemptsOfRuns(report: GroupReport, chosen: AttemptColumns = {})
   const models = isPooled ? new Map<Run, string>() : nameGroups({ ...report, runs });
   const settings = by === null && !isPooled ? separateSettings(runs, models) : [];
   const answerKey = chosen.answer ?? findAnswerKey(runs, scoreKey);
-  const hasSeveralTasks =
+  // In Inspect, a "task" is a whole evaluation, and our task is one of its samples.
+  const hasSeveralEvaluations =
     taskKey === 'task' && new Set(runs.map(({ attributes }) => attributes['inspect.task'])).size > 1;
   const attempts = runs.map((run): Attempt => {
     const { task, score, attributes, tokens, dollars } = run;
-    // The samples of a data set without a name are numbered from 1 in every task.
-    const isAmbiguous = hasSeveralTasks && isInspect(run) && !attributes['inspect.dataset'];
+    // The samples of a data set without a name are numbered from 1 in every evaluation.
+    const isAmbiguous = hasSeveralEvaluations && isInspect(run) && !attributes['inspect.dataset'];
     return {
       task: isAmbiguous ? `${attributes['inspect.task']} ${task}` : (task ?? ''),
       correct: score === 1,

@@ -26,6 +26,7 @@ export interface Difference extends Mean {
 
 const isBinary = (values: readonly number[]): boolean => values.every((value) => value === 0 || value === 1);
 
+/** `half` is the half-width of the interval. */
 const toMean = ({ mean, half }: Estimate, n: number): Mean =>
   Number.isFinite(half)
     ? { mean, low: mean - half, high: mean + half, n }
@@ -70,6 +71,7 @@ function correlation(a: readonly number[], b: readonly number[]): number {
   const n = a.length;
   const [first, second] = [a, b].map((values) => values.filter(Boolean).length);
   const both = a.filter((value, index) => value && b[index]).length;
+  // With the counts of the 2 × 2 table, φ = (n·both − first·second) / √(product of the four margins).
   const excess = both * n - first * second;
   const spread = Math.sqrt(first * (n - first) * second * (n - second));
   if (spread === 0) return 0;

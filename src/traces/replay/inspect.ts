@@ -1,6 +1,7 @@
 /**
  * What the inspector shows for a selected part of a trace: a span, an agent, a handoff between two agents, or the
- * edge with all handoffs from one to the other. `inspectTrace` is the entry point.
+ * edge with all handoffs from one to the other. `inspectTrace` is the entry point. The inspector is shared
+ * with simulations, so a handoff is selected as a 'message', whose `serial` is an index into `Trace.handoffs`.
  */
 import type { InspectTarget } from '../../engine/contract/inspection.ts';
 import { countSpans } from '../analysis/totals.ts';
@@ -87,6 +88,7 @@ function inspectSpan(trace: Trace, span: Span): TraceInspection {
       Type: KIND_LABELS[span.kind],
       Agent: span.kind !== 'human' && trace.participants[span.participant]?.name,
       Model: span.model,
+      // Steps are shown counting from 1.
       Start: formatMoment(trace, timed ? span.start : span.start + 1),
       Duration: span.unfinished ? 'unfinished' : duration,
       ...((span.kind === 'llm' || span.usage) && tokenRows(trace, [span])),
@@ -110,6 +112,7 @@ function inspectSpan(trace: Trace, span: Span): TraceInspection {
 
 function inspectAgent(trace: Trace, agent: number): TraceInspection {
   const { name, human } = trace.participants[agent];
+  // A span of the kind 'other' is left out unless it carries tokens.
   const own = trace.spans
     .filter(({ participant, kind, usage }) => participant === agent && (kind !== 'other' || usage))
     .toSorted((a, b) => a.start - b.start);

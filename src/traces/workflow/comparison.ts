@@ -61,11 +61,13 @@ function measureNode(runs: readonly Run[], node: number): { seconds: number; vis
     return mean(runs, totalOf) ?? 0;
   }
   return {
+    // A visit counts only until the run's end, which is at `seconds`.
     seconds: average(({ readyAt, endedAt, seconds }, visit) =>
       Math.max(0, Math.min(endedAt[visit], seconds) - readyAt[visit]),
     ),
     visits: average(() => 1),
     lost: average(({ calls }, visit) => {
+      // The copies of a visit run in parallel, so the one that lost most counts.
       const own = calls.filter((call) => call.visit === visit);
       return max(own, ({ failures }) => sum(failures, ({ seconds, wait }) => seconds + wait)) ?? 0;
     }),
@@ -78,6 +80,7 @@ const p95Of = (runs: readonly Run[]): number => quantile(runs, 0.95, ({ seconds 
 function explainTail({ nodes }: Plan, runs: readonly Run[], typical: readonly Run[]): string {
   const p95 = p95Of(runs);
   const slowest = runs.filter(({ seconds }) => seconds >= p95);
+  // Node 0 is the start.
   const measured = range(1, nodes.length).map((node) => ({
     name: nodes[node].name,
     slow: measureNode(slowest, node),
@@ -86,6 +89,7 @@ function explainTail({ nodes }: Plan, runs: readonly Run[], typical: readonly Ru
   const { name, slow, usual } =
     greatest(measured, (one) => one.slow.seconds - one.usual.seconds) ?? measured[0];
   const excess = slow.seconds - usual.seconds;
+  // The excess that more visits of the usual length would explain. A cause is named if it explains over half.
   const byRepeats = (slow.visits - usual.visits) * (usual.seconds / usual.visits);
   if (2 * (slow.lost - usual.lost) > excess) return `${name} fails and is retried`;
   if (2 * byRepeats > excess)
@@ -125,6 +129,7 @@ export function compareWithRecording(learned: Learned): string[] {
   const { workflow, recorded } = learned;
   const plan = planWorkflow(workflow);
   const byWidth = [...group(recorded, ({ width }) => width)].toSorted(([a], [b]) => b - a);
+  // The largest width, and the others that have enough runs.
   const common = byWidth.filter(
     ([width, own], index) => width <= maxWidth(plan) && (index === 0 || own.length >= MIN_RUNS_PER_WIDTH),
   );

@@ -1,4 +1,8 @@
-/** Recognizes in recorded runs what a workflow cannot express. */
+/**
+ * Recognizes in recorded runs what a workflow cannot express. A visit is one execution of a node, with one or more
+ * copies, each a list of attempts. Its `delay` is the gap between the visits that it waited for and its own start.
+ * A run's width is the number of copies in its fan-out, and the `wideNodes` are those that have that many.
+ */
 import { greatest, group, least, mean, median, sum } from 'd3';
 import { formatDuration } from '../display.ts';
 import { totalLength, union } from '../intervals.ts';
@@ -42,7 +46,9 @@ function describeGrowth(name: string, observations: readonly Observation[]): str
     .map(([width, own]) => ({ width, copies: mean(own, ({ visit }) => visit.copies.length) ?? 0 }));
   const [narrow, wide] = [least(means, ({ width }) => width), greatest(means, ({ width }) => width)];
   if (!narrow || !wide || narrow === wide) return undefined;
-  if (wide.copies / narrow.copies - 1 < MIN_GROWTH * (wide.width / narrow.width - 1)) return undefined;
+  const growthOfCopies = wide.copies / narrow.copies - 1;
+  const growthOfWidth = wide.width / narrow.width - 1;
+  if (growthOfCopies < MIN_GROWTH * growthOfWidth) return undefined;
   return `the copies of ${name} grow at another multiple of the width (${round(narrow.copies, 2)} at width ${narrow.width}, ${round(wide.copies, 2)} at width ${wide.width}), which a workflow cannot express`;
 }
 
@@ -51,6 +57,7 @@ function isRace(visit: Visit, run: RecordedRun): boolean {
   if (visit.copies.length < 2 || run.hasFailed) return false;
   const attempts = attemptsOf([visit]);
   const first = least(attempts, ({ end }) => end) ?? visit;
+  // A single task began between the first copy's end and the last one's, and seems to have waited for the first.
   const startsOnFirstAnswer = (next: Visit): boolean =>
     endsBefore(first, next) &&
     !endsBefore(visit, next) &&
@@ -93,7 +100,7 @@ function describeNode(name: string, observations: readonly Observation[], pilot:
   ].filter((doubt) => doubt !== false);
 }
 
-/** A task is simulated as one call, which holds one slot from its start to its end. */
+/** A task is simulated as one call, which holds one of the provider's concurrency slots from its start to its end. */
 function describeSlots(name: string, observations: readonly Observation[]): string[] {
   const attempts = attemptsOf(observations.map(({ visit }) => visit)).filter(
     ({ modelCalls }) => modelCalls.length > 0,

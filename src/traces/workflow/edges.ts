@@ -1,6 +1,9 @@
 /**
  * Finds, for each recorded visit to a node, the nodes that it led to, and the joins: nodes that wait for several
  * others. `structure.ts` turns these choices into branches with probabilities.
+ *
+ * There are two entry points, `findStepEdges` and `findEagerEdges`. A step is a set of visits that ran side by side,
+ * and a run's path is the node names of each of its steps. A visit's `after` are the visits that it waited for.
  */
 
 import { group, max } from 'd3';
@@ -65,9 +68,11 @@ function countSuccessions(paths: readonly string[][][]): (from: string, to: stri
 
 /** Timing cannot show a join where every step waits for the whole previous one, but LangGraph's triggers name it. */
 function findStatedJoins(visits: readonly Visit[]): Map<string, string[]> {
+  // From LangGraph's name for a node to ours.
   const nodes = new Map(visits.map(({ stated, node }) => [stated?.node, node]));
   const joins = new Map<string, string[]>();
   for (const { stated, node } of visits) {
+    // As in "join:search+read:write", where write waits for search and read.
     const trigger = stated?.triggers.find((one) => one.startsWith('join:'));
     const named = trigger?.split(':')[1].split('+') ?? [];
     const sources = named.flatMap((source) => nodes.get(source) ?? []);
@@ -89,8 +94,10 @@ export function findStepEdges(runs: readonly RecordedRun[]): Edges {
   function findPredecessors(node: string, previous: readonly string[]): string[] {
     const best = max(previous, (from) => shareOf(from, node));
     const likeliest = previous.filter((from) => shareOf(from, node) === best).toSorted();
+    // The source of a join already has a known successor, so others are preferred.
     const withoutJoin = likeliest.filter((from) => joinsOf(from).length === 0);
     const candidates = withoutJoin.length > 0 ? withoutJoin : likeliest;
+    // Each of these is always followed by the node, so all of them can lead to it.
     if (best === 1) return candidates;
     if (candidates.length > 1) ambiguous.set(node, candidates);
     // If several nodes each drew the same branch, it would be taken too often.
@@ -99,6 +106,7 @@ export function findStepEdges(runs: readonly RecordedRun[]): Edges {
 
   const choices = paths.flatMap((path, run) =>
     path.slice(0, -1).flatMap((step, index) => {
+      // A node that was started by its join needs no predecessor: `joinsOf` adds it to the targets of every source.
       const followers = path[index + 1]
         .filter((node) => !isJoined(node, joins.get(node), path, index + 1))
         .map((node) => ({ node, predecessors: findPredecessors(node, step) }));
@@ -150,6 +158,7 @@ export function findEagerEdges(runs: readonly RecordedRun[]): Edges {
   const linksByRun = runs.map(listLinks);
   const joining = linksByRun.flat().filter(({ sources }) => sources.length > 1);
   const junctionOf = nameJunctions(runs, joining);
+  /** The nodes that a link's sources lead to directly: its junction if it has one, or else its targets. */
   const entriesOf = (link: Link): string[] => [junctionOf.get(link) ?? link.targets].flat();
   const joins = new Map<string, string[]>();
   for (const link of joining)
@@ -157,6 +166,7 @@ export function findEagerEdges(runs: readonly RecordedRun[]): Edges {
       if (node !== END) joins.set(node, [...new Set([...(joins.get(node) ?? []), ...namesOf(link.sources)])]);
 
   const choices = linksByRun.flatMap((links, run) => {
+    // One choice per visit. The start and a junction have no visit, so their link is the key.
     const choiceOf = new Map<Visit | Link, Choice>();
     const addTargets = (from: Visit | Link, node: string, targets: readonly string[]): void => {
       getOrCreate(choiceOf, from, () => ({ node, run, targets: [] })).targets.push(...targets);

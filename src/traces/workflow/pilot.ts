@@ -28,6 +28,7 @@ import { assignWidths, findWideNodes } from './widths.ts';
 /** The runs to learn from, with what is decided once and holds for every resample of them. */
 export interface Pilot {
   runs: RecordedRun[];
+  /** Whether a node waits for the whole previous step ('steps'), or only for the nodes that lead to it ('eager'). */
   schedule: Workflow['schedule'];
   /** In ascending order. Empty if no node has a fan-out. */
   widths: number[];
@@ -57,10 +58,12 @@ function recordRuns(traces: readonly Trace[]): RecordedRun[] {
     throw new RangeError(
       `${nodes.length} nodes (${listSome(nodes)}); expected at most ${MAX_NODES}, with names that recur from run to run`,
     );
+  // Tells which visits can run side by side, even where one happened to end before the other began.
   const areIndependent = findIndependence(visits);
   return assignWidths(
     trees.map(({ start, end, hasFailed, file }, run) => {
       const steps = orderVisits(visits[run], start, areIndependent);
+      // `assignWidths` replaces this width.
       return { start, end, steps, width: 1, hasFailed, file };
     }),
   );
@@ -75,9 +78,10 @@ function checkRecurrence(runs: readonly RecordedRun[]): string[] {
   );
   const lone = [...runCounts.keys()].filter((node) => runCounts.get(node) === 1);
   if (2 * lone.length <= runCounts.size) return [];
+  // If even the most common node is in at most half of the runs, they are not runs of one workflow.
+  const areUnrelated = 2 * (max(runCounts.values()) ?? 0) <= runs.length;
   const finding = `${lone.length} of ${runCounts.size} nodes occur in one run only (${listSome(lone)})`;
-  if (2 * (max(runCounts.values()) ?? 0) <= runs.length)
-    throw new RangeError(`${finding}; expected runs of one workflow, whose span names recur`);
+  if (areUnrelated) throw new RangeError(`${finding}; expected runs of one workflow, whose span names recur`);
   return [`${finding}, so the prediction is unreliable. Copies of a node need the same name in every run.`];
 }
 
@@ -147,7 +151,7 @@ function preserveQueueing(pilot: Pilot): Pilot {
 /** Throws a RangeError unless the traces hold enough runs of one workflow. */
 export function readPilot(traces: readonly Trace[]): Pilot {
   const runs = recordRuns(traces);
-  const counts = rollup(
+  const runsByWidth = rollup(
     runs,
     ({ length }) => length,
     ({ width }) => width,
@@ -161,9 +165,9 @@ export function readPilot(traces: readonly Trace[]): Pilot {
   return preserveQueueing({
     runs,
     schedule: runs.every(runsInSteps) ? 'steps' : 'eager',
-    widths: wideNodes.size > 0 ? [...counts.keys()].toSorted((a, b) => a - b) : [],
+    widths: wideNodes.size > 0 ? [...runsByWidth.keys()].toSorted((a, b) => a - b) : [],
     wideNodes,
-    variesWidth: [...counts.values()].filter((count) => count >= MIN_RUNS_PER_WIDTH).length > 1,
+    variesWidth: [...runsByWidth.values()].filter((count) => count >= MIN_RUNS_PER_WIDTH).length > 1,
     server,
     warnings,
   });

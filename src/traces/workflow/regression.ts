@@ -79,12 +79,15 @@ function computeMoments(rows: readonly number[][], values: readonly number[], we
 function fitColumns({ gram, cross, squares, count }: Moments, columns: number[]): Candidate | undefined {
   const cholesky = new CholeskyDecomposition(columns.map((i) => columns.map((j) => gram[i][j])));
   const pivots = cholesky.lowerTriangularMatrix.diag();
+  // A squared pivot is the part of a column's sum of squares that the columns before it do not explain.
   const areIndependent = columns.every((column, at) => pivots[at] ** 2 > COLLINEAR * gram[column][column]);
   if (!areIndependent) return undefined;
   const coefficients = cholesky.solve(Matrix.columnVector(columns.map((i) => cross[i]))).to1DArray();
   if (coefficients.some((coefficient) => coefficient < 0)) return undefined;
+  // At the optimum β, the weighted sum of squared residuals is yᵀWy − βᵀXᵀWy.
   const residual = squares - sum(columns, (i, at) => coefficients[at] * cross[i]);
   const termCount = columns.filter((column) => column !== CONSTANT).length;
+  // BIC = n ln(residual) + k ln(n), up to a constant.
   const bic = count * Math.log(Math.max(residual, EXACT ** 2 * squares)) + termCount * Math.log(count);
   return { columns, coefficients, bic };
 }
@@ -100,6 +103,7 @@ function listNeighbours(chosen: number[], all: readonly number[]): number[][] {
 /** Changes one term at a time while that lowers the BIC. The constant stays unless it would be negative. */
 function selectColumns(moments: Moments): Candidate {
   const termColumns = [...moments.cross.keys()].filter((column) => column !== CONSTANT);
+  // If even the constant alone would be negative, the fit is 0, and a BIC of −∞ ends the search.
   let best = fitColumns(moments, [CONSTANT]) ?? { columns: [CONSTANT], coefficients: [0], bic: -Infinity };
   for (;;) {
     const chosen = best.columns.filter((column) => column !== CONSTANT);
@@ -158,6 +162,7 @@ export function fitLaw(samples: readonly Sample[], { isRobust = false } = {}): L
     const predicted = rows.map((row) => sum(fit.columns, (column, at) => fit.coefficients[at] * row[column]));
     const residuals = values.map((value, n) => value - predicted[n]);
     const canBeRelative = predicted.every((value) => value > smallestScale);
+    // Are the residuals likelier with a spread in proportion to the prediction, or with a constant one?
     const isRelative = canBeRelative && misfit(residuals, predicted) < misfit(residuals, ones) - 1e-9;
     if (pass === REWEIGHTINGS) return { ...nameCoefficients(fit, names), isRelative };
     weights = computeWeights(residuals, isRelative ? predicted : ones, isRobust);

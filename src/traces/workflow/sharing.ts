@@ -78,6 +78,7 @@ function createLoadFinder(calls: readonly Call[]): (call: Call) => Load {
   const longest = max(calls, ({ start, end }) => end - start) ?? 0;
   return (call) => {
     const { start, end, input, output } = call;
+    // A call that began more than the longest duration earlier has ended, so only a slice is searched.
     const companions = calls
       .slice(bisectLeft(starts, start - longest), bisectLeft(starts, end))
       .filter(
@@ -161,6 +162,7 @@ export interface ServerFit {
   slowdownOf(span: Span): number;
 }
 
+/** Fits the seconds of `spans`, and divides the terms into those of a call alone and those of its companions. */
 export function fitServer({ loads, peak, exponent }: SharedServer, spans: readonly Span[]): ServerFit {
   const known = spans.flatMap((span) => loads.get(span) ?? []);
   const samples = thin(known, MAX_FITTED_CALLS).map((load) => toSample(load, exponent));
@@ -169,6 +171,7 @@ export function fitServer({ loads, peak, exponent }: SharedServer, spans: readon
   const toMs = (seconds = 0): number => round(1000 * seconds, 4);
   return {
     law: {
+      // Milliseconds per input token of a companion, per output token, and per unit of `crowd`.
       prefillMs: toMs(others),
       stepMs: toMs(per.output),
       slowdownMs: toMs(crowd),

@@ -2,6 +2,9 @@
  * Groups the tasks of each recorded run into visits. A visit is one execution of a workflow's node. It has several
  * copies if the node fans out over items, and a copy has several attempts if it was retried. Tasks can belong to one
  * visit only if they have the same path, which is the list of span names from the root down.
+ *
+ * A path `isCopied` if its spans are copies of one another, and `isQueued` if those ran in turn or a few at a time.
+ * `stated` is what a graph framework recorded about a task.
  */
 import { group, max, sum } from 'd3';
 import { MAX_NODES } from '../../engine/contract/workflow.ts';

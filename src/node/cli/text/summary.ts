@@ -1,4 +1,7 @@
-/** The text that the command line prints at the end of a study. `summarizeStudy` is the entry point. */
+/**
+ * The text that the command line prints at the end of a study. A cell is one design at one set of parameter values,
+ * and a row is one run of a cell with one seed. `summarizeStudy` is the entry point.
+ */
 import { hasMetric, metricsOf, resolveMetricId } from '../../../analysis/studies/metrics.ts';
 import { plan, scenarioOf } from '../../../analysis/studies/plan.ts';
 import type { Cell, Row, Study } from '../../../analysis/studies/study.ts';
@@ -39,11 +42,12 @@ const designLabel = (design: string): string => (design === DEFAULT_DESIGN ? 'de
 
 /** One line per point and design, followed by transitions and scaling laws. */
 export function summarizeStudy(study: Study, rows: readonly Row[], labels: DesignLabels): string {
-  const { cells, shares } = plan(study);
+  const { cells, shares: percentMetrics } = plan(study);
   // Percentages that are always 0 or 100 get a binomial interval.
-  const binaryMetrics = shares.filter((name) =>
+  const binaryMetrics = percentMetrics.filter((name) =>
     rows.every(({ measures }) => [0, 100].includes(measures[name])),
   );
+  // Run numbers go through all cells for one seed, and then for the next.
   const groups = cells
     .map((cell, i) => ({ cell, group: rows.filter(({ run }) => run % cells.length === i) }))
     .filter(({ group }) => group.length > 0);
@@ -66,7 +70,7 @@ export function summarizeStudy(study: Study, rows: readonly Row[], labels: Desig
     'Values are mean ± 95% confidence interval.',
     ...studyLegend(study, cells, labels),
     ...describeTransitions(study, points),
-    ...describeScaling(study, rows, shares),
+    ...describeScaling(study, rows, percentMetrics),
   ].join('\n');
 }
 
@@ -88,6 +92,7 @@ function describeTransitions({ vary, measure: [outcome] }: Study, points: readon
   if (borders.length === 0) return [];
   const where = ({ from, to }: Border): string =>
     `Between ${path} ${abbreviate(String(from))} and ${abbreviate(String(to))},`;
+  // At a 'border' the best design changes. At a 'cliff' one design's result jumps.
   const sentences = borders.map((border) =>
     border.kind === 'border'
       ? `${where(border)} the design with the highest ${outcome} changes from "${border.sides[0]}" to "${border.sides[1]}".`
@@ -100,6 +105,7 @@ function describeTransitions({ vary, measure: [outcome] }: Study, points: readon
 
 /** The cells for one metric of one design: its exponent, the interval and the best law. Null without a fit. */
 function tabulateFit(rows: readonly Row[], design: string, metric: string): string[] | null {
+  // A run that ended with 'events' was cut short by the work limit.
   const pairs = rows
     .filter((row) => row.design === design && row.ended !== 'events')
     .map(({ values, measures }): [number, number] => [Number(values.agents), measures[metric]]);
@@ -121,11 +127,11 @@ function tabulateFit(rows: readonly Row[], design: string, metric: string): stri
 function describeScaling(
   { vary, measure }: Study,
   rows: readonly Row[],
-  shares: readonly string[],
+  percentMetrics: readonly string[],
 ): string[] {
   if (Object.keys(vary).join() !== 'agents') return [];
   const designs = [...new Set(rows.map(({ design }) => design))];
-  const metrics = measure.filter((name) => !shares.includes(name));
+  const metrics = measure.filter((name) => !percentMetrics.includes(name));
   const lines = designs
     .flatMap((design) => metrics.map((metric) => tabulateFit(rows, design, metric)))
     .filter((line) => line !== null);

@@ -87,6 +87,7 @@ function* indexRows(inputs: readonly Input[], format: TableFormat, index: RowInd
       index.offset[run] = offset;
       index.length[run] = Buffer.byteLength(line);
       if (row.ended === 'events') index.cutShort += 1;
+      // The extra byte is the line break.
       offset += index.length[run] + 1;
       yield line;
     }

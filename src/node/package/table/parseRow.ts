@@ -1,6 +1,10 @@
 /**
  * Parses the rows of a study's result table from CSV or JSON Lines. A table may have passed through a spreadsheet,
- * so cells are matched loosely with the values that the study defines.
+ * so cells are matched loosely with the values that the study defines. A row is one run, with the varied
+ * parameters before `ended` and the metrics after it:
+ *
+ *   run,seed,design,agents,ended,world.sent
+ *   0,1,gossip,16,converged,412
  */
 import type { Value } from '../../../engine/contract/params.ts';
 import { unescapeCell } from '../../../input/csv.ts';
@@ -50,6 +54,7 @@ function createValueMatcher<T extends Value>(name: string, values: readonly T[],
   return (cell: unknown, isCsv: boolean): T | undefined => {
     if (cell === undefined || cell === null) return undefined;
     if (!isCsv && known.has(cell)) return cell as T;
+    // A CSV cell that looks like a formula was written with an apostrophe before it.
     const written = valueText(cell as Value);
     const text = unescapeCell(written);
     const value =
@@ -66,6 +71,7 @@ function createValueMatcher<T extends Value>(name: string, values: readonly T[],
 /** Returns a function that builds a row, given a function that looks up its cells by column name. */
 function createRowBuilder(study: Study, format: 'csv' | 'json', mark: DecimalMark) {
   const isCsv = format === 'csv';
+  // Besides `vary`, the listed points and the designs can set a parameter.
   const patches = [...(study.points ?? []), ...Object.values(study.designs)];
   const matchDesign = createValueMatcher('design', Object.keys(study.designs), mark);
   const parameters = variedPaths(study).map((path) => {
@@ -132,6 +138,7 @@ export function createCsvParser(
     parse(line) {
       const cells = splitRecord(line, delimiter);
       if (!cells) throw new RangeError('unclosed quote; expected a matching "');
+      // A row may lack trailing columns that are not needed, and may have further cells if they are empty.
       if (cells.length < width || cells.slice(names.length).some(Boolean))
         throw new RangeError(`${cells.length} cells; expected ${names.length}`);
       return buildRow((name) => cells[positions.get(name) ?? -1]);

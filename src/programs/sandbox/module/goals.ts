@@ -1,4 +1,7 @@
-/** For each problem that a protocol can solve: how progress is shown and measured, and when the problem is solved. */
+/**
+ * For each problem that a user's protocol can solve: how progress is shown and measured, and when the problem is
+ * solved. A goal applies if the program has its handler (`handlers`) or mentions its function of `me` (`members`).
+ */
 import type { Channel } from '../../../engine/contract/channel.ts';
 import type { Glyph } from '../../../engine/contract/explanation.ts';
 import type { Verdict } from '../../../engine/contract/frame.ts';
@@ -12,6 +15,7 @@ import type { CompiledProgram } from './state.ts';
 interface Goal {
   appliesTo(program: CompiledProgram): boolean;
   metrics: readonly Metric<ProtocolState>[];
+  /** A channel colours the agents, and a glyph is drawn on each. */
   channel?: Channel<ProtocolState>;
   glyph?: Glyph<ProtocolState>;
   /** When a study's run is done, and what Scaling measures then. Absent if the environment decides that. */
@@ -20,6 +24,7 @@ interface Goal {
     verdict: Omit<Verdict, 'time'>;
     scaling: Scaling;
   };
+  /** A sentence on what is still missing, or null if the goal is met. */
   describeUnmet(state: ProtocolState, host: Host): string | null;
 }
 
@@ -215,6 +220,7 @@ const replication: Goal = {
   appliesTo: ({ handlers }) => handlers.has('onRequest'),
   metrics: [],
   describeUnmet({ requests, entries, closedRequests }, host) {
+    // `entries` is the log by index. A request's id is its position in `requests` plus 1.
     const committed = new Set([...entries.values()].map(({ id }) => id));
     const waiting = requests.findIndex(
       (_, index) => !committed.has(index + 1) && !closedRequests.has(index + 1),

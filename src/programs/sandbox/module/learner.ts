@@ -85,6 +85,7 @@ function* takeStep(
   const ended = new Uint8Array(n);
   actions.fill(-1);
   for (let agent = 0; agent < n; agent++) {
+    // The handler's choice comes back as an effect, which `applyEffect` writes to `actions`.
     if (seen[agent] >= 0) dispatcher.dispatch(state, host, { event: EVENT.act, agent, index: seen[agent] });
     yield;
   }
@@ -93,7 +94,7 @@ function* takeStep(
   state.steps += 1;
   for (let agent = 0; agent < n; agent++) {
     if (actions[agent] < 0) continue;
-    // An episode that a time limit cut short continues from the state that it had reached.
+    // `next` is -1 after a true end. If a time limit cut the episode short, it is the state that had been reached.
     const next = ended[agent] ? (play.truncatedState?.(agent) ?? -1) : play.sense(agent);
     const step = { seen: seen[agent], action: actions[agent], reward: rewards[agent], next, done: next < 0 };
     state.actionCount += 1;
@@ -124,6 +125,7 @@ export function createLearner(program: CompiledProgram): ProgramModule<LearnerSt
     scaling: (values, scenario) => reinforcementScaling(values, scenario),
     roundSeconds: (values) => Number(values.roundSeconds),
     paceSeconds: (values) => 4 * Number(values.roundSeconds),
+    // How many shared updates the engine keeps at once. A program needs as many as a learner that shares experience.
     slots: ({ roundSeconds }, ...rest) =>
       sharingSlots(
         { roundSeconds, shares: program.members.has('share') ? 'experience' : 'nothing' },
@@ -140,6 +142,7 @@ export function createLearner(program: CompiledProgram): ProgramModule<LearnerSt
       outbox: new Map(),
     }),
     *round(state, host, { rounds }) {
+      // 0 rounds means no limit.
       if (!host.play || (rounds !== 0 && state.steps >= Number(rounds))) return;
       yield* takeStep(dispatcher, state, host, host.play);
       yield* sendShares(state, host);

@@ -1,4 +1,8 @@
-/** What a protocol's agents report through `me`, and the safety properties that are checked on each report. */
+/**
+ * What the agents of a user's protocol report, with calls such as `me.deliver(id)` or `me.decide(value)`, and the
+ * safety properties that are checked on each report. `host.violate` stops the run, whereas `host.note` only marks an
+ * event. `applyReport`, at the end, is the entry point.
+ */
 import type { Host } from '../../../engine/contract/host.ts';
 import type { RecordCommand } from '../../../engine/modules/environments/workloads/records/state.ts';
 import { EFFECT } from '../abi.ts';
@@ -8,6 +12,7 @@ import { ProgramError } from '../programError.ts';
 import { requireFinite, requireIndex } from './effects.ts';
 import { type CompiledProgram, createProgramState, type ProgramState } from './state.ts';
 
+/** The values in an update's `deliveries`. */
 export const NOT_DELIVERED = 0;
 const DELIVERED = 1;
 /** An agent may deliver an update again after a crash has erased its memory of it. */
@@ -46,6 +51,7 @@ export interface ProtocolState extends ProgramState {
   firstDecider: number;
   /** The clients' commands. Request ids count from 1. */
   requests: RecordCommand[];
+  /** By command, so that a retry keeps its id. */
   requestIds: Map<unknown, number>;
   /** The requests that need no commit: those with a reply, and writes that were lost with their agent. */
   closedRequests: Set<number>;
@@ -125,6 +131,7 @@ function lead(state: ProtocolState, host: Host, agent: number, term: number): vo
   if (term >= (state.leader?.term ?? -Infinity)) state.leader = { agent, term, isRunning: true };
 }
 
+/** `shown` is the decided value as text, so that one that is no number can be quoted. */
 function decide(state: ProtocolState, host: Host, agent: number, shown: string): void {
   const { inputs, decisions, firstDecider } = state;
   const value = Number(shown);
@@ -156,6 +163,7 @@ function commit(state: ProtocolState, host: Host, agent: number, index: number, 
   }
   // Replaying a log after a restart does not apply its requests again.
   if (entry.agents.has(agent)) return;
+  // The first commit at this index. Committing a read twice does no harm, but a write would be applied twice.
   if (entry.agents.size === 0) {
     const first = state.commitIndices.get(id) ?? index;
     state.commitIndices.set(id, first);

@@ -37,7 +37,7 @@ interface KeyInfo {
   isLabel: boolean;
   /** Its value may be JSON inside a string. */
   isEmbedded: boolean;
-  /** Set if the key is one part of a flattened list of messages. */
+  /** Set if the key is one part of a flattened list of messages, which has a key for each field of each message. */
   textOf?: 'input' | 'output';
 }
 
@@ -48,6 +48,7 @@ const LABEL_KEYS = new Set(Object.values(LABEL_FIELDS).flat());
 const ALIASES: Alias[] = FIELDS.flatMap(([, keys], field) => keys.map((key, rank) => ({ field, rank, key })));
 const keyInfos = new Map<string, KeyInfo>();
 
+/** Replaces a vendor's own prefix for metadata with "metadata". */
 export const canonicalKey = (key: string): string => key.replace(METADATA_PREFIX, 'metadata');
 
 export const kindNamed = (name: unknown): SpanKind | undefined =>
@@ -69,6 +70,7 @@ function describeKey(original: string): KeyInfo {
   const info: KeyInfo = {
     key,
     aliases,
+    // An unknown key may be the user's own name for an agent or a group of runs.
     isLabel: LABEL_KEYS.has(key) || (aliases.length === 0 && !isMessage),
     isEmbedded: EMBEDDED_OBJECTS.has(key) || ENCODED_SCALARS.has(key),
   };
@@ -88,6 +90,7 @@ export class SpanAttributes {
   private readonly values: unknown[] = Array(FIELDS.length);
   private readonly aliases: (Alias | undefined)[] = Array(FIELDS.length);
 
+  /** An attribute that is no known field is flattened if it is an object, and otherwise kept as a label if short. */
   add(original: string, given: unknown, depth = 0): this {
     if (given === undefined || given === null || given === '') return this;
     const { key, aliases, isLabel, isEmbedded, textOf } = keyInfos.get(original) ?? describeKey(original);

@@ -1,4 +1,10 @@
-/** The events of `codex exec --json`. They have no times or model, and usage only as the thread's running total. */
+/**
+ * Reads the events of `codex exec --json`. They have no times or model, and usage only as the thread's running total.
+ *
+ *   {"type": "thread.started", "thread_id": "t1"}
+ *   {"type": "item.completed", "item": {"id": "i1", "type": "command_execution", "command": "ls", …}}
+ *   {"type": "turn.completed", "usage": {"input_tokens": 900, "output_tokens": 40}}
+ */
 import type { TraceRecord, Usage } from '../../model.ts';
 import { addUsage, emptyUsage, readProviderUsage } from '../../usage.ts';
 import { asObject, asString, contentText, getOrCreate, type JsonObject } from '../../values.ts';
@@ -91,6 +97,7 @@ export const codexExec: Reader = {
     for (const file of files) {
       let id = file.path;
       for (const [event] of matchingObjects([file], codexExec)) {
+        // An event without a thread id belongs to the latest thread that was named.
         id = asString(event.thread_id) ?? id;
         getOrCreate(threads, id, () => ({ file: file.path, events: [] })).events.push(event);
       }

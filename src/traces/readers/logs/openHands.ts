@@ -1,6 +1,10 @@
 /**
  * Reads the event streams of OpenHands, in which an agent's action is followed by the environment's observation. A
- * file holds one event, the events of one run, or evaluation results with one run per line.
+ * file holds one event, the events of one run, or evaluation results with one run per line. An observation's
+ * `cause` is the id of its action:
+ *
+ *   {"id": 4, "source": "agent", "timestamp": "…", "action": "run", "args": {"command": "ls"}}
+ *   {"id": 5, "source": "agent", "timestamp": "…", "observation": "run", "cause": 4, "content": "…"}
  */
 import type { TraceRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
@@ -56,6 +60,7 @@ class Run {
   private addObservation(event: JsonObject): void {
     const output = contentText(event.content);
     const failed = event.observation === 'error';
+    // The observation 'delegate' is the result of a delegation, so control returns to the agent before.
     if (event.observation === 'delegate') {
       if (this.agents.length > 1) this.agents.pop();
     } else if (failed && typeof event.cause !== 'number')
@@ -96,6 +101,7 @@ class Run {
 
 function readRun(events: readonly JsonObject[], name: string): TraceRecord {
   const run = new Run();
+  // An event that occurs twice counts once.
   const unique = new Map(
     events.map((event, index) => [`${asString(event.id) ?? index} ${asString(event.timestamp)}`, event]),
   );
@@ -106,6 +112,7 @@ function readRun(events: readonly JsonObject[], name: string): TraceRecord {
 export const openHands: Reader = {
   format: 'openhands',
   matches: (value) => isEvent(value) || eventsIn(value).length > 0,
+  // Runs are yielded for every layout. Those of the layouts that a file does not have are empty, and are dropped later.
   *read(files) {
     // A session folder has one file per event.
     const singles: JsonObject[] = [];

@@ -1,4 +1,10 @@
-/** Reads traces from Langfuse's API and exports. Langfuse calls a span an observation. */
+/**
+ * Reads traces from Langfuse's API and exports. Langfuse calls a span an observation:
+ *
+ *   {"id": "o1", "traceId": "t1", "type": "GENERATION", "startTime": "…", "model": "…", "usageDetails": {…}}
+ *
+ * Observations come singly, as a page of the API (`data`), or as the `observations` of a trace.
+ */
 import type { Label, SpanKind, SpanRecord, Usage } from '../../model.ts';
 import { createUsage, readUsageBuckets } from '../../usage.ts';
 import {
@@ -43,6 +49,7 @@ function readUsage(observation: JsonObject): Usage | undefined {
   );
 }
 
+/** Undefined for a plain span, whose kind is then guessed from its attributes. */
 function observationKind({ type, output }: JsonObject): SpanKind | undefined {
   if (type !== 'SPAN') return kindNamed(type) ?? 'other';
   // Older LangChain integrations record a tool as a plain span that returns a tool message.
@@ -69,6 +76,7 @@ function readObservation(observation: JsonObject): SpanRecord {
   );
   // Langfuse's own fields take precedence over the OpenTelemetry attributes that it keeps in the metadata.
   const usage = readUsage(observation);
+  // The attributes may have left the cached tokens out of the input, but this usage does not.
   if (usage) Object.assign(span, { usage, cacheBeside: false });
   const cost =
     observation.totalCost ?? observation.calculatedTotalCost ?? asObject(observation.costDetails).total;
@@ -102,6 +110,7 @@ export const langfuse: Reader = {
   read(files, warnings) {
     const traces = new TraceCollector();
     for (const [value, { path }] of matchingObjects(files, langfuse, warnings)) {
+      // The trace's own fields, which are under `trace` or beside the observations. Empty if there are none.
       const header = withApiKeys(asObject(value.trace ?? (value.observations && value)));
       for (const observation of observationsOf(value).map(withApiKeys)) {
         const id = asString(observation.traceId ?? header.id) ?? path;
