@@ -84,6 +84,7 @@ function validatePartition(world: WorldContext, { groups }: Command): string | n
     : `command.groups: expected ${world.n} whole numbers, one group per agent`;
 }
 
+/** `delay` moves a message in flight to the time `until`, and `duplicate` makes a copy of it arrive then. */
 function validateResend(world: WorldContext, command: Command): string | null {
   if (!Number.isFinite(command.until) || Number(command.until) < command.time)
     return `command.until: ${show(command.until)}; expected an arrival time of at least ${command.time} s`;

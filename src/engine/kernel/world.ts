@@ -64,7 +64,7 @@ export class World implements WorldContext {
   now = NaN;
   /** Events handled so far, excluding cancelled timers and metric samples. */
   events = 0;
-  /** Units of work done so far: see `CoreState`. */
+  /** Units of work done so far, in which limits are set: one per event and per hop sent, and n per round or sample. */
   handled = 0;
   /** The value of `handled` beyond which the current event throws. */
   eventWorkLimit = Infinity;
@@ -75,7 +75,7 @@ export class World implements WorldContext {
   alive: Uint8Array;
   readonly outages = new Outages();
   byzantine: Uint8Array;
-  /** Null until `skew` is first read. */
+  /** The factor on the delay of each agent's timers. Null until `skew` is first read. */
   allocatedSkew: Float64Array | null = null;
   /** The number of messages that modules have reported as redundant. */
   redundant = 0;
@@ -96,6 +96,7 @@ export class World implements WorldContext {
   onPause: (rest: Resumable) => void = atOnce;
   readonly options: Required<WorldOptions>;
   readonly startup: Startup;
+  /** The event that is being handled. One object is reused for all events, whether or not they are messages. */
   private readonly event = new Message();
   /** The time and work up to which `skipAhead` may go. */
   private readonly skipLimit = { time: NaN, work: NaN };
@@ -197,8 +198,9 @@ export class World implements WorldContext {
     const workLimit = this.handled + maxWork;
     this.eventWorkLimit = workLimit + this.options.maxWorkPerEvent;
     if (!this.startup.advance(maxWork)) return false;
+    // The messages that one event sends are collected, and queued together when it ends.
     this.wire.buffer.isHolding = true;
-    // An exact stop condition must see every event.
+    // Only a check by 'chunk' may stop late. The others must see every event, so they allow no `skipAhead`.
     this.skipLimit.time = check === 'chunk' ? until : -Infinity;
     this.skipLimit.work = workLimit;
     try {
@@ -209,6 +211,7 @@ export class World implements WorldContext {
     }
   }
 
+  /** The event loop. It returns what `advance` does. */
   private handleEvents(
     until: number,
     workLimit: number,
@@ -218,6 +221,7 @@ export class World implements WorldContext {
     const { queue, event } = this;
     const { buffer } = this.wire;
     while (this.verdict === null) {
+      // Running out of work still counts as reaching `until` if no event is due by then.
       if (this.handled >= workLimit) return !queue.hasDue(until) && this.idleUntil(until);
       if (!queue.takeDue(until, event)) return this.idleUntil(until);
       const type = event.meta & TYPE_MASK;
@@ -268,6 +272,7 @@ export class World implements WorldContext {
     const { queue, skipLimit } = this;
     const time = this.now + delaySeconds;
     if (time > skipLimit.time || this.handled >= skipLimit.work || queue.hasDue(time)) return false;
+    // The timer uses up the sequence number that queueing would have given it, so that later events keep theirs.
     queue.sequence += 1;
     this.now = time;
     this.handled += 1;
@@ -292,8 +297,9 @@ export class World implements WorldContext {
       finishHook(this, layer, layer.round(event.value));
       return;
     }
+    // The event of a command only marks its time. The command itself is the next in the list.
     const command = this.commands[this.acted];
-    // A drop that names a serial number is stored with the message's ends and arrival time instead.
+    // Serial numbers can differ in a replay, so a drop is stored with the message's ends and arrival time instead.
     if (command.do === 'drop') this.commands[this.acted] = portableDrop(queue, command) ?? command;
     applyCommand(this, this.commands[this.acted++]);
   }

@@ -99,6 +99,7 @@ export class Chance implements RandomSource {
   private belowLarge(bound: number): number {
     if (!(bound >= 1 && bound <= TWO_53))
       rejectArgument('below', 'bound', bound, 'an integer from 1 to 2^53');
+    // Divides the 53-bit integers into `bound` equal ranges, and draws again if it hits the remainder.
     const valuesPerResult = Math.floor(TWO_53 / bound);
     const rejectFrom = valuesPerResult * bound;
     for (;;) {
@@ -112,7 +113,8 @@ export class Chance implements RandomSource {
     if (!(p >= 0 && p <= 1)) rejectArgument('flip', 'p', p, 'a number from 0 to 1');
     const scaled = p * TWO_32;
     const bits = this.uint32();
-    // A second draw is needed only with probability 2^-32.
+    // `bits` is the integer part of a uniform number in [0, 2^32), which is compared with `scaled`. Its fraction needs
+    // a second draw only if both have the same integer part, which has probability 2^-32.
     if (bits + 1 <= scaled) return true;
     if (bits >= scaled) return false;
     return this.uint32() < (scaled - bits) * TWO_32;
@@ -128,6 +130,7 @@ export class Chance implements RandomSource {
     if (!isNonNegative(mean)) rejectArgument('exponentials', 'mean', mean, NON_NEGATIVE);
     for (let first = 0; first < count; first += logBatch.length) {
       const batchSize = Math.min(logBatch.length, count - first);
+      // Each value is −mean·log(1 − u) for a uniform u. Subtracting from 0 avoids a result of −0.
       nextComplements(this.words, this.offset, batchSize, logBatch);
       logBatchInPlace(batchSize);
       for (let i = 0; i < batchSize; i++) into[first + i] = mean * (0 - logBatch[i]);

@@ -90,7 +90,7 @@ function powWithHugeExponent(absX: number, y: number): number {
 
 /**
  * The general case. It computes log2|x| = logHigh + logLow. Throughout, a pair such as `sHigh` and `sLow` is one
- * number in extended precision: its leading bits, and the remainder.
+ * number in extended precision: its leading bits, which `Math.fround` splits off, and the remainder.
  */
 function powOfPositive(absX: number, y: number): number {
   // |x| = 2^k·a, where a is close to `center`, which is 1 or 3/2. A double's high word holds its
@@ -128,7 +128,8 @@ function powOfPositive(absX: number, y: number): number {
   const sumLow = a - (sumHigh - center);
   const sLow = v * (u - sHigh * sumHigh - sHigh * sumLow);
 
-  // log(a/center)
+  // log(a/center) = 2s + 2s³/3 + 2s⁵/5 + … = (2/3)·s·(3 + s² + r), where r = 3s⁴/5 + 3s⁶/7 + ….
+  // `factor` is the bracket, p is s times it, and z = p·2/(3·ln2) is the logarithm to base 2.
   const s2 = s * s;
   const r = s2 * s2 * (L1 + s2 * (L2 + s2 * (L3 + s2 * (L4 + s2 * (L5 + s2 * L6))))) + sLow * (sHigh + s);
   const sHigh2 = sHigh * sHigh;
@@ -171,6 +172,7 @@ function isOdd(integer: number): boolean {
 
 /** 2^(high + low), where the sum is within the exponent range of doubles. */
 function exp2OfSum(high: number, low: number): number {
+  // With k the nearest integer, the result is 2^k·e^(z + w), where z + w = (high + low − k)·ln2 and w is tiny.
   const k = Math.floor(high + low + 0.5);
   const remainder = high - k;
   const t = Math.fround(low + remainder);
@@ -178,6 +180,7 @@ function exp2OfSum(high: number, low: number): number {
   const v = (low - (t - remainder)) * LN2 + t * LN2_LOW;
   const z = u + v;
   const w = v - (z - u);
+  // e^z = 1 + z + z·c/(2 − c), with a polynomial for c. The factor e^w adds about w·(1 + z).
   const square = z * z;
   const c = z - square * (P1 + square * (P2 + square * (P3 + square * (P4 + square * P5))));
   const r = (z * c) / (c - 2) - (w + z * w);

@@ -128,7 +128,7 @@ export class Recorder {
     const empty = yield* this.describe();
     const complete = yield* this.runToEnd(seconds, maxWork, isLate);
     yield;
-    yield* this.recordChannels(true);
+    yield* this.recordChannels({ includeNumeric: true });
     const recording: Recording = {
       ...empty,
       ...toStepColumns(this.log.steps),
@@ -161,8 +161,8 @@ export class Recorder {
     };
     while (world.handled < maxWork) {
       const work = Math.min(CHUNK, maxWork - world.handled);
-      const hasArrived = yield* advanceResumable(world, seconds ?? MAX_SECONDS, work, hasEnded, isLate);
-      if (hasArrived || world.verdict !== null) return true;
+      const isFinished = yield* advanceResumable(world, seconds ?? MAX_SECONDS, work, hasEnded, isLate);
+      if (isFinished || world.verdict !== null) return true;
     }
     return false;
   }
@@ -188,11 +188,12 @@ export class Recorder {
 
   private *sample(): Resumable {
     this.messages.adjustSampling();
+    // A long run takes metrics at only some of its sample events.
     const wasDue = yield* this.sampler.tick();
-    if (wasDue || this.denseCategories) yield* this.recordChannels(wasDue);
+    if (wasDue || this.denseCategories) yield* this.recordChannels({ includeNumeric: wasDue });
   }
 
-  private *recordChannels(includeNumeric: boolean): Resumable {
+  private *recordChannels({ includeNumeric }: { includeNumeric: boolean }): Resumable {
     if (!this.keepsAgentHistory) return;
     for (const [channel, { info, read }] of this.channels.entries()) {
       if (!includeNumeric && !info.categories && !periodCounterIds.has(info.id)) continue;

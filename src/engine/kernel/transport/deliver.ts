@@ -45,6 +45,7 @@ export function deliverMessage(world: WorldContext, message: Message): void {
 
 function reportArrival(world: WorldContext, message: Message, isLost: boolean): void {
   const { departures } = world.wire;
+  // The listener gets a sample of the messages, chosen by the low bits of their serial numbers.
   if (isSampled(message.lowOrder, world.arrivalSampling)) world.onArrival?.(message, isLost);
   if (departures?.size) departures.delete(message.serial);
 }
@@ -65,6 +66,7 @@ export function deliverEnvelope(world: WorldContext, envelope: Envelope): void |
   if (!world.alive[envelope.to]) return;
   const layer = world.layers[envelope.layer];
   const { module, state, host, values } = layer;
+  // During this hook, `world.sentAt` is the time of the original send. The carrier's is restored afterwards.
   const { sentAt } = world;
   world.sentAt = envelope.sentAt;
   const restOfHook = module.receive?.(

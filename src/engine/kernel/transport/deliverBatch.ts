@@ -2,6 +2,9 @@
  * Delivers a batch, which is a run of similar messages that arrive at the same time and share one slot of the
  * event queue. Where that cannot change the result, many of them go to the module's `receiveMany` hook in one
  * call.
+ *
+ * A batch has parallel arrays `from`, `to` and `lost`, and `head` is its next undelivered message. `values` is null if
+ * all of its messages have the same `value`. A chunk is the part of a batch that is delivered in one call.
  */
 import { atOnce } from '../../contract/resumable.ts';
 import { type Batch, markLost } from '../queue/batches.ts';
@@ -35,7 +38,8 @@ function bulkCount(world: WorldContext, slot: number, limit: number, check: Stop
     return 0;
   const batch = queue.batchAt(slot);
   const count = Math.min(limit, MAX_CHUNK, batch.count - batch.head);
-  // `check` says how often the caller must be able to stop: see `StopCheck`.
+  // `check` says where the caller must be able to stop: after any 'chunk', where the 'verdict' may change, or after
+  // each 'message'.
   if (check === 'chunk') return count;
   const isFaultFreeAndUnobserved = batch.isIdeal && !world.links.touched && world.onArrival === null;
   if (isFaultFreeAndUnobserved) return count;
@@ -49,6 +53,7 @@ function bulkCount(world: WorldContext, slot: number, limit: number, check: Stop
 function countBeforeVerdict(world: WorldContext, { to, head }: Batch, count: number): number {
   let safe = count;
   for (const { module, state, host, values } of world.layersByHook.verdict) {
+    // No verdict can come before this agent gets a message. It is -1 if no message can bring one, and null if unknown.
     const agent = module.awaitedAgent?.(state, host, values) ?? null;
     if (agent === null) return 0;
     const index = to.subarray(head, head + safe).indexOf(agent);
@@ -60,6 +65,7 @@ function countBeforeVerdict(world: WorldContext, { to, head }: Batch, count: num
 /** Delivers `count` messages of the batch, with the same result as one by one. */
 function deliverInBulk(world: WorldContext, slot: number, count: number): void {
   const { queue, wire } = world;
+  // A batch's event has the batch's id in place of a receiver.
   const batchId = queue.to(slot);
   const meta = queue.meta(slot);
   const batch = queue.batchAt(slot);
@@ -105,7 +111,7 @@ function report(world: WorldContext, slot: number, start: number, end: number): 
   }
 }
 
-/** Moves the messages that arrive to the front of the range and returns their number. Null means all are alive. */
+/** Moves the messages that arrive to the front of the range and returns their number. `alive` is null if all are. */
 function removeDropped(
   { to, from, values, lost }: Batch,
   alive: Uint8Array | null,

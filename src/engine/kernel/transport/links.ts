@@ -13,10 +13,11 @@ export class Links {
   factors = new Map<number, number>();
   /** The partition group of each agent, or null. */
   sides: Int32Array | null = null;
-  /** If set, only messages from group a to b with oneWay.has(a × 65536 + b) are blocked. */
+  /** The blocked directions of a partition, as sending group × 65536 + receiving group. Null blocks all directions. */
   oneWay: Set<number> | null = null;
   /** Latency factor on all links of an agent. */
   agentFactors = new Map<number, number>();
+  /** Agents that are cut off from all others. */
   isolated = new Set<number>();
   /** Whether any link is cut, slowed or partitioned. If not, senders can skip all other tests. */
   touched = false;
@@ -69,6 +70,7 @@ export class Links {
   stateAt(at: number): LinkState {
     const { n } = this.graph;
     const agents = new Map(this.agentFactors);
+    // A recording shows an isolated agent as one with the factor 0.
     for (const agent of this.isolated) agents.set(agent, 0);
     return {
       at,
@@ -106,6 +108,7 @@ export class Links {
   /** Hops on a shortest path of working links, or 0 if there is none. */
   distance(from: number, to: number): number {
     if (!this.touched && adjacent(this.graph, from, to)) return 1;
+    // In a complete graph, messages are not routed around a blocked link.
     if (this.graph.complete) return this.blocked(from, to) ? 0 : 1;
     return this.hopsOf(from, 'outgoing')[to];
   }

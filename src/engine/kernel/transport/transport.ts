@@ -43,6 +43,7 @@ export class Transport {
   duplicated = 0;
   delivered = 0;
   dropped = 0;
+  /** Bytes sent. Declared as NaN, because V8 discards compiled code when an integer field first holds a fraction. */
   bytes = NaN;
   /** Messages that each agent has sent. */
   readonly sentBy: Uint32Array;
@@ -70,7 +71,6 @@ export class Transport {
   private busyUntil: Float64Array | null = null;
 
   constructor(core: CoreState, network: Network, choice: Choice, isRecorded: boolean) {
-    // Declared as NaN, because V8 discards compiled code when an integer field first holds a fraction.
     this.bytes = 0;
     this.core = core;
     this.sentBy = new Uint32Array(core.n);
@@ -135,6 +135,7 @@ export class Transport {
       values.duplication === 0 &&
       values.reordering === 0 &&
       values.bandwidth === 0 &&
+      // `between` multiplies the latency of links between the graph's groups.
       (values.between === 1 || !this.core.graph.groups);
   }
 
@@ -155,6 +156,7 @@ export class Transport {
   ): void {
     const { core } = this;
     const meta = metaOf(layer, kind, payload);
+    // `links.touched` means that some link is cut, slowed or partitioned.
     if (!this.isSimple || hops !== 1 || core.links.touched)
       return this.sendGeneral(meta, from, to, value, payload, bytes, hops, 1);
     countSent(core, 1);
@@ -173,7 +175,8 @@ export class Transport {
       message.meta |= LOST;
       message.time = lossTime(now, message.time);
     }
-    queue.pushConstant(message, this.loss === 0);
+    const isLossless = this.loss === 0;
+    queue.pushConstant(message, isLossless);
   }
 
   /** Fills the reused outgoing message, except for its arrival time. */
@@ -212,6 +215,8 @@ export class Transport {
     const departure = values.bandwidth > 0 ? this.reserveUplink(from, bytes, count) : core.now;
     const { sequence } = core.queue;
     const pending = { meta, from, to, value, payload, bytes, hops, count, isCut, departure, sequence };
+    // A hook cannot be interrupted. Once the work done (`handled`) is over the limit, costly sends wait for `flush`,
+    // which can pause.
     const isCheap = count === 1 && hops <= 1;
     const isWithinWorkLimit = core.handled <= outbox.deferFrom;
     if (outbox.held.length === 0 && (isCheap || isWithinWorkLimit)) {
@@ -277,6 +282,7 @@ export class Transport {
     if (!this.isSimple || links.touched) return false;
     if (!this.isConstant) return count > 1 && queue.canReserve(count);
     const arrival = now + this.constantLatency;
+    // Messages sent together share one time, but rounding can make a loss end at another time than an arrival.
     const arriveTogether = this.loss === 0 || lossTime(now, arrival) === arrival;
     return count >= MIN_CONSTANT_BULK && payload === undefined && arriveTogether;
   }
@@ -286,7 +292,8 @@ export class Transport {
     incrementAll(this.sentBy, from, count);
     message.time = now + this.constantLatency;
     const lost = this.loss > 0 ? this.drawLosses(from, count) : undefined;
-    queue.pushConstantMany(message, from, to.subarray(0, count), lost, this.loss === 0);
+    const isLossless = this.loss === 0;
+    queue.pushConstantMany(message, from, to.subarray(0, count), lost, isLossless);
   }
 
   private drawLosses(from: Int32Array, count: number): Uint8Array {

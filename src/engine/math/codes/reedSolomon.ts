@@ -29,6 +29,7 @@ export function encodeReedSolomon(data: Uint8Array, checks: number): Uint8Array 
  * it cannot be corrected. Too many errors can also be silently miscorrected to a different codeword.
  */
 export function decodeReedSolomon(codeword: Uint8Array, checks: number): number {
+  // The codeword's values at the roots, which are all 0 if it is intact.
   const syndromes = Array.from({ length: checks }, (_, i) => evaluate(codeword, alphaPower(i)));
   if (syndromes.every((syndrome) => syndrome === 0)) return 0;
   const locator = findErrorLocator(syndromes);
@@ -88,11 +89,13 @@ function findErrorLocator(syndromes: readonly number[]): number[] {
   let shift = 1;
   let previousDiscrepancy = 1;
   for (let i = 0; i < syndromes.length; i++) {
+    // How far the recurrence misses syndrome i. In GF(256), ^ both adds and subtracts.
     const discrepancy = productCoefficient(locator, syndromes, i);
     if (discrepancy === 0) {
       shift += 1;
       continue;
     }
+    // Cancels the miss with the locator from before the last change of length, which was `shift` syndromes ago.
     const factor = divide(discrepancy, previousDiscrepancy);
     const updated = Array.from(
       { length: Math.max(locator.length, previousLocator.length + shift) },

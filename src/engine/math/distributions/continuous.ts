@@ -63,11 +63,12 @@ export function gamma(source: RandomSource, shape: number, scale: number): numbe
 }
 
 function standardGamma(source: RandomSource, shape: number): number {
+  // Gamma(shape) = Gamma(shape + 1) · U^(1/shape) for a uniform U, and U = e^−E for an exponential E.
   if (shape < 1) return marsagliaTsang(source, shape + 1) * exp(-standardExponential(source) / shape);
   return marsagliaTsang(source, shape);
 }
 
-/** Requires shape ≥ 1. */
+/** Rejection sampling of d·(1 + c·x)³ for a normal x, with the paper's names and constants. Requires shape ≥ 1. */
 function marsagliaTsang(source: RandomSource, shape: number): number {
   const d = shape - 1 / 3;
   const c = 1 / Math.sqrt(9 * d);
@@ -78,6 +79,7 @@ function marsagliaTsang(source: RandomSource, shape: number): number {
     const v = root * root * root;
     const square = x * x;
     const u = 1 - source.uniform();
+    // The first test is a cheap bound that accepts most draws without a logarithm. The second is exact.
     if (u < 1 - 0.0331 * square * square) return d * v;
     if (log(u) < 0.5 * square + d * (1 - v + log(v))) return d * v;
   }
@@ -97,6 +99,7 @@ export function beta(source: RandomSource, a: number, b: number): number {
     const x = marsagliaTsang(source, a);
     return x / (x + marsagliaTsang(source, b));
   }
+  // X/(X + Y) = 1/(1 + e^(log Y − log X)), which holds up even if both variates underflow.
   const logX = logGammaVariate(source, a);
   return 1 / (1 + exp(logGammaVariate(source, b) - logX));
 }
@@ -113,6 +116,7 @@ export function dirichlet(source: RandomSource, alpha: ArrayLike<number>): Float
     proportions[i] = logVariate;
     if (logVariate > maxLog) maxLog = logVariate;
   }
+  // Dividing by the largest variate keeps them from all underflowing to 0.
   let sum = 0;
   for (let i = 0; i < proportions.length; i++)
     sum += proportions[i] = exp((proportions[i] as number) - maxLog);

@@ -16,6 +16,7 @@ export function poisson(source: RandomSource, mean: number): number {
   let remaining = source.uniform();
   let probability = exp(-mean);
   let k = 0;
+  // Subtracts P(0), P(1), … from a uniform until one does not fit. P(k) = P(k − 1)·mean/k.
   while (remaining >= probability && k < maxCount) {
     remaining -= probability;
     k++;
@@ -59,6 +60,7 @@ function binomialWithSmallP(source: RandomSource, n: number, p: number): number 
   const odds = p / (1 - p);
   const maxCount = Math.min(n, n * p + STOP_DEVIATIONS * Math.sqrt(n * p + 1));
   let remaining = source.uniform();
+  // Inversion as in `poisson`, with P(0) = (1 − p)ⁿ and P(k) = P(k − 1)·odds·(n − k + 1)/k.
   let probability = exp(n * log1p(-p));
   let k = 0;
   while (remaining >= probability && k < maxCount) {
@@ -94,5 +96,6 @@ function binomialByRejection(source: RandomSource, n: number, p: number): number
 export function geometric(source: RandomSource, p: number): number {
   if (!(p >= 1e-15 && p <= 1)) rejectArgument('geometric', 'p', p, 'a number from 1e-15 to 1');
   if (p === 1) return 1;
+  // More than k trials are needed with probability (1 − p)^k.
   return 1 + Math.floor(log(1 - source.uniform()) / log1p(-p));
 }

@@ -95,6 +95,7 @@ function* iterate(
   scaleBy(current, 1 / euclideanNorm(current));
   let beta = 0;
   for (;;) {
+    // With A the matrix: next = A·current − β·previous − α·current, which is orthogonal to both.
     operator.multiply(current, next);
     for (let i = 0; i < n; i++) next[i] -= beta * previous[i];
     let alpha = 0;

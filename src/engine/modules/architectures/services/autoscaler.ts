@@ -40,10 +40,10 @@ export function autoscale(deployment: Deployment): void {
     const recommendations = state.recommendations[service];
     recommendations.push({ at: host.now, count: desired });
     while (recommendations[0].at < host.now - values.coolDownSeconds) recommendations.shift();
-    const stabilized = recommendations.reduce((max, { count }) => Math.max(max, count), 0);
+    const highestInWindow = recommendations.reduce((max, { count }) => Math.max(max, count), 0);
     const current = countCurrentReplicas(deployment, service);
     if (desired > current) scaleUp(deployment, service, desired - current);
-    else if (stabilized < current) scaleDown(deployment, service, current - stabilized);
+    else if (highestInWindow < current) scaleDown(deployment, service, current - highestInWindow);
   }
 }
 
@@ -127,6 +127,7 @@ function scaleDown(deployment: Deployment, service: number, surplus: number): vo
 /** Returns draining replicas that have no jobs left to the pool of spares. */
 function releaseDrainedReplicas({ state, host }: Deployment): void {
   if (!state.status.includes(DRAINING)) return;
+  // A job stays in `state.jobs` until it has replied, so this includes those that wait for downstream calls.
   const working = new Set<number>();
   for (const { agent } of state.jobs.values()) working.add(agent);
   for (let agent = 0; agent < host.n; agent++) {

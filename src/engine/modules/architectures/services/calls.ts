@@ -100,7 +100,8 @@ function sendAttempt(deployment: Deployment, call: Call): void {
   const excludedAgents = call.task.without;
   const callee = chooseReplica(deployment, call.service, excludedAgents);
   if (callee < 0) {
-    updateBreakers(deployment, call, false);
+    const ok = false;
+    updateBreakers(deployment, call, ok);
     retryOrFail(deployment, call, null);
   } else sendToReplica(deployment, call, callee);
 }
@@ -158,6 +159,7 @@ export function onWorkDone(deployment: Deployment, job: Job): void {
     crashOnJob(deployment, job);
     return;
   }
+  // A monolith does all steps in one job, so it calls no other service.
   const next = step === WHOLE_TASK ? NO_STEPS : nextSteps(task, step);
   if (next.length === 0) {
     if (values.failing > 0) drawErrors(deployment, job);
@@ -231,7 +233,8 @@ function reportAttempt(deployment: Deployment, call: Call, outcome: Outcome | 't
   clearInFlight(deployment, call);
   // The quarantine mitigation sets `without`, the agents to avoid, and needs each callee's outcome in return.
   if (call.task.without) state.judged.push({ agent: call.callee, right: Number(ok), wrong: Number(!ok) });
-  host.waited(call.caller, call.callee, host.now - call.sentAt, outcome !== 'timedOut');
+  const wasAnswered = outcome !== 'timedOut';
+  host.waited(call.caller, call.callee, host.now - call.sentAt, wasAnswered);
   updateBreakers(deployment, call, ok);
 }
 

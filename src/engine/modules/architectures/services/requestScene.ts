@@ -41,6 +41,7 @@ export function listWork({ state, host, isMonolith }: Deployment, job: Job, ends
   const steps = job.step === WHOLE_TASK ? job.task.steps : [job.task.steps[job.step]];
   const spans: WorkSpan[] = [];
   let from = endsAt - job.serviceSeconds;
+  // A step's `skill` selects the service that it needs. It takes its share of the job's time.
   for (const { skill, work } of steps) {
     const isYetToStart = spans.length > 0 && from > host.now;
     if (work === 0 || isYetToStart) continue;
@@ -84,6 +85,7 @@ function listTraces(deployment: Deployment): RequestTrace[] {
     if (open.size === MAX_OPEN_REQUESTS) break;
     open.set(serial, { task, work });
   }
+  // A request's `work` has only its finished jobs, so the running ones are added.
   for (const station of state.stations)
     for (const { job, endsAt } of listRunning(state, station)) {
       const trace = open.get(job.task.serial);

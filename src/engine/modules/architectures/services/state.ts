@@ -176,6 +176,7 @@ export interface DeploymentState {
   isPropagating: boolean;
   /** Seconds of work offered to each service, including retries. */
   offeredSeconds: Float64Array;
+  /** Requests that have ended, attempts that were sent, and how many of those were retries. */
   completed: number;
   attempts: number;
   retries: number;
@@ -187,10 +188,12 @@ export interface DeploymentState {
   served: number;
   queued: number;
   waitSeconds: number;
+  /** Attempts that found a full queue. */
   rejected: number;
   /** Seconds of work lost in crashes. */
   lostSeconds: number;
   timeouts: number;
+  /** Attempts that a circuit breaker or bulkhead failed without sending them. */
   shortCircuits: number;
   /** Billed agent-seconds, up to `costUpdatedAt`. */
   costSeconds: number;

@@ -5,6 +5,10 @@
  *
  * Under processor sharing, all jobs run at once and progress equally fast. The station therefore keeps one
  * clock of attained service, and a job ends when that clock has advanced by the job's service time.
+ *
+ * `running` holds the ids of the jobs in service, and `endsAt` in the same order when each ends: as a time or, under
+ * processor sharing, as a reading of that clock. The waiting jobs are the entries of `queue` from `head` on. Each agent
+ * has the station with its own index, except in a pooled monolith, where all agents are workers of station 0.
  */
 import { hasCapacity } from '../../remedies/shared/capacity.ts';
 import { UPDATE } from './messages.ts';
@@ -72,6 +76,7 @@ export function completeJob(deployment: Deployment, stationIndex: number): Job |
     return null;
   }
   removeAt(station, index);
+  // The rest of the job's stay counts as queueing, including waits for the lock and slowdown from sharing.
   job.serviceSeconds = Math.min(job.serviceSeconds, host.now - job.arrivedAt);
   job.queueSeconds = host.now - job.arrivedAt - job.serviceSeconds;
   if (state.lockedBy === job.id) releaseLock(deployment, station);
@@ -195,6 +200,7 @@ function requestLock(deployment: Deployment, station: Station, index: number, jo
   if (state.lockedBy === NO_JOB) acquireLock(deployment, job);
   else {
     state.lockQueue.push(job.id);
+    // Its end is unknown until it gets the lock.
     station.endsAt[index] = Infinity;
   }
 }
@@ -207,6 +213,7 @@ function acquireLock(deployment: Deployment, job: Job): Station {
   state.lockWaitSeconds += host.now - job.lockRequestedAt;
   const seconds = serviceSeconds(deployment, job);
   const otherLiveAgents = host.n - host.down - 1;
+  // The holder does the serial share of its work, and then spends the share `coherency` on each other agent.
   const updateSeconds = seconds * values.coherency * otherLiveAgents;
   const updatesFrom = host.now + seconds * values.lockShare;
   state.coherencySeconds += updateSeconds;

@@ -28,6 +28,10 @@ const limitsRetries = (
   breakerShare > 0 ||
   (scenario?.remedies ?? []).some(({ id }) => id === 'breaker' || id === 'shed');
 
+/** Neither their number nor the memory is limited, which 0 stands for. */
+const hasUnlimitedWorkers = ({ workers, machineMemory }: DeploymentValues): boolean =>
+  workers === 0 && machineMemory === 0;
+
 /** The GB that a copy of the largest service needs. The environment lists one service time per step. */
 function largestCopyMemory(values: DeploymentValues, serviceCount: number, scenario?: Scenario): number {
   const serviceTimes = scenario?.environment.services;
@@ -52,7 +56,7 @@ export function deploymentWarnings(
   if (isMonolith && values.discipline === 'sharing' && values.lockShare > 0)
     warnings.push('The lock has no effect under processor sharing.');
   if (values.autoscale && values.layout === 'pooled') warnings.push('A pooled monolith does not autoscale.');
-  else if (values.autoscale && values.workers === 0 && values.machineMemory === 0)
+  else if (values.autoscale && hasUnlimitedWorkers(values))
     warnings.push('With unlimited workers, autoscaling has no utilization to measure.');
   if (!isMonolith && values.timeoutSeconds === 0 && canLoseMessages(values, scenario, modules))
     warnings.push('Without a timeout, a caller waits forever if its message is lost.');

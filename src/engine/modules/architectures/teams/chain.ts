@@ -84,7 +84,9 @@ function advancePipeline(team: Team<PipelineValues>, group: Group): void {
   if (host.alive[current]) {
     const stageEnd = isLastStage ? stepCount : Math.floor(((current + 1) * stepCount) / stages);
     const lastStep = stageEnd - 1;
-    startNextAttempt(team, group, current, 0, lastStep);
+    const reservedTokens = 0;
+    startNextAttempt(team, group, current, reservedTokens, lastStep);
+    // If no attempt has started, the stage is over.
     if (run.activeTurns > 0) return;
     if (startStageReview(team, group, current, lastStep, isLastStage)) return;
   }

@@ -5,6 +5,9 @@
  *
  * With one writer at a time, a round lasts as long as all its attempts together: self-organizing coding
  * agents were measured to be no faster than one agent (arXiv:2603.12229).
+ *
+ * One timer ends each phase of a round: first the work, then the broadcast. `run` has each agent's progress on the
+ * task, with a step of -1 for none. All peers form one `group`, which has each step's progress and the budget.
  */
 import { number, toggle, type ValuesOf } from '../../../contract/params.ts';
 import { atOnce, isPauseDue, type Resumable } from '../../../contract/resumable.ts';
@@ -121,9 +124,11 @@ function shortenRound({ host, values, run }: Team<Values>, agent: number, step: 
   const { endsAt } = run;
   const remaining = endsAt[agent] - host.now;
   endsAt[agent] = Math.min(endsAt[agent], host.now);
+  // An agent without a step is taken to be reading the task.
   const turns = step < 0 ? values.readingTurns : run.task.steps[step].work;
   const othersRemaining = endsAt.reduce((latest, time) => Math.max(latest, time)) - host.now;
   const seconds = Math.max(turns * values.turnSeconds, othersRemaining);
+  // The timer is moved only if that ends the round sooner, by more than a rounding error.
   if (run.activeTurns > 0 && remaining > seconds * (1 + 1e-9)) host.after(WHOLE_TEAM, TURN_TIMER, seconds);
 }
 
@@ -133,6 +138,7 @@ function* finishPhase(team: Team<Values>, group: Group): Resumable {
   const members = group.members.filter((agent) => host.alive[agent]);
   const attempted: number[] = [];
   for (const agent of members) attempted.push(run.currentStep[agent]);
+  // `attempted[i]` is the step of `members[i]`. It is saved because finishing an attempt clears the current step.
   for (let i = 0; i < members.length; i++) {
     const step = attempted[i];
     if (step >= 0 && (finishAttempt(team, group, members[i]) || isDebateOver(team, group, step)))
@@ -140,8 +146,8 @@ function* finishPhase(team: Team<Values>, group: Group): Resumable {
     if (isPauseDue(i, MEMBERS_PER_YIELD)) yield;
   }
   const seconds = values.messageTurns * values.turnSeconds;
-  if (attempted.every((step) => step < 0) || !canAfford(team, group, 0, seconds))
-    return startRound(team, group);
+  const hasNothingToBroadcast = attempted.every((step) => step < 0);
+  if (hasNothingToBroadcast || !canAfford(team, group, 0, seconds)) return startRound(team, group);
   for (let i = 0; i < members.length; i++) {
     if (attempted[i] >= 0) {
       sendResults(team, group, members[i], members, [attempted[i]], seconds);
@@ -269,6 +275,7 @@ function leastStaffedStep({ values }: Team, group: Group): number {
   return best;
 }
 
+/** Leaves out the `overlooked` steps, which are missing from the team's plan. */
 function leastAttemptedSteps({ attemptsStarted, overlooked }: Group): number[] {
   const planned = [...attemptsStarted.keys()].filter((step) => !overlooked.includes(step));
   const fewest = planned.reduce((least, step) => Math.min(least, attemptsStarted[step]), Infinity);

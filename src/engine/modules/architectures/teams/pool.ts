@@ -74,11 +74,13 @@ export interface PoolState {
   /** Each agent's task in progress. */
   runs: (TaskRun | null)[];
   approvalQueue: Answer[];
+  /** For the scenes. */
   dispatches: Dispatches;
   agents: AgentState;
   totals: Totals;
   reputation: Reputation;
   effort: EffortLearner;
+  /** A copy of the parameters that all team architectures have, which the shared team functions read. */
   common: CommonValues;
 }
 
@@ -127,6 +129,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
     state.common = copyCommonValues(values);
   },
   offered(state, host, values, task) {
+    // With -1, because there are no per-agent queues or no workers, the task joins the shared queue.
     const agent = values.dispatch === 'lines' ? sampleShortestQueue(state, host, values, task) : -1;
     if (agent >= 0) {
       const queue = state.agentQueues[agent];
@@ -153,6 +156,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
   },
   crash(state, host, values, agent) {
     state.sharedQueue.push(...state.agentQueues[agent].splice(0));
+    // Without the approver, the waiting answers are submitted unapproved.
     if (agent === APPROVER) for (const answer of state.approvalQueue.splice(0)) host.answer(answer);
     if (state.runs[agent] !== null) {
       const team = bindTeam(state, host, values, agent);
@@ -183,7 +187,8 @@ function sampleShortestQueue(state: PoolState, host: Host, values: Values, task:
   let shortest = -1;
   for (let i = 0; i < values.choices; i++) {
     let candidate = host.dice.below(host.n);
-    // Listing the workers is slow, so it is done only if the first draw is not one.
+    // Listing the workers is slow, so it is done only if the first draw is not one, or is an agent that the task
+    // must avoid (`without`).
     if (!isWorker(host, values, candidate) || task.without?.includes(candidate)) {
       const workers = eligibleAgents(host, task).filter((agent) => isWorker(host, values, agent));
       if (workers.length === 0) return -1;
@@ -245,6 +250,7 @@ function chooseIdleWorker(
 
 function startTask(state: PoolState, host: Host, values: Values, agent: number, task: Task): void {
   const { agents } = state;
+  // All tasks in progress share these arrays, so only this agent's entries are cleared.
   for (const array of [agents.hasReadTask, agents.busy, agents.turnsWorked, agents.contextSize])
     array[agent] = 0;
   state.runs[agent] = createTaskRun(host, task, agents, agent);

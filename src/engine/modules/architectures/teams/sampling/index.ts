@@ -36,7 +36,8 @@ export const sampling = defineTeam<typeof params>(
     toTeamValues,
     start(team, members) {
       if (team.designValues.strategy === 'cascade') team.run.strongAgent = team.host.n - 1;
-      proceed(team, addGroup(team, members, Infinity, Infinity));
+      const [budget, deadline] = [Infinity, Infinity];
+      proceed(team, addGroup(team, members, budget, deadline));
     },
     onTurnEnd(team, agent) {
       const [group] = team.run.groups;
@@ -62,6 +63,7 @@ function handIn(team: Team<Values>, group: Group, agent: number): void {
   const seconds = values.messageTurns * values.turnSeconds;
   if (agent !== collector)
     recordMessage(team, { kind: RESULT, from: agent, to: collector, steps: [step], seconds });
+  // After the last attempt, the team waits for its answer to arrive.
   if (run.activeTurns === 0) scheduleTurnEnd(team, WHOLE_TEAM, seconds);
 }
 
@@ -83,9 +85,9 @@ function startTurns(team: Team<Values>, group: Group, agents: readonly number[],
   const asked = chooseAgents(team, group, agents, step);
   for (const agent of asked) scheduleTurnEnd(team, agent, startAttempt(team, group, agent, step));
   if (asked.length > 0) return true;
-  const [most] = topCounts(group.votes, step);
+  const [leadingVotes] = topCounts(group.votes, step);
   // A step is disputed if at most two thirds of its answers agree.
-  const isDisputed = agents.length > 1 && 3 * most <= 2 * group.attemptsStarted[step];
+  const isDisputed = agents.length > 1 && 3 * leadingVotes <= 2 * group.attemptsStarted[step];
   if (team.designValues.strategy !== 'debate' || !isDisputed) return false;
   scheduleTurnEnd(team, WHOLE_TEAM, startDebate(team, group, agents, step));
   return true;
@@ -96,6 +98,7 @@ function chooseAgents(team: Team<Values>, group: Group, agents: readonly number[
   const { designValues, run } = team;
   const unasked = agents.filter((agent) => run.results[resultIndex(run, agent, step)] === OPEN);
   if (designValues.strategy === 'lead') return askUntilLead(team, group, unasked, step);
+  // All but a cascade's strong agent attempt the step at once.
   const cheap = unasked.filter((agent) => agent !== run.strongAgent);
   if (group.attemptsStarted[step] === 0 && cheap.length > 0) return cheap;
   // Only a cascade has a strong agent.

@@ -1,4 +1,7 @@
-/** Combining the answers of independent agents, or of several passes, into one. */
+/**
+ * Combining the answers of independent agents, or of several passes, into one. Each agent or pass is a `group`, whose
+ * `votes` hold its results by step. A result is OPEN (none), RIGHT, or a number that identifies an error.
+ */
 import { CONTAMINATED } from '../../../../contract/results.ts';
 import { LISTENING, OPEN, RIGHT } from '../../../../contract/work.ts';
 import { castVote, createVotes, mergeVotes, mostCommon, type Votes } from '../../../remedies/shared/vote.ts';
@@ -19,11 +22,13 @@ export function startAggregation(team: Team): void {
   const [aggregator] = eligibleAgents(host, run.task);
   if (aggregator === undefined || run.groups.length === 1) return;
   // Only the Independent design lacks the parameter for passes.
-  if (values.passes === undefined) sendAnswersTo(team, aggregator);
+  const isIndependentDesign = values.passes === undefined;
+  if (isIndependentDesign) sendAnswersTo(team, aggregator);
   host.log?.followed(aggregator, RULES.aggregate);
 
   const { blockedBy } = run;
   const merged = mergeGroups(team);
+  // The members may have split each attempt among them, but the aggregator makes a whole one.
   run.attemptShare = 1;
   if (!attemptMissingStep(team, merged, aggregator)) startMergingTurn(team, merged, aggregator);
   // Metrics report the limit that stopped the members, whatever happened in this turn.

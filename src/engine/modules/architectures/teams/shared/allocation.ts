@@ -120,7 +120,7 @@ function findFirstAvailable(team: Team, candidates: readonly number[]): number {
   return best;
 }
 
-/** A bid is the worker's success probability divided by the turns until it would finish. */
+/** A bid is the worker's success probability divided by the turns until it would finish, with 1 for the attempt. */
 function findBestBidder(team: Team, candidates: readonly number[], step: number): number {
   const { alive } = team.host;
   let best = -1;
@@ -145,6 +145,7 @@ function findMostSkilledIdle(
   step: number,
   allocation: 'skill' | 'learned',
 ): number {
+  // A step's `skill` is the kind of skill that it needs, and an agent's is its level in that kind.
   const skillType = run.task.steps[step].skill;
   let best = -1;
   let highestSkill = -Infinity;

@@ -1,4 +1,8 @@
-/** How the orchestrator assigns ready steps to workers, within the budget and the deadline. */
+/**
+ * How the orchestrator assigns ready steps to workers, within the budget and the deadline. `group` has the workers and
+ * each step's progress, `team.run` what each agent is doing, and `organization` who reports to whom. A peer check is a
+ * further attempt at a step, preferably by another worker, which is put to a vote with the earlier ones.
+ */
 import { LISTENING, OPEN } from '../../../../contract/work.ts';
 import { biddingTokens, chooseWorker, collectBids, findStageWorker, isAnyIdle } from './allocation.ts';
 import { attemptTokens, turnsToSeconds } from './context.ts';
@@ -92,6 +96,7 @@ function assignStep<V extends OrchestratorValues>(
   const workSeconds = startAttempt(team, group, worker, step);
   host.log?.followed(run.orchestrator, RULES.assign);
   if (isPeerCheck) host.log?.followed(worker, RULES.peerCheck);
+  // The report leaves when the work is done, and the worker stays busy until it has arrived.
   host.after(worker, REPORT_TIMER, workSeconds);
   scheduleTurnEnd(team, worker, workSeconds + messageSeconds);
 }
@@ -121,7 +126,7 @@ function preferPeers({ host, run }: Team, candidates: readonly number[], step: n
   return peers.length > 0 ? peers : candidates;
 }
 
-/** The step's owner sends its result directly to the peer that checks it. */
+/** The step's owner, which made the first attempt, sends its result directly to the peer that checks it. */
 function requestPeerCheck(team: Team, group: Group, peer: number, step: number, seconds: number): void {
   const { host, values, run } = team;
   const author = run.owners[step];

@@ -58,10 +58,12 @@ export function drawResult(
 ): number {
   const { host, values, run } = team;
   const { needs, models } = run.task.steps[step];
+  // A step with `models` has its own model of success, which replaces all of the following.
   if (models) return drawModelResult(team, models, agent, createUniqueError);
   const factSource = findFactSource(team, agent, step, isAssigned);
   let isSecondHand = factSource === 'received' || (values.compactsContext && needs.length > 0);
   for (const need of needs) {
+    // The input is the winning result of the earlier step. An overlooked step is missing from the plan, and has none.
     const input = mostCommon(group.votes, need);
     if (input === OPEN && group.overlooked.includes(need)) continue;
     if (input !== RIGHT) {
@@ -71,6 +73,7 @@ export function drawResult(
     const ownResult = run.results[resultIndex(run, agent, need)];
     if (ownResult !== input) isSecondHand = true;
   }
+  // The handoff from the previous step's agent has lost state that this step needs.
   if (run.stateLost[step]) {
     recordCause(team, step, STATE_LOST, 'stateLost');
     return typicalError(step);
@@ -90,7 +93,7 @@ export function drawResult(
 
   // Attempts that fail together make the same error.
   if (sharedDraw !== null) return typicalError(step);
-  // Two errors are identical only if both are the typical one, hence the square root.
+  // `sameError` is the probability that two errors are identical. Both must be the typical one, hence the square root.
   return random.uniform() < sqrt(values.sameError) ? typicalError(step) : createUniqueError(team);
 }
 
@@ -105,7 +108,7 @@ export function attemptSuccessProbability(team: Team, agent: number, step: numbe
   return successProbability(definition, skill, Math.min(1, Math.max(0, crowding)));
 }
 
-/** The skill lost on a sequential step because the agent spends only a share of an attempt on it. */
+/** The skill lost on a sequential step by spending only a share of an attempt on it: `splitLoss` for each halving. */
 const splitPenalty = ({ values, run }: Team, step: number): number =>
   run.attemptShare === 1 || run.roles[step] !== 'sequential'
     ? 0

@@ -5,6 +5,8 @@
  *    which turn (one LLM call). If only one agent is available, it works alone under `soloDesign`.
  * 2. If there are several answers, it aggregates them in one more turn.
  * 3. It submits the answer and takes the next task.
+ *
+ * `state` lasts for the whole simulation and `run` for one task. A `team` bundles both with the host and parameters.
  */
 import type { AgentAction } from '../../../../contract/action.ts';
 import { type Architecture, defineArchitecture } from '../../../../contract/architecture.ts';
@@ -131,6 +133,7 @@ function advance<V extends TeamValues>(design: Design<V>, state: TeamState, host
     if (run.activeTurns > 0) return;
 
     state.run = null;
+    // The next task takes over this one's per-agent arrays.
     state.agents = run;
     addToHistory(state.history, team);
     host.answer(submitAnswer(team, design));
@@ -207,6 +210,7 @@ function onCrash<V extends TeamValues>(
   const { run } = state;
   if (run === null) return;
   const team = bindTeam(state, host, values, run);
+  // `busy` is 1 if the agent has a turn of its own in progress, and otherwise 0.
   run.activeTurns -= run.busy[agent];
   run.busy[agent] = 0;
   run.trail?.crashes.push({ agent, at: host.now });
@@ -220,6 +224,7 @@ function onCrash<V extends TeamValues>(
 const activeDesign = <V extends TeamValues>(design: Design<V>, run: TaskRun): Design<V> =>
   run.isSolo ? soloDesign : design;
 
+/** A design that does not offer all parameters of a team supplies the others in `toTeamValues`. */
 const commonValuesOf = <V extends TeamValues>(design: Design<V>, values: V): CommonValues =>
   copyCommonValues(design.toTeamValues?.(values) ?? values);
 

@@ -157,6 +157,7 @@ function traceError(team: Team, trail: Trail, step: number, error: Result, code:
   const originIndex = findOrigin(trail, error);
   if (originIndex < 0) return [];
   const origin = trail.attempts[originIndex];
+  // CONTAMINATED means that a correct result was concatenated with a wrong one, instead of losing a vote to it.
   const unusedKind = code === CONTAMINATED ? 'spoiled' : 'outvoted';
   return [
     createCause(origin.cause, origin.step, origin, origin.source),
@@ -195,6 +196,7 @@ interface Failure {
 export function traceFailure(team: Team, trail: Trail, { step, result, code, limit }: Failure): Cause[] {
   const { host, run } = team;
   if (step < 0) return [createCause('late', 0, { agent: -1, from: run.task.deadline, to: host.now })];
+  // The plan lacked this step, so the cause lies with each planner's reading of the task.
   if (code === OVERLOOKED) {
     const planners = new Set(trail.planners);
     const readers = firstPerAgent(trail.readings).filter(({ agent }) => planners.has(agent));

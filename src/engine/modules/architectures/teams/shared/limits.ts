@@ -1,4 +1,7 @@
-/** Decides whether a team can afford a turn, given the task's token budget and its deadline. */
+/**
+ * Decides whether a team can afford a turn (one LLM call), given the task's token budget and its deadline. A `group` is
+ * the agents that share one budget, and a pass is one of several independent solutions of the task.
+ */
 import { inTime, type Task } from '../../../../contract/task.ts';
 import { BUDGET, DEADLINE, type Group, type Team } from './state.ts';
 
@@ -6,6 +9,7 @@ import { BUDGET, DEADLINE, type Group, type Team } from './state.ts';
 export function taskBudget({ values, run }: Team): number {
   const tokens = values.budget * 1000;
   if (values.budgetFor !== 'each') return tokens;
+  // `without` lists the agents that must not work on this task.
   const excludedAgents = run.task.without?.length ?? 0;
   return tokens * Math.max(1, run.agentCount - excludedAgents);
 }

@@ -4,6 +4,10 @@
  * The orchestrator plans and assigns ready steps (assignment.ts); workers attempt them and report back. A
  * step that fails its tests or, without tests, its review is queued again while it has attempts left. If the
  * orchestrator crashes, no further steps of that task are assigned.
+ *
+ * `organization` is what differs among the three designs: who reviews, and which managers relay reports. `team` is the
+ * context of one task. Its `run` has each agent's progress, its `values` the parameters that all designs have, and its
+ * `designValues` this design's own. All agents form one `group`, which has each step's progress and the budget.
  */
 import { RIGHT } from '../../../../contract/work.ts';
 import { clearVotes, mostCommon } from '../../../remedies/shared/vote.ts';
@@ -69,6 +73,7 @@ export function createOrchestratedDesign<V extends OrchestratorValues>(
     },
     onCrash(team, agent, step) {
       const [group] = team.run.groups;
+      // The step that the agent was attempting is queued again, and one that it was reviewing passes unreviewed.
       if (step >= 0) group.readyQueue.push(step);
       const reviewedStep = team.run.reviewing[agent];
       if (reviewedStep >= 0) acceptStep(team, group, reviewedStep);
@@ -97,7 +102,10 @@ function startPlanning<V extends OrchestratorValues>(
   const group = addGroup(team, workers, budget, deadline);
   host.log?.leads(orchestrator);
   // Planning starts only if one worker could then read the task and attempt one step.
-  const minTurns = 1 + 2 * values.readingTurns;
+  const orchestratorAndWorkerReading = 2 * values.readingTurns;
+  const firstAttemptTurns = 1;
+  const minTurns = firstAttemptTurns + orchestratorAndWorkerReading;
+  // Managers read while the orchestrator does, so they add tokens but no time.
   const minTokens = (minTurns + managers.size * values.readingTurns) * turnTokens(team, 0);
   const minSeconds = turnsToSeconds(team, orchestrator, minTurns + values.messageTurns);
   if (!canAfford(team, group, minTokens, minSeconds)) return;
@@ -118,14 +126,19 @@ function receiveReport<V extends OrchestratorValues>(
 ): void {
   const { host, values, run } = team;
   const step = run.currentStep[worker];
+  // A step's first `votesNeeded` attempts are put to a vote. Each later one is a redo after a failed test or review.
+  const votesNeeded = votesPerStep(team);
+  const redos = group.attemptsStarted[step] - votesNeeded;
   // The redo of a result that a reviewer rejected replaces it.
-  if (!values.hasTests && group.attemptsStarted[step] > votesPerStep(team)) clearVotes(group.votes, step);
-  const hasPassed = finishAttempt(team, group, worker, true);
+  if (!values.hasTests && redos > 0) clearVotes(group.votes, step);
+  // With an assignment, the orchestrator passes on the facts that it knows.
+  const isAssigned = true;
+  const hasPassed = finishAttempt(team, group, worker, isAssigned);
   relayReport(team, group, pathToOrchestrator(organization, team, worker), step);
   host.log?.followed(run.orchestrator, RULES.check);
   // All the results of a vote together count as one attempt.
-  const attemptsUsed = group.attemptsStarted[step] - votesPerStep(team) + 1;
-  const needsMoreVotes = group.attemptsStarted[step] < votesPerStep(team);
+  const attemptsUsed = redos + 1;
+  const needsMoreVotes = group.attemptsStarted[step] < votesNeeded;
   if (needsMoreVotes) group.readyQueue.push(step);
   else if (hasPassed || attemptsUsed >= values.maxAttempts) acceptStep(team, group, step);
   else if (values.hasTests) group.readyQueue.push(step);
@@ -171,17 +184,14 @@ function startReviews<V extends OrchestratorValues>(
   }
 }
 
+/** The reviewer judges the result with the most votes, and may miss an error or reject a correct result. */
 function finishReview(team: Team<OrchestratorValues>, group: Group, reviewer: number): void {
-  const { host, designValues, run } = team;
+  const { host, run } = team;
+  const { catches: detectionRate, falseAlarms: falsePositiveRate } = team.designValues;
   const step = run.reviewing[reviewer];
   run.reviewing[reviewer] = -1;
   const isCorrect = mostCommon(group.votes, step) === RIGHT;
-  const rejects = isRejected(
-    host.chance.at(reviewer),
-    isCorrect,
-    designValues.catches,
-    designValues.falseAlarms,
-  );
+  const rejects = isRejected(host.chance.at(reviewer), isCorrect, detectionRate, falsePositiveRate);
   host.log?.followed(reviewer, RULES.check);
   logVerdict(team, group, reviewer, step, { isRejected: rejects });
   if (rejects) group.readyQueue.push(step);

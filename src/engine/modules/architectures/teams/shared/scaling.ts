@@ -62,7 +62,8 @@ function voteFormula(values: Record<string, Value>, scenario: Scenario): Formula
   if (!isPlainVote(values, scenario)) return undefined;
   const { environment, population } = scenario;
   const step = { difficulty: Number(environment.difficulty), tools: Number(environment.tools) };
-  const p = successProbability(step, Number(population?.skill), 0);
+  const contextCrowding = 0;
+  const p = successProbability(step, Number(population?.skill), contextCrowding);
   const correlation = Number(values.correlation);
   return {
     label: 'the multinomial formula for a plurality vote',
@@ -70,6 +71,7 @@ function voteFormula(values: Record<string, Value>, scenario: Scenario): Formula
   };
 }
 
+/** A mechanism `explains` one shape of a measure's curve, and its own metric `shows` a trend as evidence. */
 const dilutedReward: Mechanism = {
   text: 'Effort costs a worker the same, but what it earns is split among all',
   explains: 'falls',
@@ -114,14 +116,17 @@ const limits: readonly Mechanism[] = [
 ];
 
 export function teamScaling(values: Record<string, Value>, scenario: Scenario): Scaling {
-  const error = voteFormula(values, scenario);
+  const errorFormula = voteFormula(values, scenario);
   const canFreeRide = Number(values.effortCost) > 0 && scenario.population?.selfish;
   return {
     breakdowns: teamBreakdowns,
     refine: { 'environment.stepsRight': { mechanisms: limits } },
     measures: canFreeRide ? [effortMeasure(values)] : [],
-    // A second voter never changes the result, so even sizes would make the curve a staircase.
-    sizeForm: error && { step: 2, offset: 1 },
-    formulas: error && { error, success: { ...error, at: (n) => 100 - error.at(n) } },
+    // Odd sizes only. A second voter never changes the result, so even ones would make the curve a staircase.
+    sizeForm: errorFormula && { step: 2, offset: 1 },
+    formulas: errorFormula && {
+      error: errorFormula,
+      success: { ...errorFormula, at: (n) => 100 - errorFormula.at(n) },
+    },
   };
 }

@@ -1,6 +1,8 @@
 /**
  * The grid of a team's latest votes, with a row per agent and a column per vote. A vote is on one step of a
  * task or, if the ballot has `models`, on a whole task of a benchmark that cheap and strong models attempt.
+ * A ballot is the record of one vote: each agent's result (`byAgent`) and the submitted one (`winner`). A result is
+ * OPEN (no attempt), RIGHT, NO_ANSWER, or the number of a particular error.
  */
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixRow, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
@@ -64,7 +66,6 @@ function describeRule({ models, isCascade }: Ballot, isVote: boolean): string {
   return isVote ? 'the most common answer wins' : 'one column per step';
 }
 
-/** Any result other than these is the number of a particular error. */
 const isError = (result: number): boolean => result !== OPEN && result !== RIGHT && result !== NO_ANSWER;
 
 /** A wrong answer gets a letter, which it shares with the equal answers in its column. */

@@ -110,6 +110,7 @@ function canAttempt(team: Team, group: Group, agent: number, step: number, reser
     const totalTokens = readingTokens(team, agent) + tokens + reservedTokens;
     return canAfford(team, group, totalTokens, readingSeconds(team, agent) + seconds);
   }
+  // Without tests nothing shows a failure, so a step is repeated only under the rule to spend the whole budget.
   const usesRetries = team.values.hasTests || team.values.spendsBudget;
   if (!usesRetries || !hasAttemptsLeft(team, group, step)) return false;
   return canAffordExtra(team, group, step, tokens + reservedTokens, seconds, tokens);

@@ -58,8 +58,10 @@ export const pipelineParams = {
 export type PipelineValues = TeamValues & {
   checks: ReviewPoint;
   reader: Reviewer;
+  /** The probabilities that another agent rejects wrong work and correct work. */
   catches: number;
   falseAlarms: number;
+  /** The share of `catches` that an author reaches on its own work. */
   ownCatches: number;
 };
 
@@ -139,6 +141,7 @@ function reopenSteps(team: Team<PipelineValues>, group: Group, steps: readonly n
   }
   const isReady = (step: number) => run.task.steps[step].needs.every((need) => group.accepted[need] === 1);
   group.readyQueue = [...run.task.steps.keys()].filter((step) => group.accepted[step] === 0 && isReady(step));
+  // The group's only member is the agent whose stage is running, so this goes back to the first stage.
   if (designValues.checks === 'end') group.members = eligibleAgents(host, run.task).slice(0, 1);
 }
 

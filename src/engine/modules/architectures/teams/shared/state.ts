@@ -103,6 +103,7 @@ export interface TaskRun extends AgentState {
   modelAttempts: ModelAttempts | null;
   /** The share of a full attempt that an agent spends on a step: 1/n if n agents split their budget. */
   attemptShare: number;
+  /** Per step: its place in the task's graph, such as parallel or sequential. */
   roles: StepRole[];
   /** Per step: the agent that made the first attempt and holds the resulting state, or -1. */
   owners: number[];
@@ -123,8 +124,9 @@ export interface TaskRun extends AgentState {
   /** Per step: the attempts that have ended, over all groups and passes. */
   attemptsEnded: number[];
   usage: Usage;
-  /** Random draws that several agents share, by step. Allocated on demand. */
+  /** By step: the draws that correlate the agents' errors. Allocated on demand. */
   commonDraws: (CommonDraws | null)[] | null;
+  /** By step and attempt: the one draw of the agents that split that attempt. Allocated on demand. */
   jointDraws: number[][] | null;
   /** Per step: the longest chain of turns that depends on it. Computed on demand. */
   turnsAfter: number[] | null;
@@ -145,6 +147,7 @@ export interface TaskRun extends AgentState {
 /** The context that every team function receives. */
 export interface Team<V extends TeamValues = TeamValues> {
   host: Host;
+  /** The parameters that all team architectures have. */
   values: CommonValues;
   /** For the parameters that only this architecture has. */
   designValues: V;

@@ -41,6 +41,7 @@ export function submitAnswer<V extends TeamValues>(team: Team<V>, design: Design
     turns: seconds / values.turnSeconds,
     tokens: run.groups.reduce((sum, { spent }) => sum + spent, 0),
   };
+  // The team stopped early if a step that it had planned has no result.
   if (done + overlooked < stepCount) answer.cut = findLimit(team);
   // The quarantine mitigation asks for each agent's results by setting `without`.
   if (task.without) answer.judged = judged;
@@ -54,6 +55,7 @@ const findSubmitter = ({ run }: Team): number =>
 
 /** What a team hands in: the most common result of each step. */
 interface Submission {
+  /** For each step: OPEN (no result), RIGHT, or a number that identifies an error. */
   results: number[];
   /** For each step: OPEN, RIGHT, OVERLOOKED or the cause of its error. */
   codes: number[];
@@ -89,7 +91,7 @@ function collectResults(team: Team): Submission {
   return { results, codes, done, correct, propagated, overlooked: overlooked.length };
 }
 
-/** Why steps were left open, if any were. */
+/** Why steps were left open, if any were. If neither limit blocked a turn, only a crash can have stopped the team. */
 function findLimit({ run }: Team): 'deadline' | 'budget' | 'crash' {
   if (run.blockedBy === DEADLINE) return 'deadline';
   return run.blockedBy === BUDGET ? 'budget' : 'crash';
@@ -107,6 +109,7 @@ function findFailure(team: Team, { codes }: Submission): FailureCause | undefine
 function addToTotals({ values, run, totals }: Team, submission: Submission, seconds: number): void {
   const stepCount = run.task.steps.length;
   for (const code of submission.codes) {
+    // Totals of steps add up shares of a task, so that every task weighs the same.
     if (code === STATE_LOST) totals.stateLost += 1 / stepCount;
     if (code === CONTAMINATED) totals.contaminated += 1 / stepCount;
   }

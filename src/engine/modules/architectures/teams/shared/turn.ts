@@ -105,9 +105,11 @@ export function finishAttempt(team: Team, group: Group, agent: number, isAssigne
   if (values.hasTests && !hasPassed) repeatHandoff(team, step);
   run.results[resultIndex(run, agent, step)] = result;
   const weight = voteWeight(team, agent, step);
-  castVote(group.votes, step, result, weight, hasPassed ? weight : 0);
+  const passedWeight = hasPassed ? weight : 0;
+  castVote(group.votes, step, result, weight, passedWeight);
   addToContext(team, agent, step, OWN_RESULT);
 
+  // `result` says which error was made, and `code` what kind of failure it is, such as STATE_LOST.
   const code = resultCode(team, step, ownResult);
   run.usage.attempts += executions * run.attemptShare;
   totals.lastResult[agent] = code;
@@ -210,6 +212,7 @@ export function sendResults(
       addToContext(team, recipient, step, RECEIVED_RESULT);
     }
     shareFacts(team, sender, recipient);
+    // These messages bypass the network, so faults have to be told of them.
     host.hears(recipient, sender);
     if (seconds !== undefined)
       recordMessage(team, { kind: RESULT, from: sender, to: recipient, steps, seconds });

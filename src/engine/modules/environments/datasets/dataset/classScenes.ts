@@ -46,7 +46,7 @@ interface ClassColumn {
   isRare: boolean;
 }
 
-/** Each class's share of the samples trained on so far. Empty if no client has trained, or too many have to count. */
+/** Each class's share of the samples trained on so far. Empty if no client has trained, or more than can be counted. */
 function measureTraining(countSamples: CountSamples, roundsTrained: Int32Array = new Int32Array()): number[] {
   const clients = [...roundsTrained.keys()].filter((agent) => roundsTrained[agent] > 0);
   if (clients.length > MAX_CLIENTS_COUNTED) return [];
@@ -95,6 +95,7 @@ function accuracyTiles({ name, x, recall, isRare }: ClassColumn): PlotPoint[] {
 
 /** A bar for each class's share of the training, with the share above it. */
 function trainingRow(columns: readonly ClassColumn[]): { bars: PlotPoint[]; labels: Landmark[] } {
+  // An unknown share is NaN, which fails the comparison.
   const known = columns.filter(({ trainedShare }) => trainedShare >= 0);
   const fullShare = Math.max(FULL_TRAINING / columns.length, columns[0].trainedShare);
   const topOf = (share: number): number => TRAINING_Y + (TRAINING_HEIGHT * share) / fullShare;
@@ -160,6 +161,7 @@ export function classScenes(
 ): Scene[] {
   const { global, firstTrainer, roundsTrained } = models;
   const countSamples: CountSamples = (agent) => countClasses(data, seconds, values, agent);
+  // `offsets` has one entry more than there are agents. Those before `firstTrainer` do not train.
   const count = data.offsets.length - 1 - firstTrainer;
   const agents = Array.from({ length: Math.min(count, MAX_AGENTS_SHOWN) }, (_, i) => firstTrainer + i);
   const holdings = agents.map(countSamples);

@@ -21,6 +21,7 @@ export interface Dataset {
   y: Float64Array;
   /** Agent i holds samples offsets[i] to offsets[i + 1] - 1. The test set starts at offsets[n]. */
   offsets: Int32Array;
+  /** The number of rows, training and test together. */
   samples: number;
   /** The unit vector along which each class drifts. Regression has a single vector. */
   driftDirections: Float64Array;
@@ -92,6 +93,7 @@ function* splitAcrossAgents(
   targets: Float64Array,
   classes: number,
 ): Resumable<{ order: Int32Array; offsets: Int32Array }> {
+  // The concentration of the Dirichlet distribution of each agent's classes. Infinity gives all agents the same mix.
   const alpha = values.split === 'labels' ? values.alpha : Infinity;
   const strata = yield* assignStrata(targets, targets.length, classes);
   const { order, offsets } = yield* partitionRows(
@@ -155,8 +157,9 @@ function* generateSamples(
   values: DatasetValues,
   random: Chance,
 ): Resumable<Samples> {
-  const { samples, features } = values;
-  const rows = n * samples + SYNTHETIC_TEST_SIZE;
+  const { samples: samplesPerAgent, features } = values;
+  const rows = n * samplesPerAgent + SYNTHETIC_TEST_SIZE;
+  // The other generators draw points in a plane.
   const width = source === 'clouds' || source === 'line' ? features : 2;
   checkStateSize('environment.samples', rows * width);
   return yield* generators[source]({ ...values, rows }, random);
@@ -239,16 +242,19 @@ export function readSample(
   const label = y[sample];
   for (let f = 0; f < features; f++) into[f] = x[sample * features + f];
   if (values.drift === 'none') return label;
+  // Sudden drift: at each change the classes rotate by one, or a regression's target changes sign.
   if (values.drift === 'labels') {
     const changes = Math.floor(seconds / values.driftSeconds);
     if (classes === 0) return changes % 2 === 0 ? label : -label;
     return (label + changes) % classes;
   }
+  // Gradual drift: each class's centre moves along its direction.
   const displacement = values.driftRate * seconds;
   if (classes > 0) {
     for (let f = 0; f < features; f++) into[f] += displacement * driftDirections[label * features + f];
     return label;
   }
+  // In a regression the true weights move instead, which adds their change · x to the target.
   let sum = label;
   for (let f = 0; f < features; f++) sum += displacement * driftDirections[f] * into[f];
   return sum;

@@ -59,6 +59,7 @@ export function* computeGradient(
   // A linear model on unchanging data takes four samples at a time, which is faster. The second loop takes the rest.
   const canUseBlocks = shape.hidden === 0 && values.drift === 'none';
   const blocks = canUseBlocks ? new LinearBlocks(data, shape, lossFunction) : null;
+  const needsLoss = false;
   yield* inChunks(count, samplesPerYield(into.length), (from, to) => {
     let i = from;
     for (; blocks && i + BLOCK_SIZE <= to; i += BLOCK_SIZE)
@@ -74,7 +75,8 @@ export function* computeGradient(
     for (; i < to; i++) {
       const target = readSample(data, sampleAt(i), host.now, values, scratch.x);
       predictor.forward(model, shape, scratch);
-      lossFunction(scratch.scores, target, false);
+      // Replaces the scores with the gradient of the loss, which `backward` reads.
+      lossFunction(scratch.scores, target, needsLoss);
       predictor.backward(model, shape, scratch, 1 / count, into);
     }
   });
@@ -97,12 +99,13 @@ export function computeLoss(
   const end = data.offsets[agent + 1];
   if (start === end) return 0;
   const stride = Math.ceil((end - start) / MAX_EVALUATED_SAMPLES);
+  const needsLoss = true;
   let sum = 0;
   let count = 0;
   for (let sample = start; sample < end; sample += stride) {
     const target = readSample(data, sample, host.now, values, scratch.x);
     predictor.forward(model, shape, scratch);
-    sum += lossFunction(scratch.scores, target, true);
+    sum += lossFunction(scratch.scores, target, needsLoss);
     count += 1;
   }
   host.worked(count * model.length);
@@ -146,6 +149,7 @@ export function computeAccuracy(
   if (count === 0) return Number.NaN;
   host.worked(count * model.length);
   if (data.classes > 0) return correct / count;
-  const variance = squares - (sum * sum) / count;
-  return variance > 0 ? 1 - squaredError / variance : 0;
+  // Σ(y − mean)² = Σy² − (Σy)²/count.
+  const squaredErrorOfMean = squares - (sum * sum) / count;
+  return squaredErrorOfMean > 0 ? 1 - squaredError / squaredErrorOfMean : 0;
 }

@@ -82,7 +82,10 @@ function splitRow(line: string, lineNumber: number, width: number): string[] {
 /**
  * Parses CSV with a header row and the target (a number or class name) in the last column. Features are
  * numbers, unless their name ends in CATEGORY_SUFFIX. Trailing blank lines are ignored. Throws a RangeError
- * that names the line and column.
+ * that names the line and column. For example:
+ *
+ *     mass,island (category),species
+ *     3750,Dream,Adelie
  */
 function* parseTable(csv: string): Resumable<Table> {
   const text = csv.trimEnd();
@@ -90,6 +93,7 @@ function* parseTable(csv: string): Resumable<Table> {
   const header = splitCells(text.split('\n', 1)[0]);
   const width = header.length;
   checkHeader(header);
+  // A first pass only counts the lines, so that the arrays can be allocated.
   const lineCount = yield* forEachLine(text, /\n/);
   const rows = lineCount - 1;
   checkSize(rows, width);
@@ -176,6 +180,7 @@ function* encodeTargets(
   const { nonNumericError, labels } = targetColumn;
   const numbers = nonNumericError === '' ? targetColumn.numbers : null;
   const distinctCells = [...targetColumn.distinctCells.keys()];
+  // Numeric targets are compared as numbers, so "1" and "1.0" are one class.
   const targetAt = (row: number) => (numbers ? numbers[row] : distinctCells[labels[row]]);
   const seen = new Set<string | number>();
   for (let row = 0; row < labels.length; row++) {
@@ -183,6 +188,7 @@ function* encodeTargets(
       return { numbers, nonNumericError, labels: new Int32Array(0), classes: [] };
     if (isPauseDue(row, ROWS_PER_YIELD)) yield;
   }
+  // `labels` counts classes in order of appearance so far, and is renumbered in sorted order.
   const values = [...seen].sort((a, b) => (a < b ? -1 : 1));
   const index = new Map(values.map((value, i) => [value, i]));
   for (let row = 0; row < labels.length; row++) {

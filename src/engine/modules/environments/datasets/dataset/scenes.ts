@@ -1,3 +1,7 @@
+/**
+ * The pictures of a training task. `global` is the weights of the global model, and `seconds` the simulated time,
+ * which decides how far the data has drifted. Agent i holds the samples from `offsets[i]` up to `offsets[i + 1]`.
+ */
 import type { Hue } from '../../../../contract/frame.ts';
 import type {
   MatrixCell,
@@ -33,6 +37,7 @@ const MISTAKE: SceneStyle = { label: 'Misclassified', colour: 'wrong', glyph: 'Ã
 
 interface TestSample {
   features: number[];
+  /** The true class or, in a regression, the true value. */
   label: number;
   prediction: number;
 }

@@ -88,7 +88,10 @@ function findFoodCell({ food }: Field, host: Host, size: number): number {
   return -1;
 }
 
-/** Moves all agents simultaneously. A move into an occupied or contested cell fails. */
+/**
+ * Moves all agents simultaneously. A move is an index into `DIRECTIONS`, or negative to stay. A move into an occupied
+ * or contested cell fails.
+ */
 export function moveAgents(field: Field, size: number, moves: Int32Array): void {
   const { cell } = field;
   const targets = new Int32Array(cell.length);
@@ -116,7 +119,8 @@ export function nextCell(field: Field, size: number, from: number, move: number)
 
 /**
  * Collects every item whose adjacent loaders reach its level, and returns how many. Rewards are split by
- * level and normalized so that collecting all food pays 1 in total.
+ * level and normalized so that collecting all food pays 1 in total. `loads` is 1 for each agent that tries to load, and
+ * `penalty` is added to the reward of one that collects nothing.
  */
 export function loadFood(
   field: Field,

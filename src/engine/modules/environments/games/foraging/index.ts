@@ -163,6 +163,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
     state.episodeStep += 1;
     const isOver = countRemainingFood(field) === 0 || state.episodeStep >= values.steps;
     for (let agent = 0; agent < host.n; agent++) {
+      // Only collected food is rewarded.
       const loadOutcome = rewards[agent] > 0 ? LOADED : FAILED_TO_LOAD;
       activity[agent] = loads[agent] ? loadOutcome : MOVED;
       if (actions[agent] < 0) continue;
@@ -203,6 +204,7 @@ function finishEpisode(state: ForagingState, host: Host, values: Values): void {
     state.truncatedAt[agent] = remaining === 0 ? -1 : observe(field, values, agent, field.cell[agent]);
   state.finished += 1;
   state.collected += state.collectedThisEpisode;
+  // Counted from the field, because an item that found no free cell was never placed.
   state.spawned += Math.min(values.food, state.collectedThisEpisode + remaining);
   state.collectedThisEpisode = 0;
   state.episodeStep = 0;

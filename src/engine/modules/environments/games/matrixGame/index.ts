@@ -140,6 +140,7 @@ function playRound(
     if (partner < 0 || actions[partner] < 0) continue;
     rewards[agent] = agentPayoff(state, agent, action, actions[partner]);
     const jointAction = action * state.actionCount + actions[partner];
+    // Observation 0 is NO_HISTORY.
     if (remembers) state.observation[agent] = 1 + jointAction;
     // A game is counted once, from the row player's side.
     if (state.isRow[agent]) latestJointCounts[jointAction] += 1;
@@ -165,6 +166,7 @@ function listWarnings(n: number, { game, column, payoffs, columnPayoffs }: Value
   if (n % 2 === 1) warnings.push('agents: the number is odd, so one agent has no partner.');
   const isCustomGame = game === 'own';
   if (!isCustomGame) return warnings;
+  // `payoffs` is the row player's matrix, and `column` says how the column player's is obtained.
   const isSquare = payoffs.length === payoffs[0].length;
   if (column === 'symmetric' && !isSquare)
     warnings.push(

@@ -47,6 +47,7 @@ export function readPairs(host: Host, values: Values, limit = MAX_PAIRS): number
   const count = hasSteadyPairs(host, values) ? Math.min(limit, Math.floor(host.n / 2)) : 0;
   const readStrategy = (agent: number): number[] => {
     const view = readPolicy(host, agent);
+    // A learner may keep a mixed strategy of its own. Otherwise its current action probabilities stand in.
     return [...(view?.strategy?.shares ?? view?.chances ?? [])];
   };
   const pairs = Array.from({ length: count }, (_, pair) => [2 * pair, 2 * pair + 1].map(readStrategy));
@@ -70,7 +71,8 @@ export function recordStrategies({ trail, actionCount }: MatrixGameState, host: 
 
 /**
  * In a 2 × 2 game, the strategies that leave each other indifferent, if both are mixed. `row` and `column` are
- * the players' payoff matrices, and p and q their probabilities of the first action.
+ * the players' payoff matrices, and p and q their probabilities of the first action. p solves
+ * p·column[0][0] + (1 − p)·column[1][0] = p·column[0][1] + (1 − p)·column[1][1], and q the same for the row player.
  */
 function findMixedEquilibrium({ row, column }: MatrixGameState): PlotPosition | null {
   const p = (column[1][1] - column[1][0]) / (column[0][0] - column[0][1] - column[1][0] + column[1][1]);
@@ -152,6 +154,7 @@ function triangleScene(
   names: readonly string[],
   shareLabel: string,
 ): PlotScene {
+  // The mean of the three corners, weighted by the actions' probabilities.
   const locate = ([, second, third]: readonly number[]): PlotPosition => [
     second + third / 2,
     TRIANGLE_HEIGHT * third,
@@ -195,7 +198,7 @@ function triangleScene(
   };
 }
 
-/** The first agents' action values, or their mixed strategies in a game too large to plot. */
+/** The first agents' action values or, given `shareLabel`, their mixed strategies in a game too large to plot. */
 function actionsScene(host: Host, names: readonly string[], shareLabel?: string): MatrixScene {
   const rows = Array.from({ length: Math.min(MAX_AGENTS_LISTED, host.n) }, (_, agent) => {
     const view = readPolicy(host, agent);

@@ -23,6 +23,7 @@ import { pursuitScaling } from './scaling.ts';
 import { pursuitScenes } from './scenes.ts';
 import { HISTORY_STEPS, MAX_HUNTERS_SHOWN, type PursuitState, TOLD } from './state.ts';
 
+/** The metric 'episodes', which this module replaces with one of its own. */
 const [, , episodeCount] = returnMetrics;
 
 /** The categories of the role channel. */
@@ -98,6 +99,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       help: 'Mean length of all completed episodes.',
       better: 'less',
       primary: true,
+      // A capture ends the recorded episode of every hunter, so hunter 0 stands for all.
       count: ({ episodes }) => episodes[0],
       read: ({ episodes, totalSteps }) => ratio(totalSteps[0], episodes[0]),
     },
@@ -152,6 +154,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   // The observation of a hunter that has received another hunter's report.
   senseWith({ cells, hunters, reportedCells }, _host, values, agent, reportedCell) {
     if (agent >= hunters) return -1;
+    // Only hunters that rely on being told where the prey is use the report.
     if (values.senses !== 'told') return observe(values, cells, hunters, agent);
     reportedCells[agent] = reportedCell;
     return observeWithReport(values, cells, hunters, agent, reportedCell);
@@ -166,6 +169,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
     if (host.log) recordHuntStep(state, values);
     for (let agent = 0; agent < hunters; agent++)
       if (actions[agent] >= 0) cells[agent] = nextCell(values, cells[agent], actions[agent]);
+    // `markCaptors` sets `captors` to 1 for each hunter that takes part in a capture, and returns whether any does.
     let caught = capturesBeforePreyMove && markCaptors(values, cells, hunters, captors);
     if (!caught) {
       for (let agent = hunters; agent < host.n; agent++)

@@ -15,6 +15,7 @@ export interface PursuitRules {
   depth: number;
   senses: 'prey' | 'both' | 'shared' | 'told';
   borders: 'walls' | 'torus';
+  /** With 'in turn', a capture is also tested after the hunters' move, before the prey can move away. */
   order: 'in turn' | 'at once';
 }
 

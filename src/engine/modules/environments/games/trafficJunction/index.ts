@@ -2,6 +2,9 @@
  * The traffic junction task of the CommNet paper: an intersection without signals. Each agent drives one car
  * along a fixed route and chooses between gas and brake. Instead of the paper's 3 × 3 visual field, a car
  * observes its route, its position and three flags about the next cell (see cars.ts).
+ *
+ * A car's `path` is the arm by which it entered × `ROUTES` + its route, or -1 while it is not on the grid. An agent
+ * with a negative action takes no part in the step.
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
@@ -174,10 +177,11 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     state.collisions += collisions;
     state.hadCollision ||= collisions > 0;
     state.episodeStep += 1;
-    const isOver = state.episodeStep >= values.steps;
+    const { steps: stepLimit, time: delayReward, collision: collisionReward } = values;
+    const isOver = state.episodeStep >= stepLimit;
     for (let agent = 0; agent < host.n; agent++) {
       if (actions[agent] < 0) continue;
-      rewards[agent] = values.time * cars.age[agent] + (cars.collided[agent] ? values.collision : 0);
+      rewards[agent] = delayReward * cars.age[agent] + (cars.collided[agent] ? collisionReward : 0);
       done[agent] = hasExited[agent] || isOver ? 1 : 0;
       if (done[agent]) state.truncatedAt[agent] = hasExited[agent] ? -1 : observeCar(cars, values, agent);
       recordStep(state, agent, rewards[agent], done[agent] === 1);
@@ -199,10 +203,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
   scenes: ({ cars, history }, _host, values) => [junctionScene(cars, history, values), brakingScene(history)],
 });
 
-/**
- * Advances every car that does not brake by one cell. Returns 1 for each car that has left the grid. A car's
- * `path` is its arm × `ROUTES` + its route, or -1 while it is not on the grid.
- */
+/** Advances every car that does not brake by one cell. Returns 1 for each car that has left the grid. */
 function moveCars(state: JunctionState, { n }: Host, actions: Int32Array): Uint8Array {
   const { cars } = state;
   const paths = pathsFor(cars.size);
@@ -251,6 +252,7 @@ function finishEpisode(state: JunctionState): void {
   state.cars.collided.fill(0);
 }
 
+/** The steps of all cars on the road, in finished trips and in current ones. */
 function totalSteps({ totalSteps: finished, steps }: JunctionState): number {
   let sum = 0;
   for (let agent = 0; agent < steps.length; agent++) sum += finished[agent] + steps[agent];

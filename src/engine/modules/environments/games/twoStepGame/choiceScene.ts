@@ -47,6 +47,7 @@ function nameGame(game: MatrixRow, other: MatrixRow): string {
   return isSafe ? 'Safe' : 'Risky';
 }
 
+/** Both tables have a row per game and a cell per joint action. In `learned`, the greedy choice is marked. */
 function listGames(truth: MatrixScene, learned: MatrixScene): Game[] {
   return truth.rows.map((row, index) => ({
     name: nameGame(row, truth.rows[1 - index]),
@@ -114,6 +115,7 @@ function thresholdLines(games: readonly Game[], scale: Scale): PlotLine[] {
   const safeGames = games.filter(({ payoffs }) => isCertain(payoffs));
   if (safeGames.length !== 1) return [];
   const height = scale(safeGames[0].expected);
+  // The two columns have their middles at 0.5 and 1.5.
   const otherMiddle = 1.5 - games.indexOf(safeGames[0]);
   const spans = [
     [0, otherMiddle - BAR_WIDTH / 2],

@@ -25,7 +25,7 @@ import { twoStepScaling } from './scaling.ts';
 import { payoffScenes } from './scenes.ts';
 
 interface State extends Returns {
-  /** The stage of each agent's pair. */
+  /** The stage of each agent's pair: FIRST_STEP, GAME_A or GAME_B. */
   stage: Uint8Array;
   /** Completed episodes, indexed by game (A or B), row action and column action. */
   outcomeCounts: Float64Array;
@@ -177,13 +177,14 @@ function greedyReturn(host: Host, values: Values): number {
 /** NaN if the learner has no action values. */
 function coordinationValue(host: Host, values: Values): number {
   const payoffs = listPayoffs(values, GAME_B);
-  const best = payoffs.indexOf(Math.max(...payoffs));
+  const bestJointAction = payoffs.indexOf(Math.max(...payoffs));
   let total = 0;
   for (let first = 0; first + 1 < host.n; first += 2)
-    total += host.jointValues(first, first + 1, GAME_B)?.values[best] ?? Number.NaN;
+    total += host.jointValues(first, first + 1, GAME_B)?.values[bestJointAction] ?? Number.NaN;
   return total / Math.floor(host.n / 2);
 }
 
+/** `safe` and `risky` are the payoff matrices of games A and B. */
 function maxPayoff({ safe, risky }: Values): number {
   let max = -Infinity;
   for (const row of safe) for (const reward of row) max = Math.max(max, reward);

@@ -32,7 +32,7 @@ import { type AnalystsState, createState } from './state.ts';
 /** The most steps in a task that is offered to an architecture. */
 const MAX_TASK_STEPS = 24;
 /**
- * The slope of a team's logistic success curve in skill minus difficulty. The difficulty is chosen so that an
+ * A team agent's log-odds of success are this slope × (skill − difficulty). The difficulty is chosen so that an
  * agent of skill 0.5 gets its step right as often as a private signal is correct.
  */
 const SUCCESS_SLOPE = 8;

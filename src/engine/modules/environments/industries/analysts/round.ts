@@ -1,4 +1,11 @@
-/** One round is one group decision: sampling the signals, collecting the forecasts and scoring the result. */
+/**
+ * One round is one group decision: sampling the signals, collecting the forecasts and scoring the result.
+ *
+ * Each analyst gets a private, noisy signal of the stock's true value; a positive number means a good stock. In the
+ * order 'at-once', all report their signals to an aggregator. In 'sequence', each in turn hears the earlier forecasts
+ * and adds its own. A cascade begins when analysts copy those and ignore their signals: `cascadeStart` is that turn, or
+ * -1. An analyst's forecast is SILENT until it has spoken.
+ */
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { addReport, forecastGaussian, groupForecast } from './aggregation.ts';
 import { endsInCascade, forecastBinary } from './cascade.ts';
@@ -124,6 +131,7 @@ function passTurn(state: AnalystsState, host: Host, values: Values): void {
     EARLIER_FORECASTS,
     state.round,
     undefined,
+    // One byte for each earlier turn.
     MESSAGE_BYTES + state.turn,
   );
   resetTimeout(host, values);
@@ -159,7 +167,8 @@ export function onReport(
 
 /**
  * Independent reports are aggregated without the missing ones. In a sequence, the earlier forecasts are
- * retransmitted, or the analyst is skipped if it has crashed.
+ * retransmitted, or the analyst is skipped if it has crashed. A timeout in the first turn, which has no earlier
+ * speaker to retransmit, ends the round.
  */
 export function onTimeout(state: AnalystsState, host: Host, values: Values): void {
   if (!state.isOpen) return;

@@ -39,6 +39,7 @@ const WRONG_COPY: SceneStyle = {
   glyph: '↓',
 };
 
+/** Signals, estimates and the true value are numbers whose sign says whether the stock rises. */
 const toForecast = (value: number): number => (value > 0 ? GOOD : BAD);
 
 function forecastStyle(forecast: number, truth: number): SceneStyle | undefined {
@@ -53,11 +54,11 @@ function reportStyle(forecast: number, truth: number, isOverruled: boolean): Sce
   return forecast === truth ? OVERRULED_CORRECT : OVERRULED_WRONG;
 }
 
-const describeDecision = (state: AnalystsState, group: number): PastDecision => ({
+const describeDecision = (state: AnalystsState, groupForecast: number): PastDecision => ({
   round: state.round,
   cascadeStart: state.cascadeStart,
   truth: toForecast(state.truth),
-  group,
+  group: groupForecast,
   forecasts: state.sequence.slice(0, MAX_PAST_FORECASTS).map((agent) => state.forecast[agent]),
 });
 

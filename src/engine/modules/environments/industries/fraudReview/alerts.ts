@@ -32,7 +32,8 @@ const sigmoid = (logOdds: number): number => 1 / (1 + exp(-logOdds));
 export function screenPayment(state: FraudReviewState, host: Host, values: Values): Alert | null {
   const { dice } = host;
   const isFraud = dice.flip(values.fraudShare);
-  const amount = values.median * dice.logNormal(0, values.sigma);
+  const { median: medianAmount, alertFrom: minExpectedLoss } = values;
+  const amount = medianAmount * dice.logNormal(0, values.sigma);
   // A score x is normal with mean ±d′/2 and variance 1, so its log-likelihood ratio is d′x.
   const dPrime = values.separation;
   const logOdds =
@@ -43,7 +44,7 @@ export function screenPayment(state: FraudReviewState, host: Host, values: Value
     state.frauds += 1;
     state.fraudAmount += amount;
   }
-  if (sigmoid(logOdds) * amount < values.alertFrom) {
+  if (sigmoid(logOdds) * amount < minExpectedLoss) {
     if (isFraud) state.unflaggedLoss += amount;
     return null;
   }
@@ -77,6 +78,7 @@ function queueRank({ order }: Values, alert: Alert): number {
 /** Queues the alert for review and schedules its expiry. */
 export function enqueueAlert(state: FraudReviewState, host: Host, values: Values, alert: Alert): void {
   alert.rank = queueRank(values, alert);
+  // If a team architecture reviews the alerts, the reviewers' queue is not used.
   if (!state.usesArchitecture) enqueueJob(state.servers, alert.rank, alert.id);
   if (alert.expiresAt < Infinity) addDeadline(state.expiries, host, EXPIRY_TIMER, alert.expiresAt, alert.id);
 }
@@ -134,6 +136,7 @@ export function finishReview(state: FraudReviewState, host: Host, values: Values
   markIdle(state.servers, agent, host.now);
   if (alert !== undefined) {
     const pFraud = assessAlert(host, values, agent, alert);
+    // Approving a fraud loses its amount, and declining an honest payment costs `alarmCost`.
     const isDeclined = pFraud * alert.amount > (1 - pFraud) * values.alarmCost;
     host.log?.followed(agent, isDeclined ? RULES.decline : RULES.approve);
     resolveAlert(state, alert, isDeclined);
@@ -143,8 +146,9 @@ export function finishReview(state: FraudReviewState, host: Host, values: Values
 
 /** Draws the evidence that a reviewer sees, and returns the probability of fraud given it and the alert's score. */
 function assessAlert(host: Host, values: Values, agent: number, alert: Alert): number {
-  const { skill, skills } = host.traits;
-  const firstSkill = skill[agent * skills];
+  // Each agent has a level in several kinds of skill, and reviews use the first.
+  const { skill: skillLevels, skills: kindsOfSkill } = host.traits;
+  const firstSkill = skillLevels[agent * kindsOfSkill];
   const dPrime = (values.skill * Math.max(0, firstSkill)) / REFERENCE_SKILL;
   const evidence = host.chance.at(agent).normal(alert.isFraud ? dPrime / 2 : -dPrime / 2, 1);
   return sigmoid(alert.logOdds + dPrime * evidence);

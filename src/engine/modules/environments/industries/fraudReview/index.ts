@@ -1,7 +1,8 @@
 /**
  * Fraud review as a priority queue with reneging. A risk model scores each payment and holds those with a
  * high expected loss. Agents review the held payments, and any that wait past the deadline go through
- * unreviewed.
+ * unreviewed. A held payment is an alert. If the scenario has a team architecture (`usesArchitecture`), each alert is
+ * offered to it as a task instead.
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
@@ -226,6 +227,7 @@ function onPayment(state: FraudReviewState, host: Host, values: Values): void {
   // Set before the offer, because the architecture may answer synchronously.
   state.usesArchitecture = true;
   if (!offerToArchitecture(host, values, alert)) state.usesArchitecture = false;
+  // The alert is gone if the team has already answered.
   if (!state.alerts.has(alert.id)) return;
   enqueueAlert(state, host, values, alert);
   if (!state.usesArchitecture) startReviews(state, host, values);

@@ -45,6 +45,7 @@ export function* planByAnnealing(
   let best = current;
   let orders = readMachineOrders(graph, shop.machines);
   const moves = Math.min(maxMoves, Math.floor(MAX_EFFORT / Math.max(1, operationCount)));
+  // The factor per move that takes the temperature from its initial to its final value in `moves` moves.
   const cooling = exp(log(FINAL_TEMPERATURE / INITIAL_TEMPERATURE) / Math.max(1, moves));
   let temperature = Math.max(1e-9, current * INITIAL_TEMPERATURE);
   for (let i = 0; i < moves && best > lowerBound; i++) {
@@ -62,7 +63,7 @@ export function* planByAnnealing(
         orders = readMachineOrders(graph, shop.machines);
       }
     } else {
-      // Undo the rejected move.
+      // Undo the rejected move. The operation that it was swapped with is now its predecessor.
       swapWithNext(graph, graph.machinePrevious[operation]);
       computeStartTimes(graph, starts);
     }
@@ -151,6 +152,7 @@ function findCriticalSwaps(
     const start = starts[operation];
     // The path continues with the predecessor that ends exactly when this operation starts.
     if (onMachine >= 0 && starts[onMachine] + duration[onMachine] === start) {
+      // Two operations of one job must keep their order.
       if (job[onMachine] !== job[operation]) swaps.push(onMachine);
       operation = onMachine;
     } else if (inJob >= 0 && starts[inJob] + duration[inJob] === start) operation = inJob;

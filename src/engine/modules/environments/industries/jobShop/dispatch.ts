@@ -1,6 +1,7 @@
 /**
  * Runs the shop: idle machines pick their next operation, finished jobs move to their next machine, and lost
- * transfers and schedules are sent again. With fewer agents than machines, an agent runs several machines.
+ * transfers and schedules are sent again. With fewer agents than machines, an agent runs several machines:
+ * machine m belongs to agent m mod n. A job's `progress` is the number of its operations that are finished.
  */
 import type { Host } from '../../../../contract/host.ts';
 import { OPEN, RIGHT, WORKING } from '../../../../contract/work.ts';
@@ -110,6 +111,7 @@ function priorityIndex(state: JobShopState, rule: Values['rule'], machine: numbe
   if (rule === 'longest') return -duration;
   if (rule === 'most-work-left') return -remainingWork[job];
   // The rule 'least-next' (WINQ): the work that the job's next machine last reported to this one.
+  // `reportedWork` is indexed by receiving machine × machines + reporting machine.
   const following = shop.jobs[job][progress[job] + 1];
   return following === undefined ? 0 : reportedWork[machine * shop.machines + following.machine];
 }
@@ -220,6 +222,7 @@ function broadcastQueueStatus(state: JobShopState, host: Host, { rule }: Values,
   const work = queuedWork(state, machine);
   const sender = machineAgent(host, machine);
   for (let other = 0; other < machines; other++) {
+    // The sender's own machines need no message. Every other agent gets one, addressed to its first machine.
     if (machineAgent(host, other) === sender) state.reportedWork[other * machines + machine] = work;
     else if (other < host.n) host.route(sender, other, QUEUE_STATUS, machine, work, STATUS_BYTES);
   }

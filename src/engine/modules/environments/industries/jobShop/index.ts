@@ -2,7 +2,8 @@
  * Job shop scheduling. Each job is a sequence of operations, and each operation needs one particular machine.
  * A machine processes one operation at a time, without preemption. Agents run the machines and follow a local
  * dispatching rule or a central schedule. Unlike in the classic problem, jobs can travel over the simulated
- * network, and machines can break down.
+ * network, and machines can break down. If the scenario has a team architecture (`usesArchitecture`), each job is
+ * offered to it as a task instead.
  */
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
@@ -126,6 +127,7 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
 
   answered(state, host, _values, answer) {
     if (!state.usesArchitecture || answer.serial >= state.shop.jobs.length) return;
+    // The team has answered a job's task. `partial` is the share of its steps that are correct.
     state.operationsDone += Math.round(answer.partial * state.shop.jobs[answer.serial].length);
     state.jobsDone += 1;
     state.flowSeconds += host.now;
@@ -160,8 +162,10 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
 function assignMachineSkills({ traits, n }: Host, machines: number): void {
   // A population that already has a skill for each machine keeps its own.
   if (traits.skills >= machines && machines > 1) return;
+  // `skills` is the number of kinds of skill, and `skill` each agent's level in each kind.
   traits.skills = machines;
   traits.skill = new Float64Array(n * machines).fill(-CERTAIN_SKILL);
+  // With fewer agents than machines an agent gets several, and with more a machine gets several agents.
   for (let machine = 0; machine < machines; machine++)
     for (let agent = machine % n; agent < n; agent += machines)
       traits.skill[agent * machines + machine] = CERTAIN_SKILL;

@@ -1,6 +1,7 @@
 /**
  * The job shop's pictures: a Gantt chart, each job's route, and the machines' queues. The Gantt chart follows
- * the job with the most work, and marks the operations that hold it up.
+ * the job with the most work, and marks the operations that hold it up. Work is in the shop's units of `unitSeconds`,
+ * and times are in seconds. A job's `progress` counts its finished operations. An idle machine's `currentJob` is -1.
  */
 import type { Host } from '../../../../contract/host.ts';
 import type {
@@ -73,7 +74,7 @@ function traceJob(operations: readonly Bar[], lane: number, until: number): Bar[
 
 const styleLongest = (job: number): SceneStyle => ({ label: `Job ${job + 1}, the longest`, colour: 'blue' });
 
-/** When a job waited for each machine, given the operations that it has started. */
+/** When a job waited for each machine: before each operation that it has started, and until `now` for the next. */
 function listWaits({ shop }: JobShopState, job: number, started: readonly Operation[], now: number): Wait[] {
   return shop.jobs[job].slice(0, started.length + 1).map(({ machine }, index) => ({
     machine,

@@ -27,7 +27,7 @@ interface Selection {
   items: number[];
   scores: number[];
   logVisits: number;
-  /** Per-item scores for the rankings that ignore clicks, or null for the others. */
+  /** Per-item scores for the rankings that ignore clicks ('newest', and 'chance', which is random), or else null. */
   fixedScores: Float64Array | null;
 }
 
@@ -65,7 +65,7 @@ function scanNewestFirst(
   to: number,
 ): void {
   const { status, itemViews, itemClicks } = state;
-  const { slots, cautious } = values;
+  const { slots, cautious: downranksSuspects } = values;
   const { fixedScores, logVisits } = selection;
   const byClickRate = values.ranking === 'clicks';
   const size = status.length;
@@ -80,7 +80,7 @@ function scanNewestFirst(
     else score = fixedScores[item];
     // Downranking only lowers a score, so most items are rejected without a harm estimate.
     if (score <= cutoff || status[item] === REMOVED) continue;
-    if (cautious) score *= 1 - harmProbability(state, values, item);
+    if (downranksSuspects) score *= 1 - harmProbability(state, values, item);
     if (score <= cutoff) continue;
     insertSorted(selection, slots, item, score);
     cutoff = cutoffScore(selection, slots);
@@ -118,7 +118,7 @@ function insertSorted({ items, scores }: Selection, slots: number, item: number,
 export function simulateVisit(state: ModerationState, host: Host, values: Values): readonly number[] {
   const { dice } = host;
   const { feed, status, isHarmful, itemViews, cachedHarm, attraction } = state;
-  const { reportsBad, reportsGood } = values;
+  const { reportsBad: reportChanceIfHarmful, reportsGood: reportChanceIfBenign } = values;
   state.visits += 1;
   const reportedItems: number[] = [];
   for (let slot = 0; slot < feed.length; slot++) {
@@ -130,7 +130,7 @@ export function simulateVisit(state: ModerationState, host: Host, values: Values
     itemViews[item] += 1;
     // A view is evidence about harm, so the cached estimate is out of date.
     cachedHarm[item] = Number.NaN;
-    if (dice.flip(isHarmful[item] ? reportsBad : reportsGood)) {
+    if (dice.flip(isHarmful[item] ? reportChanceIfHarmful : reportChanceIfBenign)) {
       state.itemReports[item] += 1;
       reportedItems.push(item);
     }

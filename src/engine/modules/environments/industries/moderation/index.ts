@@ -1,7 +1,11 @@
 /**
  * A recommender feed with content moderation. The feed learns which items are clicked, and harmful items tend
  * to attract more clicks. A classifier score and viewers' reports flag items for review. Each agent is a
- * reviewer, and a flagged item keeps collecting views until one of them removes it.
+ * reviewer, and a flagged item keeps collecting views until one of them removes it. If the scenario has a team
+ * architecture (`usesArchitecture`), flagged items are offered to it as tasks instead.
+ *
+ * A `serial` numbers all uploads of the run. An `item` is a place in a ring buffer of the latest ones, which a later
+ * upload takes over.
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
@@ -199,6 +203,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
   },
   crash(state, host, values, agent) {
     state.servers.isIdle[agent] = 0;
+    // -1 means that the agent was reviewing nothing.
     if (state.currentSerial[agent] < 0) return;
     abortReview(state, host, values, agent);
     startReviews(state, host, values);
@@ -208,6 +213,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
     if (!state.usesArchitecture) startReviews(state, host, values);
   },
   answered(state, _host, _values, answer) {
+    // The team has reviewed an item. Its answer is void if the item has been replaced or is not waiting for one.
     const item = answer.serial % state.serial.length;
     if (!state.usesArchitecture || state.serial[item] !== answer.serial || state.status[item] !== QUEUED)
       return;

@@ -44,7 +44,7 @@ export function flagIfSuspicious(state: ModerationState, host: Host, values: Val
   state.waiting += 1;
   host.log?.followed(NO_AGENT, RULES.flag);
   // If the scenario has an architecture (a team of agents), it does the review instead of the moderators. The
-  // flag is set first, because the team may answer before the offer returns.
+  // field is set first, because the team may answer before the offer returns.
   state.usesArchitecture = true;
   if (!offerToArchitecture(state, host, values, item)) state.usesArchitecture = false;
   if (state.usesArchitecture || state.status[item] !== QUEUED) return;
@@ -72,7 +72,7 @@ export const refreshQueue = (state: ModerationState, host: Host, values: Values)
 
 function refreshItems(state: ModerationState, host: Host, values: Values, from: number, to: number): void {
   const { itemViews, viewsAtRefresh, viewRate, status, cachedHarm } = state;
-  const { reviewFrom } = values;
+  const { reviewFrom: flagThreshold } = values;
   const isPrioritized = values.order !== 'first';
   for (let item = from; item < to; item++) {
     const newViews = itemViews[item] - viewsAtRefresh[item];
@@ -80,7 +80,7 @@ function refreshItems(state: ModerationState, host: Host, values: Values, from: 
     viewRate[item] += VIEW_RATE_SMOOTHING * (newViews / REFRESH_SECONDS - viewRate[item]);
     if (status[item] === UNFLAGGED) {
       // `cachedHarm` is NaN when it is out of date, so such an item is checked too.
-      const isKnownHarmless = cachedHarm[item] < reviewFrom;
+      const isKnownHarmless = cachedHarm[item] < flagThreshold;
       if (!isKnownHarmless) flagIfSuspicious(state, host, values, item);
     } else if (status[item] === QUEUED && !state.usesArchitecture && isPrioritized)
       requeueIfRankChanged(state, host, values, item);
@@ -121,7 +121,8 @@ export function finishReview(state: ModerationState, host: Host, values: Values,
   markIdle(state.servers, agent, host.now);
   // A newer upload may have replaced the item during the review.
   if (state.serial[item] === serial) {
-    const isMistaken = host.chance.at(agent).flip(values.reviewErrs);
+    const { reviewErrs: errorProbability } = values;
+    const isMistaken = host.chance.at(agent).flip(errorProbability);
     const isHarmful = state.isHarmful[item] === 1;
     const shouldRemove = isMistaken ? !isHarmful : isHarmful;
     host.log?.followed(agent, shouldRemove ? RULES.remove : RULES.clear);
@@ -171,6 +172,7 @@ function offerToArchitecture(state: ModerationState, host: Host, values: Values,
   });
   const value = harmProbability(state, values, item);
   // The deadline is the expected time at which newer uploads evict the item.
+  // `state.serial.length` is the size of the ring buffer, and `values.uploads` the uploads per second.
   const uploadsUntilEviction = state.serial[item] + state.serial.length - state.uploaded;
   const deadline =
     values.uploads > 0 ? host.now + Math.max(1, uploadsUntilEviction) / values.uploads : Infinity;

@@ -1,6 +1,7 @@
 /**
  * A patient's stay: waiting, treatment, second opinions and discharge. Each agent is a clinician. Acuity level 0
- * is the most urgent.
+ * is the most urgent. Waiting patients are treated in order of `rank`, lowest first. After the treatment, the clinician
+ * and any colleagues that it consults each give an opinion, and together these decide the diagnosis.
  */
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { LATE, LISTENING, OPEN, RIGHT, WORKING, WRONG } from '../../../../contract/work.ts';
@@ -38,6 +39,7 @@ export function enqueuePatient(state: TriageState, host: Host, values: Values, p
   if (values.order === 'acuity') patient.rank = patient.level;
   else if (values.order === 'first') patient.rank = patient.arrivedAt;
   else patient.rank = patient.arrivedAt + valueAtLevel(values.targets, patient.level) * MINUTE;
+  // If a team architecture treats the patients, the clinicians' queue is not used.
   if (!state.usesArchitecture) enqueueJob(state.servers, patient.rank, patient.id);
   const minutes = valueAtLevel(values.worseMinutes, patient.level);
   patient.deterioratesAt = minutes > 0 ? host.now + host.dice.exponential(minutes * MINUTE) : Infinity;
@@ -95,6 +97,7 @@ export function startTreatments(state: TriageState, host: Host, values: Values):
     host.log?.followed(agent, RULES.treat);
     markSeen(state, host, values, patient);
     patient.agent = agent;
+    // The activities between IDLE and CONSULTING are the treatments of each level.
     state.activity[agent] = 1 + patient.level;
     state.currentPatient[agent] = patient.id;
     const seconds = host.chance.at(agent).exponential(valueAtLevel(values.minutes, patient.level) * MINUTE);
@@ -118,6 +121,7 @@ export function markSeen(state: TriageState, host: Host, values: Values, patient
   patient.metTarget = isWithinTarget(host, values, patient);
   state.seenInTarget[patient.arrivalLevel] += patient.metTarget ? 1 : 0;
   patient.seenAt = host.now;
+  // NaN equals no rank, which makes all of the patient's queue entries stale.
   patient.rank = Number.NaN;
   patient.deterioratesAt = Infinity;
 }
@@ -146,13 +150,13 @@ export function onConsultRequest(
   from: number,
   patientId: number,
 ): void {
-  const requested = state.patients.get(patientId)?.requestedClinicians;
+  const recipientsSoFar = state.patients.get(patientId)?.requestedClinicians;
   // The network can deliver a request twice.
-  if (requested?.includes(agent)) {
+  if (recipientsSoFar?.includes(agent)) {
     host.redundant();
     return;
   }
-  requested?.push(agent);
+  recipientsSoFar?.push(agent);
   state.inbox[agent].push({ patient: patientId, from });
   if (state.activity[agent] !== IDLE || !state.servers.isIdle[agent]) return;
   state.servers.isIdle[agent] = 0;

@@ -1,4 +1,10 @@
-/** Parses a table of real patients and fits a Gaussian naive Bayes model to half of them. */
+/**
+ * Parses a table of real patients and fits a Gaussian naive Bayes model to half of them. A file of 100 patients with
+ * two features begins like this. The class is last, and is 0 for a sick patient.
+ *
+ *     100,2,malignant,benign
+ *     17.5,0.12,0
+ */
 import { log } from '../../../../math/index.ts';
 import { atOnce, isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { forEachLine } from '../../../../parsing/lines.ts';
@@ -130,6 +136,7 @@ function* fitGaussians(
     means[f] /= count;
     for (let i = f; i < rows.length; i += features)
       variances[f] += (rows[i] - means[f]) * (rows[i] - means[f]);
+    // The floor keeps a constant feature from causing a division by 0.
     variances[f] = Math.max(1e-12, variances[f] / count);
     yield;
   }
@@ -152,6 +159,7 @@ export function logLikelihoodRatio(
     const healthyResidual = x - means[HEALTHY][i];
     const sickVariance = variances[SICK][i];
     const healthyVariance = variances[HEALTHY][i];
+    // The logarithm of the ratio of two normal densities at x, sick over healthy.
     sum +=
       0.5 *
       (log(healthyVariance / sickVariance) +

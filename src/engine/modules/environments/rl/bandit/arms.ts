@@ -70,6 +70,7 @@ export function createArms(host: Host, values: Values): Arms {
       arms.context[agent] = host.chance.at(agent).below(contextCount);
   const baseMeans = table.flat();
   for (let i = 0; i < arms.means.length; i++) {
+    // Entry i belongs to agent ⌊i / size⌋, whose means deviate from the table with standard deviation `spread`.
     const offset = isHeterogeneous ? host.chance.at(Math.floor(i / size)).normal(0, values.spread) : 0;
     arms.means[i] = clampMean(values, baseMeans[i % size] + offset);
   }

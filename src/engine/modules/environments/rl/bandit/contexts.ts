@@ -34,6 +34,7 @@ export function contextScenes(arms: Arms, host: Host, values: Values, agent: num
   const truth = draw({
     label: 'True means',
     valueLabel: 'Mean reward',
+    // `stride` is the size of one agent's table, or 0 if all agents share one.
     entries: means.subarray(agent * stride),
   });
   truth.caption =
@@ -42,6 +43,7 @@ export function contextScenes(arms: Arms, host: Host, values: Values, agent: num
       : '→ marks the present context';
 
   const shownContexts = Int32Array.from({ length: shownCount }, (_, context) => context);
+  // A learner has estimates of the arms' rewards (`values`), probabilities of pulling them (`chances`), or neither.
   const view = host.policy(agent, shownContexts);
   if (view?.values) {
     const estimates = draw({
@@ -117,6 +119,7 @@ function linearScene(
   if (featureCount === 0 || featureCount > FEATURE_NAMES.length) return null;
   const estimates = [...view.values];
   const weightsByArm = estimates.map((_, arm) => view.weights?.(arm) ?? []);
+  // A learner that explores by uncertainty pulls the arm whose estimate plus bonus is highest.
   const upperBounds = view.intervals?.high.every(Number.isFinite) ? [...view.intervals.high] : null;
 
   const rows = weightRows(weightsByArm, featureCount, context);

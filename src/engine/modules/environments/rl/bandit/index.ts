@@ -186,6 +186,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
   featureCount: ({ contextCount }, _host, values) =>
     values.contexts === 'bits' ? 1 + countBinaryFeatures(values) : contextCount,
   featuresAtMost: (_state, _host, values) => 1 + countBinaryFeatures(values),
+  // Writes the indices of the active features and returns their number. With 'rows', a context is a single feature.
   features(_state, _host, values, context, out) {
     if (values.contexts === 'rows') {
       out[0] = context;
@@ -201,6 +202,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
   perform(state, host, values, actions, rewards, done) {
     for (let agent = 0; agent < host.n; agent++) {
       const arm = actions[agent];
+      // A negative action means that the agent does nothing.
       if (arm < 0) continue;
       const mean = scorePull(state, agent, arm);
       rewards[agent] = sampleReward(host, values, agent, mean);
@@ -231,6 +233,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
 /** Adds a pull to the regret and the other totals, and returns the true mean of the pulled arm. */
 function scorePull(state: BanditState, agent: number, arm: number): number {
   const { armCount, means, regret, hasPulled, fixedArmReward, expectedReward } = state;
+  // Where the means for this agent and its current context start in `means`.
   const first = firstArmIndex(state, agent);
   // An adversary sets the mean of one arm to 0.
   const blocked = blockedArm(state, agent);
@@ -255,6 +258,7 @@ const totalRegret = ({ regret }: BanditState): number => regret.reduce((sum, one
 
 /** Names the mean rewards, if they are fixed and the same for all agents. */
 function describeChoices({ arms, change, spread, contexts, reward }: Values): string[] {
+  // `arms` has a row of means for each context, and `spread` is how much the means differ among agents.
   const best = Math.max(...arms[0]);
   const others = arms[0].filter((mean) => mean < best);
   const isFixed = arms.length === 1 && contexts === 'rows' && change === 'none' && spread === 0;

@@ -30,6 +30,7 @@ export function observePull(state: PulledArms, host: Host, agent: number, arm: n
   state.latestArm[agent] = arm;
   const hasHistory = agent < MAX_AGENTS_SHOWN;
   const isCrowdObserved = host.n <= MAX_AGENTS_OBSERVED;
+  // Two pictures need the learner's scores: the first agents' histories, and the crowd, if it is small enough.
   if (!hasHistory && !isCrowdObserved) return;
   const view = host.policy(agent, Int32Array.of(state.context[agent]));
   // Action values, or action probabilities for a learner that has no values.

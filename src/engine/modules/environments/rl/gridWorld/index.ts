@@ -167,14 +167,17 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
 
   perform(state, host, values, actions, rewards, done) {
     const { map } = state;
+    // A preset board has its own rewards. The user's map takes them from the parameters.
     const rewardTable = values.board === 'own' ? values : boards[values.board];
     const { n, log, chance } = host;
     const { slip } = values;
     for (let agent = 0; agent < n; agent++) {
+      // A negative action means that the agent does nothing.
       if (actions[agent] < 0) continue;
       const slips = slip > 0 && chance.at(agent).flip(slip);
       const direction = slips ? chance.below(DIRECTIONS.length) : actions[agent];
       const result = transition(map, rewardTable, state.cell[agent], direction);
+      // `cliff` is the cell into which the agent fell, or -1. A fall returns it to the start within the same episode.
       if (result.cliff >= 0) {
         state.falls += 1;
         state.recentFalls.current[agent] = result.cliff;

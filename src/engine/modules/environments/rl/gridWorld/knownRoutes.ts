@@ -1,12 +1,11 @@
-import type { Host } from '../../../../contract/host.ts';
-import type { MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
-import { DIRECTIONS, GOAL, type GridMap, transition } from '../gridMap.ts';
-import { isBlocked } from './board.ts';
-
 /**
  * Follows the agents' greedy policies through the gridworld, to find out from which cells they reach a goal.
  * Metrics and pictures both use this.
  */
+import type { Host } from '../../../../contract/host.ts';
+import type { MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
+import { DIRECTIONS, GOAL, type GridMap, transition } from '../gridMap.ts';
+import { isBlocked } from './board.ts';
 
 /**
  * Limits on agents and map size, because every agent's policy is read in every cell: for the scene in each
@@ -54,6 +53,7 @@ export const findEnclosedCells = (map: GridMap): boolean[] =>
 /** In each cell, the agent's first best move, or none if it rates all moves equally. */
 export function readGreedyMoves(map: GridMap, host: Host, agent: number): (cell: number) => number[] {
   const view = host.policy(agent, Int32Array.from(map.cells.keys()));
+  // Action values, or action probabilities for a learner without values, indexed by cell × moves + move.
   const table = view?.values ?? view?.chances;
   return (cell) => {
     if (!table) return [];
@@ -111,15 +111,15 @@ export function findTypicalRoute(routes: readonly (number[] | null)[]): number[]
  */
 export function knownRouteScenes(map: GridMap, episodes: Float64Array, host: Host): MatrixScene[] {
   if (host.n < 2 || map.cells.length > MAX_CELLS || !host.actionScores(0, map.start)) return [];
-  const distances = measureDistances(map, () => ALL_MOVES);
-  const length = distances[map.start];
+  const shortestDistances = measureDistances(map, () => ALL_MOVES);
+  const length = shortestDistances[map.start];
   if (length === Infinity) return [];
   // Each column is a distance from the goal, from that of the start down to 1.
   const columns = Array.from({ length }, (_, column) => length - column);
   const hasFullNames = host.n <= MAX_NAMED_AGENTS;
   const rows = Array.from({ length: Math.min(host.n, MAX_AGENTS_SHOWN) }, (_, agent) => {
-    const greedy = measureDistances(map, readGreedyMoves(map, host, agent));
-    const reach = Math.max(...distances.filter((_, cell) => greedy[cell] < Infinity));
+    const greedyDistances = measureDistances(map, readGreedyMoves(map, host, agent));
+    const reach = Math.max(...shortestDistances.filter((_, cell) => greedyDistances[cell] < Infinity));
     const style = episodes[agent] > 0 ? KNOWN : KNOWN_UNVISITED;
     return {
       label: hasFullNames ? `Agent ${agent}` : String(agent),

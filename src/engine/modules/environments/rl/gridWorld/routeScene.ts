@@ -61,6 +61,7 @@ function describePolicy(map: GridMap, host: Host, route?: readonly number[]): Pa
   const cells = Int32Array.from(map.cells.keys());
   const movesAt = readGreedyMoves(map, host, 0);
   const actionValues = host.policy(0, cells)?.values;
+  // `movesAt` gives the best move, or none if all are rated equally. Move 0 then has the same value as any other.
   const valueAt = (cell: number): number =>
     actionValues?.[cell * DIRECTIONS.length + (movesAt(cell)[0] ?? 0)] ?? NaN;
   const values = Float32Array.from(cells, valueAt);

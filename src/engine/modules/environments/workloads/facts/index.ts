@@ -95,12 +95,14 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     delaySum: 0,
     delayCount: 0,
     lastCompletionSeconds: 0,
+    // The time that the newest update took to reach half of the agents, or -1 until it has.
     halfSeconds: -1,
   }),
 
   *begin(state, host, values) {
-    const { own: sourceFraction, updates } = values;
-    if (!updates) return;
+    const { own: sourceFraction, updates: createsUpdates } = values;
+    if (!createsUpdates) return;
+    // Either a share of the agents each start with an update and no more follow, or updates appear one by one.
     if (sourceFraction > 0) {
       const count = Math.max(1, Math.round(sourceFraction * host.n));
       for (const agent of host.dice.sample(host.n, count)) {
@@ -157,7 +159,8 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     return { state: 'converged', text };
   },
 
-  // No update is complete while some agent has received none.
+  // Spares calls of `verdict`: no update is complete while some agent has received none. -1 means that no delivery
+  // can end the run.
   awaitedAgent: (state, _host, values) => (isCreationFinished(state, values) ? firstUninformed(state) : -1),
 });
 
@@ -194,7 +197,7 @@ function* createUpdate(state: FactsState, host: Host, values: Values, agent: num
   state.newestSlot = slot;
   state.halfSeconds = -1;
   if (state.created > 1) resetArrivalTimes(state);
-  // The source counts as one of the initially informed agents.
+  // `witnesses` is the share of agents that are informed from the outset. The source counts as one of them.
   const others = Math.min(host.n - 1, Math.round(values.witnesses * host.n) - 1);
   const place = others < 1 ? `agent ${agent}` : `${others + 1} agents`;
   host.note('fact', `${nameItem(host, state.created)} appears at ${place}.`, agent);

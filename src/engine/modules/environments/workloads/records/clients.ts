@@ -1,6 +1,9 @@
 /**
  * The clients of the key-value store: they submit commands, retry at another agent after a timeout, and get a
  * response once their agent has applied the command.
+ *
+ * A command is a read or write as the protocol sees it. Its operation is the client's record of it, over all attempts.
+ * An operation's `index` is the command's position in the agreed log, or -1 until some agent has applied it.
  */
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Values } from './params.ts';
@@ -19,14 +22,15 @@ export const isPending = ({ pending }: State, { client, sequence }: RecordComman
 
 /** A client arrives at an agent and submits a random command. */
 export function submit(state: State, host: Host, values: Values, agent: number): void {
-  if (state.pending.size >= values.outstanding) {
+  const { outstanding: maxPending, remembered: maxRecorded } = values;
+  if (state.pending.size >= maxPending) {
     state.rejected += 1;
     return;
   }
   state.arrived += 1;
   const command = drawCommand(state, host, values, agent);
   // The first operations are kept in a history, which can be checked for linearizability.
-  const isRecorded = state.recordedCount < values.remembered;
+  const isRecorded = state.recordedCount < maxRecorded;
   const operation: Operation = {
     command,
     agent,
@@ -58,6 +62,7 @@ function sendAttempt(state: State, host: Host, values: Values, operation: Operat
   const { client, sequence } = operation.command;
   operation.agent = agent;
   operation.attempts += 1;
+  // One timer serves all clients. It is set for the oldest attempt, which is the first in `pending`.
   if (state.pending.size === 0) host.after(NO_AGENT, TIMEOUT_TIMER, values.timeoutSeconds);
   state.pending.set(commandId(client, sequence), { operation, deadline: host.now + values.timeoutSeconds });
   // An agent that has applied the command since the first attempt responds immediately.
@@ -66,6 +71,7 @@ function sendAttempt(state: State, host: Host, values: Values, operation: Operat
     if (host.alive[agent]) respond(state, host, operation);
     return;
   }
+  // Hands the command to the consensus protocol, which later has each agent call `applyCommand`.
   const isAccepted = host.agree(agent, operation.command);
   // A running agent refuses a command only if the protocol is not one for consensus.
   if (!isAccepted && host.alive[agent]) state.isUnsupported = true;
@@ -140,6 +146,7 @@ export function acceptReply(state: State, host: Host, command: RecordCommand, re
 function respond(state: State, host: Host, operation: Operation): void {
   const { client, sequence } = operation.command;
   state.pending.delete(commandId(client, sequence));
+  // A ring buffer of the latest latencies.
   state.latencies[state.completed % state.latencies.length] = host.now - operation.invokedAt;
   state.completed += 1;
   if (!operation.isRecorded) return;

@@ -72,6 +72,7 @@ export const requests = defineEnvironment<typeof params, RequestState>({
 
   wake(state, host, values, _agent, timer, value) {
     if (timer === SPIKE_TIMER) return handleSpikeTimer(host, values, value);
+    // `limit` is the total number of requests in the run, or 0 for no limit.
     if (values.limit > 0 && state.offered >= values.limit) return;
     if (timer === ARRIVAL_TIMER) scheduleArrival(host, values);
     else {
@@ -127,7 +128,7 @@ export const requests = defineEnvironment<typeof params, RequestState>({
   },
 
   demand: (values, n) => ({
-    meanWork: values.services[0] ?? EMPTY,
+    meanWork: meanServiceSeconds(values),
     rate: values.arrivals === 'closed' ? null : totalArrivalRate(values, n),
   }),
 
@@ -140,7 +141,7 @@ function paceSeconds(values: Values): number {
   if (values.arrivals !== 'closed') return arrivals;
   return Math.max(
     arrivals,
-    (values.services[0] ?? EMPTY).reduce((sum, seconds) => sum + seconds, 0),
+    meanServiceSeconds(values).reduce((sum, seconds) => sum + seconds, 0),
   );
 }
 
@@ -187,6 +188,7 @@ function recordAnswer(state: RequestState, host: Host, values: Values, task: Tas
   state.lastGoodAt = host.now;
 }
 
+/** Goodput is counted in consecutive windows of one length. If a whole window was skipped, it had no good request. */
 function advanceGoodputWindow(state: RequestState, host: Host, values: Values): void {
   const length = windowSeconds(values, host.n);
   const elapsedWindows = Math.floor((host.now - state.windowStart) / length);
@@ -232,6 +234,7 @@ function submitRequest(state: RequestState, host: Host, values: Values): void {
     requiredSteps: Math.max(1, steps.length - values.optional),
   });
   state.open.set(serial, task);
+  // The offer is refused only if the scenario has no architecture.
   if (host.offer(task)) return;
   state.refused += 1;
   state.open.delete(serial);
@@ -239,12 +242,16 @@ function submitRequest(state: RequestState, host: Host, values: Values): void {
 
 const EMPTY: readonly number[] = [];
 
+/** A request's mean work at each service. The parameter is a table with a single row. */
+const meanServiceSeconds = ({ services }: Values): readonly number[] => services[0] ?? EMPTY;
+
 /** Requests share these lists, because thousands of them stay open under overload. */
 const dependencyLists: (readonly number[])[] = [];
 const dependsOn = (step: number): readonly number[] => (dependencyLists[step] ??= [step]);
 
+/** One step per service, whose index is the step's `skill`. In a chain, each step needs the one before it. */
 function sampleSteps(host: Host, values: Values): readonly Step[] {
-  const means = values.services[0] ?? EMPTY;
+  const means = meanServiceSeconds(values);
   const steps = new Array<Step>(means.length);
   for (let service = 0; service < means.length; service++) {
     const needs = values.shape === 'parallel' || service === 0 ? EMPTY : dependsOn(service - 1);

@@ -1,12 +1,12 @@
+/**
+ * The scaling studies of a service: its throughput, its latency, and whether it recovers from a traffic
+ * spike. In a measure, `set` overrides parameters and `until` is the length of a run in seconds. A mechanism
+ * `explains` one shape of the measure's curve, and its own metric `shows` a trend as evidence.
+ */
 import type { Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
 import { windowSeconds } from './metrics.ts';
 import type { Values } from './params.ts';
-
-/**
- * The scaling studies of a service: its throughput, its latency, and whether it recovers from a traffic
- * spike.
- */
 
 /** Without a deadline, the latency limit is this many times a request's work. */
 const LIMIT_FACTOR = 5;
@@ -53,6 +53,7 @@ function throughputMeasure(values: Values): ScalingMeasure {
     label: 'Throughput within the latency limit',
     help: `The highest load at which ${100 - MAX_MISSED_PERCENT}% of requests succeed within ${limit} s.`,
     set: {
+      // Makes the request rate one per machine.
       'environment.forEach': true,
       'environment.deadlineSeconds': limit,
       'environment.spikeFactor': 1,

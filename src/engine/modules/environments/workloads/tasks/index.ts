@@ -1,6 +1,8 @@
 /**
  * The workload of LLM teams. Tasks arrive in an open or closed loop and are offered to the architecture,
- * whose answers are scored here. Each task is a dependency graph of steps, generated or read from a file.
+ * whose answers are scored here. Each task is a dependency graph of steps, generated or, with the shape 'given', read
+ * from a file. A closed loop keeps `atOnce` tasks open, and `pendingArrivals` counts the answered ones that it has yet
+ * to replace. In an open loop, tasks arrive `burst` at a time. `limit` is the total number of tasks, or 0 for no limit.
  */
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
@@ -142,6 +144,7 @@ function scoreAnswer(state: TasksState, task: Task, answer: Answer, now: number)
   if (!answer.right && answer.cut === undefined) state.undetectedFailures += 1;
   state.answered += 1;
   state.valueAnswered += task.value;
+  // `partial` is the share of the task's steps that are correct.
   state.correctShareSum += answer.partial;
   state.turns += answer.turns;
   state.tokens += answer.tokens;

@@ -61,11 +61,13 @@ function endRun(state: WorkflowState, host: Host, values: Values): void {
     state.calls += Number(kind === 'attempt' && !instant);
     state.rejections += Number(kind === 'rejected');
   }
+  // A rejection that fails the run is followed by no wait, and so has no span.
   state.rejections += Number(run.failure?.cause === 'rejections');
   noteFailure(state, host);
   if (isFinished(state, values)) return;
 
   const { periodSeconds } = values;
+  // Without a period, the next run follows after a pause. The timer's value is that run's serial number.
   if (periodSeconds === 0) {
     const pause = Math.max(MIN_PAUSE_SECONDS, PAUSE_SHARE * run.seconds);
     return host.after(NO_AGENT, START_TIMER, pause, state.serial + 1);
@@ -162,7 +164,9 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
   },
   paceSeconds(values) {
     const plan = planOf(values);
-    const { seconds } = simulateRun(plan, { ...values, width: Math.min(PACE_WIDTH, maxWidth(plan)) }, 1, 0);
+    const width = Math.min(PACE_WIDTH, maxWidth(plan));
+    const [seed, serial] = [1, 0];
+    const { seconds } = simulateRun(plan, { ...values, width }, seed, serial);
     return Number((Math.max(MIN_PAUSE_SECONDS, seconds) / PLAYBACK_SECONDS).toPrecision(1));
   },
 });

@@ -1,6 +1,9 @@
 /**
  * A law is the formula for a call's input tokens, output tokens or time: a base plus linear terms, with
- * optional noise. `planLaw` resolves the names in a written law, and `drawLaw` samples it.
+ * optional noise. `planLaw` resolves the names in a written law, and `drawLaw` samples it. For example, this is
+ * 1 s, plus 20 ms for each output token:
+ *
+ *     { "base": 1, "per": { "output": 0.02 } }
  */
 import type { Chance } from '../../../../contract/chance.ts';
 import type { Amount, Law } from '../../../../contract/workflow.ts';
@@ -56,6 +59,7 @@ function planTerm(
   // Matches "Worker.output" and "Worker.output/width".
   const [, name, perWidth] = /^(.*)\.output(\/width)?$/s.exec(key) ?? [];
   const node = names.indexOf(name);
+  // Node 0 is the start, which has no output.
   return node > 0 ? { of: node, isPerWidth: perWidth !== undefined } : null;
 }
 

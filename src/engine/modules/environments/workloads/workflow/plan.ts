@@ -1,7 +1,10 @@
 /**
  * Turns a workflow as written in JSON into a plan, in which nodes refer to each other by index. Refuses a
  * workflow that could loop forever or grow too large. `planWorkflow` is the entry point. The width is the
- * scenario's number of agents, which a node can use as its number of parallel copies.
+ * scenario's number of agents, which a node can use as its number of parallel copies. For example:
+ *
+ *     { "nodes": { "start": { "next": [{ "to": ["Worker"] }] },
+ *                  "Worker": { "copies": "width", "seconds": 5, "next": [{ "to": ["end"] }] } } }
  */
 import {
   type Amount,
@@ -66,6 +69,7 @@ function findNode(names: readonly string[], name: string, path: string): number 
 function planBranches(names: readonly string[], name: string, { next = [] }: WorkflowNode): PlannedBranch[] {
   const statedSum = next.reduce((sum, { p = 0 }) => sum + p, 0);
   const unstatedCount = next.filter(({ p }) => p === undefined).length;
+  // A sum below 1 is an error only if no branch is left to take the rest.
   const error = unstatedCount > 0 ? statedSum - 1 : Math.abs(statedSum - 1);
   if (next.length > 0 && error > PROBABILITY_TOLERANCE + 1e-9)
     refuse(`${name}.next`, Number(statedSum.toPrecision(3)), 'probabilities that sum to 1');
@@ -87,10 +91,12 @@ function withoutWork({ join, next, assumed }: WorkflowNode): WorkflowNode {
 function planNode(names: readonly string[], name: string, node: WorkflowNode): PlannedNode {
   const written = node.instant ? withoutWork(node) : node;
   // `own` lists the call's own token counts on which the field may depend.
-  const plan = (field: string, amount: Amount | undefined, ...own: ('input' | 'output')[]): PlannedLaw =>
-    planLaw(amount ?? 0, `${name}.${field}`, names, own, field === 'output');
+  const plan = (field: string, amount: Amount | undefined, ...own: ('input' | 'output')[]): PlannedLaw => {
+    const noiseMultipliesByDefault = field === 'output';
+    return planLaw(amount ?? 0, `${name}.${field}`, names, own, noiseMultipliesByDefault);
+  };
   const { failure, join = [] } = written;
-  // These names are only checked.
+  // `optional` is for the editor and has no effect on a run, so its names are only checked.
   for (const target of node.optional ?? []) findNode(names, target, `${name}.optional`);
   return {
     name,
@@ -184,6 +190,7 @@ export function planWorkflow(json: unknown): Plan {
 
 /** The greatest width at which the workflow is not too large. */
 export function maxWidth(plan: Plan): number {
+  // The number of calls is linear in the width.
   const fixed = maxCalls(plan, 0);
   const perWidth = maxCalls(plan, 1) - fixed;
   return perWidth > 0 ? Math.floor((MAX_CALLS - fixed) / perWidth) : Infinity;

@@ -1,6 +1,8 @@
 /**
  * Times the calls of one run at an LLM provider that limits concurrent calls, tokens and requests. unroll.ts
- * has already drawn the run's visits (executions of a node) and their calls (one for each copy of the node).
+ * has already drawn the run's visits (executions of a node) and their calls (one for each copy of the node). That
+ * includes each call's `failures`, the attempts that fail before one succeeds. A rejection is different: the provider
+ * is full and answers 429, so no attempt starts.
  */
 import type { Chance } from '../../../../contract/chance.ts';
 import { createTimeQueue, dequeue, earliestTime, enqueue } from '../../../../math/timeQueue.ts';
@@ -129,6 +131,7 @@ class Provider {
 
   execute(): Execution {
     const { events, result, server } = this;
+    // Visit 0 is the start. It has no calls, and its end makes the first visits ready.
     this.endVisit(0);
     while (result.failure === null) {
       if (server && server.nextEnd() < earliestTime(events)) this.release(server);
@@ -194,6 +197,7 @@ class Provider {
     return this.settings.concurrency === 0 || this.running < this.settings.concurrency;
   }
 
+  /** An attempt takes 1 from the request bucket, or 0 if requests are not limited. */
   private requestsNeeded(): number {
     return Number(this.settings.requestsPerMinute > 0);
   }
@@ -262,6 +266,7 @@ class Provider {
       requestsLeft,
     };
     this.result.spans.push(span);
+    // On a shared server, `span.to` is the end without contention until `release` corrects it.
     if (server && !fails && this.isLimited(call)) {
       this.served[call] = span;
       server.admit(call, divideWork(this.settings, this.run.calls[call]), now);
@@ -287,7 +292,9 @@ class Provider {
       return;
     }
     const { wait } = failures[this.failedAttempts[call]++];
-    if (isExhausted && !this.willFail(call)) this.fail(call, 'attempts');
+    // An exhausted call has no successful attempt, so its last failure fails the run.
+    const wasLastFailure = !this.willFail(call);
+    if (isExhausted && wasLastFailure) this.fail(call, 'attempts');
     else this.wait(call, 'retryWait', wait);
   }
 

@@ -1,6 +1,9 @@
 /**
  * Checks the fields of a workflow in JSON against a schema built from small `Check` functions. `plan.ts`
- * checks how its nodes connect.
+ * checks how its nodes connect. For example:
+ *
+ *     { "nodes": { "start": { "next": [{ "to": ["Worker"] }] },
+ *                  "Worker": { "output": 200, "seconds": { "base": 1, "per": { "output": 0.02 } } } } }
  */
 import { checkValue, isObject, type JsonObject, show } from '../../../../contract/values.ts';
 import {
@@ -26,8 +29,9 @@ export function refuse(path: string, value: unknown, expected: string): never {
 }
 
 const numberIn =
-  (min: number, max: number, integer = false): Check =>
+  (min: number, max: number, { integer = false } = {}): Check =>
   (value, path) => {
+    // Checked as if it were a parameter, so that the error has the same wording.
     const param = { kind: 'number', label: '', help: '', default: min, min, max, integer } as const;
     const problem = checkValue(param, value, path);
     if (problem !== null) throw new RangeError(problem);
@@ -59,6 +63,8 @@ const objectOf =
       if (value[key] !== undefined || required.includes(key)) check(value[key], within(key));
   };
 
+const integerIn = (min: number, max: number): Check => numberIn(min, max, { integer: true });
+
 const probability = numberIn(0, 1);
 const size = numberIn(0, MAX_AMOUNT);
 const signed = numberIn(-MAX_AMOUNT, MAX_AMOUNT);
@@ -80,10 +86,11 @@ const law = objectOf({
   variation: numberIn(0, MAX_VARIATION),
 });
 
+/** Tokens or seconds: a constant, or a law, which is a linear formula with noise. */
 const amount: Check = (value, path) => (isObject(value) ? law : size)(value, path);
 
 const next = listOf(
-  objectOf({ to: listOf(name, 1), p: probability, atMost: numberIn(0, MAX_CALLS, true), label: name }, 'to'),
+  objectOf({ to: listOf(name, 1), p: probability, atMost: integerIn(0, MAX_CALLS), label: name }, 'to'),
 );
 const assumed = listOf(oneOf(...assumableFields));
 
@@ -99,7 +106,7 @@ const node = objectOf({
   failure: objectOf(
     {
       p: probability,
-      attempts: numberIn(1, MAX_ATTEMPTS, true),
+      attempts: integerIn(1, MAX_ATTEMPTS),
       seconds: amount,
       wait: amount,
       backoff: numberIn(0, 10),

@@ -1,13 +1,15 @@
+/**
+ * The scaling study of a workflow: its time, tokens and cost against its width, or against the failure rate
+ * if no node depends on the width. The width is the number of agents, and so of parallel copies of a node.
+ *
+ * With the `server` 'provider', calls do not slow each other; any other is one shared server. `concurrency` and the
+ * rates per minute are limits, where 0 means none. A measure's `laws` are the growth laws that may be fitted to it.
+ */
 import type { Breakdown, Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import { describeServerLimits, findDoubling } from './crowding.ts';
 import { expectedSeconds } from './expected.ts';
 import { planOf, type Values } from './params.ts';
 import { dividesWork, maxWidth, type Plan, usesWidth } from './plan.ts';
-
-/**
- * The scaling study of a workflow: its time, tokens and cost against its width, or against the failure rate
- * if no node depends on the width. The width is the number of agents, and so of parallel copies of a node.
- */
 
 const RUNS = 60;
 const MAX_SHOWN_WIDTH = 64;
