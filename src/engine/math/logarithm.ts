@@ -70,6 +70,7 @@ const quotients = new Float64Array(logBatch.length);
  */
 export function logBatchInPlace(count: number): void {
   for (let i = 0; i < count; i++) {
+    // Reads the high word of entry i, which takes two words of the buffer.
     const exponent = (logBatchWords[(i << 1) | HIGH_WORD_INDEX] + ROUND_TO_ROOT_HALF) >> 20;
     const f = logBatch[i] * powerOfTwo(1023 - exponent) - 1;
     logBatch[i] = f;
@@ -128,5 +129,6 @@ export function log2(x: number): number {
   const product = high * LOG2E_HIGH;
   const productLow = (low + high) * LOG2E_LOW + low * LOG2E_HIGH;
   const sum = k + product;
+  // `k - sum + product` recovers the rounding error of `sum`.
   return sum + (k - sum + product + productLow);
 }

@@ -36,7 +36,8 @@ interface TransportState {
  * queueing them in separate short loops lets the processor overlap their logarithms and cache misses. The
  * result is the same, because a message gets its serial number at once and cannot arrive during the event.
  *
- * The waiting messages are held column by column in the shared arrays of `staged.ts`.
+ * The waiting messages are held column by column in the shared arrays of `staged.ts`. `lowOrders` has their sequence
+ * numbers, and `contents` where the queue has stored the rest of each. `putStaged` writes their queue `slots`.
  */
 export class SendBuffer {
   /** Messages wait only while this is true. Whoever sets it must call `flush` after each event. */

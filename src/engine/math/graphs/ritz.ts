@@ -17,6 +17,7 @@ export function extremeRitzValue(
   end: 'smallest' | 'largest',
 ): RitzValue {
   const sign = end === 'smallest' ? 1 : -1;
+  // The largest eigenvalue of a matrix is minus the smallest of its negative.
   const value = sign * smallestEigenvalue(diagonal, offDiagonal, sign);
   const vector = ritzVector(diagonal, offDiagonal, value, end);
   return { value, residual: offDiagonal[offDiagonal.length - 1] * Math.abs(vector[vector.length - 1]) };
@@ -77,12 +78,14 @@ function smallestEigenvalue(diagonal: Numbers, offDiagonal: Numbers, sign: numbe
   const size = diagonal.length;
   for (let i = 0; i < size; i++) {
     const radius = (i > 0 ? offDiagonal[i - 1] : 0) + (i < size - 1 ? offDiagonal[i] : 0);
+    // By Gershgorin's theorem, every eigenvalue is within `radius` of some row's diagonal entry.
     low = Math.min(low, sign * diagonal[i] - radius);
     // No diagonal entry is less than the smallest eigenvalue.
     high = Math.min(high, sign * diagonal[i]);
   }
   for (;;) {
     const middle = low + (high - low) / 2;
+    // Ends when no double lies between the bounds.
     if (!(middle > low && middle < high)) return high;
     if (isPositiveDefinite(diagonal, offDiagonal, sign, middle)) low = middle;
     else high = middle;

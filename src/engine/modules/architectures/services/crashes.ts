@@ -40,6 +40,7 @@ export function onRestart(deployment: Deployment, agent: number): void {
  */
 export function failJobs(deployment: Deployment, agent: number, jobs: readonly Job[]): void {
   const { state } = deployment;
+  // `jobs` has only those at the agent's station. These have done their own work and wait for downstream replies.
   const awaitingCalls = [...state.jobs.values()]
     .filter((job) => job.pendingCalls > 0 && job.agent === agent)
     .sort((a, b) => a.id - b.id);
@@ -49,6 +50,7 @@ export function failJobs(deployment: Deployment, agent: number, jobs: readonly J
       state.calls.delete(call.id);
     }
   const affected = [...jobs, ...awaitingCalls];
+  // The blast radius of a crash is the share of the open requests that it affects.
   if (state.requests.size > 0) {
     state.crashes += 1;
     state.blastRadiusSum += new Set(affected.map(({ task }) => task.serial)).size / state.requests.size;

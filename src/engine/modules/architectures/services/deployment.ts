@@ -1,6 +1,6 @@
 import { type Architecture, defineArchitecture } from '../../../contract/architecture.ts';
 import type { Entry } from '../../../contract/entry.ts';
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Params } from '../../../contract/params.ts';
 import { AUTOSCALE_TIMER, autoscale, onReplicaStarted, STARTUP_TIMER } from './autoscaler.ts';
 import {
@@ -68,8 +68,8 @@ export function defineDeployment<P extends Params>(
 
     init: (host, values) => createState(host, values, isMonolith),
     begin(_state, host, values) {
-      if (isAutoscaled(values)) host.after(-1, AUTOSCALE_TIMER, values.checkSeconds);
-      if (values.deployEverySeconds > 0) host.after(-1, DEPLOY_TIMER, values.deployEverySeconds);
+      if (isAutoscaled(values)) host.after(NO_AGENT, AUTOSCALE_TIMER, values.checkSeconds);
+      if (values.deployEverySeconds > 0) host.after(NO_AGENT, DEPLOY_TIMER, values.deployEverySeconds);
     },
     offered: (state, host, values, task) => openRequest(toDeployment(state, host, values), task),
     wake: (state, host, values, agent, timer) => onTimer(toDeployment(state, host, values), agent, timer),

@@ -80,6 +80,7 @@ function machineRepairThroughput(workers: number, parallelSeconds: number, lockS
   let throughput = 0;
   let queueLength = 0;
   for (let active = 1; active <= workers; active++) {
+    // An arriving worker finds the mean queue of a system with one worker fewer. Little's law gives the other two.
     const secondsAtLock = lockSeconds * (1 + queueLength);
     throughput = active / (parallelSeconds + secondsAtLock);
     queueLength = throughput * secondsAtLock;
@@ -103,6 +104,7 @@ function lockFormula(values: DeploymentValues, scenario: Scenario): Formula | un
   return {
     label: lockShare + coherency > 0 ? 'the machine-repair formula' : 'n ÷ service time',
     at(n) {
+      // The lock is held for the serial share of the work, and while each of the other n − 1 agents is updated.
       const lockSeconds = work * (lockShare + coherency * (n - 1));
       const throughput = machineRepairThroughput(n * workers, work * (1 - lockShare), lockSeconds);
       // By Little's law, throughput × think time is the number of users who are thinking.

@@ -22,7 +22,7 @@ import type { Totals } from './shared/totals.ts';
 /** The number of tasks in a scaling study. */
 const ITEMS = 200;
 /** The condition for showing the parameters that a preset model replaces. */
-const forOwnNumbers = { key: 'handoffModel', is: ['custom'] };
+const onlyWithoutPreset = { key: 'handoffModel', is: ['custom'] };
 
 export const relayParams = {
   handoffModel: choice<RelayModelId | 'custom'>({
@@ -40,7 +40,7 @@ export const relayParams = {
     ],
     live: true,
   }),
-  handoffLoss: number({ ...teamParams.handoffLoss, when: forOwnNumbers }),
+  handoffLoss: number({ ...teamParams.handoffLoss, when: onlyWithoutPreset }),
   handoffVariation: number({
     label: 'Variation in handoff loss',
     words: 'relay, rewriting, telephone game, fragile content',
@@ -51,7 +51,7 @@ export const relayParams = {
     step: 0.01,
     percent: true,
     live: true,
-    when: forOwnNumbers,
+    when: onlyWithoutPreset,
   }),
 };
 
@@ -94,7 +94,7 @@ const intactMeasure: ScalingMeasure = {
 };
 
 /** Whether rewrites are the only source of loss, and nothing repairs it. */
-function isUnchecked(values: Record<string, Value>, scenario: Scenario): boolean {
+function hasOnlyRewriteLoss(values: Record<string, Value>, scenario: Scenario): boolean {
   const { environment, population, faults = [], remedies = [] } = scenario;
   const hasPerfectSteps = population?.skill === 1 && environment.difficulty === 0 && environment.spread === 0;
   const hasReviews = values.checks !== 'never';
@@ -110,7 +110,7 @@ function isUnchecked(values: Record<string, Value>, scenario: Scenario): boolean
  */
 export function relayScaling(values: Record<string, Value> & RelayValues, scenario: Scenario): Scaling {
   const scaling: Scaling = { measures: [intactMeasure], isExclusive: true };
-  if (!isUnchecked(values, scenario)) return scaling;
+  if (!hasOnlyRewriteLoss(values, scenario)) return scaling;
   const formula = {
     label: 'the formula for a relay',
     at: (n: number) => 100 * keptShare(lossOf(values), Math.min(n, MAX_STEPS) - 1),

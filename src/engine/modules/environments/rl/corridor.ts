@@ -126,7 +126,10 @@ const corridorScene = (position: Int32Array): GridScene => ({
   placeable: [],
 });
 
-/** The expected length of an episode for an agent that goes right with probability p. */
+/**
+ * The expected length of an episode for an agent that goes right with probability p. With q = 1 − p, the steps a, b
+ * and c left in the three states satisfy a = 1 + qa + pb, b = 1 + pa + qc and c = 1 + qb. This is a.
+ */
 const expectedSteps = (p: number): number => (2 * (2 - p)) / (p * (1 - p));
 
 /** The first agents' probabilities of choosing right. Empty if the learner has no action probabilities. */

@@ -159,7 +159,7 @@ function* generateSamples(
 ): Resumable<Samples> {
   const { samples: samplesPerAgent, features } = values;
   const rows = n * samplesPerAgent + SYNTHETIC_TEST_SIZE;
-  // The other generators draw points in a plane.
+  // The other generators have at most two features.
   const width = source === 'clouds' || source === 'line' ? features : 2;
   checkStateSize('environment.samples', rows * width);
   return yield* generators[source]({ ...values, rows }, random);

@@ -10,6 +10,7 @@ import { type AnalystsState, GOOD, SILENT } from './state.ts';
  */
 export function forecastGaussian(state: AnalystsState, host: Host, values: Values, agent: number): number {
   const deviation = noiseDeviation(values, agent, host.n);
+  // The best estimate weights each signal by its precision, the inverse of its variance.
   const precision = 1 / (deviation * deviation);
   state.weightedSum += precision * state.signal[agent];
   state.totalWeight += precision;

@@ -21,6 +21,8 @@ function majorityAccuracy(n: number, p: number): number {
  * II). Each pair of analysts starts a cascade or cancels out. Outside a cascade, a forecast is as good as a signal.
  */
 function cascadeAccuracy(n: number, { precision: p, tie }: Values): number {
+  // p is the probability that a signal is right. If a pair's signals differ, the second analyst follows its own, or
+  // with 'coin' does so half of the time and otherwise copies the first.
   const pairCancels = (tie === 'coin' ? 1 : 2) * p * (1 - p);
   const pairStartsRightCascade = tie === 'coin' ? (p * (1 + p)) / 2 : p * p;
   const noCascadeYet = pow(pairCancels, Math.floor((n - 1) / 2));
@@ -35,6 +37,7 @@ function cascadeAccuracy(n: number, { precision: p, tie }: Values): number {
  */
 function findFormula(values: Values, { faults = [], population, network }: Scenario): Formula | null {
   const isIdeal = faults.length === 0 && !population && !network.loss;
+  // `shared` is above 0 if the analysts' errors are correlated.
   if (!isIdeal || values.evidence !== 'binary' || values.shared > 0) return null;
   if (values.order === 'sequence')
     return { label: 'the cascade formula', at: (n) => 100 * cascadeAccuracy(n, values) };

@@ -41,6 +41,7 @@ export function admitPatient(state: TriageState, host: Host, values: Values): vo
 function samplePatient(host: Host, values: Values, id: number): Patient {
   const level = sampleLevel(host, values);
   const data = values.cases.trim() === '' ? null : loadPatientData(values);
+  // With a table of real patients, this one is a random row of it.
   const row = data === null ? -1 : host.dice.below(data.sick.length);
   return {
     id,
@@ -78,6 +79,7 @@ function sampleLevel(host: Host, { shares }: Values): number {
 
 /** Offers the patient as a task with one parallel step per opinion. Returns false without an architecture. */
 function offerToArchitecture(host: Host, values: Values, { id, level, specialty }: Patient): boolean {
+  // A step's work is in turns. The treatment time is divided among the `readers`, who each give one opinion.
   const work = (valueAtLevel(values.minutes, level) * 60) / values.readers / values.secondsATurn;
   const step: Step = Object.freeze({
     needs: [],

@@ -80,6 +80,7 @@ export const triage = defineEnvironment<typeof params, TriageState>({
   scaling: triageScaling,
 
   *init(host, values) {
+    // Parses the table of real patients, if one is given, so that arrivals find it in the cache.
     if (values.cases.trim() !== '') yield* givenCases.read(values.cases, values);
     return createState(host.n);
   },

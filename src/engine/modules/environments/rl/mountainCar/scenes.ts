@@ -104,9 +104,11 @@ function shadePolicy(host: Host, agent: number): PlotScene['regions'] {
   const ratings = view?.values ?? view?.chances;
   if (!ratings) return undefined;
   const actions = THROTTLES.length;
+  // An index past the last style.
+  const blank = actions;
   const cells = Uint8Array.from(states, (state, cell) => {
     const row = ratings.subarray(cell * actions, (cell + 1) * actions);
-    return state < 0 || row.every((rating) => rating === row[0]) ? actions : row.indexOf(Math.max(...row));
+    return state < 0 || row.every((rating) => rating === row[0]) ? blank : row.indexOf(Math.max(...row));
   });
   return { columns: POLICY_CELLS, cells, styles: THROTTLES };
 }

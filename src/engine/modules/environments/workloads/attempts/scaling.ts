@@ -56,8 +56,8 @@ const CURVES = {
 /** Which closed form the team's success follows: a plurality vote, pass@N (a perfect checker), or none. */
 function curveOf({ architecture, population, faults = [], remedies = [] }: Scenario): 'vote' | 'pass' | null {
   if (faults.length + remedies.length > 0 || population?.dishonest) return null;
-  const { strategy, testCatches, testAlarms } = architecture ?? { id: '' };
-  const isCheckerPerfect = testCatches === 1 && testAlarms === 0;
+  const { strategy, testCatches: detectionRate, testAlarms: falsePositiveRate } = architecture ?? { id: '' };
+  const isCheckerPerfect = detectionRate === 1 && falsePositiveRate === 0;
   if (strategy === 'checker' && isCheckerPerfect) return 'pass';
   return strategy === 'vote' ? 'vote' : null;
 }
@@ -78,6 +78,7 @@ function references(values: Values, scenario: Scenario): Scaling {
   const { name, formulaLabel, probability } = CURVES[curveId];
   const model = modelsOf(values)[values.model];
   const formula = { label: formulaLabel, at: (n: number) => 100 * probability(model, n) };
+  // Without correlation, the formula is already that for independent errors.
   if (model.correlation === 0) return { formulas: { success: formula } };
   const plateau = curveId === 'vote' ? () => findPlateau(model) : undefined;
   const independent = { ...model, correlation: 0 };

@@ -1,6 +1,6 @@
 /**
  * A plot of each model's success probability against task difficulty, with a dot for each of the latest
- * tasks.
+ * tasks. A task's `rank` is its place among all tasks, from 0 for the hardest to 1 for the easiest.
  */
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
@@ -43,6 +43,7 @@ function modelCurve(state: AttemptsState, values: Values, role: 'cheap' | 'stron
   const isCheap = role === 'cheap';
   const model = modelsOf(values)[role];
   const table = isCheap ? state.cheapTable : state.strongTable;
+  // A preset is a benchmark with recorded results of real models. One without a strong model uses its cheap one twice.
   const recorded = values.preset === 'custom' ? undefined : presets[values.preset];
   const title = (recorded?.[role] ?? recorded?.cheap)?.name ?? `The ${role} model`;
   const name = recorded?.strong ? `${title} (${role})` : title;

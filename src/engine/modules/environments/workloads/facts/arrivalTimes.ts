@@ -114,6 +114,7 @@ export function recordArrivals(
 /** Resets the arrival times when a new update becomes the newest. */
 export function resetArrivalTimes(state: ArrivalTimes): void {
   const { arrivals } = state;
+  // The log's `times` has one entry per agent, and so is reused for the table.
   if (isLog(arrivals))
     state.arrivals = { receivedAt: arrivals.times.fill(Infinity), receivedCount: readReceivedCount(state) };
   else arrivals.receivedAt.fill(Infinity);

@@ -172,6 +172,7 @@ export const records = defineEnvironment<typeof params, State>({
   },
 
   restart(state, _host, values, agent, wiped) {
+    // `wiped` means that the agent restarts with an empty disk.
     if (!wiped) return;
     state.registers.fill(0, agent * values.keys, (agent + 1) * values.keys);
     state.applied[agent] = 0;

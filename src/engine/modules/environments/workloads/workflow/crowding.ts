@@ -15,17 +15,19 @@ const SAMPLED_RUNS = 12;
  */
 function slowdownAt(plan: Plan, values: Values, width: number): number {
   const unlimited = { ...values, width, concurrency: 0, tokensPerMinute: 0, requestsPerMinute: 0 };
-  let [shared, alone] = [0, 0];
+  const seed = 1;
+  let [sharedSeconds, aloneSeconds] = [0, 0];
   for (let serial = 0; serial < SAMPLED_RUNS; serial++) {
-    const { spans, calls, visits } = simulateRun(plan, unlimited, 1, serial);
+    const { spans, calls, visits } = simulateRun(plan, unlimited, seed, serial);
     for (const { call, from, to, slowedBy } of spans) {
+      // Only an attempt on the shared server has `slowedBy`.
       if (slowedBy === undefined || plan.nodes[visits[calls[call].visit].node].written.copies !== 'width')
         continue;
-      shared += to - from;
-      alone += calls[call].seconds;
+      sharedSeconds += to - from;
+      aloneSeconds += calls[call].seconds;
     }
   }
-  return shared / alone;
+  return sharedSeconds / aloneSeconds;
 }
 
 /** The least width, up to `widest`, at which the copies take twice as long as each would alone. */
