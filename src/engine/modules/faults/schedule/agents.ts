@@ -87,6 +87,7 @@ export function defineAgentFault<P extends Params>({
       host.after(NO_AGENT, INJECT_TIMER, sampleFirstDelay(host, values, rateMultiplier(host, values))),
 
     wake(state, host, values, agent, timer) {
+      // `values` holds both the schedule's parameters and the fault's own.
       const faultValues = values as unknown as ValuesOf<P>;
       if (timer === RECOVER_TIMER) {
         recover(host, faultValues, agent);
@@ -127,6 +128,7 @@ function startFaults(
     if (!host.alive[target]) continue;
     state.affected.add(target);
     inject(target);
+    // Set after `inject`, because a crash cancels the agent's timers.
     if (seconds < Infinity) host.after(target, RECOVER_TIMER, seconds);
   }
 }

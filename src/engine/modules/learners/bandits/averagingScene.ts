@@ -63,6 +63,7 @@ const createObserver = (memory: ObservedAveraging, agent: number) => ({
     const after = before.map(
       (count, arm) => ownWeight * count + messageWeight * memory.receivedCount[row + arm],
     );
+    // A step with more messages than the inbox keeps is not shown, because its rows would not add up.
     const isComplete = received.length === memory.receivedMessages[agent];
     memory.averagings[agent] = isComplete ? { before, received, after, ownWeight, messageWeight } : undefined;
   },

@@ -42,6 +42,7 @@ export function observeLesson(
   const fromEarlierMessage = memory.lesson;
   return {
     taught(state, target, loss) {
+      // An earlier message's lesson is always replaced, however large its loss.
       const largestSoFar = memory.lesson === fromEarlierMessage ? null : memory.lesson;
       if (largestSoFar && !(loss > largestSoFar.loss)) return;
       const after = new Float64Array(memory.actions);

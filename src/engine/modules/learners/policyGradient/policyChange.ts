@@ -100,6 +100,7 @@ function episodeScene(play: Play, agent: number, update: EpisodeUpdate): MatrixS
     .map((totals, action) => ({ ...totals, name: names[action] }))
     .filter(({ times }) => times > 0 || byAction.length <= MAX_ACTIONS_SHOWN);
   const change = 100 * (after - before);
+  // With `count` decimals, a change of at least 10^(1 − count) has two significant figures.
   const digits =
     DECIMALS.find((count) => Math.abs(change) >= Number(`1e${1 - count}`)) ?? Math.max(...DECIMALS);
   const [from, to] = [before, after].map((probability) => formatValue(100 * probability, digits));

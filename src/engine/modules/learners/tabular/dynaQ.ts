@@ -34,6 +34,7 @@ const params = {
   shares: sharingParam('experience', 'episode'),
 };
 
+/** In `modelNext`, in place of a next state: the action has not been taken, or it ended the episode. */
 const UNTRIED = -2;
 const TERMINAL = -1;
 
@@ -187,7 +188,7 @@ function updateModel(
   return index;
 }
 
-/** One Q-learning update from a model entry. */
+/** One Q-learning update from a model entry. `bonus` is added to the reward, and is 0 for a real step. */
 function updateFromModel(
   memory: Memory,
   context: Context<QTableValues>,

@@ -112,9 +112,10 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   },
   beforeStep: qTableHooks.beforeStep,
   selectAction(memory, context, agent, state) {
+    // The last update had to choose this action for its target. It is -1 if none is pending.
     const nextAction = memory.nextAction[agent];
     memory.nextAction[agent] = -1;
-    // No pending action means that a new trajectory starts here.
+    // Without one, a new trajectory starts here.
     if (nextAction < 0) memory.buffered[agent] = 0;
     return nextAction >= 0 ? nextAction : selectOnPolicy(memory, context, agent, state);
   },

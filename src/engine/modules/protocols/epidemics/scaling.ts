@@ -123,6 +123,7 @@ export function reedFrostScaling({ chance }: { chance: number }, { topology }: S
     isExclusive: true,
     sizes: [4, 128],
     measures: [isComplete ? measure : { ...measure, against, axes: 'linear' }],
+    // R₀ = (n − 1) × chance, which is 1 at n = 1 + 1 / chance.
     thresholds: isComplete && chance > 0 ? { agents: { at: 1 + 1 / chance, label: 'R₀ = 1' } } : {},
   };
 }

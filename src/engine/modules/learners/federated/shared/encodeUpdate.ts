@@ -9,8 +9,8 @@ import { addGaussianNoise, clipNorm, type PrivacyValues } from './privacy.ts';
 type Values = CompressionValues & Partial<PrivacyValues> & { merging: string; attack: number };
 
 /**
- * Who adds privacy noise. The server can do so only for the mean, because no sensitivity bound is known for
- * the robust rules.
+ * Who adds privacy noise: 'none', 'agents' (local privacy) or 'server' (central privacy). The server can do so only for
+ * the mean, because no sensitivity bound is known for the robust rules.
  */
 export const noiseSource = ({
   privacy = 'none',

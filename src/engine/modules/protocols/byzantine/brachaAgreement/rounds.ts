@@ -1,5 +1,6 @@
 // The three steps of a round. In each, an agent broadcasts a vote and waits for n - t validated votes, where
-// t is the number of faults tolerated. RULES says what it then does, and calls that number f.
+// t is the number of faults tolerated. RULES says what it then does, and calls that number f. A vote is 0 or 1,
+// plus DECIDE_FLAG (2) if its sender is ready to decide it, and `counts` is indexed by vote.
 
 import { COIN_RULE, decide, flipCoin, recordRoundEnd } from '../shared/binaryAgreement.ts';
 import { broadcast, handleBroadcastMessage } from './broadcast.ts';
@@ -48,7 +49,8 @@ export function handleMessage(
   message: number,
 ): void {
   const value = handleBroadcastMessage(bracha, agent, from, kind, message);
-  if (value < 0) return;
+  const isDelivered = value >= 0;
+  if (!isDelivered) return;
   const { stepIndex, origin } = unpackMessage(bracha.n, message);
   getTally(bracha, agent, stepIndex).pending.push({ from: origin, value });
   validateFrom(bracha, agent, stepIndex);

@@ -111,6 +111,7 @@ export function createHotStuff(
 
     restart(state, host, values, agent, wiped) {
       if (wiped) state.replicas[agent] = createReplica(host.n);
+      // The crash has cancelled the agent's timers.
       state.replicas[agent].isTimerRunning = false;
       const hotstuff = context(state, host, values);
       startViewTimer(hotstuff, agent);

@@ -37,7 +37,10 @@ export function readBatchVotes(state: State, host: Host): BatchVotes {
   return { sequence, primary: primaryOfView(host.n, view), votes, executed };
 }
 
-/** The latest executed batch, or the next one if that has left the logs or no quorum is running. */
+/**
+ * The latest executed batch, whose sequence number is `history.length`. It is the next one if a checkpoint has removed
+ * that from a log, or if no quorum is running.
+ */
 function chooseSequence({ replicas, history }: State, host: Host): number {
   const isDiscarded = replicas.some(({ stableCheckpoint }) => stableCheckpoint.sequence >= history.length);
   const running = replicas.filter((_, agent) => host.alive[agent]).length;

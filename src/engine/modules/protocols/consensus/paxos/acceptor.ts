@@ -1,5 +1,6 @@
 // The acceptor, which answers Prepare (phase 1b) and Accept (phase 2b). A slot is a position in the
-// replicated log, and `slotOut` is the next one that the agent will execute.
+// replicated log, and `slotOut` is the next one that the agent will execute. `persist` starts a disk write and so
+// comes before the change that it saves; `sendAfterSync` holds a message until the write is done.
 
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
@@ -93,6 +94,7 @@ export function acceptValues(paxos: Paxos, agent: number, ballot: number, slots:
   persist(paxos, agent);
   for (const [slot, entry] of slots)
     if (slot >= server.slotOut) server.accepted.set(slot, Object.freeze({ ballot, entry }));
+  // A message to itself tells the agent when the values are on disk.
   sendAfterSync(paxos, agent, agent, ACCEPT_SYNCED, ballot, { slots });
 }
 

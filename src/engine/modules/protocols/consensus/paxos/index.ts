@@ -103,6 +103,7 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
         becomeLeader(paxos, agent);
         host.after(agent, HEARTBEAT_TIMER, values.heartbeatSeconds);
       } else resetElectionTimer(paxos, agent);
+      // Once, after all agents have started.
       if (agent === host.n - 1) recordTimeline(state, host);
     },
 
@@ -152,9 +153,11 @@ function receive(
   switch (kind) {
     case kinds.PREPARE:
       return handlePrepare(paxos, to, from, ballot, payload as kinds.FromSlot);
-    case kinds.PROMISE:
-      if (handlePromise(paxos, to, from, ballot, payload as kinds.PromiseReply)) resubmitPending(paxos, to);
+    case kinds.PROMISE: {
+      const hasBecomeLeader = handlePromise(paxos, to, from, ballot, payload as kinds.PromiseReply);
+      if (hasBecomeLeader) resubmitPending(paxos, to);
       return;
+    }
     case kinds.ACCEPT:
       return handleAccept(paxos, to, from, ballot, payload as kinds.SlotValues);
     case kinds.ACCEPTED:

@@ -84,7 +84,7 @@ export const metrics: HyParViewProtocol['metrics'] = [
 export const verdict: HyParViewProtocol['verdict'] = (state, host) => {
   if (state.joined.includes(0)) return null;
   const { largest, mutual } = measureOverlay(state, host);
-  // A lone agent has no links, and so none that is one-sided.
+  // A lone agent has no links, so `mutual` is NaN, which passes this test.
   if (largest !== 1 || mutual < 1) return null;
   return {
     state: 'converged',

@@ -1,4 +1,7 @@
-/** Operations on an agent's active and passive views, and the invariant that they keep. */
+/**
+ * Operations on an agent's active and passive views, and the invariant that they keep. `values.active` and
+ * `values.passive` are their capacities. `lastMessageAt[agent]` is parallel to the active view.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import { DISCONNECT, MESSAGE_BYTES } from './messages.ts';
 import type { Values } from './params.ts';
@@ -16,6 +19,7 @@ export function sampleMembers(host: Host, agent: number, list: readonly number[]
     : Array.from(host.chance.at(agent).sample(list.length, size), (index) => list[index]);
 }
 
+/** Returns the index that the member had, or -1. */
 function remove(list: number[], member: number): number {
   const index = list.indexOf(member);
   if (index >= 0) list.splice(index, 1);
