@@ -23,16 +23,21 @@ const MAX_CLINICIANS = 32;
 /** Well above the highest urgency, so that patients are small discs that stand in line. */
 const FULL_SIZE = 20;
 
-/** The two levels that the picture follows. */
-const EMERGENT: SceneStyle = { label: 'Emergent', colour: 'purple' };
-const LESS_URGENT: SceneStyle = { label: 'Less urgent', colour: 'ochre' };
-const OTHER: SceneStyle = { label: 'Other levels', colour: 'grey', pale: true };
-const LEVEL_STYLES: readonly SceneStyle[] = [OTHER, EMERGENT, OTHER, LESS_URGENT, OTHER];
+/** The colour fades from purple to grey as urgency falls. */
+const HIGH: SceneStyle = { label: '1–2 Emergent or above', colour: 'purple' };
+const MIDDLE: SceneStyle = { label: '3 Urgent', colour: 'purple', pale: true };
+const LOW: SceneStyle = { label: '4–5 Less urgent or below', colour: 'grey' };
+const LEVEL_STYLES: readonly SceneStyle[] = [HIGH, HIGH, MIDDLE, LOW, LOW];
+/** An index into `ACUITY_NAMES`. */
+const EMERGENT = 1;
 
 const MEAN_WAITS: SceneTotals = {
   label: 'Mean wait of those seen',
   minScale: 30,
-  bars: [[{ ...EMERGENT, metric: 'environment.wait-2' }], [{ ...LESS_URGENT, metric: 'environment.wait-4' }]],
+  bars: [
+    [{ label: 'Emergent', colour: HIGH.colour, metric: 'environment.wait-2' }],
+    [{ label: 'Less urgent', colour: LOW.colour, metric: 'environment.wait-4' }],
+  ],
 };
 
 const CAPTIONS: Record<Values['order'], string> = {
@@ -66,7 +71,7 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
     at,
     size: ACUITY_NAMES.length - 1 - patient.level,
     style: LEVEL_STYLES[patient.level],
-    text: LEVEL_STYLES[patient.level] === EMERGENT ? 'An emergent case waits' : undefined,
+    text: patient.level === EMERGENT ? 'An emergent case waits' : undefined,
   });
   const inOrder = waiting.toSorted((a, b) => a.rank - b.rank || a.id - b.id);
   const serving = Array.from(state.currentPatient.subarray(0, MAX_SERVERS), (id) => state.patients.get(id));
