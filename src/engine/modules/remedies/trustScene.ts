@@ -1,5 +1,5 @@
 /**
- * The quarantine mitigation's picture. Each agent has a column, with its share of wrong results above its trust score.
+ * The quarantine mitigation's picture. Each agent has a column, with its trust score above its share of wrong results.
  * The honest agents stand on the left. Heights are in units of the score, and the columns span a width of 1.
  */
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../contract/scene.ts';
@@ -8,15 +8,15 @@ const MAX_AGENTS_SHOWN = 100;
 /** A narrower column has no room for its percentage. */
 const MIN_LABELLED_WIDTH = 0.075;
 /** The width of the rows' names, of the gap between the groups, and the least width of a group. */
-const [NAMES_WIDTH, GROUP_GAP, MIN_GROUP_WIDTH] = [0.28, 0.04, 0.28];
-const [ERRORS_Y, ERRORS_HEIGHT, HEADER_Y, HEADER_HEIGHT] = [1.02, 0.36, 1.62, 0.22];
+const [NAMES_WIDTH, GROUP_GAP, MIN_GROUP_WIDTH] = [0.34, 0.04, 0.28];
+/** The bars of errors hang from `ERRORS_Y`. */
+const [ERRORS_Y, ERRORS_HEIGHT, HEADER_Y, HEADER_HEIGHT] = [-0.04, 0.28, 1.17, 0.18];
+const SCORE_TICKS = [0, 0.5, 1];
 /** From a text's middle to the mark that it belongs to. */
-const TEXT_OFFSET = 0.05;
+const TEXT_OFFSET = 0.055;
 /** The width of a bar or a disc, as a share of its column. */
 const MARK_SHARE = 0.68;
-const DISC_HEIGHT = 0.15;
-/** Under a lower threshold, the quarantine zone has no room for its name. */
-const MIN_LABELLED_THRESHOLD = 0.14;
+const DISC_HEIGHT = 0.13;
 
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
 const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong', glyph: '×' };
@@ -89,7 +89,7 @@ function drawErrorBar({ agent, errorRate, x, width }: Column): PlotPoint {
   const height = ERRORS_HEIGHT * errorRate;
   return {
     name: `Agent ${agent}: ${formatShare(errorRate)} of recent results wrong`,
-    at: [x, ERRORS_Y + height / 2],
+    at: [x, ERRORS_Y - height / 2],
     size: 'tile',
     room: [MARK_SHARE * width, height],
     style: { label: '', colour: 'wrong' },
@@ -97,18 +97,17 @@ function drawErrorBar({ agent, errorRate, x, width }: Column): PlotPoint {
 }
 
 const labelErrorBar = ({ errorRate, x }: Column): Landmark => ({
-  at: [x, ERRORS_Y + ERRORS_HEIGHT * errorRate + TEXT_OFFSET],
+  at: [x, ERRORS_Y - ERRORS_HEIGHT * errorRate - TEXT_OFFSET],
   text: String(Math.round(100 * errorRate)),
 });
 
-/** Joins an agent's errors to its score. */
-const drawStem = ({ score, x }: Column): PlotLine => ({
+const drawStem = ({ score, isHonest, x }: Column): PlotLine => ({
   positions: [
-    [x, ERRORS_Y],
+    [x, 0],
     [x, score],
   ],
-  style: { label: '', colour: 'grey' },
-  look: 'thin',
+  style: { label: '', colour: isHonest ? 'paleBlue' : 'paleWrong' },
+  look: 'thick',
 });
 
 function drawDisc(column: Column): PlotPoint {
@@ -126,26 +125,34 @@ function drawDisc(column: Column): PlotPoint {
   };
 }
 
+/** The names on the left. That of the threshold stands at the end of its line. */
 function nameRows(threshold: number): Landmark[] {
-  const x = -NAMES_WIDTH / 2;
-  const name = (y: number, text: string, note: string): Landmark => ({
-    at: [x, y + TEXT_OFFSET / 2],
-    text,
-    note,
-    colour: 'ink',
-  });
-  const names = [
-    name(ERRORS_Y + ERRORS_HEIGHT / 2, 'Errors', 'recent, in %'),
-    name((1 + threshold) / 2, 'Trust', 'score'),
+  const x = -(NAMES_WIDTH + TEXT_OFFSET) / 2;
+  return [
+    { at: [x, HEADER_Y], text: 'Trust score', colour: 'ink', isLarge: true },
+    { at: [x, threshold], text: 'Threshold', note: 'for quarantine', colour: 'ink' },
+    { at: [x, ERRORS_Y - ERRORS_HEIGHT / 2], text: 'Errors', note: 'recent, in %', colour: 'ink' },
   ];
-  if (threshold >= MIN_LABELLED_THRESHOLD) names.push(name(threshold / 2, 'Quarantine', 'no work'));
-  return names;
 }
 
+const labelTick = (score: number): Landmark => ({ at: [-TEXT_OFFSET / 2, score], text: String(score) });
+
 const spanWidth = (y: number): PlotPosition[] => [
-  [-NAMES_WIDTH, y],
+  [0, y],
   [1, y],
 ];
+
+const drawGridLine = (score: number): PlotLine => ({
+  positions: spanWidth(score),
+  style: { label: '', colour: 'grey', pale: true },
+  look: 'thin',
+});
+
+const drawQuarantineZone = (threshold: number): PlotLine => ({
+  positions: [...spanWidth(threshold), ...spanWidth(0).toReversed()],
+  style: { label: '', colour: 'grey' },
+  look: 'area',
+});
 
 /** `below` is the threshold as a share of the mean score outside quarantine. */
 export function trustScene(standings: readonly Standing[], below: number): PlotScene {
@@ -158,19 +165,20 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
   return {
     kind: 'plot',
     label: 'Trust',
-    caption: `the dashed line is at ${formatShare(below)} of the active agents’ mean score`,
+    caption: `the threshold is ${formatShare(below)} of the active agents’ mean score`,
     showsFigure: true,
     x: { range: [-NAMES_WIDTH, 1] },
-    y: { range: [0, HEADER_Y + HEADER_HEIGHT / 2] },
+    y: { range: [ERRORS_Y - ERRORS_HEIGHT - TEXT_OFFSET, HEADER_Y + HEADER_HEIGHT / 2] },
     lines: [
-      { positions: spanWidth(threshold), style: { label: '', colour: 'paleGrey' }, look: 'ground' },
-      { positions: spanWidth(ERRORS_Y), style: { label: '', colour: 'grey' }, look: 'thin' },
+      drawQuarantineZone(threshold),
+      ...SCORE_TICKS.map(drawGridLine),
       ...columns.map(drawStem),
       { positions: spanWidth(threshold), style: { label: '', colour: 'ink' }, look: 'dashed' },
     ],
     points: [...groups.map(drawHeader), ...judged.map(drawErrorBar), ...columns.map(drawDisc)],
     landmarks: [
       ...nameRows(threshold),
+      ...SCORE_TICKS.map(labelTick),
       ...(columnWidth >= MIN_LABELLED_WIDTH ? judged.map(labelErrorBar) : []),
     ],
   };
