@@ -1,7 +1,7 @@
 /** The parts of a grid scene that tell where agents have gone. */
 import type { Hue } from './frame.ts';
 
-/** The steps of an episode, drawn beside the grid as a tile each. Compared runs share the size of a tile. */
+/** The steps of an episode, drawn beside the grid as a bar with a slice for each. Compared runs share its scale. */
 export interface GridSteps {
   title: string;
   /** A label is a legend entry. */

@@ -1,5 +1,5 @@
 /**
- * Extras of a grid scene: titles above it, an agent's trail on it, beside it a tile for each step of an episode,
+ * Extras of a grid scene: titles above it, an agent's trail on it, beside it a bar of an episode's steps,
  * and under it a disc for each fall off a cliff. A trail is the list of cells that the agent visited. `grid` is the
  * rectangle of all cells, and `boxes` holds that of each cell.
  */
@@ -29,10 +29,13 @@ const SCATTER = 0.3;
 const TRAIL_OPACITY = 0.3;
 /** A longer trail has a thinner line. */
 const MAX_BOLD_STEPS = 100;
-/** The widths of the tiles of steps and of the gap before them, as shares of the grid's. */
-const [TILES_SHARE, TILES_GAP_SHARE] = [0.56, 0.06];
-export const STEPS_SHARE = TILES_SHARE + TILES_GAP_SHARE;
-const MIN_TILES_PER_ROW = 5;
+/** The widths of the column for the steps and of the bar in it, as shares of the grid's. */
+export const STEPS_SHARE = 0.56;
+const BAR_SHARE = 0.24;
+/** The bar is as high as the grid with this many steps, or with those of the longest compared episode. */
+const MIN_FULL_STEPS = 12;
+/** Lower steps have no gap between them. */
+const MIN_GAPPED_PITCH = 4;
 
 export const fitTitles = ({ width }: Size): Font => ({ size: width < 400 ? 14 : 17, bold: true });
 
@@ -101,14 +104,7 @@ export function drawTrail(
   });
 }
 
-/** The fewest square tiles per row at which all of them fit. */
-function countTilesPerRow(tiles: number, { width, height }: Size): number {
-  let perRow = MIN_TILES_PER_ROW;
-  while (perRow < tiles && (Math.ceil(tiles / perRow) * width) / perRow > height) perRow += 1;
-  return perRow;
-}
-
-/** A tile for each step of an episode, to the right of the grid. Compared runs have tiles of one size. */
+/** A bar to the right of the grid, with an episode's steps from the bottom up. Compared runs share its scale. */
 export function drawSteps(
   surface: Surface,
   context: PanelContext,
@@ -118,19 +114,27 @@ export function drawSteps(
 ): LegendItem[] {
   if (!scene.steps) return [];
   const { title, styles } = scene.steps;
-  const area = { ...grid, x: grid.x + (1 + TILES_GAP_SHARE) * grid.width, width: TILES_SHARE * grid.width };
   const longest = max(counterparts(context, scene), ({ steps }) => steps?.styles.length) ?? 0;
-  const perRow = countTilesPerRow(longest, area);
-  const pitch = area.width / perRow;
+  const pitch = grid.height / Math.max(MIN_FULL_STEPS, longest);
+  const height = pitch < MIN_GAPPED_PITCH ? pitch : pitch - 1;
+  const width = BAR_SHARE * grid.width;
+  const centre = grid.x + (1 + STEPS_SHARE / 2) * grid.width;
+  const topAfter = (count: number): number => grid.y + grid.height - count * pitch;
   const painter = new ScenePainter(surface, context.palette);
-  for (const [step, style] of styles.entries()) {
-    const [x, y] = [area.x + (step % perRow) * pitch, area.y + Math.floor(step / perRow) * pitch];
-    painter.drawTile({ x, y, width: 0.88 * pitch, height: 0.88 * pitch }, style);
-  }
-  writeWithin(surface, area.width, title, area.x, area.y - TITLES_HEIGHT / 2, {
-    ...font,
-    fill: context.palette.ink,
-  });
+  for (const [step, style] of styles.entries())
+    painter.drawTile({ x: centre - width / 2, y: topAfter(step + 1), width, height }, style);
+  writeWithin(
+    surface,
+    STEPS_SHARE * grid.width - TITLE_GAP / 2,
+    title,
+    centre,
+    topAfter(styles.length) - TITLES_HEIGHT / 2,
+    {
+      ...font,
+      fill: context.palette.ink,
+      anchor: 'middle',
+    },
+  );
   return painter.legend;
 }
 
