@@ -113,17 +113,12 @@ it('shows the mean of the updates moving to the poison, and their median staying
       landmarks = [],
     } = findPlot(watch('model-poisoning', run)(12), 'Pull of the poison');
     const listPlaces = (colour: string): number[] =>
-      points.filter(({ style }) => style.colour === colour && !style.pale).map(({ at }) => at[0]);
+      points.filter(({ style }) => style.colour === colour).map(({ at }) => at[0]);
     const [honest, poisoned, course] = ['blue', 'wrong', 'ink'].map(listPlaces);
     expect([honest.length, poisoned.length]).toEqual([9, 3]);
-    expect(landmarks.map(({ text }) => text.split(',')[0])).toEqual([
-      'Model',
-      'Mean weight',
-      '3 poisoned',
-      '9 honest',
-      ...(run === 1 ? ['They started at 0.0', '0', '2', '4', '6'] : ['2', '4', '6', '8', '10']),
-    ]);
-    expect(points.filter(({ style }) => style.pale)).toHaveLength(run === 1 ? 9 : 0);
+    expect(landmarks.map(({ text }) => text)).toEqual(['Model', '3 poisoned', '9 honest', 'Healthy start']);
+    const healthy = lines.find(({ look }) => look === 'dashed');
+    expect(healthy?.positions[0][0]).toBeCloseTo(0, 1);
     expect(lines.some(({ look }) => look === 'thick')).toBe(run === 1);
     return { centre: total([...honest, ...poisoned]) / 12, course, weight: Number(points.at(-1)?.text) };
   });

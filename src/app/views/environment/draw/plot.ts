@@ -166,7 +166,7 @@ function describePoint(
   { name, note, at, interval }: PlotPoint,
 ): string[] {
   const place = [x, y].flatMap(({ label, unit, categories }, axis) =>
-    label && !categories ? `${label}: ${formatQuantity(at[axis], unit)}` : [],
+    label && !categories && !note ? `${label}: ${formatQuantity(at[axis], unit)}` : [],
   );
   const ends = interval?.map((end) => formatQuantity(end, y.unit)).join(' to ');
   return [note ? `${name}, ${note}` : name, ...place, ...(ends ? [`${intervalLabel}: ${ends}`] : [])];
