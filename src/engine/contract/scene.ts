@@ -321,7 +321,7 @@ export interface PlotPoint {
   style: SceneStyle;
   /** Written in the point if it fits, in place of the style's glyph. */
   text?: string;
-  /** A second line in a tile, under its text, if the tile is high enough. */
+  /** A second line in a tile, under its text, if the tile is high enough. In a tooltip, it replaces the position. */
   note?: string;
   /** A `node` of a diagram is large enough for a number. A `tile` is a rectangle that fills its `room`. */
   size?: 'small' | 'large' | 'node' | 'tile';
@@ -379,6 +379,8 @@ export interface PlotScene extends SceneHeading {
   bracket?: { from: number; to: number; text: string };
   /** A row of discs, which takes the place of axes, lines and points. */
   discs?: readonly PlotDisc[];
+  /** A bar above the discs, cut into equal parts. Each flows to one disc, from the first. */
+  split?: { title: string; parts: number };
 }
 
 /** What one replica of a service holds now. */

@@ -1,15 +1,18 @@
-/** A row of discs that fill from the centre. Compared runs share the scale of their areas. */
-import { max } from 'd3';
+/**
+ * A row of discs that fill from the centre, optionally under a bar that is split among them. Compared runs share the
+ * scale of their areas.
+ */
+import { max, range } from 'd3';
 import type { PlotDisc, PlotScene } from '../../../../engine/contract/scene.ts';
 import { formatQuantity, formatReading } from '../../../common/format.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE, mix, type Palette } from '../../drawing/draw/palette.ts';
-import { circle } from '../../drawing/draw/shapes.ts';
+import { BLUE, GREEN, mix, type Palette } from '../../drawing/draw/palette.ts';
+import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
 import type { Point, Rect, Surface } from '../../drawing/draw/surface.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
-import { counterparts } from './scenePainter.ts';
+import { counterparts, drawFittedText } from './scenePainter.ts';
 
 const LABEL_HEIGHT = 22;
 const GAP = 3;
@@ -18,6 +21,21 @@ const RING_FONT = { size: 12, bold: true };
 const TINT = 0.78;
 /** The room for the figure after a bar of time. */
 const TIME_WIDTH = 44;
+/** The share of the height that a split takes, with its title and its ribbons. */
+const SPLIT_SHARE = 0.56;
+const SPLIT_FONT = { size: 16, bold: true };
+const RIBBON_OPACITY = 0.22;
+/** The width of a ribbon's lower end if it carries the whole bar, as a share of a column. */
+const RIBBON_END_SHARE = 0.7;
+
+type Split = NonNullable<PlotScene['split']>;
+
+/** A disc's column, or the one after the last disc for the parts of a split that have none. */
+interface Columns {
+  discCount: number;
+  width: number;
+  centreOf: (column: number) => number;
+}
 
 const colourRing = ({ paper, series }: Palette, index: number): string =>
   index % 2 === 0 ? series[BLUE] : mix(paper, series[BLUE], TINT);
@@ -68,6 +86,48 @@ function drawTime(
   );
 }
 
+/** A band from the lower edge of `part` that narrows to `endWidth` at `end`. */
+function drawRibbon(surface: Surface, fill: string, part: Rect, end: Point, endWidth: number): void {
+  const top = part.y + part.height;
+  surface.path({ fill, opacity: RIBBON_OPACITY }, (path) => {
+    path.moveTo(part.x, top);
+    path.lineTo(part.x + part.width, top);
+    path.lineTo(end.x + endWidth / 2, end.y);
+    path.lineTo(end.x - endWidth / 2, end.y);
+  });
+}
+
+/** The title, the bar and a ribbon from each part to its column. The part of the first disc has the full colour. */
+function drawSplit(
+  surface: Surface,
+  palette: Palette,
+  { title, parts }: Split,
+  area: Rect,
+  columns: Columns,
+): void {
+  const green = palette.series[GREEN];
+  const pitch = area.width / parts;
+  const height = 0.4 * (area.height - LABEL_HEIGHT);
+  const endWidth = (RIBBON_END_SHARE * columns.width) / parts;
+  const titleStyle = { ...SPLIT_FONT, fill: green };
+  writeWithin(surface, area.width, title, area.x, area.y + LABEL_HEIGHT / 2 - 1, titleStyle);
+  for (const index of range(parts)) {
+    const width = Math.max(pitch - GAP, pitch / 2);
+    const part = { x: area.x + index * pitch, y: area.y + LABEL_HEIGHT, width, height };
+    const end = { x: columns.centreOf(Math.min(index, columns.discCount)), y: area.y + area.height };
+    const fill = index === 0 ? green : mix(palette.paper, green, 0.4);
+    drawRibbon(surface, green, part, end, endWidth);
+    surface.path({ fill }, (path) => roundedRect(path, part, Math.min(GAP, width / 2)));
+    if (parts > 1) drawFittedText(surface, `1/${parts}`, part, textColourOn(fill, palette));
+  }
+}
+
+const countPartsWithoutDisc = ({ discs = [], split }: PlotScene): number =>
+  Math.max(0, (split?.parts ?? 0) - discs.length);
+
+const countColumns = (scene: PlotScene): number =>
+  (scene.discs?.length ?? 0) + Math.min(1, countPartsWithoutDisc(scene));
+
 function explainRings(palette: Palette, discs: readonly PlotDisc[]): LegendItem[] {
   const step = discs.at(0)?.time?.step;
   if (step === undefined) return [];
@@ -87,20 +147,34 @@ function drawDiscs(
   discs: readonly PlotDisc[],
 ): DrawnPanel {
   const { palette } = context;
-  const rows = counterparts(context, scene).map((one) => one.discs ?? []);
+  const scenes = counterparts(context, scene);
+  const rows = scenes.map((one) => one.discs ?? []);
   const largest = max(rows.flat(), ({ area }) => area) ?? 1;
   const longest = max(rows.flat(), ({ time }) => time?.seconds) || 1;
-  const width = rect.width / (max(rows, ({ length }) => length) || 1);
-  const fullRadius = Math.max(1, Math.min(width, rect.height - LABEL_HEIGHT) / 2 - GAP);
+  const mostColumns = max(scenes, countColumns) || 1;
+  const width = rect.width / mostColumns;
+  // Under a split, the discs of all compared runs start at the bar's left end.
+  const columnCount = scene.split ? mostColumns : discs.length;
+  const centreOf = (column: number): number =>
+    rect.x + rect.width / 2 + (column - (columnCount - 1) / 2) * width;
+  const splitHeight = scene.split ? SPLIT_SHARE * rect.height : 0;
+  const rowHeight = rect.height - splitHeight - LABEL_HEIGHT;
+  const fullRadius = Math.max(1, Math.min(width, rowHeight) / 2 - GAP);
   const radiusOf = (area: number): number => fullRadius * Math.sqrt(area / largest);
-  const y = rect.y + (rect.height - LABEL_HEIGHT) / 2;
+  const y = rect.y + splitHeight + rowHeight / 2;
+  const style = { size: 13, fill: palette.ink, anchor: 'middle' } as const;
+  if (scene.split) {
+    const area = { ...rect, height: y - fullRadius - GAP - rect.y };
+    drawSplit(surface, palette, scene.split, area, { discCount: discs.length, width, centreOf });
+    const others = countPartsWithoutDisc(scene);
+    if (others > 0) writeWithin(surface, width, `+${others} more`, centreOf(discs.length), y, style);
+  }
   const areas = discs.map((disc, index): HitArea => {
-    const x = rect.x + rect.width / 2 + (index - (discs.length - 1) / 2) * width;
+    const x = centreOf(index);
     const radius = radiusOf(disc.area);
     const stroke = disc.agent !== undefined && disc.agent === context.agent ? palette.ink : palette.muted;
     surface.path({ fill: palette.grid, stroke }, (path) => circle(path, x, y, radius));
     drawRings(surface, palette, disc, { x, y }, radiusOf);
-    const style = { size: 13, fill: palette.ink, anchor: 'middle' } as const;
     const bar = { x: x - width / 2, y: y + fullRadius + 2 * GAP, width, height: LABEL_HEIGHT - GAP };
     if (disc.time) drawTime(surface, palette, disc.time, bar, longest);
     else writeWithin(surface, width - GAP, disc.label, x, y + radius + GAP + LABEL_HEIGHT / 2, style);
@@ -110,17 +184,17 @@ function drawDiscs(
       describe: () => describeDisc(disc),
     };
   });
-  return {
-    areas,
-    legend: explainRings(palette, discs),
-    description: discs.map((disc) => `${describeDisc(disc).join(', ')}.`).join(' '),
-  };
+  const description = discs.map((disc) => `${describeDisc(disc).join(', ')}.`).join(' ');
+  if (!scene.split) return { areas, legend: explainRings(palette, discs), description };
+  // The split's title stands where the heading would, so the legend says what the discs show.
+  const legend: LegendItem[] = [{ label: scene.label, mark: 'symbol', colour: colourRing(palette, 0) }];
+  return { areas, legend, description: `${scene.split.title}. ${description}` };
 }
 
 export const discsPanel = (context: PanelContext, scene: PlotScene, discs: readonly PlotDisc[]): Panel => ({
   title: scene.label,
-  minHeight: 3 * LABEL_HEIGHT,
-  maxHeight: LABEL_HEIGHT + 640 / Math.max(1, discs.length),
+  minHeight: (scene.split ? 6 : 3) * LABEL_HEIGHT,
+  maxHeight: (scene.split ? 8 : 1) * LABEL_HEIGHT + 640 / Math.max(1, discs.length),
   draw: (surface, rect) => drawDiscs(surface, rect, context, scene, discs),
   table: () => ({
     headers: ['Disc', 'Ring', 'Filled', 'Total'],

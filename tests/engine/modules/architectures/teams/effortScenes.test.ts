@@ -17,3 +17,16 @@ it('the workers’ discs agree with the Effort metric, and hard work pays only w
   });
   expect(pays).toEqual([false, true]);
 });
+
+it('splits a shared reward among all seven agents, and leaves an own reward whole', () => {
+  const { document } = examples.find(({ id }) => id === 'incentives') ?? expect.unreachable();
+  const splits = [document, ...document.pinned].flatMap(({ scenario }) => {
+    const { data, seek } = drive(scenario, []);
+    seek(10);
+    return data.scenesAt(10).flatMap((scene) => (scene.kind === 'plot' && scene.split) || []);
+  });
+  expect(splits).toEqual([
+    { title: 'Worker 1’s gain is split 7 ways', parts: 7 },
+    { title: 'Worker 1 keeps its whole gain', parts: 1 },
+  ]);
+});

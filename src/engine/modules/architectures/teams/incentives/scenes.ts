@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
-import type { Scene } from '../../../../contract/scene.ts';
+import type { PlotScene, Scene } from '../../../../contract/scene.ts';
 import { type EffortLearner, hasLearned, weighFullEffort } from './effort.ts';
+import type { Incentive } from './params.ts';
 
 const MAX_DISCS = 6;
 
@@ -9,10 +10,20 @@ function describeBalance(gain: number, cost: number): string {
   return gain > cost ? 'pays off' : 'does not pay off';
 }
 
-/** Each worker's recent effort, above what hard work pays and costs. Empty if nobody is selfish. */
+/** Where the gain from one worker's effort goes under a reward scheme. */
+function describeSplit(incentive: Incentive, worker: string, teamSize: number): PlotScene['split'] {
+  if (incentive === 'wage') return { title: `${worker} is paid per step, whatever the gain`, parts: 0 };
+  if (incentive === 'shapley') return { title: `${worker} is paid its Shapley value`, parts: 1 };
+  if (incentive === 'difference' || teamSize === 1)
+    return { title: `${worker} keeps its whole gain`, parts: 1 };
+  return { title: `${worker}’s gain is split ${teamSize} ways`, parts: teamSize };
+}
+
+/** Who gets a worker's gain and each one's recent effort, above what hard work pays and costs. Empty if nobody is selfish. */
 export function effortScenes(
   effort: EffortLearner,
   { n, traits: { selfishness } }: Host,
+  incentive: Incentive,
   firstWorker: number,
   nameAgent: (agent: number) => string,
 ): Scene[] {
@@ -30,10 +41,12 @@ export function effortScenes(
       label: 'Each worker’s effort',
       caption: workers.length > MAX_DISCS ? `the first ${MAX_DISCS} of ${workers.length}` : undefined,
       main: true,
+      isLabelled: true,
       x: { range: [0, 1] },
       y: { range: [0, 1] },
       lines: [],
       points: [],
+      split: describeSplit(incentive, nameAgent(firstWorker), n),
       discs: workers.slice(0, MAX_DISCS).map((agent) => ({
         agent,
         label: nameAgent(agent),
@@ -47,6 +60,7 @@ export function effortScenes(
       caption:
         estimates.length > 0 ? `${describeBalance(gain, cost)} for a selfish worker` : 'has yet to be tried',
       main: true,
+      isFooter: true,
       bars: [
         { label: 'Pays', value: gain, unit: 'points', colour: 'green' },
         { label: 'Costs', value: cost, unit: 'points', colour: 'grey' },

@@ -31,7 +31,11 @@ export const teamViewHooks = <V extends TeamValues>(design: Design<V>) => ({
     const nameAgent = (agent: number): string => roleName(design, host, agent) ?? `Agent ${agent}`;
     // In a tree, agent 0 only orchestrates.
     const firstWorker = design.structure?.(values).links === 'tree' && host.n > 1 ? 1 : 0;
-    return [...teamScenes(history, host, nameAgent), ...effortScenes(effort, host, firstWorker, nameAgent)];
+    const { incentive = 'wage' } = values;
+    return [
+      ...teamScenes(history, host, nameAgent),
+      ...effortScenes(effort, host, incentive, firstWorker, nameAgent),
+    ];
   },
   paceSeconds: (values: V) => values.turnSeconds * 2,
 });
