@@ -18,6 +18,7 @@ export function parseNumber(cell: string, mark: DecimalMark = '.'): number {
   if (mark !== ',' && PLAIN.test(cell)) return Number(cell);
   const text = cell.replace('−', '-');
   if (AMBIGUOUS.test(text)) {
+    // Without a known mark, "1.234" is a decimal and "1,234" is NaN.
     if (mark === 'unknown') return Number(text);
     return Number(text.replace(/[.,]/, (found) => (found === mark ? '.' : '')));
   }

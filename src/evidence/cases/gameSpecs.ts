@@ -28,6 +28,7 @@ export function parseGame(scenario: Json): Game | null {
   if (isMatrix(scenario.payoff)) return customGame(scenario.payoff, 'common');
   const text = textOf(scenario.game).toLowerCase();
   if (/prisoner|^pd\b/.test(text)) {
+    // The payoffs are written as in "T=5,R=3,P=1,S=0". The first action is to cooperate.
     const temptation = numberInOr(text, '\\bt', 5);
     const reward = numberInOr(text, '\\br', 3);
     const punishment = numberInOr(text, '\\bp', 1);

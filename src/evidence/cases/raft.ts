@@ -77,6 +77,7 @@ function findCrashTolerance(n: number): Outcome {
       do: 'crash',
       agent,
     }));
+    // A survivor submits a command, long enough after the crashes for a new leader to be elected.
     if (crashes < n) commands.push({ time: 3, do: 'inject', agent: n - 1 });
     const world = openWorld(scenario, commands);
     world.advance(10);

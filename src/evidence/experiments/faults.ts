@@ -9,7 +9,10 @@ const LOSS_IN_BURST = 0.5;
 const MEAN_GAP_SECONDS = 10;
 const MEAN_BURST_SECONDS = 5;
 const BURST_PROBABILITY = MEAN_BURST_SECONDS / (MEAN_GAP_SECONDS + MEAN_BURST_SECONDS);
-/** The probability of a burst one second after a moment within a burst. */
+/**
+ * The probability of a burst one second after a moment within a burst. A chain of two states approaches its stationary
+ * probability exponentially, at the sum of its two transition rates.
+ */
 const BURST_PERSISTENCE =
   BURST_PROBABILITY + (1 - BURST_PROBABILITY) * exp(-(1 / MEAN_GAP_SECONDS + 1 / MEAN_BURST_SECONDS));
 const CHANNEL_SECONDS = 40_000;
@@ -184,7 +187,7 @@ function measurePercolation(firstSeed: number): Outcome {
 
 /**
  * Site percolation on a random d-regular graph. If a fraction q survives, the giant component is q(1 − u^d)
- * of all nodes, where u = 1 − q + q·u^(d − 1).
+ * of all nodes, where u = 1 − q + q·u^(d − 1) is the probability that an edge does not lead into that component.
  */
 function giantComponentFraction(q: number, d: number): number {
   let u = 0;

@@ -113,6 +113,7 @@ const OBSERVED_TASKS = 20;
 function noviceReputation(seed: number): number {
   const world = runToEnd(juryScenario(OBSERVED_TASKS, 'record'), seed);
   const { reputation } = layerState<TeamState>(world, 'architecture');
+  // An accuracy of 0.7 lies between the novices' and the experts'.
   const novice = world.traits.skill.findIndex((skill) => skill < skillForAccuracy(0.7));
   return expectedAccuracy(reputation, 0, novice);
 }

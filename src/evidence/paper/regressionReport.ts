@@ -65,7 +65,7 @@ export function createRegressionReport(rates: Rates, published: PublishedChanges
   const changes = listChanges(rates, cells, model, published);
   return {
     model,
-    // One intercept per benchmark, the slope in skill, and the penalty for isolation.
+    // One intercept (`yields`) per benchmark, the slope in skill, and the penalty for isolation.
     parameters: Object.keys(model.yields).length + 2,
     fit: rSquared(cells, (cell) => predict(model, cell)),
     leftOut: crossValidate(cells),
@@ -106,6 +106,7 @@ function listChanges(
 }
 
 function compareSigns(changes: readonly Change[]): Report['signs'] {
+  // An unpublished change is NaN, and so is left out too.
   const compared = changes.filter(({ published }) => Math.abs(published) > NEGLIGIBLE_POINTS);
   const agreeing = compared.filter(
     ({ published, calibrated }) => Math.sign(published) === Math.sign(calibrated),

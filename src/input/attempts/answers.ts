@@ -84,6 +84,7 @@ export const isCutOff = (reply: string): boolean =>
 export function canCompare(answers: readonly string[], keys: readonly string[]): boolean {
   const statesAnswers = answers.filter(findStatedAnswer).length >= MIN_STATED_SHARE * answers.length;
   const pairs = answers.flatMap((answer, row) => {
+    // A reply that was cut off before its answer is simply wrong, and is no sign that the others are prose.
     if (statesAnswers && isCutOff(answer)) return [];
     return { answer: normalizeAnswer(answer), key: normalizeAnswer(keys[row]) };
   });

@@ -32,19 +32,20 @@ export function dropReruns(
   { task, group, repeat }: Design,
   report: ImportReport,
 ): TextRow[] {
-  const numbers = repeat.filter((column) =>
+  const numberColumns = repeat.filter((column) =>
     rows.some(({ cells }) => cells[column] !== rows[0].cells[column]),
   );
-  if (numbers.length === 0) return rows;
-  const columns = [...task, ...group, ...numbers];
+  if (numberColumns.length === 0) return rows;
+  const columns = [...task, ...group, ...numberColumns];
   const latest = new Map(rows.map((row) => [keyOf(row, columns), row]));
   if (latest.size === rows.length) return rows;
   const kept = new Set(latest.values());
   const replaced = rows.filter((row) => !kept.has(row));
-  const name = numbers.map((column) => quote(names[column])).join(' and ');
+  const name = numberColumns.map((column) => quote(names[column])).join(' and ');
   // If most numbers occur again, they start afresh in each of several runs.
   if (2 * new Set(replaced.map((row) => keyOf(row, columns))).size > latest.size) {
-    if (numbers.some((column) => names[column] !== ADDED.file))
+    // Several rows for a task within one file are normal, so the file's name alone is no reason to warn.
+    if (numberColumns.some((column) => names[column] !== ADDED.file))
       report.warnings.push(
         `Most tasks have several rows with the same ${name}. They were read as further attempts.`,
       );

@@ -9,9 +9,13 @@ import { GraphBuilder } from './builder.ts';
 import { readTabularGraph } from './edgeList.ts';
 import { detectGraphFormat } from './formats.ts';
 
-/** Only pairs of numbers, and comments that do not have the shape of an edge. */
+/** A line that is not one or two whole numbers, a comment or blank. */
+const IRREGULAR_LINE = /^(?!\d+(?:[ \t,]\d+)?$|#|$)/m;
+/** A comment such as "#3 4", which may be an edge. */
+const COMMENT_LIKE_EDGE = /^#[^\s#,]+[ \t,]\S+$/m;
+
 const isPlainEdgeList = (text: string): boolean =>
-  !/^(?!\d+(?:[ \t,]\d+)?$|#|$)/m.test(text) && !/^#[^\s#,]+[ \t,]\S+$/m.test(text);
+  !IRREGULAR_LINE.test(text) && !COMMENT_LIKE_EDGE.test(text);
 
 function convert(text: string, report: ImportReport, columns?: readonly string[]): string {
   const format = detectGraphFormat(text);

@@ -27,16 +27,15 @@ export function looksLikeSif(text: string): boolean {
   const targets = rows.flatMap(({ cells }) => cells.slice(2));
   if ([...sources, ...targets].some((name) => types.has(name))) return false;
   if ([...types].every((type) => STANDARD_TYPE.test(type))) return true;
-  return (
+  const areFewWords =
     types.size <= Math.min(MAX_TYPES, rows.length / 2) &&
-    [...types].every((type) => /^\p{L}[^,;]*$/u.test(type)) &&
-    !targets.some(isNumeric) &&
-    // Unlike the categories of a data table, names vary, and they occur at both ends of edges.
-    sources.size > 2 &&
-    targets.some((name) => sources.has(name)) &&
-    new Set(rows.map(({ cells }) => cells.join('\t'))).size > 0.9 * rows.length &&
-    rows.every(({ cells }) => new Set(cells.slice(2)).size === cells.length - 2)
-  );
+    [...types].every((type) => /^\p{L}[^,;]*$/u.test(type));
+  if (!areFewWords || targets.some(isNumeric)) return false;
+  // Unlike the categories of a data table, names vary, and they occur at both ends of edges.
+  const looksLikeNodes = sources.size > 2 && targets.some((name) => sources.has(name));
+  const rowsSeldomRepeat = new Set(rows.map(({ cells }) => cells.join('\t'))).size > 0.9 * rows.length;
+  const targetsDifferInRow = rows.every(({ cells }) => new Set(cells.slice(2)).size === cells.length - 2);
+  return looksLikeNodes && rowsSeldomRepeat && targetsDifferInRow;
 }
 
 export function readSif(text: string, graph: GraphBuilder): void {

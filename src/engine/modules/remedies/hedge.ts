@@ -36,6 +36,7 @@ interface Request {
 interface State {
   /** Unanswered copies, by their serial number. */
   copies: Map<number, { request: Request; copyNumber: number; sentAt: number }>;
+  /** When to hedge, by the serial number of the copy that will then be overdue. */
   timers: TimeQueue;
   rtt: RttEstimate;
   nextSerial: number;
@@ -102,6 +103,7 @@ export const hedge = defineRemedy<typeof params, State>({
     hedgeWins: 0,
     wastedTokens: 0,
   }),
+  // Tasks pass through `offered` on their way to the architecture, and answers through `answered` on the way back.
   offered(state, host, values, task) {
     state.requests += 1;
     sendCopy(state, host, values, { task, copiesSent: 0, inFlight: 0, tokens: 0, isAnswered: false });

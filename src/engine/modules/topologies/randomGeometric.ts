@@ -34,17 +34,20 @@ export const randomGeometric: Topology<typeof params> = {
     const byDegree = values.by === 'mean-degree';
     const warnings = byDegree ? degreeWarnings(n, values.meanDegree) : [];
     const radius = byDegree ? radiusForProbability(values.meanDegree / Math.max(1, n - 1)) : values.radius;
-    const expected = (distanceCdf(Math.min(1, radius)) * n * (n - 1)) / 2;
-    checkEdgeCount(`topology.${byDegree ? 'meanDegree' : 'radius'}`, expected);
+    const expectedEdges = (distanceCdf(Math.min(1, radius)) * n * (n - 1)) / 2;
+    checkEdgeCount(`topology.${byDegree ? 'meanDegree' : 'radius'}`, expectedEdges);
     const positions = new Float32Array(2 * n);
     for (let i = 0; i < positions.length; i++) positions[i] = chance.uniform();
-    const graph = yield* linkWithinRadius(n, positions, radius, expected);
+    const graph = yield* linkWithinRadius(n, positions, radius, expectedEdges);
     graph.positions = positions;
     return yield* withWarnings(graph, warnings);
   },
 };
 
-/** The probability that two uniform points in the unit square are within r <= 1, with boundary effects. */
+/**
+ * The probability that two uniform points in the unit square are within r <= 1. Their offset (x, y) has the density
+ * (1 − |x|)(1 − |y|), whose integral over the disc of radius r is πr² − 8r³/3 + r⁴/2.
+ */
 const distanceCdf = (r: number): number => r * r * (Math.PI - (8 / 3) * r + 0.5 * r * r);
 
 /** Inverts `distanceCdf` by bisection. Beyond its range, returns the diagonal of the square. */
@@ -88,15 +91,15 @@ function sortIntoCells(n: number, positions: Float32Array, radius: number): Cell
   return { cellsPerSide, cells, cellStarts, members };
 }
 
-/** Compares each agent only with those in the 3 × 3 cells around it. `expected` is the expected number of edges. */
+/** Compares each agent only with those in the 3 × 3 cells around it. */
 function* linkWithinRadius(
   n: number,
   positions: Float32Array,
   radius: number,
-  expected: number,
+  expectedEdges: number,
 ): Resumable<Graph> {
   const { cellsPerSide, cells, cellStarts, members } = sortIntoCells(n, positions, radius);
-  const edges = new EdgeList(expected * 1.1 + 64);
+  const edges = new EdgeList(expectedEdges * 1.1 + 64);
   for (let a = 0; a < n; a++) {
     if (isPauseDue(a, 64)) yield;
     const column = cells[a] % cellsPerSide;

@@ -1,3 +1,8 @@
+/**
+ * VDN learns a pair's joint value as the sum of one value per agent, and QMIX as any monotonic function of them. In
+ * the two-step game, the first agent's first action chooses the next game: A always pays 7, and B pays 0, 1, 1 or 8.
+ * Tables of joint values have a row for each action of the first agent.
+ */
 import type { Experiment, Outcome } from '../../types.ts';
 import type { Json } from '../learning/runs.ts';
 import { coopUcbCases } from './coopUcb.ts';

@@ -43,6 +43,7 @@ function johnsonMakespan(jobs: readonly (readonly number[])[]): number {
 
 const ONE_MACHINE = [[7], [2], [9], [4], [1], [6]];
 
+/** One agent runs each machine. Without a `shop` among the values, the instance is ft06, which has six. */
 const shopScenario = (values: Record<string, unknown>, agents: number) =>
   industryScenario({ id: 'job-shop', transport: 'at-once', unitSeconds: 1, ...values }, agents);
 
@@ -162,6 +163,7 @@ export const jobShopCases: readonly Experiment[] = [
 function shortestFirstFlowTime(durations: readonly number[]): number {
   const sorted = [...durations].sort((a, b) => a - b);
   const n = sorted.length;
+  // A job's duration counts in its own flow time and in that of every later job.
   return sorted.reduce((sum, duration, k) => sum + (n - k) * duration, 0) / n;
 }
 

@@ -1,3 +1,7 @@
+/**
+ * Compares learned values with true ones. In the random walk, an agent steps left or right until it leaves a row of
+ * states, and earns 1 if it leaves on the right. A state's true value is thus the probability of that exit.
+ */
 import type { World } from '../../../engine/kernel/world.ts';
 import { parseMap } from '../../../engine/modules/environments/rl/gridMap.ts';
 import type { QTable } from '../../../engine/modules/learners/shared/qTable.ts';
@@ -8,6 +12,8 @@ import { defineExperiment, type Json, learnerMemory, meanByEpisode, rlScenario, 
 const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 const EPISODES = 100;
 const STATES = 5;
+/** Each agent learns on its own, and so is a replicate. */
+const AGENTS = 400;
 
 /** With one action, Q-learning is TD(0), and n-step SARSA with a very large n is constant-α Monte Carlo. */
 const td0 = (alpha: number): Json => ({ id: 'q-learning', alpha, gamma: 1, firstValue: 0.5 });
@@ -20,7 +26,7 @@ const monteCarlo = (alpha: number): Json => ({
 });
 
 const randomWalkScenario = (learner: Json, seed: number): Json =>
-  rlScenario({ id: 'random-walk', states: STATES }, learner, 400, seed);
+  rlScenario({ id: 'random-walk', states: STATES }, learner, AGENTS, seed);
 
 /** The RMS error of an agent's five state values against the true values i/6. */
 function rmsError(q: Float64Array, agent: number): number {
@@ -59,7 +65,7 @@ export const predictionCases: readonly Experiment[] = [
       return {
         value: td < mc,
         inOrder: td < mc,
-        reps: 400,
+        reps: AGENTS,
         scenario: randomWalkScenario(td0(0.1), seed),
         reading: `${td.toFixed(4)} against ${mc.toFixed(4)}`,
       };
@@ -83,7 +89,7 @@ export const predictionCases: readonly Experiment[] = [
       return {
         value: inOrder,
         inOrder,
-        reps: 400,
+        reps: AGENTS,
         reading: `after 10: ${large[9].toFixed(3)} and ${small[9].toFixed(3)}; after 100: ${large[EPISODES - 1].toFixed(3)} and ${small[EPISODES - 1].toFixed(3)}`,
       };
     },

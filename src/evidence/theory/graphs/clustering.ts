@@ -6,7 +6,7 @@ export function triangles(graph: Graph): Float64Array {
   const counts = new Float64Array(n);
   if (graph.complete) return counts.fill(((n - 1) * (n - 2)) / 2);
   const { starts, successors } = orientByDegree(graph);
-  // marked[c] is a while the successors of a are examined.
+  // `marked[c] === a` says that c is a successor of a, so that a path a → b → c closes a triangle.
   const marked = new Int32Array(n).fill(-1);
   for (let a = 0; a < n; a++) {
     if (offsets[a + 1] - offsets[a] < 2) continue;
@@ -67,6 +67,7 @@ export function transitivity(graph: Graph): number {
   let triples = 0;
   for (let i = 0; i < graph.n; i++) {
     const k = degree(graph, i);
+    // Each triangle is counted at all three of its nodes, which gives the factor 3.
     closed += counts[i];
     triples += (k * (k - 1)) / 2;
   }

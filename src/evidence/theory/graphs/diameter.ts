@@ -18,6 +18,7 @@ export function boundedDiameter(graph: Graph, searches: number): Estimate {
   // No distance in a component of s nodes exceeds s - 1.
   const upperBounds = Int32Array.from({ length: n }, (_, i) => sizes[componentOf[i]] - 1);
   const search = new BreadthFirst(graph);
+  // `lowerBounds` and `upperBounds` bound each node's eccentricity, and these two the diameter.
   let lower = 0;
   let upper = max(upperBounds) ?? 0;
   for (let iteration = 0; iteration < searches && lower < upper; iteration++) {
@@ -47,6 +48,7 @@ function findMostCentral(
 ): number {
   let best = -1;
   for (let agent = 0; agent < graph.n; agent++) {
+    // A search bounds the diameter by twice its source's eccentricity, which must be able to beat `upper`.
     if (lowerBounds[agent] === upperBounds[agent] || 2 * lowerBounds[agent] >= upper) continue;
     const isBetter = best < 0 || lowerBounds[agent] < lowerBounds[best];
     if (isBetter || (lowerBounds[agent] === lowerBounds[best] && degree(graph, agent) > degree(graph, best)))

@@ -72,6 +72,7 @@ export function isCurrent(host: Host, slot: number): boolean {
 export function acceptAtSource(seen: SeenSet, host: Host, agent: number, slot: number): void {
   if (hasSeen(seen, agent, slot)) return;
   markSeen(seen, agent, slot);
+  // -1 says that it came from no other agent.
   host.learned(agent, slot, -1);
 }
 

@@ -23,6 +23,7 @@ export function onPacket(
   // The packet is left over from a session that the sender has given up.
   if (receiver.session > session) return;
   const isNew = seq >= receiver.nextExpected && !receiver.outOfOrder.has(seq);
+  // Only selective repeat keeps a packet that arrives early. Every accepted packet passes through `outOfOrder`.
   const isAccepted = isNew && (values.scheme === 'selective' || seq === receiver.nextExpected);
   if (!isNew) host.redundant();
   if (isAccepted) {

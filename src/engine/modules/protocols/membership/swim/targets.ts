@@ -19,7 +19,7 @@ export function chooseTarget(state: SwimState, host: Host, values: Values, agent
     : nextRoundRobinTarget(state, host, agent);
 }
 
-/** Section 4.3: goes through the members in a random order, which is reshuffled after each pass. */
+/** Section 4.3 of the SWIM paper: goes through the members in a random order, which is reshuffled after each pass. */
 function nextRoundRobinTarget(state: SwimState, host: Host, agent: number): number {
   // `probeOrder` has a row for each agent, which lists all the others.
   const length = host.n - 1;

@@ -2,7 +2,8 @@ import { INCARNATION_STRIDE } from './actor.ts';
 
 /**
  * A sparse vector of one count per actor, sorted by actor and frozen. It represents both version vectors and
- * G-Counters. An actor is an agent between two losses of its disk (actor.ts). The functions here never modify their arguments.
+ * G-Counters. An actor is an agent between two losses of its disk (actor.ts). The functions here never modify
+ * their arguments.
  */
 export interface CounterVector {
   readonly actors: readonly number[];
@@ -87,6 +88,7 @@ export const sumCounts = ({ counts }: CounterVector): number => counts.reduce((s
 export function countsByAgent({ actors, counts }: CounterVector, n: number): number[] {
   const sums = new Array<number>(n).fill(0);
   actors.forEach((actor, i) => {
+    // An actor's id is its agent's index plus a multiple of the stride.
     const agent = actor % INCARNATION_STRIDE;
     if (agent < n) sums[agent] += counts[i];
   });

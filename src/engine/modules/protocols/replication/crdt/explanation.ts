@@ -1,4 +1,5 @@
-// The pictures of the CRDT module: the labels on agents, the latest merge and all version vectors.
+// The pictures of the CRDT module: the labels on agents, the latest merge and all version vectors. A data type has
+// `toNumber` only if it is a counter, and `countRetained` only if its merge can lose updates.
 
 import type { Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';

@@ -65,6 +65,7 @@ interface UpdateRule {
 /** Updates every agent from the last round's messages, then sends the new values. Rounds count from 1. */
 export function* advanceRound(state: RoundState, host: Host, round: number, rule: UpdateRule): Resumable {
   if (round > 1) updateValues(state, host, rule);
+  // A round is complete if every value arrived in time and none can have been false.
   state.wasComplete =
     state.received === state.sent && host.byzantine.every((behaviour) => behaviour === HONEST);
   resetForRound(state, host, round);
