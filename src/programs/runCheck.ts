@@ -86,6 +86,7 @@ async function search(
 
   await performUpTo(Math.min(total, FIRST_RUNS));
   if (findFailingRuns(outcomes, ERROR_PROPERTY).length < MAX_RUNS_WITH_ERRORS) await performUpTo(total);
+  // Without a set number of runs, a protocol is tested in rounds until it fails or the budget is spent.
   const isOpenEnded = request.settings.runs === undefined && properties.some(({ id }) => isGoal(id));
   while (isOpenEnded) {
     total = estimateRuns(outcomes, chooseBudget(request, properties));

@@ -40,7 +40,9 @@ export function* jsonValues(source: string, { onBroken, onProgress }: JsonEvents
       endOfLine = lineEnd(text, endOfLine + 1);
       line += 1;
     }
+    // `closed` is false if the value breaks off before its closing bracket.
     const { end, closed, spanLists } = scanTopLevelValue(text, at, endOfLine);
+    // A large OpenTelemetry request is yielded as many small ones, which saves memory.
     if (closed && spanLists && end - at > MIN_SPLIT_LENGTH) {
       for (const { request, length } of spanLists.split(at, end, parse)) {
         onProgress?.(length);

@@ -17,6 +17,7 @@ export function asString(value: unknown): string | undefined {
   return typeof value === 'string' && value !== '' ? value : undefined;
 }
 
+/** A count, time or cost, from a number or its text. Null if it is negative or absurdly large. */
 export function asNumber(value: unknown): number | null {
   const number = typeof value === 'string' && value.trim() !== '' ? Number(value) : value;
   return typeof number === 'number' && number >= 0 && number < 1e20 ? number : null;
@@ -26,6 +27,7 @@ export function asNumber(value: unknown): number | null {
 export function parseEmbedded(value: unknown): unknown {
   if (typeof value !== 'string' || !/^\s*[[{]/.test(value)) return value;
   try {
+    // The scan refuses JSON that is cut off or nested too deeply.
     return scanValue(value, 0).closed ? JSON.parse(value) : value;
   } catch {
     return value;
@@ -36,6 +38,7 @@ export function parseEmbedded(value: unknown): unknown {
 export function asTime(value: unknown): number {
   let number = asNumber(value);
   if (number !== null) {
+    // As seconds, 1e11 would be after the year 5000, so a larger number is in a finer unit.
     while (number > 1e11) number /= 1000;
     return number || Number.NaN;
   }

@@ -1,4 +1,8 @@
-/** Converts a user's file of tasks to the JSON that the engine reads. A task has steps, which may need other steps. */
+/**
+ * Converts a user's file of tasks to the JSON that the engine reads. A task has steps, which may need other steps:
+ *
+ *   {"tasks": [{"name": "Report", "steps": [{"id": "search"}, {"id": "write", "needs": ["search"]}]}]}
+ */
 import { atOnce } from '../../engine/contract/resumable.ts';
 import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { givenTasks } from '../../engine/modules/tasks/given.ts';
@@ -32,6 +36,7 @@ function pickKeys(value: unknown, path: string, known: readonly string[], warnOf
   const object = expectObject(value, path);
   const picked: JsonObject = {};
   for (const [written, item] of Object.entries(object)) {
+    // `columnKey` normalizes the spelling, so that "depends_on" becomes "dependson".
     const key = NEEDS_ALIASES.includes(columnKey(written)) ? 'needs' : columnKey(written);
     const isSecondSpelling = key !== written && (key in object || key in picked);
     if (known.includes(key) && !isSecondSpelling) picked[key] = item;

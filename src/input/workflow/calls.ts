@@ -1,4 +1,8 @@
-/** Recognizes a node of a flowchart that calls other nodes like subroutines, and then continues. */
+/**
+ * Recognizes a node of a flowchart that calls other nodes like subroutines, and then continues. In
+ * "A --> B --> A; A --> C", A calls B and goes on to C. `outgoing` are the node's links, and `otherLinks` the rest of
+ * the chart's. The node kind 'call' is something else: a model call.
+ */
 
 import { END, START } from '../../engine/contract/workflow.ts';
 import { type ClassifiedChart, isConditional } from './arrows.ts';

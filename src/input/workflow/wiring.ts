@@ -81,6 +81,7 @@ function listForks(nodes: Nodes): { name: string; targets: readonly string[] }[]
  * inclusive joins, which wait only for the paths that were started.
  */
 export function findJoins(nodes: Nodes): Map<string, string[]> {
+  // Every loop has a bounded branch, so leaving those out gives a graph without cycles.
   const forward = successorsOf(nodes, isUnbounded);
   const reachable = new Map(Array.from(forward.keys(), (name) => [name, reachableFrom(forward, [name])]));
   const leadsTo = (from: string, to: string): boolean => reachable.get(from)?.has(to) ?? false;

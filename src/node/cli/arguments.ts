@@ -34,6 +34,7 @@ const readValue = (text: string): Value =>
 /** "protocol.fanout=3". Passing a data file, such as a graph, also selects the module that uses it. */
 export function parseAssignment(text: string, previous: ByPath = {}): ByPath {
   const [path, value] = splitAssignment(text, 'agents=8');
+  // `kindOfPath` says which kind of data a parameter holds, if any. A file's name given without "@" is refused.
   if (kindOfPath(path) && !value.startsWith('@')) rejectFileName(value, path);
   const kind = value.startsWith('@') ? kindOfPath(path) : null;
   // The columns that a saved scenario names belong to the table that is being replaced.

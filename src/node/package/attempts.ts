@@ -1,3 +1,7 @@
+/**
+ * The library's `attempts`: reads an evaluation's attempts (a task, and whether it was solved) from a table, from
+ * traces or from a list, and analyzes them.
+ */
 import {
   type AnalysisOptions,
   analyzeAttempts,
@@ -53,6 +57,7 @@ function readEvaluation(path: string, files: readonly TraceFile[], columns: Atte
   };
   const isTooLarge = table instanceof RangeError && table.message.includes('too many rows');
   if (isTooLarge || (holdsRows(table) && !table.isNested)) return readTable();
+  // Nested rows, or none: try the files as traces, and fall back on the table.
   const traces = tryReading(() => parseTraces(files));
   if (traces instanceof RangeError) {
     if (path.endsWith('.eval')) throw traces;
@@ -60,6 +65,7 @@ function readEvaluation(path: string, files: readonly TraceFile[], columns: Atte
   }
   const runs = tryReading(() => withContext(path, () => readRuns(traces, columns)));
   if (!(runs instanceof RangeError)) return runs;
+  // The traces' error stands for an Inspect log, and wherever the table is no alternative.
   if (traces.format === 'inspect' || !holdsRows(table)) throw runs;
   return readTable();
 }

@@ -85,6 +85,7 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
     normalizeDesign(scenario, designs[names[1]], warnings),
   ] as const;
 
+  // A study of both designs with every combination of mechanisms. A "part" is one mechanism's contribution.
   const parts = partsStudy(scenario, pair);
   const { rows } = await runStudy({ designs: parts.designs, vary: {}, seeds });
   // The ablated designs are named "first MASK" and "second MASK", with one bit for each mechanism that is on.
@@ -154,6 +155,7 @@ function normalizeDesign(scenario: unknown, written: ByPath, warnings: Warnings)
 
 function isIntegerParameter(scenario: unknown, path: string): boolean {
   const [family, key] = path.split('.') as [keyof typeof catalog, string];
+  // A top-level number, such as `agents` or `seed`, is whole.
   if (key === undefined) return true;
   const choice = completeScenario(scenario)[family];
   const param = choice && !Array.isArray(choice) ? resolveModule(family, choice)?.params[key] : undefined;

@@ -95,6 +95,7 @@ function loadFile({ file, ...corrections }: DataSource): LoadedDocument {
       throw new RangeError(`${file}: a scenario; expected a data file, because columns are given`);
     return loadText(text, file, options);
   }
+  // `asWritten` keeps the file's original text in the scenario, so that each run reports on it again.
   const scenario = patched(scenarioWithData(imported), imported.asWritten);
   const { document } = loadJson(scenario, { ...options, revision: MODEL_REVISION });
   const mayBeWorkflow = imported.report.format === 'Mermaid' && corrections.kind === undefined;

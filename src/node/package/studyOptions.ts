@@ -89,7 +89,7 @@ export function defineStudy(options: StudyOptions): {
   } = options;
   // The question's axis is varied unless the user gives points or fixes its value.
   const defaultAxes = Object.entries(points ? {} : (defaults?.vary ?? {})).filter(([path]) => !(path in set));
-  // `typedValues`, `typedDesigns` and `typedAxes` convert values to the types of the parameters that they set.
+  // `typedValues`, `typedDesigns` and `typedAxes` turn a value into text if its parameter takes text.
   const written = defaults?.scenario ?? scenario;
   const base = patched(written, typedValues(written, set));
   const designPatches = options.designs
@@ -106,6 +106,7 @@ export function defineStudy(options: StudyOptions): {
     seeds: options.seeds ?? (stopsEarly ? DEFAULT_MAX_SEEDS : DEFAULT_SEEDS),
     ...(until !== undefined && { until }),
     measure: options.measure ?? defaults?.measure ?? [],
+    // `called` has the first metric's id for those of the question's designs in which it differs.
     ...(!options.designs && defaults?.called && { called: defaults.called }),
     ...(seconds !== undefined && { seconds }),
     ...(stopAt && { reach: stopAt }),

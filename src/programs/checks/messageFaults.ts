@@ -34,6 +34,7 @@ export class MessageFaults {
     this.agents = agents;
     this.chance = chance;
     this.drawTimeout = drawTimeout;
+    // Each side gets the largest minority. The one or two agents that remain are the bridge.
     const minority = strategy.hasBridge ? (agents - 1) >> 1 : 0;
     this.sides = [...chance.permutation(agents)].map((place) => {
       if (place < minority) return -1;
@@ -56,6 +57,7 @@ export class MessageFaults {
         ? remember(this.broadcastFaults, `${type} ${from} ${value}`, () => this.limitBroadcast(messages))
         : null;
     const rule = remember(this.rules, type, () => drawMessageRule(strategy, type));
+    // The first source that gives a fault wins. A limited broadcast gets no noise.
     return messages.map(
       (message) =>
         this.applyRule(rule, message) ??
@@ -82,7 +84,7 @@ export class MessageFaults {
     const { strategy, chance, agents } = this;
     const [{ type, from }] = messages;
     const order = [...chance.permutation(agents)];
-    // A sender that sends itself no copy counts its own vote.
+    // A sender that sends itself no copy still counts its own vote, so it goes first among the agents reached.
     if (!messages.some(({ to }) => to === from)) order.unshift(...order.splice(order.indexOf(from), 1));
     const reached = order.slice(0, drawReach(strategy, type, agents, chance));
     return order.map((_, agent) => (reached.includes(agent) ? null : drawLateness(strategy, chance)));

@@ -38,7 +38,7 @@ export interface Strategy {
   milestoneReactionShare: number;
   /** The mean length of a phase, in timeouts. Within a phase, the same links are faulty. */
   phaseTimeouts: number;
-  /** The mean time between crashes and between partitions that nothing triggers, in timeouts. */
+  /** The mean time between crashes and between partitions that nothing triggers, in timeouts. Infinity: none. */
   crashTimeouts: number;
   partitionTimeouts: number;
   /** The share of crashes that end before the messages in flight arrive. */

@@ -7,6 +7,7 @@ import { Chance } from '../../engine/math/chance.ts';
 import { type Arrival, type MessageFault, type MessageRule, pick, type Strategy } from './strategy.ts';
 
 const MESSAGE_FAULTS = { loss: 'drop', delay: 'delay', duplication: 'duplicate' } as const;
+/** An arrival that is listed twice is twice as likely. */
 const ARRIVALS: readonly Arrival[] = [
   'soon',
   'timeout',

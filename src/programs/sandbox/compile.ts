@@ -56,7 +56,9 @@ function compile(
   if (result.kind === EFFECT.error) throw readError(result);
   if (result.text.length > MAX_DECLARATION_LENGTH)
     throw new ProgramError('The object passed to agent is too large. Keep data in variables or me.state.');
+  // Saves the guest's memory after loading. Every run of the program starts from this image.
   machine.flush(owner);
+  // The stack is that of the call of `agent`, and gives the line from which an invalid field is sought.
   const [fields, stack] = parsePair(result.text);
   try {
     const { reserved, create } = adapters[family];

@@ -1,4 +1,7 @@
-/** Gives each run of an agent a span, where the trace names the agent only on its steps. */
+/**
+ * Gives each run of an agent a span, where the trace names the agent only on its steps.
+ * `owners` has the agent of each span, by index. A turn is a model call, a tool call or a message.
+ */
 import type { Span, SpanRecord } from '../model.ts';
 import type { Agents } from './owners.ts';
 import { isTurn } from './participants.ts';
@@ -17,6 +20,7 @@ function promoteWrappers(spans: readonly Span[], { owners }: Agents): void {
 
 /** For each call that runs directly in another agent's tool, that tool. Otherwise -1. */
 function findHostTools(spans: readonly Span[], { owners }: Agents): Int32Array {
+  // For each span, its nearest ancestor that is not of the kind 'other'.
   const nearest = new Int32Array(spans.length).fill(-1);
   const hosts = nearest.slice();
   for (const [index, span] of spans.entries()) {

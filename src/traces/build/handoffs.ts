@@ -1,6 +1,7 @@
 /**
  * Finds the handoffs of a trace: delegations and their results between a caller and its helper, and messages between
- * participants that take turns.
+ * participants that take turns. An invocation is one run of one participant. Its `caller` started it, and its `to`
+ * is the recipient of a handoff that it recorded. A transfer passes control for good, and so has no result.
  */
 
 import type { Handoff, Participant, Span } from '../model.ts';
@@ -101,6 +102,7 @@ export function findHandoffs(
   participants: readonly Participant[],
   invocations: readonly Invocation[],
 ): Handoff[] {
+  // A silent span is a wait for a person that ended without a message.
   const peers = invocations.filter(({ caller, span }) => !caller && !tree.records[span].silent);
   return [
     ...invocations.flatMap((invocation) => delegations(tree.spans, invocation)),

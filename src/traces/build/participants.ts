@@ -21,6 +21,7 @@ export const isTurn = ({ kind }: Span): boolean => kind !== 'agent' && kind !== 
 function adoptUnownedCalls(spans: readonly Span[], byStart: readonly number[], owners: Owners): void {
   const enclosingTool = findEnclosingTools(spans);
   const calls = byStart.filter((index) => spans[index].kind === 'llm' && enclosingTool[index] < 0);
+  // Only if every top-level model call has an agent can the latest call tell who requested a tool.
   const allNamed = calls.length > 0 && calls.every((index) => owners[index]);
   // By enclosing tool, the owner of the latest model call in it. The key -1 stands for the top level.
   const callers = new Map([[-1, allNamed ? owners[calls[0]] : UNNAMED]]);
@@ -37,6 +38,7 @@ function adoptUnownedCalls(spans: readonly Span[], byStart: readonly number[], o
  */
 function activeSpans(spans: readonly Span[], byStart: readonly number[], owners: Owners): number[] {
   if (spans.some(isTurn)) return byStart.filter((index) => isTurn(spans[index]) || spans[index].usage);
+  // The spans with an agent span below them.
   const wrappers = new Set<number>();
   for (let index = spans.length - 1; index >= 0; index--)
     if (spans[index].kind === 'agent' || wrappers.has(index)) wrappers.add(spans[index].parent);

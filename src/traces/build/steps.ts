@@ -45,8 +45,10 @@ function firstNestedStart(spans: readonly Span[]): Float64Array {
 /** Nests steps in their invocations, and invocations in their callers. Returns the items of the top level. */
 function buildItems(spans: readonly Span[], invocations: readonly Invocation[]): Item[] {
   const workEnds = firstNestedStart(spans);
+  // A tool that started another agent also stops working when that agent starts.
   for (const { tool, start } of invocations) if (tool >= 0) workEnds[tool] = Math.min(workEnds[tool], start);
   const callers = new Set(invocations.map(({ caller }) => caller));
+  // The items directly in each invocation. The key `undefined` holds the top level.
   const lists = new Map<Invocation | undefined, Item[]>();
   const listOf = (invocation?: Invocation): Item[] => getOrCreate(lists, invocation, () => []);
   for (const invocation of invocations) {
@@ -114,6 +116,7 @@ export function findSteps(
       }
       item.lastStep = steps.push({ span, kind: stepKind(spans[span]), start, end, needs: item.needs }) - 1;
     }
+    // The item is complete, so its last step may be its parent's last step too.
     if (parent && (parent.lastStep < 0 || steps[item.lastStep].end >= steps[parent.lastStep].end))
       parent.lastStep = item.lastStep;
   }

@@ -3,7 +3,7 @@ import type { Span, SpanRecord } from '../model.ts';
 import { asLabel } from '../values.ts';
 import type { Warnings } from '../warnings.ts';
 
-/** Spans with parents before children, and the record behind each. */
+/** Spans with parents before children. `records[i]` is what the reader found for `spans[i]`. */
 export interface SpanTree {
   spans: Span[];
   records: SpanRecord[];
@@ -73,6 +73,7 @@ export function buildTree(all: readonly SpanRecord[], warnings: Warnings): SpanT
       if (parentId && at === undefined) warnings.count('Spans kept although their parent is missing');
     }
     let parent = at === undefined ? -1 : position[at];
+    // A span that was visited but not yet added is on this very chain, so the links form a cycle.
     if (at !== undefined && parent < 0) warnings.count('Cycles of parent links that were cut');
     for (let index = chain.pop(); index !== undefined; index = chain.pop()) {
       tree.records.push(unique[index]);

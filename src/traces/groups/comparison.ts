@@ -38,8 +38,10 @@ function direction(difference: Difference): -1 | 0 | 1 {
 function describeResources(differences: Record<Measure, Difference | null>): string | undefined {
   for (const [measure, noun] of RESOURCES) {
     const difference = differences[measure];
-    if (!difference || difference.means[1] <= 0) continue;
-    const ratio = Number((difference.means[0] / difference.means[1]).toPrecision(2));
+    if (!difference) continue;
+    const [groupMean, baselineMean] = difference.means;
+    if (baselineMean <= 0) continue;
+    const ratio = Number((groupMean / baselineMean).toPrecision(2));
     return `${direction(difference) === 0 ? 'roughly ' : ''}${ratio}× the ${noun}`;
   }
   return undefined;

@@ -69,6 +69,7 @@ export function parseScoreTable(text: string): ScoreTable {
   const { names, rows, hasHeader } = withContext('scores', () => readTable(text));
   const header = hasHeader ? names : [];
   const idColumn = findColumn(header, ID_COLUMNS, 0);
+  // Without a known name, the score is whichever of the first two columns is not the id.
   const scoreColumn = findColumn(header, SCORE_COLUMNS, idColumn === 1 ? 0 : 1);
   const table = new Map<string, Record<string, string>>();
   for (const { line, cells } of rows) {

@@ -72,6 +72,7 @@ function tokenSeries(
     let sum = 0;
     for (const [index, { end, usage }] of spans.toSorted((a, b) => a.end - b.end).entries()) {
       sum += totalTokens(usage) ?? 0;
+      // The stride is counted from the end, so that the last point is always kept.
       if ((spans.length - 1 - index) % stride !== 0) continue;
       x.push(toPlaybackTime(folds, end));
       y.push(sum);
@@ -88,6 +89,7 @@ export function createReplay(trace: Trace, activeTime?: number): Replay {
   const timeline = layOutBars(trace, timing, folds);
   const agents = summarizeAgents([trace], [timing]);
   const findings = listFindings(trace, timing);
+  // This finding lists every failed span, and not only the first.
   const failed = findings.find(({ id }) => id === 'firstError')?.spans ?? [];
   return {
     ...timeline,

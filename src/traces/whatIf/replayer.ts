@@ -20,7 +20,10 @@ import {
 } from './schedule.ts';
 import { findRuns, findTargets, type Target, type Targets } from './targets.ts';
 
-/** Orders of arrival that are tried under a limit. A long trace gets fewer. */
+/**
+ * Under a limit on concurrency, the order of calls that start almost together matters, and the trace does not show
+ * it. This many random orders are tried, and fewer for a long trace.
+ */
 const MAX_ORDERS = 41;
 const MIN_ORDERS = 3;
 const MAX_PLAYED_STEPS = 200_000;
@@ -32,7 +35,7 @@ export const RANKED_SPEED = 2;
 export interface Changes {
   /** How many times as fast each target is. */
   speeds: ReadonlyMap<number, number>;
-  /** The most model calls in progress, or 0. */
+  /** The most model calls in progress, or 0 for no limit. */
   concurrency: number;
   /** The runs of the targets in each group do not depend on one another. */
   parallel: readonly (readonly number[])[];
@@ -63,7 +66,7 @@ export const canReplay = ({ startedAt, steps }: Trace): boolean =>
 
 const middleOf = (sorted: readonly Schedule[]): Schedule => sorted[Math.floor(sorted.length / 2)];
 
-/** The steps that determine when a schedule ends, from the last one backwards. */
+/** The steps that determine when a schedule ends, from the last backwards. A step's blocker is what it waited for. */
 function listCriticalPath({ ends, blockers }: Schedule): number[] {
   const path: number[] = [];
   for (let step = ends.lastIndexOf(max(ends) ?? 0); step >= 0; step = blockers[step]) path.push(step);

@@ -31,7 +31,10 @@ export interface Conditions {
 export const lastNeed = ({ steps }: Trace, step: number): number =>
   greatest(steps[step].needs, (need) => steps[need].end) ?? -1;
 
-/** Keeps only the needs of the same target as the last one: the least that each step can have waited for. */
+/**
+ * Keeps only the needs of the same target as the last one: the least that each step can have waited for. `targets`
+ * has, by step, the agent or tool that did it.
+ */
 export const loosenNeeds = (trace: Trace, targets: Int32Array): Needs =>
   trace.steps.map(({ needs }, step) => {
     const target = targets[lastNeed(trace, step)];
@@ -39,8 +42,8 @@ export const loosenNeeds = (trace: Trace, targets: Int32Array): Needs =>
   });
 
 /**
- * Makes several runs, each a list of steps, independent of each other. They all start where the first one does, and
- * whatever needed one of them needs all.
+ * Makes several runs of an agent or tool, each a list of steps, independent of each other. They all start where the
+ * first one does, and whatever needed one of them needs all.
  */
 export function runInParallel(needs: Needs, runs: readonly (readonly number[])[]): Needs {
   if (runs.length < 2) return needs;
@@ -89,10 +92,10 @@ export function createScheduler(trace: Trace, needs: Needs): (conditions: Condit
       starts[step] = endOf(blockers[step]);
       if (step < steps.length) {
         const last = lastNeeds[step];
-        const ready = last < 0 ? 0 : steps[last].end;
+        const recordedReady = last < 0 ? 0 : steps[last].end;
         // A tool may start while the call that requested it still streams, and that overlap follows the call's speed.
-        const overlap = Math.max(0, ready - steps[step].start);
-        const shift = starts[step] - ready + (overlap > 0 ? overlap * (1 - 1 / speedOf(last)) : 0);
+        const overlap = Math.max(0, recordedReady - steps[step].start);
+        const shift = starts[step] - recordedReady + (overlap > 0 ? overlap * (1 - 1 / speedOf(last)) : 0);
         starts[step] = Math.max(0, steps[step].start + shift);
       }
       enqueue(readySteps, starts[step] + (limit ? ORDER_JITTER * limit.chance.uniform() : 0), step);
@@ -101,6 +104,7 @@ export function createScheduler(trace: Trace, needs: Needs): (conditions: Condit
     function play(step: number): void {
       const { kind, start, end } = steps[step];
       const isLimited = limit !== undefined && kind === 'llm';
+      // The call takes the slot of the one that ends first, and waits if that has not ended yet.
       if (isLimited && runningCalls.times.length >= limit.calls) {
         const isQueued = earliestTime(runningCalls) > starts[step];
         const holder = dequeue(runningCalls);

@@ -53,6 +53,7 @@ function formatLaw(amount: Amount | undefined): string {
   return [...(base > 0 || terms.length === 0 ? [numbers.format(base)] : []), ...terms].join(' + ');
 }
 
+/** A branch with probability 0 is taken only when the others have reached their bounds (`atMost`). */
 function formatBranch({ to, p, atMost }: Branch): string {
   const details = [
     ...(p === undefined ? [] : [p > 0 ? formatPercent(p) : 'at the bound']),

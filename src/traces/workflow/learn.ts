@@ -41,7 +41,7 @@ export interface LearnedWorkflow extends Doubts {
   work?: WorkRule;
   hasTokens: boolean;
   recorded: RunTotals[];
-  /** The model calls of each node, with their recorded costs and without. */
+  /** Two bills for each node's model calls: `paid` uses their recorded costs, and `listed` only their tokens. */
   bills: Map<string, { paid: Bill; listed: Bill }>;
 }
 
@@ -56,6 +56,7 @@ export function fitWorkflow(pilot: Pilot, work?: WorkRule) {
     const node = learnNode(own, { runCount: runs.length, isWide, variesWidth, work, server });
     // A source whose only visits ended failed runs has no recorded successors.
     const join = joins.get(name)?.filter((source) => next.has(source));
+    // With one recorded width, how these fields depend on the width is assumed and not measured.
     const assumed: AssumableField[] = node.tool ? ['seconds'] : ['input', 'output'];
     return [
       name,
@@ -67,6 +68,7 @@ export function fitWorkflow(pilot: Pilot, work?: WorkRule) {
       },
     ];
   });
+  // A junction is an added node without work, which joins several nodes and then draws one branch for them all.
   for (const name of junctions)
     nodes.push([name, { instant: true, join: joins.get(name), next: next.get(name) }]);
   const workflow: Workflow = {
@@ -93,6 +95,7 @@ const createBills = (calls: readonly Span[]): { paid: Bill; listed: Bill } => ({
 export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
   const { runs, widths, wideNodes, variesWidth, concurrency } = pilot;
   const { workflow, server, observations, ambiguous } = fitWorkflow(pilot, work);
+  // Planning validates the workflow. The plan itself is not needed.
   withContext('the learned workflow', () => planWorkflow(workflow));
   const callsByNode = Array.from(observations, ([name, own]) => ({
     name,

@@ -28,7 +28,10 @@ export function findIndependence(runs: readonly Visit[][]): IndependenceTest {
   return (a, b) => (a.stated && b.stated ? shareStep(a, b) || overlap(a, b) : independent.has(keyOf(a, b)));
 }
 
-/** Sets what each visit follows, and groups the visits by the length of the longest chain before them. */
+/**
+ * Sets what each visit follows (`after`) and its `delay` since then, and groups the visits into steps by the length of
+ * the longest chain before them. `visits` are those of one run, in order of start, and `begin` is when the run began.
+ */
 export function orderVisits(
   visits: readonly Visit[],
   begin: number,

@@ -1,6 +1,9 @@
 /**
  * Predicts the time, tokens and cost of a workflow by simulating it. The workflow was learned from recorded runs,
  * called the pilot, and the intervals are a bootstrap: they come from relearning it on resamples of those runs.
+ *
+ * With one recorded width, the user says in `work` whether the copies of a step divide a fixed `total`, or `each`
+ * does as much as before.
  */
 import { group, mean, quantile } from 'd3';
 import type { Bounded } from '../../analysis/statistics/regression.ts';

@@ -15,7 +15,9 @@ export interface Structure extends Omit<Edges, 'choices'> {
 
 /**
  * Maximum-likelihood probabilities when a branch at its bound cannot be chosen, by the MM algorithm (Hunter 2004).
- * For a simple loop, this is the share among the visits below the bound.
+ * For a simple loop, this is the share among the visits below the bound. `takenByRun` lists the branches that each
+ * run took, in order. An offer is the set of branches that were open at one choice, and each iteration sets
+ * p[i] ∝ wins[i] / Σ (1 / the total p of the offer), summed over the offers that include i.
  */
 function estimateProbabilities(takenByRun: readonly number[][], bounds: readonly number[]): number[] {
   const wins = bounds.map(() => 0);

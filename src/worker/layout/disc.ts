@@ -41,6 +41,7 @@ function gatherNeighbours(
     for (let edge = offsets[node]; edge < offsets[node + 1]; edge++) {
       const dx = positions[2 * targets[edge]] - positions[2 * node];
       const dy = positions[2 * targets[edge] + 1] - positions[2 * node + 1];
+      // Dividing by the distance turns a mean into a step towards the median (Weiszfeld's algorithm).
       const weight = weights[edge] / Math.sqrt(1 + dx * dx + dy * dy);
       moveX += weight * dx;
       moveY += weight * dy;

@@ -33,6 +33,7 @@ function packComponents(components: readonly Component[]): [number, number][] {
       outerEdge = ringRadius + radius;
       angle = 0;
     }
+    // On the ring, a component spans an angle of about 2 × radius / ringRadius.
     const middle = angle + radius / ringRadius;
     angle = middle + radius / ringRadius;
     centres.push([ringRadius * Math.cos(middle), ringRadius * Math.sin(middle)]);
@@ -64,7 +65,10 @@ function fitInCircle(positions: Float32Array, radius: number): Float32Array {
   return positions.map((value, i) => ((value - mean[i % 2]) * radius) / farthest);
 }
 
-/** Refines the positions in place with d3-force, which keeps nodes from overlapping. */
+/**
+ * Refines the positions in place with d3-force, which keeps nodes from overlapping. The neighbours of node i are
+ * `targets[offsets[i]]` up to `targets[offsets[i + 1] - 1]`, so each edge appears twice.
+ */
 function applyForces({ n, offsets, targets }: Adjacency, positions: Float32Array): void {
   const nodes = range(n).map((i) => ({
     x: positions[2 * i] * LINK_LENGTH,

@@ -4,7 +4,9 @@
  */
 
 interface Archive {
+  /** The address to open if the page has none after its "#". */
   start: string;
+  /** The files, in the order in which they were joined and then gzipped. */
   sizes: [path: string, bytes: number][];
   /** The digits of base 85, in which `data` is written. */
   digits: string;
@@ -44,6 +46,7 @@ function blobUrl(path: string, content: BlobPart): string {
 
 function decode({ digits, length, data }: Archive): ArrayBuffer {
   const values = new Uint8Array(128).map((_, code) => digits.indexOf(String.fromCharCode(code)));
+  // Five digits of base 85 hold four bytes.
   const words = new DataView(new ArrayBuffer((4 * data.length) / 5));
   for (let group = 0; group < data.length / 5; group++) {
     let value = 0;

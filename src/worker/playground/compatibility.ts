@@ -26,8 +26,8 @@ export function moduleOf(family: Family, id: string): AnyModule {
 export const moduleProfile = (family: Family, id: string): Profile => moduleOf(family, id).profile ?? {};
 
 /**
- * Each workload has a hook of its own: `perform` is a reinforcement learning step, `answered` takes a task's
- * result.
+ * Each workload has a hook of its own: `perform` is a reinforcement learning step, `gradient` serves training,
+ * `answered` takes a task's result, and `committed` an agreed command.
  */
 export function workloadOf(environment: string): Workload {
   const { perform, gradient, answered, committed } = moduleOf('environment', environment);
@@ -72,6 +72,7 @@ export function protocolFits(protocol: string, { environment, learner }: Scenari
   const workload = workloadOf(environment.id);
   // `agree` is the hook of consensus protocols, and `share` that of dissemination protocols.
   if (workload === 'commands') return agree !== undefined;
+  // Every protocol but a pure consensus protocol can run here, even one that spreads nothing.
   if (workload === 'updates') return share !== undefined || agree === undefined;
   const isShared =
     learner !== undefined && moduleProfile('learner', learner.id).sharesThroughProtocol === true;

@@ -58,6 +58,7 @@ function validateScenario(source: string | DataSource, set: ByPath): string[] {
   const { document, notices } = loadSource(source);
   const messages = new Warnings();
   messages.addAll(notices);
+  // The main run and every pinned one are opened. The number of agents is reported for the main run.
   const [agents] = [document, ...document.pinned].map((spec) => {
     const { scenario, reports, warnings } = normalizeScenario(
       patched(spec.scenario, typedValues(spec.scenario, set)),

@@ -52,6 +52,7 @@ function describeDesign({ source }: RunReport): string[] {
 
 /** The size and modules that all runs share, then those of each run. */
 function describeScenarios(runs: readonly RunDetails[]): string[] {
+  // An imported graph sets the number of agents.
   const settings = runs.map(({ scenario, imports }) => [
     `agents=${imports.find(({ counts }) => 'nodes' in counts)?.counts.nodes ?? scenario.agents}`,
     ...listModules(scenario),
@@ -87,6 +88,7 @@ export function runMessages({ outcome, runs }: RunReport): { notices: string[]; 
   const notices = [...new Set([...(outcome.notices ?? []), ...imports])];
   const byRun = runs.map((run) => run.outcome.warnings ?? []);
   const shared = sharedItems(byRun);
+  // The report's warnings are those of the main run, and others that concern no single run.
   const general = (outcome.warnings ?? []).filter((warning) => !byRun[0].includes(warning));
   const specific = runs.flatMap((run, i) =>
     byRun[i].filter((warning) => !shared.includes(warning)).map((warning) => `${labelOf(run)}: ${warning}`),

@@ -1,3 +1,4 @@
+/** Writes the lines of a study's result table, as CSV or JSON Lines: a header with the study, then one line per run. */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Value } from '../../../engine/contract/params.ts';
@@ -41,6 +42,8 @@ export const valueText = (value: Value): string =>
 /** A spreadsheet splits the JSON header into cells too, so characters that could start a formula become Unicode escapes. */
 function escapeFormulas(json: string): string {
   let isInString = false;
+  // Matches an escape sequence, which is left alone, a quote, or a character that starts a formula. The last is
+  // escaped only within a string, and after a character at which a spreadsheet may start a cell.
   return json.replace(/\\.|["=+@-]/g, (token, index: number) => {
     if (token === '"') isInString = !isInString;
     else if (isInString && token.length === 1 && '",; '.includes(json[index - 1]))

@@ -56,8 +56,10 @@ export function isHeader(json: unknown): json is Header {
  * design at one point) are dealt out to the shards in turn.
  */
 export function shardOfRun({ runs, study }: Header, run: number, count: number): number {
+  // A run's number is `seed index × cells + cell index`.
   const cells = runs / study.seeds;
   const seedIndex = Math.floor(run / cells);
+  // The dealing starts at another seed in each cell, which spreads expensive cells over all shards.
   const firstSeedOfShardOne = firstSeedIndex({ part: 1, of: count }, run % cells);
   return ((seedIndex - firstSeedOfShardOne + count) % count) + 1;
 }

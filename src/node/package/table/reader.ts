@@ -1,6 +1,9 @@
 /**
  * Reads a study's result table from a file. The first line holds the header as JSON. In CSV, a line of column names
  * follows. A spreadsheet may have added titles above both, and changed the delimiter and the decimal mark.
+ *
+ *   # {"murmuration":"…","engine":"…","study":{…},"runs":40}
+ *   run,seed,design,agents,ended,world.sent
  */
 import { statSync } from 'node:fs';
 import { detectDelimiter, splitRecord } from '../../../input/delimited.ts';
@@ -77,6 +80,7 @@ export class TableReader {
         `${path}, line ${first.number}: ${quote(first.text)}; expected the JSON header that "murmuration study" writes as the first line`,
       );
     const { study } = this.header;
+    // Only JSON Lines has a bare header. A CSV file that was cut off before its rows gets no parser.
     if (first.text.trimStart().startsWith('{')) {
       this.parser = createJsonParser(study);
       this.lastHeaderLine = first.number;

@@ -65,6 +65,7 @@ export async function startReceiver({
   async function receive(signal: Signal, request: IncomingMessage, response: ServerResponse): Promise<void> {
     let reserved = 0;
     try {
+      // The callback is told of the body's bytes as they are read, and they count until the request is answered.
       const batch = await readBatch(signal, request, (bytes) => {
         reserved += bytes;
         pendingBytes += bytes;
@@ -85,6 +86,7 @@ export async function startReceiver({
     }
   }
 
+  /** Returns false for a request that is left to the static server. */
   function answer(request: IncomingMessage, response: ServerResponse): boolean {
     const path = pathOf(request);
     const signal = signalAt(path);

@@ -50,6 +50,7 @@ function toResult({ ended, measures }: Row): RunResult {
     seconds: measures['world.seconds'],
     messages: measures['world.sent'],
     bytes: measures['world.bytes'],
+    // 'events' means that the work limit ended the run, and 'time' that its duration did.
     complete: ended !== 'events',
     verdict: { state: ended === 'time' || ended === 'events' ? 'running' : ended },
     metrics,

@@ -16,6 +16,7 @@ export function searchLinearization(
   const stack: { operation: number; valueBefore: number }[] = [];
   // Only the operations with a response must be linearized. The others are writes that may never have taken effect.
   let remaining = operations.filter(({ respondedAt }) => respondedAt < Infinity).length;
+  // The register's value after the operations on the stack.
   let value = 0;
   let steps = 0;
   let event = timeline.first();
@@ -31,6 +32,7 @@ export function searchLinearization(
       event = timeline.after(last.operation);
       continue;
     }
+    // An invocation's event number is its operation's index. A read can come next only if it saw the current value.
     const operation = operations[event];
     if (operation.write || operation.value === value) {
       if (++steps > maxSteps) return { found: null, steps };

@@ -63,6 +63,7 @@ export function createArchitecture(program: CompiledProgram): ProgramModule<Arch
         agent: OWNER,
         text: JSON.stringify([step, workers]),
       });
+      // The program's answer came back as an effect, which `applyEffect` has stored.
       return state.chosen;
     };
     return Object.assign({}, values, { giving: 'turn', dividesChains: false, assign });
@@ -85,7 +86,8 @@ export function createArchitecture(program: CompiledProgram): ProgramModule<Arch
     offered(state, host, values, task) {
       if (state.programCalls === 0) {
         dispatcher.configure(state, host, values);
-        dispatcher.boot(state, host, OWNER, 0, false);
+        const [input, keepsDisk] = [0, false];
+        dispatcher.boot(state, host, OWNER, input, keepsDisk);
       }
       return team.offered?.(state, host, withRule(state, host, values), task);
     },

@@ -14,7 +14,7 @@ import { applyCommonEffect } from './effects.ts';
 import type { CompiledProgram, ProgramState } from './state.ts';
 
 /**
- * The sandbox polls for interrupts at a fixed number of interpreter steps. They take about as long as 100 events of
+ * The sandbox polls for interrupts at a fixed number of interpreter steps. Those take about as long as 100 events of
  * the simulation, and `host.worked` counts 10,000 units as one event.
  */
 const WORK_PER_POLL = 1_000_000;
@@ -84,6 +84,7 @@ export class Dispatcher<S extends ProgramState> {
     this.dispatch(state, host, { event: EVENT.configure, agent: 0, text: JSON.stringify(configuration) });
   }
 
+  /** Starts or restarts an agent's program. `input` becomes `me.input`, and `keepsDisk` preserves `me.disk`. */
   boot(state: S, host: Host, agent: number, input: number, keepsDisk: boolean): void {
     const { complete, targets, offsets } = host.graph;
     const links = complete ? null : [...targets.subarray(offsets[agent], offsets[agent + 1])];
@@ -105,7 +106,7 @@ export class Dispatcher<S extends ProgramState> {
       );
   }
 
-  /** `me.state` and `me.disk`. It reads a copy of the image, so that not even a getter can change the run. */
+  /** `me.state` and `me.disk`. It reads a copy of the guest's memory, so that not even a getter can change the run. */
   inspect(state: S, host: Host, agent: number): Detail[] {
     const { machine } = this.program;
     machine.flush(state);

@@ -1,4 +1,4 @@
-/** The parts of an OpenTelemetry span that are the same in every container. */
+/** The parts of an OpenTelemetry span that are the same in every file format. */
 import type { Label, SpanRecord } from '../../model.ts';
 import { asString, type JsonObject } from '../../values.ts';
 import { attributesOf, type SpanAttributes } from './collect.ts';
@@ -36,6 +36,7 @@ export function addEventText(span: SpanRecord, events: readonly SpanEvent[]): Sp
 
 /** Only the status says that a span failed: an `exception` event without it records an exception that was handled. */
 export function spanError(code: unknown, message: unknown, events: readonly SpanEvent[]): string | undefined {
+  // The status of a failure is 2 in OTLP, or a name such as "STATUS_CODE_ERROR".
   if (code === undefined || !/^2$|error$/i.test(asString(code) ?? '')) return undefined;
   const exception = events.findLast(({ name }) => name === 'exception')?.attributes;
   const type = asString(exception?.['exception.type']);
@@ -47,6 +48,7 @@ export function spanError(code: unknown, message: unknown, events: readonly Span
 /** Hex ids ignore case and a 0x prefix; base64 ids are case-sensitive. An id of zeros means none. */
 export function normalizeId(value: unknown): string | undefined {
   const id = asString(value);
+  // The simple tests come first because most ids need no change.
   if (id === undefined || (id.endsWith('0000') && /^(?:0x)?0{16,32}$/.test(id))) return undefined;
   return /[A-Fx]/.test(id) && /^(?:0x)?[\da-f]{16,32}$/i.test(id) ? id.toLowerCase().replace('0x', '') : id;
 }

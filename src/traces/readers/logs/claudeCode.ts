@@ -19,9 +19,11 @@ function replyKey({ type, message, requestId, timestamp }: JsonObject): string |
 
 /** A continued or forked session copies earlier lines under new ids. They count for the session that ended first. */
 function dropCopiedHistory(lines: readonly JsonObject[], warnings: Warnings): JsonObject[] {
+  // The lines are in order of time, so a session's end is the index of its last line.
   const lastLines = new Map(lines.map(({ sessionId }, index) => [sessionId, index]));
   const endOf = ({ sessionId }: JsonObject): number => lastLines.get(sessionId) ?? 0;
   const keys = lines.map(replyKey);
+  // By reply, the end of the session that it counts for.
   const earliestEnds = new Map<string, number>();
   for (const [index, key] of keys.entries())
     if (key) earliestEnds.set(key, Math.min(endOf(lines[index]), earliestEnds.get(key) ?? Infinity));
@@ -66,6 +68,7 @@ export const claudeCode: Reader = {
     const lines = new Map<unknown, JsonObject>();
     const paths = new Map<unknown, string>();
     for (const [line, { path }] of matchingObjects(files, claudeCode)) {
+      // A fork's copy never replaces the original line, and a subagent's file (a sidechain) never the main file.
       if (!isFork(line) || !lines.has(line.uuid)) lines.set(line.uuid, line);
       if (!line.isSidechain || !paths.has(line.sessionId)) paths.set(line.sessionId, path);
     }

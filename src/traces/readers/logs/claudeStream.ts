@@ -1,4 +1,10 @@
-/** The messages of `claude -p --output-format stream-json` and of the Claude Agent SDK. */
+/**
+ * Reads the messages of `claude -p --output-format stream-json` and of the Claude Agent SDK. They resemble the lines
+ * of a session log, so `Session` builds the spans. A result with totals ends each turn:
+ *
+ *   {"type": "assistant", "session_id": "s1", "parent_tool_use_id": null, "message": {…}}
+ *   {"type": "result", "session_id": "s1", "subtype": "success", "modelUsage": {"MODEL": {"inputTokens": 90, …}}}
+ */
 import type { TraceRecord, Usage } from '../../model.ts';
 import { addUsage, emptyUsage, readProviderUsage } from '../../usage.ts';
 import { asNumber, asObject, asString, getOrCreate, type JsonObject } from '../../values.ts';
@@ -52,6 +58,7 @@ function readSession(id: string, lines: readonly JsonObject[], warnings: Warning
   let timestamp = messages.find((line) => line.timestamp)?.timestamp;
   for (const [index, line] of messages.entries()) {
     timestamp = untimed ? index + 2 : (line.timestamp ?? timestamp);
+    // A subagent goes by the id of the tool call that started it.
     const agentId = line.parent_tool_use_id;
     session.add({ ...line, uuid: line.uuid ?? index, timestamp, agentId, isApiErrorMessage: line.error });
   }
@@ -61,7 +68,7 @@ function readSession(id: string, lines: readonly JsonObject[], warnings: Warning
   const milliseconds = results.reduce((sum, turn) => sum + (asNumber(turn.duration_ms) ?? 0), 0);
   const modelUsage = asObject(result.modelUsage);
   const hasTotals = Object.keys(modelUsage).length > 0;
-  // The session warns of tokens that it may lack, which the totals supply.
+  // The session warns of tokens that it may lack. Where the totals supply those, its warnings are discarded.
   const trace = session.finish(id, hasTotals ? new Warnings() : warnings);
   addUnstreamedUsage(trace, modelUsage, warnings);
   return {

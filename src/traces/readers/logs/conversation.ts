@@ -12,6 +12,7 @@ export class Conversation {
   /** The completion times of the previous message and of the current one. NaN if the log has none. */
   private previous = Number.NaN;
   private now = Number.NaN;
+  /** Stands in for the input of the next model call, which logs do not repeat. */
   private lastOutput: unknown;
   private readonly idPrefix: string;
 

@@ -1,4 +1,10 @@
-/** Sessions of the Gemini CLI: one JSON object, or a header followed by one message a line. */
+/**
+ * Reads sessions of the Gemini CLI: one JSON object with `messages`, or a header followed by one message a line. A
+ * line with `$set` updates the header's fields, which may include `messages`.
+ *
+ *   {"sessionId": "s1", "projectHash": "…"}
+ *   {"id": "m2", "type": "gemini", "content": "…", "tokens": {"input": 90, "output": 5}, "toolCalls": […]}
+ */
 import type { SpanRecord, Usage } from '../../model.ts';
 import { addKnown, createUsage } from '../../usage.ts';
 import {
@@ -70,6 +76,7 @@ function readSessions(files: readonly JsonFile[]): SessionLog[] {
     const messages = latestMessages(records);
     const key = `${id} ${asString(messages[0]?.id) ?? path}`;
     const earlier = sessions.get(key)?.messages ?? [];
+    // Where both copies have a message, that of the longer copy wins.
     const [shorter, longer] = [earlier, messages].toSorted((a, b) => a.length - b.length);
     sessions.set(key, { id, file: path, messages: latestMessages([...shorter, ...longer]) });
   }
@@ -95,6 +102,7 @@ export const geminiCli: Reader = {
       thread.name = asString(asObject(launch?.input).agent_name) ?? launch?.name;
       parents.delete(thread.id);
     }
+    // What remains in `parents` was started, but has no log.
     warnings.count(MISSING_SUBAGENTS, parents.size);
     return joinThreads(threads);
   },

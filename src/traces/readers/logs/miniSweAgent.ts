@@ -1,4 +1,9 @@
-/** Trajectories of mini-swe-agent: chat messages with the provider's response under `extra`. */
+/**
+ * Reads trajectories of mini-swe-agent: chat messages with the provider's response under `extra`.
+ *
+ *   {"role": "assistant", "content": "```bash\nls\n```", "extra": {"response": {"usage": {…}}}}
+ *   {"role": "user", "content": "<returncode>0</returncode>…"}
+ */
 import { asNumber, asObject, asObjects, asString, contentText, type JsonObject } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
 import { objectsOf, type Reader } from '../reader.ts';
@@ -16,6 +21,7 @@ function toChatMessages(messages: readonly JsonObject[]): JsonObject[] {
     const response = asObject(extra.response);
     const timestamp = extra.timestamp ?? message.timestamp;
     const common = { ...message, timestamp, created_at: undefined, cost: extra.cost };
+    // After the first reply, a user message is a result. A written command's id is the index of its message.
     if (message.role === 'user' && hasStarted) return { ...common, role: 'tool', tool_call_id: index - 1 };
     hasStarted ||= message.role === 'assistant' || message.object === 'response';
     if (message.role !== 'assistant') return common;

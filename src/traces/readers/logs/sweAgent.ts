@@ -1,4 +1,10 @@
-/** Reads the trajectories of SWE-agent. Each step is a model call and the command that it ran. They have no times. */
+/**
+ * Reads the trajectories of SWE-agent. Each step is a model call and the command that it ran. They have no times, and
+ * tokens only for the whole run. `history` holds the same run as chat messages.
+ *
+ *   {"trajectory": [{"response": "…", "action": "ls", "observation": "…"}], "history": […],
+ *    "info": {"exit_status": "submitted", "model_stats": {"api_calls": 1, "tokens_sent": 900, …}}}
+ */
 import type { TraceRecord } from '../../model.ts';
 import { createUsage } from '../../usage.ts';
 import { asNumber, asObject, asObjects, asString, type JsonObject } from '../../values.ts';

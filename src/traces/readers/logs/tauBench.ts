@@ -1,4 +1,10 @@
-/** Results of τ-bench and τ²-bench, in which an agent serves a user that another model plays. */
+/**
+ * Reads results of τ-bench and τ²-bench, in which an agent serves a user that another model plays. `traj` and
+ * `messages` are lists of chat messages.
+ *
+ *   τ-bench   {"task_id": 3, "trial": 0, "reward": 1, "traj": […]}
+ *   τ²-bench  {"simulations": [{"task_id": "3", "termination_reason": "…", "reward_info": {…}, "messages": […]}]}
+ */
 import type { TraceRecord } from '../../model.ts';
 import { asObject, asObjects, asString, type JsonObject } from '../../values.ts';
 import { readMessages } from './chat.ts';

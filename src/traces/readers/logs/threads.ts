@@ -18,6 +18,7 @@ export const MISSING_SUBAGENTS =
 const TITLE_LENGTH = 60;
 
 function findRoot(thread: Thread): Thread {
+  // A damaged log can make the parents a cycle.
   const seen = new Set<Thread>();
   let root = thread;
   for (; root.parent && !seen.has(root); root = root.parent.thread) seen.add(root);

@@ -1,4 +1,9 @@
-/** Failure-attribution logs of Zhang et al. 2025 (arXiv:2505.00212), from Magentic-One and CaptainAgent. */
+/**
+ * Reads the failure-attribution logs of Zhang et al. 2025 (arXiv:2505.00212), from Magentic-One and CaptainAgent.
+ *
+ *   {"history": [{"role": "Orchestrator (-> WebSurfer)", "content": "…"}, …],
+ *    "is_correct": false, "mistake_agent": "WebSurfer", "mistake_step": "4", "mistake_reason": "…"}
+ */
 import type { SpanRecord, TraceRecord } from '../../model.ts';
 import { asNumber, asObject, asObjects, asString, contentText, type JsonObject } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
@@ -83,6 +88,7 @@ function readLog(log: JsonObject, name: string, warnings: Warnings): TraceRecord
   if (typeof correct !== 'boolean' && !hasMistake) return conversation.finish(name);
   return {
     ...conversation.finish(name, correct === true ? 'Succeeded' : 'Failed'),
+    // `failed` means that a run broke off. A wrong answer is only a score of 0.
     failed: false,
     labels: toLabels({ task: log.question_ID, 'score.correct': correct === true }),
   };

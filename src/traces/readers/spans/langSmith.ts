@@ -1,4 +1,9 @@
-/** LangSmith runs: one a line, in a list, nested in `child_runs`, or in the batches that the client sends. */
+/**
+ * Reads LangSmith's runs, which is what it calls spans. They come one a line, in a list, nested in `child_runs`, or in
+ * the batches that the client sends.
+ *
+ *   {"id": "r2", "trace_id": "r1", "parent_run_id": "r1", "run_type": "llm", "start_time": "…", "outputs": {…}}
+ */
 import type { Label, SpanRecord, Usage } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
 import { asNumber, asObject, asObjects, asString, asTime, type JsonObject } from '../../values.ts';

@@ -1,4 +1,9 @@
-/** The traces and spans that the OpenAI Agents SDK exports without OpenTelemetry. */
+/**
+ * Reads the traces and spans that the OpenAI Agents SDK exports without OpenTelemetry.
+ *
+ *   {"object": "trace", "id": "t1", "workflow_name": "Support"}
+ *   {"object": "trace.span", "id": "s1", "trace_id": "t1", "span_data": {"type": "agent", "name": "Triage"}}
+ */
 import type { SpanKind, SpanRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
 import { asObject, asObjects, asString, asTime, type JsonObject } from '../../values.ts';

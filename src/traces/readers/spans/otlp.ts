@@ -1,6 +1,8 @@
 /**
  * Reads OpenTelemetry export requests in JSON (OTLP). A request nests its spans by resource and then by library
  * (scope). The alternative keys are those of snake-case encoders, older versions and tracing back ends.
+ *
+ *   {"resourceSpans": [{"resource": {…}, "scopeSpans": [{"scope": {"name": "…"}, "spans": [{"spanId": "…", …}]}]}]}
  */
 import type { Label, SpanRecord } from '../../model.ts';
 import { asObject, asObjects, asString, type JsonObject } from '../../values.ts';

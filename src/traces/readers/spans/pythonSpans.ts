@@ -1,4 +1,8 @@
-/** Spans with a plain object of attributes: dumps of the OpenTelemetry Python SDK, and Phoenix's exports. */
+/**
+ * Reads spans with a plain object of attributes: dumps of the OpenTelemetry Python SDK, and Phoenix's exports.
+ *
+ *   {"name": "chat", "context": {"trace_id": "0x…", "span_id": "0x…"}, "start_time": "…", "attributes": {…}}
+ */
 import type { SpanRecord, TraceFormat } from '../../model.ts';
 import { asObject, asObjects, asString, asTime, isObject, type JsonObject } from '../../values.ts';
 import { attributesOf, type SpanAttributes } from '../attributes/collect.ts';
