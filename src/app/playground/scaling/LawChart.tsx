@@ -14,6 +14,8 @@ import {
   formulaPoints,
   idealSpeedUp,
   lawSeries,
+  type Peak,
+  peakSeries,
   pointSeries,
   recordedSeries,
   referenceSeries,
@@ -43,8 +45,8 @@ interface LawChartProps extends CurveStyle, Pick<ChartSpec, 'x' | 'markers'> {
   recorded?: readonly (FormulaLine | undefined)[];
   /** The curve and size to mark. */
   selected?: { curve: number; n: number };
-  /** The highest value of the selected curve, if it falls again. */
-  peak?: number;
+  /** Of the selected curve, if the chart shows values. */
+  peak?: Peak;
   /** By a curve's label, a few words to write under it in place of its law. */
   notes?: Readonly<Record<string, string>>;
   caption: string;
@@ -121,6 +123,8 @@ export function LawChart(props: LawChartProps): ReactNode {
   const predicted = laws
     .flatMap(({ y, high }) => [y[y.length - 1], high?.[high.length - 1] ?? 0])
     .filter((end) => end > 0 && (isLogY(axes) || end < MAX_PREDICTION_RATIO * highest));
+  const comparisons = comparisonSeries(props, { smallest, largest, highest });
+  const peaks = peak ? [peakSeries(peak)] : [];
   const named = nameLaws(props);
   return (
     <div className="scaling-law-chart">
@@ -131,9 +135,8 @@ export function LawChart(props: LawChartProps): ReactNode {
           log: isLogY(axes),
           include: predicted,
         }}
-        series={[...points, ...comparisonSeries(props, { smallest, largest, highest }), ...laws]}
+        series={[...points, ...comparisons, ...laws, ...peaks]}
         markers={markers}
-        references={peak !== undefined && show === 'value' ? [{ y: peak, label: subject.format(peak) }] : []}
         labelWidth={LABEL_WIDTH}
         labels="direct"
         intervalInLegend={false}

@@ -9,6 +9,7 @@ import { presentingStore } from '../../common/store/presentation.ts';
 import { usePlayground, useSession } from '../context.ts';
 import { exampleOf } from '../store/presentation.ts';
 import { findPartLooks } from './draw/partColours.ts';
+import type { ColouredCurve, Peak } from './draw/series.ts';
 import { type ReferenceLine, sizeAxis } from './LawChart.tsx';
 import { LawDisplay, type SecondChart } from './LawDisplay.tsx';
 import type { measuredCurve } from './measured.ts';
@@ -31,11 +32,17 @@ function referenceOf({ variant: { along }, formula, isFinal }: SimulatedCurve): 
 }
 
 /** The peak of a finished curve, if it is clear enough for the answer to state it. */
-function findPeak(curve: SimulatedCurve, { parameter }: Subject): { n: number; value: number } | undefined {
+function findPeak(curve: SimulatedCurve, { parameter, formatSize }: Subject): Peak | undefined {
   if (!curve.isFinal || curve.points.length < 2 || curve.shape.trend !== 'peaks') return undefined;
   const trend = decideTrend(curve, !parameter);
-  return trend.kind === 'turns' ? trend : undefined;
+  if (trend.kind !== 'turns') return undefined;
+  const { n, value } = trend;
+  return { n, value, label: `Peak near ${formatSize(parameter ? n : Math.round(n))}` };
 }
+
+/** Makes the chosen curve bold, and the others grey. */
+const emphasize = (curves: readonly SimulatedCurve[], chosen: SimulatedCurve): ColouredCurve[] =>
+  curves.map((curve) => (curve === chosen ? { ...curve, isBold: true } : { ...curve, colour: 'soft' }));
 
 /** The horizontal axis, wide enough for the predictions and the user's own measurements. */
 function chartAxis(
@@ -52,22 +59,17 @@ function chartAxis(
   };
 }
 
-/** The declared thresholds, the peak and the sizes without a result that lie within the measured range. */
+/** The declared thresholds and the sizes without a result that lie within the measured range. */
 function listMarkers(
   scaling: Scaling,
   chosen: SimulatedCurve,
   all: readonly SimulatedCurve[],
-  peakAt: number | undefined,
 ): { x: number; label: string }[] {
   const { path, values } = scaling.axis;
   // Each label is marked once. The map keeps the last value for a label, which is the chosen curve's if it has one.
   const thresholds = [...all, chosen].flatMap(({ variant }) => variant.plan.thresholds[path] ?? []);
   const markerByLabel = new Map(thresholds.map(({ at, label }) => [label, { x: at, label }]));
   const markers = [...markerByLabel.values()];
-  if (peakAt !== undefined) {
-    const size = subjectOf(scaling).formatSize(path === 'agents' ? Math.round(peakAt) : peakAt);
-    markers.push({ x: peakAt, label: `Peak near ${size}` });
-  }
   for (const sample of chosen.samples)
     if (!isFinished(sample)) markers.push({ x: sample.at ?? 0, label: 'No result' });
   return markers.filter(({ x }) => x >= values[0] && x <= values[values.length - 1]);
@@ -127,7 +129,8 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
   const failing = curves
     .filter((curve) => curve.failing.length > 0)
     .map((curve) => ({ label: curve.label, points: curve.failing }));
-  const peak = isBrief ? findPeak(chosen, subject) : undefined;
+  const peak = isBrief && show === 'value' ? findPeak(chosen, subject) : undefined;
+  const styled = peak ? emphasize(drawn, chosen) : drawn;
 
   function select(index: number, x?: number): void {
     // The user's own curve comes after the simulated ones, and cannot be chosen.
@@ -138,17 +141,17 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
     <LawDisplay
       {...{ failing, axes, show, subject, method, isBusy }}
       {...secondChart}
-      curves={ownCurve?.points.length ? [...drawn, ownCurve] : drawn}
+      curves={ownCurve?.points.length ? [...styled, ownCurve] : styled}
       x={chartAxis(scaling, axes, drawn, ownCurve?.points ?? [])}
       kind={measure.kind}
       unit={measure.unit}
       caption={`${method} Dashes in a curve’s colour are predicted.`}
       hidesParameters={isPresenting || isBrief}
       notes={isBrief ? exampleOf(document)?.runNotes : undefined}
-      peak={peak?.value}
+      peak={peak}
       reference={referenceOf(chosen)}
       recorded={drawn.map(({ variant }) => variant.along.recorded)}
-      markers={listMarkers(scaling, chosen, curves, show === 'value' ? peak?.n : undefined)}
+      markers={listMarkers(scaling, chosen, curves)}
       selected={{ curve: drawn.indexOf(chosen), n: currentX }}
       onSelect={select}
     />

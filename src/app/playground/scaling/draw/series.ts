@@ -46,6 +46,7 @@ export interface CurveStyle {
 
 export interface ColouredCurve extends ScalingCurve {
   colour: Colour;
+  isBold?: boolean;
   /** A simulation at a larger size, which the law was not fitted to. */
   tested?: CurvePoint;
   /** Says beside the curve why it has no law, for data that was given in order to find one. */
@@ -84,6 +85,7 @@ export function pointSeries(
   return {
     label,
     colour,
+    bold: curve.isBold,
     mark: formula || clearLaw(curve) ? 'points' : 'line+points',
     x: points.map(({ n }) => n),
     y: points.map(({ n, mean }) => convert(n, mean)),
@@ -184,10 +186,27 @@ export function lawSeries(curve: ColouredCurve, { show, kind }: CurveStyle): Cha
   if (forecast?.length) return [forecastSeries(curve, forecast, convert)];
   const series: ChartSeries[] = [];
   const fitted = modelPoints(curve, points[0].n, points[points.length - 1].n);
-  if (fitted) series.push(modelLine(curve, formula ? 'formula' : 'fitted', fitted, convert));
+  const name = formula ? 'formula' : 'fitted';
+  if (fitted) series.push({ ...modelLine(curve, name, fitted, convert), bold: curve.isBold });
   if (prediction) series.push(predictionSeries(curve, prediction, convert));
   return series;
 }
+
+/** The highest point of a curve that falls again. */
+export interface Peak {
+  n: number;
+  value: number;
+  label: string;
+}
+
+export const peakSeries = ({ n, value, label }: Peak): ChartSeries => ({
+  label,
+  valueLabel: label,
+  colour: 'ink',
+  x: [n],
+  y: [value],
+  decoration: true,
+});
 
 /** A dashed line, for comparison. */
 export const referenceSeries = (label: string, pairs: readonly [number, number][]): ChartSeries => ({

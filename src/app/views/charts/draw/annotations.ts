@@ -21,6 +21,8 @@ const VALUE_LABEL_PLACES = [
   { dx: 6, dy: -13, anchor: 'start' },
   { dx: 7, dy: 14, anchor: 'start' },
   { dx: 0, dy: 15, anchor: 'middle' },
+  { dx: 0, dy: 29, anchor: 'middle' },
+  { dx: 0, dy: 48, anchor: 'middle' },
 ] as const;
 
 /** Names points on the side away from their nearest neighbour, with a short line to the point. */

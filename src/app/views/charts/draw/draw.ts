@@ -142,6 +142,12 @@ function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, co
   });
 }
 
+function weightOf({ faint, bold, decoration }: ChartSeries): { width: number; opacity?: number } {
+  if (faint) return { width: 1, opacity: 0.55 };
+  if (bold) return { width: 4.5 };
+  return { width: decoration ? 2 : 2.5 };
+}
+
 function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, style: SeriesStyle): void {
   if (series.mark === 'bar') return drawBars(surface, layout, series, style.colour);
   const defined = (i: number): boolean => isDefined(layout, series, i);
@@ -155,8 +161,7 @@ function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, 
     const curve = line<number>(column, row)
       .defined(defined)
       .curve(series.mark === 'step' ? curveStepAfter : curveLinear);
-    const weight = series.faint ? { width: 1, opacity: 0.55 } : { width: series.decoration ? 2 : 2.5 };
-    surface.path({ stroke: style.colour, dash: style.dash, ...weight }, (path) =>
+    surface.path({ stroke: style.colour, dash: style.dash, ...weightOf(series) }, (path) =>
       curve.context(path as CanvasRenderingContext2D)(indices),
     );
   }

@@ -45,9 +45,11 @@ export interface ChartSeries {
   dashed?: boolean;
   /** Thin and translucent, for one of many lines. A bar is pale. */
   faint?: boolean;
+  /** Thick, for the line that the reader should follow. */
+  bold?: boolean;
   /** Marks the last point as still growing. */
   live?: boolean;
-  /** Written above the point of a `live` series. */
+  /** Written beside the last point. */
   valueLabel?: string;
   /** Names of the points of a scatter plot: in the tooltip, and beside the points where there is room. */
   pointLabels?: readonly string[];
