@@ -1,6 +1,6 @@
 /**
  * Draws the Gantt charts of a schedule scene. Each has a lane of bars for each resource, and may have flights:
- * arcs above a lane's bars for things that are in transit.
+ * arrows above a lane's bars for things that are in transit.
  */
 import { max, sort, sum } from 'd3';
 import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.ts';
@@ -8,7 +8,7 @@ import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
-import { circle, roundedRect, segment } from '../../drawing/draw/shapes.ts';
+import { arrow, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth, truncate } from '../../drawing/draw/text.ts';
@@ -23,9 +23,10 @@ const MAX_LANE_HEIGHT = 64;
 const MIN_NAME_HEIGHT = 13;
 const HEADER_FONT = { size: 13, bold: true };
 const BAR_FONT = { size: 12, bold: true };
+const FLIGHT_FONT = { size: 16, bold: true };
 
 /** The height of a bar, as a share of its lane. */
-const BAR_SHARE = { plain: 0.8, underFlights: 0.5 };
+const BAR_SHARE = { plain: 0.8, underFlights: 0.42 };
 /** Lower lanes have no room for flights. */
 const MIN_FLIGHT_LANE_HEIGHT = 24;
 /** In a narrower gap between lanes, a flight's text would cover the bars above it. */
@@ -113,18 +114,19 @@ function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule:
   const barHeight = measureBarHeight(schedule, lanes);
   const gap = lanes.laneHeight - barHeight;
   const named = new Set<string>();
-  for (const { lane, from, to, text } of schedule.flights ?? []) {
-    const { x, y, width } = barOf(lanes, { agent: lane, from, to }, barHeight);
-    surface.path({ stroke: colour, width: 2 }, (path) => {
-      path.moveTo(x, y);
-      path.quadraticCurveTo(x + width / 2, y - 0.75 * gap, x + width, y);
-    });
-    surface.path({ fill: colour, stroke: palette.paper, width: 1.5 }, (path) =>
-      circle(path, x + width, y, clamp(width / 8, 2.5, 5.5)),
+  const thickness = clamp(gap / 7, 2, 4);
+  for (const [index, { lane, from, to, text }] of (schedule.flights ?? []).entries()) {
+    const { x, y: top, width } = barOf(lanes, { agent: lane, from, to }, barHeight);
+    // A flight may outlast the start of the next, so they take turns on two levels.
+    const y = top - (index % 2 === 0 ? 1.5 : 3.5) * thickness;
+    // The outline makes the head reach beyond its tip.
+    const tip = x + Math.max(0, width - thickness);
+    surface.path({ fill: colour, stroke: colour, width: thickness }, (path) =>
+      arrow(path, x, y, tip, y, 1.5 * thickness),
     );
     if (named.has(text) || gap < MIN_FLIGHT_TEXT_GAP) continue;
     named.add(text);
-    surface.text(text, x, y - 0.375 * gap - 10, { ...HEADER_FONT, fill: colour, halo: palette.paper });
+    surface.text(text, x, top - 6.5 * thickness, { ...FLIGHT_FONT, fill: colour, halo: palette.paper });
   }
 }
 
