@@ -92,6 +92,27 @@ describe('the timeline of servers', () => {
 const readNotes = ({ landmarks = [] }: PlotScene): string[] => landmarks.flatMap(({ note }) => note ?? []);
 const readTexts = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ text }) => text);
 
+describe('Raft’s timer race', () => {
+  const barsAt = (time: number) => look('raft', time).ofKind('plot')[0].points;
+  const lengthsAt = (time: number): number[] => barsAt(time).map(({ at: [middle] }) => 2 * middle);
+
+  it('keeps the first timeouts while heartbeats reset the timers, and marks the shortest as the winner', () => {
+    const lengths = lengthsAt(0);
+    expect(lengthsAt(1)).toEqual(lengths);
+    const winnersAt = (time: number) => barsAt(time).filter(({ name }) => name.endsWith('wins'));
+    expect(winnersAt(0.1)).toEqual([]);
+    expect(winnersAt(1).map(({ agent }) => agent)).toEqual([lengths.indexOf(Math.min(...lengths))]);
+  });
+
+  it('ends the shortest bar when the first election starts', () => {
+    const shortest = Math.min(...lengthsAt(0));
+    const elections = [-1e-6, 1e-6].map(
+      (shift) => look('raft', shortest + shift).metrics['protocol.elections'],
+    );
+    expect(elections).toEqual([0, 1]);
+  });
+});
+
 describe('Figure 8', () => {
   const pictureAt = (time: number, run: number): PlotScene =>
     look('raft-figure-8', time, run).ofKind('plot')[0];
@@ -101,17 +122,23 @@ describe('Figure 8', () => {
   it('erases the majority’s entry only if the newer one is on a minority', () => {
     const [erased, kept] = [0, 1].map((run) => pictureAt(1.6, run));
     expect(readTexts(erased)).toEqual([
+      'Before',
       'A is on 3 of 5',
+      'Election',
       'B wins 4 of 5',
       'crashed',
       'B is newer than A',
+      'After',
       'A is lost',
     ]);
     expect(readTexts(kept)).toEqual([
+      'Before',
       'A is on 3 of 5',
+      'Election',
       'B gets 2 of 5',
       'crashed',
       'C is newer than B',
+      'After',
       'A remains',
     ]);
     const countCopies = ({ points }: PlotScene) =>
@@ -125,8 +152,16 @@ describe('Figure 8', () => {
   });
 
   it('shows no election before the crash, and no winner or reason before the votes', () => {
-    expect(readTexts(pictureAt(0.8, 0))).toEqual(['A is on 3 of 5']);
-    expect(readTexts(pictureAt(1.1, 0))).toEqual(['A is on 3 of 5', 'B gets 0 of 5', 'crashed', 'A remains']);
+    expect(readTexts(pictureAt(0.8, 0))).toEqual(['Before', 'A is on 3 of 5']);
+    expect(readTexts(pictureAt(1.1, 0))).toEqual([
+      'Before',
+      'A is on 3 of 5',
+      'Election',
+      'B gets 0 of 5',
+      'crashed',
+      'After',
+      'A remains',
+    ]);
   });
 });
 
@@ -178,7 +213,7 @@ it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware 
 
 it('SWIM’s tree says when each member learned of the crash, starting at the detection time', () => {
   const run = look('swim', 50);
-  const delays = run.ofKind('plot')[0].points.flatMap(({ text }) => (text ? Number.parseFloat(text) : []));
+  const delays = run.ofKind('plot')[0].points.flatMap(({ at: [delay] }) => (delay > 0 ? delay : []));
   expect(delays).toHaveLength(11);
   expect(Math.min(...delays)).toBeCloseTo(run.metrics['protocol.detection'], 1);
   // The crash is at 1 s.
@@ -214,9 +249,13 @@ it('a crowd has a ring with the informed count for every 2 s, until all know', (
 it('push-sum’s lines end within the measured error, and its example moves towards the neighbour', () => {
   const run = look('push-sum', 10);
   const [{ lines, points }] = run.ofKind('plot');
-  const [bandTop, ...ends] = lines.map(({ positions }) => positions[positions.length - 1][1]);
+  const ends = lines.slice(1).map(({ positions }) => positions[positions.length - 1][1]);
   const mean = ends[24];
-  expect(bandTop - mean).toBeCloseTo(run.metrics['protocol.error'], 9);
+  // The range's outline runs along its top to the present, and back along its bottom.
+  const outline = lines[0].positions;
+  const [[, top], [, bottom]] = outline.slice(outline.length / 2 - 1);
+  expect(top).toBeCloseTo(Math.max(...ends.slice(0, 24)), 9);
+  expect(bottom).toBeCloseTo(Math.min(...ends.slice(0, 24)), 9);
   expect(Math.max(...ends.slice(0, 24).map((end) => Math.abs(end - mean)))).toBeCloseTo(
     run.metrics['protocol.error'],
     9,

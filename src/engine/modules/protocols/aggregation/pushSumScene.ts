@@ -3,7 +3,7 @@
 
 import type { Host } from '../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../contract/scene.ts';
-import { type GroundTruth, maxError } from '../shared/averaging/convergence.ts';
+import type { GroundTruth } from '../shared/averaging/convergence.ts';
 
 const MAX_SHOWN_AGENTS = 50;
 /** Above this size the picture is omitted, because the shown agents are too small a sample. */
@@ -14,14 +14,16 @@ const MAX_RECEIPTS = 100;
 const MIN_LATENCIES_SHOWN = 4;
 /** The space before and after the lines, as shares of their length. The mean's label stands after them. */
 const LEFT_MARGIN = 0.03;
-const RIGHT_MARGIN = 0.25;
+const RIGHT_MARGIN = 0.22;
 /** The space below and above the initial values, as a share of their range. */
 const VERTICAL_MARGIN = 0.05;
+/** The number of times at which the range of the estimates is measured. */
+const RANGE_SAMPLES = 240;
 
 const ESTIMATE: SceneStyle = { label: 'An agent’s estimate', colour: 'blue', pale: true };
 const RECEIVER: SceneStyle = { label: '', colour: 'blue' };
 const SENDER: SceneStyle = { label: 'Half of a neighbour’s sum and weight', colour: 'ochre' };
-const ERROR_BAND: SceneStyle = { label: '', colour: 'green' };
+const RANGE: SceneStyle = { label: '', colour: 'blue' };
 const MEAN: SceneStyle = { label: '', colour: 'ink' };
 
 /** The arrival of one message at an agent. An estimate is a sum divided by its weight. */
@@ -63,11 +65,9 @@ export function estimateScenes(state: EstimateHistory, host: Host): PlotScene[] 
     label: host.n > MAX_SHOWN_AGENTS ? `Estimates of ${MAX_SHOWN_AGENTS} agents` : 'Estimates',
     x: { label: 'Time', unit: 's', range: [start - leftMargin, end + rightMargin] },
     y: { label: 'Estimate of the mean', range: padInitialRange(truth) },
-    lines: [drawErrorBand(state, host, start, end + rightMargin), ...estimateLines, meanLine],
+    lines: [drawRange(estimateLines, start, host.now), ...estimateLines, meanLine],
     points: [],
-    landmarks: [
-      { at: [end + rightMargin / 2, truth.mean], text: meanLabel, note: '± max error', colour: 'ink' },
-    ],
+    landmarks: [{ at: [end + rightMargin / 2, truth.mean], text: meanLabel, colour: 'ink', isLarge: true }],
   };
   // The example is an agent's first receipt, so it is shown only while the plot begins at time 0.
   const example = start === 0 ? chooseExample(receipts) : undefined;
@@ -108,18 +108,27 @@ function drawEstimateLine(receipts: readonly Receipt[], currentEstimate: number,
   return { positions, style: ESTIMATE, look: 'thin' };
 }
 
-/** The narrowest band around the mean that holds the present estimate of every running agent. */
-function drawErrorBand({ s, w, truth }: EstimateHistory, host: Host, start: number, end: number): PlotLine {
-  const x = s.map((sum, agent) => sum / w[agent]);
-  const error = maxError({ x, truth }, host);
-  const [low, high] = [truth.mean - error, truth.mean + error];
-  const positions: PlotPosition[] = [
-    [start, low],
-    [end, low],
-    [end, high],
-    [start, high],
-  ];
-  return { positions, style: ERROR_BAND, look: 'area' };
+/** The heights of a line at ascending times. */
+function sampleLine({ positions }: PlotLine, times: readonly number[]): number[] {
+  let next = 1;
+  return times.map((time) => {
+    while (next < positions.length - 1 && positions[next][0] < time) next += 1;
+    const [startTime, startValue] = positions[next - 1];
+    const [endTime, endValue] = positions[next];
+    if (endTime === startTime) return endValue;
+    return startValue + ((endValue - startValue) * (time - startTime)) / (endTime - startTime);
+  });
+}
+
+/** The area between the highest and the lowest line, which narrows as the estimates converge. */
+function drawRange(lines: readonly PlotLine[], start: number, end: number): PlotLine {
+  const step = (end - start) / (RANGE_SAMPLES - 1);
+  const times = Array.from({ length: RANGE_SAMPLES }, (_, index) => start + index * step);
+  const samples = lines.map((line) => sampleLine(line, times));
+  const estimatesAt = (index: number): number[] => samples.map((values) => values[index]);
+  const upper = times.map((time, index): PlotPosition => [time, Math.max(...estimatesAt(index))]);
+  const lower = times.map((time, index): PlotPosition => [time, Math.min(...estimatesAt(index))]);
+  return { positions: [...upper, ...lower.toReversed()], style: RANGE, look: 'area' };
 }
 
 /** From the earliest time that all lines cover until now. It is never empty. */

@@ -14,12 +14,15 @@ const MAX_SERVERS = 25;
 const MAX_LATER_ENTRIES = 1;
 
 /** The centres of the columns, the widths of tiles and the height of all rows, as shares of the picture. */
-const X = { server: 0.03, before: 0.175, newer: 0.325, vote: 0.585, after: 0.885 };
+const X = { server: 0.04, before: 0.19, newer: 0.335, vote: 0.6, after: 0.89 };
 const TILE_WIDTH = 0.125;
 const VOTE_WIDTH = 0.26;
-const ROWS_HEIGHT = 0.89;
+const ROWS_HEIGHT = 0.81;
 /** The heights of the texts above and below the rows. */
-const Y = { heading: 0.965, reason: -0.05, bottom: -0.08 };
+const Y = { title: 0.955, heading: 0.875, reason: -0.07, bottom: -0.1 };
+/** The left and right edge of each step's tinted panel. */
+const PANELS = { Before: [0.095, 0.42], Election: [0.445, 0.755], After: [0.78, 1] };
+const PANEL_BOTTOM = -0.02;
 
 const OLD_ENTRY: SceneStyle = { label: 'Old entry', colour: 'blue', glyph: 'A' };
 const RIVAL_ENTRY: SceneStyle = { label: 'Rival entry', colour: 'wrong', glyph: 'B' };
@@ -31,7 +34,7 @@ const GRANTED: SceneStyle = { label: '', colour: RIVAL_ENTRY.colour, pale: true 
 const REFUSED: SceneStyle = { label: '', colour: NEWER_ENTRY.colour, pale: true };
 const SERVER: SceneStyle = { label: '', colour: 'grey', pale: true };
 const MAJORITY: SceneStyle = { label: '', colour: 'ink' };
-const ROW: SceneStyle = { label: '', colour: 'paleGrey' };
+const PANEL: SceneStyle = { label: '', colour: 'grey', pale: true };
 
 /** One of the picture's three columns. */
 type Step = Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>>;
@@ -146,30 +149,28 @@ function createServer(conflict: Conflict, agent: number): PlotPoint {
     name: `Agent ${agent}`,
     at: [X.server, rowOf(conflict, agent)],
     style: SERVER,
-    text: String(agent),
+    text: `S${agent}`,
     size: 'node',
-    room: [0.075, measureMarkHeight(conflict)],
+    room: [0.08, measureMarkHeight(conflict)],
     agent,
   };
 }
 
-function createRowLine(conflict: Conflict, agent: number): PlotLine {
-  const y = rowOf(conflict, agent);
+/** Puts a step on a tinted panel, under its title and a heading that says what happened in it. */
+function frameStep(title: keyof typeof PANELS, heading: string, colour: Hue, step: Step): Step {
+  const [left, right] = PANELS[title];
+  const centre = (left + right) / 2;
+  const panel = createOutline({ left, right, top: 1, bottom: PANEL_BOTTOM }, PANEL);
   return {
-    positions: [
-      [X.server, y],
-      [X.after, y],
+    lines: [{ ...panel, look: 'area' }, ...step.lines],
+    points: step.points,
+    landmarks: [
+      { at: [centre, Y.title], text: title, isLarge: true },
+      { at: [centre, Y.heading], text: heading, colour, isLarge: true },
+      ...step.landmarks,
     ],
-    style: ROW,
   };
 }
-
-const createHeading = (x: number, text: string, colour: Hue = 'ink'): Landmark => ({
-  at: [x, Y.heading],
-  text,
-  colour,
-  isLarge: true,
-});
 
 /** The servers and their logs, up to the leader's crash. */
 function drawBefore(conflict: Conflict): Step {
@@ -181,15 +182,15 @@ function drawBefore(conflict: Conflict): Step {
       createTile(conflict, agent, X.newer, isNoOp ? NO_OP : NEWER_ENTRY, lastTerms[agent], 'before'),
     );
   const heading = `A is on ${countCopies(terms, term)} of ${terms.length}`;
-  return {
-    lines: [...agents.map((agent) => createRowLine(conflict, agent)), ...ringMajority(conflict, X.before)],
+  return frameStep('Before', heading, OLD_ENTRY.colour, {
+    lines: ringMajority(conflict, X.before),
     points: [
       ...agents.map((agent) => createServer(conflict, agent)),
       ...listEntries(conflict, terms, X.before, 'before'),
       ...newerEntries,
     ],
-    landmarks: [createHeading(X.before, heading, OLD_ENTRY.colour)],
-  };
+    landmarks: [],
+  });
 }
 
 function createVote(conflict: Conflict, agent: number, isGranted: boolean): PlotPoint {
@@ -220,25 +221,23 @@ function drawElection(conflict: Conflict): Step {
   const heading = `B ${hasWon ? 'wins' : 'gets'} ${votes.filter(Boolean).length} of ${votes.length}`;
   const absence: Landmark[] =
     votes[leader] === null ? [{ at: [X.vote, rowOf(conflict, leader)], text: 'crashed' }] : [];
-  return {
+  return frameStep('Election', heading, 'ink', {
     lines: [],
     points: votes.flatMap((vote, agent) => (vote === null ? [] : createVote(conflict, agent, vote))),
-    landmarks: [createHeading(X.vote, heading), ...absence, ...explainVotes(conflict)],
-  };
+    landmarks: [...absence, ...explainVotes(conflict)],
+  });
 }
 
 /** The contested entry as each server has it now. */
 function drawAfter(state: State, conflict: Conflict): Step {
   const terms = readTerms(state, conflict.index);
   const isLost = 2 * countCopies(terms, conflict.term) <= terms.length;
-  const heading = isLost
-    ? createHeading(X.after, 'A is lost', RIVAL_ENTRY.colour)
-    : createHeading(X.after, 'A remains', OLD_ENTRY.colour);
-  return {
+  const { colour } = isLost ? RIVAL_ENTRY : OLD_ENTRY;
+  return frameStep('After', isLost ? 'A is lost' : 'A remains', colour, {
     lines: ringMajority(conflict, X.after),
     points: listEntries(conflict, terms, X.after, 'now'),
-    landmarks: [heading],
-  };
+    landmarks: [],
+  });
 }
 
 /** The logs up to the leader's crash, and from then on what became of them. None once the logs have grown past it. */

@@ -69,7 +69,7 @@ export interface SwimState {
   relays: number[][];
   /** The agent whose message last told each one of a real crash, and which member had crashed. */
   told: ({ by: number; about: number } | null)[];
-  /** When each agent last stopped listing a crashed member as alive, and which member that was. */
+  /** The latest crash that each agent knows of, and when it stopped listing that member as alive. */
   learned: ({ at: number; about: number } | null)[];
   /** The number of running agents that have marked each member as suspect, and as dead. */
   suspectedBy: Int32Array;
@@ -196,8 +196,16 @@ export function setStatus(
   countStatus(state, member, before, -1);
   countStatus(state, member, status, 1);
   if (status === ALIVE || state.crashedAt[member] === Infinity) return;
-  if (before === ALIVE) state.learned[agent] = { at: host.now, about: member };
+  if (before === ALIVE && !knowsOfLaterCrash(state, agent, member))
+    state.learned[agent] = { at: host.now, about: member };
   recordDetection(state, host, member);
+}
+
+/** Of simultaneous crashes, that of the lowest index counts as the latest, as in `findLatestCrash`. */
+function knowsOfLaterCrash({ learned, crashedAt }: SwimState, agent: number, member: number): boolean {
+  const known = learned[agent]?.about;
+  if (known === undefined || crashedAt[known] === Infinity) return false;
+  return crashedAt[known] === crashedAt[member] ? known < member : crashedAt[known] > crashedAt[member];
 }
 
 /** Adds an agent's list to `suspectedBy` and `deadBy` when it restarts, or subtracts it when it crashes. */
