@@ -99,7 +99,7 @@ describe('Raft’s timer race', () => {
   it('keeps the first timeouts while heartbeats reset the timers, and marks the shortest as the winner', () => {
     const lengths = lengthsAt(0);
     expect(lengthsAt(1)).toEqual(lengths);
-    const winnersAt = (time: number) => barsAt(time).filter(({ name }) => name.endsWith('wins'));
+    const winnersAt = (time: number) => barsAt(time).filter(({ name }) => name.startsWith('Leader'));
     expect(winnersAt(0.1)).toEqual([]);
     expect(winnersAt(1).map(({ agent }) => agent)).toEqual([lengths.indexOf(Math.min(...lengths))]);
   });

@@ -45,7 +45,8 @@ function findRace(state: State, host: Host): TimerRace | null {
 
 function createBar({ servers }: State, term: number, agent: number, seconds: number): PlotPoint {
   const hasWon = servers[agent].role === LEADER && servers[agent].currentTerm === term;
-  const text = `Agent ${agent}: ${Math.round(1000 * seconds)} ms${hasWon ? ', wins' : ''}`;
+  const name = hasWon ? 'Leader' : `Agent ${agent}`;
+  const text = `${name}: ${Math.round(1000 * seconds)} ms`;
   return {
     name: text,
     at: [seconds / 2, servers.length - agent - 0.5],
