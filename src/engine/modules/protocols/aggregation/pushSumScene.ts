@@ -38,8 +38,10 @@ interface Receipt {
 
 /** The part of push-sum's state that the picture uses. */
 export interface EstimateHistory {
+  /** Each agent's sum and weight. */
   s: Float64Array;
   w: Float64Array;
+  /** The mean and range of the initial values. */
   truth: GroundTruth;
   /** The latest receipts of each shown agent, oldest first. Absent in studies, which draw nothing. */
   receipts?: Receipt[][];

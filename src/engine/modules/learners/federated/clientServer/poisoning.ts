@@ -49,6 +49,7 @@ const POISONED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
 const GLOBAL: SceneStyle = { label: '', colour: 'ink' };
 
 type Discs = (typeof DISCS)[number];
+/** The number of a round's honest or poisoned updates, and the mean `weight` of their models. */
 type Group = PoisonedRound['honest'];
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
@@ -75,7 +76,7 @@ const average = (numbers: Float64Array | number[]): number => {
   return sum / numbers.length;
 };
 
-/** Call it after the updates have been aggregated. */
+/** Call it after the updates have been aggregated. `attack` is the value of every weight in a poisoned update. */
 export function recordPoisoning(
   state: ClientServerState,
   host: Host,

@@ -39,6 +39,7 @@ export function recordTimeline(state: State, host: Host): void {
     const activity = readActivity(state, host, agent);
     const last = lane.spans[lane.spans.length - 1];
     const hasBallotEnded = last.activity.ballot !== undefined && last.activity.ballot !== activity.ballot;
+    // A ballot's span is drawn as open while it lasts, and restyled here once its outcome is known.
     if (hasBallotEnded && activity.style !== UNREACHABLE) last.activity = role === LEADER ? WON : CANCELLED;
     extendLane(lane, host, activity, commandsApplied);
   }

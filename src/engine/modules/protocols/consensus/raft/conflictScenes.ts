@@ -51,16 +51,18 @@ const countCopies = (terms: readonly number[], term: number): number =>
  * Finds a rival whose last term starts at an index where the leader has an entry from an earlier term that a
  * majority stores. Null if there is none, or if the run is not recorded.
  */
-function findConflict(state: State, { n, log }: Host): Conflict | null {
+function findConflict(state: State, { n, log: recorder }: Host): Conflict | null {
   const { servers, currentLeader: leader } = state;
-  if (!log || n > MAX_SERVERS || leader < 0) return null;
+  if (!recorder || n > MAX_SERVERS || leader < 0) return null;
   const { log: leaderLog, currentTerm } = servers[leader];
   for (const [rival, { log: rivalLog }] of servers.entries()) {
     const rivalTerm = lastLogTerm(rivalLog);
     if (rivalTerm < 1 || rivalTerm >= currentTerm) continue;
     let index = lastLogIndex(rivalLog);
     while (termAt(rivalLog, index - 1) === rivalTerm) index -= 1;
-    const [term, terms] = [termAt(leaderLog, index), readTerms(state, index)];
+    // `index` is the first entry of the rival's last term (B), and `term` is that of the leader's entry there (A).
+    const term = termAt(leaderLog, index);
+    const terms = readTerms(state, index);
     const isOlderThanRival = term >= 1 && term < rivalTerm;
     if (!isOlderThanRival || 2 * countCopies(terms, term) <= n) continue;
     const lastTerms = servers.map((server) => lastLogTerm(server.log));
@@ -138,6 +140,7 @@ function ringMajority(conflict: Conflict, x: number): PlotLine[] {
   const [left, right] = [x - 0.6 * TILE_WIDTH, x + 0.6 * TILE_WIDTH];
   return terms.flatMap((own, first): PlotLine[] => {
     if (own !== term || terms[first - 1] === term) return [];
+    // `first` starts a run of holders of A. The appended 0 is no term, so it ends a run that reaches the last server.
     const end = [...terms, 0].findIndex((other, agent) => agent > first && other !== term);
     const [top, bottom] = [rowOf(conflict, first - 0.5), rowOf(conflict, end - 0.5)];
     return [createOutline({ left, right, top, bottom }, MAJORITY)];
@@ -240,15 +243,18 @@ function drawAfter(state: State, conflict: Conflict): Step {
   });
 }
 
-/** The logs up to the leader's crash, and from then on what became of them. None once the logs have grown past it. */
+/**
+ * Before the leader crashes, only the logs are drawn. The crash records them, and the election and its outcome are
+ * then drawn beside that record, until the logs have grown past it.
+ */
 export function conflictScenes(state: State, host: Host): PlotScene[] {
   const isCurrent = ({ lastIndex }: Conflict): boolean =>
     state.servers.every(({ log }) => lastLogIndex(log) <= lastIndex + MAX_LATER_ENTRIES);
-  const past = state.conflict && isCurrent(state.conflict) ? state.conflict : null;
-  const conflict = past ?? findConflict(state, host);
+  const atCrash = state.conflict && isCurrent(state.conflict) ? state.conflict : null;
+  const conflict = atCrash ?? findConflict(state, host);
   if (!conflict) return [];
   const steps = [drawBefore(conflict)];
-  if (past) steps.push(drawElection(past), drawAfter(state, past));
+  if (atCrash) steps.push(drawElection(atCrash), drawAfter(state, atCrash));
   return [
     {
       kind: 'plot',

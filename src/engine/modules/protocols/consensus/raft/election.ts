@@ -1,4 +1,6 @@
-// Leader election (section 5.2): the rules for candidates and the RequestVote receiver.
+// Leader election (section 5.2): the rules for candidates and the RequestVote receiver. `persist` starts a disk write
+// and so comes before the change that it saves; `sendAfterSync` holds a message until the write is done. `recordVote`
+// and `recordWinner` serve only a picture.
 
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
 import { recordVote, recordWinner } from './conflictScenes.ts';
@@ -91,6 +93,7 @@ function requestVotes(raft: Raft, agent: number, kind: number, term: number): vo
   const { voters, newVoters } = latestConfiguration(log);
   for (const voter of voters)
     if (voter !== agent) sendAfterSync(raft, agent, voter, kind, term, request, VOTE_BYTES);
+  // During a membership change, the servers that are joining vote too.
   for (const voter of newVoters)
     if (voter !== agent && !voters.includes(voter))
       sendAfterSync(raft, agent, voter, kind, term, request, VOTE_BYTES);

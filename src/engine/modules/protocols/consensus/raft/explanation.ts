@@ -76,6 +76,7 @@ export const glyphs: Glyph<State, Values>[] = [
       if (role === LEADER) {
         const running = voters.filter((voter) => alive[voter]).length;
         if (2 * running <= voters.length) return `no majority: ${running} of ${voters.length} up`;
+        // A leader that the run started with has no votes.
         return votesGranted.size > 0 ? `${cause}; won ${votes}` : undefined;
       }
       if (role === CANDIDATE || role === PRE_CANDIDATE) return `${cause}; has ${votes}`;

@@ -1,3 +1,6 @@
+// Draws the servers' logs as a table, with a caption on what Raft's safety rules are doing to them. Terms start at 1,
+// so a `termAt` below 1 means that the log has no entry there: it is too short, or the entry is in a snapshot.
+
 import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
@@ -29,9 +32,9 @@ function isKnownCommitted(
 ): boolean {
   const { log, commitIndex, commandsApplied } = servers[agent];
   if (index <= Math.max(commitIndex, log.baseIndex)) return true;
-  return (
-    commandsApplied < commandsDelivered[agent] && historyAt(history, index - 1)?.term === termAt(log, index)
-  );
+  const isReplayingAfterCrash = commandsApplied < commandsDelivered[agent];
+  // `history` has every entry that any server has committed, counted from 0.
+  return isReplayingAfterCrash && historyAt(history, index - 1)?.term === termAt(log, index);
 }
 
 const countCopies = ({ servers }: State, index: number, term: number): number =>
@@ -64,6 +67,7 @@ function createCell(state: State, agent: number, index: number, prefix?: string)
   // Terms are left out only while there is one, whose no-op is the first entry.
   const commandText = isCommitted ? '✓' : undefined;
   const plainText = isNoOp ? 'start' : commandText;
+  // Stored by a majority, yet a rival's entry can still replace it (Figure 8).
   const isAtStake =
     !isCommitted &&
     lastOverwrite?.index !== index &&
@@ -111,8 +115,9 @@ function describeRival({ servers }: State): string | undefined {
   for (const agent of voters) {
     const index = lastLogIndex(servers[agent].log);
     const term = lastLogTerm(servers[agent].log);
-    const others = logs.map((log) => termAt(log, index)).filter((other) => other >= 1 && other !== term);
-    if (term === termToBeat || others.filter((other) => other === others[0]).length < majority) continue;
+    const otherTerms = logs.map((log) => termAt(log, index)).filter((other) => other >= 1 && other !== term);
+    const conflictsWithMajority = otherTerms.filter((other) => other === otherTerms[0]).length >= majority;
+    if (term === termToBeat || !conflictsWithMajority) continue;
     return term > termToBeat
       ? `Agent ${agent} can win and erase entry ${index}: term ${term} beats term ${termToBeat}`
       : `Agent ${agent} cannot win: its term ${term} loses to term ${termToBeat}`;
@@ -153,11 +158,11 @@ function describeRole(
   { servers, lastOverwrite }: State,
   { alive }: Host,
   agent: number,
-  hasRoom: boolean,
+  hasWideCells: boolean,
 ): string | undefined {
   const { role, currentTerm } = servers[agent];
   if (!alive[agent]) return 'crashed';
-  if (role === LEADER) return hasRoom && !lastOverwrite ? `leads term ${currentTerm}` : 'leader';
+  if (role === LEADER) return hasWideCells && !lastOverwrite ? `leads term ${currentTerm}` : 'leader';
   return role === CANDIDATE ? 'candidate' : undefined;
 }
 
@@ -166,21 +171,22 @@ export function scenes(state: State, host: Host, values: Values): Scene[] {
   const shown = state.servers.slice(0, MAX_SHOWN_SERVERS);
   const longest = Math.max(...shown.map(({ log }) => lastLogIndex(log)));
   const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
-  const hasRoom = hasSeveralTerms && longest <= MAX_WIDE_ENTRIES;
+  const hasWideCells = hasSeveralTerms && longest <= MAX_WIDE_ENTRIES;
   const last = Math.max(MAX_WIDE_ENTRIES, longest);
   const count = Math.min(last, MAX_SHOWN_ENTRIES);
   const indices = Array.from({ length: count }, (_, i) => last - count + 1 + i);
   // In a longer log, entries pass through this state too quickly to read about it.
-  const minority = hasRoom ? describeMinority(state) : undefined;
-  const prefix = hasRoom ? 'term ' : '';
+  const minority = hasWideCells ? describeMinority(state) : undefined;
+  const prefix = hasWideCells ? 'term ' : '';
   const rows = shown.map((_, agent) => ({
     label: `Agent ${agent}`,
     agent,
-    note: describeRole(state, host, agent, hasRoom),
+    note: describeRole(state, host, agent, hasWideCells),
     cells: indices.map((index) => createCell(state, agent, index, hasSeveralTerms ? prefix : undefined)),
   }));
   const isPlain = !hasSeveralTerms && shown.every(({ log }) => log.baseIndex === 0);
-  const news = host.n <= MAX_SHOWN_SERVERS ? (describeLogs(state, host, indices[0]) ?? minority) : undefined;
+  const safetyCaption =
+    host.n <= MAX_SHOWN_SERVERS ? (describeLogs(state, host, indices[0]) ?? minority) : undefined;
   const beforeAndAfter = conflictScenes(state, host);
   const race = beforeAndAfter.length === 0 ? raceScenes(state, host, values) : [];
   return [
@@ -188,13 +194,13 @@ export function scenes(state: State, host: Host, values: Values): Scene[] {
     {
       kind: 'matrix',
       label: 'Logs by term',
-      caption: news ?? (isPlain ? 'commands turn solid once committed' : undefined),
+      caption: safetyCaption ?? (isPlain ? 'commands turn solid once committed' : undefined),
       hidesLegend: isPlain,
       minWidth: MIN_WIDTH,
       main: beforeAndAfter.length === 0,
-      rowTitle: hasRoom ? undefined : 'Entry',
-      columnTitle: hasRoom ? 'Nobody votes for a log that ends in an older term' : undefined,
-      columns: indices.map((index) => (hasRoom ? `Entry ${index}` : String(index))),
+      rowTitle: hasWideCells ? undefined : 'Entry',
+      columnTitle: hasWideCells ? 'Nobody votes for a log that ends in an older term' : undefined,
+      columns: indices.map((index) => (hasWideCells ? `Entry ${index}` : String(index))),
       rows,
     },
     ...beforeAndAfter,

@@ -110,6 +110,7 @@ export function applyCommitted(raft: Raft, agent: number): number[] {
     const entry = entryAt(log, index);
     if (entry === undefined) break;
     server.lastApplied = index;
+    // `history` is the simulation's one record of the committed entries, across all servers.
     const isFirstToApply = index > state.history.length;
     if (isFirstToApply) {
       recordCommitted(state, entry, server.currentTerm);
@@ -172,7 +173,7 @@ export function maybeTakeSnapshot(raft: Raft, agent: number): void {
 
 /**
  * Starts a simulated disk write, with a record of how a crash would undo it. Call it before changing currentTerm,
- * votedFor or the log. Entries after `keptIndex` may be deleted.
+ * votedFor or the log. A caller that is about to delete entries passes the last index that it keeps.
  */
 export function persist(raft: Raft, agent: number, keptIndex = Infinity): void {
   const { currentTerm, votedFor, log } = raft.state.servers[agent];
@@ -245,6 +246,7 @@ export function wipeDisk(raft: Raft, agent: number): void {
   const { state } = raft;
   const { configurations } = state.servers[agent].log;
   state.servers[agent] = createServer(configurations[0].configuration);
+  // The invariant checks must examine the new log from its start.
   state.servers[agent].log.firstUncheckedIndex = 1;
   state.commandsDelivered[agent] = 0;
 }

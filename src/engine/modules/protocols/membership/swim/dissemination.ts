@@ -5,7 +5,8 @@ import { retransmitLimit, type Values } from './params.ts';
 import { ALIVE, DEAD, SUSPECT, type SwimState } from './state.ts';
 
 // SWIM's infection-style dissemination (section 4.1). Updates are never sent on their own: they are
-// piggybacked on probe messages, least-sent first, until each has been sent λ ln n times.
+// piggybacked on probe messages, least-sent first, until each has been sent λ ln n times. An update is news about a
+// member. An item is data that another module wants spread; it travels in the same way, in a buffer of its own.
 
 const UPDATE_BYTES = 12;
 const NO_UPDATES: readonly MemberUpdate[] = Object.freeze([]);
@@ -42,6 +43,7 @@ export function send(
   kind: number,
   { origin, sequence, target }: Probe,
 ): void {
+  // For the check of accuracy, which applies only while no message can have been lost.
   state.mayHaveLostMessages ||= host.network('loss') > 0 || host.links.touched;
   const memberUpdates = selectUpdates(state, host, values, from, to);
   const itemSlots = selectItems(state, host, values, from);
@@ -65,6 +67,7 @@ function selectUpdates(
   to: number,
 ): readonly MemberUpdate[] {
   const buffer = state.updateBuffer[from];
+  // What the sender believes about the receiver.
   const status = state.status[from * host.n + to];
   const notifiesReceiver = status === DEAD || (status === SUSPECT && values.buddy);
   if (buffer.length === 0 && !notifiesReceiver) return NO_UPDATES;

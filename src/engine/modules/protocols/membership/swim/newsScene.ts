@@ -108,10 +108,12 @@ function buildTree(state: SwimState, host: Host): NewsTree {
 }
 
 function findParents({ status, told }: SwimState, { n, alive }: Host, crashed: number): Map<number, number> {
+  // `status[agent * n + member]` is what the agent believes about the member.
   const isAware = (agent: number): boolean => alive[agent] === 1 && status[agent * n + crashed] !== ALIVE;
   const parents = new Map<number, number>();
   for (let agent = 0; agent < n; agent++) {
     if (!isAware(agent)) continue;
+    // Who last told this agent of a crash, and of whose.
     const news = told[agent];
     const wasTold = news?.about === crashed && isAware(news.by);
     parents.set(agent, wasTold ? news.by : crashed);
@@ -131,7 +133,8 @@ function styleMember(
   agent: number,
 ): SceneStyle {
   if (agent === crashed) return CRASHED;
-  if (suspectedBy[agent] + deadBy[agent] > 0) return ACCUSED;
+  const accuserCount = suspectedBy[agent] + deadBy[agent];
+  if (accuserCount > 0) return ACCUSED;
   if (!parents.has(agent)) return UNAWARE;
   return parents.get(agent) === crashed ? NOTICED : INFORMED;
 }
