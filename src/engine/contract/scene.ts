@@ -238,7 +238,7 @@ export interface QueuesScene extends SceneHeading {
   serverLabel?: string;
 }
 
-/** A message's flight, drawn as an arc over a lane. */
+/** A message's flight, drawn as an arrow over a lane. */
 export interface ScheduleFlight {
   lane: number;
   from: number;
@@ -261,7 +261,7 @@ export interface Schedule {
   }[];
   /** `lane` is an index into `lanes`. A bar in progress ends at the present. */
   bars: readonly { lane: number; from: number; to: number; style: SceneStyle; text?: string }[];
-  /** If given, even if empty, the bars are lower to leave room for the arcs. */
+  /** If given, even if empty, the bars are lower to leave room for the arrows. */
   flights?: readonly ScheduleFlight[];
   /** When the schedule was completed. Compared runs also show one another's finish lines. */
   finish?: number;
