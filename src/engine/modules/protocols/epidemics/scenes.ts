@@ -97,7 +97,7 @@ function caseScene(contacts: number): PlotScene {
     minWidth: 80,
     x: { range: [0, 1] },
     y: { range: [0, 1] },
-    lines: met.map(({ at }) => ({ positions: [CASE_AT, at], style: { label: '', colour: 'pink' } })),
+    lines: met.map(({ at }) => ({ positions: [CASE_AT, at], style: { label: '', colour: 'ochre' } })),
     points: [{ name: 'A case', at: CASE_AT, style: infected, size: 'node', room: DISC_ROOM }, ...met],
   };
 }
