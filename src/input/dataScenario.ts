@@ -33,21 +33,18 @@ const DEFAULT_SCENARIOS: Record<DataKind, Scenario> = {
   workflow: WORKFLOW_SCENARIO,
 };
 
-/** Raises a team's limits so that every step of the largest task can be tried four times. */
+/** Thousands of tokens for each turn of work, which leaves room for messages and further attempts. */
+const BUDGET_PER_TURN = 4;
+
+/** Raises a team's token budget to suit the largest task. */
 function fitBudget(architecture: Choice, taskList: string): Choice {
+  const parameter = catalog.architecture.get(architecture.id)?.params.budget;
+  if (parameter?.kind !== 'number') return architecture;
   const tasks = atOnce(givenTasks.read(taskList));
-  const needed = {
-    budget:
-      4 * Math.max(...tasks.map(({ steps }) => steps.reduce((sum, { work }) => sum + Math.ceil(work), 0))),
-    iterations: Math.max(...tasks.map(({ steps }) => steps.length)),
-  };
-  const fitted = { ...architecture };
-  for (const [key, value] of Object.entries(needed)) {
-    const parameter = catalog.architecture.get(architecture.id)?.params[key];
-    if (parameter?.kind === 'number' && value > Number(fitted[key] ?? parameter.default))
-      fitted[key] = Math.min(parameter.max, value);
-  }
-  return fitted;
+  const turns = tasks.map(({ steps }) => steps.reduce((sum, { work }) => sum + Math.ceil(work), 0));
+  const needed = BUDGET_PER_TURN * Math.max(...turns);
+  const isTooLow = needed > Number(architecture.budget ?? parameter.default);
+  return isTooLow ? { ...architecture, budget: Math.min(parameter.max, needed) } : architecture;
 }
 
 /** Puts imported data into the current scenario if that can use it, otherwise into a default scenario for its kind. */
