@@ -12,6 +12,7 @@ const [NAMES_WIDTH, GROUP_GAP, MIN_GROUP_WIDTH] = [0.34, 0.04, 0.28];
 /** The bars of errors hang from `ERRORS_Y`. */
 const [ERRORS_Y, ERRORS_HEIGHT, HEADER_Y, HEADER_HEIGHT] = [-0.04, 0.28, 1.17, 0.18];
 const SCORE_TICKS = [0, 0.5, 1];
+const TICK_OFFSET = 0.04;
 /** From a text's middle to the mark that it belongs to. */
 const TEXT_OFFSET = 0.055;
 /** The width of a bar or a disc, as a share of its column. */
@@ -135,7 +136,7 @@ function nameRows(threshold: number): Landmark[] {
   ];
 }
 
-const labelTick = (score: number): Landmark => ({ at: [-TEXT_OFFSET / 2, score], text: String(score) });
+const labelTick = (score: number): Landmark => ({ at: [-TICK_OFFSET, score], text: String(score) });
 
 const spanWidth = (y: number): PlotPosition[] => [
   [0, y],
