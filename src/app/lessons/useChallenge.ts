@@ -55,9 +55,24 @@ function currentRun(controller: PlaygroundController): RunSpec {
   return draft ?? { scenario: running.scenario, commands: [...running.commands, ...pending] };
 }
 
+/** With actions, the playhead stays until the challenge is solved, so that the learner can add more actions. */
+const involvesActions = (challenge: Challenge, attempt: Attempt): boolean =>
+  attempt.actions.length > 0 || challenge.goals.some(({ kind }) => kind === 'action');
+
+/** At the end of the run, the next change of a slider starts it again. */
+function markIfAtEnd({ clock, store }: PlaygroundController, { view }: PlaygroundDocument): void {
+  if (clock.time === view.duration) store.setState({ reachedDuration: true });
+}
+
+/** Seeking to the clock's own time leaves the playhead in place, and resolves once the run is simulated that far. */
+const waitForRunToReachPlayhead = ({ clock }: PlaygroundController): Promise<void> => clock.seek(clock.time);
+
 /**
  * The state of a lesson's challenge, in which the learner changes the run `start` until it meets some goals. Check
  * simulates the learner's attempt up to the deadline, and also puts that run on the screen.
+ *
+ * A run's `commands` are all its timed events: the step's own, slider changes and actions. An attempt's `actions` are
+ * only those that the learner added, such as a crash, without the slider changes.
  */
 export function useChallenge(
   controller: PlaygroundController,
@@ -71,16 +86,20 @@ export function useChallenge(
   const document = useStore(controller.store, (state) => state.document);
   useEffect(() => () => request.current?.abort(), []);
 
-  /** Checks an attempt and shows its run. `ownChanges` are the learner's, and are absent for a stored solution. */
-  async function evaluate(challenge: Challenge, attempt: Attempt, ownChanges?: Changes): Promise<void> {
+  /** Cancels the check in progress, if any, and returns the signal for the next. */
+  function replaceRequest(): AbortSignal {
     request.current?.abort();
     request.current = new AbortController();
-    const { signal } = request.current;
+    return request.current.signal;
+  }
+
+  /** Checks an attempt and shows its run. `ownChanges` are the learner's, and are absent for a stored solution. */
+  async function evaluate(challenge: Challenge, attempt: Attempt, ownChanges?: Changes): Promise<void> {
+    const signal = replaceRequest();
     const { catalog } = controller.state;
     const shown = documentWith(controller, attempt);
-    // If the challenge is about actions, the playhead stays until it is solved, so that the learner can add more.
-    const isActing = attempt.actions.length > 0 || challenge.goals.some(({ kind }) => kind === 'action');
-    const time = isActing ? controller.clock.time : challenge.seconds;
+    const holdsPlayhead = involvesActions(challenge, attempt);
+    const time = holdsPlayhead ? controller.clock.time : challenge.seconds;
     setChecking(true);
     try {
       const [result] = await Promise.all([
@@ -88,16 +107,16 @@ export function useChallenge(
         controller.open(shown, { time, play: false, isRevision: true }),
       ]);
       signal.throwIfAborted();
-      // At the end of the run, the next change of a slider starts it again.
-      if (controller.clock.time === shown.view.duration) controller.store.setState({ reachedDuration: true });
+      markIfAtEnd(controller, shown);
       setChecked({ run: attempt, result });
       notifyListeners(attempt, describeAttempt(catalog, attempt, start), result, ownChanges);
       // The check can finish before the run on screen, which must catch up so that it agrees with the result.
-      if (result.isSolved && isActing) await skipToTime(controller, challenge.seconds);
-      else await controller.clock.seek(controller.clock.time);
+      if (result.isSolved && holdsPlayhead) await skipToTime(controller, challenge.seconds);
+      else await waitForRunToReachPlayhead(controller);
     } catch (error) {
       if (!signal.aborted) showError(error);
     }
+    // After a cancellation, `isChecking` belongs to the newer check.
     if (!signal.aborted) setChecking(false);
   }
 

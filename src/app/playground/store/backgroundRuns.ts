@@ -16,9 +16,10 @@ const STARTUP_DELAY_MS = 300;
 interface Job {
   spec: RunSpec;
   scenarioKey: string;
-  run?: ReturnType<typeof openSeries>;
-  /** Simulated seconds that `run` has been asked for. */
-  seconds: number;
+  /** Its simulation in the worker, once it has been started. */
+  simulation?: ReturnType<typeof openSeries>;
+  /** The horizon of its last completed request. `result.seconds` is where the samples end. */
+  completedHorizon: number;
   result?: MetricSeries;
   /** The result before the latest command, which charts show until this job has caught up with it. */
   outdated?: MetricSeries;
@@ -28,26 +29,35 @@ interface Job {
 const shownResult = ({ result, outdated }: Job): MetricSeries | undefined =>
   outdated && outdated.seconds > (result?.seconds ?? 0) ? outdated : result;
 
+interface RunResults {
+  /** What charts draw, which may be outdated. */
+  seeds: readonly MetricSeries[];
+  /** Only results that include the latest command. */
+  upToDateSeeds: readonly MetricSeries[];
+  error?: string;
+}
+
 export interface BackgroundResults {
-  /** For the current run and then each pinned run, the seeds computed so far. `current` leaves out outdated ones. */
-  runs: readonly { seeds: readonly MetricSeries[]; current: readonly MetricSeries[]; error?: string }[];
+  /** For the current run and then each pinned run, the seeds computed so far. */
+  runs: readonly RunResults[];
   remaining: number;
 }
 
-/** Computes the metrics of pinned runs and of further seeds, one run at a time. */
+/** Computes the metrics of pinned runs and of further seeds, one job at a time. */
 export class BackgroundRuns {
   readonly store = createStore<BackgroundResults>(() => ({ runs: [], remaining: 0 }));
   /** By scenario and commands, so that an update finds the jobs that it can keep. */
   private jobs = new Map<string, Job>();
   /** `rows[run][seed]`, where run 0 is the current one. A run that no chart needs from here has no jobs. */
   private rows: Job[][] = [];
-  private seconds = 0;
+  /** The simulated seconds that every job is to reach. */
+  private horizon = 0;
   private active: Job | null = null;
   private startup: Promise<void> | undefined;
 
-  /** Keeps what is still needed for a document and computes the rest up to `seconds`. */
-  update(catalog: Catalog, document: PlaygroundDocument, seconds: number): void {
-    const previous = this.jobs;
+  /** Keeps what is still needed for a document and computes the rest up to `horizon`. */
+  update(catalog: Catalog, document: PlaygroundDocument, horizon: number): void {
+    const { jobs: previousJobs, rows: previousRows } = this;
     const seeds = Math.max(1, document.view.seeds ?? 1);
     const charts = chartsOf(catalog, document);
     function isNeeded(scenario: Scenario, row: number): boolean {
@@ -56,22 +66,27 @@ export class BackgroundRuns {
       return charts.some((chart) => hasChart(catalog, scenario, chartOfRun(document, row, chart)));
     }
     this.jobs = new Map();
-    this.seconds = seconds;
+    this.horizon = horizon;
     this.rows = [document, ...document.pinned].map(({ scenario, commands }, row) =>
       Array.from({ length: isNeeded(scenario, row) ? seeds : 0 }, (_, offset) => {
         const spec = { scenario: { ...scenario, seed: scenario.seed + offset }, commands };
-        const scenarioKey = cacheKey(spec.scenario);
-        const key = scenarioKey + cacheKey(commands);
-        // While a slider is dragged, the previous curve stays until the new one is complete.
-        const before = this.rows.at(row)?.at(offset);
-        const outdated = before?.scenarioKey === scenarioKey ? shownResult(before) : undefined;
-        const job = this.jobs.get(key) ?? previous.get(key) ?? { spec, scenarioKey, seconds: 0, outdated };
-        this.jobs.set(key, job);
-        return job;
+        return this.addJob(spec, previousJobs, previousRows.at(row)?.at(offset));
       }),
     );
-    for (const [key, job] of previous) if (!this.jobs.has(key)) this.cancel(job);
+    for (const [key, job] of previousJobs) if (!this.jobs.has(key)) this.cancel(job);
     this.startNext();
+  }
+
+  /** Reuses the job for `spec` if there is one. `predecessor` had its place in `rows` before the update. */
+  private addJob(spec: RunSpec, previousJobs: ReadonlyMap<string, Job>, predecessor?: Job): Job {
+    const scenarioKey = cacheKey(spec.scenario);
+    const key = scenarioKey + cacheKey(spec.commands);
+    // While a slider is dragged, the previous curve stays until the new one is complete.
+    const outdated = predecessor?.scenarioKey === scenarioKey ? shownResult(predecessor) : undefined;
+    const existing = this.jobs.get(key) ?? previousJobs.get(key);
+    const job = existing ?? { spec, scenarioKey, completedHorizon: 0, outdated };
+    this.jobs.set(key, job);
+    return job;
   }
 
   close(): void {
@@ -81,14 +96,14 @@ export class BackgroundRuns {
   }
 
   private cancel(job: Job): void {
-    job.run?.close();
+    job.simulation?.close();
     if (this.active === job) this.active = null;
   }
 
   /** Seed by seed, so that every run has a line before any has an interval. */
   private get waiting(): Job[] {
     const bySeed = transpose<Job>(this.rows.filter((row) => row.length > 0)).flat();
-    return bySeed.filter(({ seconds, error }) => seconds < this.seconds && error === undefined);
+    return bySeed.filter((job) => job.completedHorizon < this.horizon && job.error === undefined);
   }
 
   private startNext(): void {
@@ -98,7 +113,7 @@ export class BackgroundRuns {
   }
 
   private async compute(job: Job): Promise<void> {
-    const { seconds } = this;
+    const { horizon } = this;
     // Only a run's first seed is drawn while it is being computed.
     const showProgress = (partial: MetricSeries): void => {
       const isFirstSeed = this.rows.some(([first]) => first === job);
@@ -111,13 +126,13 @@ export class BackgroundRuns {
     await this.startup;
     if (this.active !== job) return;
     try {
-      job.run ??= openSeries(job.spec);
-      job.result = await job.run.extend(seconds, showProgress);
-      job.seconds = seconds;
+      job.simulation ??= openSeries(job.spec);
+      job.result = await job.simulation.extend(horizon, showProgress);
+      job.completedHorizon = horizon;
     } catch (error) {
       job.error = errorText(error);
       // A job that never completed keeps no partial result.
-      if (job.seconds === 0) job.result = undefined;
+      if (job.completedHorizon === 0) job.result = undefined;
     }
     job.outdated = undefined;
     if (this.active !== job) return;
@@ -128,7 +143,7 @@ export class BackgroundRuns {
   private publish(): void {
     const runs = this.rows.map((row) => ({
       seeds: row.flatMap((job) => shownResult(job) ?? []),
-      current: row.flatMap(({ result }) => result ?? []),
+      upToDateSeeds: row.flatMap(({ result }) => result ?? []),
       error: row.find(({ error }) => error !== undefined)?.error,
     }));
     this.store.setState({ runs, remaining: this.waiting.length });

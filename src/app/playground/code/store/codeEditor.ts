@@ -18,8 +18,13 @@ import { findReplacingStarter, suggestStarter } from './starterChoice.ts';
 /** Identifies a program by its source, or a built-in module by the id of the starter that resembles it. */
 const programKey = (family: ProgramFamily, sourceOrId: string): string => `${family} ${sourceOrId}`;
 
+interface KeyedProgram {
+  program: Program;
+  key: string;
+}
+
 /** The scenario's program, preferably that of `family`. Without any, the starter that resembles its built-in module. */
-function findProgram(scenario: Scenario, family: ProgramFamily): { program: Program; key: string } {
+function findProgram(scenario: Scenario, family: ProgramFamily): KeyedProgram {
   const programs = programsOf(scenario);
   const running = programs.find((one) => one.family === family) ?? programs.at(0);
   if (running) return { program: running, key: programKey(running.family, running.source) };
@@ -30,7 +35,8 @@ function findProgram(scenario: Scenario, family: ProgramFamily): { program: Prog
 /**
  * The state of one Playground's Code tab, where the user edits, runs and checks a program. It outlives the tab, so that
  * a look at another view loses nothing. A starter is a sample program with its own scenario, and a draft is the user's
- * text as saved in the browser. Checks and the replay of their counterexamples are left to `checker`.
+ * text as saved in the browser. A draft's `base` is the source that it started from or last ran as, which finds it
+ * again after a reload. Checks and the replay of their counterexamples are left to `checker`.
  */
 export class CodeEditor {
   readonly store = createStore<CodeState>(() => ({
@@ -47,7 +53,7 @@ export class CodeEditor {
   private readonly text = new EditorText(this.store);
   /**
    * The `programKey` of the running program that the text is a version of. `follow` replaces the text whenever the
-   * scenario's program has another key. Null until the editor is filled.
+   * scenario's program has another key. Null while the text belongs to no program, so that any key replaces it.
    */
   private runningKey: string | null = null;
 
@@ -68,11 +74,18 @@ export class CodeEditor {
 
   /** Fills the editor when another program or module has started, with the user's draft of it if there is one. */
   follow(scenario: Scenario, family = this.state.family): void {
-    const { program, key } = findProgram(scenario, family);
-    if (key === this.runningKey) return;
-    const { id, draft } = this.findDraftOf(program);
+    const running = findProgram(scenario, family);
+    if (running.key === this.runningKey) return;
+    const { exercise } = this.state;
+    // An exercise always saves under its own id, but restores its draft only when it opens.
+    const [draftId, draft] = exercise ? [exercise.draftId] : (findDraft(running.program.source) ?? []);
+    this.fill(running, draftId, draft);
+  }
+
+  /** Shows the draft, or else the program itself. Edits are saved under `draftId`, or else under a new id. */
+  private fill({ program, key }: KeyedProgram, draftId?: string, draft?: Draft): void {
     this.runningKey = key;
-    this.text.load({ ...(draft ?? program), base: program.source }, id);
+    this.text.load({ ...(draft ?? program), base: program.source }, draftId);
   }
 
   /** Call this before opening a document with the user's own program, so that `follow` does not replace the text. */
@@ -80,25 +93,14 @@ export class CodeEditor {
     this.runningKey = programKey(family, source);
   }
 
-  /** An exercise always saves under its own id, but restores its draft only when it opens. */
-  private findDraftOf(program: Program): { id?: string; draft?: Draft } {
-    const { exercise } = this.state;
-    if (!exercise) {
-      const [id, draft] = findDraft(program.source) ?? [];
-      return { id, draft };
-    }
-    const isOpening = this.runningKey === null;
-    return {
-      id: exercise.draftId,
-      draft: isOpening ? draftStore.getState().get(exercise.draftId) : undefined,
-    };
-  }
-
+  /** Opens an exercise with its saved draft. Null closes it, and the next `follow` replaces its text. */
   setExercise(exercise: ExerciseContext | null): void {
     this.checker.reset();
     this.runningKey = null;
     this.store.setState({ exercise, checked: null, side: 'network' });
-    if (exercise) this.follow(this.scenarioOnScreen);
+    if (!exercise) return;
+    const running = findProgram(this.scenarioOnScreen, this.state.family);
+    this.fill(running, exercise.draftId, draftStore.getState().get(exercise.draftId));
   }
 
   edit(source: string): void {
@@ -153,10 +155,11 @@ export class CodeEditor {
       if (this.isReplaying) document.view = { ...document.view, duration: undefined };
       this.keepTextFor(program);
       await controller.open(document, { isRevision: !starter, play: !prefersReducedMotion() });
-      this.text.markAsRun(source);
+      this.text.rebaseDraft(source);
       this.store.setState({ error: null });
       return true;
     } catch (error) {
+      // Undoes `keepTextFor`, since the previous program is still the one that runs.
       this.runningKey = previousKey;
       this.store.setState({ error: errorText(error).replace(`${family}.source: `, '') });
       return false;
@@ -179,7 +182,9 @@ export class CodeEditor {
   }
 }
 
+/** The Playground's editor, which is created on first use. */
 export function getCodeEditor(controller: PlaygroundController): CodeEditor {
+  // `editors` has a narrower type, so that other views need not load this file. `instanceof` restores ours.
   const opened = editors.get(controller);
   const editor = opened instanceof CodeEditor ? opened : new CodeEditor(controller);
   editors.set(controller, editor);

@@ -42,7 +42,7 @@ export class EditorText {
   }
 
   /** Makes a source that has started running the base of the draft, by which the draft is found after a reload. */
-  markAsRun(source: string): void {
+  rebaseDraft(source: string): void {
     this.base = source;
     if (draftStore.getState().has(this.draftId) && !this.isUnsaved) this.save();
   }

@@ -38,7 +38,8 @@ const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0
 function findExampleStatement(catalog: Catalog, document: PlaygroundDocument): ResultStatement | undefined {
   const example = exampleOf(document);
   if (!example || !document.pinned.every(({ linked }) => linked)) return undefined;
-  // A result statement takes the runs in the example's own order, and an unordered one in any order.
+  // `resultStatements` take the runs in the example's own order. An example without one may have an entry in
+  // `unorderedStatements`, which compare the runs in any order.
   const statement = resultStatements[example.id];
   if (!statement) return document.pinned.length > 0 ? unorderedStatements[example.id] : undefined;
   // Where each of the example's runs is in the document, or -1. Editing a pinned run makes it the first.
@@ -92,56 +93,80 @@ function describeStop(snapshot: Snapshot, labels: readonly string[]): string | u
   return undefined;
 }
 
-/** The figures that a statement has looked at, and those among them whose values its sentence depends on. */
-interface UsedFigures {
-  seen: Figure[];
-  quoted: Figure[];
+/** How a statement gets at the figures. `draftSentence` explains the difference. */
+interface FigureAccess {
+  consult(run: number, chart: string): Figure;
+  quote(run: number, chart: string): number;
 }
 
-/** One `Reading` per run. They add every figure that is read through them to `used`. */
+/** One `Reading` per run. Its `value`, `text` and counted `time` quote a figure, and the rest only consult one. */
 function createReadings(
   catalog: Catalog,
   snapshot: Snapshot,
   counter: MetricInfo | undefined,
-  used: UsedFigures,
+  { consult, quote }: FigureAccess,
 ): Reading[] {
   const { document, time, horizon } = snapshot;
   const labels = runLabels(catalog, document);
   const noun = counter && countedNoun(counter);
   return [document, ...document.pinned].map((spec, run): Reading => {
-    function read(chart: string): Figure {
-      const figure = snapshot.read(run, chart);
-      used.seen.push(figure);
-      return figure;
-    }
-    function value(chart: string): number {
-      const figure = read(chart);
-      used.quoted.push(figure);
-      return figure.value;
-    }
-    const moment = noun ? formatCount(Math.floor(value(counter.id)), noun) : formatTime(time, horizon, 2);
+    const moment = noun
+      ? formatCount(Math.floor(quote(run, counter.id)), noun)
+      : formatTime(time, horizon, 2);
     return {
       label: labels[run],
       time: keepTogether(moment),
       setting: settingsOf(catalog, { ...spec, commands: spec.commands.filter((one) => one.time <= time) }),
       architecture: spec.scenario.architecture?.id,
       scenes: snapshot.runs[run].scenes ?? [],
-      has: (chart) => Number.isFinite(read(chart).value),
+      has: (chart) => Number.isFinite(consult(run, chart).value),
       isCharted: (chart) => chartsOf(catalog, document).includes(chart),
-      value,
-      margin: (chart) => read(chart).margin,
-      bySeed: (chart) => read(chart).bySeed ?? [],
+      value: (chart) => quote(run, chart),
+      margin: (chart) => consult(run, chart).margin,
+      bySeed: (chart) => consult(run, chart).bySeed ?? [],
       shortage(chart) {
-        const figure = read(chart);
+        const figure = consult(run, chart);
         // `count` is the number of samples in the trailing window, or NaN for a metric that does not count them.
         const lacksSamples = Number.isNaN(figure.value) && !Number.isNaN(figure.count);
         // Before the first window is full, too few samples are to be expected.
         if (!lacksSamples || time < defaultWindow(horizon)) return undefined;
         return figure.count === 0 ? 'none' : 'few';
       },
-      text: (chart) => keepTogether(formatReading(value(chart), snapshot.describe(run, chart)?.unit)),
+      text: (chart) => keepTogether(formatReading(quote(run, chart), snapshot.describe(run, chart)?.unit)),
     };
   });
+}
+
+/** A sentence that has yet to be checked against the figures behind it. */
+interface Draft {
+  sentence: string | undefined;
+  /** Every figure that the statement looked at. None may be stale, since any could have decided the wording. */
+  consulted: Figure[];
+  /** Those whose value it took. Each must have one, whereas `has` or `margin` may well find none. */
+  quoted: Figure[];
+}
+
+/** Runs a statement and records the figures that it reads, since a template does not declare which it needs. */
+function draftSentence(
+  catalog: Catalog,
+  snapshot: Snapshot,
+  counter: MetricInfo | undefined,
+  statement: ResultStatement | undefined,
+): Draft {
+  const consulted: Figure[] = [];
+  const quoted: Figure[] = [];
+  function consult(run: number, chart: string): Figure {
+    const figure = snapshot.read(run, chart);
+    consulted.push(figure);
+    return figure;
+  }
+  function quote(run: number, chart: string): number {
+    const figure = consult(run, chart);
+    quoted.push(figure);
+    return figure.value;
+  }
+  const readings = createReadings(catalog, snapshot, counter, { consult, quote });
+  return { sentence: statement?.(...readings), consulted, quoted };
 }
 
 /** Whether a change during playback has given a run another name than the one that it started under. */
@@ -153,6 +178,21 @@ function isRenamed(catalog: Catalog, { document, time }: Snapshot): boolean {
   if (document.pinned.length === 0 || !changeTimes(document).some((change) => change < time)) return false;
   const before = runLabels(catalog, { ...atStart(document), pinned: document.pinned.map(atStart) });
   return runLabels(catalog, document).some((label, run) => label !== before[run]);
+}
+
+/** Whether a figure partly reflects the settings before a change during playback. */
+function includesTimeBeforeChange(catalog: Catalog, snapshot: Snapshot, figure: Figure): boolean {
+  // `spansChange` marks a mean since the start that could not be restarted at the change.
+  if (figure.spansChange) return true;
+  // `span` is the period that a windowed figure covers. A figure without one, such as a total, carries on through the
+  // change, which misleads if the run is named after the new setting.
+  return !figure.span && isRenamed(catalog, snapshot);
+}
+
+/** The wording for any scenario in this environment: one table describes a single run, and one compares several. */
+function findEnvironmentStatement({ document, runs }: Snapshot): ResultStatement | undefined {
+  const { id } = document.scenario.environment;
+  return runs.length === 1 ? environmentStatements[id] : comparisonStatements[id];
 }
 
 /**
@@ -178,19 +218,14 @@ export function stateResult(
   const statements = [
     preferred,
     findExampleStatement(catalog, document),
-    (runs.length === 1 ? environmentStatements : comparisonStatements)[document.scenario.environment.id],
+    findEnvironmentStatement(snapshot),
     leading && createGenericStatement(leading, counter),
   ];
   for (const statement of statements) {
-    const used: UsedFigures = { seen: [], quoted: [] };
-    const readings = createReadings(catalog, snapshot, counter, used);
-    const sentence = statement?.(...readings);
-    if (used.seen.some(({ isStale }) => isStale)) return null;
-    if (!sentence || !used.quoted.every(({ value }) => Number.isFinite(value))) continue;
-    // A metric without a trailing window still reflects the old setting, although the run is named after the new one.
-    const predatesChange = ({ span, spansChange }: Figure): boolean =>
-      spansChange || (!span && isRenamed(catalog, snapshot));
-    return used.quoted.some(predatesChange)
+    const { sentence, consulted, quoted } = draftSentence(catalog, snapshot, counter, statement);
+    if (consulted.some(({ isStale }) => isStale)) return null;
+    if (!sentence || !quoted.every(({ value }) => Number.isFinite(value))) continue;
+    return quoted.some((figure) => includesTimeBeforeChange(catalog, snapshot, figure))
       ? `${sentence} This includes the time before your change.`
       : sentence;
   }

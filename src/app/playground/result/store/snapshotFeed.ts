@@ -112,7 +112,7 @@ export class SnapshotFeed {
     // While another document opens, no run has a seed that is up to date.
     if (draft) return sessions.map(() => ({ seeds: [] }));
     const results = background.store.getState().runs;
-    const computed = sessions.map((_, run) => results.at(run)?.current.filter(hasReached) ?? []);
+    const computed = sessions.map((_, run) => results.at(run)?.upToDateSeeds.filter(hasReached) ?? []);
     // Every run is read over the same seeds.
     const seedCount = Math.min(
       ...computed.filter((_, run) => !results.at(run)?.error).map(({ length }) => length),
