@@ -31,14 +31,18 @@ export function leaveOutEmbeddings({ spans, records }: SpanTree, warnings: Warni
   }
 }
 
-/** Keeps the usage of an agent or wrapper only if nothing below it has any. */
+/**
+ * A model call always keeps its usage. Another span keeps it only as a stand-in for calls that recorded none: nothing
+ * below it has usage, and it either has a model call below it or is an agent, whose calls may not be traced at all.
+ */
 export function dropRepeatedUsage(spans: readonly Span[], warnings: Warnings): void {
   const usageBelow = new Uint8Array(spans.length);
   const callBelow = new Uint8Array(spans.length);
   for (let index = spans.length - 1; index >= 0; index--) {
     const span = spans[index];
-    const replacesCalls = !usageBelow[index] && (span.kind === 'agent' || callBelow[index]);
-    if (span.kind !== 'llm' && !replacesCalls) span.usage = undefined;
+    const coversCalls = span.kind === 'agent' || callBelow[index];
+    const keepsUsage = span.kind === 'llm' || (coversCalls && !usageBelow[index]);
+    if (!keepsUsage) span.usage = undefined;
     if (span.parent < 0) continue;
     if (span.usage || usageBelow[index]) usageBelow[span.parent] = 1;
     if (span.kind === 'llm' || callBelow[index]) callBelow[span.parent] = 1;
@@ -56,49 +60,53 @@ function warnOfMissingUsage(spans: readonly Span[], warnings: Warnings): void {
   }
 }
 
-/**
- * For each span, the total weight of the spans below it, and whether any has a cost. The extra last entry is for the
- * whole run.
- */
-function sumBelow(
+/** What lies below a span, or in the whole run. */
+interface Contents {
+  weight: number;
+  hasCost: boolean;
+}
+
+function sumContents(
   spans: readonly Span[],
   weights: readonly number[],
-): { weightBelow: Float64Array; costBelow: Uint8Array } {
-  const run = spans.length;
-  const weightBelow = new Float64Array(run + 1);
-  const costBelow = new Uint8Array(run + 1);
-  for (let index = run - 1; index >= 0; index--) {
+): { belowSpan: Contents[]; wholeRun: Contents } {
+  const belowSpan = spans.map(() => ({ weight: 0, hasCost: false }));
+  const wholeRun = { weight: 0, hasCost: false };
+  for (let index = spans.length - 1; index >= 0; index--) {
     const { parent, cost } = spans[index];
-    const above = parent < 0 ? run : parent;
-    weightBelow[above] += weightBelow[index] + weights[index];
-    if (cost || costBelow[index]) costBelow[above] = 1;
+    const above = parent < 0 ? wholeRun : belowSpan[parent];
+    above.weight += belowSpan[index].weight + weights[index];
+    if (cost || belowSpan[index].hasCost) above.hasCost = true;
   }
-  return { weightBelow, costBelow };
+  return { belowSpan, wholeRun };
 }
 
 /**
  * The cost of a wrapper or of the whole run counts only if nothing below it has one. It is then shared among the
- * calls below in proportion to their tokens.
+ * calls below in proportion to their tokens: $4 above calls of 100 and 300 tokens becomes $1 and $3 on those calls.
  */
 export function resolveCosts(spans: readonly Span[], runCost?: number): void {
   if (!runCost && !spans.some(({ cost }) => cost)) return;
-  const run = spans.length;
   // A span weighs its tokens. A model call without a count weighs 1, so that such calls share a cost equally.
   const weights = spans.map(({ kind, usage }) => totalTokens(usage) ?? Number(kind === 'llm'));
-  const { weightBelow, costBelow } = sumBelow(spans, weights);
-  // Dollars per unit of weight, which each span inherits from the one above it.
-  const rates = new Float64Array(run + 1);
-  if (runCost && !costBelow[run]) rates[run] = runCost / weightBelow[run];
+  const { belowSpan, wholeRun } = sumContents(spans, weights);
+  // A rate is in dollars per unit of weight, and is 0 where there is no cost to share.
+  const runRate = runCost && !wholeRun.hasCost ? runCost / wholeRun.weight : 0;
+  const rates = new Float64Array(spans.length);
   for (const [index, span] of spans.entries()) {
-    // A wrapper's cost is dropped if it repeats costs below, and is otherwise turned into a rate for its subtree.
-    rates[index] = rates[span.parent < 0 ? run : span.parent];
-    if (span.cost && span.kind !== 'llm') {
-      if (costBelow[index]) span.cost = undefined;
-      else if (weightBelow[index] > 0) {
-        rates[index] = span.cost / (weightBelow[index] + weights[index]);
-        span.cost = undefined;
-      }
+    const below = belowSpan[index];
+    const weight = weights[index];
+    const wrapperCost = span.kind === 'llm' ? undefined : span.cost;
+    let rate = span.parent < 0 ? runRate : rates[span.parent];
+    if (wrapperCost && below.hasCost) {
+      // It repeats the costs below.
+      span.cost = undefined;
+    } else if (wrapperCost && below.weight > 0) {
+      // It is shared out. With no weight below to take it, the wrapper would keep it.
+      rate = wrapperCost / (below.weight + weight);
+      span.cost = undefined;
     }
-    if (rates[index] > 0 && weights[index] > 0) span.cost ??= rates[index] * weights[index];
+    if (rate > 0 && weight > 0) span.cost ??= rate * weight;
+    rates[index] = rate;
   }
 }

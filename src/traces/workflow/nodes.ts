@@ -51,6 +51,19 @@ export interface NodeContext {
   server?: ServerFit;
 }
 
+/**
+ * How a node's laws follow the width:
+ * - `fitted`: the runs have several widths, so the width is a term of the fit.
+ * - `sharedTotal`: they do not, and the copies are assumed to divide a fixed total. The law is rewritten after the fit.
+ * - `none`: a copy is the same at any width.
+ */
+type WidthEffect = 'fitted' | 'sharedTotal' | 'none';
+
+function widthEffectOf({ isWide, variesWidth, work }: NodeContext): WidthEffect {
+  if (variesWidth) return 'fitted';
+  return isWide && work === 'total' ? 'sharedTotal' : 'none';
+}
+
 type CallSample = Sample & { run: number };
 
 const successesOf = (visit: Visit): Attempt[] => attemptsOf([visit]).filter(({ hasFailed }) => !hasFailed);
@@ -83,6 +96,7 @@ const toNoise = (values: readonly number[], limit = MAX_NOISE): number[] =>
     limit,
   ).map((value) => round(value));
 
+/** A factor if the fit `isRelative`, and otherwise a difference. */
 function residualOf(fit: LinearFit, { value, terms }: Sample): number {
   const predicted = evaluate(fit, terms);
   if (fit.isRelative) return predicted > 0 ? value / predicted : 1;
@@ -144,8 +158,8 @@ function shiftTo({ per }: LinearFit, samples: readonly Sample[]): LinearFit {
 
 type Terms = [name: string, value: number][];
 
-function listWidthTerms({ width }: Observation, { variesWidth }: NodeContext): Terms {
-  if (!variesWidth) return [];
+function listWidthTerms({ width }: Observation, context: NodeContext): Terms {
+  if (widthEffectOf(context) !== 'fitted') return [];
   return [
     ['width', width],
     ['1/width', 1 / width],
@@ -155,9 +169,10 @@ function listWidthTerms({ width }: Observation, { variesWidth }: NodeContext): T
 /** What a node's input may depend on. Of terms that fit equally well, the first is chosen. */
 function listInputTerms(observation: Observation, context: NodeContext): Map<string, number> {
   const terms = new Map(listWidthTerms(observation, context));
+  const maySplitUpstream = context.isWide && widthEffectOf(context) === 'fitted';
   for (const [node, output] of observation.upstream) {
     terms.set(`${node}.output`, output);
-    if (context.isWide && context.variesWidth) terms.set(`${node}.output/width`, output / observation.width);
+    if (maySplitUpstream) terms.set(`${node}.output/width`, output / observation.width);
   }
   return terms;
 }
@@ -172,40 +187,64 @@ function sampleCalls(
   );
 }
 
-/** Whether the copies are assumed to divide a fixed total, because the runs do not show the effect of the width. */
-const sharesTotal = ({ isWide, variesWidth, work }: NodeContext): boolean =>
-  isWide && !variesWidth && work === 'total';
-
-function applyWorkRule(law: Law, observations: readonly Observation[], context: NodeContext): Law {
-  if (!sharesTotal(context)) return law;
+function shareIfFixedTotal(law: Law, observations: readonly Observation[], context: NodeContext): Law {
+  if (widthEffectOf(context) !== 'sharedTotal') return law;
   return shareAmongCopies(law, median(observations, ({ width }) => width) ?? 1);
 }
 
 /** If the copies share a total, the noise is relative, so that it shrinks with each copy's part. */
 function withNoise(fit: LinearFit, samples: readonly CallSample[], context: NodeContext): Law {
-  const isRelative = fit.isRelative || sharesTotal(context);
+  const isRelative = fit.isRelative || widthEffectOf(context) === 'sharedTotal';
   return withNoiseByRun({ ...fit, isRelative }, samples, context.runCount);
 }
 
 const makesNoModelCalls = (observations: readonly Observation[]): boolean =>
   observations.every(({ visit }) => attemptsOf([visit]).every(({ modelCalls }) => modelCalls.length === 0));
 
-function learnSeconds(observations: readonly Observation[], context: NodeContext): Law {
-  const { server } = context;
-  const isTool = makesNoModelCalls(observations);
-  const samples = sampleCalls(observations, ({ start, end, input, output, modelCalls }, observation) => {
-    const { delay, isSeries } = observation.visit;
-    const slowdown = sum(modelCalls, (call) => server?.slowdownOf(call));
-    const tokenTerms = isTool ? [] : Object.entries({ output, input });
-    // A series stands for `width` copies that ran in turn. Other model calls follow the width through their tokens.
-    const widthTerms = isTool || isSeries ? listWidthTerms(observation, context) : [];
-    // The gap before the visit counts towards it. The time lost to concurrent calls does not: the server adds it.
-    return { value: end - start + delay - slowdown, terms: new Map([...tokenTerms, ...widthTerms]) };
-  });
-  const fit = server && !isTool ? shiftTo(server.alone, samples) : fitLaw(samples, { isRobust: true });
+/** What the time of a model call may depend on. */
+function listTimeTerms(
+  { input, output }: Attempt,
+  observation: Observation,
+  context: NodeContext,
+): Map<string, number> {
+  // A series is one copy that stands for `width` copies in turn. Other calls follow the width through their tokens.
+  const widthTerms = observation.visit.isSeries ? listWidthTerms(observation, context) : [];
+  return new Map([['output', output], ['input', input], ...widthTerms]);
+}
+
+/** The gap before the visit counts towards an attempt. Time lost to concurrent calls does not: the server adds it. */
+function secondsAlone({ start, end, modelCalls }: Attempt, { delay }: Visit, server?: ServerFit): number {
+  return end - start + delay - sum(modelCalls, (call) => server?.slowdownOf(call));
+}
+
+function toTimeLaw(
+  fit: LinearFit,
+  samples: readonly CallSample[],
+  observations: readonly Observation[],
+  context: NodeContext,
+): Law {
   const law = withNoise(fit, samples, context);
   // Time that follows the tokens already shrinks with them.
-  return law.per ? law : applyWorkRule(law, observations, context);
+  return law.per ? law : shareIfFixedTotal(law, observations, context);
+}
+
+/** A tool has no tokens and does not use the server, so only the width can explain its time. */
+function learnToolSeconds(observations: readonly Observation[], context: NodeContext): Law {
+  const samples = sampleCalls(observations, (call, observation) => ({
+    value: secondsAlone(call, observation.visit),
+    terms: new Map(listWidthTerms(observation, context)),
+  }));
+  return toTimeLaw(fitLaw(samples, { isRobust: true }), samples, observations, context);
+}
+
+function learnModelSeconds(observations: readonly Observation[], context: NodeContext): Law {
+  const { server } = context;
+  const samples = sampleCalls(observations, (call, observation) => ({
+    value: secondsAlone(call, observation.visit, server),
+    terms: listTimeTerms(call, observation, context),
+  }));
+  const fit = server ? shiftTo(server.alone, samples) : fitLaw(samples, { isRobust: true });
+  return toTimeLaw(fit, samples, observations, context);
 }
 
 function learnInput(observations: readonly Observation[], context: NodeContext): Law {
@@ -218,9 +257,13 @@ function learnInput(observations: readonly Observation[], context: NodeContext):
     value: input,
     terms: listInputTerms(observation, context),
   }));
-  return applyWorkRule(withNoise(fitLaw(visitSamples), callSamples, context), observations, context);
+  return shareIfFixedTotal(withNoise(fitLaw(visitSamples), callSamples, context), observations, context);
 }
 
+/**
+ * Does not use `withNoise`, which chooses between a factor and a difference and groups the residuals by run. An
+ * output's noise is always a factor, as the engine assumes by default, and every call draws it from one list.
+ */
 function learnOutput(observations: readonly Observation[], context: NodeContext): Law {
   const samples = sampleCalls(observations, ({ input, output }, observation) => ({
     value: output,
@@ -229,15 +272,16 @@ function learnOutput(observations: readonly Observation[], context: NodeContext)
   const fit = { ...fitLaw(samples), isRelative: true };
   const noise = toNoise(samples.map((sample) => residualOf(fit, sample)));
   const varies = noise.some((factor) => factor !== 1);
-  return applyWorkRule({ ...toLaw(fit), ...(varies && { noise }) }, observations, context);
+  return shareIfFixedTotal({ ...toLaw(fit), ...(varies && { noise }) }, observations, context);
 }
 
 function learnLaws(
   observations: readonly Observation[],
   context: NodeContext,
 ): Pick<WorkflowNode, 'input' | 'output' | 'seconds' | 'tool'> {
-  const seconds = learnSeconds(observations, context);
-  if (makesNoModelCalls(observations)) return { seconds, tool: true };
+  if (makesNoModelCalls(observations))
+    return { seconds: learnToolSeconds(observations, context), tool: true };
+  const seconds = learnModelSeconds(observations, context);
   return { input: learnInput(observations, context), output: learnOutput(observations, context), seconds };
 }
 
