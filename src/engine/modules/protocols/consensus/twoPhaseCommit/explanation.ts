@@ -32,7 +32,7 @@ export const glyphs: Glyph<State>[] = [
   {
     kind: 'number',
     label: 'Commands applied',
-    read: ({ participants }, _host, _values, agent) => participants[agent].committed,
+    read: ({ participants }, _host, _values, agent) => participants[agent].distinctCommands,
   },
   {
     kind: 'pips',

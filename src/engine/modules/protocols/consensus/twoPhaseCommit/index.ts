@@ -193,7 +193,6 @@ function recover(twoPhase: TwoPhase, agent: number): void {
 
 function wipeDisk(state: State, agent: number): void {
   state.participants[agent] = createParticipant();
-  state.commandsDelivered[agent] = 0;
   if (agent === COORDINATOR) forgetDecisions(state);
 }
 

@@ -11,10 +11,10 @@ export function inspect(
   _values: unknown,
   agent: number,
 ): Detail[] {
-  const { committed, aborted, prepared } = participants[agent];
+  const { distinctCommands, aborted, prepared } = participants[agent];
   const undecided = agent === COORDINATOR ? [...active] : [];
   return [
-    ...fields({ Committed: committed, Aborted: aborted }),
+    ...fields({ Committed: distinctCommands, Aborted: aborted }),
     ...tableOf('In doubt', ['Transaction', 'Command'], [...prepared], ([id, request]) => [
       id,
       formatCommand(request),

@@ -44,7 +44,7 @@ export const metrics: TwoPhaseProtocol['metrics'] = [
     help: 'Transactions that were committed.',
     better: 'more',
     primary: true,
-    read: ({ committed }) => committed,
+    read: ({ committedAnywhere }) => committedAnywhere,
   },
   {
     id: 'aborted',
@@ -60,8 +60,8 @@ export const metrics: TwoPhaseProtocol['metrics'] = [
     help: 'Mean time from a request until the first participant commits.',
     better: 'less',
     primary: true,
-    count: ({ committed }) => committed,
-    read: ({ committed, latencySum }) => ratio(latencySum, committed),
+    count: ({ committedAnywhere }) => committedAnywhere,
+    read: ({ committedAnywhere, latencySum }) => ratio(latencySum, committedAnywhere),
   },
   {
     id: 'blocked',

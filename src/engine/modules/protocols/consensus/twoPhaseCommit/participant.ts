@@ -1,6 +1,11 @@
 // A participant votes on each transaction, and then commits or aborts as the coordinator decides. Between its
 // vote to commit and the decision, the transaction is `prepared` and the participant is in doubt. A decision's
-// `commitIndex` is its position in the order of commits, or ABORTED, and `applied` is the next position to apply.
+// `commitIndex` is its position in the order of commits, or ABORTED.
+//
+// Commits are counted in three ways:
+// - `participant.applied`: all that this participant has applied, and so the next position to apply.
+// - `participant.distinctCommands`: the same, without the repeats of a retried request.
+// - `state.committedAnywhere`: all that any participant has applied, for the metrics.
 
 import { type ClientRequest, markApplied, requestKey } from '../../shared/replicatedLog/sessions.ts';
 import { RULES } from './explanation.ts';
@@ -100,6 +105,7 @@ export function applyDecision(
     participant.aborted += 1;
     return;
   }
+  // A repeated decision gets this far if its transaction is so old that `finished` has dropped it.
   if (commitIndex < participant.applied) return;
   participant.outOfOrderCommits.set(commitIndex, request);
   applyBufferedCommits(twoPhase, agent);
@@ -135,16 +141,15 @@ function applyCommit(
 ): void {
   const participant = state.participants[agent];
   participant.pendingRequests.delete(requestKey(client, sequence));
-  // The metrics count a commit when the first participant applies it.
-  if (commitIndex >= state.committed) {
-    state.committed = commitIndex + 1;
+  // The metrics count a commit when the first participant applies it. The others find the count already past it.
+  if (commitIndex >= state.committedAnywhere) {
+    state.committedAnywhere = commitIndex + 1;
     state.latencySum += host.now - submittedAt;
   }
-  // A retried request can commit twice. The host hears of it once per agent.
+  // A retried request can commit twice. `sessions` holds the requests applied here, so the host hears of each once.
   const isNew = markApplied(participant.sessions, client, sequence);
-  if (!isNew || commitIndex < state.commandsDelivered[agent]) return;
-  participant.committed += 1;
-  state.commandsDelivered[agent] = commitIndex + 1;
+  if (!isNew) return;
+  participant.distinctCommands += 1;
   host.committed(agent, commitIndex, command);
 }
 

@@ -45,11 +45,12 @@ export interface Participant {
   finished: Set<number>;
   /** Commits that are waiting for an earlier one, by commit index. */
   outOfOrderCommits: Map<number, ClientRequest>;
-  /** The number of commits applied. */
+  /** The number of commits applied, which is also the next commit index to apply. */
   applied: number;
+  /** The client requests that it has applied, by which it recognizes one that committed twice. */
   sessions: Sessions;
   /** For display: the commands that it has committed, without duplicates, and the aborts that it was told of. */
-  committed: number;
+  distinctCommands: number;
   aborted: number;
   /** Whether the latest decision that it applied was an abort. */
   hasJustAborted: boolean;
@@ -71,13 +72,12 @@ export interface State {
   unacknowledged: Map<number, Set<number>>;
   nextTransaction: number;
   nextCommitIndex: number;
-  /** By agent, the commits that have been reported to the host. */
-  commandsDelivered: Float64Array;
   /** The next sequence number of each agent's default client session. */
   nextSequence: Float64Array;
 
   // For the metrics and the picture.
-  committed: number;
+  /** The transactions that at least one participant has applied. */
+  committedAnywhere: number;
   aborted: number;
   latencySum: number;
   /** The longest time in doubt among the transactions whose decision has arrived. */
@@ -120,7 +120,7 @@ export const createParticipant = (): Participant => ({
   outOfOrderCommits: new Map(),
   applied: 0,
   sessions: new Map(),
-  committed: 0,
+  distinctCommands: 0,
   aborted: 0,
   hasJustAborted: false,
   pendingRequests: new Map(),
@@ -134,9 +134,8 @@ export const createState = (host: Host): State => ({
   unacknowledged: new Map(),
   nextTransaction: 0,
   nextCommitIndex: 0,
-  commandsDelivered: new Float64Array(host.n),
   nextSequence: new Float64Array(host.n),
-  committed: 0,
+  committedAnywhere: 0,
   aborted: 0,
   latencySum: 0,
   longestDoubt: 0,

@@ -6,6 +6,9 @@
 /** Added to an actor for each wipe. An agent's first actor is its own index. */
 export const INCARNATION_STRIDE = 4_294_967_296;
 
+/** The identity under which an agent rejoins after losing its disk. */
+export const nextIncarnation = (actor: number): number => actor + INCARNATION_STRIDE;
+
 /** The agent's index, with the number of wipes if there were any. */
 export function formatActor(actor: number): string {
   const wipes = Math.floor(actor / INCARNATION_STRIDE);

@@ -8,7 +8,7 @@ import { type CounterVector, getCount } from './counterVector.ts';
 import type { CrdtState } from './state.ts';
 
 /** Records that `agent` has made its operation number `serial` for an update, and delivers it there. */
-export function registerUpdate(
+export function deliverOwnUpdate(
   state: CrdtState,
   host: Host,
   agent: number,
@@ -39,7 +39,7 @@ export function deliverUpdates(state: CrdtState, host: Host, agent: number, from
 const operationKey = (actor: number, serial: number): string => `${actor}:${serial}`;
 
 /** Records that `agent` has made its operation number `serial` for a command, and delivers it there. */
-export function registerCommand(
+export function deliverOwnCommand(
   state: CrdtState,
   host: Host,
   agent: number,

@@ -5,9 +5,9 @@ import { forEachAlive } from '../../shared/forEachAlive.ts';
 import { roundSeconds, schedulePoissonTick } from '../../shared/gossipTiming.ts';
 import { clearAgent, clearSlot } from '../../shared/seenSet.ts';
 import { crdtDemo } from '../demos.ts';
-import { formatActor, INCARNATION_STRIDE } from './actor.ts';
+import { formatActor, nextIncarnation } from './actor.ts';
 import { dataTypes } from './dataTypes.ts';
-import { commandText, registerCommand, registerUpdate } from './delivery.ts';
+import { commandText, deliverOwnCommand, deliverOwnUpdate } from './delivery.ts';
 import { glyphs, scenes } from './explanation.ts';
 import { channels, metrics } from './metrics.ts';
 import { params } from './params.ts';
@@ -23,7 +23,7 @@ import {
 import type { ReplicatedType } from './replicatedType.ts';
 import { RULES } from './rules.ts';
 import { crdtScaling } from './scaling.ts';
-import { recordSides } from './sidesScene.ts';
+import { notePartitionForScene } from './sidesScene.ts';
 import { type CrdtState, createCrdtState, createEmptyReplica, type Replica } from './state.ts';
 
 const CLOCK_TIMER = 0;
@@ -33,6 +33,10 @@ const CLOCK_TIMER = 0;
  * periodically exchanges its full state with a random neighbour, and merges what it receives. Replicas that
  * include the same operations have the same value (strong eventual consistency). dataTypes.ts lists the data
  * types.
+ *
+ * An operation is identified by its `actor`, which is an agent between two losses of its disk, and its `serial`, which
+ * counts that actor's operations from 1. To deliver it is to tell the environment that it has reached an agent: at once
+ * where it was made, and elsewhere when a merge brings it. `notePartitionForScene` never affects a result.
  */
 export const crdt = defineProtocol<typeof params, CrdtState>({
   id: 'crdt',
@@ -74,7 +78,8 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
     if (wiped) {
       state.applied[agent] = 0;
       clearAgent(state.seen, host, agent);
-      state.actors[agent] += INCARNATION_STRIDE;
+      // Under its old identity it would count from zero again, and merges would hide its new operations.
+      state.actors[agent] = nextIncarnation(state.actors[agent]);
       state.replicas[agent] = createEmptyReplica(values);
     }
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
@@ -83,13 +88,13 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
   // An update from the environment causes a random operation at the agent where it appears.
   share(state, host, values, agent, slot) {
     host.log?.followed(agent, RULES.update);
-    recordSides(state, host);
+    notePartitionForScene(state, host);
     const random = host.chance.at(agent).uint32();
     const actor = state.actors[agent];
     const serial = applyLocalOperation(state, values, agent, (type, data, nextSerial) =>
       type.applyRandom(data, actor, nextSerial, random),
     );
-    registerUpdate(state, host, agent, serial, slot);
+    deliverOwnUpdate(state, host, agent, serial, slot);
   },
 
   // There is no consensus: a command is applied locally at once, and other agents apply it in their own
@@ -101,17 +106,17 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
     const serial = applyLocalOperation(state, values, agent, (type, data, nextSerial) =>
       type.applyCommand(data, actor, nextSerial, text),
     );
-    registerCommand(state, host, agent, serial, command);
+    deliverOwnCommand(state, host, agent, serial, command);
   },
 
   *round(state, host, values) {
-    recordSides(state, host);
+    notePartitionForScene(state, host);
     yield* forEachAlive(host, (agent) => contactPeer(state, host, values, agent));
   },
 
   wake(state, host, values, agent) {
     // Without rounds, agent 0's clock decides when the picture looks for a partition.
-    if (agent === 0) recordSides(state, host);
+    if (agent === 0) notePartitionForScene(state, host);
     contactPeer(state, host, values, agent);
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
   },

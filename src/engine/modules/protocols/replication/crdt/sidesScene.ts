@@ -94,7 +94,7 @@ function findSides({ n, links }: Host): number[][] {
 }
 
 /** Remembers a partition, so that the picture keeps its sides after it has healed. */
-export function recordSides(state: CrdtState, host: Host): void {
+export function notePartitionForScene(state: CrdtState, host: Host): void {
   if (!host.log || !host.links.touched) return;
   const sides = findSides(host);
   if (sides.length > 1) state.sides = sides;
