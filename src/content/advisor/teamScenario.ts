@@ -44,8 +44,13 @@ const setups: Record<ArchitectureId, { agents: number; stopping: Record<string, 
   hybrid: { agents: 4, stopping: { attempts: 5 } },
 };
 
+function countParallelSubtasks({ parallelShare }: TaskProfile): number {
+  const graph = mixedGraph({ steps: STEPS, parallelShare }).map((needs) => ({ needs }));
+  return classifySteps(graph).filter((role) => role === 'parallel').length;
+}
+
 /** The probability that one agent solves a task in one pass, if the mean difficulty of tasks is `mean`. */
-function expectSuccess({ parallelShare, tools }: TaskProfile, overlook: number, mean: number): number {
+function expectSuccess({ tools }: TaskProfile, subtasks: number, overlook: number, mean: number): number {
   // Averages over difficulties spread uniformly around the mean, by the midpoint rule.
   let allCorrect = 0;
   for (let i = 0; i < DIFFICULTY_NODES; i++) {
@@ -53,19 +58,18 @@ function expectSuccess({ parallelShare, tools }: TaskProfile, overlook: number, 
     allCorrect += pow(successProbability({ difficulty, tools }, SKILL, 0), STEPS) / DIFFICULTY_NODES;
   }
   // The agent must also notice each of the parallel subtasks.
-  const graph = mixedGraph({ steps: STEPS, parallelShare }).map((needs) => ({ needs }));
-  const subtasks = classifySteps(graph).filter((role) => role === 'parallel').length;
   const noticed = 1 - overlookProbability(overlook, { difficulty: mean, spread: SPREAD }, tools, SKILL);
   return allCorrect * pow(noticed, subtasks);
 }
 
 /** Finds by bisection the difficulty at which one agent has the profile's success rate. No team result enters it. */
 function fitDifficulty(profile: TaskProfile, overlook: number): number {
+  const subtasks = countParallelSubtasks(profile);
   let low = 0;
   let high = 1;
   while (high - low > 1e-4) {
     const middle = (low + high) / 2;
-    if (expectSuccess(profile, overlook, middle) > profile.singleSuccess) low = middle;
+    if (expectSuccess(profile, subtasks, overlook, middle) > profile.singleSuccess) low = middle;
     else high = middle;
   }
   return Math.round(1000 * low) / 1000;

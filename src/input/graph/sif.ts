@@ -33,9 +33,10 @@ export function looksLikeSif(text: string): boolean {
   if (!areFewWords || targets.some(isNumeric)) return false;
   // Unlike the categories of a data table, names vary, and they occur at both ends of edges.
   const looksLikeNodes = sources.size > 2 && targets.some((name) => sources.has(name));
+  if (!looksLikeNodes) return false;
   const rowsSeldomRepeat = new Set(rows.map(({ cells }) => cells.join('\t'))).size > 0.9 * rows.length;
   const targetsDifferInRow = rows.every(({ cells }) => new Set(cells.slice(2)).size === cells.length - 2);
-  return looksLikeNodes && rowsSeldomRepeat && targetsDifferInRow;
+  return rowsSeldomRepeat && targetsDifferInRow;
 }
 
 export function readSif(text: string, graph: GraphBuilder): void {

@@ -46,8 +46,8 @@ function isRead(link: Link, links: readonly Link[], kinds: Kinds): boolean {
   if (kinds.get(link.source) !== 'store') return false;
   const nonStoreLinks = links.filter(({ source }) => kinds.get(source) !== 'store');
   const isReached = (along: readonly Link[]): boolean => reachableAlong(along, [START]).has(link.target);
-  const isReachedOnlyThroughStores = isReached(links) && !isReached(nonStoreLinks);
-  if (!link.isDotted && isReachedOnlyThroughStores) return false;
+  const isReachedOnlyThroughStores = (): boolean => isReached(links) && !isReached(nonStoreLinks);
+  if (!link.isDotted && isReachedOnlyThroughStores()) return false;
   const writers = links.filter(({ target }) => target === link.source).map(({ source }) => source);
   const afterTarget = reachableAlong(nonStoreLinks, [link.target]);
   // The target runs without the link if another leads to it, or if it comes before a node that fills the store.

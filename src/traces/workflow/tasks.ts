@@ -131,10 +131,10 @@ function markCopies(paths: readonly Path[], trees: readonly RunTree[]): void {
   // Children come first, so that `hasFanOut` is passed up to the root.
   for (const { path, counts } of counted.toReversed()) {
     const isStatedByGraph = partsOf(path).some(({ stated }) => stated);
-    const hasConcurrencyLimit = findLimit([...counts.values()]) !== undefined;
+    const hasConcurrencyLimit = (): boolean => findLimit([...counts.values()]) !== undefined;
     path.isQueued =
       !isStatedByGraph &&
-      hasConcurrencyLimit &&
+      hasConcurrencyLimit() &&
       (isSetting(listCopies(counts)) || followsFanOut(counts, fanOuts));
     path.isCopied ||= path.isQueued;
     if (path.parent) path.parent.hasFanOut ||= path.isCopied || path.hasFanOut;

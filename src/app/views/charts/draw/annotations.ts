@@ -97,6 +97,7 @@ export function drawValueLabels(
   styles: SeriesStyle[],
   labels: LabelPlacer,
 ): void {
+  const crossesLine = createLineTest(layout);
   for (const [i, series] of layout.series.entries()) {
     const { valueLabel } = series;
     if (!valueLabel) continue;
@@ -108,7 +109,7 @@ export function drawValueLabels(
       y: at.y + dy,
       style: { ...look, anchor },
     }));
-    writeClearOfLines(valueLabel, places, labels, createLineTest(layout));
+    writeClearOfLines(valueLabel, places, labels, crossesLine);
   }
 }
 

@@ -13,16 +13,23 @@ export const EDGES_PER_YIELD = 4096;
 export function* fromEdges(n: number, sources: Int32Array, targets: Int32Array): Resumable<Graph> {
   checkAgentCount(n);
   const offsets = yield* computeOffsets(n, sources, targets);
-  const unsorted = yield* fillRows(offsets, sources, targets);
-  const sorted = yield* sortRows(offsets, unsorted);
+  // Scratch space for both sorts: the next free position in each row.
+  const nextInRow = new Int32Array(n);
+  const unsorted = yield* fillRows(offsets, sources, targets, nextInRow);
+  const sorted = yield* sortRows(offsets, unsorted, nextInRow);
   return { n, offsets, targets: yield* removeDuplicates(offsets, sorted), complete: false };
 }
 
 /** Lists each edge in the rows of both its agents. Row i starts at `offsets[i]`. */
-function* fillRows(offsets: Int32Array, sources: Int32Array, targets: Int32Array): Resumable<Int32Array> {
+function* fillRows(
+  offsets: Int32Array,
+  sources: Int32Array,
+  targets: Int32Array,
+  nextInRow: Int32Array,
+): Resumable<Int32Array> {
   const n = offsets.length - 1;
   const neighbours = new Int32Array(offsets[n]);
-  const nextInRow = offsets.slice(0, n);
+  nextInRow.set(offsets.subarray(0, n));
   yield* inChunks(sources.length, EDGES_PER_YIELD, (from, to) => {
     for (let e = from; e < to; e++) {
       const a = sources[e];
@@ -36,9 +43,9 @@ function* fillRows(offsets: Int32Array, sources: Int32Array, targets: Int32Array
 }
 
 /** The adjacency matrix is symmetric, so transposing it keeps the edges and leaves every row sorted. */
-function* sortRows(offsets: Int32Array, unsorted: Int32Array): Resumable<Int32Array> {
+function* sortRows(offsets: Int32Array, unsorted: Int32Array, nextInRow: Int32Array): Resumable<Int32Array> {
   const n = offsets.length - 1;
-  const nextInRow = offsets.slice(0, n);
+  nextInRow.set(offsets.subarray(0, n));
   const sorted = new Int32Array(unsorted.length);
   yield* inChunks(n, rowsPerYield(n, sorted), (from, to) => {
     for (let agent = from; agent < to; agent++) {
