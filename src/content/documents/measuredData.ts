@@ -3,7 +3,7 @@
  * `{ name: 'API', columns: ['Workers', 'Requests/s'], rows: [[1, 90], [2, 170]], x: 'Workers', y: 'Requests/s',
  * kind: 'rate' }`. `MeasuredData` documents the optional fields.
  */
-import { isObject, type JsonObject } from '../../engine/contract/values.ts';
+import { isListOf, isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { MAX_MEASUREMENT_ROWS, pairsOf } from '../../input/measurements/table.ts';
 import type { MeasuredData, PlaygroundDocument } from './document.ts';
 import type { FieldRule } from './fields.ts';
@@ -13,12 +13,6 @@ const kinds: readonly MeasuredData['kind'][] = ['rate', 'time', 'latency', 'cost
 
 const isText = (value: unknown): boolean => typeof value === 'string';
 const isKind = (value: unknown): boolean => kinds.some((kind) => kind === value);
-
-const isListOf = (
-  list: unknown,
-  accepts: (item: unknown) => boolean,
-  maxLength = Infinity,
-): list is unknown[] => Array.isArray(list) && list.length <= maxLength && list.every(accepts);
 
 /** What is known about one column. Every field is optional. */
 const isColumnDetail = (detail: unknown): boolean =>

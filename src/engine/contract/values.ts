@@ -72,6 +72,12 @@ export type JsonObject = Record<string, unknown>;
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
+export const isListOf = (
+  list: unknown,
+  accepts: (item: unknown) => boolean,
+  maxLength = Infinity,
+): list is unknown[] => Array.isArray(list) && list.length <= maxLength && list.every(accepts);
+
 /** The given parameter values, with defaults for the rest. */
 export function fill(params: Params, given: Readonly<Record<string, unknown>>): Record<string, Value> {
   const values: Record<string, Value> = {};

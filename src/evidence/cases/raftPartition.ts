@@ -7,9 +7,9 @@ import type { Command } from '../../engine/contract/command.ts';
 import { entryAt, lastLogIndex } from '../../engine/modules/protocols/consensus/raft/log.ts';
 import { LEADER, type State } from '../../engine/modules/protocols/consensus/raft/state.ts';
 import { openWorld } from '../../engine/open.ts';
-import { layerState } from '../layerState.ts';
 import { meanOf, numberIn, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome } from '../types.ts';
+import { raftState } from './raftCluster.ts';
 
 const PARTITION_AT = 2;
 /** The partition and the recovery each last this many maximum election timeouts. */
@@ -67,7 +67,7 @@ function runPartition(n: number, seed: number): PartitionRun {
     { time: HEAL_AT, do: 'heal' },
   ];
   const world = openWorld(raftScenario(n, seed), commands);
-  const { servers } = layerState<State>(world);
+  const { servers } = raftState(world);
   const minority = () => servers.slice(0, minoritySize);
   const majority = () => servers.slice(minoritySize);
 

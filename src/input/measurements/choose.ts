@@ -6,6 +6,7 @@
 import { listSome, quote } from '../report.ts';
 import { findGroupColumns, findPooledColumns, isFactor } from './groups.ts';
 import {
+  AGENT_COUNT_NAME_SCORE,
   isLabelName,
   isReferenceName,
   isSecondaryName,
@@ -46,9 +47,6 @@ const kindOf = (table: MeasurementTable, name: string): MeasuredKind | undefined
 /** Best first. A tie keeps the order of the file. */
 const rank = (names: readonly string[], score: (name: string) => number): { name: string; score: number }[] =>
   names.map((name) => ({ name, score: score(name) })).sort((a, b) => b.score - a.score);
-
-/** What `sizeNameScore` gives a name that counts agents, such as "threads". "n" or "size" gets 1, and others 0. */
-const AGENT_COUNT_NAME_SCORE = 2;
 
 /**
  * How likely a column is to be the size. A column that is named like one scores `named`, plus its `sizeNameScore` if

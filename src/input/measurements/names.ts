@@ -49,9 +49,11 @@ const keyOf = (name: string): string =>
     .replace(/^param(?:eter)?/, '');
 const hasWord = (name: string, pattern: RegExp): boolean => wordsOf(name).some((word) => pattern.test(word));
 
-/** 2 for a count of agents such as "threads", 1 for a name such as "n" or "size", otherwise 0. */
+export const AGENT_COUNT_NAME_SCORE = 2;
+
+/** `AGENT_COUNT_NAME_SCORE` for a name such as "threads", 1 for a name such as "n" or "size", otherwise 0. */
 export function sizeNameScore(name: string): number {
-  if (AGENTS_NAME.test(keyOf(name))) return 2;
+  if (AGENTS_NAME.test(keyOf(name))) return AGENT_COUNT_NAME_SCORE;
   return GENERIC_SIZE_NAME.test(keyOf(name)) || /^param(?:eter)?[_:]/i.test(name) ? 1 : 0;
 }
 

@@ -8,7 +8,7 @@
  */
 import type { Command } from '../../engine/contract/command.ts';
 import { meanSeconds } from '../../engine/contract/network.ts';
-import { LOST } from '../../engine/kernel/queue/events.ts';
+import { LOST, messageTypeOf } from '../../engine/kernel/queue/events.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import type { Milestone, ProtocolState } from '../sandbox/module/reports.ts';
@@ -168,8 +168,7 @@ export class Adversary {
     const messages: SentMessage[] = [];
     this.world.queue.forEachMessage(({ meta, from, to, time, serial, value }) => {
       if (serial >= this.seen.sequence && !(meta & LOST))
-        // The bits above the three flags identify the layer and the kind of message.
-        messages.push({ type: meta >> 3, from, to, time, serial, value });
+        messages.push({ type: messageTypeOf(meta), from, to, time, serial, value });
     });
     const groups = new Map<number, SentMessage[]>();
     for (const message of messages.sort((a, b) => a.serial - b.serial))

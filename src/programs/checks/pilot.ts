@@ -6,6 +6,7 @@
 import type { Resumable } from '../../engine/contract/resumable.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { advanceResumable } from '../../engine/kernel/advanceResumable.ts';
+import { messageTypeOf } from '../../engine/kernel/queue/events.ts';
 import { World } from '../../engine/kernel/world.ts';
 import { assembleParts } from '../../engine/open.ts';
 import { completing } from '../../engine/scenario/parse.ts';
@@ -23,9 +24,6 @@ const PILOT_SECONDS = 10;
 const MAX_WORK_PER_AGENT = 500;
 /** A program without timers is taken to time out after this many network latencies. */
 const TIMEOUT_LATENCIES = 8;
-
-/** An event's `meta` packs several fields. Without its lowest three bits, it tells one type of message from another. */
-const messageTypeOf = (meta: number): number => meta >> 3;
 
 /** The delays of the program's timers so far that are long enough to wait for a message. The list is never empty. */
 export function listTimeouts({ timerSeconds }: ProtocolState, latency: number): number[] {

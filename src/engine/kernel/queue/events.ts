@@ -49,6 +49,9 @@ export const PAYLOAD = 1 << 30;
 export const metaOf = (layer: number, kind: number, payload: unknown): number =>
   (layer << 3) | (kind << 7) | (payload === undefined ? 0 : PAYLOAD);
 
+/** The bits above the three flags, which identify the layer and the kind of a message. */
+export const messageTypeOf = (meta: number): number => meta >> 3;
+
 export const layerOf = (meta: number): number => (meta >> 3) & 15;
 
 /** Index of the message kind or timer within its module. */

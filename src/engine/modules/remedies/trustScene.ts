@@ -3,6 +3,7 @@
  * The honest agents stand on the left. Heights are in units of the score, and the columns span a width of 1.
  */
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../contract/scene.ts';
+import { formatShare } from '../../math/ratio.ts';
 
 const MAX_AGENTS_SHOWN = 100;
 /** A narrower column has no room for its percentage. */
@@ -48,7 +49,6 @@ interface Group extends Span {
 type Column = Standing & Span;
 
 const styleOf = ({ isHonest }: Standing): SceneStyle => (isHonest ? HONEST : DISHONEST);
-const formatShare = (share: number): string => `${Math.round(100 * share)}%`;
 
 function layOutGroups(standings: readonly Standing[]): Group[] {
   const honest = standings.filter(({ isHonest }) => isHonest);

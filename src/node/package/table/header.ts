@@ -2,7 +2,7 @@
 import { firstSeedIndex, parseShard } from '../../../analysis/studies/shard.ts';
 import type { Study } from '../../../analysis/studies/study.ts';
 import { build } from '../../../analysis/build.ts';
-import { isObject } from '../../../engine/contract/values.ts';
+import { isListOf, isObject } from '../../../engine/contract/values.ts';
 import { type RegisteredFile, registeredFiles } from '../register.ts';
 
 /** The first line of a results table: everything needed to reproduce its rows. */
@@ -31,8 +31,6 @@ export const createHeader = (study: Study, cells: number, shard?: string): Heade
   ...(shard !== undefined && { shard }),
 });
 
-const isListOf = (list: unknown, test: (item: unknown) => boolean): boolean =>
-  Array.isArray(list) && list.every(test);
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Number(value) > 0;
 
 function isReadableStudy(study: unknown): boolean {

@@ -1,6 +1,6 @@
 import { filled } from '../../../contract/resumable.ts';
 import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
-import { formatShare } from '../games/cells.ts';
+import { formatShare } from '../../../math/ratio.ts';
 import { showCoordination } from '../games/demos.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import type { Context } from '../shared/algorithm.ts';

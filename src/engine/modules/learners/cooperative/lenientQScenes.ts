@@ -1,6 +1,6 @@
 /** Pictures of the rewards that lenient Q-learning ignores, and of how lenient it still is. */
 import type { Scene, SceneStyle } from '../../../contract/scene.ts';
-import { formatShare } from '../games/cells.ts';
+import { formatShare } from '../../../math/ratio.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { qRow } from '../shared/qTable.ts';

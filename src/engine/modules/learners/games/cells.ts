@@ -2,8 +2,6 @@
 import type { MatrixCell } from '../../../contract/scene.ts';
 import { formatValue, textCell } from '../shared/workings.ts';
 
-export const formatShare = (share: number): string => `${Math.round(100 * share)}%`;
-
 /** A number with an arrow and a colour for its sign. */
 export function changeCell(change: number): MatrixCell {
   const text = formatValue(Math.abs(change));

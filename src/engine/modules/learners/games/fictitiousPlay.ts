@@ -1,6 +1,7 @@
 import { number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import type { MatrixScene } from '../../../contract/scene.ts';
+import { formatShare } from '../../../math/ratio.ts';
 import {
   argmaxRandomTies,
   epsilonGreedyProbabilities,
@@ -12,7 +13,6 @@ import { rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
 import { actionNames, MAX_ACTIONS_SHOWN, numberCell, textCell, workingsScene } from '../shared/workings.ts';
-import { formatShare } from './cells.ts';
 import { showStrategies } from './demos.ts';
 
 const params = {

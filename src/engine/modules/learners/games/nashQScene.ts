@@ -1,9 +1,9 @@
 /** A table of the game that a Nash-Q agent has learned for one state. */
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixScene } from '../../../contract/scene.ts';
+import { formatShare } from '../../../math/ratio.ts';
 import { actionNames, formatValue, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
 import type { Equilibrium } from './bimatrix.ts';
-import { formatShare } from './cells.ts';
 
 /** `own` and `other` are the two players' payoffs, indexed by own action × actions + the opponent's action. */
 export function stageGameScene(

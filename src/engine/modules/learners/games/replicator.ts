@@ -1,12 +1,13 @@
 import { choice, integer, type ValuesOf } from '../../../contract/params.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixScene } from '../../../contract/scene.ts';
+import { formatShare } from '../../../math/ratio.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { initialStrategyParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { actionNames, MAX_ACTIONS_SHOWN, numberCell, textCell, workingsScene } from '../shared/workings.ts';
-import { changeCell, formatShare } from './cells.ts';
+import { changeCell } from './cells.ts';
 import { showStrategies } from './demos.ts';
 import { initialStrategy } from './mixedStrategies.ts';
 

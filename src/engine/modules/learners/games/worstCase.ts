@@ -1,8 +1,8 @@
 /** Pictures of the game that a minimax learner has learned for one state. */
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixScene, PlotLine, PlotScene, Scene } from '../../../contract/scene.ts';
+import { formatShare } from '../../../math/ratio.ts';
 import { actionNames, MAX_ACTIONS_SHOWN, numberCell, workingsScene } from '../shared/workings.ts';
-import { formatShare } from './cells.ts';
 
 interface LearnedGame {
   /** Indexed by own action × actions + the opponent's action. */

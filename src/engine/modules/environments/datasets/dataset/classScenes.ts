@@ -1,6 +1,7 @@
 /** A task with many classes, class by class: who holds it, who trained it, and how well the model knows it. */
 import type { PlotPoint, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import type { TrainedModels } from '../../../../contract/training.ts';
+import { formatShare } from '../../../../math/ratio.ts';
 import { countClasses, measureRecall } from './classCounts.ts';
 import type { Dataset } from './data.ts';
 import type { DatasetValues } from './params.ts';
@@ -70,8 +71,6 @@ function listColumns({ classNames }: Dataset, recall: Float64Array, shares: numb
     isRare: shares[label] < RARE_FRACTION / labels.length,
   }));
 }
-
-const formatShare = (share: number): string => `${Math.round(100 * share)}%`;
 
 /** The size and place of a bar between two heights. */
 const spanColumn = (x: number, from: number, to: number): Pick<PlotPoint, 'size' | 'at' | 'room'> => ({

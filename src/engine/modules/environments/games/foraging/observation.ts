@@ -2,6 +2,7 @@
  * Encodes what a forager observes as a state index: (food offset × `LOAD_STATES` + load state) × `BEARINGS` +
  * teammate direction. The last part is left out if agents observe only food.
  */
+import { countOffsets, encodeOffset } from '../offsets.ts';
 import { distance, type Field } from './field.ts';
 import type { Values } from './params.ts';
 
@@ -14,9 +15,6 @@ const BEARINGS = 9;
 const NOT_VISIBLE = 0;
 /** The centre of the 3 × 3 cells around an agent. */
 const OWN_CELL = 4;
-
-/** The cells within sight, plus offset 0 for "no food visible". */
-const countOffsets = (sight: number): number => (2 * sight + 1) * (2 * sight + 1) + 1;
 
 /** Number of observations: food offset × load state × teammate direction. */
 export const countStates = ({ sight, senses }: Values): number =>
@@ -53,7 +51,7 @@ export function observe(field: Field, values: Values, agent: number, position: n
 function offsetIndex(size: number, sight: number, from: number, to: number): number {
   const dx = (to % size) - (from % size);
   const dy = Math.floor(to / size) - Math.floor(from / size);
-  return 1 + (dy + sight) * (2 * sight + 1) + dx + sight;
+  return encodeOffset(dx, dy, sight);
 }
 
 function inSight({ size, sight }: Values, from: number, to: number): boolean {

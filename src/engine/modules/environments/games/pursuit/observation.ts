@@ -2,18 +2,12 @@
  * A hunter's observation encodes the offset to a prey as a number from 1, with 0 for "nothing visible".
  * `cells` holds each agent's cell: first those of the `hunters`, and then those of the prey.
  */
+import { countOffsets, encodeOffset } from '../offsets.ts';
 import { displacement, type PursuitRules } from './rules.ts';
 
 // `depth` is the vision range in cells. `senses` says what a hunter observes: the nearest prey that it sees
 // ('prey'), also the nearest hunter ('both'), any prey that some hunter sees ('shared'), or also the prey that a
 // message has reported ('told').
-
-/** The number of offsets of at most `range` along each axis, plus one for "not visible". */
-const countOffsets = (range: number): number => (2 * range + 1) * (2 * range + 1) + 1;
-
-/** Numbers those offsets row by row, from 1. */
-const encodeOffset = (dx: number, dy: number, range: number): number =>
-  1 + (dy + range) * (2 * range + 1) + dx + range;
 
 /** Encodes an offset within the vision range. Returns 0 if the cell is out of range. */
 function encodeLocalOffset(rules: PursuitRules, from: number, to: number): number {

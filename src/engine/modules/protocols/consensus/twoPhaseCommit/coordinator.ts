@@ -3,13 +3,11 @@
 // second one. A decision's `commitIndex` is its position in the order of commits, or ABORTED.
 
 import { type ClientRequest, requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
+import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
 import { RULES } from './explanation.ts';
 import { ABORT, COMMIT, HEADER_BYTES, PREPARE, VOTE_COMMIT } from './messages.ts';
 import { applyDecision, castVote } from './participant.ts';
 import { ABORTED, COORDINATOR, COORDINATOR_TIMER, type Decision, type TwoPhase } from './state.ts';
-
-/** Rounding can fire a timer up to this long before its deadline. */
-const ROUNDING_SECONDS = 1e-9;
 
 /** Phase 1: ask every participant to prepare. */
 export function beginTransaction(twoPhase: TwoPhase, request: ClientRequest): void {

@@ -10,6 +10,7 @@ import {
   piggybackHooks,
 } from '../../shared/piggyback.ts';
 import { clearAgent, createSeenSet } from '../../shared/seenSet.ts';
+import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
 import { heartbeatDemo } from '../demos.ts';
 import {
@@ -36,9 +37,6 @@ const TIMEOUT_TIMER = 1;
 
 /** The state has n² entries, and each interval costs n² messages. */
 const MAX_AGENTS = 3000;
-
-/** Rounding can fire a timer up to this long before its deadline. */
-const ROUNDING_SECONDS = 1e-9;
 
 const params = {
   periodSeconds: number({

@@ -3,6 +3,7 @@
 // itself raises its incarnation, which lets its news override older claims. Lifeguard is a set of extensions to SWIM.
 
 import { HONEST, type Host } from '../../../../contract/host.ts';
+import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
 import { announceAlive, enqueueUpdate } from './dissemination.ts';
 import { RULES } from './explanation.ts';
 import type { MemberUpdate } from './messages.ts';
@@ -17,9 +18,6 @@ import {
   SUSPICION_TIMER,
   type SwimState,
 } from './state.ts';
-
-/** Rounding can fire a timer up to this long before its deadline. */
-const ROUNDING_SECONDS = 1e-9;
 
 /**
  * Applies a received update by the precedence rules of SWIM, section 4.2. Alive overrides only a lower

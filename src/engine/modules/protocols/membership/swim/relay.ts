@@ -2,6 +2,7 @@
 // Lifeguard's local health (`values.health`), it sends the origin a Nack if the target stays silent.
 
 import type { Host } from '../../../../contract/host.ts';
+import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
 import { send } from './dissemination.ts';
 import { ACK, NACK, PING, type Probe } from './messages.ts';
 import type { Values } from './params.ts';
@@ -9,8 +10,6 @@ import { NACK_TIMER, setEarliestTimer, type SwimState } from './state.ts';
 
 /** A relay sends a Nack after this fraction of the ping timeout. */
 const NACK_TIMEOUT_FRACTION = 0.8;
-/** A timer may fire this much before its deadline, through rounding. */
-const ROUNDING_SECONDS = 1e-9;
 
 export function relayPing(state: SwimState, host: Host, values: Values, relay: number, probe: Probe): void {
   const { origin, sequence, target } = probe;

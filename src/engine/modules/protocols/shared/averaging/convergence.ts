@@ -57,7 +57,7 @@ function sumSquaredErrors({ x, truth }: Estimates, { alive }: Host): number {
   return sum;
 }
 
-export function maxError({ x, truth }: Estimates, { alive }: Host): number {
+function maxError({ x, truth }: Estimates, { alive }: Host): number {
   let max = 0;
   for (let agent = 0; agent < x.length; agent++)
     if (alive[agent] !== 0) max = Math.max(max, Math.abs(x[agent] - truth.mean));

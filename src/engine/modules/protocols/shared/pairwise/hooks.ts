@@ -10,7 +10,7 @@ import { EXCHANGE_RULES } from './explanation.ts';
 import { BUSY, type ExchangePayload, readRequestId, REPLY, REQUEST } from './messages.ts';
 import type { pairwiseParams, PairwiseValues } from './params.ts';
 import { observeExchanges } from './scene.ts';
-import { type ExchangeRule, massDrift, type PairwiseState } from './state.ts';
+import { type ExchangeRule, massDrift, NOT_WAITING, type PairwiseState } from './state.ts';
 
 /** Stands for no agent in `host.after`. Sequential timing uses this one clock for the whole run. */
 const GLOBAL_CLOCK = -1;
@@ -19,9 +19,6 @@ const GLOBAL_CLOCK = -1;
 const CLOCK_TIMER = 0;
 const REPLY_TIMER = 1;
 export const pairwiseTimers = ['clock', 'patience'] as const;
-
-/** In `waitingFor`, which otherwise holds the peer whose reply an agent awaits. */
-const NOT_WAITING = -1;
 
 /** A message has two numbers: a value and the id of the request. */
 const FIELDS_PER_MESSAGE = 2;

@@ -24,6 +24,9 @@ export interface Exchange {
   openRequest?: number;
 }
 
+/** In `waitingFor`, which otherwise holds the peer whose reply an agent awaits. */
+export const NOT_WAITING = -1;
+
 export interface PairwiseState {
   /** Each agent's current value. */
   x: Float64Array;
@@ -35,7 +38,7 @@ export interface PairwiseState {
   initialMass: number;
   /** Σ |mass| of the initial values, the scale against which rounding errors are measured. */
   magnitude: number;
-  /** The peer whose reply each agent is waiting for, or -1, and the id of that request. */
+  /** The peer whose reply each agent is waiting for, or `NOT_WAITING`, and the id of that request. */
   waitingFor: Int32Array;
   requestId: Float64Array;
   lastRequestId: number;
@@ -75,7 +78,7 @@ export function createPairwiseState(host: Host, x: Float64Array, { mass }: Excha
     high,
     initialMass,
     magnitude: Math.max(magnitude, Number.MIN_VALUE),
-    waitingFor: new Int32Array(host.n).fill(-1),
+    waitingFor: new Int32Array(host.n).fill(NOT_WAITING),
     requestId: new Float64Array(host.n),
     lastRequestId: 0,
     replyValue: new Float64Array(host.n),
