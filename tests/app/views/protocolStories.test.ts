@@ -92,27 +92,6 @@ describe('the timeline of servers', () => {
 const readNotes = ({ landmarks = [] }: PlotScene): string[] => landmarks.flatMap(({ note }) => note ?? []);
 const readTexts = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ text }) => text);
 
-describe('Raft’s timer race', () => {
-  const barsAt = (time: number) => look('raft', time).ofKind('plot')[0].points;
-  const lengthsAt = (time: number): number[] => barsAt(time).map(({ at: [middle] }) => 2 * middle);
-
-  it('keeps the first timeouts while heartbeats reset the timers, and marks the shortest as the winner', () => {
-    const lengths = lengthsAt(0);
-    expect(lengthsAt(1)).toEqual(lengths);
-    const winnersAt = (time: number) => barsAt(time).filter(({ name }) => name.startsWith('Leader'));
-    expect(winnersAt(0.1)).toEqual([]);
-    expect(winnersAt(1).map(({ agent }) => agent)).toEqual([lengths.indexOf(Math.min(...lengths))]);
-  });
-
-  it('ends the shortest bar when the first election starts', () => {
-    const shortest = Math.min(...lengthsAt(0));
-    const elections = [-1e-6, 1e-6].map(
-      (shift) => look('raft', shortest + shift).metrics['protocol.elections'],
-    );
-    expect(elections).toEqual([0, 1]);
-  });
-});
-
 describe('Figure 8', () => {
   const pictureAt = (time: number, run: number): PlotScene =>
     look('raft-figure-8', time, run).ofKind('plot')[0];

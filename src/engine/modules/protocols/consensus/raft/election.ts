@@ -28,7 +28,6 @@ import {
   type RequestVoteReply,
   VOTE_BYTES,
 } from './messages.ts';
-import { recordRace } from './raceScene.ts';
 import { isQuorum, type Raft } from './rules.ts';
 import { persist, resetElectionTimer } from './server.ts';
 import { CANDIDATE, ELECTION_TIMER, LEADER, PRE_CANDIDATE, type Server } from './state.ts';
@@ -39,12 +38,10 @@ import { CANDIDATE, ELECTION_TIMER, LEADER, PRE_CANDIDATE, type Server } from '.
 export function onElectionTimeout(raft: Raft, agent: number): void {
   const server = raft.state.servers[agent];
   if (server.role === LEADER) return;
-  // Until a candidate's own vote is on disk, its RequestVote messages have not even been sent.
-  const isWaitingForDisk = server.role === CANDIDATE && !server.votesGranted.has(agent);
-  const mayStand = isVoter(latestConfiguration(server.log), agent) && !isWaitingForDisk;
-  if (mayStand) recordRace(raft.state, raft.host, agent);
   resetElectionTimer(raft, agent);
-  if (!mayStand) return;
+  if (!isVoter(latestConfiguration(server.log), agent)) return;
+  // The candidate's own vote is not on disk yet, so its RequestVote messages have not even been sent.
+  if (server.role === CANDIDATE && !server.votesGranted.has(agent)) return;
   if (raft.values.preVote) startPreVote(raft, agent);
   else startElection(raft, agent);
 }

@@ -7,8 +7,6 @@ import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.t
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { conflictScenes } from './conflictScenes.ts';
 import { entryAt, lastLogIndex, lastLogTerm, latestConfiguration, NO_OP_ENTRY, termAt } from './log.ts';
-import type { Values } from './params.ts';
-import { raceScenes } from './raceScene.ts';
 import { standardRules } from './rules.ts';
 import { CANDIDATE, LEADER, type State } from './state.ts';
 
@@ -16,8 +14,6 @@ import { CANDIDATE, LEADER, type State } from './state.ts';
 const MAX_WIDE_ENTRIES = 4;
 const MAX_SHOWN_ENTRIES = 10;
 const MAX_SHOWN_SERVERS = 50;
-/** Fixed, so that the timers beside the logs keep their width while the logs grow. */
-const MIN_WIDTH = 205;
 
 const TERM_HUES: readonly Hue[] = ['blue', 'purple', 'cyan', 'green', 'ochre'];
 const NO_OP: SceneStyle = { label: 'Start of a term', colour: 'grey', pale: true };
@@ -166,8 +162,8 @@ function describeRole(
   return role === CANDIDATE ? 'candidate' : undefined;
 }
 
-/** The timer race, and the end of each server's log, with entries coloured by term as in Figures 6 to 8 of the Raft paper. */
-export function scenes(state: State, host: Host, values: Values): Scene[] {
+/** The end of each server's log, with entries coloured by term as in Figures 6 to 8 of the Raft paper. */
+export function scenes(state: State, host: Host): Scene[] {
   const shown = state.servers.slice(0, MAX_SHOWN_SERVERS);
   const longest = Math.max(...shown.map(({ log }) => lastLogIndex(log)));
   const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
@@ -188,15 +184,12 @@ export function scenes(state: State, host: Host, values: Values): Scene[] {
   const safetyCaption =
     host.n <= MAX_SHOWN_SERVERS ? (describeLogs(state, host, indices[0]) ?? minority) : undefined;
   const beforeAndAfter = conflictScenes(state, host);
-  const race = beforeAndAfter.length === 0 ? raceScenes(state, host, values) : [];
   return [
-    ...race,
     {
       kind: 'matrix',
       label: 'Logs by term',
       caption: safetyCaption ?? (isPlain ? 'commands turn solid once committed' : undefined),
       hidesLegend: isPlain,
-      minWidth: MIN_WIDTH,
       main: beforeAndAfter.length === 0,
       rowTitle: hasWideCells ? undefined : 'Entry',
       columnTitle: hasWideCells ? 'Nobody votes for a log that ends in an older term' : undefined,

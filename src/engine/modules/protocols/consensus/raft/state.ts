@@ -119,12 +119,6 @@ export interface Conflict {
   hasWon: boolean;
 }
 
-/** For the picture (raceScene.ts): when each running election timer was due, as the first one of a term expired. */
-export interface TimerRace {
-  term: number;
-  timers: { agent: number; seconds: number }[];
-}
-
 export interface State {
   servers: Server[];
   /** Every committed entry, at position index - 1. Snapshots refer to this instead of holding a copy. */
@@ -144,7 +138,6 @@ export interface State {
   majorityOverwrites: number;
   lastOverwrite: Overwrite | null;
   conflict: Conflict | null;
-  race: TimerRace | null;
   /** The running leader with the highest term, or -1. */
   currentLeader: number;
   leaderlessSince: number;
@@ -227,7 +220,6 @@ export function createState(host: Host, values: Values): State {
     majorityOverwrites: 0,
     lastOverwrite: null,
     conflict: null,
-    race: null,
     currentLeader: -1,
     leaderlessSince: 0,
     leaderlessSeconds: 0,
