@@ -17,6 +17,7 @@ import {
 } from './llmResults.ts';
 import {
   bareCount,
+  areFarApart,
   compare,
   count,
   describeShortage,
@@ -305,7 +306,10 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     ([healing, plain]) => `${healing} of the survivors are connected with healing, and ${plain} without`,
   ),
   'retry-storm': (unlimited, limited) => {
-    const areBothFailing = Math.min(unlimited.value(MISSED), limited.value(MISSED)) > 50;
+    const [withoutBudget, withBudget] = [unlimited.value(MISSED), limited.value(MISSED)];
+    // Once the shares part, one run is recovering, and that is the finding.
+    const areBothFailing =
+      Math.min(withoutBudget, withBudget) > 50 && !areFarApart(withoutBudget, withBudget);
     const retries = areBothFailing && compare('rate:architecture.retried', unlimited, limited);
     return retries
       ? `Most requests fail or are late in both. Without a budget, retries are ${retries} frequent.`

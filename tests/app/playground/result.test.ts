@@ -190,6 +190,7 @@ describe('the result sentence', () => {
     const { document } = findExample('retry-storm');
     const { start = 0, pace = 0 } = document.view;
     expect(stateAt(document, 20)).toMatch(/^Most requests fail.* [\d.]+ times as frequent\.$/);
+    expect(stateAt(document, 25)).toMatch(/^100% of requests .* and [5-8]\d% with one\.$/);
     expect(stateAt(document, start + 15 * pace)).toMatch(/^100% of requests .* and 0% with one\.$/);
   });
 
