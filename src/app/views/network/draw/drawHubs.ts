@@ -1,4 +1,4 @@
-/** Rings the hubs of a graph whose nodes are sized by their links, and names the largest that has room for it. */
+/** Rings the hubs of a graph whose nodes are sized by their links, and explains the rings at the largest that has room. */
 import { greatest, range } from 'd3';
 import { degree, minHubDegree } from '../../../../engine/contract/graph.ts';
 import { circle } from '../../drawing/draw/shapes.ts';
@@ -38,6 +38,6 @@ export function drawHubs(surface: Surface, frame: NetworkFrame): void {
   const nameable = hubs.filter((hub) => !alive[hub] || hasRoom(hub));
   const largest = greatest(nameable, (agent) => degree(data.graph, agent));
   if (largest === undefined || projection.width < MIN_NAMING_WIDTH) return;
-  const text = alive[largest] ? `Hub: ${degree(data.graph, largest)} links` : 'Crashed hub';
+  const text = alive[largest] ? `Hubs: ${minHubDegree(data.graph)}+ links` : 'Crashed hub';
   drawBubble(surface, frame, { agent: largest, text });
 }

@@ -129,7 +129,8 @@ function noteRejection(
     tone: isFalseAlarm ? 'ink' : 'wrong',
     from: verdictTimeOf(draft, job),
     at: onTheWay && !keepsResults ? onTheWay : desk,
-    orAt: onTheWay,
+    // A kept result is what the note explains, so its leader must end there.
+    orAt: keepsResults ? undefined : onTheWay,
   });
 }
 
