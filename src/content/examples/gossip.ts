@@ -33,7 +33,6 @@ export const gossipExamples: Example[] = defineExamples([
       scaling: { from: 16, to: 256 },
       controls: ['agents', 'protocol.fanout', 'network.meanSeconds', 'network.loss'],
       size: 'degree',
-      layout: 'degree',
       pace: 1,
       duration: 30,
     },

@@ -1,11 +1,6 @@
-import { mean, pairs, range, sort } from 'd3';
+import { mean, range } from 'd3';
 import { describe, expect, it } from 'vitest';
-import {
-  chooseLayout,
-  degreeLayout,
-  normalizePlacement,
-} from '../../../src/app/views/network/layout/layouts.ts';
-import { degree } from '../../../src/engine/contract/graph.ts';
+import { chooseLayout, normalizePlacement } from '../../../src/app/views/network/layout/layouts.ts';
 import { graphOfEdges } from '../../../src/app/views/network/draw/traffic.ts';
 import { forceLayout } from '../../../src/worker/layout/force.ts';
 import { layeredLayout } from '../../../src/worker/layout/layered.ts';
@@ -57,18 +52,6 @@ describe('layouts', () => {
     const graph = graphOf(topology, 16);
     expect(chooseLayout(graph, topology, 'unknown')).toBe(layout);
     expect(chooseLayout(graph, topology, 'grid')).toBe('grid');
-  });
-
-  it('puts agents with more links nearer the centre, but only in a graph with hubs', () => {
-    const graph = graphOf('barabasi-albert', 200);
-    const positions = degreeLayout(graph);
-    const radii = sort(range(graph.n), (agent) => -degree(graph, agent)).map((agent) =>
-      Math.hypot(positions[2 * agent], positions[2 * agent + 1]),
-    );
-    for (const [inner, outer] of pairs(radii)) expect(outer).toBeGreaterThan(inner - 1e-3);
-    expect(normalizePlacement(positions).spacing).toBeGreaterThan(0.03);
-    expect(chooseLayout(graph, 'barabasi-albert', 'degree')).toBe('degree');
-    expect(chooseLayout(graphOf('ring', 200), 'ring', 'degree')).toBe('ring');
   });
 
   it('draws a pipeline as a line, and folds a long one into rows', () => {

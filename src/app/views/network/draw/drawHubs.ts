@@ -1,4 +1,4 @@
-/** Rings the hubs of a graph whose nodes are sized by their links, and explains the rings at the largest that has room. */
+/** Rings the hubs of a graph whose nodes are sized by their links, and names the largest. */
 import { greatest, range } from 'd3';
 import { degree, minHubDegree } from '../../../../engine/contract/graph.ts';
 import { circle } from '../../drawing/draw/shapes.ts';
@@ -13,18 +13,11 @@ const MAX_AGENTS = 600;
 const RING_GAP = 2.5;
 /** In a narrower picture, the name would cover much of the graph. */
 const MIN_NAMING_WIDTH = 300;
-/** About how far the name reaches from its hub's centre, in pixels. */
-const NAME_REACH = { sideways: 55, up: 70 };
 
 function listHubs({ data: { graph, n }, projection, sizes }: NetworkFrame): number[] {
   if (!sizes || n < MIN_AGENTS || n > MAX_AGENTS) return [];
   const hubDegree = minHubDegree(graph);
   return range(n).filter((agent) => projection.onScreen[agent] && degree(graph, agent) >= hubDegree);
-}
-
-function wouldNameCover({ projection: { x, y } }: NetworkFrame, hub: number, other: number): boolean {
-  const rise = y[hub] - y[other];
-  return rise > 0 && rise < NAME_REACH.up && Math.abs(x[hub] - x[other]) < NAME_REACH.sideways;
 }
 
 export function drawHubs(surface: Surface, frame: NetworkFrame): void {
@@ -34,10 +27,8 @@ export function drawHubs(surface: Surface, frame: NetworkFrame): void {
     surface.path({ stroke: palette.ink, width: 2 }, (path) =>
       circle(path, projection.x[hub], projection.y[hub], outerRadius(frame, hub) + RING_GAP),
     );
-  const hasRoom = (hub: number): boolean => !hubs.some((other) => wouldNameCover(frame, hub, other));
-  const nameable = hubs.filter((hub) => !alive[hub] || hasRoom(hub));
-  const largest = greatest(nameable, (agent) => degree(data.graph, agent));
+  const largest = greatest(hubs, (agent) => degree(data.graph, agent));
   if (largest === undefined || projection.width < MIN_NAMING_WIDTH) return;
-  const text = alive[largest] ? `Hubs: ${minHubDegree(data.graph)}+ links` : 'Crashed hub';
+  const text = alive[largest] ? `Hub: ${degree(data.graph, largest)} links` : 'Crashed hub';
   drawBubble(surface, frame, { agent: largest, text });
 }

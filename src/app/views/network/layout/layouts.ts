@@ -2,8 +2,7 @@
  * Chooses a layout for the network view, and computes those that need no worker. A layout is a flat array of x, y
  * pairs, one for each agent, in any unit; `normalizePlacement` scales it.
  */
-import { mean, range, sort } from 'd3';
-import { degree, type Graph, minHubDegree } from '../../../../engine/contract/graph.ts';
+import type { Graph } from '../../../../engine/contract/graph.ts';
 
 export const layoutLabels = {
   force: 'Force',
@@ -12,7 +11,6 @@ export const layoutLabels = {
   grid: 'Grid',
   layered: 'Layered',
   distance: 'Distance',
-  degree: 'Degree',
   topology: 'Topology',
 };
 export type LayoutId = keyof typeof layoutLabels;
@@ -20,25 +18,14 @@ export type LayoutId = keyof typeof layoutLabels;
 const MAX_RING_AGENTS = 64;
 const MAX_LINE_AGENTS = 24;
 const MAX_SAMPLED_NODES = 40;
-/** The degree layout's first ring has this many agents, and each further ring this many more. */
-const RING_GROWTH = 9;
-/** The extra room inside and outside that ring, for its large nodes, as a share of the distance between rings. */
-const HUB_ROOM = 0.8;
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
-
-function hasHubs(graph: Graph): boolean {
-  const hubDegree = minHubDegree(graph);
-  for (let agent = 0; agent < graph.n; agent++) if (degree(graph, agent) >= hubDegree) return true;
-  return false;
-}
 
 /** 'topology' uses the coordinates that came with the graph. */
 export function availableLayouts(graph: Graph): LayoutId[] {
   const general: LayoutId[] = ['force', 'ring', 'line', 'grid', 'layered'];
   if (graph.complete) return general;
-  const sparse: LayoutId[] = hasHubs(graph) ? [...general, 'distance', 'degree'] : [...general, 'distance'];
-  return graph.positions ? [...sparse, 'topology'] : sparse;
+  return graph.positions ? [...general, 'distance', 'topology'] : [...general, 'distance'];
 }
 
 /**
@@ -148,31 +135,6 @@ export function distanceLayout({ n, offsets, targets }: Graph, source: number): 
       positions[2 * agent + 1] = -radius * Math.cos(angle);
     }
     placed += ring.length;
-  }
-  return positions;
-}
-
-/** The direction in which an agent's neighbours lie, on average. Those without a position yet are at the centre. */
-function findNeighbourAngle({ offsets, targets }: Graph, positions: Float32Array, agent: number): number {
-  const neighbours = targets.subarray(offsets[agent], offsets[agent + 1]);
-  const meanOn = (axis: number): number => mean(neighbours, (other) => positions[2 * other + axis]) ?? 0;
-  return Math.atan2(meanOn(1), meanOn(0));
-}
-
-/** Rings around the largest hub, with fewer links the further out. Each agent is on the side of its inner neighbours. */
-export function degreeLayout(graph: Graph): Float32Array {
-  const positions = new Float32Array(2 * graph.n);
-  const unplaced = sort(range(graph.n), (agent) => -degree(graph, agent)).slice(1);
-  for (let ring = 1; unplaced.length > 0; ring++) {
-    // The last ring also takes the agents that would not fill half of another.
-    const places = RING_GROWTH * ring;
-    const members = unplaced.splice(0, unplaced.length < 1.5 * places ? unplaced.length : places);
-    const inOrder = sort(members, (agent) => findNeighbourAngle(graph, positions, agent));
-    const radius = ring + (ring === 1 ? HUB_ROOM : 2 * HUB_ROOM);
-    for (const [index, agent] of inOrder.entries()) {
-      const angle = (2 * Math.PI * (index + 0.5)) / inOrder.length - Math.PI;
-      positions.set([radius * Math.cos(angle), radius * Math.sin(angle)], 2 * agent);
-    }
   }
   return positions;
 }
