@@ -122,7 +122,7 @@ test('7. FedAvg learns over many rounds and pays for non-IID data', { tag: '@all
   const late = await playground.lastValue('Test accuracy');
   await expect(playground.chart('Test accuracy')).toContainText('Round');
   expect(late).toBeGreaterThan(early + 10);
-  expect(late).toBeLessThan(await playground.lastValue('Test accuracy', 'All classes'));
+  expect(late).toBeLessThan(await playground.lastValue('Test accuracy', 'Even data'));
 });
 
 test('8. more load raises the p99 latency of both monolith and microservices', { tag: '@all' }, async ({
