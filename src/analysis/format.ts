@@ -42,8 +42,8 @@ export function displayUnit(magnitude: number, unit: string): DisplayUnit {
   if (unit === 's' && size > 0) {
     if (size < 1e-3) return { unit: 'µs', factor: 1e-6 };
     if (size < 1) return { unit: 'ms', factor: 1e-3 };
-    if (size >= 18_000) return { unit: 'h', factor: 3600 };
-    if (size >= 1800) return { unit: 'min', factor: 60 };
+    if (size >= 5 * 3600) return { unit: 'h', factor: 3600 };
+    if (size >= 30 * 60) return { unit: 'min', factor: 60 };
   }
   if (unit === 'B' || unit === 'B/s') {
     if (size >= 1e9) return { unit: `G${unit}`, factor: 1e9 };
@@ -63,6 +63,9 @@ export function formatQuantity(value: number, baseUnit = '', digits = 3): string
   const { unit, factor } = displayUnit(value, baseUnit);
   const number = formatNumber(value / factor, digits);
   if (unit === '' || Number.isNaN(value)) return number;
+  // A rate in "1/s" is written "40/s".
   if (unit.startsWith('1/')) return number + unit.slice(1);
-  return /^[%×/]/.test(unit) ? number + unit : `${number} ${number === '1' ? singularOf(unit) : unit}`;
+  const takesNoSpace = /^[%×/]/.test(unit);
+  if (takesNoSpace) return number + unit;
+  return `${number} ${number === '1' ? singularOf(unit) : unit}`;
 }

@@ -20,7 +20,11 @@ export const formatScore = (percent: number): string => `${percent.toFixed(1)}%`
 const formatSpan = ({ low, high }: ForecastValue['newTasks']): string =>
   `${low.toFixed(1)}–${high.toFixed(1)}`;
 
-/** How one answer is chosen from several attempts. */
+/** "62.0% (58.1–65.7)". */
+const formatForecast = (forecast: ForecastValue): string =>
+  `${formatScore(forecast.value)} (${formatSpan(forecast)})`;
+
+/** How one answer is chosen from several attempts: the most frequent, or a correct one if there is any (pass@n). */
 export type Selection = 'vote' | 'pass';
 
 export const nameSelection = (kind: Selection, attempts: number): string =>
@@ -47,8 +51,8 @@ const nameCurve = (kind: Curve, attempts: number): string =>
   kind === 'checked' ? `a limit of ${attempts}` : nameSelection(kind, attempts);
 
 /**
- * Where more attempts stop paying. It compares recorded values if they reach the largest size, and otherwise only
- * forecasts, since the difference between the two kinds is no gain. `recorded[n - 1]` is the point for n attempts.
+ * Says where more attempts stop paying. It compares recorded values if they reach the largest size, and otherwise only
+ * forecasts, so that a forecast's error is not mistaken for a gain. `recorded[n - 1]` is the point for n attempts.
  */
 function describeOutlook(report: ModelReport, kind: Curve, recorded: readonly CurvePoint[]): string {
   const forecast = report.forecast.flatMap(({ n, [kind]: value }) => (value ? { n, ...value } : []));
@@ -66,9 +70,10 @@ function describeOutlook(report: ModelReport, kind: Curve, recorded: readonly Cu
   const outlook = `${nameCurve(kind, last.n)} ${isRecorded ? 'solves' : 'is forecast to solve'} ${resultOf(last)}`;
   // If the gain goes on to the end, the comparison is with the largest smaller size that was recorded.
   const lastRecorded = points.findLast(({ n }) => n <= recorded.length && n < last.n) ?? points[0];
-  const before = enough === last ? lastRecorded : enough;
+  const keepsGaining = enough === last;
+  const before = keepsGaining ? lastRecorded : enough;
   const baseline = `${resultOf(before)} with ${before.n}`;
-  const advice = enough === last ? 'More keep helping' : `Going beyond ${enough.n} gains little`;
+  const advice = keepsGaining ? 'More keep helping' : `Going beyond ${enough.n} gains little`;
   return `${advice}: ${outlook}, against ${isRecorded ? '' : 'a forecast of '}${baseline}.`;
 }
 
@@ -98,11 +103,10 @@ export function describeAskedSize(report: ModelReport): string {
   const recorded = representativeCurve(report).at(point.n - 1);
   const subjects = { vote: 'a vote', pass: 'a perfect checker', checked: 'your checker' };
   const results = (['vote', 'pass', 'checked'] as const).flatMap((kind) => {
-    const [known, forecast] = [kind === 'checked' ? undefined : recorded?.[kind], point[kind]];
+    const known = kind === 'checked' ? undefined : recorded?.[kind];
+    const forecast = point[kind];
     if (typeof known === 'number') return `${subjects[kind]} solves ${formatScore(known)}`;
-    return forecast
-      ? `${subjects[kind]} is forecast to solve ${formatScore(forecast.value)} (${formatSpan(forecast)})`
-      : [];
+    return forecast ? `${subjects[kind]} is forecast to solve ${formatForecast(forecast)}` : [];
   });
   return `With ${countOf(point.n, 'attempts')}${describeCost(report, point.n)}, ${results.join('; ')}.`;
 }
@@ -162,11 +166,11 @@ export function tabulateGains(report: ModelReport): string[][] {
       const forecast = point[kind];
       return [
         recorded === null ? '–' : formatScore(recorded),
-        forecast ? `${formatScore(forecast.value)} (${formatSpan(forecast)})` : '–',
+        forecast ? formatForecast(forecast) : '–',
         forecast ? formatSpan(forecast.newTasks) : '–',
       ];
     }),
-    ...(point.checked ? [`${formatScore(point.checked.value)} (${formatSpan(point.checked)})`] : []),
+    ...(point.checked ? [formatForecast(point.checked)] : []),
   ]);
   const checked = report.checker ? ['Your checker, forecast (90%)'] : [];
   return [['Attempts', ...(report.cost ? ['Cost per task'] : []), ...header, ...checked], ...rows];

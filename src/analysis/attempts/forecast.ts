@@ -1,6 +1,7 @@
 /**
- * Forecasts the success of fresh attempts from a pilot. Each task has its own chance of success and of giving no
- * answer, both from Beta distributions, and wrong answers repeat as in a Chinese restaurant process.
+ * Forecasts the success of fresh attempts from the recorded ones, the pilot. Each task has its own chance of success
+ * and of giving no answer, both from Beta distributions, and wrong answers repeat as in a Chinese restaurant process.
+ * A size is a number of attempts per task, and a run makes that many at every task.
  */
 import { groups, mean, range, sum, variance } from 'd3';
 import { Chance } from '../../engine/math/chance.ts';
@@ -21,7 +22,9 @@ export interface ForecastValue {
 
 export interface ForecastPoint {
   n: number;
+  /** The most frequent answer is correct. Null if the answers allow no vote. */
   vote: ForecastValue | null;
+  /** At least one attempt is correct. */
   pass: ForecastValue;
   /** With the checker that the options describe, if they do. */
   checked?: ForecastValue;
@@ -33,6 +36,7 @@ interface Moments {
   variance: number;
 }
 
+/** The normal quantile of a two-sided 90% interval. */
 export const Z_90 = 1.645;
 /** Votes are simulated on about this many tasks in all, within these numbers of runs. */
 const SIMULATED_TASKS = 40_000;
@@ -60,17 +64,14 @@ function toForecastValue(moments: Moments, tasks: number): ForecastValue {
   // The pilot's tasks and the new ones are two samples. One success and one failure are added, as by Agresti and Coull.
   const adjusted = (share * tasks + 1) / (tasks + 2);
   const sampling = (2 * adjusted * (1 - adjusted)) / tasks;
-  const own = findInterval(share, moments.variance);
+  const sameTasks = findInterval(share, moments.variance);
   // The two samples count as half as many trials, also at a share of 100%, whose variance would imply none.
-  const other = findInterval(
-    share,
-    Math.max(moments.variance, sampling),
-    moments.variance < sampling ? tasks / 2 : 1,
-  );
+  const minTrials = moments.variance < sampling ? tasks / 2 : 1;
+  const newTasks = findInterval(share, Math.max(moments.variance, sampling), minTrials);
   return {
     value: 100 * share,
-    ...own,
-    newTasks: { low: Math.min(own.low, other.low), high: Math.max(own.high, other.high) },
+    ...sameTasks,
+    newTasks: { low: Math.min(sameTasks.low, newTasks.low), high: Math.max(sameTasks.high, newTasks.high) },
   };
 }
 
@@ -118,10 +119,10 @@ function forecastSolved(
   });
 }
 
-/** One draw from the posterior. Without `silence`, every attempt gives an answer. */
+/** One draw from the posterior. Without `noAnswer`, every attempt gives an answer. */
 interface Draw {
   success: BetaNode;
-  silence?: BetaNode;
+  noAnswer?: BetaNode;
   /** θ = 1/q − 1, the weight of a wrong answer that nobody has given yet. Two wrong answers match with chance q. */
   novelty: number;
 }
@@ -135,19 +136,19 @@ interface RunScores {
 }
 
 /** Returns a function that adds fresh attempts at the task to a run. Each attempt continues the pilot's Pólya urns. */
-function createVoteSimulator(task: TaskTally, sizes: readonly number[], weight: number, chance: Chance) {
+function createVoteSimulator(task: TaskTally, sizes: readonly number[], taskShare: number, chance: Chance) {
   // Every wrong answer so far: the pilot's, then those of the current run.
   const given = [...task.wrongAnswers.values()].flatMap((count, answer) => range(count).map(() => answer));
   const pilotAnswers = given.length;
-  return ({ success, silence, novelty }: Draw, { found, won }: RunScores): void => {
+  return ({ success, noAnswer, novelty }: Draw, { found, won }: RunScores): void => {
     given.length = pilotAnswers;
     const votes = new Array<number>(task.wrongAnswers.size).fill(0);
     let n = 0;
     let right = 0;
     let { unanswered } = task;
     // The votes of the most frequent wrong answer, and how many answers have them.
-    let lead = 0;
-    let leaders = 0;
+    let topWrongVotes = 0;
+    let topWrongAnswers = 0;
     for (let at = 0; at < sizes.length; at++) {
       for (; n < sizes[at]; n++) {
         // The chance of success is (a + correct so far) / (a + b + attempts so far), the pilot's included.
@@ -157,7 +158,7 @@ function createVoteSimulator(task: TaskTally, sizes: readonly number[], weight: 
           continue;
         }
         const failures = unanswered + given.length;
-        if (silence && chance.uniform() * (silence.a + silence.b + failures) < silence.a + unanswered) {
+        if (noAnswer && chance.uniform() * (noAnswer.a + noAnswer.b + failures) < noAnswer.a + unanswered) {
           unanswered += 1;
           continue;
         }
@@ -166,13 +167,14 @@ function createVoteSimulator(task: TaskTally, sizes: readonly number[], weight: 
         const answer = copied < given.length ? given[copied] : votes.push(0) - 1;
         given.push(answer);
         votes[answer] += 1;
-        if (votes[answer] > lead) leaders = 0;
-        lead = Math.max(lead, votes[answer]);
-        if (votes[answer] === lead) leaders += 1;
+        if (votes[answer] > topWrongVotes) topWrongAnswers = 0;
+        topWrongVotes = Math.max(topWrongVotes, votes[answer]);
+        if (votes[answer] === topWrongVotes) topWrongAnswers += 1;
       }
       if (right === 0) continue;
-      found[at] += weight;
-      if (right >= lead) won[at] += right > lead ? weight : weight / (leaders + 1);
+      found[at] += taskShare;
+      if (right > topWrongVotes) won[at] += taskShare;
+      else if (right === topWrongVotes) won[at] += taskShare / (topWrongAnswers + 1);
     }
   };
 }
@@ -186,7 +188,7 @@ function simulateVotes(
   const pick = (nodes: readonly BetaNode[]): BetaNode =>
     nodes[chance.categorical(nodes.map(({ weight }) => weight))];
   const answered = tasks.map(({ wrongAnswers }) => sum(wrongAnswers.values()));
-  const silences = tasks.some(({ unanswered }) => unanswered > 0)
+  const noAnswerPosterior = tasks.some(({ unanswered }) => unanswered > 0)
     ? fitBeta(tasks.map(({ unanswered }, i) => [unanswered, answered[i]]))
     : undefined;
   // Pairs share their answers, so w wrong answers to a task count as w − 1 comparisons.
@@ -197,7 +199,7 @@ function simulateVotes(
   return range(runs).map(() => {
     const draw = {
       success: pick(posterior),
-      silence: silences && pick(silences),
+      noAnswer: noAnswerPosterior && pick(noAnswerPosterior),
       novelty: 1 / chance.beta(matches + 1, comparisons - matches + 1) - 1,
     };
     const scores = { found: new Float64Array(sizes.length), won: new Float64Array(sizes.length) };
@@ -206,11 +208,10 @@ function simulateVotes(
   });
 }
 
-/** 1, 2, 3, 5, the powers of two from 8, `last`, and the sizes that were asked for. */
+const USUAL_SIZES = [1, 2, 3, 5, 8, 16, 32, 64, 128, 256, 512];
+
 export const listSizes = (last: number, asked: readonly number[]): number[] =>
-  [...new Set([...[1, 2, 3, 5, 8, 16, 32, 64, 128, 256, 512].filter((n) => n < last), last, ...asked])].sort(
-    (a, b) => a - b,
-  );
+  [...new Set([...USUAL_SIZES.filter((n) => n < last), last, ...asked])].sort((a, b) => a - b);
 
 /** The same tasks always give the same result. */
 export function forecastAttempts(

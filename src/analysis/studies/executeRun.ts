@@ -20,7 +20,7 @@ import { programErrorIn, programsOf } from '../../engine/contract/program.ts';
 /** The default time limit, in simulated seconds. */
 const MAX_SECONDS = 3600;
 /** Work between checks of the stop conditions. Rows depend on it, so it is counted and not timed. */
-const CHUNK = 1000;
+const CHUNK_EVENTS = 1000;
 /** The values of `Row.ended` for a run that did not finish its work. */
 const UNFINISHED = ['time', 'events', 'failed', 'violated', 'diverged'];
 
@@ -38,6 +38,7 @@ function* scenarioFor(study: Study, { design, values }: Run): Resumable<Scenario
 
 interface Outcome {
   world: World;
+  /** Why the run ended, as in `Row.ended`. */
   ended: string;
 }
 
@@ -93,53 +94,53 @@ function* simulate(study: Study, scenario: Scenario, isLate?: () => boolean): Re
   yield* world.startup.initialization;
   // Absent unless the study waits for a metric to reach a threshold or to settle.
   const monitor = monitorOf(world, study);
-  const isCutShort = yield* advanceToEnd(world, study, monitor, isLate);
+  const stop = yield* advanceToEnd(world, study, monitor, isLate);
   const programError = programErrorIn(world.verdict);
   if (programError !== null)
     throw new RangeError(`The program failed with seed ${scenario.seed}. ${programError}`);
   if (monitor?.isReached) return { world, ended: 'reached' };
-  if (isCutShort) return { world, ended: 'events' };
+  if (stop === 'eventLimit') return { world, ended: 'events' };
   // A run that misses its threshold has not succeeded, whatever another layer's verdict says.
   const state = monitor && world.verdict === null ? 'running' : verdictOf(world).state;
   return { world, ended: state === 'running' ? 'time' : state };
 }
 
-/** Runs until a verdict, the time limit or the monitor's threshold. Returns true if an event limit came first. */
+/** Runs until a verdict, the time limit or the monitor's threshold, unless an event limit comes first. */
 function* advanceToEnd(
   world: World,
   study: Study,
   monitor: ReturnType<typeof monitorOf>,
   isLate?: () => boolean,
-): Resumable<boolean> {
+): Resumable<'ended' | 'eventLimit'> {
   const end = study.seconds ?? study.maxSeconds ?? MAX_SECONDS;
   const stopsAtVerdict = study.seconds === undefined && !monitor;
   // `hasVerdict` includes a module's verdict, such as success. `world.verdict` stops any run, as after a violation.
-  const isSettled = () => stopsAtVerdict && hasVerdict(world);
+  const isDecided = () => stopsAtVerdict && hasVerdict(world);
   const maxEvents = study.maxEvents ?? defaultEventLimit(world.n, study.seconds);
-  const nextChunkEnd = () => Math.min(world.handled + CHUNK, maxEvents);
+  const nextChunkEnd = () => Math.min(world.handled + CHUNK_EVENTS, maxEvents);
   let chunkEnd = nextChunkEnd();
   for (;;) {
     const until = Math.min(end, monitor?.next ?? end);
     // Only a verdict or the event limit can end a run between two simultaneous messages. While neither can
     // occur, the cheaper check once per chunk gives the same result.
-    const isNearEventLimit = world.handled > 0.9 * maxEvents - 2 * CHUNK;
+    const isNearEventLimit = world.handled > 0.9 * maxEvents - 2 * CHUNK_EVENTS;
     const stopCheck = stopsAtVerdict || isNearEventLimit ? 'verdict' : 'chunk';
     const hasArrived = yield* advanceResumable(
       world,
       until,
       chunkEnd - world.handled,
-      isSettled,
+      isDecided,
       isLate,
       stopCheck,
     );
     yield;
-    if (world.verdict !== null) return false;
+    if (world.verdict !== null) return 'ended';
     // Either `until` or a verdict was reached, or else the chunk was used up first.
     if (hasArrived) {
       if (world.now >= until) monitor?.check();
-      if (world.now >= end || monitor?.isReached || isSettled()) return false;
+      if (world.now >= end || monitor?.isReached || isDecided()) return 'ended';
     } else chunkEnd = nextChunkEnd();
     const isQueueFull = study.maxEvents === undefined && world.queue.size > MAX_PENDING_EVENTS;
-    if (world.handled >= maxEvents || isQueueFull) return true;
+    if (world.handled >= maxEvents || isQueueFull) return 'eventLimit';
   }
 }

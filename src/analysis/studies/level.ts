@@ -18,7 +18,7 @@ export interface Level {
   after?: { measure: string; atLeast: number };
 }
 
-/** The threshold applies to the mean of this many checks, so that one outlier does not end the run. */
+/** Monitors judge this many of the latest checks together, so that one outlier does not end the run. */
 const WINDOW = 5;
 
 /** Checks at regular times whether a run is done, without affecting it. */
@@ -34,13 +34,13 @@ class ThresholdMonitor implements Monitor {
   private readonly world: World;
   private readonly level: Level;
   private readonly latest: number[] = [];
-  private readonly first: number;
+  private readonly initialValue: number;
   private checks = 0;
 
   constructor(world: World, level: Level) {
     this.world = world;
     this.level = level;
-    this.first = this.read();
+    this.initialValue = this.read();
   }
 
   get next(): number {
@@ -50,10 +50,11 @@ class ThresholdMonitor implements Monitor {
   check(): void {
     this.checks += 1;
     const { after } = this.level;
+    // Negated, so that a metric without a value (NaN) waits too.
     if (after && !(this.read(after.measure) >= after.atLeast)) return;
     const value = this.read();
     // Ignore NaN, and a metric that still has its initial value.
-    if (Number.isNaN(value) || (this.latest.length === 0 && value === this.first)) return;
+    if (Number.isNaN(value) || (this.latest.length === 0 && value === this.initialValue)) return;
     this.latest.push(value);
     if (this.latest.length > WINDOW) this.latest.shift();
     const mean = this.latest.reduce((sum, one) => sum + one, 0) / WINDOW;
@@ -66,10 +67,7 @@ class ThresholdMonitor implements Monitor {
   }
 }
 
-/**
- * Reached once a metric has had the same value at all checks of the last `seconds`. A value of 0 may not have
- * begun to change, so it counts only while no messages are sent.
- */
+/** Reached once a metric has had the same value at all checks of the last `seconds`. */
 function watchSettling(world: World, { measure, seconds }: { measure: string; seconds: number }): Monitor {
   const readings: number[] = [];
   const monitor = {
@@ -77,6 +75,7 @@ function watchSettling(world: World, { measure, seconds }: { measure: string; se
     next: seconds / (WINDOW - 1),
     check(): void {
       const reading = atOnce(readMetrics(world, [measure]))[measure];
+      // A metric of 0 may not have begun to change. The number of messages sent must then settle in its place.
       readings.push(reading === 0 ? world.wire.sent : reading);
       const latest = readings.slice(-WINDOW);
       monitor.isReached = latest.length === WINDOW && latest.every((value) => value === latest[0]);

@@ -28,8 +28,9 @@ export const runOf = (cells: readonly Cell[], cell: number, nth: number, firstSe
 export interface Selection {
   /** The value of the first varied path. */
   at?: Value;
-  /** The value of the second varied path. */
+  /** The value of the second varied path, which is a row of the Map. A `Row` is the result of one run. */
   row?: Value;
+  /** The name of the design. */
   side?: string;
 }
 
@@ -111,17 +112,17 @@ export class Progress {
 
   /** The next runs, or null if none can be scheduled until other threads report. */
   next(selection: Selection, maxRuns = Infinity, isFirstSeedOnly = false): Task | null {
-    let best = -1;
-    let least = Infinity;
+    let best: number | undefined;
+    let bestRank = Infinity;
     this.cellProgress.forEach((progress, cell) => {
-      if (progress.unassigned.length === 0 && (isFullyScheduled(progress) || this.hasEnough(cell))) return;
-      if (isFirstSeedOnly && (progress.unassigned[0] ?? progress.scheduled) > 0) return;
+      if (progress.unassigned.length === 0 && (isFullyScheduled(progress) || this.isHeldBack(cell))) return;
+      if (isFirstSeedOnly && nextSeedIndex(progress) > 0) return;
       const rank = this.rank(cell, selection);
-      if (rank >= least) return;
-      least = rank;
+      if (rank >= bestRank) return;
+      bestRank = rank;
       best = cell;
     });
-    if (best < 0) return null;
+    if (best === undefined) return null;
     const progress = this.cellProgress[best];
     if (progress.unassigned.length === 0) {
       const from = progress.scheduled;
@@ -176,21 +177,23 @@ export class Progress {
   /** A cell's current estimate, or null before its first stage. */
   pointOf(cell: number): Point | null {
     const rows = this.rowsOf(cell);
-    const base = this.references[cell] ?? cell;
+    const reference = this.references[cell] ?? cell;
     return rows.length === 0
       ? null
-      : pointOf(this.study, rows, this.plan.shares, base === cell ? [] : this.rowsOf(base));
+      : pointOf(this.study, rows, this.plan.shares, reference === cell ? [] : this.rowsOf(reference));
   }
 
   /** The cells whose estimates change with this one: itself and those paired with it. */
   affectedBy(cell: number): number[] {
-    const others = this.references.flatMap((base, other) => (base === cell && other !== cell ? [other] : []));
+    const others = this.references.flatMap((reference, other) =>
+      reference === cell && other !== cell ? [other] : [],
+    );
     return [cell, ...others];
   }
 
   /** The rows of a cell up to the last stage it has reached, by seed. */
   rowsOf(cell: number): readonly Row[] {
-    return this.cellProgress[cell].rows.slice(0, this.reached(cell));
+    return this.cellProgress[cell].rows.slice(0, this.completedSeeds(cell));
   }
 
   /** All rows so far, ordered by run number. */
@@ -201,38 +204,39 @@ export class Progress {
   /** Moves `ready` past the rows that have arrived. Returns true if that completes a stage. */
   private advanceReady(cell: number): boolean {
     const progress = this.cellProgress[cell];
-    const before = this.reached(cell);
+    const before = this.completedSeeds(cell);
     while (progress.rows[progress.ready]) progress.ready += 1;
-    return this.reached(cell) > before;
+    return this.completedSeeds(cell) > before;
   }
 
   /** The number of seeds in the cell's last complete stage. */
-  private reached(cell: number): number {
+  private completedSeeds(cell: number): number {
     const { stages, ready } = this.cellProgress[cell];
     return stages.findLast((stage) => stage <= ready) ?? 0;
   }
 
-  /** True unless the cell's comparison group is known to need more seeds, so also while its results are pending. */
-  private hasEnough(cell: number): boolean {
+  /** Whether to hold back the cell's next stage: its estimate is precise enough, or results are still pending. */
+  private isHeldBack(cell: number): boolean {
     const { until, skipsUnfinished, measure } = this.study;
     const { scheduled, rows } = this.cellProgress[cell];
     // A cell whose first run has no value for the main measure gets no further seeds.
     if (skipsUnfinished && scheduled === 1 && Number.isNaN(rows[0]?.measures[measure[0]])) return true;
     if (until === undefined || scheduled <= 1) return false;
-    if (this.references.length > 0) return this.isDifferenceKnown(cell, scheduled, until);
+    if (this.references.length > 0) return this.isPairHeldBack(cell, scheduled, until);
     const isPending = (other: number): boolean =>
-      this.reached(other) < Math.min(scheduled, this.cellProgress[other].seeds.length);
+      this.completedSeeds(other) < Math.min(scheduled, this.cellProgress[other].seeds.length);
     const isPrecise = (other: number): boolean =>
       2 * pointOf(this.study, this.rowsOf(other), this.plan.shares).half < until;
     const group = this.groups[cell];
     return group.some(isPending) || group.every(isPrecise);
   }
 
-  /** `hasEnough` for a paired comparison. The reference cell always runs all seeds. */
-  private isDifferenceKnown(cell: number, scheduled: number, until: number): boolean {
-    const base = this.references[cell];
-    if (base === cell) return false;
-    if (Math.min(this.reached(cell), this.reached(base)) < scheduled) return true;
+  /** `isHeldBack` for a paired comparison. The reference cell always runs all seeds. */
+  private isPairHeldBack(cell: number, scheduled: number, until: number): boolean {
+    const reference = this.references[cell];
+    if (reference === cell) return false;
+    const isPending = Math.min(this.completedSeeds(cell), this.completedSeeds(reference)) < scheduled;
+    if (isPending) return true;
     const difference = this.pointOf(cell)?.over;
     if (difference === undefined || scheduled === PAIRED_STAGES[0]) return false;
     // Identical results can stop too, although the interval of a binary outcome stays wide.
@@ -243,15 +247,14 @@ export class Progress {
   }
 
   /**
-   * Lower ranks run first. The selected row is finished before the others. Within a row, every cell completes
-   * a stage before any starts the next: the selected design first (selected value, neighbours, ends, the
-   * rest), then the others.
+   * Lower ranks run first. The selected row of the Map is finished before the others. Within it, every cell
+   * completes a stage before any starts the next: the selected design first, then the others.
    */
   private rank(cell: number, { at, row, side }: Selection): number {
     const { design, values } = this.plan.cells[cell];
-    const { scheduled, unassigned, stages } = this.cellProgress[cell];
-    const from = unassigned.length > 0 ? unassigned[0] : scheduled;
-    const stage = stages.findIndex((one) => one > from);
+    const progress = this.cellProgress[cell];
+    const from = nextSeedIndex(progress);
+    const stage = progress.stages.findIndex((one) => one > from);
     const rowDistance = distance(this.second, values, row);
     const isBaseline = this.isBaseline[cell];
     const isOtherDesign = side !== undefined && design !== side;
@@ -278,12 +281,15 @@ export class Progress {
 
 const isFullyScheduled = ({ scheduled, seeds }: CellProgress): boolean => scheduled >= seeds.length;
 
+/** The index into `seeds` of the cell's next run. */
+const nextSeedIndex = ({ unassigned, scheduled }: CellProgress): number => unassigned[0] ?? scheduled;
+
 interface VariedPath {
   path: string;
   values: readonly Value[];
 }
 
-/** Steps between a cell's value and the selected one. 0 for a cell that applies to all values. */
+/** Steps between a cell's value and the selected one, or else the first. 0 for a cell that applies to all values. */
 function distance(
   varied: VariedPath | undefined,
   values: Cell['values'],
@@ -291,6 +297,6 @@ function distance(
 ): number {
   if (!varied) return 0;
   const own = varied.values.indexOf(values[varied.path]);
-  const there = varied.values.indexOf(selection as Value);
-  return own < 0 ? 0 : Math.abs(own - Math.max(0, there));
+  const selected = varied.values.indexOf(selection as Value);
+  return own < 0 ? 0 : Math.abs(own - Math.max(0, selected));
 }

@@ -1,7 +1,7 @@
 /**
- * Fits one law to the sizes, and judges whether the data support it. A size's scale is what its noise is proportional
- * to, usually its mean. `intervalOf` gives the 95% interval of a function of the parameters, which it calls with
- * slightly `moved` ones.
+ * Fits one law to measurements, and judges whether they support it. A `Size` holds the measurements at one n, and its
+ * scale is what their noise is proportional to, usually their mean. `intervalOf` gives the 95% interval of a function
+ * of the parameters, which it differentiates by calling it with slightly `moved` ones.
  */
 import { meanOf } from '../interval.ts';
 import {
@@ -34,7 +34,10 @@ export interface LawFit {
   predict(n: number): number;
 }
 
-/** Converts between values and the throughput X that capacity laws describe. Each is its own inverse. */
+/**
+ * Conversions between the measured values and the throughput that laws such as Amdahl's describe. Each is its own
+ * inverse. `formula` is written before the law's own.
+ */
 export const views = {
   same: { convert: (_n: number, value: number) => value, formula: '' },
   runTime: { convert: (_n: number, value: number) => 1 / value, formula: '1 / ' },
@@ -76,6 +79,8 @@ const MAX_LINE_MISS = 0.1;
 const MAX_OVERSHOOT = 0.02;
 /** An approach may make this fraction of its whole change between the first two sizes. */
 const MAX_FIRST_STEP = 0.85;
+/** A free exponent counts as this many extra parameters, so that it must beat the named laws, which say more. */
+const FREE_EXPONENT_COST = 0.75;
 
 const geometricMean = (values: readonly number[]): number => Math.exp(meanOf(values.map(Math.log)));
 
@@ -109,14 +114,15 @@ function positiveInterval(intervalOf: IntervalOf, quantity: Parameters<IntervalO
   return { value: Math.exp(value), low: Math.exp(low), high: Math.exp(high) };
 }
 
-/** The law's peak, or else its plateau, for the fitted parameter `values`. */
+/** The law's peak, or else its plateau, for the `fitted` parameters. */
 function describeLimits(
   { law, view, bounds }: Method,
-  values: readonly number[],
+  fitted: readonly number[],
   intervalOf: IntervalOf,
   predict: LawFit['predict'],
 ): Pick<LawFit, 'peak' | 'plateau' | 'plateauInterval'> {
-  const [turn, limit] = [law.turn?.(values), law.limit?.(values)];
+  const turn = law.turn?.(fitted);
+  const limit = law.limit?.(fitted);
   if (turn !== undefined) {
     const { low, high } = positiveInterval(intervalOf, (moved) => law.turn?.(moved) ?? turn);
     return { peak: { n: turn, value: predict(turn), low, high } };
@@ -151,10 +157,9 @@ function hasSoundLimit(sizes: readonly Size[], { bounds, view }: Method, fit: La
   const { plateau, plateauInterval, error } = fit;
   if (plateau === undefined || !plateauInterval) return true;
   const change = Math.abs(sizes[sizes.length - 1].mean - sizes[0].mean);
-  return (
-    plateau === clamp(plateau, limitRange(sizes, bounds, Math.max(error, EXACT))) &&
-    (view !== undefined || plateauInterval.high - plateauInterval.low <= change)
-  );
+  const isInRange = plateau === clamp(plateau, limitRange(sizes, bounds, Math.max(error, EXACT)));
+  const isThroughputLaw = view !== undefined;
+  return isInRange && (isThroughputLaw || plateauInterval.high - plateauInterval.low <= change);
 }
 
 /** Whether the values are seen to approach the limit: over more than one step, and without ending beyond it. */
@@ -170,7 +175,10 @@ function isApproachSeen(sizes: readonly Size[], { view }: Method, { plateau, pre
   );
 }
 
-/** Any line is close to values that change little, so it must also be close compared with their change. */
+/**
+ * Whether a line was fitted to values that bend. Any line is close to values that change little, so its error is
+ * compared with their change.
+ */
 function isLineThroughBend(sizes: readonly Size[], { law, error }: LawFit, noise: number): boolean {
   if (law !== 'linear' || countRepeats(sizes) === 0) return false;
   const [first, last] = [sizes[0].mean, sizes[sizes.length - 1].mean];
@@ -190,20 +198,27 @@ function needsEssentialParameter({ essential }: Law, { parameters }: LawFit): bo
   return !interval || interval.low * interval.high > 0;
 }
 
+/** For normal errors, −2 log likelihood is n·ln(mean square) plus a constant. */
+function scoreFit(law: Law, observations: number, meanSquare: number): number {
+  const hasFreeExponent = law.id === 'power' || law.id === 'exponential';
+  const complexity = law.parameters.length + (hasFreeExponent ? FREE_EXPONENT_COST : 0);
+  return observations * Math.log(meanSquare + EXACT ** 2) + PENALTY * complexity;
+}
+
 /** Null if the law has too many parameters for the sizes, or cannot take their values. */
 export function fitLaw(sizes: readonly Size[], method: Method): Candidate | null {
   const { law, view = views.same, bounds } = method;
   if (sizes.length <= law.parameters.length) return null;
   const { data, variance } = observe(sizes, method);
-  const range = limitRange(sizes, bounds, 0);
-  const values = law.fit(data, range);
-  const meanSquare = sumOfSquares(data, (n) => law.model(values, n)) / data.length;
+  const rangeOfLimit = limitRange(sizes, bounds, 0);
+  const fitted = law.fit(data, rangeOfLimit);
+  const meanSquare = sumOfSquares(data, (n) => law.model(fitted, n)) / data.length;
   if (!Number.isFinite(meanSquare)) return null;
-  const intervalOf = createIntervals(data, law.model, values, { variance, freedom: countRepeats(sizes) });
-  const predict = (n: number): number => clamp(view.convert(n, law.model(values, n)), bounds);
+  const intervalOf = createIntervals(data, law.model, fitted, { variance, freedom: countRepeats(sizes) });
+  const predict = (n: number): number => clamp(view.convert(n, law.model(fitted, n)), bounds);
   const parameters = law.parameters.map((name, i): [string, Bounded] => {
     const { value, low, high } = intervalOf((moved) => moved[i]);
-    const allowed = allowedRange(name, method, range);
+    const allowed = allowedRange(name, method, rangeOfLimit);
     return [name, { value, low: clamp(low, allowed), high: clamp(high, allowed) }];
   });
   const hasLimitParameter = law.parameters.includes('limit') && !method.view;
@@ -213,23 +228,27 @@ export function fitLaw(sizes: readonly Size[], method: Method): Candidate | null
     formula: view.formula ? `${view.formula}(${law.formula})` : law.formula,
     parameters: Object.fromEntries(parameters),
     error: Math.sqrt(meanSquare),
-    ...describeLimits(hasLimitParameter ? { ...method, bounds: range } : method, values, intervalOf, predict),
+    ...describeLimits(
+      hasLimitParameter ? { ...method, bounds: rangeOfLimit } : method,
+      fitted,
+      intervalOf,
+      predict,
+    ),
     predict,
   };
-  // A free exponent must beat the named laws, which say more.
-  const complexity = law.parameters.length + (law.id === 'power' || law.id === 'exponential' ? 0.75 : 0);
+  const noise = Math.sqrt(variance);
   return {
     method,
     fit,
-    // For normal errors, −2 log likelihood is n·ln(mean square) plus a constant. Fitting below the noise gains nothing.
-    score: data.length * Math.log(Math.max(meanSquare, variance) + EXACT ** 2) + PENALTY * complexity,
-    noise: Math.sqrt(variance),
+    // Fitting more closely than the noise gains nothing.
+    score: scoreFit(law, data.length, Math.max(meanSquare, variance)),
+    noise,
     isGenuine:
-      (law.isGenuine?.(values, sizes[sizes.length - 1].n, sizes[0].n) ?? true) &&
+      (law.isGenuine?.(fitted, sizes[sizes.length - 1].n, sizes[0].n) ?? true) &&
       needsEssentialParameter(law, fit) &&
       hasSoundLimit(sizes, method, fit) &&
       isApproachSeen(sizes, method, fit) &&
-      !isLineThroughBend(sizes, fit, Math.sqrt(variance)),
+      !isLineThroughBend(sizes, fit, noise),
     extrapolate(n) {
       const { value, high } = intervalOf((moved) => view.convert(n, law.model(moved, n)));
       return { value, half: high - value };

@@ -78,9 +78,8 @@ function throughputView(sizes: readonly Size[], kind: ValueKind): View | undefin
   if (kind === 'rate' || kind === 'score') return views.same;
   const { slope } = logLogSlope(sizes.slice(0, 3));
   if (kind !== 'latency') return slope < 0 ? views.runTime : undefined;
-  return slope < FALLING_LATENCY || sizes[sizes.length - 1].mean < sizes[0].mean
-    ? views.runTime
-    : views.latency;
+  const falls = slope < FALLING_LATENCY || sizes[sizes.length - 1].mean < sizes[0].mean;
+  return falls ? views.runTime : views.latency;
 }
 
 /** A law that the user names is fitted to the values that it can take, in the form in which it is published. */
@@ -88,7 +87,8 @@ function fitNamed(sizes: readonly Size[], id: LawId, kind: ValueKind, bounds: Bo
   const isThroughput = throughputLaws.includes(id);
   const forms = id === 'plateau' ? plateauLaws.slice(0, 1) : allLaws.filter((law) => law.id === id);
   const usable = allowsAnySign(id) ? sizes : sizes.filter(({ mean }) => mean > 0);
-  requireSizes(usable, Math.max(MIN_SIZES, forms[0].parameters.length + 1), usable.length < sizes.length);
+  const needed = Math.max(MIN_SIZES, forms[0].parameters.length + 1);
+  requireSizes(usable, needed, usable.length < sizes.length ? ' with a value above 0' : '');
   const view = isThroughput ? (throughputView(usable, kind) ?? views.latency) : undefined;
   return forms
     .filter((law) => law.allowsAnySign || usable.every(({ mean }) => mean > 0))
@@ -130,7 +130,9 @@ function suitsShape(candidate: Candidate, sizes: readonly Size[], shape: Shape):
   if (shape.trend === 'flat' || shape.trend === 'unclear') return law === 'constant';
   if (law === 'plateau') return shapeSeenBy(candidate, sizes, shape).levelFrom !== undefined;
   if (law === 'turning') return shape.trend === 'dips';
-  return law === 'usl' || (law !== 'constant' && !shape.turn);
+  // Of the remaining laws, only the Universal Scalability Law can change direction.
+  if (law === 'usl') return true;
+  return law !== 'constant' && !shape.turn;
 }
 
 /** Whether the law has a peak of throughput after which no measurement falls. */
@@ -140,12 +142,10 @@ function hasUnseenPeak(candidate: Candidate, sizes: readonly Size[], shape: Shap
   return trend !== 'peaks' && trend !== 'falls';
 }
 
-function requireSizes(sizes: readonly Size[], needed: number, needsPositive = false): void {
+function requireSizes(sizes: readonly Size[], needed: number, qualifier = ''): void {
   if (sizes.length >= needed) return;
   const found = `${sizes.length} different ${sizes.length === 1 ? 'size' : 'sizes'}`;
-  throw new RangeError(
-    `too few points to fit a law: ${found}${needsPositive ? ' with a value above 0' : ''}; expected at least ${needed}`,
-  );
+  throw new RangeError(`too few points to fit a law: ${found}${qualifier}; expected at least ${needed}`);
 }
 
 /** The measurements pooled by size, without a first size at which a cost is trivially 0. */
@@ -164,14 +164,18 @@ function boundsOf(sizes: readonly Size[], { min = 0, max = Infinity }: Bounds = 
   };
 }
 
-/** The laws that make the first one doubtful. `PENALTY` is what one more parameter adds to a score. */
+/** `PENALTY` is what one more parameter adds to a score. */
+const isCloseTo = (best: Candidate, other: Candidate): boolean =>
+  other.isGenuine && other.score - best.score < PENALTY / 2;
+
+/** The laws that make the first one doubtful. */
 function findRivals([best, ...others]: readonly Candidate[], sizes: readonly Size[]): Candidate[] {
   const beyond = 4 * sizes[sizes.length - 1].n;
   const disagrees = ({ predict }: LawFit): boolean =>
     Math.abs(predict(beyond) / best.fit.predict(beyond) - 1) > SAME_PREDICTION;
   // With the fewest sizes, a single residual separates the laws, and it may be small by chance.
-  const fitsAsWell = ({ fit, score, isGenuine }: Candidate): boolean =>
-    (isGenuine && score - best.score < PENALTY / 2) || (sizes.length === MIN_SIZES && fit.error <= MAX_ERROR);
+  const fitsAsWell = (other: Candidate): boolean =>
+    isCloseTo(best, other) || (sizes.length === MIN_SIZES && other.fit.error <= MAX_ERROR);
   const fitsFarBetter = ({ fit, score }: Candidate): boolean =>
     best.score - score > PENALTY &&
     best.fit.error > FAR_BETTER.factor * Math.max(fit.error, best.noise, FAR_BETTER.floor);
@@ -236,9 +240,7 @@ function rankLaws(sizes: readonly Size[], options: FitOptions): ScalingFit | nul
   if (!best) return null;
 
   const { verdict, rivals } = judgeBest(ranked, sizes, shape, law);
-  const close = others.filter(
-    (one) => rivals.includes(one) || (one.isGenuine && one.score - best.score < PENALTY / 2),
-  );
+  const close = others.filter((one) => rivals.includes(one) || isCloseTo(best, one));
   // Without an exponent, some values are not positive, and a named law may have left them out.
   const canForecast = verdict !== 'none' && (!law || exponent !== undefined);
   return {

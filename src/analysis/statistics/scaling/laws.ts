@@ -40,7 +40,7 @@ export interface Law {
   allowsAnySign?: boolean;
 }
 
-/** The most agents that may take no part in a cost, as the sender does not in n − 1. */
+/** A cost may leave out this many agents, as n − 1 leaves out the sender. */
 const MAX_SHIFT = 3;
 
 /** A law that is linear in its parameters: a, b and c multiply the first, second and third of `terms(n)`. */
@@ -57,13 +57,13 @@ function linearLaw(id: LawId, label: string, formula: string, terms: (n: number)
   };
 }
 
-/** Adds to a law of two terms that the first, which names it, must be `lead` times the second at the largest size. */
+/** A linear law of two terms, genuine only if its first is `lead` times its second or more at the largest size. */
 function dominantLaw(
   id: LawId,
   label: string,
   formula: string,
   terms: (n: number) => number[],
-  lead = 1,
+  { lead } = { lead: 1 },
 ): Law {
   return {
     ...linearLaw(id, label, formula, terms),
@@ -75,11 +75,11 @@ function dominantLaw(
 }
 
 /** a·(n − b)^k. Message counts such as (n − 1)² have this form. */
-function shiftedPower(id: LawId, label: string, exponent: number): Law {
+function shiftedPower(id: LawId, label: string, formula: string, exponent: number): Law {
   return {
     id,
     label,
-    formula: `a·(n − b)${label.slice(1)}`,
+    formula,
     parameters: ['a', 'b'],
     model: ([a, b], n) => a * (n - b) ** exponent,
     fit(data) {
@@ -109,7 +109,7 @@ export const growthLaws: readonly Law[] = [
   linearLaw('log', 'log n', 'a·ln n + b', (n) => [Math.log(n), 1]),
   {
     ...linearLaw('linear', 'Linear', 'a·n + b', (n) => [n, 1]),
-    // A rising line that starts far to the right of the origin imitates a steeper law.
+    // A rising line that crosses zero, at n = −b/a, far to the right of the origin imitates a steeper law.
     isGenuine: ([a, b], _largest, smallest) => a < 0 || -b / a <= Math.max(MAX_SHIFT, smallest / 3),
   },
   {
@@ -118,11 +118,11 @@ export const growthLaws: readonly Law[] = [
     // It starts, with a value of 0, at n = e^(−b/a).
     isGenuine: ([a, b], largest) => a * Math.log(largest) >= b && -b <= a * Math.log(MAX_SHIFT),
   },
-  shiftedPower('quadratic', 'n²', 2),
+  shiftedPower('quadratic', 'n²', 'a·(n − b)²', 2),
   dominantLaw('quadratic', 'n²', 'a·n² + b', (n) => [n * n, 1]),
   // With a smaller lead, this form imitates any power between 1 and 2.
-  dominantLaw('quadratic', 'n²', 'a·n² + b·n', (n) => [n * n, n], 6),
-  shiftedPower('cubic', 'n³', 3),
+  dominantLaw('quadratic', 'n²', 'a·n² + b·n', (n) => [n * n, n], { lead: 6 }),
+  shiftedPower('cubic', 'n³', 'a·(n − b)³', 3),
   {
     id: 'power',
     label: 'Power law',

@@ -21,7 +21,7 @@ export interface Shape {
 
 /** Values within this fraction of each other are level, however exactly they are measured. */
 const LEVEL = 0.03;
-/** Both ends must lie this fraction beyond a turn. */
+/** Both ends must differ from a peak or dip by this fraction of its value. */
 const MIN_TURN = 0.05;
 /** Values are flat if the interval of their change ends within this fraction. */
 const MAX_FLAT = 0.2;
@@ -39,11 +39,12 @@ interface Point {
   error: number;
 }
 
-/** Without repeats, noise shows as steps that go against the steps on both sides of them. */
+/** The relative noise of unrepeated measurements, from their zigzags: steps opposite to those on both sides. */
 function estimateNoise(sizes: readonly Size[], scales: readonly number[]): number {
   const steps = sizes
     .slice(1)
     .map(({ mean }, i) => (2 * (mean - sizes[i].mean)) / (scales[i] + scales[i + 1]));
+  // The first and the last step lack a neighbour, so their product is NaN and they are left out.
   const zigzags = steps.filter((step, i) => step * steps[i - 1] < 0 && step * steps[i + 1] < 0);
   return Math.max(MIN_NOISE, zigzags.length > 0 ? meanOf(zigzags.map(Math.abs)) / ZIGZAG_LENGTH : 0);
 }
@@ -66,17 +67,18 @@ function fitChange(points: readonly Point[]): { change: number; error: number } 
   };
 }
 
-/** The highest point (or the lowest, with a sign of −1), if both ends are significantly beyond it. */
-function findTurn(points: readonly Point[], sign: number, freedom: number): Point | undefined {
+/** The highest or lowest point, if both ends differ significantly from it. */
+function findTurn(points: readonly Point[], kind: 'peak' | 'dip', freedom: number): Point | undefined {
+  const sign = kind === 'peak' ? 1 : -1;
   const best = points.reduce((a, b) => (sign * b.mean > sign * a.mean ? b : a));
   const ends = [points[0], points[points.length - 1]];
   if (ends.includes(best)) return undefined;
   // Any inner point could have been the best by chance (Bonferroni's correction).
   const quantile = studentQuantile(1 - 0.025 / (points.length - 2), freedom);
-  const isBeyond = ({ mean, error }: Point): boolean =>
+  const differsFromBest = ({ mean, error }: Point): boolean =>
     Math.abs(best.mean - mean) >
     Math.max(MIN_TURN * Math.abs(best.mean), quantile * Math.hypot(best.error, error));
-  return ends.every(isBeyond) ? best : undefined;
+  return ends.every(differsFromBest) ? best : undefined;
 }
 
 /** The first size from which the values stay level to the end. */
@@ -106,8 +108,8 @@ export function shapeOfSizes(sizes: readonly Size[]): Shape {
   const points = toPoints(sizes);
   // Without repeats, the degrees of freedom are nominal, as the noise is estimated from the curve itself.
   const freedom = countRepeats(sizes) || 2 * sizes.length;
-  const peak = findTurn(points, 1, freedom);
-  const dip = findTurn(points, -1, freedom);
+  const peak = findTurn(points, 'peak', freedom);
+  const dip = findTurn(points, 'dip', freedom);
   const turn = peak ?? dip;
   if (peak && dip) return { trend: 'unclear' };
   if (turn) return { trend: peak ? 'peaks' : 'dips', turn: { n: turn.n, value: turn.mean } };

@@ -30,7 +30,7 @@ const NEGLIGIBLE = 1e-4;
 /** An amount below this fraction of the largest total is a rounding error. */
 const ROUNDING = 1e-9;
 /** A share of capacity, or a loss, must come to this many percentage points to be named. */
-const MIN_POINTS = 5;
+const MIN_PERCENTAGE_POINTS = 5;
 /** A mechanism's quantity changes if it moves by more than this fraction of its largest value. */
 const MIN_CHANGE = 0.1;
 /** A quantity is steady if it varies by no more than this fraction of its largest value. */
@@ -38,17 +38,31 @@ const MAX_STEADY = 0.5;
 /** A step against a trend may undo this fraction of the whole change. */
 const MAX_REVERSAL = 0.35;
 
+interface Part {
+  label: string;
+  /** Its position among all declared parts, including those that are left out. */
+  index: number;
+  amounts: number[];
+  /** Capacity that is left over, and so cannot explain a curve that gets worse. */
+  isSpare?: boolean;
+}
+
 /** A total and its parts at each axis value. */
 export interface Parts {
   id: string;
   label: string;
-  /** For use within a sentence: "team time". */
+  /** The name of the total, for use within a sentence: "team time". */
   total: string;
-  /** What the parts add up to: the measure, what it lacks to 100%, or the agents' capacity in percent. */
+  /**
+   * What the parts add up to:
+   * - "measure": the plotted value.
+   * - "complement": what that value lacks to 100%. Each part is a loss.
+   * - "capacity": 100% of what the agents could do. The first part is the measure itself, and the others are losses.
+   */
   sum: 'measure' | 'complement' | 'capacity';
+  /** The axis values, in ascending order. Each part has one amount for each. */
   sizes: number[];
-  /** `index` is the part's position among all declared parts, including those that are left out. */
-  parts: { label: string; index: number; amounts: number[]; isSpare?: boolean }[];
+  parts: Part[];
   /** For messages: the amount that the busiest agent sends. */
   busiest?: number[];
 }
@@ -177,10 +191,10 @@ export function countBreakdowns(
   measure: ScalingMeasure,
   samples: readonly MeasuredSample[],
 ): Parts[] {
-  const finished = soundSamples(measure, samples);
+  const sound = soundSamples(measure, samples);
   const isOwn = ({ id }: Parts): boolean => id === measure.breakdown;
   return filterApplicable(breakdowns, measure)
-    .flatMap((breakdown) => countBreakdown(breakdown, measure, finished) ?? [])
+    .flatMap((breakdown) => countBreakdown(breakdown, measure, sound) ?? [])
     .toSorted((a, b) => Number(isOwn(b)) - Number(isOwn(a)));
 }
 
@@ -194,12 +208,9 @@ function risesSteadily(values: readonly number[]): boolean {
 const getsWorse = ({ trend }: Shape, better: 'more' | 'less'): boolean =>
   (better === 'more' ? ['falls', 'peaks'] : ['rises', 'dips']).includes(trend);
 
-type Part = Parts['parts'][number];
-
 /** The parts that may be named as a cause. Of a capacity, these are the losses. */
 function listCandidateParts({ sum, parts }: Parts, worsens: boolean): Part[] {
   if (sum !== 'capacity') return parts;
-  // The first part of a capacity is the measure itself. Spare agents gain nothing, but do no harm either.
   return parts.filter(({ index, isSpare }) => index > 0 && !(isSpare && worsens));
 }
 
@@ -208,7 +219,9 @@ function findLargerLoss(parts: readonly Part[], leading: Part): PartCause['large
   const finalAmount = ({ amounts }: Part): number => amounts[amounts.length - 1];
   const largest = parts.reduce((a, b) => (finalAmount(b) > finalAmount(a) ? b : a));
   const amount = finalAmount(largest);
-  return largest !== leading && amount >= MIN_POINTS ? { label: largest.label, amount } : undefined;
+  return largest !== leading && amount >= MIN_PERCENTAGE_POINTS
+    ? { label: largest.label, amount }
+    : undefined;
 }
 
 /** The part that contributes most to the change of the total, from the curve's turn or its start to its end. */
@@ -236,7 +249,7 @@ export function findLeadingPart(
   // The first outcome is the useful messages. That more of them are sent only restates the measure.
   if (breakdown.id === MESSAGES_BY_OUTCOME && leading.index === 0) return undefined;
   // The parts of a complement or of a capacity are in percentage points.
-  if (sum !== 'measure' && contribution(leading) < MIN_POINTS) return undefined;
+  if (sum !== 'measure' && contribution(leading) < MIN_PERCENTAGE_POINTS) return undefined;
   if (isCapacity) {
     // Losses that shrink cannot explain a curve that gets worse.
     if (worsens && change < 0) return undefined;
@@ -271,7 +284,8 @@ function findCourse({ shows }: Mechanism, values: readonly number[]): MechanismC
   }
   const margin = MIN_CHANGE * Math.max(Math.abs(low), Math.abs(high));
   if (shows === 'flat') return high - low <= 2 * margin ? 'stays' : undefined;
-  const [sign, furthest] = shows === 'rises' ? [1, high] : [-1, low];
+  const sign = shows === 'rises' ? 1 : -1;
+  const furthest = shows === 'rises' ? high : low;
   if (sign * (last - first) <= margin || !risesSteadily(values.map((value) => sign * value)))
     return undefined;
   return Math.abs(furthest - last) > MIN_CHANGE * Math.abs(furthest - first) ? 'turnsBack' : 'moves';
@@ -297,11 +311,12 @@ export interface DesignRuns {
 /** The declared mechanisms that are at work in these runs along the axis `path`. */
 function mechanismsAtWork({ measure, shape, samples }: DesignRuns, path: string): MechanismCause[] {
   const sound = soundSamples(measure, samples);
+  const last = sound.at(-1);
+  // `when` sets limits that another quantity must keep at the curve's last point.
   const applies = ({ against = 'agents', explains, when }: Mechanism): boolean =>
     against === path &&
     explains === EXPLAINED[shape.trend] &&
-    // `when` sets limits that another quantity must keep at the curve's last point.
-    (!when || sound.slice(-1).every((last) => isWithin(meanOfQuantity(when, last), when)));
+    (!when || !last || isWithin(meanOfQuantity(when, last), when));
   return (measure.mechanisms ?? []).filter(applies).flatMap((mechanism): MechanismCause[] => {
     const values = sound.map((sample) => meanOfQuantity(mechanism, sample));
     const course = findCourse(mechanism, values);

@@ -10,9 +10,9 @@ import { type Measurement, poolSizes, type Size } from '../../statistics/scaling
 export interface CurveShape extends Shape {
   /** The size up to which values that later rise or fall do not change: the knee. */
   steadyUntil?: number;
-  /** The furthest mean, if the values then go much of the way back, although not beyond their noise. */
+  /** The extreme mean of a curve that then goes much of the way back, but is too noisy for a `turn`. */
   rebound?: { n: number; value: number };
-  /** The furthest mean in the other direction, if the values first go well that way, although not beyond their noise. */
+  /** The extreme mean of a curve that first goes far against its trend, but is too noisy for a `turn`. */
   detour?: { n: number; value: number };
 }
 
@@ -23,7 +23,7 @@ const MAX_SPREAD = 0.25;
 /** Before a knee, the means stay within the smaller of these fractions of their level and of the later change. */
 const MAX_STEADY = { ofLevel: 0.03, ofChange: 0.05 };
 const MIN_STEADY_SIZES = 3;
-const MIN_DRIFT_SIZES = 5;
+const MIN_MONOTONIC_SIZES = 5;
 /** After a knee, the slope is at least this many times as steep as before it. */
 const MIN_BEND = 3;
 /** Values rebound if they go back by this fraction of the way that they came. */
@@ -41,7 +41,7 @@ export function findCurveShape(measurements: readonly Measurement[]): CurveShape
   if (sizes.length < 2 || shape.turn) return shape;
 
   const lacksTrend = shape.trend === 'flat' || shape.trend === 'unclear';
-  const trend = lacksTrend ? (findTrendOfEnds(sizes) ?? findDrift(sizes)) : shape.trend;
+  const trend = lacksTrend ? (findTrendOfEnds(sizes) ?? findMonotonicTrend(sizes)) : shape.trend;
   const sign = trend === 'rises' ? 1 : -1;
   const isPaired = shareSeeds(sizes);
   if (trend === undefined || (isPaired && !isConfirmed(sizes, sign))) {
@@ -54,7 +54,7 @@ export function findCurveShape(measurements: readonly Measurement[]): CurveShape
   return {
     trend,
     detour: findDetour(sizes, sign),
-    levelFrom: findLevelSize(sizes, shape.levelFrom ?? Infinity),
+    levelFrom: shape.levelFrom === undefined ? undefined : findLevelSize(sizes, shape.levelFrom),
     steadyUntil: findKnee(sizes),
   };
 }
@@ -176,13 +176,13 @@ function findTrendOfEnds(sizes: readonly Size[]): Shape['trend'] | undefined {
 }
 
 /** A small change is still a trend if every one of many steps goes the same way. The seeds must then confirm it. */
-function findDrift(sizes: readonly Size[]): Shape['trend'] | undefined {
+function findMonotonicTrend(sizes: readonly Size[]): Shape['trend'] | undefined {
   const means = meansOf(sizes);
   const change = means[means.length - 1] - means[0];
-  const isDrifting =
-    means.length >= MIN_DRIFT_SIZES &&
+  const keepsMoving =
+    means.length >= MIN_MONOTONIC_SIZES &&
     isMonotonic(means, change) &&
     Math.abs(change) > MAX_DRIFT.ofLevel * Math.abs(means[0]);
-  if (!isDrifting || !shareSeeds(sizes)) return undefined;
+  if (!keepsMoving || !shareSeeds(sizes)) return undefined;
   return change > 0 ? 'rises' : 'falls';
 }

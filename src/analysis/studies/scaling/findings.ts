@@ -1,4 +1,7 @@
-/** Puts into words what has been decided about curves: their shortfalls, trends, standings and predictions. */
+/**
+ * Writes the sentences about scaling curves. What they say is decided elsewhere: runs that failed in `shortfalls.ts`,
+ * a curve's course in `trend.ts`, and the ranking of designs in `standings.ts`. `n` is a value on the axis.
+ */
 import { describeVerdict, formatExponent, namePower } from '../../statistics/scaling/describe.ts';
 import type { LawFit, Prediction, ScalingFit } from '../../statistics/scaling/fit.ts';
 import type { CurvePoint, ScalingCurve } from './curve.ts';
@@ -15,7 +18,7 @@ export interface Subject {
   format(value: number): string;
   /** "8 agents", or "fanout 3". */
   formatSize(n: number): string;
-  /** Absent against the number of agents: the parameter's name in a sentence, and its values with their unit. */
+  /** Given if the axis is a parameter, and not the number of agents: its name, and its values with their unit. */
   parameter?: { name: string; format(at: number): string };
 }
 
@@ -31,6 +34,7 @@ export function conjugate(label: string, verb: string): string {
   const [subject] = label.split(/ (?:until|per|to|of|in|within|for|at|after|during|on|with|that) /);
   // A unit, as in "Time (s)" or "latency_ms", is no plural.
   const withoutUnit = subject.replace(/ \(.*\)|_[mun]?s$/, '');
+  // Not "Success", "Consensus" or "Bytes/s".
   const endsInPlural = /[^su\s(/]s$/.test(withoutUnit);
   // As in "Messages sent" or "Tasks completed".
   const isPluralWithParticiple = /^\w+[^su]s \w+(?:ed|nt|ost)$/.test(subject);
@@ -51,7 +55,8 @@ function describeRange(from: number, to: number, { formatSize, parameter }: Subj
 /** Some of an axis' values: as a range if no other lies between them, and otherwise one by one. */
 function describePlaces(places: readonly number[], axis: readonly number[], subject: Subject): string {
   const [from, to] = [places[0], places[places.length - 1]];
-  return axis.filter((n) => n >= from && n <= to).length === places.length
+  const areAdjacent = axis.filter((n) => n >= from && n <= to).length === places.length;
+  return areAdjacent
     ? describeRange(from, to, subject)
     : list.format(places.map((n) => subject.formatSize(n)));
 }
@@ -100,7 +105,7 @@ export function describeFit(curve: ScalingCurve, fit: ScalingFit): string {
   return describeVerdict(doubt ? { ...fit, verdict: 'none' } : fit);
 }
 
-/** How a law of growth reads after its verb. */
+/** "linearly" or "as n²". Against a parameter, `decideTrend` names only exponential, linear and logarithmic laws. */
 function describeGrowth({ fit }: ScalingCurve, law: LawFit, { parameter }: Subject): string {
   const against = parameter ? ` with ${parameter.name}` : '';
   if (law.law === 'exponential') return `exponentially${against}`;

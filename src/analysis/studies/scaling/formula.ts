@@ -35,6 +35,7 @@ export function matchFormula(
 
 export function describeAgreement({ miss, isInPoints }: MatchedFormula): string {
   if (miss < 1e-6) return 'Matches the simulation exactly';
+  // Rounded up, so that "within" stays true.
   const rounded = miss < 10 ? Math.ceil(10 * miss) / 10 : Math.ceil(miss);
   const points = rounded === 1 ? ' point' : ' points';
   return `Matches the simulation within ${rounded}${isInPoints ? points : '%'}`;

@@ -10,20 +10,20 @@ export const REFERENCE_LAWS: readonly LawId[] = ['log', 'linear', 'power'];
 
 /** One law fits clearly worse than another if its error is this many times as large. */
 const CLEARLY_WORSE = 2;
-/** A law that misses by less than this fraction is not doubted because an impossible one misses by less still. */
+/** The only law that theory allows is not doubted while it misses by less than this fraction. */
 const SMALL_ERROR = 0.05;
 /** Laws are rivals only if they predict differently at this multiple of the largest size. */
 const EXTRAPOLATION_FACTOR = 4;
 /** Predictions within this fraction of each other agree. */
 const SAME_PREDICTION = 0.15;
-/** A limit may miss the level that the points have reached by this fraction, besides their noise. */
+/** A limit may miss the level that the points have reached by this fraction, or by their noise if that is more. */
 const LIMIT_TOLERANCE = 0.015;
 /** The limit of a curve that still moves lies at least this fraction of its last step ahead. */
 const MIN_REMAINDER = 0.2;
 
 /**
  * Makes a clear verdict ambiguous if one of the `references` predicts otherwise and does not fit clearly worse.
- * Where theory leaves only one law of growth, a reference must fit clearly better to cast doubt on it.
+ * `possible` lists the laws that theory allows. If that leaves one law of growth, a reference must fit clearly better.
  */
 export function weighRivals(
   fit: ScalingFit,
@@ -37,8 +37,9 @@ export function weighRivals(
   const isFixedByTheory = !hasLimit && possible?.filter((law) => law !== 'constant').length === 1;
   const beyond = EXTRAPOLATION_FACTOR * points[points.length - 1].n;
   const predicted = best.predict(beyond);
-  // Near a limit, what matters is small beside the value, but not beside its change.
-  const scale = Math.min(Math.abs(predicted), hasLimit ? Math.abs(predicted - points[0].mean) : Infinity);
+  // Near a limit, predictions differ little beside the value, so they are compared with the curve's change too.
+  const change = Math.abs(predicted - points[0].mean);
+  const scale = hasLimit ? Math.min(Math.abs(predicted), change) : Math.abs(predicted);
   const fitsWellEnough = ({ error }: LawFit): boolean => {
     if (isFixedByTheory) return best.error > Math.max(SMALL_ERROR, CLEARLY_WORSE * error);
     return error < CLEARLY_WORSE * best.error;
@@ -73,6 +74,7 @@ function suitsShape(curve: ScalingCurve, { law, plateau }: LawFit): boolean {
 /** A law's limit must match the level that the curve has reached, or lie well ahead of a curve that still moves. */
 function suitsLimit(curve: ScalingCurve, limit: number): boolean {
   const [before, last] = curve.points.slice(-2);
+  // NaN with a single measurement, and the curve then does not count as moving.
   const noise = last.high - last.mean;
   const level = levelOf(curve);
   if (level !== undefined)

@@ -6,10 +6,11 @@ import type { CurvePoint, MatchedFormula, ScalingCurve } from './curve.ts';
 import { marginOf, valueAt } from './formula.ts';
 
 /** A prediction allows for the misses at this many of the largest sizes. */
-const RECENT = 3;
+const RECENT_SIZES = 3;
+const MIN_LEVEL_POINTS = 3;
 /** A prediction whose interval reaches further than this fraction of its value says too little. */
 const MAX_MARGIN = 0.5;
-/** The level without the largest size may miss that size by this fraction, besides its noise. */
+/** The last point may miss the level of those before it by this fraction, or by its noise if that is more. */
 const MAX_LEVEL_MISS = 0.03;
 
 /** A prediction of `value` ± `margin`, or undefined if that says too little. */
@@ -17,6 +18,14 @@ function toPrediction(n: number, value: number, margin: number, bounds: Bounds):
   const isInformative = value !== 0 && margin <= MAX_MARGIN * Math.abs(value);
   if (!isInformative) return undefined;
   return { n, value, low: clamp(value - margin, bounds), high: clamp(value + margin, bounds) };
+}
+
+/** The factor by which a miss or noise grows as the value goes `from` one `to` another. 1 if either is 0 or unknown. */
+function errorGrowth(from: number, to: number): number {
+  const ratio = Math.abs(to / from);
+  if (ratio === 0 || !Number.isFinite(ratio)) return 1;
+  // The noise of a falling value shrinks only with its square root, as that of a count does.
+  return Math.max(ratio, Math.sqrt(ratio));
 }
 
 /** The formula's value at `n`. Its interval allows for the noise and the misses at the largest simulated sizes. */
@@ -27,31 +36,28 @@ export function predictByFormula(
   bounds: Bounds,
 ): Prediction | undefined {
   const value = valueAt(formula, n);
-  const recent = points.slice(-RECENT).map((point) => {
+  const recent = points.slice(-RECENT_SIZES).map((point) => {
     const expected = valueAt(formula, point.n);
-    // A point's miss and noise are scaled by the growth from there to `n`.
-    const ratio = Math.abs(value / expected) || 1;
-    // The noise of a falling value shrinks more slowly than the value, as that of a count does.
-    const scale = Number.isFinite(ratio) ? Math.max(ratio, Math.sqrt(ratio)) : 1;
+    const scale = errorGrowth(expected, value);
     return { miss: scale * Math.abs(point.mean - expected), noise: scale * marginOf(point) };
   });
   const margin = Math.max(...recent.map(({ miss }) => miss)) + meanOf(recent.map(({ noise }) => noise));
   return toPrediction(n, value, margin, bounds);
 }
 
-/** The level of the last points, if at least two of them predicted the largest size. */
+/** Predicts that a curve that has levelled off stays there, provided that its last point has done so. */
 export function predictLevel(
   { points, shape }: ScalingCurve,
   n: number,
   bounds: Bounds,
 ): Prediction | undefined {
-  const level = points.filter((point) => point.n >= (shape.levelFrom ?? Infinity));
-  if (level.length < RECENT) return undefined;
-  const means = level.map(({ mean }) => mean);
-  const last = level[level.length - 1];
+  const levelPoints = points.filter((point) => point.n >= (shape.levelFrom ?? Infinity));
+  if (levelPoints.length < MIN_LEVEL_POINTS) return undefined;
+  const means = levelPoints.map(({ mean }) => mean);
+  const last = levelPoints[levelPoints.length - 1];
   const miss = Math.abs(last.mean - meanOf(means.slice(0, -1)));
   if (miss > Math.max(marginOf(last), MAX_LEVEL_MISS * Math.abs(last.mean))) return undefined;
-  return toPrediction(n, meanOf(means), miss + meanOf(level.map(marginOf)), bounds);
+  return toPrediction(n, meanOf(means), miss + meanOf(levelPoints.map(marginOf)), bounds);
 }
 
 /** Whether a simulated mean lies in a prediction's interval, apart from rounding. */

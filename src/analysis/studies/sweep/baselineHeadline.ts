@@ -20,41 +20,43 @@ import type { SweepMetric } from './sweep.ts';
 export function writeBaseline(comparison: Comparison, subject: Subject): Headline {
   const { sweep, columns } = comparison;
   const { metric } = sweep;
-  // The best team of each size, smallest first.
-  const teams = columns
+  // A column holds the results at one team size, and has a verdict where teams compete. Smallest size first.
+  const bestBySize = columns
     .filter(({ verdict }) => verdict)
     .map(({ results }) => selectBest(results.filter(({ isBaseline }) => !isBaseline)));
   const baselines = columns[0].results.filter(({ isBaseline }) => isBaseline);
   const strongest = selectBest(baselines);
-  const quoteLead = (lead: Lead, { namesPlace }: { namesPlace: boolean }): string => {
-    const results = findEqualTeams(comparison, lead).filter(
-      (team) => measureLead(metric, team, strongest).relation === lead.relation,
-    );
-    return quoteFigures(sweep, { results, rival: strongest, namesPlace });
-  };
-
   // The answer is the smallest team that is as good as any, if that beats the baseline.
-  const claim = measureLead(metric, selectSmallest(metric, teams), strongest);
-  if (claim.relation === 'ahead')
-    return {
-      answer: joinSentences(
-        replyTo(metric, subject, claim),
-        describeLead(metric, claim, nameTeams(comparison, claim)),
-      ),
-      details: joinSentences(
-        quoteLead(claim, { namesPlace: false }),
-        describeLargerTeams(comparison, claim, teams),
-      ),
-      range: [claim.first.at, claim.first.at],
-      focus: claim.first,
-      claim,
-    };
+  const claim = measureLead(metric, selectSmallest(metric, bestBySize), strongest);
+  if (claim.relation !== 'ahead')
+    return writeBestTeam(comparison, subject, selectBest(bestBySize), baselines);
+  return {
+    answer: joinSentences(
+      replyTo(metric, subject, claim),
+      describeLead(metric, claim, nameTeams(comparison, claim)),
+    ),
+    details: joinSentences(
+      quoteLead(comparison, claim, { namesPlace: false }),
+      describeLargerTeams(comparison, claim, bestBySize),
+    ),
+    range: [claim.first.at, claim.first.at],
+    focus: claim.first,
+    claim,
+  };
+}
 
-  // Otherwise it is the best team of any size, which may at least beat a weaker baseline.
-  const focus = selectBest(teams);
+/** The fallback, about `focus`, the best team of any size. It may at least beat a weaker baseline. */
+function writeBestTeam(
+  comparison: Comparison,
+  subject: Subject,
+  focus: Result,
+  baselines: readonly Result[],
+): Headline {
+  const { metric } = comparison.sweep;
+  const strongest = selectBest(baselines);
   const lead = measureLead(metric, focus, strongest);
   const isAhead = lead.relation === 'ahead';
-  const beaten = baselines
+  const leadOverWeaker = baselines
     .map((other) => measureLead(metric, focus, other))
     .find(({ relation }) => relation === 'ahead');
   return {
@@ -63,15 +65,24 @@ export function writeBaseline(comparison: Comparison, subject: Subject): Headlin
       describeLead(metric, lead, isAhead ? nameTeams(comparison, lead) : 'The best team'),
     ),
     details: joinSentences(
-      quoteLead(lead, { namesPlace: !isAhead }),
-      beaten && !isAhead && describeLead(metric, beaten, 'It'),
+      quoteLead(comparison, lead, { namesPlace: !isAhead }),
+      leadOverWeaker && !isAhead && describeLead(metric, leadOverWeaker, 'It'),
     ),
     focus,
-    claim: lead.relation === 'behind' ? measureLead(metric, strongest, focus) : beaten,
+    claim: lead.relation === 'behind' ? measureLead(metric, strongest, focus) : leadOverWeaker,
   };
 }
 
-/** The first result that is practically as good as the best on the selection seeds. */
+/** Quotes a team, with its equals that have the same relation to the baseline. `namesPlace` adds the team size. */
+function quoteLead(comparison: Comparison, lead: Lead, { namesPlace }: { namesPlace: boolean }): string {
+  const { sweep } = comparison;
+  const results = findEqualTeams(comparison, lead).filter(
+    (team) => measureLead(sweep.metric, team, lead.second).relation === lead.relation,
+  );
+  return quoteFigures(sweep, { results, rival: lead.second, namesPlace });
+}
+
+/** The first result whose `score`, its mean on the selection seeds, is within half the tie margin of the best. */
 function selectSmallest(metric: SweepMetric, results: readonly Result[]): Result {
   const best = selectBest(results);
   return results.find(({ score }) => best.score - score <= tieMargin(metric, best.score, score) / 2) ?? best;

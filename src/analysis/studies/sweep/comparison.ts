@@ -7,7 +7,7 @@ import { difference, type Estimate, estimate, meanOf } from '../../statistics/in
 import { allDesigns, type DesignLabel, type Sample, type Sweep, type SweepMetric } from './sweep.ts';
 
 /** Unless a metric sets its own margin, means tie within this fraction of the smaller one. */
-const RELATIVE_MARGIN = 0.1;
+export const RELATIVE_MARGIN = 0.1;
 
 /**
  * Every third seed only selects the best design, and the others give the reported means and intervals.

@@ -32,9 +32,11 @@ const describeMissing = ({ unfinished, values }: Result): string =>
 interface Figures {
   /** Results that count as equal. They share one value. */
   results: readonly Result[];
+  /** The result to quote them against. */
   rival?: Result;
-  /** Set where the headline does not already name the rival, or the axis value. */
+  /** Adds the rival's name, where the headline does not already give it. */
   namesRival?: boolean;
+  /** Adds the axis value, as in "with 6 agents". */
   namesPlace?: boolean;
 }
 
@@ -77,7 +79,7 @@ export function quoteSpread({ sweep, columns }: Comparison, at?: number): string
 }
 
 /** How a design did against two others, as the end of a sentence. Undefined if the data cannot tell. */
-function placeBeside(metric: SweepMetric, other: Result, pair: readonly Result[]): string | undefined {
+function describeStanding(metric: SweepMetric, other: Result, pair: readonly Result[]): string | undefined {
   const relations = pair.map((result) => measureLead(metric, other, result).relation);
   if (relations.every((relation) => relation === 'ahead')) return 'did better than both';
   if (relations.every((relation) => relation === 'behind')) return 'did worse than both';
@@ -92,8 +94,8 @@ export function placeOthers(
   others: readonly Result[],
   pair: readonly Result[],
 ): string[] {
-  const places = others.map((other) => placeBeside(metric, other, pair));
-  return [...new Set(places)].flatMap((place) =>
-    place ? `${listDesigns(others.filter((_, index) => places[index] === place))} ${place}.` : [],
+  const standings = others.map((other) => describeStanding(metric, other, pair));
+  return [...new Set(standings)].flatMap((standing) =>
+    standing ? `${listDesigns(others.filter((_, index) => standings[index] === standing))} ${standing}.` : [],
   );
 }

@@ -54,6 +54,7 @@ function writeContrast(comparison: Comparison, subject: Subject): Headline {
 function writeThreshold(comparison: Comparison, { design, reference }: Subject): Headline {
   const { axis, metric } = comparison.sweep;
   const line = resultsOf(comparison, design);
+  // Each value against the next, so "ahead" means that the design gets worse over that step.
   const steps = line.slice(1).map((result, i) => measureLead(metric, line[i], result));
   // Scores come from separate seeds, so choosing the steepest step does not inflate the lead that is reported.
   const lossOf = ({ first, second }: Lead): number => first.score - second.score;
@@ -140,6 +141,7 @@ function writeGrowth(comparison: Comparison, subject: Subject): Headline {
   const line = resultsOf(comparison, subject.design);
   const upper = line.slice(Math.floor(line.length / 2));
   const slope = slopeOf(upper);
+  // The slope is NaN if a mean is missing or not positive.
   if (!(slope > 0)) return writeWinner(comparison, subject);
   const lastSlope = slopeOf(line.slice(-2));
   const previousSlope = slopeOf(line.slice(-3, -1));

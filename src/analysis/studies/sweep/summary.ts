@@ -1,7 +1,7 @@
 /**
  * Puts a comparison of designs into sentences: one verdict, one axis value, or a whole Map of two parameters.
  */
-import type { Column, Comparison, Verdict } from './comparison.ts';
+import { type Column, type Comparison, RELATIVE_MARGIN, type Verdict } from './comparison.ts';
 import { axisPhrase, formatDifference, formatLead, formatResult, listDesigns } from './format.ts';
 import { allDesigns, type Sweep, type SweepMetric } from './sweep.ts';
 
@@ -18,7 +18,8 @@ export function describeVerdict(
     return `${tie}Not enough data to separate ${leader.design.label} from ${listDesigns(unresolved)}.`;
   }
   if (kind === 'tie') {
-    const margin = metric.margin === undefined ? '10%' : formatDifference(metric, metric.margin);
+    const margin =
+      metric.margin === undefined ? `${100 * RELATIVE_MARGIN}%` : formatDifference(metric, metric.margin);
     return `${listDesigns(best)} tied (tie margin: ${margin}).`;
   }
   // A lead is infinite over a design with a run that has no result.

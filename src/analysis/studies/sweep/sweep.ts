@@ -70,6 +70,7 @@ export interface Sample {
 }
 
 export function toSample({ side, at, outcomes, means, violated }: Point): Sample {
+  // The first mean is that of the main metric, which `outcomes` has by seed.
   const secondary = Object.entries(means).slice(1);
   return {
     design: side,
