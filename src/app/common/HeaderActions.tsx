@@ -2,8 +2,15 @@ import { createContext, type ReactNode, use } from 'react';
 import { createPortal } from 'react-dom';
 import { MenuItem } from './MenuItems.tsx';
 
-/** Where a section's actions go: the header, their rows in a phone's main menu, and the rest of that menu. */
-export type HeaderSlots = Record<'buttons' | 'phoneRows' | 'rows', HTMLElement | null>;
+/** The elements of the shell's header that a section fills through portals. */
+export interface HeaderSlots {
+  /** At the right of the header. */
+  buttons: HTMLElement | null;
+  /** The part of the main menu that replaces those buttons on a phone. */
+  phoneRows: HTMLElement | null;
+  /** The part of the main menu that every screen has. */
+  rows: HTMLElement | null;
+}
 
 /** Null where there is no header. */
 export const HeaderSlotContext = createContext<HeaderSlots | null>(null);

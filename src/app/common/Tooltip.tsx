@@ -49,10 +49,11 @@ export function Tooltip({
   const anchorRef = useRef<HTMLSpanElement>(null);
   const id = useId();
   const [isActive, setActive] = useState(false);
-  const activate = (isOn: boolean): void => {
-    if (isOn) onActivate?.();
-    setActive(isOn);
+  const activate = (): void => {
+    onActivate?.();
+    setActive(true);
   };
+  const deactivate = (): void => setActive(false);
   useEffect(() => {
     const anchor = anchorRef.current;
     if (!isActive || !anchor || text === '') return;
@@ -66,13 +67,14 @@ export function Tooltip({
       tabIndex={term ? 0 : undefined}
       aria-describedby={isActive ? id : undefined}
       // A term waits for the pointer to move, because `pointerenter` also fires if it appears under a resting pointer.
-      onPointerEnter={term ? undefined : () => activate(true)}
-      onPointerMove={term && !isActive ? () => activate(true) : undefined}
-      onPointerLeave={() => setActive(false)}
-      onPointerDown={() => activate(term)}
-      onFocus={(event) => activate(term || event.target.matches(':focus-visible'))}
-      onBlur={() => setActive(false)}
-      onKeyDown={() => setActive(false)}
+      onPointerEnter={term ? undefined : activate}
+      onPointerMove={term && !isActive ? activate : undefined}
+      onPointerLeave={deactivate}
+      // A tap asks for a term's definition. A control is being used, so its tooltip gets out of the way.
+      onPointerDown={term ? activate : deactivate}
+      onFocus={(event) => (term || event.target.matches(':focus-visible') ? activate() : deactivate())}
+      onBlur={deactivate}
+      onKeyDown={deactivate}
     >
       {children}
     </span>

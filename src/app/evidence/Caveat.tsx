@@ -1,17 +1,21 @@
 import { createContext, type ReactNode, use, useEffect, useMemo, useState } from 'react';
 import { openHelp } from '../common/store/dialogs.ts';
 
-/** What the five fitted team designs declare. The method is in public/docs/team-model.md. */
+/** The caveat of the five team designs that are fitted to a paper. public/docs/team-model.md has the test. */
 export const LATER_BENCHMARKS_MISS =
   'A hypothesis fitted to one paper. It did not predict SWE-bench Verified or Terminal-Bench.';
 
-const CaveatContext = createContext<{ isDue: boolean; markShown?: () => void }>({ isDue: true });
+/** Whether a `Caveat` appears on this page. Outside a `CaveatOnce`, it always does. */
+const CaveatContext = createContext<{ isVisible: boolean; markShown?: () => void }>({ isVisible: true });
 
 /** Keeps a caveat to the first page of a lesson on which the reader meets it. */
 export function CaveatOnce({ page, children }: { page: number; children: ReactNode }): ReactNode {
   const [shownOn, setShownOn] = useState<number | null>(null);
   const value = useMemo(
-    () => ({ isDue: (shownOn ?? page) === page, markShown: () => setShownOn((first) => first ?? page) }),
+    () => ({
+      isVisible: shownOn === null || shownOn === page,
+      markShown: () => setShownOn((first) => first ?? page),
+    }),
     [shownOn, page],
   );
   return <CaveatContext value={value}>{children}</CaveatContext>;
@@ -19,9 +23,9 @@ export function CaveatOnce({ page, children }: { page: number; children: ReactNo
 
 /** One line on how far the team model can be trusted, with a link to the details. */
 export function Caveat({ text = LATER_BENCHMARKS_MISS }: { text?: string }): ReactNode {
-  const { isDue, markShown } = use(CaveatContext);
+  const { isVisible, markShown } = use(CaveatContext);
   useEffect(() => markShown?.(), [markShown]);
-  if (!isDue) return null;
+  if (!isVisible) return null;
   return (
     <span>
       {text}{' '}

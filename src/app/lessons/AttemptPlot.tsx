@@ -9,7 +9,7 @@ import { formatQuantity } from '../common/format.ts';
 import { Chart, type ChartGeometry } from '../views/charts/Chart.tsx';
 import { describeBounds } from './GoalList.tsx';
 
-/** In pixels. A lower region has its label underneath. */
+/** In pixels. A thinner goal region has its label underneath, if there is room. */
 const MIN_LABELLED_HEIGHT = 36;
 
 interface AttemptPlotProps {
@@ -40,31 +40,36 @@ function describePlot({ goals, attempts, isClass }: AttemptPlotProps): string {
   return [...bounds, ...(results.length > 0 ? results : ['No attempts yet.'])].join(' ');
 }
 
+/** An axis' `target` is the part of its `domain` that meets the goal. */
 function renderGoalRegion(x: GoalAxis, y: GoalAxis, scales: ChartGeometry): ReactNode {
   const [left, right] = x.target.map((value) => scales.x(value));
   const [bottom, top] = y.target.map((value) => scales.y(value));
-  const isLow = bottom - top < MIN_LABELLED_HEIGHT && y.target[0] > y.domain[0];
+  const hasRoomBelow = y.target[0] > y.domain[0];
+  const isLabelBelow = bottom - top < MIN_LABELLED_HEIGHT && hasRoomBelow;
   return (
     <span
       className="lesson-goal-region"
       style={{ left, top, width: right - left, height: bottom - top }}
-      data-low={isLow}
+      data-low={isLabelBelow}
     >
       <span>Goal</span>
     </span>
   );
 }
 
-/** Each attempt as a numbered point, against the first two goals. The region that meets both is shaded. */
+/**
+ * Each attempt at a challenge as a point: its value for the first goal is y, and that for the second is x. The region
+ * that meets both is shaded.
+ */
 export function AttemptPlot({ goals, attempts, isClass }: AttemptPlotProps): ReactNode {
-  const fit = (index: number): GoalAxis =>
+  const fitAxisOfGoal = (index: number): GoalAxis =>
     fitGoalAxis(
       goals[index],
       attempts.flatMap(({ values }) => values[index] ?? []),
     );
   const hasSecondGoal = goals.length > 1;
-  const x = hasSecondGoal ? fit(1) : fitAttemptAxis(attempts);
-  const y = fit(0);
+  const x = hasSecondGoal ? fitAxisOfGoal(1) : fitAttemptAxis(attempts);
+  const y = fitAxisOfGoal(0);
   const toSeries = (label: string, group: readonly CheckedAttempt[]): ChartSeries => ({
     label,
     mark: 'points',
@@ -73,8 +78,8 @@ export function AttemptPlot({ goals, attempts, isClass }: AttemptPlotProps): Rea
     y: group.map(({ values }) => values[0] ?? Number.NaN),
   });
   const series = isClass
-    ? groups(attempts, ({ isSolved }) => (isSolved ? 'Solved' : 'Not solved')).map((group) =>
-        toSeries(...group),
+    ? groups(attempts, ({ isSolved }) => (isSolved ? 'Solved' : 'Not solved')).map(([label, group]) =>
+        toSeries(label, group),
       )
     : attempts.map((attempt) => ({
         ...toSeries(attempt.settings, [attempt]),

@@ -55,11 +55,11 @@ export function ExercisePanel({
   const source = useCode('source');
   const [showsHint, setShowsHint] = useState(false);
   const [hasTried, setTried] = useState(false);
-  /** The reader's own program, while the starter or the solution has replaced it. */
-  const [savedOwn, setSavedOwn] = useState<string | null>(null);
+  /** What the editor held before a button replaced it, which may be the starter. Null until one has. */
+  const [replaced, setReplaced] = useState<string | null>(null);
   const markSolved = useEffectEvent((scenario: Scenario) => {
     // Passing with the text of Show a solution does not count as solving the exercise.
-    const isShownSolution = source === exercise.solution && savedOwn !== null;
+    const isShownSolution = source === exercise.solution && replaced !== null;
     if (isShownSolution) return;
     onWork({ kind: 'passed', program: programOf(scenario) });
     onSolved({ scenario, commands: [] });
@@ -79,16 +79,16 @@ export function ExercisePanel({
   const hasSkippedToEnd = useSkipToEnd(controller, Boolean(result?.passed), document.view.duration);
   const starter = programsOf(document.scenario)[0].source;
   const isOwn = source !== starter && source !== exercise.solution;
-  const hasSavedOwn = savedOwn !== null && savedOwn !== starter;
-  const canGoBack = !isOwn && hasSavedOwn && savedOwn !== source;
-  function show(program: string): void {
-    if (isOwn || savedOwn === null) setSavedOwn(source);
+  const wasOwnReplaced = replaced !== null && replaced !== starter;
+  const canGoBack = !isOwn && wasOwnReplaced && replaced !== source;
+  function replaceProgram(program: string): void {
+    if (isOwn || replaced === null) setReplaced(source);
     if (program === exercise.solution) onWork({ kind: 'sawSolution' });
     editor.show(program);
     controller.setView({ main: 'code' });
   }
-  const showButton = (label: string, program: string): ReactNode => (
-    <button type="button" className="button" onClick={() => show(program)}>
+  const replaceButton = (label: string, program: string): ReactNode => (
+    <button type="button" className="button" onClick={() => replaceProgram(program)}>
       {label}
     </button>
   );
@@ -123,12 +123,12 @@ export function ExercisePanel({
             Hint
           </button>
         )}
-        {source !== starter && showButton('Start again', starter)}
+        {source !== starter && replaceButton('Start again', starter)}
         {hasTried &&
           exercise.solution &&
           source !== exercise.solution &&
-          showButton('Show a solution', exercise.solution)}
-        {canGoBack && showButton('Back to my program', savedOwn)}
+          replaceButton('Show a solution', exercise.solution)}
+        {canGoBack && replaceButton('Back to my program', replaced)}
       </div>
     </div>
   );

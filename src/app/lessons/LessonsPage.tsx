@@ -35,6 +35,7 @@ function OpenedLesson({ id, page }: { id: string; page?: string }): ReactNode {
 /** The Lessons section. Its routes are formed in `lessons/links.ts`. */
 export function LessonsPage({ hash }: Route): ReactNode {
   const isPresenting = useStore(presentingStore);
+  // "lessons/ID/PAGE" plays a lesson. In "lessons/edit/DRAFT", the last part is the draft's id.
   const [, id, page] = splitFragment(hash).name.split('/');
   const isEditor = id === 'edit';
   const isLesson = Boolean(id) && !isEditor && id !== RESULTS_ID;

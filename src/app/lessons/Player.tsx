@@ -46,34 +46,38 @@ interface PlayerProps {
 /** The index of the page on screen, kept in the URL and in the reader's progress. The summary follows the last step. */
 function usePosition(
   { id, lesson: { steps }, page }: PlayerProps,
-  key: string,
+  storageKey: string,
 ): [number, (index: number) => void] {
   const pages = [...steps.map((_, index) => index + 1), 'summary' as const];
-  const [saved] = useState(() => progressStore.getState().get(key)?.step ?? 0);
-  // The page that the URL names, or -1.
-  const named = pages.findIndex((name) => String(name) === page);
-  const resumed = saved < steps.length ? saved : 0;
-  const index = named >= 0 ? named : resumed;
+  const [saved] = useState(() => progressStore.getState().get(storageKey)?.step ?? 0);
+  const namedIndex = pages.findIndex((name) => String(name) === page);
+  const isNamed = namedIndex >= 0;
+  // A finished lesson starts again.
+  const resumedIndex = saved < steps.length ? saved : 0;
+  const index = isNamed ? namedIndex : resumedIndex;
   const link = lessonLink(id, pages[index]);
-  useEffect(() => updateProgress(key, () => ({ step: index })), [key, index]);
+  useEffect(() => updateProgress(storageKey, () => ({ step: index })), [storageKey, index]);
   useEffect(() => {
-    if (named >= 0) return;
+    if (isNamed) return;
     replaceHash(link);
     if (page) showNotice({ id: 'lesson-step', text: `This lesson has no step “${page.slice(0, 20)}”.` });
-  }, [named, link, page]);
-  return [index, (target) => target in pages && navigate(lessonLink(id, pages[target]))];
+  }, [isNamed, link, page]);
+  const goTo = (target: number): void => {
+    if (target >= 0 && target < pages.length) navigate(lessonLink(id, pages[target]));
+  };
+  return [index, goTo];
 }
 
 type Update = (change: (progress: Progress) => Partial<Progress>) => void;
 
 /** The reader's stored answers. Each presentation starts without any, and leaves the stored ones alone. */
-function useProgress(key: string, isPresenting: boolean): [Progress, Update] {
-  const stored = useStore(progressStore, (all) => all.get(key) ?? noProgress);
+function useProgress(storageKey: string, isPresenting: boolean): [Progress, Update] {
+  const stored = useStore(progressStore, (all) => all.get(storageKey) ?? noProgress);
   const [presented, setPresented] = useState(noProgress);
   if (isPresenting)
     return [presented, (change) => setPresented((current) => ({ ...current, ...change(current) }))];
   if (presented !== noProgress) setPresented(noProgress);
-  return [stored, (change) => updateProgress(key, change)];
+  return [stored, (change) => updateProgress(storageKey, change)];
 }
 
 interface LessonBarProps {
@@ -145,15 +149,17 @@ function LessonBar(props: LessonBarProps): ReactNode {
  */
 export function Player(props: PlayerProps): ReactNode {
   const { id, lesson } = props;
-  const key = useMemo(() => progressKey(id), [id]);
+  const storageKey = useMemo(() => progressKey(id), [id]);
   const isPresenting = useStore(presentingStore);
-  const [progress, update] = useProgress(key, isPresenting);
-  // Set while a question step waits for the reader's guess. A prediction, in contrast, is stored in `answers`.
+  const [progress, update] = useProgress(storageKey, isPresenting);
+  // A step may ask in two ways. Its prediction is a multiple choice, whose answer is stored. If it shows a page of the
+  // Questions section, that page may ask for a guess of its own, and reports here while it waits.
   const [pendingGuess, setPendingGuess] = useState<PendingGuess | null>(null);
-  const [index, goTo] = usePosition(props, key);
+  const [index, goTo] = usePosition(props, storageKey);
   // All steps share one controller, so the catalog is loaded once.
   const [controller] = useState(() => new PlaygroundController());
 
+  // Undefined on the summary.
   const step = lesson.steps.at(index);
   const answer = progress.answers[index];
   // A prediction's result is concealed until the reader answers, and then awaited until the run has shown it.
@@ -163,7 +169,7 @@ export function Player(props: PlayerProps): ReactNode {
   const verdict = useVerdict(controller, step, visitKey);
   const isWaiting = answer !== undefined && verdict.isPending;
 
-  // These store the reader's work on the current step.
+  // These store what the reader does on the current step. `work` is the part that is handed in.
   const record = (event: WorkEvent): void =>
     update((current) => ({ work: withEvent(workOf(lesson, current), index, event) }));
   function setAnswer(choice: number | undefined): void {
@@ -180,7 +186,7 @@ export function Player(props: PlayerProps): ReactNode {
     update(({ attempts }) => ({ attempts: { ...attempts, [index]: checked } }));
   const markSolved = (run: RunSpec): void => update((current) => withSolution(current, index, run));
 
-  // Next first reveals whatever the step still hides. Beyond the lesson's ends, a slide deck turns its page.
+  // Next first reveals whatever the step still hides. Beyond the lesson's ends, an embedding slide deck moves on.
   const skip = (): void => (pendingGuess ? pendingGuess.reveal() : verdict.skip());
   const back = (): void => (index > 0 ? goTo(index - 1) : turnSlide('prev'));
   function next(): void {
@@ -230,7 +236,7 @@ export function Player(props: PlayerProps): ReactNode {
               {!step && (
                 <Summary id={id} lesson={lesson} progress={progress} onRestart={restart}>
                   {!isPresenting && (
-                    <HandIn lesson={lesson} progressKey={key} work={workOf(lesson, progress)} />
+                    <HandIn lesson={lesson} progressKey={storageKey} work={workOf(lesson, progress)} />
                   )}
                 </Summary>
               )}
@@ -238,7 +244,7 @@ export function Player(props: PlayerProps): ReactNode {
                 <PlaygroundStep
                   controller={controller}
                   step={step}
-                  stepId={`${key}-${index}`}
+                  stepId={`${storageKey}-${index}`}
                   document={step.playground}
                   isConcealed={isConcealed}
                   isWaiting={isWaiting}

@@ -31,7 +31,7 @@ interface PlaygroundStepProps {
   document: PlaygroundDocument;
   /** True until the step's prediction is answered. */
   isConcealed: boolean;
-  /** True from the answer until the verdict. A change to the run could contradict the verdict, so none is allowed. */
+  /** True from the answer until the reader is told the verdict. A change could contradict it, so none is allowed. */
   isWaiting: boolean;
   attempts?: readonly CheckedAttempt[];
   onAttempts(attempts: readonly CheckedAttempt[]): void;
@@ -43,12 +43,14 @@ interface PlaygroundStepProps {
   children: ReactNode;
 }
 
-/** A view that shows the setup and gives no result away. Views with a time axis are empty at time 0. */
+/** The view until a prediction is answered. It shows the setup, and gives no result away. */
 function setupView({ view: { main, compared, time }, scenario }: PlaygroundDocument): ViewName {
-  // `time` is the moment at which the step opens, and `compared` the picture that each pane of a comparison shows.
-  const hasPicture = Boolean(time) || scenario.learner !== undefined;
-  const picture = main === 'compare' && time ? compared : main;
-  return picture === 'environment' && hasPicture ? picture : 'network';
+  const opensMidRun = Boolean(time);
+  // `compared` is the picture that each pane of a comparison shows.
+  const picture = main === 'compare' && opensMidRun ? compared : main;
+  // Except for a learner's, an environment has little to show at time 0.
+  const canShowEnvironment = opensMidRun || scenario.learner !== undefined;
+  return picture === 'environment' && canShowEnvironment ? 'environment' : 'network';
 }
 
 /** A line for each bound that can be drawn on a metric's chart, and a plot of the reader's attempts. */
@@ -88,7 +90,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   const { controller, step, document, isConcealed, wasSolved, onSolved, onWork, children } = props;
   const isLocked = isConcealed || props.isWaiting;
   const attempts = step.challenge ? readAttempts(props.attempts, step.challenge) : [];
-  const challenge = useChallenge(controller, step, document, {
+  const challengeState = useChallenge(controller, step, document, {
     onSolved,
     onWork,
     onChecked: (settings, result) => props.onAttempts(withAttempt(attempts, settings, result)),
@@ -113,7 +115,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
       {children}
       {step.challenge && !isLocked && isOpen && (
         <ChallengePanel
-          {...challenge}
+          {...challengeState}
           challenge={step.challenge}
           wasSolved={wasSolved}
           ownSolution={props.ownSolution}

@@ -19,7 +19,8 @@ interface SummaryProps {
 
 /** The last page of a lesson. */
 export function Summary({ id, lesson, progress, onRestart, children }: SummaryProps): ReactNode {
-  const next = builtInLessons.find((_, index) => builtInLessons[index - 1]?.id === originalId(id));
+  const position = builtInLessons.findIndex((entry) => entry.id === originalId(id));
+  const next = position >= 0 ? builtInLessons.at(position + 1) : undefined;
   return (
     <div className="lesson-page lesson-document lesson-summary">
       <PageHeading>{lesson.takeaway ? 'Takeaway' : 'End of the lesson'}</PageHeading>

@@ -1,6 +1,7 @@
 import { type ReactNode, useId } from 'react';
 import type { Param, TableParam, TextParam, Value } from '../../../engine/contract/params.ts';
 import { checkValue } from '../../../engine/contract/values.ts';
+import { formatNumber } from '../format.ts';
 import { ControlLabel } from './ControlLabel.tsx';
 import { DraftInput } from './DraftInput.tsx';
 import { Slider } from './Slider.tsx';
@@ -44,9 +45,7 @@ function TextEditor({ param, value, onChange }: ParameterControlProps<TextParam 
       name={param.label}
       className="input control-wide"
       text={isTooLong ? '' : text}
-      placeholder={
-        isTooLong ? `${text.length.toLocaleString('en-US')} characters.\nPaste to replace them.` : hint
-      }
+      placeholder={isTooLong ? `${formatNumber(text.length)} characters.\nPaste to replace them.` : hint}
       rows={isSingleLine ? 1 : 4}
       onCommit={(typed) => {
         const next = isTable ? parseTable(typed) : typed;

@@ -18,6 +18,7 @@ export interface AttemptsRequest {
 export type ShellDialog =
   | { name: 'search' }
   | { name: 'help'; location: HelpLocation }
+  /** `opening` counts the requests, so that a file that is dropped on the open dialog starts it afresh. */
   | { name: 'attempts'; request: AttemptsRequest; opening: number }
   | null;
 
@@ -30,7 +31,6 @@ export const openHelp = (location: HelpLocation = { page: 'introduction' }): voi
 
 let openings = 0;
 
-/** A file that is dropped on the open dialog starts it afresh. */
 export const openAttempts = (request: AttemptsRequest): void =>
   dialogStore.setState({ dialog: { name: 'attempts', request, opening: ++openings } });
 

@@ -1,4 +1,4 @@
-/** Sends files to the section that can open them, wherever they were dropped or picked. */
+/** What one section of the app leaves for another: mainly files, which go to the section that can open them. */
 import { createStore } from 'zustand/vanilla';
 import { lastPlaygroundHash, navigate, type SectionId, sectionOf } from './route.ts';
 
@@ -24,7 +24,7 @@ export function openInPlayground(file: File): void {
 /** The kinds of table that do not become part of a scenario. */
 export type TableKind = 'evaluation' | 'measurements';
 
-/** Pending files whose kind the user is to choose, with the kind to show first. */
+/** Files for which the Playground asks what they hold. `tableKind` is the answer to show first. */
 export const filesToAskAbout = new WeakMap<File, { tableKind?: TableKind }>();
 
 export function askForKind(file: File, tableKind?: TableKind): void {

@@ -5,6 +5,7 @@ import { isProjectorMode } from './route.ts';
 export const presentingStore = createStore<boolean>(() => false);
 
 function setPresenting(isPresenting: boolean): void {
+  // The class "wall" is the layout for a projector, which `?wall` in the URL also turns on.
   document.documentElement.classList.toggle('wall', isPresenting || isProjectorMode());
   document.documentElement.classList.toggle('presenting', isPresenting);
   presentingStore.setState(isPresenting);

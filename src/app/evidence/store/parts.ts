@@ -4,7 +4,7 @@
  */
 import { type EvidenceRow, metricName } from './rows.ts';
 
-/** Longer lists stay in the details. */
+/** A longer list without names is not split, and appears only in the row's unfolded details. */
 const MAX_UNNAMED_PARTS = 6;
 
 export interface EvidencePart {
@@ -15,21 +15,24 @@ export interface EvidencePart {
 
 const isList = (value: unknown): value is unknown[] => Array.isArray(value);
 
-/** The names in a text such as "k = 1 to 5", "acuity levels 1 to 5" or "for 1,2,3,infinite workers". */
-function readSequenceNames(metric: string): string[] {
+/** "k = 1 to 3" gives "k = 1", "k = 2" and "k = 3". "Acuity levels 1 to 2" gives "level 1" and "level 2". */
+function readRangeNames(metric: string): string[] | undefined {
   // The name is a symbol with its equals sign ("k ="), or a plural without its "s".
-  const range = /\b(\w =|\w{1,20}(?=s))s? (\d{1,2}) to (\d{1,2})\b/.exec(metric);
-  if (range) {
-    const [, name, first, last] = range;
-    return Array.from({ length: Number(last) - Number(first) + 1 }, (_, i) => `${name} ${Number(first) + i}`);
-  }
-  const list = /for ([\w,]{1,40}) (\w{1,20})$/.exec(metric);
-  if (!list) return [];
-  const [, values, noun] = list;
-  return values.split(',').map((value) => `${noun}: ${value}`);
+  const range = /\b(?<name>\w =|\w{1,20}(?=s))s? (?<first>\d{1,2}) to (?<last>\d{1,2})\b/.exec(
+    metric,
+  )?.groups;
+  if (!range) return undefined;
+  const [first, last] = [Number(range.first), Number(range.last)];
+  return Array.from({ length: last - first + 1 }, (_, i) => `${range.name} ${first + i}`);
 }
 
-/** The names in a reading such as "Simulated: one answer 77.5, 3 answers 81. Measured: …". */
+/** "Time for 1,infinite workers" gives "workers: 1" and "workers: infinite". */
+function readListNames(metric: string): string[] {
+  const list = /for (?<values>[\w,]{1,40}) (?<noun>\w{1,20})$/.exec(metric)?.groups;
+  return list ? list.values.split(',').map((value) => `${list.noun}: ${value}`) : [];
+}
+
+/** "Simulated: one answer 77.5, 3 answers 81. Measured: …" gives "one answer" and "3 answers". */
 function readResultNames(reading = ''): string[] {
   const results = /^Simulated: (.*?)\. Measured/.exec(reading)?.[1];
   return results?.split(', ').map((result) => result.replace(/ \S+$/, '')) ?? [];
@@ -42,7 +45,7 @@ function findNames(row: EvidenceRow, count: number): string[] | undefined {
     .filter(isList)
     .filter((list) => list.every((item) => typeof item === 'string'));
   const candidates = [
-    readSequenceNames(metric),
+    readRangeNames(metric) ?? readListNames(metric),
     readResultNames(row.ours?.reading),
     metric.split(/; | \/ /),
     ...textLists,

@@ -23,6 +23,7 @@ export interface EvidenceRow {
   note: string;
 }
 
+/** In the order in which the rows are sorted. */
 const verdictLabels = { fail: 'Mismatch', pass: 'Match', unsupported: 'Not supported' };
 
 const agreementLabels = {
@@ -92,7 +93,7 @@ const symbolNames: Record<string, string> = {
 export const metricName = ({ metric }: EvidenceRow): string =>
   symbolNames[metric] ?? metric.replaceAll(/\bE\[([^\]]+)\]/g, 'mean $1');
 
-/** Whether the reference was measured on teams of LLM agents. */
+/** Whether the reference was measured on teams of LLM agents, as it also is in the ARCHPUB cases of other families. */
 const isTeamStudy = ({ id, family }: EvidenceRow): boolean =>
   ['paper', 'prediction', 'calibration', 'handoffs'].includes(family) || id.startsWith('ARCHPUB');
 

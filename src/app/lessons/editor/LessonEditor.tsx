@@ -53,6 +53,7 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
   const isUnstored = useStore(unstoredDraftStore, (drafts) => drafts[id]);
   const [selected, setSelected] = useState(selections.get(id) ?? DETAILS);
   const [error, setError] = useState('');
+  // The packed lesson while the Share dialog is open, and otherwise empty.
   const [sharedId, setSharedId] = useState('');
   usePageTitle('Lesson editor');
   useEffect(() => {
@@ -65,11 +66,13 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
       <LessonList problem="This draft is not stored in this browser. Its author can send it with Share or Save file." />
     );
 
+  // Undefined while `DETAILS`, the lesson's own fields, is selected.
   const step = lesson.steps[selected];
   const update = (patch: Partial<Lesson>): void => saveDraft(id, { ...lesson, ...patch });
   const changeStep = (next: Step): void => update({ steps: lesson.steps.with(selected, next) });
   // The preview restarts when what the step runs changes, but not while its texts are edited.
   const previewKey = `${selected} ${JSON.stringify(step?.playground ?? step?.question)}`;
+  /** Validates the draft, and packs it into the text that stands for it in links. */
   const publish = (onValid: (packedId: string) => void): void => {
     setError('');
     publishDraft(lesson).then(onValid, (cause: unknown) => setError(errorText(cause)));

@@ -33,8 +33,7 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
   function remove(): void {
     deleteStep(id, lesson, selected);
     const remaining = steps.length - 1;
-    // With no step left, this is -1, which selects `DETAILS`.
-    onSelect(Math.min(selected, remaining - 1));
+    onSelect(remaining > 0 ? Math.min(selected, remaining - 1) : DETAILS);
   }
   function append({ steps: added, sources = [] }: Lesson): void {
     const allSources = new Set([...(lesson.sources ?? []), ...sources]);

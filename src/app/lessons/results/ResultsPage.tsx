@@ -36,11 +36,15 @@ function Verifying(): ReactNode {
         </button>
       </div>
     );
-  const { size } = listUnverified(state, true);
+  const { size } = listUnverified(state, { withExercises: true });
   return (
     size > 0 && (
       <div className="share-row">
-        <button type="button" className="button primary" onClick={() => void verifyAll(true)}>
+        <button
+          type="button"
+          className="button primary"
+          onClick={() => void verifyAll({ withExercises: true })}
+        >
           Verify {formatCount(size, 'solution')}
         </button>
         <span className="muted">Students’ code runs in the sandbox.</span>

@@ -15,7 +15,7 @@ import type { SeriesRun } from '../../session/seriesRun.ts';
 
 /** The run that a check simulates. */
 export interface Attempt extends RunSpec {
-  /** The commands that the learner added. */
+  /** The commands that the learner added, apart from slider changes ("set"). */
   actions: readonly Command[];
 }
 
@@ -28,15 +28,16 @@ export interface ChallengeResult {
 }
 
 /**
- * The learner's settings apply from time 0, whenever the sliders were moved, and actions keep their times.
- * The step's own commands always apply, so Reset cannot remove a fault that is part of the challenge.
+ * Makes an attempt of the learner's `current` run, which began as the step's run, `start`. The learner's settings apply
+ * from time 0, whenever the sliders were moved, and actions keep their times. The step's own actions always apply, so
+ * Reset cannot remove a fault that is part of the challenge.
  */
 export function attemptOf(start: RunSpec, current: RunSpec): Attempt {
   const added = current.commands.filter(
     (command) => !start.commands.some((own) => isSameValue(own, command)),
   );
   const actions = added.filter((command) => command.do !== 'set');
-  // A captured slider change must not overwrite what the learner chose for the same parameter.
+  // One of the step's own slider changes is dropped if the learner has removed it, or has set the same parameter.
   const isSuperseded = (own: Command): boolean =>
     !current.commands.some((command) => isSameValue(own, command)) ||
     added.some(({ path }) => path === own.path);
@@ -97,7 +98,9 @@ export async function checkChallenge(
   });
   const problem = findForbiddenAction(challenge, attempt);
   const isSolved = problem === undefined && goals.every(({ isMet }) => isMet);
-  if (!isSolved && !problem && attempt.actions.some(({ time }) => time >= times[0]))
-    return { goals, isSolved, problem: `Act before ${times[0]} s of simulated time. Reset to try again.` };
+  const [firstReadAt] = times;
+  const actedTooLate = attempt.actions.some(({ time }) => time >= firstReadAt);
+  if (!isSolved && !problem && actedTooLate)
+    return { goals, isSolved, problem: `Act before ${firstReadAt} s of simulated time. Reset to try again.` };
   return { goals, isSolved, problem };
 }

@@ -13,6 +13,7 @@ const STORAGE_NOTICE = 'lesson-storage';
 const records = storedRecords<Lesson>(
   'murmuration.lesson-draft.',
   ({ title, steps }) => typeof title === 'string' && Array.isArray(steps) && steps.every(isObject),
+  // `models` is the revision of the simulation's models. A draft without one dates from the first.
   { models: 1 },
 );
 const withRevision = (lesson: Lesson): Lesson => ({ models: MODEL_REVISION, ...lesson });

@@ -10,7 +10,7 @@ const RESULT_HEAD_BYTES = 400;
 const readHead = async (file: File, bytes: number): Promise<string> =>
   (await file.slice(0, bytes).text()).replaceAll('\0', '');
 
-/** One result file is enough, since the others may be damaged. In the Lessons section, an archive counts as one. */
+/** Whether any of the files is a student's result. In the Lessons section, a zip archive counts as one. */
 export async function includesResults(files: readonly File[], isInLessons: boolean): Promise<boolean> {
   if (isInLessons && files.some(({ name }) => /\.zip$/i.test(name))) return true;
   // Elsewhere only the first is read, so that a large folder of traces does not wait.

@@ -41,7 +41,7 @@ export function programOf(scenario: Scenario): Choice | undefined {
   return program && scenario[program.family];
 }
 
-/** Progress from before result files holds only the latest answer and solution. */
+/** Rebuilds the work from progress that was stored without any, and so has only the latest answer and solution. */
 function migrateStep(step: Step, index: number, progress: Progress): StepWork {
   const { playground, challenge, exercise } = step;
   const run = progress.solutions?.[index];
@@ -62,11 +62,12 @@ export function workOf(lesson: Lesson, progress: Progress): Work {
   const stored = isWork(progress.work) ? progress.work : undefined;
   const steps = lesson.steps.map((step, index): StepWork => {
     const work = stored ? stored.steps.at(index) : migrateStep(step, index, progress);
-    // The stored answer must still be one of the prediction's options.
-    const isOption = work?.answer !== undefined && work.answer < (step.prediction?.options.length ?? -1);
+    // The stored answer must still be one of the prediction's options, or else `SKIPPED`, which is negative.
+    const { prediction } = step;
+    const isValid = prediction && work?.answer !== undefined && work.answer < prediction.options.length;
     return {
       ...work,
-      answer: isOption ? work.answer : undefined,
+      answer: isValid ? work.answer : undefined,
       attempts: step.challenge && readAttempts(work?.attempts, step.challenge),
     };
   });

@@ -26,7 +26,9 @@ interface ClassResults {
   files: readonly ResultFile[];
   /** Lessons that were dropped with the files. */
   lessons: readonly Lesson[];
+  /** Files that could not be read. */
   unread: readonly Problem[];
+  /** The lesson that most files answer, and its students. */
   roster: Roster;
   verifications: Verifications;
   /** While solutions are run again. */
@@ -77,12 +79,17 @@ export function closeResults(): void {
   classStore.setState(noResults);
 }
 
+/** Challenges are always verified. Exercises run students' programs, so they wait until the teacher asks. */
+interface Scope {
+  withExercises: boolean;
+}
+
 type Verify = (cancel: AbortSignal) => ReturnType<typeof verifySolution>;
 
-/** The distinct solutions of challenges, or of exercises too, that have not been run yet. */
+/** The distinct solutions that have not been run yet, by `solutionKey`. */
 export function listUnverified(
   { roster, verifications }: ClassResults,
-  withExercises: boolean,
+  { withExercises }: Scope,
 ): Map<string, Verify> {
   const pending = new Map<string, Verify>();
   for (const [index, step] of roster.lesson?.steps.entries() ?? []) {
@@ -98,11 +105,11 @@ export function listUnverified(
   return pending;
 }
 
-export async function verifyAll(withExercises: boolean): Promise<void> {
+export async function verifyAll(scope: Scope): Promise<void> {
   cancelVerifying();
   verifying = new AbortController();
   const { signal } = verifying;
-  const pending = [...listUnverified(classStore.getState(), withExercises)];
+  const pending = [...listUnverified(classStore.getState(), scope)];
   for (const [done, [key, verify]] of pending.entries()) {
     classStore.setState({ progress: { done, total: pending.length } });
     const verification = await verify(signal).catch(() => undefined);
@@ -144,6 +151,5 @@ export async function addResultFiles(dropped: readonly File[]): Promise<void> {
     const verifications = roster.lesson === before.roster.lesson ? before.verifications : new Map();
     return { files, lessons, unread: [...before.unread, ...problems], roster, verifications };
   });
-  // Without the exercises: students' programs run only when the teacher asks for that.
-  void verifyAll(false);
+  void verifyAll({ withExercises: false });
 }

@@ -4,12 +4,13 @@ import { checkNesting } from '../../../../content/documents/fields.ts';
 import { isLessonText } from '../../../../content/lessons/lesson.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { decodeText } from '../../../../input/decode.ts';
+import { formatNumber } from '../../../common/format.ts';
 import { readResult, type StudentResult } from '../../store/resultFile.ts';
 
 export const MAX_FILES = 2000;
 const MAX_RESULT_BYTES = 2e6;
 const MAX_TOTAL_BYTES = 200e6;
-/** What archivers and file managers add. */
+/** Entries of an archive to skip: what macOS and Windows add, hidden files, and folders. */
 const SYSTEM_FILE = /(?:^|\/)(?:__MACOSX\/|\.[^/]*$|Thumbs\.db$|desktop\.ini$)|\/$/;
 
 export interface ResultFile {
@@ -29,8 +30,7 @@ export interface DroppedFiles {
 }
 
 function checkLimits(count: number, bytes: number): void {
-  if (count > MAX_FILES)
-    throw new RangeError(`Too many files; expected at most ${MAX_FILES.toLocaleString('en-US')}.`);
+  if (count > MAX_FILES) throw new RangeError(`Too many files; expected at most ${formatNumber(MAX_FILES)}.`);
   if (bytes > MAX_TOTAL_BYTES)
     throw new RangeError(`Too much data; expected at most ${MAX_TOTAL_BYTES / 1e6} MB, once unpacked.`);
 }

@@ -22,12 +22,13 @@ const notVerified = (reason: string): Verification => ({ outcome: 'not verified'
 export async function verifySolution(
   step: Step,
   { solution, program }: StepWork,
-  models: number,
+  modelRevision: number,
   { meetsGoals, passesCheck }: Runners,
   cancel: AbortSignal,
 ): Promise<Verification> {
   const { playground, challenge, exercise } = step;
-  if (models !== MODEL_REVISION) return notVerified('The file was made with another revision of the models.');
+  if (modelRevision !== MODEL_REVISION)
+    return notVerified('The file was made with another revision of the models.');
   const signal = AbortSignal.any([cancel, AbortSignal.timeout(1000 * TIME_LIMIT_SECONDS)]);
   try {
     let isSolved: boolean;
