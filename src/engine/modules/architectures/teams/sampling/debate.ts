@@ -1,4 +1,7 @@
-/** One round of debate, as recorded by DyLAN (Liu et al. 2023): it is held only on a disputed answer. */
+/**
+ * One round of debate, as recorded by DyLAN (Liu et al. 2023): it is held only on a disputed answer. An agent's result is
+ * OPEN (no attempt), RIGHT, NO_ANSWER or the number of an error. `run.trail` records events for the task's replay.
+ */
 import { LISTENING, OPEN, RIGHT, WRONG } from '../../../../contract/work.ts';
 import { castVote, clearVotes } from '../../../remedies/shared/vote.ts';
 import { reportedResult } from '../shared/attempt.ts';
@@ -13,11 +16,13 @@ import type { Values } from './params.ts';
 /** The first agent passes all answers on, and each agent writes a reply. Returns the seconds that it takes. */
 export function startDebate(team: Team, group: Group, agents: readonly number[], step: number): number {
   const { host, values, run } = team;
-  const { models, work } = run.task.steps[step];
-  const tokens = work * turnTokens(team, agents.length * values.summarySize);
+  const { models, work: turns } = run.task.steps[step];
+  // A reply takes as many turns as an attempt, with a summary of every answer in the context.
+  const tokens = turns * turnTokens(team, agents.length * values.summarySize);
+  const inputTokens = tokens - turns * values.outputTokens;
   const flightSeconds = values.messageTurns * values.turnSeconds;
   const [collector] = agents;
-  let longest = 0;
+  let debateSeconds = 0;
   for (const agent of agents) {
     if (agent !== collector)
       recordMessage(team, {
@@ -28,15 +33,15 @@ export function startDebate(team: Team, group: Group, agents: readonly number[],
         seconds: flightSeconds,
       });
     if (models) chargeCall(team, models, agent);
-    const seconds = turnsToSeconds(team, agent, work);
+    const seconds = turnsToSeconds(team, agent, turns);
     group.spent += tokens;
-    run.usage.inputTokens += tokens - work * values.outputTokens;
+    run.usage.inputTokens += inputTokens;
     logActivity(team, agent, LISTENING, step, host.now, host.now + seconds, tokens, OPEN);
-    longest = Math.max(longest, seconds);
+    debateSeconds = Math.max(debateSeconds, seconds);
   }
   run.isDebating = true;
-  run.trail?.debates.push({ step, from: host.now, to: host.now + longest });
-  return longest;
+  run.trail?.debates.push({ step, from: host.now, to: host.now + debateSeconds });
+  return debateSeconds;
 }
 
 /** Each agent adopts the answer of a random agent, itself included. Correct answers are likelier by `persuasion`. */

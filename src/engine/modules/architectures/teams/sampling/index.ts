@@ -1,6 +1,7 @@
 /**
  * Agents attempt the same step separately, and a strategy chooses one answer. The steps of a longer task are
- * decided one after another. The first running agent collects the answers.
+ * decided one after another. The first running agent collects the answers. All agents form one `group`, which holds
+ * the votes. A turn is an attempt, a debate or the wait for the last answer, and `proceed` runs when none is left.
  */
 import { OPEN } from '../../../../contract/work.ts';
 import { clearVotes, topCounts } from '../../../remedies/shared/vote.ts';
@@ -39,10 +40,10 @@ export const sampling = defineTeam<typeof params>(
       const [budget, deadline] = [Infinity, Infinity];
       proceed(team, addGroup(team, members, budget, deadline));
     },
-    onTurnEnd(team, agent) {
+    onTurnEnd(team, timerOwner) {
       const [group] = team.run.groups;
-      if (agent === WHOLE_TEAM) proceed(team, group);
-      else handIn(team, group, agent);
+      if (timerOwner === WHOLE_TEAM) proceed(team, group);
+      else handIn(team, group, timerOwner);
     },
     onCrash(team) {
       if (team.run.activeTurns === 0) proceed(team, team.run.groups[0]);
@@ -101,7 +102,7 @@ function chooseAgents(team: Team<Values>, group: Group, agents: readonly number[
   // All but a cascade's strong agent attempt the step at once.
   const cheap = unasked.filter((agent) => agent !== run.strongAgent);
   if (group.attemptsStarted[step] === 0 && cheap.length > 0) return cheap;
-  // Only a cascade has a strong agent.
+  // Outside a cascade, `strongAgent` is -1, so the first round of attempts is the only one.
   return unasked.includes(run.strongAgent) ? escalateIfDisputed(team, group, step) : [];
 }
 

@@ -12,7 +12,7 @@ import { canAfford, taskBudget } from './limits.ts';
 import { recordMessage, RESULT } from './messages.ts';
 import { RULES } from './rules.ts';
 import { addGroup, type Group, type Team } from './state.ts';
-import { logActivity, scheduleTurnEnd, startAttempt } from './turn.ts';
+import { logActivity, NO_STEP, scheduleTurnEnd, startAttempt } from './turn.ts';
 
 /** If there are several answers, one agent spends a final turn on merging them and on one missing step. */
 export function startAggregation(team: Team): void {
@@ -57,7 +57,7 @@ function startMergingTurn(team: Team, group: Group, aggregator: number): void {
   if (!canAfford(team, group, tokens, seconds)) return;
   group.spent += tokens;
   run.usage.inputTokens += tokens - values.outputTokens;
-  logActivity(team, aggregator, LISTENING, -1, host.now, host.now + seconds, tokens, OPEN);
+  logActivity(team, aggregator, LISTENING, NO_STEP, host.now, host.now + seconds, tokens, OPEN);
   scheduleTurnEnd(team, aggregator, seconds);
 }
 

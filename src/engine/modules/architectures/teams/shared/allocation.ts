@@ -9,7 +9,7 @@ import { BID, recordMessage } from './messages.ts';
 import type { TeamValues } from './params.ts';
 import { sampleAccuracy } from './reputation.ts';
 import type { Group, Team } from './state.ts';
-import { logActivity, readingSeconds } from './turn.ts';
+import { logActivity, NO_STEP, readingSeconds } from './turn.ts';
 
 export type Allocation = 'turn' | 'skill' | 'learned' | 'bids';
 
@@ -177,10 +177,10 @@ export function collectBids(team: Team<Values>, group: Group): void {
   const tokensPerBid = values.messageTurns * values.outputTokens;
   for (const agent of group.members) {
     if (!host.alive[agent]) continue;
-    logActivity(team, agent, LISTENING, -1, host.now, host.now, tokensPerBid, OPEN);
+    logActivity(team, agent, LISTENING, NO_STEP, host.now, host.now, tokensPerBid, OPEN);
     const seconds = turnsToSeconds(team, agent, values.messageTurns);
     recordMessage(team, { kind: BID, from: agent, to: run.orchestrator, steps: [], seconds });
-    // Logging the bid has replaced the step that the agent is still working on.
+    // Logging the bid has replaced the agent's current activity in the log, so its attempt is logged again.
     const step = run.currentStep[agent];
     if (step >= 0)
       host.log?.started(agent, WORKING, run.logOffset + step, run.endsAt[agent], run.startsAt[agent]);

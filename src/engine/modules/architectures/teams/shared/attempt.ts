@@ -8,7 +8,7 @@ import { agentSkill, successProbability } from '../../../tasks/success.ts';
 import { skillPenalty } from '../incentives/effort.ts';
 import { contextSizeFor } from './context.ts';
 import { commonDrawsFor, jointDrawFor } from './correlation.ts';
-import { findFactSource } from './knowledge.ts';
+import { type FactSource, findFactSource } from './knowledge.ts';
 import { drawModelResult } from './modelAttempts.ts';
 import { type Group, resultIndex, type Team } from './state.ts';
 import type { Trail } from './trail.ts';
@@ -27,6 +27,10 @@ const createUniqueError = ({ run }: Team): number => FIRST_ERROR + run.task.step
 export const resultCode = ({ run }: Team, step: number, result: number): number =>
   result === OPEN || result === RIGHT ? result : run.causes[step];
 
+/** The error on which a coalition agrees for a step. It is negative, so that it matches no honest result. */
+const coalitionError = ({ run }: Team, coalition: number, step: number): number =>
+  -1 - (coalition * run.task.steps.length + step);
+
 /** Records why an attempt failed: as the step's result code, and in more detail for the trail. */
 function recordCause({ run }: Team, step: number, code: number, cause: Trail['latestCause']): void {
   run.causes[step] = code;
@@ -44,10 +48,8 @@ function findSharedDraw(team: Team, group: Group, step: number): number | null {
 }
 
 /**
- * Draws the result of one attempt. A wrong input propagates, and an overlooked input is ignored. The step
- * fails with probability `handoffLoss` if an input or a required fact came from another agent or from
- * compacted context, and always if that fact is missing. `isAssigned` means that an orchestrator assigned
- * the step and passed on the facts that it knows.
+ * Draws the result of one attempt. It inherits the error of a wrong input, and fails if its handoff lost state.
+ * `isAssigned` means that an orchestrator assigned the step and passed on the facts that it knows.
  */
 export function drawResult(
   team: Team,
@@ -56,7 +58,7 @@ export function drawResult(
   step: number,
   isAssigned: boolean,
 ): number {
-  const { host, values, run } = team;
+  const { values, run } = team;
   const { needs, models } = run.task.steps[step];
   // A step with `models` has its own model of success, which replaces all of the following.
   if (models) return drawModelResult(team, models, agent, createUniqueError);
@@ -78,7 +80,22 @@ export function drawResult(
     recordCause(team, step, STATE_LOST, 'stateLost');
     return typicalError(step);
   }
+  return drawOwnResult(team, group, agent, step, factSource, isSecondHand);
+}
 
+/**
+ * Draws the result of an attempt whose inputs are correct. `isSecondHand` means that an input or the required fact came
+ * from another agent or from compacted context, so that it is misread with probability `handoffLoss`.
+ */
+function drawOwnResult(
+  team: Team,
+  group: Group,
+  agent: number,
+  step: number,
+  factSource: FactSource,
+  isSecondHand: boolean,
+): number {
+  const { host, values, run } = team;
   const random = host.chance.at(agent);
   const handoffLoss = run.handoffLoss ?? values.handoffLoss;
   const misreadsInput = isSecondHand && random.uniform() < handoffLoss;
@@ -116,11 +133,11 @@ const splitPenalty = ({ values, run }: Team, step: number): number =>
 
 /** The result that an agent reports. A dishonest agent invents an error; colluding agents invent the same. */
 export function reportedResult(team: Team, agent: number, step: number, result: number): number {
-  const { host, run } = team;
+  const { host } = team;
   if (!decidesToLie(host, agent)) return result;
   const coalition = host.traits.collusion[agent];
-  // A coalition's error is negative, so that it matches no honest result, and is fixed for each step.
-  return coalition > 0 ? -1 - (coalition * run.task.steps.length + step) : createUniqueError(team);
+  const colludes = coalition > 0;
+  return colludes ? coalitionError(team, coalition, step) : createUniqueError(team);
 }
 
 function decidesToLie({ traits, byzantine, chance }: Host, agent: number): boolean {

@@ -82,6 +82,7 @@ export function defineTeam<P extends Params>(
   const module = {
     ...description,
     profile: { ...description.profile, hasStage: true },
+    // In the order of TURN_TIMER and REPORT_TIMER.
     timers: ['turn', 'report'],
     messages: design.messages ?? [],
     rules: design.rules,
@@ -191,6 +192,7 @@ function onTimer<V extends TeamValues>(
   advance(design, state, host, values);
 }
 
+/** Kept apart from `onTimer`, so that only this rare case allocates a closure. */
 const advanceAfter = <V extends TeamValues>(
   work: Resumable,
   design: Design<V>,
@@ -210,8 +212,7 @@ function onCrash<V extends TeamValues>(
   const { run } = state;
   if (run === null) return;
   const team = bindTeam(state, host, values, run);
-  // `busy` is 1 if the agent has a turn of its own in progress, and otherwise 0.
-  run.activeTurns -= run.busy[agent];
+  if (run.busy[agent]) run.activeTurns -= 1;
   run.busy[agent] = 0;
   run.trail?.crashes.push({ agent, at: host.now });
   trimLoggedTime(team, agent);

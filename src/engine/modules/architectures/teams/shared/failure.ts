@@ -1,7 +1,8 @@
-// Explains why a task failed, for its replay. The trail is the record of all attempts and reviews (trail.ts).
-// From the first failed step, this finds where the error was made, who passed it on and which checks missed it.
-// The attempt that first made the error is its origin, and `originIndex` is its place in `trail.attempts`.
-// An agent or source of -1 means none.
+/**
+ * Explains why a task failed, for its replay. `traceFailure` searches the trail, which is the record of all attempts and
+ * reviews (trail.ts), for where the error was made, who passed it on and which checks missed it. The attempt that first
+ * made the error is its origin, and `originIndex` is its place in `trail.attempts`.
+ */
 import type { Cause, CauseKind } from '../../../../contract/causes.ts';
 import type { ReplayAttempt, ReplayEvent } from '../../../../contract/replay.ts';
 import { CONTAMINATED, OVERLOOKED } from '../../../../contract/results.ts';
@@ -21,11 +22,14 @@ type ResultCode = number;
 /** `attemptsBefore` is the number of attempts in the trail when the review ended. */
 type Review = Trail['reviews'][number];
 
+const NOBODY = -1;
+
+/** `from` and `to` are the start and end time. `source` is the other agent involved, such as a reviewed author. */
 const createCause = (
   kind: CauseKind,
   step: number,
   { agent, from, to }: ReplayEvent,
-  source = -1,
+  source = NOBODY,
 ): Cause => ({
   kind,
   agent,
@@ -35,10 +39,14 @@ const createCause = (
   to,
 });
 
-const firstPerAgent = <T extends ReplayEvent>(events: readonly T[]): T[] => {
-  const seen = new Set<number>();
-  return events.filter(({ agent }) => !seen.has(agent) && seen.add(agent));
-};
+function firstPerAgent<T extends ReplayEvent>(events: readonly T[]): T[] {
+  const firstEvents = new Map<number, T>();
+  for (const event of events) if (!firstEvents.has(event.agent)) firstEvents.set(event.agent, event);
+  return [...firstEvents.values()];
+}
+
+/** Whether the attempt got its result from a wrong input or from a peer, instead of making an error of its own. */
+const isInherited = ({ cause }: ReplayAttempt): boolean => cause === 'passedOn' || cause === 'copied';
 
 /**
  * The index of the attempt that first made a submitted error, or -1. An attempt that was rejected is chosen
@@ -46,14 +54,14 @@ const firstPerAgent = <T extends ReplayEvent>(events: readonly T[]): T[] => {
  */
 function findOrigin({ attempts, reviews }: Trail, error: Result): number {
   const candidates = [...attempts.keys()].filter(
-    (i) => attempts[i].result === error && attempts[i].cause !== 'passedOn' && attempts[i].cause !== 'copied',
+    (i) => attempts[i].result === error && !isInherited(attempts[i]),
   );
   const isRejected = (i: number): boolean =>
     attempts[i].hasPassedTests === false ||
     reviews.some(
       (review) => review.isRejected && review.step === attempts[i].step && review.attemptsBefore > i,
     );
-  // Lost state stays lost, however often the step is redone.
+  // Lost state stays lost, however often the step is redone, so a rejection does not move the origin.
   if (attempts[candidates[0]]?.cause === 'stateLost') return candidates[0];
   return candidates.find((i) => !isRejected(i)) ?? candidates.at(-1) ?? -1;
 }
@@ -65,13 +73,13 @@ function findInputAuthor(
   { agent, step }: ReplayAttempt,
 ): number {
   const inputs = earlier.filter((attempt) => run.task.steps[step].needs.includes(attempt.step));
-  return inputs.some((input) => input.agent === agent) ? agent : (inputs.at(-1)?.agent ?? -1);
+  return inputs.some((input) => input.agent === agent) ? agent : (inputs.at(-1)?.agent ?? NOBODY);
 }
 
-/** The agent that last produced the result which a review examined, or -1. */
+/** The agent that last produced the result which a review examined, or NOBODY. */
 function findReviewedAuthor({ attempts }: Trail, { step, result, attemptsBefore }: Review): number {
   const earlier = attempts.slice(0, attemptsBefore);
-  return earlier.findLast((attempt) => attempt.step === step && attempt.result === result)?.agent ?? -1;
+  return earlier.findLast((attempt) => attempt.step === step && attempt.result === result)?.agent ?? NOBODY;
 }
 
 /** The review, if any, that rejected a correct result and so led to the attempt that made the error. */
@@ -88,7 +96,7 @@ function traceFalseAlarm(trail: Trail, originIndex: number): Cause[] {
 function traceOwnTests({ agent, step, to, hasPassedTests }: ReplayAttempt): Cause[] {
   if (hasPassedTests === null) return [];
   const kind = hasPassedTests ? 'testsMissed' : 'testsRejected';
-  return [createCause(kind, step, { agent: -1, from: to, to }, agent)];
+  return [createCause(kind, step, { agent: NOBODY, from: to, to }, agent)];
 }
 
 /** The verdicts of the reviews that saw the error after it was made. */
@@ -109,7 +117,7 @@ function classifyVerdict({ isByTests, isRejected }: Review): CauseKind {
 
 /** A review by tests is not attributed to the agent that ran them. */
 const toReviewEvent = ({ agent, from, to, isByTests }: Review): ReplayEvent => ({
-  agent: isByTests ? -1 : agent,
+  agent: isByTests ? NOBODY : agent,
   from,
   to,
 });
@@ -169,17 +177,22 @@ function traceError(team: Team, trail: Trail, step: number, error: Result, code:
   ];
 }
 
-/**
- * The limit that left a step without a result or, if it was a crash, the agent whose crash most likely did.
- */
-function traceUnfinished({ host, run }: Team, trail: Trail, step: number, limit: CauseKind): Cause[] {
-  const now = { agent: -1, from: host.now, to: host.now };
-  if (limit !== 'crash') return [createCause(limit, step, now)];
-  if (run.orchestrator >= 0 && !host.alive[run.orchestrator])
-    return [createCause('crash', step, { ...now, agent: run.orchestrator })];
+/** The crash that most likely left a step without a result: the orchestrator's, one during an attempt, or any reader's. */
+function findCrash({ host, run }: Team, trail: Trail, step: number): ReplayEvent {
+  const now = { from: host.now, to: host.now };
+  if (run.orchestrator >= 0 && !host.alive[run.orchestrator]) return { agent: run.orchestrator, ...now };
   const aborted = trail.aborted.findLast((attempt) => attempt.step === step) ?? trail.aborted.at(-1);
-  const crashed = trail.readings.findLast(({ agent }) => !host.alive[agent])?.agent ?? -1;
-  return [createCause('crash', step, aborted ?? { ...now, agent: crashed })];
+  if (aborted) return aborted;
+  const crashedReader = trail.readings.findLast(({ agent }) => !host.alive[agent]);
+  return { agent: crashedReader?.agent ?? NOBODY, ...now };
+}
+
+/** The plan lacked this step, so the cause lies with each planner's reading of the task. */
+function traceOmission({ run }: Team, trail: Trail, step: number): Cause[] {
+  const planners = new Set(trail.planners);
+  const readings = firstPerAgent(trail.readings).filter(({ agent }) => planners.has(agent));
+  if (readings.length === 0) readings.push({ agent: NOBODY, from: run.startedAt, to: run.startedAt });
+  return readings.map((reading) => createCause('overlooked', step, reading));
 }
 
 interface Failure {
@@ -195,14 +208,9 @@ interface Failure {
 /** The chain of causes of a failure. The first is its root. */
 export function traceFailure(team: Team, trail: Trail, { step, result, code, limit }: Failure): Cause[] {
   const { host, run } = team;
-  if (step < 0) return [createCause('late', 0, { agent: -1, from: run.task.deadline, to: host.now })];
-  // The plan lacked this step, so the cause lies with each planner's reading of the task.
-  if (code === OVERLOOKED) {
-    const planners = new Set(trail.planners);
-    const readers = firstPerAgent(trail.readings).filter(({ agent }) => planners.has(agent));
-    const unknown = { agent: -1, from: run.startedAt, to: run.startedAt };
-    return (readers.length > 0 ? readers : [unknown]).map((one) => createCause('overlooked', step, one));
-  }
-  if (result === OPEN) return traceUnfinished(team, trail, step, limit);
-  return traceError(team, trail, step, result, code);
+  if (step < 0) return [createCause('late', 0, { agent: NOBODY, from: run.task.deadline, to: host.now })];
+  if (code === OVERLOOKED) return traceOmission(team, trail, step);
+  if (result !== OPEN) return traceError(team, trail, step, result, code);
+  if (limit === 'crash') return [createCause('crash', step, findCrash(team, trail, step))];
+  return [createCause(limit, step, { agent: NOBODY, from: host.now, to: host.now })];
 }

@@ -1,6 +1,7 @@
 /**
  * Handoffs. The agent that first attempts a step owns the state that it leaves. A sequential step is handed
  * off if another agent continues from that state, and each handoff has one chance of losing it.
+ * `run.stateLost[step]` holds the outcome of that draw, and is null until it is made. structure.ts defines `run.roles`.
  */
 import { toggle } from '../../../../contract/params.ts';
 import type { TaskRun, Team } from './state.ts';
@@ -22,14 +23,14 @@ export const stageParams = {
 export function findStageOwner({ run }: Team, workers: readonly number[], step: number): number {
   if (run.roles[step] !== 'sequential') return -1;
   const { steps } = run.task;
+  // By definition, a sequential step has an input that is not parallel.
   const previous = steps[step].needs.findLast((need) => run.roles[need] !== 'parallel') as number;
-  const position = workers.indexOf(run.owners[previous]);
-  if (position < 0) return -1;
+  const previousPosition = workers.indexOf(run.owners[previous]);
+  if (previousPosition < 0) return -1;
   const stages = Math.min(workers.length, steps.length);
-  // Step s is in stage ⌊s × stages / steps⌋. Count the stage boundaries between the two steps.
-  const boundaries =
-    Math.floor((step * stages) / steps.length) - Math.floor((previous * stages) / steps.length);
-  return (position + boundaries) % workers.length;
+  const stage = Math.floor((step * stages) / steps.length);
+  const previousStage = Math.floor((previous * stages) / steps.length);
+  return (previousPosition + stage - previousStage) % workers.length;
 }
 
 /** Called when an attempt starts. The first one makes the agent the step's owner and draws any handoff. */

@@ -7,6 +7,7 @@ import type { TaskRun, Team } from './state.ts';
  */
 const factOwner = ({ run }: Team, step: number): number => (run.task.serial + step) % run.agentCount;
 
+/** The place in `run.sharedFacts`, a matrix with a row per agent, that is 1 once the agent has the owner's fact. */
 const factIndex = ({ firstAgent, agentCount }: TaskRun, agent: number, owner: number): number =>
   (agent - firstAgent) * agentCount + owner;
 
@@ -23,13 +24,10 @@ export function shareFacts(team: Team, sender: number, recipient: number): void 
     if (knowsFact(team, sender, owner)) run.sharedFacts[factIndex(run, recipient, owner)] = 1;
 }
 
+export type FactSource = 'own' | 'received' | 'missing';
+
 /** Where an agent gets the fact that a step needs. An assignment carries the orchestrator's facts. */
-export function findFactSource(
-  team: Team,
-  agent: number,
-  step: number,
-  isAssigned: boolean,
-): 'own' | 'received' | 'missing' {
+export function findFactSource(team: Team, agent: number, step: number, isAssigned: boolean): FactSource {
   const { values, run } = team;
   if (!values.hasPrivateFacts || run.isSolo) return 'own';
   const owner = factOwner(team, step);

@@ -3,6 +3,7 @@
  * the agents that share one budget, and a pass is one of several independent solutions of the task.
  */
 import { inTime, type Task } from '../../../../contract/task.ts';
+import { turnTokens } from './context.ts';
 import { BUDGET, DEADLINE, type Group, type Team } from './state.ts';
 
 /** The team's tokens for one task. The parameter is in thousands, for the whole team or for each agent. */
@@ -27,7 +28,7 @@ export function passLimits(team: Team): { budget: number; deadline: number } {
   // `evidence` measures how much of a context the result of a step fills.
   const resultsSize = steps.reduce((sum, step) => sum + step.evidence, 0);
   const contextSize = resultsSize * (values.compactsContext ? values.summarySize : 1);
-  const voteTokens = values.outputTokens + values.contextTokens * (1 + contextSize);
+  const voteTokens = turnTokens(team, contextSize);
   const seconds = deadline - values.turnSeconds - run.startedAt;
   return {
     budget: (budget - voteTokens) / passes,
@@ -69,9 +70,14 @@ export function canAffordExtra(
   return canAfford(team, group, totalTokens, Math.max(secondsIfDivided, secondsOfChain));
 }
 
-/** Untested attempts give no signal to stop, so every remaining step is reserved as many as this one gets. */
-const reservedAttemptsPerStep = ({ values }: Team, group: Group, step: number): number =>
-  1 + (values.hasTests ? group.attemptsRunning[step] : group.attemptsStarted[step]);
+/**
+ * Every unstarted step is reserved as many attempts as this step would have with one more. With tests, only attempts that
+ * are still running count, because work on a step stops when it passes. Without tests, nothing stops it, so all count.
+ */
+function reservedAttemptsPerStep({ values }: Team, group: Group, step: number): number {
+  const otherAttempts = values.hasTests ? group.attemptsRunning[step] : group.attemptsStarted[step];
+  return 1 + otherAttempts;
+}
 
 /**
  * The time to reserve for the longest chain of steps that wait for this one, which more agents cannot
@@ -80,7 +86,10 @@ const reservedAttemptsPerStep = ({ values }: Team, group: Group, step: number): 
 function dependentSeconds({ values, run }: Team, group: Group, step: number): number {
   // With tests the step is known to be wrong, so its dependents cannot succeed unless it is repaired.
   if (values.hasTests) return 0;
-  if (group.deadline === Infinity || group.members.length === 1 || group.accepted[step]) return 0;
+  // One agent does all remaining work in sequence, which `secondsIfDivided` already covers.
+  if (group.members.length === 1) return 0;
+  const isAwaited = !group.accepted[step];
+  if (group.deadline === Infinity || !isAwaited) return 0;
   run.turnsAfter ??= measureLongestChains(run.task, values.messageTurns);
   return run.turnsAfter[step] * values.turnSeconds;
 }

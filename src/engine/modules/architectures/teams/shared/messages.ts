@@ -11,7 +11,7 @@ export const ASSIGNMENT: MessageKind = {
 };
 /** A result that is sent to peers without being asked for. */
 export const RESULT: MessageKind = { id: 'report', label: 'Result', glyph: 'payload', colour: 'pink' };
-/** A result that answers an assignment. */
+/** A result that answers an assignment. It shares the id of RESULT, and differs only in how it is drawn. */
 export const REPORT: MessageKind = { id: 'report', label: 'Result', glyph: 'reply', replyTo: ASSIGNMENT.id };
 export const REVIEW: MessageKind = {
   id: 'review',
@@ -36,18 +36,21 @@ interface Message {
 /** Counts a message between two agents and adds it to the recording. */
 export function recordMessage(
   { host, run }: Team,
-  { kind, from, to, steps, seconds, delay = 0 }: Message,
+  { kind, from: sender, to: recipient, steps, seconds, delay = 0 }: Message,
 ): void {
   run.usage.messages += 1;
-  host.countDirectMessage(from);
+  host.countDirectMessage(sender);
   if (host.log === null) return;
   const subject = steps.length === 0 ? '' : `, step ${steps.map((step) => step + 1).join(', ')}`;
   const sentAt = host.now + delay;
-  const isLie = kind.id === RESULT.id && host.traits.honesty[from] === 0 && !run.isSolo;
+  const arrivesAt = sentAt + seconds;
+  const carriesResult = kind.id === RESULT.id;
+  const alwaysLies = host.traits.honesty[sender] === 0 && !run.isSolo;
+  const isLie = carriesResult && alwaysLies;
   const text = `Task ${run.task.serial + 1}${subject}`;
-  host.log.told(from, to, sentAt, sentAt + seconds, kind, text, isLie);
+  host.log.told(sender, recipient, sentAt, arrivesAt, kind, text, isLie);
   if (run.trail)
-    addMessage(run.trail, to, { kind: kind.id, sender: from, steps, from: sentAt, to: sentAt + seconds });
+    addMessage(run.trail, recipient, { kind: kind.id, sender, steps, from: sentAt, to: arrivesAt });
 }
 
 /** Records a message that is passed along `path` and takes `totalSeconds` in all. */

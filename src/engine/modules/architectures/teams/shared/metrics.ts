@@ -36,7 +36,7 @@ const failures: { cause: FailureCause; id: string; label: string; help: string }
   { cause: 'crash', id: 'Crash', label: 'crash', help: 'a crashed agent' },
 ];
 
-/** Each has a value only once a task has been submitted. */
+/** All totals are 0 until a task is submitted, so each mean starts as NaN (no value). The ids are published. */
 const perTaskMetrics: readonly Metric<MetricSource>[] = [
   ...activities.map(({ types, id, label, help }) => ({
     id: `tokens${id}`,
@@ -141,8 +141,7 @@ const perTaskMetrics: readonly Metric<MetricSource>[] = [
     unit: '',
     help: 'Mean tokens read per task. The rest of a task’s tokens are output.',
     better: 'less',
-    read: ({ totals }) =>
-      totals.submittedTasks === 0 ? Number.NaN : totals.inputTokens / totals.submittedTasks,
+    read: ({ totals }) => ratio(totals.inputTokens, totals.submittedTasks),
   },
   {
     id: 'agentTurns',
@@ -151,8 +150,7 @@ const perTaskMetrics: readonly Metric<MetricSource>[] = [
     unit: '',
     help: 'Busy time of all agents per task, in turns. Coordination overhead is its increase over a single agent.',
     better: 'less',
-    read: ({ totals }) =>
-      totals.submittedTasks === 0 ? Number.NaN : totals.agentTurns / totals.submittedTasks,
+    read: ({ totals }) => ratio(totals.agentTurns, totals.submittedTasks),
   },
   {
     id: 'messageDensity',

@@ -4,7 +4,10 @@ import { stoppingParams, type StoppingRule } from './stopping.ts';
 import { testParams } from './verification.ts';
 import type { Aggregation } from './aggregationParams.ts';
 
-/** Parameters of every team architecture. Ranges in the help texts come from published measurements. */
+/**
+ * Parameters of every team architecture. Ranges in the help texts come from published measurements. The keys appear in
+ * saved files, so the code reads them under the descriptive names of commonValues.ts.
+ */
 export const teamParams = {
   budget: number({
     label: 'Token budget',
@@ -183,5 +186,6 @@ interface OptionalValues {
 }
 
 export type TeamValues = Omit<ValuesOf<typeof teamParams>, 'tries'> & {
+  /** `reading` is one attempt with self-review, which `soloParams` adds. */
   tries: StoppingRule | 'reading';
 } & OptionalValues;

@@ -50,7 +50,8 @@ export const teamBreakdowns: readonly Breakdown[] = [
 function isPlainVote(values: Record<string, Value>, scenario: Scenario): boolean {
   const { architecture, environment, population, faults = [], remedies = [] } = scenario;
   const isUnweighted = architecture?.id === 'independent' && values.voting === 'alike';
-  const hasOneAttemptEach = !values.tests && values.tries !== 'all';
+  const repeatsUntilBudgetIsSpent = values.tries === 'all';
+  const hasOneAttemptEach = !values.tests && !repeatsUntilBudgetIsSpent;
   const hasEqualAgents = population?.id === 'alike' && !population.dishonest && !population.selfish;
   const hasEqualTasks = environment.steps === 1 && environment.spread === 0;
   const isUndisturbed = faults.length + remedies.length === 0;
@@ -95,12 +96,16 @@ const effortMeasure = ({ incentive }: Record<string, Value>): ScalingMeasure => 
   mechanisms: incentive === 'team' ? [dilutedReward] : [],
 });
 
-const deadline = {
+const moreStepsInTime: Mechanism = {
   label: 'Tasks stopped by the deadline',
   unit: '%',
   metric: 'architecture.endedByBell',
-} as const;
-const budget = {
+  text: 'A larger team does more steps in time',
+  explains: 'rises',
+  shows: 'falls',
+};
+
+const budgetOverhead = {
   text: 'A larger team spends more of its tokens on reading and messages',
   shows: 'rises',
   label: 'Tasks stopped by the budget',
@@ -108,11 +113,11 @@ const budget = {
   metric: 'architecture.endedByTokens',
 } as const;
 
-/** The limits that decide how many steps a team gets right. */
+/** The limits that decide how many steps a team gets right. A curve `turns` if it changes direction. */
 const limits: readonly Mechanism[] = [
-  { ...deadline, text: 'A larger team does more steps in time', explains: 'rises', shows: 'falls' },
-  { ...budget, explains: 'falls' },
-  { ...budget, explains: 'turns' },
+  moreStepsInTime,
+  { ...budgetOverhead, explains: 'falls' },
+  { ...budgetOverhead, explains: 'turns' },
 ];
 
 export function teamScaling(values: Record<string, Value>, scenario: Scenario): Scaling {

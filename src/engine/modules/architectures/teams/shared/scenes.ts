@@ -24,24 +24,26 @@ const HARD: SceneStyle = {
   glyph: '!',
 };
 
+const isBenchmark = ({ models }: Ballot): boolean => models !== undefined;
+
 type NameAgent = (agent: number) => string;
 
 /** Empty until there has been a vote. */
 export function teamScenes({ ballots }: History, host: Host, nameAgent: NameAgent): MatrixScene[] {
   const latest = ballots.at(-1);
   if (!latest) return [];
-  const isVote = latest.isPlurality && host.n > 1;
+  const isPluralityVote = latest.isPlurality && host.n > 1;
   const rows: MatrixRow[] = [];
   // Which tasks are hard depends on the model, so they are marked only if all agents have the same one.
-  if (latest.models && !hasMixedModels(latest)) rows.push(createHardTasksRow(ballots));
+  if (isBenchmark(latest) && !hasMixedModels(latest)) rows.push(createHardTasksRow(ballots));
   for (const agent of ballots[0].byAgent.keys()) {
     const cells = ballots.map((ballot) => createAnswerCell(ballot, ballot.byAgent[agent]));
     rows.push({ label: nameVoter(latest, agent, nameAgent), cells: alignRight(cells, null), agent });
   }
-  if (host.n > 1) rows.push(createSubmittedRow(ballots, isVote));
+  if (host.n > 1) rows.push(createSubmittedRow(ballots, isPluralityVote));
   const omitted = host.n > MAX_SCENE_AGENTS ? `; first ${MAX_SCENE_AGENTS} of ${host.n} agents` : '';
   const names = ballots.map(({ name }) => name);
-  const caption = describeRule(latest, isVote) + omitted;
+  const caption = describeRule(latest, isPluralityVote) + omitted;
   return [{ kind: 'matrix', label: 'Votes', caption, columns: alignRight(names, ''), rows }];
 }
 
@@ -61,31 +63,36 @@ function nameVoter(ballot: Ballot, agent: number, nameAgent: NameAgent): string 
   return hasMixedModels(ballot) ? `Cheap ${agent}` : nameAgent(agent);
 }
 
-function describeRule({ models, isCascade }: Ballot, isVote: boolean): string {
-  if (models) return isCascade ? 'Strong gets only the disputed, harder tasks' : 'one column per task';
-  return isVote ? 'the most common answer wins' : 'one column per step';
+function describeRule(ballot: Ballot, isPluralityVote: boolean): string {
+  if (isBenchmark(ballot))
+    return ballot.isCascade ? 'Strong gets only the disputed, harder tasks' : 'one column per task';
+  return isPluralityVote ? 'the most common answer wins' : 'one column per step';
 }
 
 const isError = (result: number): boolean => result !== OPEN && result !== RIGHT && result !== NO_ANSWER;
 
 /** A wrong answer gets a letter, which it shares with the equal answers in its column. */
-function createAnswerCell({ byAgent, winner, models }: Ballot, result: number): MatrixCell {
+function createAnswerCell(ballot: Ballot, result: number): MatrixCell {
   if (result === RIGHT) return { style: CORRECT };
-  if (result === OPEN && models) return { style: NOT_ASKED };
+  if (result === OPEN && isBenchmark(ballot)) return { style: NOT_ASKED };
   if (!isError(result)) return { style: MISSING };
-  const distinctErrors = [...new Set([...byAgent, winner])].filter(isError);
+  const distinctErrors = [...new Set([...ballot.byAgent, ballot.winner])].filter(isError);
   const letter = String.fromCharCode('a'.charCodeAt(0) + distinctErrors.indexOf(result));
   return { style: WRONG, text: letter };
 }
 
 /** The answers that the team submitted, with the tied votes on a benchmark marked. */
-function createSubmittedRow(ballots: readonly Ballot[], isVote: boolean): MatrixRow {
+function createSubmittedRow(ballots: readonly Ballot[], isPluralityVote: boolean): MatrixRow {
   const cells = ballots.map((ballot): MatrixCell => {
     const cell = createAnswerCell(ballot, ballot.winner);
-    const showsTie = isVote && ballot.models !== undefined && ballot.isTie;
+    const showsTie = isPluralityVote && isBenchmark(ballot) && ballot.isTie;
     return showsTie ? { ...cell, mark: 'Tie: the earliest answer wins' } : cell;
   });
-  return { label: isVote ? 'Group vote' : 'Submitted', cells: alignRight(cells, null), isSummary: true };
+  return {
+    label: isPluralityVote ? 'Group vote' : 'Submitted',
+    cells: alignRight(cells, null),
+    isSummary: true,
+  };
 }
 
 function createHardTasksRow(ballots: readonly Ballot[]): MatrixRow {

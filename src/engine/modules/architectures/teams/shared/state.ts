@@ -72,6 +72,7 @@ export interface CommonDraws {
   overlook: number;
 }
 
+/** The tally of a task's LLM calls, which modelAttempts.ts keeps and the answer reports. */
 export interface ModelAttempts extends Required<AttemptSummary> {
   /** One entry per wrong attempt so far, whichever model made it. */
   wrongAnswers: number[];
@@ -157,6 +158,7 @@ export interface Team<V extends TeamValues = TeamValues> {
   effort: EffortLearner;
 }
 
+/** The place in `run.results` and `run.inContext`, which have a row per agent and a column per step. */
 export const resultIndex = ({ firstAgent, task }: TaskRun, agent: number, step: number): number =>
   (agent - firstAgent) * task.steps.length + step;
 
@@ -214,12 +216,7 @@ export function createTaskRun(
     firstAgent: Math.max(0, onlyAgent),
     agentCount,
     startedAt: host.now,
-    logOffset:
-      host.log?.pieces(
-        task.steps.map(({ needs }) => needs),
-        task.steps.map(({ skill }) => skill),
-        task.serial,
-      ) ?? 0,
+    logOffset: logSteps(host, task),
     groups: [],
     earlierGroups: [],
     pass: 0,
@@ -251,6 +248,14 @@ export function createTaskRun(
     results: results?.length === resultCount ? results.fill(0) : new Int32Array(resultCount),
   };
 }
+
+/** Adds the task's steps to the activity log, and returns its number for the first one. 0 if the run is not recorded. */
+const logSteps = ({ log }: Host, { steps, serial }: Task): number =>
+  log?.pieces(
+    steps.map(({ needs }) => needs),
+    steps.map(({ skill }) => skill),
+    serial,
+  ) ?? 0;
 
 /** A plain array, because short typed arrays are slow to allocate. */
 function zeros(length: number): number[] {

@@ -14,10 +14,10 @@ interface TaskInProgress {
 /** Whether an agent's attempt at a step, by default its current one, checks the result of a peer. */
 export type PeerCheckTest<V> = (run: TaskRun, values: V, agent: number, step?: number) => boolean;
 
-/** A `PeerCheckTest` for one agent. */
+/** A `PeerCheckTest` for one agent. It is false for step -1, which means that the agent is attempting none. */
 type IsCheck = (step: number) => boolean;
 
-/** The latest thing that an agent has finished in this task. */
+/** The latest thing that an agent has finished, according to the task's record (`trail`). Reviews take precedence. */
 function describeLatest(
   { trail, groups, orchestrator, owners }: TaskRun,
   agent: number,
@@ -27,34 +27,38 @@ function describeLatest(
   if (review) return `${review.isRejected ? 'rejected' : 'accepted'} step ${review.step + 1}`;
   const attempt = trail?.attempts.findLast((event) => event.agent === agent);
   if (!attempt) return undefined;
-  const step = `step ${attempt.step + 1}`;
-  if (attempt.cause === 'copied') return `adopted a peer’s ${step}`;
+  const stepName = `step ${attempt.step + 1}`;
+  if (attempt.cause === 'copied') return `adopted a peer’s ${stepName}`;
   const hasOrchestrator = orchestrator >= 0;
-  if (!hasOrchestrator) return `did ${step}`;
-  if (isCheck(attempt.step)) return `checked ${step}`;
-  if (groups.at(0)?.accepted[attempt.step]) return `${step} accepted`;
+  if (!hasOrchestrator) return `did ${stepName}`;
+  if (isCheck(attempt.step)) return `checked ${stepName}`;
+  // An orchestrator's workers form one group, which holds the progress of each step.
+  if (groups.at(0)?.accepted[attempt.step]) return `${stepName} accepted`;
   const madeFirstAttempt = owners[attempt.step] === agent;
-  return madeFirstAttempt ? `reported ${step}` : `redid ${step}`;
+  return madeFirstAttempt ? `reported ${stepName}` : `redid ${stepName}`;
 }
 
 /** What an agent is doing or, if it is idle, what it did last. */
 function describeWork(run: TaskRun, agent: number, isCheck: IsCheck): string | undefined {
   const step = run.currentStep[agent];
   if (isCheck(step)) return `step ${step + 1} of Agent ${run.owners[step]}`;
-  if (step >= 0) return run.attemptsEnded[step] > 0 ? `step ${step + 1} again` : `step ${step + 1}`;
+  if (step >= 0) {
+    const isRetry = run.attemptsEnded[step] > 0;
+    return isRetry ? `step ${step + 1} again` : `step ${step + 1}`;
+  }
   if (run.reviewing[agent] >= 0) return `reviews step ${run.reviewing[agent] + 1}`;
   if (agent === run.orchestrator && run.busy[agent]) return `plans task ${run.task.serial + 1}`;
   return describeLatest(run, agent, isCheck);
 }
 
-/** Selfish agents show their effort instead. */
-const isCooperative = (_state: unknown, { traits }: Host): boolean =>
+/** If any agent is selfish, the nodes show effort (incentives/glyphs.ts) instead of the step caption. */
+const hasNoSelfishAgent = (_state: unknown, { traits }: Host): boolean =>
   traits.selfishness.every((weight) => weight === 0);
 
 export const stepCaption = <V>(isPeerCheck?: PeerCheckTest<V>): Glyph<TaskInProgress, V> => ({
   kind: 'caption',
   label: 'Current step',
-  applies: isCooperative,
+  applies: hasNoSelfishAgent,
   read({ run }, _host, values, agent) {
     if (!run) return undefined;
     const isCheck: IsCheck = (step) => isPeerCheck?.(run, values, agent, step) ?? false;

@@ -38,7 +38,7 @@ export const stoppingParams = {
   }),
 };
 
-/** The limit per step and group. Self-review has its own single redo. */
+/** The most attempts at one step. `reading` is the single agent's rule of self-review, whose one redo is not counted. */
 export function maxAttempts(rule: StoppingRule | 'reading', declared: number): number {
   if (rule === 'all') return Infinity;
   return rule === 'limit' ? declared : 1;

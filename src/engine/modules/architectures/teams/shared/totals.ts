@@ -2,7 +2,9 @@
  * What a team has spent and how its tasks ended. Submitting a task adds to the totals, and `metrics.ts` reads
  * them.
  */
-/** The activity type after those of `contract/work.ts`: an attempt at a step that was attempted before. */
+import { LISTENING, UNDERSTANDING, WORKING } from '../../../../contract/work.ts';
+
+/** An attempt at a step that was attempted before. It follows the three imported activity types, which are 0 to 2. */
 export const REWORK = 3;
 
 /** What a team has spent, on one task or on all submitted tasks. */
@@ -77,4 +79,5 @@ export const createTotals = (agents: number): Totals => ({
   lastResult: new Uint8Array(agents),
 });
 
-export const busySeconds = ({ seconds }: Usage): number => seconds[0] + seconds[1] + seconds[2] + seconds[3];
+export const busySeconds = ({ seconds }: Usage): number =>
+  seconds[UNDERSTANDING] + seconds[WORKING] + seconds[LISTENING] + seconds[REWORK];

@@ -30,7 +30,7 @@ export const TURN_TIMER = 0;
 export const REPORT_TIMER = 1;
 
 /** In place of a step, for an activity that concerns no single step. */
-const NO_STEP = -1;
+export const NO_STEP = -1;
 
 /** `agent` is -1 for a round of the whole team. */
 export function scheduleTurnEnd({ host, run }: Team, agent: number, seconds: number): void {
@@ -70,6 +70,7 @@ export function startAttempt(team: Team, group: Group, agent: number, step: numb
   group.attemptsStarted[step] += 1;
   group.attemptsRunning[step] += 1;
   takeOverStep(team, agent, step);
+  // Work continues, so no limit has stopped the task.
   run.blockedBy = 0;
   run.currentStep[agent] = step;
   run.turnsWorked[agent] += attemptTurns(team, step);
@@ -219,7 +220,7 @@ export function sendResults(
   }
 }
 
-/** Adds an activity to the task's usage and to the recording. `step` is -1 if it concerns no single step. */
+/** Adds an activity between the times `from` and `to` to the task's usage and to the recording. `step` may be NO_STEP. */
 export function logActivity(
   { host, run }: Team,
   agent: number,
@@ -228,7 +229,7 @@ export function logActivity(
   from: number,
   to: number,
   tokens: number,
-  result: number,
+  code: number,
 ): void {
   let usageType = activity;
   if (activity === WORKING) {
@@ -246,7 +247,7 @@ export function logActivity(
   }
   // The recording numbers the steps of all tasks in one sequence.
   const loggedStep = step < 0 ? NO_STEP : run.logOffset + step;
-  host.log?.did(agent, activity, loggedStep, from, to, tokens, result);
+  host.log?.did(agent, activity, loggedStep, from, to, tokens, code);
 }
 
 /** Takes back the part of an activity that was logged in advance and is cut short now. */

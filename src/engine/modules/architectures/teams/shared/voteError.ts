@@ -24,9 +24,10 @@ function winProbability(n: number, right: number, same: number): number {
  */
 export function voteError(n: number, p: number, sameError: number): number {
   if (n > MAX_VOTERS) return Number.NaN;
-  // An answer is right, the step's typical error, or an error that nobody else makes.
-  const typical = (1 - p) * sqrt(sameError);
-  const unique = 1 - p - typical;
+  // An answer is right, the step's typical error, or an error that nobody else makes. Two errors are the same
+  // only if both are the typical one, hence the square root.
+  const typicalProbability = (1 - p) * sqrt(sameError);
+  const uniqueProbability = 1 - p - typicalProbability;
   let error = 0;
   for (let right = 0; right <= n; right++)
     for (let same = 0; right + same <= n; same++) {
@@ -34,7 +35,10 @@ export function voteError(n: number, p: number, sameError: number): number {
       const wins = winProbability(n, right, same);
       if (wins === 1) continue;
       const logProbability =
-        lgamma(n + 1) + logTerm(p, right) + logTerm(typical, same) + logTerm(unique, others);
+        lgamma(n + 1) +
+        logTerm(p, right) +
+        logTerm(typicalProbability, same) +
+        logTerm(uniqueProbability, others);
       error += (1 - wins) * exp(logProbability);
     }
   return error;
