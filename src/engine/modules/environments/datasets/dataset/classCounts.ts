@@ -11,19 +11,19 @@ import type { DatasetValues } from './params.ts';
 export const MAX_COUNTED_SAMPLES = 200;
 
 /**
- * Counts the samples from `start` to `end` by `label`. In a large range, each sample read counts for those
+ * Counts the samples from `start` to `end` in the bins that `binOf` gives. In a large range, each sample read counts for those
  * skipped after it.
  */
-function countLabels(
-  classes: number,
+function countByBin(
+  bins: number,
   start: number,
   end: number,
-  label: (sample: number) => number,
+  binOf: (sample: number) => number,
 ): Float64Array {
-  const counts = new Float64Array(classes);
+  const counts = new Float64Array(bins);
   const stride = Math.ceil((end - start) / MAX_COUNTED_SAMPLES);
   for (let sample = start; sample < end; sample += stride)
-    counts[label(sample)] += Math.min(stride, end - sample);
+    counts[binOf(sample)] += Math.min(stride, end - sample);
   return counts;
 }
 
@@ -35,7 +35,7 @@ export function countClasses(
   agent: number,
 ): Float64Array {
   const features = new Float64Array(data.features);
-  return countLabels(data.classes, data.offsets[agent], data.offsets[agent + 1], (sample) =>
+  return countByBin(data.classes, data.offsets[agent], data.offsets[agent + 1], (sample) =>
     readSample(data, sample, seconds, values, features),
   );
 }
@@ -54,7 +54,7 @@ function countOutcomes(
   const scratch = createScratch(shape);
   // The test set follows the last agent's samples.
   const firstTestSample = data.offsets[data.offsets.length - 1];
-  return countLabels(bins, firstTestSample, data.samples, (sample) => {
+  return countByBin(bins, firstTestSample, data.samples, (sample) => {
     const label = readSample(data, sample, seconds, values, scratch.x);
     predictor.forward(model, shape, scratch);
     return selectBin(predictClass(scratch.scores, shape), label);

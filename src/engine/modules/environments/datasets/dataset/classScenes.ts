@@ -1,5 +1,8 @@
-/** A task with many classes, class by class: who holds it, who trained it, and how well the model knows it. */
-import type { PlotPoint, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+/**
+ * The pictures of a task with many classes. A plot has a column per class, with its name at the bottom, then a bar of the
+ * model's accuracy, then a bar of its share of the training. A matrix shows which agents hold which classes.
+ */
+import type { MatrixScene, PlotPoint, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import type { TrainedModels } from '../../../../contract/training.ts';
 import { formatShare } from '../../../../math/ratio.ts';
 import { countClasses, measureRecall } from './classCounts.ts';
@@ -21,8 +24,12 @@ const AXIS_CHARACTERS = 48;
 /** With more classes, a bar has no room for its share. */
 const MAX_LABELLED_CLASSES = 10;
 /** Heights, in units in which a bar of 100% accuracy reaches from 0 to 1. */
-const [BOTTOM_Y, CLASS_NAME_Y, TRAINING_Y, TRAINING_HEIGHT, LABEL_HEIGHT] = [-0.08, -0.1, 1.1, 0.6, 0.16];
-/** A bar of training has its full height at this many even shares, or at the largest share if that is more. */
+const BOTTOM_Y = -0.08;
+const CLASS_NAME_Y = -0.1;
+const TRAINING_Y = 1.1;
+const TRAINING_HEIGHT = 0.6;
+const LABEL_HEIGHT = 0.16;
+/** A bar of training has its full height at this multiple of an even share (1 / classes), or at the largest share if that is more. */
 const FULL_TRAINING = 2.5;
 
 const HELD: SceneStyle = { label: 'Holds the class', colour: 'grey' };
@@ -53,22 +60,22 @@ function measureTraining(countSamples: CountSamples, roundsTrained: Int32Array =
   if (clients.length > MAX_CLIENTS_COUNTED) return [];
   const samples: number[] = [];
   for (const client of clients)
-    for (const [label, count] of countSamples(client).entries())
-      samples[label] = (samples[label] ?? 0) + roundsTrained[client] * count;
+    for (const [classIndex, count] of countSamples(client).entries())
+      samples[classIndex] = (samples[classIndex] ?? 0) + roundsTrained[client] * count;
   const total = samples.reduce((sum, count) => sum + count, 0);
   return samples.map((count) => count / total);
 }
 
 /** The most trained class comes first. */
 function listColumns({ classNames }: Dataset, recall: Float64Array, shares: number[]): ClassColumn[] {
-  const labels = [...classNames.keys()];
-  if (shares.length > 0) labels.sort((a, b) => shares[b] - shares[a]);
-  return labels.map((label, place) => ({
-    name: classNames[label],
+  const classIndices = [...classNames.keys()];
+  if (shares.length > 0) classIndices.sort((a, b) => shares[b] - shares[a]);
+  return classIndices.map((classIndex, place) => ({
+    name: classNames[classIndex],
     x: place + 0.5,
-    recall: recall[label],
-    trainedShare: shares[label] ?? NaN,
-    isRare: shares[label] < RARE_FRACTION / labels.length,
+    recall: recall[classIndex],
+    trainedShare: shares[classIndex] ?? NaN,
+    isRare: shares[classIndex] < RARE_FRACTION / classNames.length,
   }));
 }
 
@@ -94,9 +101,9 @@ function accuracyTiles({ name, x, recall, isRare }: ClassColumn): PlotPoint[] {
 
 /** A bar for each class's share of the training, with the share above it. */
 function trainingRow(columns: readonly ClassColumn[]): { bars: PlotPoint[]; labels: Landmark[] } {
-  // An unknown share is NaN, which fails the comparison.
-  const known = columns.filter(({ trainedShare }) => trainedShare >= 0);
-  const fullShare = Math.max(FULL_TRAINING / columns.length, columns[0].trainedShare);
+  const known = columns.filter(({ trainedShare }) => !Number.isNaN(trainedShare));
+  const [mostTrained] = columns;
+  const fullShare = Math.max(FULL_TRAINING / columns.length, mostTrained.trainedShare);
   const topOf = (share: number): number => TRAINING_Y + (TRAINING_HEIGHT * share) / fullShare;
   const bars = known.map(
     ({ name, x, trainedShare, isRare }): PlotPoint => ({
@@ -119,6 +126,7 @@ function trainingRow(columns: readonly ClassColumn[]): { bars: PlotPoint[]; labe
 function accuracyScene(columns: readonly ClassColumn[]): PlotScene {
   const training = trainingRow(columns);
   const hasTraining = training.bars.length > 0;
+  // The columns start at x = 0. The rows are named to the left of that, near the middle of their margin.
   const namesWidth = (columns.length * NAMES_SHARE) / (1 - NAMES_SHARE);
   const namesX = -0.55 * namesWidth;
   const rowNames: Landmark[] = [
@@ -152,33 +160,39 @@ function accuracyScene(columns: readonly ClassColumn[]): PlotScene {
   };
 }
 
+function holdingsScene(
+  { offsets, classNames }: Dataset,
+  { firstTrainer, roundsTrained }: TrainedModels,
+  countSamples: CountSamples,
+): MatrixScene {
+  const agentCount = offsets.length - 1;
+  const trainerCount = agentCount - firstTrainer;
+  const agents = Array.from({ length: Math.min(trainerCount, MAX_AGENTS_SHOWN) }, (_, i) => firstTrainer + i);
+  const holdings = agents.map(countSamples);
+  return {
+    kind: 'matrix',
+    hidesColumns: true,
+    label: 'What each agent holds',
+    ...(agents.length < trainerCount && { caption: `the first ${agents.length} of ${trainerCount}` }),
+    // It stands in for the bars of training if the learner does not count each agent's rounds.
+    main: !roundsTrained,
+    minWidth: 170,
+    columns: agents.map((agent) => `Agent ${agent}`),
+    rows: classNames.map((name, classIndex) => ({
+      label: `Class ${name}`,
+      cells: holdings.map((counts) => (counts[classIndex] > 0 ? { style: HELD } : null)),
+    })),
+  };
+}
+
 export function classScenes(
   data: Dataset,
   seconds: number,
   values: DatasetValues,
   models: TrainedModels,
 ): Scene[] {
-  const { global, firstTrainer, roundsTrained } = models;
   const countSamples: CountSamples = (agent) => countClasses(data, seconds, values, agent);
-  // `offsets` has one entry more than there are agents. Those before `firstTrainer` do not train.
-  const count = data.offsets.length - 1 - firstTrainer;
-  const agents = Array.from({ length: Math.min(count, MAX_AGENTS_SHOWN) }, (_, i) => firstTrainer + i);
-  const holdings = agents.map(countSamples);
-  const recall = measureRecall(data, seconds, values, global);
-  return [
-    accuracyScene(listColumns(data, recall, measureTraining(countSamples, roundsTrained))),
-    {
-      kind: 'matrix',
-      hidesColumns: true,
-      label: 'What each agent holds',
-      ...(agents.length < count && { caption: `the first ${agents.length} of ${count}` }),
-      main: !roundsTrained,
-      minWidth: 170,
-      columns: agents.map((agent) => `Agent ${agent}`),
-      rows: data.classNames.map((name, label) => ({
-        label: `Class ${name}`,
-        cells: holdings.map((counts) => (counts[label] > 0 ? { style: HELD } : null)),
-      })),
-    },
-  ];
+  const recall = measureRecall(data, seconds, values, models.global);
+  const trainedShares = measureTraining(countSamples, models.roundsTrained);
+  return [accuracyScene(listColumns(data, recall, trainedShares)), holdingsScene(data, models, countSamples)];
 }

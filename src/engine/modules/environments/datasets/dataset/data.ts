@@ -6,7 +6,7 @@ import { generators, type Samples, ROWS_PER_YIELD } from './generators.ts';
 import { encodeOneHot } from './oneHot.ts';
 import type { DatasetValues } from './params.ts';
 import { assignStrata, countStrata, partitionRows } from './partition.ts';
-import { givenTables } from './readTable.ts';
+import { givenTables, MAX_CLASSES } from './readTable.ts';
 import { permutationResumable } from '../../../../math/distributions/selection.ts';
 
 /** The samples of a run. The object is frozen and never modified, so snapshots can share it. */
@@ -29,6 +29,8 @@ export interface Dataset {
 
 const SYNTHETIC_TEST_SIZE = 400;
 const VALUES_PER_YIELD = 16_384;
+/** The most feature values of a synthetic dataset: 32 MB. */
+const MAX_NUMBERS = 4_000_000;
 
 /**
  * Generates or reads the samples, splits off the test set and partitions the rest across the agents. Throws a
@@ -42,11 +44,11 @@ export function* createDataset(host: Host, values: DatasetValues): Resumable<Dat
       : yield* generateSamples(values.source, n, values, random);
   const { rows, classes } = raw;
   const { testRows, trainingRows } = yield* splitOffTestSet(rows, values, random);
-  const samples = yield* encodeOneHot(raw, trainingRows);
-  const { features } = samples;
-  const trainingTargets = yield* gather(samples.y, trainingRows);
+  const encoded = yield* encodeOneHot(raw, trainingRows);
+  const { features } = encoded;
+  const trainingTargets = yield* gather(encoded.y, trainingRows);
   const { order, offsets } = yield* splitAcrossAgents(host, values, trainingTargets, classes);
-  // For each row of the dataset, its row in `samples`.
+  // For each row of the dataset, its row in `encoded`.
   const sourceRows = new Int32Array(rows);
   for (let i = 0; i < order.length; i++) {
     sourceRows[i] = trainingRows[order[i]];
@@ -56,19 +58,19 @@ export function* createDataset(host: Host, values: DatasetValues): Resumable<Dat
   const data = {
     features,
     classes,
-    classNames: Object.freeze(samples.classNames.slice()),
-    columns: Object.freeze(samples.columns.slice()),
+    classNames: Object.freeze(encoded.classNames.slice()),
+    columns: Object.freeze(encoded.columns.slice()),
     x: new Float64Array(rows * features),
-    y: yield* gather(samples.y, sourceRows),
+    y: yield* gather(encoded.y, sourceRows),
     offsets,
     samples: rows,
     driftDirections: sampleDirections(Math.max(1, classes), features, random),
   };
   for (let i = 0; i < rows; i++) {
-    for (let f = 0; f < features; f++) data.x[i * features + f] = samples.x[sourceRows[i] * features + f];
+    for (let f = 0; f < features; f++) data.x[i * features + f] = encoded.x[sourceRows[i] * features + f];
     if (isPauseDue(i, ROWS_PER_YIELD)) yield;
   }
-  if (values.source === 'table') yield* standardizeTable(data, samples.isIndicator, offsets[n]);
+  if (values.source === 'table') yield* standardizeTable(data, encoded.isIndicator, offsets[n]);
   return Object.freeze(data);
 }
 
@@ -137,20 +139,6 @@ function* gather(values: Float64Array, rows: Int32Array): Resumable<Float64Array
   return gathered;
 }
 
-/** Numbers that one module may store for all agents together: 32 MB. */
-const MAX_NUMBERS = 4_000_000;
-
-/**
- * Throws a RangeError before allocating if a module's data would be too large. `field` is the responsible
- * parameter, such as "environment.samples".
- */
-function checkStateSize(field: string, numbers: number): void {
-  if (numbers > MAX_NUMBERS)
-    throw new RangeError(
-      `${field}: the scenario needs ${Math.ceil(numbers / 1e6)} million numbers for all agents; expected at most ${MAX_NUMBERS / 1e6} million`,
-    );
-}
-
 function* generateSamples(
   source: keyof typeof generators,
   n: number,
@@ -161,7 +149,11 @@ function* generateSamples(
   const rows = n * samplesPerAgent + SYNTHETIC_TEST_SIZE;
   // The other generators have at most two features.
   const width = source === 'clouds' || source === 'line' ? features : 2;
-  checkStateSize('environment.samples', rows * width);
+  const numbers = rows * width;
+  if (numbers > MAX_NUMBERS)
+    throw new RangeError(
+      `environment.samples: the scenario needs ${Math.ceil(numbers / 1e6)} million numbers for all agents; expected at most ${MAX_NUMBERS / 1e6} million`,
+    );
   return yield* generators[source]({ ...values, rows }, random);
 }
 
@@ -169,13 +161,15 @@ function* loadTableSamples({ table, task }: DatasetValues): Resumable<Samples> {
   const parsed = yield* givenTables.read(table);
   const { rows, x, columns, categories, numbers, labels, classes, nonNumericError } = parsed;
   const features = columns.length;
-  if (task === 'numbers') {
+  const isRegression = task === 'numbers';
+  if (isRegression) {
     if (!numbers) throw new RangeError(`environment.table: ${nonNumericError}`);
     return { rows, features, classes: 0, x, y: numbers, classNames: [], columns, categories };
   }
+  // The parser lists no classes if there are too many.
   if (classes.length === 0)
     throw new RangeError(
-      `environment.table: column "${parsed.target}" has more than 50 different values; expected at most 50 classes, or choose regression`,
+      `environment.table: column "${parsed.target}" has more than ${MAX_CLASSES} different values; expected at most ${MAX_CLASSES} classes, or choose regression`,
     );
   if (classes.length === 1)
     throw new RangeError(
@@ -239,23 +233,23 @@ export function readSample(
   into: Float64Array,
 ): number {
   const { features, classes, x, y, driftDirections } = data;
-  const label = y[sample];
+  const target = y[sample];
   for (let f = 0; f < features; f++) into[f] = x[sample * features + f];
-  if (values.drift === 'none') return label;
+  if (values.drift === 'none') return target;
   // Sudden drift: at each change the classes rotate by one, or a regression's target changes sign.
   if (values.drift === 'labels') {
     const changes = Math.floor(seconds / values.driftSeconds);
-    if (classes === 0) return changes % 2 === 0 ? label : -label;
-    return (label + changes) % classes;
+    if (classes === 0) return changes % 2 === 0 ? target : -target;
+    return (target + changes) % classes;
   }
   // Gradual drift: each class's centre moves along its direction.
   const displacement = values.driftRate * seconds;
   if (classes > 0) {
-    for (let f = 0; f < features; f++) into[f] += displacement * driftDirections[label * features + f];
-    return label;
+    for (let f = 0; f < features; f++) into[f] += displacement * driftDirections[target * features + f];
+    return target;
   }
   // In a regression the true weights move instead, which adds their change · x to the target.
-  let sum = label;
+  let sum = target;
   for (let f = 0; f < features; f++) sum += displacement * driftDirections[f] * into[f];
   return sum;
 }

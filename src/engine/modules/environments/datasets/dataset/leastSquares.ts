@@ -16,7 +16,8 @@ function solveLinearSystem(a: Float64Array, b: Float64Array, n: number, m: numbe
     let pivot = column;
     for (let row = column + 1; row < n; row++)
       if (Math.abs(a[row * n + column]) > Math.abs(a[pivot * n + column])) pivot = row;
-    if (!(Math.abs(a[pivot * n + column]) > SINGULAR_TOLERANCE * largest)) return false;
+    const isUsablePivot = Math.abs(a[pivot * n + column]) > SINGULAR_TOLERANCE * largest;
+    if (!isUsablePivot) return false;
     if (pivot !== column) {
       swapRows(a, pivot, column, n);
       swapRows(b, pivot, column, m);

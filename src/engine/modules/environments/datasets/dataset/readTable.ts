@@ -1,3 +1,4 @@
+/** Parses a user's CSV dataset into a `Table`. `parseTable` describes the format. */
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { forEachLine } from '../../../../parsing/lines.ts';
 import { CachedParser } from '../../../../parsing/reader.ts';
@@ -98,6 +99,7 @@ function* parseTable(csv: string): Resumable<Table> {
   const rows = lineCount - 1;
   checkSize(rows, width);
   const features = width - 1;
+  const targetName = header[features];
   const x = new Float64Array(rows * features);
   const categoryCodes = header
     .slice(0, features)
@@ -114,16 +116,16 @@ function* parseTable(csv: string): Resumable<Table> {
     const cells = splitRow(line, lineNumber, width);
     for (let f = 0; f < features; f++)
       x[row * features + f] = readFeature(row, header[f], cells[f], categoryCodes[f]);
-    if (cells[features] === '')
-      fail(describeBadCell(row, header[features], '', 'a number or the name of a class'));
-    recordTarget(targetColumn, row, header[features], cells[features]);
+    const targetCell = cells[features];
+    if (targetCell === '') fail(describeBadCell(row, targetName, '', 'a number or the name of a class'));
+    recordTarget(targetColumn, row, targetName, targetCell);
   });
   return {
     columns: categoryCodes.map((codes, f) =>
       codes ? header[f].slice(0, -CATEGORY_SUFFIX.length) : header[f],
     ),
     categories: categoryCodes.map((codes) => codes && [...codes.keys()]),
-    target: header[features],
+    target: targetName,
     rows,
     x,
     ...(yield* encodeTargets(targetColumn)),
@@ -170,6 +172,7 @@ function recordTarget(targetColumn: TargetColumn, row: number, name: string, cel
     );
   if (distinctCells.size <= MAX_CLASSES && !distinctCells.has(cell))
     distinctCells.set(cell, distinctCells.size);
+  // A cell is missing only if there are too many, and then `encodeTargets` does not read this label.
   labels[row] = distinctCells.get(cell) ?? 0;
 }
 
@@ -184,8 +187,8 @@ function* encodeTargets(
   const targetAt = (row: number) => (numbers ? numbers[row] : distinctCells[labels[row]]);
   const seen = new Set<string | number>();
   for (let row = 0; row < labels.length; row++) {
-    if (seen.add(targetAt(row)).size > MAX_CLASSES)
-      return { numbers, nonNumericError, labels: new Int32Array(0), classes: [] };
+    seen.add(targetAt(row));
+    if (seen.size > MAX_CLASSES) return { numbers, nonNumericError, labels: new Int32Array(0), classes: [] };
     if (isPauseDue(row, ROWS_PER_YIELD)) yield;
   }
   // `labels` counts classes in order of appearance so far, and is renumbered in sorted order.

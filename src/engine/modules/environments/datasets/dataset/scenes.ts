@@ -30,6 +30,8 @@ const REGION_COLUMNS = 28;
 const MAX_WEIGHTS = 2000;
 /** With more classes, a row for each is too low for its name. */
 const MAX_CLASS_ROWS = 24;
+/** The room that the table of who holds the data asks for, in pixels. */
+const TABLE_WIDTH = { names: 90, perClass: 25, max: 260 };
 
 const CLASS_COLOURS: readonly Hue[] = ['blue', 'ochre', 'green', 'purple', 'cyan'];
 const CORRECT: SceneStyle = { label: 'Classified correctly', colour: 'blue' };
@@ -38,7 +40,7 @@ const MISTAKE: SceneStyle = { label: 'Misclassified', colour: 'wrong', glyph: 'Ã
 interface TestSample {
   features: number[];
   /** The true class or, in a regression, the true value. */
-  label: number;
+  target: number;
   prediction: number;
 }
 
@@ -55,7 +57,7 @@ function spanAxis(label: string, numbers: readonly number[]): PlotAxis {
 function regressionScene(samples: readonly TestSample[]): Pick<PlotScene, 'x' | 'y' | 'lines' | 'points'> {
   const x = spanAxis(
     'True value',
-    samples.map(({ label }) => label),
+    samples.map(({ target }) => target),
   );
   return {
     x,
@@ -67,9 +69,9 @@ function regressionScene(samples: readonly TestSample[]): Pick<PlotScene, 'x' | 
         look: 'dashed',
       },
     ],
-    points: samples.map(({ label, prediction }) => ({
+    points: samples.map(({ target, prediction }) => ({
       name: 'Test sample',
-      at: [label, prediction],
+      at: [target, prediction],
       style: { label: 'Test sample', colour: 'blue' },
       size: 'small',
     })),
@@ -78,31 +80,33 @@ function regressionScene(samples: readonly TestSample[]): Pick<PlotScene, 'x' | 
 
 /** The samples in the plane of the first two features. With just two features, it also shades the predicted class. */
 function classificationScene(
-  { features, classes, classNames, columns }: Dataset,
+  { features: featureCount, classes, classNames, columns: featureNames }: Dataset,
   samples: readonly TestSample[],
   predict: Predict,
 ): Pick<PlotScene, 'x' | 'y' | 'lines' | 'points' | 'regions'> {
   const locate = (sample: TestSample) => [sample.features[0], sample.features[1] ?? 0] as const;
   const featureAxis = (feature: number): PlotAxis => {
-    const name = columns[feature] ?? `Feature ${feature + 1}`;
+    const name = featureNames[feature] ?? `Feature ${feature + 1}`;
     const coordinates = samples.map((sample) => locate(sample)[feature]);
-    return spanAxis(feature < features ? name : '', coordinates);
+    return spanAxis(feature < featureCount ? name : '', coordinates);
   };
   const x = featureAxis(0);
   const y = featureAxis(1);
-  // Empty if there are too few colours for the classes.
-  const styles =
-    classes > CLASS_COLOURS.length
-      ? []
-      : classNames.map((name, index) => ({ label: `Class ${name}`, colour: CLASS_COLOURS[index] }));
+  const hasClassColours = classes <= CLASS_COLOURS.length;
+  const styles = classNames.map((name, index) => ({ label: `Class ${name}`, colour: CLASS_COLOURS[index] }));
   const points = samples.map((sample): PlotPoint => {
-    const { label, prediction } = sample;
+    const { target, prediction } = sample;
     const at = locate(sample);
-    if (prediction === label)
-      return { name: classNames[label], at, style: styles[label] ?? CORRECT, size: 'small' };
-    return { name: `${classNames[label]}, taken for ${classNames[prediction]}`, at, style: MISTAKE };
+    if (prediction === target)
+      return {
+        name: classNames[target],
+        at,
+        style: hasClassColours ? styles[target] : CORRECT,
+        size: 'small',
+      };
+    return { name: `${classNames[target]}, taken for ${classNames[prediction]}`, at, style: MISTAKE };
   });
-  if (features !== 2 || styles.length === 0) return { x, y, lines: [], points };
+  if (featureCount !== 2 || !hasClassColours) return { x, y, lines: [], points };
   const regions = { columns: REGION_COLUMNS, cells: predictGrid(x, y, predict), styles };
   return { x, y, lines: [], points, regions };
 }
@@ -146,9 +150,9 @@ function testSetScenes(
   const predict = createPredictor(data, values, global);
   const { x: buffer } = createScratch(getModelShape(data, values));
   const samples = Array.from({ length: Math.min(MAX_SAMPLES, total) }, (_, index) => {
-    const label = readSample(data, first + index, seconds, values, buffer);
+    const target = readSample(data, first + index, seconds, values, buffer);
     const features = [...buffer];
-    return { features, label, prediction: predict(features) };
+    return { features, target, prediction: predict(features) };
   });
   const heading = { kind: 'plot', label: 'Test samples' } as const;
   if (isRegression(data)) return [{ ...heading, ...regressionScene(samples) }];
@@ -171,11 +175,13 @@ function partitionScenes(
   const samplesOf = (agent: number): number => offsets[agent + 1] - offsets[agent];
   const count = offsets.length - 1 - firstAgent;
   const agents = Array.from({ length: Math.min(count, MAX_AGENTS_SHOWN) }, (_, i) => firstAgent + i);
-  // Beside the plane of test samples, classes keep their colours. A pale one is under-represented.
+  // Beside the plane of test samples, classes keep their colours.
   const hasColours = data.features === 2 && data.classes <= CLASS_COLOURS.length;
-  const toCell = (value: number, label: number, agent: number): MatrixCell => {
-    const pale = value * data.classes < samplesOf(agent);
-    return hasColours ? { value, style: { label: '', colour: CLASS_COLOURS[label], pale } } : { value };
+  const toCell = (value: number, classIndex: number, agent: number): MatrixCell => {
+    const isUnderRepresented = value * data.classes < samplesOf(agent);
+    return hasColours
+      ? { value, style: { label: '', colour: CLASS_COLOURS[classIndex], pale: isUnderRepresented } }
+      : { value };
   };
   const isEstimated = agents.some((agent) => samplesOf(agent) > MAX_COUNTED_SAMPLES);
   return [
@@ -185,15 +191,15 @@ function partitionScenes(
       caption: agents.length < count ? `the first ${agents.length} of ${count}` : 'training samples',
       main: true,
       yields: true,
-      minWidth: Math.min(260, 90 + 25 * classNames.length),
+      minWidth: Math.min(TABLE_WIDTH.max, TABLE_WIDTH.names + TABLE_WIDTH.perClass * classNames.length),
       valueLabel: isEstimated ? 'Estimated samples' : 'Samples',
       columnTitle: 'Class',
       columns: classNames,
       rows: agents.map((agent) => ({
         label: `Agent ${agent}`,
         agent,
-        cells: Array.from(countClasses(data, seconds, values, agent), (value, label) =>
-          toCell(value, label, agent),
+        cells: Array.from(countClasses(data, seconds, values, agent), (value, classIndex) =>
+          toCell(value, classIndex, agent),
         ),
       })),
     },
@@ -202,7 +208,7 @@ function partitionScenes(
 
 /**
  * The dataset's pictures: who holds which classes, and the global model's predictions. A task with more
- * classes than colours opens with the tables of classScenes.ts instead.
+ * classes than colours opens with the pictures of classScenes.ts instead.
  */
 export function listModelScenes(
   data: Dataset,
