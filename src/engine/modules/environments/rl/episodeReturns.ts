@@ -93,6 +93,15 @@ export const meanReturnMetric: Metric<Returns> = {
   read: meanReturn,
 };
 
+export const episodeCount: Metric<Returns> = {
+  id: 'episodes',
+  label: 'Episodes',
+  axis: 'episode',
+  unit: '',
+  help: 'Completed episodes per agent.',
+  read: ({ episodes }) => sum(episodes) / episodes.length,
+};
+
 export const returnMetrics: readonly Metric<Returns>[] = [
   {
     id: 'return',
@@ -111,14 +120,7 @@ export const returnMetrics: readonly Metric<Returns>[] = [
     primary: true,
     read: (returns, host) => meanOfLastEpisodes(returns, host, returns.lastSteps, returns.steps),
   },
-  {
-    id: 'episodes',
-    label: 'Episodes',
-    axis: 'episode',
-    unit: '',
-    help: 'Completed episodes per agent.',
-    read: ({ episodes }) => sum(episodes) / episodes.length,
-  },
+  episodeCount,
 ];
 
 export const EPISODE_LENGTH: ScalingMeasure = {

@@ -18,7 +18,7 @@ import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl
 const STAY = DIRECTIONS.length;
 const LOAD = STAY + 1;
 
-/** Values of `activity`. */
+/** Values of `activity`, which index `ACTIVITIES` and the categories of the channel `role`. */
 const [MOVED, FAILED_TO_LOAD, LOADED] = [0, 1, 2];
 
 export interface ForagingState extends Returns {
@@ -145,6 +145,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
 
   perform(state, host, values, actions, rewards, done) {
     const { field, activity } = state;
+    // An agent that does not act in this step has a negative action.
     // Per agent: 1 if it tries to load, and its direction or -1 if it does not move.
     const loads = new Uint8Array(host.n);
     const moves = new Int32Array(host.n).fill(-1);

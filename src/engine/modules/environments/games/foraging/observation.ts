@@ -1,6 +1,6 @@
 /**
  * Encodes what a forager observes as a state index: (food offset × `LOAD_STATES` + load state) × `BEARINGS` +
- * teammate direction. The last part is left out if agents observe only food.
+ * teammate direction. The last part is left out if agents observe only food. A cell is row × size + column.
  */
 import { countOffsets, encodeOffset } from '../offsets.ts';
 import { distance, type Field } from './field.ts';
@@ -16,21 +16,22 @@ const NOT_VISIBLE = 0;
 /** The centre of the 3 × 3 cells around an agent. */
 const OWN_CELL = 4;
 
+const seesTeammate = (senses: Values['senses']): boolean => senses === 'fellow';
+
 /** Number of observations: food offset × load state × teammate direction. */
 export const countStates = ({ sight, senses }: Values): number =>
-  countOffsets(sight) * LOAD_STATES * (senses === 'fellow' ? BEARINGS : 1);
+  countOffsets(sight) * LOAD_STATES * (seesTeammate(senses) ? BEARINGS : 1);
 
 /** One-hot features for the offset, the load state and the direction. */
 export const countFeatures = ({ sight, senses }: Values): number =>
-  countOffsets(sight) + LOAD_STATES + (senses === 'fellow' ? BEARINGS : 0);
+  countOffsets(sight) + LOAD_STATES + (seesTeammate(senses) ? BEARINGS : 0);
 
-/** Writes the active features of a state and returns their count. */
+/** Splits a state into its parts, writes the index of each part's active feature, and returns their count. */
 export function writeFeatures({ sight, senses }: Values, state: number, out: Int32Array): number {
-  const seesTeammate = senses === 'fellow';
-  const foodState = seesTeammate ? Math.floor(state / BEARINGS) : state;
+  const foodState = seesTeammate(senses) ? Math.floor(state / BEARINGS) : state;
   out[0] = Math.floor(foodState / LOAD_STATES);
   out[1] = countOffsets(sight) + (foodState % LOAD_STATES);
-  if (!seesTeammate) return 2;
+  if (!seesTeammate(senses)) return 2;
   out[2] = countOffsets(sight) + LOAD_STATES + (state % BEARINGS);
   return 3;
 }
@@ -38,13 +39,13 @@ export function writeFeatures({ sight, senses }: Values, state: number, out: Int
 /** The observation of an agent in the cell `position`. */
 export function observe(field: Field, values: Values, agent: number, position: number): number {
   const { size, sight, senses } = values;
-  const item = nearestFood(field, values, position);
+  const item = findNearest(field.food, values, position);
   let state = NOT_VISIBLE;
   if (item >= 0) {
     const offset = offsetIndex(size, sight, position, field.food[item]);
     state = offset * LOAD_STATES + loadState(field, size, agent, item);
   }
-  return senses === 'fellow' ? state * BEARINGS + teammateDirection(field, values, agent, position) : state;
+  return seesTeammate(senses) ? state * BEARINGS + teammateDirection(field, values, agent, position) : state;
 }
 
 /** Index of an offset within sight, starting at 1. */
@@ -60,13 +61,13 @@ function inSight({ size, sight }: Values, from: number, to: number): boolean {
   return dx <= sight && dy <= sight;
 }
 
-/** The nearest visible food item (lowest index on a tie), or -1. */
-function nearestFood({ food }: Field, values: Values, position: number): number {
+/** The index of the nearest visible one of `cells` (the lowest on a tie), or -1. Collected food has a negative cell. */
+function findNearest(cells: Int32Array, values: Values, position: number, skippedIndex = -1): number {
   let best = -1;
   let minDistance = Infinity;
-  for (let i = 0; i < food.length; i++) {
-    if (food[i] < 0 || !inSight(values, position, food[i])) continue;
-    const gap = distance(values.size, position, food[i]);
+  for (let i = 0; i < cells.length; i++) {
+    if (i === skippedIndex || cells[i] < 0 || !inSight(values, position, cells[i])) continue;
+    const gap = distance(values.size, position, cells[i]);
     if (gap < minDistance) {
       minDistance = gap;
       best = i;
@@ -91,19 +92,10 @@ function loadState(
 
 /** Direction of the nearest teammate from 1 to 8, or 0 if none is visible. */
 function teammateDirection({ cell }: Field, values: Values, agent: number, position: number): number {
-  let best = -1;
-  let minDistance = Infinity;
-  for (let other = 0; other < cell.length; other++) {
-    if (other === agent || !inSight(values, position, cell[other])) continue;
-    const gap = distance(values.size, position, cell[other]);
-    if (gap < minDistance) {
-      minDistance = gap;
-      best = other;
-    }
-  }
-  if (best < 0) return NOT_VISIBLE;
-  const dx = Math.sign((cell[best] % values.size) - (position % values.size));
-  const dy = Math.sign(Math.floor(cell[best] / values.size) - Math.floor(position / values.size));
+  const teammate = findNearest(cell, values, position, agent);
+  if (teammate < 0) return NOT_VISIBLE;
+  const dx = Math.sign((cell[teammate] % values.size) - (position % values.size));
+  const dy = Math.sign(Math.floor(cell[teammate] / values.size) - Math.floor(position / values.size));
   // An index into the 3 × 3 cells around the agent, row by row.
   const bearing = (dy + 1) * 3 + dx + 1;
   // Two agents share a cell only on an overcrowded grid.

@@ -11,7 +11,10 @@ const HEAD_LENGTH = 2.5;
 /** Half the width of an arrow's head, relative to its length. */
 const HEAD_SPREAD = 0.6;
 
-/** What each player gains by its first action over its second. */
+/**
+ * What each player gains by its first action over its second, if the row player takes its first with probability p and
+ * the column player with q. `row` and `column` are their payoffs, both by [row action][column action].
+ */
 function findGradient({ row, column }: MatrixGameState, [x, y]: PlotPosition): PlotPosition {
   const [p, q] = [x / 100, y / 100];
   return [

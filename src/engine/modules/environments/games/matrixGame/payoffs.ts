@@ -8,20 +8,26 @@ import { completions, games, type Payoffs } from '../../../../math/matrixGames.t
 import type { Values } from './params.ts';
 import { lookUpPayoff, type MatrixGameState } from './state.ts';
 
-/** The paths of the two tables among the scenario's parameters. They apply if `game` is 'own' (custom). */
+/** The value of `game` for payoffs that the user enters. Any other names a preset. */
+const CUSTOM = 'own';
+
+/** How the column player's payoffs follow from the row player's: transposed, equal, negated or given separately. */
+type Symmetry = Values['column'];
+
+/** The paths of the two tables among the scenario's parameters. They apply to a custom game. */
 const PAYOFFS = 'environment.payoffs';
 const COLUMN_PAYOFFS = 'environment.columnPayoffs';
 
-/** How the column player's payoffs follow from the row player's. A symmetric game that is not square gets common payoffs. */
-export function findSymmetry(values: Values): Values['column'] {
-  if (values.game !== 'own') return games[values.game].payoffs.symmetry;
+/** A symmetric game that is not square gets common payoffs. */
+export function findSymmetry(values: Values): Symmetry {
+  if (values.game !== CUSTOM) return games[values.game].payoffs.symmetry;
   const isSquare = values.payoffs.length === values.payoffs[0].length;
   return values.column === 'symmetric' && !isSquare ? 'common' : values.column;
 }
 
 /** The payoffs of the preset or custom game. */
 export function resolvePayoffs(values: Values): Payoffs {
-  if (values.game !== 'own') return games[values.game].payoffs;
+  if (values.game !== CUSTOM) return games[values.game].payoffs;
   const symmetry = findSymmetry(values);
   if (symmetry !== 'separate') return completions[symmetry](values.payoffs);
   const column = values.payoffs.map((row, i) => row.map((_, j) => lookUpPayoff(values.columnPayoffs, i, j)));
@@ -29,7 +35,7 @@ export function resolvePayoffs(values: Values): Payoffs {
 }
 
 const readNames = (values: Values): string =>
-  values.game === 'own' ? values.actions : games[values.game].actions;
+  values.game === CUSTOM ? values.actions : games[values.game].actions;
 
 export function nameActions(values: Values, count: number): string[] {
   const names = readNames(values).split(',');
@@ -47,18 +53,18 @@ export function describeAsCustom({ row, column }: MatrixGameState, values: Value
     ...(symmetry === 'separate' && { [COLUMN_PAYOFFS]: column }),
     'environment.column': symmetry,
     'environment.actions': readNames(values),
-    'environment.game': 'own',
+    'environment.game': CUSTOM,
   };
 }
 
 /** The payoffs that can be edited for a joint action. An edit keeps the game's symmetry. */
 export function listFields(values: Values, row: number, column: number): CellField[] {
   const symmetry = findSymmetry(values);
-  const own = { label: 'Row player', path: PAYOFFS, row, column };
-  if (symmetry === 'common') return [{ ...own, label: 'Both players' }];
-  if (symmetry === 'opposite') return [own];
+  const rowField = { label: 'Row player', path: PAYOFFS, row, column };
+  if (symmetry === 'common') return [{ ...rowField, label: 'Both players' }];
+  if (symmetry === 'opposite') return [rowField];
   const label = 'Column player';
-  if (symmetry === 'separate') return [own, { label, path: COLUMN_PAYOFFS, row, column }];
+  if (symmetry === 'separate') return [rowField, { label, path: COLUMN_PAYOFFS, row, column }];
   // In a symmetric game, the column player's payoff is the row player's for the swapped actions.
-  return [own, { label, path: PAYOFFS, row: column, column: row }];
+  return [rowField, { label, path: PAYOFFS, row: column, column: row }];
 }

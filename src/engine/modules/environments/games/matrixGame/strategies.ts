@@ -17,13 +17,19 @@ import type { Values } from './params.ts';
 import type { MatrixGameState } from './state.ts';
 
 type Strategy = NonNullable<PolicyView['strategy']>;
+/** The action probabilities of a pair: the row player's, then the column player's. */
+type PairStrategies = number[][];
 
 const MAX_PAIRS = 16;
 const MAX_AGENTS_LISTED = 6;
 const TRAIL_LENGTH = 500;
-/** A trail grows once a probability has changed by this much. */
+/** `state.trail` is the path of the first pair's strategies. It grows once a probability has changed by this much. */
 const TRAIL_STEP = 0.01;
 const TRIANGLE_HEIGHT = Math.sqrt(3) / 2;
+/** An action's name stands this far above or below its corner of the triangle. */
+const NAME_GAP = 0.08;
+/** The names of the bottom corners are moved inwards by this much, so that they stay inside the plot. */
+const NAME_INSET = 0.06;
 
 const PLAYERS: readonly SceneStyle[] = [
   { label: 'Row player', colour: 'purple' },
@@ -42,8 +48,8 @@ const readPolicy = (host: Host, agent: number): PolicyView | null => host.policy
 const hasSteadyPairs = ({ n }: Host, { pairs, remembers }: Values): boolean =>
   n > 1 && pairs === 'fixed' && !remembers;
 
-/** The strategies of the first pairs, by pair, player and action. Empty if the learner has no action probabilities. */
-export function readPairs(host: Host, values: Values, limit = MAX_PAIRS): number[][][] {
+/** The strategies of the first pairs. Empty if the learner has no action probabilities. */
+export function readPairs(host: Host, values: Values, limit = MAX_PAIRS): PairStrategies[] {
   const count = hasSteadyPairs(host, values) ? Math.min(limit, Math.floor(host.n / 2)) : 0;
   const readStrategy = (agent: number): number[] => {
     const view = readPolicy(host, agent);
@@ -107,11 +113,11 @@ function markPureEquilibria({ row, column }: MatrixGameState): PlotPoint[] {
 /** With two actions each, a pair is one point in a square. */
 function squareScene(
   state: MatrixGameState,
-  strategies: readonly number[][][],
+  strategies: readonly PairStrategies[],
   names: readonly string[],
   { label: shareLabel, followsGradient }: Strategy,
 ): PlotScene {
-  const locate = ([first, second]: number[][]): PlotPosition => [100 * first[0], 100 * second[0]];
+  const locate = ([first, second]: PairStrategies): PlotPosition => [100 * first[0], 100 * second[0]];
   const pairs = strategies.map(
     (strategy, pair): PlotPoint => ({
       name: `Agents ${2 * pair} and ${2 * pair + 1}`,
@@ -150,7 +156,7 @@ function squareScene(
 /** With three actions, a strategy is a point in a triangle whose corners are the pure strategies. */
 function triangleScene(
   state: MatrixGameState,
-  strategies: readonly number[][][],
+  strategies: readonly PairStrategies[],
   names: readonly string[],
   shareLabel: string,
 ): PlotScene {
@@ -190,16 +196,17 @@ function triangleScene(
         return { name: `${style.label}: ${shares.join(', ')}`, at: locate(now[agent]), style, agent };
       }),
     ],
-    // The names of the actions go just outside their corners.
-    landmarks: corners.map(([x, y], action) => ({
-      at: [0.06 + 0.88 * x, y > 0 ? y + 0.08 : -0.08],
-      text: names[action],
-    })),
+    landmarks: [
+      { at: [NAME_INSET, -NAME_GAP], text: names[0] },
+      { at: [1 - NAME_INSET, -NAME_GAP], text: names[1] },
+      { at: [0.5, TRIANGLE_HEIGHT + NAME_GAP], text: names[2] },
+    ],
   };
 }
 
-/** The first agents' action values or, given `shareLabel`, their mixed strategies in a game too large to plot. */
-function actionsScene(host: Host, names: readonly string[], shareLabel?: string): MatrixScene {
+/** The first agents' action values, or their mixed strategies in a game too large to plot. */
+function actionsScene(host: Host, names: readonly string[], content: 'values' | 'strategies'): MatrixScene {
+  const decimals = content === 'strategies' ? 2 : 1;
   const rows = Array.from({ length: Math.min(MAX_AGENTS_LISTED, host.n) }, (_, agent) => {
     const view = readPolicy(host, agent);
     const numbers = [...(view?.strategy?.shares ?? view?.values ?? [])];
@@ -207,14 +214,14 @@ function actionsScene(host: Host, names: readonly string[], shareLabel?: string)
     const hasFavourite = numbers.some((value) => value < best);
     const cells = numbers.map((value) => ({
       value,
-      text: String(Number(value.toFixed(shareLabel ? 2 : 1))).replace('-', '−'),
+      text: String(Number(value.toFixed(decimals))).replace('-', '−'),
       style: hasFavourite && value === best ? PREFERRED : OTHER_ACTION,
     }));
     return { label: String(agent), agent, cells, startsGroup: agent % 2 === 0 };
   });
   return {
     kind: 'matrix',
-    label: shareLabel ? 'Mixed strategies' : 'Learned values',
+    label: content === 'strategies' ? 'Mixed strategies' : 'Learned values',
     ...(rows.length < host.n && { caption: `first ${rows.length} of ${host.n} agents` }),
     main: true,
     isFallback: true,
@@ -232,12 +239,12 @@ export function strategyScenes(
   names: readonly string[],
 ): Scene[] {
   const view = hasSteadyPairs(host, values) ? readPolicy(host, 0) : null;
-  if (!view?.strategy) return view?.values ? [actionsScene(host, names)] : [];
+  if (!view?.strategy) return view?.values ? [actionsScene(host, names, 'values')] : [];
   const { label } = view.strategy;
   const isSquareMatrix = state.row.length === state.row[0].length;
   if (isSquareMatrix && state.actionCount === 2)
     return [squareScene(state, readPairs(host, values), names, view.strategy)];
   if (isSquareMatrix && state.actionCount === 3)
     return [triangleScene(state, readPairs(host, values), names, label)];
-  return [actionsScene(host, names, label)];
+  return [actionsScene(host, names, 'strategies')];
 }

@@ -7,7 +7,7 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import { DIRECTIONS } from '../../rl/gridMap.ts';
-import { recordStep, returnMetrics, createReturns } from '../../rl/episodeReturns.ts';
+import { recordStep, returnMetrics, createReturns, episodeCount } from '../../rl/episodeReturns.ts';
 import { finishHunt, recordHuntStep } from './hunts.ts';
 import {
   countKnowledge,
@@ -21,10 +21,7 @@ import { params } from './params.ts';
 import { countHunters, markCaptors, nextCell, repositionAll, repositionCaptors } from './rules.ts';
 import { pursuitScaling } from './scaling.ts';
 import { pursuitScenes } from './scenes.ts';
-import { HISTORY_STEPS, MAX_HUNTERS_SHOWN, type PursuitState, TOLD } from './state.ts';
-
-/** The metric 'episodes', which this module replaces with one of its own. */
-const [, , episodeCount] = returnMetrics;
+import { HISTORY_STEPS, MAX_HISTORY_HUNTERS, type PursuitState, TOLD } from './state.ts';
 
 /** The categories of the role channel. */
 const [HUNTER, PREY, SEEING_HUNTER] = [0, 1, 2];
@@ -131,7 +128,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       hunters,
       captors: new Uint8Array(host.n),
       reportedCells: new Int32Array(hunters).fill(-1),
-      history: new Uint8Array(Math.min(hunters, MAX_HUNTERS_SHOWN) * HISTORY_STEPS),
+      history: new Uint8Array(Math.min(hunters, MAX_HISTORY_HUNTERS) * HISTORY_STEPS),
       captureCell: -1,
       stepsSinceCapture: 0,
       hunt: { length: 0, steps: [] },

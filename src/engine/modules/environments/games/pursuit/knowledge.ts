@@ -1,12 +1,21 @@
 /**
  * What each hunter knows of the prey: nothing, a report, or its own sight. It is recorded in every step for
- * the pictures, and for the metrics that split the steps of an episode by it.
+ * the pictures, and for the metrics that split the steps of an episode by it. `history` has a row of recent steps for
+ * each of the first hunters, oldest step first. `cells` has the hunters' positions, followed by those of the prey.
  */
 import type { Metric } from '../../../../contract/metric.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { nearestVisiblePrey } from './observation.ts';
 import { isInCaptureRange, type PursuitRules } from './rules.ts';
-import { BLIND, CAPTURES, HISTORY_STEPS, latestStepIndex, type PursuitState, SEES, TOLD } from './state.ts';
+import {
+  BLIND,
+  CAPTURES,
+  countHistoryHunters,
+  latestStepIndex,
+  type PursuitState,
+  SEES,
+  TOLD,
+} from './state.ts';
 
 export const PHASES = [
   { id: 'stepsBlind', source: BLIND, label: 'Searching blindly', colour: 'grey' },
@@ -26,6 +35,7 @@ export function locatePrey(state: PursuitState, rules: PursuitRules, hunter: num
   const seen = nearestVisiblePrey(rules, cells, hunters, hunter);
   if (seen >= 0) return { source: SEES, preyCell: seen };
   let reported = reportedCells[hunter];
+  // With shared vision, whatever another hunter sees counts as a report.
   if (rules.senses === 'shared')
     for (let scout = 0; scout < hunters && reported < 0; scout++)
       reported = nearestVisiblePrey(rules, cells, hunters, scout);
@@ -36,9 +46,9 @@ export function locatePrey(state: PursuitState, rules: PursuitRules, hunter: num
 export function recordKnowledge(state: PursuitState, rules: PursuitRules): void {
   const { history } = state;
   state.stepsSinceCapture += 1;
-  // Drops every hunter's oldest step. It lands on the previous hunter's latest step, which the loop overwrites.
+  // Shifts all rows left by one step at once. The loop then overwrites the last entry of each row.
   history.copyWithin(0, 1);
-  for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
+  for (let hunter = 0; hunter < countHistoryHunters(history); hunter++)
     history[latestStepIndex(hunter)] = locatePrey(state, rules, hunter).source;
 }
 
@@ -54,7 +64,7 @@ export function recordCapture(state: PursuitState, rules: PursuitRules): void {
     captorsNeeded;
   state.captureCell = cells.subarray(hunters).find(isCaptured) ?? -1;
   state.stepsSinceCapture = 0;
-  for (let hunter = 0; hunter < history.length / HISTORY_STEPS; hunter++)
+  for (let hunter = 0; hunter < countHistoryHunters(history); hunter++)
     if (captors[hunter]) history[latestStepIndex(hunter)] = CAPTURES;
 }
 
@@ -64,13 +74,16 @@ export function recordCapture(state: PursuitState, rules: PursuitRules): void {
  */
 export function countKnowledge(state: PursuitState, endsEpisode: boolean): void {
   const { history, episodeKnowledge, totalKnowledge } = state;
-  const hunters = history.length / HISTORY_STEPS;
+  const hunters = countHistoryHunters(history);
   for (let hunter = 0; hunter < hunters; hunter++)
     episodeKnowledge[history[latestStepIndex(hunter)]] += 1 / hunters;
   if (!endsEpisode) return;
   for (const { source } of PHASES) totalKnowledge[source] += episodeKnowledge[source];
   episodeKnowledge.fill(0);
 }
+
+/** A capture ends the episode of every hunter, so hunter 0 stands for all. */
+const countEpisodes = ({ episodes }: PursuitState): number => episodes[0];
 
 /** The parts of the mean steps to capture. */
 export const knowledgeMetrics = PHASES.map(
@@ -80,8 +93,8 @@ export const knowledgeMetrics = PHASES.map(
     short: label,
     unit: '',
     help: 'Mean steps of a completed episode that a hunter spent in this way.',
-    count: ({ episodes }) => episodes[0],
-    read: ({ episodes, totalKnowledge }) => ratio(totalKnowledge[source], episodes[0]),
+    count: countEpisodes,
+    read: (state) => ratio(state.totalKnowledge[source], countEpisodes(state)),
   }),
 );
 
@@ -94,7 +107,7 @@ export const reportsMetric: Metric<PursuitState> = {
   short: 'Following reports',
   unit: '%',
   help: 'Share of the steps of completed episodes in which a hunter knew of the prey only from another hunter.',
-  count: ({ episodes }) => episodes[0],
+  count: countEpisodes,
   weight: countSteps,
   read: (state) => percent(state.totalKnowledge[TOLD], countSteps(state)),
 };

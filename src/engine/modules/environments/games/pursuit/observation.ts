@@ -5,15 +5,18 @@
 import { countOffsets, encodeOffset } from '../offsets.ts';
 import { displacement, type PursuitRules } from './rules.ts';
 
+const NOT_VISIBLE = 0;
+const NO_REPORT = -1;
+
 // `depth` is the vision range in cells. `senses` says what a hunter observes: the nearest prey that it sees
 // ('prey'), also the nearest hunter ('both'), any prey that some hunter sees ('shared'), or also the prey that a
 // message has reported ('told').
 
-/** Encodes an offset within the vision range. Returns 0 if the cell is out of range. */
+/** Encodes an offset within the vision range. NOT_VISIBLE if the cell is out of range. */
 function encodeLocalOffset(rules: PursuitRules, from: number, to: number): number {
   const { depth } = rules;
   const [dx, dy] = displacement(rules, from, to);
-  if (Math.abs(dx) > depth || Math.abs(dy) > depth) return 0;
+  if (Math.abs(dx) > depth || Math.abs(dy) > depth) return NOT_VISIBLE;
   return encodeOffset(dx, dy, depth);
 }
 
@@ -32,13 +35,13 @@ export function countStates(rules: PursuitRules): number {
 /** A hunter's observation when it has received no report. */
 export function observe(rules: PursuitRules, cells: Int32Array, hunters: number, agent: number): number {
   if (rules.senses === 'shared') return observeShared(rules, cells, hunters, agent);
-  if (rules.senses === 'told') return observeWithReport(rules, cells, hunters, agent, -1);
-  const prey = nearestVisiblePrey(rules, cells, hunters, agent);
-  const preyOffset = prey < 0 ? 0 : encodeLocalOffset(rules, cells[agent], prey);
+  if (rules.senses === 'told') return observeWithReport(rules, cells, hunters, agent, NO_REPORT);
+  const preyCell = nearestVisiblePrey(rules, cells, hunters, agent);
+  const preyOffset = preyCell < 0 ? NOT_VISIBLE : encodeLocalOffset(rules, cells[agent], preyCell);
   if (rules.senses === 'prey') return preyOffset;
   // With 'both', the observation also has the offset to the nearest other hunter.
   const partner = findNearest(rules, cells, cells[agent], 0, hunters, (other) => other !== agent);
-  const partnerOffset = partner < 0 ? 0 : encodeLocalOffset(rules, cells[agent], cells[partner]);
+  const partnerOffset = partner < 0 ? NOT_VISIBLE : encodeLocalOffset(rules, cells[agent], cells[partner]);
   return preyOffset * countOffsets(rules.depth) + partnerOffset;
 }
 
@@ -46,11 +49,11 @@ export function observe(rules: PursuitRules, cells: Int32Array, hunters: number,
 function observeShared(rules: PursuitRules, cells: Int32Array, hunters: number, agent: number): number {
   const isVisible = (prey: number): boolean => {
     for (let scout = 0; scout < hunters; scout++)
-      if (encodeLocalOffset(rules, cells[scout], cells[prey]) > 0) return true;
+      if (encodeLocalOffset(rules, cells[scout], cells[prey]) !== NOT_VISIBLE) return true;
     return false;
   };
   const prey = findNearest(rules, cells, cells[agent], hunters, cells.length, isVisible);
-  return prey < 0 ? 0 : encodeGlobalOffset(rules, cells[agent], cells[prey]);
+  return prey < 0 ? NOT_VISIBLE : encodeGlobalOffset(rules, cells[agent], cells[prey]);
 }
 
 /**
@@ -64,12 +67,13 @@ export function nearestVisiblePrey(
   agent: number,
 ): number {
   if (agent >= hunters) return -1;
-  const isVisible = (prey: number): boolean => encodeLocalOffset(rules, cells[agent], cells[prey]) > 0;
+  const isVisible = (prey: number): boolean =>
+    encodeLocalOffset(rules, cells[agent], cells[prey]) !== NOT_VISIBLE;
   const prey = findNearest(rules, cells, cells[agent], hunters, cells.length, isVisible);
   return prey < 0 ? -1 : cells[prey];
 }
 
-/** The offset to the prey that the hunter sees itself, or else to the reported cell (-1 if there is none). */
+/** The offset to the prey that the hunter sees itself, or else to the reported cell unless it is NO_REPORT. */
 export function observeWithReport(
   rules: PursuitRules,
   cells: Int32Array,
@@ -78,7 +82,7 @@ export function observeWithReport(
   reportedCell: number,
 ): number {
   const seenCell = nearestVisiblePrey(rules, cells, hunters, agent);
-  if (seenCell < 0 && reportedCell < 0) return 0;
+  if (seenCell < 0 && reportedCell < 0) return NOT_VISIBLE;
   return encodeGlobalOffset(rules, cells[agent], seenCell >= 0 ? seenCell : reportedCell);
 }
 

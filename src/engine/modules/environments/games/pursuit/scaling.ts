@@ -12,8 +12,9 @@ import { countHunters } from './rules.ts';
 type Values = ValuesOf<typeof params>;
 
 /** The side of the grid on which n agents give each hunter as many cells as it has now. */
-function sideAtSameDensity(values: Values, agents: number, n: number): number {
-  const side = values.size * Math.sqrt(countHunters(n, values) / Math.max(1, countHunters(agents, values)));
+function sideAtSameDensity(values: Values, currentAgents: number, n: number): number {
+  const side =
+    values.size * Math.sqrt(countHunters(n, values) / Math.max(1, countHunters(currentAgents, values)));
   return Math.min(params.size.max, Math.max(params.size.min, Math.round(side)));
 }
 

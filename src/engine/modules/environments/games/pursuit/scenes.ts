@@ -6,6 +6,7 @@ import { canSee, type PursuitRules } from './rules.ts';
 import {
   BLIND,
   CAPTURES,
+  countHistoryHunters,
   HISTORY_STEPS,
   latestStepIndex,
   MAX_HUNTERS_DRAWN,
@@ -89,7 +90,7 @@ function listReportArrows(state: PursuitState, knowledge: readonly Knowledge[]):
 /** The cell of the hunter that saw the prey before the latest step, if there was exactly one. */
 function findScoutCell({ history, cells }: PursuitState): number | undefined {
   const scoutCells = cells
-    .subarray(0, history.length / HISTORY_STEPS)
+    .subarray(0, countHistoryHunters(history))
     .filter((_, hunter) => history[latestStepIndex(hunter)] === SEES);
   return scoutCells.length === 1 ? scoutCells[0] : undefined;
 }
@@ -103,7 +104,7 @@ function historyScene({ history }: PursuitState): MatrixScene {
     rowTitle: 'Hunter',
     columnTitle: `Last ${HISTORY_STEPS} steps →`,
     columns: Array.from({ length: HISTORY_STEPS }, (_, step) => `${HISTORY_STEPS - step} steps ago`),
-    rows: Array.from({ length: history.length / HISTORY_STEPS }, (_, hunter) => ({
+    rows: Array.from({ length: countHistoryHunters(history) }, (_, hunter) => ({
       label: String(hunter),
       agent: hunter,
       cells: Array.from(history.subarray(hunter * HISTORY_STEPS, (hunter + 1) * HISTORY_STEPS), (entry) =>

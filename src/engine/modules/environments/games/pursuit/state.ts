@@ -12,10 +12,12 @@ export const CAPTURES = 4;
 
 /** The history covers this many steps, for this many hunters. */
 export const HISTORY_STEPS = 30;
-export const MAX_HUNTERS_SHOWN = 8;
+export const MAX_HISTORY_HUNTERS = 8;
 
 /** With more hunters, their arrows hide the grid. */
 export const MAX_HUNTERS_DRAWN = 12;
+
+export const countHistoryHunters = (history: Uint8Array): number => history.length / HISTORY_STEPS;
 
 /** The index in `history` of a hunter's latest step. */
 export const latestStepIndex = (hunter: number): number => (hunter + 1) * HISTORY_STEPS - 1;
@@ -28,6 +30,7 @@ export interface HuntStep {
   seenCell: number;
 }
 
+/** One episode, which hunts.ts records and draws. */
 export interface Hunt {
   /** Its number of steps, of which `steps` holds the last. */
   length: number;

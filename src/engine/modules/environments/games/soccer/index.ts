@@ -54,6 +54,10 @@ export interface SoccerState extends Returns {
   drawn: Float64Array;
 }
 
+const sum = (counts: Float64Array): number => counts.reduce((total, count) => total + count, 0);
+
+const countGames = ({ won, lost, drawn }: SoccerState): number => sum(won) + sum(lost) + sum(drawn);
+
 const countPairs = (n: number): number => Math.floor(n / 2);
 
 const pairOf = (agent: number): number => agent >> 1;
@@ -125,11 +129,8 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       unit: '%',
       help: 'Percentage of completed games won by the first player of a pair.',
       primary: true,
-      count: (state) => totalResults(state).played,
-      read(state) {
-        const { won, played } = totalResults(state);
-        return (100 * won) / played;
-      },
+      count: countGames,
+      read: (state) => (100 * sum(state.won)) / countGames(state),
     },
     {
       id: 'lost',
@@ -137,11 +138,8 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       unit: '%',
       help: 'Percentage of completed games won by the second player of a pair.',
       primary: true,
-      count: (state) => totalResults(state).played,
-      read(state) {
-        const { lost, played } = totalResults(state);
-        return (100 * lost) / played;
-      },
+      count: countGames,
+      read: (state) => (100 * sum(state.lost)) / countGames(state),
     },
     // The returns of two opponents cancel out, so their mean says nothing.
     ...returnMetrics.filter(({ id }) => id !== 'return'),
@@ -150,11 +148,8 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       label: 'Games with a goal',
       unit: '%',
       help: 'Percentage of completed games that ended in a goal and not in a draw.',
-      count: (state) => totalResults(state).played,
-      read(state) {
-        const { won, lost, played } = totalResults(state);
-        return (100 * (won + lost)) / played;
-      },
+      count: countGames,
+      read: (state) => (100 * (sum(state.won) + sum(state.lost))) / countGames(state),
     },
   ],
   scaling: () => ({
@@ -207,7 +202,7 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
   perform(state, host, values, actions, rewards, done) {
     state.games.forEach((game, pair) => {
       const agents = [2 * pair, 2 * pair + 1] as const;
-      // A crashed agent stands still.
+      // A crashed agent has a negative action, and stands still.
       const moves = agents.map((agent) => (actions[agent] >= 0 ? actions[agent] : STAND));
       const scorer = playStep(game, [moves[0], moves[1]], randomPlayer(host));
       // `scorer` is -1 if there was no goal.
@@ -227,16 +222,6 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
 /** An agent's position, or 0 if it is unpaired. */
 const agentCell = ({ games }: SoccerState, agent: number): number =>
   games[pairOf(agent)]?.cells[playerOf(agent)] ?? 0;
-
-function totalResults({ won, lost, drawn }: SoccerState): { won: number; lost: number; played: number } {
-  const total = { won: 0, lost: 0, played: 0 };
-  for (let pair = 0; pair < won.length; pair++) {
-    total.won += won[pair];
-    total.lost += lost[pair];
-    total.played += won[pair] + lost[pair] + drawn[pair];
-  }
-  return total;
-}
 
 function finishGame(state: SoccerState, host: Host, pair: number, scorer: Scorer): void {
   if (scorer === 0) state.won[pair] += 1;

@@ -5,7 +5,7 @@ export const KEPT_DECISIONS = 50;
 
 export interface History {
   steps: number;
-  /** By cell: the step of the latest collision. */
+  /** By cell: the step of the latest collision, or -Infinity if there has been none. */
   collidedAt: Float64Array;
   /** By situation: 1 for each of the latest decisions to brake, and 0 for each to drive. */
   decisions: number[][];
@@ -25,7 +25,9 @@ export function recordDecisions(
   brake: number,
 ): void {
   actions.forEach((action, agent) => {
-    if (cars.path[agent] < 0 || action < 0) return;
+    const isOnRoad = cars.path[agent] >= 0;
+    const hasActed = action >= 0;
+    if (!isOnRoad || !hasActed) return;
     const latest = decisions[SITUATIONS.indexOf(findSituation(cars, agent))];
     latest.push(action === brake ? 1 : 0);
     if (latest.length > KEPT_DECISIONS) latest.shift();

@@ -1,7 +1,7 @@
 /**
  * The traffic junction task of the CommNet paper: an intersection without signals. Each agent drives one car
  * along a fixed route and chooses between gas and brake. Instead of the paper's 3 × 3 visual field, a car
- * observes its route, its position and three flags about the next cell (see cars.ts).
+ * observes its route, its position and whether its next cell is occupied or contested, and who arrived first.
  *
  * A car's `path` is the arm by which it entered × `ROUTES` + its route, or -1 while it is not on the grid. An agent
  * with a negative action takes no part in the step.
@@ -18,6 +18,7 @@ import { ARMS, ROUTES, STRAIGHT } from './roads.ts';
 import { brakingScene, junctionScene } from './scenes.ts';
 
 const BRAKE = 0;
+/** Both lists follow the numbering of roads.ts. */
 const ROUTE_NAMES = ['Right turn', 'Straight', 'Left turn'];
 const ARM_NAMES = ['South', 'West', 'North', 'East'];
 /** The categories of the status channel. */
@@ -94,8 +95,10 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       label: 'Row',
       read({ cars }, host) {
         const paths = pathsFor(cars.size);
-        // Cars outside the grid have cell -1 and row -1.
-        return perAgent(host, (agent) => Math.max(-1, Math.floor(cellOf(cars, paths, agent) / cars.size)));
+        return perAgent(host, (agent) => {
+          const cell = cellOf(cars, paths, agent);
+          return cell < 0 ? -1 : Math.floor(cell / cars.size);
+        });
       },
     },
   ],
@@ -106,8 +109,8 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       label: 'Collisions per car',
       unit: '/step',
       help: 'Collisions per car and step on the road.',
-      count: (state) => totalSteps(state),
-      read: (state) => ratio(state.collisions, totalSteps(state)),
+      count: countCarSteps,
+      read: (state) => ratio(state.collisions, countCarSteps(state)),
     },
     {
       id: 'failed',
@@ -253,7 +256,7 @@ function finishEpisode(state: JunctionState): void {
 }
 
 /** The steps of all cars on the road, in finished trips and in current ones. */
-function totalSteps({ totalSteps: finished, steps }: JunctionState): number {
+function countCarSteps({ totalSteps: finished, steps }: JunctionState): number {
   let sum = 0;
   for (let agent = 0; agent < steps.length; agent++) sum += finished[agent] + steps[agent];
   return sum;

@@ -1,4 +1,5 @@
 /** The geometry of the traffic junction: the cells that a car passes on each route through it. */
+
 /** The routes that a car can take through the junction, and their number. */
 const RIGHT_TURN = 0;
 export const STRAIGHT = 1;
@@ -24,14 +25,16 @@ export function buildPaths(size: number): Path[] {
 
 /** The [x, y] cells of a route that enters from the south. The other arms are rotations of it. */
 function fromSouth(size: number, route: number): [number, number][] {
-  const rightLane = size / 2;
-  const leftLane = rightLane - 1;
+  // y grows southwards, and the four lanes are the two middle columns and the two middle rows.
+  const northboundColumn = size / 2;
+  const eastboundRow = size / 2;
+  const westboundRow = eastboundRow - 1;
   const cells: [number, number][] = [];
-  const turnRow = route === RIGHT_TURN ? rightLane : leftLane;
+  const turnRow = route === RIGHT_TURN ? eastboundRow : westboundRow;
   const lastRow = route === STRAIGHT ? 0 : turnRow;
-  for (let y = size - 1; y >= lastRow; y--) cells.push([rightLane, y]);
-  if (route === RIGHT_TURN) for (let x = rightLane + 1; x < size; x++) cells.push([x, rightLane]);
-  if (route === LEFT_TURN) for (let x = leftLane; x >= 0; x--) cells.push([x, leftLane]);
+  for (let y = size - 1; y >= lastRow; y--) cells.push([northboundColumn, y]);
+  if (route === RIGHT_TURN) for (let x = northboundColumn + 1; x < size; x++) cells.push([x, turnRow]);
+  if (route === LEFT_TURN) for (let x = northboundColumn - 1; x >= 0; x--) cells.push([x, turnRow]);
   return cells;
 }
 

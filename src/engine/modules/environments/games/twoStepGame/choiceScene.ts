@@ -18,7 +18,10 @@ const UNDERRATED: SceneStyle = { label: '', colour: 'wrong', isMissing: true };
 /** Each game has one unit of width. */
 const BAR_WIDTH = 0.8;
 /** Heights as shares of the range of the bars, which is from 0 to 1. */
-const [BOTTOM_Y, NAME_Y, CHOICE_Y, TOP_Y] = [-0.18, -0.08, 1.11, 1.14];
+const BOTTOM_Y = -0.18;
+const NAME_Y = -0.08;
+const CHOICE_Y = 1.11;
+const TOP_Y = 1.14;
 const CHOICE_HEIGHT = 0.14;
 /** A game is underrated if the estimate is below its best payoff by this share of the range. */
 const NOTABLE_ERROR = 0.1;
@@ -58,7 +61,7 @@ function listGames(truth: MatrixScene, learned: MatrixScene): Game[] {
   }));
 }
 
-/** To commit is to take action 2, so both players commit in the last joint action. */
+/** The note under a game's name. It calls the second action "commit", and the last payoff is for both taking it. */
 function describePayoff({ payoffs, best }: Game): string {
   if (isCertain(payoffs)) return `always ${formatPayoff(best)}`;
   const needsBoth = payoffs.indexOf(best) === payoffs.length - 1;
@@ -71,10 +74,12 @@ function createScale(games: readonly Game[]): Scale {
   return (payoff) => (payoff - lowest) / (highest - lowest || 1);
 }
 
+const middleOf = (column: number): number => column + 0.5;
+
 /** The size and place of a tile between two heights in a game's column. */
 const spanColumn = (column: number, from: number, to: number): Pick<PlotPoint, 'size' | 'at' | 'room'> => ({
   size: 'tile',
-  at: [column + 0.5, (from + to) / 2],
+  at: [middleOf(column), (from + to) / 2],
   room: [BAR_WIDTH, Math.abs(to - from)],
 });
 
@@ -115,11 +120,10 @@ function thresholdLines(games: readonly Game[], scale: Scale): PlotLine[] {
   const safeGames = games.filter(({ payoffs }) => isCertain(payoffs));
   if (safeGames.length !== 1) return [];
   const height = scale(safeGames[0].expected);
-  // The two columns have their middles at 0.5 and 1.5.
-  const otherMiddle = 1.5 - games.indexOf(safeGames[0]);
+  const riskyMiddle = middleOf(games.findIndex((game) => game !== safeGames[0]));
   const spans = [
-    [0, otherMiddle - BAR_WIDTH / 2],
-    [otherMiddle + BAR_WIDTH / 2, games.length],
+    [0, riskyMiddle - BAR_WIDTH / 2],
+    [riskyMiddle + BAR_WIDTH / 2, games.length],
   ];
   return spans.map((ends) => ({ positions: ends.map((x) => [x, height]), style: CHOICE }));
 }
@@ -146,7 +150,7 @@ export function choiceScene(truth: MatrixScene, learned: MatrixScene, majority?:
       ...(game.isChosen ? [choiceTile(game, column, `✓ ${majority ?? 'chosen'}`)] : []),
     ]),
     landmarks: games.map((game, column) => ({
-      at: [column + 0.5, NAME_Y],
+      at: [middleOf(column), NAME_Y],
       text: game.name,
       note: describePayoff(game),
       colour: 'ink',

@@ -27,7 +27,7 @@ import { payoffScenes } from './scenes.ts';
 interface State extends Returns {
   /** The stage of each agent's pair: FIRST_STEP, GAME_A or GAME_B. */
   stage: Uint8Array;
-  /** Completed episodes, indexed by game (A or B), row action and column action. */
+  /** Completed episodes, by `outcomeIndex`. */
   outcomeCounts: Float64Array;
   /** Completed episodes that earned the highest possible payoff. */
   optimalEpisodes: number;
@@ -76,10 +76,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       help: 'Percentage of all games in which game B was chosen.',
       primary: true,
       count: countEpisodes,
-      read(state) {
-        const [safe, risky] = countGames(state);
-        return percent(risky, safe + risky);
-      },
+      read: (state) => percent(countRiskyEpisodes(state), countEpisodes(state)),
     },
     {
       id: 'best',
@@ -88,10 +85,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       help: 'Percentage of completed episodes with the highest possible return.',
       better: 'more',
       count: countEpisodes,
-      read(state) {
-        const [safe, risky] = countGames(state);
-        return percent(state.optimalEpisodes, safe + risky);
-      },
+      read: (state) => percent(state.optimalEpisodes, countEpisodes(state)),
     },
     {
       id: 'greedy',
@@ -145,7 +139,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       const isTerminal = stage !== FIRST_STEP;
       const reward = isTerminal ? payoff(values, stage, actions[first], actions[second]) : 0;
       if (isTerminal) {
-        state.outcomeCounts[((stage - GAME_A) * ACTIONS + actions[first]) * ACTIONS + actions[second]] += 1;
+        state.outcomeCounts[outcomeIndex(stage, actions[first], actions[second])] += 1;
         if (reward >= maxPayoff(values)) state.optimalEpisodes += 1;
       }
       const chosenGame = actions[first] === 0 ? GAME_A : GAME_B;
@@ -192,12 +186,12 @@ function maxPayoff({ safe, risky }: Values): number {
   return max;
 }
 
-/** How often game A and game B have been played. */
-function countGames({ outcomeCounts }: State): [number, number] {
-  const outcomesPerGame = ACTIONS * ACTIONS;
-  const sumFrom = (start: number): number =>
-    outcomeCounts.subarray(start, start + outcomesPerGame).reduce((sum, count) => sum + count, 0);
-  return [sumFrom(0), sumFrom(outcomesPerGame)];
+const outcomeIndex = (stage: number, row: number, column: number): number =>
+  ((stage - GAME_A) * ACTIONS + row) * ACTIONS + column;
+
+/** How often game B has been played. */
+function countRiskyEpisodes({ outcomeCounts }: State): number {
+  return outcomeCounts.subarray(outcomeIndex(GAME_B, 0, 0)).reduce((sum, count) => sum + count, 0);
 }
 
 function countEpisodes({ outcomeCounts }: State): number {

@@ -1,3 +1,4 @@
+/** The pictures of the two-step game: tables of the true and the learned payoffs, and the choice between its games. */
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene } from '../../../../contract/scene.ts';
 import { choiceScene, GREEDY_CHOICE } from './choiceScene.ts';
@@ -52,42 +53,53 @@ function truePayoffScene(values: Values): MatrixScene {
   };
 }
 
+/** What the first pairs have learned of one game. The arrays are indexed by joint action. */
+interface Survey {
+  /** The learned values, summed over the pairs. */
+  valueSums: number[];
+  /** The pairs that would play each joint action if they did not explore, and their total. */
+  choices: number[];
+  choosers: number;
+}
+
+/** One survey for each of `GAMES`. */
+function surveyPairs(host: Host, pairs: number): Survey[] {
+  const zeros = (): number[] => JOINT_ACTIONS.map(() => 0);
+  const surveys = GAMES.map(() => ({ valueSums: zeros(), choices: zeros(), choosers: 0 }));
+  for (let first = 0; first < 2 * pairs; first += 2) {
+    for (const [game, { stage }] of GAMES.entries())
+      host.jointValues(first, first + 1, stage)?.values.forEach((value, joint) => {
+        surveys[game].valueSums[joint] += value;
+      });
+    const [stage, row, column] = findGreedyOutcome(host, first);
+    const chosen = surveys[stage - GAME_A];
+    chosen.choices[row * ACTIONS + column] += 1;
+    chosen.choosers += 1;
+  }
+  return surveys;
+}
+
 /** The true payoffs, and the learner's estimates of them with the outcome that most pairs would choose. */
 export function payoffScenes(host: Host, values: Values): Scene[] {
   const truth = truePayoffScene(values);
+  // A learner with joint action values names the method by which it gets them.
   const method = host.n > 1 ? host.jointValues(0, 1, GAME_A)?.method : undefined;
   if (!method) return [truth];
   const pairs = Math.min(MAX_PAIRS, Math.floor(host.n / 2));
-  const offsetOf = (stage: number): number => (stage - GAME_A) * JOINT_ACTIONS.length;
-  // Both are indexed by game and joint action: the sum of the pairs' learned values, and the pairs that
-  // choose it.
-  const sums = new Float64Array(GAMES.length * JOINT_ACTIONS.length);
-  const choices = new Int32Array(sums.length);
-  for (let first = 0; first < 2 * pairs; first += 2) {
-    for (const { stage } of GAMES)
-      host.jointValues(first, first + 1, stage)?.values.forEach((value, joint) => {
-        sums[offsetOf(stage) + joint] += value;
-      });
-    const [stage, row, column] = findGreedyOutcome(host, first);
-    choices[offsetOf(stage) + row * ACTIONS + column] += 1;
-  }
-  const countInGame = (stage: number): number[] => [
-    ...choices.subarray(offsetOf(stage), offsetOf(stage + 1)),
-  ];
-  const total = (counts: number[]): number => counts.reduce((sum, count) => sum + count, 0);
+  const [gameA, gameB] = surveyPairs(host, pairs);
   // Pairs may spread over equally good cells of one game, so the game is decided first.
-  const chosenStage = total(countInGame(GAME_B)) > total(countInGame(GAME_A)) ? GAME_B : GAME_A;
-  const counts = countInGame(chosenStage);
-  const chosenJoint = counts.indexOf(Math.max(...counts));
+  const chosen = gameB.choosers > gameA.choosers ? gameB : gameA;
+  const chosenJoint = chosen.choices.indexOf(Math.max(...chosen.choices));
   const learned = createMatrix('Learned', (stage, joint) => {
-    const value = sums[offsetOf(stage) + joint] / pairs;
-    const isChosen = stage === chosenStage && joint === chosenJoint;
+    const game = stage === GAME_A ? gameA : gameB;
+    const value = game.valueSums[joint] / pairs;
+    const isChosen = game === chosen && joint === chosenJoint;
     return {
       value,
       text: formatEstimate(value),
       ...(isChosen && { mark: GREEDY_CHOICE }),
     };
   });
-  const majority = total(counts) < pairs ? `${total(counts)} of ${pairs} pairs` : undefined;
+  const majority = chosen.choosers < pairs ? `${chosen.choosers} of ${pairs} pairs` : undefined;
   return [truth, { ...learned, caption: method }, choiceScene(truth, learned, majority)];
 }

@@ -27,8 +27,8 @@ export interface Arms {
  * The `arms` parameter is a table of means with one column per arm. Its rows are either separate contexts, in
  * which case this returns 0, or a baseline followed by one row for each binary feature.
  */
-export const countBinaryFeatures = ({ arms, contexts }: Pick<Values, 'arms' | 'contexts'>): number =>
-  contexts === 'bits' ? Math.min(MAX_BINARY_FEATURES, arms.length - 1) : 0;
+export const countBinaryFeatures = ({ arms: table, contexts }: Pick<Values, 'arms' | 'contexts'>): number =>
+  contexts === 'bits' ? Math.min(MAX_BINARY_FEATURES, table.length - 1) : 0;
 
 const clampMean = ({ reward }: Values, mean: number): number =>
   reward === 'bernoulli' ? Math.min(1, Math.max(0, mean)) : mean;
@@ -38,13 +38,13 @@ const clampMean = ({ reward }: Values, mean: number): number =>
  * whether feature k is present, which adds row k + 1 of the parameter to the baseline in row 0.
  */
 function meansByContext(values: Values): number[][] {
-  const { arms, contexts } = values;
-  if (contexts === 'rows') return arms.map((row) => [...row]);
+  const { arms: table, contexts } = values;
+  if (contexts === 'rows') return table.map((row) => [...row]);
   const features = countBinaryFeatures(values);
   return Array.from({ length: 1 << features }, (_, context) =>
-    arms[0].map((baseline, arm) => {
+    table[0].map((baseline, arm) => {
       let mean = baseline;
-      for (let k = 0; k < features; k++) if ((context >> k) & 1) mean += arms[k + 1][arm];
+      for (let k = 0; k < features; k++) if ((context >> k) & 1) mean += table[k + 1][arm];
       return mean;
     }),
   );

@@ -11,6 +11,7 @@ const ON_BEST: SceneStyle = { label: 'On the best arm', colour: 'blue' };
 const ON_WORSE: SceneStyle = { label: 'On a worse arm', colour: 'wrong' };
 const EXPLORING: SceneStyle = { label: 'Exploring', colour: 'grey' };
 
+/** The part of the bandit's state that this picture reads. */
 export interface Crowd extends Arms {
   /** Per agent: 1 if its latest pull was of an optimal arm. */
   choseBest: Uint8Array;
@@ -21,12 +22,12 @@ export interface Crowd extends Arms {
   exploration: Exploration;
 }
 
-/**
- * Whether an arm pays the same to every agent: they share one table of means and one context, and have no
- * adversary.
- */
-export const hasCommonMeans = ({ stride, contextCount, recentPulls }: Arms): boolean =>
-  stride === 0 && contextCount === 1 && recentPulls.length === 0;
+/** Whether an arm pays the same to every agent, so that the means of agent 0 stand for all. */
+export function hasCommonMeans({ stride, contextCount, recentPulls }: Arms): boolean {
+  const sharesOneTable = stride === 0;
+  const hasAdversary = recentPulls.length > 0;
+  return sharesOneTable && contextCount === 1 && !hasAdversary;
+}
 
 function labelArms(arms: Arms): Omit<PlotStack, 'groups'>[] {
   const means = readMeans(arms, 0);
@@ -42,12 +43,11 @@ function labelArms(arms: Arms): Omit<PlotStack, 'groups'>[] {
  * A bracket over the suboptimal arms that agents have settled on. Undefined if there are none, or the best
  * arm lies between them.
  */
-function markStuckAgents(labels: ReturnType<typeof labelArms>, onWorse: number[]): PlotScene['bracket'] {
+function markStuckAgents(means: readonly number[], onWorse: number[]): PlotScene['bracket'] {
   const from = onWorse.findIndex((agents) => agents > 0);
   const to = onWorse.findLastIndex((agents) => agents > 0);
   const count = onWorse.reduce((sum, agents) => sum + agents, 0);
-  // Only the best arm's label has a colour.
-  const spansBestArm = labels.slice(from, to + 1).some(({ colour }) => colour);
+  const spansBestArm = means.slice(from, to + 1).includes(Math.max(...means));
   if (count === 0 || spansBestArm) return undefined;
   return { from, to, text: `${count} ${count === 1 ? 'stays' : 'stay'} on a worse arm` };
 }
@@ -84,6 +84,6 @@ export function crowdScene(crowd: Crowd, { n, alive }: Host): PlotScene {
         ...(n <= MAX_AGENTS_OBSERVED ? [{ style: EXPLORING, count: exploring[arm], isHollow: true }] : []),
       ],
     })),
-    bracket: isSettled ? markStuckAgents(labels, onWorse) : undefined,
+    bracket: isSettled ? markStuckAgents(readMeans(crowd, 0), onWorse) : undefined,
   };
 }
