@@ -64,6 +64,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
     },
   },
   params,
+  // Messages and timers are in the order of their numbers in round.ts.
   messages: [
     { id: 'calls', label: 'Earlier forecasts', glyph: 'payload' },
     { id: 'report', label: 'Report', glyph: 'vote' },
@@ -173,7 +174,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
   wake(state, host, values, agent, timer) {
     if (timer === ANALYSIS_TIMER) onAnalysisDone(state, host, values, agent);
     else if (timer === TIMEOUT_TIMER) onTimeout(state, host, values);
-    else if (!state.isOpen) openRound(state, host, values);
+    else if (timer === ROUND_TIMER && !state.isOpen) openRound(state, host, values);
   },
   receive(state, host, values, to, from, kind, value, payload) {
     // Earlier forecasts carry their round as the value. A report carries the signal, and its round as the payload.

@@ -29,6 +29,7 @@ const MESSAGE_BYTES = 64;
 /** The timeout is this many mean analysis times plus this many mean network latencies. */
 const TIMEOUT_ANALYSES = 20;
 const TIMEOUT_LATENCIES = 40;
+const MIN_LATENCY_SECONDS = 0.001;
 
 export const hasRoundsLeft = ({ round }: AnalystsState, { limit }: Values): boolean =>
   limit === 0 || round + 1 < limit;
@@ -70,7 +71,7 @@ function startAnalysis(host: Host, values: Values, agent: number): void {
 }
 
 function resetTimeout(host: Host, values: Values): void {
-  const latency = Math.max(0.001, host.expectedLatencySeconds);
+  const latency = Math.max(MIN_LATENCY_SECONDS, host.expectedLatencySeconds);
   host.after(NO_AGENT, TIMEOUT_TIMER, TIMEOUT_ANALYSES * values.thinkSeconds + TIMEOUT_LATENCIES * latency);
 }
 
@@ -125,15 +126,19 @@ function passTurn(state: AnalystsState, host: Host, values: Values): void {
     finishRound(state, host, values);
     return;
   }
-  host.route(
-    from,
-    sequence[state.turn],
-    EARLIER_FORECASTS,
-    state.round,
-    undefined,
-    // One byte for each earlier turn.
-    MESSAGE_BYTES + state.turn,
-  );
+  // One byte for each earlier turn.
+  sendEarlierForecasts(state, host, values, from, MESSAGE_BYTES + state.turn);
+}
+
+/** Tells the analyst whose turn it is to start. The message carries only the round, because the forecasts are in `state`. */
+function sendEarlierForecasts(
+  state: AnalystsState,
+  host: Host,
+  values: Values,
+  from: number,
+  bytes: number,
+): void {
+  host.route(from, state.sequence[state.turn], EARLIER_FORECASTS, state.round, undefined, bytes);
   resetTimeout(host, values);
 }
 
@@ -177,17 +182,9 @@ export function onTimeout(state: AnalystsState, host: Host, values: Values): voi
     return;
   }
   const agent = state.sequence[state.turn];
-  if (host.alive[agent]) {
-    host.route(
-      state.sequence[state.turn - 1],
-      agent,
-      EARLIER_FORECASTS,
-      state.round,
-      undefined,
-      MESSAGE_BYTES,
-    );
-    resetTimeout(host, values);
-  } else passTurn(state, host, values);
+  if (host.alive[agent])
+    sendEarlierForecasts(state, host, values, state.sequence[state.turn - 1], MESSAGE_BYTES);
+  else passTurn(state, host, values);
 }
 
 function finishRound(state: AnalystsState, host: Host, values: Values): void {

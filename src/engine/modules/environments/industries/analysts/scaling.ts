@@ -37,8 +37,8 @@ function cascadeAccuracy(n: number, { precision: p, tie }: Values): number {
  */
 function findFormula(values: Values, { faults = [], population, network }: Scenario): Formula | null {
   const isIdeal = faults.length === 0 && !population && !network.loss;
-  // `shared` is above 0 if the analysts' errors are correlated.
-  if (!isIdeal || values.evidence !== 'binary' || values.shared > 0) return null;
+  const areSignalsCorrelated = values.shared > 0;
+  if (!isIdeal || values.evidence !== 'binary' || areSignalsCorrelated) return null;
   if (values.order === 'sequence')
     return { label: 'the cascade formula', at: (n) => 100 * cascadeAccuracy(n, values) };
   if (values.combine === 'best') return null;
@@ -51,13 +51,14 @@ const SIGNALS_USED = {
   unit: '',
   metric: 'environment.signals-used',
 } as const;
-/** A cascade starts after four forecasts on average if signals are as weak as possible. */
+/** A cascade starts after four forecasts on average if signals are as weak as possible. One more allows for chance. */
 const MAX_SIGNALS_BEFORE_CASCADE = 5;
 
 const CASCADE = {
   ...SIGNALS_USED,
   text: 'Once two forecasts agree, all later analysts copy them',
   shows: { atLeast: 2, atMost: MAX_SIGNALS_BEFORE_CASCADE },
+  // At least 1% of the forecasts must go against the analyst's own signal.
   when: { metric: 'environment.against', atLeast: 1 },
 } as const;
 

@@ -3,6 +3,7 @@ import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { exp, log } from '../../../../math/index.ts';
 import { dequeue, earliestTime } from '../../../../math/timeQueue.ts';
 import { addDeadline, rearmTimer } from '../shared/deadlines.ts';
+import { drawEvidence } from '../shared/evidence.ts';
 import { endService, enqueueJob, markIdle, nextAssignment, startService } from '../shared/serverPool.ts';
 import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
@@ -23,6 +24,8 @@ const REFERENCE_SKILL = 0.5;
 /** The `rank` of an alert that is in review. It equals nothing, so it matches no entry in the queue. */
 const IN_REVIEW = Number.NaN;
 
+export const isInReview = ({ rank }: Alert): boolean => Number.isNaN(rank);
+
 const sigmoid = (logOdds: number): number => 1 / (1 + exp(-logOdds));
 
 /**
@@ -34,11 +37,8 @@ export function screenPayment(state: FraudReviewState, host: Host, values: Value
   const isFraud = dice.flip(values.fraudShare);
   const { median: medianAmount, alertFrom: minExpectedLoss } = values;
   const amount = medianAmount * dice.logNormal(0, values.sigma);
-  // A score x is normal with mean ±d′/2 and variance 1, so its log-likelihood ratio is d′x.
-  const dPrime = values.separation;
-  const logOdds =
-    log(values.fraudShare / (1 - values.fraudShare)) +
-    dPrime * dice.normal(isFraud ? dPrime / 2 : -dPrime / 2, 1);
+  const priorLogOdds = log(values.fraudShare / (1 - values.fraudShare));
+  const logOdds = priorLogOdds + drawEvidence(dice, isFraud, values.separation);
   const id = state.payments++;
   if (isFraud) {
     state.frauds += 1;
@@ -72,7 +72,8 @@ export const expectedLoss = ({ logOdds, amount }: Alert): number => sigmoid(logO
 function queueRank({ order }: Values, alert: Alert): number {
   if (order === 'first') return alert.raisedAt;
   if (order === 'newest') return -alert.raisedAt;
-  return order === 'chance' ? -alert.logOdds : -expectedLoss(alert);
+  const ranksByFraudProbability = order === 'chance';
+  return ranksByFraudProbability ? -alert.logOdds : -expectedLoss(alert);
 }
 
 /** Queues the alert for review and schedules its expiry. */
@@ -87,8 +88,7 @@ export function expireDueAlerts(state: FraudReviewState, host: Host): void {
   while (earliestTime(state.expiries) <= host.now) {
     const alert = state.alerts.get(dequeue(state.expiries));
     if (!alert) continue;
-    const isInReview = Number.isNaN(alert.rank) && !state.usesArchitecture;
-    if (!isInReview) expireAlert(state, host, alert);
+    if (state.usesArchitecture || !isInReview(alert)) expireAlert(state, host, alert);
   }
   rearmTimer(state.expiries, host, EXPIRY_TIMER);
 }
@@ -150,8 +150,7 @@ function assessAlert(host: Host, values: Values, agent: number, alert: Alert): n
   const { skill: skillLevels, skills: kindsOfSkill } = host.traits;
   const firstSkill = skillLevels[agent * kindsOfSkill];
   const dPrime = (values.skill * Math.max(0, firstSkill)) / REFERENCE_SKILL;
-  const evidence = host.chance.at(agent).normal(alert.isFraud ? dPrime / 2 : -dPrime / 2, 1);
-  return sigmoid(alert.logOdds + dPrime * evidence);
+  return sigmoid(alert.logOdds + drawEvidence(host.chance.at(agent), alert.isFraud, dPrime));
 }
 
 export function resolveAlert(state: FraudReviewState, alert: Alert, isDeclined: boolean): void {

@@ -55,6 +55,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
     },
   },
   params,
+  // In the order of the timer numbers in alerts.ts.
   timers: ['payment', 'clock', 'review'],
   channels: [
     {
@@ -226,7 +227,7 @@ function onPayment(state: FraudReviewState, host: Host, values: Values): void {
   if (alert === null) return;
   // Set before the offer, because the architecture may answer synchronously.
   state.usesArchitecture = true;
-  if (!offerToArchitecture(host, values, alert)) state.usesArchitecture = false;
+  state.usesArchitecture = offerToArchitecture(host, values, alert);
   // The alert is gone if the team has already answered.
   if (!state.alerts.has(alert.id)) return;
   enqueueAlert(state, host, values, alert);

@@ -16,7 +16,7 @@ const EVENT_TIMER = 0;
 
 const NO_JOB = -1;
 /** The agent that sends each machine its planned order of jobs. */
-const SCHEDULER = 0;
+export const SCHEDULER = 0;
 
 /** Message kinds. */
 const JOB_TRANSFER = 0;
@@ -43,6 +43,10 @@ const retransmitTime = (host: Host): number =>
   host.now + TIMEOUT_LATENCIES * Math.max(MIN_LATENCY_SECONDS, host.expectedLatencySeconds);
 
 const isBusy = ({ currentJob }: JobShopState, machine: number): boolean => currentJob[machine] !== NO_JOB;
+
+/** The place in `reportedWork` of the queued work that one machine last reported to another. */
+const reportIndex = ({ shop }: JobShopState, receiver: number, reporter: number): number =>
+  receiver * shop.machines + reporter;
 
 function addEvent({ events }: JobShopState, host: Host, time: number, kind: number, index: number): void {
   addDeadline(events, host, EVENT_TIMER, time, kind + EVENT_KINDS * index);
@@ -110,10 +114,9 @@ function priorityIndex(state: JobShopState, rule: Values['rule'], machine: numbe
   if (rule === 'shortest') return duration;
   if (rule === 'longest') return -duration;
   if (rule === 'most-work-left') return -remainingWork[job];
-  // The rule 'least-next' (WINQ): the work that the job's next machine last reported to this one.
-  // `reportedWork` is indexed by receiving machine × machines + reporting machine.
+  // The rule 'least-next' (WINQ, work in next queue): the work that the job's next machine last reported to this one.
   const following = shop.jobs[job][progress[job] + 1];
-  return following === undefined ? 0 : reportedWork[machine * shop.machines + following.machine];
+  return following === undefined ? 0 : reportedWork[reportIndex(state, machine, following.machine)];
 }
 
 function startOperation(state: JobShopState, host: Host, values: Values, machine: number, job: number): void {
@@ -222,8 +225,8 @@ function broadcastQueueStatus(state: JobShopState, host: Host, { rule }: Values,
   const work = queuedWork(state, machine);
   const sender = machineAgent(host, machine);
   for (let other = 0; other < machines; other++) {
-    // The sender's own machines need no message. Every other agent gets one, addressed to its first machine.
-    if (machineAgent(host, other) === sender) state.reportedWork[other * machines + machine] = work;
+    // The sender's own machines need no message. Every other agent gets one: machines 0 to n − 1 have their agents' numbers.
+    if (machineAgent(host, other) === sender) state.reportedWork[reportIndex(state, other, machine)] = work;
     else if (other < host.n) host.route(sender, other, QUEUE_STATUS, machine, work, STATUS_BYTES);
   }
 }
@@ -238,7 +241,7 @@ export function onQueueStatus(
 ): void {
   const { machines } = state.shop;
   for (let receiver = agent; receiver < machines; receiver += host.n)
-    state.reportedWork[receiver * machines + machine] = work;
+    state.reportedWork[reportIndex(state, receiver, machine)] = work;
 }
 
 /** The scheduler sends a machine its job order, and retransmits until it arrives. */

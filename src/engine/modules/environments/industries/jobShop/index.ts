@@ -20,6 +20,7 @@ import {
   QUEUE_STATUS,
   requestDispatch,
   SCHEDULE,
+  SCHEDULER,
   sendSchedule,
 } from './dispatch.ts';
 import { agentName, inspect } from './inspect.ts';
@@ -35,7 +36,12 @@ import { createState, type JobShopState } from './state.ts';
  * A skill so far above every difficulty that a step always succeeds. With its negative, a step always fails.
  */
 const CERTAIN_SKILL = 10;
+/** The Gantt chart keeps this many of the latest breakdowns. */
 const MAX_BREAKDOWNS = 500;
+/** In the shop's time units. */
+const ROUNDING_TOLERANCE = 1e-6;
+/** A team's step has positive work, even for an operation of no duration. */
+const MIN_STEP_WORK = 1e-6;
 
 export const jobShop = defineEnvironment<typeof params, JobShopState>({
   id: 'job-shop',
@@ -67,6 +73,7 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
     },
   },
   params,
+  // In the order of the message kinds in dispatch.ts.
   messages: [
     { id: 'piece', label: 'Job transfer', glyph: 'payload' },
     { id: 'word', label: 'Queue status', glyph: 'reply' },
@@ -95,13 +102,14 @@ export const jobShop = defineEnvironment<typeof params, JobShopState>({
       if (offerToArchitecture(state, host, values, job)) state.usesArchitecture = true;
       else enqueueAtNextMachine(state, host, values, job);
     });
+    if (state.usesArchitecture) return;
     // Registers the jobs as the activity log's steps ("pieces"), which have no dependencies. Without an
     // architecture nothing else writes to the log, so a job keeps its index there.
-    if (!state.usesArchitecture) host.log?.pieces(jobs.map(() => []));
-    if (state.usesArchitecture || values.rule !== 'plan') return;
+    host.log?.pieces(jobs.map(() => []));
+    if (values.rule !== 'plan') return;
     const { orders, makespan } = yield* planByAnnealing(state.shop, host.dice, values.moves);
     state.plannedOrders = orders;
-    host.note('plan', `Planned makespan: ${makespan} units.`, 0);
+    host.note('plan', `Planned makespan: ${makespan} units.`, SCHEDULER);
     for (let machine = 0; machine < state.shop.machines; machine++)
       sendSchedule(state, host, values, machine);
   },
@@ -176,7 +184,7 @@ function describeFinishedRun(state: JobShopState, host: Host, values: Values): s
   const finished = `All ${state.shop.jobs.length} jobs finished`;
   const { units: reference, isOptimum } = referenceMakespan(forRun(values, host.seed));
   const makespan = state.finishedAt / values.unitSeconds;
-  if (makespan < reference - 1e-6)
+  if (makespan < reference - ROUNDING_TOLERANCE)
     return `${finished} sooner than a job shop can, because team workers are not tied to machines.`;
   if (reference === 0) return `${finished}.`;
   const gapPercent = ((100 * (makespan - reference)) / reference).toFixed(0);
@@ -190,7 +198,7 @@ function describeFinishedRun(state: JobShopState, host: Host, values: Values): s
 function offerToArchitecture(state: JobShopState, host: Host, values: Values, job: number): boolean {
   const steps = state.shop.jobs[job].map(({ machine, duration }, index): Step => {
     const needs = index === 0 ? [] : [index - 1];
-    const work = Math.max(1e-6, duration * values.unitSeconds);
+    const work = Math.max(MIN_STEP_WORK, duration * values.unitSeconds);
     return Object.freeze({ needs, skill: machine, difficulty: 0, work, tools: 0, evidence: 0 });
   });
   return host.offer(Object.freeze({ serial: job, arrivedAt: host.now, deadline: Infinity, value: 1, steps }));

@@ -13,6 +13,7 @@ import type {
   Schedule,
   ScheduleScene,
 } from '../../../../contract/scene.ts';
+import { makespanLowerBound } from '../../../tasks/jobShop.ts';
 import type { Values } from './params.ts';
 import { agentMachines, type JobShopState, machineAgent } from './state.ts';
 
@@ -39,25 +40,14 @@ const CAPTIONS: Record<Values['rule'], string> = {
   plan: 'machines follow one plan for the whole shop',
 };
 
-/**
- * The job with the most work, and a lower bound on the makespan: the work of that job or of the busiest
- * machine.
- */
-function measureWork({ shop }: JobShopState): { longestJob: number; bound: number } {
-  const machineWork = new Float64Array(shop.machines);
-  const jobWork = new Float64Array(shop.jobs.length);
-  for (const [job, operations] of shop.jobs.entries())
-    for (const { machine, duration } of operations) {
-      jobWork[job] += duration;
-      machineWork[machine] += duration;
-    }
-  const mostWork = jobWork.reduce((most, work) => Math.max(most, work), 0);
-  const longestJob = Math.max(0, jobWork.indexOf(mostWork));
-  return { longestJob, bound: Math.max(mostWork, ...machineWork) };
+/** The first of the jobs with the most work. */
+function findLongestJob({ shop }: JobShopState): number {
+  const work = shop.jobs.map((operations) => operations.reduce((sum, { duration }) => sum + duration, 0));
+  return work.reduce((longest, amount, job) => (amount > work[longest] ? job : longest), 0);
 }
 
-/** One job's operations in a lane of their own, with the waits between them up to the time `until`. */
-function traceJob(operations: readonly Bar[], lane: number, until: number): Bar[] {
+/** One job's operations in a lane of their own, with the waits between them. An unfinished job waits until `openUntil`. */
+function traceJob(operations: readonly Bar[], lane: number, openUntil: number | undefined): Bar[] {
   const bars: Bar[] = [];
   let readyAt = 0;
   const waitUntil = (to: number): void => {
@@ -68,7 +58,7 @@ function traceJob(operations: readonly Bar[], lane: number, until: number): Bar[
     bars.push({ ...operation, lane, text: undefined });
     readyAt = operation.to;
   }
-  waitUntil(until);
+  if (openUntil !== undefined) waitUntil(openUntil);
   return bars;
 }
 
@@ -93,7 +83,7 @@ function routesScene(state: JobShopState, { now }: Host, { unitSeconds }: Values
     const machine = currentJob.indexOf(job);
     return Math.max(0, remainingWork[job] * unitSeconds - (machine < 0 ? 0 : now - startedAt[machine]));
   };
-  const { longestJob } = measureWork(state);
+  const longestJob = findLongestJob(state);
   const rows = shop.jobs.map((operations, job) => ({
     label: `Job ${job + 1}`,
     cells: operations.map(({ machine }, index): MatrixCell => {
@@ -145,7 +135,7 @@ function listBreakdownBars(state: JobShopState, host: Host, end: number): Bar[] 
 /** A Gantt chart with a lane for each machine, and one more for the longest job. */
 function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: Values): ScheduleScene {
   const { shop } = state;
-  const { longestJob, bound } = measureWork(state);
+  const longestJob = findLongestJob(state);
   const operations = listOperations(state, host.now);
   const ofLongestJob = operations.filter(({ job }) => job === longestJob);
   const waits = listWaits(state, longestJob, ofLongestJob, host.now);
@@ -159,9 +149,12 @@ function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: V
     name: `Machine ${machine + 1}`,
     agent: machineAgent(host, machine),
   }));
-  // A job that is done has no wait after its last operation.
   const isLongestDone = state.progress[longestJob] === shop.jobs[longestJob].length;
-  const longestJobBars = traceJob(ofLongestJob.map(toBar), lanes.length, isLongestDone ? 0 : host.now);
+  const longestJobBars = traceJob(
+    ofLongestJob.map(toBar),
+    lanes.length,
+    isLongestDone ? undefined : host.now,
+  );
   const finish = state.jobsDone === shop.jobs.length ? state.finishedAt : undefined;
   const schedule = {
     label: 'Machines',
@@ -178,7 +171,7 @@ function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: V
     label: 'Schedule',
     caption: CAPTIONS[rule],
     main: true,
-    horizon: HORIZON_FACTOR * bound * unitSeconds,
+    horizon: HORIZON_FACTOR * makespanLowerBound(shop) * unitSeconds,
     schedules: [schedule],
   };
 }

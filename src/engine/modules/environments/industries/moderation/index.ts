@@ -31,7 +31,7 @@ import {
 } from './reviews.ts';
 import { RULES } from './rules.ts';
 import { scenes } from './scenes.ts';
-import { createState, REMOVED, type ModerationState, uploadItem, QUEUED } from './state.ts';
+import { createState, findItem, REMOVED, type ModerationState, uploadItem, QUEUED } from './state.ts';
 
 export const moderation = defineEnvironment<typeof params, ModerationState>({
   id: 'moderation',
@@ -65,6 +65,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
     },
   },
   params,
+  // In the order of the timer numbers in reviews.ts.
   timers: ['visit', 'upload', 'look', 'review'],
   channels: [
     {
@@ -214,9 +215,8 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
   },
   answered(state, _host, _values, answer) {
     // The team has reviewed an item. Its answer is void if the item has been replaced or is not waiting for one.
-    const item = answer.serial % state.serial.length;
-    if (!state.usesArchitecture || state.serial[item] !== answer.serial || state.status[item] !== QUEUED)
-      return;
+    const item = findItem(state, answer.serial);
+    if (!state.usesArchitecture || item === undefined || state.status[item] !== QUEUED) return;
     state.waiting -= 1;
     const isHarmful = state.isHarmful[item] === 1;
     const isJudgedHarmful = answer.right ? isHarmful : !isHarmful;
@@ -232,13 +232,13 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
 });
 
 /** An index into the categories of the channel 'doing'. */
-function activityOf({ currentSerial, serial, isHarmful }: ModerationState, agent: number): number {
+function activityOf(state: ModerationState, agent: number): number {
   const [IDLE, BENIGN, HARMFUL, EXPIRED] = [0, 1, 2, 3];
-  if (currentSerial[agent] < 0) return IDLE;
-  // Items are stored in a ring buffer, where a later upload may have replaced the one under review.
-  const item = currentSerial[agent] % serial.length;
-  if (serial[item] !== currentSerial[agent]) return EXPIRED;
-  return isHarmful[item] ? HARMFUL : BENIGN;
+  const serial = state.currentSerial[agent];
+  if (serial < 0) return IDLE;
+  const item = findItem(state, serial);
+  if (item === undefined) return EXPIRED;
+  return state.isHarmful[item] ? HARMFUL : BENIGN;
 }
 
 const sampleVisitGap = (host: Host, values: Values): number => host.dice.exponential(1 / values.visits);
@@ -247,7 +247,10 @@ function scheduleNextVisit(host: Host, values: Values): void {
   host.after(NO_AGENT, VISIT_TIMER, sampleVisitGap(host, values));
 }
 
-/** Most visits report nothing and are followed by another visit, which then needs no timer. */
+/**
+ * For speed, visits that report nothing follow each other without a timer: `host.skipAhead` moves the clock to the next
+ * one, unless another event is due first.
+ */
 function onVisit(state: ModerationState, host: Host, values: Values): void {
   let gap: number;
   let reportedItems: readonly number[];

@@ -10,6 +10,7 @@ import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
 import {
   CLEARED,
+  findItem,
   harmProbability,
   IN_REVIEW,
   ITEMS_PER_CHUNK,
@@ -46,7 +47,7 @@ export function flagIfSuspicious(state: ModerationState, host: Host, values: Val
   // If the scenario has an architecture (a team of agents), it does the review instead of the moderators. The
   // field is set first, because the team may answer before the offer returns.
   state.usesArchitecture = true;
-  if (!offerToArchitecture(state, host, values, item)) state.usesArchitecture = false;
+  state.usesArchitecture = offerToArchitecture(state, host, values, item);
   if (state.usesArchitecture || state.status[item] !== QUEUED) return;
   enqueueItem(state, host, values, item);
 }
@@ -113,14 +114,13 @@ export function startReviews(state: ModerationState, host: Host, values: Values)
 }
 
 export function finishReview(state: ModerationState, host: Host, values: Values, agent: number): void {
-  const serial = state.currentSerial[agent];
-  const item = serial % state.serial.length;
+  const item = findItem(state, state.currentSerial[agent]);
   state.currentSerial[agent] = -1;
   state.reviews[agent] += 1;
   endService(state.servers, host.now);
   markIdle(state.servers, agent, host.now);
   // A newer upload may have replaced the item during the review.
-  if (state.serial[item] === serial) {
+  if (item !== undefined) {
     const { reviewErrs: errorProbability } = values;
     const isMistaken = host.chance.at(agent).flip(errorProbability);
     const isHarmful = state.isHarmful[item] === 1;
@@ -147,11 +147,10 @@ export function resolveItem(state: ModerationState, item: number, shouldRemove: 
 
 /** After a reviewer crashes, its item returns to the queue. */
 export function abortReview(state: ModerationState, host: Host, values: Values, agent: number): void {
-  const serial = state.currentSerial[agent];
-  const item = serial % state.serial.length;
+  const item = findItem(state, state.currentSerial[agent]);
   state.currentSerial[agent] = -1;
   endService(state.servers, host.now);
-  if (state.serial[item] !== serial) return;
+  if (item === undefined) return;
   state.status[item] = QUEUED;
   state.waiting += 1;
   enqueueItem(state, host, values, item);
@@ -172,10 +171,10 @@ function offerToArchitecture(state: ModerationState, host: Host, values: Values,
   });
   const value = harmProbability(state, values, item);
   // The deadline is the expected time at which newer uploads evict the item.
-  // `state.serial.length` is the size of the ring buffer, and `values.uploads` the uploads per second.
-  const uploadsUntilEviction = state.serial[item] + state.serial.length - state.uploaded;
+  const { catalogue: catalogueSize, uploads: uploadsPerSecond } = values;
+  const uploadsUntilEviction = state.serial[item] + catalogueSize - state.uploaded;
   const deadline =
-    values.uploads > 0 ? host.now + Math.max(1, uploadsUntilEviction) / values.uploads : Infinity;
+    uploadsPerSecond > 0 ? host.now + Math.max(1, uploadsUntilEviction) / uploadsPerSecond : Infinity;
   return host.offer(
     Object.freeze({
       serial: state.serial[item],

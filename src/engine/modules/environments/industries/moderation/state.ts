@@ -4,6 +4,7 @@
  */
 import type { Host } from '../../../../contract/host.ts';
 import { exp, log, pow } from '../../../../math/index.ts';
+import { drawEvidence } from '../shared/evidence.ts';
 import { createServerPool, type ServerPool } from '../shared/serverPool.ts';
 import type { Values } from './params.ts';
 
@@ -94,7 +95,7 @@ export function createState(n: number, { catalogue, slots }: Values): Moderation
     clicks: 0,
     views: 0,
     harmfulViews: 0,
-    // One entry for each status before REMOVED, in which an item has no views.
+    // REMOVED is the last status, and needs no entry, because a removed item has no views.
     harmfulViewsByStatus: new Float64Array(REMOVED),
     clicksBySlot: new Float64Array(slots),
     correctRemovals: 0,
@@ -107,6 +108,12 @@ export function createState(n: number, { catalogue, slots }: Values): Moderation
   };
 }
 
+/** The index of the upload with this serial number, or undefined if a newer upload has replaced it. */
+export function findItem(state: ModerationState, serial: number): number | undefined {
+  const item = serial % state.serial.length;
+  return state.serial[item] === serial ? item : undefined;
+}
+
 /** Replaces the oldest item with a new upload, and returns its index. */
 export function uploadItem(state: ModerationState, host: Host, values: Values): number {
   const { dice } = host;
@@ -116,13 +123,11 @@ export function uploadItem(state: ModerationState, host: Host, values: Values): 
   const { top: topAttraction, lure: harmfulFactor } = values;
   const popularityRank = 1 + dice.below(POPULARITY_RANKS);
   const attraction = topAttraction * pow(popularityRank, -values.skew) * (isHarmful ? harmfulFactor : 1);
-  const dPrime = values.separation;
   state.serial[item] = state.uploaded++;
   state.uploadedAt[item] = host.now;
   state.attraction[item] = Math.min(MAX_ATTRACTION, attraction);
   state.isHarmful[item] = isHarmful ? 1 : 0;
-  // A score x is normal with mean ±d′/2 and variance 1, so its log-likelihood ratio is d′x.
-  state.score[item] = dPrime * dice.normal(isHarmful ? dPrime / 2 : -dPrime / 2, 1);
+  state.score[item] = drawEvidence(dice, isHarmful, values.separation);
   state.cachedHarm[item] = Number.NaN;
   state.itemViews[item] = 0;
   state.itemClicks[item] = 0;

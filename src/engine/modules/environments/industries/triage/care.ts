@@ -11,7 +11,7 @@ import { endService, enqueueJob, markIdle, nextAssignment, startService } from '
 import { chooseConsultants, diagnose, examine, isPositive } from './diagnosis.ts';
 import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
-import { CONSULTING, IDLE, type Patient, type TriageState } from './state.ts';
+import { CONSULTING, IDLE, type Patient, treatingLevel, type TriageState } from './state.ts';
 
 export const ARRIVAL_TIMER = 0;
 const DEADLINE_TIMER = 1;
@@ -97,20 +97,22 @@ export function startTreatments(state: TriageState, host: Host, values: Values):
     host.log?.followed(agent, RULES.treat);
     markSeen(state, host, values, patient);
     patient.agent = agent;
-    // The activities between IDLE and CONSULTING are the treatments of each level.
-    state.activity[agent] = 1 + patient.level;
+    state.activity[agent] = treatingLevel(patient.level);
     state.currentPatient[agent] = patient.id;
     const seconds = host.chance.at(agent).exponential(valueAtLevel(values.minutes, patient.level) * MINUTE);
     startActivity(host, agent, WORKING, patient, seconds);
   }
 }
 
-/** Whether the wait so far meets the target. A target of 0 minutes ("immediately") allows one minute. */
+/** The longest acceptable wait. A target of 0 minutes ("immediately") allows one minute. */
+export const targetSeconds = ({ targets }: Values, level: number): number =>
+  Math.max(1, valueAtLevel(targets, level)) * MINUTE;
+
 export const isWithinTarget = (
   { now }: Host,
-  { targets }: Values,
+  values: Values,
   { arrivedAt, arrivalLevel }: Patient,
-): boolean => now - arrivedAt <= Math.max(1, valueAtLevel(targets, arrivalLevel)) * MINUTE;
+): boolean => now - arrivedAt <= targetSeconds(values, arrivalLevel);
 
 /** Ends the patient's wait and adds it to the statistics. */
 export function markSeen(state: TriageState, host: Host, values: Values, patient: Patient): void {
@@ -129,15 +131,15 @@ export function markSeen(state: TriageState, host: Host, values: Values, patient
 /** A clinician has finished a treatment or a consult. */
 export function finishActivity(state: TriageState, host: Host, values: Values, agent: number): void {
   const patient = state.patients.get(state.currentPatient[agent]);
-  const wasConsulting = state.activity[agent] === CONSULTING;
-  const [request] = wasConsulting ? state.inbox[agent].splice(0, 1) : [];
+  // A consult request stays at the front of the inbox until it is answered.
+  const consultRequest = state.activity[agent] === CONSULTING ? state.inbox[agent].shift() : undefined;
   state.activity[agent] = IDLE;
   state.currentPatient[agent] = -1;
   endService(state.servers, host.now);
-  if (patient && wasConsulting) {
+  if (patient && consultRequest) {
     state.opinionsGiven[agent] += 1;
     const evidence = examine(host, values, patient, agent);
-    host.route(agent, request.from, OPINION, patient.id, evidence, OPINION_BYTES);
+    host.route(agent, consultRequest.from, OPINION, patient.id, evidence, OPINION_BYTES);
   } else if (patient) requestOpinions(state, host, values, patient, agent);
   startNextActivity(state, host, values, agent);
 }

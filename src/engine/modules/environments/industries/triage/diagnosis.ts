@@ -4,6 +4,8 @@
  */
 import type { Host } from '../../../../contract/host.ts';
 import { log } from '../../../../math/index.ts';
+import { agentSkill } from '../../../tasks/success.ts';
+import { drawEvidence } from '../shared/evidence.ts';
 import { logLikelihoodRatio, loadPatientData } from './cases.ts';
 import type { Values } from './params.ts';
 import type { Patient } from './state.ts';
@@ -21,20 +23,20 @@ const priorLogOdds = (values: Values): number =>
 /**
  * A clinician's evidence for the disease, as a log-likelihood ratio.
  *
- * For a synthetic patient it follows equal-variance signal detection (Green & Swets 1966, chapter 3): the
- * finding is normal with mean ±d′/2, and d′ is proportional to the clinician's skill in the patient's
- * specialty. With patient data it comes from naive Bayes on the clinician's group of features.
+ * For a synthetic patient it is drawn with a d′ that is proportional to the clinician's skill in the patient's
+ * specialty. For a row of the patient data it comes from naive Bayes on the clinician's group of features.
  */
 export function examine(host: Host, values: Values, patient: Patient, agent: number): number {
-  if (patient.row >= 0)
-    return logLikelihoodRatio(loadPatientData(values), patient.row, agent % values.features, values.features);
-  const { skill, skills } = host.traits;
+  const { features: featureGroups, separation } = values;
+  const isFromData = patient.row >= 0;
+  if (isFromData)
+    return logLikelihoodRatio(loadPatientData(values), patient.row, agent % featureGroups, featureGroups);
   const dPrime =
-    (values.separation * Math.max(0, skill[agent * skills + patient.specialty])) / REFERENCE_SKILL;
-  return dPrime * host.chance.at(agent).normal(patient.sick ? dPrime / 2 : -dPrime / 2, 1);
+    (separation * Math.max(0, agentSkill(host.traits, agent, patient.specialty))) / REFERENCE_SKILL;
+  return drawEvidence(host.chance.at(agent), patient.sick, dPrime);
 }
 
-/** Whether the evidence raises the probability of disease to the diagnostic threshold. */
+/** Whether the evidence raises the probability of disease to the diagnostic threshold, `callAt`. */
 export const isPositive = (values: Values, evidence: number): boolean =>
   evidence + priorLogOdds(values) >= logit(values.callAt);
 
@@ -49,19 +51,17 @@ export function diagnose(values: Values, { opinions, positiveOpinions, evidence 
 /** The distinct colleagues to ask for a second opinion. */
 export function chooseConsultants(
   host: Host,
-  { readers, refer }: Values,
+  { readers: opinionsPerPatient, refer }: Values,
   { specialty }: Patient,
   agent: number,
 ): number[] {
-  const count = Math.min(readers - 1, host.n - 1);
+  const count = Math.min(opinionsPerPatient - 1, host.n - 1);
   if (count === 0) return [];
   const candidateCount =
     refer === 'anyone' ? count : Math.min(host.n - 1, Math.max(count, REFERRAL_CANDIDATES));
   // Samples among the other agents, so ids from this one on are shifted up by one.
   const colleagues = Array.from(host.dice.sample(host.n - 1, candidateCount), (k) => (k < agent ? k : k + 1));
   if (refer === 'anyone') return colleagues;
-  const { skill, skills } = host.traits;
-  return colleagues
-    .sort((a, b) => skill[b * skills + specialty] - skill[a * skills + specialty] || a - b)
-    .slice(0, count);
+  const skillOf = (colleague: number): number => agentSkill(host.traits, colleague, specialty);
+  return colleagues.sort((a, b) => skillOf(b) - skillOf(a) || a - b).slice(0, count);
 }

@@ -54,6 +54,7 @@ export const triage = defineEnvironment<typeof params, TriageState>({
     },
   },
   params,
+  // Messages and timers are in the order of their numbers in care.ts.
   messages: [
     { id: 'findings', label: 'Consult request', glyph: 'request' },
     { id: 'opinion', label: 'Second opinion', glyph: 'vote' },

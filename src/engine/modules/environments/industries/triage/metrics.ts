@@ -4,7 +4,7 @@ import { percent, ratio } from '../../../../math/ratio.ts';
 import { utilizationPercent } from '../shared/serverPool.ts';
 import { isWithinTarget } from './care.ts';
 import type { Values } from './params.ts';
-import { ACUITY_NAMES, LEVELS, type TriageState } from './state.ts';
+import { ACUITY_NAMES, isWaiting, LEVELS, type TriageState } from './state.ts';
 
 export const metrics: readonly Metric<TriageState, Values>[] = [
   {
@@ -124,6 +124,6 @@ const countDiagnoses = (state: TriageState): number =>
 function countFailures(state: TriageState, host: Host, values: Values): number {
   let overdue = 0;
   for (const patient of state.patients.values())
-    if (patient.agent < 0 && !isWithinTarget(host, values, patient)) overdue += 1;
+    if (isWaiting(patient) && !isWithinTarget(host, values, patient)) overdue += 1;
   return countDiagnoses(state) - state.timelyAndCorrect + state.deaths + overdue;
 }

@@ -1,3 +1,4 @@
+/** The pictures of triage: the waiting room, the waits at each acuity level (0 is the most urgent), and the clinicians. */
 import type { Host } from '../../../../contract/host.ts';
 import type {
   MatrixCell,
@@ -10,9 +11,17 @@ import type {
 } from '../../../../contract/scene.ts';
 import type { SceneTotals } from '../../../../contract/sceneTotals.ts';
 import { keepLargest, MAX_ROW_ITEMS, MAX_SERVERS } from '../shared/scene.ts';
-import { isWithinTarget, valueAtLevel } from './care.ts';
+import { isWithinTarget, targetSeconds } from './care.ts';
 import type { Values } from './params.ts';
-import { ACUITY_NAMES, CONSULTING, IDLE, type Patient, type TriageState } from './state.ts';
+import {
+  ACUITY_NAMES,
+  CONSULTING,
+  IDLE,
+  isWaiting,
+  type Patient,
+  treatingLevel,
+  type TriageState,
+} from './state.ts';
 
 const AXIS_SECONDS = 160 * 60;
 const IN_TIME: SceneStyle = { label: 'Patient within target', colour: 'grey' };
@@ -20,7 +29,7 @@ const OVERDUE: SceneStyle = { label: 'Patient past target', colour: 'wrong', gly
 const TREATING: SceneStyle = { label: 'Treating a patient', colour: 'blue' };
 const GIVING_OPINION: SceneStyle = { label: 'Giving a second opinion', colour: 'purple' };
 const MAX_CLINICIANS = 32;
-/** Well above the highest urgency, so that patients are small discs that stand in line. */
+/** A patient's size is its urgency, from 0 to 4. The scale ends far above that, to keep the discs small. */
 const FULL_SIZE = 20;
 
 /** The colour fades from purple to grey as urgency falls. */
@@ -46,6 +55,7 @@ const CAPTIONS: Record<Values['order'], string> = {
   target: 'the earliest deadline goes first',
 };
 
+/** The number of a treatment's activity is the patient's level as it is shown, from 1. */
 function clinicianCell(activity: number): MatrixCell | null {
   if (activity === IDLE) return null;
   return activity === CONSULTING
@@ -65,10 +75,10 @@ function cliniciansScene({ activity, servers }: TriageState, { n }: Host): Matri
 }
 
 function waitingRoomScene(state: TriageState, host: Host, values: Values, waiting: Patient[]): QueuesScene {
-  const toItem = (patient: Patient, at: number): QueueItem => ({
+  const toItem = (patient: Patient, placeInLine: number): QueueItem => ({
     id: patient.id,
     name: `Patient ${patient.id + 1}, level ${ACUITY_NAMES[patient.level]}`,
-    at,
+    at: placeInLine,
     size: ACUITY_NAMES.length - 1 - patient.level,
     style: LEVEL_STYLES[patient.level],
     text: patient.level === EMERGENT ? 'An emergent case waits' : undefined,
@@ -110,9 +120,9 @@ function levelsScene(state: TriageState, host: Host, values: Values, waiting: Pa
     return {
       name,
       length: queued.length,
-      target: 60 * Math.max(1, valueAtLevel(values.targets, level)),
+      target: targetSeconds(values, level),
       items: queued.slice(0, MAX_ROW_ITEMS).map(toItem),
-      busy: activity.filter((doing) => doing === 1 + level).length,
+      busy: activity.filter((doing) => doing === treatingLevel(level)).length,
     };
   });
   return {
@@ -125,7 +135,7 @@ function levelsScene(state: TriageState, host: Host, values: Values, waiting: Pa
 }
 
 export function scenes(state: TriageState, host: Host, values: Values): Scene[] {
-  const waiting = [...state.patients.values()].filter(({ agent }) => agent < 0);
+  const waiting = [...state.patients.values()].filter(isWaiting);
   return [
     waitingRoomScene(state, host, values, waiting),
     levelsScene(state, host, values, waiting),

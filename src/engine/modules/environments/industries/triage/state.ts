@@ -8,9 +8,10 @@ import { createServerPool, type ServerPool } from '../shared/serverPool.ts';
 export const LEVELS = 5;
 export const ACUITY_NAMES = ['1 Resuscitation', '2 Emergent', '3 Urgent', '4 Less urgent', '5 Non-urgent'];
 
-/** Values of `TriageState.activity`. Treating a patient is 1 + the patient's level. */
+/** Values of `TriageState.activity`, which are also the categories of its channel. */
 export const IDLE = 0;
-export const CONSULTING = 6;
+export const treatingLevel = (level: number): number => 1 + level;
+export const CONSULTING = 1 + LEVELS;
 
 export interface Patient {
   id: number;
@@ -42,6 +43,8 @@ export interface Patient {
   /** The patient's number in the activity log, or -1 if it is not logged. */
   logId: number;
 }
+
+export const isWaiting = ({ agent }: Patient): boolean => agent < 0;
 
 export interface TriageState {
   servers: ServerPool;
