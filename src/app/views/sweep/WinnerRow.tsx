@@ -1,26 +1,45 @@
 import type { ReactNode } from 'react';
-import type { Comparison } from '../../../analysis/studies/sweep/comparison.ts';
+import type { Column, Comparison } from '../../../analysis/studies/sweep/comparison.ts';
 import { axisPhrase, formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { describeColumn } from '../../../analysis/studies/sweep/summary.ts';
 import type { Scale } from '../drawing/draw/surface.ts';
-import { type CellContent, winnerCells } from './draw/cells.ts';
+import { type CellContent, type CellScheme, winnerCells } from './draw/cells.ts';
 import { usePalette } from '../drawing/usePalette.ts';
 
 /** In CSS pixels. */
 const HEADER_WIDTH = 32;
-const MAX_OVERHANG = 16;
+/** How far the last column extends past its tick. */
+const LAST_OVERHANG = 16;
 
 /** The edges of the columns: halfway between the ticks of the chart above. */
 function columnEdges(ticks: readonly number[]): number[] {
   const inner = ticks.slice(1).map((tick, i) => (ticks[i] + tick) / 2);
+  // The first column is centred on its tick, unless the row's header needs the room.
   const first = Math.max(HEADER_WIDTH, 2 * ticks[0] - (inner.at(0) ?? ticks[0]));
-  return [first, ...inner, ticks[ticks.length - 1] + MAX_OVERHANG];
+  return [first, ...inner, ticks[ticks.length - 1] + LAST_OVERHANG];
+}
+
+/** A cell that covers `span` columns, from the axis value `at`. */
+type MergedCell = CellContent & { at: number; span: number };
+
+function mergeEqualCells(columns: readonly Column[], scheme: CellScheme): MergedCell[] {
+  const cells: MergedCell[] = [];
+  for (const column of columns) {
+    const content = scheme.content(column);
+    const last = cells.at(-1);
+    // A tie keeps its detail, the tied designs. A winner's detail is its lead, which would prevent merging.
+    const detail = column.verdict?.kind === 'tie' ? content.detail : undefined;
+    if (last?.title === content.title && last.detail === detail) last.span += 1;
+    else cells.push({ ...content, detail, at: column.at, span: 1 });
+  }
+  return cells;
 }
 
 interface WinnerRowProps {
   comparison: Comparison;
   /** The chart's x-scale. */
   x: Scale;
+  /** The selected axis value. */
   at?: number;
   onSelect(at: number): void;
 }
@@ -28,16 +47,10 @@ interface WinnerRowProps {
 /** The best design at each axis value. Equal neighbours share a cell. */
 export function WinnerRow({ comparison: { sweep, columns }, x, at, onSelect }: WinnerRowProps): ReactNode {
   const scheme = winnerCells(sweep, usePalette());
-  const contests = columns.filter((column) => column.at !== sweep.axis.baselineAt);
-  const cells: (CellContent & { at: number; span: number })[] = [];
-  for (const column of contests) {
-    const content = scheme.content(column);
-    const last = cells.at(-1);
-    const tied = column.verdict?.kind === 'tie' ? content.detail : undefined;
-    if (last?.title === content.title && last.detail === tied) last.span += 1;
-    else cells.push({ ...content, detail: tied, at: column.at, span: 1 });
-  }
-  const edges = columnEdges(contests.map((column) => x(column.at)));
+  const shownColumns = columns.filter((column) => column.at !== sweep.axis.baselineAt);
+  const cells = mergeEqualCells(shownColumns, scheme);
+  const hasRoomForDetail = ({ span }: MergedCell): boolean => span > shownColumns.length / 3;
+  const edges = columnEdges(shownColumns.map((column) => x(column.at)));
   return (
     <table className="sweep-winners" aria-label="Best design" style={{ width: edges.at(-1) }}>
       <colgroup>
@@ -48,7 +61,7 @@ export function WinnerRow({ comparison: { sweep, columns }, x, at, onSelect }: W
       <tbody>
         <tr>
           <td aria-label={sweep.axis.label} />
-          {contests.map((column) => (
+          {shownColumns.map((column) => (
             <th key={column.at} scope="col">
               <button
                 type="button"
@@ -72,7 +85,7 @@ export function WinnerRow({ comparison: { sweep, columns }, x, at, onSelect }: W
               style={{ background: cell.fill }}
             >
               {cell.title}
-              {cell.detail && 3 * cell.span > contests.length && `: ${cell.detail}`}
+              {cell.detail && hasRoomForDetail(cell) && `: ${cell.detail}`}
             </td>
           ))}
         </tr>

@@ -25,7 +25,19 @@ export function findStateChannel(channels: readonly ChannelInfo[], ids: readonly
   return -1;
 }
 
-/** The periods in which agents were in a state other than the resting one. */
+/**
+ * By category of a channel, the colour of its bands. The resting state and Byzantine agents have none. A module marks
+ * its resting state only by colour: pale grey (drawn as 'grid') if it uses that, and otherwise grey ('muted').
+ */
+function bandColours(channel: ChannelInfo, categories: readonly string[]): (Colour | undefined)[] {
+  const resting = channel.colours?.includes('paleGrey') ? 'grid' : 'muted';
+  return categories.map((name, index) => {
+    const colour = categoryColour(channel, index);
+    return isByzantine(name) || colour === resting ? undefined : colour;
+  });
+}
+
+/** The periods in which agents were in a state other than the resting one. `channel` indexes `recording.channels`. */
 export function stateBands(
   data: RunData,
   channel: number,
@@ -35,27 +47,22 @@ export function stateBands(
   const { channels, states } = data.recording;
   const categories = channels[channel]?.categories;
   if (!categories) return [];
-  // The resting state is known by its colour, grey, or pale grey in a channel that uses grey for waiting. The state
-  // Byzantine counts as resting, and so gets no band.
-  const resting = channels[channel].colours?.includes('paleGrey') ? 'grid' : 'muted';
-  const colours = categories.map((name, index) =>
-    isByzantine(name) ? resting : categoryColour(channels[channel], index),
-  );
+  const colours = bandColours(channels[channel], categories);
   // The channel that counts terms, views or the like, or -1. A change in it also starts a new band.
   const epochChannel = channels.findIndex(({ id }) => periodCounters[channels[channel].id]?.includes(id));
   const namesEpoch = epochChannel >= 0 && channels[channel].id === 'role';
   const current = new Map(agents.map((agent) => [agent, { category: 0, epoch: 0, since: 0 }]));
   const bands: StateBand[] = [];
   // Ends an agent's current period, and keeps it unless it is empty, too early or in the resting state.
-  const close = (agent: number, to: number): void => {
+  const endPeriod = (agent: number, to: number): void => {
     const state = current.get(agent);
     if (!state || to <= state.since || to < range.from) return;
-    const isResting = (colours[state.category] ?? resting) === resting;
-    if (isResting) return;
     const { category } = state;
+    const colour = colours[category];
+    if (colour === undefined) return;
     const name = capitalize(categories[category]);
     const label = namesEpoch ? `${name}, ${channels[epochChannel].id} ${state.epoch}` : name;
-    bands.push({ agent, from: state.since, to, category, name, label, colour: colours[category] });
+    bands.push({ agent, from: state.since, to, category, name, label, colour });
   };
   // Each row of `states` is a change of one agent's value in one channel, in time order.
   for (let row = 0; row < states.count && states.at[row] <= range.to; row++) {
@@ -63,10 +70,10 @@ export function stateBands(
     const state = current.get(states.agent[row]);
     const field = states.channel[row] === channel ? 'category' : 'epoch';
     if (!state || state[field] === states.value[row]) continue;
-    close(states.agent[row], states.at[row]);
+    endPeriod(states.agent[row], states.at[row]);
     state[field] = states.value[row];
     state.since = states.at[row];
   }
-  for (const agent of agents) close(agent, range.to);
+  for (const agent of agents) endPeriod(agent, range.to);
   return bands;
 }

@@ -1,9 +1,16 @@
-import { type Comparison, compareDesigns } from '../../../../analysis/studies/sweep/comparison.ts';
+/** Turns a comparison of designs over a swept parameter into the axis and series of a chart. */
+import {
+  type Column,
+  type Comparison,
+  compareDesigns,
+  type Result,
+} from '../../../../analysis/studies/sweep/comparison.ts';
 import { formatTick } from '../../../../analysis/studies/sweep/format.ts';
 import { allDesigns, type Axis, type Sample, type Sweep } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { ChartAxis, ChartSeries } from '../../charts/draw/types.ts';
 import type { Colour } from '../../drawing/draw/palette.ts';
 
+/** A design has its own colour, or the palette's at its index. Baselines are neutral. */
 export function designColour({ designs, baselines = [] }: Sweep, id: string): Colour {
   const index = designs.findIndex((design) => design.id === id);
   if (index >= 0) return designs[index].colour ?? index;
@@ -14,8 +21,26 @@ export function designColour({ designs, baselines = [] }: Sweep, id: string): Co
 export function curveAxis(axis: Axis): ChartAxis {
   const { label, values } = axis;
   const [first, last] = [values[0], values[values.length - 1]];
-  const log = first > 0 && last >= 6 * first && last - values[values.length - 2] >= 3 * (values[1] - first);
+  const firstGap = values[1] - first;
+  const lastGap = last - values[values.length - 2];
+  const isWideRange = first > 0 && last >= 6 * first;
+  const log = isWideRange && lastGap >= 3 * firstGap;
   return { label, log, ticks: values, format: (at) => formatTick(axis, at) };
+}
+
+/** Each mean ± half of its confidence interval. It stays above 0, and a percentage below 100, if all the runs did. */
+function confidenceBand(
+  results: readonly (Result | undefined)[],
+  { metric }: Sweep,
+): { low: number[]; high: number[] } {
+  const values = results.flatMap((result) => result?.values ?? []);
+  const min = values.some((value) => value < 0) ? -Infinity : 0;
+  const max = metric.unit === '%' && !values.some((value) => value > 100) ? 100 : Infinity;
+  const edge = (sign: 1 | -1): number[] =>
+    results.map((result) =>
+      result ? Math.min(max, Math.max(min, result.mean + sign * result.half)) : Number.NaN,
+    );
+  return { low: edge(-1), high: edge(1) };
 }
 
 /** One line per design, with a gap wherever there is no result. Provisional samples fill gaps, without an interval. */
@@ -23,26 +48,16 @@ export function curveSeries(
   { sweep, columns }: Comparison,
   provisional: readonly Sample[] = [],
 ): ChartSeries[] {
-  const early = compareDesigns(sweep, provisional).columns;
+  const provisionalColumns = compareDesigns(sweep, provisional).columns;
   return allDesigns(sweep).map(({ id, label }, index) => {
-    const results = columns.map((column) => column.results.find(({ design }) => design.id === id));
-    const values = results.flatMap((result) => result?.values ?? []);
-    const min = values.some((value) => value < 0) ? -Infinity : 0;
-    const max = sweep.metric.unit === '%' && !values.some((value) => value > 100) ? 100 : Infinity;
-    const offsetBy = (side: number): number[] =>
-      results.map((result) =>
-        result ? Math.min(max, Math.max(min, result.mean + side * result.half)) : Number.NaN,
-      );
+    const findResult = (column: Column) => column.results.find(({ design }) => design.id === id);
+    const results = columns.map(findResult);
     const isBaseline = index >= sweep.designs.length;
     return {
       label,
       x: sweep.axis.values,
-      y: results.map(
-        (result, i) =>
-          (result ?? early[i].results.find(({ design }) => design.id === id))?.mean ?? Number.NaN,
-      ),
-      low: offsetBy(-1),
-      high: offsetBy(1),
+      y: results.map((result, i) => (result ?? findResult(provisionalColumns[i]))?.mean ?? Number.NaN),
+      ...confidenceBand(results, sweep),
       colour: designColour(sweep, id),
       mark: isBaseline ? 'line' : 'line+points',
       dashed: isBaseline,
