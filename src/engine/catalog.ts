@@ -26,7 +26,7 @@ export const catalog: Record<SingleFamily | SeveralFamily, ReadonlyMap<string, E
 
 export const findInCatalog: FindModule = (family, id) => catalog[family].get(id);
 
-/** Adds a part from outside the engine, which has equal rights from then on. Throws a RangeError if its id is taken. */
+/** Registers a custom module, which is then treated like a built-in one. Throws a RangeError if its id is taken. */
 export function add(family: keyof typeof catalog, part: Entry): void {
   const entries = catalog[family] as Map<string, Entry>;
   if (entries.has(part.id)) throw new RangeError(`${family}: the id "${part.id}" is taken`);
@@ -39,7 +39,7 @@ export interface Section {
   help: string;
 }
 
-/** The families in the order of cause and effect. */
+/** The heading and help of each family of modules, from the problem that agents face to the defences against faults. */
 export const sections: readonly Section[] = [
   {
     family: 'environment',

@@ -18,8 +18,11 @@ import {
 
 /** The three fitted constants of the team model. */
 export interface TeamConstants {
+  /** The probability that an agent fails to notice a parallel subtask. */
   overlook: number;
+  /** The probability that a handoff loses the state of the task. */
   stateLoss: number;
+  /** The skill that independent agents lose on sequential steps, for each halving of their share of the reasoning. */
   splitLoss: number;
 }
 
@@ -27,6 +30,7 @@ export interface TeamConstants {
 const STEPS = 6;
 /** What the most expensive team spends on a task, in thousands of tokens. */
 export const TEAM_BUDGET = 31;
+/** A task's difficulty lies within this distance of the mean. */
 const SPREAD = 0.45;
 /** Only skill minus difficulty matters. This value keeps difficulty within 0 to 1 for success rates of 10% to 90%. */
 const SKILL = 0.9;
@@ -97,6 +101,7 @@ export function architectureScenario(
     protocol: { id: 'flooding' },
     environment: {
       id: 'tasks',
+      // The next task arrives when one ends.
       arrivals: 'one',
       shape: 'mixed',
       steps: STEPS,
@@ -122,6 +127,7 @@ function retryingScenario(profile: TaskProfile): Scenario {
   return {
     ...single,
     title: `${single.title}, full budget`,
+    // `tries: 'all'` retries while tokens last, and `again` is the number of passes.
     architecture: { id: 'single', tests: false, tries: 'all', again: 3, budget: TEAM_BUDGET },
   };
 }

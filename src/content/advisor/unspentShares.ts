@@ -1,7 +1,7 @@
 /** Why independent agents can solve much less at one team size than at its neighbours. */
 import { type Candidate, isTied } from './recommend.ts';
 
-/** The designs in which each agent has its own equal share of the token budget. */
+/** The ids of Independent and Independent with voting, in which each agent has its own equal share of the token budget. */
 const WITH_SHARES = ['apart', 'vote'];
 /** The budget counts as a team's limit if it stops at least this share of tasks, in %. */
 const MIN_STOPPED = 50;

@@ -1,3 +1,4 @@
+/** Notices for links and files saved before a team default changed. `ChangedDefault` in changedDefaults.ts has the fields. */
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 
 const architectures = (...ids: string[]): string[] => ids.map((id) => `architecture.${id}`);
@@ -5,16 +6,21 @@ const architectures = (...ids: string[]): string[] => ids.map((id) => `architect
 const dividing = architectures('decentralized', 'centralized', 'hybrid', 'hierarchy');
 const allTeams = [...dividing, ...architectures('single', 'independent', 'chain', 'pool')];
 
-const hasOnlyParallelSteps = ({ environment }: Scenario): boolean =>
-  environment.shape === 'apart' ||
-  ((environment.shape ?? 'mixed') === 'mixed' && environment.parallelShare === 1);
+function hasOnlyParallelSteps({ environment }: Scenario): boolean {
+  // The shape 'apart' is all parallel subtasks, and 'mixed' makes a share of the steps parallel.
+  const shape = environment.shape ?? 'mixed';
+  return shape === 'apart' || (shape === 'mixed' && environment.parallelShare === 1);
+}
+
+/** Nothing is overlooked in a task that the user supplies ('given'), or in one without parallel subtasks. */
+const canOverlook = (_choice: Choice, { environment }: Scenario): boolean =>
+  environment.id === 'tasks' && environment.shape !== 'given' && environment.shape !== 'chain';
 
 const canHandOff = (_choice: Choice, scenario: Scenario): boolean =>
   scenario.agents > 1 && scenario.environment.steps !== 1 && !hasOnlyParallelSteps(scenario);
 
 const concatenates = ({ voting = 'concatenate' }: Choice): boolean => voting === 'concatenate';
 
-/** Entries of `changedDefaults` for the team architectures. */
 export const changedTeamDefaults = [
   {
     revision: 2,
@@ -28,8 +34,7 @@ export const changedTeamDefaults = [
     modules: allTeams,
     parameter: 'overlook',
     advice: 'It was refitted from 0.12 to 0.09.',
-    when: (_choice: Choice, { environment }: Scenario) =>
-      environment.id === 'tasks' && environment.shape !== 'given' && environment.shape !== 'chain',
+    when: canOverlook,
   },
   {
     revision: 2,

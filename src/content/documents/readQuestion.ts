@@ -5,7 +5,7 @@
  */
 import { catalog } from '../../engine/catalog.ts';
 import type { Value } from '../../engine/contract/params.ts';
-import { type Scenario, single } from '../../engine/contract/scenario.ts';
+import { type Scenario, single as singleFamilies } from '../../engine/contract/scenario.ts';
 import { checkValue, isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { describe } from '../../engine/describe.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
@@ -72,7 +72,7 @@ export function readQuestionLink(link: string): LoadedDocument | null {
 function dropLeftoverParameters(saved: Scenario, { question, setting }: QuestionState): Scenario {
   const scenario = { ...saved };
   const patch = settingPatch(question, setting);
-  for (const family of single) {
+  for (const family of singleFamilies) {
     const choice = saved[family];
     const original = question.scenario[family];
     if (!choice || !original) continue;
@@ -100,6 +100,7 @@ const canonicalJson = (value: unknown): string =>
 /** Question files without a version date from when Independent teams voted by default. */
 function restoreDefaultVoting(scenario: Scenario, notices: string[]): Scenario {
   const { architecture } = scenario;
+  // `merging` is the former name of `voting`.
   if (architecture?.id !== 'independent' || 'voting' in architecture || 'merging' in architecture)
     return scenario;
   notices.push(
@@ -157,21 +158,23 @@ function moveVotingEdit(
   return { designs, sharedEdits: otherEdits };
 }
 
+/** An edit of a whole module, such as "network", also covers its parameters, such as "network.loss". */
+const isEdited = (path: string, edits: JsonObject): boolean =>
+  Object.keys(edits).some((edited) => path === edited || path.startsWith(`${edited}.`));
+
 /** The question and setting that a document came from, with any edits to its file applied. Null if there is none. */
 export function sourceQuestion({
   document,
   question: source,
 }: LoadedDocument): Pick<QuestionState, 'question' | 'setting'> | null {
   const state = source && resolveQuestionLink(source.link, source.texts);
-  if (!state || !source.edited) return state ?? null;
+  if (!state) return null;
+  if (!source.edited) return state;
 
   const { question, setting } = state;
   // The link's own changes and the file's edits both move into the question's scenario, where the edits win.
   const edits = editsBetween(scenarioOf(state), { ...document.scenario });
-  // An edit of "network" covers "network.loss". The dots keep a name from matching a longer one.
-  const isUnedited = (path: string): boolean =>
-    !Object.keys(edits).some((edit) => `${path}.`.startsWith(`${edit}.`));
-  const linkChanges = Object.entries(setting.changes ?? {}).filter(([path]) => isUnedited(path));
+  const linkChanges = Object.entries(setting.changes ?? {}).filter(([path]) => !isEdited(path, edits));
   const values = Object.fromEntries(
     question.parameters.map(({ id, path }) => [
       id,

@@ -52,6 +52,12 @@ const items: Contents = {
   })),
 };
 
+const collectByKind = (list: (kind: ItemKind) => Item[]): Contents => ({
+  example: list('example'),
+  question: list('question'),
+  lesson: list('lesson'),
+});
+
 function findItems(kind: ItemKind, ids: readonly string[]): Item[] {
   return [...new Set(ids)].flatMap((id) => items[kind].filter((item) => item.id === id));
 }
@@ -81,8 +87,7 @@ export function listRelated(kind: ItemKind, id: string): Contents {
     .flatMap((topic) => topic.examples)
     .filter((row) => row[itemKinds.indexOf(kind)] === id);
   const rows = ownRows.length > 0 ? ownRows : (findTopic(kind, id)?.examples ?? []);
-  const list = (other: ItemKind): Item[] => (other === kind ? [] : findItems(other, readColumn(rows, other)));
-  return { example: list('example'), question: list('question'), lesson: list('lesson') };
+  return collectByKind((other) => (other === kind ? [] : findItems(other, readColumn(rows, other))));
 }
 
 /** The ids and labels of the modules that an example's runs choose, other than their network. */
@@ -91,7 +96,7 @@ export function listModuleNames(id: string, catalog: readonly FamilyDescription[
   const runs = document ? [document, ...document.pinned] : [];
   // A module that an example merely inherits from `plainScenario` is the same object, and is left out.
   const defaults: unknown[] = Object.values(plainScenario);
-  const names = catalog
+  const modules = catalog
     .filter(({ family }) => family !== 'network')
     .flatMap(({ family, parts }) => {
       const chosen = runs.flatMap(({ scenario }) => scenario[family] ?? []);
@@ -99,7 +104,7 @@ export function listModuleNames(id: string, catalog: readonly FamilyDescription[
         chosen.some((choice) => choice.id === part.id && !defaults.includes(choice)),
       );
     });
-  return names.flatMap((part) => [part.id, part.label]);
+  return modules.flatMap((module) => [module.id, module.label]);
 }
 
 /** Where a word of a query was found. Higher is better. */
@@ -122,6 +127,30 @@ export interface TopicMatch {
   contents: Contents;
 }
 
+/** A topic's matching items of the given kinds, and the best `MATCH` among them (with no kinds, among all its items). */
+function searchTopic(
+  topic: Topic,
+  words: readonly string[],
+  catalog: readonly FamilyDescription[],
+  kinds: readonly ItemKind[],
+): TopicMatch & { best: number } {
+  function rate(kind: ItemKind, item: Item): number {
+    // An empty query matches everything equally.
+    if (words.length === 0) return MATCH.inSummary;
+    return rateItem(words, item, topic, kind === 'example' ? listModuleNames(item.id, catalog) : []);
+  }
+  const all = listContents(topic);
+  const contents = collectByKind((kind) => {
+    if (!kinds.includes(kind)) return [];
+    return all[kind]
+      .filter((item) => rate(kind, item) > MATCH.none)
+      .sort((a, b) => rate(kind, b) - rate(kind, a));
+  });
+  const ratedKinds = kinds.length > 0 ? kinds : itemKinds;
+  const best = Math.max(...ratedKinds.flatMap((kind) => all[kind].map((item) => rate(kind, item))));
+  return { topic, contents, best };
+}
+
 /**
  * The items in which every word of the query starts a word, by topic. Items and topics that have the words in a
  * title come first, then those with them as keywords or modules. Only items of the given kinds are listed; with no
@@ -133,27 +162,8 @@ export function filterTopics(
   kinds: readonly ItemKind[] = itemKinds,
 ): TopicMatch[] {
   const words = tokenize(query);
-  const searched = kinds.length > 0 ? kinds : itemKinds;
-  const matches = topics.map((topic) => {
-    function rate(kind: ItemKind, item: Item): number {
-      // An empty query matches everything equally.
-      if (words.length === 0) return MATCH.inSummary;
-      return rateItem(words, item, topic, kind === 'example' ? listModuleNames(item.id, catalog) : []);
-    }
-    const all = listContents(topic);
-    function listMatches(kind: ItemKind): Item[] {
-      if (!kinds.includes(kind)) return [];
-      return all[kind]
-        .filter((item) => rate(kind, item) > MATCH.none)
-        .sort((a, b) => rate(kind, b) - rate(kind, a));
-    }
-    const contents = {
-      example: listMatches('example'),
-      question: listMatches('question'),
-      lesson: listMatches('lesson'),
-    };
-    const best = Math.max(...searched.flatMap((kind) => all[kind].map((item) => rate(kind, item))));
-    return { topic, contents, best };
-  });
-  return matches.filter(({ best }) => best > MATCH.none).sort((a, b) => b.best - a.best);
+  return topics
+    .map((topic) => searchTopic(topic, words, catalog, kinds))
+    .filter(({ best }) => best > MATCH.none)
+    .sort((a, b) => b.best - a.best);
 }

@@ -1,5 +1,7 @@
 /** How Search and the gallery's filter read a text. */
 
+const ACCENT_OR_POSSESSIVE = /\p{M}|['’]s\b/gu;
+const NOT_LETTER_OR_DIGIT = /[^\p{L}\p{N}]/u;
 const greekLetters: Record<string, string> = { α: 'alpha', β: 'beta', γ: 'gamma', ε: 'epsilon', λ: 'lambda' };
 
 /** "colours" becomes "color", and "optimise" "optimize". The lookbehinds spare short words, such as "hour" and "rise". */
@@ -14,9 +16,9 @@ export function tokenize(text: string): string[] {
   return text
     .toLowerCase()
     .normalize('NFD')
-    .replace(/\p{M}|['’]s\b/gu, '')
+    .replace(ACCENT_OR_POSSESSIVE, '')
     .replace(/[αβγελ]/g, (letter) => greekLetters[letter])
-    .split(/[^\p{L}\p{N}]/u)
+    .split(NOT_LETTER_OR_DIGIT)
     .filter((word) => word !== '')
     .map(normalizeSpelling);
 }

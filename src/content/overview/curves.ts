@@ -1,3 +1,4 @@
+/** The Overview's curves of a result against the number of agents: their studies, their values and recorded data. */
 import { mean, pairs } from 'd3';
 import type { Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';

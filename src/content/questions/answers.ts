@@ -1,9 +1,10 @@
+/** A question's answer: the format of its precomputed curves, and the headline sentence that states their result. */
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { writeHeadline } from '../../analysis/studies/sweep/headline.ts';
 import type { Headline } from '../../analysis/studies/sweep/headlineParts.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
-import type { Parameter, ParameterOption, Question, Setting } from './question.ts';
+import type { Question, Setting } from './question.ts';
 import { isCustom } from './setting.ts';
 
 /** How often the headline's main claim holds when the team model's constants vary over their plausible ranges. */
@@ -12,6 +13,7 @@ export interface Sensitivity {
   winner: string;
   loser: string;
   at: number;
+  /** The claim holds in `holds` of the `settings` combinations of constants that were tried. */
   holds: number;
   settings: number;
   /** Scenario path of the constant with the largest effect on the lead. */
@@ -26,6 +28,7 @@ export interface ShippedAnswers {
   curves: Record<string, { samples: readonly Sample[]; sensitivity?: Sensitivity }>;
 }
 
+/** Names one combination of a question's parameter values: "work=1&bell=8". */
 export function answerKey({ parameters }: Question, { values }: Setting): string {
   return parameters.map(({ id }) => `${id}=${String(values[id])}`).join('&');
 }
@@ -46,41 +49,40 @@ export function questionHeadline(
 export function narrowQuestion(question: Question, design: string): Question {
   const { designs, baselines, headline = 'winner', metric } = question;
   const comparesDesigns = ['winner', 'contrast', 'baseline'].includes(headline);
-  const shape = metric.better === 'more' ? 'optimum' : 'trend';
+  const curveHeadline = metric.better === 'more' ? 'optimum' : 'trend';
   return {
     ...question,
     designs: designs.filter(({ id }) => id === design),
     baselines: baselines?.slice(0, 1),
-    headline: comparesDesigns ? shape : headline,
+    headline: comparesDesigns ? curveHeadline : headline,
     subject: { design },
   };
 }
 
-function findCondition(
+/** The parameter that a headline must state, as in "deadline: 8 turns". Undefined unless it has an offered value. */
+function describeCondition(
   { parameters, condition }: Question,
   setting: Setting,
-): { parameter?: Parameter; option?: ParameterOption } {
+): { text: string; caveat?: string } | undefined {
   const parameter = parameters.find((one) => one.id === condition && !isCustom(setting, one));
-  return {
-    parameter,
-    option: parameter?.options.find(({ value }) => value === setting.values[parameter.id]),
-  };
+  const option = parameter?.options.find(({ value }) => value === setting.values[parameter.id]);
+  if (!parameter || !option) return undefined;
+  return { text: `${inSentence(parameter.label)}: ${inSentence(option.label)}`, caveat: option.caveat };
 }
 
-/** A Map covers many settings, so a headline above it names the one that it is about. */
+/** Puts the condition before the headline's full stop. A Map needs this, because it covers many settings. */
 export function withCondition(question: Question, setting: Setting, headline: Headline): Headline {
-  const { parameter, option } = findCondition(question, setting);
-  if (!parameter || !option) return headline;
-  const condition = `${inSentence(parameter.label)}: ${inSentence(option.label)}`;
-  return { ...headline, answer: headline.answer.replace(/\.$/, () => ` (${condition}).`) };
+  const condition = describeCondition(question, setting);
+  if (!condition) return headline;
+  return { ...headline, answer: headline.answer.replace(/\.$/, () => ` (${condition.text}).`) };
 }
 
 /** Introduces the headline: "In this model (deadline: 8 turns)". */
 export function headlineScope(question: Question, setting: Setting): string {
-  const { changes = {} } = setting;
-  const { parameter, option } = findCondition(question, setting);
-  if (!parameter || !option) return 'In this model';
+  const condition = describeCondition(question, setting);
+  if (!condition) return 'In this model';
   // A caveat describes the preset scenario and may not hold for an edited one.
-  const caveat = option.caveat && Object.keys(changes).length === 0 ? `, ${option.caveat}` : '';
-  return `In this model (${inSentence(parameter.label)}: ${inSentence(option.label)}${caveat})`;
+  const isEdited = Object.keys(setting.changes ?? {}).length > 0;
+  const caveat = condition.caveat && !isEdited ? `, ${condition.caveat}` : '';
+  return `In this model (${condition.text}${caveat})`;
 }

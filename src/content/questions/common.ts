@@ -1,13 +1,15 @@
+/** Building blocks for the questions in `topics`. */
 import { formatNumber } from '../../analysis/format.ts';
 import type { Axis, MetricLabel, SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
 import type { Parameter, ParameterOption, Patch } from './question.ts';
 
-/** An axis over the number of agents, under the name that the field uses for them. */
+/** An axis over the number of agents, under the name that the field uses for them. `label` ends in a plural s. */
 export function sizeAxis(label: string, values: readonly number[]): Axis {
   const plural = label.toLowerCase();
   return { path: 'agents', label, values, phrase: `# ${plural}`, singular: `1 ${plural.slice(0, -1)}` };
 }
 
+/** Options labelled with `value × factor` and the suffix: 0.015 as "15 ms". */
 export function numberOptions(values: readonly number[], suffix = '', factor = 1): ParameterOption[] {
   return values.map((value) => ({ value, label: `${formatNumber(value * factor)}${suffix}` }));
 }
@@ -15,13 +17,17 @@ export function numberOptions(values: readonly number[], suffix = '', factor = 1
 export const percentOptions = (values: readonly number[]): ParameterOption[] =>
   numberOptions(values, '%', 100);
 
-export function percentMetric(id: string, label: string, margin = 3): SweepMetric {
-  return { id, label, unit: '%', better: 'more', margin, averaged: true };
+/** A percentage of which more is better. Designs within `tieMargin` points of each other count as tied. */
+export function percentMetric(id: string, label: string, tieMargin = 3): SweepMetric {
+  return { id, label, unit: '%', better: 'more', margin: tieMargin, averaged: true };
 }
+
+/** The key in links that many questions with one parameter use for it, whatever it sets. */
+export const SOLE_PARAMETER = 'dial';
 
 export function packetLoss(values: readonly number[] = [0, 0.05, 0.1, 0.25]): Parameter {
   return {
-    id: 'dial',
+    id: SOLE_PARAMETER,
     path: 'network.loss',
     label: 'Packet loss',
     options: percentOptions(values),
@@ -36,6 +42,11 @@ export const yesIfWorse = { ahead: 'No', behind: 'Yes' } as const;
 export const messagesSent: MetricLabel = { id: 'world.sent', label: 'Messages sent', unit: '' };
 export const bytesSent: MetricLabel = { id: 'world.bytes', label: 'Bytes sent', unit: '' };
 
+/** Values of `architecture.voting`. */
+export const MAJORITY_VOTE = 'alike';
+export const REPUTATION_VOTE = 'record';
+
+/** A random graph in which no two agents are linked. */
 export const noLinks: Patch = {
   'topology.id': 'gnp',
   'topology.by': 'probability',

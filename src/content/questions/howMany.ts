@@ -1,6 +1,15 @@
+/** The main question about LLM teams, and the parts that other team questions reuse. question.ts documents the fields. */
 import type { MetricLabel } from '../../analysis/studies/sweep/sweep.ts';
 import { numberOptions, percentMetric, percentOptions, sizeAxis } from './common.ts';
 import type { Design, Parameter, Patch, Question } from './question.ts';
+
+/** The path of how many times a single agent solves the whole task before it votes. */
+const PASSES = 'architecture.again';
+/** The deadline's key in links. */
+const DEADLINE = 'bell';
+/** The ids of the two single-agent baselines. */
+const FULL_BUDGET = 'alone';
+const ONE_TRY = 'stops';
 
 /**
  * Both single-agent baselines: one may spend the team's whole budget, the other stops after one try.
@@ -10,14 +19,15 @@ export function singleAgents(changes: Patch = {}, passes?: number): Design[] {
   const patch = { agents: 1, 'architecture.id': 'single', ...changes };
   return [
     {
-      id: 'alone',
+      id: FULL_BUDGET,
       label: 'Single agent (full budget)',
-      patch: { ...patch, 'architecture.tries': 'all', ...(passes && { 'architecture.again': passes }) },
+      patch: { ...patch, 'architecture.tries': 'all', ...(passes && { [PASSES]: passes }) },
     },
-    { id: 'stops', label: 'Single agent (one try)', patch: { ...patch, 'architecture.tries': 'once' } },
+    { id: ONE_TRY, label: 'Single agent (one try)', patch: { ...patch, 'architecture.tries': 'once' } },
   ];
 }
 
+/** Indexes into the chart palette, so that a design has the same colour in every question. */
 export const teamColours = { decentralized: 0, centralized: 1, independent: 2 };
 
 export const decomposability: Parameter = {
@@ -41,7 +51,7 @@ export const outOfTokens: MetricLabel = {
 };
 
 /** On sequential work a single agent does best in one pass with its full context. */
-const onePass: Patch = { 'architecture.notes': false, 'architecture.again': 1 };
+const onePass: Patch = { 'architecture.notes': false, [PASSES]: 1 };
 
 export const howMany: Question = {
   id: 'how-many',
@@ -64,6 +74,7 @@ export const howMany: Question = {
     protocol: { id: 'flooding' },
     environment: {
       id: 'tasks',
+      // 50 tasks, one after another.
       arrivals: 'one',
       limit: 50,
       deadlineSeconds: 8,
@@ -75,6 +86,7 @@ export const howMany: Question = {
       spread: 0.45,
     },
     population: { id: 'alike', skill: 0.6, memory: 24 },
+    // `budget` is in thousands of tokens, `notes` compacts the context, and `tries: 'all'` retries while tokens last.
     architecture: { id: 'single', budget: 30, turnSeconds: 1, notes: true, tries: 'all' },
   },
   axis: { ...sizeAxis('Agents', [1, 2, 3, 4, 6, 8, 12, 16, 24]), baselineAt: 1 },
@@ -105,11 +117,11 @@ export const howMany: Question = {
       ...decomposability,
       options: [
         ...percentOptions([1, 0.5]),
-        { value: 0, label: '0%', patches: { alone: onePass, stops: onePass } },
+        { value: 0, label: '0%', patches: { [FULL_BUDGET]: onePass, [ONE_TRY]: onePass } },
       ],
     },
     {
-      id: 'bell',
+      id: DEADLINE,
       path: 'environment.deadlineSeconds',
       label: 'Deadline',
       options: [
@@ -118,7 +130,7 @@ export const howMany: Question = {
           caveat: 'too short for one agent',
         })),
         { value: 16, label: '16 turns' },
-        { value: 0, label: 'None', patches: { alone: { 'architecture.again': 3 } } },
+        { value: 0, label: 'None', patches: { [FULL_BUDGET]: { [PASSES]: 3 } } },
       ],
     },
   ],
@@ -135,12 +147,12 @@ export const howMany: Question = {
     { id: 'architecture.redundantWork', label: 'Redundant work', unit: '%' },
   ],
   headline: 'baseline',
-  condition: 'bell',
+  condition: DEADLINE,
   guess: {
     kind: 'axis',
     at: 4,
     prompt: 'The deadline is 8 turns. Beyond how many agents does a larger team stop helping?',
-    followUp: { prompt: 'Without a deadline, is a team still better?', parameter: 'bell', value: 0 },
+    followUp: { prompt: 'Without a deadline, is a team still better?', parameter: DEADLINE, value: 0 },
   },
   run: { pace: 2.5 },
   seeds: 20,

@@ -62,22 +62,25 @@ export function selectedDesign(question: Question, { at, design }: Setting): Des
   return designs.find(({ id }) => id === design) ?? designs[0];
 }
 
+/** "faults.0.many" is the key "many" of the owner "faults.0". The scenario itself, '', owns "agents". */
+function splitPath(path: string): { owner: string; key: string } {
+  const keys = path.split('.');
+  return { owner: keys.slice(0, -1).join('.'), key: keys[keys.length - 1] };
+}
+
 /** Drops the changes to parameters that only another design's module has. */
 function supportedChanges(question: Question, design: Design, changes: Patch, catalog: Catalog): Patch {
-  // Whether, in a design, the module that owns a path such as "architecture.voting" has that parameter.
-  const supports = ({ patch }: Design, path: string): boolean => {
-    const keys = path.split('.');
-    const key = keys.pop() ?? '';
-    const idPath = [...keys, 'id'].join('.');
-    const id = patch[idPath] ?? changes[idPath] ?? valueAtPath(question.scenario, idPath);
-    const module = catalog.find(({ family }) => family === keys[0])?.parts.find((part) => part.id === id);
+  function hasParameter({ patch }: Design, path: string): boolean {
+    const { owner, key } = splitPath(path);
+    const idPath = `${owner}.id`;
+    const moduleId = patch[idPath] ?? changes[idPath] ?? valueAtPath(question.scenario, idPath);
+    const [family] = owner.split('.');
+    const module = catalog.find((one) => one.family === family)?.parts.find(({ id }) => id === moduleId);
     return module !== undefined && Object.hasOwn(module.params, key);
-  };
-  return Object.fromEntries(
-    Object.entries(changes).filter(
-      ([path]) => supports(design, path) || !allDesigns(question).some((other) => supports(other, path)),
-    ),
-  );
+  }
+  const isForOthersOnly = (path: string): boolean =>
+    !hasParameter(design, path) && allDesigns(question).some((other) => hasParameter(other, path));
+  return Object.fromEntries(Object.entries(changes).filter(([path]) => !isForOthersOnly(path)));
 }
 
 /**
@@ -85,15 +88,16 @@ function supportedChanges(question: Question, design: Design, changes: Patch, ca
  * that has none, "remedies.1" must become "remedies.0".
  */
 function closeMitigationGaps(scenario: Scenario, patch: Patch): Patch {
-  const indexOf = (path: string) => Number(/^remedies\.(\d+)\./.exec(path)?.[1]);
+  // 1 for "remedies.1.id", and NaN for a path outside the mitigations.
+  const mitigationIndex = (path: string) => Number(/^remedies\.(\d+)\./.exec(path)?.[1]);
   const used = [
     ...(scenario.remedies ?? []).keys(),
-    ...Object.keys(patch).map(indexOf).filter(Number.isInteger),
+    ...Object.keys(patch).map(mitigationIndex).filter(Number.isInteger),
   ];
   const order = [...new Set(used)].toSorted((a, b) => a - b);
   return Object.fromEntries(
     Object.entries(patch).map(([path, value]) => [
-      path.replace(/^remedies\.\d+/, `remedies.${order.indexOf(indexOf(path))}`),
+      path.replace(/^remedies\.\d+/, `remedies.${order.indexOf(mitigationIndex(path))}`),
       value,
     ]),
   );
@@ -123,10 +127,9 @@ export function designPatch(
 export function baseScenario(question: Question, { values }: Setting): Scenario {
   const scenario = structuredClone(question.scenario);
   for (const { id, path } of question.parameters) {
-    const keys = path.split('.');
-    const key = keys.pop() ?? '';
-    const owner = keys.length === 0 ? scenario : valueAtPath(scenario, keys.join('.'));
-    Object.assign(owner ?? {}, { [key]: values[id] });
+    const { owner, key } = splitPath(path);
+    const target = owner === '' ? scenario : valueAtPath(scenario, owner);
+    Object.assign(target ?? {}, { [key]: values[id] });
   }
   return scenario;
 }

@@ -15,13 +15,16 @@ interface Variation {
   /** Replaces the example's pinned runs, by label. Without it they are kept only if the scenario is unchanged. */
   pinned?: Record<string, Changes>;
   view?: ViewSettings;
-  /** The first is the main view. */
+  /** The tabs that the reader gets. The first is the main view. */
   views: readonly ViewName[];
+  /** The paths of the parameters that the reader can change. */
   controls: readonly string[];
+  /** Whether the reader can crash agents, cut links and drop messages. */
   actions?: boolean;
 }
 
 function withChanges(base: Scenario, changes: Changes): Scenario {
+  // `single` lists the families of which a scenario has at most one module, such as the protocol.
   const merged = single
     .filter((family) => changes[family] && !('id' in changes[family]))
     .map((family) => [family, { ...base[family], ...changes[family] }]);

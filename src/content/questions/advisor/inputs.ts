@@ -97,6 +97,7 @@ export const advisorFields = {
 export type AdvisorField = keyof typeof advisorFields;
 export type AdvisorInputs = Record<AdvisorField, number> & { tests: boolean };
 
+/** What the form starts with. */
 export const defaultInputs: AdvisorInputs = {
   steps: 12,
   parallel: 100,
@@ -126,8 +127,8 @@ export const impliedInputs: AdvisorInputs = {
 };
 
 const keys = Object.keys(advisorFields) as AdvisorField[];
-/** Position of "tests" or "none". Links with a single price end there. */
-const TESTS_AT = 8;
+/** Where "tests" or "none" stands among a link's numbers. The oldest links, which have a single price, end with it. */
+const TESTS_AT = keys.indexOf('outputPrice');
 /** How many numbers a link may have: with a single price, without the spread, or all. */
 const LINK_LENGTHS = [TESTS_AT, keys.indexOf('spread'), keys.length];
 
@@ -138,6 +139,19 @@ export const formatInputs = (inputs: AdvisorInputs): string =>
     .toSpliced(TESTS_AT, 0, inputs.tests ? 'tests' : 'none')
     .join('_');
 
+/** What older, shorter links mean by the inputs that they omit. */
+function assumeOmittedInputs({ inputPrice, steps }: Record<string, number>): Partial<AdvisorInputs> {
+  return {
+    outputPrice: inputPrice,
+    cachePrice: inputPrice,
+    // By the engine's defaults, a step writes 400 tokens and on average reads 100 × (steps + 1).
+    // The percentage written is therefore 100 × 400 / (400 + 100 × (steps + 1)).
+    outputShare: Number((400 / (steps + 5)).toFixed(3)),
+    cacheHits: 0,
+    spread: IMPLIED_SPREAD,
+  };
+}
+
 /** Null if the text is malformed or a value is out of range. */
 export function parseInputs(text: string): AdvisorInputs | null {
   const parts = text.split('_');
@@ -146,14 +160,8 @@ export function parseInputs(text: string): AdvisorInputs | null {
   const numbers = Object.fromEntries(
     parts.map((part, i) => [keys[i], part === '' ? Number.NaN : Number(part)]),
   );
-  // The values before `numbers` are for shorter links, which do not state them.
   const inputs = {
-    outputPrice: numbers.inputPrice,
-    cachePrice: numbers.inputPrice,
-    // The engine's default: 400 tokens written, and 200 read for the task and for each earlier result.
-    outputShare: Number((400 / (numbers.steps + 5)).toFixed(3)),
-    cacheHits: 0,
-    spread: IMPLIED_SPREAD,
+    ...assumeOmittedInputs(numbers),
     ...numbers,
     steps: Math.round(numbers.steps),
     tests: tests === 'tests',

@@ -1,3 +1,4 @@
+/** The settings and stored results of the page that compares simulated LLM teams with the measurements in paper.ts. */
 import type { Sample, Sweep } from '../../../analysis/studies/sweep/sweep.ts';
 import { architectureIds, architectureLabels, type TeamId } from './paper.ts';
 
@@ -5,6 +6,7 @@ export const TASKS_PER_RUN = 100;
 /** Runs per design for the four benchmarks, and for the sliders and the map. */
 export const BENCHMARK_RUNS = 40;
 export const EXPLORER_RUNS = 30;
+/** The number of tools in a task that is described with the sliders. */
 export const EXPLORER_TOOLS = 4;
 
 /** The paper's five architectures, and a single agent that spends the tokens of the most expensive team. */
@@ -22,11 +24,12 @@ export interface Estimate {
   margin: number;
 }
 
-/** One of the paper's 16 changes against a single agent, in %. */
+/** A team's change in success against a single agent, in %. The paper has 16: four teams on four benchmarks. */
 export interface ValidationPoint {
   benchmark: string;
   team: TeamId;
   measured: number;
+  /** Simulated with constants fitted to all four benchmarks. */
   fitted: Estimate;
   /** Simulated with constants fitted to the other three benchmarks. */
   leftOut: number;
@@ -59,6 +62,7 @@ export interface MapResults {
   samples: Sample[];
 }
 
+/** The percentage of tasks with every step right. */
 export const SUCCESS = 'environment.allRight';
 export const reportedMetrics = [
   SUCCESS,

@@ -1,4 +1,18 @@
-import { messagesSent, numberOptions, packetLoss, percentMetric, sizeAxis } from '../common.ts';
+/**
+ * Questions about consensus and replication. The environment 'records' sends client commands, and 'facts' creates
+ * updates to spread. A fault with `law: 'once'` strikes at `atSeconds`, and with `lastsSeconds: 0` it is permanent.
+ * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
+ */
+import {
+  MAJORITY_VOTE,
+  messagesSent,
+  numberOptions,
+  packetLoss,
+  percentMetric,
+  REPUTATION_VOTE,
+  sizeAxis,
+  SOLE_PARAMETER,
+} from '../common.ts';
 import type { Question } from '../question.ts';
 
 /** Each node answers a question on its own, and the group votes. */
@@ -113,13 +127,13 @@ const liars: Question = {
     {
       id: 'record',
       label: 'Weighted voting',
-      patch: { ...voting, 'architecture.voting': 'record' },
+      patch: { ...voting, 'architecture.voting': REPUTATION_VOTE },
       metric: 'environment.stepsRight',
     },
     {
       id: 'votes',
       label: 'Majority voting',
-      patch: { ...voting, 'architecture.voting': 'alike' },
+      patch: { ...voting, 'architecture.voting': MAJORITY_VOTE },
       metric: 'environment.stepsRight',
     },
   ],
@@ -163,7 +177,7 @@ const votesToOne: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'network.meanSeconds',
       label: 'Network latency',
       options: numberOptions([0.00375, 0.0075, 0.015, 0.03, 0.06], ' ms', 1000),

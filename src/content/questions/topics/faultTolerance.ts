@@ -1,3 +1,9 @@
+/**
+ * Questions about fault tolerance. A fault with `law: 'once'` strikes a single time, and one with `each` strikes every
+ * node independently. `lastsSeconds: 0` makes it permanent. It hits `many` nodes (below 1, that share of them), and
+ * `who: 'connected'` picks those with the most links. `remedies` are mitigations.
+ * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
+ */
 import {
   bytesSent,
   messagesSent,
@@ -5,6 +11,7 @@ import {
   packetLoss,
   percentMetric,
   sizeAxis,
+  SOLE_PARAMETER,
   yesIfBetter,
   yesIfWorse,
 } from '../common.ts';
@@ -252,7 +259,7 @@ const receipts: Question = {
   details: [messagesSent, bytesSent],
   headline: 'contrast',
   subject: { design: '2', reference: '1', others: ['3'] },
-  condition: 'dial',
+  condition: SOLE_PARAMETER,
   guess: {
     kind: 'value',
     at: 15,
@@ -291,7 +298,7 @@ const repeatOrCorrect: Question = {
   parameters: [packetLoss([0, 0.05, 0.1])],
   metric: percentMetric('environment.decided', 'Transactions decided', 10),
   details: [messagesSent, bytesSent],
-  condition: 'dial',
+  condition: SOLE_PARAMETER,
   guess: {
     kind: 'design',
     at: 15,

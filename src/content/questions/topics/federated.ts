@@ -1,4 +1,9 @@
-import { messagesSent, noLinks, numberOptions, percentMetric, sizeAxis } from '../common.ts';
+/**
+ * Questions about federated learning. The data's `split` is IID ('alike'), skewed by a Dirichlet `alpha` ('labels') or
+ * pooled at one agent ('one'). `privacy` says who adds the noise, and each `noise` option is labelled with its ε.
+ * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
+ */
+import { messagesSent, noLinks, numberOptions, percentMetric, sizeAxis, SOLE_PARAMETER } from '../common.ts';
 import type { Question } from '../question.ts';
 
 const accuracy = percentMetric('learner.accuracy', 'Test accuracy');
@@ -120,7 +125,7 @@ const privacy: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'learner.noise',
       label: 'Privacy budget',
       options: [
@@ -136,7 +141,7 @@ const privacy: Question = {
   details: [epsilon],
   headline: 'contrast',
   subject: { design: '3', reference: '2', others: ['1'] },
-  condition: 'dial',
+  condition: SOLE_PARAMETER,
   guess: {
     kind: 'value',
     design: '3',
@@ -179,7 +184,7 @@ const noServer: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'environment.alpha',
       label: 'Data uniformity (Dirichlet α)',
       options: numberOptions([0.125, 0.25, 0.5, 1, 2]),
@@ -226,7 +231,7 @@ const poisoned: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'learner.attack',
       label: 'Poisoned weight value',
       options: numberOptions([7.5, 15, 30, 60, 120]),
@@ -269,7 +274,7 @@ const stragglers: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'population.speedSigma',
       label: 'Speed spread',
       options: numberOptions([0, 0.25, 0.5, 0.8, 1]),

@@ -1,3 +1,7 @@
+/**
+ * Questions about gossip. The environment 'facts' creates the updates to spread: at most `limit`, one every `meanSeconds`.
+ * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
+ */
 import {
   bytesSent,
   messagesSent,

@@ -1,4 +1,9 @@
-import { numberOptions, percentOptions, sizeAxis } from '../common.ts';
+/**
+ * Questions about agents that differ. In the scenarios, `budget` is in thousands of tokens, `notes` compacts the context,
+ * `kinds` counts the skill types, and `giving` is how the orchestrator assigns steps.
+ * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
+ */
+import { MAJORITY_VOTE, numberOptions, percentOptions, REPUTATION_VOTE, sizeAxis } from '../common.ts';
 import {
   communicationTokens,
   correctSteps,
@@ -8,6 +13,9 @@ import {
   tokensPerTask,
 } from '../howMany.ts';
 import type { Question } from '../question.ts';
+
+/** `limit` tasks, one after another, each of 12 parallel subtasks. */
+const parallelTasks = (limit: number) => ({ id: 'tasks', arrivals: 'one', limit, shape: 'apart', steps: 12 });
 
 const colleagues: Question = {
   id: 'colleagues',
@@ -31,17 +39,22 @@ const colleagues: Question = {
     {
       id: 'copies',
       label: 'One model',
-      patch: { 'population.models': 1, 'architecture.sameError': 0.79, 'architecture.voting': 'alike' },
+      patch: { 'population.models': 1, 'architecture.sameError': 0.79, 'architecture.voting': MAJORITY_VOTE },
     },
     {
       id: 'colleagues',
       label: 'Mixed models',
-      patch: { 'population.models': 0, 'architecture.sameError': 0.72, 'architecture.voting': 'alike' },
+      // With 0 `models`, every agent is a different one.
+      patch: { 'population.models': 0, 'architecture.sameError': 0.72, 'architecture.voting': MAJORITY_VOTE },
     },
     {
       id: 'known',
       label: 'Weighted mixed models',
-      patch: { 'population.models': 0, 'architecture.sameError': 0.72, 'architecture.voting': 'record' },
+      patch: {
+        'population.models': 0,
+        'architecture.sameError': 0.72,
+        'architecture.voting': REPUTATION_VOTE,
+      },
     },
   ],
   parameters: [
@@ -76,7 +89,7 @@ const experts: Question = {
     topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.0001 },
     protocol: { id: 'flooding' },
-    environment: { id: 'tasks', arrivals: 'one', limit: 50, shape: 'apart', steps: 12, difficulty: 0.34 },
+    environment: { ...parallelTasks(50), difficulty: 0.34 },
     population: { id: 'specialists', kinds: 4 },
     architecture: { id: 'centralized', budget: 30, notes: true },
   },
@@ -142,7 +155,7 @@ const assign: Question = {
     topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.0001 },
     protocol: { id: 'flooding' },
-    environment: { id: 'tasks', arrivals: 'one', limit: 50, shape: 'apart', steps: 12 },
+    environment: parallelTasks(50),
     population: { id: 'spread', kinds: 4, deviation: 0.2 },
     architecture: { id: 'centralized', budget: 30, notes: true },
   },
@@ -189,7 +202,7 @@ const pay: Question = {
     topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.0001 },
     protocol: { id: 'flooding' },
-    environment: { id: 'tasks', arrivals: 'one', limit: 200, shape: 'apart', steps: 12 },
+    environment: parallelTasks(200),
     population: { id: 'alike', selfish: 1 },
     architecture: { id: 'decentralized', notes: true },
   },

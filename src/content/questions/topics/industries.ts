@@ -1,4 +1,15 @@
-import { numberOptions, percentMetric, percentOptions, sizeAxis, yesIfBetter } from '../common.ts';
+/**
+ * Questions about healthcare, finance and entertainment.
+ * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
+ */
+import {
+  numberOptions,
+  percentMetric,
+  percentOptions,
+  sizeAxis,
+  SOLE_PARAMETER,
+  yesIfBetter,
+} from '../common.ts';
 import type { Question } from '../question.ts';
 
 const doctors: Question = {
@@ -84,7 +95,7 @@ const analysts: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'environment.precision',
       label: 'Signal accuracy',
       options: percentOptions([0.5, 0.65, 0.75, 0.875, 1]),
@@ -125,7 +136,7 @@ const payments: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'environment.separation',
       label: 'Classifier quality (d′)',
       options: numberOptions([0.625, 1.25, 2.5, 5, 10]),
@@ -173,7 +184,7 @@ const posts: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'environment.separation',
       label: 'Classifier quality (d′)',
       options: numberOptions([0.75, 1.5, 3]),

@@ -1,4 +1,17 @@
-import { messagesSent, numberOptions, percentMetric, sizeAxis, yesIfBetter, yesIfWorse } from '../common.ts';
+/**
+ * Questions about reinforcement learning. A learner's `alpha` is its learning rate, `epsilon` its exploration rate and
+ * `gamma` its discount. `ends: 'known'` stops a run when the way to the goal is learned.
+ * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
+ */
+import {
+  messagesSent,
+  numberOptions,
+  percentMetric,
+  sizeAxis,
+  SOLE_PARAMETER,
+  yesIfBetter,
+  yesIfWorse,
+} from '../common.ts';
 import type { Question } from '../question.ts';
 
 const learn: Question = {
@@ -140,7 +153,7 @@ const climbing: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'learner.alpha',
       label: 'Learning rate',
       options: numberOptions([0.01, 0.03, 0.1, 1]),
@@ -192,7 +205,7 @@ const hunters: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'environment.size',
       label: 'Grid width',
       options: numberOptions([4, 7, 10]),
@@ -237,7 +250,7 @@ const neighbours: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'environment.spread',
       label: 'Reward spread between agents',
       options: numberOptions([0, 0.1, 0.3]),

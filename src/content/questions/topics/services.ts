@@ -1,4 +1,17 @@
-import { messagesSent, numberOptions, packetLoss, percentMetric, sizeAxis, yesIfBetter } from '../common.ts';
+/**
+ * Questions about services. The environment's `services` has the seconds of work in each stage of a request, and with
+ * `forEach` its `rate` is per machine. `routing: 'shortest'` prefers short queues, and `remedies` are mitigations.
+ * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
+ */
+import {
+  messagesSent,
+  numberOptions,
+  packetLoss,
+  percentMetric,
+  sizeAxis,
+  SOLE_PARAMETER,
+  yesIfBetter,
+} from '../common.ts';
 import type { Question } from '../question.ts';
 
 const services: Question = {
@@ -283,7 +296,7 @@ const turnAway: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'environment.rate',
       label: 'Requests/s per worker',
       options: numberOptions([2.5, 5, 10, 20]),

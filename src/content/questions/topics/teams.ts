@@ -2,7 +2,15 @@
  * Questions about LLM teams. In their scenarios, `budget` is in thousands of tokens, a turn takes one second, and a
  * `deadlineSeconds` of 0 means no deadline. Links use the ids, which is why some differ from their labels.
  */
-import { numberOptions, percentMetric, percentOptions, sizeAxis, yesIfBetter } from '../common.ts';
+import {
+  MAJORITY_VOTE,
+  numberOptions,
+  percentMetric,
+  percentOptions,
+  sizeAxis,
+  SOLE_PARAMETER,
+  yesIfBetter,
+} from '../common.ts';
 import {
   correctSteps,
   decomposability,
@@ -43,7 +51,7 @@ const redundancy: Question = {
       id: 'vote',
       label: 'Independent (voting)',
       colour: teamColours.independent,
-      patch: { 'architecture.id': 'independent', 'architecture.voting': 'alike' },
+      patch: { 'architecture.id': 'independent', 'architecture.voting': MAJORITY_VOTE },
     },
     {
       id: 'talk',
@@ -127,7 +135,7 @@ const price: Question = {
     {
       id: 'vote',
       label: 'Majority voting',
-      patch: { agents: 5, 'architecture.id': 'independent', 'architecture.voting': 'alike' },
+      patch: { agents: 5, 'architecture.id': 'independent', 'architecture.voting': MAJORITY_VOTE },
     },
     {
       id: 'passes',
@@ -287,7 +295,7 @@ const turned: Question = {
       id: '1',
       label: 'Independent (voting)',
       colour: teamColours.independent,
-      patch: { 'architecture.id': 'independent', 'architecture.voting': 'alike' },
+      patch: { 'architecture.id': 'independent', 'architecture.voting': MAJORITY_VOTE },
     },
     {
       id: '2',
@@ -304,7 +312,7 @@ const turned: Question = {
   ],
   parameters: [
     {
-      id: 'dial',
+      id: SOLE_PARAMETER,
       path: 'environment.steps',
       label: 'Steps per task',
       options: numberOptions([3, 5, 10, 20, 40]),
