@@ -1,26 +1,31 @@
-/** A table as text, between a format's reader and the reader of its kind. */
+/**
+ * A table whose cells are still text. The reader of each file format produces a `CellTable`, and the readers of
+ * measurements and attempts then interpret its columns.
+ */
 import type { TextRow } from '../delimited.ts';
 import { countOf, listSome, quote } from '../report.ts';
 import type { Ambiguity, MeasuredKind } from '../measurements/table.ts';
 
 export interface CellTable {
+  /** The names of the columns. */
   names: string[];
   rows: TextRow[];
   warnings: string[];
-  /** False if the names of a table in text were generated. */
+  /** False if the text had no header, so that `names` were generated. */
   hasHeader?: boolean;
-  /** Absent unless people wrote the numbers, who may use a decimal comma. */
+  /** Set for a table read from text, whose numbers may use a decimal comma. It helps to decide whether they do. */
   delimiter?: string;
   /** By column name. */
   units?: Map<string, string>;
   /** The main measurement, where the format defines one. */
   value?: { name: string; kind: MeasuredKind; ambiguity?: Ambiguity };
-  /** The columns that the format lets a user sweep. The first that varies is the size. */
+  /** The columns that may hold the system's size, such as a thread count. The first that varies is used. */
   sizes?: readonly string[];
   /** The column whose text holds the sizes, as "BM_Queue/threads:4" does. */
   sizesIn?: string;
 }
 
+/** One row's cells, by column name. */
 export type CellRecord = Map<string, string>;
 
 /** A table with a column for every key. `line` is a line of the file, or a position in a JSON list. */

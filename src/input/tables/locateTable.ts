@@ -24,6 +24,8 @@ const MAX_TITLE_LINES = 20;
 const MAX_LINES_TO_HEADER = 5;
 /** A cell in a row of units: empty, dashes, or a short text in brackets such as "(ms)". */
 const UNIT_CELL = /^(?:-*|[[(][^\d]{0,20}[\])])$/;
+/** The type of a column, as DuckDB and Polars print it below the name. */
+const TYPE_NAME = /^(?:count|#|u?int\d*|[iuf]\d\d|double|float|varchar|str|decimal.*)$/;
 export const NO_TABLE = 'no row has two numbers; expected a column of sizes and a column of values';
 
 /** Describes a table whose rows may be all text, so that its header is found by a name and not by the numbers below it. */
@@ -56,13 +58,11 @@ export const hasQuantity = ({ cells }: TextRow): boolean => cells.some((cell) =>
 
 const stripBrackets = (cell: string): string => cell.replace(/^[[(](.*)[\])]$/, '$1');
 
-/** "count,req/s,s", or the types that DuckDB and Polars print. */
+/** Whether at least half of a row's filled cells are units or types, as in "count,req/s,s". */
 export function isUnitRow({ cells }: TextRow): boolean {
   const filled = cells.filter((cell) => !/^-*$/.test(cell));
   const isUnit = (cell: string): boolean =>
-    stripBrackets(cell) !== cell ||
-    isKnownUnit(cell) ||
-    /^(?:count|#|u?int\d*|[iuf]\d\d|double|float|varchar|str|decimal.*)$/.test(cell);
+    stripBrackets(cell) !== cell || isKnownUnit(cell) || TYPE_NAME.test(cell);
   return 2 * filled.filter(isUnit).length >= filled.length;
 }
 
@@ -75,7 +75,7 @@ export function locateByNumbers(text: string): Layout {
   return { split, header: findHeader(split.rows, first), first, isData };
 }
 
-/** The position of the first row that has the shape of most rows with numbers. */
+/** The position of the first row that has the shape of most rows with numbers. -1 if there is none. */
 function findFirstData(rows: readonly TextRow[]): number {
   const sample = rows.slice(0, SAMPLE_ROWS).filter(hasQuantity);
   const width = mostFrequent(sample.map(({ cells }) => cells.length)).value;
@@ -150,7 +150,10 @@ export function locateByName(text: string, kind: NamedRows): Layout {
   return { split, header: { names, units: [], end: first }, first, isData };
 }
 
-/** The header alone gives the delimiter, since text in the cells may hold any character. */
+/**
+ * The line near the top that names an id column, or else the first with several cells that is no comment. Its delimiter
+ * is used for the whole table, since text in the other rows may hold any character.
+ */
 function findHeaderLine(
   text: string,
   { isIdName }: NamedRows,
@@ -158,7 +161,8 @@ function findHeaderLine(
   const lines = text.split('\n', MAX_TITLE_LINES).flatMap((line, index) => {
     const delimiter = detectDelimiter([line]);
     const names = (splitRecord(line, delimiter) ?? []).map(cleanCell).filter(Boolean);
-    return delimiter !== ' ' && names.length > 1 ? { line: index + 1, delimiter, names } : [];
+    const isDelimited = delimiter !== ' ' && names.length > 1;
+    return isDelimited ? [{ line: index + 1, delimiter, names }] : [];
   });
   const uncommented = lines.filter(({ names }) => !isComment(names[0]));
   const named = lines.filter(({ names }) => names.some(isIdName));

@@ -3,14 +3,13 @@
  * `routing.ts` turns the answers into branches. `outgoing` is always a list of the links that leave one node.
  *
  * A node's `takes` is set if the notation says that it takes 'one' arrow, as a diamond or a state does, or 'all'.
- * Its kind is 'call' for a model call, 'store' for a database or file, and 'terminal' for a step without work.
  */
 
 import { END } from '../../engine/contract/workflow.ts';
 import type { Link } from './diagram.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
 import type { NodeKind } from './kinds.ts';
-import { goesBack, reachableAlong } from './shape.ts';
+import { goesBack, hasLinkBack, isDeadEnd, reachableAlong } from './shape.ts';
 import {
   CHOOSER_NAME,
   COORDINATOR_NAME,
@@ -35,13 +34,12 @@ export interface ClassifiedChart extends Chart {
 export const isConditional = ({ label }: Link): boolean => isCondition(label);
 
 /** Whether the link lies on a cycle. `goesBack` is stricter: it holds only for the link that closes the cycle. */
-export const loopsBack = ({ links }: ClassifiedChart, { source, target }: Link): boolean =>
+export const isOnCycle = ({ links }: ClassifiedChart, { source, target }: Link): boolean =>
   reachableAlong(links, [target]).has(source);
 
 /** Whether the link leads to a way for the run to end, such as "Aborted", and not to a by-product. */
 export function endsRun({ links, nodes, kinds }: ClassifiedChart, { target, arrowheads }: Link): boolean {
-  const isDeadEnd = links.every(({ source }) => source !== target);
-  if (arrowheads !== 1 || kinds.get(target) !== 'terminal' || !isDeadEnd) return false;
+  if (arrowheads !== 1 || kinds.get(target) !== 'noWork' || !isDeadEnd(links, target)) return false;
   const hasSolidEntry = links.some((link) => link.target === target && !link.isDotted);
   return hasSolidEntry || ENDING.test(nodes.get(target)?.words ?? '');
 }
@@ -52,7 +50,7 @@ const isSolidArrow = ({ isDotted, arrowheads }: Link): boolean => !isDotted && a
 function onlyStores({ links, kinds }: ClassifiedChart, { source, target }: Link): boolean {
   if (kinds.get(target) !== 'store') return false;
   const after = [...reachableAlong(links, [target])];
-  return after.every((name) => name !== END && name !== source && kinds.get(name) !== 'call');
+  return after.every((name) => name !== END && name !== source && kinds.get(name) !== 'modelCall');
 }
 
 /**
@@ -69,7 +67,7 @@ export function isSideEffect(
   if (node.takes === 'one' && isSolidArrow(link)) return false;
   if (onlyStores(chart, link)) return true;
   const solidCount = outgoing.filter(isSolidArrow).length;
-  if (isSolidArrow(link) || solidCount === 0 || loopsBack(chart, link)) return false;
+  if (isSolidArrow(link) || solidCount === 0 || isOnCycle(chart, link)) return false;
   // At a decision with one solid arrow, the other link must be its alternative.
   return node.takes !== 'one' || solidCount > 1;
 }
@@ -81,7 +79,7 @@ export function isSideEffect(
 export function isException({ nodes, links }: ClassifiedChart, { source, label }: Link): boolean {
   const { shape, takes } = nodes.get(source) ?? {};
   if (!EXCEPTION.test(toWords(label))) return false;
-  // With `takes`, the node is a diamond or a state. A state waits until its only transition fires.
+  // A diamond's test can go the other way, whereas a state waits until its only transition fires.
   if (takes) return shape === 'decision';
   return !links.filter(({ target }) => target === source).every(isConditional);
 }
@@ -104,7 +102,7 @@ function showsChoice(chart: ClassifiedChart, outgoing: readonly Link[]): boolean
     outgoing.some(test) && !outgoing.every(test);
   return (
     outgoing.some((link) => isConditional(link) || link.target === END) ||
-    holdsForOnlySome((link) => loopsBack(chart, link)) ||
+    holdsForOnlySome((link) => isOnCycle(chart, link)) ||
     holdsForOnlySome((link) => goesBack(chart.links, link))
   );
 }
@@ -112,15 +110,13 @@ function showsChoice(chart: ClassifiedChart, outgoing: readonly Link[]): boolean
 /** Whether a link leads to a tool or store from which no arrow goes on. */
 function leadsToService({ kinds, links }: ClassifiedChart, { target }: Link): boolean {
   const kind = kinds.get(target);
-  return (kind === 'tool' || kind === 'store') && links.every(({ source }) => source !== target);
+  return (kind === 'tool' || kind === 'store') && isDeadEnd(links, target);
 }
 
 /** Whether the targets exclude each other: outcomes such as "Success" and "Failure", or a call and a return. */
 function hasExclusiveTargets({ nodes, links }: ClassifiedChart, outgoing: readonly Link[]): boolean {
   const outcomes = outgoing.filter(({ target }) => OUTCOME.test(nodes.get(target)?.title ?? ''));
-  const hasArrowBack = ({ source, target }: Link): boolean =>
-    links.some((link) => link.source === target && link.target === source);
-  return outcomes.length >= outgoing.length / 2 || outgoing.some(hasArrowBack);
+  return outcomes.length >= outgoing.length / 2 || outgoing.some((link) => hasLinkBack(links, link));
 }
 
 /** Whether one of the links is taken or all. The signs are tested from the strongest to the weakest. */
@@ -147,7 +143,7 @@ export function guessTaken(
   // Phrases on a coordinator's arrows describe the parts of the work, whereas single words name cases.
   const phrases = caseLabels.filter((label) => label.includes(' '));
   const assignsParts = COORDINATOR_NAME.test(words) && phrases.length > caseLabels.length / 2;
-  if (assignsParts && !outgoing.some((link) => loopsBack(chart, link))) return 'all';
+  if (assignsParts && !outgoing.some((link) => isOnCycle(chart, link))) return 'all';
 
   if (caseLabels.length > 1 || outgoing.every(({ isDotted }) => isDotted)) return 'one';
   return hasExclusiveTargets(chart, outgoing) ? 'one' : 'all';

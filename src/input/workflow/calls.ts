@@ -1,14 +1,14 @@
 /**
  * Recognizes a node of a flowchart that calls other nodes like subroutines, and then continues. In
  * "A --> B --> A; A --> C", A calls B and goes on to C. `outgoing` are the node's links, and `otherLinks` the rest of
- * the chart's. The node kind 'call' is something else: a model call.
+ * the chart's.
  */
 
 import { END, START } from '../../engine/contract/workflow.ts';
 import { type ClassifiedChart, isConditional } from './arrows.ts';
 import type { Link } from './diagram.ts';
 import type { ChartNode } from './flowchart.ts';
-import { reachableAlong } from './shape.ts';
+import { linksFrom, reachableAlong } from './shape.ts';
 import { CHOOSER_NAME, NUMBERED, ROUTER_NAME } from './vocabulary.ts';
 
 /** Whether every arrow has a label and a labelled arrow back, so that the labels name requests and not cases. */
@@ -29,7 +29,7 @@ function labelsNumberParts(outgoing: readonly Link[]): boolean {
 
 /** Whether a link's target has an arrow back to the link's source. */
 function returnsToCaller({ source: caller, target: callee }: Link, otherLinks: readonly Link[]): boolean {
-  const onward = otherLinks.filter(({ source }) => source === callee);
+  const onward = linksFrom(otherLinks, callee);
   // A dotted arrow back, beside a solid one that goes on, is a loop and not a return.
   const continuesElsewhere = onward.some(
     (link) => link.target !== caller && !link.isDotted && isConditional(link),
@@ -58,14 +58,13 @@ export function findCalls(
     (link) => !reachedOtherwise.has(link.target) && returnsToCaller(link, otherLinks),
   );
   if (calls.length !== outgoing.length - 1) return [];
-  const usesServices = areRequests && calls.some(({ target }) => kinds.get(target) !== 'call');
+  const usesServices = areRequests && calls.some(({ target }) => kinds.get(target) !== 'modelCall');
   if (usesServices) return calls;
 
   // An agent chooses among its workers, and decides whether to use its tools, so it does not make every such call.
   const choosesWorker = CHOOSER_NAME.test(node.words) && calls.length > 1;
   const isToolLoop = calls.some(
-    ({ target }) =>
-      kinds.get(target) === 'tool' && otherLinks.filter(({ source }) => source === target).length === 1,
+    ({ target }) => kinds.get(target) === 'tool' && linksFrom(otherLinks, target).length === 1,
   );
   return choosesWorker || isToolLoop ? [] : calls;
 }

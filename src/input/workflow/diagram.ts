@@ -8,13 +8,15 @@
 import { MAX_NODES } from '../../engine/contract/workflow.ts';
 import { readDiagram } from '../graph/mermaid.ts';
 import type { DiagramLink, DiagramListener, DiagramNode } from '../graph/mermaidSyntax.ts';
+import { isDeadEnd, linksFrom } from './shape.ts';
 import { ENDING, toWords } from './vocabulary.ts';
 
 const MAX_LINKS = 1000;
 /** Above the limit on nodes, because start and end markers and subgraphs are removed later. */
 const MAX_BOXES = 4 * MAX_NODES;
-/** LangGraph's entry or exit, of the whole graph or of a nested one. */
-const LANGGRAPH_MARKER = /__(?:(start)|end)__$/i;
+/** The ids of LangGraph's entry and exit, of the whole graph or of a nested one. */
+const LANGGRAPH_ENTRY = /__start__$/i;
+const LANGGRAPH_EXIT = /__end__$/i;
 
 export interface Box extends DiagramNode {
   /** The innermost subgraph that it stands in. */
@@ -37,6 +39,7 @@ export interface Diagram {
   hasStates: boolean;
 }
 
+/** A label's closing bracket is missing. */
 export class OpenLabelError extends RangeError {}
 
 export const tooManyNodes = (): RangeError =>
@@ -55,6 +58,11 @@ function addLink(links: Link[], link: Link): void {
     throw new RangeError(`too many links; expected at most ${MAX_LINKS} in a workflow`);
 }
 
+function withLangGraphMark(node: DiagramNode): DiagramNode {
+  if (LANGGRAPH_ENTRY.test(node.id)) return { ...node, marks: 'entry' };
+  return LANGGRAPH_EXIT.test(node.id) ? { ...node, marks: 'exit' } : node;
+}
+
 export function collectDiagram(text: string, warnings: string[]): Diagram {
   const boxes = new Map<string, Box>();
   const groupIds = new Set<string>();
@@ -69,6 +77,7 @@ export function collectDiagram(text: string, warnings: string[]): Diagram {
     if (boxes.set(id, box).size > MAX_BOXES) throw tooManyNodes();
     return box;
   }
+  // `around` lists the ids of the open subgraphs, with the innermost last.
   const listener: DiagramListener = {
     onGroup(group, around) {
       const box = mention(group);
@@ -76,8 +85,7 @@ export function collectDiagram(text: string, warnings: string[]): Diagram {
       groupIds.add(group.id);
     },
     onNode(node, around) {
-      const marker = LANGGRAPH_MARKER.exec(node.id);
-      const box = mention(marker ? { ...node, marks: marker[1] ? 'entry' : 'exit' } : node);
+      const box = mention(withLangGraphMark(node));
       // As in Mermaid, a node belongs to the first subgraph that ends after mentioning it.
       const isPlaced = groupIds.has(box.id) || (box.parent !== undefined && !around.includes(box.parent));
       if (!isPlaced) box.parent = around.at(-1);
@@ -108,14 +116,15 @@ export function listAncestors(diagram: Diagram, id: string): string[] {
  */
 function separateGroups(diagram: Diagram, groupIds: ReadonlySet<string>): void {
   const { boxes, groups, links } = diagram;
-  for (const { source, target } of links)
-    for (const [inner, outer] of [
-      [source, target],
-      [target, source],
-    ]) {
-      const box = boxes.get(inner);
-      if (box && listAncestors(diagram, inner).indexOf(outer) > 0) box.parent = boxes.get(outer)?.parent;
-    }
+  function moveOutOf(outer: string, id: string): void {
+    const box = boxes.get(id);
+    const isInside = id !== outer && listAncestors(diagram, id).includes(outer);
+    if (box && isInside) box.parent = boxes.get(outer)?.parent;
+  }
+  for (const { source, target } of links) {
+    moveOutOf(target, source);
+    moveOutOf(source, target);
+  }
   const parents = new Set(Array.from(boxes.values(), ({ parent }) => parent));
   const linked = new Set(links.flatMap(({ source, target }) => [source, target]));
   for (const [id, box] of boxes) {
@@ -123,6 +132,12 @@ function separateGroups(diagram: Diagram, groupIds: ReadonlySet<string>): void {
     if (parents.has(id) || (groupIds.has(id) && !linked.has(id))) boxes.delete(id);
   }
 }
+
+/** Whether a box has an arrow to a last box with a name such as "Done". */
+const leadsToEnd = ({ boxes, links }: Diagram, id: string): boolean =>
+  linksFrom(links, id).some(
+    ({ target }) => ENDING.test(toWords(boxes.get(target)?.label ?? target)) && isDeadEnd(links, target),
+  );
 
 /**
  * The members at which a subgraph is entered or left: those that are marked so, or else those without a link from
@@ -147,12 +162,7 @@ function findOutermost(diagram: Diagram, group: string, side: 'entry' | 'exit'):
   );
   const outermost = ids.filter((id) => !linkedInside.has(id));
   // A member with an arrow of its own to an end does not also follow the subgraph's arrow.
-  const isEnd = (id: string): boolean =>
-    ENDING.test(toWords(diagram.boxes.get(id)?.label ?? id)) &&
-    diagram.links.every(({ source }) => source !== id);
-  const leadsToEnd = (id: string): boolean =>
-    diagram.links.some(({ source, target }) => source === id && isEnd(target));
-  const continuing = side === 'entry' ? outermost : outermost.filter((id) => !leadsToEnd(id));
+  const continuing = side === 'entry' ? outermost : outermost.filter((id) => !leadsToEnd(diagram, id));
   if (continuing.length > 0) return continuing;
   if (outermost.length > 0) return outermost;
   // The members form a cycle, so their order in the text decides.
@@ -197,7 +207,7 @@ export function resolveGroupLinks(diagram: Diagram): void {
 export function bypassJunction(diagram: Diagram, { id, takes }: Box): void {
   const { boxes, links } = diagram;
   const into = links.filter(({ target }) => target === id);
-  const onward = links.filter(({ source }) => source === id);
+  const onward = linksFrom(links, id);
   if (into.length === 0 || onward.some(({ target }) => target === id)) return;
   // With one way out, the incoming links go straight to its target.
   if (onward.length === 1) {
@@ -210,7 +220,7 @@ export function bypassJunction(diagram: Diagram, { id, takes }: Box): void {
   // Otherwise its only predecessor takes over its outgoing links.
   const predecessor = boxes.get(into[0].source);
   if (!predecessor || into.length > 1) return;
-  const isOnlySuccessor = links.filter(({ source }) => source === predecessor.id).length === 1;
+  const isOnlySuccessor = linksFrom(links, predecessor.id).length === 1;
   if (!isOnlySuccessor) return;
   for (const link of onward) link.source = predecessor.id;
   predecessor.takes = takes;

@@ -1,7 +1,6 @@
 /**
  * Finds the order of work in a flowchart: where a run starts, and which links pass control, as opposed to supplying
- * data, returning a reply or making a remark. `findFlow` is the entry point. A node's kind may be work ('call'
- * for a model, or 'tool'), a 'store', or a 'terminal', which is an input, an output or another step without work.
+ * data, returning a reply or making a remark. `findFlow` is the entry point.
  */
 
 import { greatest } from 'd3';
@@ -9,7 +8,7 @@ import { END, START } from '../../engine/contract/workflow.ts';
 import { type Link, plainLink } from './diagram.ts';
 import type { Chart } from './flowchart.ts';
 import { isWork, type NodeKind } from './kinds.ts';
-import { goesBack, reachableAlong } from './shape.ts';
+import { goesBack, hasLinkBack, isDeadEnd, linksFrom, reachableAlong } from './shape.ts';
 import {
   isCondition,
   PERSON_NAME,
@@ -24,6 +23,8 @@ type Kinds = ReadonlyMap<string, NodeKind>;
 
 /** When the start is guessed, a label or kind that suggests it counts as much as reaching this many more nodes. */
 const START_BONUS = 1.5;
+/** A node that names a request is preferred as the start only if it reaches this many nodes, itself included. */
+const MIN_REQUEST_REACH = 3;
 
 export interface Flow {
   /** The links that are followed. Some may be out of the start's reach. */
@@ -48,45 +49,42 @@ function isRead(link: Link, links: readonly Link[], kinds: Kinds): boolean {
   const isReached = (along: readonly Link[]): boolean => reachableAlong(along, [START]).has(link.target);
   const isReachedOnlyThroughStores = (): boolean => isReached(links) && !isReached(nonStoreLinks);
   if (!link.isDotted && isReachedOnlyThroughStores()) return false;
+
   const writers = links.filter(({ target }) => target === link.source).map(({ source }) => source);
   const afterTarget = reachableAlong(nonStoreLinks, [link.target]);
   // The target runs without the link if another leads to it, or if it comes before a node that fills the store.
   const runsWithout =
     nonStoreLinks.some(({ target }) => target === link.target) || writers.some((one) => afterTarget.has(one));
+  if (!runsWithout) return false;
+  if (link.isDotted) return true;
+
   const backwards = nonStoreLinks.map(({ source, target }) => ({ source: target, target: source }));
   const upstream = reachableAlong(backwards, [link.target]);
   // Documents are often indexed by a flow of their own, which no request runs.
   const isInSameFlow = (writer: string): boolean =>
     [...reachableAlong(backwards, [writer])].some((one) => upstream.has(one));
-  const isOnlyContinuation = writers.some(
-    (writer) =>
-      isInSameFlow(writer) &&
-      links.every(({ source, target }) => source !== writer || target === link.source),
-  );
-  return runsWithout && (link.isDotted || !isOnlyContinuation);
+  const leadsOnlyToStore = (writer: string): boolean =>
+    linksFrom(links, writer).every(({ target }) => target === link.source);
+  return !writers.some((writer) => isInSameFlow(writer) && leadsOnlyToStore(writer));
 }
 
 /**
  * One node of each part of the chart that nothing else leads to, with the nodes that it reaches. Of a cycle, a person
  * or a "Start" node is chosen, or else the one written first.
  */
-function findSources({ nodes }: Chart, links: readonly Link[]): Map<string, Set<string>> {
-  const names = [...nodes].filter(([name]) => name !== START);
-  const later = new Map(names.map(([name]) => [name, reachableAlong(links, [name])]));
-  const inputsFirst = [
-    ...names.filter(([, { words }]) => PERSON_NAME.test(words) || START_WORD.test(words)),
-    ...names,
-  ];
-  const sources = new Map<string, Set<string>>();
-  for (const [name] of inputsFirst) {
-    const own = later.get(name) ?? new Set();
-    // A node that it also reaches is in a cycle with it, and precedes it only if that node was already chosen.
-    const isPreceded = [...later].some(
-      ([other, reached]) => reached.has(name) && (!own.has(other) || sources.has(other)),
-    );
-    if (!isPreceded) sources.set(name, own);
+function findRoots({ nodes }: Chart, links: readonly Link[]): Map<string, Set<string>> {
+  const candidates = [...nodes].filter(([name]) => name !== START);
+  const reachOf = new Map(candidates.map(([name]) => [name, reachableAlong(links, [name])]));
+  const preferred = candidates.filter(([, { words }]) => PERSON_NAME.test(words) || START_WORD.test(words));
+  const roots = new Map<string, Set<string>>();
+  for (const [name] of [...preferred, ...candidates]) {
+    const reached = reachOf.get(name) ?? new Set();
+    const upstream = [...reachOf.keys()].filter((other) => reachOf.get(other)?.has(name));
+    const isOnlyReachedFromOwnCycle = upstream.every((other) => reached.has(other));
+    const hasRoot = upstream.some((other) => roots.has(other));
+    if (isOnlyReachedFromOwnCycle && !hasRoot) roots.set(name, reached);
   }
-  return sources;
+  return roots;
 }
 
 /** Whether the link returns to a person who is written before all else in that loop, and so begins it. */
@@ -98,28 +96,29 @@ function returnsToPerson({ nodes }: Chart, links: readonly Link[], { source, tar
 
 /**
  * The nodes at which a run starts, in a chart that marks no start. The main one is the user's request, or else the
- * source that reaches the most nodes. Another source also starts if it does work of its own and then joins the main
+ * root that reaches the most nodes. Another root also starts if it does work of its own and then joins the main
  * one's paths.
  */
 function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string[] {
   const forward = links.filter((link) => !returnsToPerson(chart, links, link));
-  const sources = Array.from(findSources(chart, forward), ([name, reached]) => ({ name, reached }));
-  if (links.length === 0) return sources.map(({ name }) => name);
+  const roots = Array.from(findRoots(chart, forward), ([name, reached]) => ({ name, reached }));
+  if (links.length === 0) return roots.map(({ name }) => name);
 
   const onlySuppliesData = (name: string): boolean =>
-    kinds.get(name) === 'store' || links.every(({ source, isDotted }) => source !== name || isDotted);
+    kinds.get(name) === 'store' || linksFrom(links, name).every(({ isDotted }) => isDotted);
   const namesRequest = (name: string): boolean => REQUEST_WORD.test(chart.nodes.get(name)?.words ?? '');
-  const requests = sources.filter(
-    ({ name, reached }) => namesRequest(name) && kinds.get(name) === 'terminal' && reached.size > 2,
+  const requests = roots.filter(
+    ({ name, reached }) =>
+      namesRequest(name) && kinds.get(name) === 'noWork' && reached.size >= MIN_REQUEST_REACH,
   );
-  const main = greatest(requests.length > 0 ? requests : sources, ({ name, reached }) => {
+  const main = greatest(requests.length > 0 ? requests : roots, ({ name, reached }) => {
     // +1 for a label that names a request, and -1 for a node that only supplies data.
     const hints = Number(namesRequest(name)) - Number(onlySuppliesData(name));
     return reached.size + START_BONUS * hints;
   });
   if (!main) return [];
 
-  const entries = sources.filter(({ name, reached }) => {
+  const entries = roots.filter(({ name, reached }) => {
     if (name === main.name) return true;
     const joinsMain = [...reached].some((node) => node !== END && main.reached.has(node));
     const doesOwnWork = [...reached].some((node) => !main.reached.has(node) && isWork(kinds.get(node)));
@@ -127,6 +126,9 @@ function findEntries(chart: Chart, links: readonly Link[], kinds: Kinds): string
   });
   return entries.map(({ name }) => name);
 }
+
+const reachesDeadEnd = (links: readonly Link[], first: readonly string[]): boolean =>
+  [...reachableAlong(links, first)].some((name) => isDeadEnd(links, name));
 
 /**
  * Whether a dotted link back is only an annotation: it has no condition, and it is a labelled link to its own node,
@@ -139,8 +141,7 @@ function isRemark(link: Link, links: readonly Link[]): boolean {
     ({ source, target, isDotted }) => !isDotted && source === link.source && target === link.target,
   );
   if (doublesSolidLink) return true;
-  const hasSuccessor = (name: string): boolean => links.some(({ source }) => source === name);
-  return [...reachableAlong(links, [link.target])].every(hasSuccessor);
+  return !reachesDeadEnd(links, [link.target]);
 }
 
 /**
@@ -155,17 +156,16 @@ function repliesToEntry(
   origins: readonly string[],
 ): boolean {
   const isEntry = links.some(({ source, target }) => origins.includes(source) && target === link.target);
-  if (isLangGraph || !isEntry || kinds.get(link.target) === 'call' || isCondition(link.label)) return false;
+  if (isLangGraph || !isEntry || kinds.get(link.target) === 'modelCall' || isCondition(link.label))
+    return false;
   if (!REPLY_WORD.test(`${nodes.get(link.source)?.words} ${toWords(link.label)}`)) return false;
-  const onward = links.filter(({ source }) => source === link.source);
-  const later = [...reachableAlong(links, [link.target])];
-  const hasSuccessor = (name: string): boolean =>
-    kinds.get(name) === 'store' ||
-    links.some(({ source, target }) => source === name && !origins.includes(target));
+  if (linksFrom(links, link.source).length !== 1) return false;
   // With arrows both ways, the link returns from a helper that the entry has called.
-  const isService = links.some(({ source, target }) => source === link.target && target === link.source);
-  const closesEndlessLoop = later.includes(link.source) && later.every(hasSuccessor);
-  return onward.length === 1 && !isService && closesEndlessLoop;
+  if (hasLinkBack(links, link)) return false;
+  const later = [...reachableAlong(links, [link.target])];
+  const endsRun = (name: string): boolean =>
+    kinds.get(name) !== 'store' && linksFrom(links, name).every(({ target }) => origins.includes(target));
+  return later.includes(link.source) && !later.some(endsRun);
 }
 
 /** Sorts the chart's links by their role, and links `START` to the guessed entries if the chart has no start. */
@@ -186,12 +186,11 @@ export function findFlow(chart: Chart, kinds: Kinds): Flow {
 /** The links that return an answer to where the run started, and so end it. */
 function findReplies(chart: Chart, kinds: Kinds, links: readonly Link[], entries: readonly string[]): Link[] {
   const inputs = entries.filter(
-    (name) => kinds.get(name) === 'terminal' && chart.nodes.get(name)?.shape !== 'decision',
+    (name) => kinds.get(name) === 'noWork' && chart.nodes.get(name)?.shape !== 'decision',
   );
   // A step that retries goes back to the input, if the run can end elsewhere.
   const isRetry = ({ source, label }: Link): boolean =>
-    RETRY.test(`${chart.nodes.get(source)?.words} ${toWords(label)}`) &&
-    [...reachableAlong(links, inputs)].some((name) => links.every((link) => link.source !== name));
+    RETRY.test(`${chart.nodes.get(source)?.words} ${toWords(label)}`) && reachesDeadEnd(links, inputs);
   const origins = [...inputs, START];
   return links.filter(
     (link) =>

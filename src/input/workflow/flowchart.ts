@@ -17,7 +17,7 @@ import {
   resolveGroupLinks,
   tooManyNodes,
 } from './diagram.ts';
-import { createNamer, reachableAlong } from './shape.ts';
+import { createNamer, hasLinkBack, isDeadEnd, linksFrom, reachableAlong } from './shape.ts';
 import {
   END_WORD,
   FAN_OUT,
@@ -92,8 +92,7 @@ function isSend(links: readonly Link[], link: Link): boolean {
   const others = links.filter((other) => other !== link);
   const dotted = others.filter(({ isDotted }) => isDotted);
   const isOneOfSeveral = dotted.some(({ source }) => source === link.source);
-  const hasLinkBack = dotted.some(({ source, target }) => source === link.target && target === link.source);
-  if (isOneOfSeveral || hasLinkBack) return false;
+  if (isOneOfSeveral || hasLinkBack(dotted, link)) return false;
   const closesLoop =
     reachableAlong(links, [link.target]).has(link.source) &&
     reachableAlong(others, ['__start__']).has(link.target);
@@ -124,7 +123,7 @@ function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
     boxes.has(id) && pattern.test(toWords(boxes.get(id)?.label ?? id));
   const dispatches = (id: string): boolean => says(id, FAN_OUT) || says(id, FOR_EACH);
   function fansOut({ source, target }: Link): boolean {
-    if (!dispatches(source) || links.filter((link) => link.source === source).length !== 1) return false;
+    if (!dispatches(source) || linksFrom(links, source).length !== 1) return false;
     // If an arrow returns to "For each", the chart already draws the repeats as a loop.
     return !(says(source, FOR_EACH) && reachableAlong(links, [target]).has(source));
   }
@@ -143,10 +142,10 @@ function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
 
 /** `START` or `END`, if the box only marks one of them. */
 function findTerminal(box: Box, links: readonly Link[], isLangGraph: boolean): string | undefined {
-  // `marks` is set on any entry or exit marker, including those of a nested graph, which do not count here.
-  const isLast = links.every(({ source }) => source !== box.id);
+  const isLast = isDeadEnd(links, box.id);
   if (OUTER_MARKER.test(box.id) && box.marks === 'entry') return START;
   if (OUTER_MARKER.test(box.id) && isLast) return END;
+  // Any other box with `marks` is the entry or exit of a nested graph.
   if (isLangGraph || box.marks) return undefined;
   const words = toWords(labelOf(box));
   if (START_WORD.test(words) && links.every(({ target }) => target !== box.id)) return START;
@@ -177,6 +176,21 @@ function simplify(diagram: Diagram): void {
     if (box.shape === 'junction' && !OUTER_MARKER.test(box.id)) bypassJunction(diagram, box);
 }
 
+function toChartNode({ groups, styles }: Diagram, box: Box, wideIds: ReadonlySet<string>): ChartNode {
+  const { id, label = '', shape = 'box', takes, parent = '' } = box;
+  return {
+    words: toWords(labelOf(box)),
+    title: toTitle(label || unescapeId(id)),
+    area: toWords(groups.get(parent)?.label ?? ''),
+    lines: label.split(/[\n(:]/),
+    style: styles.get(id) ?? '',
+    label: labelOf(box),
+    shape,
+    takes,
+    isWide: wideIds.has(id),
+  };
+}
+
 export function readChart(text: string, warnings: string[]): Chart {
   const diagram = collectDiagram(text, warnings);
   const isLangGraph = diagram.boxes.has('__start__');
@@ -188,21 +202,9 @@ export function readChart(text: string, warnings: string[]): Chart {
   const names = nameBoxes(diagram, isLangGraph);
   const nodes = new Map([[START, START_NODE]]);
   for (const box of diagram.boxes.values()) {
-    const { id, shape = 'box', takes, parent = '' } = box;
-    const name = names.get(id) ?? id;
-    if (name === START) nodes.set(START, { ...START_NODE, takes });
-    else if (name !== END)
-      nodes.set(name, {
-        words: toWords(labelOf(box)),
-        title: toTitle(box.label || unescapeId(id)),
-        area: toWords(diagram.groups.get(parent)?.label ?? ''),
-        lines: (box.label ?? '').split(/[\n(:]/),
-        style: diagram.styles.get(id) ?? '',
-        label: labelOf(box),
-        shape,
-        takes,
-        isWide: wide.has(id),
-      });
+    const name = names.get(box.id) ?? box.id;
+    if (name === START) nodes.set(START, { ...START_NODE, takes: box.takes });
+    else if (name !== END) nodes.set(name, toChartNode(diagram, box, wide));
   }
   // `START` is always among the nodes, and does not count.
   if (nodes.size === 1) throw new RangeError('the flowchart has no nodes; expected at least one');
@@ -223,7 +225,8 @@ export function isDirectedFlowchart(text: string): boolean {
   try {
     return detectGraphFormat(text)?.name === 'Mermaid' && readChart(text, []).isDirected;
   } catch (error) {
-    // A network would only warn of the damage, whereas a workflow is refused.
+    // A diagram with an unclosed label counts, so that it is refused as a workflow. Read as a network, it would
+    // only get a warning.
     return error instanceof OpenLabelError;
   }
 }

@@ -117,9 +117,9 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
     ),
     ...describeArrows(nodes, flow, reachable),
     ...listNodes('Assumed to wait for the paths that meet there', (_, { join }) => join),
-    ...listNodes('Assumed to be model calls', ({ kind }) => kind === 'call'),
+    ...listNodes('Assumed to be model calls', ({ kind }) => kind === 'modelCall'),
     ...listNodes('Assumed to be tools or people, without tokens', ({ kind }) => kind === 'tool'),
-    ...listNodes('Assumed to be data, tests or terminals, without work', ({ kind }) => kind === 'terminal'),
+    ...listNodes('Assumed to be data, tests or terminals, without work', ({ kind }) => kind === 'noWork'),
     ...listNodes('Assumed to be stores or notes, without work', ({ kind }) => kind === 'store'),
     ...listNodes('Assumed to run as many copies as the width', (_, { copies }) => copies),
     ...listLine(

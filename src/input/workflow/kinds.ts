@@ -13,39 +13,39 @@ import type { Chart, ChartNode } from './flowchart.ts';
 import {
   CHECK,
   CODE_STYLE,
-  CONTROL,
-  DATA,
-  DESCRIBED,
-  ENTRY,
-  EXIT,
+  DATA_NAME,
   FILE_NAME,
   FIXED_TEXT,
+  FLOW_CONTROL,
   HUMAN_STEP,
+  INPUT_NAME,
   INTERRUPT,
+  JOB_TITLE,
   JUDGE,
   LLM_STYLE,
+  LONE_PARTICIPLE,
   MILESTONE,
   MODEL_STYLE,
-  NAMES_OF_NO_STEP,
-  PRODUCT_OF_STEP,
-  QUALITY,
-  QUESTION,
+  NO_WORK_NAMES,
+  OUTPUT_NAME,
+  QUALITY_WORD,
+  QUESTION_MARK,
   REQUEST,
-  RETURNED,
-  ROLE,
-  STATE,
-  STORE,
+  STARTS_WITH_ADJECTIVE,
+  STEP_OR_PRODUCT,
   STORE_AREA,
   STORE_BRAND,
+  STORE_NAME,
   TEST_IN_CODE,
+  TOOL_RESULT,
 } from './nodePatterns.ts';
 import { DISPATCHER_NAME, FOR_EACH, PERSON_NAME, toWords } from './vocabulary.ts';
 
 /**
- * A call is a model call, and a tool any other work. A terminal is an input, an output, a result on the way or
- * a test that takes no time. A store is a database or a file, and a junction only joins or splits arrows.
+ * 'tool' is any work other than a model call. 'noWork' is an input, an output, a result on the way or a test that takes
+ * no time. A 'store' is a database or a file, and a 'junction' only joins or splits arrows.
  */
-export type NodeKind = 'call' | 'tool' | 'terminal' | 'store' | 'junction';
+export type NodeKind = 'modelCall' | 'tool' | 'noWork' | 'store' | 'junction';
 
 export const ASSUMED_TIME = { seconds: { base: 3, variation: 0.3 } } satisfies WorkflowNode;
 export const ASSUMED_TOKENS = { input: 1000, output: 300 } satisfies WorkflowNode;
@@ -53,7 +53,7 @@ export const ASSUMED_TOKENS = { input: 1000, output: 300 } satisfies WorkflowNod
 /** In a smaller chart, all nodes may have one shape by chance. */
 const MIN_NODES_FOR_USUAL_SHAPE = 5;
 
-export const isWork = (kind?: NodeKind): boolean => kind === 'call' || kind === 'tool';
+export const isWork = (kind?: NodeKind): boolean => kind === 'modelCall' || kind === 'tool';
 
 /** Whether the label names a language model, or the node has a style class such as "llm". */
 const isMarkedAsModel = (node: ChartNode): boolean => namesModel(node) || LLM_STYLE.test(toWords(node.style));
@@ -73,24 +73,23 @@ interface Place {
 /** Whether a label without a verb names data. The more ambiguous its words, the more the node's place has to agree. */
 function namesData({ title, words, label }: ChartNode, place: Place): boolean {
   const { isFirst, isLast, isBeforeEnd, isDrawnAsData, before } = place;
-  if (isFirst && ENTRY.test(title)) return true;
-  if (isLast && (EXIT.test(title) || FIXED_TEXT.test(label))) return true;
-  // A lone participle, such as "Approved".
-  if (STATE.test(title)) return true;
+  if (isFirst && INPUT_NAME.test(title)) return true;
+  if (isLast && (OUTPUT_NAME.test(title) || FIXED_TEXT.test(label))) return true;
+  if (LONE_PARTICIPLE.test(title)) return true;
 
   const isOuter = isFirst || isLast;
   const isOneWord = !title.includes(' ');
-  const hasAdjective = DESCRIBED.test(title);
+  const hasAdjective = STARTS_WITH_ADJECTIVE.test(title);
   // A word such as "plan" or "answer" names a step about as often as its product.
-  const mayBeProduct = PRODUCT_OF_STEP.test(title);
+  const mayBeProduct = STEP_OR_PRODUCT.test(title);
   const followsModel = before.some((one) => readActivity(one) === 'model');
   if (mayBeProduct && hasAdjective && followsModel) return true;
   // If the end has a node of its own, the one before it is a step, such as "Direct answer".
   if (mayBeProduct && isBeforeEnd && !isDrawnAsData) return hasAdjective;
-  if (DATA.test(title)) return isOuter || isOneWord || isDrawnAsData || hasAdjective;
+  if (DATA_NAME.test(title)) return isOuter || isOneWord || isDrawnAsData || hasAdjective;
   if (mayBeProduct && isOneWord) return isLast && isDrawnAsData;
   if (mayBeProduct) return isOuter || isDrawnAsData;
-  return isOuter && DESCRIBED.test(words) && PRODUCT_OF_STEP.test(words);
+  return isOuter && STARTS_WITH_ADJECTIVE.test(words) && STEP_OR_PRODUCT.test(words);
 }
 
 /**
@@ -99,20 +98,20 @@ function namesData({ title, words, label }: ChartNode, place: Place): boolean {
  */
 function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels: boolean): NodeKind {
   const { title, words, label } = node;
-  if (isMarkedAsModel(node)) return 'call';
-  if (HUMAN_STEP.test(title) || INTERRUPT.test(label)) return QUESTION.test(label) ? 'terminal' : 'tool';
-  if (TEST_IN_CODE.test(label) || FOR_EACH.test(words)) return 'terminal';
-  if (QUESTION.test(label) && !JUDGE.test(title)) {
+  if (isMarkedAsModel(node)) return 'modelCall';
+  if (HUMAN_STEP.test(title) || INTERRUPT.test(label)) return QUESTION_MARK.test(label) ? 'noWork' : 'tool';
+  if (TEST_IN_CODE.test(label) || FOR_EACH.test(words)) return 'noWork';
+  if (QUESTION_MARK.test(label) && !JUDGE.test(title)) {
     // A question such as "Relevant?" needs a model's judgement, unless the step before has made it.
     const isJudged = before.some((one) => JUDGE.test(one.title) || CHECK.test(one.title));
-    return QUALITY.test(words) && !marksModels && !isJudged ? 'call' : 'terminal';
+    return QUALITY_WORD.test(words) && !marksModels && !isJudged ? 'modelCall' : 'noWork';
   }
-  if (CONTROL.test(title) || (isFirst && ENTRY.test(title))) return 'terminal';
+  if (FLOW_CONTROL.test(title) || (isFirst && INPUT_NAME.test(title))) return 'noWork';
   const activity = readActivity(node);
-  if (activity === 'code') return startsWithVerb(title) && !CHECK.test(title) ? 'tool' : 'terminal';
-  if (activity === 'model' && !CHECK.test(title)) return 'call';
+  if (activity === 'code') return startsWithVerb(title) && !CHECK.test(title) ? 'tool' : 'noWork';
+  if (activity === 'model' && !CHECK.test(title)) return 'modelCall';
   const isDecided = before.some((one) => ['model', 'either'].includes(readActivity(one) ?? ''));
-  return marksModels || isDecided ? 'terminal' : 'call';
+  return marksModels || isDecided ? 'noWork' : 'modelCall';
 }
 
 /**
@@ -122,30 +121,30 @@ function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels:
 function guessNonWork(node: ChartNode, place: Place): NodeKind | undefined {
   const { title, words, label, area } = node;
   const isOuter = place.isFirst || place.isLast;
-  if (NAMES_OF_NO_STEP.some((pattern) => pattern.test(words))) return 'terminal';
+  if (NO_WORK_NAMES.some((pattern) => pattern.test(words))) return 'noWork';
   // A person at the edge of the chart gives the input or gets the output. One in the middle takes time, like a tool.
-  if (PERSON_NAME.test(title)) return isOuter ? 'terminal' : 'tool';
+  if (PERSON_NAME.test(title)) return isOuter ? 'noWork' : 'tool';
   if (FILE_NAME.test(label)) return 'store';
-  if (RETURNED.test(words) || (place.isDrawnAsData && MILESTONE.test(title))) return 'terminal';
+  if (TOOL_RESULT.test(words) || (place.isDrawnAsData && MILESTONE.test(title))) return 'noWork';
 
   const handsOverOutput = isOuter && /^(?:return|display|show|stop) /.test(title);
   const hasVerb = startsWithVerb(title) && !handsOverOutput;
-  if (STORE.test(title) && !hasVerb) return 'store';
-  const namesInput = REQUEST.test(title) || (!hasVerb && ENTRY.test(title));
-  if (place.isFirst && namesInput) return 'terminal';
+  if (STORE_NAME.test(title) && !hasVerb) return 'store';
+  const namesInput = REQUEST.test(title) || (!hasVerb && INPUT_NAME.test(title));
+  if (place.isFirst && namesInput) return 'noWork';
 
   if (isMarkedAsModel(node)) return undefined;
   const isAgent = / agent$/.test(title);
-  if (isOuter && place.isDrawnAsData && !isAgent) return 'terminal';
+  if (isOuter && place.isDrawnAsData && !isAgent) return 'noWork';
   if (hasVerb || isAgent) return undefined;
 
-  if (node.shape === 'data' && place.isDrawnAsData) return 'terminal';
-  if (namesData(node, place)) return 'terminal';
+  if (node.shape === 'data' && place.isDrawnAsData) return 'noWork';
+  if (namesData(node, place)) return 'noWork';
   if (STORE_BRAND.test(title) || STORE_AREA.test(area)) return place.isLast ? 'store' : 'tool';
   return undefined;
 }
 
-/** A class such as "llm" or "tool" is the author's own word for the kind. */
+/** The activity that the node itself shows. A style class such as "llm" or "tool" overrides the verbs of its label. */
 function readOwnActivity(node: ChartNode): Activity | undefined {
   const style = toWords(node.style);
   if (HUMAN_STEP.test(node.title) || INTERRUPT.test(node.label)) return 'code';
@@ -174,7 +173,7 @@ function callsModel(node: ChartNode, { before }: Place, steps: readonly ChartNod
   if (marksModelCalls(steps)) return false;
   if (own === 'either') return true;
   // Among known words, an unknown one mostly describes code, unless it names a role or a router's specialist.
-  const isSpecialist = ROLE.test(node.title) || before.some(({ title }) => DISPATCHER_NAME.test(title));
+  const isSpecialist = JOB_TITLE.test(node.title) || before.some(({ title }) => DISPATCHER_NAME.test(title));
   return isSpecialist || steps.every((step) => readOwnActivity(step) !== 'model');
 }
 
@@ -205,9 +204,9 @@ function guessByPlace({ nodes, isLangGraph }: Chart, node: ChartNode, place: Pla
   // Some authors draw their agents as cylinders.
   const isAgent = shape === 'store' && /\bagent$/.test(node.words);
   if (!isAgent && (shape === 'store' || shape === 'note'))
-    return PERSON_NAME.test(title) ? 'terminal' : 'store';
+    return PERSON_NAME.test(title) ? 'noWork' : 'store';
   if (shape === 'decision') return guessDecision(node, place, marksModelCalls([...nodes.values()]));
-  if (CONTROL.test(title) && !namesModel(node)) return 'terminal';
+  if (FLOW_CONTROL.test(title) && !namesModel(node)) return 'noWork';
   // Every node of an exported graph is a function.
   return isLangGraph ? undefined : guessNonWork(node, place);
 }
@@ -218,9 +217,11 @@ export function guessKinds(chart: Chart): Map<string, NodeKind> {
     const place = locateNode(chart, name, node);
     return { name, node, place, kind: guessByPlace(chart, node, place) };
   });
-  const steps = guesses.filter(({ kind }) => kind === undefined || kind === 'call').map(({ node }) => node);
+  const steps = guesses
+    .filter(({ kind }) => kind === undefined || kind === 'modelCall')
+    .map(({ node }) => node);
   const kinds = new Map<string, NodeKind>();
   for (const { name, node, place, kind } of guesses)
-    kinds.set(name, kind ?? (callsModel(node, place, steps) ? 'call' : 'tool'));
+    kinds.set(name, kind ?? (callsModel(node, place, steps) ? 'modelCall' : 'tool'));
   return kinds;
 }

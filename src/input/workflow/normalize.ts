@@ -16,6 +16,7 @@ export function normalizeWorkflow(text: string, report: ImportReport): string {
   const json = isJson
     ? text
     : JSON.stringify(createSkeleton(readChart(text, report.warnings), report.warnings));
+  // The start node does not count.
   report.counts = { nodes: planWorkflow(parseJson(json)).nodes.length - 1 };
   return json;
 }

@@ -14,8 +14,8 @@ import {
   guessTaken,
   isConditional,
   isException,
+  isOnCycle,
   isSideEffect,
-  loopsBack,
   meetAtMerger,
 } from './arrows.ts';
 import { findCalls } from './calls.ts';
@@ -87,16 +87,14 @@ function targetsOf(links: readonly Link[]): string[] {
 
 const toBranchLabel = ({ label }: Link): string => label.replace(/\s+/g, ' ').slice(0, MAX_NAME_LENGTH);
 
-/**
- * One branch for each of the `alternatives`. The rest of the `outgoing` links are taken in every branch. With no
- * alternatives, a single branch takes them all.
- */
-function createBranches(
-  outgoing: readonly Link[],
-  alternatives: readonly Link[],
-): Pick<Routing, 'next' | 'thresholds'> {
-  if (new Set(alternatives.map(({ target }) => target)).size < 2)
-    return { next: [{ to: targetsOf(outgoing) }], thresholds: [] };
+const countTargets = (links: readonly Link[]): number => new Set(links.map(({ target }) => target)).size;
+
+/** A single branch that follows every link. */
+const takeAll = (links: readonly Link[]): Route => ({ next: [{ to: targetsOf(links) }], thresholds: [] });
+
+/** One branch for each of the `alternatives`. The rest of the `outgoing` links are taken in every branch. */
+function takeOneOf(outgoing: readonly Link[], alternatives: readonly Link[]): Route {
+  if (countTargets(alternatives) < 2) return takeAll(outgoing);
   const always = outgoing.filter((link) => !alternatives.includes(link));
   const groups = groupAlternatives(alternatives);
   const labels = groups.map(([{ label }]) => label.replace(/\s+/g, ' '));
@@ -104,13 +102,14 @@ function createBranches(
   return {
     next: groups.map((links, i) => ({
       to: targetsOf([...links, ...always]),
-      ...(stated[i] >= 0 && { p: stated[i] }),
+      ...(!Number.isNaN(stated[i]) && { p: stated[i] }),
       ...(labels[i] && { label: toBranchLabel(links[0]) }),
     })),
-    thresholds: labels.filter((label, i) => readShare(label) >= 0 && Number.isNaN(stated[i])),
+    thresholds: labels.filter((label, i) => !Number.isNaN(readShare(label)) && Number.isNaN(stated[i])),
   };
 }
 
+/** Whether the links are drawn as cases: they leave a junction, or their labels differ. */
 const hasAlternatives = ({ shape }: ChartNode, links: readonly Link[]): boolean =>
   shape === 'junction' || new Set(links.map(({ label }) => label)).size > 1;
 
@@ -120,8 +119,7 @@ export function guessRouting(chart: ClassifiedChart, name: string, node: ChartNo
   if (isExported(chart, outgoing, node)) return { ...routeExported(chart, outgoing, node), sideEffects: [] };
   const arrows = splitArrows(chart, outgoing, node);
   const { main, sideEffects } = arrows;
-  if (new Set(main.map(({ target }) => target)).size < 2)
-    return { ...routeOneWay(chart, outgoing, main), sideEffects };
+  if (countTargets(main) < 2) return { ...routeOneWay(chart, outgoing, main), sideEffects };
   const route =
     routeDetours(arrows, node) ??
     routeCalls(chart, arrows, node) ??
@@ -151,10 +149,10 @@ function routeExported(chart: ClassifiedChart, outgoing: readonly Link[], { titl
   const dotted = outgoing.filter(({ isDotted }) => isDotted);
   // A function that returns a list of nodes is drawn like one that picks a node, but its paths are then joined.
   const fansOut = dotted.length > 1 && FORK_NAME.test(title) && meetAtMerger(chart, dotted);
-  if (!fansOut) return { ...createBranches(outgoing, dotted), guess: dotted.length > 1 ? 'one' : undefined };
+  if (!fansOut) return { ...takeOneOf(outgoing, dotted), guess: dotted.length > 1 ? 'one' : undefined };
   // An arrow straight to the merging node is not one of the parallel paths.
   const parallel = outgoing.filter(({ target }) => !MERGER_NAME.test(chart.nodes.get(target)?.words ?? ''));
-  return { ...createBranches(parallel.length > 0 ? parallel : outgoing, []), guess: 'all' };
+  return { ...takeAll(parallel.length > 0 ? parallel : outgoing), guess: 'all' };
 }
 
 /** A target is a side effect only if every link to it is one. If that holds for all targets, they are the main flow. */
@@ -169,11 +167,11 @@ function splitArrows(chart: ClassifiedChart, outgoing: readonly Link[], node: Ch
 /** The only arrow of a node may have a condition, and the chart then does not say what happens otherwise. */
 function routeOneWay(chart: ClassifiedChart, outgoing: readonly Link[], main: readonly Link[]): Route {
   const [link] = main;
-  const always = createBranches(outgoing, []);
+  const always = takeAll(outgoing);
   if (main.length !== 1 || link.target === END || !isConditional(link)) return always;
   if (isException(chart, link)) {
     const otherwise = plainLink(link.source, END);
-    return { ...createBranches([...outgoing, otherwise], [link, otherwise]), guess: 'sometimes' };
+    return { ...takeOneOf([...outgoing, otherwise], [link, otherwise]), guess: 'sometimes' };
   }
   return { next: [{ ...always.next[0], label: toBranchLabel(link) }], guess: 'always', thresholds: [] };
 }
@@ -207,9 +205,9 @@ function routeDottedAlternatives(
   const isInstead = (link: Link): boolean =>
     link.target === END ||
     endsRun(chart, link) ||
-    (link.arrowheads === 1 && loopsBack(chart, link) && !UNCONDITIONAL.test(toWords(link.label)));
+    (link.arrowheads === 1 && isOnCycle(chart, link) && !UNCONDITIONAL.test(toWords(link.label)));
   if (node.takes || solid.length === 0 || dotted.length === 0 || !dotted.every(isInstead)) return undefined;
-  if (solid.length === 1) return { ...createBranches(outgoing, main), guess: 'one' };
+  if (solid.length === 1) return { ...takeOneOf(outgoing, main), guess: 'one' };
   if (guessTaken(chart, solid, node) !== 'all') return undefined;
   const together = { to: targetsOf([...solid, ...sideEffects]) };
   const instead = dotted.map((link) => ({ to: targetsOf([link, ...sideEffects]) }));
@@ -220,5 +218,6 @@ function routeOneOrAll(chart: ClassifiedChart, { outgoing, main }: Arrows, node:
   // Authors also draw a diamond or a state before work in parallel, and then leave its arrows without conditions.
   const isSettled = node.takes === 'all' || (node.takes === 'one' && hasAlternatives(node, main));
   const taken = isSettled ? node.takes : guessTaken(chart, main, node);
-  return { ...createBranches(outgoing, taken === 'one' ? main : []), guess: isSettled ? undefined : taken };
+  const route = taken === 'one' ? takeOneOf(outgoing, main) : takeAll(outgoing);
+  return { ...route, guess: isSettled ? undefined : taken };
 }

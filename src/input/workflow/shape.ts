@@ -14,6 +14,20 @@ type Targets = readonly string[];
 /** The branches of each node. A run takes one of them. */
 export type Successors = ReadonlyMap<string, readonly Targets[]>;
 
+interface Edge {
+  source: string;
+  target: string;
+}
+
+export const linksFrom = <E extends Edge>(links: readonly E[], node: string): E[] =>
+  links.filter(({ source }) => source === node);
+
+export const isDeadEnd = (links: readonly Edge[], node: string): boolean =>
+  links.every(({ source }) => source !== node);
+
+export const hasLinkBack = (links: readonly Edge[], { source, target }: Edge): boolean =>
+  links.some((link) => link.source === target && link.target === source);
+
 /** Returns a function that shortens a name, and numbers it if it is reserved or already taken. */
 export function createNamer(): (name: string) => string {
   const taken = new Set([START, END, '__proto__']);
@@ -30,7 +44,7 @@ export function createNamer(): (name: string) => string {
 export function reachableFrom(
   successors: Successors,
   first: readonly string[],
-  skipped?: ReadonlySet<readonly string[]>,
+  skipped?: ReadonlySet<Targets>,
 ): Set<string> {
   const reached = new Set(first);
   for (const node of reached)
@@ -40,10 +54,7 @@ export function reachableFrom(
 }
 
 /** Like `reachableFrom`, for a list of links. */
-export function reachableAlong(
-  links: readonly { source: string; target: string }[],
-  first: readonly string[],
-): Set<string> {
+export function reachableAlong(links: readonly Edge[], first: readonly string[]): Set<string> {
   const successors = rollup(
     links,
     (own) => [own.map(({ target }) => target)],
@@ -53,10 +64,7 @@ export function reachableAlong(
 }
 
 /** Whether every path from the start to the link has passed its target, so that the link closes a loop. */
-export function goesBack(
-  links: readonly { source: string; target: string }[],
-  { source, target }: { source: string; target: string },
-): boolean {
+export function goesBack(links: readonly Edge[], { source, target }: Edge): boolean {
   const reaches = (along: typeof links): boolean => reachableAlong(along, [START]).has(source);
   return source === target || (reaches(links) && !reaches(links.filter((link) => link.target !== target)));
 }
@@ -65,7 +73,7 @@ export function goesBack(
  * The nodes from which a run can reach its end without a skipped branch, or where no branch is left. A branch starts
  * all its targets, so each of them must finish. A node without an entry in `successors`, such as `END`, does.
  */
-function findFinishers(successors: Successors, skipped: ReadonlySet<readonly string[]>): Set<string> {
+function findFinishers(successors: Successors, skipped: ReadonlySet<Targets>): Set<string> {
   const finishers = new Set<string>();
   const finishes = (node: string): boolean => finishers.has(node) || !successors.has(node);
   // Repeat until a pass adds no node.

@@ -19,7 +19,7 @@ import type { Chart, ChartNode } from './flowchart.ts';
 import { listGuesses, type Reading } from './guesses.ts';
 import { ASSUMED_TIME, ASSUMED_TOKENS, guessKinds, isWork, type NodeKind } from './kinds.ts';
 import { guessRouting } from './routing.ts';
-import { goesBack, reachableAlong } from './shape.ts';
+import { goesBack, linksFrom, reachableAlong } from './shape.ts';
 import { LOOP_LIMIT, REPEAT_LIMIT, toWords } from './vocabulary.ts';
 import { boundLoops, findJoins, findReached, listEntryCandidates, listTargets, mapNodes } from './wiring.ts';
 
@@ -43,7 +43,7 @@ function describeWork(kind: NodeKind, { isWide }: ChartNode): WorkflowNode {
 function findOptionalLinks(chart: Chart, flow: Flow, readings: readonly Reading[]): Link[] {
   const undirected = chart.links.filter(({ arrowheads }) => arrowheads !== 1);
   const isOnlyArrow = (link: Link): boolean =>
-    chart.links.every(({ source, target }) => source !== link.source || target === link.target);
+    linksFrom(chart.links, link.source).every(({ target }) => target === link.target);
   return [
     ...flow.reads,
     ...flow.replies,
@@ -73,15 +73,15 @@ function createNode(
  * another loop belongs to that loop.
  */
 function findLoopLimit({ nodes, links }: Chart, name: string, first: readonly string[]): string | undefined {
-  const onward = links.filter(({ source }) => source !== name);
-  const ahead = reachableAlong(onward, first);
-  for (const { source, target, label } of onward) {
+  const otherLinks = links.filter(({ source }) => source !== name);
+  const ahead = reachableAlong(otherLinks, first);
+  for (const { source, target, label } of otherLinks) {
     const limit = LOOP_LIMIT.exec(`${nodes.get(source)?.words}\n${toWords(label)}`);
     if (!limit) continue;
-    const isOnTheWay = ahead.has(source) && reachableAlong(onward, [target]).has(name);
+    const isOnTheWay = ahead.has(source) && reachableAlong(otherLinks, [target]).has(name);
     if (!isOnTheWay) continue;
-    const next = onward.filter((link) => link.source === source).map((link) => link.target);
-    const isInOtherLoop = reachableAlong(onward, next).has(source);
+    const next = linksFrom(otherLinks, source).map((link) => link.target);
+    const isInOtherLoop = reachableAlong(otherLinks, next).has(source);
     if (!isInOtherLoop) return limit[0].replace(/\D/g, '');
   }
   return undefined;
@@ -93,14 +93,14 @@ function findLoopLimit({ nodes, links }: Chart, name: string, first: readonly st
  */
 function withStatedBounds(chart: Chart, name: string, { next = [], ...node }: WorkflowNode): WorkflowNode {
   const { nodes, links } = chart;
-  const onward = links.filter(({ source }) => source !== name);
-  const isInLoop = ({ target }: Link): boolean => reachableAlong(onward, [target]).has(name);
+  const otherLinks = links.filter(({ source }) => source !== name);
+  const isInLoop = ({ target }: Link): boolean => reachableAlong(otherLinks, [target]).has(name);
   return {
     ...node,
     next: next.map((branch) => {
       // A branch with p = 1 calls subroutines exactly once, and is no loop that a label could limit.
       if (branch.atMost === undefined || branch.p === 1) return branch;
-      const returning = onward.filter((link) => branch.to.includes(link.source) && isInLoop(link));
+      const returning = otherLinks.filter((link) => branch.to.includes(link.source) && isInLoop(link));
       const labels = [
         branch.label,
         nodes.get(name)?.label,
@@ -116,11 +116,19 @@ function withStatedBounds(chart: Chart, name: string, { next = [], ...node }: Wo
 /** The targets of the branches that close a loop, where the branch or its node states a limit. */
 function listLimitedBranches({ links }: Flow, { name, node, next }: Reading): (readonly string[])[] {
   const closesLoop = (target: string): boolean => goesBack(links, { source: name, target });
-  if (next.every(({ to }) => to.some(closesLoop))) return [];
+  const hasExit = next.some(({ to }) => !to.some(closesLoop));
+  if (!hasExit) return [];
   const isLimited = (label = ''): boolean => REPEAT_LIMIT.test(label) || LOOP_LIMIT.test(node.words);
   return next.flatMap(({ to, label, atMost }) =>
     atMost === undefined && isLimited(label) && to.every(closesLoop) ? [to] : [],
   );
+}
+
+/** The nodes that the editor offers as a start: those that were guessed to be one, and those that no run reaches. */
+function listOptionalEntries(nodes: Workflow['nodes'], { hasStart }: Flow): string[] {
+  const reached = findReached(nodes);
+  const guessedFirst = hasStart ? [] : listTargets(nodes[START]);
+  return listEntryCandidates(nodes).filter((name) => !reached.has(name) || guessedFirst.includes(name));
 }
 
 export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
@@ -134,7 +142,7 @@ export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
     ([name, node]): Reading => ({
       name,
       node,
-      kind: kinds.get(name) ?? 'call',
+      kind: kinds.get(name) ?? 'modelCall',
       ...guessRouting(context, name, node),
     }),
   );
@@ -144,12 +152,7 @@ export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
     readings.flatMap((reading) => listLimitedBranches(flow, reading)),
   );
   const joins = findJoins(bounded);
-  const reached = findReached(bounded);
-  const guessedFirst = flow.hasStart ? [] : listTargets(bounded[START]);
-  // The editor offers a choice of start where it was guessed, and at nodes that no run reaches.
-  const entries = listEntryCandidates(bounded).filter(
-    (name) => !reached.has(name) || guessedFirst.includes(name),
-  );
+  const entries = listOptionalEntries(bounded, flow);
   const nodes = mapNodes(bounded, (node, name) => {
     const joined = { ...withStatedBounds(chart, name, node), join: joins.get(name) };
     return markAssumed(joined, { join: joins.has(name), entry: entries.includes(name) });
