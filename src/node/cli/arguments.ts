@@ -34,12 +34,16 @@ const readValue = (text: string): Value =>
 /** "protocol.fanout=3". Passing a data file, such as a graph, also selects the module that uses it. */
 export function parseAssignment(text: string, previous: ByPath = {}): ByPath {
   const [path, value] = splitAssignment(text, 'agents=8');
-  // `kindOfPath` says which kind of data a parameter holds, if any. A file's name given without "@" is refused.
-  if (kindOfPath(path) && !value.startsWith('@')) rejectFileName(value, path);
-  const kind = value.startsWith('@') ? kindOfPath(path) : null;
+  const dataKind = kindOfPath(path);
+  if (!dataKind) return { ...previous, [path]: readValue(value) };
+  if (!value.startsWith('@')) {
+    // Data may be given inline, but a file's name without "@" is a mistake.
+    rejectFileName(value, path);
+    return { ...previous, [path]: readValue(value) };
+  }
   // The columns that a saved scenario names belong to the table that is being replaced.
-  const columns = kind === 'dataset' && AUTOMATIC_COLUMNS;
-  return { ...(kind && activatingValues(kind)), ...columns, ...previous, [path]: readValue(value) };
+  const columns = dataKind === 'dataset' ? AUTOMATIC_COLUMNS : {};
+  return { ...activatingValues(dataKind), ...columns, ...previous, [path]: readValue(value) };
 }
 
 /** "agents=1,2,4". */
@@ -50,12 +54,14 @@ export function parseVary(text: string, previous: Record<string, Value[]> = {}):
   return { ...previous, [path]: splitList(list).map(readValue) };
 }
 
+/** Captures a name up to the last colon before any "=", and the rest. */
+const PLAIN_NAME = /^([^=]*):(.*)$/s;
+/** As in "n=1: agents=1". Captures a name up to the first colon that an assignment or nothing follows, and the rest. */
+const NAME_WITH_EQUALS = /^(.*?):\s*([\w.]+=.*|)$/s;
+
 /** "single: agents=1, architecture.id=single". Without a name, the assignments are the name. */
 export function parseDesign(text: string, previous: Record<string, ByPath> = {}): Record<string, ByPath> {
-  // The name ends at the last colon before any "=", or else at the first colon that an assignment or nothing
-  // follows.
-  const [, label = text, assignments = text] =
-    /^([^=]*):(.*)$/s.exec(text) ?? /^(.*?):\s*([\w.]+=.*|)$/s.exec(text) ?? [];
+  const [, label = text, assignments = text] = PLAIN_NAME.exec(text) ?? NAME_WITH_EQUALS.exec(text) ?? [];
   const name = label.trim();
   if (Object.hasOwn(previous, name)) throw new InvalidArgumentError(`The design "${name}" is given twice.`);
   const values = splitList(assignments).reduce<ByPath>((all, one) => parseAssignment(one, all), {});

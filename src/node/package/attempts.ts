@@ -36,6 +36,7 @@ function readRuns({ traces, warnings }: TraceSet, columns: AttemptColumns): Atte
   return { ...set, warnings: [...warnings, ...set.warnings] };
 }
 
+/** Returns the error for unreadable input, so that the caller can try another format before it throws one. */
 function tryReading<T>(read: () => T): T | RangeError {
   try {
     return read();
@@ -48,7 +49,10 @@ function tryReading<T>(read: () => T): T | RangeError {
 const holdsRows = (table: AttemptTable | RangeError): table is AttemptTable =>
   !(table instanceof RangeError) && holdsAttempts(table);
 
-/** A plain table comes first. A log has rows too, but its own reader also knows the models, tokens and prices. */
+/**
+ * Reads the files as a flat table if they are one. Otherwise it tries them as traces, whose readers also know the models,
+ * tokens and prices, and last as a table of nested rows.
+ */
 function readEvaluation(path: string, files: readonly TraceFile[], columns: AttemptColumns): AttemptSet {
   const table = tryReading(() => readAttemptFiles(files));
   const readTable = (): AttemptSet => {
@@ -57,16 +61,17 @@ function readEvaluation(path: string, files: readonly TraceFile[], columns: Atte
   };
   const isTooLarge = table instanceof RangeError && table.message.includes('too many rows');
   if (isTooLarge || (holdsRows(table) && !table.isNested)) return readTable();
-  // Nested rows, or none: try the files as traces, and fall back on the table.
+
   const traces = tryReading(() => parseTraces(files));
   if (traces instanceof RangeError) {
-    if (path.endsWith('.eval')) throw traces;
+    const isInspectLog = path.endsWith('.eval');
+    if (isInspectLog) throw traces;
     return readTable();
   }
   const runs = tryReading(() => withContext(path, () => readRuns(traces, columns)));
   if (!(runs instanceof RangeError)) return runs;
-  // The traces' error stands for an Inspect log, and wherever the table is no alternative.
-  if (traces.format === 'inspect' || !holdsRows(table)) throw runs;
+  const canFallBack = traces.format !== 'inspect' && holdsRows(table);
+  if (!canFallBack) throw runs;
   return readTable();
 }
 

@@ -43,6 +43,27 @@ export interface CheckResult {
 /** Checks are short, so further threads would spend most of their time starting. */
 const MAX_DEFAULT_THREADS = 4;
 
+/**
+ * Applies the overrides, and says what the check may vary between runs. A bare protocol file has only a default
+ * scenario, so its size and workload vary unless `set` fixes them.
+ */
+function prepareScenario(source: unknown, loaded: Scenario, set: ByPath) {
+  const isProtocolFile =
+    typeof source === 'string' &&
+    isProgramFile(source) &&
+    isFileSource(source) &&
+    loaded.protocol.id === PROGRAM_ID;
+  // The environment then supplies one item of work, and the check adds the rest.
+  const base = isProtocolFile ? { ...loaded, environment: { id: loaded.environment.id, limit: 1 } } : loaded;
+  return {
+    scenario: patched(base, typedValues(base, set)) as unknown as Scenario,
+    varies: {
+      agents: isProtocolFile && !('agents' in set),
+      workload: isProtocolFile && !('environment.limit' in set),
+    },
+  };
+}
+
 /** Runs a scenario's program under many random fault schedules. Rejects with a RangeError for invalid input. */
 export async function check(source: unknown, options: CheckOptions = {}): Promise<CheckResult> {
   const {
@@ -58,23 +79,10 @@ export async function check(source: unknown, options: CheckOptions = {}): Promis
   const { document } = loadSource(source);
   const overrides = Object.entries(given).filter(([, value]) => value !== undefined);
   const settings: CheckSettings = { ...document.view.check, ...Object.fromEntries(overrides) };
-  // A bare program file has only a default scenario, so Check is free to vary its size and its workload.
-  const isProtocolFile =
-    typeof source === 'string' &&
-    isProgramFile(source) &&
-    isFileSource(source) &&
-    document.scenario.protocol.id === PROGRAM_ID;
-  // Check adds the rest of a protocol file's workload itself.
-  const base = isProtocolFile
-    ? { ...document.scenario, environment: { id: document.scenario.environment.id, limit: 1 } }
-    : document.scenario;
-  const scenario = patched(base, typedValues(base, set)) as unknown as Scenario;
-  const varies = {
-    agents: isProtocolFile && !('agents' in set),
-    workload: isProtocolFile && !('environment.limit' in set),
-  };
+  const { scenario, varies } = prepareScenario(source, document.scenario, set);
   const { checkers, failure, close } = createThreadPool(threads);
   try {
+    // `failure` rejects if a thread crashes.
     const report = await Promise.race([
       runCheck({ scenario, settings, varies }, checkers, onProgress),
       failure,

@@ -12,7 +12,7 @@ import { type Effect, effectsOf, walksWithin } from '../../analysis/studies/find
 import { type Part, partsOf, partsStudy } from '../../analysis/studies/findings/parts.ts';
 import { meansAt, type Ranges, settingsWithin } from '../../analysis/studies/findings/settings.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
-import type { ByPath } from '../../analysis/studies/study.ts';
+import type { ByPath, Row } from '../../analysis/studies/study.ts';
 import { loadSource } from './source.ts';
 import { typedValues } from './typedValues.ts';
 import { study, type StudyOptions } from './study.ts';
@@ -51,13 +51,14 @@ export interface Comparison {
   warnings?: string[];
 }
 
-/** The mean of each design at each of several settings. */
-interface PairedMeans {
+/** The metric's values for the two designs. Equal indices have the same seed, or the same setting. */
+interface PairedValues {
   first: number[];
   second: number[];
 }
 
 const SEEDS_PER_SETTING = 6;
+const MIN_WALKS = 4;
 
 /** Compares two designs, attributes the difference to mechanisms by ablation, and optionally tests its sensitivity. */
 export async function compare(options: CompareOptions): Promise<Comparison> {
@@ -85,31 +86,31 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
     normalizeDesign(scenario, designs[names[1]], warnings),
   ] as const;
 
-  // A study of both designs with every combination of mechanisms. A "part" is one mechanism's contribution.
-  const parts = partsStudy(scenario, pair);
-  const { rows } = await runStudy({ designs: parts.designs, vary: {}, seeds });
-  // The ablated designs are named "first MASK" and "second MASK", with one bit for each mechanism that is on.
-  const allMechanisms = (1 << parts.mechanisms.length) - 1;
-  const unablated = (which: 'first' | 'second'): number[] =>
-    rows
-      .filter(({ design }) => design === `${which} ${allMechanisms}`)
-      .map(({ measures }) => measures[measure]);
-  const first = unablated('first');
-  const second = unablated('second');
+  const ablations = partsStudy(scenario, pair);
+  const { rows } = await runStudy({ designs: ablations.designs, vary: {}, seeds });
+  const { first, second } = selectUnablated(rows, ablations.mechanisms.length, measure);
   const comparison = {
     means: { [names[0]]: estimate(first), [names[1]]: estimate(second) },
     difference: difference(second, first),
-    parts: partsOf(parts, rows, measure),
+    parts: partsOf(ablations, rows, measure),
   };
   if (!within) return withWarnings(comparison);
 
-  async function measureAt(points: ByPath[]): Promise<PairedMeans> {
+  async function measureAt(points: ByPath[]): Promise<PairedValues> {
     const table = await runStudy({ designs, points, seeds: SEEDS_PER_SETTING });
     const means = meansAt(table.header.study, table.rows, measure);
     return { first: means[names[0]], second: means[names[1]] };
   }
   const sensitivity = await testSensitivity(toRanges(scenario, within), settings, better, measureAt);
   return withWarnings({ ...comparison, ...sensitivity });
+}
+
+/** The results with every mechanism on. `partsStudy` names its designs "first MASK" and "second MASK", with a bit for each. */
+function selectUnablated(rows: readonly Row[], mechanismCount: number, metric: string): PairedValues {
+  const allOn = (1 << mechanismCount) - 1;
+  const valuesOf = (name: string): number[] =>
+    rows.filter(({ design }) => design === name).map(({ measures }) => measures[metric]);
+  return { first: valuesOf(`first ${allOn}`), second: valuesOf(`second ${allOn}`) };
 }
 
 function toRanges(scenario: unknown, within: NonNullable<CompareOptions['within']>): Ranges {
@@ -126,12 +127,12 @@ async function testSensitivity(
   ranges: Ranges,
   settingCount: number,
   better: 'more' | 'less',
-  measureAt: (points: ByPath[]) => Promise<PairedMeans>,
+  measureAt: (points: ByPath[]) => Promise<PairedValues>,
 ): Promise<Pick<Comparison, 'holds' | 'effects'>> {
   const chance = new Chance(1, 'settings');
   const sampled = await measureAt(settingsWithin(ranges, settingCount, chance));
   // A walk has a starting point, and one more point for each parameter.
-  const walkCount = Math.max(4, Math.round(settingCount / (Object.keys(ranges).length + 1)));
+  const walkCount = Math.max(MIN_WALKS, Math.round(settingCount / (Object.keys(ranges).length + 1)));
   const walks = walksWithin(ranges, walkCount, chance);
   const walked = await measureAt(walks);
   const differences = walked.second.map((value, i) => value - walked.first[i]);

@@ -128,7 +128,8 @@ function selectFromText(
   const names = all.map(({ name }) => name);
   const chosen = isGrouped && design !== undefined ? requireOne('design', design, names) : undefined;
   const groups = chosen === undefined ? all : all.filter(({ name }) => name === chosen);
-  if (groups.length > MAX_GROUPS && group === undefined) {
+  const areGroupsGuessed = group === undefined;
+  if (groups.length > MAX_GROUPS && areGroupsGuessed) {
     const pooled = selectFromText(text, { x, y, kind, group: 'none' });
     const note = `The ${groups.length} groups by ${reading.group?.join(' and ')} were pooled. Choose one with --design.`;
     return { ...pooled, warnings: [note, ...pooled.warnings] };
@@ -137,16 +138,19 @@ function selectFromText(
     throw new RangeError(
       `${groups.length} groups by ${reading.group?.join(', ')}; expected at most ${MAX_GROUPS} (choose one with --design, or other columns with --group)`,
     );
-  if (groups.length > 1 && group === undefined)
+  if (groups.length > 1 && areGroupsGuessed)
     warnings.push(
       `The rows form ${groups.length} groups by ${reading.group?.join(' and ')}, which were fitted separately. Choose one with --design, or pool them with --group none.`,
     );
   return { ...reading, groups, warnings: [...ambiguities.map(describeAmbiguity), ...warnings] };
 }
 
+const TABLE_EXTENSION = /\.(?:jsonl?|[ct]sv|txt|md|out|log)$/i;
+const HIDDEN_PATH = /(?:^|[\\/])\./;
+
 function readFolder(path: string): RunFile[] {
   const names = readdirSync(path, { recursive: true, encoding: 'utf8' })
-    .filter((name) => /\.(?:jsonl?|[ct]sv|txt|md|out|log)$/i.test(name) && !/(?:^|[\\/])\./.test(name))
+    .filter((name) => TABLE_EXTENSION.test(name) && !HIDDEN_PATH.test(name))
     .toSorted();
   if (names.length === 0) throw new RangeError('no tables');
   if (names.reduce((sum, name) => sum + statSync(join(path, name)).size, 0) > MAX_MEASUREMENT_BYTES)
@@ -206,6 +210,18 @@ function fitGroups(
   return { fits, failures };
 }
 
+/** Warnings about the pairs that `fitScaling` ignores. */
+function describeLeftOut({ x, y, groups }: Selected, { law }: LawOptions): string[] {
+  const pairs = groups.flatMap((group) => group.pairs);
+  const warnings: string[] = [];
+  if (pairs.some(([n]) => !(n > 0))) warnings.push(`Rows in which ${x} is not above 0 were left out.`);
+  if (law && !allowsAnySign(law) && pairs.some(([, value]) => value <= 0))
+    warnings.push(
+      `Sizes at which ${y} is not above 0 were left out, because this law cannot take such values.`,
+    );
+  return warnings;
+}
+
 /**
  * Fits scaling laws, best first, to a file of measurements, a study's results, a summary of traces, or pairs of size and value.
  * Throws a RangeError if a column is missing or there are too few sizes.
@@ -215,12 +231,7 @@ export function fit(source: string | Table | readonly Measurement[], options: Fi
   const selected = select(source, options);
   const { x, y, groups, warnings } = selected;
   const kind = options.kind ?? selected.kind ?? guessKind(y.split('.').at(-1) ?? y);
-  const pairs = groups.flatMap((group) => group.pairs);
-  if (pairs.some(([n]) => !(n > 0))) warnings.push(`Rows in which ${x} is not above 0 were left out.`);
-  if (options.law && !allowsAnySign(options.law) && pairs.some(([, value]) => value <= 0))
-    warnings.push(
-      `Sizes at which ${y} is not above 0 were left out, because this law cannot take such values.`,
-    );
+  warnings.push(...describeLeftOut(selected, options));
   const { fits, failures } = fitGroups(groups, y, { ...options, kind });
   const hasGuessedGroups = groups.length > 1 && options.group === undefined && typeof source === 'string';
   if (fits.length === 0 && hasGuessedGroups) {
@@ -233,5 +244,14 @@ export function fit(source: string | Table | readonly Measurement[], options: Fi
   warnings.push(...failures.map((failure) => `Not fitted: ${failure}.`));
   const { name, ...first } = fits[0];
   const comparison = compareSpeedups(groups, kind, x);
-  return { x, y, kind, ...first, ...(name && { groups: fits }), ...(comparison && { comparison }), warnings };
+  const isGrouped = name !== '';
+  return {
+    x,
+    y,
+    kind,
+    ...first,
+    ...(isGrouped && { groups: fits }),
+    ...(comparison && { comparison }),
+    warnings,
+  };
 }

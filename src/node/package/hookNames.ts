@@ -1,5 +1,7 @@
+/** The names of all module hooks, with which `diagnostics.ts` warns of a misspelled one in a custom module. */
 import type { AnyModule } from '../../engine/kernel/parts.ts';
 
+/** The keys of a module whose values are functions. */
 type HookName = {
   [K in keyof AnyModule]-?: NonNullable<AnyModule[K]> extends CallableFunction ? K : never;
 }[keyof AnyModule];

@@ -26,6 +26,7 @@ function runWatched<T>(work: () => T): T {
 
 installCompiler(createCompiler({ guard: runWatched }));
 
+/** `input` is a scenario or a study. A registered module may have taken the id of programs, and is then not watched. */
 const needsWatchdog = (input: unknown): boolean =>
   containsProgram(input) && programFamilies.every((family) => isProgram(family, PROGRAM_ID));
 

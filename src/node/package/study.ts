@@ -94,10 +94,11 @@ async function runMissing(
   warnings.addAll(planned.notices ?? []);
   // Tracks which runs are finished. Its `size` is the number that this shard has to do.
   const progress = new Progress(definition, planned, shard === undefined ? undefined : parseShard(shard));
-  preflight(definition, cells, Math.min(options.threads, progress.size), warnings, onNotice);
+  const threads = Math.min(options.threads, progress.size);
+  preflight(definition, cells, threads, warnings, onNotice);
   const header = createHeader(definition, cells.length, shard);
   // `failure` rejects if a thread fails, so each wait below races it.
-  const { runners, failure, close } = createThreadPool(Math.min(options.threads, progress.size));
+  const { runners, failure, close } = createThreadPool(threads);
   let writer: TableWriter | undefined;
   try {
     if (out === undefined) progress.resume(known);

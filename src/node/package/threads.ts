@@ -7,7 +7,9 @@ import { registeredFiles } from './register.ts';
 import { WatchedThread } from './watchedThread.ts';
 
 export interface ThreadPool {
+  /** Each thread as a runner of studies. */
   runners: Runner[];
+  /** The same threads as runners of program checks. */
   checkers: CheckRunner[];
   /** Rejects if a worker crashes. Never resolves. */
   failure: Promise<never>;
@@ -30,6 +32,7 @@ export function createThreadPool(count: number): ThreadPool {
   const failure = new Promise<never>((_, reject) => {
     for (const worker of workers) worker.once('error', reject);
   });
+  // Avoids an unhandled rejection if nobody is waiting for it.
   failure.catch(() => undefined);
   const threads =
     count === 0

@@ -8,7 +8,21 @@ import { addKnown } from '../../traces/usage.ts';
 
 export const TRACE_SUMMARY_COMMAND = 'murmuration trace FOLDER --group-by agents --json';
 
-const COLUMNS = ['agents', 'time', 'tokens', 'cost', 'score'];
+type SummarizedTrace = TraceSummary['traces'][number];
+
+interface Column {
+  name: string;
+  read(trace: SummarizedTrace): number | null;
+}
+
+const VALUE_COLUMNS: Column[] = [
+  { name: 'time', read: (trace) => trace.durationSeconds },
+  { name: 'tokens', read: (trace) => addKnown(trace.inputTokens, trace.outputTokens) },
+  { name: 'cost', read: (trace) => trace.cost.dollars },
+  { name: 'score', read: (trace) => trace.score },
+];
+
+const finiteOrNull = (value: number | null): number | null => (Number.isFinite(value) ? value : null);
 
 function isTraceSummary(json: unknown): json is TraceSummary {
   return (
@@ -20,34 +34,36 @@ function isTraceSummary(json: unknown): json is TraceSummary {
   );
 }
 
-/** One row per run with calls, at the size of its group as in the Scaling view, or else at its own. Null for other text. */
+/** The number of agents of each trace's group, by trace id. Null for an id that several traces share. */
+function groupSizesByTrace({ groups }: TraceSummary): Map<string, number | null> {
+  const sizes = new Map<string, number | null>();
+  for (const { traceIds, agents } of groups)
+    for (const id of traceIds) sizes.set(id, sizes.has(id) ? null : Math.max(1, Math.round(agents)));
+  return sizes;
+}
+
+/**
+ * One row for each trace with calls, or null if the text is no summary of traces. A row's number of agents is that of its
+ * group if it has one, as in the Scaling view. Columns without any value are left out.
+ */
 export function readTraceMeasurements(text: string): MeasurementTable | null {
   if (!/^\s*\{/.test(text)) return null;
   const summary = parseJsonOrLines(text);
   if (!isTraceSummary(summary)) return null;
-  const sizes = new Map<string, number | null>();
-  // An id that several runs share does not identify a group.
-  for (const { traceIds, agents } of summary.groups)
-    for (const id of traceIds) sizes.set(id, sizes.has(id) ? null : Math.max(1, Math.round(agents)));
-  const rows = summary.traces
-    .filter(hasCalls)
-    .map(({ id, agents, durationSeconds, inputTokens, outputTokens, cost, score }) =>
-      [
-        sizes.get(id) ?? agents,
-        durationSeconds,
-        addKnown(inputTokens, outputTokens),
-        cost.dollars,
-        score,
-      ].map((value) => (Number.isFinite(value) ? value : null)),
-    );
-  const kept = COLUMNS.map((name, column) => name === 'agents' || rows.some((row) => row[column] !== null));
-  const hasValues = kept.slice(1).includes(true);
-  if (!hasValues) throw new RangeError('these traces record no times, tokens, costs or scores');
-  const columns = COLUMNS.filter((_, column) => kept[column]);
+  const sizes = groupSizesByTrace(summary);
+  const traces = summary.traces.filter(hasCalls);
+  const recorded = VALUE_COLUMNS.filter((column) =>
+    traces.some((trace) => Number.isFinite(column.read(trace))),
+  );
+  if (recorded.length === 0) throw new RangeError('these traces record no times, tokens, costs or scores');
+  const columns: Column[] = [
+    { name: 'agents', read: ({ id, agents }) => sizes.get(id) ?? agents },
+    ...recorded,
+  ];
   const isLowerBetter = summary.grouping?.scoreDirection === 'lower';
   return {
-    columns,
-    details: columns.map((name) => (name === 'score' && isLowerBetter ? { kind: 'cost' } : {})),
-    rows: rows.map((row) => row.filter((_, column) => kept[column])),
+    columns: columns.map(({ name }) => name),
+    details: columns.map(({ name }) => (name === 'score' && isLowerBetter ? { kind: 'cost' } : {})),
+    rows: traces.map((trace) => columns.map((column) => finiteOrNull(column.read(trace)))),
   };
 }

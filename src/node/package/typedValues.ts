@@ -11,14 +11,16 @@ function takesText(scenario: unknown, path: string): boolean {
   const keys = path.split('.');
   const [family] = keys;
   if (!Object.hasOwn(catalog, family)) return false;
-  const id = valueAt(scenario, [...keys.slice(0, -1), 'id'].join('.'));
-  const kind = catalog[family as keyof typeof catalog].get(String(id))?.params[keys[keys.length - 1]]?.kind;
+  const moduleId = String(valueAt(scenario, [...keys.slice(0, -1), 'id'].join('.')));
+  const module = catalog[family as keyof typeof catalog].get(moduleId);
+  const kind = module?.params[keys[keys.length - 1]]?.kind;
   return kind === 'text' || kind === 'choice';
 }
 
 /** Throws a RangeError for "topology=ring", which gives a module's id where the whole module belongs. */
 function rejectBareId(path: string, value: unknown): void {
   const [family, index, ...rest] = path.split('.');
+  // A module's path is "topology" in a family with a single module, and "faults.0" in one with several.
   const isModule =
     index === undefined
       ? single.some((name) => name === family)

@@ -3,7 +3,7 @@ import type { Row, Run, Study } from '../../analysis/studies/study.ts';
 import { Thread } from '../../analysis/studies/thread.ts';
 import { finishWatched, watch } from './sandbox.ts';
 
-/** A study thread that can run programs, and check them. */
+/** A study thread that runs and checks users' programs under the watchdog of `sandbox.ts`, which stops one that hangs. */
 export class WatchedThread extends Thread {
   readonly checker = createCheckRunner(finishWatched);
   private readonly definitions = new Map<number, Study>();

@@ -18,7 +18,8 @@ export const policy = [
 ].join('; ');
 
 export const headers = {
-  // Workers take their policy from this header and need WebAssembly for programs. The page keeps the stricter one too.
+  // Workers take their policy from this header and need WebAssembly for programs. The page is also bound by
+  // the copy of `policy` in its HTML, which does not allow that.
   'Content-Security-Policy': policy.replace("script-src 'self'", "script-src 'self' 'wasm-unsafe-eval'"),
   'X-Content-Type-Options': 'nosniff',
   'Referrer-Policy': 'no-referrer',

@@ -5,15 +5,20 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
+/** @param {string} folder */
+const listFiles = (folder) =>
+  readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name))
+    .toSorted();
+
 /** A machine-independent hash of the names and contents of all files in some folders. @param {string[]} folders */
 export function hashFolders(folders) {
   const hash = createHash('sha256');
-  for (const folder of folders)
-    for (const entry of readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map((entry) => join(entry.parentPath, entry.name))
-      .toSorted())
-      hash.update(entry.slice(root.length).replaceAll('\\', '/')).update(readFileSync(entry));
+  for (const path of folders.flatMap(listFiles)) {
+    const portableName = path.slice(root.length).replaceAll('\\', '/');
+    hash.update(portableName).update(readFileSync(path));
+  }
   return hash.digest('hex').slice(0, 12);
 }
 

@@ -10,6 +10,16 @@ import { hashFolders } from './build.mjs';
 const ownBuilds = fileURLToPath(new URL('../../../dist-cli/', import.meta.url));
 const DAY = 24 * 3600 * 1000;
 
+/** Removes the cached builds that have not been used for a day. @param {string} builds */
+function removeStaleBuilds(builds) {
+  for (const name of readdirSync(builds)) {
+    const isPackageOrLauncher = name === 'package' || name.endsWith('.js');
+    if (isPackageOrLauncher) continue;
+    const folder = join(builds, name);
+    if (Date.now() - statSync(folder).mtimeMs > DAY) rmSync(folder, { recursive: true, force: true });
+  }
+}
+
 /** Returns the folder with an up-to-date build of a command and the library, building it if necessary. */
 export async function built(command = 'murmuration', builds = ownBuilds) {
   const sources = ['fuzz', 'swarm'].includes(command)
@@ -17,6 +27,7 @@ export async function built(command = 'murmuration', builds = ownBuilds) {
     : ['src'];
   const folder = join(builds, `${command}-${hashFolders(sources)}`);
   if (existsSync(folder)) {
+    // Marks the build as used, for `removeStaleBuilds`.
     const now = new Date();
     utimesSync(folder, now, now);
     return folder;
@@ -36,13 +47,7 @@ export async function built(command = 'murmuration', builds = ownBuilds) {
     // A concurrent process finished the same build first.
     rmSync(fresh, { recursive: true });
   }
-  for (const name of readdirSync(builds))
-    if (
-      name !== 'package' &&
-      !name.endsWith('.js') &&
-      Date.now() - statSync(join(builds, name)).mtimeMs > DAY
-    )
-      rmSync(join(builds, name), { recursive: true, force: true });
+  removeStaleBuilds(builds);
   return folder;
 }
 

@@ -49,12 +49,19 @@ function mergeRows(file: string, cases: readonly Case[], rows: readonly Row[]): 
   });
 }
 
-const HEADINGS = ['verdict', 'reference', 'case', 'expected', 'computed ± 95% CI', 'runs', 'source'];
-/** The rows are printed as their cases finish, so the widths are fixed. */
-const COLUMN_WIDTHS = [11, 22, 30, 28, 30, 9, 0];
+/** The width of each column, by heading. The rows are printed as their cases finish, so the widths are fixed. */
+const COLUMNS = {
+  verdict: 11,
+  reference: 22,
+  case: 30,
+  expected: 28,
+  'computed ± 95% CI': 30,
+  runs: 9,
+  source: 0,
+};
 
 const alignCells = (cells: readonly string[]): string =>
-  cells.map((cell, i) => cell.padEnd(COLUMN_WIDTHS[i])).join(' ');
+  cells.map((cell, i) => cell.padEnd(Object.values(COLUMNS)[i])).join(' ');
 
 function formatRow({ verdict, from, id, expected, ours, source, error }: Row): string {
   const interval = ours?.se ? ` ± ${(1.96 * ours.se).toPrecision(2)}` : '';
@@ -116,7 +123,7 @@ function main(): number {
   const cases = readCases(values.cases);
   const chosen = selectCases(cases, values.family, values.id);
   printCaseCounts(chosen);
-  console.log(alignCells(HEADINGS));
+  console.log(alignCells(Object.keys(COLUMNS)));
   const rows: Row[] = [];
   for (const one of chosen) {
     const row = runCase(one, Number(values.scale), Number(values.seed));

@@ -30,6 +30,8 @@ import { appFolder } from './open.ts';
 import { findOnlyRun, findRunToReplay, toChanges } from './traceReplay.ts';
 
 const OTLP_PORT = 4318;
+const MAX_WARNING_LENGTH = 600;
+const MAX_LISTED_KEYS = 30;
 
 /** In `PricesByModel`, the key of the prices that were given without a model's name. */
 const ALL_MODELS = '';
@@ -161,7 +163,7 @@ async function readScores(path: string): Promise<ScoreTable> {
 
 function checkAgentKey({ traces }: TraceSet, key: string): void {
   if (traces.some(({ agentSources }) => agentSources.includes(key))) return;
-  const known = [...new Set(traces.flatMap(({ agentKeys }) => agentKeys))].slice(0, 30);
+  const known = [...new Set(traces.flatMap(({ agentKeys }) => agentKeys))].slice(0, MAX_LISTED_KEYS);
   const examples = known.length > 0 ? `, such as ${known.join(', ')}` : '';
   throw new RangeError(`--agent-key: "${asLabel(key)}"; expected an attribute of the spans${examples}`);
 }
@@ -192,7 +194,7 @@ async function summarize(
     printWarning(
       asLabel(
         `No price is known for ${unpricedModels.join(', ')}: cost.dollars is null, and costDollars assumes "price".`,
-        600,
+        MAX_WARNING_LENGTH,
       ),
     );
   return { traces, summary };
@@ -201,10 +203,11 @@ async function summarize(
 function printSummary({ traces }: TraceSet, summary: TraceSummary, { json }: TraceOptions): void {
   const only = findOnlyRun(traces);
   const savings = only && canReplay(only) ? replayTrace(only).savings : undefined;
-  // Enough runs get a hint on learning their workflow. A single run gets the changes that would save it most time.
-  const ranking = savings ? `\n\n${formatSavings(savings)}\n${REPLAY_HINT}` : '';
-  const hint = hasWorkflow(traces) ? `\n${PREDICT_HINT}` : ranking;
-  console.log(json ? JSON.stringify({ ...summary, savings }, null, 2) : formatTraceSummary(summary) + hint);
+  if (json) return console.log(JSON.stringify({ ...summary, savings }, null, 2));
+  const text = formatTraceSummary(summary);
+  if (hasWorkflow(traces)) console.log(`${text}\n${PREDICT_HINT}`);
+  else if (savings) console.log(`${text}\n\n${formatSavings(savings)}\n${REPLAY_HINT}`);
+  else console.log(text);
 }
 
 function printReplay(run: Trace, summary: TraceSummary, { json, predict = {} }: TraceOptions): void {

@@ -7,6 +7,7 @@ import type { ReplayChanges } from '../../package/replay.ts';
 
 type Settings = Readonly<Record<string, string | number>>;
 
+/** Captures the name and the change in "writer.speed" or "search.parallel". */
 const CHANGE_KEY = /^(.+)\.(speed|parallel)$/;
 
 /** Traces without calls, such as those of a health check, do not count. */
@@ -15,7 +16,10 @@ export function findOnlyRun(traces: readonly Trace[]): Trace | undefined {
   return runs.length === 1 ? runs[0] : undefined;
 }
 
-/** Undefined if a workflow is to be learned instead, which one trace with several runs of a graph allows. */
+/**
+ * The run to replay, or undefined if a workflow is to be learned instead. Even a single trace may repeat its graph
+ * often enough to learn from. It is then replayed only if a setting matches `CHANGE_KEY`.
+ */
 export function findRunToReplay(traces: readonly Trace[], settings: Settings): Trace | undefined {
   const only = findOnlyRun(traces);
   const change = Object.keys(settings).find((key) => CHANGE_KEY.test(key));
@@ -26,10 +30,11 @@ export function findRunToReplay(traces: readonly Trace[], settings: Settings): T
   return only && (change || !hasWorkflow(traces)) ? only : undefined;
 }
 
+/** NAME.parallel is "true" to overlap NAME's own calls, another name to overlap the two, or "false" for no change. */
 export function toChanges({ concurrency, ...named }: Settings): ReplayChanges {
   const speed = new Map<string, number>();
   const parallel: string[][] = [];
-  // `replayTrace` names a value that is no number in its error.
+  // Text is passed on unchecked, because `replayTrace` validates numbers and quotes a wrong value in its error.
   const asGiven = (value: string | number): number => value as number;
   for (const [key, value] of Object.entries(named)) {
     const [, name, change] = CHANGE_KEY.exec(key) ?? [];

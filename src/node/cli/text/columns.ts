@@ -1,8 +1,11 @@
+/** A cell that is empty, or starts with a digit, a point, a minus sign or the dash of a missing value. */
+const NUMERIC_CELL = /^[-−–\d.]|^$/;
+
 /** Aligns rows in columns, with numbers on the right. The first row is the header. */
 export function formatColumns(rows: readonly (readonly string[])[], alignsNumbers = true): string {
   const widths = rows[0].map((_, i) => Math.max(...rows.map((row) => row[i].length)));
   const isNumber = rows[0].map(
-    (_, i) => alignsNumbers && rows.slice(1).every((row) => /^[-−–\d.]|^$/.test(row[i])),
+    (_, i) => alignsNumbers && rows.slice(1).every((row) => NUMERIC_CELL.test(row[i])),
   );
   return rows
     .map((row) =>

@@ -39,16 +39,19 @@ export const columnNames = (study: Study): string[] => [
 export const valueText = (value: Value): string =>
   typeof value === 'string' ? value.replaceAll('\n', '\\n').replaceAll('\r', '\\r') : JSON.stringify(value);
 
+const FORMULA_SIGNS = '=+@-';
+/** A spreadsheet may start a cell after any of these characters. */
+const CELL_BOUNDARIES = '",; ';
+
 /** A spreadsheet splits the JSON header into cells too, so characters that could start a formula become Unicode escapes. */
 function escapeFormulas(json: string): string {
   let isInString = false;
-  // Matches an escape sequence, which is left alone, a quote, or a character that starts a formula. The last is
-  // escaped only within a string, and after a character at which a spreadsheet may start a cell.
+  // An escape sequence is matched as a whole, so that an escaped quote does not end the string.
   return json.replace(/\\.|["=+@-]/g, (token, index: number) => {
     if (token === '"') isInString = !isInString;
-    else if (isInString && token.length === 1 && '",; '.includes(json[index - 1]))
-      return `\\u00${token.charCodeAt(0).toString(16)}`;
-    return token;
+    const startsFormula =
+      isInString && FORMULA_SIGNS.includes(token) && CELL_BOUNDARIES.includes(json[index - 1]);
+    return startsFormula ? `\\u00${token.charCodeAt(0).toString(16)}` : token;
   });
 }
 

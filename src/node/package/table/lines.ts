@@ -1,3 +1,4 @@
+/** Reads and writes text files line by line, in chunks, because a study's result table may not fit in one string. */
 import {
   closeSync,
   existsSync,
@@ -22,6 +23,8 @@ export interface Line {
 
 const CHUNK_SIZE = 1 << 20;
 const HEAD_SIZE = 1 << 16;
+/** A CR at the very end of a chunk is left for the next one, because it may be half of a CRLF. */
+const LINE_END = /\r\n|\n|\r(?!$)/;
 
 /** Streams the decoded lines of a file of any size. */
 export function* readLines(path: string): Generator<Line, void> {
@@ -31,6 +34,7 @@ export function* readLines(path: string): Generator<Line, void> {
     const readChunk = (): Uint8Array => buffer.subarray(0, readSync(file, buffer, 0, CHUNK_SIZE, null));
     let chunk = readChunk();
     const decode = createDecoder(withContext(path, () => detectEncoding(chunk, false)));
+    // The start of a line whose end has not been read yet.
     let rest = '';
     let endsWithReturn = false;
     let number = 0;
@@ -45,8 +49,8 @@ export function* readLines(path: string): Generator<Line, void> {
         );
       }
       endsWithReturn = decoded.endsWith('\r');
-      // A CR at the end of a chunk may be half of a CRLF.
-      const lines = (rest + decoded).split(/\r\n|\n|\r(?!$)/);
+
+      const lines = (rest + decoded).split(LINE_END);
       rest = lines.pop() ?? '';
       for (const text of lines) yield { text, number: ++number, isTerminated: true };
     }

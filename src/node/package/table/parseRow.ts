@@ -13,7 +13,7 @@ import { expectObject, rejectValue } from '../../../input/json.ts';
 import { type DecimalMark, isMissing, parseNumber } from '../../../input/numbers.ts';
 import { quote } from '../../../input/report.ts';
 import type { Row, Study } from '../../../analysis/studies/study.ts';
-import { columnNames, valueText, variedPaths } from './format.ts';
+import { columnNames, type TableFormat, valueText, variedPaths } from './format.ts';
 import { tryParseJson } from './parseHeader.ts';
 
 export interface RowParser {
@@ -41,7 +41,12 @@ function readNumber(cell: unknown, name: string, mark: DecimalMark): number {
 const looseText = (text: string): string => cleanCell(text).normalize('NFC').toLowerCase();
 
 /** Returns a function that maps a cell back to one of the study's values, so that "4.0" is 4 and "TRUE" is true. */
-function createValueMatcher<T extends Value>(name: string, values: readonly T[], mark: DecimalMark) {
+function createValueMatcher<T extends Value>(
+  name: string,
+  values: readonly T[],
+  format: TableFormat,
+  mark: DecimalMark,
+) {
   const known = new Set<unknown>(values);
   const exact = new Map(values.map((value) => [valueText(value), value]));
   const loose = new Map(values.map((value) => [looseText(valueText(value)), value]));
@@ -51,9 +56,9 @@ function createValueMatcher<T extends Value>(name: string, values: readonly T[],
       .filter((value) => typeof value === 'number')
       .map((value) => [Number(value).toPrecision(15), value]),
   );
-  return (cell: unknown, isCsv: boolean): T | undefined => {
+  return (cell: unknown): T | undefined => {
     if (cell === undefined || cell === null) return undefined;
-    if (!isCsv && known.has(cell)) return cell as T;
+    if (format === 'jsonl' && known.has(cell)) return cell as T;
     // A CSV cell that looks like a formula was written with an apostrophe before it.
     const written = valueText(cell as Value);
     const text = unescapeCell(written);
@@ -62,35 +67,32 @@ function createValueMatcher<T extends Value>(name: string, values: readonly T[],
       exact.get(written) ??
       loose.get(looseText(text)) ??
       numeric.get(parseNumber(text.trim(), mark).toPrecision(15));
-    return value !== undefined || isMissing(text.trim())
-      ? value
-      : rejectValue(name, cell, "one of the study's values");
+    if (value === undefined && !isMissing(text.trim())) rejectValue(name, cell, "one of the study's values");
+    return value;
   };
 }
 
 /** Returns a function that builds a row, given a function that looks up its cells by column name. */
-function createRowBuilder(study: Study, format: 'csv' | 'json', mark: DecimalMark) {
-  const isCsv = format === 'csv';
+function createRowBuilder(study: Study, format: TableFormat, mark: DecimalMark) {
   // Besides `vary`, the listed points and the designs can set a parameter.
   const patches = [...(study.points ?? []), ...Object.values(study.designs)];
-  const matchDesign = createValueMatcher('design', Object.keys(study.designs), mark);
+  const matchDesign = createValueMatcher('design', Object.keys(study.designs), format, mark);
   const parameters = variedPaths(study).map((path) => {
     const varied = Object.hasOwn(study.vary, path) ? study.vary[path] : [];
     const fixed = patches.filter((patch) => Object.hasOwn(patch, path)).map((patch) => patch[path]);
-    return { path, match: createValueMatcher(path, [...varied, ...fixed], mark) };
+    return { path, match: createValueMatcher(path, [...varied, ...fixed], format, mark) };
   });
   return (cell: (name: string) => unknown): Row => {
     const run = readNumber(cell('run'), 'run', mark);
     const seed = readNumber(cell('seed'), 'seed', mark);
     if (!Number.isSafeInteger(run) || run < 0) rejectValue('run', cell('run'), 'a whole number from 0');
     if (!Number.isSafeInteger(seed)) rejectValue('seed', cell('seed'), 'a whole number');
-    const design =
-      matchDesign(cell('design'), isCsv) ?? rejectValue('design', cell('design'), 'a design name');
+    const design = matchDesign(cell('design')) ?? rejectValue('design', cell('design'), 'a design name');
     const ended = cell('ended');
     if (typeof ended !== 'string') rejectValue('ended', ended, 'text');
     const values: Record<string, Value> = {};
     for (const { path, match } of parameters) {
-      const value = match(cell(path), isCsv);
+      const value = match(cell(path));
       if (value !== undefined) values[path] = value;
     }
     const measures: Record<string, number> = {};
@@ -100,7 +102,7 @@ function createRowBuilder(study: Study, format: 'csv' | 'json', mark: DecimalMar
 }
 
 export function createJsonParser(study: Study): RowParser {
-  const buildRow = createRowBuilder(study, 'json', '.');
+  const buildRow = createRowBuilder(study, 'jsonl', '.');
   const expected = new Set(columnNames(study));
   const extraColumns = new Set<string>();
   return {

@@ -18,6 +18,11 @@ import { createCsvParser, createJsonParser, type RowParser } from './parseRow.ts
 const SAMPLE_LINES = 1000;
 const MAX_TITLE_LINES = 10;
 
+/** The start of the JSON header, whose quotes a spreadsheet may have doubled. */
+const HEADER_START = /^["# ]*\{"+murmuration"/;
+const FIRST_COLUMNS = /^\W*run\W+seed\W+design\b/;
+
+/** A spreadsheet writes an empty row as delimiters and quotes. */
 const isBlank = ({ text }: Pick<Line, 'text'>): boolean => !/[^\s,;"]/.test(text);
 
 const hasColumnNames = ({ text }: Line): boolean =>
@@ -27,7 +32,10 @@ function readSample(path: string): Line[] {
   if (!statSync(path, { throwIfNoEntry: false })?.isFile())
     throw new RangeError(`${path}: no such file; expected a results table`);
   const sample: Line[] = [];
-  for (const line of readLines(path)) if (!isBlank(line) && sample.push(line) === SAMPLE_LINES) break;
+  for (const line of readLines(path)) {
+    if (!isBlank(line)) sample.push(line);
+    if (sample.length === SAMPLE_LINES) break;
+  }
   return sample;
 }
 
@@ -39,7 +47,7 @@ export function looksLikeTable(path: string): boolean {
       .split(/[\r\n]+/)
       .filter((text) => !isBlank({ text }))
       .slice(0, MAX_TITLE_LINES)
-      .some((text) => /^["# ]*\{"+murmuration"|^\W*run\W+seed\W+design\b/.test(text));
+      .some((text) => HEADER_START.test(text) || FIRST_COLUMNS.test(text));
   } catch {
     return false;
   }
@@ -71,19 +79,20 @@ export class TableReader {
     this.path = path;
     const sample = readSample(path);
     if (sample.length === 0 || (!sample[0].isTerminated && isHeaderPrefix(sample[0].text))) return;
+    // If either line is not found, the first candidate is used, so that the error can quote it.
     const start = sample.slice(0, MAX_TITLE_LINES).findIndex(({ text }) => text.includes('murmuration'));
-    const [first, ...rest] = sample.slice(Math.max(0, start));
+    const [headerLine, ...rest] = sample.slice(Math.max(0, start));
     const [columnLine, ...body] = rest.slice(Math.max(0, rest.findIndex(hasColumnNames)));
-    this.header = parseHeader(first.text);
+    this.header = parseHeader(headerLine.text);
     if (!this.header)
       throw new RangeError(
-        `${path}, line ${first.number}: ${quote(first.text)}; expected the JSON header that "murmuration study" writes as the first line`,
+        `${path}, line ${headerLine.number}: ${quote(headerLine.text)}; expected the JSON header that "murmuration study" writes as the first line`,
       );
     const { study } = this.header;
     // Only JSON Lines has a bare header. A CSV file that was cut off before its rows gets no parser.
-    if (first.text.trimStart().startsWith('{')) {
+    if (headerLine.text.trimStart().startsWith('{')) {
       this.parser = createJsonParser(study);
-      this.lastHeaderLine = first.number;
+      this.lastHeaderLine = headerLine.number;
     } else if (columnLine?.isTerminated) {
       this.parser = openCsv(path, study, columnLine, body);
       this.lastHeaderLine = columnLine.number;

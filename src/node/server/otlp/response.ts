@@ -4,7 +4,15 @@ import { encodePartialSuccess, encodeStatus, type Signal } from './protobuf.ts';
 import { contentType, JSON_TYPE, PROTOBUF_TYPE } from './request.ts';
 
 /** The `google.rpc.Code` for each HTTP status. */
-const RPC_CODES: Record<number, number> = { 400: 3, 403: 7, 404: 5, 405: 12, 413: 8, 415: 3, 503: 14 };
+const RPC_CODES: Record<number, number> = {
+  400: 3, // INVALID_ARGUMENT
+  403: 7, // PERMISSION_DENIED
+  404: 5, // NOT_FOUND
+  405: 12, // UNIMPLEMENTED
+  413: 8, // RESOURCE_EXHAUSTED
+  415: 3, // INVALID_ARGUMENT
+  503: 14, // UNAVAILABLE
+};
 
 function send(
   request: IncomingMessage,
@@ -16,6 +24,7 @@ function send(
   const isProtobuf = contentType(request) === PROTOBUF_TYPE;
   response.writeHead(status, { 'Content-Type': isProtobuf ? PROTOBUF_TYPE : JSON_TYPE });
   response.end(isProtobuf ? protobuf : JSON.stringify(json));
+  // Discards any unread part of the body, so that the connection can be reused.
   request.resume();
 }
 

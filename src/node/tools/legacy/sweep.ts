@@ -15,7 +15,9 @@ export interface Axis {
 }
 
 export interface SweepOptions {
+  /** The parameter of the printed table's rows. */
   sweep: Axis;
+  /** The parameter of its columns. */
   against: Axis;
   metrics: string[];
   replicates: number;
@@ -57,6 +59,19 @@ function toResult({ ended, measures }: Row): RunResult {
   };
 }
 
+/** Records every metric that the study has. A name from an earlier release is recorded too, if it still resolves. */
+function chooseMetrics(study: Study, requested: readonly string[]) {
+  const available = plan(study).cells.flatMap((cell) => [
+    ...metricsOf(completeScenario(scenarioOf(study, cell))).keys(),
+  ]);
+  // `toResult` adds the short names itself.
+  const otherNames = requested.filter((name) => !available.map(shortName).includes(name));
+  const formerNames = ['success', 'partial'].filter((name) => legacyMetric(name, available));
+  // Planning rejects unknown metrics, and gives a notice for each one that was renamed.
+  const { notices = [] } = plan({ ...study, measure: [...study.measure, ...otherNames] });
+  return { measure: [...new Set([...study.measure, ...available, ...otherNames, ...formerNames])], notices };
+}
+
 export async function runSweep(
   { scenario, commands }: RunSpec,
   options: SweepOptions,
@@ -80,24 +95,17 @@ export async function runSweep(
     seeds: options.replicates,
     maxSeconds: options.seconds,
   };
-  const available = plan(base).cells.flatMap((cell) => [
-    ...metricsOf(completeScenario(scenarioOf(base, cell))).keys(),
-  ]);
-  const requested = options.metrics.filter((name) => !available.map(shortName).includes(name));
-  const formerNames = ['success', 'partial'].filter((name) => legacyMetric(name, available));
-  // Planning rejects unknown metrics, and gives a notice for each one that was renamed.
-  const { notices = [] } = plan({ ...base, measure: [...base.measure, ...requested] });
-  const measure = [...new Set([...base.measure, ...available, ...requested, ...formerNames])];
+  const { measure, notices } = chooseMetrics(base, options.metrics);
 
   const pool = createThreadPool(Math.min(options.jobs, options.replicates * Object.keys(designs).length));
   try {
     const progress = await Promise.race([runStudy({ ...base, measure }, pool.runners), pool.failure]);
-    const rows = progress.rows();
+    const runs = progress.rows();
     const columns = against.values.map((columnValue, column) => ({
       value: columnValue,
       points: sweep.values.map((value, row) => ({
         value,
-        runs: rows.filter(({ design }) => design === `${column},${row}`).map(toResult),
+        runs: runs.filter(({ design }) => design === `${column},${row}`).map(toResult),
       })),
     }));
     return { columns, notices };
