@@ -35,6 +35,22 @@ interface HeldMessage {
 const MAX_STEPS = 400;
 const MAX_QUEUED_EVENTS = 2000;
 
+/** The probabilities of the adversary's own choices. A change alters which counterexample each seed finds. */
+const PROBABILITY = {
+  longestTimeout: 0.7,
+  concurrentWork: 0.4,
+  keepHolding: 0.4,
+  workAcrossPartition: 0.6,
+  singleCrash: 0.8,
+  heal: 0.3,
+  cutOffLeader: 0.5,
+};
+/** In the program's timeouts: the longest delay of a message whose arrival is 'timeout', and the longest crash. */
+const MAX_DELAY_TIMEOUTS = 2.5;
+const MAX_CRASH_TIMEOUTS = 3;
+/** A fault that would last too long ends within this last share of the time that remains for faults. */
+const END_MARGIN = 0.01;
+
 export class Adversary {
   /** What it has done. Given as commands from the start, these lead to the same run. */
   readonly steps: Step[] = [];
@@ -104,12 +120,15 @@ export class Adversary {
   /** The delay of one of the program's timers, most often the longest. */
   private drawTimeout(): number {
     const delays = listTimeouts(this.state, this.latency);
-    return Math.min(this.end / 2, this.chance.flip(0.7) ? Math.max(...delays) : pick(this.chance, delays));
+    const delay = this.chance.flip(PROBABILITY.longestTimeout)
+      ? Math.max(...delays)
+      : pick(this.chance, delays);
+    return Math.min(this.end / 2, delay);
   }
 
   /** `start + seconds`, but no later than a random moment just before the faults end. */
   private timeAfter(seconds: number, start = this.world.now): number {
-    return Math.min(start + seconds, this.end - 0.01 * this.chance.uniform() * (this.end - start));
+    return Math.min(start + seconds, this.end - END_MARGIN * this.chance.uniform() * (this.end - start));
   }
 
   private schedule(time: number, act: () => void): void {
@@ -140,7 +159,9 @@ export class Adversary {
     let time = 0;
     for (let i = 0; i < this.strategy.timedWork; i++) {
       // Some work follows the previous work closely, so that the two are concurrent.
-      time = chance.flip(0.4) ? time + chance.exponential(this.latency) : chance.uniform() * this.end;
+      time = chance.flip(PROBABILITY.concurrentWork)
+        ? time + chance.exponential(this.latency)
+        : chance.uniform() * this.end;
       this.schedule(time, () => this.addWork(chance.below(world.n)));
     }
   }
@@ -206,20 +227,20 @@ export class Adversary {
   private drawDelay(arrival: Arrival, due: number): number {
     const lag = this.chance.exponential(2 * this.latency);
     if (arrival === 'soon') return lag;
-    if (arrival === 'timeout') return 2.5 * this.drawTimeout() * this.chance.uniform();
+    if (arrival === 'timeout') return MAX_DELAY_TIMEOUTS * this.drawTimeout() * this.chance.uniform();
     // A phase is a period in which the same links are faulty.
     if (arrival === 'phase') return Math.max(0, this.messageFaults.phaseEnd - due) + lag;
     return Infinity;
   }
 
-  /** Lets 60% of the messages that wait for this event arrive just after it, ahead of any answer to it. */
+  /** Lets some of the messages that wait for this event arrive just after it, ahead of any answer to it. */
   private release(event: Arrival, agent: number, time: number): void {
     const stillHeld: HeldMessage[] = [];
     for (const message of this.held) {
       const { command, arrival } = message;
       // The event must come after the message was due, or else the message would not be stale.
       const isTriggered = arrival === event && command.to === agent && time > Number(command.value);
-      if (!isTriggered || this.chance.flip(0.4)) stillHeld.push(message);
+      if (!isTriggered || this.chance.flip(PROBABILITY.keepHolding)) stillHeld.push(message);
       else this.bringForward(command, time + this.chance.exponential(this.latency / 2));
     }
     this.held = stillHeld;
@@ -251,7 +272,7 @@ export class Adversary {
     const time = world.now + chance.exponential(this.latency / 10);
     const others = this.shuffleOthers(agent);
     const unreachable = others.find((one) => world.links.blocked(agent, one));
-    const preferred = chance.flip(0.6) ? unreachable : undefined;
+    const preferred = chance.flip(PROBABILITY.workAcrossPartition) ? unreachable : undefined;
     if (time < this.end) this.addWork(preferred ?? others.at(0) ?? agent, time);
   }
 
@@ -271,7 +292,7 @@ export class Adversary {
     const { world, chance } = this;
     if (!world.alive[agent]) return;
     const isQuick = chance.flip(this.strategy.quickRestartShare);
-    const longest = isQuick ? this.latency / 4 : 3 * this.drawTimeout();
+    const longest = isQuick ? this.latency / 4 : MAX_CRASH_TIMEOUTS * this.drawTimeout();
     const restart = this.timeAfter(longest * (0.1 + 0.9 * chance.uniform()));
     this.issue({ time: world.now, do: 'crash', agent }, { time: restart, do: 'restart', agent });
     this.release('restart', agent, restart);
@@ -280,7 +301,7 @@ export class Adversary {
   /** One agent, or now and then many at once, as in a power failure. */
   private crashSome(): void {
     const { chance, world } = this;
-    const count = chance.flip(0.8) ? 1 : 1 + chance.below(world.n);
+    const count = chance.flip(PROBABILITY.singleCrash) ? 1 : 1 + chance.below(world.n);
     for (const agent of chance.sample(world.n, count)) this.crash(agent);
   }
 
@@ -298,8 +319,8 @@ export class Adversary {
   private repartition(): void {
     const { chance, world } = this;
     const isPartitioned = Boolean(world.links.sides);
-    if (isPartitioned && chance.flip(0.3)) return this.issue({ time: world.now, do: 'heal' });
+    if (isPartitioned && chance.flip(PROBABILITY.heal)) return this.issue({ time: world.now, do: 'heal' });
     const { leader } = this.state;
-    this.cutOff(leader && chance.flip(0.5) ? leader.agent : chance.below(world.n));
+    this.cutOff(leader && chance.flip(PROBABILITY.cutOffLeader) ? leader.agent : chance.below(world.n));
   }
 }

@@ -26,6 +26,9 @@ export interface Failure {
   text: string;
 }
 
+/** The id of a property, and how a run broke it. */
+type BrokenProperty = [id: string, failure: Failure];
+
 export interface TrialResult {
   /** With all its steps, so that it needs no strategy. */
   trial: Trial;
@@ -37,11 +40,11 @@ export interface TrialResult {
 }
 
 /** Events and messages in one trial. It keeps a check with an unsuitable scenario from taking hours. */
-const MAX_WORK = 1_000_000;
+const MAX_EVENTS = 1_000_000;
 /** Among thousands of runs, a correct randomized protocol is slow in some. By default it gets this long. */
 const MAX_SETTLE_SECONDS = 120;
 /** An aimed trial ends when its goals are met twice in a row at this interval. */
-const LOOK_SECONDS = 1;
+const GOAL_POLL_SECONDS = 1;
 
 const format = (value: number): number => Number(value.toPrecision(3));
 
@@ -71,7 +74,13 @@ class TrialRun {
       // True would stop the run.
       return false;
     };
-    const hasArrived = yield* advanceResumable(world, until, MAX_WORK - world.handled, observe, plan.isLate);
+    const hasArrived = yield* advanceResumable(
+      world,
+      until,
+      MAX_EVENTS - world.handled,
+      observe,
+      plan.isLate,
+    );
     observe();
     return hasArrived && world.verdict === null;
   }
@@ -79,7 +88,7 @@ class TrialRun {
   /** Runs until the faults end, under an adversary. Returns its steps. */
   *attack(strategy: Strategy, end: number): Resumable<Step[]> {
     const { world } = this;
-    yield* world.startup.advanceResumable(MAX_WORK);
+    yield* world.startup.advanceResumable(MAX_EVENTS);
     const adversary = (this.adversary = new Adversary(world, strategy, end));
     adversary.observe();
     for (;;) {
@@ -99,7 +108,7 @@ class TrialRun {
     let time = from;
     let timesMet = 0;
     while (timesMet < 2 && time < until) {
-      time = Math.min(until, time + LOOK_SECONDS);
+      time = Math.min(until, time + GOAL_POLL_SECONDS);
       if (!(yield* this.advance(time))) return false;
       timesMet = this.findUnmetGoals().length === 0 ? timesMet + 1 : 0;
       if (this.world.isIdle) break;
@@ -109,6 +118,7 @@ class TrialRun {
 
   /** A sentence for each goal that is not met now. */
   findUnmetGoals(): [ProtocolGoal, string][] {
+    // The program is the protocol, which is the first layer.
     const [{ module, state, host }] = this.world.layers;
     return this.plan.goals.flatMap((goal): [ProtocolGoal, string][] => {
       const text = (module as ProgramModule).describeUnmetGoal(state, host, goal);
@@ -118,9 +128,9 @@ class TrialRun {
 }
 
 /** The property and the failure that stopped a run early. */
-function explainStop({ verdict, now }: World, { properties }: CheckPlan): [string, Failure] {
+function explainStop({ verdict, now }: World, { properties }: CheckPlan): BrokenProperty {
   if (!verdict) {
-    const text = `The run needs more than ${MAX_WORK} events and messages; expected fewer agents or longer timers.`;
+    const text = `The run needs more than ${MAX_EVENTS} events and messages; expected fewer agents or longer timers.`;
     return [ERROR_PROPERTY, { time: now, text }];
   }
   // The verdict for a broken safety property reads "Name of the property: what happened".
@@ -150,20 +160,20 @@ function* compareWithBaseline(
   return `The program has ${format(own)} and the baseline (${name}) has ${format(reference)}; expected at most ${format(share * reference)}.`;
 }
 
-/** Gives the program its time to recover. Returns the goals that it misses, or null if the run stopped. */
+/** Gives the program its time to recover. Returns the goals that it misses, unless the run stops first. */
 function* settle(
   plan: CheckPlan,
   run: TrialRun,
   trial: Trial,
   lastFaultAt: number,
-): Resumable<[string, Failure][] | null> {
+): Resumable<BrokenProperty[] | 'stopped'> {
   const { world } = run;
-  const isDefault = plan.settings.settleSeconds === undefined;
+  const hasDefaultDeadline = plan.settings.settleSeconds === undefined;
   const { settleSeconds = CHECK_DEFAULTS.settleSeconds } = plan.settings;
   const end = lastFaultAt + settleSeconds;
-  const endsEarly = isDefault && trial.isAimed && plan.goals.length > 0;
+  const endsEarly = hasDefaultDeadline && trial.isAimed && plan.goals.length > 0;
   const isRunning = yield* endsEarly ? run.awaitGoals(lastFaultAt, end) : run.advance(end);
-  if (!isRunning) return null;
+  if (!isRunning) return 'stopped';
   // A run without further events has been stuck since its last message.
   const idleSince = world.wire.sent > 0 ? run.lastMessageAt : end;
   const time = world.isIdle ? idleSince : world.now;
@@ -172,10 +182,10 @@ function* settle(
     : `It is ${settleSeconds} s ${describeStart(lastFaultAt)}.`;
   const unmet = run.findUnmetGoals();
   if (unmet.length === 0) return [];
-  if (isDefault) {
+  if (hasDefaultDeadline) {
     // A goal that is met late is no failure, unless the user has set the time to settle.
     const isStillRunning = yield* run.awaitGoals(end, lastFaultAt + MAX_SETTLE_SECONDS);
-    if (!isStillRunning && world.verdict) return null;
+    if (!isStillRunning && world.verdict) return 'stopped';
   }
   // A goal fails only if it is still unmet, and is reported as it stood when the time to settle was over.
   const remaining = run.findUnmetGoals().map(([goal]) => goal);
@@ -206,16 +216,16 @@ export function* judgeTrial(plan: CheckPlan, { strategy, ...given }: Trial): Res
         time: world.now,
         text: `${text} It is ${maxLatency} s ${describeStart(lastFaultAt)}.`,
       });
-  const unmet = world.verdict === null ? yield* settle(plan, run, trial, lastFaultAt) : null;
+  const unmet = world.verdict === null ? yield* settle(plan, run, trial, lastFaultAt) : 'stopped';
 
+  // A repeated delivery or commit does not stop the run, and only leaves a note.
   const duplicate = world.notes.find(({ kind, tone }) => kind === 'duplicate' && tone === 'bad');
   if (duplicate) failures.set('duplicates', duplicate);
   if (maxMessages !== undefined && run.overBudgetAt !== null) {
     const text = `The agents send ${world.wire.sent} messages; expected at most ${maxMessages}.`;
     failures.set('messages', { time: run.overBudgetAt, text });
   }
-  // Null, unlike an empty list, means that the run stopped early.
-  if (!unmet) {
+  if (unmet === 'stopped') {
     const [property, failure] = explainStop(world, plan);
     failures.set(property, failure);
     return result;

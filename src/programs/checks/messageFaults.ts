@@ -10,21 +10,27 @@ import type { MessageFault, MessageRule, Strategy } from './strategy.ts';
 /** `time` is when the message is due, and `value` is the hash of its body. */
 export type SentMessage = Pick<Message, 'from' | 'to' | 'time' | 'serial' | 'value'> & { type: number };
 
+/** A bridge divides the agents into two majorities, left and right, which share as few agents as possible. */
+type Side = 'left' | 'right' | 'both';
+
+/** The cached value, which may be null, or else a new one from `create`. */
 export function remember<K, V>(cache: Map<K, V>, key: K, create: () => V): V {
   if (!cache.has(key)) cache.set(key, create());
   return cache.get(key) as V;
 }
 
 export class MessageFaults {
-  /** Until then, a bad link stays bad, and a repeated broadcast reaches the same agents. */
+  /** When the current phase ends. Within a phase, a bad link stays bad, and a repeated broadcast reaches the same agents. */
   phaseEnd = 0;
   private readonly strategy: Strategy;
   private readonly agents: number;
   private readonly chance: Chance;
   private readonly drawTimeout: () => number;
-  /** By agent: -1 or 1 if it is in only one of a bridge's two majorities, and 0 if it is in both. */
-  private readonly sides: number[];
+  /** By agent. */
+  private readonly sides: Side[];
+  /** By message type. */
   private readonly rules = new Map<number, MessageRule | null>();
+  /** What `drawInScope` has drawn in this phase. */
   private readonly linkFaults = new Map<string, MessageFault | null>();
   /** By type, sender and body: the fault for each receiver. */
   private readonly broadcastFaults = new Map<string, (MessageFault | null)[]>();
@@ -37,19 +43,15 @@ export class MessageFaults {
     // Each side gets the largest minority. The one or two agents that remain are the bridge.
     const minority = strategy.hasBridge ? (agents - 1) >> 1 : 0;
     this.sides = [...chance.permutation(agents)].map((place) => {
-      if (place < minority) return -1;
-      return place >= agents - minority ? 1 : 0;
+      if (place < minority) return 'left';
+      return place >= agents - minority ? 'right' : 'both';
     });
   }
 
   /** The fault, if any, of each message of one type that an agent has sent in one event. */
   choose(messages: readonly SentMessage[], now: number): (MessageFault | null)[] {
-    const { strategy, chance } = this;
-    if (now >= this.phaseEnd) {
-      this.phaseEnd = now + strategy.phaseTimeouts * this.drawTimeout() * (0.5 + chance.uniform());
-      this.linkFaults.clear();
-      this.broadcastFaults.clear();
-    }
+    const { strategy } = this;
+    if (now >= this.phaseEnd) this.startPhase(now);
     const [{ type, from, to, value }] = messages;
     const isBroadcast = messages.some((message) => message.to !== to);
     const limits =
@@ -69,12 +71,20 @@ export class MessageFaults {
 
   /** Whether an agent belongs to both majorities. Without a bridge, every agent does. */
   isInBothMajorities(agent: number): boolean {
-    return this.sides[agent] === 0;
+    return this.sides[agent] === 'both';
+  }
+
+  /** A phase lasts from half to one and a half times the strategy's mean. */
+  private startPhase(now: number): void {
+    this.phaseEnd = now + this.strategy.phaseTimeouts * this.drawTimeout() * (0.5 + this.chance.uniform());
+    this.linkFaults.clear();
+    this.broadcastFaults.clear();
   }
 
   /** A message between the two sides of a bridge does not arrive before the faults end. */
   private applyBridge({ from, to }: SentMessage): MessageFault | null {
-    const areOpposite = this.sides[from] * this.sides[to] < 0;
+    const { sides } = this;
+    const areOpposite = sides[from] !== 'both' && sides[to] !== 'both' && sides[from] !== sides[to];
     const lateness = areOpposite ? drawLateness(this.strategy, this.chance) : null;
     return lateness && { ...lateness, arrival: 'end' };
   }

@@ -1,7 +1,7 @@
 /**
  * Shrinks a failing trial of Check to a small counterexample. A run with fewer agents is a different run, so those
  * are searched afresh. Faults are then removed from the same run by delta debugging (Zeller & Hildebrandt, IEEE TSE
- * 28(2), 2002). "Work" is the number of simulated events. `shrink` is the entry point.
+ * 28(2), 2002). `shrink` is the entry point.
  *
  * A trial's `steps` are its faults and new requests, and its `rates` are the network's, such as that of loss. In an
  * aimed trial an adversary times the faults, and in a plain one they are random.
@@ -15,8 +15,8 @@ import { canAim, drawAimedTrial, drawPlainTrial, scenarioOf, type Trial } from '
 
 const MIN_AGENTS = 2;
 /** Limits for each number of agents, and for each run from which faults are removed. */
-const SEARCH = { trials: 300, work: 150_000, failures: 20 };
-const REMOVAL_WORK = 100_000;
+const SEARCH = { trials: 300, events: 150_000, failures: 20 };
+const REMOVAL_EVENTS = 100_000;
 /** Faults are removed from this many of the simplest runs, because the very simplest does not always shrink best. */
 const REDUCED_RUNS = 3;
 /** Keeps the seeds of the search apart from those of the check. */
@@ -35,8 +35,8 @@ class Shrinker {
   private readonly plan: CheckPlan;
   private readonly property: string;
   private readonly isBudget: boolean;
-  /** The work of all trials so far. */
-  private work = 0;
+  /** The cost of all trials so far, in simulated events. */
+  private eventCount = 0;
 
   constructor(plan: CheckPlan, property: string) {
     this.plan = plan;
@@ -48,7 +48,7 @@ class Shrinker {
   *judge(trial: Trial): Resumable<FailingTrial | null> {
     const result = yield* judgeTrial(this.plan, trial);
     const failure = result.failures.get(this.property);
-    this.work += workOf(result);
+    this.eventCount += workOf(result);
     return failure ? { ...result, failure } : null;
   }
 
@@ -68,8 +68,8 @@ class Shrinker {
   private *search(first: Trial, agents: number): Resumable<FailingTrial[]> {
     const { plan } = this;
     const found: FailingTrial[] = [];
-    const limit = this.work + SEARCH.work;
-    for (let i = 1; i <= SEARCH.trials && this.work < limit && found.length < SEARCH.failures; i++) {
+    const limit = this.eventCount + SEARCH.events;
+    for (let i = 1; i <= SEARCH.trials && this.eventCount < limit && found.length < SEARCH.failures; i++) {
       const seed = first.seed + i * SEED_STRIDE;
       if (!(yield* tryAssembling(scenarioOf(plan, { ...first, seed, agents })))) continue;
       const trial = yield* this.drawTrial({ ...first, seed, agents }, { isLikeFirst: i % 2 === 1 });
@@ -90,15 +90,15 @@ class Shrinker {
     return [known, ...(yield* this.search(first, first.agents))];
   }
 
-  /** The changed trial if it still fails, and otherwise `best`. Nothing is tried once the work has reached `limit`. */
+  /** The changed trial if it still fails, and otherwise `best`. Nothing is tried once `eventCount` has reached `limit`. */
   private *tryChange(best: FailingTrial, change: Partial<Trial>, limit: number): Resumable<FailingTrial> {
-    if (this.work >= limit) return best;
+    if (this.eventCount >= limit) return best;
     return (yield* this.judge({ ...best.trial, ...change })) ?? best;
   }
 
   /** Tries to drop the steps after the failure, then the environment's further work, each rate, and the other steps. */
   *removeFaults(start: FailingTrial): Resumable<FailingTrial> {
-    const limit = this.work + REMOVAL_WORK;
+    const limit = this.eventCount + REMOVAL_EVENTS;
     // Replaying the recorded steps drops the extra commands with which the adversary released held messages.
     let best = (yield* this.judge(start.trial)) ?? start;
     const failsAt = best.failure.time;

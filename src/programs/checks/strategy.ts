@@ -157,10 +157,11 @@ const NEEDED_KINDS: Record<Theme, readonly FaultKind[]> = {
   anything: [],
 };
 
-/** A log or a leader changes hands many times in a run, but a value is decided only once. */
+/** Takeovers suit a log or an election, whose leader changes many times, but not consensus, which decides only once. */
 function weighTakeovers({ hasLog, goals }: CheckPlan): number {
   if (hasLog) return 12;
-  return goals.at(-1) === 'consensus' ? 0 : 2;
+  const mainGoal = goals.at(-1);
+  return mainGoal === 'consensus' ? 0 : 2;
 }
 
 function drawTheme(plan: CheckPlan, chance: Chance): Theme {
@@ -187,11 +188,9 @@ function isAllowed({ fault, arrival }: MessageRule, allowed: readonly FaultKind[
 export function drawStrategy(plan: CheckPlan, chance: Chance): Strategy {
   const { faults, addsWork, workload, pilot } = plan;
   const theme = drawTheme(plan, chance);
+  const extraKindProbability = theme === 'anything' ? 0.6 : 0.35;
   const kinds = faults.filter(
-    (kind) =>
-      chance.flip(theme === 'anything' ? 0.6 : 0.35) ||
-      faults.length === 1 ||
-      NEEDED_KINDS[theme].includes(kind),
+    (kind) => chance.flip(extraKindProbability) || faults.length === 1 || NEEDED_KINDS[theme].includes(kind),
   );
   const maxWork = addsWork && workload ? pick(chance, MAX_WORK[plan.hasLog ? 'log' : workload]) : 0;
   const strategy: Strategy = {

@@ -19,6 +19,11 @@ const ARRIVALS: readonly Arrival[] = [
   'milestone',
 ];
 
+/** Of the copies of a broadcast that are not in time, this share is lost. */
+const LOST_SHARE = 0.25;
+/** The share of limited broadcasts that reach a majority. */
+const MAJORITY_SHARE = 0.6;
+
 /** Null if the strategy allows no fault of single messages. */
 export function drawMessageFault({ kinds }: Strategy, chance: Chance): MessageFault | null {
   const faults = kinds.flatMap((kind) =>
@@ -31,7 +36,7 @@ export function drawMessageFault({ kinds }: Strategy, chance: Chance): MessageFa
 /** What happens to the copies of a broadcast that are not in time. A late one can still do harm, so few are lost. */
 export function drawLateness({ kinds }: Strategy, chance: Chance): MessageFault | null {
   const canDelay = kinds.includes('delay');
-  const isLost = kinds.includes('loss') && (!canDelay || chance.flip(0.25));
+  const isLost = kinds.includes('loss') && (!canDelay || chance.flip(LOST_SHARE));
   if (isLost) return { fault: 'drop', arrival: 'end' };
   const arrivals: Arrival[] = ['send', 'send', 'timeout', 'end'];
   if (kinds.includes('crash')) arrivals.push('restart');
@@ -44,8 +49,8 @@ export function drawReach(strategy: Strategy, type: number, agents: number, chan
   const majority = Math.floor(agents / 2) + 1;
   const chanceOfType = new Chance(strategy.seed, `reach ${type}`);
   const isFixed = chanceOfType.flip(strategy.fixedReachShare);
-  if (isFixed) return chanceOfType.flip(0.6) ? majority : majority - 1;
-  return chance.flip(0.6) ? majority : pick(chance, [0, majority - 1]);
+  if (isFixed) return chanceOfType.flip(MAJORITY_SHARE) ? majority : majority - 1;
+  return chance.flip(MAJORITY_SHARE) ? majority : pick(chance, [0, majority - 1]);
 }
 
 /** The rule for one type of message, or null if it has none of its own. */
@@ -72,6 +77,12 @@ export interface Reaction {
   workElsewhere: number;
 }
 
+/** An action is enabled for a share of the types of event, and then gets one of the `probabilities`. Otherwise it gets 0. */
+const REACTION_ODDS = {
+  message: { crashShare: 0.7, partitionShare: 0.1, probabilities: [0.15, 0.3, 0.6] },
+  milestone: { crashShare: 0.3, partitionShare: 0.95, probabilities: [0.4, 0.6, 0.9] },
+};
+
 /** `event` is a type of message, or the name of a milestone. */
 export function drawReaction(strategy: Strategy, event: number | string): Reaction {
   const { kinds, hasBridge } = strategy;
@@ -82,15 +93,16 @@ export function drawReaction(strategy: Strategy, event: number | string): Reacti
   );
   const canCrash = causesFaults && kinds.includes('crash');
   const canPartition = causesFaults && !hasBridge && kinds.includes('partition');
-  const probabilities = isMilestone ? [0.4, 0.6, 0.9] : [0.15, 0.3, 0.6];
-  /** An action is enabled for a share of the events, and then gets one of the probabilities. Otherwise it gets 0. */
+  const { probabilities, crashShare, partitionShare } = REACTION_ODDS[isMilestone ? 'milestone' : 'message'];
+
   function drawProbability(isPossible: boolean, share: number): number {
     const isEnabled = chance.flip(share);
     return isEnabled && isPossible ? pick(chance, probabilities) : 0;
   }
   return {
-    crash: drawProbability(canCrash, isMilestone ? 0.3 : 0.7),
-    partition: drawProbability(canPartition, isMilestone ? 0.95 : 0.1),
+    crash: drawProbability(canCrash, crashShare),
+    partition: drawProbability(canPartition, partitionShare),
+    // A new leader most often gets work itself, and a reply is most often followed by a request elsewhere.
     workHere: drawProbability(isMilestone, event === 'lead' ? 0.9 : 0.4),
     workElsewhere: drawProbability(isMilestone, event === 'reply' ? 0.9 : 0.5),
   };

@@ -1,10 +1,11 @@
-/** The host's end of the protocol in `abi.ts`. */
+/** Sends an event to a user's program in the sandbox (the guest), and reads back its effects. `abi.ts` has the format. */
 import { LIMITS } from '../limits.ts';
 import { EFFECT, EFFECT_SIZE, HEADER } from './abi.ts';
 import type { ImageOwner, Machine } from './machine.ts';
 import { lineInStack, ProgramError } from './programError.ts';
 
 export interface GuestEvent {
+  /** One of `EVENT`. */
   event: number;
   agent: number;
   /** The message type, timer, hook or observation. */
@@ -13,7 +14,7 @@ export interface GuestEvent {
   text?: string;
 }
 
-/** Its fields are untrusted. */
+/** One call that the program made, such as `me.send`. `EFFECT` lists the kinds and their operands. All are untrusted. */
 export interface Effect {
   kind: number;
   a: number;
@@ -25,15 +26,17 @@ const NO_EFFECTS: readonly Effect[] = [];
 const DAMAGED = 'The program has damaged the runtime, probably by changing a built-in object.';
 
 /** Copies the effects out of the shared buffer, because applying them can call another program. */
-function readEffects({ numbers }: Machine, text: string): readonly Effect[] {
+function readEffects({ numbers }: Machine, texts: string): readonly Effect[] {
   const count = numbers[HEADER.effects];
   if (count === 0) return NO_EFFECTS;
+  // An error may follow the last allowed effect. The negation also rejects NaN.
   if (!(count <= LIMITS.effectsPerHandler + 1)) throw new ProgramError(DAMAGED);
-  const lines = text.split('\n', count);
+  const lines = texts.split('\n', count);
   const effects: Effect[] = [];
   for (let at = HEADER.size, line = 0; effects.length < count; at += EFFECT_SIZE) {
     const kind = numbers[at];
-    const text = kind >= EFFECT.send ? (lines[line++] ?? '') : '';
+    const hasText = kind >= EFFECT.send;
+    const text = hasText ? (lines[line++] ?? '') : '';
     effects.push({ kind, a: numbers[at + 1], b: numbers[at + 2], text });
   }
   return effects;
@@ -61,6 +64,7 @@ export function sendEvent(
 
 /** Loads a program into a fresh image, and returns the effect that holds its declaration or its error. */
 export function loadProgram(machine: Machine, owner: ImageOwner, code: string): Effect {
+  // Loading is no event, so this only resets what the previous call left in the header.
   writeHeader(machine, { event: 0, agent: 0 }, 0, 0);
   const effect = readEffects(machine, machine.load(owner, code)).at(-1);
   if (!effect) throw new ProgramError(DAMAGED);

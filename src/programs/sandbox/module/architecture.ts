@@ -15,7 +15,7 @@ import { type CompiledProgram, createProgramState, type ProgramState } from './s
 
 interface ArchitectureState extends TeamState, ProgramState {
   /** The workers on offer in the current call of `assign`, and the one chosen or -1. */
-  offered: number[];
+  candidates: number[];
   chosen: number;
   programCalls: number;
 }
@@ -34,11 +34,11 @@ export const ARCHITECTURE_NAMES: ReservedNames = {
   metrics: team.metrics?.map(({ id }) => id) ?? [],
 };
 
-const applyEffect: EffectHandler<ArchitectureState> = (state, _host, { kind, a }) => {
+const applyEffect: EffectHandler<ArchitectureState> = (state, _host, { kind, a: worker }) => {
   if (kind !== EFFECT.action) return;
-  if (!state.offered.includes(a))
-    throw new ProgramError(`assign returned ${a}; expected the id of a worker.`);
-  state.chosen = a;
+  if (!state.candidates.includes(worker))
+    throw new ProgramError(`assign returned ${worker}; expected the id of a worker.`);
+  state.chosen = worker;
 };
 
 /**
@@ -56,7 +56,7 @@ export function createArchitecture(program: CompiledProgram): ProgramModule<Arch
   /** The parameter values for the centralized architecture, with a rule that asks the program for each assignment. */
   function withRule(state: ArchitectureState, host: Host, values: ValuesOf<Params>): ValuesOf<Params> {
     const assign: AssignmentRule = (step, workers) => {
-      state.offered = workers.map((worker) => worker.id);
+      state.candidates = workers.map((worker) => worker.id);
       state.chosen = -1;
       dispatcher.dispatch(state, host, {
         event: EVENT.assign,
@@ -66,6 +66,7 @@ export function createArchitecture(program: CompiledProgram): ProgramModule<Arch
       // The program's answer came back as an effect, which `applyEffect` has stored.
       return state.chosen;
     };
+    // The team still reads the two replaced parameters, so they are fixed: first available worker, undivided chains.
     return Object.assign({}, values, { giving: 'turn', dividesChains: false, assign });
   }
 
@@ -78,7 +79,7 @@ export function createArchitecture(program: CompiledProgram): ProgramModule<Arch
     init: (host, values) => ({
       ...(team.init(host, values) as TeamState),
       ...createProgramState(program, host),
-      offered: [],
+      candidates: [],
       chosen: -1,
       programCalls: 0,
     }),
@@ -86,8 +87,7 @@ export function createArchitecture(program: CompiledProgram): ProgramModule<Arch
     offered(state, host, values, task) {
       if (state.programCalls === 0) {
         dispatcher.configure(state, host, values);
-        const [input, keepsDisk] = [0, false];
-        dispatcher.boot(state, host, OWNER, input, keepsDisk);
+        dispatcher.boot(state, host, OWNER, { input: 0, keepsDisk: false });
       }
       return team.offered?.(state, host, withRule(state, host, values), task);
     },

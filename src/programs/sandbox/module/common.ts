@@ -63,11 +63,11 @@ export function createCommonModule<S extends ProgramState>(
 
     start(state, host, values, agent) {
       if (agent === 0) dispatcher.configure(state, host, values);
-      dispatcher.boot(state, host, agent, readInput(state, agent), false);
+      dispatcher.boot(state, host, agent, { input: readInput(state, agent), keepsDisk: false });
     },
     /** `wiped` is true if the agent has also lost its disk. */
     restart: (state, host, _values, agent, wiped) =>
-      dispatcher.boot(state, host, agent, readInput(state, agent), !wiped),
+      dispatcher.boot(state, host, agent, { input: readInput(state, agent), keepsDisk: !wiped }),
     changed: (state, host, values) => dispatcher.configure(state, host, values),
     receive(state, host, _values, agent, from, index, _hash, body) {
       if (host.sentAt === host.now) dispatcher.countUndelayedEvent(state, host, agent);

@@ -85,7 +85,7 @@ export class Dispatcher<S extends ProgramState> {
   }
 
   /** Starts or restarts an agent's program. `input` becomes `me.input`, and `keepsDisk` preserves `me.disk`. */
-  boot(state: S, host: Host, agent: number, input: number, keepsDisk: boolean): void {
+  boot(state: S, host: Host, agent: number, { input, keepsDisk }: Omit<Boot, 'links'>): void {
     const { complete, targets, offsets } = host.graph;
     const links = complete ? null : [...targets.subarray(offsets[agent], offsets[agent + 1])];
     const boot: Boot = { input, links, keepsDisk };

@@ -1,4 +1,7 @@
-/** Validates and applies the effects that protocols and learners share. */
+/**
+ * Validates and applies the effects that every family of programs has. An effect is a recorded call, such as `me.send`.
+ * `EFFECT` in `abi.ts` says what its operands `a` and `b` hold.
+ */
 import { adjacent } from '../../../engine/contract/graph.ts';
 import type { Host } from '../../../engine/contract/host.ts';
 import { LIMITS, maxMessagesInFlight } from '../../limits.ts';
@@ -40,15 +43,16 @@ function send(
   agent: number,
   effect: Effect,
 ): void {
-  const kind = requireIndex('type', effect.b, names.onMessage.length);
+  const type = requireIndex('type', effect.b, names.onMessage.length);
   const body = requireBody(effect.text);
-  if (effect.kind === EFFECT.broadcast)
-    host.sendAround(agent, effect.a | 0, kind, hashText(body), body, body.length);
-  else {
+  if (effect.kind === EFFECT.broadcast) {
+    const skipped = effect.a | 0;
+    host.sendAround(agent, skipped, type, hashText(body), body, body.length);
+  } else {
     const to = requireIndex('to', effect.a, host.n);
     if (to !== agent && !adjacent(host.graph, agent, to))
       throw new ProgramError(`Agent ${to} is not a neighbour of agent ${agent}.`);
-    host.send(agent, to, kind, hashText(body), body, body.length);
+    host.send(agent, to, type, hashText(body), body, body.length);
   }
   state.longestBody = Math.max(state.longestBody, body.length);
   const limit = Math.min(maxMessagesInFlight(host.n), MAX_CHARACTERS_IN_FLIGHT / state.longestBody);
@@ -77,24 +81,26 @@ export function applyCommonEffect(
     case EFFECT.broadcast:
       send(program, state, host, agent, effect);
       return true;
-    case EFFECT.after:
-      host.after(
-        agent,
-        requireIndex('timer', a, names.onTimer.length),
-        Math.max(0, requireFinite('seconds', b)),
-      );
-      state.timerSeconds[a] = Math.max(state.timerSeconds[a], b);
+    case EFFECT.after: {
+      const timer = requireIndex('timer', a, names.onTimer.length);
+      const seconds = requireFinite('seconds', b);
+      host.after(agent, timer, Math.max(0, seconds));
+      state.timerSeconds[timer] = Math.max(state.timerSeconds[timer], seconds);
       return true;
+    }
     case EFFECT.cancel:
       host.cancel(agent, requireIndex('timer', a, names.onTimer.length));
       return true;
     case EFFECT.colour:
       state.colours[agent] = requireIndex('colour', a, names.colours.length);
       return true;
-    case EFFECT.count:
-      state.counts[requireIndex('metric', a, names.metrics.length)] += requireFinite('amount', b);
-      if (b !== 0) state.countedAt[a] = host.now;
+    case EFFECT.count: {
+      const metric = requireIndex('metric', a, names.metrics.length);
+      const amount = requireFinite('amount', b);
+      state.counts[metric] += amount;
+      if (amount !== 0) state.countedAt[metric] = host.now;
       return true;
+    }
     case EFFECT.log:
       appendLog(state, host.now, agent, toLine(parseText(effect.text)));
       return true;

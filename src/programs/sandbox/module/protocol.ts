@@ -3,7 +3,7 @@
  * from its handlers and from the members of `me` that it uses (`program.members`). `me` is the API that the
  * program's handlers call. The `dispatcher` runs those handlers in the sandbox, and takes their arguments as JSON text.
  */
-import { type ProgramModule, protocolGoals } from '../../../engine/contract/program.ts';
+import { type ProgramModule, type ProtocolGoal, protocolGoals } from '../../../engine/contract/program.ts';
 import type { Protocol } from '../../../engine/contract/protocol.ts';
 import type { ScalingMeasure } from '../../../engine/contract/scaling.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
@@ -20,6 +20,11 @@ type ProgramProtocol = ProgramModule<ProtocolState> & Protocol<Protocol['params'
 export const PROTOCOL_NAMES: ReservedNames = {
   params: [],
   metrics: Object.values(goals).flatMap(({ metrics }) => metrics.map(({ id }) => id)),
+};
+
+const REQUIRED_HANDLERS: Partial<Record<ProtocolGoal, string>> = {
+  broadcast: 'onUpdate',
+  replication: 'onRequest',
 };
 
 const NO_HANDLER = 'The program calls me.deliver but has no onUpdate handler, so it gets no updates.';
@@ -75,6 +80,39 @@ function explainIgnoredUpdates({ members }: CompiledProgram, spreadsUpdates: boo
   return members.has('deliver') ? NO_HANDLER : NO_RESULT;
 }
 
+/** Gives a new update to an agent. The program knows updates by ids that count from 1. */
+function createUpdateHook(dispatcher: Dispatcher<ProtocolState>): ProgramProtocol['share'] {
+  return (state, host, _values, agent, slot) => {
+    const id = host.items.serial[slot] + 1;
+    state.newestUpdate = Math.max(state.newestUpdate, id);
+    if (!state.updates.has(id)) state.updates.set(id, { slot, deliveries: new Uint8Array(host.n) });
+    dispatcher.callHook(state, host, agent, 'onUpdate', String(id));
+  };
+}
+
+/** Gives a client's request to an agent. A retry keeps its id, and only the first try carries the details. */
+function createRequestHook(dispatcher: Dispatcher<ProtocolState>): ProgramProtocol['agree'] {
+  const { members } = dispatcher.program;
+  const repliesWithoutLog = members.has('reply') && !members.has('commit');
+  return (state, host, _values, agent, command) => {
+    const request = command as RecordCommand;
+    const { key, write, value } = request;
+    const knownId = state.requestIds.get(command);
+    const isRetry = knownId !== undefined;
+    const isUnloggedWrite = write && repliesWithoutLog;
+    // Without a log, a retry at another agent would be a second write.
+    if (isUnloggedWrite && isRetry) return;
+    // `push` returns the new length, so request ids count from 1.
+    const id = knownId ?? state.requests.push(request);
+    state.requestIds.set(command, id);
+    if (isUnloggedWrite) state.openWrites.set(id, agent);
+    if (members.has('reply'))
+      host.note('request', `Agent ${agent} gets request ${id}: ${request.text}.`, agent);
+    const details = JSON.stringify({ key, write, ...(write && { value }) });
+    dispatcher.callHook(state, host, agent, 'onRequest', isRetry ? String(id) : `${id},${details}`);
+  };
+}
+
 export function createProtocol(program: CompiledProgram): ProgramProtocol {
   const dispatcher = new Dispatcher(program, applyReport);
   const common = createCommonModule(dispatcher, ({ inputs }, agent) => inputs[agent]);
@@ -88,33 +126,7 @@ export function createProtocol(program: CompiledProgram): ProgramProtocol {
   const ignoresUpdates = ({ environment }: Scenario): boolean =>
     environment.id === 'facts' && !(spreadsUpdates && members.has('deliver'));
   const warning = explainIgnoredUpdates(program, spreadsUpdates);
-
-  /** Gives a new update to an agent. The program knows updates by ids that count from 1. */
-  const share: ProgramProtocol['share'] = (state, host, _values, agent, slot) => {
-    const id = host.items.serial[slot] + 1;
-    state.newestUpdate = Math.max(state.newestUpdate, id);
-    if (!state.updates.has(id)) state.updates.set(id, { slot, deliveries: new Uint8Array(host.n) });
-    dispatcher.callHook(state, host, agent, 'onUpdate', String(id));
-  };
-  /** Gives a client's request to an agent. A retry keeps its id, and only the first try carries the details. */
-  const agree: ProgramProtocol['agree'] = (state, host, _values, agent, command) => {
-    const request = command as RecordCommand;
-    const { key, write, value } = request;
-    const known = state.requestIds.get(command);
-    // A program that replies but never calls me.commit keeps no log.
-    const isUnloggedWrite = write && members.has('reply') && !members.has('commit');
-    // Without a log, a retry at another agent would be a second write.
-    if (isUnloggedWrite && known !== undefined) return;
-    // `push` returns the new length, so request ids count from 1.
-    const id = known ?? state.requests.push(request);
-    state.requestIds.set(command, id);
-    if (isUnloggedWrite) state.openWrites.set(id, agent);
-    if (members.has('reply'))
-      host.note('request', `Agent ${agent} gets request ${id}: ${request.text}.`, agent);
-    const details = JSON.stringify({ key, write, ...(write && { value }) });
-    const hookArguments = known === undefined ? `${id},${details}` : String(id);
-    dispatcher.callHook(state, host, agent, 'onRequest', hookArguments);
-  };
+  const hasUnrelatedGoal = ending !== undefined && !members.has('deliver');
 
   return {
     ...common,
@@ -133,16 +145,17 @@ export function createProtocol(program: CompiledProgram): ProgramProtocol {
           }
         : {},
     warnings: (_host, _values, scenario) =>
-      scenario && ignoresUpdates(scenario) && (!ending || members.has('deliver')) ? [warning] : [],
-    // A check may ask for a goal that the program does not pursue. Two of the goals cannot start without a handler.
-    describeUnmetGoal: (state, host, goal) =>
-      goalIds.includes(goal) || (goal !== 'broadcast' && goal !== 'replication')
-        ? goals[goal].describeUnmet(state, host)
-        : `The program has no ${goal === 'broadcast' ? 'onUpdate' : 'onRequest'} handler.`,
+      scenario && ignoresUpdates(scenario) && !hasUnrelatedGoal ? [warning] : [],
+    // A check may ask for a goal that the program does not pursue.
+    describeUnmetGoal(state, host, goal) {
+      const handler = REQUIRED_HANDLERS[goal];
+      if (handler && !goalIds.includes(goal)) return `The program has no ${handler} handler.`;
+      return goals[goal].describeUnmet(state, host);
+    },
 
     init: (host) => createProtocolState(program, host),
-    ...(spreadsUpdates && { share }),
-    ...(goalIds.includes('replication') && { agree }),
+    ...(spreadsUpdates && { share: createUpdateHook(dispatcher) }),
+    ...(goalIds.includes('replication') && { agree: createRequestHook(dispatcher) }),
     receive(state, host, ...message) {
       const { deliveryCount } = state;
       void common.receive(state, host, ...message);

@@ -1,3 +1,4 @@
+/** The state of a user's program outside its sandbox. An image is a copy of the sandbox's memory (see `machine.ts`). */
 import type { Host } from '../../../engine/contract/host.ts';
 import type { LogLine } from '../../../engine/contract/program.ts';
 import { LIMITS } from '../../limits.ts';
@@ -11,6 +12,7 @@ export interface CompiledProgram extends Declaration {
   image: Image | null;
   /** The members of `me` that the source mentions. */
   members: ReadonlySet<string>;
+  /** Called before each entry into the sandbox. */
   onEnter(): void;
 }
 
@@ -21,12 +23,14 @@ export interface ProgramState extends ImageOwner {
   colours: Int8Array;
   /** The longest delay of each timer. */
   timerSeconds: Float64Array;
+  /** The total of `me.count` for each declared metric. */
   counts: Float64Array;
   /** When each metric last changed, or NaN. */
   countedAt: Float64Array;
   log: LogLine[];
+  /** In characters. It bounds the memory of the messages in flight. */
   longestBody: number;
-  /** The latest time with a timer or an undelayed message, and the number of those at that time. */
+  /** To detect that time has stopped: the latest time with a timer or an undelayed message, and how many it has had. */
   instant: number;
   eventsAtInstant: number;
 }
