@@ -69,6 +69,11 @@ const KEY_SETS = [
  * The keys of chat messages. They are weaker evidence, because the results of an evaluation often quote messages too.
  */
 const CHAT_KEYS = ['role', 'content'];
+/** An object under "eval" whose first value is no list. */
+const INSPECT_HEADER = /"eval"\s*:\s*\{\s*"[a-z_]+"\s*:\s*[^\s[]/;
+const INSPECT_HEADER_LENGTH = 300;
+/** The first key of a scenario, a graph, a workflow or a task list. */
+const OTHER_DOCUMENT = /^\s*\{\s*"(?:\$schema|version|scenario|directed|nodes|tasks)"/;
 
 /**
  * A quick guess from the start of a file, for sending a dropped file to the right section. With `isSure`, chat messages
@@ -76,10 +81,9 @@ const CHAT_KEYS = ['role', 'content'];
  */
 export function looksLikeTrace(head: string, { isSure = false } = {}): boolean {
   const hasKey = (key: string): boolean => head.includes(`"${key}":`) || head.includes(`"${key}" :`);
-  const isOtherDocument = /^\s*\{\s*"(?:\$schema|version|scenario|directed|nodes|tasks)"/.test(head);
-  // An Inspect log starts with a version, as a saved scenario does.
-  if (/"eval"\s*:\s*\{\s*"[a-z_]+"\s*:\s*[^\s[]/.test(head.slice(0, 300))) return true;
-  if (isOtherDocument) return false;
+  // This comes first, because an Inspect log starts with a version, as a saved scenario does.
+  if (INSPECT_HEADER.test(head.slice(0, INSPECT_HEADER_LENGTH))) return true;
+  if (OTHER_DOCUMENT.test(head)) return false;
   if (KEY_SETS.some((keys) => keys.every(hasKey))) return true;
   return !isSure && CHAT_KEYS.every(hasKey);
 }

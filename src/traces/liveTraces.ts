@@ -13,12 +13,17 @@ import { Warnings } from './warnings.ts';
 
 /** Mirrors the spans and events that a receiver holds, so it is bounded in the same way. */
 export class LiveTraces {
-  private readonly requests = new Map<number, { spans: [string, SpanRecord][]; events: GenAiEvent[] }>();
+  /** By serial number. */
+  private readonly requests = new Map<
+    number,
+    { spans: [traceId: string, span: SpanRecord][]; events: GenAiEvent[] }
+  >();
   private receiver = '';
   private oldest = 0;
 
   add({ receiver, serial, oldest, request }: LiveEvent): void {
-    if (receiver !== this.receiver) this.requests.clear();
+    const hasRestarted = receiver !== this.receiver;
+    if (hasRestarted) this.requests.clear();
     else for (let discarded = this.oldest; discarded < oldest; discarded++) this.requests.delete(discarded);
     this.receiver = receiver;
     this.oldest = oldest;

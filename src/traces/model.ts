@@ -1,3 +1,8 @@
+/**
+ * The types of recorded agent runs. A reader in `readers` turns a file into `TraceRecord`s, and `build/trace.ts` resolves
+ * each into a `Trace`, which the analyses and views read. A span is one recorded operation, and may contain others.
+ */
+
 export type TraceFormat =
   | 'otlp'
   | 'otel-spans'

@@ -17,6 +17,7 @@ const isOtherProcess = (a: SpanRecord, b: SpanRecord): boolean =>
  * below it move with it. A late start may be real, as with a queue, and is only reported.
  */
 export function correctClockSkew({ spans, records }: SpanTree, warnings: Warnings): void {
+  // By span, the seconds that are added to its times. Parents come first, and so are corrected before their children.
   const offsets = new Float64Array(spans.length);
   for (const [index, span] of spans.entries()) {
     if (span.parent < 0) continue;

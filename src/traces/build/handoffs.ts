@@ -10,9 +10,11 @@ import type { Invocation } from './invocations.ts';
 import { findPredecessors } from './sequence.ts';
 import type { SpanTree } from './tree.ts';
 
+/** The index of the invocation's last model call, or of its own span if it made none. */
 const lastCall = (spans: readonly Span[], { turns, span }: Invocation): number =>
   turns.findLast((turn) => spans[turn].kind === 'llm') ?? span;
 
+/** The index of the span that holds what the invocation produced. */
 const outputSpan = (spans: readonly Span[], invocation: Invocation): number =>
   spans[invocation.span].output ? invocation.span : lastCall(spans, invocation);
 
@@ -56,13 +58,23 @@ const messageFrom = (spans: readonly Span[], sender: Invocation, to: number): Ha
   span: outputSpan(spans, sender),
 });
 
+/** Divides the tokens that a recipient used equally among the handoffs that led to its turn. */
+function shareTokens(tokens: number | null, received: readonly Handoff[]): void {
+  if (tokens === null) return;
+  for (const handoff of received)
+    handoff.tokens = addKnown(handoff.tokens, Math.round(tokens / received.length));
+}
+
 /** Handoffs between participants that take turns, neither inside the other. */
 function turnTaking(
   { spans, records }: SpanTree,
   participants: readonly Participant[],
   peers: readonly Invocation[],
 ): Handoff[] {
-  const indexOf = new Map<string | undefined, number>(participants.map(({ id }, index) => [id, index]));
+  const participantById = new Map<string | undefined, number>(
+    participants.map(({ id }, index) => [id, index]),
+  );
+  const namesRecipient = ({ to }: Invocation): boolean => participantById.has(to);
   const handoffs: Handoff[] = [];
   const agents = new Set(
     peers.map(({ participant }) => participant).filter((index) => !participants[index].human),
@@ -75,20 +87,20 @@ function turnTaking(
   for (const [index, peer] of peers.entries()) {
     // An invocation that names its recipient has already sent its handoff, at the end of this loop.
     const senders = predecessors[index].filter(
-      ({ participant, to }) => participant !== peer.participant && !indexOf.has(to),
+      (sender) => sender.participant !== peer.participant && !namesRecipient(sender),
     );
-    const statedSender = indexOf.get(records[peer.span].from);
+    const statedSender = participantById.get(records[peer.span].from);
     const incoming = senders.map((sender) => {
       const inferred = !hasOneAgent && sender.participant !== statedSender;
       return { ...messageFrom(spans, sender, peer.participant), inferred };
     });
     for (const handoff of incoming) handoffs.push(handoff);
+
     const received = incoming.length > 0 ? incoming : (lastReceived.get(peer.participant) ?? []);
-    if (peer.tokens !== null)
-      for (const handoff of received)
-        handoff.tokens = addKnown(handoff.tokens, Math.round(peer.tokens / received.length));
+    shareTokens(peer.tokens, received);
     lastReceived.set(peer.participant, received.slice(-1));
-    const recipient = indexOf.get(peer.to);
+
+    const recipient = participantById.get(peer.to);
     if (recipient === undefined || recipient === peer.participant) continue;
     const outgoing = messageFrom(spans, peer, recipient);
     handoffs.push(outgoing);

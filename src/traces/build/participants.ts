@@ -10,6 +10,8 @@ import { type Agents, findEnclosingTools, type Owners } from './owners.ts';
 import type { SpanTree } from './tree.ts';
 
 export const UNNAMED = 'Unnamed agent';
+/** What `findEnclosingTools` gives for a span that is in no tool. */
+const TOP_LEVEL = -1;
 
 /** A turn is something that a participant does itself, such as a model call, a tool call or a message. */
 export const isTurn = ({ kind }: Span): boolean => kind !== 'agent' && kind !== 'other';
@@ -20,15 +22,15 @@ export const isTurn = ({ kind }: Span): boolean => kind !== 'agent' && kind !== 
  */
 function adoptUnownedCalls(spans: readonly Span[], byStart: readonly number[], owners: Owners): void {
   const enclosingTool = findEnclosingTools(spans);
-  const calls = byStart.filter((index) => spans[index].kind === 'llm' && enclosingTool[index] < 0);
+  const calls = byStart.filter((index) => spans[index].kind === 'llm' && enclosingTool[index] === TOP_LEVEL);
   // Only if every top-level model call has an agent can the latest call tell who requested a tool.
   const allNamed = calls.length > 0 && calls.every((index) => owners[index]);
-  // By enclosing tool, the owner of the latest model call in it. The key -1 stands for the top level.
-  const callers = new Map([[-1, allNamed ? owners[calls[0]] : UNNAMED]]);
+  // By enclosing tool, the owner of the latest model call in it.
+  const callers = new Map([[TOP_LEVEL, allNamed ? owners[calls[0]] : UNNAMED]]);
   for (const index of byStart) {
     const tool = enclosingTool[index];
     if (isTurn(spans[index]) || spans[index].usage)
-      owners[index] ??= callers.get(tool) ?? owners[tool] ?? callers.get(-1);
+      owners[index] ??= callers.get(tool) ?? owners[tool] ?? callers.get(TOP_LEVEL);
     if (allNamed && spans[index].kind === 'llm') callers.set(tool, owners[index]);
   }
 }
@@ -47,7 +49,7 @@ function activeSpans(spans: readonly Span[], byStart: readonly number[], owners:
   );
 }
 
-/** Lists participants in order of appearance and sets each span's. An agent without calls of its own is a wrapper. */
+/** Lists participants in order of appearance and sets each span's. An agent without calls of its own is left out. */
 export function assignParticipants(
   { spans }: SpanTree,
   byStart: readonly number[],

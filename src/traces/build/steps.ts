@@ -16,6 +16,7 @@ const HUMAN_TOOL = /^(?:AskUserQuestion|ExitPlanMode|ask_(?:user|human)|(?:user|
 /** A step, or an invocation that contains steps. */
 interface Item extends Interval {
   span: number;
+  /** Absent for a step. */
   children?: Item[];
   parent?: Item;
   /** The items of the same parent that it directly follows. */
@@ -24,6 +25,10 @@ interface Item extends Interval {
   needs: readonly number[];
   /** The step within it that ends last, or -1. */
   lastStep: number;
+}
+
+function createItem(span: number, start: number, end: number, children?: Item[]): Item {
+  return { span, start, end, children, after: [], needs: [], lastStep: -1 };
 }
 
 function stepKind({ kind, name }: Span): Step['kind'] {
@@ -54,26 +59,23 @@ function buildItems(spans: readonly Span[], invocations: readonly Invocation[]):
   for (const invocation of invocations) {
     const { span, start, end, turns, caller } = invocation;
     const children = listOf(invocation);
-    listOf(caller).push({ span, start, end, children, after: [], needs: [], lastStep: -1 });
+    listOf(caller).push(createItem(span, start, end, children));
     // An invocation without turns or helpers is itself one step.
     const stepSpans = turns.length > 0 || callers.has(invocation) ? turns : [span];
     for (const turn of stepSpans) {
       const own = spans[turn];
-      children.push({
-        span: turn,
-        start: own.start,
-        end: Math.max(own.start, Math.min(own.end, workEnds[turn])),
-        after: [],
-        needs: [],
-        lastStep: -1,
-      });
+      const workEnd = Math.max(own.start, Math.min(own.end, workEnds[turn]));
+      children.push(createItem(turn, own.start, workEnd));
     }
   }
-  // A background agent outlives the call that started it, so that call alone does not enclose it.
-  for (const [invocation, list] of lists)
-    if (invocation && !invocation.caller && isTurn(spans[invocation.span]))
-      for (const item of list.splice(0)) listOf().push(item);
-  return listOf().filter(({ children }) => children?.length !== 0);
+  const topLevel = listOf(undefined);
+  // A top-level invocation that is just one call is dissolved, because a background agent that it started outlives it.
+  for (const [invocation, list] of lists) {
+    const isBareCall = invocation && !invocation.caller && isTurn(spans[invocation.span]);
+    if (isBareCall) for (const item of list.splice(0)) topLevel.push(item);
+  }
+  const isDissolved = ({ children }: Item): boolean => children?.length === 0;
+  return topLevel.filter((item) => !isDissolved(item));
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Converts scored traces to attempts (a task, a model and whether it succeeded), the form that `input/attempts` reads
- * from tables.
+ * from tables. Inspect is an evaluation framework, whose logs get special handling.
  */
 
 import type { Doubt } from '../../input/attempts/finder.ts';
@@ -17,8 +17,17 @@ import { attributeOf, type Run } from './runs.ts';
 import { parseScore } from './scores.ts';
 
 /** The attributes of an Inspect log that define a system. Runs that differ in one are not repeats of each other. */
-const SETTING =
-  /^inspect\.(?:model|task|solver)$|^(?:task|solver)_args\.(?!.*(?:seed|epochs|limit)$)|^generate_config\.(?:temperature|top_[pk]|max_tokens|reasoning_\w+|effort|system_message)$/;
+const SETTING_KEYS = [
+  /^inspect\.(?:model|task|solver)$/,
+  // Any argument, except those that only select or repeat samples.
+  /^(?:task|solver)_args\.(?!.*(?:seed|epochs|limit)$)/,
+  /^generate_config\.(?:temperature|top_[pk]|max_tokens|reasoning_\w+|effort|system_message)$/,
+];
+
+const isSetting = (key: string): boolean => SETTING_KEYS.some((pattern) => pattern.test(key));
+
+/** `run.score` differs from this, because it is 0 for a run that crashed before it was scored. */
+const recordedScore = (run: Run, key: string): number | null => parseScore(attributeOf(run.attributes, key));
 
 /**
  * The name of each run's group, which becomes the attempt's model. Ungrouped runs are separated by the models that
@@ -49,9 +58,7 @@ function dropRetriedCopies(runs: readonly Run[]): Run[] {
 
 /** Adds to the names of the groups each setting that differs within one, and returns those settings. */
 function separateSettings(runs: readonly Run[], names: Map<Run, string>): string[] {
-  const keys = new Set(
-    runs.flatMap(({ attributes }) => Object.keys(attributes).filter((key) => SETTING.test(key))),
-  );
+  const keys = new Set(runs.flatMap(({ attributes }) => Object.keys(attributes).filter(isSetting)));
   const separated: string[] = [];
   for (const key of keys) {
     const longerNames = runs.map((run) => {
@@ -73,6 +80,24 @@ function findAnswerKey(runs: readonly Run[], scoreKey: string): string {
     runs.some(({ attributes }) => Object.keys(attributes).some((key) => key.startsWith(prefix)));
   if (has('inspect.answer.')) return `inspect.answer.${scoreKey.replace(/^score\./, '')}`;
   return has('inspect.answer') ? 'inspect.answer' : 'answer';
+}
+
+/**
+ * In Inspect, a "task" is a whole evaluation, and our task is one of its samples. The samples of a data set without a name
+ * are numbered from 1 in every evaluation, so they are prefixed with the evaluation's name if there are several.
+ */
+function createTaskNamer(runs: readonly Run[], taskKey: string): (run: Run) => string {
+  const evaluationOf = ({ attributes }: Run): string => attributes['inspect.task'];
+  const hasSeveralEvaluations = taskKey === 'task' && new Set(runs.map(evaluationOf)).size > 1;
+  return (run) => {
+    const isAmbiguous = hasSeveralEvaluations && isInspect(run) && !run.attributes['inspect.dataset'];
+    return isAmbiguous ? `${evaluationOf(run)} ${run.task}` : (run.task ?? '');
+  };
+}
+
+function marksDifferently(run: Run, otherKey: string): boolean {
+  const other = recordedScore(run, otherKey);
+  return (other === 0 || other === 1) && other !== run.score;
 }
 
 /** The other choices that the user may prefer: pooling the separated `settings`, or one of the `rivalScores`. */
@@ -105,42 +130,34 @@ export function attemptsOfRuns(report: GroupReport, chosen: AttemptColumns = {})
     throw new RangeError(
       `correct: ${scoreKey ?? 'the traces have no score'}; expected a score of 1 for success and 0 for failure`,
     );
-  // The score as recorded. `run.score` differs, because it is 0 for a run that crashed before it was scored.
-  const scoreOf = (run: Run, key = scoreKey): number | null => parseScore(attributeOf(run.attributes, key));
-  const hasCrashed = (run: Run): boolean => run.row.failed && scoreOf(run) === null;
+
+  const hasCrashed = (run: Run): boolean => run.row.failed && recordedScore(run, scoreKey) === null;
   // Inspect leaves a sample that ended in an error out of its metrics.
   const finished = report.runs.filter((run) => !(isInspect(run) && hasCrashed(run)));
   const scored = finished.filter(({ task, score }) => task !== null && score !== null);
   const runs = dropRetriedCopies(scored);
+
   const isPooled = chosen.group === NO_COLUMN;
   const models = isPooled ? new Map<Run, string>() : nameGroups({ ...report, runs });
   const settings = by === null && !isPooled ? separateSettings(runs, models) : [];
   const answerKey = chosen.answer ?? findAnswerKey(runs, scoreKey);
-  // In Inspect, a "task" is a whole evaluation, and our task is one of its samples.
-  const hasSeveralEvaluations =
-    taskKey === 'task' && new Set(runs.map(({ attributes }) => attributes['inspect.task'])).size > 1;
-  const attempts = runs.map((run): Attempt => {
-    const { task, score, attributes, tokens, dollars } = run;
-    // The samples of a data set without a name are numbered from 1 in every evaluation.
-    const isAmbiguous = hasSeveralEvaluations && isInspect(run) && !attributes['inspect.dataset'];
-    return {
-      task: isAmbiguous ? `${attributes['inspect.task']} ${task}` : (task ?? ''),
-      correct: score === 1,
-      answer: attributeOf(attributes, answerKey),
+  const nameTask = createTaskNamer(runs, taskKey);
+  const attempts = runs.map(
+    (run): Attempt => ({
+      task: nameTask(run),
+      correct: run.score === 1,
+      answer: attributeOf(run.attributes, answerKey),
       model: models.get(run),
-      tokens: chosen.tokens === NO_COLUMN ? undefined : (tokens ?? undefined),
-      cost: chosen.cost === NO_COLUMN ? undefined : (dollars ?? undefined),
-    };
-  });
-  const counts = {
+      tokens: chosen.tokens === NO_COLUMN ? undefined : (run.tokens ?? undefined),
+      cost: chosen.cost === NO_COLUMN ? undefined : (run.dollars ?? undefined),
+    }),
+  );
+
+  const leftOutCounts = {
     'Attempts that ended in an error, which are left out as in Inspect’s own metrics':
       report.runs.length - finished.length,
     'Runs without a task or a score, which are left out': finished.length - scored.length,
     'Samples that a retry of the evaluation holds again, which count once': scored.length - runs.length,
-  };
-  const marksDifferently = (run: Run, key: string): boolean => {
-    const other = scoreOf(run, key);
-    return (other === 0 || other === 1) && other !== run.score;
   };
   const rivals = scoreKeys.filter((key) => runs.some((run) => marksDifferently(run, key)));
   const doubts = listDoubts(settings, scoreKey, chosen.correct === undefined ? rivals : []);
@@ -149,7 +166,7 @@ export function attemptsOfRuns(report: GroupReport, chosen: AttemptColumns = {})
     columns: { task: taskKey, correct: scoreKey, group: by ?? chosen.group ?? ['model', ...settings].join() },
     doubts,
     warnings: [
-      ...Object.entries(counts).flatMap(([what, count]) => (count > 0 ? `${what}: ${count}.` : [])),
+      ...Object.entries(leftOutCounts).flatMap(([what, count]) => (count > 0 ? `${what}: ${count}.` : [])),
       ...describeCountedErrors(runs.filter(hasCrashed).length),
       ...describePartialCredit(runs.filter(({ score }) => score !== null && score > 0 && score < 1).length),
     ],

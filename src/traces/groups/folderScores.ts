@@ -36,14 +36,15 @@ export function applyScoreFile(
   const name = baseName(path);
   const folder = path.slice(0, -name.length);
   const inFolder = traces.filter(({ file }) => file?.startsWith(folder));
+  const scope = inFolder.length > 0 ? { traces: inFolder, folder } : { traces, folder: '' };
   const matched = new Set<object>();
-  for (const trace of inFolder.length > 0 ? inFolder : traces) {
-    const below = trace.file?.slice(inFolder.length > 0 ? folder.length : 0);
-    const entry = lookUpScore(scores, trace, below?.split('/'));
+  for (const trace of scope.traces) {
+    const relativePath = trace.file?.slice(scope.folder.length);
+    const entry = lookUpScore(scores, trace, relativePath?.split('/'));
     if (!entry) continue;
     matched.add(entry);
     const { [TABLE_SCORE]: score, ...others } = entry;
-    // Of equally common scores, the first attribute is used.
+    // The table's score goes first, because `runs.ts` prefers the first of the scores that equally many traces have.
     trace.attributes = { [`score.${asLabel(name)}`]: score, ...trace.attributes, ...others };
   }
   if (matched.size < scores.size)

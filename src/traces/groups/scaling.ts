@@ -4,15 +4,14 @@ import { roundSeconds } from '../analysis/totals.ts';
 import { subtract, totalLength, union } from '../intervals.ts';
 import type { Trace } from '../model.ts';
 import type { GroupReport } from './report.ts';
+import type { Run } from './runs.ts';
 
 const TIME_PARTS = ['Model calls (s)', 'Tools (s)', 'Waiting for a human (s)', 'Other (s)'];
-const TOKEN_PARTS = ['Input tokens', 'Output tokens'];
-const COST_PARTS = ['Input cost (US$)', 'Output cost (US$)'];
 /** The columns that are sums of other columns. `total` names the sum in a sentence. */
 const BREAKDOWNS = [
   { column: 'Time (s)', total: 'the time', parts: TIME_PARTS },
-  { column: 'Tokens', total: 'the tokens', parts: TOKEN_PARTS },
-  { column: 'Cost (US$)', total: 'the cost', parts: COST_PARTS },
+  { column: 'Tokens', total: 'the tokens', parts: ['Input tokens', 'Output tokens'] },
+  { column: 'Cost (US$)', total: 'the cost', parts: ['Input cost (US$)', 'Output cost (US$)'] },
 ];
 
 export interface ScalingTable {
@@ -40,17 +39,18 @@ export function splitDuration(trace: Trace): number[] | null {
 export const hasSeveralSizes = ({ groups }: GroupReport): boolean =>
   new Set(groups.map(({ agents }) => agents)).size > 1;
 
+/** The values of each column by its name, with one value per run. Null is unknown. */
+type Columns = Record<string, (number | null)[]>;
+
 /** Whether every run with a total has all its parts. Otherwise the parts would not add up to the plotted value. */
-function isComplete(
-  { column, parts }: (typeof BREAKDOWNS)[number],
-  columns: readonly string[],
-  rows: ScalingTable['rows'],
-): boolean {
-  const totalAt = columns.indexOf(column);
-  const partsAt = parts.map((part) => columns.indexOf(part));
-  const withTotal = rows.filter((row) => row[totalAt] !== null);
-  return withTotal.length > 0 && withTotal.every((row) => partsAt.every((at) => row[at] !== null));
+function isComplete({ column, parts }: (typeof BREAKDOWNS)[number], columns: Columns): boolean {
+  const totals = columns[column];
+  const withTotal = [...totals.keys()].filter((run) => totals[run] !== null);
+  return withTotal.length > 0 && withTotal.every((run) => parts.every((part) => columns[part][run] !== null));
 }
+
+const inputDollars = ({ dollars, outputDollars }: Run): number | null =>
+  dollars === null || outputDollars === null ? null : dollars - outputDollars;
 
 /** One row per run, at the size of its group: a team keeps its size in a run that leaves an agent unused. */
 export function createScalingTable(
@@ -63,36 +63,31 @@ export function createScalingTable(
   const isLoss = grouping.scoreDirection === 'lower';
   const plainScore = isLoss ? 'Loss (lower is better)' : 'Score';
   const scoreColumn = grouping.scoreIsShare ? 'Score (% success)' : plainScore;
-  const columns = [
-    'Agents',
-    scoreColumn,
-    'Time (s)',
-    'Tokens',
-    'Cost (US$)',
-    ...TIME_PARTS,
-    ...TOKEN_PARTS,
-    ...COST_PARTS,
-  ];
-  const rows = runs
-    .filter(({ row }) => sizes.has(row.id))
-    .map(({ row, score, seconds, tokens, dollars, outputDollars }) => [
-      sizes.get(row.id) ?? null,
+  const grouped = runs.filter(({ row }) => sizes.has(row.id));
+  const timeParts = TIME_PARTS.map((name, part) => [
+    name,
+    grouped.map(({ row }) => durations.get(row.id)?.[part] ?? null),
+  ]);
+  const columns: Columns = {
+    Agents: grouped.map(({ row }) => sizes.get(row.id) ?? null),
+    [scoreColumn]: grouped.map(({ score }) =>
       score !== null && grouping.scoreIsShare ? 100 * score : score,
-      seconds,
-      tokens,
-      roundDollars(dollars),
-      ...(durations.get(row.id) ?? TIME_PARTS.map(() => null)),
-      row.inputTokens,
-      row.outputTokens,
-      dollars === null || outputDollars === null ? null : roundDollars(dollars - outputDollars),
-      roundDollars(outputDollars),
-    ]);
-  const isKnown = columns.map((_, column) => rows.some((row) => row[column] !== null));
+    ),
+    'Time (s)': grouped.map(({ seconds }) => seconds),
+    Tokens: grouped.map(({ tokens }) => tokens),
+    'Cost (US$)': grouped.map(({ dollars }) => roundDollars(dollars)),
+    ...Object.fromEntries(timeParts),
+    'Input tokens': grouped.map(({ row }) => row.inputTokens),
+    'Output tokens': grouped.map(({ row }) => row.outputTokens),
+    'Input cost (US$)': grouped.map((run) => roundDollars(inputDollars(run))),
+    'Output cost (US$)': grouped.map(({ outputDollars }) => roundDollars(outputDollars)),
+  };
+  const known = Object.keys(columns).filter((name) => columns[name].some((value) => value !== null));
   const table = {
-    columns: columns.filter((_, column) => isKnown[column]),
-    rows: rows.map((row) => row.filter((_, column) => isKnown[column])),
+    columns: known,
+    rows: grouped.map((_, run) => known.map((name) => columns[name][run])),
     x: 'Agents',
-    breakdowns: BREAKDOWNS.filter((breakdown) => isComplete(breakdown, columns, rows)),
+    breakdowns: BREAKDOWNS.filter((breakdown) => isComplete(breakdown, columns)),
   };
   // The view first plots the time, or else the tokens, or else the score.
   if (table.columns.includes('Time (s)')) return { ...table, y: 'Time (s)', kind: 'time' };

@@ -3,7 +3,7 @@ import { type AsyncFlateStreamHandler, Unzip, UnzipInflate } from 'fflate';
 import { decompress, joinChunks } from '../../input/decode.ts';
 import { checkSize, MAX_TRACE_BYTES } from '../limits.ts';
 
-/** The reader recurses for each file in a step, and must not inflate much at once. */
+/** The archive is fed to fflate in small pieces, because it recurses for each file in a piece and inflates it all at once. */
 const STEP_BYTES = 16_384;
 
 /** The zip format's number for an uncompressed file. */

@@ -5,6 +5,11 @@ import { attributesOf, type SpanAttributes } from './collect.ts';
 
 export const EVALUATION_EVENT = 'gen_ai.evaluation.result';
 
+/** The status of a failure is 2 in OTLP, or a name such as "STATUS_CODE_ERROR". */
+const ERROR_STATUS = /^2$|error$/i;
+const HEX_ID = /^(?:0x)?[\da-f]{16,32}$/i;
+const ZERO_ID = /^(?:0x)?0{16,32}$/;
+
 export interface SpanEvent {
   name: unknown;
   attributes: JsonObject;
@@ -36,8 +41,7 @@ export function addEventText(span: SpanRecord, events: readonly SpanEvent[]): Sp
 
 /** Only the status says that a span failed: an `exception` event without it records an exception that was handled. */
 export function spanError(code: unknown, message: unknown, events: readonly SpanEvent[]): string | undefined {
-  // The status of a failure is 2 in OTLP, or a name such as "STATUS_CODE_ERROR".
-  if (code === undefined || !/^2$|error$/i.test(asString(code) ?? '')) return undefined;
+  if (code === undefined || !ERROR_STATUS.test(asString(code) ?? '')) return undefined;
   const exception = events.findLast(({ name }) => name === 'exception')?.attributes;
   const type = asString(exception?.['exception.type']);
   const text = asString(message) ?? asString(exception?.['exception.message']);
@@ -49,6 +53,7 @@ export function spanError(code: unknown, message: unknown, events: readonly Span
 export function normalizeId(value: unknown): string | undefined {
   const id = asString(value);
   // The simple tests come first because most ids need no change.
-  if (id === undefined || (id.endsWith('0000') && /^(?:0x)?0{16,32}$/.test(id))) return undefined;
-  return /[A-Fx]/.test(id) && /^(?:0x)?[\da-f]{16,32}$/i.test(id) ? id.toLowerCase().replace('0x', '') : id;
+  if (id === undefined || (id.endsWith('0000') && ZERO_ID.test(id))) return undefined;
+  const hasUpperCaseOrPrefix = /[A-Fx]/.test(id);
+  return hasUpperCaseOrPrefix && HEX_ID.test(id) ? id.toLowerCase().replace('0x', '') : id;
 }
