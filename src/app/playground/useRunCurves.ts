@@ -23,16 +23,16 @@ export interface RunCurves {
   known: Curve[];
 }
 
-/** By a run's last seed, so that the curves are freed with the run. */
+/** Combined curves by their options and seeds. The weak key is a run's last seed, so that they are freed with the run. */
 const cache = new WeakMap<MetricSeries, Map<string, Curve | null>>();
 
-/** Charts and live numbers ask for the same background curves ten times a second. */
+/** `combineSeeds` with a cache, because charts and live numbers ask for the same curves ten times a second. */
 function combineCached(seeds: readonly MetricSeries[], options: CurveOptions): Curve | null {
   const last = seeds.at(-1);
   if (!last) return null;
   const curves = cache.get(last) ?? new Map<string, Curve | null>();
   cache.set(last, curves);
-  const key = JSON.stringify([options, seeds.map(identify)]);
+  const key = JSON.stringify([options, seeds.map(serialOf)]);
   if (!curves.has(key)) curves.set(key, combineSeeds(seeds, options));
   return curves.get(key) ?? null;
 }
@@ -41,7 +41,7 @@ const serials = new WeakMap<MetricSeries, number>();
 let nextSerial = 0;
 
 /** A number that stands for a result's identity in a cache key. */
-function identify(seed: MetricSeries): number {
+function serialOf(seed: MetricSeries): number {
   const serial = serials.get(seed) ?? nextSerial++;
   serials.set(seed, serial);
   return serial;
@@ -88,11 +88,12 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
       previousRun &&
       combineCached(previousRun.seeds, { ...options, changes: changeTimes({ ...previousRun, pinned: [] }) });
 
-    const ownSeed = curveOf(data.recording, options) ?? { x: [], y: [], times: [] };
-    const live = curveUntil(ownSeed, time);
-    const canExtend = isPlainValue(live, options);
-    // Samples get sparse in a long run, so the line ends at the current value.
-    if (canExtend && data.time <= time && data.time > (live.x.at(-1) ?? 0))
+    const wholeLive = curveOf(data.recording, options) ?? { x: [], y: [], times: [] };
+    const live = curveUntil(wholeLive, time);
+    const showsPlainValue = isPlainValue(live, options);
+    // Samples get sparse in a long run, so a point is added at `data.time`, which is where the simulation is.
+    const isPastLastSample = data.time > (live.x.at(-1) ?? 0);
+    if (showsPlainValue && isPastLastSample && data.time <= time)
       addPoint(live, data.time, data.metricAt(chart, data.time));
 
     // The first background curve is the current run's, over all its seeds.
@@ -101,7 +102,8 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
       const curve = curveUntil(whole, time);
       const { seeds } = runs[run];
       // A run that has ended by itself keeps its final value while the others go on.
-      if (canExtend && seeds.length === 1 && seeds[0].finished) holdFinalValue(curve, whole, time);
+      const hasEnded = seeds.length === 1 && seeds[0].finished;
+      if (showsPlainValue && hasEnded) holdFinalValue(curve, whole, time);
       return curve;
     });
     // Only a mean over several seeds has an interval. It then takes the place of the live curve.
@@ -111,7 +113,7 @@ export function useRunCurves(charts: readonly string[]): RunCurves[] {
       live,
       // The earlier run is shown at least as far as it had been played.
       previous: previous && curveUntil(previous, Math.max(time, previousRun.until)),
-      known: [showsMean ? null : ownSeed, previous, ...backgroundCurves].filter((curve) => curve !== null),
+      known: [showsMean ? null : wholeLive, previous, ...backgroundCurves].filter((curve) => curve !== null),
     };
   });
 }

@@ -13,18 +13,20 @@ interface EffectPreviewProps {
   isActive: boolean;
 }
 
+/** NaN if any seed has no outcome. Such a point shows a dash and an empty bar. */
+const meanOverSeeds = (outcomes: readonly (number | null)[]): number =>
+  outcomes.reduce<number>((sum, value) => sum + (value ?? Number.NaN), 0) / outcomes.length;
+
 /** Labelled bars of the metric at a few values of a parameter. */
 export function EffectPreview({ parameter, isActive }: EffectPreviewProps): ReactNode {
   const [state] = useQuestion();
   const { metric } = state.question;
   const [{ samples, error }] = useMeasurements([previewStudy(state, parameter)], isActive).results;
   const points = samples
-    .map(({ at, outcomes }) => ({
-      at: at ?? 0,
-      mean: outcomes.reduce<number>((sum, value) => sum + (value ?? Number.NaN), 0) / outcomes.length,
-    }))
+    .map(({ at, outcomes }) => ({ at: at ?? 0, mean: meanOverSeeds(outcomes) }))
     .toSorted((a, b) => a.at - b.at);
   const max = Math.max(...points.map(({ mean }) => mean || 0));
+  const barHeightPercent = (mean: number): number => (100 * mean) / max || 0;
   const hint = isActive ? 'Simulating its effect…' : '';
   return (
     <div
@@ -36,7 +38,7 @@ export function EffectPreview({ parameter, isActive }: EffectPreviewProps): Reac
       {points.length === 0 && (error ? 'No preview' : hint)}
       {points.map(({ at, mean }) => (
         <span key={at}>
-          <strong style={{ backgroundSize: `100% ${(100 * mean) / max || 0}%` }}>
+          <strong style={{ backgroundSize: `100% ${barHeightPercent(mean)}%` }}>
             {Number.isNaN(mean) ? '–' : formatMetricValue(metric, mean)}
           </strong>
           {formatSetting(at, parameter.param)}

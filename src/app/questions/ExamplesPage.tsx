@@ -27,7 +27,7 @@ interface ExamplesPageProps {
   view: GalleryView;
   /** The example that is open in the Playground. */
   current?: string;
-  /** The question that the address names in vain. */
+  /** A question id from the URL that does not exist. The page reports it above the list. */
   unknownId?: string;
 }
 

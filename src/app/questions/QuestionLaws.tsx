@@ -1,3 +1,7 @@
+/**
+ * A question's "Law and cause" view. It fits a scaling law to each design's curve. It then runs the selected design
+ * again to measure its breakdowns: the further metrics that explain the shape of its curve.
+ */
 import { type ReactNode, useState } from 'react';
 import { cacheKey } from '../../content/documents/longTexts.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
@@ -21,7 +25,7 @@ import { explain } from '../playground/scaling/store/explanation.ts';
 import { fitOptionsOf, withWeighedFit } from '../playground/scaling/store/fits.ts';
 import { SweepStatus } from '../views/sweep/SweepStatus.tsx';
 import { useAsync } from '../common/useAsync.ts';
-import { useMeasurements } from '../views/sweep/useMeasurements.ts';
+import { type Measuring, useMeasurements } from '../views/sweep/useMeasurements.ts';
 import { captionOf } from './caption.ts';
 import { useQuestion } from './context.ts';
 import '../playground/scaling/scaling.css';
@@ -33,7 +37,8 @@ interface BreakdownRuns {
   measure: ScalingMeasure;
   /** The breakdowns that the design's modules declare. */
   declared: ScalingPlan['breakdowns'];
-  measuring: ReturnType<typeof useMeasurements>;
+  samples: ReturnType<typeof deriveSample>[];
+  measuring: Measuring;
 }
 
 /** Runs one design again, on a few seeds, with the metrics that can explain its curve. */
@@ -45,15 +50,18 @@ function useBreakdownRuns(designId: string): BreakdownRuns {
     scalingService.scalingPlan(study.scenario as Scenario, patch),
   );
   const measure = plan ? measureLike(plan, question.metric) : measureOfMetric(question.metric);
-  const details = isCurrent && plan ? causeMetrics(plan.breakdowns, measure) : [];
+  const causeIds = isCurrent && plan ? causeMetrics(plan.breakdowns, measure) : [];
   const breakdownStudy = {
     ...study,
     designs: { [designId]: patch },
     seeds: BREAKDOWN_SEEDS,
-    measure: [...new Set([study.measure[0], ...details])],
+    measure: [...new Set([study.measure[0], ...causeIds])],
   };
-  const measuring = useMeasurements([breakdownStudy], details.length > 0);
-  return { measure, declared: plan?.breakdowns ?? [], measuring };
+  const measuring = useMeasurements([breakdownStudy], causeIds.length > 0);
+  const samples = measuring.results[0].samples.flatMap((sample) =>
+    sample.at === null ? [] : deriveSample(measure, sample, sample.at),
+  );
+  return { measure, declared: plan?.breakdowns ?? [], samples, measuring };
 }
 
 /** A curve with its law for each design that has results. A point is left out if any of its runs did not finish. */
@@ -72,10 +80,6 @@ function fitDesigns(
   return curves.filter(({ points }) => points.length > 0);
 }
 
-/**
- * A question's curves with their fitted scaling laws, and the breakdown of the selected design: the further metrics
- * that explain the shape of its curve.
- */
 export function QuestionLaws({
   comparison,
   actions,
@@ -89,12 +93,12 @@ export function QuestionLaws({
   // A baseline has no curve to explain.
   const { id: selectedId } = selectedDesign(question, setting);
   const design = question.designs.find(({ id }) => id === selectedId) ?? question.designs[0];
-  const { measure, declared, measuring: breakdownRuns } = useBreakdownRuns(design.id);
+  const { measure, declared, samples, measuring } = useBreakdownRuns(design.id);
   const { kind } = measure;
   const [chosenBreakdown, chooseBreakdown] = useState<string>();
   const curves = fitDesigns(question, comparison, measure);
-  // -1 while the selected design has no results, and the first curve is then described.
-  const selected = curves.findIndex(({ id }) => id === design.id);
+  const selectedIndex = curves.findIndex(({ id }) => id === design.id);
+  const selectedHasCurve = selectedIndex >= 0;
   const axes = metric.logScale ? 'log-log' : 'log-x';
   const x = sizeAxis(axis.label, axis.values, axes);
   const subject = {
@@ -104,19 +108,15 @@ export function QuestionLaws({
     formatSize: (n: number) => axisPhrase(axis, n),
   };
   const caption = captionOf(state);
-  const curve = curves.at(Math.max(0, selected));
-  const samples = breakdownRuns.results[0].samples.flatMap((sample) =>
-    sample.at === null ? [] : deriveSample(measure, sample, sample.at),
-  );
   const runs = { measure, declared, path: axis.path, samples };
   const explanation =
-    selected >= 0 && breakdownRuns.progress === 1
-      ? explain({ ...runs, shape: curves[selected].shape }, subject, chosenBreakdown)
+    selectedHasCurve && measuring.progress === 1
+      ? explain({ ...runs, shape: curves[selectedIndex].shape }, subject, chosenBreakdown)
       : undefined;
   return (
     <div className="scaling">
       <Answer
-        curve={curve}
+        curve={curves.at(selectedHasCurve ? selectedIndex : 0)}
         subject={subject}
         cause={explanation?.cause}
         named={curves.length > 1}
@@ -126,11 +126,11 @@ export function QuestionLaws({
         {...{ curves, x, axes, kind, subject, caption, actions }}
         unit={metric.unit}
         show="value"
-        selected={{ curve: selected, n: setting.at }}
+        selected={{ curve: selectedIndex, n: setting.at }}
         beside={
           explanation?.quantity && {
             quantity: explanation.quantity,
-            designs: [{ ...curves[selected], samples }],
+            designs: [{ ...curves[selectedIndex], samples }],
           }
         }
         parts={
@@ -141,9 +141,9 @@ export function QuestionLaws({
             onChoose: chooseBreakdown,
           }
         }
-        onSelect={(curve, at = setting.at) => model.select({ at, design: curves[curve].id })}
+        onSelect={(index, at = setting.at) => model.select({ at, design: curves[index].id })}
       />
-      <SweepStatus measuring={breakdownRuns} />
+      <SweepStatus measuring={measuring} />
     </div>
   );
 }

@@ -10,32 +10,35 @@ import { type Measuring, useMeasurements } from '../views/sweep/useMeasurements.
 import { captionOf } from './caption.ts';
 import { useQuestion } from './context.ts';
 
+/** No row is selected while the row parameter has a value that is not one of its presets. */
+const NO_ROW = -1;
+
 /**
  * A question's Map tab: a grid with the axis values as columns, and a row for each preset of one parameter. The other
  * rows are measured after the current one.
  */
-export function QuestionMap({ measuring: current }: { measuring: Measuring }): ReactNode {
+export function QuestionMap({ measuring: currentRow }: { measuring: Measuring }): ReactNode {
   const [state, model] = useQuestion();
-  const { question, setting, catalog, mapRows } = state;
-  const rowParameter = question.parameters[mapRows];
+  const { question, setting, catalog, mapRows: rowParameterIndex } = state;
+  const rowParameter = question.parameters[rowParameterIndex];
   const { id, label, options } = rowParameter;
-  const settings = options.map(({ value }) => withPreset(setting, rowParameter, value));
+  const rowSettings = options.map(({ value }) => withPreset(setting, rowParameter, value));
   const selectedRow = isCustom(setting, rowParameter)
-    ? -1
+    ? NO_ROW
     : options.findIndex(({ value }) => value === setting.values[id]);
-  const measuring = useMeasurements(
-    settings.map((one) => interactiveStudy(question, one, catalog)),
-    current.progress === 1,
+  const allRows = useMeasurements(
+    rowSettings.map((one) => interactiveStudy(question, one, catalog)),
+    currentRow.progress === 1,
   );
-  const comparisons: Comparison[] = measuring.results.map(({ samples }) => compareDesigns(question, samples));
-  const rowOptions = question.parameters.map((parameter, index) => ({
+  const comparisons: Comparison[] = allRows.results.map(({ samples }) => compareDesigns(question, samples));
+  const parameterOptions = question.parameters.map((parameter, index) => ({
     value: index,
     label: parameter.label,
   }));
   const isAboutOneDesign = question.headline === 'threshold' || question.headline === 'optimum';
   // The progress is that of the whole map, which is not finished before the current curve is.
   const status =
-    current.progress < 1 ? { ...current, progress: Math.min(0.99, measuring.progress) } : measuring;
+    currentRow.progress < 1 ? { ...currentRow, progress: Math.min(0.99, allRows.progress) } : allRows;
   return (
     <>
       <SweepMap
@@ -43,19 +46,19 @@ export function QuestionMap({ measuring: current }: { measuring: Measuring }): R
         rows={comparisons.map((comparison, row) => ({ label: options[row].label, comparison }))}
         selected={{ row: selectedRow, at: setting.at }}
         initialDesign={isAboutOneDesign ? setting.design : undefined}
-        caption={captionOf({ ...state, setting: settings[0] }, id)}
+        caption={captionOf({ ...state, setting: rowSettings[0] }, id)}
         actions={
-          rowOptions.length > 1 && (
+          parameterOptions.length > 1 && (
             <Picker
               inline
               label="Rows"
-              value={mapRows}
-              options={rowOptions}
+              value={rowParameterIndex}
+              options={parameterOptions}
               onChange={(index) => model.update({ mapRows: index })}
             />
           )
         }
-        onSelect={({ row, at, design = setting.design }) => model.select({ ...settings[row], at, design })}
+        onSelect={({ row, at, design = setting.design }) => model.select({ ...rowSettings[row], at, design })}
       />
       <SweepStatus measuring={status}>{describeMap(comparisons)} Select a cell for its values.</SweepStatus>
     </>

@@ -5,11 +5,13 @@ import { compareDesigns, type Comparison } from '../../analysis/studies/sweep/co
 import type { QuestionView as ViewName } from '../../content/documents/questionLink.ts';
 import { describeSeeds } from '../../analysis/studies/sweep/summary.ts';
 import { narrowQuestion, questionHeadline, withCondition } from '../../content/questions/answers.ts';
+import type { Question } from '../../content/questions/question.ts';
 import { interactiveStudy } from '../../content/questions/study.ts';
 import { Dialog } from '../common/Dialog.tsx';
 import { Lazy } from '../common/Lazy.tsx';
 import { QuestionContext, useQuestion } from './context.ts';
 import { openLink } from './store/openLink.ts';
+import type { RunScope } from './store/runSync.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { Caveat } from '../evidence/Caveat.tsx';
 import { WithTerms } from '../help/WithTerms.tsx';
@@ -130,6 +132,20 @@ function useResults(design: string | undefined): Results {
   return { measuring, comparison, plotted, headline };
 }
 
+interface Playback {
+  /** The designs that are simulated and played, or null for none. */
+  scope: RunScope | null;
+  /** The name of a recorded log that is played in place of a simulation. */
+  log?: string;
+}
+
+/** The Run tab plays all designs. Beside the Curve, the question's log plays if it has one, or else the selected design. */
+function choosePlayback({ run }: Question, view: ViewName, hasRunBesideCurve: boolean): Playback {
+  if (view === 'run') return { scope: 'all' };
+  if (view !== 'curve' || !hasRunBesideCurve) return { scope: null };
+  return run.recording ? { scope: null, log: run.recording } : { scope: 'selected' };
+}
+
 /** The heading, the stage with runs or results, and the controls. The answer is hidden until the reader has guessed. */
 function Layout({
   design,
@@ -152,15 +168,11 @@ function Layout({
   );
   const isPresenting = useStore(presentingStore);
   const mainControls = [...question.parameters.map(({ id }) => id), question.axis.path, 'design'];
-  // Undefined means every control, and with them the dialogs and editing.
   const controls = requestedControls ?? (isPresenting ? mainControls : undefined);
-  // A slide has one picture, so the Curve takes the place of the run beside it.
-  const hasIllustration = view === 'curve' && views.includes('run') && !(isPresenting && isRevealed);
-  // The name of a recorded log that illustrates the question in place of a simulated run.
-  const log = hasIllustration ? question.run.recording : undefined;
-  // The Run tab plays all designs. Beside the Curve, the selected one plays unless a recorded log takes its place.
-  const illustrationScope = hasIllustration && !log ? 'selected' : null;
-  const scope = view === 'run' ? 'all' : illustrationScope;
+  const hasAllControls = !controls;
+  // A slide has room for one picture: the run until the reader has guessed, and then the Curve.
+  const hasRunBesideCurve = views.includes('run') && !(isPresenting && isRevealed);
+  const { scope, log } = choosePlayback(question, view, hasRunBesideCurve);
   const isMeasuring = measuring.progress < 1 && !measuring.isStopped;
   const session = useRuns(scope, isMeasuring);
   const showsRuns = scope !== null && session !== null;
@@ -187,7 +199,7 @@ function Layout({
             <Toolbar
               views={views}
               view={view}
-              hasDialogs={!controls}
+              hasDialogs={hasAllControls}
               slotRefs={menuSlotRefs}
               shortcuts={shortcuts}
             />
@@ -214,7 +226,7 @@ function Layout({
         {isRevealed && controls?.length !== 0 && <Sidebar controls={controls} />}
         <SlideLegend />
         {log && <LogPlayback shortcuts={shortcuts} />}
-        {showsRuns && <RunPlayback shortcuts={shortcuts} canEdit={!controls} />}
+        {showsRuns && <RunPlayback shortcuts={shortcuts} canEdit={hasAllControls} />}
         <QuestionDialogs comparison={comparison} />
       </div>
     </ViewMenuContext>

@@ -28,6 +28,7 @@ async function persist(model: QuestionModel): Promise<void> {
   const address = linkOf(state);
   const isTooLong = address.length > MAX_LINK_LENGTH;
   const action = { label: 'Download file', run: () => void download(model) };
+  // "?kept" tells `openLink` to read the full link from IndexedDB.
   replaceHash(isTooLong ? `${state.question.id}?kept` : address);
   try {
     await savePlace(
@@ -56,15 +57,20 @@ async function restoreMoment(model: QuestionModel): Promise<void> {
   await clock.seek(place.time);
 }
 
+/** Saves the reader's work whenever its link changes, and adds Save to the main menu. */
 function Persistence(): ReactNode {
   const [{ question, isRevealed }, model] = useQuestion();
   const hasRun = useStore(model.playground.store, ({ session }) => session !== null);
   usePageTitle(question.title);
-  useEffect(() => void (hasRun && restoreMoment(model)), [model, hasRun]);
+  useEffect(() => {
+    if (hasRun) void restoreMoment(model);
+  }, [model, hasRun]);
   useEffect(() => {
     // Opening a link does not overwrite saved work, unless it brings texts that exist nowhere else.
     if (longTextsIn(model.state.setting.changes).length > 0) void persist(model);
-    return model.store.subscribe((state, before) => linkOf(state) !== linkOf(before) && void persist(model));
+    return model.store.subscribe((state, before) => {
+      if (linkOf(state) !== linkOf(before)) void persist(model);
+    });
   }, [model]);
   return (
     isRevealed && (

@@ -6,9 +6,11 @@ import { Advisor } from './Advisor.tsx';
 
 const loadQuestion = async () => (await import('../RoutedQuestion.tsx')).RoutedQuestion;
 
-/** A link that selects a team without `door=mine` shows the user's task as an ordinary question, with Run, Curve and Map. */
+/** The user's own task, shown in the advisor or as an ordinary question with Run, Curve and Map. */
 export function AdvisorPage(route: Route): ReactNode {
   const { query } = splitFragment(route.hash);
-  if (query?.has('agents') && query.get('door') !== 'mine') return <Lazy load={loadQuestion} props={route} />;
+  // `formatAdvisorLink` writes both kinds of link. Each selects a team size, and the advisor's adds `door=mine`.
+  const isQuestionLink = query?.has('agents') && query.get('door') !== 'mine';
+  if (isQuestionLink) return <Lazy load={loadQuestion} props={route} />;
   return <Advisor key={route.visit} link={route.hash} />;
 }

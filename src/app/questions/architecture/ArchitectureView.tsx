@@ -68,10 +68,14 @@ const viewLabels = {
   coordination: 'Coordination metrics',
 };
 
+/** The smallest and largest change in success that the paper measured for any team on a benchmark, without its sign. */
 function describeRange({ changes, description }: Benchmark): string {
   const sizes = Object.values(changes).map(Math.abs);
   return `${formatPercent(Math.min(...sizes))} to ${formatPercent(Math.max(...sizes))} on ${description.toLowerCase()}`;
 }
+
+/** The headline cites these two: every team gained on the first and lost on the second. */
+const [financeAgent, , , planCraft] = benchmarks;
 
 interface ArchitectureViewProps {
   /** The initial state. */
@@ -95,8 +99,8 @@ export function ArchitectureView({ link, onLinkChange }: ArchitectureViewProps):
         <QuestionLinks />
         <h1>{architectureEntry.title}</h1>
         <p className="report-answer">
-          Measured LLM teams gained {describeRange(benchmarks[0])}, lost {describeRange(benchmarks[3])}, and
-          took more turns.
+          Measured LLM teams gained {describeRange(financeAgent)}, lost {describeRange(planCraft)}, and took
+          more turns.
         </p>
         <p className="report-note">
           <cite>{paper.title}</cite>, {paper.citation}; change in task success against a single agent,

@@ -9,13 +9,16 @@ import {
 } from '../../../content/questions/architecture/paper.ts';
 import type { ChartSeries, ChartSpec } from '../../views/charts/draw/types.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
+import { CYAN, ORANGE } from '../../views/drawing/draw/palette.ts';
 
+/** One series per team: its measured change in success on each benchmark, at the x that `position` gives. */
 const changesBy = (position: (benchmark: Benchmark) => number): ChartSeries[] =>
   teamIds.map((team) => ({
     label: architectureLabels[team],
     mark: 'points',
     x: benchmarks.map(position),
     y: benchmarks.map(({ changes }) => changes[team]),
+    // All teams' points for a benchmark share their x, so one label is enough.
     pointLabels: team === 'independent' ? benchmarks.map(({ label }) => label) : undefined,
   }));
 
@@ -65,8 +68,8 @@ const effects: { chart: ChartSpec; claim: string; caveat: string }[] = [
       },
       y: { label: 'Errors relative to a single agent', unit: '×', domain: [0, 20] },
       series: [
-        { ...amplification('Trace level (published)', 'traceAmplification'), colour: 4 },
-        { ...amplification('Task level (recomputed)', 'errorAmplification'), colour: 5 },
+        { ...amplification('Trace level (published)', 'traceAmplification'), colour: CYAN },
+        { ...amplification('Task level (recomputed)', 'errorAmplification'), colour: ORANGE },
       ],
     },
     claim: 'Independent agents amplify errors 17.2×; an orchestrator limits this to 4.4×.',

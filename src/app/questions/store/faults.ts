@@ -6,10 +6,11 @@ export interface FaultPreset {
   /** The fault module. */
   id: string;
   label: string;
-  /** What a scenario must have for the fault to matter. */
+  /** What a scenario must have for the fault to matter: a team that works on tasks, or messages on a network. */
   needs?: 'work' | 'messages';
+  /** Parameters of the fault module. */
   values?: Patch;
-  /** The parameter that selects the affected agent, if the fault can target one. */
+  /** The module's parameter that chooses its targets. Set to "named", it takes the agents in the parameter `named`. */
   target?: 'who' | 'how';
 }
 
@@ -24,6 +25,7 @@ export const faultPresets: readonly FaultPreset[] = [
     label: 'Corrupt messages',
     needs: 'messages',
     target: 'who',
+    // `many` is the number of agents affected.
     values: { bitErrors: 0.01, many: 1000 },
   },
 ];
@@ -33,7 +35,10 @@ const backoff = 'Retransmission backs off exponentially, so the last acknowledge
 const notRetried = 'Clients do not retry, so the requests that a crashed node held are lost for good.';
 const leakedSlots = 'Calls have no timeout, so a lost call occupies its slot for good.';
 
-/** By question, design and fault. `tests/content/questions/faultRecovery.test.ts` checks that this list is complete. */
+/**
+ * A key is the ids of a question, a design and a fault, with spaces between them. Some design ids are numbers.
+ * `tests/content/questions/faultRecovery.test.ts` checks that this list is complete.
+ */
 const lastingEffects: Readonly<Record<string, string>> = {
   'gossip tell crash': sentOnce,
   'gossip tell partition': sentOnce,

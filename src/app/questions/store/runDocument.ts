@@ -11,7 +11,7 @@ import { loadCatalog, measureDuration } from '../../views/sweep/store/workers.ts
 import { type PageState, seedOf } from './model.ts';
 import { resolveSetting } from './scenarios.ts';
 
-/** On a longer timeline, as for a broadcast that never finishes, the start of a run could not be seen. */
+/** Longer runs get a timeline that grows. On a fixed one, their start would be too compressed to see. */
 const MAX_PLAYBACK_SECONDS = 120;
 
 /** Names that links of earlier releases gave to a team's progress. */
@@ -32,7 +32,8 @@ export function orderedDesigns({ question, setting }: PageState): Design[] {
 /** Charts call the question's metric by the name that its answer uses. */
 export function chartOverrides(question: Question): ChartOverrides {
   const { scenario, run, designs, metric } = question;
-  // A team takes seconds of playback for each task, and a reduced batch has only a few samples in all.
+  // Charts normally wait for several samples. A team yields one per task, which takes seconds of playback, and a run
+  // that `run.patch` has shortened yields few in all, so these are drawn from the first.
   const hasFewSamples = scenario.environment.id === 'tasks' || run.patch !== undefined;
   return {
     minSamples: hasFewSamples ? 1 : undefined,
@@ -49,8 +50,8 @@ export function findChart({ metrics, channels }: Recording, name: string): strin
 }
 
 /**
- * Without `patch`, the runs are those that were measured, so their charts converge on the question's numbers. A
- * question's `run` says how its runs are played, and `run.patch` shortens them for that, as to three commands of ten.
+ * A document that runs `designs` side by side. By default these are the scenarios that were measured, so their charts
+ * converge on the question's numbers. `patch` changes them all, for example to shorten them for playback.
  */
 export async function playgroundDocument(
   state: PageState,
@@ -103,12 +104,12 @@ async function findDuration(
   return longest / pace <= MAX_PLAYBACK_SECONDS ? longest : undefined;
 }
 
-/** The runs on a question's page. */
+/** The document that a question's own page plays: the shortened runs, in the Compare view. */
 export async function runDocument(state: PageState, designs: Design[]): Promise<PlaygroundDocument> {
   const { run } = state.question;
   const document = await playgroundDocument(state, designs, run.patch);
   const duration = document.view.duration ?? (await findDuration(document, run.pace));
   // A network of one agent shows nothing of its work.
-  const compared = run.view ?? (document.scenario.agents === 1 ? 'environment' : 'network');
-  return { ...document, view: { ...document.view, main: 'compare', compared, duration } };
+  const picture = run.view ?? (document.scenario.agents === 1 ? 'environment' : 'network');
+  return { ...document, view: { ...document.view, main: 'compare', compared: picture, duration } };
 }

@@ -21,6 +21,7 @@ export {
 } from '../../../../content/advisor/recommend.ts';
 export { explainUnspentShares } from '../../../../content/advisor/unspentShares.ts';
 
+/** What the advisor's page shows for a task. A candidate is one design at one team size, with its simulated results. */
 export interface Advice {
   all: Candidate[];
   /** Pareto-optimal among the designs that do not fail. */
@@ -30,7 +31,7 @@ export interface Advice {
   failure?: Failure;
 }
 
-/** Gives no verdict until all runs have finished. */
+/** Ranks the candidates. There is no recommendation or failure until `isFinal` says that all runs have finished. */
 export function advise(inputs: AdvisorInputs, samples: readonly Sample[], isFinal: boolean): Advice {
   const all = listCandidates(advisorQuestion(inputs), samples, inputs);
   const front = paretoFront(all.filter((design) => !fails(design)));
