@@ -13,7 +13,13 @@ export interface Column<T> {
   isText?: boolean;
 }
 
-function sortRows<T>(rows: readonly T[], column: Column<T>, sign: number): T[] {
+interface SortOrder {
+  columnIndex: number;
+  ascending: boolean;
+}
+
+function sortRows<T>(rows: readonly T[], column: Column<T>, ascending: boolean): T[] {
+  const sign = ascending ? 1 : -1;
   return rows.toSorted((first, second) => {
     const a = column.value(first);
     const b = column.value(second);
@@ -38,30 +44,31 @@ export function SortableTable<T>({
   columns: readonly Column<T>[];
   rows: readonly T[];
 }): ReactNode {
-  // Column -1 keeps the given order. At first, texts sort in ascending order and numbers in descending order.
-  const [order, setOrder] = useState({ column: -1, ascending: true });
+  // Null keeps the rows in the given order.
+  const [order, setOrder] = useState<SortOrder | null>(null);
   const [limit, setLimit] = useState(PAGE_ROWS);
-  const sorted = order.column < 0 ? rows : sortRows(rows, columns[order.column], order.ascending ? 1 : -1);
-  const direction = order.ascending ? 'ascending' : 'descending';
+  const sorted = order ? sortRows(rows, columns[order.columnIndex], order.ascending) : rows;
+  const direction = order?.ascending ? 'ascending' : 'descending';
+
+  /** The first click sorts texts in ascending order and numbers in descending order. Another click reverses it. */
+  function sortBy(columnIndex: number): void {
+    const { isText = false } = columns[columnIndex];
+    setOrder({ columnIndex, ascending: columnIndex === order?.columnIndex ? !order.ascending : isText });
+  }
+
   return (
     <div className="traces-table">
       <table className="table" aria-label={name}>
         <thead>
           <tr>
-            {columns.map(({ label, isText = false }, column) => (
+            {columns.map(({ label, isText }, columnIndex) => (
               <th
                 key={label}
                 scope="col"
                 className={isText ? undefined : 'number'}
-                aria-sort={column === order.column ? direction : undefined}
+                aria-sort={columnIndex === order?.columnIndex ? direction : undefined}
               >
-                <button
-                  type="button"
-                  title="Sort"
-                  onClick={() =>
-                    setOrder({ column, ascending: column === order.column ? !order.ascending : isText })
-                  }
-                >
+                <button type="button" title="Sort" onClick={() => sortBy(columnIndex)}>
                   {label}
                 </button>
               </th>

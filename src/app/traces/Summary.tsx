@@ -16,6 +16,7 @@ import type { Replay } from '../../traces/replay/replay.ts';
 import { type Focus, LETTERS } from './focus.ts';
 import { PricesButton } from './PricesButton.tsx';
 
+/** The rows of totals, in order: each label with the text of one trace's cell. */
 const TOTALS: Record<string, (replay: Replay, prices: Prices) => string> = {
   Outcome: ({ totals }) => totals.outcome ?? UNKNOWN,
   Duration: ({ totals }) => formatDuration(totals.durationSeconds),
@@ -30,8 +31,8 @@ const TOTALS: Record<string, (replay: Replay, prices: Prices) => string> = {
     formatKnownCost(computeCost(totals.bill, toPricing(prices)), outputIsLowerBound),
 };
 
-/** The totals whose change is shown in a comparison. A lower bound gives no ratio. */
-const AMOUNTS: Partial<Record<string, (replay: Replay, prices: Prices) => number | null>> = {
+/** By a label of `TOTALS`: the number that the "B vs A" column compares. Null if it is unknown or only a lower bound. */
+const COMPARED_AMOUNTS: Partial<Record<string, (replay: Replay, prices: Prices) => number | null>> = {
   Duration: ({ totals }) => totals.durationSeconds,
   Agents: ({ totals }) => totals.agents,
   'Model calls': ({ totals }) => totals.llmCalls,
@@ -47,6 +48,7 @@ interface SummaryProps {
   onFocus(focus: Focus): void;
 }
 
+/** A row for each finding of the analysis, such as the critical path. One that has spans links to the first of them. */
 function FindingRows({ traces, onFocus }: SummaryProps): ReactNode {
   const cell = (trace: ShownTrace, row: number): ReactNode => {
     const finding = trace.replay.findings[row];
@@ -92,7 +94,7 @@ export function Summary({ traces, onFocus }: SummaryProps): ReactNode {
   const prices = useStore(priceStore);
   const bills = traces.map(({ replay }) => replay.totals.bill);
   function changeOf(label: string): string {
-    const [a, b] = traces.map(({ replay }) => AMOUNTS[label]?.(replay, prices) ?? null);
+    const [a, b] = traces.map(({ replay }) => COMPARED_AMOUNTS[label]?.(replay, prices) ?? null);
     return formatChange(a, b);
   }
   const hasOutcome = traces.some(({ replay }) => replay.totals.outcome);

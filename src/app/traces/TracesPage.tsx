@@ -62,23 +62,22 @@ function Chooser(): ReactNode {
  */
 function openLink({ hash }: Route): void {
   const query = new URLSearchParams(hash.split('?')[1]);
-  const ids = query.get('example')?.split(',', 2);
+  const exampleIds = query.get('example')?.split(',', 2);
   const { isUnused, loading } = library.getState();
-  const isFirstPlainVisit = !ids && isUnused && !loading && !query.has('live');
+  const isFirstPlainVisit = !exampleIds && isUnused && !loading && !query.has('live');
   if (isFirstPlainVisit) {
-    // Records in the history that this entry shows a trace, not the list.
-    markEntry(false);
+    markEntry('trace');
     void openSample();
-  } else if (!ids) {
+  } else if (!exampleIds) {
     // Shows the list of traces or the open trace, whichever this history entry had.
     followHistory();
-    markEntry(library.getState().choosing === 'open');
+    markEntry(library.getState().choosing === 'open' ? 'list' : 'trace');
   }
   if (query.has('workflow')) showLatestWorkflow();
   else closeWorkflow();
   if (query.has('live')) startListening();
-  else if (ids?.every((id) => id === 'team' || id === 'single')) void openExamples(ids);
-  else if (ids) reportError(`example: "${ids.join(',')}"; expected team or single.`);
+  else if (exampleIds?.every((id) => id === 'team' || id === 'single')) void openExamples(exampleIds);
+  else if (exampleIds) reportError(`example: "${exampleIds.join(',')}"; expected team or single.`);
 }
 
 /** A table dropped on a set of runs holds their scores. */
@@ -88,7 +87,7 @@ function openDropped(files: File[]): Promise<void> {
   return source && isTable ? addScores(source, files[0]) : openOrJoin(files);
 }
 
-/** The traces that are open: as an overview if the latest import has several runs. */
+/** The list of imported traces, with an overview if the latest import has several runs. */
 function Library(): ReactNode {
   const { sources, choosing, isUnused } = useStore(library);
   if (isUnused) return null;

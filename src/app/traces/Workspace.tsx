@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { PlaybackClock } from '../session/clock.ts';
 import { findRunSource } from './store/grouping.ts';
-import { choose, endComparison, library, type ShownTrace } from './store/library.ts';
+import { choose, endComparison, isExample, library, type ShownTrace } from './store/library.ts';
 import { formatLabels } from '../../traces/formats.ts';
 import { AgentKeyPicker } from './AgentKeyPicker.tsx';
 import type { Focus } from './focus.ts';
@@ -31,7 +31,7 @@ function TitleBar({ traces }: { traces: readonly ShownTrace[] }): ReactNode {
   // Whether the latest import has several runs, and so a page that lists them.
   const hasOverview = useStore(library, ({ sources }) => findRunSource(sources) !== undefined);
   const [{ source, replay }] = traces;
-  const isSample = !compares && source.origin !== 'file' && source.origin !== 'live';
+  const isSample = !compares && isExample(source.origin);
   const { name, format, file } = replay.totals;
   return (
     <div className="traces-bar">

@@ -7,6 +7,9 @@ import { type PlotSize, usePlotSize } from '../views/drawing/usePlotSize.ts';
 import { type TimeWindowControl, useTimeWindow } from '../views/drawing/useTimeWindow.tsx';
 import { MIN_ROW_HEIGHT, type TimelineFrame, timelineFrame } from './draw/frame.ts';
 
+/** As the length of a time window, this shows the whole run. */
+const WHOLE_RUN = Infinity;
+
 export interface TimelineViewportOptions {
   /** The trace, prepared for playback. */
   replay: Replay;
@@ -45,7 +48,7 @@ export function useTimelineViewport(options: TimelineViewportOptions): TimelineV
   const canvas = useRef<HTMLCanvasElement>(null);
   const scroller = useRef<HTMLDivElement>(null);
   const usesOwnWindow = !sharedWindow;
-  const ownWindow = useTimeWindow({ data: scaleOf, clock }, canvas, Infinity, usesOwnWindow);
+  const ownWindow = useTimeWindow({ data: scaleOf, clock }, canvas, WHOLE_RUN, usesOwnWindow);
   const timeWindow = sharedWindow ?? ownWindow;
   const { plot } = timelineFrame(replay, size, timeWindow.read().range, nameWidth);
   return {

@@ -3,14 +3,15 @@ import { representativeCurve } from '../../../analysis/attempts/describe.ts';
 import type { ModelReport } from '../../../analysis/attempts/report.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import type { ChartSeries } from '../../views/charts/draw/types.ts';
+import { BLUE, GREEN, OCHRE, PURPLE } from '../../views/drawing/draw/palette.ts';
 
 /** More lines than this cannot be told apart. */
 const MAX_COMPARED_MODELS = 6;
 const SUCCESS_AXIS = { label: 'Tasks solved', unit: '%' };
 /** The ways to use n attempts: take the most common answer, or count a task as solved if any attempt is right. */
 const KINDS = [
-  { kind: 'vote', label: 'Vote', colour: 0 },
-  { kind: 'pass', label: 'Pass@n', colour: 1 },
+  { kind: 'vote', label: 'Vote', colour: BLUE },
+  { kind: 'pass', label: 'Pass@n', colour: OCHRE },
 ] as const;
 
 /** The recorded points and the forecast line for one way of using several attempts. */
@@ -51,7 +52,7 @@ export function GainChart({ report }: { report: ModelReport }): ReactNode {
   if (report.checker)
     series.push({
       label: 'Your checker, forecast',
-      colour: KINDS.length,
+      colour: GREEN,
       dashed: true,
       x: forecast.map(({ n }) => n),
       y: forecast.map(({ checked }) => checked?.value ?? Number.NaN),
@@ -69,7 +70,7 @@ export function GainChart({ report }: { report: ModelReport }): ReactNode {
   );
 }
 
-/** Many cheap attempts against few expensive ones. Nothing unless several models have costs. */
+/** Success against cost for each model, to weigh many cheap attempts against few expensive ones. Needs two priced models. */
 export function CostChart({ models }: { models: readonly ModelReport[] }): ReactNode {
   const priced = models.filter(({ cost, forecast }) => cost && forecast.length > 0);
   if (priced.length < 2 || priced.length > MAX_COMPARED_MODELS) return null;
@@ -83,8 +84,8 @@ export function CostChart({ models }: { models: readonly ModelReport[] }): React
         y={{ ...SUCCESS_AXIS, domain: [0, 100] }}
         series={priced.map(({ model, cost, forecast, checker }, index) => ({
           label: model,
-          // The first colours stand for the curves in the chart beside this one.
-          colour: KINDS.length + Number(checker !== undefined) + index,
+          // Colours are indices into the palette. The models start at the first that `GainChart` leaves unused.
+          colour: (checker === undefined ? GREEN : PURPLE) + index,
           mark: 'line+points',
           x: forecast.map(({ n }) => n * (cost ?? 0)),
           y: forecast.map((point) => point[kind]?.value ?? Number.NaN),

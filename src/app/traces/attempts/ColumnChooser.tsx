@@ -1,3 +1,8 @@
+/**
+ * Lets the user correct which column of their evaluation table has which role, such as the task or the answer. The
+ * reader has `found` columns itself, and reports `doubts` where it was unsure. Columns that the user has `chosen`
+ * take precedence. A role that spans several columns has their names joined by commas.
+ */
 import type { ReactNode } from 'react';
 import type { Doubt } from '../../../input/attempts/finder.ts';
 import {
@@ -10,6 +15,8 @@ import { listSome } from '../../../input/report.ts';
 import type { AttemptsResult } from '../../../worker/traces/attempts.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
 import { TablePreview } from '../../common/TablePreview.tsx';
+
+const MAX_LISTED_ALTERNATIVES = 4;
 
 const ROLE_LABELS: Record<AttemptRole, string> = {
   task: 'Task',
@@ -26,14 +33,14 @@ const labelColumns = (value: string): string =>
 
 export const describeDoubt = ({ reason, role, alternatives }: Doubt): string =>
   alternatives.length > 0
-    ? `${reason} The ${ROLE_LABELS[role]} menu also offers: ${listSome(alternatives.map(labelColumns), 4)}.`
+    ? `${reason} The ${ROLE_LABELS[role]} menu also offers: ${listSome(alternatives.map(labelColumns), MAX_LISTED_ALTERNATIVES)}.`
     : reason;
 
-/** A mark and a right answer exclude each other. */
+/** Attempts are graded by a Correct column or against a Right answer column, so choosing one clears the other. */
 function withChoice(chosen: AttemptColumns, role: AttemptRole, value: string): AttemptColumns {
   const { correct, key, ...others } = chosen;
-  const replacesMarking = value !== NO_COLUMN && (role === 'correct' || role === 'key');
-  return { ...others, ...(!replacesMarking && { correct, key }), [role]: value };
+  const replacesGrading = value !== NO_COLUMN && (role === 'correct' || role === 'key');
+  return replacesGrading ? { ...others, [role]: value } : { ...others, correct, key, [role]: value };
 }
 
 interface ColumnChooserProps {
@@ -48,7 +55,7 @@ interface ColumnChooserProps {
 export function ColumnChooser({ result, chosen, showsRows, onChange }: ColumnChooserProps): ReactNode {
   const { preview, found = {}, doubts = [] } = result;
   if (!preview) return null;
-  const roles = new Map(
+  const roleByColumn = new Map(
     ATTEMPT_ROLES.flatMap((role) => (found[role]?.split(',') ?? []).map((name) => [name, ROLE_LABELS[role]])),
   );
   return (
@@ -71,7 +78,7 @@ export function ColumnChooser({ result, chosen, showsRows, onChange }: ColumnCho
       </fieldset>
       <details open={showsRows}>
         <summary>First rows</summary>
-        <TablePreview preview={preview} roles={roles} />
+        <TablePreview preview={preview} roles={roleByColumn} />
       </details>
     </>
   );

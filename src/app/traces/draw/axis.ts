@@ -1,3 +1,7 @@
+/**
+ * The time axis of a trace's timeline. A fold is a long idle period that is drawn shortened, so there are two clocks:
+ * positions are in playback time (`from`, `to`), and labels in the trace's own time (`start`, `end`).
+ */
 import { formatClock, formatDuration } from '../../../traces/display.ts';
 import { subtract } from '../../../traces/intervals.ts';
 import { toPlaybackTime, toTraceTime } from '../../../traces/replay/folding.ts';
@@ -10,7 +14,9 @@ import { formatNumber } from '../../common/format.ts';
 import { timeTicks } from '../../views/timeline/lanes.ts';
 import type { TimelineFrame } from './frame.ts';
 
+/** In pixels. */
 const MIN_TICK_GAP = 50;
+const LABEL_DIGITS = 10;
 const SECONDS_PER_HOUR = 3600;
 
 /** Ticks at round values of the trace's own time, in the stretches between folds. */
@@ -25,18 +31,18 @@ function foldedTicks(
   for (const { start, end } of subtract([visible], folds))
     for (let index = Math.ceil(start / step); index * step <= end; index++) {
       const traceTime = index * step;
-      const value = toPlaybackTime(folds, traceTime);
+      const playbackTime = toPlaybackTime(folds, traceTime);
       const previous = values.at(-1);
-      if (previous !== undefined && scale(value) - scale(previous) < MIN_TICK_GAP) continue;
+      if (previous !== undefined && scale(playbackTime) - scale(previous) < MIN_TICK_GAP) continue;
       // A label with hours is wide, and would be cut off at the right edge.
-      if (showsHours && scale(range.to) - scale(value) < MIN_TICK_GAP / 2) continue;
-      values.push(value);
-      labels.push(showsHours ? formatClock(traceTime) : formatNumber(traceTime, 10));
+      if (showsHours && scale(range.to) - scale(playbackTime) < MIN_TICK_GAP / 2) continue;
+      values.push(playbackTime);
+      labels.push(showsHours ? formatClock(traceTime) : formatNumber(traceTime, LABEL_DIGITS));
     }
   return { values, labels, title: showsHours ? 'Time (h:min:s)' : 'Time (s)' };
 }
 
-/** `start` and `end` of a fold are in the trace's own time, and `from` and `to` in playback time. */
+/** Draws each visible fold as a dashed box, with its real duration in the margin above the plot. */
 function drawFolds(surface: Surface, { replay, plot, scale, range }: TimelineFrame, palette: Palette): void {
   const placer = new LabelPlacer(surface, { ...plot, y: 0 });
   for (const { start, end, from, to } of replay.folds) {
@@ -55,19 +61,13 @@ function drawFolds(surface: Surface, { replay, plot, scale, range }: TimelineFra
   }
 }
 
-/**
- * Draws a trace timeline's time axis and grid, and a labelled box for each fold: an idle period that is drawn
- * shortened.
- */
 export function drawTimeAxis(surface: Surface, frame: TimelineFrame, palette: Palette): void {
   const { replay, plot, scale, range } = frame;
   const linear = timeTicks(range, plot, replay.recording.timeAxis);
-  const ticks =
-    replay.folds.length > 0
-      ? { ...linear, ...foldedTicks(frame, linear.values[1] - linear.values[0]) }
-      : linear;
+  const step = linear.values[1] - linear.values[0];
+  const ticks = replay.folds.length > 0 ? { ...linear, ...foldedTicks(frame, step) } : linear;
   surface.path({ stroke: palette.grid }, (path) => {
-    for (const value of ticks.values) segment(path, scale(value), plot.y, scale(value), plot.y + plot.height);
+    for (const time of ticks.values) segment(path, scale(time), plot.y, scale(time), plot.y + plot.height);
   });
   drawXAxis(surface, palette, plot, ticks, ticks.title);
   drawFolds(surface, frame, palette);

@@ -18,8 +18,17 @@ import type { TimelineFrame } from './frame.ts';
 
 const MIN_BAR_WIDTH = 2;
 const MIN_LABELLED_WIDTH = 32;
-const CROSS_RADIUS = 6;
-const DIMMED = 0.25;
+/** The share of a row's height that its bars take. */
+const BAR_HEIGHT_SHARE = 0.66;
+const LABEL_PADDING = { left: 4, right: 2 };
+/** The room that labels leave on each side of an error's cross. */
+const CROSS_CLEARANCE = 6;
+const MIN_CROSS_DISTANCE = 10;
+/** The line under the bars of the critical path. */
+const UNDERLINE = { gap: 2, height: 2 };
+/** Between the agents' names and the plot. */
+const NAME_GAP = 12;
+const DIMMED_OPACITY = 0.25;
 /** Indices of bar kinds, from back to front. Tool calls are often instant, so they go on top. */
 const DRAWING_ORDER = (['other', 'human', 'waiting', 'llm', 'tool'] as const).map((kind) =>
   barKinds.indexOf(kind),
@@ -64,12 +73,12 @@ interface Extent {
 
 /** The widest part of a bar that no error cross covers. `crosses` is in ascending order. */
 function widestGap({ left, right }: Extent, crosses: readonly number[]): Extent {
-  const inside = crosses.filter((x) => x > left - CROSS_RADIUS && x < right + CROSS_RADIUS);
+  const inside = crosses.filter((x) => x > left - CROSS_CLEARANCE && x < right + CROSS_CLEARANCE);
   // A gap starts at the bar's left end or after a cross, and ends before the next cross or at the bar's right end.
-  return [left, ...inside.map((x) => x + CROSS_RADIUS)]
+  return [left, ...inside.map((x) => x + CROSS_CLEARANCE)]
     .map((start, index) => ({
       left: start,
-      right: index < inside.length ? inside[index] - CROSS_RADIUS : right,
+      right: index < inside.length ? inside[index] - CROSS_CLEARANCE : right,
     }))
     .reduce((a, b) => (b.right - b.left > a.right - a.left ? b : a));
 }
@@ -101,6 +110,7 @@ function layOutRow(frame: TimelineFrame, marks: TimelineMarks, row: number): Row
   for (let bar = replay.rows[row].first; bar < replay.rows[row].end && from[bar] <= range.to; bar++) {
     if (to[bar] < range.from) continue;
     const left = xOf(Math.max(from[bar], range.from));
+    // A bar ends one pixel early, which separates it from the next. The critical path's line closes that gap.
     const right = Math.max(left + MIN_BAR_WIDTH, xOf(Math.min(to[bar], range.to)) - 1);
     const isDimmed = marks.highlighted?.[bar] === 0;
     (isDimmed ? strips[kind[bar]].dimmed : strips[kind[bar]].full).add(left, right);
@@ -121,13 +131,13 @@ function drawRow(
 ): void {
   const { replay, rowHeight } = frame;
   const { strips, criticalPath, selected, labelled } = layOutRow(frame, marks, row);
-  const height = Math.round(0.66 * rowHeight);
+  const height = Math.round(BAR_HEIGHT_SHARE * rowHeight);
   const y = Math.round(frame.top + (row + 0.5) * rowHeight - height / 2) - 1;
   for (const index of DRAWING_ORDER) {
-    strips[index].dimmed.draw(surface, { fill: styles[index].colour, opacity: DIMMED }, y, height);
+    strips[index].dimmed.draw(surface, { fill: styles[index].colour, opacity: DIMMED_OPACITY }, y, height);
     strips[index].full.draw(surface, { fill: styles[index].colour }, y, height);
   }
-  criticalPath.draw(surface, { fill: marks.palette.ink }, y + height + 2, 2);
+  criticalPath.draw(surface, { fill: marks.palette.ink }, y + height + UNDERLINE.gap, UNDERLINE.height);
   selected.draw(surface, { stroke: marks.palette.live, width: 2 }, y - 1, height + 2);
 
   if (labelled.length === 0) return;
@@ -140,7 +150,8 @@ function drawRow(
     if (right - left < MIN_LABELLED_WIDTH) continue;
     const style = { fill: styles[replay.bars.kind[bar]].secondColour ?? marks.palette.ink, size: 11 };
     const label = replay.recording.activityLabels?.[bar] ?? '';
-    surface.text(truncate(label, right - left - 6, style), left + 4, y + height / 2, style);
+    const room = right - left - LABEL_PADDING.left - LABEL_PADDING.right;
+    surface.text(truncate(label, room, style), left + LABEL_PADDING.left, y + height / 2, style);
   }
 }
 
@@ -156,8 +167,10 @@ function drawErrors(
     const y = lanes.get(participant);
     if (y === undefined || time < range.from || time > range.to) continue;
     const x = scale(time);
-    if (x - (previous.get(participant) ?? -Infinity) < 10) continue;
+    const previousX = previous.get(participant);
+    if (previousX !== undefined && x - previousX < MIN_CROSS_DISTANCE) continue;
     previous.set(participant, x);
+    // A wider cross in the background colour sets it off from the bars.
     surface.path({ stroke: palette.paper, width: 5 }, (path) => cross(path, x, y, 5));
     surface.path({ stroke: palette.series[ORANGE], width: 2 }, (path) => cross(path, x, y, 4));
   }
@@ -205,7 +218,7 @@ export function drawTimeline(surface: Surface, frame: TimelineFrame, marks: Time
     for (const [participant, y] of lanes) {
       const style = { fill: palette.ink, bold: participant === marks.agent };
       surface.text(
-        truncateName(replay.participants[participant].name, names, plot.x - 12, style),
+        truncateName(replay.participants[participant].name, names, plot.x - NAME_GAP, style),
         0,
         y,
         style,

@@ -9,6 +9,8 @@ import { ViewTabs } from '../../playground/ViewTabs.tsx';
 
 /** More groups than this cannot be distinguished by colour and symbol. */
 const MAX_SERIES = 12;
+/** The cost axis reaches this multiple of the largest mean, which leaves room for that point's label. */
+const LABEL_ROOM = 1.15;
 
 const AXES: Record<Resource, ChartAxis> = {
   dollars: { label: 'Cost per run', unit: 'US$' },
@@ -22,7 +24,7 @@ interface RunChartProps extends FigureProps {
   groups: readonly GroupSummary[];
 }
 
-/** The resources that every group records. Tokens stand in for an unknown cost. */
+/** The resources that every group records, with the best measure of cost first. */
 function knownResources(groups: readonly GroupSummary[]): Resource[] {
   return (['dollars', 'tokens', 'seconds'] as const).filter((measure) =>
     groups.every((group) => group[measure]),
@@ -35,8 +37,8 @@ function SuccessChart({ report, groups, toolbarTarget }: RunChartProps): ReactNo
   if (!scoreKey)
     return <p className="traces-empty">These traces record no scores. Add a CSV of trace id and score.</p>;
   if (!measure) return <p className="traces-empty">These traces record no cost, tokens or time.</p>;
-  // One point's y values: a share becomes a percentage, and a missing score NaN, which is not drawn.
-  const toColumn = (value?: number | null): number[] => [(scoreIsShare ? 100 : 1) * (value ?? Number.NaN)];
+  // A share becomes a percentage, and a missing score NaN, which is not drawn.
+  const toY = (score?: number | null): number => (scoreIsShare ? 100 : 1) * (score ?? Number.NaN);
   const means = groups.map((group) => group[measure]?.mean ?? 0);
   return (
     <Chart
@@ -44,7 +46,7 @@ function SuccessChart({ report, groups, toolbarTarget }: RunChartProps): ReactNo
       x={{
         ...AXES[measure],
         label: `Mean ${AXES[measure].label.toLowerCase()}`,
-        include: [0, 1.15 * Math.max(...means)],
+        include: [0, LABEL_ROOM * Math.max(...means)],
       }}
       y={
         scoreIsShare
@@ -55,9 +57,9 @@ function SuccessChart({ report, groups, toolbarTarget }: RunChartProps): ReactNo
         label: name,
         mark: 'points',
         x: [means[index]],
-        y: toColumn(score?.mean),
-        low: toColumn(score?.low),
-        high: toColumn(score?.high),
+        y: [toY(score?.mean)],
+        low: [toY(score?.low)],
+        high: [toY(score?.high)],
         pointLabels: [name],
       }))}
     />
@@ -66,28 +68,28 @@ function SuccessChart({ report, groups, toolbarTarget }: RunChartProps): ReactNo
 
 function RunScatter({ source, report, groups, toolbarTarget }: RunChartProps): ReactNode {
   const known = knownResources(groups);
-  // Cost, or else tokens, against the last known resource. An axis without a resource counts calls.
-  const y = known.at(0);
-  const x = known.length > 1 ? known.at(-1) : undefined;
+  // Normally cost against time. If too few resources are known, an axis counts calls instead.
+  const yResource = known.at(0);
+  const xResource = known.length > 1 ? known.at(-1) : undefined;
   const byId = new Map(report.runs.map((run) => [run.row.id, run]));
-  const readX = (run: Run): number | null => (x ? run[x] : run.row.llmCalls);
-  const readY = (run: Run): number | null => (y ? run[y] : run.row.toolCalls);
-  const members = groups.map(({ traceIds }) =>
+  const readX = (run: Run): number | null => (xResource ? run[xResource] : run.row.llmCalls);
+  const readY = (run: Run): number | null => (yResource ? run[yResource] : run.row.toolCalls);
+  const runsByGroup = groups.map(({ traceIds }) =>
     traceIds.flatMap((id) => byId.get(id) ?? []).filter((run) => readX(run) !== null && readY(run) !== null),
   );
   return (
     <Chart
       toolbarTarget={toolbarTarget}
-      x={{ ...(x ? AXES[x] : { label: 'Model calls per run' }), include: [0] }}
-      y={y ? AXES[y] : { label: 'Tool calls per run' }}
-      series={members.map((runs, index) => ({
+      x={{ ...(xResource ? AXES[xResource] : { label: 'Model calls per run' }), include: [0] }}
+      y={yResource ? AXES[yResource] : { label: 'Tool calls per run' }}
+      series={runsByGroup.map((runs, index) => ({
         label: groups[index].name,
         mark: 'points',
         x: runs.map((run) => readX(run) ?? 0),
         y: runs.map((run) => readY(run) ?? 0),
         pointLabels: runs.map(({ label }) => label),
       }))}
-      onSelect={({ series, index }) => void showTrace(source, members[series][index].row.id)}
+      onSelect={({ series, index }) => void showTrace(source, runsByGroup[series][index].row.id)}
     />
   );
 }

@@ -11,7 +11,7 @@ import { library, type TraceSource } from './library.ts';
 /** The user's choices. A `groupBy` of null means no grouping, and a missing one the default. */
 export type GroupChoices = Omit<GroupOptions, 'groupBy'> & { groupBy?: string | null };
 
-/** By connection, because a live source is replaced on every update. */
+/** The choices for each import. The key is its worker's connection, because a live import gets a new object on every update. */
 export const groupingStore = createStore<{ choices: ReadonlyMap<TraceConnection, GroupChoices> }>(() => ({
   choices: new Map(),
 }));
@@ -28,7 +28,7 @@ export function chooseGrouping({ connection }: TraceSource, change: GroupChoices
   groupingStore.setState({ choices: choices.set(connection, { ...choices.get(connection), ...change }) });
 }
 
-/** Rejects with a RangeError that names the line, and then keeps the earlier scores. */
+/** Reads a table of scores for an import's runs. An invalid file rejects with a RangeError, and the earlier scores stay. */
 export async function addScores(source: TraceSource, file: File): Promise<void> {
   if (file.size > MAX_SCORE_BYTES)
     throw new RangeError(`scores: too large; expected at most ${MAX_SCORE_BYTES / 1e6} MB`);

@@ -4,27 +4,29 @@
  */
 import { replaceHash, sectionOf } from '../../common/store/route.ts';
 
-/** "opened" is a trace whose previous entry is the list; "trace" is any other. */
-type TraceEntry = 'list' | 'opened' | 'trace';
+type Screen = 'list' | 'trace';
+
+/** What an entry shows. "opened" is a trace that was opened from the list, which is thus the entry before it. */
+type TraceEntry = Screen | 'opened';
 
 export const currentEntry = (): TraceEntry | undefined => history.state?.traceEntry;
 
-/** Records that the list or a trace is now shown, under the fragment `hash`. */
-export function recordInHistory(showsList: boolean, hash: string): void {
+const setEntry = (traceEntry: TraceEntry): void => history.replaceState({ traceEntry }, '');
+
+/** Records that the user has moved to `screen`, under the fragment `hash`. */
+export function recordInHistory(screen: Screen, hash: string): void {
   if (sectionOf(location.hash) !== 'traces') return;
   const entry = currentEntry();
-  if (showsList && entry === 'opened') return history.back();
-  const opensFromList = !showsList && entry === 'list';
-  if (opensFromList) history.pushState(null, '');
+  const returnsToList = screen === 'list' && entry === 'opened';
+  if (returnsToList) return history.back();
+  const leavesList = screen === 'trace' && entry === 'list';
+  if (leavesList) history.pushState(null, '');
   replaceHash(hash);
-  let traceEntry: TraceEntry = 'trace';
-  if (showsList) traceEntry = 'list';
-  else if (opensFromList || entry === 'opened') traceEntry = 'opened';
-  history.replaceState({ traceEntry }, '');
+  setEntry(leavesList || entry === 'opened' ? 'opened' : screen);
 }
 
-/** Marks a new or reloaded entry with what it shows. */
-export function markEntry(showsList: boolean): void {
-  if (showsList || currentEntry() !== 'opened')
-    history.replaceState({ traceEntry: showsList ? 'list' : 'trace' }, '');
+/** Marks a new or reloaded entry with what it shows. A trace that was opened from the list keeps that mark. */
+export function markEntry(screen: Screen): void {
+  const keepsMark = screen === 'trace' && currentEntry() === 'opened';
+  if (!keepsMark) setEntry(screen);
 }

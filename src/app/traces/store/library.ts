@@ -34,7 +34,7 @@ interface Library {
   sources: readonly TraceSource[];
   /** One trace, or two side by side. */
   shown: readonly ShownTrace[];
-  /** What the next chosen trace is for, or null while `shown` is on screen. */
+  /** Set while the user picks a trace from the list, to open it or to compare it. Null while `shown` is on screen. */
   choosing: 'open' | 'compare' | null;
   loading: { label: string; fraction?: number } | null;
   error: string | null;
@@ -57,15 +57,17 @@ export const library = createStore<Library>(() => ({
 }));
 
 /** Cancels the import that is in progress. */
-let pending = new AbortController();
+let currentImport = new AbortController();
 /** The trace that the section opened on. The user's first import replaces it. */
 let sample: TraceSource | undefined;
+
+export const isExample = (origin: TraceSource['origin']): boolean => origin !== 'file' && origin !== 'live';
 
 export const reportError = (error: unknown): void =>
   library.setState({ error: errorText(error), isUnused: false });
 
 export function cancelLoading(): void {
-  pending.abort();
+  currentImport.abort();
   library.setState({ loading: null, isUnused: false });
 }
 
@@ -77,11 +79,10 @@ function update(change: Partial<Library>): void {
   library.setState({ ...change, isUnused: false });
   const { shown, live, choosing } = library.getState();
   const origins = shown.map(({ source }) => source.origin);
-  const showsList = choosing === 'open';
-  const hasLink =
-    !showsList && origins.length > 0 && origins.every((origin) => origin !== 'file' && origin !== 'live');
-  const fallback = live === 'connected' ? 'traces?live' : 'traces';
-  recordInHistory(showsList, hasLink ? `traces?example=${origins.join(',')}` : fallback);
+  const screen = choosing === 'open' ? 'list' : 'trace';
+  const showsExamples = screen === 'trace' && origins.length > 0 && origins.every(isExample);
+  const plainHash = live === 'connected' ? 'traces?live' : 'traces';
+  recordInHistory(screen, showsExamples ? `traces?example=${origins.join(',')}` : plainHash);
 }
 
 /** Shows what the current history entry showed, after Back or Forward. */
@@ -124,9 +125,9 @@ function showLoaded(traces: ShownTrace[]): void {
 
 /** Runs one import at a time. If it fails or is cancelled, its workers end and the page keeps what it had. */
 async function load(label: string, loader: Loader): Promise<void> {
-  pending.abort();
-  pending = new AbortController();
-  const { signal } = pending;
+  currentImport.abort();
+  currentImport = new AbortController();
+  const { signal } = currentImport;
   library.setState({ loading: { label }, error: null, following: false });
   try {
     const { sources, traces } = await loader(() => {
@@ -136,7 +137,7 @@ async function load(label: string, loader: Loader): Promise<void> {
     });
     signal.throwIfAborted();
     // The import has succeeded, so a later abort must not close its workers.
-    pending = new AbortController();
+    currentImport = new AbortController();
     addSources(sources);
     // Read before `showLoaded` resets it. The sample stays if the user's file is to be compared with it.
     const isComparing = library.getState().choosing === 'compare';

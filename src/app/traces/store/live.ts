@@ -35,7 +35,7 @@ async function refresh(source: TraceSource): Promise<void> {
   // Leaves the list of traces, if that is on screen.
   if (newest && state.choosing !== null) {
     library.setState({ choosing: null });
-    recordInHistory(false, 'traces?live');
+    recordInHistory('trace', 'traces?live');
   }
 }
 

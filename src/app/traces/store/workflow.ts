@@ -57,10 +57,10 @@ export async function openDroppedTraces(files: readonly File[]): Promise<void> {
   const shown = await learn(source.connection).catch(() => null);
   const hasLeftTraces = sectionOf(location.hash) !== 'traces';
   if (!shown || hasLeftTraces) return;
-  const { needsWork, recorded, widths, isMixed } = shown.learned;
+  const { needsWork: asksHowWorkIsDivided, recorded, widths, isMixed: hasSeveralWorkflows } = shown.learned;
   const hasFanOut = widths.length > 0;
-  if (!hasFanOut || isMixed) return;
-  if (needsWork || shown.warnings.length > 0) return showDialog(shown);
+  if (!hasFanOut || hasSeveralWorkflows) return;
+  if (asksHowWorkIsDivided || shown.warnings.length > 0) return showDialog(shown);
   const report = {
     title: describePilot(recorded.length, widths),
     lines: [LIMITS_OF_PREDICTION],

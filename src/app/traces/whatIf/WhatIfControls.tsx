@@ -2,7 +2,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { formatSpread } from '../../../traces/whatIf/describe.ts';
 import type { Changes } from '../../../traces/whatIf/replayer.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
-import { NO_CHANGES, type WhatIf, withRanked } from './useWhatIf.ts';
+import { NO_CHANGES, type WhatIf, withDoubledSpeed } from './useWhatIf.ts';
 import { listChanges } from './wording.ts';
 
 const SHOWN_SAVINGS = 5;
@@ -115,7 +115,7 @@ export function Savings({ options: { savings }, selected, changes, update }: Wha
           type="button"
           aria-current={target === selected}
           style={{ '--sure': seconds / largest, '--possible': atMost / largest } as CSSProperties}
-          onClick={() => update(withRanked(changes, target))}
+          onClick={() => update(withDoubledSpeed(changes, target))}
         >
           <span title={name}>
             {name} {kind === 'tool' && <span className="muted">tool</span>}

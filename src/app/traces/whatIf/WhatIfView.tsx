@@ -16,7 +16,14 @@ interface WhatIfViewProps {
   whatIf: WhatIf | null;
   clock: PlaybackClock;
   focus: Focus | null;
-  onSelect(target: TraceTarget | null): void;
+  onSelect(selection: TraceTarget | null): void;
+}
+
+/** The index in `options.targets` of the agent or tool that a selection in the timeline belongs to, or -1. */
+function targetOf({ options }: WhatIf, selection: TraceTarget | null): number {
+  if (selection?.kind === 'agent') return options.targetOfAgent[selection.agent];
+  if (selection?.kind === 'span') return options.targetOfSpan[selection.span];
+  return -1;
 }
 
 /** A trace's recorded timeline above a replay with the user's changes, such as a faster tool, on one time scale. */
@@ -24,24 +31,22 @@ export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfView
   const { replay, run } = trace;
   const result = whatIf?.result;
   const { targets = [], humanSeconds = 0 } = whatIf?.options ?? {};
-  const recorded = replay.totals.durationSeconds ?? 0;
-  const saved = recorded - (result?.seconds.value ?? recorded);
+  const recordedSeconds = replay.totals.durationSeconds ?? 0;
+  const secondsWithoutHuman = recordedSeconds - humanSeconds;
+  const saved = result ? recordedSeconds - result.seconds.value : 0;
+  const longerRun = result && result.run.data.end > run.data.end ? result.run : run;
 
   /** Selecting an agent or a call also chooses the agent or tool that the what-if controls change. */
-  function select(target: TraceTarget | null): void {
-    const { targetOfAgent = [], targetOfSpan = [] } = whatIf?.options ?? {};
-    // The index of that agent or tool in `targets`, or -1.
-    let selected = -1;
-    if (target?.kind === 'agent') selected = targetOfAgent[target.agent];
-    if (target?.kind === 'span') selected = targetOfSpan[target.span];
-    if (selected >= 0) whatIf?.update({ selected });
-    onSelect(target);
+  function select(selection: TraceTarget | null): void {
+    const target = whatIf ? targetOf(whatIf, selection) : -1;
+    if (target >= 0) whatIf?.update({ selected: target });
+    onSelect(selection);
   }
 
   const shared = {
     clock,
     nameWidth: widestName(replay),
-    scaleOf: result && result.run.data.end > run.data.end ? result.run.data : run.data,
+    scaleOf: longerRun.data,
     selection: focus?.target ?? null,
     highlightedSpans: focus?.finding?.spans,
     onSelect: select,
@@ -49,12 +54,12 @@ export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfView
   return (
     <div className="what-if">
       <p className="what-if-result" role="status" aria-label="Result of the replay">
-        {result && describeResult(result, targets, recorded, recorded - humanSeconds)}
+        {result && describeResult(result, targets, recordedSeconds, secondsWithoutHuman)}
       </p>
       <TraceTimeline
         {...shared}
         replay={replay}
-        heading={`Recorded: ${formatDuration(recorded - humanSeconds)}`}
+        heading={`Recorded: ${formatDuration(secondsWithoutHuman)}`}
         subheading={
           humanSeconds > 0 ? `without ${formatDuration(humanSeconds)} of waiting for a human` : undefined
         }

@@ -1,3 +1,4 @@
+/** The state of the what-if view, which replays a trace with changes such as a faster tool. The trace's worker computes it. */
 import { useEffect, useState } from 'react';
 import type { Changes } from '../../../traces/whatIf/replayer.ts';
 import type { WhatIfOptions, WhatIfResult } from '../../../traces/whatIf/timeline.ts';
@@ -5,6 +6,7 @@ import { errorText } from '../../../engine/contract/values.ts';
 import { RecordedRun } from '../../session/recordedRun.ts';
 import { reportError, type ShownTrace } from '../store/library.ts';
 
+/** A `concurrency` of 0 is no limit. */
 export const NO_CHANGES: Changes = { speeds: new Map(), concurrency: 0, parallel: [] };
 
 interface WhatIfState {
@@ -24,7 +26,7 @@ export interface WhatIf extends WhatIfState {
   update(change: Partial<Pick<WhatIfState, 'selected' | 'changes'>>): void;
 }
 
-/** Selects a target, and shows the saving by which it is ranked. */
+/** Selects a target, with its doubled speed as the only change. */
 const twiceAsFast = (target: number): Pick<WhatIfState, 'selected' | 'changes'> => ({
   selected: target,
   changes: { ...NO_CHANGES, speeds: new Map([[target, 2]]) },
@@ -34,13 +36,23 @@ const twiceAsFast = (target: number): Pick<WhatIfState, 'selected' | 'changes'> 
  * The changes after a click in the list of savings. It replaces an earlier such click, but adds to the user's own
  * changes.
  */
-export function withRanked(changes: Changes, target: number): Pick<WhatIfState, 'selected' | 'changes'> {
+export function withDoubledSpeed(
+  changes: Changes,
+  target: number,
+): Pick<WhatIfState, 'selected' | 'changes'> {
   const { speeds, concurrency, parallel } = changes;
   const isOneDoubling =
     concurrency === 0 && parallel.length === 0 && speeds.size === 1 && [...speeds.values()][0] === 2;
   if (isOneDoubling) return twiceAsFast(target);
-  // A speed that the user has already set for the target comes later in the list, and so stays.
+  // Later entries of a Map win, so a speed that the user has already set for the target is kept.
   return { selected: target, changes: { ...changes, speeds: new Map([[target, 2], ...speeds]) } };
+}
+
+/** The latest request to the worker for a replay. */
+interface ReplayJob {
+  trace: ShownTrace;
+  changes: Changes;
+  isDone?: boolean;
 }
 
 /** The changes to a trace, starting with the one that saves most, and their replay. Null until they are known. */
@@ -63,8 +75,9 @@ export function useWhatIf(trace: ShownTrace, isShown: boolean): WhatIf | null {
     };
   }, [trace, needsOptions]);
 
-  // One replay is computed at a time, so that a dragged slider does not queue up work.
-  const [job, setJob] = useState<{ trace: ShownTrace; changes: Changes; isDone?: boolean } | null>(null);
+  // One replay is computed at a time, so that a dragged slider does not queue up work. Once it is done, the
+  // next starts with the changes as they are by then.
+  const [job, setJob] = useState<ReplayJob | null>(null);
   const isJobOutdated = job?.trace !== trace || (job.isDone && job.changes !== state?.changes);
   if (state && isJobOutdated) setJob({ trace, changes: state.changes });
   useEffect(() => {
