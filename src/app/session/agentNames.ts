@@ -20,11 +20,11 @@ export function rememberNames({ topology }: Scenario, { graph }: RunData): void 
   if (namesByGraph.size > MAX_REMEMBERED_GRAPHS) namesByGraph.delete(namesByGraph.keys().next().value);
 }
 
-/** An agent's name, for descriptions of a scenario that have no run at hand. */
+/** An agent's name, for descriptions of a scenario that have no run at hand. The topology "given" is the user's graph. */
 export const nameInScenario = ({ topology }: Scenario, agent: number): string =>
   (topology.id === 'given' && namesByGraph.get(topology.graph)?.[agent]) || `Agent ${agent}`;
 
-/** In a table, a column headed "Agent" holds indices. */
+/** Renames the agents in the inspector's details: in every text, and as indices in a table column headed "Agent". */
 export function detailsWithAgentNames(
   details: readonly Detail[],
   names?: readonly string[] | null,
@@ -49,6 +49,6 @@ export function followAgent(before: RunData, after: RunData, agent: number): num
   if (!before.graph.names && !after.graph.names) return agent;
   const name = before.agentName(agent);
   for (let other = 0; other < after.n; other++) if (after.agentName(other) === name) return other;
-  // With as many agents as before, it was renamed.
+  // The name is gone. If the number of agents is the same, the agent is assumed to have been renamed, not removed.
   return before.n === after.n ? agent : undefined;
 }

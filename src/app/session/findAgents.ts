@@ -6,22 +6,26 @@ export const listAgentNames = (data: RunData): readonly string[] =>
 
 const WORD_SEPARATORS = [' ', '-', '_', '.'];
 
+const isNumber = (text: string): boolean => /^\d+$/.test(text);
+const isDefaultName = (name: string): boolean => /^Agent \d+$/.test(name);
 const hasOnlyNumbers = (list: string): boolean => /^[\d\s,]*$/.test(list);
 
 /** Without case, accents and extra spaces. */
 const simplify = (text: string): string =>
   text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '').replace(/\s+/g, ' ').trim();
 
+/** As `simplify`, but "Agent 7" also becomes "7". */
+const canonicalName = (name: string): string => simplify(name).replace(/^agent (?=\d+$)/, '');
+
 /** The agent with this name, or -1. "7" also finds "Agent 7" or the only "Client 7", but never goes by index. */
 export function findAgentByName(names: readonly string[], typed: string): number {
   const exact = names.indexOf(typed.trim());
   if (exact >= 0) return exact;
-  const withoutTitle = (name: string): string => simplify(name).replace(/^agent (?=\d+$)/, '');
-  const wanted = withoutTitle(typed);
-  const agent = names.findIndex((name) => withoutTitle(name) === wanted);
-  if (agent >= 0 || !/^\d+$/.test(wanted)) return agent;
-  const endsAlike = (name: string): boolean => name.endsWith(` ${wanted}`);
-  return names.filter(endsAlike).length === 1 ? names.findIndex(endsAlike) : -1;
+  const wanted = canonicalName(typed);
+  const agent = names.findIndex((name) => canonicalName(name) === wanted);
+  if (agent >= 0 || !isNumber(wanted)) return agent;
+  const endsInNumber = (name: string): boolean => name.endsWith(` ${wanted}`);
+  return names.filter(endsInNumber).length === 1 ? names.findIndex(endsInNumber) : -1;
 }
 
 /** The agent with this name, followed by those with a word that starts with it. */
@@ -29,10 +33,11 @@ export function searchAgents(names: readonly string[], query: string, limit: num
   const wanted = simplify(query);
   const exact = wanted === '' ? -1 : findAgentByName(names, query);
   const found = exact < 0 ? [] : [exact];
-  // "Agent" alone would match every unnamed agent, and one letter most named ones.
+  // One letter would match too many agents.
   if (wanted.length < 2) return found;
   for (let agent = 0; agent < names.length && found.length < limit; agent++) {
-    if (agent === exact || /^Agent \d+$/.test(names[agent])) continue;
+    // Default names are skipped, because "Agent" would match them all.
+    if (agent === exact || isDefaultName(names[agent])) continue;
     const name = simplify(names[agent]);
     const startsWord =
       name.startsWith(wanted) || WORD_SEPARATORS.some((separator) => name.includes(separator + wanted));

@@ -3,21 +3,25 @@ import { type Splice, TABLE_WINDOW } from '../../engine/contract/session.ts';
 /** The window overshoots by this factor before old rows go, so that they are not moved on every update. */
 const SLACK = 1.25;
 
+/** Buffers grow in large steps, because copying into new memory is slow. */
+const GROWTH_FACTOR = 6;
+
+/** Part of a table. Every property other than `count` is a column, as a `Float64Array`. */
 type Rows = { count: number };
 
 const columnOf = (rows: Rows, name: string): Float64Array => Reflect.get(rows, name);
 
-/**
- * Six times the rows needed, but no more than a full window unless more are needed, plus some slack. The steps are
- * large because copying into new memory is slow.
- */
-const capacityFor = (rows: number): number =>
-  Math.ceil(SLACK * Math.max(rows, Math.min(6 * rows, TABLE_WINDOW * SLACK)));
+/** The new length of a buffer that has become too short for `needed` rows. */
+function capacityFor(needed: number): number {
+  const fullWindow = TABLE_WINDOW * SLACK;
+  const grown = Math.min(GROWTH_FACTOR * needed, fullWindow);
+  return Math.ceil(SLACK * Math.max(needed, grown));
+}
 
 /**
  * The page's copy of one table of a live run, such as its messages, with a buffer for each column. It keeps only about
  * the latest `TABLE_WINDOW` rows. In each buffer, rows up to `count` are final and visible, and rows from there up to
- * `stored` are hidden by a rewind. Provisional rows, which each update replaces, are written from `count` on.
+ * `stored` are hidden by a rewind. Pending rows, which each update replaces, are written from `count` on.
  */
 export class TableWindow {
   /** The first row of the last returned view that differs from the view before it. */
@@ -28,7 +32,7 @@ export class TableWindow {
   private count = 0;
   /** Exceeds `count` after a rewind: later rows stay hidden in the buffers, for a jump forward to a checkpoint. */
   private stored = 0;
-  /** The hidden rows that provisional rows currently overwrite. */
+  /** The hidden rows that pending rows currently overwrite. */
   private covered: Float64Array[] = [];
 
   constructor(empty: Rows) {
@@ -36,7 +40,7 @@ export class TableWindow {
   }
 
   /**
-   * Replaces the rows from `splice.start` on, and appends the provisional rows `pending`, such as messages in
+   * Replaces the rows from `splice.start` on, and appends the `pending` rows, such as messages in
    * flight. Returns a view of the columns, which is valid until the next call.
    */
   apply(splice: Splice<Rows> | undefined, pending: Rows | undefined): Rows {
@@ -44,11 +48,11 @@ export class TableWindow {
     this.firstChanged = this.count;
     if (splice) this.applySplice(splice);
     if (this.count > TABLE_WINDOW * SLACK) this.evict(this.count - TABLE_WINDOW);
-    const count = this.count + (pending?.count ?? 0);
-    this.saveCovered(count);
+    const viewLength = this.count + (pending?.count ?? 0);
+    this.saveCovered(viewLength);
     if (pending) this.writeAtEnd(pending);
-    const columns = [...this.buffers].map(([name, buffer]) => [name, buffer.subarray(0, count)]);
-    return { count, ...Object.fromEntries(columns) };
+    const columns = [...this.buffers].map(([name, buffer]) => [name, buffer.subarray(0, viewLength)]);
+    return { count: viewLength, ...Object.fromEntries(columns) };
   }
 
   private applySplice({ start, rows }: Splice<Rows>): void {
@@ -59,7 +63,7 @@ export class TableWindow {
     this.stored = Math.max(this.stored, this.count);
   }
 
-  /** Copies the hidden rows that provisional rows up to `end` are about to overwrite. */
+  /** Copies the hidden rows that pending rows up to `end` are about to overwrite. */
   private saveCovered(end: number): void {
     const coveredEnd = Math.min(end, this.stored);
     this.covered = Array.from(this.buffers.values(), (buffer) => buffer.slice(this.count, coveredEnd));

@@ -1,6 +1,7 @@
 /**
  * Turns a mean, rate or percentile since time 0 into its value over a trailing window. Each row of a series has the
  * value so far, with the count and weight behind it, so a window's value follows from the difference of two rows.
+ * A sample is one observation that the metric counts, such as the latency of one request.
  */
 import { bisectLeft, bisectRight, tickStep } from 'd3';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
@@ -11,6 +12,10 @@ import type { TimeSeries } from './series.ts';
 const MIN_SAMPLES = 10;
 /** A window with too few samples reaches further back, up to this multiple of its length. */
 const MAX_WIDENING = 4;
+/** The start row of a window that holds everything since time 0. It lies just before the first row. */
+const BEFORE_FIRST_ROW = -1;
+/** The rounding error of a sum that is recovered from a mean, relative to that sum. */
+const RELATIVE_NOISE = 1e-12;
 
 export interface SampledRun {
   metrics: readonly MetricInfo[];
@@ -46,7 +51,7 @@ export interface WindowReading {
   span: Span;
 }
 
-/** One metric of one run, by the row of a sample. The totals count from time 0, and are 0 at row -1. */
+/** One metric of one run, by the row of its series. The totals count from time 0, and are 0 at row -1. */
 export interface TrailingWindow {
   at(row: number): WindowReading;
   count(row: number): number;
@@ -78,14 +83,14 @@ function quantileBetween(
   return NaN;
 }
 
-/** The first sample that follows every change before `row`, or -1 if there has been no change. */
+/** The first row that follows every change before `row`, or -1 if there has been no change. */
 export function firstRowAfterChange(
   times: Float64Array,
   row: number,
   changes: readonly number[] = [],
 ): number {
   const change = changes.findLast((time) => time < times[row]);
-  return change === undefined ? -1 : bisectLeft(times, change);
+  return change === undefined ? BEFORE_FIRST_ROW : bisectLeft(times, change);
 }
 
 /** Null for a current value or a total, which have no window. */
@@ -96,19 +101,21 @@ export function trailingWindow(
 ): TrailingWindow | null {
   const column = metrics.findIndex((metric) => metric.id === id);
   if (!totals || column < 0 || times.length === 0) return null;
-  // Samples are stored row by row. A mean is its sum divided by its weight, which is NaN for other kinds of metric.
+  // Values are stored row by row. A mean is its sum divided by its weight, which is NaN for other kinds of metric.
   const cell = (row: number): number => row * metrics.length + column;
   const count = (row: number): number => (row < 0 ? 0 : totals.counts[cell(row)]);
   const weight = (row: number): number => (row < 0 ? 0 : totals.weights[cell(row)]);
   const sum = (row: number): number => (weight(row) === 0 ? 0 : values[cell(row)] * weight(row));
-  if (Number.isNaN(count(0)) && Number.isNaN(weight(0)) && !metrics[column].sinceStartOnly) return null;
+  const hasCounts = !Number.isNaN(count(0));
+  const hasWeights = !Number.isNaN(weight(0));
+  if (!hasCounts && !hasWeights && !metrics[column].sinceStartOnly) return null;
 
   // A percentile's rank from 0 to 1, or 0 for a mean or rate. The 0.99 quantile needs 100 samples.
   const rank = totals.histograms[0][column]?.rank ?? 0;
   const { runs = 1, minSamples = MIN_SAMPLES } = options;
   const required = Math.max(Math.ceil(minSamples / runs), Math.round(1 / (1 - rank)));
   // Without weights, an earlier row cannot be subtracted, so the window always starts at time 0.
-  const canRestart = !Number.isNaN(weight(0));
+  const canRestart = hasWeights;
   const seconds = canRestart ? options.seconds : 0;
   // A rate per unit of time has NaN for its count, and so never has too few samples.
   const hasTooFew = (from: number, to: number): boolean => count(to) - count(from) < required;
@@ -125,14 +132,13 @@ export function trailingWindow(
       );
     // Recovering the sums from the means leaves rounding noise, which would show as -0.000000001%.
     const mean = (sum(to) - sum(from)) / (weight(to) - weight(from));
-    const noise = (1e-12 * Math.abs(sum(to))) / (weight(to) - weight(from));
+    const noise = (RELATIVE_NOISE * Math.abs(sum(to))) / (weight(to) - weight(from));
     return Math.abs(mean) < noise ? 0 : Number(mean.toPrecision(9));
   }
 
-  // A start row of -1 means time 0.
   function at(row: number): WindowReading {
-    const earliestStart = canRestart ? firstRowAfterChange(times, row, options.changes) : -1;
-    const rowAtFullLength = seconds > 0 ? bisectRight(times, times[row] - seconds) - 1 : -1;
+    const earliestStart = canRestart ? firstRowAfterChange(times, row, options.changes) : BEFORE_FIRST_ROW;
+    const rowAtFullLength = seconds > 0 ? bisectRight(times, times[row] - seconds) - 1 : BEFORE_FIRST_ROW;
     const usualStart = Math.max(earliestStart, rowAtFullLength);
     const canWiden = (start: number): boolean =>
       start > earliestStart && times[row] - times[start] < MAX_WIDENING * seconds;
@@ -164,6 +170,7 @@ export function windowedSeries(
 
 /** The trailing window unless the user chooses one: a round length near a tenth of the time axis. */
 export function defaultWindow(horizon: number): number {
+  // The length is round in hours or minutes if the axis spans at least ten of them, and otherwise in seconds.
   const unit = [3600, 60].find((seconds) => horizon >= 10 * seconds) ?? 1;
   return unit * tickStep(0, horizon / unit, 10);
 }

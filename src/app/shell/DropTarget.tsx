@@ -5,11 +5,15 @@ import { offerToSections, openInPlayground } from '../common/store/handover.ts';
 import { sectionOf } from '../common/store/route.ts';
 import { droppedFiles } from '../traces/store/droppedFiles.ts';
 
+/** A cheap first test for a Mermaid diagram, which avoids loading the reader for other text. */
+const MERMAID_KEYWORD = /graph|flowchart|stateDiagram/;
+
+/** Each section may claim the files. A program, and a file that no section claims, opens in the Playground. */
 async function routeFiles(files: File[]): Promise<void> {
   const section = sectionOf(location.hash);
   const isProgram = files.length === 1 && isProgramFile(files[0].name);
   if (section === 'traces' && !isProgram) {
-    // The Traces page opens everything else itself.
+    // The Traces page has its own drop listener, so the files are offered only to the other sections.
     await offerToSections(files, 'traces');
     return;
   }
@@ -26,7 +30,7 @@ const openDropped = (transfer: DataTransfer): void =>
 function openPasted({ target, clipboardData }: ClipboardEvent): void {
   const text = clipboardData?.getData('text') ?? '';
   const isTyping = target instanceof Element && target.closest('input, textarea, dialog, [contenteditable]');
-  if (isTyping || sectionOf(location.hash) === 'traces' || !/graph|flowchart|stateDiagram/.test(text)) return;
+  if (isTyping || sectionOf(location.hash) === 'traces' || !MERMAID_KEYWORD.test(text)) return;
   import('../traces/store/flowcharts.ts')
     .then(({ offerFlowchart }) => offerFlowchart([new File([text], 'pasted text')]))
     .catch(showError);
@@ -39,6 +43,7 @@ export function DropTarget({ showsHint }: { showsHint: boolean }): ReactNode {
     const handle = (event: DragEvent): void => {
       if (!event.dataTransfer?.types.includes('Files')) return;
       event.preventDefault();
+      // A drag that leaves the window or ends has no related target.
       setDragging(event.type === 'dragover' || event.relatedTarget !== null);
       if (event.type === 'drop') openDropped(event.dataTransfer);
     };

@@ -14,7 +14,7 @@ export interface ControlChoice {
 export interface StageChoices {
   views: readonly string[];
   controls: ControlChoice[];
-  /** The controls that the page shows unfolded. */
+  /** The ids of the main controls, which the page shows without opening All parameters. */
   suggested: string[];
 }
 

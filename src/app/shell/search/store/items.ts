@@ -1,7 +1,8 @@
 /** Everything that Search can find, as items with a title, keywords and a target. */
+import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import { exampleLink } from '../../../../content/documents/exampleLink.ts';
 import type { FamilyDescription } from '../../../../engine/contract/description.ts';
-import { single } from '../../../../engine/contract/scenario.ts';
+import { single as singleModuleFamilies } from '../../../../engine/contract/scenario.ts';
 import { examples } from '../../../../content/examples/index.ts';
 import { findTopic, listModuleNames } from '../../../../content/gallery/contents.ts';
 import { builtInLessons } from '../../../../content/lessons/library/index.ts';
@@ -116,16 +117,16 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
   ];
 }
 
-/** The parameters that some example shows unfolded, as "protocol.gossip.fanout". */
-const featuredParameters = new Set(
-  examples.flatMap(({ document: { scenario, view } }) =>
-    single.flatMap((family) =>
-      (view.controls ?? [])
-        .filter((path) => path.startsWith(`${family}.`))
-        .map((path) => path.replace('.', `.${scenario[family]?.id}.`)),
-    ),
-  ),
-);
+/** An example's main controls, with the module's id added: "protocol.fanout" becomes "protocol.gossip.fanout". */
+function listMainParameters({ scenario, view: { controls = [] } }: PlaygroundDocument): string[] {
+  return singleModuleFamilies.flatMap((family) =>
+    controls
+      .filter((path) => path.startsWith(`${family}.`))
+      .map((path) => path.replace('.', `.${scenario[family]?.id}.`)),
+  );
+}
+
+const featuredParameters = new Set(examples.flatMap(({ document }) => listMainParameters(document)));
 
 /**
  * Modules and parameters. Featured parameters come first, so that they win among equal names, and a parameter

@@ -29,14 +29,17 @@ const phraseOf = (text: string): string => tokenize(text).join('');
 
 interface Names {
   titleWords: string[];
-  /** The title, with and without a trailing symbol or remark: "Learning rate α". */
+  /** The whole title and its short form. These and the keywords have been through `phraseOf`. */
   titles: string[];
   keywords: string[];
 }
 
+/** Drops a trailing remark in parentheses or Greek symbol: "Learning rate α" becomes "Learning rate". */
+const shortTitle = (title: string): string => title.split(/ [(α-ω]/)[0];
+
 const namesOf = ({ title, keywords }: SearchItem): Names => ({
   titleWords: tokenize(title),
-  titles: [title, title.split(/ [(α-ω]/)[0]].map(phraseOf),
+  titles: [title, shortTitle(title)].map(phraseOf),
   keywords: keywords.split(',').map(phraseOf),
 });
 
@@ -84,7 +87,7 @@ export function createSearch(items: readonly SearchItem[]): Search {
     const words = tokenize(query);
     if (words.length === 0) return [];
     const byName = matchNames(words);
-    // Otherwise five questions that share a keyword would hide the example and the module.
+    // The best of each kind go first, so that many questions with one keyword do not hide its example and module.
     const bestOfEachKind = byName.filter(
       (id) => id === byName.find((other) => items[other].kind === items[id].kind),
     );
