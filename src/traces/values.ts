@@ -6,6 +6,7 @@ export { isObject, type JsonObject };
 
 const MAX_NAME_LENGTH = 200;
 const EMPTY: JsonObject = Object.freeze({});
+const ISO_TIME = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(\.\d+)? ?(Z|[+-]\d\d:?\d\d)?/;
 
 export const asObject = (value: unknown): JsonObject => (isObject(value) ? value : EMPTY);
 
@@ -42,9 +43,7 @@ export function asTime(value: unknown): number {
     while (number > 1e11) number /= 1000;
     return number || Number.NaN;
   }
-  const match = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d)(\.\d+)? ?(Z|[+-]\d\d:?\d\d)?/.exec(
-    asString(value) ?? '',
-  );
+  const match = ISO_TIME.exec(asString(value) ?? '');
   if (!match) return Number.NaN;
   const [, date, time, fraction = '0', zone = 'Z'] = match;
   return Date.parse(`${date}T${time}${zone}`) / 1000 + Number(fraction);
@@ -67,11 +66,13 @@ export const shorten = (text: string, length: number): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;
 
 /** One line without control characters, which is safe to print in a terminal. */
-export const asLabel = (text: string, length = MAX_NAME_LENGTH): string =>
-  (/[^ -~]/.test(text)
-    ? shorten(text.normalize(), length).replace(/\p{Cc}+/gu, ' ')
-    : shorten(text, length)
-  ).trim();
+export function asLabel(text: string, length = MAX_NAME_LENGTH): string {
+  const isPrintableAscii = !/[^ -~]/.test(text);
+  if (isPrintableAscii) return shorten(text, length).trim();
+  return shorten(text.normalize(), length)
+    .replace(/\p{Cc}+/gu, ' ')
+    .trim();
+}
 
 /** The text of a chat message's content: a string or a list of blocks. */
 export function contentText(content: unknown): string {

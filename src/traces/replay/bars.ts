@@ -6,6 +6,7 @@ import type { Trace } from '../model.ts';
 import { totalTokens } from '../usage.ts';
 import { type Fold, toPlaybackTime } from './folding.ts';
 
+/** In the order of `traceActivities`, which holds their labels. */
 export const barKinds = ['llm', 'tool', 'waiting', 'human', 'other'] as const;
 
 /** Further simultaneous calls of one agent share its last row. */

@@ -16,6 +16,10 @@ const STATED_KINDS: MessageKind[] = [
   { id: 'result', label: 'Result', glyph: 'reply' },
   { id: 'message', label: 'Handoff', glyph: 'payload' },
 ];
+/** The recording's only channel holds each participant's state: `IDLE`, or 1 plus an index into `barKinds`. */
+const STATE_CHANNEL = 0;
+const IDLE = 0;
+/** By state: idle, model call, tool call, waiting for an agent, waiting for a human, other. */
 const STATE_COLOURS = ['grey', 'blue', 'ochre', 'grey', 'purple', 'cyan'] as const;
 /** Each kind is followed by its inferred variant. */
 const MESSAGE_KINDS = STATED_KINDS.flatMap((kind) => [
@@ -41,16 +45,16 @@ function activityStates(
   // For each participant, how many bars of each kind are open.
   const openBars = Array.from({ length: n }, () => barKinds.map(() => 0));
   const states = new Table('channel', 'agent', 'value', 'at');
-  for (let participant = 0; participant < n; participant++) states.add(0, participant, 0, 0);
+  for (let participant = 0; participant < n; participant++) states.add(STATE_CHANNEL, participant, IDLE, 0);
   const current = new Uint8Array(n);
   for (const event of events) {
     const bar = event % count;
     const participant = agent[bar];
     const counts = openBars[participant];
     counts[account[bar]] += event < count ? 1 : -1;
-    // State 0 is idle, and state k + 1 is the k-th kind of bar.
-    const state = counts.findIndex((bars) => bars > 0) + 1;
-    if (state !== current[participant]) states.add(0, participant, state, times[event]);
+    const openKind = counts.findIndex((bars) => bars > 0);
+    const state = openKind < 0 ? IDLE : 1 + openKind;
+    if (state !== current[participant]) states.add(STATE_CHANNEL, participant, state, times[event]);
     current[participant] = state;
   }
   return states.take();
@@ -63,6 +67,7 @@ export function toRecording(trace: Trace, { rows, bars }: TimelineBars, folds: r
   const messages = new Table('from', 'to', 'sentAt', 'endedAt', 'kind', 'lost', 'wrong', 'serial');
   for (const [serial, handoff] of trace.handoffs.entries()) {
     const time = toPlaybackTime(folds, handoff.time);
+    // A handoff arrives at once, and is never lost or wrong.
     messages.add(handoff.from, handoff.to, time, time, kindIndex(handoff), 0, 0, serial);
   }
   const zeros = new Float64Array(bars.count);
@@ -72,6 +77,7 @@ export function toRecording(trace: Trace, { rows, bars }: TimelineBars, folds: r
     count: bars.count,
     agent,
     account: bars.kind,
+    // No bar belongs to a simulated piece of work.
     piece: zeros.map(() => -1),
     from: bars.from,
     to: bars.to,

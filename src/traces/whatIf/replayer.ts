@@ -27,6 +27,7 @@ import { findRuns, findTargets, type Target, type Targets } from './targets.ts';
 const MAX_ORDERS = 41;
 const MIN_ORDERS = 3;
 const MAX_PLAYED_STEPS = 200_000;
+const NEGLIGIBLE_SHARE = 0.001;
 /** A ranking replays this many targets: those with the most time on the critical path. */
 const MAX_RANKED = 40;
 export const RANKED_SPEED = 2;
@@ -128,7 +129,7 @@ export class Replayer {
     const { seconds: value } = schedule;
     return {
       seconds: { value, low: min(times) ?? value, high: max(times) ?? value },
-      isAmbiguous: Math.abs(loose.seconds - value) > Math.max(CLOCK_TOLERANCE, 0.001 * value),
+      isAmbiguous: Math.abs(loose.seconds - value) > Math.max(CLOCK_TOLERANCE, NEGLIGIBLE_SHARE * value),
       peak: this.peakOf(schedule),
       schedule,
     };
@@ -158,7 +159,7 @@ export class Replayer {
     const scheduleLoosely = createScheduler(trace, this.looseNeeds);
     const total = this.sumByTarget(trace.steps.keys());
     const critical = this.sumByTarget(listCriticalPath(scheduleStrictly({ speedOf: () => 1 })));
-    const negligible = 0.001 * (max(total) ?? 0);
+    const negligible = NEGLIGIBLE_SHARE * (max(total) ?? 0);
     return [...targets.list.keys()]
       .filter((target) => total[target] > negligible)
       .toSorted((a, b) => critical[b] - critical[a] || total[b] - total[a])

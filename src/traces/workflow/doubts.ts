@@ -126,8 +126,8 @@ function findUnsharedNode(runs: readonly RecordedRun[], nodes: readonly string[]
     .map((own) => own.filter(({ hasFailed }) => !hasFailed))
     .filter(({ length }) => length >= MIN_RUNS_PER_WIDTH);
   return nodes.find((name) => {
-    const visits = (run: RecordedRun): boolean => visitsOf(run).some(({ node }) => node === name);
-    return groups.some((own) => own.every(visits)) && groups.some((own) => !own.some(visits));
+    const visitsNode = (run: RecordedRun): boolean => visitsOf(run).some(({ node }) => node === name);
+    return groups.some((own) => own.every(visitsNode)) && groups.some((own) => !own.some(visitsNode));
   });
 }
 

@@ -53,7 +53,7 @@ function isJoined(
 }
 
 /** The share of the steps with `from` whose next step has `to`. */
-function countSuccessions(paths: readonly string[][][]): (from: string, to: string) => number {
+function createSuccessionShare(paths: readonly string[][][]): (from: string, to: string) => number {
   const followers = new Map<string, string[][]>();
   for (const path of paths)
     for (const [index, step] of path.slice(0, -1).entries())
@@ -69,11 +69,11 @@ function countSuccessions(paths: readonly string[][][]): (from: string, to: stri
 /** Timing cannot show a join where every step waits for the whole previous one, but LangGraph's triggers name it. */
 function findStatedJoins(visits: readonly Visit[]): Map<string, string[]> {
   // From LangGraph's name for a node to ours.
-  const nodes = new Map(visits.map(({ stated, node }) => [stated?.node, node]));
+  const nodes = new Map(visits.map(({ graphTask, node }) => [graphTask?.node, node]));
   const joins = new Map<string, string[]>();
-  for (const { stated, node } of visits) {
+  for (const { graphTask, node } of visits) {
     // As in "join:search+read:write", where write waits for search and read.
-    const trigger = stated?.triggers.find((one) => one.startsWith('join:'));
+    const trigger = graphTask?.triggers.find((one) => one.startsWith('join:'));
     const named = trigger?.split(':')[1].split('+') ?? [];
     const sources = named.flatMap((source) => nodes.get(source) ?? []);
     if (named.length > 1 && sources.length === named.length) joins.set(node, sources);
@@ -87,18 +87,18 @@ export function findStepEdges(runs: readonly RecordedRun[]): Edges {
   const ambiguous = new Map<string, string[]>();
   // Nothing is known about what would have followed the last step of a failed run.
   const paths = runs.map((run) => (run.hasFailed ? stepNodes(run) : [...stepNodes(run), []]));
-  const shareOf = countSuccessions(paths);
+  const shareOf = createSuccessionShare(paths);
   const joinsOf = (source: string): string[] =>
     [...joins].flatMap(([node, sources]) => (sources.includes(source) ? node : []));
 
   function findPredecessors(node: string, previous: readonly string[]): string[] {
-    const best = max(previous, (from) => shareOf(from, node));
-    const likeliest = previous.filter((from) => shareOf(from, node) === best).toSorted();
+    const bestShare = max(previous, (from) => shareOf(from, node));
+    const likeliest = previous.filter((from) => shareOf(from, node) === bestShare).toSorted();
     // The source of a join already has a known successor, so others are preferred.
     const withoutJoin = likeliest.filter((from) => joinsOf(from).length === 0);
     const candidates = withoutJoin.length > 0 ? withoutJoin : likeliest;
     // Each of these is always followed by the node, so all of them can lead to it.
-    if (best === 1) return candidates;
+    if (bestShare === 1) return candidates;
     if (candidates.length > 1) ambiguous.set(node, candidates);
     // If several nodes each drew the same branch, it would be taken too often.
     return candidates.slice(0, 1);
@@ -120,7 +120,7 @@ export function findStepEdges(runs: readonly RecordedRun[]): Edges {
   return { choices, joins, ambiguous, junctions: [] };
 }
 
-/** Some visits, and the nodes that waited for exactly those. No sources stand for the start. */
+/** Some visits, and the nodes that waited for exactly those. `sources` is empty at the start of a run. */
 interface Link {
   sources: Visit[];
   targets: string[];

@@ -1,6 +1,6 @@
 /**
  * Infers from timing which earlier visits each visit waited for. A visit is one execution of a workflow's node. If
- * a framework such as LangGraph recorded the step in which it ran, that is in `stated`.
+ * a framework such as LangGraph recorded the step in which it ran, that is in `graphTask`.
  */
 import { group, max, min, pairs } from 'd3';
 import { endsBefore, overlap, type RecordedRun, type Visit } from './runs.ts';
@@ -11,7 +11,8 @@ type IndependenceTest = (a: Visit, b: Visit) => boolean;
 const keyOf = (a: Visit, b: Visit): string => `${a.node}\n${b.node}`;
 
 /** Whether both belong to one recorded step. A limit on concurrency can make such visits run in turn. */
-const shareStep = (a: Visit, b: Visit): boolean => a.stated !== undefined && a.stated.step === b.stated?.step;
+const shareStep = (a: Visit, b: Visit): boolean =>
+  a.graphTask !== undefined && a.graphTask.step === b.graphTask?.step;
 
 /** Two nodes that overlap in any run are independent. Visits with a recorded step are judged one by one. */
 export function findIndependence(runs: readonly Visit[][]): IndependenceTest {
@@ -25,7 +26,8 @@ export function findIndependence(runs: readonly Visit[][]): IndependenceTest {
       latest.set(visit.node, visit);
     }
   }
-  return (a, b) => (a.stated && b.stated ? shareStep(a, b) || overlap(a, b) : independent.has(keyOf(a, b)));
+  return (a, b) =>
+    a.graphTask && b.graphTask ? shareStep(a, b) || overlap(a, b) : independent.has(keyOf(a, b));
 }
 
 /**

@@ -43,17 +43,21 @@ export function mergePipelines(
 /** The visits of the nodes `first` and `second` in pairs, or undefined if the two are no pipeline. */
 function pairStages(runs: readonly Visit[][], first: string, second: string): Stages[] | undefined {
   const byRun = runs.map((visits) => ({
-    firsts: visits.filter(({ node }) => node === first),
-    seconds: visits.filter(({ node }) => node === second),
+    earlierVisits: visits.filter(({ node }) => node === first),
+    laterVisits: visits.filter(({ node }) => node === second),
   }));
   const pairs = byRun
-    .flatMap(({ firsts, seconds }) =>
-      seconds.slice(0, firsts.length).map((later, index) => ({ earlier: firsts[index], later })),
+    .flatMap(({ earlierVisits, laterVisits }) =>
+      laterVisits
+        .slice(0, earlierVisits.length)
+        .map((later, index) => ({ earlier: earlierVisits[index], later })),
     )
     .filter(passesEveryItem);
-  const visitCount = sum(byRun, ({ firsts, seconds }) => Math.max(firsts.length, seconds.length));
-  const overlapsOnce = pairs.some(({ earlier, later }) => overlap(earlier, later));
-  return overlapsOnce && pairs.length >= MIN_AGREEMENT * visitCount ? pairs : undefined;
+  const visitCount = sum(byRun, ({ earlierVisits, laterVisits }) =>
+    Math.max(earlierVisits.length, laterVisits.length),
+  );
+  const hasOverlap = pairs.some(({ earlier, later }) => overlap(earlier, later));
+  return hasOverlap && pairs.length >= MIN_AGREEMENT * visitCount ? pairs : undefined;
 }
 
 const copiesByEnd = ({ copies }: Visit): Attempt[][] =>

@@ -27,7 +27,7 @@ export interface Visit extends Interval {
   /** The attempts of each copy, in order. */
   copies: Attempt[][];
   /** What a graph framework recorded about it. */
-  stated?: GraphTask;
+  graphTask?: GraphTask;
   /** The latest visits that had ended when it began, without those of nodes that can run beside it. */
   after: Visit[];
   /** Seconds between the end of those and its start. */

@@ -2,7 +2,7 @@
 import { group, max, sum } from 'd3';
 import type { Branch, Workflow } from '../../engine/contract/workflow.ts';
 import { findLoopBranches } from '../../input/workflow/shape.ts';
-import { round } from '../values.ts';
+import { getOrCreate, round } from '../values.ts';
 import { type Choice, type Edges, findEagerEdges, findStepEdges } from './edges.ts';
 import type { RecordedRun } from './runs.ts';
 
@@ -13,15 +13,19 @@ export interface Structure extends Omit<Edges, 'choices'> {
   next: Map<string, Branch[]>;
 }
 
-/**
- * Maximum-likelihood probabilities when a branch at its bound cannot be chosen, by the MM algorithm (Hunter 2004).
- * For a simple loop, this is the share among the visits below the bound. `takenByRun` lists the branches that each
- * run took, in order. An offer is the set of branches that were open at one choice, and each iteration sets
- * p[i] ∝ wins[i] / Σ (1 / the total p of the offer), summed over the offers that include i.
- */
-function estimateProbabilities(takenByRun: readonly number[][], bounds: readonly number[]): number[] {
+/** A set of branches that were below their bounds, and at how many choices exactly those were. */
+interface Offer {
+  branches: number[];
+  count: number;
+}
+
+/** Counts the choices among two or more branches. `wins` is how often each branch was chosen in those. */
+function countOffers(
+  takenByRun: readonly number[][],
+  bounds: readonly number[],
+): { wins: number[]; offers: Offer[] } {
   const wins = bounds.map(() => 0);
-  const offers: number[][] = [];
+  const offers = new Map<string, Offer>();
   for (const taken of takenByRun) {
     const left = [...bounds];
     for (const branch of taken) {
@@ -29,16 +33,25 @@ function estimateProbabilities(takenByRun: readonly number[][], bounds: readonly
       left[branch] -= 1;
       if (open.length < 2) continue;
       wins[branch] += 1;
-      offers.push(open);
+      getOrCreate(offers, open.join(), () => ({ branches: open, count: 0 })).count += 1;
     }
   }
-  const distinct = [...group(offers, String).values()];
+  return { wins, offers: [...offers.values()] };
+}
+
+/**
+ * Maximum-likelihood probabilities when a branch at its bound cannot be chosen, by the MM algorithm (Hunter 2004).
+ * For a simple loop, this is the share among the visits below the bound. `takenByRun` lists the branches that each
+ * run took, in order. Each iteration sets p[i] ∝ wins[i] / exposure[i].
+ */
+function estimateProbabilities(takenByRun: readonly number[][], bounds: readonly number[]): number[] {
+  const { wins, offers } = countOffers(takenByRun, bounds);
   let p = bounds.map(() => 1 / bounds.length);
   for (let iteration = 0; iteration < CHOICE_ITERATIONS && offers.length > 0; iteration++) {
     const exposure = bounds.map(() => 0);
-    for (const same of distinct) {
-      const total = sum(same[0], (i) => p[i]);
-      for (const i of same[0]) exposure[i] += same.length / total;
+    for (const { branches, count } of offers) {
+      const total = sum(branches, (i) => p[i]);
+      for (const i of branches) exposure[i] += count / total;
     }
     const weights = wins.map((count, i) => (count > 0 ? count / exposure[i] : 0));
     p = weights.map((weight) => weight / sum(weights));

@@ -3,7 +3,7 @@
  * the root. A span that only wraps other work is "opened": the spans within it are considered in its place.
  * `findTasks` is the entry point.
  *
- * A `Part` is one span with its children, and has `stated` if a graph framework marked it as a node. A fan-out is
+ * A `Part` is one span with its children, and has a `graphTask` if a graph framework marked it as a node. A fan-out is
  * several copies of one step, and the width is their number where the user sets it.
  */
 import { group, sum } from 'd3';
@@ -43,7 +43,7 @@ export interface Task {
   label: string;
   parent: Part | RunTree;
   /** What a graph framework such as LangGraph recorded about the task. */
-  stated?: GraphTask;
+  graphTask?: GraphTask;
   attempt: Attempt;
 }
 
@@ -102,8 +102,8 @@ const listCopies = (counts: ReadonlyMap<number, CopyCount>): number[] =>
 /** Whether spans of one name ran at the same time, or a graph states that they are separate tasks of one step. */
 function areParallel(parts: readonly Part[]): boolean {
   if (countConcurrent(withModelCalls(parts)) > 1) return true;
-  const steps = group(parts, ({ stated }) => stated?.step);
-  return [...steps.values()].some((step) => new Set(step.map(({ stated }) => stated?.id)).size > 1);
+  const steps = group(parts, ({ graphTask }) => graphTask?.step);
+  return [...steps.values()].some((step) => new Set(step.map(({ graphTask }) => graphTask?.id)).size > 1);
 }
 
 type CountsByRun = ReadonlyMap<number, CopyCount>;
@@ -130,7 +130,7 @@ function markCopies(paths: readonly Path[], trees: readonly RunTree[]): void {
   const fanOuts = counted.filter(({ path }) => path.isCopied).map(({ counts }) => counts);
   // Children come first, so that `hasFanOut` is passed up to the root.
   for (const { path, counts } of counted.toReversed()) {
-    const isStatedByGraph = partsOf(path).some(({ stated }) => stated);
+    const isStatedByGraph = partsOf(path).some(({ graphTask }) => graphTask);
     const hasConcurrencyLimit = (): boolean => findLimit([...counts.values()]) !== undefined;
     path.isQueued =
       !isStatedByGraph &&
@@ -235,7 +235,7 @@ export function findTasks(trees: readonly RunTree[]): Task[][] {
           // The name of a model call's span says only which client made it.
           const isAnonymous = part.span.kind === 'llm' && !part.isNamedByAgent;
           const label = (isAnonymous && parentPath.name) || path.name;
-          tasks.push({ path, label, parent, stated: part.stated, attempt: toAttempt(part) });
+          tasks.push({ path, label, parent, graphTask: part.graphTask, attempt: toAttempt(part) });
         }
       }
     return tasks.toSorted((a, b) => a.attempt.start - b.attempt.start);

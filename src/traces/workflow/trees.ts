@@ -36,7 +36,7 @@ export interface Part extends Interval {
   hasModelCalls: boolean;
   hasTools: boolean;
   /** Set on the span of a graph's node. */
-  stated?: GraphTask;
+  graphTask?: GraphTask;
 }
 
 export interface RunTree extends Interval {
@@ -93,7 +93,7 @@ function findRuns(trace: Trace): RunSpan[] {
 
 function keepFinished(runs: readonly RunSpan[]): RunSpan[] {
   const rooted = runs.filter(({ root }) => root >= 0);
-  // Where most runs have a span of their own, the others have lost theirs.
+  // If most runs have a root span, one without it was probably cut off.
   const whole = 2 * rooted.length > runs.length ? rooted : runs;
   return whole.filter(({ trace, root }) => !trace.spans[root]?.unfinished);
 }
@@ -141,7 +141,7 @@ function findModelCalls(spans: readonly Span[]): (Span | undefined)[] {
   return calls;
 }
 
-/** A span goes by its agent, and a plain one by the only agent directly in it. Others keep their name. */
+/** The agent of an agent span or a model call, or the only agent directly within a span of kind 'other'. */
 function findAgentName({ participants }: Trace, span: Span, children: readonly Part[]): string | undefined {
   if (span.kind === 'agent' || span.kind === 'llm') {
     const name: string | undefined = participants[span.participant]?.name;
@@ -154,34 +154,40 @@ function findAgentName({ participants }: Trace, span: Span, children: readonly P
   return span.kind === 'other' && isOneAgent ? working.at(0)?.name : undefined;
 }
 
-/** The children of each span, by its index plus one. The first entry holds the roots. */
-function buildParts(trace: Trace): Part[][] {
+/** Returns a lookup of a span's children by its index. Those of -1 are the spans without a parent. */
+function buildParts(trace: Trace): (parent: number) => Part[] {
   const { spans } = trace;
   const nodes = findGraphNodes(spans);
   const calls = findModelCalls(spans);
-  const childrenOf = Array.from({ length: spans.length + 1 }, (): Part[] => []);
+  const lists = Array.from({ length: spans.length + 1 }, (): Part[] => []);
+  const childrenOf = (parent: number): Part[] => lists[parent + 1];
   // Children are added last to first. Reversing them keeps their recorded order where they start together.
-  const sortChildren = (at: number): Part[] =>
-    (childrenOf[at] = childrenOf[at].toReversed().toSorted((a, b) => a.start - b.start));
+  function sortChildren(parent: number): void {
+    lists[parent + 1] = childrenOf(parent)
+      .toReversed()
+      .toSorted((a, b) => a.start - b.start);
+  }
+  // A parent precedes its children, so going backwards builds the children first.
   for (let index = spans.length - 1; index >= 0; index--) {
     const span = spans[index];
-    const children = sortChildren(index + 1);
-    const stated = nodes[index] === index ? span.graphTask : undefined;
+    sortChildren(index);
+    const children = childrenOf(index);
+    const graphTask = nodes[index] === index ? span.graphTask : undefined;
     const agent = findAgentName(trace, span, children);
-    childrenOf[span.parent + 1].push({
+    childrenOf(span.parent).push({
       span,
       start: span.start,
       end: span.end,
-      name: stated?.node ?? withoutSerial(agent ?? span.name),
+      name: graphTask?.node ?? withoutSerial(agent ?? span.name),
       isNamedByAgent: agent !== undefined,
       children,
       call: calls[index],
       hasModelCalls: calls[index] !== undefined || children.some((child) => child.hasModelCalls),
       hasTools: span.kind === 'tool' || children.some((child) => child.hasTools),
-      stated,
+      graphTask,
     });
   }
-  sortChildren(0);
+  sortChildren(-1);
   return childrenOf;
 }
 
@@ -191,7 +197,7 @@ export function findRunTrees(traces: readonly Trace[]): RunTree[] {
     const childrenOf = buildParts(trace);
     return runs.map(({ root }) => {
       const span: Span | undefined = trace.spans[root];
-      const children = childrenOf[root + 1];
+      const children = childrenOf(root);
       return {
         start: span?.start ?? min(children, ({ start }) => start) ?? 0,
         end: span?.end ?? max(children, ({ end }) => end) ?? 0,

@@ -4,7 +4,6 @@
  * visit only if they have the same path, which is the list of span names from the root down.
  *
  * A path `isCopied` if its spans are copies of one another, and `isQueued` if those ran in turn or a few at a time.
- * `stated` is what a graph framework recorded about a task.
  */
 import { group, max, sum } from 'd3';
 import { MAX_NODES } from '../../engine/contract/workflow.ts';
@@ -16,7 +15,7 @@ import type { Path, Task } from './tasks.ts';
 import type { RunTree } from './trees.ts';
 
 /** A visit before its node has a name. */
-interface Draft extends Pick<Visit, 'start' | 'end' | 'copies' | 'stated'> {
+interface Draft extends Pick<Visit, 'start' | 'end' | 'copies' | 'graphTask'> {
   firstTask: Task;
   /** Which of its path's nodes it visits. It is 0 unless the path is split into several nodes. */
   nodeIndex: number;
@@ -50,11 +49,11 @@ function groupTasks(tasks: readonly Task[]): Draft[] {
   const visits: Draft[] = [];
   const latestByPath = new Map<Path, Draft>();
   for (const task of tasks) {
-    const { path, attempt, stated } = task;
+    const { path, attempt, graphTask } = task;
     const latest = latestByPath.get(path);
     if (latest && tryJoining(latest, task, [...latestByPath.values()])) continue;
     const { start, end } = attempt;
-    const visit = { start, end, copies: [[attempt]], stated, firstTask: task, nodeIndex: 0 };
+    const visit = { start, end, copies: [[attempt]], graphTask, firstTask: task, nodeIndex: 0 };
     visits.push(visit);
     latestByPath.set(path, visit);
   }
@@ -84,12 +83,12 @@ function findRetriedCopy(
 }
 
 function isFurtherCopy(visit: Draft, task: Task, latestVisits: readonly Draft[]): boolean {
-  const { path, parent, stated, attempt } = task;
+  const { path, parent, graphTask, attempt } = task;
   const isCopyRunning = visit.copies.some((copy) => !endsBefore(lastAttempt(copy), attempt));
   if (isCopyRunning) return true;
   const isSibling = parent === visit.firstTask.parent;
   // A framework such as LangGraph states the step in which each task ran.
-  if (stated) return isSibling && stated.step === visit.stated?.step;
+  if (graphTask) return isSibling && graphTask.step === visit.graphTask?.step;
   if (path.isQueued) return isSibling;
   return path.isCopied && latestVisits.some((earlier) => hasItemsLeft(earlier, visit));
 }
@@ -128,7 +127,7 @@ function splitRepeatedPaths(drafts: readonly Draft[][], trees: readonly RunTree[
  * They are if all successful runs have equally many, or if in most runs some of them fan out and others do not.
  */
 function areDistinctNodes(path: Path, runs: readonly RunVisits[]): boolean {
-  const isNamedByFramework = runs[0].visits[0].stated !== undefined;
+  const isNamedByFramework = runs[0].visits[0].graphTask !== undefined;
   if (isNamedByFramework) return false;
   const counts = new Set(runs.filter(({ hasFailed }) => !hasFailed).map(({ visits }) => visits.length));
   if (counts.size === 1) return true;

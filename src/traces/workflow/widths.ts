@@ -12,8 +12,8 @@ import { attemptsOf, type RecordedRun, type Visit, visitsOf } from './runs.ts';
 const WIDTH_AGREEMENT = 0.9;
 
 /** LangGraph's `Send` marks a fan-out even if it has one copy. A prebuilt agent also sends its tool calls. */
-const isSent = ({ stated }: Visit): boolean =>
-  stated !== undefined && stated.node !== TOOL_NODE && stated.triggers.includes('__pregel_push');
+const isSent = ({ graphTask }: Visit): boolean =>
+  graphTask !== undefined && graphTask.node !== TOOL_NODE && graphTask.triggers.includes('__pregel_push');
 
 /** Parallel tool calls are usually the model's choice, and no width that a user could set. */
 function isFanOut(visits: readonly Visit[]): boolean {

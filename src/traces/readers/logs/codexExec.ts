@@ -27,9 +27,9 @@ const REPLY_ITEMS = new Set<unknown>(['agent_message', 'assistant_message', 'rea
 
 /** Each total includes the earlier turns, unless it is smaller: some versions count from zero on resuming. */
 function sumTurns(events: readonly JsonObject[]): Usage | undefined {
-  const totals = events.flatMap(
-    ({ type, usage }) => (type === 'turn.completed' && readProviderUsage(usage)) || [],
-  );
+  const totals = events
+    .filter(({ type }) => type === 'turn.completed')
+    .flatMap(({ usage }) => readProviderUsage(usage) ?? []);
   const sum = emptyUsage();
   for (const [index, total] of totals.entries()) {
     const next = totals.at(index + 1);

@@ -14,25 +14,25 @@ const COMMAND_BLOCK = /```(?:bash|sh|mswea_bash_command)\s*\n([\s\S]*?)\n```/;
 
 /** Without native tool calls, a reply holds one command in a code block, and the next user message is its result. */
 function toChatMessages(messages: readonly JsonObject[]): JsonObject[] {
-  let hasStarted = false;
+  let hasReplied = false;
   const turns = messages.filter(({ role }) => role !== 'exit');
   return turns.map((message, index) => {
     const extra = asObject(message.extra);
     const response = asObject(extra.response);
     const timestamp = extra.timestamp ?? message.timestamp;
     const common = { ...message, timestamp, created_at: undefined, cost: extra.cost };
-    // After the first reply, a user message is a result. A written command's id is the index of its message.
-    if (message.role === 'user' && hasStarted) return { ...common, role: 'tool', tool_call_id: index - 1 };
-    hasStarted ||= message.role === 'assistant' || message.object === 'response';
+    // After the first reply, a user message is a result. A code block's call id is the index of its message.
+    if (message.role === 'user' && hasReplied) return { ...common, role: 'tool', tool_call_id: index - 1 };
+    hasReplied ||= message.role === 'assistant' || message.object === 'response';
     if (message.role !== 'assistant') return common;
     const input = COMMAND_BLOCK.exec(contentText(message.content))?.[1];
-    const written = input ? [{ id: index, name: 'bash', input }] : [];
-    const native = asObjects(message.tool_calls);
+    const codeBlockCalls = input ? [{ id: index, name: 'bash', input }] : [];
+    const nativeCalls = asObjects(message.tool_calls);
     return {
       ...common,
       model: response.model,
       usage: response.usage,
-      tool_calls: native.length > 0 ? native : written,
+      tool_calls: nativeCalls.length > 0 ? nativeCalls : codeBlockCalls,
     };
   });
 }

@@ -1,4 +1,9 @@
-/** The attribute lists, times and resources of OTLP/JSON, shared by spans and log records. */
+/**
+ * The attribute lists, times and resources of OTLP/JSON, shared by spans and log records. A value is wrapped in an
+ * object whose only key names its type. Plain objects and bare values are accepted too.
+ *
+ *   [{"key": "service.name", "value": {"stringValue": "planner"}}]
+ */
 import type { Label } from '../../model.ts';
 import { asNumber, asObject, asObjects, asString, isObject, type JsonObject } from '../../values.ts';
 import { SpanAttributes } from '../attributes/collect.ts';
@@ -10,7 +15,9 @@ export function readValue(value: unknown): unknown {
   const list = value.arrayValue ?? value.array_value;
   if (list) return asObjects(asObject(list).values).map(readValue);
   const map = value.kvlistValue ?? value.kvlist_value;
-  return map ? readKeyValues(asObject(map).values) : Object.values(value)[0];
+  if (map) return readKeyValues(asObject(map).values);
+  // Any other type, such as `boolValue` or `doubleValue`.
+  return Object.values(value)[0];
 }
 
 export function readKeyValues(list: unknown): JsonObject {
@@ -29,4 +36,5 @@ export function readAttributes(list: unknown): SpanAttributes {
 export const readResource = ({ resource }: JsonObject): Label[] =>
   readAttributes(asObject(resource).attributes).labels;
 
+/** Seconds, or NaN for a time that is missing or 0, which in OTLP means unset. */
 export const fromNanoseconds = (time: unknown): number => (asNumber(time) || Number.NaN) / 1e9;

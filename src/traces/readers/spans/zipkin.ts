@@ -6,16 +6,19 @@ import { interpretSpan } from '../attributes/interpret.ts';
 import { normalizeId, spanError } from '../attributes/otel.ts';
 import { matchingObjects, type Reader, TraceCollector, toLabels } from '../reader.ts';
 
-function readSpan(span: JsonObject, hasClientHalf: boolean): SpanRecord {
+/**
+ * Zipkin can record a remote call as two spans with one id: the client's, and the server's, which is marked `shared`.
+ * If both are present, the server's gets an id of its own and becomes a child of the client's.
+ */
+function readSpan(span: JsonObject, isServerHalf: boolean): SpanRecord {
   const tags = asObject(span.tags);
   const id = normalizeId(span.id) ?? '';
   const start = (asNumber(span.timestamp) || Number.NaN) / 1e6;
   // The tag marks an error even if it is empty.
   const failed = 'error' in tags && tags.error !== 'false';
   const header = {
-    // The server's half of a shared span has the client's id.
-    id: hasClientHalf ? `${id} server` : id,
-    parentId: hasClientHalf ? id : normalizeId(span.parentId),
+    id: isServerHalf ? `${id} server` : id,
+    parentId: isServerHalf ? id : normalizeId(span.parentId),
     name: asString(span.name) ?? 'span',
     start,
     end: start + (asNumber(span.duration) ?? Number.NaN) / 1e6,
@@ -38,8 +41,8 @@ export const zipkin: Reader = {
     const keyOf = ({ traceId, id }: JsonObject): string => `${normalizeId(traceId)} ${normalizeId(id)}`;
     const unshared = new Set(spans.flatMap(([span]) => (span.shared ? [] : keyOf(span))));
     for (const [span, { path }] of spans) {
-      const hasClientHalf = Boolean(span.shared) && unshared.has(keyOf(span));
-      traces.add(normalizeId(span.traceId) ?? path, readSpan(span, hasClientHalf), path);
+      const isServerHalf = Boolean(span.shared) && unshared.has(keyOf(span));
+      traces.add(normalizeId(span.traceId) ?? path, readSpan(span, isServerHalf), path);
     }
     return traces.all();
   },
