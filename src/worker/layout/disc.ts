@@ -11,6 +11,11 @@ const SMOOTHING_STEPS = 24;
 /** Bounds the work spent on hubs. */
 const MAX_COMPARED_NEIGHBOURS = 32;
 const SHORTCUT_WEIGHT = 0.02;
+/** The share of the way to its neighbours that a node moves in one smoothing step. */
+const STEP_SHARE = 0.8;
+/** The range of the final random shift, where adjacent nodes are about 1 apart. */
+const JITTER = 0.8;
+const SEED = 5;
 
 /** Edges that close a triangle hold a cluster together. The others are shortcuts and count for little. */
 function edgeWeights({ n, offsets, targets }: Adjacency): Float32Array {
@@ -47,8 +52,8 @@ function gatherNeighbours(
       moveY += weight * dy;
       total += weight;
     }
-    positions[2 * node] += (0.8 * moveX) / total;
-    positions[2 * node + 1] += (0.8 * moveY) / total;
+    positions[2 * node] += (STEP_SHARE * moveX) / total;
+    positions[2 * node + 1] += (STEP_SHARE * moveY) / total;
   }
 }
 
@@ -91,13 +96,13 @@ function squareToDisc(positions: Float32Array): void {
 export function fillDisc(graph: Adjacency, positions: Float32Array): void {
   const nodes = new Int32Array(graph.n).map((_, i) => i);
   const weights = edgeWeights(graph);
-  const half = Math.sqrt(graph.n) / 2;
+  const halfSide = Math.sqrt(graph.n) / 2;
   for (let round = 0; round < ROUNDS; round++) {
     for (let step = 0; step < SMOOTHING_STEPS; step++) gatherNeighbours(graph, weights, positions);
-    spreadEvenly(positions, nodes, [-half, -half], [half, half]);
+    spreadEvenly(positions, nodes, [-halfSide, -halfSide], [halfSide, halfSide]);
   }
   // Jitter breaks up the rows that splitting leaves.
-  const random = randomLcg(5);
-  for (let i = 0; i < positions.length; i++) positions[i] += 0.8 * (random() - 0.5);
+  const random = randomLcg(SEED);
+  for (let i = 0; i < positions.length; i++) positions[i] += JITTER * (random() - 0.5);
   squareToDisc(positions);
 }

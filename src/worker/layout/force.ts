@@ -13,6 +13,11 @@ const LINK_LENGTH = 30;
 const COMPONENT_PADDING = 1.15;
 /** The nodes of a small graph are drawn large, so they are spread more evenly. */
 const MAX_SMALL_NODES = 64;
+/** Larger graphs get fewer pivots and fewer ticks of d3-force, to save time. */
+const MAX_NODES_FOR_ALL_PIVOTS = 20_000;
+const MAX_NODES_FOR_ALL_TICKS = 400;
+/** Over all ticks, the forces fade to this share of their first strength. */
+const FINAL_ALPHA_SHARE = 0.01;
 
 /** A component's area is proportional to its number of nodes. */
 const radiusOf = ({ n }: Component): number => 0.62 * Math.sqrt(n);
@@ -45,11 +50,14 @@ function packComponents(components: readonly Component[]): [number, number][] {
 function layOutComponent(component: Component): Float32Array {
   const { n } = component;
   if (n <= 2) return Float32Array.from(n === 1 ? [0, 0] : [-0.5, 0, 0.5, 0]);
-  const pivots = choosePivots(component, n <= 20_000 ? 64 : 32);
+  // Pivots are a few nodes whose distances to all others give a first layout, by multidimensional scaling (MDS).
+  const pivotCount = n <= MAX_NODES_FOR_ALL_PIVOTS ? 64 : 32;
+  const pivots = choosePivots(component, pivotCount);
   const positions = pivotMds(n, pivots);
   minimizeStress(component, pivots, positions);
-  // A large graph with a small diameter has no flat shape: stress alone leaves a blur with a crowded centre.
-  if (n > MAX_FORCE_NODES && pivots.diameter < 0.7 * Math.sqrt(n)) fillDisc(component, positions);
+  // A flat mesh is about √n hops across. With far fewer, stress alone leaves a blur with a crowded centre.
+  const hasSmallDiameter = pivots.diameter < 0.7 * Math.sqrt(n);
+  if (n > MAX_FORCE_NODES && hasSmallDiameter) fillDisc(component, positions);
   return fitInCircle(positions, radiusOf(component));
 }
 
@@ -83,7 +91,7 @@ function applyForces({ n, offsets, targets }: Adjacency, positions: Float32Array
   // Nodes with more links get more room.
   const collisionRadius = (node: number): number =>
     minRadius + 1.5 * Math.sqrt(offsets[node + 1] - offsets[node]);
-  const ticks = n > 400 ? 70 : 140;
+  const ticks = n <= MAX_NODES_FOR_ALL_TICKS ? 140 : 70;
   forceSimulation(nodes)
     .stop()
     .force('link', forceLink(links).distance(LINK_LENGTH))
@@ -95,7 +103,7 @@ function applyForces({ n, offsets, targets }: Adjacency, positions: Float32Array
     .force('x', forceX().strength(0.05))
     .force('y', forceY().strength(0.06))
     .alpha(0.5)
-    .alphaDecay(1 - 0.01 ** (1 / ticks))
+    .alphaDecay(1 - FINAL_ALPHA_SHARE ** (1 / ticks))
     .tick(ticks);
   nodes.forEach(({ x, y }, i) => positions.set([x, y], 2 * i));
 }

@@ -7,7 +7,9 @@ import type { Adjacency } from './adjacency.ts';
 import type { Pivots } from './pivots.ts';
 
 const EPOCHS = 20;
+/** The step size falls geometrically over the epochs, from the squared diameter to this. */
 const FINAL_STEP = 0.08;
+const SEED = 11;
 
 /**
  * The weight of a node's distance to a pivot, as `[pivot][hops]`. A pivot at distance h stands in for the nodes
@@ -21,12 +23,13 @@ function pivotWeights(n: number, { hops, diameter }: Pivots): Float32Array[] {
     counts[nearest][hops[nearest][i]]++;
   }
   return counts.map((within) => {
+    // Turns the counts at each distance into counts within that distance.
     for (let hop = 1; hop <= diameter; hop++) within[hop] += within[hop - 1];
     return within.map((_, hop) => within[Math.floor(hop / 2)] / (hop * hop));
   });
 }
 
-/** Moves `node` by a share of the way to being `distance` from `other`. */
+/** Moves `node` towards being `distance` from `other`. A `share` of 1 or more moves it halfway there. */
 function relax(positions: Float32Array, node: number, other: number, distance: number, share: number): void {
   const dx = positions[2 * node] - positions[2 * other];
   const dy = positions[2 * node + 1] - positions[2 * other + 1];
@@ -46,7 +49,7 @@ export function minimizeStress(
   positions: Float32Array,
 ): void {
   const weights = pivotWeights(n, pivots);
-  const shuffle = shuffler(randomLcg(11));
+  const shuffle = shuffler(randomLcg(SEED));
   const firstStep = pivots.diameter ** 2;
   for (let epoch = 0; epoch < EPOCHS; epoch++) {
     const step = firstStep * (FINAL_STEP / firstStep) ** (epoch / (EPOCHS - 1));

@@ -35,8 +35,11 @@ export const workloadDefaults: Record<Workload, { maxAgents: number; agents: num
 export const MAX_CONSENSUS_LATENCY = 0.1;
 /** A change of environment enlarges a smaller group, and `shrinkUntilValid` stops at this size. */
 export const MIN_GROUP = 4;
+const MIN_AGENTS_IN_SPARSE_GRAPH = 8;
 const MIN_AGENTS_IN_CLUSTERS = 24;
 const MAX_AGENTS_ALL_TO_ALL = 300;
+/** The timing of a new fault, as shares of the time that the user watches. */
+const FAULT_TIMING_SHARES = { betweenSeconds: 1 / 6, lastsSeconds: 1 / 12 };
 
 /** Parameters that mean the same in every module of a family, and so survive a change of module. */
 const sharedParameters: Partial<Record<Family, readonly string[]>> = {
@@ -60,7 +63,8 @@ export function replaceChoice(family: SingleFamily, id: string, previous?: Choic
 function resize(draft: Scenario, agents: number): void {
   draft.agents = agents;
   // The topology 'given' is a fixed graph, which cannot take another size.
-  if (draft.topology.id === 'given' || agents < 8) draft.topology = { id: 'complete' };
+  if (draft.topology.id === 'given' || agents < MIN_AGENTS_IN_SPARSE_GRAPH)
+    draft.topology = { id: 'complete' };
 }
 
 /** Brings every other module in line with an environment. */
@@ -117,6 +121,7 @@ function replaceModule(draft: Scenario, family: SingleFamily, id: string): void 
   if (family === 'architecture') fitBudget(draft, id);
   fitAgents(draft, family, id);
   const { purpose } = moduleProfile(family, id);
+  // A failure detector needs something to detect. A crash that lasts 0 seconds is permanent.
   if (purpose === 'failureDetection' && !draft.faults?.length)
     draft.faults = [{ id: 'crash', law: 'once', atSeconds: 5, lastsSeconds: 0 }];
   if (family !== 'protocol') return;
@@ -165,7 +170,7 @@ function enableSharing(draft: Scenario, learner: Choice): void {
 function appendModule(draft: Scenario, family: SeveralFamily, id: string, duration: number): void {
   const { params, garbled: handlesBitErrors } = moduleOf(family, id);
   const choice: Choice = { id };
-  for (const [key, share] of Object.entries({ betweenSeconds: 1 / 6, lastsSeconds: 1 / 12 })) {
+  for (const [key, share] of Object.entries(FAULT_TIMING_SHARES)) {
     const seconds = Number((duration * share).toPrecision(1));
     if (params[key]?.default && checkValue(params[key], seconds, key) === null) choice[key] = seconds;
   }

@@ -1,3 +1,4 @@
+/** Runs the start of a scenario unseen, so that the Playground can choose charts whose metrics change. */
 import type { Command } from '../../engine/contract/command.ts';
 import type { Recording } from '../../engine/contract/recording.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';

@@ -9,14 +9,16 @@ import { OPEN, RIGHT, WRONG } from '../../engine/contract/work.ts';
 export interface PartTally {
   /** A spoiled part is wrong because another one is. */
   state: 'right' | 'wrong' | 'spoiled' | 'missing';
+  /** Whether the last agent to attempt it specializes in its skill. */
   isByExpert: boolean;
 }
 
 export interface TaskTally {
   isSolved: boolean;
   isLostAtHandoff: boolean;
-  /** Of the answers before any debate: how many are right, and how many share each mistake, the largest first. */
+  /** How many agents answered correctly before any debate. Answers are counted only for a task of one step. */
   right: number;
+  /** How many gave each wrong answer, the most common first. */
   mistakes: number[];
   /** Whether a vote on those answers is right. */
   winsVote: boolean;
@@ -39,10 +41,11 @@ function countVotes({ attempts, debates }: TaskReplay): { result: number; count:
   return Array.from(votes, ([result, count]) => ({ result, count })).sort((a, b) => b.count - a.count);
 }
 
-function stateOfPart(result: number, code: number): PartTally['state'] {
+/** `cause` is the step's failure code, which says why a result is wrong. */
+function stateOfPart(result: number, cause: number): PartTally['state'] {
   if (result === RIGHT) return 'right';
   if (result === OPEN) return 'missing';
-  return code === PROPAGATED || code === CONTAMINATED ? 'spoiled' : 'wrong';
+  return cause === PROPAGATED || cause === CONTAMINATED ? 'spoiled' : 'wrong';
 }
 
 function tallyParts({ steps, attempts, specialties }: TaskReplay): PartTally[] {

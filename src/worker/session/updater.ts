@@ -12,13 +12,13 @@ const MAX_BUDGET_MS = 120;
  * A run that is behind spends this many times longer simulating than building updates or reading agent state.
  * Indexing them in the page and collecting their arrays add to the measured cost.
  */
-const WORK_PER_UPDATE = 50;
+const SIMULATION_TO_UPDATE_RATIO = 50;
 /** A run that keeps up waits this many times as long as reading agent state took, before it reads it again. */
-const PAUSE_PER_STATE = 20;
+const PAUSE_TO_READ_RATIO = 20;
 /** On a busy machine one slow reading would otherwise freeze a picture and its figure for seconds. */
 const MAX_STATE_PAUSE_MS = 500;
 /** Even so, reading state takes at most a fifth of the time. */
-const MIN_PAUSE_PER_STATE = 4;
+const MIN_PAUSE_TO_READ_RATIO = 4;
 
 export interface SeekRequest {
   time: number;
@@ -84,7 +84,10 @@ export class Updater {
     const began = timer.now();
     const update = yield* session.update();
     const built = timer.now();
-    this.budgetMs = Math.min(MAX_BUDGET_MS, Math.max(MIN_BUDGET_MS, WORK_PER_UPDATE * (built - began)));
+    this.budgetMs = Math.min(
+      MAX_BUDGET_MS,
+      Math.max(MIN_BUDGET_MS, SIMULATION_TO_UPDATE_RATIO * (built - began)),
+    );
     const isAtEnd = update.finished && update.time >= update.end;
     if (needsState || isAtEnd || built >= this.stateDueAt) {
       update.current = yield* session.currentState(this.focus);
@@ -95,8 +98,8 @@ export class Updater {
   }
 
   private pauseAfterState(costMs: number): number {
-    const wanted = (this.isBehind ? WORK_PER_UPDATE : PAUSE_PER_STATE) * costMs;
-    return Math.max(MIN_PAUSE_PER_STATE * costMs, Math.min(wanted, MAX_STATE_PAUSE_MS));
+    const wanted = (this.isBehind ? SIMULATION_TO_UPDATE_RATIO : PAUSE_TO_READ_RATIO) * costMs;
+    return Math.max(MIN_PAUSE_TO_READ_RATIO * costMs, Math.min(wanted, MAX_STATE_PAUSE_MS));
   }
 }
 

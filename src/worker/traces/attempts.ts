@@ -25,7 +25,8 @@ export interface AttemptsResult {
   error?: string;
 }
 
-async function readContents(files: readonly File[]): Promise<TableFile[]> {
+/** In order of name, because a browser lists a folder in no particular order. Throws if the files are too large. */
+export async function readContents(files: readonly File[]): Promise<TableFile[]> {
   checkSize(
     files.reduce((sum, { size }) => sum + size, 0),
     files.length,
@@ -36,6 +37,7 @@ async function readContents(files: readonly File[]): Promise<TableFile[]> {
   return contents;
 }
 
+/** Whether `read` neither throws nor returns false. */
 function succeeds(read: () => unknown): boolean {
   try {
     return read() !== false;

@@ -9,10 +9,9 @@ import type { AttemptSet } from '../../input/attempts/read.ts';
 import { type ExampleId, exampleFile } from '../../traces/examples.ts';
 import { type RunRow, runRow } from '../../traces/groups/runs.ts';
 import { splitDuration } from '../../traces/groups/scaling.ts';
-import { checkSize } from '../../traces/limits.ts';
 import { LiveTraces } from '../../traces/liveTraces.ts';
 import type { Trace } from '../../traces/model.ts';
-import { buildTraces, parseTraces, type RecordSet, readRecords, type TraceFile } from '../../traces/read.ts';
+import { buildTraces, parseTraces, type RecordSet, readRecords } from '../../traces/read.ts';
 import {
   handoffText,
   inspectTrace,
@@ -20,7 +19,7 @@ import {
   type TraceTarget,
 } from '../../traces/replay/inspect.ts';
 import { createReplay, type Replay } from '../../traces/replay/replay.ts';
-import { compareNames, getOrCreate } from '../../traces/values.ts';
+import { getOrCreate } from '../../traces/values.ts';
 import { type Changes, Replayer } from '../../traces/whatIf/replayer.ts';
 import {
   drawReplay,
@@ -32,7 +31,7 @@ import { type LearnedWorkflow, learnFromPilot } from '../../traces/workflow/lear
 import type { WorkRule } from '../../traces/workflow/nodes.ts';
 import { readPilot } from '../../traces/workflow/pilot.ts';
 import { hasWorkflow } from '../../traces/workflow/trees.ts';
-import { type AttemptsResult, holdsEvaluation, reportAttempts } from './attempts.ts';
+import { type AttemptsResult, holdsEvaluation, readContents, reportAttempts } from './attempts.ts';
 
 /**
  * Live listings are at least this far apart, and at least this multiple of the time that the last one took.
@@ -94,14 +93,7 @@ export class TraceService {
   }
 
   async openFiles(files: readonly File[], onProgress: (fraction: number) => void): Promise<TraceListing> {
-    checkSize(
-      files.reduce((sum, { size }) => sum + size, 0),
-      files.length,
-    );
-    const contents: TraceFile[] = [];
-    // A browser lists a folder in no particular order.
-    for (const file of files.toSorted((a, b) => compareNames(a.name, b.name)))
-      contents.push({ name: file.name, content: new Uint8Array(await file.arrayBuffer()) });
+    const contents = await readContents(files);
     let reported = 0;
     const report = (fraction: number): void => {
       if (fraction < reported + PROGRESS_STEP) return;
