@@ -18,11 +18,7 @@ function downloadDocument({ state }: PlaygroundController): void {
 /** A change that is under way and edits in the Code tab are applied first, so that the file contains them. */
 export function saveDocument(controller: PlaygroundController): void {
   if (isEditUnderWay(controller.state)) {
-    const unsubscribe = controller.store.subscribe((state) => {
-      if (isEditUnderWay(state)) return;
-      unsubscribe();
-      saveDocument(controller);
-    });
+    controller.waitWhile(isEditUnderWay, () => saveDocument(controller));
     return;
   }
   const editor = editors.get(controller);

@@ -27,6 +27,8 @@ import { currentSettings, initialState, type PlaygroundState, type Report } from
 /** What a document started from: itself before any change, and which settings of a demo the user had chosen. */
 type Origin = Pick<PlaygroundState, 'opened' | 'chosen'>;
 
+const hasPendingCommands = ({ pendingCommands }: PlaygroundState): boolean => pendingCommands.length > 0;
+
 export interface OpenOptions {
   /** Default: play, unless the document names a time or the user prefers reduced motion. */
   play?: boolean;
@@ -181,14 +183,25 @@ export class PlaygroundController {
     }
   }
 
+  /**
+   * Calls `act` once, from within the next change of the state after which `isBusy` is false. Returns a function that
+   * cancels the wait.
+   */
+  waitWhile(isBusy: (state: PlaygroundState) => boolean, act: () => void): () => void {
+    const unsubscribe = this.store.subscribe((state) => {
+      if (isBusy(state)) return;
+      unsubscribe();
+      act();
+    });
+    return unsubscribe;
+  }
+
   /** Calls `act` once the document has the commands that are under way, unless the run is closed first. */
   afterCommands(act: () => void): void {
-    if (this.state.pendingCommands.length === 0) return act();
-    const unsubscribe = this.store.subscribe(({ pendingCommands, session }) => {
-      if (pendingCommands.length > 0) return;
-      unsubscribe();
+    if (!hasPendingCommands(this.state)) return act();
+    this.waitWhile(hasPendingCommands, () => {
       // Whatever changed the store finishes first.
-      if (session) queueMicrotask(act);
+      if (this.state.session) queueMicrotask(act);
     });
   }
 
@@ -207,7 +220,7 @@ export class PlaygroundController {
   };
 
   moveInHistory(direction: 'undo' | 'redo'): void {
-    if (this.state.pendingCommands.length > 0) return this.afterCommands(() => this.moveInHistory(direction));
+    if (hasPendingCommands(this.state)) return this.afterCommands(() => this.moveInHistory(direction));
     const { document, draft } = this.state;
     const current = { document: draft ?? document, time: this.clock.time, origin: this.origin };
     const entry = this.history.move(direction, current);

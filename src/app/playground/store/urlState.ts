@@ -151,18 +151,18 @@ export class UrlState {
       unsubscribe();
       clearTimeout(timer);
       this.isWatching = false;
-      this.leaveAfterEdits();
+      if (this.isReading) this.leave();
+      else this.leaveAfterEdits();
     };
   }
 
   /** An edit reaches the document only when the worker has accepted it, so the run stays open until then. */
   private leaveAfterEdits(): void {
-    const { store } = this.controller;
-    if (this.isReading || !isEditUnderWay(store.getState())) return this.leave();
-    this.cancelLeaving = store.subscribe(() =>
-      // The controller finishes the edit first, by setting its clock.
+    if (!isEditUnderWay(this.controller.state)) return this.leave();
+    this.cancelLeaving = this.controller.waitWhile(isEditUnderWay, () =>
+      // The controller first finishes the edit, by setting its clock, or begins the next one.
       queueMicrotask(() => {
-        if (this.cancelLeaving && !isEditUnderWay(store.getState())) this.leave();
+        if (this.cancelLeaving) this.leaveAfterEdits();
       }),
     );
   }
