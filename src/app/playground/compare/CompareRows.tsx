@@ -44,6 +44,7 @@ function useComparison(results: Record<number, PinnedResult | undefined>): () =>
   const horizon = usePlayground('horizon');
   const charts = chartsOf(usePlayground('catalog'), document).slice(0, MAX_COLUMNS);
   const labels = useRunLabels();
+  // By pinned run: the user's changes that were applied to it too.
   const followed = useFollowedChanges();
   const { runNotes = {} } = exampleOf(document) ?? {};
   return () => {
@@ -51,12 +52,15 @@ function useComparison(results: Record<number, PinnedResult | undefined>): () =>
     // `pace` converts seconds of playback to simulated ones.
     const trafficSeconds = TRAFFIC_WINDOW * clock.status.getState().pace;
     const sources = [
-      { data, error: undefined },
-      ...document.pinned.map((_, i) => ({ data: results[i]?.session?.data, error: results[i]?.error })),
+      { data, remark: undefined },
+      ...document.pinned.map((_, i) => ({
+        data: results[i]?.session?.data,
+        remark: results[i]?.error ?? (followed[i]?.join('; ') || undefined),
+      })),
     ];
     const runs = sources.map((source, index) => ({
       label: labels[index],
-      remark: source.error ?? (followed[index - 1]?.join('; ') || undefined),
+      remark: source.remark,
       note: Object.hasOwn(runNotes, labels[index]) ? runNotes[labels[index]] : undefined,
       data: source.data,
       edges: source.data ? recentTraffic(source.data, time, trafficSeconds) : [],
@@ -113,7 +117,8 @@ export function CompareRows({ toolbarTarget }: { toolbarTarget: HTMLElement | nu
     clock,
     size,
     paint(element, ratio) {
-      // During playback the bars are measured a few times a second. While paused, a new object defeats the memo.
+      // During playback the bars are measured a few times a second. While paused, a new object as the key has them
+      // measured at every paint.
       const tick = clock.status.getState().playing
         ? Math.floor((performance.now() * UPDATES_PER_SECOND) / 1000)
         : {};

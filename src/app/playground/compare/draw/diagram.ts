@@ -17,6 +17,10 @@ const RADIUS = { min: 2, max: 7 };
 const ARROW_HEAD = 4.5;
 /** How far below the bottom row the control point of a link across the whole width lies. */
 const MAX_SAG = 26;
+/** The agents' area is this much shorter and higher than would fit, which leaves room for the curved links below it. */
+const ROOM_FOR_LINKS = { shorter: 8, higher: 2 };
+/** The top agent's name starts `gap` to the right of its circle, and may be `overhang` wider than half of the area. */
+const NAME = { size: 11, gap: 5, raise: 2, overhang: 24 };
 
 /** The leader, or else the agent that takes part in every exchange; -1 if there is none. */
 function findTop({ recording: { leads }, n }: RunData, edges: readonly WeightedEdge[]): number {
@@ -25,16 +29,23 @@ function findTop({ recording: { leads }, n }: RunData, edges: readonly WeightedE
   return top < Math.min(n, MAX_DRAWN_AGENTS) ? top : -1;
 }
 
-/** An organization chart if one agent is on top, and otherwise an ellipse. */
-function placeAgents(count: number, top: number, { x, y, width, height }: Rect): Point[] {
-  if (count === 1) return [{ x: x + width / 2, y: y + height / 2 }];
+/** An organization chart: one agent at the top, and the others evenly spaced along the bottom. */
+function placeUnder(top: number, count: number, { x, y, width, height }: Rect): Point[] {
+  const gapsInRow = count - 2;
   return range(count).map((agent) => {
     if (agent === top) return { x: x + width / 2, y };
-    if (top >= 0) {
-      const placeInRow = agent > top ? agent - 1 : agent;
-      const share = count === 2 ? 0.5 : placeInRow / (count - 2);
-      return { x: x + share * width, y: y + height };
-    }
+    const placeInRow = agent > top ? agent - 1 : agent;
+    const share = gapsInRow === 0 ? 0.5 : placeInRow / gapsInRow;
+    return { x: x + share * width, y: y + height };
+  });
+}
+
+/** Clockwise on an ellipse, unless there is a `top` agent. */
+function placeAgents(count: number, top: number, area: Rect): Point[] {
+  const { x, y, width, height } = area;
+  if (count === 1) return [{ x: x + width / 2, y: y + height / 2 }];
+  if (top >= 0) return placeUnder(top, count, area);
+  return range(count).map((agent) => {
     const angle = (2 * Math.PI * (agent + 0.5)) / count;
     // Four agents stand in the corners of the rectangle.
     const stretch = count === 4 ? Math.SQRT2 : 1;
@@ -60,9 +71,13 @@ function layOut(rect: Rect, data: RunData, edges: readonly WeightedEdge[]): Layo
   const radius = clamp(rect.width / (3 * count), RADIUS.min, RADIUS.max);
   const top = findTop(data, edges);
   const width = rect.width - 2 * radius;
-  // The area is a little shorter and higher than would fit, which leaves room for the curved links below it.
-  const height = Math.min(rect.height, MAX_HEIGHT) - 2 * radius - 8;
-  const area = { x: rect.x + radius, y: rect.y + (rect.height - height) / 2 - 2, width, height };
+  const height = Math.min(rect.height, MAX_HEIGHT) - 2 * radius - ROOM_FOR_LINKS.shorter;
+  const area = {
+    x: rect.x + radius,
+    y: rect.y + (rect.height - height) / 2 - ROOM_FOR_LINKS.higher,
+    width,
+    height,
+  };
   return { places: placeAgents(count, top, area), radius, top, width };
 }
 
@@ -114,7 +129,8 @@ export function drawDiagram(
     surface.path({ fill }, (path) => circle(path, x, y, radius));
   });
   if (!hasRole || rect.width < MIN_NAMED_WIDTH) return;
-  const maxNameWidth = width / 2 + 24;
+  const maxNameWidth = width / 2 + NAME.overhang;
   const { x, y } = places[top];
-  writeWithin(surface, maxNameWidth, name, x + radius + 5, y - 2, { fill: palette.ink, size: 11 });
+  const style = { fill: palette.ink, size: NAME.size };
+  writeWithin(surface, maxNameWidth, name, x + radius + NAME.gap, y - NAME.raise, style);
 }

@@ -1,20 +1,24 @@
-/** The numbers behind the Compare view's rows: one column per chart, one measurement per run. */
+/**
+ * Computes the table that `rows.ts` draws. Each of the document's charts becomes a `Column`, which has the chart's
+ * latest value in each run. A breakdown, which a module declares, divides a total into parts for a stacked bar.
+ */
 import { bisectRight, sum } from 'd3';
 import type { Hue, MetricInfo } from '../../../../engine/contract/frame.ts';
 import type { Breakdown } from '../../../../engine/contract/scaling.ts';
 import { wilson } from '../../../../analysis/statistics/interval.ts';
-import { chartMetric, type CurveOptions, curveOf } from '../../store/curves.ts';
+import { chartMetric, type Curve, type CurveOptions, curveOf } from '../../store/curves.ts';
 import type { SampledRun } from '../../../session/trailingWindow.ts';
 import { describeSpan } from '../../../views/charts/draw/span.ts';
 
 const PART_HUES: readonly Hue[] = ['blue', 'ochre', 'green', 'purple', 'cyan', 'grey'];
 
+/** One run's bar in a column. */
 export interface Measurement {
   /** NaN while there are too few samples. */
   value: number;
   /** The 95% interval of a percentage. */
   interval?: readonly [number, number];
-  /** One value per part of the column. */
+  /** In the order of the column's `parts`. */
   parts: number[];
 }
 
@@ -31,22 +35,34 @@ export interface Column {
 
 type Options = Pick<CurveOptions, 'horizon' | 'window'> & { until: number };
 
-/** Wilson's interval suits yes-or-no outcomes, and is too wide for other percentages from 0 to 100. */
-function findInterval(
+/** The number of samples, such as tasks, behind a curve's last value. 0 unless they are counted and weigh the same. */
+function countSamples(
   { metrics, series: { times, totals } }: SampledRun,
-  { id, unit }: MetricInfo,
-  value: number,
-  [from, to]: readonly [number, number],
-): Measurement['interval'] {
-  if (unit !== '%' || !totals || !(value >= 0 && value <= 100)) return undefined;
-  const column = metrics.findIndex((metric) => metric.id === id);
-  // `cells` holds running totals, with a row per sample time and a column per metric.
-  const totalAt = (cells: ArrayLike<number>, time: number): number =>
-    cells[(bisectRight(times, time) - 1) * metrics.length + column] ?? 0;
-  const count = totalAt(totals.counts, to) - totalAt(totals.counts, from);
-  // A weighted mean is not a share of its samples.
-  if (!(count >= 1) || totalAt(totals.weights, to) !== totalAt(totals.counts, to)) return undefined;
-  const { low, high } = wilson(value / 100, count);
+  metricId: string,
+  curve: Curve,
+): number {
+  if (!totals) return 0;
+  const metricIndex = metrics.findIndex(({ id }) => id === metricId);
+  // `runningTotals` holds every metric's total at the first of the `times`, then at the second, and so on.
+  const totalAt = (runningTotals: ArrayLike<number>, time: number): number => {
+    const timeIndex = bisectRight(times, time) - 1;
+    return timeIndex < 0 ? 0 : runningTotals[timeIndex * metrics.length + metricIndex];
+  };
+  const end = curve.times.at(-1) ?? 0;
+  const sinceStart = totalAt(totals.counts, end);
+  const isWeighted = totalAt(totals.weights, end) !== sinceStart;
+  if (isWeighted) return 0;
+  const windowSeconds = curve.span?.seconds;
+  return windowSeconds ? sinceStart - totalAt(totals.counts, end - windowSeconds) : sinceStart;
+}
+
+/** Wilson's interval for a curve's last value, if that is a percentage. It is too wide unless samples are yes or no. */
+function findInterval(run: SampledRun, { id, unit }: MetricInfo, curve: Curve): Measurement['interval'] {
+  const percent = curve.y.at(-1) ?? NaN;
+  const count = countSamples(run, id, curve);
+  const isShare = unit === '%' && percent >= 0 && percent <= 100 && count >= 1;
+  if (!isShare) return undefined;
+  const { low, high } = wilson(percent / 100, count);
   return [100 * low, 100 * high];
 }
 
@@ -59,6 +75,7 @@ function measureParts(
   const parts = (breakdown?.parts ?? []).map(({ metric, label, colour }, i) => ({
     label,
     colour: colour ?? PART_HUES[i % PART_HUES.length],
+    // A run without a value has no segment for this part.
     values: runs.map((run) => (run && curveOf(run, { ...options, chart: metric })?.y.at(-1)) || 0),
   }));
   return parts.filter(({ values }) => values.some((value) => value > 0));
@@ -79,17 +96,20 @@ export function measureColumn(
   const breakdown = first.breakdowns?.find(
     (one) => one.metric === chart || one.parts.some((part) => part.metric === chart),
   );
-  const isPart = breakdown !== undefined && breakdown.metric !== chart;
+  const chartsOnePart = breakdown !== undefined && breakdown.metric !== chart;
   const curves = runs.map((run) => run && curveOf(run, { ...options, chart }));
   const parts = measureParts(runs, breakdown, options);
   const measurements = runs.map((run, index): Measurement => {
     const curve = curves[index];
-    const own = parts.map(({ values }) => values[index]);
+    const partValues = parts.map(({ values }) => values[index]);
     const value = curve?.y.at(-1) ?? NaN;
-    if (isPart) return { value: Number.isNaN(value) ? NaN : sum(own), parts: own };
-    const end = curve?.times.at(-1) ?? 0;
-    const start = curve?.span?.seconds ? end - curve.span.seconds : -Infinity;
-    return { value, parts: own, interval: run && findInterval(run, metric, value, [start, end]) };
+    // The bar shows all parts, so its value is their sum and not the charted part alone.
+    if (chartsOnePart) return { value: Number.isNaN(value) ? NaN : sum(partValues), parts: partValues };
+    return {
+      value,
+      parts: partValues,
+      interval: run && curve ? findInterval(run, metric, curve) : undefined,
+    };
   });
   const span = describeSpan(
     curves.flatMap((curve) => curve ?? []),
@@ -97,7 +117,7 @@ export function measureColumn(
   );
   const hasIntervals = measurements.some(({ interval }) => interval);
   return {
-    title: isPart ? breakdown.label : metric.label,
+    title: chartsOnePart ? breakdown.label : metric.label,
     method: [span, hasIntervals && '95% interval'].filter(Boolean).join(', '),
     unit: metric.unit,
     parts: parts.map(({ label, colour }) => ({ label, colour })),

@@ -1,9 +1,18 @@
-/** Compared runs as rows: a name, a diagram and one bar per measure. */
+/**
+ * Draws compared runs as a table. Each row has a run's name, a diagram of its traffic, and a bar in each `Column`.
+ * Lengths are in pixels, and a text's y is its middle.
+ */
 import { max, range, sum } from 'd3';
 import type { RunData } from '../../../session/runData.ts';
 import { BLUE, hueColours, type Palette, resolveColour } from '../../../views/drawing/draw/palette.ts';
 import { segment } from '../../../views/drawing/draw/shapes.ts';
-import type { Rect, Size, Surface } from '../../../views/drawing/draw/surface.ts';
+import {
+  clamp,
+  type Point,
+  type Rect,
+  type Size,
+  type Surface,
+} from '../../../views/drawing/draw/surface.ts';
 import { textWidth, wrapText } from '../../../views/drawing/draw/text.ts';
 import { guardLabels, writeWithin } from '../../../views/drawing/draw/labels.ts';
 import type { DataTable } from '../../../views/export/draw/figure.ts';
@@ -19,9 +28,17 @@ const NAME_WIDTH = 150;
 const DIAGRAM_WIDTH = 116;
 const SMALL_DIAGRAM_WIDTH = 44;
 const GAP = 26;
+const NARROW_GAP = 10;
+/** From the top of a row in a narrow picture: its two lines of text, and the top of its bars. */
+const NARROW_ROW = { name: 11, description: 25, bar: 35, marginBelow: 5 };
 const MAX_ROW_HEIGHT = 110;
+const BAR_HEIGHT = { min: 8, max: 28, shareOfRow: 0.42 };
 const KEY_FONT = { size: 12 };
 const KEY_LINE_HEIGHT = 16;
+/** An item of the key is a square swatch, with its label `indent` from its left edge. */
+const KEY_ITEM = { swatch: 10, indent: 14, gap: 10 };
+/** A column that is wider than this has larger type. */
+const ROOMY_COLUMN = 150;
 const NAME_LINE_HEIGHT = 17;
 /** Between the end of a bar and its value. */
 const VALUE_GAP = 6;
@@ -42,9 +59,7 @@ export interface Comparison {
 }
 
 const formatValue = (value: number, unit: string): string =>
-  Number.isNaN(value)
-    ? '–'
-    : formatQuantity(unit === '%' ? Math.round(value) : Number(value.toPrecision(3)), unit);
+  formatQuantity(unit === '%' ? Math.round(value) : Number(value.toPrecision(3)), unit);
 
 /** Whole numbers that sum to the rounded total, by the largest remainder method. */
 export function roundParts(parts: readonly number[]): number[] {
@@ -59,7 +74,7 @@ const formatParts = ({ parts }: Measurement, unit: string): string[] =>
 
 /** Draws a column's title, method and key. Returns the height that they take. */
 function drawHeading(surface: Surface, palette: Palette, column: Column, x: number, width: number): number {
-  const style = { fill: palette.ink, size: width > 150 ? 15 : 12, bold: true };
+  const style = { fill: palette.ink, size: width > ROOMY_COLUMN ? 15 : 12, bold: true };
   let y = 10;
   for (const line of wrapText(column.title, width, style)) {
     surface.text(line, x, y, style);
@@ -70,25 +85,31 @@ function drawHeading(surface: Surface, palette: Palette, column: Column, x: numb
     surface.text(line, x, y, method);
     y += KEY_LINE_HEIGHT;
   }
-  // The key: a swatch and a label for each part, which flow from left to right and wrap.
+  // `drawKey` gives the middle of the next line, so the heading ends a little above it.
+  return drawKey(surface, palette, column, { x, y }, width) - 4;
+}
+
+/** Draws a swatch and a label for each part, which flow from left to right and wrap. Returns the next line's y. */
+function drawKey(surface: Surface, palette: Palette, column: Column, { x, y }: Point, width: number): number {
+  const { swatch, indent, gap } = KEY_ITEM;
   let left = x;
   for (const { label, colour } of column.parts) {
-    const itemWidth = 14 + textWidth(label, KEY_FONT);
+    const itemWidth = indent + textWidth(label, KEY_FONT);
     const needsNewLine = left > x && left + itemWidth > x + width;
     if (needsNewLine) {
       left = x;
       y += KEY_LINE_HEIGHT;
     }
     surface.path({ fill: resolveColour(palette, hueColours[colour]) }, (path) =>
-      path.rect(left, y - 5, 10, 10),
+      path.rect(left, y - swatch / 2, swatch, swatch),
     );
-    for (const [i, line] of wrapText(label, width - 14, KEY_FONT).entries()) {
+    for (const [i, line] of wrapText(label, width - indent, KEY_FONT).entries()) {
       if (i > 0) y += KEY_LINE_HEIGHT;
-      surface.text(line, left + 14, y, { ...KEY_FONT, fill: palette.ink });
+      surface.text(line, left + indent, y, { ...KEY_FONT, fill: palette.ink });
     }
-    left += itemWidth + 10;
+    left += itemWidth + gap;
   }
-  return y + (left > x ? KEY_LINE_HEIGHT : 0) - 4;
+  return column.parts.length > 0 ? y + KEY_LINE_HEIGHT : y;
 }
 
 /** The value at which a bar fills its column. */
@@ -114,7 +135,7 @@ function drawErrorBar(surface: Surface, palette: Palette, low: number, high: num
 /** Draws one measurement, as a plain or stacked bar with its interval, and its value at the end. */
 function drawBar(surface: Surface, palette: Palette, column: Column, bar: Measurement, rect: Rect): void {
   const { unit, parts, measurements } = column;
-  const style = { fill: palette.ink, size: rect.width > 150 ? 20 : 13, bold: true };
+  const style = { fill: palette.ink, size: rect.width > ROOMY_COLUMN ? 20 : 13, bold: true };
   const valueWidth = max(measurements, ({ value }) => textWidth(formatValue(value, unit), style)) ?? 0;
   const fullLength = rect.width - valueWidth - VALUE_GAP;
   const limit = scaleLimit(column);
@@ -133,8 +154,9 @@ function drawBar(surface: Surface, palette: Palette, column: Column, bar: Measur
     const length = lengthOf(value);
     // One pixel is left between the parts.
     fillBar(x, Math.max(0, length - 1), fill);
-    const isLabelled = unit === '%' && value < bar.value && textWidth(texts[part]) + 4 < length;
-    if (isLabelled)
+    const isOneOfSeveral = value < bar.value;
+    const hasRoomForText = textWidth(texts[part]) + 4 < length;
+    if (unit === '%' && isOneOfSeveral && hasRoomForText)
       surface.text(texts[part], x + length / 2, middle, {
         fill: textColourOn(fill, palette),
         anchor: 'middle',
@@ -169,8 +191,11 @@ function drawName(surface: Surface, palette: Palette, run: ComparedRun, rect: Re
 
 /** Writes a run's name and description on one line each, above its bars. */
 function drawCompactName(surface: Surface, palette: Palette, run: ComparedRun, { x, y, width }: Rect): void {
-  writeWithin(surface, width, run.label, x, y + 11, { fill: palette.ink, size: 13, bold: true });
-  writeWithin(surface, width, describeRun(run), x, y + 25, { ...KEY_FONT, fill: palette.soft });
+  writeWithin(surface, width, run.label, x, y + NARROW_ROW.name, { fill: palette.ink, size: 13, bold: true });
+  writeWithin(surface, width, describeRun(run), x, y + NARROW_ROW.description, {
+    ...KEY_FONT,
+    fill: palette.soft,
+  });
 }
 
 interface RowLayout {
@@ -179,7 +204,7 @@ interface RowLayout {
 }
 
 function layOutWideRow(y: number, height: number): RowLayout {
-  const barHeight = Math.min(28, 0.42 * height);
+  const barHeight = Math.min(BAR_HEIGHT.max, BAR_HEIGHT.shareOfRow * height);
   return {
     diagram: { x: NAME_WIDTH, y: y + 3, width: DIAGRAM_WIDTH, height: height - 6 },
     bar: { y: y + (height - barHeight) / 2, height: barHeight },
@@ -188,7 +213,10 @@ function layOutWideRow(y: number, height: number): RowLayout {
 
 const layOutNarrowRow = (y: number, height: number): RowLayout => ({
   diagram: { x: 0, y: y + 6, width: SMALL_DIAGRAM_WIDTH, height: Math.min(56, height - 6) },
-  bar: { y: y + 35, height: Math.min(28, Math.max(8, height - 40)) },
+  bar: {
+    y: y + NARROW_ROW.bar,
+    height: clamp(height - (NARROW_ROW.bar + NARROW_ROW.marginBelow), BAR_HEIGHT.min, BAR_HEIGHT.max),
+  },
 });
 
 /**
@@ -204,13 +232,13 @@ export function drawRows(
 ): Rect[] {
   const surface = guardLabels(target, size);
   const isWide = size.width >= MIN_WIDE_WIDTH;
-  const left = isWide ? NAME_WIDTH + DIAGRAM_WIDTH + 1.5 * GAP : SMALL_DIAGRAM_WIDTH + 10;
-  const gap = isWide ? GAP : 10;
+  const left = isWide ? NAME_WIDTH + DIAGRAM_WIDTH + 1.5 * GAP : SMALL_DIAGRAM_WIDTH + NARROW_GAP;
+  const gap = isWide ? GAP : NARROW_GAP;
   const columnStep = (size.width - left + gap) / Math.max(1, columns.length);
-  const headings = columns.map((column, i) =>
+  const headingHeights = columns.map((column, i) =>
     drawHeading(surface, palette, column, left + i * columnStep, columnStep - gap),
   );
-  const top = Math.max(20, ...headings);
+  const top = Math.max(20, ...headingHeights);
   const height = Math.min(MAX_ROW_HEIGHT, (size.height - top) / runs.length);
   if (isWide) surface.text('Who messages whom', NAME_WIDTH, top - 12, { ...KEY_FONT, fill: palette.soft });
   return runs.map((run, row) => {
