@@ -6,15 +6,15 @@ import type { Subject } from '../../../analysis/studies/scaling/findings.ts';
 import { decideTrend } from '../../../analysis/studies/scaling/trend.ts';
 import { formatTick } from '../../../analysis/studies/sweep/format.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
+import type { ChartAxis } from '../../views/charts/draw/types.ts';
 import { usePlayground, useSession } from '../context.ts';
 import { exampleOf } from '../store/presentation.ts';
 import { findPartLooks } from './draw/partColours.ts';
 import type { ColouredCurve, Peak } from './draw/series.ts';
 import { type ReferenceLine, sizeAxis } from './LawChart.tsx';
 import { LawDisplay, type SecondChart } from './LawDisplay.tsx';
-import type { measuredCurve } from './measured.ts';
 import { useChangeSettings } from './ScalingControls.tsx';
-import { presentationFor } from './store/axis.ts';
+import { type Axes, presentationFor } from './store/axis.ts';
 import { explainCurve, type SimulatedCurve, subjectOf } from './store/reading.ts';
 import { findCost, type PlannedVariant } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
@@ -34,10 +34,11 @@ function referenceOf({ variant: { along }, formula, isFinal }: SimulatedCurve): 
 /** The peak of a finished curve, if it is clear enough for the answer to state it. */
 function findPeak(curve: SimulatedCurve, { parameter, formatSize }: Subject): Peak | undefined {
   if (!curve.isFinal || curve.points.length < 2 || curve.shape.trend !== 'peaks') return undefined;
-  const trend = decideTrend(curve, !parameter);
+  const isAgainstSize = !parameter;
+  const trend = decideTrend(curve, isAgainstSize);
   if (trend.kind !== 'turns') return undefined;
   const { n, value } = trend;
-  return { n, value, label: `Peak near ${formatSize(parameter ? n : Math.round(n))}` };
+  return { n, value, label: `Peak near ${formatSize(isAgainstSize ? Math.round(n) : n)}` };
 }
 
 /** Makes the chosen curve bold, and the others grey. */
@@ -47,10 +48,10 @@ const emphasize = (curves: readonly SimulatedCurve[], chosen: SimulatedCurve): C
 /** The horizontal axis, wide enough for the predictions and the user's own measurements. */
 function chartAxis(
   { axis }: Scaling,
-  axes: Parameters<typeof sizeAxis>[2],
+  axes: Axes,
   curves: readonly SimulatedCurve[],
   ownPoints: readonly CurvePoint[],
-): ReturnType<typeof sizeAxis> {
+): ChartAxis {
   const sizes = [...axis.values, ...curves.flatMap(({ prediction }) => prediction?.n ?? [])];
   return {
     ...sizeAxis(axis.label, sizes, axes),
@@ -82,7 +83,7 @@ interface SimulatedChartsProps {
   /** The one of `curves` that is explained. */
   chosen: SimulatedCurve;
   /** The user's own measurements. */
-  ownCurve?: ReturnType<typeof measuredCurve>;
+  ownCurve?: ColouredCurve;
   /** The value that the swept parameter has in the current run. */
   currentX: number;
   /** Says how the curves were measured. */

@@ -23,13 +23,8 @@ export function measuredGroups(data: MeasuredData): { groups: Group[]; chosen: n
   const groups = groupsOf(data, data)
     .map(({ name, pairs }) => ({ name, pairs: pairs.filter(([n]) => n > 0) }))
     .filter(({ pairs }) => pairs.length > 0);
-  return {
-    groups,
-    chosen: Math.max(
-      0,
-      groups.findIndex(({ name }) => name === data.curve),
-    ),
-  };
+  const named = groups.findIndex(({ name }) => name === data.curve);
+  return { groups, chosen: named < 0 ? 0 : named };
 }
 
 function fitGroup(data: MeasuredData, label: string, pairs: Group['pairs'], colour: Colour): ColouredCurve {
@@ -41,7 +36,10 @@ function fitGroup(data: MeasuredData, label: string, pairs: Group['pairs'], colo
   return { ...curve, prediction: curve.fit?.forecast(beyond) ?? undefined, colour, explainsNoLaw: true };
 }
 
-/** The data to draw beside a simulated measure. Recorded runs follow the measure, and may lack it. */
+/**
+ * The data to draw beside a simulated measure. Data from recorded runs lists its column for each measure in `measures`,
+ * and is left out if it has none for this one.
+ */
 export function besideMeasure(data: MeasuredData | undefined, measureId: string): MeasuredData | undefined {
   if (!data?.measures) return data;
   return Object.hasOwn(data.measures, measureId) ? { ...data, y: data.measures[measureId] } : undefined;

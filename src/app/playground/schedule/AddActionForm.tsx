@@ -12,8 +12,7 @@ import type { RunData } from '../../session/runData.ts';
 import { announce } from '../../common/store/announce.ts';
 import { ParameterControl } from '../../common/controls/ParameterControl.tsx';
 import { useController, useSession } from '../context.ts';
-import { FOREVER, parseDuration, parseTime } from './seconds.ts';
-import { formatSeconds, snapTime } from './useSchedule.ts';
+import { FOREVER, formatSeconds, parseDuration, parseTime, snapTime } from './seconds.ts';
 
 /** Larger runs get a text field instead of a list. */
 const MAX_LISTED_AGENTS = 300;

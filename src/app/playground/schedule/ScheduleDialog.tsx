@@ -8,8 +8,8 @@ import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { useController } from '../context.ts';
 import { Dialog } from '../../common/Dialog.tsx';
 import { AddActionForm } from './AddActionForm.tsx';
-import { FOREVER, parseDuration, parseTime } from './seconds.ts';
-import { formatSeconds, useSchedule } from './useSchedule.ts';
+import { FOREVER, formatSeconds, parseDuration, parseTime } from './seconds.ts';
+import { useSchedule } from './useSchedule.ts';
 import './schedule.css';
 
 const MAX_ROWS = 200;

@@ -5,7 +5,7 @@ import { isMovable, type ScheduledItem } from './store/items.ts';
 import { announce } from '../../common/store/announce.ts';
 import { textWidth } from '../../views/drawing/draw/text.ts';
 import { useController } from '../context.ts';
-import { formatSeconds, snapTime, timeStep } from './useSchedule.ts';
+import { formatSeconds, snapTime, timeStep } from './seconds.ts';
 
 /** A pointer that moves less than this has clicked. */
 const DRAG_PIXELS = 4;
@@ -21,7 +21,7 @@ interface ScheduleMarkerProps {
   /** In order of time. They move and are deleted together. */
   items: readonly ScheduledItem[];
   /** The time at the right end of the track. */
-  end: number;
+  trackEnd: number;
   trackWidth: number;
   /** The time of the next marker, where this one's label must end. */
   nextTime?: number;
@@ -48,20 +48,20 @@ function describeTiming(items: readonly ScheduledItem[], time: number): string {
 
 /** Whether the label goes to the left of a pin at `time`, and the pixels that it may take. */
 function placeLabel(
-  { end, trackWidth, nextTime = end, isAlone }: ScheduleMarkerProps,
+  { trackEnd, trackWidth, nextTime = trackEnd, isAlone }: ScheduleMarkerProps,
   time: number,
   isDragged: boolean,
 ): { isFlipped: boolean; room: number } {
   // A dragged marker may cover its neighbours.
-  const isFlipped = (isAlone || isDragged) && time > end / 2;
-  const rightLimit = isDragged ? end : nextTime;
+  const isFlipped = (isAlone || isDragged) && time > trackEnd / 2;
+  const rightLimit = isDragged ? trackEnd : nextTime;
   const seconds = isFlipped ? time : rightLimit - time;
-  return { isFlipped, room: (seconds * trackWidth) / end - PIN_PIXELS };
+  return { isFlipped, room: (seconds * trackWidth) / trackEnd - PIN_PIXELS };
 }
 
 /** A pin on the timeline, with a bar for each item that lasts. It is hollow until the playhead reaches it. */
 export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
-  const { items, end, trackWidth, isPast, onHold, onEdit } = props;
+  const { items, trackEnd, trackWidth, isPast, onHold, onEdit } = props;
   const controller = useController();
   const [first] = items;
   const pressedX = useRef<number | null>(null);
@@ -72,11 +72,11 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
   const label = joinLabels(labels);
   const when = describeTiming(items, time);
 
-  /** Successive moves with the same `control`, as by the arrow keys, are one undo step. */
-  function moveTo(target: number, control?: string): void {
+  /** Successive moves with the same `undoKey`, as by the arrow keys, are one undo step. */
+  function moveTo(target: number, undoKey?: string): void {
     if (target === first.time || !items.some(isMovable)) return;
     announce(`Moved to ${formatSeconds(target)}: ${label}.`);
-    applyEdit(controller, moveItems(items, target - first.time), control).catch(showError);
+    applyEdit(controller, moveItems(items, target - first.time), undoKey).catch(showError);
   }
 
   /** The time to which the pointer has dragged the pin, or null if it is not dragging. */
@@ -85,7 +85,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
     const pixels = clientX - pressedX.current;
     wasDragged.current ||= Math.abs(pixels) >= DRAG_PIXELS;
     if (!wasDragged.current) return null;
-    return Math.min(end, snapTime(first.time + (pixels * end) / trackWidth, end));
+    return Math.min(trackEnd, snapTime(first.time + (pixels * trackEnd) / trackWidth, trackEnd));
   }
 
   function endDrag(): void {
@@ -96,8 +96,8 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
   function handleKey(event: KeyboardEvent<HTMLElement>): void {
     const { key, shiftKey, currentTarget } = event;
     if (key in stepsPerKey) {
-      const seconds = stepsPerKey[key] * (shiftKey ? 10 : 1) * timeStep(end);
-      moveTo(Math.min(end, snapTime(first.time + seconds, end)), first.key);
+      const seconds = stepsPerKey[key] * (shiftKey ? 10 : 1) * timeStep(trackEnd);
+      moveTo(Math.min(trackEnd, snapTime(first.time + seconds, trackEnd)), first.key);
     } else if (key === 'Delete' || key === 'Backspace') {
       // The marker is about to disappear, so the focus moves to the timeline's slider.
       currentTarget.closest('.transport-timeline')?.querySelector('input')?.focus();
@@ -115,7 +115,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
     tabIndex: 0,
     'aria-label': label,
     'aria-valuemin': 0,
-    'aria-valuemax': end,
+    'aria-valuemax': trackEnd,
     'aria-valuenow': time,
     'aria-valuetext': when,
     onFocus: () => onHold(items.map(({ key }) => key)),
@@ -138,9 +138,10 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
     onClick: () => !wasDragged.current && onEdit(first.key),
   };
 
-  const percent = (seconds: number): string => `${(100 * seconds) / end}%`;
+  const percent = (seconds: number): string => `${(100 * seconds) / trackEnd}%`;
   const isDragged = draggedTime !== null;
   const { isFlipped, room } = placeLabel(props, time, isDragged);
+  // The first text that fits is shown. If none does, the label is left to screen readers.
   const texts = isDragged ? [when] : [label, `${labels[0]} +${items.length - 1}`];
   const text = texts.find((candidate) => textWidth(candidate, LABEL_FONT) <= room);
   return (
@@ -148,7 +149,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
       {items.map((item) => {
         // During a drag, all bars shift as far as the pin.
         const start = item.time + time - first.time;
-        const seconds = Math.min(end - start, (item.end ?? item.time) - item.time);
+        const seconds = Math.min(trackEnd - start, (item.end ?? item.time) - item.time);
         const style = { left: percent(start), width: percent(seconds) };
         return seconds > 0 && <span key={item.key} className="schedule-period" style={style} />;
       })}
@@ -157,7 +158,7 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
         data-past={isPast}
         data-flipped={isFlipped}
         data-dragged={isDragged}
-        style={isFlipped ? { right: percent(end - time) } : { left: percent(time) }}
+        style={isFlipped ? { right: percent(trackEnd - time) } : { left: percent(time) }}
         title={`${label} at ${when}.${onEdit ? ` ${HINT}` : ''}`}
         {...editing}
       >

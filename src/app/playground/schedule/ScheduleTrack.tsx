@@ -39,9 +39,9 @@ export function ScheduleTrack({ end, onEdit }: ScheduleTrackProps): ReactNode {
   const [width, setWidth] = useState(0);
   // The focused marker keeps its items, so that it does not collect others that it passes.
   const [heldKeys, hold] = useState<readonly string[]>([]);
-  // Subscribing to this index, and not to the time itself, avoids a render on every tick of the clock.
+  // Subscribing to the last item that the playhead has passed avoids a render on every tick of the clock.
   const lastPast = useStore(useController().clock.status, (status) =>
-    items.findLastIndex(({ time }) => time <= status.time),
+    items.findLast(({ time }) => time <= status.time),
   );
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([{ contentRect }]) => setWidth(contentRect.width));
@@ -57,11 +57,11 @@ export function ScheduleTrack({ end, onEdit }: ScheduleTrackProps): ReactNode {
         <ScheduleMarker
           key={cluster[0].key}
           items={cluster}
-          end={end}
+          trackEnd={end}
           trackWidth={width}
           nextTime={clusters[index + 1]?.[0].time}
           isAlone={clusters.length === 1}
-          isPast={cluster[0].time <= (items[lastPast]?.time ?? -1)}
+          isPast={lastPast !== undefined && cluster[0].time <= lastPast.time}
           onHold={hold}
           onEdit={onEdit}
         />

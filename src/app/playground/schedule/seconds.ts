@@ -1,4 +1,5 @@
-import { parseQuantity } from '../../common/store/quantity.ts';
+/** Reads, writes and rounds the times of the schedule's fields and markers. */
+import { formatSetting, parseQuantity, roundNoise } from '../../common/store/quantity.ts';
 
 const MAX_SECONDS = 1e6;
 export const FOREVER = 'Forever';
@@ -18,3 +19,13 @@ export const parseTime = (text: string): number => parseSeconds('Time', text);
 /** An empty text means forever, which is 0. */
 export const parseDuration = (text: string): number =>
   parseSeconds('Duration', text.trim() || FOREVER, FOREVER);
+
+/** The power of ten that divides a timeline into 100 to 1,000 steps. */
+export const timeStep = (end: number): number => 10 ** Math.floor(Math.log10(end / 100));
+
+export const snapTime = (time: number, end: number): number =>
+  Math.max(0, roundNoise(Math.round(time / timeStep(end)) * timeStep(end)));
+
+/** Always in seconds, so that a typed number without a unit means seconds. */
+export const formatSeconds = (seconds: number): string =>
+  `${seconds < 1 ? Number(seconds.toPrecision(4)) : formatSetting(seconds, {})} s`;

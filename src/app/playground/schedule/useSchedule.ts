@@ -1,5 +1,4 @@
 import { useMemo } from 'react';
-import { formatSetting, roundNoise } from '../../common/store/quantity.ts';
 import { readSchedule, type Schedule } from './store/items.ts';
 import { usePlayground, useSession } from '../context.ts';
 
@@ -15,13 +14,3 @@ export function useSchedule(): Schedule {
     [catalog, scenario, commands, horizon, data],
   );
 }
-
-/** The power of ten that divides a timeline into 100 to 1,000 steps. */
-export const timeStep = (end: number): number => 10 ** Math.floor(Math.log10(end / 100));
-
-export const snapTime = (time: number, end: number): number =>
-  Math.max(0, roundNoise(Math.round(time / timeStep(end)) * timeStep(end)));
-
-/** Always in seconds, so that a typed number without a unit means seconds. */
-export const formatSeconds = (seconds: number): string =>
-  `${seconds < 1 ? Number(seconds.toPrecision(4)) : formatSetting(seconds, {})} s`;

@@ -61,11 +61,11 @@ const geometricSteps = (from: number, to: number): number[] =>
 /** The name of a curve's formula or law, followed by its details. Empty if it has neither. */
 export function describeLaw(curve: ColouredCurve, { format, parameter }: Subject): string[] {
   const { fit, formula, explainsNoLaw } = curve;
-  if (formula)
-    return [
-      formula.label.replace(/^the (.)/, (_, letter: string) => letter.toUpperCase()),
-      describeAgreement(formula),
-    ];
+  if (formula) {
+    // The label is written for use within a sentence, so a leading "the" is dropped and the next word capitalized.
+    const title = formula.label.replace(/^the (.)/, (_, letter: string) => letter.toUpperCase());
+    return [title, describeAgreement(formula)];
+  }
   const law = clearLaw(curve);
   if (!fit || !law) return fit && explainsNoLaw ? [describeFit(curve, fit)] : [];
   if (parameter) return [PARAMETER_LAWS[law.law] ?? law.label];
@@ -81,6 +81,7 @@ export function pointSeries(
   const points = tested ? [...curve.points, tested] : curve.points;
   const convert = present(show, kind, points[0]);
   const max = unit === '%' && points.every(({ mean }) => mean <= 100) ? 100 : Infinity;
+  // The conversion may reverse the ends of an interval. They are NaN for a single measurement.
   const limits = points.map(({ n, low, high }) => [convert(n, low), convert(n, Math.min(max, high))]);
   return {
     label,
@@ -222,10 +223,11 @@ export function recordedSeries(line: FormulaLine, from: number, to: number): Cha
   return { ...referenceSeries(line.label, pairs), mark: 'points', colour: BLUE, notes: ['Recorded'] };
 }
 
-export const idealSpeedUp = (from: number, to: number, max: number): ChartSeries =>
+/** A speed-up in proportion to the size. The line ends early if it reaches `maxSpeedUp`. */
+export const idealSpeedUp = (from: number, to: number, maxSpeedUp: number): ChartSeries =>
   referenceSeries(
     'Linear',
-    geometricSteps(from, Math.min(to, from * max)).map((n) => [n, n / from]),
+    geometricSteps(from, Math.min(to, from * maxSpeedUp)).map((n) => [n, n / from]),
   );
 
 /** The colours that neither curves nor parts have. If there are none, those of parts and then of curves are reused. */

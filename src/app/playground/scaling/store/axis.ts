@@ -19,7 +19,7 @@ const GRID_STEPS = 48;
 /** A prediction is for this multiple of the largest size. Less on a linear axis, where it takes more room. */
 const EXTRAPOLATION = { linear: 1.5, log: 2 };
 
-/** Unless the slider is further out, a small curve goes at most this many times as far as the Scaling tab's. */
+/** The Run tab's small curve goes at most this many times as far as the Scaling tab's, or else to the current value. */
 const MAX_EXTENSION = 4;
 
 export type Axes = NonNullable<ScalingSettings['axes']>;
@@ -43,8 +43,9 @@ export interface SweptAxis {
 }
 
 /**
- * Costs are usually power laws, which are straight on log-log axes. A throughput shows its limit on linear ones.
- * Against another parameter, which `range` is given for, the axis follows the spacing of its values.
+ * What to plot and on which scales, unless the user has chosen. Costs are usually power laws, which are straight on
+ * log-log axes, and a throughput shows its limit on linear ones. If `range` sweeps something other than the number of
+ * agents, the x-axis follows the spacing of its values.
  */
 export function presentationFor(
   settings: ScalingSettings,
@@ -110,9 +111,9 @@ function rangeOf(
 
 const ascending = (values: readonly number[]): number[] => [...new Set(values)].sort((a, b) => a - b);
 
-/** A count whose values below 1 are shares is shown in percent, if the range has only such values. */
-const asSwept = (param: NumberParam, { to }: SweepRange): NumberParam =>
-  param.shareLabel && to < 1 ? { ...param, label: param.shareLabel, percent: true } : param;
+/** A parameter with a `shareLabel` is a count from 1 on, and a share below 1. A range of shares is shown in percent. */
+const isShareAxis = ({ shareLabel }: NumberParam, { to }: SweepRange): boolean =>
+  Boolean(shareLabel) && to < 1;
 
 /** Times below a second are in milliseconds, as they are in the sentences. */
 function axisOf(range: SweepRange, param: NumberParam): Axis {
@@ -153,16 +154,11 @@ export function furtherValues(
 }
 
 /** The value beyond a parameter's axis for which a prediction is made, if the parameter allows it. */
-function valueToPredict(
-  axis: Axis,
-  range: SweepRange,
-  param: NumberParam,
-  isShareAxis: boolean,
-): number | undefined {
+function valueToPredict(axis: Axis, range: SweepRange, param: NumberParam): number | undefined {
   const factor = EXTRAPOLATION[range.log ? 'log' : 'linear'];
   const next = Number((factor * Math.max(...axis.values)).toPrecision(3));
   // On an axis of shares, a value of 1 or more would mean a count.
-  const keepsMeaning = !isShareAxis || next < 1;
+  const keepsMeaning = !isShareAxis(param, range) || next < 1;
   const canPredict = next > range.to && next <= param.max && keepsMeaning;
   if (!canPredict) return undefined;
   return param.integer ? Math.round(next) : next;
@@ -175,19 +171,20 @@ export function sweptAxis(
   measure: ScalingMeasure,
   parameters: readonly ScenarioParameter<NumberParam>[],
 ): SweptAxis {
-  // A range that names no parameter is one of sizes.
+  // A range that names no parameter is for the number of agents, which is the first of `parameters`.
   const hasRange = settings.from !== undefined || settings.to !== undefined;
   const wanted = settings.against ?? (hasRange ? undefined : measure.against?.path);
   const found = parameters.find(({ path }) => path === wanted) ?? parameters[0];
   const range = rangeOf(settings, plan, measure, found);
-  const param = asSwept(found.param, range);
+  const { label, shareLabel = label } = found.param;
+  const param = isShareAxis(found.param, range)
+    ? { ...found.param, label: shareLabel, percent: true }
+    : found.param;
   const parameter = { ...found, param };
   const axis = axisOf(range, param);
   const gridOf = (to: number): number[] => rangeValues({ ...range, to, steps: GRID_STEPS }, param);
   if (range.path !== 'agents') {
-    // `asSwept` returns a copy only where it turns a count into a share.
-    const isShareAxis = param !== found.param;
-    const beyond = valueToPredict(axis, range, param, isShareAxis);
+    const beyond = valueToPredict(axis, range, param);
     const grid = ascending([...axis.values, ...gridOf(beyond ?? range.to)]);
     return { parameter, range, axis, beyond, grid };
   }

@@ -83,7 +83,7 @@ export const costChartOf = (catalog: Catalog, document: PlaygroundDocument): str
     ? chartsOf(catalog, document).at(1)
     : undefined;
 
-/** Runs that differ only in what the experiment sets would give the same curve. */
+/** Keeps one of the runs that differ only in what the experiment sets, since they would give the same curve. */
 function distinct(variants: readonly PlannedVariant[]): PlannedVariant[] {
   const keys = variants.map(({ along }) => cacheKey([{ ...along.scenario, seed: 0 }, along.fixed]));
   const kept = variants.filter((_, i) => keys.indexOf(keys[i]) === i);
@@ -108,6 +108,7 @@ async function targetOf(
   };
 }
 
+/** A variant before the measure and the axis are chosen. */
 type PlannedRun = Variant & Pick<PlannedVariant, 'index' | 'plan'>;
 
 /** The current run and the pinned runs in the same environment, with what their modules declare about scaling. */
@@ -166,7 +167,7 @@ export async function setUpScaling(
   const variants = planned.filter((variant) => variant !== undefined);
   const usualSeeds = path === 'agents' && !settings.mapBy ? SEEDS.agents : SEEDS.other;
   const seconds = settings.seconds ?? document.view.duration ?? duration;
-  // A measure with a price has it beside each row of the stage, and its one curve gets the full width.
+  // A measure's own cost is already stated beside each run, so it gets no second curve.
   const costChart = measure.cost ? undefined : costChartOf(catalog, document);
   return {
     ...swept,
@@ -185,7 +186,7 @@ export async function setUpScaling(
   };
 }
 
-/** The metric that is plotted beside the curve, if the scenario has it. */
+/** The metric that the settings choose for the Scaling tab's second chart, if the scenario has it. */
 export const findCost = ({ metrics }: ScalingPlan, { cost }: ScalingSettings): SweepMetric | undefined =>
   metrics.find(({ id }) => id === cost);
 
@@ -208,16 +209,18 @@ export function scalingStudies(
     const { plan, measure, along, isSwept, index } = variant;
     const { scenario, fixed } = along;
     const waitsForEvent = measure.until !== undefined && typeof measure.until !== 'number';
+    // The costs that may be plotted: in the second chart, on the x-axis, and in the Run tab.
+    const costs = [
+      findCost(plan, settings)?.id,
+      measure.cost,
+      plan.metrics.find(({ id }) => id === plottedCost?.id)?.id,
+    ].filter((id) => id !== undefined);
     return scalingStudy(String(index), {
       scenario: { ...scenario, seed: current.seed },
       values: applicableValues(catalog, variant, row),
       vary: isSwept ? { [axis.path]: values } : {},
       measure,
-      details: causeMetrics(plan.breakdowns, measure).concat(
-        findCost(plan, settings)?.id ?? [],
-        measure.cost ?? [],
-        findCost(plan, { cost: plottedCost?.id })?.id ?? [],
-      ),
+      details: [...causeMetrics(plan.breakdowns, measure), ...costs],
       scaled: scaleWork(plan, current.agents, isPerAgent),
       bySize: fixed && Object.fromEntries(values.map((n) => [n, fixed.bySize[n]])),
       // A run that waits in vain for its end takes long. A Map counts such runs, but a curve leaves their point out.

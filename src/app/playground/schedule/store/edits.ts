@@ -121,17 +121,17 @@ export const removeItems =
     return withScenario(catalog, replaceCommands(document, replacements), scenario);
   };
 
-/** Runs the edited document up to the playhead, as one undo step. Edits in a row with one `control` share a step. */
+/** Runs the edited document up to the playhead, as one undo step. Edits in a row with one `undoKey` share a step. */
 export async function applyEdit(
   controller: PlaygroundController,
   edit: ScheduleEdit,
-  control?: string,
+  undoKey?: string,
 ): Promise<void> {
   const { clock, store } = controller;
   const { catalog, draft, document, horizon: previousHorizon } = controller.state;
   const edited = edit(catalog, draft ?? document);
   const { playing } = clock.status.getState();
-  await controller.open(edited, { isRevision: true, time: clock.time, play: playing, undo: control });
+  await controller.open(edited, { isRevision: true, time: clock.time, play: playing, undo: undoKey });
   // The timeline doubles until it includes the last command.
   const latest = edited.commands.at(-1)?.time ?? 0;
   const doublings = Math.max(0, Math.ceil(Math.log2(latest / previousHorizon)));
