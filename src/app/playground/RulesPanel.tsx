@@ -17,6 +17,7 @@ interface RunRulesProps {
 function RunRules({ run, session, isBrief }: RunRulesProps): ReactNode {
   const { clock } = useController();
   const agent = selectedAgent(usePlayground('selection'), session.data.n);
+  // Several modules may list rules. Those of the scenario's main module are preferred.
   const algorithms = session.data.recording.rules ?? [];
   const listed = algorithms.find(({ path }) => path === subjectOf(run.scenario)) ?? algorithms.at(0);
   if (!listed) return <p className="muted">This run’s algorithm lists no rules.</p>;
@@ -43,16 +44,17 @@ export function RulesPanel({
   const document = usePlayground('document');
   const session = useSession();
   const labels = useRunLabels();
-  const [choice, setChoice] = useState(0);
-  const pinned: RunSpec | undefined = isComparing ? document.pinned[choice - 1] : undefined;
+  // 0 is the current run, and the pinned runs follow.
+  const [runIndex, setRunIndex] = useState(0);
+  const pinned = isComparing && runIndex > 0 ? document.pinned.at(runIndex - 1) : undefined;
   return (
     <div className="playground-rules">
       {isComparing && (
         <select
           className="select"
           aria-label="Run"
-          value={choice}
-          onChange={(event) => setChoice(event.target.selectedIndex)}
+          value={runIndex}
+          onChange={(event) => setRunIndex(event.target.selectedIndex)}
         >
           {labels.map((label, index) => (
             <option key={label} value={index}>
@@ -62,7 +64,7 @@ export function RulesPanel({
         </select>
       )}
       {pinned ? (
-        <PinnedRules key={choice} run={pinned} />
+        <PinnedRules key={runIndex} run={pinned} />
       ) : (
         <RunRules run={document} session={session} isBrief={isBrief} />
       )}

@@ -10,7 +10,7 @@ import {
   timeAxis,
 } from './store/curves.ts';
 import { describePrevious } from './store/runLabels.ts';
-import { chartsOf, exampleOf } from './store/presentation.ts';
+import { exampleOf } from './store/presentation.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
 import { sharedExtent } from '../views/charts/draw/axis.ts';
 import { settledLimit } from '../views/charts/draw/range.ts';
@@ -25,6 +25,7 @@ import {
   ChartOverridesContext,
   useCaption,
   useChartMarkers,
+  useCharts,
   useController,
   useFollowedChanges,
   usePlayground,
@@ -36,7 +37,7 @@ import { type RunCurves, useRunCurves } from './useRunCurves.ts';
 /** The chart itself, then the other charts of the same quantity, whose range its y-axis must cover too. */
 function useChartGroup(metric: MetricInfo): string[] {
   const { metrics } = useSession().data.recording;
-  const others = chartsOf(usePlayground('catalog'), usePlayground('document')).filter((chart) => {
+  const others = useCharts().filter((chart) => {
     const other = chartMetric(metrics, chart);
     return other && chart !== metric.id && areComparable(metric, other);
   });
@@ -46,7 +47,7 @@ function useChartGroup(metric: MetricInfo): string[] {
 /** Says that lower is better, if a chart beside this one is better upwards. */
 function useDirectionNote({ better }: MetricInfo): string | false {
   const { metrics } = useSession().data.recording;
-  const charts = chartsOf(usePlayground('catalog'), usePlayground('document'));
+  const charts = useCharts();
   const isMixed = better === 'less' && charts.some((chart) => chartMetric(metrics, chart)?.better === 'more');
   return isMixed && 'lower is better';
 }
@@ -63,10 +64,11 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
     const label = followed[index - 1]?.length ? `${name} + your change` : name;
     return curve ? [{ ...curve, label, colour: runColour(index), live: curve === live }] : [];
   });
+  const isMeanOfSingleRun = shown.length === 1 && shown[0] !== live;
   if (previous && previousRun) {
     const label = describePrevious(catalog, previousRun, document);
     series.push({ x: previous.x, y: previous.y, label, colour: 'muted', dashed: false });
-  } else if (shown[0] !== live && shown.length === 1)
+  } else if (isMeanOfSingleRun)
     series.push({ ...live, label: `Seed ${document.scenario.seed} alone`, colour: 'muted', live: true });
   return series;
 }
@@ -132,8 +134,9 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const { runs } = useStore(background.store);
   const [range, setRange] = useChartRange(metric.id);
   const group = useRunCurves(useChartGroup(metric));
-  const series = useSeries(group[0]);
-  // The whole curves, also beyond the playhead, so that the axes hold still. `group[0]` is this chart's own.
+  const [own] = group;
+  const series = useSeries(own);
+  // The whole curves, also beyond the playhead, so that the axes hold still.
   const known = group.flatMap((curves) => curves.known);
   const until = range.x ? horizon : chartedTime(time, horizon);
   // The wide intervals of the first few samples must not set the range.
@@ -153,17 +156,18 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const isCutOff = y.limit !== undefined;
 
   const notes = [
-    describeSpan(group[0].known, { horizon, counts: counter && countedNoun(counter) }) || metric.period,
+    describeSpan(own.known, { horizon, counts: counter && countedNoun(counter) }) || metric.period,
     useDirectionNote(metric),
     isCutOff && 'early values off scale',
     wantsLog && !y.log && 'linear scale, as values are negative',
   ];
+  // Only runs with several seeds have an interval to label.
   const seedCount = Math.min(...runs.map(({ seeds }) => seeds.length).filter((count) => count > 1));
   // A goal bounds the whole run, so it does not apply to a trailing window.
   const goalLines = use(ChartGoalsContext)?.lines.filter(
-    (line) => line.metric === metric.id && !group[0].live.span?.seconds,
+    (line) => line.metric === metric.id && !own.live.span?.seconds,
   );
-  // Beside intervals, a shaded gap would look like another one.
+  // The gap between two runs is shaded, unless they have confidence bands (`low`), which it would be mistaken for.
   const comparesTwoRuns =
     series.length === 2 && series.every(({ colour, low }) => colour !== 'muted' && !low);
   const isZoomed = Boolean(range.x ?? range.y);

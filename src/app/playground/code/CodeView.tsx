@@ -28,23 +28,23 @@ interface CodeViewProps {
 }
 
 /**
- * Why the source in the editor failed to start, stopped its run or failed its check with an error. `showsStatus` is
- * true if the status line has no error to show: there is none, or the results of Check already list it.
+ * The error of the source in the editor. `runError` says why it failed to start or stopped its run. `checkError` was
+ * thrown during Check, whose results list it, so the status line does not repeat it.
  */
-function useError(isRunning: boolean): { text: string | null; showsStatus: boolean } {
+function useErrors(isRunning: boolean): { runError: string | null; checkError: string | null } {
   const session = useSession();
   const stopped = useSyncExternalStore(session.subscribe, () =>
     programErrorIn(session.data.recording.verdict),
   );
   const [source, checked] = [useCode('source'), useCode('checked')];
-  const text = useCode('error') ?? (isRunning ? stopped : null);
+  const runError = useCode('error') ?? (isRunning ? stopped : null);
   const results = checked?.source === source ? checked.report.properties : [];
-  const found = results.find(({ id }) => id === ERROR_PROPERTY)?.counterexample?.text ?? null;
-  return { text: text ?? found, showsStatus: text === null };
+  const checkError = results.find(({ id }) => id === ERROR_PROPERTY)?.counterexample?.text ?? null;
+  return { runError, checkError };
 }
 
-/** The role for which a program seems to be written, if an error says that it is not its current one. */
-function findIntendedRole(error: string | null): ProgramFamily | undefined {
+/** The family (protocol, learner or architecture) that a program seems to be meant for, judging by its error. */
+function findIntendedFamily(error: string | null): ProgramFamily | undefined {
   // A learner without `act`, or a team without `assign`, gives an error such as "act: nothing; expected …".
   if (/^(Line \d+: )?(act|assign): nothing/.test(error ?? '')) return 'protocol';
   // As in "… is for the learner, but this program runs as the protocol."
@@ -87,7 +87,7 @@ function Toolbar({ editable }: { editable: boolean }): ReactNode {
   );
 }
 
-/** How the source in the editor relates to `running`, the scenario's program in the same role. */
+/** How the source in the editor relates to `running`, the scenario's program of the same family. */
 function describeStatus(
   editor: CodeEditor,
   { family, source }: Program,
@@ -112,8 +112,9 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
   const programs = programsOf(scenario);
   const running = programs.find((program) => program.family === family);
   const other = programs.find((program) => program.family !== family);
-  const error = useError(running?.source === source);
-  const role = findIntendedRole(error.text);
+  const { runError, checkError } = useErrors(running?.source === source);
+  const error = runError ?? checkError;
+  const intendedFamily = findIntendedFamily(error);
   const status = describeStatus(editor, { family, source }, running);
   return (
     <div className="code">
@@ -121,7 +122,7 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
       <SourceEditor
         family={family}
         source={source}
-        error={error.text}
+        error={error}
         onChange={(text) => editor.edit(text)}
         onRun={() => editor.run()}
       />
@@ -129,13 +130,13 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
         <span
           role="status"
           aria-label="Program status"
-          className={error.showsStatus ? 'muted' : 'control-error'}
+          className={runError === null ? 'muted' : 'control-error'}
         >
-          {error.showsStatus ? status : error.text}
+          {runError ?? status}
         </span>
-        {role && editable && !editor.state.exercise && (
-          <button type="button" className="button" onClick={() => editor.runAs(role)}>
-            Run it as the {role}
+        {intendedFamily && editable && !editor.state.exercise && (
+          <button type="button" className="button" onClick={() => editor.runAs(intendedFamily)}>
+            Run it as the {intendedFamily}
           </button>
         )}
         {other && (

@@ -171,21 +171,23 @@ export function AllParameters(): ReactNode {
   const [toggled, setToggled] = useState<Record<string, boolean | undefined>>({});
   // The group to which the site's Search has led, as opposed to this panel's filter, `query`.
   const [searched, setSearched] = useState<string>();
+  // The paths of the document's main sliders.
   const featured = controlsOf(state.catalog, state.opened);
-  // Without an example this panel opens first, so it shows the sliders that the document names.
-  const namesSlider = (path: string): boolean =>
+  // Without an example this panel opens first, so the groups with those sliders start unfolded.
+  const hasFeaturedSlider = (path: string): boolean =>
     state.opened.example === undefined && featured.some((one) => ownerOf(one) === path);
   // The scenario's main module starts unfolded, and so does a fault or mitigation that is added later.
   const [initialPaths] = useState(() => groups.map(({ path }) => path));
   const isUnfolded = (path: string): boolean =>
     toggled[path] ??
-    (path === shownFamily(state.document) || namesSlider(path) || !initialPaths.includes(path));
+    (path === shownFamily(state.document) || hasFeaturedSlider(path) || !initialPaths.includes(path));
 
   // Search sets `revealed` to a module or parameter. Its group is opened here, and the effect then focuses it.
   const revealedGroup = groups.find(
     ({ path }) => revealed !== null && [revealed, ownerOf(revealed)].includes(path),
   );
-  if (revealedGroup && (query !== '' || searched !== revealedGroup.path || !toggled[revealedGroup.path])) {
+  const isInFullView = ({ path }: Group) => query === '' && searched === path && toggled[path];
+  if (revealedGroup && !isInFullView(revealedGroup)) {
     setQuery('');
     setSearched(revealedGroup.path);
     setToggled({ ...toggled, [revealedGroup.path]: true });

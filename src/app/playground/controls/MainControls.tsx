@@ -19,8 +19,10 @@ import { ParameterField } from './ParameterField.tsx';
 const loadPicker = async () => (await import('./ModuleControls.tsx')).ModulePicker;
 const loadListed = async () => (await import('./ModuleControls.tsx')).ListedModule;
 
+/** The number of controls that a phone shows until the rest are asked for. */
 export const PHONE_CONTROLS = 2;
 
+/** A fault or mitigation, which scenarios hold in lists, with the controls for some of its parameters. */
 function ListedControls({ module, paths }: { module: ScenarioModule; paths: readonly string[] }): ReactNode {
   return <Lazy load={loadListed} props={{ module, children: <NamedControls paths={paths} /> }} />;
 }
@@ -106,6 +108,7 @@ export function MainControls({
   isBrief,
   suggestion,
 }: {
+  /** Shows only `PHONE_CONTROLS` controls, preferably sliders. */
   isBrief: boolean;
   suggestion: ReactNode;
 }): ReactNode {
@@ -123,6 +126,7 @@ export function MainControls({
     );
   }
   const example = exampleOf(state.opened);
+  // The family whose module picker comes first, if any.
   const menu = example?.menu ?? (document.example === undefined ? shownFamily(document) : undefined);
   const conditional = conditionalPaths(state).filter((path) => !paths.includes(path));
   // The sliders of added modules are grouped under their names, below the others.

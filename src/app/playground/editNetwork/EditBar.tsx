@@ -57,7 +57,8 @@ function GraphFields({ editor, selection }: FieldsProps): ReactNode {
       editor.drawing.graph.agents.map((other) => other.name),
       typed,
     );
-    if (to < 0) return editor.report(`Link to: “${typed}”; expected the name of an agent.`, true);
+    if (to < 0)
+      return editor.report(`Link to: “${typed}”; expected the name of an agent.`, { isError: true });
     if (agent !== undefined) editor.edit({ kind: 'link', from: agent, to });
     event.currentTarget.reset();
   }

@@ -63,7 +63,7 @@ function NumberField({
   );
 }
 
-/** The nodes that can be selected. A value is a row of the scene, or -1 for the start if that has something to edit. */
+/** The selectable nodes. A value is an index in `scene.nodes`, or -1 for the start if that can be edited. */
 function listNodes(scene: NodeEditorProps['scene'], workflow: Workflow): { value: number; label: string }[] {
   const canEditStart =
     listNodeChoices(workflow, START).length + listNodeFields(workflow, START, 0).length > 0;
@@ -74,7 +74,7 @@ function listNodes(scene: NodeEditorProps['scene'], workflow: Workflow): { value
 /** The fields of a workflow's selected node. An edit restarts the run with a custom workflow, as one undo step. */
 export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps): ReactNode {
   const controller = useController();
-  const [error, setError] = useState({ name: '', text: '' });
+  const [error, setError] = useState({ node: '', text: '' });
   const workflow = useMemo((): Workflow => JSON.parse(scene.source), [scene.source]);
   const failureRate = Number(currentSettings(controller.state).environment.failureRate ?? 0);
   const options = listNodes(scene, workflow);
@@ -92,15 +92,15 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
       const environment = { ...settings.environment, pattern: 'custom', graph: JSON.stringify(edited) };
       await controller.restart({ ...settings, environment });
       if (edited.nodes[name].copies === 'width') showWidthSlider();
-      setError({ name, text: '' });
+      setError({ node: name, text: '' });
       announce(`${name}: ${label} set to ${value}.`);
     } catch (problem) {
-      setError({ name, text: errorText(problem) });
+      setError({ node: name, text: errorText(problem) });
       throw problem;
     }
   }
 
-  /** A workflow's width is set by the slider for the number of agents. */
+  /** A node whose `copies` are "width" takes their number from the Agents slider, which must then be on screen. */
   function showWidthSlider(): void {
     const { controls } = controller.state.document.view;
     if (controls && !controls.includes('agents')) controller.setView({ controls: ['agents', ...controls] });
@@ -112,14 +112,14 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
         .find(({ label }) => label === choiceLabel)
         ?.options.find(({ label }) => label === optionLabel)
         ?.choose() ?? latest;
-    // The editor shows the error.
+    // `commit` has shown any error, and rethrows it only for the text fields.
     commit(edit, choiceLabel, optionLabel).catch(() => undefined);
   }
 
   const setField = (index: number, label: string, text: string): Promise<void> =>
     commit((latest) => listNodeFields(latest, name, failureRate)[index].set(text), label, text);
 
-  const problem = error.name === name && error.text;
+  const problem = error.node === name && error.text;
   const fields = (
     <fieldset className="node-editor" aria-label="Node">
       <Picker label="Node" value={selected.value} options={options} onChange={onSelect} />

@@ -1,8 +1,11 @@
 import type { ReactNode } from 'react';
 import { ResultSentence } from './ResultSentence.tsx';
 
-/** The longest sentence so far sets the size of the letters, which would otherwise change with every digit. */
-function countLetters(row: HTMLElement | null): (() => void) | undefined {
+/**
+ * A ref that keeps the CSS variable `--letters`, which sets the font size, at the length of the longest sentence so
+ * far. With the current length, the size would change with every digit.
+ */
+function trackLongestSentence(row: HTMLElement | null): (() => void) | undefined {
   if (!row) return undefined;
   let longest = 1;
   const observer = new MutationObserver(() => {
@@ -16,7 +19,7 @@ function countLetters(row: HTMLElement | null): (() => void) | undefined {
 /** The result in a row of its own. A long sentence gets smaller letters, so that the row keeps its height. */
 export function FindingRow(): ReactNode {
   return (
-    <div className="playground-finding" ref={countLetters}>
+    <div className="playground-finding" ref={trackLongestSentence}>
       <ResultSentence />
     </div>
   );

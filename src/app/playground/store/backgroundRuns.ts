@@ -40,6 +40,7 @@ interface RunResults {
 export interface BackgroundResults {
   /** For the current run and then each pinned run, the seeds computed so far. */
   runs: readonly RunResults[];
+  /** The jobs, of one seed each, that have not reached the horizon. */
   remaining: number;
 }
 
@@ -48,8 +49,8 @@ export class BackgroundRuns {
   readonly store = createStore<BackgroundResults>(() => ({ runs: [], remaining: 0 }));
   /** By scenario and commands, so that an update finds the jobs that it can keep. */
   private jobs = new Map<string, Job>();
-  /** `rows[run][seed]`, where run 0 is the current one. A run that no chart needs from here has no jobs. */
-  private rows: Job[][] = [];
+  /** `jobsByRun[run][seed]`, where run 0 is the current one. A run that no chart needs from here has no jobs. */
+  private jobsByRun: Job[][] = [];
   /** The simulated seconds that every job is to reach. */
   private horizon = 0;
   private active: Job | null = null;
@@ -57,27 +58,27 @@ export class BackgroundRuns {
 
   /** Keeps what is still needed for a document and computes the rest up to `horizon`. */
   update(catalog: Catalog, document: PlaygroundDocument, horizon: number): void {
-    const { jobs: previousJobs, rows: previousRows } = this;
+    const { jobs: previousJobs, jobsByRun: previousByRun } = this;
     const seeds = Math.max(1, document.view.seeds ?? 1);
     const charts = chartsOf(catalog, document);
-    function isNeeded(scenario: Scenario, row: number): boolean {
+    function isNeeded(scenario: Scenario, run: number): boolean {
       // The live session has the current run's own seed.
-      if (row === 0) return seeds > 1;
-      return charts.some((chart) => hasChart(catalog, scenario, chartOfRun(document, row, chart)));
+      if (run === 0) return seeds > 1;
+      return charts.some((chart) => hasChart(catalog, scenario, chartOfRun(document, run, chart)));
     }
     this.jobs = new Map();
     this.horizon = horizon;
-    this.rows = [document, ...document.pinned].map(({ scenario, commands }, row) =>
-      Array.from({ length: isNeeded(scenario, row) ? seeds : 0 }, (_, offset) => {
+    this.jobsByRun = [document, ...document.pinned].map(({ scenario, commands }, run) =>
+      Array.from({ length: isNeeded(scenario, run) ? seeds : 0 }, (_, offset) => {
         const spec = { scenario: { ...scenario, seed: scenario.seed + offset }, commands };
-        return this.addJob(spec, previousJobs, previousRows.at(row)?.at(offset));
+        return this.addJob(spec, previousJobs, previousByRun.at(run)?.at(offset));
       }),
     );
     for (const [key, job] of previousJobs) if (!this.jobs.has(key)) this.cancel(job);
     this.startNext();
   }
 
-  /** Reuses the job for `spec` if there is one. `predecessor` had its place in `rows` before the update. */
+  /** Reuses the job for `spec` if there is one. `predecessor` had its place in `jobsByRun` before the update. */
   private addJob(spec: RunSpec, previousJobs: ReadonlyMap<string, Job>, predecessor?: Job): Job {
     const scenarioKey = cacheKey(spec.scenario);
     const key = scenarioKey + cacheKey(spec.commands);
@@ -92,7 +93,7 @@ export class BackgroundRuns {
   close(): void {
     for (const job of this.jobs.values()) this.cancel(job);
     this.jobs.clear();
-    this.rows = [];
+    this.jobsByRun = [];
   }
 
   private cancel(job: Job): void {
@@ -102,7 +103,7 @@ export class BackgroundRuns {
 
   /** Seed by seed, so that every run has a line before any has an interval. */
   private get waiting(): Job[] {
-    const bySeed = transpose<Job>(this.rows.filter((row) => row.length > 0)).flat();
+    const bySeed = transpose<Job>(this.jobsByRun.filter((jobs) => jobs.length > 0)).flat();
     return bySeed.filter((job) => job.completedHorizon < this.horizon && job.error === undefined);
   }
 
@@ -116,7 +117,7 @@ export class BackgroundRuns {
     const { horizon } = this;
     // Only a run's first seed is drawn while it is being computed.
     const showProgress = (partial: MetricSeries): void => {
-      const isFirstSeed = this.rows.some(([first]) => first === job);
+      const isFirstSeed = this.jobsByRun.some(([first]) => first === job);
       if (!isFirstSeed || partial.seconds <= (job.result?.seconds ?? 0)) return;
       job.result = partial;
       this.publish();
@@ -141,10 +142,10 @@ export class BackgroundRuns {
   }
 
   private publish(): void {
-    const runs = this.rows.map((row) => ({
-      seeds: row.flatMap((job) => shownResult(job) ?? []),
-      upToDateSeeds: row.flatMap(({ result }) => result ?? []),
-      error: row.find(({ error }) => error !== undefined)?.error,
+    const runs = this.jobsByRun.map((jobs) => ({
+      seeds: jobs.flatMap((job) => shownResult(job) ?? []),
+      upToDateSeeds: jobs.flatMap(({ result }) => result ?? []),
+      error: jobs.find(({ error }) => error !== undefined)?.error,
     }));
     this.store.setState({ runs, remaining: this.waiting.length });
   }

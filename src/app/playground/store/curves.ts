@@ -2,7 +2,7 @@
 import { bisectLeft, bisectRight, deviation, mean, range } from 'd3';
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
-import { studentQuantile } from '../../../analysis/statistics/tDistribution.ts';
+import { quantile95 } from '../../../analysis/statistics/tDistribution.ts';
 import { seriesOf, type TimeSeries } from '../../session/series.ts';
 import {
   defaultWindow,
@@ -16,6 +16,8 @@ import { metricOfChart, RATE_PREFIX } from './presentation.ts';
 
 /** Rates are averaged over about this many windows per time axis. */
 const RATE_WINDOWS = 20;
+/** A rate's window is a multiple of this many samples, or the bursts of a run in rounds would alias. */
+const SAMPLES_PER_ROUND = 4;
 
 /** A window without enough samples leaves a gap in one seed's line. The mean needs this share of the seeds. */
 export const MIN_SEED_SHARE = 2 / 3;
@@ -32,9 +34,11 @@ export interface Curve {
 }
 
 export interface CurveOptions {
+  /** A full metric id, perhaps with `RATE_PREFIX`. */
   chart: string;
   /** The id of an episode or round counter. Absent: time. */
   xAxis?: string;
+  /** The length of the timeline in simulated seconds. */
   horizon: number;
   /** Default: the horizon. */
   until?: number;
@@ -84,21 +88,19 @@ const quantityOf = ({ label }: MetricInfo): string => label.replace(/\([^()]*\)|
 export const areComparable = (a: MetricInfo, b: MetricInfo): boolean =>
   a.unit === b.unit && quantityOf(a) === quantityOf(b);
 
-/**
- * A running total's increase per second over a trailing window, for each sample. The window is a multiple of four
- * samples, because rounds are sampled four times and their bursts would alias.
- */
+/** A running total's increase per second over a trailing window, for each sample. */
 export function rateOf(
   { times, values }: TimeSeries,
   horizon: number,
   changes?: readonly number[],
 ): Float64Array {
   const interval = times[2] - times[1];
-  const width = 4 * Math.max(1, Math.round(horizon / RATE_WINDOWS / interval / 4));
+  const rounds = Math.max(1, Math.round(horizon / RATE_WINDOWS / interval / SAMPLES_PER_ROUND));
+  const width = SAMPLES_PER_ROUND * rounds;
   return values.map((value, row) => {
     // The window does not reach back past the latest live change. If it is empty, the rate is NaN and leaves a gap.
     const available = row - Math.max(0, firstRowAfterChange(times, row, changes));
-    const start = row - Math.min(width, available - (available % 4));
+    const start = row - Math.min(width, available - (available % SAMPLES_PER_ROUND));
     return (value - values[start]) / (times[row] - times[start]);
   });
 }
@@ -149,7 +151,7 @@ function meanCurve(curves: readonly Curve[], unit?: string): Curve {
   const required = span ? Math.ceil(MIN_SEED_SHARE * curves.length) : curves.length;
   // By the number of seeds with a value: the factor that turns their standard deviation into half the interval.
   const factors = range(curves.length + 1).map((count) =>
-    count < required ? NaN : studentQuantile(0.975, count - 1) / Math.sqrt(count),
+    count < required ? NaN : quantile95(count - 1) / Math.sqrt(count),
   );
   const samples = x.map((at) => curves.map((curve) => interpolate(curve, at)).filter(Number.isFinite));
   const y = samples.map((values) => (values.length >= required ? (mean(values) ?? NaN) : NaN));

@@ -2,6 +2,7 @@
 import type { RunSpec } from '../../../content/documents/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
+import { formatCount } from '../../common/format.ts';
 import { formatParamValue } from '../../common/store/quantity.ts';
 import { nameInScenario } from '../../session/agentNames.ts';
 import { describeCommand, mergeDrags } from './markers.ts';
@@ -22,8 +23,7 @@ export interface Difference {
   text: string;
 }
 
-export const countAgents = (count: number): string =>
-  `${count.toLocaleString('en-US')} ${count === 1 ? 'agent' : 'agents'}`;
+export const countAgents = (count: number): string => formatCount(count, 'agent');
 
 function describeParameter(scenario: Scenario, { path, param, value }: Parameter): Difference {
   const nameOf = (index: string): string =>

@@ -18,6 +18,7 @@ export function describeMessagesAt(data: RunData, time: number): string {
   const route = `from ${data.agentName(from[row])} to ${data.agentName(to[row])}`;
   const fate = ended.length > 0 ? data.messageFate(row, time) : 'sent';
   const others = ended.length + sent.length - 1;
+  // The count would be too low if only a sample of the messages was recorded.
   const rest =
     others > 0 && data.messageSampling === 1 ? ` (${formatCount(others, 'more message')} at this time)` : '';
   return `${capitalize(fate)} ${route}: “${data.messageKind(row).label}”${rest}.`;

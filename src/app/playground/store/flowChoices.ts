@@ -27,13 +27,16 @@ import { withProbability } from './nodeEdits.ts';
 
 const OFFERED_REPEATS = [1, 2, 5, 10];
 
+/** One button of a choice. `apply` returns the workflow with that option. */
 export interface OptionSpec {
   label: string;
   isChosen: boolean;
   apply(): Workflow;
 }
 
+/** A row of buttons, which `nodeChoices.ts` passes on to the editor. */
 export interface ChoiceSpec {
+  /** The entry of the node's `assumed` that choosing an option confirms. */
   key: AssumableField;
   label: string;
   options: OptionSpec[];
@@ -48,14 +51,16 @@ export const withNode = (workflow: Workflow, name: string, node: WorkflowNode): 
 function rewire(workflow: Workflow, name: string, changed: WorkflowNode): Workflow {
   const nodes = boundLoops(withNode(workflow, name, changed).nodes);
   const joins = findJoins(nodes);
-  const later = new Set(
+  const downstream = new Set(
     [workflow.nodes, nodes].flatMap((one) => [...reachableFrom(successorsOf(one), [name])]),
   );
   return {
     ...workflow,
     // Such a join waits only for the paths that can still reach it, and so not for a branch that was not taken.
     joins: 'inclusive',
-    nodes: mapNodes(nodes, (node, other) => (later.has(other) ? { ...node, join: joins.get(other) } : node)),
+    nodes: mapNodes(nodes, (node, other) =>
+      downstream.has(other) ? { ...node, join: joins.get(other) } : node,
+    ),
   };
 }
 
@@ -72,6 +77,7 @@ function takeAll({ nodes }: Workflow, name: string, targets: readonly string[]):
 
 /** A key that is equal for two lists of branches if they group the same targets in the same way. */
 function groupingKey(next: readonly Branch[]): string {
+  // The branches that `goRoundOnce` makes must not be taken for a choice between the same two groups.
   const goesRoundOnce = next.length === 2 && next[0].p === 1 && next[0].atMost === 1;
   const groups = new Set(next.map(({ to }) => JSON.stringify(to.toSorted())));
   return JSON.stringify([goesRoundOnce, [...groups].sort()]);
@@ -223,6 +229,7 @@ function entryChoice(workflow: Workflow, name: string): ChoiceSpec[] {
     isChosen: to.length === entries.length && to.every((one) => entries.includes(one)),
     apply: () => rewire(workflow, START, { next: [{ to }] }),
   });
+  // A workflow must start somewhere, so "No" at its only entry moves the start to another node.
   const replacement = candidates.filter((other) => other !== name).slice(0, 1);
   const options =
     otherEntries.length > 0

@@ -44,8 +44,8 @@ const moduleIds = (scenario: Scenario, family: SingleFamily | SeveralFamily): st
     .join();
 
 /**
- * The pinned run after the current run's scenario changes from `before` to `after`. The settings in `contrast`
- * define the pinned run, so they stay even after the current run has had the same value.
+ * The pinned run after the current run's scenario changes from `before` to `after`. `contrast` has the paths of the
+ * settings that define the pinned run, so they stay even after the current run has had the same value.
  */
 function followScenario(
   catalog: Catalog,
@@ -107,9 +107,10 @@ export function followRestart(
   const removed = commandsWithout(document.commands, kept);
   const pinned = document.pinned.flatMap((run): PinnedRun[] => {
     if (!run.linked) return [run];
-    const contrast = contrastOf(catalog, document, run);
+    // It is dropped, because runs in different environments cannot be compared.
     if (scenario.environment.id !== document.scenario.environment.id) return [];
-    // Nothing tells which settings define a run that equals the current one, so it is frozen.
+    const contrast = contrastOf(catalog, document, run);
+    // If it equals the current run, following every change would leave nothing to compare, so it is unlinked.
     if (contrast.length === 0 && runDifferences(catalog, run, document).length === 0)
       return [{ scenario: run.scenario, commands: run.commands }];
     const followed = followScenario(catalog, run, document.scenario, scenario, contrast);

@@ -1,4 +1,4 @@
-/** The title, sliders and charts that suit a scenario when its document does not name them. */
+/** A document's heading, picture, sliders, charts and pace: those that it names, or else what suits its scenario. */
 import type {
   ComparedPicture,
   PlaygroundDocument,
@@ -106,9 +106,11 @@ export function comparedPicture(catalog: Catalog, document: PlaygroundDocument):
 export const exampleOf = ({ example }: PlaygroundDocument): Example | undefined =>
   examples.find(({ id }) => id === example);
 
+/** Whether the document's example lets the user swap in this architecture. */
 export const offersDesign = (document: PlaygroundDocument, architecture = ''): boolean =>
   exampleOf(document)?.designs?.includes(architecture) ?? false;
 
+/** The scenario after an example's Try button. */
 export function applySettings(scenario: Scenario, { set = {}, replace }: TryAction): Scenario {
   return Object.entries(set).reduce<Scenario>((changed, [path, value]) => withValue(changed, path, value), {
     ...scenario,
@@ -136,7 +138,7 @@ export function findExampleRuns(catalog: Catalog, document: PlaygroundDocument):
 function titleFromModules(catalog: Catalog, document: PlaygroundDocument): string {
   const { scenario, view } = document;
   const subject = shownFamily(document);
-  // If the user chose a module of another family, such as a topology, what runs on it is named second.
+  // If the user chose a module of another family, such as an environment, what runs on it is named second.
   const usualSubject = subjectOf(scenario);
   const usualSetting = subject === 'protocol' ? 'topology' : 'environment';
   const setting = subject === usualSubject ? usualSetting : usualSubject;
@@ -181,15 +183,15 @@ export function leadingControls(module: ScenarioModule, count: number): string[]
 export function controlsOf(catalog: Catalog, { scenario, view }: PlaygroundDocument): readonly string[] {
   if (view.controls) return view.controls;
   const subject = subjectOf(scenario);
-  // The number of sliders for each module family. If the subject is the environment, its 3 replaces the 2.
-  const counts: Record<string, number> = {
-    [subject === 'protocol' ? 'network' : 'environment']: 2,
-    [subject]: 3,
-    faults: 1,
-  };
+  const setting = subject === 'protocol' ? 'network' : 'environment';
+  function countSliders({ family }: ScenarioModule): number {
+    if (family === subject) return 3;
+    if (family === setting) return 2;
+    return family === 'faults' ? 1 : 0;
+  }
   return [
     'agents',
-    ...modulesOf(catalog, scenario).flatMap((module) => leadingControls(module, counts[module.family] ?? 0)),
+    ...modulesOf(catalog, scenario).flatMap((module) => leadingControls(module, countSliders(module))),
   ];
 }
 

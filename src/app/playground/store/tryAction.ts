@@ -1,24 +1,13 @@
 /** An example's Try button, which makes the one change that the example suggests: new settings, or a crash. */
-import type { PlaygroundDocument, RunSpec } from '../../../content/documents/document.ts';
-import type { MetricSeries } from '../../../engine/contract/session.ts';
+import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import type { TryAction } from '../../../content/examples/example.ts';
-import { examples } from '../../../content/examples/index.ts';
-import { openSeries } from '../../session/client.ts';
+import { computeSeries } from '../../session/client.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
 import type { PlaygroundController } from './controller.ts';
 import { scenarioDifferences } from './differences.ts';
 import { findParameter, isSameValue } from './parameters.ts';
 import { applySettings, exampleOf } from './presentation.ts';
 import { currentSettings, type PlaygroundState } from './state.ts';
-
-async function computeSeries(spec: RunSpec, seconds: number): Promise<MetricSeries> {
-  const run = openSeries(spec);
-  try {
-    return await run.extend(seconds);
-  } finally {
-    run.close();
-  }
-}
 
 /** Restarts with the change. The run before it is completed in the background, however little of it was watched. */
 async function restartWith(controller: PlaygroundController, action: TryAction): Promise<void> {
@@ -60,11 +49,9 @@ async function crashAgents(
 }
 
 /** Whether an action names agents by index or changes the generator of a graph that has been replaced. */
-function needsOriginalNetwork(
-  { example, scenario }: PlaygroundDocument,
-  { set = {}, crash }: TryAction,
-): boolean {
-  const original = examples.find(({ id }) => id === example)?.document.scenario;
+function needsOriginalNetwork(document: PlaygroundDocument, { set = {}, crash }: TryAction): boolean {
+  const { scenario } = document;
+  const original = exampleOf(document)?.document.scenario;
   // "given" is a graph listed link by link, which is what editing the network produces.
   if (!original || scenario.topology.id !== 'given' || isSameValue(scenario.topology, original.topology))
     return false;
@@ -100,10 +87,11 @@ export function wordSuggestion(state: PlaygroundState, suggestion: string, actio
   const original = exampleOf(state.document)?.document.scenario;
   const changes = original ? scenarioDifferences(state.catalog, currentSettings(state), original) : [];
   const isTried = ({ path }: { path: string }): boolean => path in (action.set ?? {});
-  const text = suggestion.replace(changes.every(isTried) ? /\.$/ : /(, so that .*|\.)$/, '');
-  return changes.some(isTried) && !isApplied(state, action)
-    ? text.replace(/^(raise|lower|cut|shorten) /, 'set ')
-    : text;
+  const hasOtherChanges = !changes.every(isTried);
+  const hasMovedSlider = changes.some(isTried) && !isApplied(state, action);
+  const unwantedEnding = hasOtherChanges ? /(, so that .*|\.)$/ : /\.$/;
+  const text = suggestion.replace(unwantedEnding, '');
+  return hasMovedSlider ? text.replace(/^(raise|lower|cut|shorten) /, 'set ') : text;
 }
 
 /** Makes the change that an example suggests, and plays on. */

@@ -78,7 +78,8 @@ export class CodeEditor {
     if (running.key === this.runningKey) return;
     const { exercise } = this.state;
     // An exercise always saves under its own id, but restores its draft only when it opens.
-    const [draftId, draft] = exercise ? [exercise.draftId] : (findDraft(running.program.source) ?? []);
+    if (exercise) return this.fill(running, exercise.draftId);
+    const [draftId, draft] = findDraft(running.program.source) ?? [];
     this.fill(running, draftId, draft);
   }
 

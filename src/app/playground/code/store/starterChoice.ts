@@ -16,6 +16,7 @@ export function findReplacingStarter(scenario: Scenario, family: ProgramFamily):
   const starter = suggestStarter(scenario, family);
   const hasSameEnvironment = scenario.environment.id === starter.scenario.environment.id;
   if (hasSameEnvironment && family === editableFamily(scenario)) return undefined;
-  // The blank protocol's agents are all linked, which suits most programs.
-  return family === 'protocol' && starter.id !== findStarterId(scenario) ? blankStarter : starter;
+  // A protocol that no starter resembles gets the blank scenario, whose fully linked agents suit most programs.
+  const resemblesModule = starter.id === findStarterId(scenario);
+  return family === 'protocol' && !resemblesModule ? blankStarter : starter;
 }

@@ -68,7 +68,10 @@ function keepsRingLayout({ view, scenario }: PlaygroundDocument, edit: GraphEdit
   return isOnRing && ['link', 'unlink', 'rename'].includes(edit.kind);
 }
 
-/** Applies edits to the Playground's graph in order, each as one undo step, and keeps the agents in place meanwhile. */
+/**
+ * Applies edits to the Playground's graph, each as one undo step. An edit is shown at once as `pending`, and queued
+ * until the run has restarted with it. The agents keep their places on screen meanwhile.
+ */
 export class NetworkEditor {
   readonly store = createStore<EditorState>(() => ({
     tool: 'draw',
@@ -88,7 +91,7 @@ export class NetworkEditor {
   /** True while the editor itself restarts the run, as opposed to an undo or another control. */
   private isOpening = false;
   /** The scenario to which the next queued edit applies. */
-  private base: Scenario | null = null;
+  private expectedScenario: Scenario | null = null;
 
   constructor(controller: PlaygroundController, host: EditorHost) {
     this.controller = controller;
@@ -150,7 +153,7 @@ export class NetworkEditor {
     return { x: (point.x - x) / scale, y: (point.y - y) / scale };
   }
 
-  report(text: string, isError = false): void {
+  report(text: string, { isError = false } = {}): void {
     this.store.setState({ message: { text, isError } });
     announce(text);
   }
@@ -188,7 +191,7 @@ export class NetworkEditor {
         sheet: edit.kind === 'clear' ? { ...sheet, curved: false, wrapBulge: 0 } : sheet,
       };
       const { generation } = this;
-      if (!this.store.getState().pending) this.base = this.controller.state.document.scenario;
+      if (!this.store.getState().pending) this.expectedScenario = this.controller.state.document.scenario;
       this.store.setState({ pending, marked: [], ...(edit.kind === 'clear' && { tool: 'draw' }) });
       if (edit.kind === 'add') this.host.select({ kind: 'agent', agent: before.agents.length });
       if (['remove', 'unlink', 'clear'].includes(edit.kind)) this.host.select(null);
@@ -198,7 +201,7 @@ export class NetworkEditor {
         if (generation === this.generation) await this.restart(change, pending);
       });
     } catch (error) {
-      this.report(errorText(error), true);
+      this.report(errorText(error), { isError: true });
     }
   }
 
@@ -206,9 +209,11 @@ export class NetworkEditor {
   partition(agents: readonly number[]): void {
     const { data } = this;
     if (this.store.getState().pending)
-      return this.report('Wait for the run to restart, then try again.', true);
+      return this.report('Wait for the run to restart, then try again.', { isError: true });
     if (agents.length === 0 || agents.length === data.n)
-      return this.report('A partition needs some agents inside the loop and some outside.', true);
+      return this.report('A partition needs some agents inside the loop and some outside.', {
+        isError: true,
+      });
     // Each agent's side of the partitions so far. Without any, all are on side 0.
     const groups = Array.from(data.linksAt(this.controller.clock.time).groups ?? new Int32Array(data.n));
     const group = groups.reduce((max, other) => Math.max(max, other)) + 1;
@@ -232,7 +237,7 @@ export class NetworkEditor {
   private reportOutcome(command: Promise<void>, outcome: string): void {
     command.then(
       () => this.report(outcome),
-      (error) => this.report(errorText(error), true),
+      (error) => this.report(errorText(error), { isError: true }),
     );
   }
 
@@ -270,8 +275,8 @@ export class NetworkEditor {
   private async restart(change: GraphChange, drawing: Drawing): Promise<void> {
     const { controller, drawings } = this;
     const { catalog, draft, document: current, session } = controller.state;
-    if (draft || current.scenario !== this.base) {
-      this.report('The edit was not applied, because the scenario has changed meanwhile.', true);
+    if (draft || current.scenario !== this.expectedScenario) {
+      this.report('The edit was not applied, because the scenario has changed meanwhile.', { isError: true });
       return this.cancelEdits();
     }
     const { document, notices } = editDocument(catalog, current, change);
@@ -285,12 +290,12 @@ export class NetworkEditor {
     try {
       await controller.open(document, { isRevision: true });
     } catch (error) {
-      this.report(`The edit was not applied. ${errorText(error)}`, true);
+      this.report(`The edit was not applied. ${errorText(error)}`, { isError: true });
     }
     this.isOpening = false;
     // The document was invalid, or another request took its place while it opened.
     if (controller.state.document.scenario !== document.scenario) return this.cancelEdits();
-    this.base = document.scenario;
+    this.expectedScenario = document.scenario;
     this.report([describeChange(change), ...notices].join(' '));
     if (this.store.getState().pending === drawing) this.store.setState({ pending: null });
     this.endPreview();

@@ -4,6 +4,7 @@
  */
 import { leastIndex, range } from 'd3';
 import { degree, type Graph, neighbour } from '../../../../engine/contract/graph.ts';
+import { formatNumber } from '../../../common/format.ts';
 
 export const MAX_EDITED_AGENTS = 2000;
 export const MAX_EDITED_LINKS = 20_000;
@@ -87,9 +88,7 @@ function nextName({ agents }: DrawnGraph): string {
 function addAgent(graph: DrawnGraph, at: Position, linkTo?: number): DrawnGraph {
   const { agents, links } = graph;
   if (agents.length >= MAX_EDITED_AGENTS)
-    throw new RangeError(
-      `An edited network can have at most ${MAX_EDITED_AGENTS.toLocaleString('en-US')} agents.`,
-    );
+    throw new RangeError(`An edited network can have at most ${formatNumber(MAX_EDITED_AGENTS)} agents.`);
   // The new agent joins the group of the one that it is linked to, or else of the nearest.
   const { group } = agents[linkTo ?? nearestAgent(graph, at)];
   const added = { agents: [...agents, { name: nextName(graph), x: at.x, y: at.y, group }], links };
@@ -102,9 +101,7 @@ function addLink(graph: DrawnGraph, from: number, to: number): DrawnGraph {
   if (findLink(graph, from, to) >= 0)
     throw new RangeError(`${agents[from].name} and ${agents[to].name} are already linked.`);
   if (links.length >= MAX_EDITED_LINKS)
-    throw new RangeError(
-      `An edited network can have at most ${MAX_EDITED_LINKS.toLocaleString('en-US')} links.`,
-    );
+    throw new RangeError(`An edited network can have at most ${formatNumber(MAX_EDITED_LINKS)} links.`);
   return { agents, links: [...links, [Math.min(from, to), Math.max(from, to)]] };
 }
 

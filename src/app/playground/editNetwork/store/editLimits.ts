@@ -1,6 +1,7 @@
 /** The reasons for which the network editor refuses a network, as sentences for the user. */
 import { edgeCount } from '../../../../engine/contract/graph.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
+import { formatNumber } from '../../../common/format.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { type Catalog, modulesOf } from '../../store/parameters.ts';
 import { subjectOf } from '../../store/presentation.ts';
@@ -21,6 +22,6 @@ export function findExcess({ graph }: RunData): string | null {
   const links = edgeCount(graph);
   if (graph.n <= MAX_EDITED_AGENTS && links <= MAX_EDITED_LINKS) return null;
   const describe = (agents: number, edges: number): string =>
-    `${agents.toLocaleString('en-US')} agents and ${edges.toLocaleString('en-US')} links`;
+    `${formatNumber(agents)} agents and ${formatNumber(edges)} links`;
   return `This network has ${describe(graph.n, links)}; at most ${describe(MAX_EDITED_AGENTS, MAX_EDITED_LINKS)} can be edited. Choose fewer agents, or Clear to draw a new one.`;
 }

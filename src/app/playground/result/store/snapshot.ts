@@ -1,4 +1,7 @@
-/** All compared runs at one instant and over one window. The sentence and every large figure read the same one. */
+/**
+ * A snapshot reads the figures (values of metrics) of all compared runs at one instant and over one window. The result
+ * sentence and the large numbers share one, so that they agree. `SnapshotFeed` decides when to take the next.
+ */
 import { bisectRight } from 'd3';
 import type { PlaygroundDocument } from '../../../../content/documents/document.ts';
 import type { MetricInfo } from '../../../../engine/contract/frame.ts';
@@ -40,7 +43,7 @@ export interface Snapshot {
   /** `run` is 0 for the current run. `chart` is a full metric id, or its rate. */
   read(run: number, chart: string, minSamples?: number): Figure;
   describe(run: number, chart: string): MetricInfo | undefined;
-  /** The small counts that have been read from live runs. A picture can show these too. */
+  /** The small counts that `read` has returned for live runs. The feed watches them, to keep up with the picture. */
   counts: readonly { run: number; metric: string; value: number }[];
 }
 
@@ -76,7 +79,8 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
   }));
   const changes = changeTimes(document).filter((change) => change <= input.time);
   const window = document.view.window ?? defaultWindow(horizon);
-  const sinceChange = time - (changes.at(-1) ?? -Infinity);
+  const lastChange = changes.at(-1);
+  const sinceChange = lastChange === undefined ? Infinity : time - lastChange;
   const figures = new Map<string, Figure>();
   const counts: Snapshot['counts'][number][] = [];
 
