@@ -5,6 +5,7 @@ import type { LogLine, ProgramFamily } from '../../engine/contract/program.ts';
 import type { TaskReplay } from '../../engine/contract/replay.ts';
 import type { LiveCommand, SessionUpdate } from '../../engine/contract/session.ts';
 import { errorText } from '../../engine/contract/values.ts';
+import type { SessionOptions } from '../../engine/session/session.ts';
 import type { Connection } from '../../worker/session/connection.ts';
 import type { OpenedSession } from '../../worker/session/service.ts';
 import type { TaskTally } from '../../worker/session/tally.ts';
@@ -20,13 +21,9 @@ const SET_INTERVAL_MS = 100;
 /** A search for a rule's next firing gives up after this long. */
 const MAX_SEARCH_MS = 3000;
 
-export interface OpenOptions {
+export interface OpenOptions extends SessionOptions {
   /** Cancels opening. It has no effect on a session that is already open. */
   signal?: AbortSignal | undefined;
-  /** Simulated seconds at which the run ends. Without it, the run continues while events remain. */
-  seconds?: number | undefined;
-  /** Leaves out commands that are invalid in the scenario, instead of rejecting. */
-  skipsInvalidCommands?: boolean;
 }
 
 /** What the clock asks the worker to show. `focus` is the agent whose values the scenes show. */
@@ -79,7 +76,7 @@ export class LiveSession implements RunSource {
   static async open(
     connection: Connection,
     spec: RunSpec,
-    { signal, seconds, skipsInvalidCommands }: OpenOptions = {},
+    { signal, ...options }: OpenOptions = {},
   ): Promise<LiveSession> {
     signal?.throwIfAborted();
     const id = connection.newId();
@@ -87,9 +84,7 @@ export class LiveSession implements RunSource {
     signal?.addEventListener('abort', cancel);
     try {
       const { scenario, commands } = spec;
-      const opened = await connection.call((service) =>
-        service.open(id, { scenario, commands }, seconds, skipsInvalidCommands),
-      );
+      const opened = await connection.call((service) => service.open(id, { scenario, commands }, options));
       signal?.throwIfAborted();
       return new LiveSession(connection, id, { scenario, commands }, opened);
     } catch (error) {

@@ -17,7 +17,7 @@ export class MessageContents {
   private readonly metas = new Int32Array(CAPACITY);
   private readonly values = new Float64Array(CAPACITY);
   private readonly sizes = new Float64Array(CAPACITY);
-  private readonly payloads: unknown[] = Array.from({ length: CAPACITY });
+  private readonly payloads: unknown[] = [];
   /** These count all entries ever added. An entry's index in the arrays is its count modulo `CAPACITY`. */
   private oldest = 0;
   private next = 0;

@@ -34,12 +34,14 @@ const WORK_PER_SAVE = 80;
 const MIN_JUMP_MS = 200;
 
 export interface SessionOptions {
-  /** Simulated seconds at which the run ends. */
+  /** Simulated seconds at which the run ends. Without it, the run continues while events remain. */
   seconds?: number | undefined;
   /** Keep a digest of all events in `world.digest`. */
   digest?: boolean;
   /** Leave out commands that are invalid in this scenario, instead of refusing to start. */
   skipsInvalidCommands?: boolean | undefined;
+  /** Leave out the scenes and the history of metrics and channels, which can cost more than the run itself. */
+  isMinimal?: boolean | undefined;
 }
 
 interface SavedSession {
@@ -68,6 +70,7 @@ export class Session {
   private readonly timer: Timer;
   /** The simulated time at which the run ends. */
   private readonly seconds: number;
+  private readonly isMinimal: boolean;
   /** The world reads this list once its modules are initialized. */
   private readonly initialCommands: Command[] = [];
   private readonly listCommands: () => readonly Command[];
@@ -82,9 +85,11 @@ export class Session {
   private readonly eventTimes = new EventTimes();
 
   constructor(parts: Parts, commands: readonly Command[], timer: Timer, options: SessionOptions = {}) {
+    this.isMinimal = options.isMinimal ?? false;
     this.recorder = new Recorder(parts, this.initialCommands, MAX_MESSAGES_IN_FLIGHT, {
       maxMessagesInFlight: MAX_RECORDED_IN_FLIGHT,
-      agentHistory: parts.graph.n <= MAX_AGENTS_WITH_HISTORY,
+      metricHistory: !this.isMinimal,
+      agentHistory: !this.isMinimal && parts.graph.n <= MAX_AGENTS_WITH_HISTORY,
       denseCategories: true,
       digest: options.digest ?? false,
     });
@@ -196,7 +201,7 @@ export class Session {
       metrics: Float64Array.from((yield* sampler.read()).values),
       alive: world.alive.slice(),
       byzantine: world.byzantine.slice(),
-      scenes: readScenes(world, focus),
+      scenes: this.isMinimal ? [] : readScenes(world, focus),
       glyphs: readGlyphs(world),
       tags: readTags(world, world.commands.slice(0, world.acted)),
       addedLinks: Int32Array.from(world.layers[0].host.addedLinks()),

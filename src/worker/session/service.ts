@@ -27,7 +27,7 @@ import type { ActionInfo, ActionOffer } from '../../engine/contract/action.ts';
 import { describeActions, offerActions } from '../../engine/kernel/actions.ts';
 import { inspectAgent } from '../../engine/session/inspect.ts';
 import { MetricRun } from '../../engine/session/metricRun.ts';
-import { Session } from '../../engine/session/session.ts';
+import { Session, type SessionOptions } from '../../engine/session/session.ts';
 import { DATA_SLOTS } from '../../input/kinds.ts';
 import { checkStateSize, PAGE_BUDGET } from '../../engine/stateSize.ts';
 import { type ScenarioService, scenarioService } from '../studies/scenarioService.ts';
@@ -113,19 +113,11 @@ export class SessionService {
     return [...new Set([...fromInput, ...own])];
   }
 
-  async open(
-    id: number,
-    { scenario, commands }: RunSpec,
-    seconds?: number,
-    skipsInvalidCommands?: boolean,
-  ): Promise<OpenedSession> {
+  async open(id: number, { scenario, commands }: RunSpec, options?: SessionOptions): Promise<OpenedSession> {
     const scheduler = new Scheduler();
     this.schedulers.set(id, scheduler);
     const input = await normalize(scenario);
-    const session = new Session(await scheduler.run(assemble(input.scenario)), commands, scheduler, {
-      seconds,
-      skipsInvalidCommands,
-    });
+    const session = new Session(await scheduler.run(assemble(input.scenario)), commands, scheduler, options);
     const updater = new Updater(session, scheduler);
     this.sessions.set(id, updater);
     const recording = await scheduler.run(session.start());

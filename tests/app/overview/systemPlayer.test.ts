@@ -11,13 +11,38 @@ const sizes = process.env.MURMURATION_SAMPLE === 'all' ? range(1, MAX_AGENTS + 1
 it.each(overviewSystems)('the picture of "$cause" opens on its mechanism', async (system) => {
   const connection = connect();
   for (const agents of sizes) {
-    const session = await LiveSession.open(connection, {
-      scenario: scenarioAt(system, agents),
-      commands: [],
-    });
+    const session = await LiveSession.open(
+      connection,
+      { scenario: scenarioAt(system, agents), commands: [] },
+      { isMinimal: true },
+    );
     const time = await seekMechanism(system, session);
     const isShown = miniatures[system.picture].showsMechanism?.(session.data, time) ?? true;
     expect({ agents, isShown, error: session.error }).toEqual({ agents, isShown: true, error: null });
     session.close();
   }
 });
+
+it.each(overviewSystems)(
+  'a minimal session of "$cause" is the same run without its history',
+  async (system) => {
+    const connection = connect();
+    const spec = { scenario: scenarioAt(system, 8), commands: [] };
+    const time = system.view.start;
+    const [full, minimal] = await Promise.all(
+      [false, true].map(async (isMinimal) => {
+        const session = await LiveSession.open(connection, spec, { isMinimal });
+        await session.seek(time);
+        session.close();
+        return session.data;
+      }),
+    );
+    for (const table of ['messages', 'activities', 'submissions'] as const)
+      expect(minimal.recording[table]).toEqual(full.recording[table]);
+    for (const channel of full.recording.channels.keys())
+      expect(minimal.channelAt(channel, time)).toEqual(full.channelAt(channel, time));
+    expect(full.recording.series.times.length).toBeGreaterThan(0);
+    expect(minimal.recording.series.times).toHaveLength(0);
+    expect(minimal.recording.states.count).toBe(0);
+  },
+);

@@ -69,8 +69,9 @@ export class SystemPlayer {
     const isWaiting = [...players].some(({ isOpening }) => isOpening);
     for (const { shown, isPlaying } of players) {
       const clock = shown.getState()?.clock;
-      if (isPlaying && !isWaiting) clock?.play();
-      else clock?.pause();
+      const shouldPlay = isPlaying && !isWaiting;
+      // Pausing a paused clock would ask the worker for its state again, and repaint.
+      if (clock && clock.status.getState().playing !== shouldPlay) clock.toggle();
     }
   }
 
@@ -97,7 +98,8 @@ export class SystemPlayer {
 
   private async open(agents: number): Promise<ShownRun> {
     const { view, replaySeconds } = this.system;
-    const session = await openSession({ scenario: scenarioAt(this.system, agents), commands: [] });
+    const spec = { scenario: scenarioAt(this.system, agents), commands: [] };
+    const session = await openSession(spec, { isMinimal: true });
     const start = await seekMechanism(this.system, session);
     const clock = new PlaybackClock();
     clock.setPace(view.pace);

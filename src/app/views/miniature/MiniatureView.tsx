@@ -1,4 +1,4 @@
-import { type ReactNode, useRef, useState } from 'react';
+import { memo, type ReactNode, useRef, useState } from 'react';
 import type { PlaybackClock } from '../../session/clock.ts';
 import type { RunData } from '../../session/runData.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
@@ -19,8 +19,12 @@ interface MiniatureViewProps {
   clock: PlaybackClock;
 }
 
-/** A live picture without controls, above its caption. */
-export function MiniatureView({ miniature, data, clock }: MiniatureViewProps): ReactNode {
+/** A live picture without controls, above its caption. Every render repaints it, hence `memo`. */
+export const MiniatureView = memo(function MiniatureView({
+  miniature,
+  data,
+  clock,
+}: MiniatureViewProps): ReactNode {
   const palette = usePalette();
   const [plotRef, size] = usePlotSize();
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -54,4 +58,4 @@ export function MiniatureView({ miniature, data, clock }: MiniatureViewProps): R
       <figcaption ref={caption} className="muted" />
     </figure>
   );
-}
+});

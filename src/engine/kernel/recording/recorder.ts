@@ -31,6 +31,8 @@ export interface RecorderOptions {
   maxMessagesInFlight?: number;
   /** False leaves the `states` and `heard` tables empty. */
   agentHistory?: boolean;
+  /** False takes no samples of the metrics. */
+  metricHistory?: boolean;
   /** Record categorical channels, such as roles, at every sample event, however long the run is. */
   denseCategories?: boolean;
   digest?: boolean;
@@ -54,6 +56,7 @@ export class Recorder {
   readonly channels: readonly ChannelReader[];
   readonly tables: { [K in TableName]: Table<Exclude<keyof Recording[K] & string, 'count'>> };
   readonly keepsAgentHistory: boolean;
+  private readonly keepsMetricHistory: boolean;
   private readonly denseCategories: boolean;
   private readonly provides: Parts['provides'];
   /** The last recorded values of each channel. A channel is a quantity with one value per agent. */
@@ -68,6 +71,7 @@ export class Recorder {
     const {
       maxMessagesInFlight = Infinity,
       agentHistory = true,
+      metricHistory = true,
       denseCategories = false,
       digest = false,
     } = options;
@@ -76,6 +80,7 @@ export class Recorder {
     const world = new World(parts, commands, { samples: true, log, checks: false, maxWorkPerEvent, digest });
     this.world = world;
     this.keepsAgentHistory = agentHistory;
+    this.keepsMetricHistory = metricHistory;
     this.denseCategories = denseCategories;
     this.provides = parts.provides;
     this.messages = new MessageLog(world, maxMessagesInFlight);
@@ -189,7 +194,7 @@ export class Recorder {
   private *sample(): Resumable {
     this.messages.adjustSampling();
     // A long run takes metrics at only some of its sample events.
-    const wasDue = yield* this.sampler.tick();
+    const wasDue = this.keepsMetricHistory && (yield* this.sampler.tick());
     if (wasDue || this.denseCategories) yield* this.recordChannels({ includeNumeric: wasDue });
   }
 
