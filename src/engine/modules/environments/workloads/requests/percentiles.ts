@@ -26,13 +26,14 @@ export function recordLatency(histogram: Histogram, seconds: number): void {
  * samples are excluded.
  */
 export function percentile(histogram: Histogram, p: number, baseline?: Histogram): number {
-  const counts = [...histogram]
-    .map(([bin, count]) => [bin, count - (baseline?.get(bin) ?? 0)] as const)
-    .sort((a, b) => a[0] - b[0]);
+  const countOf = (bin: number): number => (histogram.get(bin) ?? 0) - (baseline?.get(bin) ?? 0);
+  // Every metric sample comes here, and a typed array sorts much faster than a list of pairs.
+  const bins = new Float64Array([...histogram.keys()]).sort();
   let total = 0;
-  for (const [, count] of counts) total += count;
+  for (const bin of bins) total += countOf(bin);
   let cumulative = 0;
-  for (const [bin, count] of counts) {
+  for (const bin of bins) {
+    const count = countOf(bin);
     cumulative += count;
     if (count > 0 && cumulative >= p * total) return binSeconds(bin);
   }
