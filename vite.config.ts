@@ -92,18 +92,24 @@ export default defineConfig({
             // Small helpers that the start page needs compress better together than in a chunk each.
             {
               name: 'helpers',
-              test: /idb-keyval|d3-format|src\/(app\/common\/(format|useAsync|usePageTitle|download|store\/storedRecords)|content\/(documents\/(document|fragment|longTexts|savedFile)|examples\/teamSettings)|engine\/contract\/(scenario|command|profile|graph|demo|description))\.ts$/,
+              test: /idb-keyval|d3-format|src\/(app\/common\/(format|useAsync|usePageTitle|download|controls\/(Slider|DraftInput)|store\/storedRecords)|content\/(documents\/(document|fragment|longTexts|savedFile)|examples\/teamSettings)|engine\/contract\/(scenario|command|profile|graph|demo|description))\.tsx?$/,
               priority: 2,
             },
             // So do the basics of drawing, which every section with a figure needs, and the code around the examples.
             {
               name: 'drawing',
-              test: /d3-(array|color|interpolate|path|scale|shape)\/|src\/app\/(common\/store\/quantity|views\/drawing\/(usePalette|usePlotSize|draw\/(canvasSurface|labels|shapes)))\.ts$/,
+              test: /d3-(array|color|interpolate|path|scale|shape)\/|src\/app\/(common\/store\/quantity|views\/drawing\/(useLatest|usePalette|usePlotSize|draw\/(canvasSurface|labels|shapes)))\.ts$/,
               priority: 1,
             },
             {
               name: 'documents',
               test: /src\/(content\/(examples\/index|documents\/exampleLink)|app\/playground\/(context|store\/(differences|editing|editorClient|markers|pinning|presentation|revise)))\.ts$/,
+            },
+            // The Playground's sentence and figures always load together.
+            {
+              name: 'result',
+              test: /src\/(app\/playground\/result\/store\/|content\/examples\/(results|llmResults|resultPhrases)\.ts$)/,
+              includeDependenciesRecursively: false,
             },
             // The price table is larger than the rest of the Traces page, and stays cached when that changes.
             { name: 'prices', test: /genai-prices/ },

@@ -1,19 +1,15 @@
 import { type ReactNode, use } from 'react';
 import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
 import { Lazy } from '../common/Lazy.tsx';
+import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
 import { ChartGoalsContext } from './chartGoals.ts';
 import { ChartList } from './ChartList.tsx';
 import { ChartOverridesContext, usePlayground } from './context.ts';
 import { fitFrame, planFrame } from './store/frame.ts';
 import type { Views } from './useViews.ts';
 
-/** The code of the curves waits until the page has started moving. */
-const FIRST_LOAD_DELAY_MS = 1000;
-let start: Promise<void> | undefined;
-
 async function loadCurves() {
-  start ??= new Promise((resolve) => setTimeout(resolve, FIRST_LOAD_DELAY_MS));
-  await start;
+  await afterFirstPicture();
   return (await import('./scaling/SmallCurves.tsx')).SmallCurves;
 }
 

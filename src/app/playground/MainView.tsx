@@ -1,6 +1,7 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { ErrorBoundary } from '../common/ErrorBoundary.tsx';
 import { Lazy } from '../common/Lazy.tsx';
+import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
 import { useFailure } from '../views/drawing/useFailure.ts';
 import { ChartList } from './ChartList.tsx';
 import { CompareView, StageFrame } from './compare/CompareView.tsx';
@@ -28,6 +29,14 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
   const { offered, main } = views;
   const document = usePlayground('document');
   const isEnlarged = panels.enlarged.isOn;
+  const offersScaling = offered.includes('scaling');
+  useEffect(() => {
+    // Loaded ahead, the tab opens at once. It reports a failure to load when it is opened.
+    if (offersScaling)
+      afterFirstPicture()
+        .then(loadScaling)
+        .catch(() => null);
+  }, [offersScaling]);
   if (isPicture(main)) return <RunView picture={main} toolbarTarget={toolbarTarget} />;
   if (main === 'scaling') return <Lazy load={loadScaling} props={{ editable }} />;
   if (main === 'code') {

@@ -20,6 +20,8 @@ test('the network can be picked, dragged, panned, zoomed and fitted', async ({ p
     await page.mouse.move(x + fromX + dx, y + dy, { steps: 2 });
     await page.mouse.up();
   };
+  // D3 marks the canvas once the gestures have loaded.
+  await expect.poll(() => canvas.evaluate((element) => '__zoom' in element)).toBe(true);
   await expectServerAt(0, 0);
   await drag(0, 80, 0);
   await expectServerAt(80, 0);

@@ -7,7 +7,6 @@ import { Menu } from '../../common/Menu.tsx';
 import { MenuItem } from '../../common/MenuItems.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { useController } from '../context.ts';
-import { openMeasurements } from '../store/measurements.ts';
 import { measuredGroups } from './measured.ts';
 import { MeasuredPreview } from './MeasuredPreview.tsx';
 import { kindOptions, optionLabels } from './store/readingLabels.ts';
@@ -17,6 +16,10 @@ const MAX_LISTED_GROUPS = 500;
 export function AddMeasuredData(): ReactNode {
   const controller = useController();
   const input = useRef<HTMLInputElement>(null);
+  const open = async (file: File): Promise<void> => {
+    const { openMeasurements } = await import('../store/measurements.ts');
+    await openMeasurements(controller, file);
+  };
   return (
     <>
       <MenuItem
@@ -31,7 +34,7 @@ export function AddMeasuredData(): ReactNode {
         hidden
         onChange={({ target }) => {
           const file = target.files?.[0];
-          if (file) openMeasurements(controller, file).catch(showError);
+          if (file) open(file).catch(showError);
           target.value = '';
         }}
       />

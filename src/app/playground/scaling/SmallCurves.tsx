@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { Chart } from '../../views/charts/Chart.tsx';
 import { useController } from '../context.ts';
@@ -63,11 +63,6 @@ interface SmallCurvesProps {
 /** The Scaling tab's measure, and a cost, along its axis. The runs on screen are points on the lines. */
 export function SmallCurves({ limit, placeholder, fallback }: SmallCurvesProps): ReactNode {
   const { scaling, error } = useScaling();
-  const isSetUp = scaling !== undefined;
-  // The curve leads to the Scaling tab, which reports a failure to load when it opens.
-  useEffect(() => {
-    if (isSetUp) import('./ScalingView.tsx').catch(() => null);
-  }, [isSetUp]);
   if (!scaling) return error ? fallback : placeholder;
   return hasCurve(scaling) && !scaling.settings.mapBy ? <Curves scaling={scaling} limit={limit} /> : fallback;
 }

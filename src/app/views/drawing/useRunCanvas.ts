@@ -4,6 +4,7 @@ import type { RunData } from '../../session/runData.ts';
 import type { PictureSummary } from './draw/legend.ts';
 import type { Selection } from '../network/draw/selection.ts';
 import type { FigureProps } from './FigureFrame.tsx';
+import { reportPictureDrawn } from './firstPicture.ts';
 import { useLatest } from './useLatest.ts';
 import type { PlotSize } from './usePlotSize.ts';
 
@@ -82,6 +83,7 @@ export function useRunCanvas(options: RunCanvasOptions): PictureSummary {
       if (!canvas.current || size.width < 1 || size.height < 1) return;
       const summarize = paint(canvas.current, size.scale * Math.min(devicePixelRatio, MAX_PIXEL_RATIO));
       if (clock.status.getState().playing && performance.now() - published.at < SUMMARY_INTERVAL_MS) return;
+      reportPictureDrawn();
       const next = summarize();
       const json = JSON.stringify(next);
       if (json !== published.json) setSummary(next);

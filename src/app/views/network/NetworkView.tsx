@@ -3,9 +3,10 @@ import type { Point } from '../drawing/draw/surface.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { describeFailure } from '../failure/sentences.ts';
 import { formatQuantity } from '../../common/format.ts';
+import { useAsync } from '../../common/useAsync.ts';
 import { describeSelection, summarizeNetwork } from './draw/describe.ts';
 import type { Callout, NetworkFrame } from './draw/frame.ts';
-import { attachGestures, type Gestures } from './draw/gestures.ts';
+import type { Gestures } from './draw/gestures.ts';
 import { type NetworkInputs, NetworkModel } from './draw/model.ts';
 import { drawNetwork, NetworkPainter } from './draw/painter.ts';
 import { pick, selectByKey } from './draw/pick.ts';
@@ -16,6 +17,7 @@ import type { WeightedEdge } from './draw/traffic.ts';
 import { AgentAnchor } from './AgentAnchor.tsx';
 import { type NetworkSettingsProps, useNetworkSettings } from './useNetworkSettings.tsx';
 import { FigureFrame } from '../drawing/FigureFrame.tsx';
+import { afterFirstPicture } from '../drawing/firstPicture.ts';
 import { PlotCanvas } from '../drawing/PlotCanvas.tsx';
 import { PlotTooltip, TooltipLines } from '../drawing/PlotTooltip.tsx';
 import { type Zoomable, ZoomButtons, zoomByKey } from '../drawing/ToolbarControls.tsx';
@@ -24,6 +26,11 @@ import { useLatest } from '../drawing/useLatest.ts';
 import { usePalette } from '../drawing/usePalette.ts';
 import { usePlotSize } from '../drawing/usePlotSize.ts';
 import { PaintScheduler, type RunViewProps, useRunCanvas, useSelection } from '../drawing/useRunCanvas.ts';
+
+async function loadGestures() {
+  await afterFirstPicture();
+  return (await import('./draw/gestures.ts')).attachGestures;
+}
 
 /** What the view passes to its editor. */
 export interface EditorProps {
@@ -99,13 +106,14 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
     },
   });
 
+  const { value: attachGestures } = useAsync('gestures', loadGestures);
+  useEffect(() => setCanvasElement(canvas.current), []);
   useEffect(() => {
-    if (!canvas.current) return;
+    if (!canvas.current || !attachGestures) return;
     const attached = attachGestures(canvas.current, model, () => getFrame.current(), compact);
     gestures.current = attached;
-    setCanvasElement(canvas.current);
     return () => attached.detach();
-  }, [model, getFrame, compact]);
+  }, [attachGestures, model, getFrame, compact]);
   const fitUnlessEditing = useLatest(() => (isEditing ? undefined : gestures.current?.fit()));
   // oxlint-disable-next-line react/exhaustive-effect-dependencies -- a new size or layout resets the zoom
   useEffect(() => fitUnlessEditing.current(), [data.n, encoding.layout, fitUnlessEditing]);
@@ -166,7 +174,7 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
       controls={
         <>
           {(props.hasPickers ?? !compact) && !isEditing && pickers}
-          {!compact && <ZoomButtons {...zoom} />}
+          {!compact && attachGestures && <ZoomButtons {...zoom} />}
         </>
       }
       tools={

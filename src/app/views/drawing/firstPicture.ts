@@ -1,0 +1,19 @@
+/** Lets code that the first picture does not need load after it, so that the two do not compete. */
+
+/** Time for the first picture to start moving. */
+const HEAD_START_MS = 100;
+/** A page that draws no picture waits no longer than this. */
+const MAX_WAIT_MS = 1000;
+
+const delay = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
+let resolveDrawn: () => void;
+const drawn = new Promise<void>((resolve) => {
+  resolveDrawn = resolve;
+});
+const moving = drawn.then(() => delay(HEAD_START_MS));
+
+export const reportPictureDrawn = (): void => resolveDrawn();
+
+/** Resolves soon after the page has drawn its first picture of a run, and at once from then on. */
+export const afterFirstPicture = (): Promise<void> => Promise.race([moving, delay(MAX_WAIT_MS)]);
