@@ -8,7 +8,7 @@ const DISC_GAP = 1.5;
 const HEIGHT_STEP = 2;
 const MAX_SERVER_RADIUS = 11;
 /** A desk is about this many times as wide as high. */
-const DESK_ASPECT = 2;
+const DESK_ASPECT = 1.5;
 
 export interface Circle extends Point {
   radius: number;
@@ -76,10 +76,10 @@ export function placeServer({ x, y, width, height }: Rect): Circle {
   return { x: x + width - radius - DISC_GAP, y: y + height / 2, radius };
 }
 
-/** The item that a server holds touches it, and is no wider than the rest of the desk. */
+/** The item that a server holds touches it, and fits in the rest of the desk. */
 export function placeHeld(item: QueueItem, radiusOf: RadiusOf, desk: Rect): Disc {
   const server = placeServer(desk);
   const right = server.x - server.radius - DISC_GAP;
-  const radius = clamp((right - desk.x) / 2, 0, radiusOf(item));
+  const radius = clamp(Math.min(right - desk.x, desk.height) / 2, 0, radiusOf(item));
   return { item, x: right - radius, y: server.y, radius };
 }

@@ -148,8 +148,9 @@ export function drawAddedLinks(surface: Surface, frame: NetworkFrame): void {
  * A cross stays where a message was lost, with a count if there were several. If the nodes' pies count the
  * fragments of an update, each lost fragment gets only a small cross.
  */
-function drawLosses(surface: Surface, { losses, projection, palette, glyphs }: NetworkFrame): void {
-  const areFragments = findGlyph(glyphs, 'pie')?.isCounted;
+function drawLosses(surface: Surface, { losses, projection, palette, data }: NetworkFrame): void {
+  // The frame's own glyphs leave out the pies where the nodes are too small for them.
+  const areFragments = findGlyph(data.glyphs, 'pie')?.isCounted;
   const [size, width] = areFragments ? [2.5, 1.2] : [6, 3];
   for (const { from, to, weight } of losses) {
     const { x, y } = pointOnEdge(projection, from, to, DROP_PROGRESS);
