@@ -123,7 +123,7 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
   await expect(playground.title).toHaveText('Lessons');
 });
 
-test('a phone shows the figures of all stacked runs together with a chart', async ({ playground, page }) => {
+test('a phone shows the figures of all runs together with a chart', async ({ playground, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await playground.openExample('bandit-strategies');
   const results = page.getByRole('list', { name: 'Results' });
@@ -134,6 +134,24 @@ test('a phone shows the figures of all stacked runs together with a chart', asyn
   );
   await expect(results).toBeInViewport(whole);
   await expect(page.getByRole('figure', { name: / against / })).toBeInViewport(whole);
+});
+
+test('a phone has compared scenes in one row, with the edge of the next in view', async ({
+  playground,
+  page,
+  lab,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await playground.openExample('finance');
+  const pictures = playground.view.locator('canvas');
+  await expect(pictures).toHaveCount(2);
+  await expect(pictures.first()).toBeInViewport(whole);
+  await expect(pictures.last()).toBeInViewport();
+  expect((await pictures.last().boundingBox())?.y).toBe((await pictures.first().boundingBox())?.y);
+  await pictures.first().hover();
+  await page.mouse.wheel(400, 0);
+  await expect(pictures.last()).toBeInViewport(whole);
+  expect(await lab.overflow()).toBe(0);
 });
 
 test('a low window shows the picture and Play together', async ({ playground, page, lab }) => {

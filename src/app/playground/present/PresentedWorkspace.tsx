@@ -7,9 +7,9 @@ import { CompareView, StageFrame } from '../compare/CompareView.tsx';
 import { NamedControls } from '../controls/MainControls.tsx';
 import { EditableContext, useController, usePlayground } from '../context.ts';
 import { FrameCharts } from '../FrameCharts.tsx';
-import { SidePanels } from '../MainView.tsx';
+import { SidePanels, StateTile } from '../MainView.tsx';
 import { FaultsMenu } from '../menus/FaultsMenu.tsx';
-import { ResultSentence } from '../result/ResultSentence.tsx';
+import { FindingRow } from '../result/FindingRow.tsx';
 import { SelectionCard } from '../SelectionCard.tsx';
 import { MAX_CHARTS } from '../store/frame.ts';
 import { isPicture, tabOf } from '../store/views.ts';
@@ -102,8 +102,12 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   // The inspector takes the place of the side column.
   const hasSide = isPicture(main) && !selection;
   const hasChartsBelow = views.includes('charts') && !isChart && main !== 'code' && !hasSide;
-  // The Stage view lays out its own charts. Under any other picture, the slide does.
+  // The Stage view lays out its own charts and legend. Under any other picture, the slide does.
   const hasChartsInStage = hasChartsBelow && picture === 'stage';
+  const allowsScenes = props.views?.includes('environment') ?? true;
+  // As in the normal view, the rules fill the side column.
+  const isStateBelow = panels.rules?.isOn === true;
+  const layout = { views: { offered: views, main }, panels, isNarrow: false };
   const charts = <FrameCharts offered={views} limit={MAX_CHARTS} />;
   return (
     <EditableContext value={false}>
@@ -117,8 +121,8 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
         <RunStatus hasCharts={false} />
       </section>
       <div className="present-stage">
-        {heading !== undefined && tabOf(main) === 'run' && <ResultSentence />}
-        <SlideLegendScope key={main}>
+        {heading !== undefined && tabOf(main) === 'run' && <FindingRow key={document.example} />}
+        <SlideLegendScope key={main} enabled={picture !== 'stage'}>
           <div className="present-frame">
             <section className="present-picture" aria-label={capitalize(main)}>
               <ErrorBoundary name={capitalize(main)}>
@@ -128,15 +132,8 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
               </ErrorBoundary>
             </section>
             <SlideLegend />
-            {hasSide && (
-              <SidePanels
-                views={{ offered: views, main }}
-                panels={panels}
-                isNarrow={false}
-                allowsScenes={props.views?.includes('environment') ?? true}
-                maxCharts={MAX_CHARTS}
-              />
-            )}
+            {hasSide && allowsScenes && isStateBelow && <StateTile {...layout} />}
+            {hasSide && <SidePanels {...layout} {...{ allowsScenes, isStateBelow }} maxCharts={MAX_CHARTS} />}
             {hasChartsBelow && !hasChartsInStage && <div className="present-charts">{charts}</div>}
           </div>
         </SlideLegendScope>
