@@ -226,7 +226,7 @@ export const consensusExamples: Example[] = defineExamples([
     action: { crash: [0, 1, 2] },
     menu: 'protocol',
     sliderRanges: {
-      agents: [4, 25],
+      agents: [5, 25],
       'faults.0.lastsSeconds': [0.5, 6],
       'network.meanSeconds': [0.002, 0.2],
       'network.loss': [0, 0.5],

@@ -18,8 +18,7 @@ export const gossipExamples: Example[] = defineExamples([
     suggestion: 'raise Fanout to 3.',
     action: { set: { 'protocol.fanout': 3 } },
     menu: 'topology',
-    showsState: true,
-    sliderRanges: { agents: [10, 2000], 'protocol.fanout': [1, 8], 'network.meanSeconds': [0.05, 5] },
+    sliderRanges: { agents: [50, 600], 'protocol.fanout': [1, 8], 'network.meanSeconds': [0.05, 5] },
     keywords: 'push gossip, epidemic protocol, hubs, Barabási–Albert, rumour spreading, flooding, broadcast',
     scenario: {
       agents: 200,

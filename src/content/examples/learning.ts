@@ -137,7 +137,7 @@ export const learningExamples: Example[] = defineExamples([
     suggestion: 'lower Exploration rate to 0.5.',
     action: { set: { 'learner.epsilon': 0.5 } },
     menu: 'learner',
-    sliderRanges: { agents: [2, 64], 'learner.alpha': [0.01, 1] },
+    sliderRanges: { agents: [2, 32], 'learner.alpha': [0.01, 1] },
     keywords:
       'MARL, multi-agent reinforcement learning, independent Q-learning, value decomposition, credit assignment, CTDE',
     scenario: {
@@ -239,7 +239,7 @@ export const learningExamples: Example[] = defineExamples([
       protocol: { id: 'broadcast' },
       environment: { id: 'dataset', split: 'alike', model: 'network' },
       learner: { ...poisonedFedAvg, merging: 'median' },
-      faults: [{ id: 'byzantine', liars: 3, behaviour: 'lying' }],
+      faults: [{ id: 'byzantine', liars: 3, who: 'last', behaviour: 'lying' }],
     },
     runNotes: {
       'Median of the updates': 'The middle value ignores the poison',

@@ -84,6 +84,29 @@ function describeHubs(run: Reading): string {
     : `After ${run.time}, the rumour had reached ${count(run, 'environment.informed', 'agent')}.`;
 }
 
+/** Fragments take longer to send, so until both spreads end, the run without parity can be ahead. */
+function describeParity(...runs: Reading[]): string | undefined {
+  const spreading = runs.filter((run) => run.value(COVERAGE) < 100 && run.value('world.in-flight') > 0);
+  if (spreading.length > 0) return `After ${runs[0].time}, the update was still spreading.`;
+  return valuesOf(
+    COVERAGE,
+    ([coded, plain], time) =>
+      `After ${time}, the update had reached ${coded} with parity, and ${plain} without`,
+  )(...runs);
+}
+
+/** Until the first repair, equal figures do not mean that healing is useless. */
+function describeHealing(healing: Reading, plain: Reading): string | undefined {
+  const connected = 'faults.0.connected';
+  const isUnrepaired = healing.value(connected) < 100 && healing.value('remedies.0.joined') === 0;
+  if (isUnrepaired && healing.text(connected) === plain.text(connected))
+    return `${healing.text(connected)} of the survivors are connected, and no link has been repaired yet.`;
+  return valuesOf(
+    connected,
+    ([healed, unhealed]) => `${healed} of the survivors are connected with healing, and ${unhealed} without`,
+  )(healing, plain);
+}
+
 /** Who is in quarantine, if that is charted and the picture has every agent. */
 function describeTrust(run: Reading): string {
   const scene = run.scenes.find(({ label }) => label === 'Trust');
@@ -296,15 +319,8 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     ([independent, correlated]) =>
       `${independent} of votes are right if mistakes differ, and ${correlated} if all err together`,
   ),
-  'erasure-coding': valuesOf(
-    COVERAGE,
-    ([coded, plain], time) =>
-      `After ${time}, the update had reached ${coded} with parity, and ${plain} without`,
-  ),
-  'self-healing': valuesOf(
-    'faults.0.connected',
-    ([healing, plain]) => `${healing} of the survivors are connected with healing, and ${plain} without`,
-  ),
+  'erasure-coding': describeParity,
+  'self-healing': describeHealing,
   'retry-storm': (unlimited, limited) => {
     const [withoutBudget, withBudget] = [unlimited.value(MISSED), limited.value(MISSED)];
     // Once the shares part, one run is recovering, and that is the finding.

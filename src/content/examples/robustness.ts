@@ -74,7 +74,7 @@ export const robustnessExamples: Example[] = defineExamples([
     suggestion: 'lower Parity fragments to 1.',
     action: { set: { 'remedies.0.spares': 1 } },
     sliderRanges: {
-      agents: [7, 127],
+      agents: [15, 63],
       'network.loss': [0, 0.7],
       'remedies.0.parts': [1, 16],
       'remedies.0.spares': [1, 16],
@@ -113,7 +113,7 @@ export const robustnessExamples: Example[] = defineExamples([
     action: { replace: { remedies: [] }, from: 4 },
     menu: 'topology',
     hidesLiveChart: true,
-    sliderRanges: { agents: [20, 500], 'topology.links': [1, 5], 'remedies.0.noticeSeconds': [0, 12] },
+    sliderRanges: { agents: [50, 500], 'topology.links': [1, 5], 'remedies.0.noticeSeconds': [0, 12] },
     keywords: 'adaptation, self-healing, targeted attack, single point of failure, resilience, robustness',
     scenario: {
       agents: 100,

@@ -201,6 +201,16 @@ describe('the result sentence', () => {
     expect(stateAt({ ...document, commands }, 2)).toMatch(/^Finding a leader took \d+ elections/);
   });
 
+  it.each([0.5, 1, 1.7])('does not compare two spreads that are under way at %d s', (time) => {
+    expect(stateAt(findExample('erasure-coding').document, time)).toMatch(/was still spreading\.$/);
+  });
+
+  it('does not judge healing between the attack and the first repair', () => {
+    const { document } = findExample('self-healing');
+    expect(stateAt(document, 7)).toMatch(/no link has been repaired yet\.$/);
+    expect(stateAt(document, 10)).toMatch(/^100% of the survivors are connected with healing/);
+  });
+
   it('follows an edit that takes the effect away', () => {
     const { document } = findExample('erasure-coding');
     const commands: Command[] = [{ time: 0, do: 'set', path: 'network.loss', value: 0 }];
