@@ -44,16 +44,19 @@ export const defineEnvironment = <P extends Params, S>(environment: Environment<
 /**
  * Hooks of a reinforcement learning environment: see `Play`. `actionCount`, `stateCount`, `sense` and
  * `perform` go together; the rest are optional.
+ *
+ * As in every hook, `state` is the module's own data. The number of a state that an agent is in is called `at`.
  */
 export interface PlayHooks<S, V> {
   actionCount?(state: S, host: Host, values: V): number;
   /** Names of the actions, for the inspector and learners' scenes. */
   actionNames?(state: S, host: Host, values: V): readonly string[];
   stateCount?(state: S, host: Host, values: V): number;
-  /** A short name for the observation `at`, for learners' scenes. */
+  /** A short name for the agent state `at`, for learners' scenes. */
   stateName?(state: S, host: Host, values: V, at: number): string;
+  /** The number of the agent's current state, or -1 if it takes no action now. */
   sense?(state: S, host: Host, values: V, agent: number): number;
-  /** Actions are -1 for agents that do nothing. */
+  /** Takes one step for all agents, and fills `rewards` and `done` by agent. An action of -1 does nothing. */
   perform?(
     state: S,
     host: Host,
@@ -62,11 +65,12 @@ export interface PlayHooks<S, V> {
     rewards: Float64Array,
     done: Uint8Array,
   ): void;
-  /** Needed only if episodes have a time limit. */
+  /** The agent's last state if a time limit ended its episode, or else -1. Needed only with such a limit. */
   truncatedState?(state: S, host: Host, values: V, agent: number): number;
+  /** For games of two: the other player or -1, and the reward for the action `own` against `other`. */
   partner?(state: S, host: Host, values: V, agent: number): number;
   payoff?(state: S, host: Host, values: V, agent: number, own: number, other: number): number;
-  /** Shareable observations (`Sights` in play.ts). Implement all three hooks or none. */
+  /** What agents can report to each other (`Sights` in play.ts). Implement all three hooks or none. */
   sightCount?(state: S, host: Host, values: V): number;
   sighting?(state: S, host: Host, values: V, agent: number): number;
   senseWith?(state: S, host: Host, values: V, agent: number, sighting: number): number;
@@ -76,10 +80,13 @@ export interface PlayHooks<S, V> {
   features?(state: S, host: Host, values: V, at: number, into: Int32Array): number;
 }
 
-/** Hooks of an environment with training data: see `Training`. */
+/** Hooks of an environment with training data: see `Training` in training.ts. A model is a vector of numbers. */
 export interface TrainingHooks<S, V> {
+  /** The length of a model. */
   dimension?(state: S, host: Host, values: V): number;
+  /** Writes the initial model. */
   beginModel?(state: S, host: Host, values: V, into: Float64Array): void;
+  /** Writes a stochastic gradient of the agent's loss. Without this hook, `host.training` is null. */
   gradient?(
     state: S,
     host: Host,
@@ -89,6 +96,7 @@ export interface TrainingHooks<S, V> {
     into: Float64Array,
   ): void | Resumable;
   loss?(state: S, host: Host, values: V, agent: number, model: Float64Array): number;
+  /** The agent's number of samples. */
   weight?(state: S, host: Host, values: V, agent: number): number;
   accuracy?(state: S, host: Host, values: V, model: Float64Array): number;
   /** For classification: all three or none. They must not change state. */
@@ -101,6 +109,7 @@ export interface TrainingHooks<S, V> {
   foretellsNumbers?(state: S, host: Host, values: V): boolean;
   /** The same as `foretellsNumbers`, but known before a run. It chooses the labels of learners' metrics. */
   isRegression?(values: V): boolean;
+  /** The model with the least mean loss over samples, or over agents if `evenly`. Null without a closed form. */
   optimum?(
     state: S,
     host: Host,

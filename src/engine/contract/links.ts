@@ -1,6 +1,6 @@
-/** The state of the links: cuts, slowdowns and partitions. */
+/** The state of the links: cuts, slowdowns and partitions. Modules reach it as `host.links`. */
 export interface Links {
-  /** False in a healthy network. */
+  /** Whether any link is cut, slowed or partitioned. */
   readonly touched: boolean;
   /**
    * Blocks messages between groups. `sides` gives each agent's group, or is null to heal. With `oneWay`, only

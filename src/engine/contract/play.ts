@@ -1,17 +1,25 @@
-/** A reinforcement learning environment as learners see it, through `host.play`. Unsupported features are null. */
+/**
+ * How reinforcement learners and environments see each other. A learner steps the environment through `Play`, and
+ * reports what it has learned as a `PolicyView` or `JointValues`, for the environment's pictures and metrics.
+ *
+ * A state is what one agent bases its action on. States and actions are numbered from 0.
+ */
+
+/**
+ * The environment, as `host.play`. The kernel builds it from the environment's `PlayHooks` (environment.ts). In each
+ * step, a learner calls `sense` for every agent, chooses their actions and calls `perform` once.
+ */
 export interface Play {
-  /** The number of actions. */
   actionCount(): number;
-  /** The number of observable states. */
   stateCount(): number;
-  /** The environment's names for its actions and for a state, if it has any. */
+  /** Names for display, or undefined if the environment gives none. */
   actionNames?(): readonly string[] | undefined;
   stateName?(state: number): string | undefined;
-  /** The agent's current observation, or -1 if it does not choose an action. */
+  /** The agent's current state, or -1 if it takes no action now, like a prey that the environment moves. */
   sense(agent: number): number;
   /**
-   * Takes one joint step. An action of -1 does nothing. Fills `rewards`, and sets `done` to 1 for agents
-   * whose episode ended; their next episode has then started.
+   * Takes one step for all agents. The arrays are indexed by agent, and an action of -1 does nothing. It fills
+   * `rewards`, and sets `done` to 1 for agents whose episode ended; their next episode has then started.
    */
   perform(actions: Int32Array, rewards: Float64Array, done: Uint8Array): void;
   /**
@@ -19,61 +27,69 @@ export interface Play {
    * agent had reached, from which a learner should bootstrap. Returns -1 if the episode really terminated.
    */
   truncatedState?(agent: number): number;
-  /** The agent's current opponent, or -1. */
+
+  // Each of the following is null in an environment that does not offer it.
+
+  /** In a game for two: the agent's current partner, whether ally or rival, or -1 if it has none. */
   partner: ((agent: number) => number) | null;
-  /** The payoff of an action against the opponent's action. */
+  /** In a matrix game: the agent's reward if it takes the action `own` and its partner the action `other`. */
   payoff: ((agent: number, own: number, other: number) => number) | null;
-  /** State features for function approximation. */
   features: Features | null;
-  /** Observations that agents can share. */
   sights: Sights | null;
 }
 
-/** Sparse binary state features, such as tiles, or a row and a column. */
+/** Describes a state by a few active binary features, such as its row and its column, for function approximation. */
 export interface Features {
   /** The total number of features. */
   count(): number;
   /** The maximum number of active features of a state. */
   most(): number;
-  /** Writes a state's active features into `into` and returns their number. */
+  /** Writes the indices of a state's active features into `into`, and returns how many there are. */
   of(state: number, into: Int32Array): number;
 }
 
-/** Shareable observations, such as the cell of a prey, numbered from 0. */
+/** A sighting is a fact that one agent can report to others, such as the cell of a prey. It is numbered from 0. */
 export interface Sights {
-  /** The number of possible observations. */
+  /** The number of possible sightings. */
   count(): number;
-  /** What the agent sees now, or -1. */
+  /** What the agent has to report now, or -1 for nothing. */
   sighting(agent: number): number;
-  /** The agent's state given another agent's observation (-1: none). */
+  /** Like `Play.sense`, for an agent that has received this sighting (-1: none) from another. */
   senseWith(agent: number, sighting: number): number;
 }
 
-/** What two partners expect to earn together in one state. */
+/** The result of a learner's `jointValues` hook: what two partners expect to earn together in one state. */
 export interface JointValues {
-  /** How the learner forms them, as words that follow "Learned": "as a sum of one value per agent". */
+  /** Completes the caption "Learned …", as in "as a sum of one value per agent". */
   method: string;
-  /** Indexed by the first agent's action × actions + the second agent's action. */
+  /** The value of the first agent's action a with the second's action b is at a × `Play.actionCount()` + b. */
   values: Float64Array;
 }
 
-/** A policy for a list of states. Per-action arrays are indexed by state × actions + action. */
+/**
+ * The result of a learner's `policy` hook: what one agent has learned about a requested list of states. In an array by
+ * action, action a in the list's i-th state is at i × `actions` + a.
+ */
 export interface PolicyView {
+  /** The number of actions. */
   actions: number;
-  /** Action probabilities, or null if the learner has none. */
+  /** By action: its probability. Null if the learner has none. */
   chances: Float32Array | null;
-  /** Action values (Q-values), or null if the learner has none. */
+  /** By action: its Q-value. Null if the learner has none. */
   values: Float32Array | null;
-  /** State values, as from a critic. The default is the largest action value. */
+  /** By requested state: its value V(s), as from a critic. The default is its largest Q-value. */
   worth?: Float32Array;
-  /** Visit counts per action. */
+  /** By action: how often it was taken. */
   counts?: Float32Array;
-  /** A mixed strategy that changes gradually, if the learner has one, and what its shares are. */
+  /**
+   * A mixed strategy that changes gradually, for the plot of a matrix game. `shares` is by action, and `label` names
+   * them, as in "Probability". With `followsGradient`, the plot also draws the gradient that the learner climbs.
+   */
   strategy?: { label: string; shares: Float32Array; followsGradient?: boolean };
-  /** How uncertain the action values are, if the learner explores by that. An untried action may have NaN. */
+  /** By action: the bounds of its value, for a learner that explores by uncertainty. An untried one may have NaN. */
   intervals?: { label: string; low: Float32Array; high: Float32Array };
   /** If the learner samples action values from a posterior: its latest samples, and the unnormalized log density. */
   posterior?: { samples: Float32Array; logDensity(action: number, value: number): number };
-  /** If action values are linear in the state's features: an action's weight for each feature. */
+  /** If Q-values are linear in the `Features`: an action's weight for each feature. */
   weights?(action: number): number[];
 }

@@ -4,10 +4,10 @@ import type { Scenario, SeveralFamily, SingleFamily } from './scenario.ts';
 /** Holds while a parameter of the module has one of the values in `is`, or any value but `not`. */
 export type Condition = { key: string; is: readonly Value[] } | { key: string; not: Value };
 
-/** Always, never, or while any of the conditions holds. */
+/** A yes or no that may depend on the module's parameters. A list means yes while any of its conditions holds. */
 export type Fact = boolean | readonly Condition[];
 
-/** What a fault or mitigation can need in order to have any effect. */
+/** What a fault or mitigation can need in order to have any effect. scenario/prerequisites.ts tests each one. */
 export type Need =
   | 'messages'
   | 'neighbourMessages'
@@ -25,8 +25,10 @@ export type Need =
  * What a module needs and provides. From this the page decides which modules, faults and numbers of agents to
  * offer, and the engine warns of faults without an effect. It is plain data, and never changes a result.
  *
- * Three parameters count without a declaration: a learner's `shares` (unless "nothing") means that it sends
- * messages, its `stepSeconds` that its work takes time, and an architecture's `timeoutSeconds` that it has timeouts.
+ * Three facts are read from parameters, and need no entry here:
+ * - A learner whose `shares` is not "nothing" sends messages.
+ * - A learner with `stepSeconds` does work that takes time.
+ * - An architecture with `timeoutSeconds` above 0 has timeouts.
  */
 export interface Profile {
   /** Whether it uses the network. The default is true for a protocol or environment, and otherwise false. */
@@ -38,7 +40,7 @@ export interface Profile {
   sendsToNeighbours?: boolean;
   /** Whether agents set their own timers. The default is true for a protocol, and false for an environment. */
   hasTimers?: Fact;
-  /** The end of the Agents slider, for a protocol or environment whose state or traffic grows quadratically. */
+  /** The maximum of the Agents slider, for a protocol or environment whose state or traffic grows quadratically. */
   maxAgents?: number;
   /** For a protocol or environment: the charts of a link or file that names none, if not its primary metrics. */
   charts?: readonly string[];
@@ -52,7 +54,7 @@ export interface Profile {
 
   // Protocols
 
-  /** The end of the Agents slider on a complete graph. */
+  /** The maximum of the Agents slider on a complete graph. */
   maxAgentsIfComplete?: number;
   /** The most agents that the page keeps when the user chooses this protocol. */
   maxAgentsWhenChosen?: number;
@@ -60,7 +62,7 @@ export interface Profile {
   isFalsifiable?: boolean;
   /** Whether it takes its timeouts from `host.patience`. */
   hasTimeouts?: boolean;
-  /** The problem of its own that it solves. Such a protocol carries updates only in passing. */
+  /** Set if its main job is a problem of its own, and not spreading the environment's updates. */
   purpose?: 'aggregation' | 'opinions' | 'epidemic' | 'failureDetection';
 
   // Environments
@@ -78,7 +80,7 @@ export interface Profile {
   hasOwnPicture?: boolean;
   /** False if its agents are only a count, so that the network and sequence views would show nothing. */
   hasNetwork?: boolean;
-  /** What the number of agents is called, where it stands for something else: its control, and one or many of them. */
+  /** If `agents` counts something else, such as a workflow's width: the slider's texts, and the singular and plural noun. */
   size?: { label: string; help: string; one: string; many: string };
   /** Steps per second of playback at which learning is visible. The default is 40. */
   stepsPerSecond?: number;

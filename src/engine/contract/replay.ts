@@ -1,4 +1,7 @@
-/** Everything that a team did on one finished task. The stage is drawn from this alone. Times are simulated seconds. */
+/**
+ * Everything that a team did on one finished task. A team reports it with `host.log.finished`, and the page's stage
+ * animates it. `from` and `to` are always start and end times, in simulated seconds, and never agents.
+ */
 import type { Cause, CauseKind } from './causes.ts';
 
 export interface ReplayEvent {
@@ -9,7 +12,7 @@ export interface ReplayEvent {
 
 export interface ReplayAttempt extends ReplayEvent {
   step: number;
-  /** The reported result. Equal numbers are the same error, also when it has propagated to another step. */
+  /** RIGHT (work.ts), or a number that identifies the error, also when it has propagated to another step. */
   result: number;
   /** Why the result is wrong, if it is. With "copied", the agent adopted it without any work. */
   cause: CauseKind;
@@ -47,7 +50,7 @@ export interface ReplayStep {
   skill: number;
   /** The submitted result, numbered like those of the attempts. */
   result: number;
-  /** The same as a code of `results.ts`, which names its cause. */
+  /** That result by its cause, such as OVERLOOKED or PROPAGATED: see results.ts. */
   code: number;
 }
 
@@ -55,8 +58,15 @@ export interface ReplayStep {
 export interface TeamStructure {
   /** Under an orchestrator, all to all, or one after another. Absent: the agents do not talk to each other. */
   links?: 'tree' | 'mesh' | 'line';
+  /**
+   * - `vote`: the commonest answer wins.
+   * - `lead`: a vote that stops once one answer is `lead` votes ahead.
+   * - `check`: a checker picks an answer.
+   * - `cascade`: a strong model is asked only if the cheap answers differ.
+   * - `debate`: the agents read each other's answers before they vote.
+   * - `join`: the answers are concatenated unchecked.
+   */
   rule?: 'vote' | 'lead' | 'check' | 'cascade' | 'debate' | 'join';
-  /** The lead at which the rule "lead" stops. */
   lead?: number;
 }
 
@@ -77,6 +87,7 @@ export interface TaskReplay extends TeamStructure {
   /** An agent that was down from the start has a crash at `startedAt`. */
   crashes: readonly { agent: number; at: number }[];
   steps: readonly ReplayStep[];
+  /** The periods in which agents read the task. */
   readings: readonly ReplayEvent[];
   /** In the order in which they ended. */
   attempts: readonly ReplayAttempt[];

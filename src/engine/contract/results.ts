@@ -1,6 +1,6 @@
 import { WRONG } from './work.ts';
 
-// Step results that name the cause of a failure. They continue OPEN, WRONG, RIGHT and LATE.
+// Step results that name the cause of a failure. They follow OPEN, WRONG, RIGHT and LATE, which are 0 to 3 in work.ts.
 
 /** Nobody noticed the step, so it is missing from the answer. */
 export const OVERLOOKED = 4;
@@ -23,5 +23,5 @@ export const resultLabels = [
   'Spoiled by concatenation',
 ] as const;
 
-/** Whether a step has a wrong result, whatever the cause. */
+/** Whether a step has a wrong result, and not merely a missing one. Every code from STATE_LOST on counts as wrong. */
 export const isWrong = (result: number): boolean => result === WRONG || result >= STATE_LOST;

@@ -1,8 +1,12 @@
+/**
+ * What a module's `scaling` hook declares; start at `Scaling`, the last type. The Scaling view runs a scenario with
+ * more and more agents, plots a measure, fits a law to the curve, and explains its shape by a mechanism or a breakdown.
+ */
 import type { Hue } from './frame.ts';
 import type { FullName } from './metric.ts';
 import type { Value } from './params.ts';
 
-/** The laws that a curve can be fitted to. */
+/** The laws that a curve can be fitted to. Their formulas are in analysis/statistics/scaling/laws.ts. */
 export type ScalingLaw =
   | 'constant'
   | 'log'
@@ -12,12 +16,12 @@ export type ScalingLaw =
   | 'cubic'
   | 'power'
   | 'exponential'
-  | 'saturating'
-  | 'diminishing'
-  | 'inverse'
-  | 'turning'
+  | 'saturating' // approaches a limit exponentially
+  | 'diminishing' // approaches a limit as a power of n
+  | 'inverse' // a/n + b
+  | 'turning' // a/n + b + c·n
   | 'amdahl'
-  | 'usl'
+  | 'usl' // the Universal Scalability Law
   | 'plateau';
 
 /** A metric threshold at which a run is done. */
@@ -124,7 +128,7 @@ export interface ScalingMeasure extends Quantity {
 }
 
 /**
- * Metrics that sum to a measure, or to what a percentage lacks to 100. They are divided and multiplied as the
+ * Metrics that sum to a measure, or for a percentage to 100 minus the measure. They are divided and multiplied as the
  * measure is, unless the breakdown has its own `per` or `factor`.
  */
 export interface Breakdown extends Partial<Pick<Quantity, 'per' | 'factor'>> {

@@ -1,5 +1,6 @@
 import type { Hue } from './frame.ts';
 
+/** One segment of a stacked bar. */
 export interface TotalPart {
   label: string;
   colour: Hue;
@@ -8,12 +9,12 @@ export interface TotalPart {
 }
 
 /**
- * Stacked bars of metrics under a scene, on one scale across compared runs. The page reads them at the same instant
- * and over the same window as its result, which a scene's own numbers cannot be.
+ * Stacked bars under a scene, on one scale across compared runs. They name metrics instead of holding numbers, so that
+ * the page can read them at the same instant and over the same window as the result that it states.
  */
 export interface SceneTotals {
   label: string;
   bars: readonly (readonly TotalPart[])[];
-  /** The longest bar spans the picture, unless it is below this value. */
+  /** The least value that the picture's full width stands for. A longer bar extends the scale. */
   minScale?: number;
 }

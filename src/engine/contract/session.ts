@@ -1,3 +1,4 @@
+/** What a live session, which simulates in a worker, sends to the page: the changes to its growing `Recording`. */
 import type { AgentTag } from './action.ts';
 import type { Command } from './command.ts';
 import type { GlyphValues, RuleActivity } from './explanation.ts';
@@ -11,6 +12,7 @@ export const MAX_SESSION_AGENTS = 100_000;
 /** The most agents in a study in the page. Beyond it, one step over all agents outlasts a time slice. */
 export const MAX_STUDY_AGENTS = 5000;
 
+/** The fields of `Recording` that are tables of events. */
 export const tableNames = [
   'activities',
   'submissions',

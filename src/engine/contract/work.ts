@@ -7,13 +7,15 @@ import type { TaskReplay } from './replay.ts';
  * an activity type.
  */
 
-/** Activity types. An agent without an activity is idle. */
+// Activity types. An agent without an activity is idle.
+/** Reading the task. */
 export const UNDERSTANDING = 0;
 export const WORKING = 1;
 /** Communicating and verifying. */
 export const LISTENING = 2;
 
-/** Results of a task step. */
+// Results of a task step. results.ts adds codes for the causes of failure.
+/** No result. */
 export const OPEN = 0;
 export const WRONG = 1;
 export const RIGHT = 2;
