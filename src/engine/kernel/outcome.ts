@@ -1,10 +1,11 @@
+/** Reads a run's verdict and metrics from its layers, which are its module instances. */
 import type { MetricInfo, Verdict } from '../contract/frame.ts';
 import type { Environment } from '../contract/environment.ts';
 import { describeMetric, type FullName, type Metric, type WorldMetric } from '../contract/metric.ts';
 import { atOnce, type Resumable } from '../contract/resumable.ts';
 import type { World } from './world.ts';
 
-/** The run's verdict: a violated invariant, or else that of the topmost layer that has one. */
+/** The run's verdict: a violated invariant, or else that of the last layer that has one. */
 export function verdictOf(world: World): Verdict {
   if (world.verdict) return world.verdict;
   for (const { module, state, host, values } of world.layersByHook.verdict) {

@@ -14,6 +14,7 @@ import type { World } from './world.ts';
 /** The complete state of a simulation as plain data. A restored run continues bit for bit. */
 export interface Snapshot {
   now: number;
+  /** The numbers of events handled, and of messages that carried nothing new. */
   events: number;
   redundant: number;
   alive: Uint8Array;
@@ -72,6 +73,7 @@ export function load(
   world.alive.set(snapshot.alive);
   world.outages.load(snapshot.outages);
   world.byzantine.set(snapshot.byzantine);
+  // These usually stay null, and even writing null again would make V8 discard compiled code.
   assignChanged(
     world,
     clone({ allocatedSkew: snapshot.skew, allocatedTraits: snapshot.traits, verdict: snapshot.verdict }),

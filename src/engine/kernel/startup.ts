@@ -72,7 +72,7 @@ export class Startup {
     }
     for (const command of commands) world.addCommand(command);
     // The first sample event is due at time 0.
-    if (world.options.samples) world.queue.push(SAMPLE, 0, 0, 0, 0, 0, false);
+    if (world.options.samples) world.queue.schedule(SAMPLE, 0);
   }
 
   /** Starts a few agents, stopping after one that sends messages. Returns the next agent. */

@@ -123,8 +123,8 @@ export class World implements WorldContext {
     this.links = new Links(this.graph);
     this.noise = new Noise(this.seed, this.n);
     this.wire = new Transport(this, network, scenario.network, log !== null);
-    for (const placed of layers)
-      this.layers.push(new Layer(this, this.layers.length, placed, (made) => createHost(this, parts, made)));
+    for (const spec of layers)
+      this.layers.push(new Layer(this, this.layers.length, spec, (layer) => createHost(this, parts, layer)));
     this.layersByHook = indexLayersByHook(this.layers);
     const slots = Math.max(1, ...this.layers.map((layer) => layer.requiredSlots(scenario)));
     this.items = new ItemTable(
@@ -173,7 +173,7 @@ export class World implements WorldContext {
     let at = this.commands.length;
     while (at > this.acted && this.commands[at - 1].time > command.time) at -= 1;
     this.commands.splice(at, 0, command);
-    this.queue.push(COMMAND, command.time, 0, 0, 0, 0, false);
+    this.queue.schedule(COMMAND, command.time);
     // Commands added after startup take no sequence number, so that messages keep their serial numbers after a rewind.
     if (this.startup.isOver) this.queue.sequence -= 1;
   }
@@ -256,7 +256,8 @@ export class World implements WorldContext {
     this.now = event.time;
     this.handled += 1;
     // Only for speed: loads the agent's data into the CPU cache before its hook needs it.
-    if (to >= 0 && exceedsCache(this.graph)) prefetchSender(this.wire, this.graph, to, layer.bank.touch(to));
+    if (to >= 0 && exceedsCache(this.graph))
+      prefetchSender(this.wire, this.graph, to, layer.agentStreams.touch(to));
     // A timer that was cancelled or set again stays in the queue, and is ignored here.
     if (!layer.fires(kindOf(meta), to, event.order)) return;
     this.count(event);
@@ -287,7 +288,7 @@ export class World implements WorldContext {
     this.now = event.time;
     this.handled += type === COMMAND ? 1 : this.n;
     if (type === SAMPLE) {
-      queue.push(SAMPLE, this.now + sampleSeconds(this.layers, this.wire.meanSeconds), 0, 0, 0, 0, false);
+      queue.schedule(SAMPLE, this.now + sampleSeconds(this.layers, this.wire.meanSeconds));
       if (this.onSample) this.onPause(this.onSample(this.now));
       return;
     }

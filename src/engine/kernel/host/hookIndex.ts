@@ -14,7 +14,7 @@ export const indexLayersByHook = (layers: readonly Layer[]) => ({
   lasts: layers.filter(({ module }) => module.lasts),
   patience: layers.filter(({ module }) => module.patience),
   beginCall: layers.filter(({ module }) => module.beginCall),
-  /** Topmost first. */
+  /** In reverse, because a later layer's verdict overrides an earlier one's. */
   verdict: layers.filter(({ module }) => module.verdict).reverse(),
 });
 

@@ -39,9 +39,9 @@ export class Layer {
    */
   private armed: Float64Array;
   /** One random stream per agent, read as `chance`. */
-  readonly bank: RandomStreams;
+  readonly agentStreams: RandomStreams;
   /** One random stream for the module as a whole, read as `dice`. */
-  private readonly single: RandomStreams;
+  private readonly moduleStream: RandomStreams;
 
   constructor(
     core: CoreState,
@@ -57,8 +57,8 @@ export class Layer {
     this.values = copyValues(part.params, choice);
     this.timerCount = part.timers?.length ?? 0;
     this.armed = new Float64Array(this.timerCount);
-    this.bank = new RandomStreams(core.seed, path, core.n);
-    this.single = new RandomStreams(core.seed, `${path}/dice`);
+    this.agentStreams = new RandomStreams(core.seed, path, core.n);
+    this.moduleStream = new RandomStreams(core.seed, `${path}/dice`);
     this.host = hostOf(this);
   }
 
@@ -90,8 +90,7 @@ export class Layer {
   }
 
   private scheduleRound(round: number, time: number): void {
-    // A round has no receiver or sender, and its number is the event's value.
-    this.core.queue.push(ROUND, time, metaOf(this.index, 0, undefined), 0, 0, round, false);
+    this.core.queue.schedule(ROUND, time, metaOf(this.index, 0, undefined), round);
   }
 
   check(): void {
@@ -104,11 +103,11 @@ export class Layer {
   }
 
   get chance(): Chance {
-    return this.bank.chance;
+    return this.agentStreams.chance;
   }
 
   get dice(): Chance {
-    return this.single.chance;
+    return this.moduleStream.chance;
   }
 
   /** Sets a timer, replacing its pending event. Agent -1 is the module itself. */
@@ -166,8 +165,8 @@ export class Layer {
       state: clone(this.state),
       values: { ...this.values },
       armed: this.armed.slice(),
-      bank: this.bank.save(),
-      single: this.single.save(),
+      bank: this.agentStreams.save(),
+      single: this.moduleStream.save(),
     };
   }
 
@@ -175,8 +174,8 @@ export class Layer {
     this.state = clone(saved.state);
     assignChanged(this.values, saved.values);
     this.armed = saved.armed.slice();
-    this.bank.load(saved.bank);
-    this.single.load(saved.single);
+    this.agentStreams.load(saved.bank);
+    this.moduleStream.load(saved.single);
   }
 }
 
@@ -184,6 +183,7 @@ export interface SavedLayer {
   state: unknown;
   values: Record<string, Value>;
   armed: Float64Array;
+  /** The states of `agentStreams` and `moduleStream`, or null while unused. */
   bank: Int32Array | null;
   single: Int32Array | null;
 }

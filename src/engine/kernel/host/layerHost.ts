@@ -9,7 +9,7 @@ import { degree, type Graph, neighbour } from '../../contract/graph.ts';
 import type { Chance } from '../../contract/chance.ts';
 import type { Host } from '../../contract/host.ts';
 import type { Items } from '../../contract/items.ts';
-import { eventsFor } from '../transport/countSent.ts';
+import { workOfSteps } from '../transport/countSent.ts';
 import { sendAround } from '../transport/sendAround.ts';
 import { metaOf } from '../queue/events.ts';
 import type { Layer } from './layer.ts';
@@ -284,7 +284,7 @@ export class LayerHost implements Host {
     return this.world.options.log;
   }
   worked(steps: number): void {
-    this.world.handled += eventsFor(steps);
+    this.world.handled += workOfSteps(steps);
   }
   redundant(count = 1): void {
     this.world.redundant += count;

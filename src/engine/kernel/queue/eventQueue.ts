@@ -1,13 +1,14 @@
-import { BATCH, highOf, PRIORITY_UNIT, TYPE_MASK } from './events.ts';
+import { BATCH, COMMAND, highOf, PRIORITY_UNIT, ROUND, SAMPLE, TIMER, TYPE_MASK } from './events.ts';
 import { Ladder, FIFO_LIST } from './ladder.ts';
 import { Message } from '../transport/message.ts';
 import type { SavedRecords } from './eventRecords.ts';
 
-/**
- * By event type: MESSAGE, LOST, TIMER, ROUND, COMMAND, SAMPLE and BATCH. The lowest runs first, so simultaneous
- * events run in this order: messages (including lost ones and batches), timers, rounds, samples, commands.
- */
-const PRIORITY = [1, 1, 2, 3, 5, 4, 1];
+/** By event type. Of simultaneous events, the lowest runs first. Messages, lost or batched ones too, have 1. */
+const PRIORITY = Array.from({ length: TYPE_MASK + 1 }, () => 1);
+PRIORITY[TIMER] = 2;
+PRIORITY[ROUND] = 3;
+PRIORITY[SAMPLE] = 4;
+PRIORITY[COMMAND] = 5;
 
 /**
  * Pending events in one total order: by time, then priority, then sequence number.
@@ -50,6 +51,11 @@ export class EventQueue extends Ladder {
     event.bytes = bytes;
     event.payload = payload;
     return this.pushMessage(event, isInTimeOrder);
+  }
+
+  /** Adds a round, sample or command, which has no sender or receiver. */
+  schedule(type: number, time: number, meta = 0, value = 0): void {
+    this.push(type, time, meta, 0, 0, value, false);
   }
 
   /** `push` with the fields in an object, whose `order` it sets. */

@@ -1,22 +1,18 @@
 /**
- * The encoding of events in the queue. The queue is a chain of classes, each of which extends the one before:
+ * Packs and unpacks the two numbers that describe a queued event, besides its time.
  *
- * 1. `EventContents` stores the fields that many events share, such as a message's value.
- * 2. `EventRecords` stores the other fields, in one record per event. A record's index is the event's slot.
- * 3. `PagedLists` allocates slots and groups them into lists.
- * 4. `Ladder` uses those lists as time buckets, to find the earliest event.
- * 5. `EventQueue` numbers the events, and adds a FIFO list for those that need no sorting.
- * 6. `MessageQueue` packs similar messages into batches.
+ * `meta` says what the event is:
  *
- * Besides its time, an event is described by two packed numbers.
+ *     bits 0–2    type: MESSAGE, TIMER and so on
+ *     bits 3–6    layer: the index of the module that owns the event
+ *     bits 7–22   kind: the index in that module's list of `messages` or `timers`
+ *     bit 30      set if the event has a payload
  *
- * `meta`: bits 0–2 are the type, 3–6 the layer (the index of the module that owns the event), 7–22 the message
- * kind or timer, and bit 30 marks a payload.
- * `order`: priority × `PRIORITY_UNIT` + sequence number. It decides between events at the same time. Events are
- * numbered as they are created, and a message's sequence number is also called its serial number.
+ * `order` decides between events at the same time. It is priority × `PRIORITY_UNIT` + sequence number. The priority
+ * follows from the type (see eventQueue.ts), and the sequence number counts events as they are created.
  */
 
-/** Event types: the low three bits of `meta`. */
+// The event types.
 export const MESSAGE = 0;
 /** A message that will be dropped on arrival. As MESSAGE is 0, this also serves as a flag: `meta | LOST`. */
 export const LOST = 1;
@@ -25,34 +21,36 @@ export const ROUND = 3;
 export const COMMAND = 4;
 /** A time at which the metrics are read. */
 export const SAMPLE = 5;
-/** Many messages in one slot: see `Batch`. */
+/** Many similar messages as one event: see batches.ts. */
 export const BATCH = 6;
-/** An unused record. */
+/** Marks storage that holds no event. */
 export const FREE = 7;
+
 /** `meta & TYPE_MASK` is the event's type. */
 export const TYPE_MASK = 7;
+const LAYER_SHIFT = 3;
+const LAYER_MASK = 0xf;
+const KIND_SHIFT = 7;
+const KIND_MASK = 0xffff;
+export const PAYLOAD = 1 << 30;
 
-/** Sequence numbers stay below this, so that priority and sequence number fit one exact float64. */
+/** The `meta` of a MESSAGE. For another type, add it: `TIMER | metaOf(…)`. */
+export const metaOf = (layer: number, kind: number, payload: unknown): number =>
+  (layer << LAYER_SHIFT) | (kind << KIND_SHIFT) | (payload === undefined ? 0 : PAYLOAD);
+
+export const layerOf = (meta: number): number => (meta >> LAYER_SHIFT) & LAYER_MASK;
+
+export const kindOf = (meta: number): number => (meta >> KIND_SHIFT) & KIND_MASK;
+
+/** A key that is equal for messages with the same layer, kind and payload bit. It leaves out the event type. */
+export const messageTypeOf = (meta: number): number => meta >> LAYER_SHIFT;
+
+/** Sequence numbers stay below this, so that an `order` fits one exact float64. */
 export const PRIORITY_UNIT = 281_474_976_710_656; // 2⁴⁸
 
 const TWO_32 = 4_294_967_296;
 
-/** An order is stored as two 32-bit integers. This is the high one, and `joinOrder` puts them together. */
+/** An `order` is stored as two 32-bit integers. This is the high one, and `order | 0` is the low one. */
 export const highOf = (order: number): number => (order / TWO_32) | 0;
 
 export const joinOrder = (high: number, low: number): number => high * TWO_32 + (low >>> 0);
-
-/** The bit of `meta` that marks an event with a payload. */
-export const PAYLOAD = 1 << 30;
-
-/** Packs a message's layer, kind and payload flag. */
-export const metaOf = (layer: number, kind: number, payload: unknown): number =>
-  (layer << 3) | (kind << 7) | (payload === undefined ? 0 : PAYLOAD);
-
-/** The bits above the three flags, which identify the layer and the kind of a message. */
-export const messageTypeOf = (meta: number): number => meta >> 3;
-
-export const layerOf = (meta: number): number => (meta >> 3) & 15;
-
-/** Index of the message kind or timer within its module. */
-export const kindOf = (meta: number): number => (meta >> 7) & 0xffff;

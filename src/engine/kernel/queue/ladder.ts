@@ -41,7 +41,7 @@ const LARGE_QUEUE = 100_000;
  * buckets form a ring that covers the positions after the current one, and later events wait in an overflow
  * list. A rebuild chooses the width and number of the buckets anew. A slot is the index of an event's record.
  * A `Resumable` is a generator that yields so that its caller can pause, and `atOnce` runs one to its end.
- * events.ts lists the classes that make up the queue.
+ * messageQueue.ts lists the classes that make up the queue.
  */
 export class Ladder extends PagedLists {
   private readonly current = new CurrentBucket(this);

@@ -25,6 +25,13 @@ export interface SavedMessageQueue extends SavedQueue {
  * sent and arrive together, and a batch holds them in one slot (one event record) instead of one each. A message's
  * serial number is its sequence number in the queue, and `sequence` is the next one. `meta` packs an event's type
  * (MESSAGE, LOST, BATCH and so on), its module, its kind and the PAYLOAD flag.
+ *
+ * It is the last in a chain of classes, each of which extends the one before:
+ * 1. `EventContents` stores the fields that many events share, such as a message's value.
+ * 2. `EventRecords` stores the other fields, in one record per event.
+ * 3. `PagedLists` allocates slots and groups them into lists.
+ * 4. `Ladder` uses those lists as time buckets, to find the earliest event.
+ * 5. `EventQueue` numbers the events, and adds a FIFO list for those that need no sorting.
  */
 export class MessageQueue extends EventQueue {
   readonly batches = new BatchPool();

@@ -1,6 +1,6 @@
 import type { Layer } from '../host/layer.ts';
 
-/** Simulated seconds per second of playback: what the topmost module suggests, or two message latencies. */
+/** Simulated seconds per second of playback: what the last module with a `paceSeconds` hook suggests, or two message latencies. */
 export function paceSeconds(layers: readonly Layer[], latency: number): number {
   const layer = layers.findLast(({ module }) => module.paceSeconds !== undefined);
   return layer?.module.paceSeconds?.(layer.values, latency) ?? latency * 2;

@@ -3,6 +3,7 @@
  * when an agent follows it. Rules are numbered across all modules of a run.
  */
 import type { AlgorithmRule, RuleActivity, RuleGroup } from '../../contract/explanation.ts';
+import { clone } from '../clone.ts';
 import type { Layer } from '../host/layer.ts';
 import type { World } from '../world.ts';
 
@@ -91,17 +92,10 @@ export class RuleLog {
   }
 
   save(): SavedRuleLog {
-    return copy(this.state);
+    return clone(this.state);
   }
 
   load(saved: SavedRuleLog): void {
-    this.state = copy(saved);
+    this.state = clone(saved);
   }
 }
-
-const copy = ({ agentRules, agentTimes, ruleAgents, ruleTimes }: SavedRuleLog): SavedRuleLog => ({
-  agentRules: agentRules.slice(),
-  agentTimes: agentTimes.slice(),
-  ruleAgents: ruleAgents.slice(),
-  ruleTimes: ruleTimes.slice(),
-});

@@ -4,7 +4,7 @@ import type { CoreState } from '../coreState.ts';
 const STEPS_PER_UNIT_OF_WORK = 10_000;
 
 /** Converts loop iterations to units of work. */
-export const eventsFor = (steps: number): number => Math.floor(steps / STEPS_PER_UNIT_OF_WORK);
+export const workOfSteps = (steps: number): number => Math.floor(steps / STEPS_PER_UNIT_OF_WORK);
 
 /**
  * Adds sent messages to the work done, once per hop. A single event cannot be interrupted, so this throws a

@@ -91,10 +91,10 @@ function applyFaults(world: WorldContext, { from, to, bytes }: Message, layer: L
   const { noise } = world;
   for (const { module, state, host, values } of world.layersByHook.messageObservers)
     if (module.letsArrive?.(state, host, values, from, to) === false) return false;
-  const flippedBits = noise.flips(from, bytes);
+  const flippedBits = noise.drawFlipCount(from, bytes);
   if (flippedBits === 0) return true;
   world.handled += flippedBits;
   if (!layer.module.garbled) return false;
   // There are no positions if the errors are too many to correct.
-  return noise.places(from, bytes, flippedBits) ?? false;
+  return noise.drawFlipPositions(from, bytes, flippedBits) ?? false;
 }

@@ -1,3 +1,4 @@
+/** The transport's general path, which applies bandwidth, loss, latency and duplication to one message at a time. */
 import type { Chance } from '../../contract/chance.ts';
 import { SILENT } from '../../contract/host.ts';
 import type { Common, Network } from '../../contract/network.ts';
@@ -16,7 +17,7 @@ export interface PendingSend {
   meta: number;
   from: number;
   to: number;
-  /** The next message's value. It increases by one per message. */
+  /** The next message's value. It increases by one per message, which numbers the fragments of `host.sendParts`. */
   value: number;
   payload: unknown;
   bytes: number;
@@ -70,11 +71,13 @@ export function dispatch(core: CoreState, wire: TransportState, pending: Pending
   }
 }
 
-/** When a lost message ends. Rounding can make it differ from `arrival` in the last bit, and digests include that bit. */
+/** When a lost message ends. Do not simplify it to `arrival`: rounding can change the last bit, which stored digests hash. */
 export const lossTime = (now: number, arrival: number): number => now + (arrival - now);
 
 /** Messages with the constant latency arrive in the order of sending, so the queue need not sort them. */
 function enqueue({ queue, now }: CoreState, wire: TransportState, message: Message): void {
-  if (message.time === now + wire.constantLatency) queue.pushConstant(message, false);
-  else queue.pushMessage(message, false);
+  const isFaultFree = false;
+  const isInTimeOrder = message.time === now + wire.constantLatency;
+  if (isInTimeOrder) queue.pushConstant(message, isFaultFree);
+  else queue.pushMessage(message, isInTimeOrder);
 }

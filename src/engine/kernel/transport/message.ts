@@ -1,11 +1,11 @@
 import { highOf, joinOrder, PRIORITY_UNIT } from '../queue/events.ts';
 
 /**
- * One message on its way into or out of the queue. Instances are reused, so copy what you need. Passing an
- * object also avoids boxing the floating-point fields in calls that are not inlined.
+ * One event on its way into or out of the queue. Timers and rounds use the same fields. Instances are reused, so copy
+ * what you need. Passing an object also avoids boxing the floating-point fields in calls that are not inlined.
  */
 export class Message {
-  /** Type (`MESSAGE` or `LOST`), layer, kind and payload flag: see `events.ts`. */
+  /** The event's type, module, kind and payload flag: see queue/events.ts. */
   meta = 0;
   from = 0;
   to = 0;

@@ -26,14 +26,14 @@ export class Noise {
   }
 
   /** Draws the number of bit errors in a message. */
-  flips(from: number, bytes: number): number {
+  drawFlipCount(from: number, bytes: number): number {
     const errorRate = this.errorRates.get(from);
     if (errorRate === undefined) return 0;
     return this.streams.chance.at(from).binomial(contentBits(bytes), errorRate);
   }
 
-  /** Draws their positions, unordered. Null if there are too many. */
-  places(from: number, bytes: number, flips: number): Int32Array | null {
+  /** Draws which bits of a message are flipped, in no order. Null if there are too many. */
+  drawFlipPositions(from: number, bytes: number, flips: number): Int32Array | null {
     const bits = contentBits(bytes);
     return flips > MAX_FLIPS || bits > MAX_BITS ? null : this.streams.chance.at(from).sample(bits, flips);
   }

@@ -28,5 +28,10 @@ export function prefetchSender(
   const last = Math.max(first, first + meanDegree - 1);
   // XOR only combines the values, so that none of the reads is unused.
   sink[0] =
-    targets[first] ^ targets[last] ^ offsets[agent] ^ wire.sentBy[agent] ^ wire.bank.touch(agent) ^ alsoRead;
+    targets[first] ^
+    targets[last] ^
+    offsets[agent] ^
+    wire.sentBy[agent] ^
+    wire.senderStreams.touch(agent) ^
+    alsoRead;
 }

@@ -8,7 +8,7 @@ const CHUNK = 256;
 const senders = new Int32Array(CHUNK);
 const receivers = new Int32Array(CHUNK);
 
-/** Sends to all neighbours but one, over a network with random latency. */
+/** `host.sendAround` for random latency: sends to every neighbour but `except` (-1: none), up to `CHUNK` at a time. */
 export function sendAround(
   wire: Transport,
   graph: Graph,
@@ -27,7 +27,7 @@ export function sendAround(
       const to = neighbour(graph, from, k);
       senders[count] = from;
       receivers[count] = to;
-      // No branch, because the processor cannot predict where the exception is.
+      // Leaves out `except` by not counting its entry. An `if` here would often be mispredicted.
       count += +(to !== except);
     }
     wire.sendMany(layer, senders, receivers, count, kind, value, payload, bytes);

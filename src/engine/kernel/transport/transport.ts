@@ -56,7 +56,7 @@ export class Transport {
   /** Departure times of messages that waited for bandwidth, by serial number. Null unless the run is recorded. */
   departures: Map<number, number> | null = null;
   /** True while only latency and loss apply to messages, which allows the fast path. */
-  private isSimple = false;
+  private allowsFastPath = false;
   hasByzantine = false;
   /** NaN unless `isConstant`. */
   constantLatency = NaN;
@@ -66,7 +66,7 @@ export class Transport {
   /** Scratch space for `sendMany`. */
   private losses = new Uint8Array(0);
   /** One random stream for each sender. */
-  readonly bank: RandomStreams;
+  readonly senderStreams: RandomStreams;
   /** When each agent's uplink is free again; only with limited bandwidth. */
   private busyUntil: Float64Array | null = null;
 
@@ -75,7 +75,7 @@ export class Transport {
     this.core = core;
     this.sentBy = new Uint32Array(core.n);
     this.outbox = new Outbox(core.queue);
-    this.bank = new RandomStreams(core.seed, 'network', core.n);
+    this.senderStreams = new RandomStreams(core.seed, 'network', core.n);
     this.buffer = new SendBuffer(core, this);
     this.network = network;
     this.isConstant = Boolean(network.constant);
@@ -129,7 +129,7 @@ export class Transport {
     const { values } = this;
     this.constantLatency = this.network.constant ? this.network.mean(values) : NaN;
     this.loss = values.loss;
-    this.isSimple =
+    this.allowsFastPath =
       !this.hasByzantine &&
       values.jitter === 0 &&
       values.duplication === 0 &&
@@ -140,7 +140,7 @@ export class Transport {
   }
 
   get chance(): Chance {
-    return this.bank.chance;
+    return this.senderStreams.chance;
   }
 
   /** `hops` is 0 if there is no path. The message is then lost after one latency. */
@@ -157,7 +157,7 @@ export class Transport {
     const { core } = this;
     const meta = metaOf(layer, kind, payload);
     // `links.touched` means that some link is cut, slowed or partitioned.
-    if (!this.isSimple || hops !== 1 || core.links.touched)
+    if (!this.allowsFastPath || hops !== 1 || core.links.touched)
       return this.sendGeneral(meta, from, to, value, payload, bytes, hops, 1);
     countSent(core, 1);
     this.sent += 1;
@@ -225,7 +225,7 @@ export class Transport {
     }
     outbox.held.push(pending);
     // Later messages must not overtake it on the fast path.
-    this.isSimple = false;
+    this.allowsFastPath = false;
   }
 
   /** Occupies the sender's uplink for `count` messages, and returns when the first can begin to leave. */
@@ -279,7 +279,7 @@ export class Transport {
 
   private canSendTogether(count: number, payload: unknown): boolean {
     const { links, queue, now } = this.core;
-    if (!this.isSimple || links.touched) return false;
+    if (!this.allowsFastPath || links.touched) return false;
     if (!this.isConstant) return count > 1 && queue.canReserve(count);
     const arrival = now + this.constantLatency;
     // Messages sent together share one time, but rounding can make a loss end at another time than an arrival.
@@ -324,7 +324,7 @@ export class Transport {
       sentBy: this.sentBy.slice(),
       sentByKind: this.sentByKind.slice(),
       values: { ...values },
-      bank: this.bank.save(),
+      bank: this.senderStreams.save(),
       busyUntil: this.busyUntil?.slice() ?? null,
     };
   }
@@ -335,7 +335,7 @@ export class Transport {
     this.sentBy.set(saved.sentBy);
     this.sentByKind.set(saved.sentByKind);
     assignChanged(this.values, saved.values);
-    this.bank.load(saved.bank);
+    this.senderStreams.load(saved.bank);
     this.busyUntil = saved.busyUntil?.slice() ?? null;
     this.hasByzantine = anyByzantine(this.core.byzantine);
     this.refresh();
@@ -350,6 +350,7 @@ export interface SavedTransport {
   sentBy: Uint32Array;
   sentByKind: Float64Array;
   values: Record<string, Value>;
+  /** The state of `senderStreams`, or null while unused. */
   bank: Int32Array | null;
   busyUntil: Float64Array | null;
 }
