@@ -76,13 +76,17 @@ export function erfcOfSum(x: number, xLow: number): number {
     if (x > 0) return x < 28 ? erfcTail(x, xLow) : 0;
     return x > -6 ? 2 - erfcTail(absX, -xLow) : 2;
   }
+  // The change of erf over `xLow`, to first order.
   const correction = xLow === 0 ? 0 : TWO_OVER_ROOT_PI * expOfSum(-x * x, 0) * xLow;
   if (absX < 0.84375) {
     const y = nearZero(x * x);
+    // Both forms equal 1 - erf(x). The second rounds less for larger x.
     return x < 0.25 ? 1 - (x + (x * y + correction)) : 0.5 - (x - 0.5 + (x * y + correction));
   }
   if (x > 0) return 1 - ERF_ONE - (nearOne(absX - 1) + correction);
-  return x < 0 ? 1 + (ERF_ONE + nearOne(absX - 1)) : NaN;
+  if (x < 0) return 1 + (ERF_ONE + nearOne(absX - 1));
+  // Only NaN fails every comparison.
+  return NaN;
 }
 
 /** erf(x)/x - 1, where z = x². */
@@ -98,24 +102,29 @@ function nearOne(s: number): number {
 }
 
 /**
- * erfc(x + xLow) = e^(-x² - 0.5625 + P/Q)/x for 1.25 ≤ x < 28. The exponent is kept in extended precision.
+ * erfc(x + xLow) = e^(-x² - 0.5625 + R/S)/x for 1.25 ≤ x < 28. The exponent is kept in extended precision.
  */
 function erfcTail(x: number, xLow: number): number {
   const s = 1 / (x * x);
-  let p: number;
-  let q: number;
+  let numerator: number;
+  let denominator: number;
   if (x < 1 / 0.35) {
-    p = RA0 + s * (RA1 + s * (RA2 + s * (RA3 + s * (RA4 + s * (RA5 + s * (RA6 + s * RA7))))));
-    q = 1 + s * (SA1 + s * (SA2 + s * (SA3 + s * (SA4 + s * (SA5 + s * (SA6 + s * (SA7 + s * SA8)))))));
+    numerator = RA0 + s * (RA1 + s * (RA2 + s * (RA3 + s * (RA4 + s * (RA5 + s * (RA6 + s * RA7))))));
+    denominator =
+      1 + s * (SA1 + s * (SA2 + s * (SA3 + s * (SA4 + s * (SA5 + s * (SA6 + s * (SA7 + s * SA8)))))));
   } else {
-    p = RB0 + s * (RB1 + s * (RB2 + s * (RB3 + s * (RB4 + s * (RB5 + s * RB6)))));
-    q = 1 + s * (SB1 + s * (SB2 + s * (SB3 + s * (SB4 + s * (SB5 + s * (SB6 + s * SB7))))));
+    numerator = RB0 + s * (RB1 + s * (RB2 + s * (RB3 + s * (RB4 + s * (RB5 + s * RB6)))));
+    denominator = 1 + s * (SB1 + s * (SB2 + s * (SB3 + s * (SB4 + s * (SB5 + s * (SB6 + s * SB7))))));
   }
+  // xHigh has 24 bits, so its square is exact. The rest of -x² goes into the low part of the exponent.
   const xHigh = Math.fround(x);
   const negatedSquare = -xHigh * xHigh;
   const exponentHigh = negatedSquare - 0.5625;
-  const exponentLow =
-    (xHigh - x) * (xHigh + x) + (p / q - (2 * x + s * x) * xLow) + (negatedSquare - exponentHigh - 0.5625);
+  const restOfSquare = (xHigh - x) * (xHigh + x);
+  // The slope of -log erfc is about 2x + 1/x.
+  const effectOfXLow = (2 * x + s * x) * xLow;
+  const roundingError = negatedSquare - exponentHigh - 0.5625;
+  const exponentLow = restOfSquare + (numerator / denominator - effectOfXLow) + roundingError;
   const sum = exponentHigh + exponentLow;
   return expOfSum(sum, exponentLow - (sum - exponentHigh)) / x;
 }

@@ -1,3 +1,4 @@
+/** An exponential that gives the same bits in every JavaScript engine. The order of operations fixes the rounding. */
 import { scaleByPowerOfTwo } from './bits.ts';
 
 /** ln2 = LN2_HIGH + LN2_LOW. The first has few enough bits for its product with an exponent to be exact. */
@@ -33,5 +34,7 @@ export function expOfSum(x: number, xLow: number): number {
   const r = high - low;
   const square = r * r;
   const c = r - square * (P1 + square * (P2 + square * (P3 + square * (P4 + square * P5))));
-  return scaleByPowerOfTwo(1 - (low - (r * c) / (2 - c) - high), k);
+  // e^r = 1 + r + r·c/(2 - c), with the small terms summed first.
+  const expOfR = 1 - (low - (r * c) / (2 - c) - high);
+  return scaleByPowerOfTwo(expOfR, k);
 }

@@ -1,6 +1,9 @@
 import { log } from './logarithm.ts';
 
-// Coefficients of the polynomial and rational approximations, named as in fdlibm.
+// log Γ, with the same bits in every JavaScript engine. Each range of x has its own approximation. The limits of the
+// ranges, the coefficients and their names are fdlibm's.
+
+// For `nearTwo`.
 const A0 = 7.72156649015328655494e-2;
 const A1 = 3.22467033424113591611e-1;
 const A2 = 6.73523010531292681824e-2;
@@ -18,6 +21,7 @@ const A11 = 4.4864094961891516015e-5;
 const MINIMUM = 1.46163214496836224576;
 const VALUE_AT_MINIMUM = -1.21486290535849611461e-1;
 const VALUE_AT_MINIMUM_ERROR = -3.63867699703950536541e-18;
+// For `nearMinimum`.
 const T0 = 4.83836122723810047042e-1;
 const T1 = -1.47587722994593911752e-1;
 const T2 = 6.46249402391333854778e-2;
@@ -34,6 +38,7 @@ const T12 = 3.15632070903625950361e-4;
 const T13 = -3.12754168375120860518e-4;
 const T14 = 3.35529192635519073543e-4;
 
+// For `nearOne`.
 const U0 = -7.72156649015328655494e-2;
 const U1 = 6.32827064025093366517e-1;
 const U2 = 1.45492250137234768737;
@@ -46,6 +51,7 @@ const V3 = 7.69285150456672783825e-1;
 const V4 = 1.04222645593369134254e-1;
 const V5 = 3.2170924228242391181e-3;
 
+// For `belowEight`.
 const S0 = -7.72156649015328655494e-2;
 const S1 = 2.14982415960608852501e-1;
 const S2 = 3.25778796408930981787e-1;
@@ -60,6 +66,7 @@ const R4 = 1.86459191715652901344e-2;
 const R5 = 7.77942496381893596434e-4;
 const R6 = 7.32668430744625636189e-6;
 
+// For Stirling's series.
 const W0 = 4.18938533204672725052e-1;
 const W1 = 8.33333333333329678849e-2;
 const W2 = -2.7777777772877553647e-3;

@@ -1,6 +1,6 @@
 /**
- * Increments `counts` at the first `count` indices. Reading four indices before any write avoids memory
- * stalls.
+ * Adds 1 to `counts[indices[i]]` for each i below `count`. The first loop is the second one unrolled: reading four
+ * indices before any write avoids memory stalls.
  */
 export function incrementAll(counts: Uint32Array, indices: Int32Array, count: number): void {
   let i = 0;

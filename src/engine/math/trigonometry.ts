@@ -1,3 +1,4 @@
+/** Sine and cosine that give the same bits in every JavaScript engine. The order of operations fixes the rounding. */
 import { reduceAngle, reduced } from './reduction.ts';
 
 const QUARTER_PI = 7.85398163397448278999e-1;
@@ -42,6 +43,7 @@ export function sin(x: number): number {
   if (Math.abs(x) < 1e-8) return x;
   if (Math.abs(x) <= QUARTER_PI) return kernelSin(x, 0);
   if (!(Math.abs(x) < Infinity)) return NaN;
+  // x = quadrant·π/2 + r, with r left in `reduced`. By quadrant, the sine is sin r, cos r, −sin r or −cos r.
   const quadrant = reduceAngle(x);
   const value = quadrant & 1 ? kernelCos(reduced.high, reduced.low) : kernelSin(reduced.high, reduced.low);
   return quadrant & 2 ? -value : value;
@@ -51,6 +53,7 @@ export function sin(x: number): number {
 export function cos(x: number): number {
   if (Math.abs(x) <= QUARTER_PI) return kernelCos(x, 0);
   if (!(Math.abs(x) < Infinity)) return NaN;
+  // As in `sin`, one quadrant further, because cos(x) = sin(x + π/2).
   const quadrant = reduceAngle(x) + 1;
   const value = quadrant & 1 ? kernelCos(reduced.high, reduced.low) : kernelSin(reduced.high, reduced.low);
   return quadrant & 2 ? -value : value;

@@ -110,7 +110,7 @@ export function dirichlet(source: RandomSource, alpha: ArrayLike<number>): Float
   const proportions = new Float64Array(alpha.length);
   let maxLog = -Infinity;
   for (let i = 0; i < alpha.length; i++) {
-    const shape = alpha[i] as number;
+    const shape = alpha[i];
     if (!isPositive(shape)) rejectArgument('dirichlet', `alpha[${i}]`, shape, POSITIVE);
     const logVariate = logGammaVariate(source, shape);
     proportions[i] = logVariate;
@@ -118,8 +118,10 @@ export function dirichlet(source: RandomSource, alpha: ArrayLike<number>): Float
   }
   // Dividing by the largest variate keeps them from all underflowing to 0.
   let sum = 0;
-  for (let i = 0; i < proportions.length; i++)
-    sum += proportions[i] = exp((proportions[i] as number) - maxLog);
-  for (let i = 0; i < proportions.length; i++) proportions[i] = (proportions[i] as number) / sum;
+  for (let i = 0; i < proportions.length; i++) {
+    proportions[i] = exp(proportions[i] - maxLog);
+    sum += proportions[i];
+  }
+  for (let i = 0; i < proportions.length; i++) proportions[i] = proportions[i] / sum;
   return proportions;
 }

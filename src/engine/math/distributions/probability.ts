@@ -14,7 +14,7 @@ for (let n = 1; n < SERIES_THRESHOLD; n++) {
 
 /** log n! minus Stirling's approximation of it, for n ≥ 1. */
 function stirlingError(n: number): number {
-  if (n < SERIES_THRESHOLD) return STIRLING_ERRORS[n] as number;
+  if (n < SERIES_THRESHOLD) return STIRLING_ERRORS[n];
   const z = 1 / (n * n);
   return (1 / 12 - z * (1 / 360 - z * (1 / 1260 - z * (1 / 1680 - z / 1188)))) / n;
 }

@@ -13,7 +13,7 @@ const FIBONACCI_HASH = 0x9e3779b1;
 export function categorical(source: RandomSource, weights: ArrayLike<number>): number {
   let sum = 0;
   for (let i = 0; i < weights.length; i++) {
-    const weight = weights[i] as number;
+    const weight = weights[i];
     if (!isNonNegative(weight)) rejectArgument('categorical', `weights[${i}]`, weight, NON_NEGATIVE);
     sum += weight;
   }
@@ -22,7 +22,7 @@ export function categorical(source: RandomSource, weights: ArrayLike<number>): n
   let remaining = source.uniform() * sum;
   let chosen = 0;
   for (let i = 0; i < weights.length; i++) {
-    const weight = weights[i] as number;
+    const weight = weights[i];
     if (weight === 0) continue;
     // If rounding leaves a remainder after the last positive weight, that index is chosen.
     chosen = i;
@@ -70,7 +70,7 @@ function shuffleInsideOut(
 ): void {
   for (let i = Math.max(1, from); i < to; i++) {
     const j = source.below(i + 1);
-    order[i] = order[j] as number;
+    order[i] = order[j];
     order[j] = i;
   }
 }
@@ -89,8 +89,8 @@ function sampleByShuffle(source: RandomSource, n: number, k: number): Int32Array
   for (let i = 0; i < n; i++) all[i] = i;
   for (let i = 0; i < k; i++) {
     const j = i + source.below(n - i);
-    const element = all[i] as number;
-    all[i] = all[j] as number;
+    const element = all[i];
+    all[i] = all[j];
     all[j] = element;
   }
   return all.slice(0, k);

@@ -1,7 +1,7 @@
 import { exp, expm1, log, log1p } from '../index.ts';
 import { isCount, isNonNegative, NON_NEGATIVE, rejectArgument, type RandomSource } from './source.ts';
 
-/** Constants of the hat function, which depend only on n and s. The latest ones are cached. */
+/** The hat is the continuous curve x^-s, from which candidates are drawn. This caches its constants for one n and s. */
 const hat = { n: 0, s: 0, lowerIntegral: 0, upperIntegral: 0, squeeze: 0 };
 
 /**
@@ -13,9 +13,11 @@ export function zipf(source: RandomSource, n: number, s: number): number {
   if (hat.n !== n || hat.s !== s) prepareHat(n, s);
   const { lowerIntegral, upperIntegral, squeeze } = hat;
   for (;;) {
+    // Draws x under the hat by inverting its integral, and rounds it to a candidate k.
     const u = upperIntegral + source.uniform() * (lowerIntegral - upperIntegral);
     const x = inverseHatIntegral(u, s);
     const k = Math.min(Math.max(Math.floor(x + 0.5), 1), n);
+    // Of the hat's area over k ± ½, only the last k^-s is accepted. `squeeze` is a cheap test that implies this.
     if (k - x <= squeeze || u >= hatIntegral(k + 0.5, s) - hatDensity(k, s)) return k;
   }
 }
@@ -34,6 +36,7 @@ function hatDensity(x: number, s: number): number {
   return exp(-s * log(x));
 }
 
+/** H(x), in a form that stays accurate near s = 1. */
 function hatIntegral(x: number, s: number): number {
   const logX = log(x);
   const t = (1 - s) * logX;
@@ -41,6 +44,7 @@ function hatIntegral(x: number, s: number): number {
 }
 
 function inverseHatIntegral(y: number, s: number): number {
+  // Rounding could put t below -1, where log1p is undefined.
   const t = Math.max((1 - s) * y, -1);
   return exp(t === 0 ? y : (log1p(t) / t) * y);
 }
