@@ -8,6 +8,7 @@ export const firstSourceAction: AgentAction = {
   event: 'is the first source',
   sets: 'environment.origin',
   needsHook: 'share',
+  // 'facts' is the spreading workload. It has one first source only if no agents start with their `own` updates.
   applies: (_state, _host, _values, { environment }) =>
     environment.id === 'facts' && environment.updates === true && environment.own === 0,
 };

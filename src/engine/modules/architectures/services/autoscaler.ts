@@ -1,19 +1,20 @@
 /** The autoscaler, which starts spare agents as replicas of busy services and drains those of idle ones. */
 import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import {
-  DRAINING,
-  type DeploymentState,
-  isBeingDeployed,
-  SERVING,
+  AUTOSCALE_TIMER,
   type Deployment,
+  type DeploymentState,
+  DRAINING,
+  isBeingDeployed,
+  NO_SERVICE,
+  SERVING,
   SPARE,
   STARTING,
+  STARTUP_TIMER,
 } from './state.ts';
 import { updateBusyTime } from './station.ts';
 import { updateLiveReplicas } from './load.ts';
 
-export const AUTOSCALE_TIMER = 3;
-export const STARTUP_TIMER = 4;
 /** The autoscaler ignores utilization within this fraction of the target, as Kubernetes does. */
 const TOLERANCE = 0.1;
 /** Keeps a rounding error in a whole number of replicas from being rounded up to one more. */
@@ -133,7 +134,7 @@ function releaseDrainedReplicas({ state, host }: Deployment): void {
   for (let agent = 0; agent < host.n; agent++) {
     if (state.status[agent] !== DRAINING || working.has(agent) || !host.alive[agent]) continue;
     state.status[agent] = SPARE;
-    state.serviceOf[agent] = -1;
+    state.serviceOf[agent] = NO_SERVICE;
     state.replicasStopped += 1;
     changeBilledReplicas(state, host, -1);
   }

@@ -5,7 +5,7 @@ import type { Task } from '../../../contract/task.ts';
 export const WHOLE_TASK = -1;
 
 /** In place of a step: the client, which calls the steps that depend on no other. */
-const CLIENT_STEP = -1;
+export const CLIENT_STEP = -1;
 
 const FIRST_STEP: readonly number[] = [0];
 export const NO_STEPS: readonly number[] = [];

@@ -41,15 +41,18 @@ import {
 } from './messages.ts';
 import { addRequest, closeRequest } from './requests.ts';
 import { traceWork } from './requestScene.ts';
-import { type Call, type CallResult, CLIENT, type Deployment, type Job, queueOwner } from './state.ts';
+import {
+  type Call,
+  CALL_TIMER,
+  type CallResult,
+  CLIENT,
+  type Deployment,
+  type Job,
+  NO_JOB,
+  queueOwner,
+  RESTART_TIMER,
+} from './state.ts';
 import { admitJob } from './station.ts';
-
-/** Indices into the module's `timers`. */
-export const CALL_TIMER = 1;
-export const RESTART_TIMER = 5;
-
-/** The `parentJobId` of a client's call. Ids start at 1. */
-const NO_PARENT_JOB = 0;
 
 type Outcome = 'succeeded' | 'failed';
 
@@ -58,7 +61,7 @@ type Outcome = 'succeeded' | 'failed';
 export function openRequest(deployment: Deployment, task: Task): void {
   const steps = entrySteps(task, deployment.isMonolith);
   addRequest(deployment, task, steps.length);
-  for (const step of steps) startCall(deployment, task, step, NO_PARENT_JOB, CLIENT);
+  for (const step of steps) startCall(deployment, task, step, NO_JOB, CLIENT);
 }
 
 function startCall(
@@ -261,9 +264,7 @@ function finishCall(deployment: Deployment, call: Call, outcome: Outcome, result
   const { state, host } = deployment;
   state.calls.delete(call.id);
   const parent =
-    call.parentJobId === NO_PARENT_JOB
-      ? state.requests.get(call.task.serial)
-      : state.jobs.get(call.parentJobId);
+    call.parentJobId === NO_JOB ? state.requests.get(call.task.serial) : state.jobs.get(call.parentJobId);
   if (parent === undefined) return;
   parent.pendingCalls -= 1;
   if (outcome === 'succeeded') parent.isDegraded ||= result?.isDegraded === true;

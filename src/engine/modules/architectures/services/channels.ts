@@ -7,7 +7,7 @@ import { type Channel, perAgent } from '../../../contract/channel.ts';
 import type { Host } from '../../../contract/host.ts';
 import { SERVICE_COLOURS, serviceLegend } from './names.ts';
 import type { DeploymentValues } from './params.ts';
-import { type DeploymentState, jobsOnInstance } from './state.ts';
+import { countQueued, type DeploymentState, jobsOnInstance } from './state.ts';
 
 type DeploymentChannel = Channel<DeploymentState, DeploymentValues>;
 
@@ -86,10 +86,7 @@ export const deploymentChannels = (isMonolith: boolean): DeploymentChannel[] => 
     id: 'queue',
     label: 'Queue length',
     read: ({ stations }, host, { layout }) =>
-      perAgent(host, (agent) => {
-        const { queue, head } = stations[layout === 'pooled' ? 0 : agent];
-        return queue.length - head;
-      }),
+      perAgent(host, (agent) => countQueued(stations[layout === 'pooled' ? 0 : agent])),
   },
   {
     id: 'busy',

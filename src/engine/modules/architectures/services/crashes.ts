@@ -1,9 +1,9 @@
 /** What happens to jobs, calls and costs when a machine crashes or restarts. */
-import { changeBilledReplicas, STARTUP_TIMER } from './autoscaler.ts';
+import { changeBilledReplicas } from './autoscaler.ts';
 import { clearInFlight } from './callLimits.ts';
 import { onJobLost } from './calls.ts';
 import { updateLiveReplicas } from './load.ts';
-import { type Deployment, type Job, SPARE, STARTING } from './state.ts';
+import { type Deployment, type Job, SPARE, STARTING, STARTUP_TIMER } from './state.ts';
 import { dropAllJobs } from './station.ts';
 
 /** A crash takes down one machine with its queue or, in a pooled monolith, every machine. */

@@ -4,13 +4,18 @@
  */
 import { NO_AGENT } from '../../../contract/host.ts';
 import { failJobs } from './crashes.ts';
-import { jobsOnInstance, queueOwner, type Deployment, isInScope } from './state.ts';
-import { updateBusyTime, evictJobs, resumeStation, SERVICE_TIMER } from './station.ts';
+import {
+  DEPLOY_TIMER,
+  type Deployment,
+  isInScope,
+  jobsOnInstance,
+  NO_DEPLOY,
+  queueOwner,
+  SERVICE_TIMER,
+} from './state.ts';
+import { updateBusyTime, evictJobs, resumeStation } from './station.ts';
 
-export const DEPLOY_TIMER = 2;
-
-/** Values of `state.deploying`. In a rolling deploy it is instead the agent that is down. */
-const NO_DEPLOY = -1;
+/** `state.deploying` during an all-at-once deploy. In a rolling deploy it is instead the agent that is down. */
 const ALL_STOPPED = 0;
 
 /** Advances a deploy: restarts what the previous step stopped, then stops the next replicas or finishes. */
@@ -46,7 +51,7 @@ function replaceAll(deployment: Deployment): void {
 function replaceNextReplica(deployment: Deployment): void {
   const { state, host } = deployment;
   if (state.deploying !== NO_DEPLOY) host.restart(state.deploying);
-  // At the start of a deploy, this is agent 0.
+  // At the start of a deploy, this is agent 0, because NO_DEPLOY is -1.
   let next = state.deploying + 1;
   while (next < host.n && !isInScope(deployment, next)) next += 1;
   state.deploying = next < host.n ? next : NO_DEPLOY;

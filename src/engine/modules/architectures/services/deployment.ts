@@ -2,19 +2,11 @@ import { type Architecture, defineArchitecture } from '../../../contract/archite
 import type { Entry } from '../../../contract/entry.ts';
 import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Params } from '../../../contract/params.ts';
-import { AUTOSCALE_TIMER, autoscale, onReplicaStarted, STARTUP_TIMER } from './autoscaler.ts';
-import {
-  CALL_TIMER,
-  onCallTimer,
-  onReply,
-  onRequest,
-  onWorkDone,
-  openRequest,
-  RESTART_TIMER,
-} from './calls.ts';
+import { autoscale, onReplicaStarted } from './autoscaler.ts';
+import { onCallTimer, onReply, onRequest, onWorkDone, openRequest } from './calls.ts';
 import { deploymentChannels } from './channels.ts';
 import { onCrash, onRestart } from './crashes.ts';
-import { advanceDeploy, DEPLOY_TIMER } from './deploy.ts';
+import { advanceDeploy } from './deploy.ts';
 import { deploymentRules, glyphs } from './explanation.ts';
 import { inspectReplica, replicaName } from './inspect.ts';
 import { findOverloadedService, offeredLoad } from './load.ts';
@@ -24,13 +16,20 @@ import { deploymentScaling, machineTimeMetrics } from './scaling.ts';
 import { deploymentScenes } from './scenes.ts';
 import type { DeploymentParams, DeploymentValues } from './params.ts';
 import {
+  AUTOSCALE_TIMER,
+  CALL_TIMER,
   type CallResult,
   createState,
+  DEPLOY_TIMER,
   type Deployment,
   type DeploymentState,
   isAutoscaled,
+  RESTART_TIMER,
+  SERVICE_TIMER,
+  STARTUP_TIMER,
+  timers,
 } from './state.ts';
-import { completeJob, SERVICE_TIMER } from './station.ts';
+import { completeJob } from './station.ts';
 import { deploymentWarnings } from './warnings.ts';
 
 /**
@@ -51,11 +50,11 @@ export function defineDeployment<P extends Params>(
     isMonolith,
     isPooled: isMonolith && values.layout === 'pooled',
   });
+  // The shared code is typed with the parameters of both architectures, hence the two casts. See `DeploymentValues`.
   const architecture = defineArchitecture<DeploymentParams, DeploymentState>({
     ...(entry as unknown as Entry<DeploymentParams>),
     messages: isMonolith ? [...messages, UPDATE] : messages,
-    // In the order of SERVICE_TIMER, CALL_TIMER, DEPLOY_TIMER, AUTOSCALE_TIMER, STARTUP_TIMER and RESTART_TIMER.
-    timers: ['service', 'alarm', 'deploy', 'look', 'started', 'restart'],
+    timers,
     channels: deploymentChannels(isMonolith),
     glyphs,
     rules: deploymentRules(isMonolith),

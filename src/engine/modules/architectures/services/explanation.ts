@@ -4,7 +4,7 @@
  */
 import type { AlgorithmRule, Glyph } from '../../../contract/explanation.ts';
 import type { DeploymentValues } from './params.ts';
-import { type DeploymentState, jobsOnInstance } from './state.ts';
+import { countQueued, type DeploymentState, jobsOnInstance } from './state.ts';
 
 export const RULES = {
   route: { when: 'A call starts', action: 'Send it to the replica that the load balancer picks.' },
@@ -38,9 +38,7 @@ export const glyphs: Glyph<DeploymentState, DeploymentValues>[] = [
     read({ stations }, _host, { layout }, agent) {
       // A pooled monolith has one queue, which is shown at its first instance.
       if (layout === 'pooled' && agent > 0) return undefined;
-      // The jobs before `head` have already left the queue.
-      const { queue, head } = stations[agent];
-      const waiting = queue.length - head;
+      const waiting = countQueued(stations[agent]);
       return waiting > 0 ? waiting : undefined;
     },
   },

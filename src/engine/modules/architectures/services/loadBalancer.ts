@@ -6,6 +6,7 @@ import { countJobs, queueOwner, type Deployment } from './state.ts';
  */
 export function chooseReplica(deployment: Deployment, service: number, excluded?: readonly number[]): number {
   const { state, host, values, isPooled } = deployment;
+  // A pooled monolith has one queue, which is that of agent 0.
   if (isPooled) return host.alive[queueOwner(deployment)] ? 0 : -1;
   const all = state.replicas[service];
   const replicas = excluded === undefined ? all : withoutExcluded(deployment, all, excluded);

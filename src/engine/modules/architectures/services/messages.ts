@@ -2,6 +2,7 @@ import type { MessageKind } from '../../../contract/frame.ts';
 import type { Detail } from '../../../contract/inspection.ts';
 import type { Task } from '../../../contract/task.ts';
 
+/** Indices into `messages`. A request's value is its call id, and a reply's value is made by `pack`. */
 export const REQUEST = 0;
 export const REPLY = 1;
 export const MESSAGE_BYTES = 512;

@@ -3,7 +3,7 @@ import type { Answer, Task } from '../../../contract/task.ts';
 import { LATE, RIGHT, WRONG } from '../../../contract/work.ts';
 import { NO_STEPS } from './callGraph.ts';
 import { NO_WORK, traceEnd } from './requestScene.ts';
-import type { CallResult, Deployment, OpenRequest } from './state.ts';
+import { type CallResult, type Deployment, NO_DEPLOY, type OpenRequest } from './state.ts';
 
 /** Records a new request, which stays open until its `pendingCalls` have ended. */
 export function addRequest({ state, host }: Deployment, task: Task, pendingCalls: number): void {
@@ -33,7 +33,7 @@ export function closeRequest(
   const right = !request.failed;
   state.requests.delete(task.serial);
   state.completed += 1;
-  if (state.deploying >= 0) {
+  if (state.deploying !== NO_DEPLOY) {
     state.completedInDeploy += 1;
     if (request.failed) state.failedInDeploy += 1;
   }

@@ -1,5 +1,6 @@
 // The pictures of a deployment: a diagram of its services, their queues, and one request's path. Start
-// reading at `deploymentScenes`, which chooses among them.
+// reading at `deploymentScenes`, which chooses among them. A station is one queue with its workers, and its waiting
+// jobs are the entries of `queue` from `head` on.
 import type {
   Queue,
   QueueItem,
@@ -10,11 +11,11 @@ import type {
   ServicesScene,
 } from '../../../contract/scene.ts';
 import type { SceneTotals } from '../../../contract/sceneTotals.ts';
-import { nextSteps } from './callGraph.ts';
+import { CLIENT_STEP, nextSteps, serviceOfStep } from './callGraph.ts';
 import { lockScene } from './lockScene.ts';
 import { serviceName } from './names.ts';
 import { listRunning, listWork, requestScene } from './requestScene.ts';
-import { type Deployment, type DeploymentState, type Job, type Station } from './state.ts';
+import { countQueued, type Deployment, type DeploymentState, type Job, type Station } from './state.ts';
 
 /** Longer queues are sampled evenly. */
 const MAX_ITEMS_PER_SERVICE = 120;
@@ -43,9 +44,10 @@ const LATENCY: SceneTotals = {
 /** The call graph of the latest request. Node 0 stands for the clients and node i + 1 for service i. */
 function callGraph({ latestTask: task, serviceCount }: DeploymentState): ServicesScene['calls'] {
   if (task === null) return [];
-  const nodeOf = (step: number): number => (step < 0 ? 0 : (task.steps[step].skill % serviceCount) + 1);
+  const nodeOf = (step: number): number =>
+    step === CLIENT_STEP ? 0 : serviceOfStep(task, step, serviceCount) + 1;
   const calls = new Map<string, { from: number; to: number }>();
-  for (let step = -1; step < task.steps.length; step++)
+  for (let step = CLIENT_STEP; step < task.steps.length; step++)
     for (const next of nextSteps(task, step)) {
       const [from, to] = [nodeOf(step), nodeOf(next)];
       if (from !== to) calls.set(`${from}>${to}`, { from, to });
@@ -61,7 +63,7 @@ function styleCall({ changedAt }: DeploymentState, { arrivedAt, attempt }: Job):
   return attempt > 1 ? RETRY : FIRST_ATTEMPT;
 }
 
-function countWaiting(state: DeploymentState, stations: readonly Station[]): Queue['parts'] {
+function countWaitingByStyle(state: DeploymentState, stations: readonly Station[]): Queue['parts'] {
   const counts = new Map([EARLIER, RETRY, FIRST_ATTEMPT].map((style) => [style, 0]));
   for (const { queue, head } of stations)
     for (const job of queue.slice(head)) {
@@ -75,13 +77,13 @@ function summarizeQueue(deployment: Deployment, service: number): Queue {
   const { state, host } = deployment;
   const stations = listStations(deployment, service);
   const workers = state.workersPerReplica[service];
-  const running = state.replicas[service].filter((agent) => host.alive[agent]).length;
+  const liveReplicas = state.replicas[service].filter((agent) => host.alive[agent]).length;
   return {
     name: state.serviceNames[service],
-    length: stations.reduce((sum, { queue, head }) => sum + queue.length - head, 0),
-    parts: countWaiting(state, stations),
+    length: stations.reduce((sum, station) => sum + countQueued(station), 0),
+    parts: countWaitingByStyle(state, stations),
     busy: stations.reduce((sum, station) => sum + Math.min(station.workers, station.running.length), 0),
-    servers: workers < Infinity ? running * workers : undefined,
+    servers: workers < Infinity ? liveReplicas * workers : undefined,
   };
 }
 
@@ -92,6 +94,7 @@ function listModules({ host, values }: Deployment): string[] {
   return Array.from({ length: count }, (_, service) => serviceName(values, service));
 }
 
+/** The requests at one replica, numbered from 1. A running one is listed under the module that it has reached. */
 function describeReplica(deployment: Deployment, agent: number, moduleCount: number): Replica {
   const station = deployment.state.stations[agent];
   const { queue, head } = station;
@@ -105,9 +108,10 @@ function describeReplica(deployment: Deployment, agent: number, moduleCount: num
   const waiting = queue
     .slice(head, head + MAX_WAITING_PER_REPLICA)
     .flatMap((job) => (job ? job.task.serial + 1 : []));
-  return { agent, queue: queue.length - head, waiting, serving, latestArrival };
+  return { agent, queue: countQueued(station), waiting, serving, latestArrival };
 }
 
+/** Adds to the diagram what each of a service's first replicas holds. */
 function addReplicas(deployment: Deployment, graph: ServicesScene): ServicesScene {
   const { isMonolith } = deployment;
   const services = graph.services.map((service) => {
@@ -144,9 +148,9 @@ function listWaiting(deployment: Deployment, service: number, length: number): Q
 }
 
 /** A call that waits beyond the timeout is still served, although its caller has given up or sent another. */
-function waitingScene(deployment: Deployment, lengths: readonly Queue[]): QueuesScene {
+function waitingScene(deployment: Deployment, summaries: readonly Queue[]): QueuesScene {
   const { timeoutSeconds } = deployment.values;
-  const queues = lengths.map((queue, service) => ({
+  const queues = summaries.map((queue, service) => ({
     ...queue,
     items: listWaiting(deployment, service, queue.length),
   }));
@@ -171,14 +175,14 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
   const { state, values, isMonolith, isPooled } = deployment;
   const queues = state.replicas.map((_, service) => summarizeQueue(deployment, service));
   const graph = servicesScene(state, queues);
-  const lengths: QueuesScene = { kind: 'queues', label: 'Queues', serverLabel: 'worker', queues };
+  const queuesScene: QueuesScene = { kind: 'queues', label: 'Queues', serverLabel: 'worker', queues };
   // With deploys or crashes, no scene is marked as main, so that the view shows the outcomes of requests.
-  if (values.deployEverySeconds > 0 || values.crashing > 0) return [graph, lengths];
+  if (values.deployEverySeconds > 0 || values.crashing > 0) return [graph, queuesScene];
 
   const isSharing = values.discipline === 'sharing';
   const { busy = 0, servers } = queues[0];
-  const workers = isMonolith && !isSharing && servers ? lockScene(deployment, busy, servers) : null;
-  const hasLock = workers !== null && values.lockShare + values.coherency > 0;
+  const workersScene = isMonolith && !isSharing && servers ? lockScene(deployment, busy, servers) : null;
+  const hasLock = workersScene !== null && values.lockShare + values.coherency > 0;
   const hasTimeouts = values.timeoutSeconds > 0;
   // Under a lock or processor sharing, the time since a job started does not tell how far it has come.
   const canTrace = !hasLock && !isSharing;
@@ -187,14 +191,16 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
   if (hasLock)
     scenes.push(
       { ...graph, main: false, totals: undefined },
-      { ...workers, main: true, totals: LATENCY },
-      lengths,
+      { ...workersScene, main: true, totals: LATENCY },
+      queuesScene,
     );
   else {
     const diagram = canTrace && !hasTimeouts && !isPooled ? addReplicas(deployment, graph) : graph;
     scenes.push({ ...diagram, main: !hasTimeouts, totals: LATENCY });
-    if (workers) scenes.push(workers);
-    scenes.push(hasTimeouts ? { ...lengths, caption: describeTimeout(deployment), main: true } : lengths);
+    if (workersScene) scenes.push(workersScene);
+    scenes.push(
+      hasTimeouts ? { ...queuesScene, caption: describeTimeout(deployment), main: true } : queuesScene,
+    );
   }
   if (hasTimeouts) scenes.push(waitingScene(deployment, queues));
   if (canTrace) scenes.push(requestScene(deployment));

@@ -29,7 +29,7 @@ export function workersThatFit({ workers, machineMemory }: DeploymentValues, mem
   return Math.min(workers === 0 ? Infinity : workers, copies);
 }
 
-/** Each service's share of a request, in seconds of a whole machine. Null if the split should be even. */
+/** By service: the seconds of a whole machine that one request needs. Null if machines are to be divided evenly. */
 export function machineDemand(
   host: Host,
   values: DeploymentValues,
@@ -42,34 +42,38 @@ export function machineDemand(
   );
 }
 
+function divideEvenly(machines: number, serviceCount: number): number[] {
+  const firstMachine = (service: number): number => Math.ceil((service * machines) / serviceCount);
+  return Array.from(
+    { length: serviceCount },
+    (_, service) => firstMachine(service + 1) - firstMachine(service),
+  );
+}
+
 /**
  * The number of machines for each service. Each gets one, and every further machine goes to the service with
- * the highest utilization, which minimizes the load of the busiest service.
+ * the highest utilization, which minimizes the load of the busiest service. `machineSeconds` is from `machineDemand`.
  */
 export function allocateMachines(
   machines: number,
   serviceCount: number,
-  demand: readonly number[] | null,
+  machineSeconds: readonly number[] | null,
 ): number[] {
-  if (demand === null || demand.every((value) => value === demand[0])) {
-    const firstMachine = (service: number): number => Math.ceil((service * machines) / serviceCount);
-    return Array.from(
-      { length: serviceCount },
-      (_, service) => firstMachine(service + 1) - firstMachine(service),
-    );
-  }
+  if (machineSeconds === null || machineSeconds.every((seconds) => seconds === machineSeconds[0]))
+    return divideEvenly(machines, serviceCount);
   const counts = new Array<number>(serviceCount).fill(1);
   for (let machine = serviceCount; machine < machines; machine++) {
     let busiest = 0;
     for (let service = 1; service < serviceCount; service++)
-      if (demand[service] / counts[service] > demand[busiest] / counts[busiest]) busiest = service;
+      if (machineSeconds[service] / counts[service] > machineSeconds[busiest] / counts[busiest])
+        busiest = service;
     counts[busiest] += 1;
   }
   return counts;
 }
 
 /** The replicas with which an autoscaled service starts: enough for its expected load, if that is known. */
-export function initialReplicas(host: Host, values: DeploymentValues, demand = 0): number {
-  const busyMachines = (host.demand?.rate ?? 0) * demand;
+export function initialReplicas(host: Host, values: DeploymentValues, machineSeconds = 0): number {
+  const busyMachines = (host.demand?.rate ?? 0) * machineSeconds;
   return Math.max(values.fewest, Math.ceil(busyMachines / values.targetShare - EPSILON));
 }

@@ -1,5 +1,5 @@
 /** The state of the monolith and microservices architectures. An agent is a machine that runs one replica. */
-import type { TimeQueue } from '../../../math/timeQueue.ts';
+import { createTimeQueue, type TimeQueue } from '../../../math/timeQueue.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { Judged, Task } from '../../../contract/task.ts';
 import { type Circuit, createCircuit } from '../../remedies/breaker/circuit.ts';
@@ -9,6 +9,22 @@ import { allocateMachines, initialReplicas, machineDemand, memoryPerCopy, worker
 
 /** The `caller` of a call that comes from outside the system. */
 export const CLIENT = -1;
+
+/** In place of a job's id. Ids start at 1. */
+export const NO_JOB = 0;
+/** The `serviceOf` a spare agent. */
+export const NO_SERVICE = -1;
+/** The value of `deploying` between deploys. */
+export const NO_DEPLOY = -1;
+
+/** The module's timers, and their indices. */
+export const timers = ['service', 'alarm', 'deploy', 'look', 'started', 'restart'];
+export const SERVICE_TIMER = 0;
+export const CALL_TIMER = 1;
+export const DEPLOY_TIMER = 2;
+export const AUTOSCALE_TIMER = 3;
+export const STARTUP_TIMER = 4;
+export const RESTART_TIMER = 5;
 
 /** Replica statuses. Only serving replicas get calls, and all but spares are billed. */
 export const SERVING = 0;
@@ -23,7 +39,7 @@ export interface Call {
   /** The index of the task's step, or WHOLE_TASK in a monolith. */
   step: number;
   service: number;
-  /** The job that made this call, or 0 if the client did. */
+  /** The job that made this call, or NO_JOB if the client did. */
   parentJobId: number;
   caller: number;
   /** When the first attempt started. */
@@ -130,13 +146,13 @@ export interface DeploymentState {
   /** By service: the GB that one copy needs, and the workers that fit on one agent. */
   memoryPerCopy: number[];
   workersPerReplica: number[];
-  /** The id of the job that holds the monolith's lock, or 0, and the ids of the jobs that wait for it. */
+  /** The id of the job that holds the monolith's lock, or NO_JOB, and the ids of the jobs that wait for it. */
   lockedBy: number;
   lockQueue: number[];
   /** Worker-seconds spent waiting for the lock, and updating other agents while holding it. */
   lockWaitSeconds: number;
   coherencySeconds: number;
-  /** Each agent's service, or -1 for a spare. */
+  /** Each agent's service, or NO_SERVICE for a spare. */
   serviceOf: Int32Array;
   /** Each agent's status: SERVING, SPARE, STARTING or DRAINING. */
   status: Uint8Array;
@@ -168,7 +184,7 @@ export interface DeploymentState {
   circuits: Circuit[];
   /** Attempts in flight, at caller × serviceCount + service. The client counts as caller n. */
   callsInFlight: Int32Array;
-  /** The agent that is being redeployed, or -1 between deploys. */
+  /** NO_DEPLOY, or the agent that a rolling deploy has stopped, or 0 during an all-at-once deploy. */
   deploying: number;
   /** The number of finished deploys, which selects the service of the next. */
   deploys: number;
@@ -230,7 +246,7 @@ function placeReplicas(
 ): Pick<DeploymentState, 'serviceOf' | 'status' | 'replicas'> {
   const demand = machineDemand(host, values, workersPerReplica);
   const machineCounts = allocateMachines(host.n, workersPerReplica.length, demand);
-  const serviceOf = new Int32Array(host.n).fill(-1);
+  const serviceOf = new Int32Array(host.n).fill(NO_SERVICE);
   const status = new Uint8Array(host.n).fill(SPARE);
   const replicas: number[][] = [];
   let firstAgent = 0;
@@ -258,7 +274,7 @@ export function createState(host: Host, values: DeploymentValues, isMonolith: bo
         : Array.from(serviceOf, (service) => createStation(workersPerReplica[service] ?? 0)),
     memoryPerCopy: memory,
     workersPerReplica,
-    lockedBy: 0,
+    lockedBy: NO_JOB,
     lockQueue: [],
     lockWaitSeconds: 0,
     coherencySeconds: 0,
@@ -279,12 +295,12 @@ export function createState(host: Host, values: DeploymentValues, isMonolith: bo
     jobs: new Map(),
     nextId: 1,
     latestTask: null,
-    callTimers: { times: [], orders: [], keys: [], nextOrder: 0 },
+    callTimers: createTimeQueue(),
     nextReplica: new Int32Array(serviceCount),
     retryTokens: new Float64Array(serviceCount),
     circuits: Array.from({ length: serviceCount }, createCircuit),
     callsInFlight: new Int32Array((host.n + 1) * serviceCount),
-    deploying: -1,
+    deploying: NO_DEPLOY,
     deploys: 0,
     isPropagating: false,
     offeredSeconds: new Float64Array(serviceCount),
@@ -323,13 +339,15 @@ const createStation = (workers: number): Station => ({
   updatedAt: 0,
 });
 
+export const countQueued = ({ queue, head }: Station): number => queue.length - head;
+
 /** The number of queued and running jobs. */
 export const countJobs = (station: Station): number =>
   station.queue.length - station.head + station.running.length;
 
 /** Whether a rolling deploy has one of a pooled monolith's instances out of service. */
 export const isReplacingInstance = ({ state, host, values, isPooled }: Deployment): boolean =>
-  isPooled && state.deploying >= 0 && values.deployStrategy === 'rolling' && host.n > 1;
+  isPooled && state.deploying !== NO_DEPLOY && values.deployStrategy === 'rolling' && host.n > 1;
 
 /** The agent that holds the timer of a pooled monolith's queue: agent 0, unless it is being replaced. */
 export const queueOwner = (deployment: Deployment): number =>
@@ -343,7 +361,7 @@ export const jobsOnInstance = (jobs: number, agent: number, n: number): number =
 export function isBeingDeployed(deployment: Deployment, agent: number): boolean {
   const { state, values } = deployment;
   if (values.deployStrategy === 'rolling') return state.deploying === agent;
-  return state.deploying >= 0 && isInScope(deployment, agent);
+  return state.deploying !== NO_DEPLOY && isInScope(deployment, agent);
 }
 
 /** Whether the current deploy replaces this agent at some point. */

@@ -13,17 +13,16 @@
 import { hasCapacity } from '../../remedies/shared/capacity.ts';
 import { UPDATE } from './messages.ts';
 import {
+  countJobs,
+  type Deployment,
   isReplacingInstance,
   type Job,
-  countJobs,
+  NO_JOB,
   queueOwner,
-  type Deployment,
+  SERVICE_TIMER,
   type Station,
 } from './state.ts';
 
-export const SERVICE_TIMER = 0;
-/** The value of `lockedBy` while no job holds the lock. Ids start at 1. */
-const NO_JOB = 0;
 /** A queue is compacted once it starts with more emptied entries than this, and they are over half of it. */
 const MAX_EMPTY_ENTRIES = 1024;
 

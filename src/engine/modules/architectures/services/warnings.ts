@@ -28,7 +28,7 @@ const limitsRetries = (
   breakerShare > 0 ||
   (scenario?.remedies ?? []).some(({ id }) => id === 'breaker' || id === 'shed');
 
-/** Neither their number nor the memory is limited, which 0 stands for. */
+/** For both parameters, 0 means no limit. */
 const hasUnlimitedWorkers = ({ workers, machineMemory }: DeploymentValues): boolean =>
   workers === 0 && machineMemory === 0;
 

@@ -55,6 +55,7 @@ const pipeline = defineTeam<typeof params>(
     },
     onTurnEnd(team, agent) {
       const [group] = team.run.groups;
+      // Each of these is the step that the agent has just reviewed or attempted, or -1. After a handoff, both are -1.
       if (team.run.reviewing[agent] >= 0) finishStageReview(team, group, agent);
       else if (team.run.currentStep[agent] >= 0) finishSoloAttempt(team, group, agent);
       advancePipeline(team, group);
@@ -66,6 +67,7 @@ const pipeline = defineTeam<typeof params>(
   },
 );
 
+/** The pipeline, with the metric and the scaling study of a relay added (see relay.ts). */
 export const chain: typeof pipeline = {
   ...pipeline,
   metrics: [...teamMetrics, contentIntact],

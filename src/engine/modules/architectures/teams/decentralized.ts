@@ -95,10 +95,8 @@ export const decentralized = defineTeam<typeof params>(
       const { budget, deadline } = passLimits(team);
       // Only as many agents read the task as leaves enough tokens for one attempt.
       const minTokens = turnTokens(team, 0);
-      const members = available.slice(
-        0,
-        Math.floor((budget - minTokens) / (values.readingTurns * minTokens)),
-      );
+      const affordableReaders = Math.floor((budget - minTokens) / (values.readingTurns * minTokens));
+      const members = available.slice(0, affordableReaders);
       const group = addGroup(team, members, budget, deadline);
       planSubtasks(team, group, members);
       let roundSeconds = 0;
@@ -141,8 +139,10 @@ function* finishPhase(team: Team<Values>, group: Group): Resumable {
   // `attempted[i]` is the step of `members[i]`. It is saved because finishing an attempt clears the current step.
   for (let i = 0; i < members.length; i++) {
     const step = attempted[i];
-    if (step >= 0 && (finishAttempt(team, group, members[i]) || isDebateOver(team, group, step)))
-      acceptStep(team, group, step);
+    if (step >= 0) {
+      const hasPassedTests = finishAttempt(team, group, members[i]);
+      if (hasPassedTests || isDebateOver(team, group, step)) acceptStep(team, group, step);
+    }
     if (isPauseDue(i, MEMBERS_PER_YIELD)) yield;
   }
   const seconds = values.messageTurns * values.turnSeconds;
@@ -169,7 +169,7 @@ const isDebateOver = (team: Team, group: Group, step: number): boolean =>
 
 /** Each agent may adopt the result of a random other author of the same step, whether right or wrong. */
 function applyConformity(team: Team<Values>, { votes }: Group, members: readonly number[]): void {
-  const { host, values, run } = team;
+  const { host, run } = team;
   const { yields: conformity } = team.designValues;
   for (let step = 0; step < run.task.steps.length; step++) {
     const authors = members.filter((agent) => run.results[resultIndex(run, agent, step)] !== OPEN);
@@ -183,20 +183,24 @@ function applyConformity(team: Team<Values>, { votes }: Group, members: readonly
         random.uniform() < conformity ? (i + 1 + random.below(authors.length - 1)) % authors.length : i;
       run.results[resultIndex(run, agent, step)] = previous[source];
       castVote(votes, step, previous[source], voteWeight(team, agent, step));
-      if (previous[source] === previous[i]) return;
-      host.log?.followed(agent, RULES.conform);
-      run.trail?.attempts.push({
-        agent,
-        step,
-        from: host.now,
-        to: host.now + values.messageTurns * values.turnSeconds,
-        result: previous[source],
-        cause: 'copied',
-        source: authors[source],
-        hasPassedTests: null,
-      });
+      if (previous[source] !== previous[i]) logCopiedResult(team, agent, step, authors[source]);
     });
   }
+}
+
+/** Records for the views that an agent has replaced its result with that of `source`. */
+function logCopiedResult({ host, values, run }: Team, agent: number, step: number, source: number): void {
+  host.log?.followed(agent, RULES.conform);
+  run.trail?.attempts.push({
+    agent,
+    step,
+    from: host.now,
+    to: host.now + values.messageTurns * values.turnSeconds,
+    result: run.results[resultIndex(run, agent, step)],
+    cause: 'copied',
+    source,
+    hasPassedTests: null,
+  });
 }
 
 /** Gives each member a ready step. The pass ends if no attempt is affordable. */

@@ -45,15 +45,18 @@ export const hierarchy = defineTeam<typeof params>(
   },
 );
 
+/** The managers above an agent that can take part in the task, nearest first and without the orchestrator. */
 function availableManagers(
   { host, designValues, run }: Team<OrchestratorValues & { levels: number }>,
   agent: number,
 ): number[] {
-  // This runs for every worker, so the list is built only if the task excludes an agent.
+  // This runs for every worker, so the list is built only if the task excludes agents (`without`).
   const eligible = run.task.without?.length ? eligibleAgents(host, run.task) : null;
-  return listAncestors(agent, smallestFanOut(host.n, designValues.levels)).filter(
-    (manager) => (eligible?.includes(manager) ?? host.alive[manager] === 1) && manager !== run.orchestrator,
-  );
+  const ancestors = listAncestors(agent, smallestFanOut(host.n, designValues.levels));
+  return ancestors.filter((manager) => {
+    if (manager === run.orchestrator) return false;
+    return eligible ? eligible.includes(manager) : host.alive[manager] === 1;
+  });
 }
 
 /** The smallest fan-out at which a tree with `levels` levels below its root holds n agents. */

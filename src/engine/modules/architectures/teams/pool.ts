@@ -25,6 +25,10 @@ import { submitAnswer } from './shared/submit.ts';
 import { createTotals, type Totals } from './shared/totals.ts';
 import { abortAttempt, trimLoggedTime } from './shared/turn.ts';
 
+/** The `dispatch` policy with a queue per agent, and the one that knows every skill. */
+const OWN_QUEUES = 'lines';
+const MOST_SKILLED = 'able';
+
 const params = {
   ...teamParams,
   dispatch: choice<'free' | 'able' | 'learned' | 'lines'>({
@@ -34,13 +38,13 @@ const params = {
     default: 'free',
     options: [
       { value: 'free', label: 'First idle agent (shared queue)' },
-      { value: 'able', label: 'Most skilled idle agent', help: 'All skills are known.' },
+      { value: MOST_SKILLED, label: 'Most skilled idle agent', help: 'All skills are known.' },
       {
         value: 'learned',
         label: 'Idle agent with the best record',
         help: 'Thompson sampling per skill type.',
       },
-      { value: 'lines', label: 'Shortest of d random queues' },
+      { value: OWN_QUEUES, label: 'Shortest of d random queues' },
     ],
     live: true,
   }),
@@ -52,7 +56,7 @@ const params = {
     min: 1,
     max: 100,
     live: true,
-    when: { key: 'dispatch', is: ['lines'] },
+    when: { key: 'dispatch', is: [OWN_QUEUES] },
   }),
   signOffSeconds: number({
     label: 'Approval time',
@@ -85,7 +89,7 @@ export interface PoolState {
 }
 
 const APPROVER = 0;
-/** Timer 0 is TURN_TIMER. */
+/** An index into `timers`. The other timer ends an agent's turn, and is set in shared/turn.ts. */
 const APPROVAL_TIMER = 1;
 
 export const pool = defineArchitecture<typeof params, PoolState>({
@@ -130,7 +134,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
   },
   offered(state, host, values, task) {
     // With -1, because there are no per-agent queues or no workers, the task joins the shared queue.
-    const agent = values.dispatch === 'lines' ? sampleShortestQueue(state, host, values, task) : -1;
+    const agent = values.dispatch === OWN_QUEUES ? sampleShortestQueue(state, host, values, task) : -1;
     if (agent >= 0) {
       const queue = state.agentQueues[agent];
       queue.push(task);
@@ -170,7 +174,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
   },
   restart: (state, host, values) => dispatchTasks(state, host, values),
   inspect: ({ runs }, host, _values, agent) => inspectTaskRun(host, runs[agent], agent),
-  scenes: (state, host, { dispatch }) => poolScenes(state, host, dispatch === 'lines'),
+  scenes: (state, host, { dispatch }) => poolScenes(state, host, dispatch === OWN_QUEUES),
   paceSeconds: (values) => values.turnSeconds * 2,
 });
 
@@ -239,9 +243,9 @@ function chooseIdleWorker(
   idle: readonly number[],
   { steps }: Task,
 ): number {
-  if (dispatch !== 'able' && dispatch !== 'learned') return idle[0];
+  if (dispatch !== MOST_SKILLED && dispatch !== 'learned') return idle[0];
   const skillOf = (agent: number, skillType: number): number =>
-    dispatch === 'able'
+    dispatch === MOST_SKILLED
       ? agentSkill(host.traits, agent, skillType)
       : sampleAccuracy(reputation, host, skillType, agent);
   const scores = idle.map((agent) => steps.reduce((sum, { skill }) => sum + skillOf(agent, skill), 0));

@@ -1,5 +1,6 @@
+/** The pictures of selfish workers: how much effort each makes, and whether effort pays. */
 import type { Host } from '../../../../contract/host.ts';
-import type { PlotScene, Scene } from '../../../../contract/scene.ts';
+import type { BarsScene, PlotScene, Scene } from '../../../../contract/scene.ts';
 import { type EffortLearner, hasLearned, weighFullEffort } from './effort.ts';
 import type { Incentive } from './params.ts';
 
@@ -10,7 +11,7 @@ function describeBalance(gain: number, cost: number): string {
   return gain > cost ? 'pays off' : 'does not pay off';
 }
 
-/** Where the gain from one worker's effort goes under a reward scheme. */
+/** Where the gain from one worker's effort goes under a reward scheme. `parts` is how many agents get some of it. */
 function describeSplit(incentive: Incentive, worker: string, teamSize: number): PlotScene['split'] {
   if (incentive === 'wage') return { title: `${worker} is paid per step, whatever the gain`, parts: 0 };
   if (incentive === 'shapley') return { title: `${worker} is paid its Shapley value`, parts: 1 };
@@ -19,52 +20,65 @@ function describeSplit(incentive: Incentive, worker: string, teamSize: number): 
   return { title: `${worker}’s gain is split ${teamSize} ways`, parts: teamSize };
 }
 
-/** Who gets a worker's gain and each one's recent effort, above what hard work pays and costs. Empty if nobody is selfish. */
+/** A disc per worker, filled as far as its recent effort, under a bar that shows who gets the first worker's gain. */
+function effortDiscs(
+  effort: EffortLearner,
+  { traits }: Host,
+  workers: readonly number[],
+  split: PlotScene['split'],
+  nameAgent: (agent: number) => string,
+): PlotScene {
+  return {
+    kind: 'plot',
+    label: 'Each worker’s effort',
+    caption: workers.length > MAX_DISCS ? `the first ${MAX_DISCS} of ${workers.length}` : undefined,
+    main: true,
+    isLabelled: true,
+    // The discs take the place of the axes, lines and points.
+    x: { range: [0, 1] },
+    y: { range: [0, 1] },
+    lines: [],
+    points: [],
+    split,
+    discs: workers.slice(0, MAX_DISCS).map((agent) => {
+      const recentEffort = traits.selfishness[agent] === 0 ? 1 : effort.recent[agent];
+      return { agent, label: nameAgent(agent), area: 1, rings: [{ area: recentEffort }] };
+    }),
+  };
+}
+
+/** What workers expect hard work to pay and to cost. Until one has learned that, the means are NaN and draw no bar. */
+function payoffBars(effort: EffortLearner, workers: readonly number[]): BarsScene {
+  const estimates = workers
+    .filter((agent) => hasLearned(effort, agent))
+    .map((agent) => weighFullEffort(effort, agent));
+  const roundedMean = (field: 'gain' | 'cost'): number =>
+    Math.round((100 * estimates.reduce((sum, one) => sum + one[field], 0)) / estimates.length) / 100;
+  const [gain, cost] = [roundedMean('gain'), roundedMean('cost')];
+  return {
+    kind: 'bars',
+    label: 'Hard work on a task',
+    caption:
+      estimates.length > 0 ? `${describeBalance(gain, cost)} for a selfish worker` : 'has yet to be tried',
+    main: true,
+    isFooter: true,
+    bars: [
+      { label: 'Pays', value: gain, unit: 'points', colour: 'green' },
+      { label: 'Costs', value: cost, unit: 'points', colour: 'grey' },
+    ],
+  };
+}
+
+/** Empty if nobody is selfish. The workers are the agents from `firstWorker` on. */
 export function effortScenes(
   effort: EffortLearner,
-  { n, traits: { selfishness } }: Host,
+  host: Host,
   incentive: Incentive,
   firstWorker: number,
   nameAgent: (agent: number) => string,
 ): Scene[] {
-  if (!selfishness.some((weight) => weight > 0)) return [];
-  const workers = Array.from({ length: n - firstWorker }, (_, i) => firstWorker + i);
-  const estimates = workers
-    .filter((agent) => hasLearned(effort, agent))
-    .map((agent) => weighFullEffort(effort, agent));
-  const meanOf = (side: 'gain' | 'cost'): number =>
-    Math.round((100 * estimates.reduce((sum, one) => sum + one[side], 0)) / estimates.length) / 100;
-  const [gain, cost] = [meanOf('gain'), meanOf('cost')];
-  return [
-    {
-      kind: 'plot',
-      label: 'Each worker’s effort',
-      caption: workers.length > MAX_DISCS ? `the first ${MAX_DISCS} of ${workers.length}` : undefined,
-      main: true,
-      isLabelled: true,
-      x: { range: [0, 1] },
-      y: { range: [0, 1] },
-      lines: [],
-      points: [],
-      split: describeSplit(incentive, nameAgent(firstWorker), n),
-      discs: workers.slice(0, MAX_DISCS).map((agent) => ({
-        agent,
-        label: nameAgent(agent),
-        area: 1,
-        rings: [{ area: selfishness[agent] === 0 ? 1 : effort.recent[agent] }],
-      })),
-    },
-    {
-      kind: 'bars',
-      label: 'Hard work on a task',
-      caption:
-        estimates.length > 0 ? `${describeBalance(gain, cost)} for a selfish worker` : 'has yet to be tried',
-      main: true,
-      isFooter: true,
-      bars: [
-        { label: 'Pays', value: gain, unit: 'points', colour: 'green' },
-        { label: 'Costs', value: cost, unit: 'points', colour: 'grey' },
-      ],
-    },
-  ];
+  if (!host.traits.selfishness.some((weight) => weight > 0)) return [];
+  const workers = Array.from({ length: host.n - firstWorker }, (_, i) => firstWorker + i);
+  const split = describeSplit(incentive, nameAgent(firstWorker), host.n);
+  return [effortDiscs(effort, host, workers, split, nameAgent), payoffBars(effort, workers)];
 }
