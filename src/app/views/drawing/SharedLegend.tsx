@@ -1,3 +1,7 @@
+/**
+ * One legend for several views, such as runs side by side. Each view renders a `ViewLegend`. Inside a
+ * `LegendStoreContext` that only publishes its entries, and a `SharedLegend` shows them merged.
+ */
 import { groups } from 'd3';
 import { createContext, type ReactNode, use, useEffect, useId } from 'react';
 import { useStore } from 'zustand';
@@ -32,18 +36,24 @@ export function ViewLegend(props: LegendProps): ReactNode {
   return <Legend items={shown} note={props.note} folded={folded} />;
 }
 
+const splitSentences = (text: string): string[] => text.split(/(?<=\.) /);
+
+const withoutSamplingRate = (sentence: string): string =>
+  sentence.replace(/^Showing 1 in [\d,]+/, 'Showing a sample of the');
+
 /** Joins the distinct sentences. "Showing 1 in 10 …" and "Showing 1 in 50 …" become "Showing a sample of the …". */
 function mergeNotes(notes: readonly string[]): string {
-  const sentences = new Set(notes.flatMap((note) => note.split(/(?<=\.) /)));
-  return groups(sentences, (sentence) => sentence.replace(/^Showing 1 in [\d,]+/, 'Showing a sample of the'))
+  const sentences = new Set(notes.flatMap(splitSentences));
+  return groups(sentences, withoutSamplingRate)
     .map(([general, alike]) => (alike.length > 1 ? general : alike[0]))
     .join(' ');
 }
 
 /** Items with the same key share an entry: message types that look the same, and other marks with the same label. */
 function mergeKeyOf({ label, mark, colour, secondColour, head }: LegendItem): string {
-  if (mark === 'arrow' || mark === 'comet') return [mark, colour, secondColour, head].join(' ');
-  // A ramp's label ends in its range, as in "Value: 0 to 5", which is left out.
+  const isMessage = mark === 'arrow' || mark === 'comet';
+  if (isMessage) return [mark, colour, secondColour, head].join(' ');
+  // A colour ramp's label ends in its range, as in "Value: 0 to 5", which is left out.
   return [mark, mark === 'ramp' ? label.replace(/:[^:]*$/, '') : label].join(' ');
 }
 
@@ -53,13 +63,13 @@ function listLabels(alike: readonly LegendItem[]): string[] {
   return [...new Set(alike.map(({ label }) => label))];
 }
 
-/** Types of message that look alike are just "Message", unless several such entries must be told apart. */
+/** An entry with several labels reads "A or B". If the only such entry is a comet (a message dot), it reads "Message". */
 function mergeItems(all: readonly LegendItem[]): LegendItem[] {
   const entries = groups(all, mergeKeyOf).map(([, alike]) => ({ item: alike[0], labels: listLabels(alike) }));
-  const mixed = entries.filter(({ labels }) => labels.length > 1);
+  const withSeveralLabels = entries.filter(({ labels }) => labels.length > 1);
   return entries.map(({ item, labels }) => {
-    const isPlain = item.mark === 'comet' && labels.length > 1 && mixed.length === 1;
-    return { ...item, label: isPlain ? 'Message' : labels.join(' or ') };
+    const isGenericMessage = item.mark === 'comet' && labels.length > 1 && withSeveralLabels.length === 1;
+    return { ...item, label: isGenericMessage ? 'Message' : labels.join(' or ') };
   });
 }
 

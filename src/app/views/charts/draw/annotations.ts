@@ -1,5 +1,5 @@
 /** What `drawChart` puts over the series: markers, reference lines, labels of points and the playhead. */
-import { cross, least } from 'd3';
+import { cross as cartesianProduct, least } from 'd3';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
@@ -11,6 +11,12 @@ import { drawMarkerLabels } from './markerLabels.ts';
 import type { SeriesStyle } from './series.ts';
 
 const MAX_POINT_LABELS = 30;
+/** Horizontal distances from a named point's centre to its edge, to the end of its leader line and to its label. */
+const POINT_RADIUS = 4;
+const LEADER_END = 11;
+const POINT_LABEL_DX = 13;
+/** How far a point's label may move up or down. */
+const POINT_LABEL_DY = 12;
 /** Vertical offsets from a reference line at which its label may stand, in order of preference. */
 const REFERENCE_LABEL_OFFSETS = [-9, 10, -20, 21];
 
@@ -34,23 +40,26 @@ function drawPointLabels(surface: Surface, palette: Palette, layout: ChartLayout
     }),
   );
   if (named.length > MAX_POINT_LABELS) return;
-  for (const { x, y } of named) labels.reserve({ x: x - 4, y: y - 4, width: 8, height: 8 });
+  for (const { x, y } of named)
+    labels.reserve({
+      x: x - POINT_RADIUS,
+      y: y - POINT_RADIUS,
+      width: 2 * POINT_RADIUS,
+      height: 2 * POINT_RADIUS,
+    });
   for (const point of named) {
     const { text, x, y } = point;
+    if (!text) continue;
     const nearest =
       least(named, (other) => (other === point ? Infinity : Math.hypot(other.x - x, other.y - y))) ?? point;
-    const awayX = nearest.x > x ? -1 : 1;
-    const awayY = nearest.y > y ? -12 : 12;
-    // The label takes the first of these six positions that is free.
-    for (const [direction, offset] of cross([awayX, -awayX], [0, awayY, -awayY])) {
-      const style = {
-        fill: palette.soft,
-        halo: palette.paper,
-        anchor: direction > 0 ? 'start' : 'end',
-      } as const;
-      if (!text || !labels.place(text, x + 13 * direction, y + offset, style)) continue;
+    // A side is -1 for left and 1 for right. The label takes the first free combination of side and height.
+    const sides = nearest.x > x ? [-1, 1] : [1, -1];
+    const dyAway = nearest.y > y ? -POINT_LABEL_DY : POINT_LABEL_DY;
+    for (const [side, dy] of cartesianProduct(sides, [0, dyAway, -dyAway])) {
+      const style = { fill: palette.soft, halo: palette.paper, anchor: side > 0 ? 'start' : 'end' } as const;
+      if (!labels.place(text, x + POINT_LABEL_DX * side, y + dy, style)) continue;
       surface.path({ stroke: palette.muted }, (path) =>
-        segment(path, x + 4 * direction, y + offset / 3, x + 11 * direction, y + offset),
+        segment(path, x + POINT_RADIUS * side, y + dy / 3, x + LEADER_END * side, y + dy),
       );
       break;
     }
@@ -64,9 +73,8 @@ function writeClearOfLines(
   labels: LabelPlacer,
   crossesLine: (area: Rect) => boolean,
 ): void {
-  const findPlace = (isBlocked?: (area: Rect) => boolean) =>
-    places.find(({ x, y, style }) => labels.fits(text, x, y, style, isBlocked));
-  const place = findPlace(crossesLine) ?? findPlace();
+  const clearOfLines = places.find(({ x, y, style }) => labels.fits(text, x, y, style, crossesLine));
+  const place = clearOfLines ?? places.find(({ x, y, style }) => labels.fits(text, x, y, style));
   if (place) labels.write(text, place.x, place.y, place.style);
 }
 
@@ -83,9 +91,9 @@ function drawReferenceLabel(
     { x: plot.x + plot.width - 2, style: { ...look, anchor: 'end' } as const },
     { x: plot.x + 4, style: { ...look, anchor: 'start' } as const },
   ];
-  const places = cross(REFERENCE_LABEL_OFFSETS, sides, (rise, side) => ({
+  const places = cartesianProduct(REFERENCE_LABEL_OFFSETS, sides, (dy, side) => ({
     ...side,
-    y: y.scale(reference.y) + rise,
+    y: y.scale(reference.y) + dy,
   }));
   writeClearOfLines(reference.label, places, labels, crossesLine);
 }
@@ -125,11 +133,11 @@ export function drawAnnotations(
   const isInside = (value: number): boolean => x.scale(value) >= plot.x && x.scale(value) <= right;
   const markers = spec.markers?.filter((marker) => isInside(marker.x)) ?? [];
   const references = spec.references?.filter((reference) => isPlottable(reference.y, y.log)) ?? [];
-  const endColumn = (marker: { x: number; end?: number }): number =>
+  const rightEdgeOf = (marker: { x: number; end?: number }): number =>
     Math.min(right, x.scale(marker.end ?? marker.x));
   for (const period of markers.filter((marker) => marker.end !== undefined))
     surface.path({ fill: palette.soft, opacity: 0.22 }, (path) =>
-      path.rect(x.scale(period.x), plot.y, endColumn(period) - x.scale(period.x), plot.height),
+      path.rect(x.scale(period.x), plot.y, rightEdgeOf(period) - x.scale(period.x), plot.height),
     );
   surface.path({ stroke: palette.soft, dash: [2, 3] }, (path) => {
     for (const marker of markers) segment(path, x.scale(marker.x), plot.y, x.scale(marker.x), bottom);
@@ -141,9 +149,9 @@ export function drawAnnotations(
   drawMarkerLabels(surface, palette, layout, markers, labels);
   drawPointLabels(surface, palette, layout, labels);
   if (spec.playhead !== undefined && isInside(spec.playhead)) {
-    const column = x.scale(spec.playhead);
+    const playheadX = x.scale(spec.playhead);
     surface.path({ stroke: palette.ink, opacity: 0.6 }, (path) =>
-      segment(path, column, plot.y, column, bottom),
+      segment(path, playheadX, plot.y, playheadX, bottom),
     );
   }
 }

@@ -25,10 +25,13 @@ export interface Ticks {
 /** Diverging runs reach magnitudes at which scale arithmetic overflows. */
 const MAX_MAGNITUDE = 1e300;
 
-const Y_TICKS = 4;
-/** A y-axis has about one tick per this many pixels, and at least two. */
-const Y_TICK_SPACING = 40;
-const X_TICK_SPACING = 65;
+/** An axis aims for one tick per `spacing` pixels, and for between `min` and `max` ticks in all. */
+const X_TICKS = { spacing: 65, min: 3, max: 10 };
+const Y_TICKS = { spacing: 40, min: 2, max: 4 };
+const TICK_LABEL_HEIGHT = 13;
+const TICK_LABEL_GAP = 7;
+/** A logarithmic axis that spans fewer decades gets linear ticks. */
+const MIN_LOG_DECADES = 0.8;
 
 export const isPlottable = (value: number, log?: boolean): boolean =>
   Math.abs(value) < MAX_MAGNITUDE && (!log || value > 1 / MAX_MAGNITUDE);
@@ -89,10 +92,12 @@ function roundLimits(limits: Limits, { log, unit }: ChartAxis, factor: number, s
   let [min, max] = limits;
   // `low` and `high` are in the display unit, and `min` and `max` in the base unit.
   const [low, high] = [min / factor, max / factor];
-  if (!log) [min, max] = nice(low, high, side === 'y' ? Y_TICKS : 10).map((limit) => limit * factor);
+  if (!log)
+    [min, max] = nice(low, high, side === 'y' ? Y_TICKS.max : X_TICKS.max).map((limit) => limit * factor);
   else if (side === 'y') [min, max] = [roundLog(low, 'down') * factor, roundLog(high, 'up') * factor];
-  // Parts that sum to 100% can exceed it by a rounding error.
-  if (unit === '%' && min < 100 && high < 100 + 1e-6) max = Math.min(max, 100);
+  // Rounding must not take a share beyond 100%. The tolerance is for parts whose sum exceeds that by a rounding error.
+  const isShare = unit === '%' && min < 100 && high < 100 + 1e-6;
+  if (isShare) max = Math.min(max, 100);
   return [min, max];
 }
 
@@ -116,10 +121,11 @@ export function fitAxis(axis: ChartAxis, columns: readonly ArrayLike<number>[], 
 /** About `count` ticks: linear ones within a decade, 1, 2 and 5 over a few decades, and powers of ten over many. */
 function logTicks(min: number, max: number, count: number): number[] {
   const decades = Math.log10(max / min);
-  if (decades < 0.8) return ticks(min, max, count);
+  if (decades < MIN_LOG_DECADES) return ticks(min, max, count);
   // The number of decades from one labelled power of ten to the next.
   const stride = Math.ceil(decades / (count + 1));
-  const multiples = decades < 2 || 3 * decades <= count + 2 ? [1, 2, 5] : [1];
+  const fitsThreePerDecade = decades < 2 || 3 * decades <= count + 2;
+  const multiples = fitsThreePerDecade ? [1, 2, 5] : [1];
   const values: number[] = [];
   // The factors 1.001 and 0.999 keep a tick that misses a limit by a rounding error.
   for (let power = Math.floor(Math.log10(min) / stride) * stride; 10 ** power <= max * 1.001; power += stride)
@@ -154,8 +160,8 @@ export function layOutTicks(axis: FittedAxis, range: [number, number], side: 'x'
   const length = Math.abs(range[1] - range[0]);
   const count =
     side === 'y'
-      ? clamp(Math.round(length / Y_TICK_SPACING), 2, Y_TICKS)
-      : clamp(length / X_TICK_SPACING, 3, 10);
+      ? clamp(Math.round(length / Y_TICKS.spacing), Y_TICKS.min, Y_TICKS.max)
+      : clamp(length / X_TICKS.spacing, X_TICKS.min, X_TICKS.max);
   const candidates = listTickValues(axis, count);
   const formatTick = chooseTickFormat(candidates.map((value) => value / factor));
   const result: Ticks = { scale, values: [], labels: [] };
@@ -163,7 +169,8 @@ export function layOutTicks(axis: FittedAxis, range: [number, number], side: 'x'
   let previous = { position: -Infinity, extent: 0 };
   for (const value of candidates) {
     const label = axis.format?.(value) ?? formatTick(value / factor);
-    const tick = { position: scale(value), extent: side === 'y' ? 13 : textWidth(label) + 7 };
+    const extent = side === 'y' ? TICK_LABEL_HEIGHT : textWidth(label) + TICK_LABEL_GAP;
+    const tick = { position: scale(value), extent };
     if (Math.abs(tick.position - previous.position) < (tick.extent + previous.extent) / 2) continue;
     result.values.push(value);
     result.labels.push(label);

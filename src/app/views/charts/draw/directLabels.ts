@@ -16,7 +16,12 @@ import {
 import type { SeriesStyle } from './series.ts';
 
 const LABEL_HEIGHT = 16;
+/** A note is a smaller line of text under a label. */
 const NOTE_HEIGHT = 14;
+const GAP_AFTER_NOTES = 2;
+const BOTTOM_MARGIN = 4;
+/** The dotted leader line keeps these distances from the end of its series and from its label. */
+const LEADER_GAP = { series: 6, label: 4 };
 
 /**
  * Where each labelled series ends: at its last point, or in the middle of its last bar. From top to bottom;
@@ -55,14 +60,17 @@ interface DirectLabel {
 function placeDirectLabels(layout: ChartLayout): DirectLabel[] {
   const { plot, spec } = layout;
   const ends = findEnds(layout);
-  const maxNotes = Math.max(0, Math.floor((plot.height / ends.length - LABEL_HEIGHT) / NOTE_HEIGHT));
+  const heightPerLabel = plot.height / ends.length;
+  const maxNotes = Math.max(0, Math.floor((heightPerLabel - LABEL_HEIGHT) / NOTE_HEIGHT));
   const room = spec.labelWidth ?? Infinity;
   const notes = ends.map(({ series }) =>
     (layout.series[series].notes ?? []).flatMap((note) => wrapNote(note, room)).slice(0, maxNotes),
   );
-  const heights = notes.map(({ length }) => LABEL_HEIGHT + (length > 0 ? length * NOTE_HEIGHT + 2 : 0));
+  const heights = notes.map(
+    ({ length }) => LABEL_HEIGHT + (length > 0 ? length * NOTE_HEIGHT + GAP_AFTER_NOTES : 0),
+  );
   const heightOfLastNotes = (heights.at(-1) ?? 0) - LABEL_HEIGHT;
-  const lowest = plot.y + plot.height - 4 - heightOfLastNotes;
+  const lowest = plot.y + plot.height - BOTTOM_MARGIN - heightOfLastNotes;
   const labelYs = spreadPositions(
     ends.map(({ y }) => y),
     heights,
@@ -104,8 +112,8 @@ export function drawDirectLabels(
     const { colour } = styles[series];
     if (!endsInEmptyBar(layout, series))
       surface.path({ stroke: colour, opacity: 0.5, dash: [1, 2] }, (path) => {
-        segment(path, x + 6, y, right + 6, y);
-        path.lineTo(left - 4, labelY);
+        segment(path, x + LEADER_GAP.series, y, right + LEADER_GAP.series, y);
+        path.lineTo(left - LEADER_GAP.label, labelY);
       });
     // These greys are too faint for text.
     const fill = colour === palette.muted || colour === palette.grid ? palette.soft : colour;

@@ -22,9 +22,16 @@ import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
 import type { ChartPoint, ChartSeries } from './types.ts';
 
 const BAND_OPACITY = 0.15;
-const GAP_OPACITY = 0.7;
+const SHADE_OPACITY = 0.7;
 /** From the x-axis to the middle of its ticks' labels. */
 const TICK_ROW = TICK_PADDING + 5.5;
+/** From the x-axis to the middle of its title. */
+const TITLE_ROW = 28;
+/** The share of the distance between two bars that a bar may fill. */
+const BAR_SHARE = 0.85;
+/** More points than this are translucent, so that overlaps show. */
+const MAX_OPAQUE_POINTS = 60;
+const RADII = { lonePoint: 1.6, symbol: 3.6, hovered: 4, growingEnd: 4.5, selected: 7.5 };
 
 function drawXTicks(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks): void {
   const { scale, values, labels } = ticks;
@@ -40,15 +47,15 @@ function drawXTicks(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks
 export function drawXAxis(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks, title: string): void {
   drawXTicks(surface, palette, plot, ticks);
   const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
-  writeWithin(surface, right, title, right, bottom + 28, { fill: palette.soft, anchor: 'end' });
+  writeWithin(surface, right, title, right, bottom + TITLE_ROW, { fill: palette.soft, anchor: 'end' });
 }
 
 function drawXAxisInOneRow(surface: Surface, palette: Palette, { x, plot, width }: ChartLayout): void {
   drawXTicks(surface, palette, plot, x);
   const tickEnds = x.values.map((value, i) => x.scale(value) + textWidth(x.labels[i]) / 2);
   const left = Math.max(plot.x + plot.width, ...tickEnds) + END_LABEL_GAP;
-  const row = plot.y + plot.height + TICK_ROW;
-  writeWithin(surface, width - left, titleOf(x), left, row, { fill: palette.soft });
+  const titleY = plot.y + plot.height + TICK_ROW;
+  writeWithin(surface, width - left, titleOf(x), left, titleY, { fill: palette.soft });
 }
 
 function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void {
@@ -56,13 +63,15 @@ function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void
   const { scale, values, labels } = y;
   surface.path({ stroke: palette.grid }, (path) => {
     for (const value of values) {
-      const row = Math.floor(scale(value)) + 0.5;
-      segment(path, plot.x, row, plot.x + plot.width, row);
+      // A line is sharp in the middle of a pixel.
+      const lineY = Math.floor(scale(value)) + 0.5;
+      segment(path, plot.x, lineY, plot.x + plot.width, lineY);
     }
   });
   surface.axis({ side: 'left', scale, values, labels, position: plot.x, colour: palette.soft });
   if (layout.hasTitleInMargin) drawXAxisInOneRow(surface, palette, layout);
   else drawXAxis(surface, palette, plot, x, titleOf(x));
+  // Without a title of its own, the chart has the y-axis title as its heading.
   if (spec.title) surface.text(titleOf(y), 0, 9, { fill: palette.soft });
 }
 
@@ -80,22 +89,22 @@ function drawInterval(
   if (!low || !high) return;
   const defined = (i: number): boolean =>
     isPlottable(intervalX[i], x.log) && isPlottable(low[i]) && isPlottable(high[i], y.log);
-  const column = (i: number): number => x.scale(intervalX[i]);
+  const pixelX = (i: number): number => x.scale(intervalX[i]);
   // A limit that a log scale cannot show, such as 0, is drawn at the bottom of the plot.
-  const row = (value: number): number =>
+  const pixelY = (value: number): number =>
     clamp(isPlottable(value, y.log) ? y.scale(value) : Infinity, plot.y, plot.y + plot.height);
   const isScatter = series.mark === 'points';
-  const indices = isScatter ? range(high.length) : decimate(high, (i) => Math.floor(column(i)), defined);
+  const indices = isScatter ? range(high.length) : decimate(high, (i) => Math.floor(pixelX(i)), defined);
   // A point between two gaps has no band, so it gets a whisker.
   const whiskers = indices.filter((i) => defined(i) && (isScatter || !hasNeighbour(i, defined)));
   surface.path({ stroke: colour, width: 2, opacity: 0.35 }, (path) => {
-    for (const i of whiskers) segment(path, column(i), row(low[i]), column(i), row(high[i]));
+    for (const i of whiskers) segment(path, pixelX(i), pixelY(low[i]), pixelX(i), pixelY(high[i]));
   });
   if (isScatter) return;
   const band = area<number>(
-    column,
-    (i) => row(low[i]),
-    (i) => row(high[i]),
+    pixelX,
+    (i) => pixelY(low[i]),
+    (i) => pixelY(high[i]),
   ).defined(defined);
   surface.path({ fill: colour, opacity: BAND_OPACITY }, (path) =>
     band.context(path as CanvasRenderingContext2D)(indices),
@@ -103,14 +112,14 @@ function drawInterval(
 }
 
 /** The area between the first two series, as far as both reach. Lines with a break get none. */
-function drawGap(surface: Surface, palette: Palette, layout: ChartLayout): void {
+function shadeBetweenLines(surface: Surface, palette: Palette, layout: ChartLayout): void {
   const [first, second] = [0, 1].map((series) => listUnbrokenPoints(layout, layout.series[series]));
   if (first.length < 2 || second.length < 2) return;
   const left = Math.max(first[0].x, second[0].x);
   const right = Math.min(first[first.length - 1].x, second[second.length - 1].x);
   if (right <= left) return;
   surface.clip({ ...layout.plot, x: left, width: right - left }, () =>
-    surface.path({ fill: palette.grid, opacity: GAP_OPACITY }, (path) => {
+    surface.path({ fill: palette.grid, opacity: SHADE_OPACITY }, (path) => {
       path.moveTo(first[0].x, first[0].y);
       for (const { x, y } of [...first, ...second.toReversed()]) path.lineTo(x, y);
     }),
@@ -120,24 +129,24 @@ function drawGap(surface: Surface, palette: Palette, layout: ChartLayout): void 
 /** The corners of a line in pixels, or none if it has a break between its ends. */
 function listUnbrokenPoints(layout: ChartLayout, series: ChartSeries): Point[] {
   const defined = (i: number): boolean => isDefined(layout, series, i);
-  const column = (i: number): number => layout.x.scale(series.x[i]);
-  const indices = decimate(series.y, (i) => Math.floor(column(i)), defined);
+  const pixelX = (i: number): number => layout.x.scale(series.x[i]);
+  const indices = decimate(series.y, (i) => Math.floor(pixelX(i)), defined);
   const drawn = indices.slice(0, indices.findLastIndex(defined) + 1);
   if (!drawn.every(defined)) return [];
-  const points = drawn.map((i) => ({ x: column(i), y: layout.y.scale(series.y[i]) }));
+  const points = drawn.map((i) => ({ x: pixelX(i), y: layout.y.scale(series.y[i]) }));
   if (series.mark !== 'step') return points;
   // A step keeps the previous value up to the next point's x, which adds a corner.
   return points.flatMap((point, i) => (i === 0 ? point : [{ x: point.x, y: points[i - 1].y }, point]));
 }
 
 function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, colour: string): void {
-  const columns = Array.from(series.x, (at) => layout.x.scale(at));
-  const width = Math.min(MAX_BAR_WIDTH, ...pairs(columns, (left, right) => 0.85 * (right - left)));
+  const centres = Array.from(series.x, (at) => layout.x.scale(at));
+  const width = Math.min(MAX_BAR_WIDTH, ...pairs(centres, (left, right) => BAR_SHARE * (right - left)));
   surface.path({ fill: colour, opacity: series.faint ? 0.45 : undefined }, (path) => {
-    for (const [i, column] of columns.entries()) {
+    for (const [i, centre] of centres.entries()) {
       const [top, bottom] = [layout.y.scale(series.y[i]), layout.y.scale(series.base?.[i] ?? 0)];
       // The gap separates neighbouring parts without relying on their colours.
-      if (bottom - top > 1) path.rect(column - width / 2, top + 0.5, width, bottom - top - 1);
+      if (bottom - top > 1) path.rect(centre - width / 2, top + 0.5, width, bottom - top - 1);
     }
   });
 }
@@ -151,14 +160,14 @@ function weightOf({ faint, bold, decoration }: ChartSeries): { width: number; op
 function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, style: SeriesStyle): void {
   if (series.mark === 'bar') return drawBars(surface, layout, series, style.colour);
   const defined = (i: number): boolean => isDefined(layout, series, i);
-  const column = (i: number): number => layout.x.scale(series.x[i]);
-  const row = (i: number): number => layout.y.scale(series.y[i]);
+  const pixelX = (i: number): number => layout.x.scale(series.x[i]);
+  const pixelY = (i: number): number => layout.y.scale(series.y[i]);
   // Without symbols, points that share a column of pixels are thinned out.
   const indices = style.symbol
     ? range(series.y.length)
-    : decimate(series.y, (i) => Math.floor(column(i)), defined);
+    : decimate(series.y, (i) => Math.floor(pixelX(i)), defined);
   if (series.mark !== 'points') {
-    const curve = line<number>(column, row)
+    const curve = line<number>(pixelX, pixelY)
       .defined(defined)
       .curve(series.mark === 'step' ? curveStepAfter : curveLinear);
     surface.path({ stroke: style.colour, dash: style.dash, ...weightOf(series) }, (path) =>
@@ -167,8 +176,9 @@ function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, 
   }
   // A point between two gaps has no line, so it gets a dot.
   const dots = indices.filter((i) => defined(i) && (style.symbol || !hasNeighbour(i, defined)));
-  surface.path({ fill: style.colour, opacity: dots.length > 60 ? 0.7 : undefined }, (path) => {
-    for (const i of dots) symbol(path, style.symbol ?? 'circle', column(i), row(i), style.symbol ? 3.6 : 1.6);
+  const radius = style.symbol ? RADII.symbol : RADII.lonePoint;
+  surface.path({ fill: style.colour, opacity: dots.length > MAX_OPAQUE_POINTS ? 0.7 : undefined }, (path) => {
+    for (const i of dots) symbol(path, style.symbol ?? 'circle', pixelX(i), pixelY(i), radius);
   });
 }
 
@@ -181,7 +191,7 @@ export function drawChart(
 ): void {
   const { plot, series, spec } = layout;
   const styles = series.map((one, i) => seriesStyle(one, i, palette));
-  if (spec.shadesGap) drawGap(surface, palette, layout);
+  if (spec.shadesGap) shadeBetweenLines(surface, palette, layout);
   drawAxes(surface, palette, layout);
   // The clip is a little larger than the plot, so that dots on its edges stay whole.
   surface.clip({ x: plot.x - 5, y: plot.y - 6, width: plot.width + 11, height: plot.height + 12 }, () => {
@@ -191,7 +201,7 @@ export function drawChart(
     series.forEach((one, i) => {
       // A series that is still growing ends in a dot.
       const at = one.live && positionOf(layout, { series: i, index: lastDefined(layout, one) });
-      if (at) surface.path({ fill: styles[i].colour }, (path) => circle(path, at.x, at.y, 4.5));
+      if (at) surface.path({ fill: styles[i].colour }, (path) => circle(path, at.x, at.y, RADII.growingEnd));
     });
   });
   // With `hasDirectLabels`, the names of the series stand either where each line ends or in the right margin.
@@ -205,10 +215,12 @@ export function drawChart(
   if (layout.hasDirectLabels && !hasEndLabels) drawDirectLabels(surface, palette, layout, styles);
   const selected = spec.selected && positionOf(layout, spec.selected);
   if (selected)
-    surface.path({ stroke: palette.ink, width: 2 }, (path) => circle(path, selected.x, selected.y, 7.5));
+    surface.path({ stroke: palette.ink, width: 2 }, (path) =>
+      circle(path, selected.x, selected.y, RADII.selected),
+    );
   for (const point of hovered) {
     const at = positionOf(layout, point);
     const style = { fill: palette.paper, stroke: styles[point.series].colour, width: 2 };
-    if (at) surface.path(style, (path) => circle(path, at.x, at.y, 4));
+    if (at) surface.path(style, (path) => circle(path, at.x, at.y, RADII.hovered));
   }
 }

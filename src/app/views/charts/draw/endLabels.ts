@@ -1,3 +1,7 @@
+/**
+ * Names the lines of a chart where they end, in place of a legend. A name goes just right of its line's last point. If
+ * that place is taken, it goes above or below the line, as near to its end as possible.
+ */
 import { sum } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { clamp, type Point, type Rect, type TextStyle } from '../../drawing/draw/surface.ts';
@@ -12,7 +16,7 @@ import {
   positionOf,
   spreadPositions,
 } from './layout.ts';
-import { createLineTest } from './lineTest.ts';
+import { createLineTest, type LineTest } from './lineTest.ts';
 import type { SeriesStyle } from './series.ts';
 
 /** Between the names of two lines. Wrapped names need more, or their rows read as one list. */
@@ -32,18 +36,21 @@ const grow = ({ x, y, width, height }: Rect, by: number): Rect => ({
   height: height + 2 * by,
 });
 
-/** Places above and below a line for a label's right end, from the line's end backwards. */
-function listPlacesAlong(layout: ChartLayout, series: number): Point[] {
-  const places: Point[] = [];
+/** Points just above and below a line, from its end backwards. */
+function listPointsAlong(layout: ChartLayout, series: number): Point[] {
+  const points: Point[] = [];
+  let previousX = Infinity;
   for (let index = layout.series[series].y.length - 1; index >= 0; index--) {
-    const at = positionOf(layout, { series, index });
-    if (at && at.x <= (places.at(-1)?.x ?? Infinity) - SEARCH_STEP)
-      places.push(...LABEL_OFFSETS.map((rise) => ({ x: at.x, y: at.y + rise })));
+    const onLine = positionOf(layout, { series, index });
+    if (onLine && onLine.x <= previousX - SEARCH_STEP) {
+      points.push(...LABEL_OFFSETS.map((dy) => ({ x: onLine.x, y: onLine.y + dy })));
+      previousX = onLine.x;
+    }
   }
-  return places;
+  return points;
 }
 
-/** A line's name, with the position of its first row after the line's end. */
+/** A line's name in its preferred place. `x` is its left edge, and `y` the middle of its first row. */
 interface EndLabel extends Point {
   series: number;
   rows: string[];
@@ -58,74 +65,83 @@ function layOutEndLabels(palette: Palette, layout: ChartLayout, styles: SeriesSt
   const isWrapped = heights.some((height) => height > END_LABEL_HEIGHT);
   const spare = (plot.height - sum(heights)) / ends.length;
   const gap = isWrapped ? clamp(spare, NAME_GAP, WRAPPED_NAME_GAP) : NAME_GAP;
-  const firstRows = spreadPositions(
-    ends.map(({ y }, i) => y - (heights[i] - END_LABEL_HEIGHT) / 2),
-    heights.map((height) => height + gap),
-    plot.y,
-    plot.y + plot.height + END_LABEL_HEIGHT / 2 - (heights.at(-1) ?? 0),
-  );
+  // A name would ideally be centred on its line's end. The lowest name must end above the x-axis.
+  const idealYs = ends.map(({ y }, i) => y - (heights[i] - END_LABEL_HEIGHT) / 2);
+  const maxY = plot.y + plot.height + END_LABEL_HEIGHT / 2 - (heights.at(-1) ?? 0);
+  const spacings = heights.map((height) => height + gap);
+  const firstRowYs = spreadPositions(idealYs, spacings, plot.y, maxY);
   return ends.map(({ series, x }, i) => {
     const { colour } = styles[series];
     // The grey of a line is too faint for text.
     const fill = colour === palette.muted ? palette.soft : colour;
     const style = { ...DIRECT_LABEL_FONT, fill, halo: palette.paper };
-    return { series, rows: layout.names[series], x: x + END_LABEL_GAP, y: firstRows[i], style };
+    return { series, rows: layout.names[series], x: x + END_LABEL_GAP, y: firstRowYs[i], style };
   });
 }
 
-type LineTest = ReturnType<typeof createLineTest>;
-
-/** Writes a name in one row, in the best place along its line. */
-function writeAlongLine(
-  palette: Palette,
-  layout: ChartLayout,
-  label: EndLabel,
-  placer: LabelPlacer,
-  crossesLine: LineTest,
-): void {
-  const { series, rows, x, y, style } = label;
-  const text = rows.join(' ');
-  const rightAligned = { ...style, anchor: 'end' } as const;
-  const fitsAt = (at: Point, isBlocked?: (area: Rect) => boolean): boolean =>
-    placer.fits(text, at.x, at.y, rightAligned, isBlocked);
-  // A name just above or below another line would be mistaken for that line's name. The second test skips its own.
-  const isNearLine = (area: Rect): boolean =>
-    crossesLine(area) ||
-    crossesLine({ ...area, y: area.y - CLEARANCE, height: area.height + 2 * CLEARANCE }, series);
-  const crossesMarker = (area: Rect): boolean =>
-    (layout.spec.markers ?? []).some(
-      (marker) => Math.abs(layout.x.scale(marker.x) - area.x - area.width / 2) < area.width / 2,
-    );
-
-  const places = listPlacesAlong(layout, series);
-  // Under a rising line, there is room only for a name that starts at the line.
-  const startingAtLine = places.map((at) => ({ ...at, x: at.x + textWidth(text, style) }));
-  // `fitsAt` rejects a place for which its second argument is true.
-  const clearOfLines = [...places, ...startingAtLine].filter((at) => fitsAt(at, isNearLine));
-  const best = clearOfLines.find((at) => fitsAt(at, crossesMarker)) ?? clearOfLines.at(0);
-  if (best) return placer.write(text, best.x, best.y, rightAligned);
-  // A line must have its name, so as a last resort the name hides a stretch of another line.
-  if (placer.fits(text, x, y, style)) return placer.write(text, x, y, style, palette.paper);
-  const covering = places.find((at) => fitsAt(at));
-  if (covering) placer.write(text, covering.x, covering.y, rightAligned, palette.paper);
+interface Obstacles {
+  /** Knows the labels written so far, and writes new ones. */
+  placer: LabelPlacer;
+  crossesLine: LineTest;
 }
 
-/** Names each line after its end, or else along it where no line is in the way. */
+/** Writes a name in its preferred place, unless a line or label is in the way. Returns whether it did. */
+function writeAfterEnd({ rows, x, y, style }: EndLabel, { placer, crossesLine }: Obstacles): boolean {
+  const yOfRow = (i: number): number => y + i * END_LABEL_HEIGHT;
+  const isFree = rows.every((row, i) => placer.fits(row, x, yOfRow(i), style, crossesLine));
+  if (isFree) for (const [i, row] of rows.entries()) placer.write(row, x, yOfRow(i), style);
+  return isFree;
+}
+
+/** Whether the vertical line of a marker passes through an area. */
+const crossesMarker = ({ spec: { markers = [] }, x: { scale } }: ChartLayout, area: Rect): boolean =>
+  markers.some(({ x }) => Math.abs(scale(x) - area.x - area.width / 2) < area.width / 2);
+
+/** Writes a name in one row beside its line, clear of all lines and if possible of markers. Returns whether it did. */
+function writeAlongLine(layout: ChartLayout, label: EndLabel, { placer, crossesLine }: Obstacles): boolean {
+  const text = label.rows.join(' ');
+  // The text is right-aligned, so each place below is where it would end.
+  const style = { ...label.style, anchor: 'end' } as const;
+  const endingAtLine = listPointsAlong(layout, label.series);
+  // Under a rising line, there is room only for a name that starts at the line.
+  const startingAtLine = endingAtLine.map(({ x, y }) => ({ x: x + textWidth(text, style), y }));
+
+  // A name just above or below another line would be mistaken for that line's name.
+  const isNearOtherLine = (area: Rect): boolean =>
+    crossesLine({ ...area, y: area.y - CLEARANCE, height: area.height + 2 * CLEARANCE }, label.series);
+  const isBlockedByLine = (area: Rect): boolean => crossesLine(area) || isNearOtherLine(area);
+  const isBlockedByMarker = (area: Rect): boolean => crossesMarker(layout, area);
+  const avoidsLines = ({ x, y }: Point): boolean => placer.fits(text, x, y, style, isBlockedByLine);
+  const avoidsMarkers = ({ x, y }: Point): boolean => placer.fits(text, x, y, style, isBlockedByMarker);
+
+  const places = [...endingAtLine, ...startingAtLine].filter(avoidsLines);
+  const best = places.find(avoidsMarkers) ?? places.at(0);
+  if (best) placer.write(text, best.x, best.y, style);
+  return best !== undefined;
+}
+
+/** The last resort: writes a name in one row, on a background that hides the lines behind it. It still avoids labels. */
+function writeOverLines(layout: ChartLayout, label: EndLabel, placer: LabelPlacer, background: string): void {
+  const text = label.rows.join(' ');
+  const rightAligned = { ...label.style, anchor: 'end' } as const;
+  const alongLine = listPointsAlong(layout, label.series).map((point) => ({ ...point, style: rightAligned }));
+  const place = [label, ...alongLine].find(({ x, y, style }) => placer.fits(text, x, y, style));
+  if (place) placer.write(text, place.x, place.y, place.style, background);
+}
+
+/** Names the lines. Names that fit in their preferred place are written first, and the others work around them. */
 export function drawEndLabels(
   palette: Palette,
   layout: ChartLayout,
   styles: SeriesStyle[],
   placer: LabelPlacer,
 ): void {
-  const crossesLine = createLineTest(layout);
+  const obstacles = { placer, crossesLine: createLineTest(layout) };
   const unplaced: EndLabel[] = [];
-  for (const label of layOutEndLabels(palette, layout, styles)) {
-    const { rows, x, y, style } = label;
-    const isFree = rows.every((row, i) => placer.fits(row, x, y + i * END_LABEL_HEIGHT, style, crossesLine));
-    if (isFree) for (const [i, row] of rows.entries()) placer.write(row, x, y + i * END_LABEL_HEIGHT, style);
-    else unplaced.push(label);
-  }
-  for (const label of unplaced) writeAlongLine(palette, layout, label, placer, crossesLine);
-  // A marker's label that touched a name would read as part of it.
+  for (const label of layOutEndLabels(palette, layout, styles))
+    if (!writeAfterEnd(label, obstacles)) unplaced.push(label);
+  for (const label of unplaced)
+    if (!writeAlongLine(layout, label, obstacles)) writeOverLines(layout, label, placer, palette.paper);
+  // Reserves a margin around the names, because a later label that touched one would read as part of it.
   placer.taken.push(...placer.taken.map((area) => grow(area, CLEARANCE)));
 }

@@ -29,6 +29,14 @@ const MARGIN_SHARE = 0.32;
 /** The same for a bar chart, and for a chart that states its `labelWidth`. */
 const WIDE_MARGIN_SHARE = 0.42;
 
+/** The share of the plot's width that a name inside it may take. */
+const MAX_INSIDE_SHARE = 0.75;
+
+/** A chart with a title of its own has the y-axis title above the plot. */
+const TOP_MARGIN = { plain: 8, withYTitle: 28 };
+const MIN_RIGHT_MARGIN = 16;
+const MIN_Y_LABEL_WIDTH = 24;
+const POINT_INSET = 10;
 export const MAX_BAR_WIDTH = 30;
 
 export interface ChartLayout {
@@ -113,16 +121,16 @@ function planRightMargin(spec: ChartSpec, xTitle: string, width: number, plotHei
   const titleWidth = textWidth(xTitle) + X_TITLE_GAP;
   // Names that stand inside the plot need all of its width.
   const hasNamesInPlot = isAtEnds && !hasNames;
-  const hasTitle = spec.labels === 'ends' && !hasNamesInPlot && titleWidth < MARGIN_SHARE * width;
+  const hasXTitle = spec.labels === 'ends' && !hasNamesInPlot && titleWidth < MARGIN_SHARE * width;
   // Text in a scaled SVG can be a few pixels wider than the canvas measures it.
-  const marginWidth = Math.max(hasNames ? namesWidth + 5 : 0, hasTitle ? titleWidth + 2 : 0);
-  return { names, hasNames, hasTitle, width: marginWidth };
+  const marginWidth = Math.max(hasNames ? namesWidth + 5 : 0, hasXTitle ? titleWidth + 2 : 0);
+  return { names, hasNames, hasXTitle, width: marginWidth };
 }
 
 /** Whether names for which the margin has no room can stand on the plot instead, each in one row. */
 function namesFitInPlot(spec: ChartSpec, names: string[][], plotWidth: number): boolean {
   if (!hasEndLabels(spec) || countDataSeries(spec) > MAX_INSIDE_LABELS) return false;
-  return widthOfRows(names.map((rows) => rows.join(' '))) < 0.75 * plotWidth;
+  return widthOfRows(names.map((rows) => rows.join(' '))) < MAX_INSIDE_SHARE * plotWidth;
 }
 
 /** The pixel range of the x scale. It is inset so that the outermost bars and points stay off the plot's edges. */
@@ -130,7 +138,7 @@ function insetXRange(spec: ChartSpec, left: number, right: number): [number, num
   const barInset = MAX_BAR_WIDTH / 2 + 2;
   if (hasBars(spec)) return [left + barInset, right - barInset];
   const hasPoints = spec.series.some(({ mark }) => mark?.endsWith('points'));
-  return [hasPoints ? left + 10 : left, right];
+  return [hasPoints ? left + POINT_INSET : left, right];
 }
 
 /** Fits the axes to the data, and divides the size among the plot, the ticks, the titles and the names of the series. */
@@ -140,13 +148,14 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
   const y = fitYAxis(spec, series);
 
   // Each of the plot's edges depends on the one before: top, bottom, left, right.
-  const top = spec.title ? 28 : 8;
+  const top = spec.title ? TOP_MARGIN.withYTitle : TOP_MARGIN.plain;
   const margin = planRightMargin(spec, titleOf(x), width, height - X_AXIS_HEIGHT - top);
-  const bottom = Math.max(top + 1, height - (margin.hasTitle ? TICK_ROW_HEIGHT : X_AXIS_HEIGHT));
+  const bottom = Math.max(top + 1, height - (margin.hasXTitle ? TICK_ROW_HEIGHT : X_AXIS_HEIGHT));
   const yTicks = layOutTicks(y, [bottom, top], 'y');
-  const left = Math.ceil(Math.max(24, ...yTicks.labels.map((label) => textWidth(label)))) + TICK_PADDING + 1;
+  const yLabelWidth = Math.max(MIN_Y_LABEL_WIDTH, ...yTicks.labels.map((label) => textWidth(label)));
+  const left = Math.ceil(yLabelWidth) + TICK_PADDING + 1;
   // The last tick's label is centred on the plot's right edge.
-  const overhang = Math.max(16, textWidth(x.format?.(x.domain[1]) ?? '') / 2);
+  const overhang = Math.max(MIN_RIGHT_MARGIN, textWidth(x.format?.(x.domain[1]) ?? '') / 2);
   const right = Math.max(left + 1, width - Math.max(overhang, margin.width));
   return {
     spec,
@@ -155,7 +164,7 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
     y: { ...y, ...yTicks },
     plot: { x: left, y: top, width: right - left, height: bottom - top },
     width,
-    hasTitleInMargin: margin.hasTitle,
+    hasTitleInMargin: margin.hasXTitle,
     names: margin.names,
     hasDirectLabels: margin.hasNames || namesFitInPlot(spec, margin.names, width - left),
   };

@@ -33,7 +33,7 @@ function traceLine(layout: ChartLayout, series: number): { top: Float32Array; bo
 }
 
 /** Whether any line, other than the series `except`, crosses an area. */
-type LineTest = (area: Rect, except?: number) => boolean;
+export type LineTest = (area: Rect, except?: number) => boolean;
 
 /** The lines are traced on first use. */
 export function createLineTest(layout: ChartLayout): LineTest {

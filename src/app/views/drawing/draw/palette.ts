@@ -72,6 +72,7 @@ export function readPalette(element: Element): Palette {
     muted: mix(read('paper'), read('soft'), 0.45),
     grid: read('cell'),
     live: read('live'),
+    // The CSS variables in the order of the indices `BLUE` to `ORANGE`: "first" is blue, "third" ochre, "second" green.
     series: ['first', 'third', 'second', 'purple', 'cyan', 'orange', 'ink'].map(read),
   };
 }

@@ -1,3 +1,4 @@
+/** Shapes that are added to a path, for the caller to fill or stroke. Only `drawComet` paints by itself. */
 import type { PathBuilder, Point, Rect, Surface } from './surface.ts';
 
 export const symbols = ['circle', 'square', 'triangle', 'diamond', 'wedge', 'hexagon', 'pentagon'] as const;
@@ -75,6 +76,7 @@ const HEAD_OUTLINES = {
     [1, -0.38],
     [0.3, -0.38],
   ],
+  // A star with seven points, whose corners alternate between an outer and an inner radius.
   burst: Array.from({ length: 14 }, (_, corner) => {
     const radius = corner % 2 === 0 ? 0.8 : 0.38;
     return [0.8 - radius * Math.cos((corner * Math.PI) / 7), radius * Math.sin((corner * Math.PI) / 7)];
@@ -99,7 +101,10 @@ export function arrow(
   const dy = ((y1 - y0) / length) * size;
   const headLength = HEAD_LENGTHS[head];
   if (length > headLength * size) segment(path, x0, y0, x1 - headLength * dx, y1 - headLength * dy);
-  if (head === 'dot') return circle(path, x1 - 0.44 * dx, y1 - 0.44 * dy, 0.44 * size);
+  if (head === 'dot') {
+    const radius = headLength / 2;
+    return circle(path, x1 - radius * dx, y1 - radius * dy, radius * size);
+  }
   if (head === 'open') {
     segment(path, x1, y1, x1 - dx - 0.6 * dy, y1 - dy + 0.6 * dx);
     segment(path, x1, y1, x1 - dx + 0.6 * dy, y1 - dy - 0.6 * dx);
@@ -124,6 +129,7 @@ export function drawComet(
   opacity = 1,
   core?: string,
 ): Point {
+  // (dx, dy) points from the tail to the tip and is `radius` long. The tail is a triangle a little narrower than the dot.
   const scale = radius / (Math.hypot(tip.x - tail.x, tip.y - tail.y) || 1);
   const [dx, dy] = [(tip.x - tail.x) * scale, (tip.y - tail.y) * scale];
   const [x, y] = [tip.x - dx, tip.y - dy];
@@ -137,10 +143,13 @@ export function drawComet(
   return { x, y };
 }
 
+/** The canvas angle after a share of a clockwise turn from the top. */
+const angleFromTop = (share: number): number => (2 * share - 0.5) * Math.PI;
+
 /** A clockwise arc from the top that covers a share of the circle. */
 export function arcFromTop(path: PathBuilder, x: number, y: number, radius: number, share: number): void {
   path.moveTo(x, y - radius);
-  path.arc(x, y, radius, -Math.PI / 2, (2 * share - 0.5) * Math.PI);
+  path.arc(x, y, radius, angleFromTop(0), angleFromTop(share));
 }
 
 /** The part of a disc below a level, from 0 (empty) to 1 (full). */
@@ -162,6 +171,6 @@ export function slice(
   to: number,
 ): void {
   path.moveTo(x, y);
-  path.arc(x, y, radius, (2 * from - 0.5) * Math.PI, (2 * to - 0.5) * Math.PI);
+  path.arc(x, y, radius, angleFromTop(from), angleFromTop(to));
   path.closePath();
 }
