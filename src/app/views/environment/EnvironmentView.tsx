@@ -1,3 +1,8 @@
+/**
+ * Shows what the agents work on. Modules describe that as scenes, which are plain data. Each scene, and each table of
+ * the recording such as the Gantt chart's, becomes a panel, and the panels share one canvas. Drawing them yields hit
+ * areas: the rectangles that can be hovered over and selected. While a failure is explained, its panels replace all others.
+ */
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import type { Scene } from '../../../engine/contract/scene.ts';
 import { explainFailure, type Failure, findPreviousFailure } from '../../session/failures.ts';
@@ -23,7 +28,7 @@ import { PlotTooltip, TooltipLines } from '../drawing/PlotTooltip.tsx';
 import { Picker } from '../drawing/ToolbarControls.tsx';
 import { useFailure } from '../drawing/useFailure.ts';
 import { usePalette } from '../drawing/usePalette.ts';
-import { usePlotSize } from '../drawing/usePlotSize.ts';
+import { type PlotSize, usePlotSize } from '../drawing/usePlotSize.ts';
 import { PaintScheduler, type RunViewProps, useRunCanvas, useSelection } from '../drawing/useRunCanvas.ts';
 import { useTimeWindow } from '../drawing/useTimeWindow.tsx';
 import type { SceneEditors } from './editorProps.ts';
@@ -46,7 +51,25 @@ interface EnvironmentViewProps extends RunViewProps {
   editTarget?: HTMLElement | null;
 }
 
-/** What the agents work on: the modules' scenes, Gantt charts, step results and replicated logs. */
+/** The hit area that the pointer or the arrow keys are on, and its tooltip. */
+interface Cursor {
+  area: HitArea;
+  /** Its position in the list of hit areas. */
+  index: number;
+  at: Point;
+  lines: string[];
+}
+
+/** Sets a CSS variable to the height that some panels need, by which the style sheets size the view. */
+function publishHeight(
+  canvas: HTMLElement,
+  variable: string,
+  panels: readonly Panel[],
+  size: PlotSize,
+): void {
+  canvas.parentElement?.style.setProperty(variable, `${measureMinHeight(panels, size.width) * size.scale}px`);
+}
+
 export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const { data, peers, figures, clock, compact, title = 'Environment' } = props;
   const palette = usePalette();
@@ -57,9 +80,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const [ownChoice, setChoice] = useState(props.firstPanel ?? OVERVIEW);
   const choice = props.panel ?? ownChoice;
   const failure = useFailure(data);
-  const [cursor, setCursor] = useState<{ index: number; at: Point; lines: string[]; area: HitArea } | null>(
-    null,
-  );
+  const [cursor, setCursor] = useState<Cursor | null>(null);
   const [announcement, announce] = useState('');
   const [heldScenes] = useState(() => new Memo<HeldScenes>());
   const [figureScenes] = useState(() => new Memo<readonly Scene[]>());
@@ -71,7 +92,8 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
   const canEdit = props.editors && (!compact || props.editTarget);
   const editor = useSceneEditor(props.editors, canEdit ? currentScenes : [], props.editTarget);
 
-  // A change of `figures` causes a render at once, so the scenes of that render belong to the same instant.
+  // `figures` are the numbers above the picture, which update less often than the canvas. These are the scenes as of
+  // their last update, so that the picture can show the same values.
   const scenesAtFigures = figureScenes.get([figures, data, clock], () => (figures ? currentScenes : []));
 
   const allPanels = (): Panel[] => {
@@ -95,8 +117,8 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     const chosen = panels.find((panel) => panel.title === choice);
     const shown = chosen ? [chosen] : overviewPanels(panels, room);
     const edited = panels.find((panel) => panel.title === editor.edited?.label);
-    // A map or a workflow is painted alone, so that its cells are large and stay in place.
     if (!edited) return shown;
+    // A map or a workflow is edited alone, so that its cells are large and stay in place. A matrix keeps its neighbours.
     const isVisibleMatrix = editor.edited?.kind === 'matrix' && shown.includes(edited);
     return isVisibleMatrix ? shown : [edited];
   };
@@ -117,14 +139,8 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
         panels,
         size,
       );
-      // The style sheets use these CSS variables to make the view high enough for its panels.
-      const setHeight = (name: string, some: readonly Panel[]): void =>
-        element.parentElement?.style.setProperty(
-          name,
-          `${measureMinHeight(some, size.width) * size.scale}px`,
-        );
-      setHeight('--stack-height', panels);
-      setHeight('--phone-height', shownPanels(all, { ...size, height: MAX_PHONE_HEIGHT }));
+      publishHeight(element, '--stack-height', panels, size);
+      publishHeight(element, '--phone-height', shownPanels(all, { ...size, height: MAX_PHONE_HEIGHT }), size);
       areas.current = drawn;
       editor.track(drawn, size.scale);
       return () => {
@@ -148,10 +164,11 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     setCursor(null);
     announce(next ? `Task ${next.serial + 1} failed. ${describeFailure(data, next)}` : '');
   };
-  const findEarlierFailure = (): Failure | undefined =>
-    findPreviousFailure(data.recording, clock.time, failure);
+  const explainEarlierFailure = (): void => explain(findPreviousFailure(data.recording, clock.time, failure));
+  const closeExplanation = (): void => explain(undefined);
   const pickArea = (area: HitArea | undefined): void => {
-    if (area?.failure || (failure && !area)) explain(area?.failure);
+    if (area?.failure) explain(area.failure);
+    else if (failure && !area) closeExplanation();
     else if (editor.canPick(area)) editor.pick(area);
     else select(area?.agent === undefined ? null : { kind: 'agent', agent: area.agent });
   };
@@ -176,8 +193,8 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     if (key === 'ArrowRight') moveCursor(((cursor?.index ?? -1) + 1) % count);
     else if (key === 'ArrowLeft') moveCursor(((cursor?.index ?? 0) + count - 1) % count);
     else if (key === 'Enter' && cursor) pickArea(cursor.area);
-    else if (key.toLowerCase() === 'w' && canExplain) explain(findEarlierFailure());
-    else if (key === 'Escape' && failure) explain(undefined);
+    else if (key.toLowerCase() === 'w' && canExplain) explainEarlierFailure();
+    else if (key === 'Escape' && failure) closeExplanation();
     else if (key === 'Escape' && cursor) setCursor(null);
     else return hasTimeAxis(data) && timeWindow.onKey(key);
     return true;
@@ -194,19 +211,17 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
     tables: Object.fromEntries(allPanels().map((panel) => [panel.title, panel.table])),
   });
 
-  const options = [OVERVIEW, ...allPanels().map((panel) => panel.title)].map((label) => ({
-    id: label,
-    label,
-  }));
+  const titles = allPanels().map((panel) => panel.title);
+  const options = [OVERVIEW, ...titles].map((label) => ({ id: label, label }));
   const showsMainScenes = shownPanels().some(({ main }) => main);
   const controls = (
     <>
       {canExplain && (
-        <button type="button" className="viz-button" onClick={() => explain(findEarlierFailure())}>
+        <button type="button" className="viz-button" onClick={explainEarlierFailure}>
           {failure ? 'Earlier failure' : 'Why did it fail?'}
         </button>
       )}
-      {!failure && options.length > 2 && (
+      {!failure && titles.length > 1 && (
         <Picker label="Show" value={choice} options={options} onChange={setChoice} />
       )}
       {!failure && !showsMainScenes && timeWindow.controls}
@@ -230,7 +245,7 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
           {editor.button}
           {!compact && controls}
           {failure && (
-            <button type="button" className="viz-button" onClick={() => explain(undefined)}>
+            <button type="button" className="viz-button" onClick={closeExplanation}>
               Close
             </button>
           )}

@@ -1,3 +1,7 @@
+/**
+ * The contract between the environment view and the editors of its scenes. The Playground supplies the editors, and
+ * `useSceneEditor` renders one as HTML over the canvas.
+ */
 import type { ComponentType } from 'react';
 import type { GridScene, MatrixScene, WorkflowScene } from '../../../engine/contract/scene.ts';
 import type { Rect } from '../drawing/draw/surface.ts';

@@ -15,10 +15,14 @@ import { roleStyles } from './roles.ts';
 const MIN_BAR_WIDTH = 12;
 /** The margin on each side of the task, as a share of its duration. */
 const MARGIN = 0.03;
+/** The margin in seconds for a task that took no time. */
+const INSTANT_MARGIN = 0.5;
+/** A wider bar also shows the number of its step. */
+const NUMBERED_BAR_WIDTH = 30;
 
 /** The period that the chart shows for a failed task. */
 export function failureRange({ startedAt, endedAt }: Failure): TimeRange {
-  const margin = MARGIN * (endedAt - startedAt) || 0.5;
+  const margin = MARGIN * (endedAt - startedAt) || INSTANT_MARGIN;
   return { from: Math.max(0, startedAt - margin), to: endedAt + margin };
 }
 
@@ -72,7 +76,8 @@ export function drawGanttChain(
   for (const { cause, bar } of causeBars) {
     const style = roleStyles[cause.kind];
     if (!style) continue;
-    tiles.draw(bar, style, bar.width > 30 ? `${style.glyph} ${cause.step + 1}` : style.glyph);
+    tiles.draw(bar, style, bar.width > NUMBERED_BAR_WIDTH ? `${style.glyph} ${cause.step + 1}` : style.glyph);
+    // The root cause comes first in the list. It and others of its kind get a bold outline.
     surface.path({ stroke: palette.ink, width: cause.kind === causes[0].kind ? 2.5 : 1 }, (path) =>
       roundedRect(path, bar, 2),
     );

@@ -1,3 +1,7 @@
+/**
+ * A timeline with a lane per agent, coloured by one channel: a per-agent value of the recording, here one with named
+ * categories such as "idle" and "busy". A band is a period in which an agent stays in one category.
+ */
 import { range, rollups } from 'd3';
 import type { ChannelInfo } from '../../../../engine/contract/frame.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
@@ -11,19 +15,32 @@ import { stateBands } from '../../timeline/states.ts';
 import { agentsThatFit, type DrawnPanel, type Panel, type PanelContext } from './panel.ts';
 
 const MIN_LANE_HEIGHT = 4;
+const MAX_LANE_HEIGHT = 64;
+/** The panel asks for this height per lane, up to a total of `MAX_REQUESTED_HEIGHT`. */
+const REQUESTED_LANE_HEIGHT = 14;
+const MAX_REQUESTED_HEIGHT = 140;
+const BAND_HEIGHT = { shareOfLane: 0.76, max: 36 };
 
-/** Each category is marked by the initial of its first word that the others lack: "Level 2" by 2. */
+/** The initial of a name's first word that the other names lack: "2" for "Level 2". */
+function distinctInitial(names: readonly string[], index: number): string | undefined {
+  const otherWords = names.toSpliced(index, 1).flatMap((name) => name.split(' '));
+  const ownWord = names[index].split(' ').find((word) => !otherWords.includes(word));
+  return ownWord?.[0].toUpperCase();
+}
+
+/** Two categories differ by colour alone. With more, each gets a letter, and all but one colour are pale. */
 function categoryStyles(channel: ChannelInfo): TileStyle[] {
   const { categories = [] } = channel;
-  const words = categories.map((name) => name.split(' '));
   const colours = categories.map((_, index) => categoryColour(channel, index));
+  // Among a few categories, orange marks what is wrong, so that one stands out.
   const emphasized = colours.length <= 4 && colours.includes(ORANGE) ? ORANGE : BLUE;
-  return categories.map((name, index) => {
-    const own = words[index].find((word) => words.every((other, i) => i === index || !other.includes(word)));
-    const colour = colours[index];
-    const glyph = categories.length > 2 ? own?.[0].toUpperCase() : undefined;
-    return { label: capitalize(name), colour, glyph, pale: categories.length > 2 && colour !== emphasized };
-  });
+  const hasLetters = categories.length > 2;
+  return categories.map((name, index) => ({
+    label: capitalize(name),
+    colour: colours[index],
+    glyph: hasLetters ? distinctInitial(categories, index) : undefined,
+    pale: hasLetters && colours[index] !== emphasized,
+  }));
 }
 
 function drawStates(surface: Surface, rect: Rect, context: PanelContext, channel: number): DrawnPanel {
@@ -36,7 +53,7 @@ function drawStates(surface: Surface, rect: Rect, context: PanelContext, channel
   drawLanes(surface, lanes, context);
   const areas = bands.map((band) => {
     const { agent, name, from, to } = band;
-    const bar = barOf(lanes, band, Math.min(36, 0.76 * lanes.laneHeight));
+    const bar = barOf(lanes, band, Math.min(BAND_HEIGHT.max, BAND_HEIGHT.shareOfLane * lanes.laneHeight));
     tiles.draw(bar, styles[band.category]);
     const describe = (): string[] => [
       data.agentName(agent),
@@ -57,14 +74,14 @@ function drawStates(surface: Surface, rect: Rect, context: PanelContext, channel
   };
 }
 
-/** A categorical channel of every agent over time. */
+/** `channel` is an index into `recording.channels`. */
 export function agentStatesPanel(context: PanelContext, channel: number): Panel {
   const { data, until } = context;
   const { label } = data.recording.channels[channel];
   return {
     title: `${label} over time`,
-    minHeight: X_AXIS_HEIGHT + 4 + Math.min(140, 14 * data.n),
-    maxHeight: X_AXIS_HEIGHT + 64 * data.n,
+    minHeight: X_AXIS_HEIGHT + 4 + Math.min(MAX_REQUESTED_HEIGHT, REQUESTED_LANE_HEIGHT * data.n),
+    maxHeight: X_AXIS_HEIGHT + MAX_LANE_HEIGHT * data.n,
     draw: (surface, rect) => drawStates(surface, rect, context, channel),
     table: () => ({
       headers: ['Agent', label, 'Start (s)', 'End (s)'],

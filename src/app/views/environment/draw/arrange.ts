@@ -53,12 +53,14 @@ function placeSideBySide(panels: readonly Panel[], { width, height }: Size): Row
   return createRow(panels, widths, height);
 }
 
+/** The total height of some rows, with their headings and gaps, if each has its least or its greatest height. */
 const measureRows = (rows: readonly Row[], end: 'minHeight' | 'maxHeight'): number =>
   sum(rows, (row) => row[end] + row.headingHeight + PANEL_GAP) - PANEL_GAP;
 
 /** The rows share any spare height, or shrink in proportion if there is too little. */
 function shareHeight(rows: readonly Row[], height: number): number[] {
   const spare = height - measureRows(rows, 'minHeight');
+  // A row's slack is how far it can shrink or grow. All rows use the same share of theirs, from -1 to 1.
   const slack = ({ minHeight, maxHeight }: Row): number =>
     Math.max(1, spare < 0 ? minHeight : maxHeight - minHeight);
   const growth = clamp(spare / sum(rows, slack), -1, 1);
@@ -83,9 +85,12 @@ function chooseRows(panels: readonly Panel[], size: Size): Row[] {
   return gain > STACKING_GAIN ? column : [row];
 }
 
+const hasFooter = (panels: readonly Panel[]): boolean =>
+  panels.length > 1 && Boolean(panels.at(-1)?.isFooter);
+
 /** The rows and their heights. A footer gets its usual share, less if the others need it, and more if they leave room. */
 function sizeRows(panels: readonly Panel[], size: Size): [rows: Row[], heights: number[]] {
-  if (panels.length < 2 || !panels.at(-1)?.isFooter) {
+  if (!hasFooter(panels)) {
     const rows = chooseRows(panels, size);
     return [rows, shareHeight(rows, size.height)];
   }
@@ -125,16 +130,17 @@ export function arrangePanels(panels: readonly Panel[], size: Size): PanelBox[] 
 /** The least height at which all panels are legible in a view of this width. */
 export function measureMinHeight(panels: readonly Panel[], width: number): number {
   const size = { width, height: width };
-  const footers = panels.length > 1 && panels.at(-1)?.isFooter ? panels.slice(-1) : [];
+  const footers = hasFooter(panels) ? panels.slice(-1) : [];
   const upper = panels.slice(0, panels.length - footers.length);
   const row = placeSideBySide(upper, size);
-  return Math.ceil(
-    measureRows([...(row ? [row] : stack(upper, size)), ...stack(footers, size)], 'minHeight'),
-  );
+  const upperRows = row ? [row] : stack(upper, size);
+  return Math.ceil(measureRows([...upperRows, ...stack(footers, size)], 'minHeight'));
 }
 
-/** Panels that stand side by side always fit, since none takes height from another. */
-export const canFit = (panels: readonly Panel[], size: Size): boolean =>
-  Math.min(measureRows(stack(panels, size), 'minHeight'), measureMinHeight(panels, size.width)) <=
-    size.height ||
-  (!panels.at(-1)?.isFooter && placeSideBySide(panels, size) !== null);
+/** Whether a view of this size has room for all the panels. */
+export function canFit(panels: readonly Panel[], size: Size): boolean {
+  const stackedHeight = measureRows(stack(panels, size), 'minHeight');
+  if (Math.min(stackedHeight, measureMinHeight(panels, size.width)) <= size.height) return true;
+  // Panels in a single row are accepted at any height, since dropping one would give the others no more of it.
+  return !panels.at(-1)?.isFooter && placeSideBySide(panels, size) !== null;
+}

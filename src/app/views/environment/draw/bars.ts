@@ -15,16 +15,21 @@ import { counterparts } from './scenePainter.ts';
 
 const MIN_ROW_HEIGHT = 20;
 const MAX_ROW_HEIGHT = 56;
-const MAX_STACKED_ROW_HEIGHT = 76;
+const MAX_NARROW_ROW_HEIGHT = 76;
 const LABEL_HEIGHT = 18;
 const VALUE_WIDTH = 76;
+/** Between a bar and the text beside it. */
+const TEXT_GAP = 8;
+const MIN_BAR_HEIGHT = 10;
+/** The share of the panel's width that labels may take. */
+const MAX_LABEL_SHARE = 0.4;
 /** In narrower panels, the label and the value go above the bar. */
 const MIN_INLINE_WIDTH = 300;
 const LABEL_FONT = { size: 13 };
 const VALUE_FONT = { size: 14, bold: true };
 
 const limitRowHeight = (width: number): number =>
-  width < MIN_INLINE_WIDTH ? MAX_STACKED_ROW_HEIGHT : MAX_ROW_HEIGHT;
+  width < MIN_INLINE_WIDTH ? MAX_NARROW_ROW_HEIGHT : MAX_ROW_HEIGHT;
 
 const formatValue = ({ value, unit }: Bar): string =>
   Number.isNaN(value) ? '–' : formatQuantity(value, unit);
@@ -39,25 +44,27 @@ function scaleEnd(bars: readonly Bar[], unit?: string): number {
   const alike = bars.filter((bar) => bar.unit === unit);
   const values = alike.flatMap(({ value, interval = [] }) => [value, ...interval]);
   const most = max(values.filter(Number.isFinite)) ?? 0;
-  return unit === '%' && most <= 100 ? 100 : nice(0, most, 2)[1] || 1;
+  if (unit === '%' && most <= 100) return 100;
+  const [, roundedUp] = nice(0, most, 2);
+  return roundedUp || 1;
 }
 
 interface BarLayout {
   row: Rect;
   track: Rect;
   /** The label and the value go above the bar. */
-  isStacked: boolean;
+  hasTextAbove: boolean;
   labelWidth: number;
   /** The value that fills the track. */
   fullValue: number;
 }
 
-function placeTrack(row: Rect, isStacked: boolean, labelWidth: number): Rect {
-  if (isStacked) return { ...row, y: row.y + LABEL_HEIGHT, height: 0.7 * (row.height - LABEL_HEIGHT) };
+function placeTrack(row: Rect, hasTextAbove: boolean, labelWidth: number): Rect {
+  if (hasTextAbove) return { ...row, y: row.y + LABEL_HEIGHT, height: 0.7 * (row.height - LABEL_HEIGHT) };
   return {
-    x: row.x + labelWidth + 8,
+    x: row.x + labelWidth + TEXT_GAP,
     y: row.y + 0.15 * row.height,
-    width: Math.max(1, row.width - labelWidth - 8 - VALUE_WIDTH),
+    width: Math.max(1, row.width - labelWidth - TEXT_GAP - VALUE_WIDTH),
     height: 0.7 * row.height,
   };
 }
@@ -66,8 +73,8 @@ function placeTrack(row: Rect, isStacked: boolean, labelWidth: number): Rect {
 const lengthOf = (value: number, { track, fullValue }: BarLayout): number =>
   track.width * (clamp(value / fullValue, 0, 1) || 0);
 
-/** Only a percentage has a whole for its track to stand for. Under a label, the track marks the row. */
-const showsTrack = (bar: Bar, { isStacked }: BarLayout): boolean => bar.unit === '%' || isStacked;
+/** The track is drawn for a percentage, where it shows 100%, and under text, where it separates the rows. */
+const showsTrack = (bar: Bar, { hasTextAbove }: BarLayout): boolean => bar.unit === '%' || hasTextAbove;
 
 /** Draws the track, the bar and the whiskers of its interval. */
 function drawBar(surface: Surface, { palette }: PanelContext, bar: Bar, layout: BarLayout): void {
@@ -86,16 +93,16 @@ function drawBar(surface: Surface, { palette }: PanelContext, bar: Bar, layout: 
 
 /** The value stands at the end of the row if the track shows, and otherwise just after the bar and its interval. */
 function drawLabelAndValue(surface: Surface, { palette }: PanelContext, bar: Bar, layout: BarLayout): void {
-  const { row, track, isStacked, labelWidth } = layout;
-  const y = isStacked ? row.y + LABEL_HEIGHT / 2 - 1 : track.y + track.height / 2;
+  const { row, track, hasTextAbove, labelWidth } = layout;
+  const y = hasTextAbove ? row.y + LABEL_HEIGHT / 2 - 1 : track.y + track.height / 2;
   const text = formatValue(bar);
   const valueWidth = textWidth(text, VALUE_FONT);
-  const labelRoom = isStacked ? row.width - valueWidth - 6 : labelWidth;
+  const labelRoom = hasTextAbove ? row.width - valueWidth - 6 : labelWidth;
   writeWithin(surface, labelRoom, bar.label, row.x, y, { ...LABEL_FONT, fill: palette.ink });
   const lengths = [bar.value, ...(bar.interval ?? [])].map((value) => lengthOf(value, layout));
   const barEnd = track.x + Math.max(...lengths);
   const rowEnd = row.x + row.width;
-  const right = showsTrack(bar, layout) ? rowEnd : Math.min(rowEnd, barEnd + 8 + valueWidth);
+  const right = showsTrack(bar, layout) ? rowEnd : Math.min(rowEnd, barEnd + TEXT_GAP + valueWidth);
   surface.text(text, right, y, { ...VALUE_FONT, fill: palette.ink, anchor: 'end' });
 }
 
@@ -103,12 +110,15 @@ function drawBars(surface: Surface, rect: Rect, context: PanelContext, scene: Ba
   const everyBar = counterparts(context, scene).flatMap((one) => one.bars);
   const bars = scene.bars.slice(0, Math.max(1, Math.round(rect.height / MIN_ROW_HEIGHT)));
   const rowHeight = Math.min(limitRowHeight(rect.width), rect.height / bars.length);
-  const isStacked = rect.width < MIN_INLINE_WIDTH && rowHeight >= LABEL_HEIGHT + 10;
-  const labelWidth = Math.min(0.4 * rect.width, max(bars, ({ label }) => textWidth(label, LABEL_FONT)) ?? 0);
+  const hasTextAbove = rect.width < MIN_INLINE_WIDTH && rowHeight >= LABEL_HEIGHT + MIN_BAR_HEIGHT;
+  const labelWidth = Math.min(
+    MAX_LABEL_SHARE * rect.width,
+    max(bars, ({ label }) => textWidth(label, LABEL_FONT)) ?? 0,
+  );
   const areas = bars.map((bar, index) => {
     const row = { ...rect, y: rect.y + index * rowHeight, height: rowHeight };
-    const track = placeTrack(row, isStacked, labelWidth);
-    const layout = { row, track, isStacked, labelWidth, fullValue: scaleEnd(everyBar, bar.unit) };
+    const track = placeTrack(row, hasTextAbove, labelWidth);
+    const layout = { row, track, hasTextAbove, labelWidth, fullValue: scaleEnd(everyBar, bar.unit) };
     drawBar(surface, context, bar, layout);
     drawLabelAndValue(surface, context, bar, layout);
     return { rect: row, agent: bar.agent, describe: () => describeBar(bar) };

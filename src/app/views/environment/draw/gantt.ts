@@ -1,3 +1,4 @@
+/** A Gantt chart of `recording.activities`, with a lane per agent. A piece is a step, numbered across all tasks. */
 import { rollups } from 'd3';
 import type { Recording } from '../../../../engine/contract/recording.ts';
 import { isWrong } from '../../../../engine/contract/results.ts';
@@ -13,37 +14,47 @@ import { barOf, drawLanes, layOutLanes, outages } from '../../timeline/lanes.ts'
 import { agentsThatFit, type DrawnPanel, type Panel, type PanelContext } from './panel.ts';
 
 const MIN_LANE_HEIGHT = 5;
+const MAX_LANE_HEIGHT = 48;
+/** The panel asks for this height per lane, up to a total of `MAX_REQUESTED_HEIGHT`. */
+const REQUESTED_LANE_HEIGHT = 14;
+const MAX_REQUESTED_HEIGHT = 140;
+const BAR_HEIGHT = { shareOfLane: 0.76, max: 30 };
 const CRASH_DASH = [2, 4];
 
 /** Whether a team has worked on any task with several steps. */
 export function hasMultiStepTasks({ tasks: { first, steps, count } }: Recording): boolean {
-  return count > 0 && first[count - 1] + steps[count - 1] - first[0] > count;
+  if (count === 0) return false;
+  // `first` has each task's first piece.
+  const totalSteps = first[count - 1] + steps[count - 1] - first[0];
+  return totalSteps > count;
 }
 
 /** What an activity worked on: a short text for the bar, and a full one. */
-function subjectOf(recording: Recording, row: number): [short: string, full: string] {
+function subjectOf(recording: Recording, row: number): { short: string; full: string } {
   const label = recording.activityLabels?.[row];
   const piece = recording.activities.piece[row];
-  if (label !== undefined || piece < 0) return [label ?? '', label ?? ''];
-  if (!hasMultiStepTasks(recording)) return [`${piece + 1}`, `Task ${piece + 1}`];
+  if (label !== undefined) return { short: label, full: label };
+  if (piece < 0) return { short: '', full: '' };
+  if (!hasMultiStepTasks(recording)) return { short: `${piece + 1}`, full: `Task ${piece + 1}` };
   const step = piece - recording.tasks.first[findTaskRow(recording, piece)] + 1;
-  return [`${step}`, `Step ${step}`];
+  return { short: `${step}`, full: `Step ${step}` };
 }
 
 function drawGantt(surface: Surface, rect: Rect, context: PanelContext): DrawnPanel {
   const { data, palette, until, failure } = context;
   const { recording } = data;
+  // While a failure is explained, the chart shows that task's period and the agent of its root cause.
   const focus = failure?.causes[0].agent ?? context.agent;
   const shown = agentsThatFit({ ...context, agent: focus }, (rect.height - X_AXIS_HEIGHT) / MIN_LANE_HEIGHT);
   const lanes = layOutLanes(data, shown.agents, failure ? failureRange(failure) : context.range, rect);
-  const barHeight = Math.min(30, 0.76 * lanes.laneHeight);
+  const barHeight = Math.min(BAR_HEIGHT.max, BAR_HEIGHT.shareOfLane * lanes.laneHeight);
   const { activities, note } = visibleActivities(data, lanes, until);
   const tiles = new TilePainter(surface, palette);
   drawLanes(surface, lanes, context);
   const areas = activities.map((activity) => {
     const { agent, from, to, row, style } = activity;
     const bar = barOf(lanes, activity, barHeight);
-    const [short, full] = subjectOf(recording, row);
+    const { short, full } = subjectOf(recording, row);
     tiles.draw(bar, style, style === WORKING_STYLE ? short : style.glyph);
     const describe = (): string[] => [
       [data.agentName(agent), full].filter(Boolean).join(': '),
@@ -53,7 +64,8 @@ function drawGantt(surface: Surface, rect: Rect, context: PanelContext): DrawnPa
     const failed = isWrong(result[row]) ? findFailure(recording, piece[row], until) : undefined;
     return { rect: bar, agent, failure: failed, describe };
   });
-  const legend = (failure && drawGanttChain(surface, palette, { lanes, barHeight }, failure)) ?? tiles.legend;
+  const failureLegend = failure && drawGanttChain(surface, palette, { lanes, barHeight }, failure);
+  const legend = failureLegend ?? tiles.legend;
   const crashes = outages(data, lanes, until).map((outage) => barOf(lanes, outage, 0));
   surface.path({ stroke: palette.ink, dash: CRASH_DASH, width: 2 }, (path) => {
     for (const { x, y, width } of crashes) segment(path, x, y, x + width, y);
@@ -81,8 +93,8 @@ export function ganttPanel(context: PanelContext): Panel {
       hasMultiStepTasks(data.recording) && !data.recording.activityLabels
         ? 'numbers are the steps of a task'
         : undefined,
-    minHeight: X_AXIS_HEIGHT + 4 + Math.min(140, 14 * data.n),
-    maxHeight: X_AXIS_HEIGHT + 48 * data.n,
+    minHeight: X_AXIS_HEIGHT + 4 + Math.min(MAX_REQUESTED_HEIGHT, REQUESTED_LANE_HEIGHT * data.n),
+    maxHeight: X_AXIS_HEIGHT + MAX_LANE_HEIGHT * data.n,
     draw: (surface, rect) => drawGantt(surface, rect, context),
     table() {
       const { agent, from, to } = data.recording.activities;
@@ -92,7 +104,7 @@ export function ganttPanel(context: PanelContext): Panel {
         rows.push([
           data.agentName(agent[row]),
           label,
-          subjectOf(data.recording, row)[1],
+          subjectOf(data.recording, row).full,
           from[row],
           to[row] <= until ? to[row] : '',
         ]);

@@ -26,8 +26,14 @@ import { ScenePainter } from './scenePainter.ts';
 const MAX_CELL_SIZE = 112;
 /** A grid with at least this ratio of width to height takes the whole width of the view. */
 const WIDE_RATIO = 2.5;
+/** Cells that are closer together than this have no gap between them. */
+const MIN_GAPPED_PITCH = 6;
+/** The room per cell that the panel asks for, and the most height that it asks for in all. */
+const REQUESTED = { columnWidth: 20, rowHeight: 28, wideRowHeight: 40, maxHeight: 240 };
 
+/** The picture's height in cells. It includes the piles under the grid that count falls off a cliff, if it has them. */
 const countRows = ({ height, falls }: GridScene): number => height + (falls ? FALL_ROWS : 0);
+/** The picture's width in cells. It includes the bar of an episode's steps beside the grid, if it has one. */
 const countColumns = ({ width, steps }: GridScene): number => width * (steps ? 1 + STEPS_SHARE : 1);
 const measureTitles = ({ titles }: GridScene): number => (titles ? TITLES_HEIGHT : 0);
 /** The height of the texts above and below the grid. */
@@ -46,7 +52,8 @@ const measurePitch = (scene: GridScene, { width, height }: Size): number =>
 function layOutGrid(scene: GridScene, rect: Rect): { grid: Rect; boxes: Rect[] } {
   const { width, height } = scene;
   const pitch = measurePitch(scene, rect);
-  const size = pitch < 6 ? pitch : pitch - clamp(pitch / 20, 1, 3);
+  const gap = pitch < MIN_GAPPED_PITCH ? 0 : clamp(pitch / 20, 1, 3);
+  const size = pitch - gap;
   const grid = {
     x: rect.x + (rect.width - pitch * countColumns(scene)) / 2,
     y: rect.y + measureTitles(scene),
@@ -72,7 +79,9 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   legend.push(...drawMarks(surface, palette, scene, boxes));
   legend.push(...drawFalls(surface, palette, scene, grid));
   legend.push(...drawSteps(surface, context, scene, grid, titleFont));
-  drawTitles(surface, palette, scene, scene.steps ? grid : { ...rect, y: grid.y }, titleFont);
+  // The titles span the whole panel, unless they must leave room for that of the steps.
+  const titledArea = scene.steps ? grid : { ...rect, y: grid.y };
+  drawTitles(surface, palette, scene, titledArea, titleFont);
   drawValueCaption(surface, palette, scene, grid, titleFont);
   const painter = new ScenePainter(surface, palette);
   const agents = drawAgents(surface, context, scene, boxes, painter);
@@ -96,11 +105,16 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
 
 const isWide = ({ width, height }: GridScene): boolean => width >= WIDE_RATIO * height;
 
+function measureMinHeight(scene: GridScene): number {
+  const rowHeight = isWide(scene) ? REQUESTED.wideRowHeight : REQUESTED.rowHeight;
+  return measureTexts(scene) + Math.min(REQUESTED.maxHeight, rowHeight * countRows(scene));
+}
+
 export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
   isUntitled: scene.titles !== undefined,
-  minHeight: measureTexts(scene) + Math.min(240, (isWide(scene) ? 40 : 28) * countRows(scene)),
-  minWidth: isWide(scene) ? undefined : 20 * countColumns(scene),
+  minHeight: measureMinHeight(scene),
+  minWidth: isWide(scene) ? undefined : REQUESTED.columnWidth * countColumns(scene),
   maxHeight: measureTexts(scene) + MAX_CELL_SIZE * countRows(scene),
   fill(room) {
     const pitch = measurePitch(scene, room);

@@ -1,4 +1,7 @@
-/** The agents of a grid scene, as a disc in each occupied cell. */
+/**
+ * The agents of a grid scene, as a disc in each occupied cell. A disc is plain blue, or styled if the scene gives its
+ * agents colours and glyphs. `scene.places` has each agent's cell, and `boxes` each cell's rectangle.
+ */
 import { groups, range } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
 import { formatCount } from '../../../common/format.ts';
@@ -11,24 +14,35 @@ import { describeCell } from './gridDescriptions.ts';
 import type { HitArea, PanelContext } from './panel.ts';
 import type { ScenePainter } from './scenePainter.ts';
 
-/** A disc's radius and the place of its centre, as shares of the cell. It leaves a name or an arrow visible. */
+/** The radius of a disc, as a share of its cell's width. */
+const RADIUS = { besideArrow: 0.17, besideName: 0.22, plain: 0.24, large: 0.38, styled: 0.4 };
+/** Where a disc's centre lies on the cell's diagonal, from 0 at the top left to 1 at the bottom right. */
+const OFFSET = { centre: 0.5, besideArrow: 0.82, besideName: 0.94 };
+/** A plain disc grows by this factor to hold a count. */
+const COUNT_ENLARGEMENT = 1.3;
+/** In pixels. A smaller plain disc has no room for its count. */
+const MIN_COUNTED_RADIUS = 7;
+
+/** The disc of the agents in a cell. It moves to the corner if the cell shows a name or the arrow of a policy. */
 function placeDisc(
   scene: GridScene,
   cell: number,
-  isStyled: boolean,
-  agents: number,
-): { share: number; offset: number } {
-  if (scene.titles)
-    return NAMED_KINDS.includes(scene.cellKinds[scene.cells[cell]])
-      ? { share: 0.22, offset: 0.94 }
-      : { share: 0.38, offset: 0.5 };
-  const plainShare = scene.policy ? 0.17 : 0.24;
-  const enlargement = agents > 1 ? 1.3 : 1;
-  const share = isStyled ? 0.4 : plainShare * enlargement;
-  return { share, offset: scene.policy ? 0.82 : 0.5 };
+  agents: readonly number[],
+): { radiusShare: number; offset: number } {
+  // A grid with titles has large discs.
+  if (scene.titles) {
+    const isNamed = NAMED_KINDS.includes(scene.cellKinds[scene.cells[cell]]);
+    if (isNamed) return { radiusShare: RADIUS.besideName, offset: OFFSET.besideName };
+    return { radiusShare: RADIUS.large, offset: OFFSET.centre };
+  }
+  const offset = scene.policy ? OFFSET.besideArrow : OFFSET.centre;
+  const isStyled = scene.agentStyles?.[agents[0]] !== undefined;
+  if (isStyled) return { radiusShare: RADIUS.styled, offset };
+  const radiusShare = scene.policy ? RADIUS.besideArrow : RADIUS.plain;
+  return { radiusShare: agents.length > 1 ? radiusShare * COUNT_ENLARGEMENT : radiusShare, offset };
 }
 
-/** One dot per occupied cell, with a count if several agents share it. */
+/** One disc per occupied cell, with a count if several agents share it. */
 export function drawAgents(
   surface: Surface,
   context: PanelContext,
@@ -42,8 +56,8 @@ export function drawAgents(
   return groups(present, (agent) => scene.places[agent]).map(([cell, agents]) => {
     const size = boxes[cell].width;
     const style = scene.agentStyles?.[agents[0]];
-    const { share, offset } = placeDisc(scene, cell, style !== undefined, agents.length);
-    const radius = Math.max(2, size * share);
+    const { radiusShare, offset } = placeDisc(scene, cell, agents);
+    const radius = Math.max(2, size * radiusShare);
     const [x, y] = [boxes[cell].x + size * offset, boxes[cell].y + size * offset];
     const isSelected = agents.includes(context.agent);
     const outline = { stroke: isSelected ? palette.ink : palette.paper, width: isSelected ? 2.5 : 1.5 };
@@ -52,7 +66,7 @@ export function drawAgents(
     surface.path({ ...outline, fill: style ? undefined : palette.series[BLUE] }, (path) =>
       circle(path, x, y, radius),
     );
-    if (!style && agents.length > 1 && radius >= 7)
+    if (!style && agents.length > 1 && radius >= MIN_COUNTED_RADIUS)
       surface.text(String(agents.length), x, y, {
         fill: palette.paper,
         size: Math.min(15, 1.2 * radius),
@@ -78,7 +92,7 @@ export function listAgentLegend(
   const colour = palette.series[BLUE];
   const legend: LegendItem[] = [{ label: scene.agentLabel ?? 'Agent', mark: 'symbol', colour }];
   const placedAgents = scene.places.filter((cell) => cell >= 0).length;
-  // Only without a policy are the dots large enough for their counts to need a key.
+  // Only without a policy are the discs large enough for their counts to need a key.
   if (!scene.policy && occupiedCells < placedAgents)
     legend.push({
       label: 'Number in the cell',

@@ -1,6 +1,6 @@
 /**
  * The cells of a grid scene: their fills, names and greedy actions. The greedy action is the move that the learned
- * policy prefers.
+ * policy prefers. `scene.cells` has each cell's kind as an index into `scene.cellKinds`, and `boxes` its rectangle.
  */
 import { group } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
@@ -26,6 +26,13 @@ const OFF_ROUTE_OPACITY = 0.35;
 /** Pale cells mark an area, such as a field of view, and stay fainter than the agents in it. */
 const AREA_STRENGTH = 0.4;
 
+/** Sizes and offsets from the centre, as shares of a cell's width. */
+const FONT_SHARE = 0.36;
+const GREEDY_ARROW = { halfLength: 0.17, head: 0.13 };
+const START_GLYPH = { left: 0.36, up: 0.33, font: 0.22 };
+
+const kindOf = ({ cellKinds, cells }: GridScene, cell: number): string => cellKinds[cells[cell]];
+
 /** Null for cells that show their value. */
 function cellStyle({ styles }: GridScene, kind: string): TileStyle | null {
   const declared = styles?.[kind];
@@ -39,7 +46,7 @@ function cellStyle({ styles }: GridScene, kind: string): TileStyle | null {
 
 /** The font in which a cell can be labelled with a word, such as "Goal", or null if it is too small. */
 function fitWord(size: number): Font | null {
-  const fontSize = Math.min(MAX_TEXT_SIZE, Math.floor(0.36 * size));
+  const fontSize = Math.min(MAX_TEXT_SIZE, Math.floor(FONT_SHARE * size));
   return fontSize >= MIN_WORD_SIZE ? { size: fontSize, bold: true } : null;
 }
 
@@ -73,8 +80,8 @@ function listKindLegend(
   looks: readonly (LegendItem | null)[],
   isNamed: (kind: string) => boolean,
 ): LegendItem[] {
-  // The kind of the first cell that shows a count.
-  const countedKind = scene.cells[scene.counts?.values.findIndex(Boolean) ?? -1];
+  // Cells may show a count. The entry for their kind then says what is counted.
+  const countedKind = scene.counts && scene.cells[scene.counts.values.findIndex(Boolean)];
   return looks.flatMap((item, kind) => {
     if (!item?.label || !scene.cells.includes(kind) || isNamed(scene.cellKinds[kind])) return [];
     return scene.counts && kind === countedKind ? { ...item, label: scene.counts.label, glyph: '1' } : item;
@@ -91,9 +98,11 @@ function drawGreedyAction(
 ): void {
   const size = box.width;
   const [x, y] = [box.x + size / 2, box.y + size / 2];
-  const [dx, dy] = move.map((offset) => 0.17 * size * Math.sign(offset));
+  const [dx, dy] = move.map((offset) => GREEDY_ARROW.halfLength * size * Math.sign(offset));
   surface.path({ stroke, opacity, width: clamp(size / 36, 1, 2) }, (path) =>
-    dx || dy ? arrow(path, x - dx, y - dy, x + dx, y + dy, 0.13 * size, 'open') : circle(path, x, y, 2),
+    dx || dy
+      ? arrow(path, x - dx, y - dy, x + dx, y + dy, GREEDY_ARROW.head * size, 'open')
+      : circle(path, x, y, 2),
   );
 }
 
@@ -109,16 +118,16 @@ function drawCellGlyphs(
 ): void {
   const size = box.width;
   const [x, y] = [box.x + size / 2, box.y + size / 2];
-  const font = { size: clamp(0.36 * size, 9, MAX_GLYPH_SIZE), bold: true, anchor: 'middle' } as const;
+  const font = { size: clamp(FONT_SHARE * size, 9, MAX_GLYPH_SIZE), bold: true, anchor: 'middle' } as const;
   const text = String(scene.counts?.values[cell] || (look?.glyph ?? ''));
   if (look && text) {
     const fontSize = text.length > 2 ? Math.min(font.size, MAX_TEXT_SIZE) : font.size;
     surface.text(text, x, y, { ...font, size: fontSize, fill: look.secondColour ?? palette.paper });
   }
-  if (scene.cellKinds[scene.cells[cell]] === 'start')
-    surface.text('S', x - 0.36 * size, y - 0.33 * size, {
+  if (kindOf(scene, cell) === 'start')
+    surface.text('S', x - START_GLYPH.left * size, y - START_GLYPH.up * size, {
       ...font,
-      size: clamp(0.22 * size, 9, 16),
+      size: clamp(START_GLYPH.font * size, 9, 16),
       fill: ink,
     });
 }
@@ -149,7 +158,7 @@ function drawCellContents(surface: Surface, palette: Palette, scene: GridScene, 
     const ink = textColours.get(fills[cell]);
     if (!ink) continue;
     const look = looks[scene.cells[cell]];
-    const kind = scene.cellKinds[scene.cells[cell]];
+    const kind = kindOf(scene, cell);
     if (wordFont && NAMED_KINDS.includes(kind)) {
       const style = { ...wordFont, fill: look?.secondColour ?? palette.ink, anchor: 'middle' } as const;
       surface.text(capitalize(kind), box.x + size / 2, box.y + size / 2, style);
@@ -160,7 +169,7 @@ function drawCellContents(surface: Surface, palette: Palette, scene: GridScene, 
       continue;
     }
     drawCellGlyphs(surface, palette, scene, cell, box, look, ink);
-    const move = scene.moves?.[scene.policy?.[cell] ?? -1];
+    const move = scene.policy && scene.moves?.[scene.policy[cell]];
     const hasMarkedAction = marksByCell.get(cell)?.some(({ action }) => action !== undefined);
     if (look || !move || hasMarkedAction) continue;
     hasGreedyArrow = true;
@@ -185,7 +194,7 @@ export function drawCells(
   const size = boxes[0].width;
 
   const fills = boxes.map((box, cell) => {
-    if (scene.cellKinds[scene.cells[cell]] === 'outside') return null;
+    if (kindOf(scene, cell) === 'outside') return null;
     const fill =
       looks[scene.cells[cell]]?.colour ??
       highlight(palette, valueScale.shadeOf(cell), marksByCell.get(cell) ?? []);
@@ -209,6 +218,7 @@ export function drawCells(
   if (!wordFont && scene.cells.includes(scene.cellKinds.indexOf('start')))
     legend.push({ label: 'Start', mark: 'box', colour: palette.grid, secondColour: palette.ink, glyph: 'S' });
   legend.push(...valueScale.legend);
+  // The arrows get their entry before any is learned, unless marks or values may stand in their place.
   const hasReplacedArrows = Boolean(scene.marks?.length) || hasNumberedRoute(scene, size);
   if (scene.policy && scene.moves && (drewGreedyArrow || !hasReplacedArrows))
     legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });

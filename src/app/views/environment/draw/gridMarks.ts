@@ -1,4 +1,7 @@
-/** The highlighted cells of a grid scene, and the arrows within its cells. */
+/**
+ * Draws the marks of a grid scene. A mark with an `action` is an arrow within its cell, in the direction of that move.
+ * Any other mark highlights its cell with a tint and an outline. `weight` is a mark's strength, from 0 to 1.
+ */
 import type { GridMark, GridScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
@@ -10,6 +13,9 @@ const HIGHLIGHT_TINT = 0.38;
 const ARROW_TINT = 0.7;
 /** Arrows begin this share of a cell from its centre, so that those of different actions stay apart. */
 const CENTRE_GAP = 0.06;
+/** The dimensions of an arrow of weight 1, as shares of a cell. */
+const PLAIN_ARROW = { length: 0.41, head: 0.16, width: 0.045 };
+const PALE_ARROW = { length: 0.44, head: 0.26, width: 0.15 };
 const MIN_TEXT_CELL = 30;
 /** A shorter arrow, in pixels, would be a speck. */
 const MIN_ARROW_LENGTH = 3;
@@ -45,10 +51,12 @@ function drawAction(
     box.x + box.width / 2 + (CENTRE_GAP * box.width + distance) * dx,
     box.y + box.width / 2 + (CENTRE_GAP * box.width + distance) * dy,
   ];
-  const [length, head, width] = style.pale ? [0.44, 0.26, 0.15] : [0.41, 0.16, 0.045];
+  const { length, head, width } = style.pale ? PALE_ARROW : PLAIN_ARROW;
+  // The shaft reaches a little into the head, so that no gap shows.
+  const shaftLength = length - 0.9 * head;
   if (length * scale >= MIN_ARROW_LENGTH) {
     surface.path({ stroke: colour, width: Math.max(1, width * scale) }, (path) =>
-      segment(path, ...locate(0), ...locate((length - 0.9 * head) * scale)),
+      segment(path, ...locate(0), ...locate(shaftLength * scale)),
     );
     surface.path({ fill: colour }, (path) =>
       arrow(path, ...locate(0), ...locate(length * scale), head * scale),
@@ -66,11 +74,12 @@ export function drawMarks(
   const legend = new Map<string, LegendItem>();
   for (const mark of marks) {
     const box = boxes[mark.cell];
-    const move = moves?.[mark.action ?? -1];
+    const move = mark.action === undefined ? undefined : moves?.[mark.action];
     const item = move
       ? drawAction(surface, palette, mark, box, move)
       : drawOutline(surface, palette, mark, box);
     if (item.label && !legend.has(item.label)) legend.set(item.label, item);
+    // A mark's text stands in the top right corner.
     if (mark.text && box.width >= MIN_TEXT_CELL)
       surface.text(mark.text, box.x + 0.95 * box.width, box.y + 0.2 * box.height, {
         fill: palette.ink,

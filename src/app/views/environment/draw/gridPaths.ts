@@ -24,6 +24,8 @@ export const TITLES_HEIGHT = 26;
 const TITLE_GAP = 16;
 /** The height of the piles of falls, in cells. */
 export const FALL_ROWS = 3;
+/** The diameter of a fall's disc, as a share of the room that it has. */
+const DISC_SHARE = 0.92;
 /** A trail misses a cell's centre by up to this share of the cell, so that repeated visits stay apart. */
 const SCATTER = 0.3;
 const TRAIL_OPACITY = 0.3;
@@ -34,7 +36,7 @@ export const STEPS_SHARE = 0.56;
 const BAR_SHARE = 0.24;
 /** The bar is as high as the grid with this many steps, or with those of the longest compared episode. */
 const MIN_FULL_STEPS = 12;
-/** Lower steps have no gap between them. */
+/** The tiles of the bar have a gap between them only if each gets this many pixels of height. */
 const MIN_GAPPED_PITCH = 4;
 
 export const fitTitles = ({ width }: Size): Font => ({ size: width < 400 ? 14 : 17, bold: true });
@@ -89,7 +91,8 @@ export function drawTrail(
   const findJoint = (step: number, other: number): Point => {
     if (other < 0 || other >= trail.length) return points[step];
     const distance = Math.hypot(visited[step].x - visited[other].x, visited[step].y - visited[other].y);
-    return distance < 2 * size ? halfway(points[step], points[other]) : points[step];
+    const areAdjacent = distance < 2 * size;
+    return areAdjacent ? halfway(points[step], points[other]) : points[step];
   };
   // The line stops short of a last cell that has a label, such as the goal.
   const lastCell = trail[trail.length - 1];
@@ -123,18 +126,9 @@ export function drawSteps(
   const painter = new ScenePainter(surface, context.palette);
   for (const [step, style] of styles.entries())
     painter.drawTile({ x: centre - width / 2, y: topAfter(step + 1), width, height }, style);
-  writeWithin(
-    surface,
-    STEPS_SHARE * grid.width - TITLE_GAP / 2,
-    title,
-    centre,
-    topAfter(styles.length) - TITLES_HEIGHT / 2,
-    {
-      ...font,
-      fill: context.palette.ink,
-      anchor: 'middle',
-    },
-  );
+  const titleRoom = STEPS_SHARE * grid.width - TITLE_GAP / 2;
+  const titleStyle = { ...font, fill: context.palette.ink, anchor: 'middle' } as const;
+  writeWithin(surface, titleRoom, title, centre, topAfter(styles.length) - TITLES_HEIGHT / 2, titleStyle);
   return painter.legend;
 }
 
@@ -144,6 +138,7 @@ export function drawFalls(surface: Surface, palette: Palette, scene: GridScene, 
   const { label, byColumn } = scene.falls;
   const painter = new ScenePainter(surface, palette);
   const columnWidth = grid.width / scene.width;
+  // With k discs to a row, a pile that is one cell wide and `FALL_ROWS` cells high holds k² × `FALL_ROWS` of them.
   const perRow = Math.max(2, Math.ceil(Math.sqrt(Math.max(...byColumn) / FALL_ROWS)));
   const pitch = columnWidth / perRow;
   for (const [column, count] of byColumn.entries())
@@ -152,10 +147,10 @@ export function drawFalls(surface: Surface, palette: Palette, scene: GridScene, 
       const discsInRow = Math.min(perRow, count - row * perRow);
       const fromMiddle = (fall % perRow) - (discsInRow - 1) / 2;
       const centre = {
-        x: grid.x + (column + 0.5) * columnWidth + 0.92 * fromMiddle * pitch,
+        x: grid.x + (column + 0.5) * columnWidth + DISC_SHARE * fromMiddle * pitch,
         y: grid.y + grid.height + (row + 0.5) * pitch,
       };
-      painter.drawDisc(centre, 0.46 * pitch, { label, colour: 'wrong', glyph: '×' });
+      painter.drawDisc(centre, (DISC_SHARE / 2) * pitch, { label, colour: 'wrong', glyph: '×' });
     }
   return painter.discLegend;
 }

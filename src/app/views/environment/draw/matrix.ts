@@ -1,7 +1,11 @@
+/**
+ * Draws a matrix scene: a table of coloured cells, each with a style of its own or shaded by its value. Rows have a
+ * label on the left and may have a note on the right. A summary row, such as a total, is set apart and always shown.
+ */
 import { extent, max, min, nice } from 'd3';
 import type { MatrixCell, MatrixRow, MatrixScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE, mix } from '../../drawing/draw/palette.ts';
+import { BLUE, mix, type Palette } from '../../drawing/draw/palette.ts';
 import { roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -32,6 +36,19 @@ const GROUP_GAP = 10;
 const HEADER_LINE = 18;
 const MIN_LABEL_HEIGHT = 11;
 const LABEL_GAP = 8;
+const NOTE_GAP = 5;
+const COLUMN_NAME_GAP = 3;
+/** Columns that are wider than this are named even if their names must be shortened. */
+const NAMED_COLUMN_WIDTH = 48;
+/** The shares of the width that row labels and notes may take. */
+const MAX_LABEL_SHARE = 0.36;
+const MAX_NOTE_SHARE = 0.25;
+const MIN_CELL_WIDTH = { dense: 6, plain: 36 };
+/** The height per row that a large matrix asks for: enough for a label, or only for a stripe of colour. */
+const LABELLED_ROW_HEIGHT = 16;
+const STRIPE_HEIGHT = 4;
+/** The share of blue in the cell with the highest value. */
+const MAX_SHADE = 0.85;
 const FONT = { size: 13, bold: true };
 
 interface MatrixLayout {
@@ -58,53 +75,62 @@ const measureGroupGaps = ({ rows }: MatrixScene): number =>
 const nameRow = ({ data }: PanelContext, { label, agent }: MatrixRow): string =>
   agent !== undefined && label === `Agent ${agent}` ? data.agentName(agent) : label;
 
-/** Tall and narrow cells would become stripes. */
+/** The greatest height of a row. It is only a little more than the width of a cell, so that cells stay about square. */
 const limitRowHeight = ({ columns, isDense }: MatrixScene, width: number): number =>
   clamp(30 + (width - LABEL_WIDTH) / columns.length, 36, isDense ? MAX_ROW_HEIGHT / 2 : MAX_ROW_HEIGHT);
 
-/** Divides the width among row labels, cells and notes, then the height among the rows. Summary rows are always shown. */
+/** The height above the cells. The title and the names of the columns take a line each, and the rows' title shares one. */
+function measureHeader(scene: MatrixScene, showsColumns = hasColumnNames(scene)): number {
+  const columnLines = (scene.columnTitle ? 1 : 0) + (showsColumns ? 1 : 0);
+  return HEADER_LINE * Math.max(columnLines, scene.rowTitle ? 1 : 0);
+}
+
+/** Divides the width among row labels, cells and notes. */
 function layOut(context: PanelContext, scene: MatrixScene, rect: Rect): MatrixLayout {
-  const { columns, rowTitle, columnTitle } = scene;
+  const { columns, rowTitle } = scene;
   const labelWidth = Math.min(
-    0.36 * rect.width,
+    MAX_LABEL_SHARE * rect.width,
     widest([rowTitle, ...scene.rows.map((row) => nameRow(context, row))]),
   );
   // Compared runs leave the same room for notes, so that their cells are equally wide.
   const notes = counterparts(context, scene).flatMap(({ rows }) => rows.map(({ note }) => note));
-  const noteWidth = Math.min(0.25 * rect.width, widest(notes));
+  const noteWidth = Math.min(MAX_NOTE_SHARE * rect.width, widest(notes));
   const room = rect.width - labelWidth - noteWidth;
   const cellWidth = Math.min(MAX_CELL_WIDTH, room / Math.max(1, columns.length));
   const left = rect.x + (room - cellWidth * columns.length) / 2 + labelWidth;
-  const showsColumns =
-    hasColumnNames(scene) && (cellWidth > 48 || columns.every((name) => textWidth(name) <= cellWidth - 3));
-  const headerLines = Math.max(Number(showsColumns) + (columnTitle ? 1 : 0), rowTitle ? 1 : 0);
-  const cellsTop = rect.y + headerLines * HEADER_LINE;
+  const fitsColumn = (name: string): boolean => textWidth(name) <= cellWidth - COLUMN_NAME_GAP;
+  const showsColumns = hasColumnNames(scene) && (cellWidth > NAMED_COLUMN_WIDTH || columns.every(fitsColumn));
+  const cellsTop = rect.y + measureHeader(scene, showsColumns);
+  const area = {
+    x: left,
+    y: cellsTop,
+    width: cellWidth * columns.length,
+    height: rect.y + rect.height - cellsTop,
+  };
+  const rows = layOutRows(scene, area, limitRowHeight(scene, rect.width));
+  return { rows, left, cellWidth, labelWidth, noteWidth, showsColumns, cellsTop };
+}
 
-  const maxRowHeight = limitRowHeight(scene, rect.width);
+/** Gives the summary rows a legible height, and divides the rest of `area` among as many other rows as fit. */
+function layOutRows(scene: MatrixScene, area: Rect, maxRowHeight: number): MatrixLayout['rows'] {
   const summaries = scene.rows.filter(({ isSummary }) => isSummary).length;
-  const height = rect.y + rect.height - cellsTop - summaries * SUMMARY_GAP - measureGroupGaps(scene);
+  const height = area.height - summaries * SUMMARY_GAP - measureGroupGaps(scene);
   const evenHeight = Math.min(maxRowHeight, height / scene.rows.length);
   const summaryHeight = Math.max(evenHeight, Math.min(MIN_SUMMARY_HEIGHT, height / (summaries + 1)));
   const rest = height - summaries * summaryHeight;
   const ordinary = scene.rows.filter(({ isSummary }) => !isSummary);
   const shown = new Set(ordinary.slice(0, Math.max(1, Math.floor(rest / MIN_ROW_HEIGHT))));
   const rowHeight = Math.min(maxRowHeight, rest / shown.size);
-  let y = cellsTop;
-  const rows = scene.rows
+  let { y } = area;
+  return scene.rows
     .filter((row) => row.isSummary || shown.has(row))
     .map((row, index, all) => {
       if (index > 0 && (row.isSummary || all[index - 1].isSummary)) y += SUMMARY_GAP;
       if (index > 0 && row.startsGroup) y += GROUP_GAP;
-      const box = {
-        x: left,
-        y,
-        width: cellWidth * columns.length,
-        height: row.isSummary ? summaryHeight : rowHeight,
-      };
+      const box = { ...area, y, height: row.isSummary ? summaryHeight : rowHeight };
       y += box.height;
       return { row, box };
     });
-  return { rows, left, cellWidth, labelWidth, noteWidth, showsColumns, cellsTop };
 }
 
 function drawLabels(
@@ -126,10 +152,17 @@ function drawLabels(
       anchor: 'end',
     });
   if (showsColumns) {
-    const size = min(scene.columns, (name) => fitLabel(name, cellWidth - 3).size);
+    const size = min(scene.columns, (name) => fitLabel(name, cellWidth - COLUMN_NAME_GAP).size);
     const style = { ...heading, fill: palette.ink, size };
     for (const [column, name] of scene.columns.entries())
-      writeWithin(surface, cellWidth - 3, name, left + (column + 0.5) * cellWidth, headerY, style);
+      writeWithin(
+        surface,
+        cellWidth - COLUMN_NAME_GAP,
+        name,
+        left + (column + 0.5) * cellWidth,
+        headerY,
+        style,
+      );
   }
   // Where rows are lower than their labels, labels are skipped until there is room for the next.
   let nextFreeY = -Infinity;
@@ -146,7 +179,7 @@ function drawLabels(
       ...style,
       anchor: 'end',
     });
-    if (row.note) writeWithin(surface, noteWidth - 5, row.note, left + width + 5, y, style);
+    if (row.note) writeWithin(surface, noteWidth - NOTE_GAP, row.note, left + width + NOTE_GAP, y, style);
   }
 }
 
@@ -165,7 +198,7 @@ function createShading(context: PanelContext, scene: MatrixScene) {
   const [least = 0, most = 0] = extent(alike.flatMap(shadedValues));
   const [low, high] = scene.valueRange ?? nice(least, most, 5);
   const shade = (value = NaN): string =>
-    mix(grid, series[BLUE], 0.85 * (clamp((value - low) / (high - low), 0, 1) || 0));
+    mix(grid, series[BLUE], MAX_SHADE * (clamp((value - low) / (high - low), 0, 1) || 0));
   const legendItem: LegendItem = {
     label: `${label}: ${formatNumber(low)} to ${formatNumber(high)}`,
     mark: 'ramp',
@@ -181,11 +214,27 @@ const cellText = ({ text, value }: MatrixCell): string | undefined =>
 const describeCell = (cell: MatrixCell | null): string =>
   cell ? [cellText(cell), cell.style?.label, cell.mark].filter(Boolean).join(', ') : '';
 
+/** A cell's number if that is what it shows, and otherwise its description. */
+const exportCell = (cell: MatrixCell | null): number | string =>
+  cell?.value !== undefined && cell.text === undefined ? cell.value : describeCell(cell);
+
 function describeRow({ label, cells, note }: MatrixRow, columns: readonly string[]): string {
   const contents = cells.some((cell) => cell && !cell.style)
     ? cells.flatMap((cell, column) => (cell ? `${columns[column]} ${describeCell(cell)}` : [])).join('; ')
     : countStyles(cells.map((cell) => cell?.style));
   return `${[label, contents, note].filter(Boolean).join('. ')}.`;
+}
+
+function outlineTiles(surface: Surface, palette: Palette, tiles: readonly Rect[]): void {
+  const outlineAll = (stroke: string, extraWidth: number): void => {
+    for (const tile of tiles) {
+      const width = clamp(tile.height / 12, 1.5, 2.5) + extraWidth;
+      surface.path({ stroke, width }, (path) => roundedRect(path, tile, 3));
+    }
+  };
+  // A wider line in the background colour keeps the outline visible on dark cells.
+  outlineAll(palette.paper, 3);
+  outlineAll(palette.ink, 0);
 }
 
 function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: MatrixScene): DrawnPanel {
@@ -194,8 +243,8 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
   const { rows, cellWidth } = layout;
   const painter = new ScenePainter(surface, palette);
   const { shade, legend } = createShading(context, scene);
-  const marked: Rect[] = [];
-  const marks = new Set<string>();
+  const markedTiles: Rect[] = [];
+  const markLabels = new Set<string>();
   drawLabels(surface, rect, context, scene, layout);
   const gapIn = ({ height }: Rect): number => clamp(Math.min(cellWidth, height) / 12, 0.5, 3);
   const textSize = findCommonTextSize(
@@ -219,22 +268,17 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
         if (cell) drawFittedText(surface, cellText(cell) ?? '', tile, textColourOn(fill, palette), textSize);
       }
       if (cell?.mark) {
-        marked.push(tile);
-        marks.add(cell.mark);
+        markedTiles.push(tile);
+        markLabels.add(cell.mark);
       }
       const describe = (): string[] => [`${row.label}, ${name}`, describeCell(cell) || 'Empty'];
       const editable = cell?.fields && { scene, row: scene.rows.indexOf(row), column };
       return { rect: tile, agent: row.agent, describe, editable };
     }),
   );
-  // The paper-coloured edge keeps the outline visible on dark cells.
-  for (const [stroke, extra] of [[palette.paper, 3] as const, [palette.ink, 0] as const])
-    for (const tile of marked)
-      surface.path({ stroke, width: clamp(tile.height / 12, 1.5, 2.5) + extra }, (path) =>
-        roundedRect(path, tile, 3),
-      );
+  outlineTiles(surface, palette, markedTiles);
   const markLegend = Array.from(
-    marks,
+    markLabels,
     (label): LegendItem => ({ label, mark: 'outline', symbol: 'square', colour: palette.ink }),
   );
   return {
@@ -248,9 +292,6 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
   };
 }
 
-const measureHeader = (scene: MatrixScene): number =>
-  HEADER_LINE * Math.max(Number(hasColumnNames(scene)) + (scene.columnTitle ? 1 : 0), scene.rowTitle ? 1 : 0);
-
 /** Rows may shrink to a few pixels, unless they are grouped or the matrix is small. */
 function measureMinHeight(scene: MatrixScene): number {
   const { rows, columns, isDense } = scene;
@@ -258,9 +299,9 @@ function measureMinHeight(scene: MatrixScene): number {
   const gaps = measureGroupGaps(scene);
   if (!isDense && Math.max(length, columns.length) <= SMALL_MATRIX)
     return measureHeader(scene) + gaps + TEXT_ROW_HEIGHT * length;
-  return (
-    MIN_SUMMARY_HEIGHT + (gaps > 0 ? gaps + 16 * length : clamp(4 * length, Math.min(60, 16 * length), 120))
-  );
+  const labelledHeight = LABELLED_ROW_HEIGHT * length;
+  if (gaps > 0) return MIN_SUMMARY_HEIGHT + gaps + labelledHeight;
+  return MIN_SUMMARY_HEIGHT + clamp(STRIPE_HEIGHT * length, Math.min(60, labelledHeight), 120);
 }
 
 function measureFill(scene: MatrixScene, { width, height }: Size): Size {
@@ -273,19 +314,17 @@ function measureFill(scene: MatrixScene, { width, height }: Size): Size {
   };
 }
 
-/** A table of coloured cells, each with a style of its own or shaded by its value. */
 export const matrixPanel = (context: PanelContext, scene: MatrixScene): Panel => ({
   title: scene.label,
   minHeight: measureMinHeight(scene),
   maxHeight: 2 * HEADER_LINE + MAX_ROW_HEIGHT * scene.rows.length,
-  minWidth: scene.minWidth ?? LABEL_WIDTH + (scene.isDense ? 6 : 36) * scene.columns.length,
+  minWidth:
+    scene.minWidth ??
+    LABEL_WIDTH + (scene.isDense ? MIN_CELL_WIDTH.dense : MIN_CELL_WIDTH.plain) * scene.columns.length,
   fill: (room) => measureFill(scene, room),
   draw: (surface, rect) => drawMatrix(surface, rect, context, scene),
   table: () => ({
     headers: [scene.rowTitle ?? 'Row', ...scene.columns],
-    rows: scene.rows.map(({ label, cells }) => [
-      label,
-      ...cells.map((cell) => (cell?.text === undefined ? cell?.value : undefined) ?? describeCell(cell)),
-    ]),
+    rows: scene.rows.map(({ label, cells }) => [label, ...cells.map(exportCell)]),
   }),
 });

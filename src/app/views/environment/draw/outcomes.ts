@@ -1,3 +1,7 @@
+/**
+ * A stacked histogram of how single-step work, such as requests or patients, ended over time. A result is a code that
+ * indexes `resultLabels`, `STYLES` and the counts of each bin.
+ */
 import { bisectLeft, sum, tickStep } from 'd3';
 import { resultLabels } from '../../../../engine/contract/results.ts';
 import { RIGHT, WRONG } from '../../../../engine/contract/work.ts';
@@ -11,6 +15,7 @@ import { timeTicks } from '../../timeline/lanes.ts';
 import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
 
 const BINS = 36;
+const MARGIN = { left: 36, top: 22, leftAndRight: 50 };
 const RENAMED: Record<number, string> = { [RIGHT]: 'Succeeded', [WRONG]: 'Failed' };
 const STYLES = resultLabels.map((label, result) => ({
   ...resultStyle(result),
@@ -20,12 +25,13 @@ const STYLES = resultLabels.map((label, result) => ({
 const STACK_ORDER = [RIGHT, ...[...resultLabels.keys()].filter((result) => result !== RIGHT)];
 
 /** Counts by result code, keyed by the start of each time bin. */
-function countOutcomes({ data, range, until }: PanelContext, width: number): Map<number, number[]> {
+function countOutcomes({ data, range, until }: PanelContext, binSeconds: number): Map<number, number[]> {
   const { at, result } = data.recording.submissions;
   const bins = new Map<number, number[]>();
-  const end = Math.min(until, Math.ceil(range.to / width) * width);
-  for (let row = bisectLeft(at, Math.floor(range.from / width) * width); at[row] <= end; row++) {
-    const start = Math.floor(at[row] / width) * width;
+  const startOfBin = (time: number): number => Math.floor(time / binSeconds) * binSeconds;
+  const end = Math.min(until, Math.ceil(range.to / binSeconds) * binSeconds);
+  for (let row = bisectLeft(at, startOfBin(range.from)); at[row] <= end; row++) {
+    const start = startOfBin(at[row]);
     const counts = bins.get(start) ?? resultLabels.map(() => 0);
     counts[result[row]]++;
     bins.set(start, counts);
@@ -38,14 +44,14 @@ const describeCounts = (counts: readonly number[]): string[] =>
     (result) => `${STYLES[result].label}: ${counts[result]}`,
   );
 
-function drawOutcomes(surface: Surface, rect: Rect, context: PanelContext, binWidth: number): DrawnPanel {
+function drawOutcomes(surface: Surface, rect: Rect, context: PanelContext, binSeconds: number): DrawnPanel {
   const { palette } = context;
-  const bins = [...countOutcomes(context, binWidth)];
+  const bins = [...countOutcomes(context, binSeconds)];
   const plot = {
-    x: rect.x + 36,
-    y: rect.y + 22,
-    width: rect.width - 50,
-    height: Math.max(1, rect.height - X_AXIS_HEIGHT - 22),
+    x: rect.x + MARGIN.left,
+    y: rect.y + MARGIN.top,
+    width: rect.width - MARGIN.leftAndRight,
+    height: Math.max(1, rect.height - X_AXIS_HEIGHT - MARGIN.top),
   };
   const x = timeTicks(context.range, plot);
   const y = layOutTicks(
@@ -53,11 +59,11 @@ function drawOutcomes(surface: Surface, rect: Rect, context: PanelContext, binWi
     [plot.y + plot.height, plot.y],
     'y',
   );
-  surface.text(`Finished per ${formatQuantity(binWidth, 's')}`, rect.x, rect.y + 5, { fill: palette.soft });
+  surface.text(`Finished per ${formatQuantity(binSeconds, 's')}`, rect.x, rect.y + 5, { fill: palette.soft });
   surface.axis({ ...y, side: 'left', position: plot.x, colour: palette.soft });
   drawXAxis(surface, palette, plot, x, x.title);
   const tiles = new TilePainter(surface, palette);
-  const width = x.scale(binWidth) - x.scale(0);
+  const width = x.scale(binSeconds) - x.scale(0);
   surface.clip(plot, () => {
     for (const [start, counts] of bins) {
       let total = 0;
@@ -81,21 +87,21 @@ function drawOutcomes(surface: Surface, rect: Rect, context: PanelContext, binWi
   };
 }
 
-/** How single-step work, such as requests or patients, ended over time. */
 export function outcomesPanel(context: PanelContext): Panel {
   const span = context.range.to - context.range.from;
+  // A bin that is longer than a minute is a round number of minutes.
   const unit = span > 60 * BINS ? 60 : 1;
-  const binWidth = unit * tickStep(0, span / unit, BINS);
+  const binSeconds = unit * tickStep(0, span / unit, BINS);
   return {
     title: 'Outcomes',
     minHeight: 130,
     maxHeight: 340,
-    draw: (surface, rect) => drawOutcomes(surface, rect, context, binWidth),
+    draw: (surface, rect) => drawOutcomes(surface, rect, context, binSeconds),
     table: () => ({
       headers: ['From (s)', 'To (s)', ...STYLES.map(({ label }) => label)],
-      rows: Array.from(countOutcomes(context, binWidth), ([start, counts]) => [
+      rows: Array.from(countOutcomes(context, binSeconds), ([start, counts]) => [
         start,
-        start + binWidth,
+        start + binSeconds,
         ...counts,
       ]),
     }),

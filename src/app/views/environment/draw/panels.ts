@@ -37,6 +37,7 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
       return rowPanel(context, scene);
     case 'queues':
       if (scene.axis) return queueItemsPanel(context, scene, scene.axis);
+      // A single queue whose items have sizes is drawn with the items that its servers hold.
       return scene.size && scene.queues.length === 1 && scene.queues[0].serving
         ? reviewLinePanel(context, scene, scene.size)
         : queuesPanel(context, scene);
@@ -72,8 +73,10 @@ export function environmentPanels(
       isFooter: scene.isFooter,
     }),
   );
-  const channel = recording.scenario?.architecture ? -1 : activityChannel(context.data);
-  if (channel >= 0) panels.push(agentStatesPanel(context, channel));
+  // The remaining panels come from the recording. A team's timeline is the Gantt chart, and others show agent states.
+  const isTeam = Boolean(recording.scenario?.architecture);
+  const channel = activityChannel(context.data);
+  if (!isTeam && channel >= 0) panels.push(agentStatesPanel(context, channel));
   else if (recording.activities.count > 0) panels.push(ganttPanel(context));
   if (hasMultiStepTasks(recording)) panels.push(stepsPanel(context));
   else if (recording.stepArrivals.length > 0) panels.push(outcomesPanel(context));

@@ -1,6 +1,7 @@
 /**
- * A row of discs that fill from the centre, optionally under a bar that is split among them. Compared runs share the
- * scale of their areas.
+ * A row of discs that show progress: a disc's area is the whole amount, and rings fill it from the centre. Under each
+ * disc stands its label, or a bar of the time that it has taken. Above the row there may be a split: a bar that is
+ * divided into equal parts, with a ribbon from each part to its disc. Compared runs share all scales.
  */
 import { max, range } from 'd3';
 import type { PlotDisc, PlotScene } from '../../../../engine/contract/scene.ts';
@@ -30,7 +31,7 @@ const RIBBON_END_SHARE = 0.7;
 
 type Split = NonNullable<PlotScene['split']>;
 
-/** A disc's column, or the one after the last disc for the parts of a split that have none. */
+/** Each disc has a column. If a split has more parts than there are discs, one further column stands for the rest. */
 interface Columns {
   discCount: number;
   width: number;
@@ -62,15 +63,15 @@ function drawRings(
   }
 }
 
-/** A bar for the time that a disc has taken, in one segment per ring. A time of `longest` seconds fills `box`. */
+/** A bar for the time that a disc has taken, in one segment per ring. A time of `longestSeconds` fills `box`. */
 function drawTime(
   surface: Surface,
   palette: Palette,
   { seconds, step }: NonNullable<PlotDisc['time']>,
   box: Rect,
-  longest: number,
+  longestSeconds: number,
 ): void {
-  const toPixels = (time: number): number => ((box.width - TIME_WIDTH) * time) / longest;
+  const toPixels = (time: number): number => ((box.width - TIME_WIDTH) * time) / longestSeconds;
   for (let ring = 0; ring * step < seconds; ring++) {
     const width = toPixels(Math.min(step, seconds - ring * step));
     surface.path({ fill: colourRing(palette, ring) }, (path) =>
@@ -102,19 +103,19 @@ function drawSplit(
   surface: Surface,
   palette: Palette,
   { title, parts }: Split,
-  area: Rect,
+  box: Rect,
   columns: Columns,
 ): void {
   const green = palette.series[GREEN];
-  const pitch = area.width / parts;
-  const height = 0.4 * (area.height - LABEL_HEIGHT);
+  const pitch = box.width / parts;
+  const height = 0.4 * (box.height - LABEL_HEIGHT);
   const endWidth = (RIBBON_END_SHARE * columns.width) / parts;
   const titleStyle = { ...SPLIT_FONT, fill: green };
-  writeWithin(surface, area.width, title, area.x, area.y + LABEL_HEIGHT / 2 - 1, titleStyle);
+  writeWithin(surface, box.width, title, box.x, box.y + LABEL_HEIGHT / 2 - 1, titleStyle);
   for (const index of range(parts)) {
     const width = Math.max(pitch - GAP, pitch / 2);
-    const part = { x: area.x + index * pitch, y: area.y + LABEL_HEIGHT, width, height };
-    const end = { x: columns.centreOf(Math.min(index, columns.discCount)), y: area.y + area.height };
+    const part = { x: box.x + index * pitch, y: box.y + LABEL_HEIGHT, width, height };
+    const end = { x: columns.centreOf(Math.min(index, columns.discCount)), y: box.y + box.height };
     const fill = index === 0 ? green : mix(palette.paper, green, 0.4);
     drawRibbon(surface, green, part, end, endWidth);
     surface.path({ fill }, (path) => roundedRect(path, part, Math.min(GAP, width / 2)));
@@ -139,6 +140,38 @@ function explainRings(palette: Palette, discs: readonly PlotDisc[]): LegendItem[
   ];
 }
 
+interface DiscLayout {
+  columns: Columns;
+  /** Of the discs' centres. */
+  y: number;
+  /** Of the largest disc in any compared run. */
+  fullRadius: number;
+  radiusOf: (area: number) => number;
+  longestSeconds: number;
+}
+
+function layOutDiscs(rect: Rect, context: PanelContext, scene: PlotScene, discCount: number): DiscLayout {
+  const compared = counterparts(context, scene);
+  const allDiscs = compared.flatMap(({ discs = [] }) => discs);
+  const largestArea = max(allDiscs, ({ area }) => area) ?? 1;
+  const mostColumns = max(compared, countColumns) || 1;
+  const width = rect.width / mostColumns;
+  // Discs are centred, but under a split those of all compared runs start at the bar's left end.
+  const columnCount = scene.split ? mostColumns : discCount;
+  const centreOf = (column: number): number =>
+    rect.x + rect.width / 2 + (column - (columnCount - 1) / 2) * width;
+  const splitHeight = scene.split ? SPLIT_SHARE * rect.height : 0;
+  const rowHeight = rect.height - splitHeight - LABEL_HEIGHT;
+  const fullRadius = Math.max(1, Math.min(width, rowHeight) / 2 - GAP);
+  return {
+    columns: { discCount, width, centreOf },
+    y: rect.y + splitHeight + rowHeight / 2,
+    fullRadius,
+    radiusOf: (area) => fullRadius * Math.sqrt(area / largestArea),
+    longestSeconds: max(allDiscs, ({ time }) => time?.seconds) || 1,
+  };
+}
+
 function drawDiscs(
   surface: Surface,
   rect: Rect,
@@ -147,25 +180,17 @@ function drawDiscs(
   discs: readonly PlotDisc[],
 ): DrawnPanel {
   const { palette } = context;
-  const scenes = counterparts(context, scene);
-  const rows = scenes.map((one) => one.discs ?? []);
-  const largest = max(rows.flat(), ({ area }) => area) ?? 1;
-  const longest = max(rows.flat(), ({ time }) => time?.seconds) || 1;
-  const mostColumns = max(scenes, countColumns) || 1;
-  const width = rect.width / mostColumns;
-  // Under a split, the discs of all compared runs start at the bar's left end.
-  const columnCount = scene.split ? mostColumns : discs.length;
-  const centreOf = (column: number): number =>
-    rect.x + rect.width / 2 + (column - (columnCount - 1) / 2) * width;
-  const splitHeight = scene.split ? SPLIT_SHARE * rect.height : 0;
-  const rowHeight = rect.height - splitHeight - LABEL_HEIGHT;
-  const fullRadius = Math.max(1, Math.min(width, rowHeight) / 2 - GAP);
-  const radiusOf = (area: number): number => fullRadius * Math.sqrt(area / largest);
-  const y = rect.y + splitHeight + rowHeight / 2;
+  const { columns, y, fullRadius, radiusOf, longestSeconds } = layOutDiscs(
+    rect,
+    context,
+    scene,
+    discs.length,
+  );
+  const { width, centreOf } = columns;
   const style = { size: 13, fill: palette.ink, anchor: 'middle' } as const;
   if (scene.split) {
-    const area = { ...rect, height: y - fullRadius - GAP - rect.y };
-    drawSplit(surface, palette, scene.split, area, { discCount: discs.length, width, centreOf });
+    const box = { ...rect, height: y - fullRadius - GAP - rect.y };
+    drawSplit(surface, palette, scene.split, box, columns);
     const others = countPartsWithoutDisc(scene);
     if (others > 0) writeWithin(surface, width, `+${others} more`, centreOf(discs.length), y, style);
   }
@@ -176,7 +201,7 @@ function drawDiscs(
     surface.path({ fill: palette.grid, stroke }, (path) => circle(path, x, y, radius));
     drawRings(surface, palette, disc, { x, y }, radiusOf);
     const bar = { x: x - width / 2, y: y + fullRadius + 2 * GAP, width, height: LABEL_HEIGHT - GAP };
-    if (disc.time) drawTime(surface, palette, disc.time, bar, longest);
+    if (disc.time) drawTime(surface, palette, disc.time, bar, longestSeconds);
     else writeWithin(surface, width - GAP, disc.label, x, y + radius + GAP + LABEL_HEIGHT / 2, style);
     return {
       rect: { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },

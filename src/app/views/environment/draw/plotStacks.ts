@@ -1,4 +1,7 @@
-/** A plot of agents that pile up on categories, such as the arms of a bandit. */
+/**
+ * Agents that pile up on categories, such as the arms of a bandit. Each category is a stack: a labelled column in which
+ * its groups of agents are dots, from the bottom up. A bracket can span several stacks to caption them.
+ */
 import { greatest, range, sum } from 'd3';
 import type { PlotScene, PlotStack } from '../../../../engine/contract/scene.ts';
 import { formatCount } from '../../../common/format.ts';
@@ -14,8 +17,10 @@ const GAP = 3;
 const PADDING = 5;
 /** The distance between the centres of dots. Below the least, a dot stands for several agents. */
 const [MIN_PITCH, MAX_PITCH] = [5, 26];
-/** Lower pictures stand above one another, and the first run's labels serve them all. */
+/** With less height, compared runs are assumed to stand above one another, and only the first has labels, on top. */
 const MIN_LABELLED_HEIGHT = 100;
+/** A dot's radius as a share of the pitch. */
+const RADIUS_SHARE = 0.44;
 const MIN_WIDE_COLUMN = 80;
 const BRACKET_TICK = 5;
 
@@ -32,7 +37,8 @@ const countAgents = ({ groups }: PlotStack): number => sum(groups, ({ count }) =
 /** The largest dots at which one column holds all agents, so that their size does not change as they move. */
 export function layOutDots(agents: number, { width, height }: Size): DotLayout {
   const mostPerRow = Math.max(1, Math.floor(width / MIN_PITCH));
-  const agentsPerDot = Math.ceil(agents / (mostPerRow * Math.max(1, Math.floor(height / MIN_PITCH)))) || 1;
+  const mostRows = Math.max(1, Math.floor(height / MIN_PITCH));
+  const agentsPerDot = Math.ceil(agents / (mostPerRow * mostRows)) || 1;
   const dots = Math.ceil(agents / agentsPerDot);
   const pitchAt = (perRow: number): number =>
     Math.min(MAX_PITCH, width / perRow, height / Math.ceil(dots / perRow));
@@ -53,13 +59,21 @@ function drawPile(surface: Surface, palette: Palette, stack: PlotStack, box: Rec
     agents += group.count;
     const places = range(drawn, Math.ceil(agents / agentsPerDot));
     const colour = colourGroup(palette, group);
-    const edge = group.isHollow ? Math.min(1.5, pitch / 8) : 0;
-    surface.path(edge ? { fill: palette.paper, stroke: colour, width: edge } : { fill: colour }, (path) => {
-      for (const place of places) {
-        const [column, row] = [place % perRow, Math.floor(place / perRow)];
-        circle(path, left + (column + 0.5) * pitch, bottom - (row + 0.5) * pitch, 0.44 * pitch - edge / 2);
-      }
-    });
+    const outlineWidth = group.isHollow ? Math.min(1.5, pitch / 8) : 0;
+    surface.path(
+      outlineWidth ? { fill: palette.paper, stroke: colour, width: outlineWidth } : { fill: colour },
+      (path) => {
+        for (const place of places) {
+          const [column, row] = [place % perRow, Math.floor(place / perRow)];
+          circle(
+            path,
+            left + (column + 0.5) * pitch,
+            bottom - (row + 0.5) * pitch,
+            RADIUS_SHARE * pitch - outlineWidth / 2,
+          );
+        }
+      },
+    );
     drawn += places.length;
   }
   return bottom - Math.ceil(drawn / perRow) * pitch;
@@ -118,13 +132,14 @@ function drawStacks(
   { bracket }: PlotScene,
   stacks: readonly PlotStack[],
 ): DrawnPanel {
-  const isLow = rect.height < MIN_LABELLED_HEIGHT;
-  const hasLabels = !isLow || peers.indexOf(data) <= 0;
-  const header = hasLabels ? LINE_HEIGHT * (stacks.some(({ note }) => note) ? 2 : 1) + GAP : 0;
+  const sharesLabels = rect.height < MIN_LABELLED_HEIGHT;
+  const isFirstOrOnlyRun = peers.indexOf(data) <= 0;
+  const hasLabels = !sharesLabels || isFirstOrOnlyRun;
+  const labelsHeight = hasLabels ? LINE_HEIGHT * (stacks.some(({ note }) => note) ? 2 : 1) + GAP : 0;
   const step = (rect.width + GAP) / stacks.length;
-  const size = { width: step - GAP, height: rect.height - header };
-  // Labels that serve the pictures below them too stand on top.
-  const [boxesTop, labelsTop] = isLow ? [rect.y + header, rect.y] : [rect.y, rect.y + size.height + GAP];
+  const size = { width: step - GAP, height: rect.height - labelsHeight };
+  const boxesTop = sharesLabels ? rect.y + labelsHeight : rect.y;
+  const labelsTop = sharesLabels ? rect.y : rect.y + size.height + GAP;
   const boxes = stacks.map((_, index) => ({ x: rect.x + index * step, y: boxesTop, ...size }));
   const room = { width: size.width - 2 * PADDING, height: size.height - 2 * PADDING };
   const dots = layOutDots(sum(stacks, countAgents), room);

@@ -1,4 +1,7 @@
-/** A panel with one row for each queue. Each waiting item is a disc, placed along an axis such as its age. */
+/**
+ * A panel with one row for each queue. Each waiting item is a disc, placed along an axis such as its age. Dashed lines
+ * mark values on that axis: the scene's limit crosses several rows, and a queue's target only its own.
+ */
 import { max, sort } from 'd3';
 import type { Queue, QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
@@ -21,6 +24,11 @@ const MAX_ROW_HEIGHT = 220;
 const TWO_LINE_HEIGHT = 44;
 const MIN_INLINE_WIDTH = 300;
 const LINE_HEIGHT = 16;
+/** The room for a queue's note, such as "12 waiting". It is fixed, so that the plot does not move with the text. */
+const NOTE_WIDTH = { underName: 84, atEnd: 112 };
+/** The shares of the panel's width that names and notes may take. */
+const MAX_NAME_SHARE = 0.28;
+const MAX_NOTE_SHARE = 0.3;
 const MIN_RADIUS = 2.5;
 const MAX_RADIUS = 44;
 const PLAIN_RADIUS = 8;
@@ -81,10 +89,13 @@ function layOut({ queues: all, limit, serverLabel }: QueuesScene, rect: Rect): Q
   const isNarrow = rect.width < MIN_INLINE_WIDTH && pitch >= LINE_HEIGHT + MIN_ROW_HEIGHT;
   const widePlacement = pitch >= TWO_LINE_HEIGHT || serverLabel ? 'left' : 'ends';
   const placement = isNarrow ? 'above' : widePlacement;
-  const nameWidth = Math.min(0.28 * rect.width, max(queues, ({ name }) => textWidth(name, NAME_FONT)) ?? 0);
+  const maxNameWidth = MAX_NAME_SHARE * rect.width;
+  const nameWidth = Math.min(maxNameWidth, max(queues, ({ name }) => textWidth(name, NAME_FONT)) ?? 0);
+  const leftLabelWidth = Math.max(nameWidth, Math.min(maxNameWidth, NOTE_WIDTH.underName));
+  const rightLabelWidth = Math.min(MAX_NOTE_SHARE * rect.width, NOTE_WIDTH.atEnd);
   const margins = {
-    left: { left: Math.max(nameWidth, Math.min(0.28 * rect.width, 84)) + 8, right: 10, top: 0, bottom: 5 },
-    ends: { left: nameWidth + 8, right: Math.min(0.3 * rect.width, 112), top: 0, bottom: 2 },
+    left: { left: leftLabelWidth + 8, right: 10, top: 0, bottom: 5 },
+    ends: { left: nameWidth + 8, right: rightLabelWidth, top: 0, bottom: 2 },
     above: { left: 0, right: 6, top: LINE_HEIGHT, bottom: 2 },
   }[placement];
   const plot = {
@@ -169,24 +180,40 @@ function placeDisc(item: QueueItem, row: Rect, scales: DiscScales): Disc {
   const x = clamp(scales.x(item.at), row.x + margin, row.x + row.width - margin);
   if (item.height === undefined)
     return { item, x, y: row.y + margin + scatter(item) * (row.height - 2 * margin), radius };
+  // `item.height` is the item's place on the vertical axis, from 0 at the bottom to 1 at the top.
   const top = row.y + (hasHeightLabel ? LINE_HEIGHT : 0);
   const bottom = row.y + row.height;
   const y = Math.min(bottom - margin, Math.max(top + margin, bottom - item.height * (bottom - top)));
   return { item, x, y, radius };
 }
 
-/** A dashed vertical line at `x`, with its label above the plot, between the line and `right`. */
+/** An item that has a `mark` gets a ring. */
+function drawDiscs(
+  surface: Surface,
+  painter: ScenePainter,
+  discs: readonly Disc[],
+  ringColour: string,
+): void {
+  for (const { item, x, y, radius } of discs) {
+    painter.drawDisc({ x, y }, radius, item.style, item.text);
+    if (item.mark)
+      surface.path({ stroke: ringColour, width: 2 }, (path) => circle(path, x, y, radius + RING_GAP));
+  }
+}
+
+/** A dashed vertical line at `x`, with the limit's label above the plot, between the line and `right`. */
 function drawLimit(
   surface: Surface,
   colour: string,
-  plot: Rect,
-  x: number,
-  right: number,
-  label: string,
+  { plot, rows }: QueueLayout,
+  { label, queues = Infinity }: NonNullable<QueuesScene['limit']>,
+  { x, right }: { x: number; right: number },
 ): void {
+  // A limit may apply to the first few queues only.
+  const height = plot.height * Math.min(1, queues / rows.length);
   const top = plot.y - LINE_HEIGHT;
   surface.path({ stroke: colour, width: 1.5, dash: LIMIT_DASH }, (path) =>
-    segment(path, x, top + LINE_HEIGHT / 4, x, plot.y + plot.height),
+    segment(path, x, top + LINE_HEIGHT / 4, x, plot.y + height),
   );
   writeWithin(surface, right - x - 5, `${label} →`, x + 5, top + LINE_HEIGHT / 2 - 1, {
     ...NOTE_FONT,
@@ -275,13 +302,7 @@ function drawQueueItems(
   };
   const areas = rows.flatMap(({ queue, row }): HitArea[] => {
     const discs = inDrawingOrder(queue.items).map((item) => placeDisc(item, row, scales));
-    surface.clip(row, () => {
-      for (const { item, x, y, radius } of discs) {
-        painter.drawDisc({ x, y }, radius, item.style, item.text);
-        if (item.mark)
-          surface.path({ stroke: palette.ink, width: 2 }, (path) => circle(path, x, y, radius + RING_GAP));
-      }
-    });
+    surface.clip(row, () => drawDiscs(surface, painter, discs, palette.ink));
     return [
       { rect: row, agent: queue.agent, describe: () => [queue.name, noteOf(queue)] },
       ...discs.map(({ item, x, y, radius }) => ({
@@ -290,18 +311,8 @@ function drawQueueItems(
       })),
     ];
   });
-  if (limit) {
-    // A limit may apply to the first few queues only.
-    const height = plot.height * Math.min(1, (limit.queues ?? Infinity) / rows.length);
-    drawLimit(
-      surface,
-      palette.ink,
-      { ...plot, height },
-      ticks.scale(limit.at),
-      rect.x + rect.width,
-      limit.label,
-    );
-  }
+  if (limit)
+    drawLimit(surface, palette.ink, layout, limit, { x: ticks.scale(limit.at), right: rect.x + rect.width });
   const legend = painter.discLegend;
   if (hasHeightLabel)
     for (const { row } of rows)

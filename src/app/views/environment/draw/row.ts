@@ -18,14 +18,22 @@ const MAX_PITCH = 64;
 const SPAN_HEIGHT = 22;
 const GAP = 8;
 const FONT = { size: 13 };
+/** The shares of the width that the two labels at the left, and each result, may take. */
+const MAX_LABEL_SHARE = 0.22;
+const MAX_RESULT_SHARE = 0.15;
+/** A tile's width as a share of the pitch. Tiles that are linked leave room for arrows, if the pitch is large enough. */
+const TILE_SHARE = { plain: 0.88, linked: 0.72 };
+const MIN_LINKED_PITCH = 16;
+/** Narrow items keep these heights if there is room. */
+const MIN_DISC_LINE_HEIGHT = 20;
+const MIN_TILE_HEIGHT = 22;
 
 interface RowLayout {
   /** Where the items start, after the labels. */
   left: number;
   /** From one item to the next. */
   pitch: number;
-  /** The width of a tile. */
-  size: number;
+  tileWidth: number;
   /** The centre lines of the discs and of the tiles. */
   aboveY: number;
   belowY: number;
@@ -39,20 +47,26 @@ interface RowLayout {
 
 function layOut({ aboveLabel, belowLabel, items, results = [], isLinked }: RowScene, rect: Rect): RowLayout {
   const labelWidth = Math.max(textWidth(aboveLabel, FONT), textWidth(belowLabel, FONT)) + GAP;
-  const left = rect.x + Math.min(0.22 * rect.width, labelWidth);
-  const resultPitch = Math.min(0.15 * rect.width, (max(results, ({ label }) => textWidth(label)) ?? 0) + GAP);
+  const left = rect.x + Math.min(MAX_LABEL_SHARE * rect.width, labelWidth);
+  const resultPitch = Math.min(
+    MAX_RESULT_SHARE * rect.width,
+    (max(results, ({ label }) => textWidth(label)) ?? 0) + GAP,
+  );
   const room = rect.x + rect.width - left - results.length * resultPitch - GAP / 2;
   const count = Math.min(items.length, Math.floor(room / MIN_PITCH));
   const pitch = Math.min(MAX_PITCH, room / Math.max(1, count));
-  const rowHeight = Math.max(1, (rect.height - SPAN_HEIGHT) / 2);
-  const leavesRoomForArrows = isLinked && pitch > 16;
-  const size = Math.min(rowHeight, pitch * (leavesRoomForArrows ? 0.72 : 0.88));
-  const height = Math.min(rowHeight, Math.max(size + 4, 20));
-  const tileTop = rect.y + height;
-  const tileHeight = Math.max(size, Math.min(22, tileTop - rect.y));
-  const discRadius = Math.min(0.45 * pitch, 0.45 * (tileTop - rect.y));
-  const [aboveY, belowY] = [rect.y + height / 2, tileTop + tileHeight / 2];
-  return { left, pitch, size, aboveY, belowY, discRadius, tileTop, tileHeight, count, resultPitch };
+
+  // The discs and the tiles each get up to half of the height above the spans.
+  const maxLineHeight = Math.max(1, (rect.height - SPAN_HEIGHT) / 2);
+  const tileShare = isLinked && pitch > MIN_LINKED_PITCH ? TILE_SHARE.linked : TILE_SHARE.plain;
+  const tileWidth = Math.min(maxLineHeight, pitch * tileShare);
+  const discLineHeight = Math.min(maxLineHeight, Math.max(tileWidth + 4, MIN_DISC_LINE_HEIGHT));
+  const tileTop = rect.y + discLineHeight;
+  const roomAbove = tileTop - rect.y;
+  const tileHeight = Math.max(tileWidth, Math.min(MIN_TILE_HEIGHT, roomAbove));
+  const discRadius = 0.45 * Math.min(pitch, roomAbove);
+  const [aboveY, belowY] = [rect.y + discLineHeight / 2, tileTop + tileHeight / 2];
+  return { left, pitch, tileWidth, aboveY, belowY, discRadius, tileTop, tileHeight, count, resultPitch };
 }
 
 function drawSpans(
@@ -100,12 +114,12 @@ function describeRow(scene: RowScene, shown: readonly RowItem[]): string {
 function drawLink(
   surface: Surface,
   { palette }: PanelContext,
-  { pitch, size, belowY }: RowLayout,
+  { pitch, tileWidth, belowY }: RowLayout,
   x: number,
 ): void {
-  const gap = pitch - size;
+  const gap = pitch - tileWidth;
   if (gap <= 4) return;
-  const [tail, tip] = [x - pitch + size / 2, x - size / 2 - 1];
+  const [tail, tip] = [x - pitch + tileWidth / 2, x - tileWidth / 2 - 1];
   surface.path({ fill: palette.ink, stroke: palette.ink }, (path) =>
     arrow(path, tail, belowY, tip, belowY, Math.min(6, 0.7 * gap)),
   );
@@ -130,7 +144,7 @@ function drawResults(
 function drawRow(surface: Surface, rect: Rect, context: PanelContext, scene: RowScene): DrawnPanel {
   const { palette } = context;
   const layout = layOut(scene, rect);
-  const { left, pitch, size, aboveY, belowY, discRadius, tileTop, tileHeight, count } = layout;
+  const { left, pitch, tileWidth, aboveY, belowY, discRadius, tileTop, tileHeight, count } = layout;
   const painter = new ScenePainter(surface, palette);
   const labelRoom = left - rect.x - 2;
   const labelStyle = { ...FONT, fill: palette.ink };
@@ -141,7 +155,7 @@ function drawRow(surface: Surface, rect: Rect, context: PanelContext, scene: Row
   const areas = items.map((item, index) => {
     const x = left + (index + 0.5) * pitch;
     painter.drawDisc({ x, y: aboveY }, discRadius, item.above);
-    painter.drawTile({ x: x - size / 2, y: tileTop, width: size, height: tileHeight }, item.below);
+    painter.drawTile({ x: x - tileWidth / 2, y: tileTop, width: tileWidth, height: tileHeight }, item.below);
     if (scene.isLinked && index > 0) drawLink(surface, context, layout, x);
     const box = { x: x - pitch / 2, y: rect.y, width: pitch, height: tileTop + tileHeight - rect.y };
     return { rect: box, agent: item.agent, describe: () => describeItem(scene, item) };

@@ -1,3 +1,4 @@
+/** What the panels of scenes share: finding a scene in the compared runs, fitting text, and painting tiles and discs. */
 import type { Scene, SceneStyle } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
@@ -28,13 +29,14 @@ export const counterparts = <S extends Scene>(context: PanelContext, scene: S): 
 
 /** The largest font in which a text fits a box. It keeps a margin, unless that would make it small. */
 function fitTextSize(text: string, { width, height }: Size): number {
-  const widthPerPixel = textWidth(text, { size: 100, bold: true }) / 100;
-  const byHeight = Math.min(
-    height,
-    clamp(0.6 * height, 11, text.length > 1 ? MAX_TEXT_SIZE : MAX_GLYPH_SIZE),
-  );
-  const withMargin = Math.max(MIN_TEXT_SIZE + 1, (width - Math.min(12, 0.25 * width)) / widthPerPixel);
-  return Math.floor(Math.min(byHeight, withMargin, (width - 1) / widthPerPixel));
+  const widthAtSizeOne = textWidth(text, { size: 100, bold: true }) / 100;
+  const sizeForWidth = (room: number): number => room / widthAtSizeOne;
+  const maxSize = text.length > 1 ? MAX_TEXT_SIZE : MAX_GLYPH_SIZE;
+  const margin = Math.min(12, 0.25 * width);
+  const byHeightWithMargin = clamp(0.6 * height, 11, maxSize);
+  const byWidthWithMargin = Math.max(MIN_TEXT_SIZE + 1, sizeForWidth(width - margin));
+  const withoutMargin = Math.min(height, sizeForWidth(width - 1));
+  return Math.floor(Math.min(byHeightWithMargin, byWidthWithMargin, withoutMargin));
 }
 
 /** One font size for texts in boxes of the same size: that of the longest one that is legible. */
@@ -116,6 +118,7 @@ export class ScenePainter {
     if (item) drawFittedText(this.surface, text, box, item.secondColour);
   }
 
+  /** Adds a style to the legend, and returns its colours: `colour` for the shape and `secondColour` for its text. */
   private legendItem(style: SceneStyle) {
     const key = `${style.label} ${style.colour} ${style.pale} ${style.glyph}`;
     let item = this.items.get(key);
@@ -130,7 +133,7 @@ export class ScenePainter {
   }
 }
 
-/** "3 Right, 1 Wrong", for descriptions. */
+/** "Right: 3, Wrong: 1", for descriptions. */
 export function countStyles(styles: readonly (SceneStyle | undefined)[]): string {
   const counts = new Map<string, number>();
   for (const style of styles) if (style?.label) counts.set(style.label, (counts.get(style.label) ?? 0) + 1);

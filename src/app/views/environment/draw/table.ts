@@ -1,3 +1,4 @@
+/** Draws a table scene as text: a header, and under it as many rows as fit. The first column names the rows. */
 import type { TableScene } from '../../../../engine/contract/scene.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import type { Rect, Surface } from '../../drawing/draw/surface.ts';
@@ -8,6 +9,9 @@ import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
 const MIN_ROW_HEIGHT = 17;
 const MAX_ROW_HEIGHT = 44;
 const MAX_COLUMN_WIDTH = 170;
+const COLUMN_GAP = 6;
+/** Cells that are larger than this get a larger font. */
+const ROOMY_CELL = { width: 110, height: 28 };
 
 function drawTable(surface: Surface, rect: Rect, { palette }: PanelContext, scene: TableScene): DrawnPanel {
   const body = scene.rows.map((row) =>
@@ -16,31 +20,34 @@ function drawTable(surface: Surface, rect: Rect, { palette }: PanelContext, scen
   const rows = [scene.columns, ...body].slice(0, Math.max(2, Math.floor(rect.height / MIN_ROW_HEIGHT)));
   const height = Math.min(MAX_ROW_HEIGHT, rect.height / rows.length);
   const width = Math.min(MAX_COLUMN_WIDTH, rect.width / scene.columns.length);
-  const areas = rows.map((cells, row) => {
+  const fontSize = width > ROOMY_CELL.width && height > ROOMY_CELL.height ? 15 : 12;
+  const [, ...bodyAreas] = rows.map((cells, row) => {
+    const isHeader = row === 0;
     const box = { x: rect.x, y: rect.y + row * height, width: width * cells.length, height };
-    const bottom = Math.floor(box.y + height) - 0.5;
-    surface.path({ stroke: row === 0 ? palette.muted : palette.grid }, (path) =>
-      segment(path, box.x, bottom, box.x + box.width, bottom),
+    const ruleY = Math.floor(box.y + height) - 0.5;
+    surface.path({ stroke: isHeader ? palette.muted : palette.grid }, (path) =>
+      segment(path, box.x, ruleY, box.x + box.width, ruleY),
     );
     cells.forEach((cell, column) => {
-      const style = {
-        fill: row === 0 || column === 0 ? palette.soft : palette.ink,
-        size: width > 110 && height > 28 ? 15 : 12,
-      };
-      const x = rect.x + (column === 0 ? 0 : (column + 1) * width);
-      writeWithin(surface, width - 6, cell, x, box.y + height / 2, {
-        ...style,
-        anchor: column === 0 ? 'start' : 'end',
+      // A row's name starts at the left edge, and each value ends at the right edge of its column.
+      const isRowName = column === 0;
+      const x = isRowName ? rect.x : rect.x + (column + 1) * width;
+      writeWithin(surface, width - COLUMN_GAP, cell, x, box.y + height / 2, {
+        fill: isHeader || isRowName ? palette.soft : palette.ink,
+        size: fontSize,
+        anchor: isRowName ? 'start' : 'end',
       });
     });
     return { rect: box, describe: () => cells.map((cell, column) => `${scene.columns[column]} ${cell}`) };
   });
   return {
-    areas: areas.slice(1),
+    areas: bodyAreas,
     legend: [],
     description: rows.map((cells) => `${cells.join(', ')}.`).join(' '),
     note:
-      rows.length <= body.length ? `Showing ${rows.length - 1} of ${formatCount(body.length, 'row')}.` : '',
+      bodyAreas.length < body.length
+        ? `Showing ${bodyAreas.length} of ${formatCount(body.length, 'row')}.`
+        : '',
   };
 }
 

@@ -1,9 +1,12 @@
-/** Stacked bars of a run's metrics under a scene. They read the same figures as the result above it. */
+/**
+ * Horizontal stacked bars of a run's metrics, under a scene. Each part of a bar is a metric, or else the remainder to
+ * 100%. The values come from `RunFigures`, so that they match the numbers that the page shows above the picture.
+ */
 import { max, range, sum } from 'd3';
 import type { SceneTotals, TotalPart } from '../../../../engine/contract/sceneTotals.ts';
 import { formatReading } from '../../../common/format.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
-import { hueColours, resolveColour } from '../../drawing/draw/palette.ts';
+import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -70,11 +73,8 @@ function writeInside(surface: Surface, forms: string[][], box: Rect, fill: strin
       const font = { size, bold: true };
       const width = max(lines, (line) => textWidth(line, font)) ?? 0;
       const lineHeight = size + 3;
-      if (
-        width + (size > SMALL_SIZE ? 3 * PADDING : GAP) > box.width ||
-        lines.length * lineHeight + GAP > box.height
-      )
-        continue;
+      const margin = size > SMALL_SIZE ? 3 * PADDING : GAP;
+      if (width + margin > box.width || lines.length * lineHeight + GAP > box.height) continue;
       for (const [index, line] of lines.entries()) {
         const y = box.y + box.height / 2 + (index - (lines.length - 1) / 2) * lineHeight;
         surface.text(line, box.x + box.width / 2, y, { ...font, fill, anchor: 'middle' });
@@ -84,59 +84,82 @@ function writeInside(surface: Surface, forms: string[][], box: Rect, fill: strin
   return false;
 }
 
+const colourOf = (palette: Palette, { colour }: Reading): string =>
+  resolveColour(palette, hueColours[colour]);
+
+/** Labels one of a bar's several parts. Returns false if there was no room for its name. */
+function labelPart(surface: Surface, palette: Palette, part: Reading, box: Rect): boolean {
+  const { label, text } = part;
+  const fill = textColourOn(colourOf(palette, part), palette);
+  const isNamed = writeInside(surface, [[label, text], [`${label} ${text}`]], box, fill);
+  if (!isNamed) writeInside(surface, [[text]], box, fill);
+  return isNamed;
+}
+
+/** Labels a bar of one part, inside or beside it, wherever its row has more room. */
+function labelPlainBar(surface: Surface, palette: Palette, part: Reading, row: Rect, length: number): void {
+  const inside = { left: row.x, room: length, fill: textColourOn(colourOf(palette, part), palette) };
+  const beside = { left: row.x + length, room: row.width - length, fill: palette.ink };
+  const { left, room, fill } = length > row.width / 2 ? inside : beside;
+  const size = clamp(Math.floor(row.height) - 2 * GAP, SMALL_SIZE, FONT_SIZES[0]);
+  const [x, y] = [left + 2 * PADDING, row.y + row.height / 2];
+  writeWithin(surface, room - 3 * PADDING, `${part.label} ${part.text}`, x, y, { size, bold: true, fill });
+}
+
+/** Draws one bar, of which a total of `fullValue` would fill the row. Stale parts are faded and have no text. */
+function drawBar(
+  surface: Surface,
+  palette: Palette,
+  parts: readonly Reading[],
+  row: Rect,
+  fullValue: number,
+): Pick<DrawnPanel, 'areas' | 'legend'> {
+  const areas: HitArea[] = [];
+  const legend: DrawnPanel['legend'] = [];
+  const shown = parts.filter(({ value }) => value > NEGLIGIBLE_SHARE * totalOf(parts));
+  if (shown.length === 0) {
+    const text = parts.length === 1 ? `${parts[0].label} ${parts[0].text}` : 'No result yet';
+    writeWithin(surface, row.width, text, row.x, row.y + row.height / 2, { size: 14, fill: palette.soft });
+  }
+  let { x } = row;
+  for (const part of shown) {
+    const { label, value, text, isStale } = part;
+    const length = (row.width * value) / fullValue;
+    const box = { ...row, x, width: Math.max(1, length - GAP) };
+    const fill = colourOf(palette, part);
+    x += length;
+    surface.path({ fill, opacity: isStale ? STALE_OPACITY : 1 }, (path) =>
+      roundedRect(path, box, Math.min(6, box.width / 2)),
+    );
+    areas.push({ rect: box, describe: () => [label, text] });
+    if (isStale) continue;
+    if (parts.length === 1) labelPlainBar(surface, palette, part, row, length);
+    else if (!labelPart(surface, palette, part, box)) legend.push({ label, mark: 'box', colour: fill });
+  }
+  return { areas, legend };
+}
+
 function drawTotals(surface: Surface, rect: Rect, context: PanelContext, totals: SceneTotals): DrawnPanel {
   const { palette } = context;
   const figures = context.figures ?? figuresSinceStart(context);
-  const runs = range(figures.runCount).map((run) => readBars(context, totals, figures, run));
+  // Compared runs share one scale.
+  const comparedBars = range(figures.runCount).flatMap((run) => readBars(context, totals, figures, run));
   const bars = readBars(context, totals, figures, figures.run);
-  const longest = Math.max(totals.minScale ?? 0, max([...bars, ...runs.flat()], totalOf) ?? 0) || 1;
+  const longest = Math.max(totals.minScale ?? 0, max([...bars, ...comparedBars], totalOf) ?? 0) || 1;
   const title = context.figures ? totals.label : `${totals.label}, since the start`;
   writeWithin(surface, rect.width, title, rect.x, rect.y + TITLE_HEIGHT - 11, {
     ...TITLE_FONT,
     fill: palette.ink,
   });
   const pitch = (rect.height - TITLE_HEIGHT) / bars.length;
-  const areas: HitArea[] = [];
-  const legend: DrawnPanel['legend'] = [];
-  for (const [row, parts] of bars.entries()) {
-    const [y, height] = [rect.y + TITLE_HEIGHT + row * pitch, Math.max(1, pitch - GAP)];
-    const shown = parts.filter(({ value }) => value > NEGLIGIBLE_SHARE * totalOf(parts));
-    let x = rect.x;
-    for (const part of shown) {
-      const { label, value, text, isStale } = part;
-      const length = (rect.width * value) / longest;
-      const box = { x, y, width: Math.max(1, length - GAP), height };
-      const fill = resolveColour(palette, hueColours[part.colour]);
-      x += length;
-      surface.path({ fill, opacity: isStale ? STALE_OPACITY : 1 }, (path) =>
-        roundedRect(path, box, Math.min(6, box.width / 2)),
-      );
-      areas.push({ rect: box, describe: () => [label, text] });
-      if (isStale) continue;
-      const line = `${label} ${text}`;
-      const contrast = textColourOn(fill, palette);
-      if (parts.length > 1) {
-        if (writeInside(surface, [[label, text], [line]], box, contrast)) continue;
-        writeInside(surface, [[text]], box, contrast);
-        legend.push({ label, mark: 'box', colour: fill });
-        continue;
-      }
-      // A bar of one part has its text inside or beside it, wherever there is more room.
-      const font = { size: clamp(Math.floor(height) - 2 * GAP, SMALL_SIZE, FONT_SIZES[0]), bold: true };
-      const [left, room, colour] =
-        length > rect.width / 2 ? [box.x, length, contrast] : [x, rect.width - length, palette.ink];
-      writeWithin(surface, room - 3 * PADDING, line, left + 2 * PADDING, y + height / 2, {
-        ...font,
-        fill: colour,
-      });
-    }
-    if (shown.length > 0) continue;
-    const none = parts.length === 1 ? `${parts[0].label} ${parts[0].text}` : 'No result yet';
-    writeWithin(surface, rect.width, none, rect.x, y + height / 2, { size: 14, fill: palette.soft });
-  }
+  const drawn = bars.map((parts, index) => {
+    const row = { ...rect, y: rect.y + TITLE_HEIGHT + index * pitch, height: Math.max(1, pitch - GAP) };
+    return drawBar(surface, palette, parts, row, longest);
+  });
+  const areas = drawn.flatMap((bar) => bar.areas);
   return {
     areas,
-    legend,
+    legend: drawn.flatMap((bar) => bar.legend),
     description: `${title}: ${areas.map((area) => area.describe().join(' ')).join(', ')}.`,
   };
 }
@@ -147,17 +170,18 @@ export function addTotals(context: PanelContext, panel: Panel, totals?: SceneTot
   const isMeasured = ({ metric }: TotalPart): boolean => !metric || metrics.some(({ id }) => id === metric);
   if (!totals?.bars.flat().every(isMeasured)) return panel;
   const isStacked = totals.bars.some((parts) => parts.length > 1);
-  const [least, most] = [MIN_BAR_HEIGHT, isStacked ? MAX_BAR_HEIGHT : MAX_PLAIN_BAR_HEIGHT].map(
-    (bar) => TITLE_HEIGHT + bar * totals.bars.length,
-  );
+  const [minTotalsHeight, maxTotalsHeight] = [
+    MIN_BAR_HEIGHT,
+    isStacked ? MAX_BAR_HEIGHT : MAX_PLAIN_BAR_HEIGHT,
+  ].map((bar) => TITLE_HEIGHT + bar * totals.bars.length);
   return {
     ...panel,
-    minHeight: panel.minHeight + least,
-    maxHeight: panel.maxHeight + most,
+    minHeight: panel.minHeight + minTotalsHeight,
+    maxHeight: panel.maxHeight + maxTotalsHeight,
     fill: undefined,
     draw(surface, rect) {
-      const wanted = Math.min(HEIGHT_SHARE * rect.height, most);
-      const height = Math.max(least, Math.min(wanted, rect.height - panel.minHeight));
+      const wanted = Math.min(HEIGHT_SHARE * rect.height, maxTotalsHeight);
+      const height = Math.max(minTotalsHeight, Math.min(wanted, rect.height - panel.minHeight));
       const upper = panel.draw(surface, { ...rect, height: Math.max(1, rect.height - height) });
       const lower = drawTotals(
         surface,

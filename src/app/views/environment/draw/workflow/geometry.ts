@@ -24,6 +24,9 @@ const TERMINAL_SIZE = 12;
 const WAYPOINT_SIZE = 10;
 const SLOT_GAP = 8;
 const LOOP_LANE = 20;
+/** The shares of the height that the lanes of all loops, and the gaps in a crowded layer, may take. */
+const MAX_LOOPS_SHARE = 0.3;
+const MAX_GAPS_SHARE = 0.2;
 const CURVE_POINTS = 12;
 
 export interface Geometry {
@@ -59,8 +62,10 @@ function shareFairly(wanted: readonly number[], room: number): number[] {
 const curve = (from: Point, to: Point): Point[] =>
   range(CURVE_POINTS + 1).map((i) => {
     const t = i / CURVE_POINTS;
-    const along = 0.8 * t + 0.2 * t * (1.5 - 1.5 * t + t * t);
-    return { x: from.x + along * (to.x - from.x), y: from.y + t * t * (3 - 2 * t) * (to.y - from.y) };
+    // x advances almost evenly, and a little faster at the ends. y follows the smoothstep function.
+    const shareX = 0.8 * t + 0.2 * t * (1.5 - 1.5 * t + t * t);
+    const shareY = t * t * (3 - 2 * t);
+    return { x: from.x + shareX * (to.x - from.x), y: from.y + shareY * (to.y - from.y) };
   });
 
 const entryOf = ({ x, y, height }: Rect): Point => ({ x, y: y + height / 2 });
@@ -84,7 +89,7 @@ interface Spacing {
 
 function measureSpacing({ layers, routes }: Layering, rect: Rect, maxThickness: number): Spacing {
   const loopCount = routes.filter((route) => route === null).length;
-  const laneHeight = Math.min(LOOP_LANE, (0.3 * rect.height) / Math.max(1, loopCount));
+  const laneHeight = Math.min(LOOP_LANE, (MAX_LOOPS_SHARE * rect.height) / Math.max(1, loopCount));
   const nodeLayers = layers.length - 2;
   const thickness = Math.min(thicknessOf(nodeLayers, rect.width), maxThickness);
   const gap = (rect.width - 2 * TERMINAL_SIZE - nodeLayers * thickness) / (nodeLayers + 1);
@@ -102,8 +107,9 @@ function placeBoxes(
   for (const [depth, layer] of layers.entries()) {
     const isTerminal = depth === 0 || depth === layers.length - 1;
     const pointSize = isTerminal ? TERMINAL_SIZE : WAYPOINT_SIZE;
+    // Terminals and waypoints lie outside `nodeHeights`.
     const wanted = layer.map((vertex) => nodeHeights[vertex - 1] ?? pointSize);
-    const leastGap = Math.min(SLOT_GAP, (0.2 * room) / layer.length);
+    const leastGap = Math.min(SLOT_GAP, (MAX_GAPS_SHARE * room) / layer.length);
     const heights = shareFairly(wanted, room - leastGap * layer.length);
     const spare = room - sum(heights);
     const boxGap = Math.min(spare / layer.length, 5 * SLOT_GAP);
@@ -141,10 +147,15 @@ function traceLoop(
   ];
 }
 
-/** Lays out from left to right. A downward layout is the transpose of this. */
-function arrange({ nodes, edges }: WorkflowScene, layering: Layering, rect: Rect, isDownwards: boolean) {
-  const spacing = measureSpacing(layering, rect, isDownwards ? MAX_DOWNWARD_HEIGHT : MAX_BOX_WIDTH);
-  const nodeHeights = nodes.map((node) => (isDownwards ? MAX_BOX_WIDTH : fullHeight(node)));
+/** Lays out from left to right, in layers of at most `maxThickness`. */
+function arrange(
+  { edges }: WorkflowScene,
+  layering: Layering,
+  rect: Rect,
+  maxThickness: number,
+  nodeHeights: readonly number[],
+) {
+  const spacing = measureSpacing(layering, rect, maxThickness);
   const boxes = placeBoxes(layering.layers, nodeHeights, rect, spacing);
   const lines: Point[][] = [];
   let nextLane = 0;
@@ -159,11 +170,14 @@ function arrange({ nodes, edges }: WorkflowScene, layering: Layering, rect: Rect
 export function layOutWorkflow(scene: WorkflowScene, layering: Layering, rect: Rect): Geometry {
   const count = layering.layers.length - 2;
   const width = Math.min(thicknessOf(count, rect.width), MAX_BOX_WIDTH);
-  const isNarrow =
+  const cutsName =
     width < MAX_BOX_WIDTH && scene.nodes.some(({ name }) => fitName(name, width) === undefined);
-  const isDownwards = isNarrow && thicknessOf(count, rect.height) >= MIN_BOX_HEIGHT;
-  if (!isDownwards) return { ...arrange(scene, layering, rect, false), isDownwards };
-  const { boxes, lines } = arrange(scene, layering, transpose(rect), true);
+  const isDownwards = cutsName && thicknessOf(count, rect.height) >= MIN_BOX_HEIGHT;
+  if (!isDownwards)
+    return { ...arrange(scene, layering, rect, MAX_BOX_WIDTH, scene.nodes.map(fullHeight)), isDownwards };
+  // A downward layout is a left-to-right one with x and y swapped, so widths take the place of heights.
+  const nodeWidths = scene.nodes.map(() => MAX_BOX_WIDTH);
+  const { boxes, lines } = arrange(scene, layering, transpose(rect), MAX_DOWNWARD_HEIGHT, nodeWidths);
   return {
     boxes: boxes.map(transpose),
     lines: lines.map((line) => line.map(({ x, y }) => ({ x: y, y: x }))),

@@ -30,9 +30,9 @@ const WAITING: readonly CopyState[] = ['queued', 'rejected', 'retryWait'];
 
 /** Fills a rectangle with equal cells, column by column. */
 function stack(count: number, rect: Rect): Rect[] {
-  const fitting = Math.max(1, Math.floor(rect.height / MIN_COPY_HEIGHT));
-  const square = Math.ceil(Math.sqrt((count * rect.width) / rect.height));
-  const columns = clamp(Math.ceil(count / fitting), 1, square);
+  const maxRows = Math.max(1, Math.floor(rect.height / MIN_COPY_HEIGHT));
+  const columnsIfSquare = Math.ceil(Math.sqrt((count * rect.width) / rect.height));
+  const columns = clamp(Math.ceil(count / maxRows), 1, columnsIfSquare);
   const rows = Math.ceil(count / columns);
   const [width, height] = [rect.width / columns, rect.height / rows];
   const gap = clamp(0.16 * Math.min(width, height), 0.5, 3);
@@ -59,7 +59,7 @@ function drawCopies(
   for (const [i, { state, progress = 1, isCritical, waitShare = 0 }] of copies.entries()) {
     if (state === 'idle') continue;
     const { x, width, height } = cells[i];
-    // A full bar would look finished.
+    // A waiting copy gets a short stub, because a full bar would look finished.
     const length = WAITING.includes(state) ? Math.min(height, width / 2) : progress * width;
     const waited = waitShare * width;
     if (waited > 0) painter.drawTile({ ...cells[i], width: waited }, copyStyles[waitsAs]);
@@ -99,6 +99,7 @@ function drawHeader(surface: Surface, palette: Palette, node: PicturedNode, box:
   return height;
 }
 
+/** A node whose numbers are assumed, not measured, has a dashed outline and a note. One that takes no time has no bars. */
 export function drawNode(
   surface: Surface,
   palette: Palette,
@@ -117,18 +118,19 @@ export function drawNode(
     },
     (path) => roundedRect(path, box, 7),
   );
-  const header = drawHeader(surface, palette, node, box);
+  const headerHeight = drawHeader(surface, palette, node, box);
   const centre = box.x + box.width / 2;
   const padding = Math.min(BOX_PADDING, 0.12 * box.height, 0.1 * box.width);
-  const note = isAssumed && box.height - header >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
+  const noteHeight = isAssumed && box.height - headerHeight >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
   const room = box.width - NAME_MARGIN;
   const noteStyle = { fill: palette.soft, size: 11, anchor: 'middle' } as const;
-  if (note > 0) writeWithin(surface, room, 'Assumed', centre, box.y + box.height - note / 2 - 3, noteStyle);
+  if (noteHeight > 0)
+    writeWithin(surface, room, 'Assumed', centre, box.y + box.height - noteHeight / 2 - 3, noteStyle);
   const inner = {
     x: box.x + padding,
-    y: box.y + header,
+    y: box.y + headerHeight,
     width: box.width - 2 * padding,
-    height: Math.max(1, box.height - header - padding - note),
+    height: Math.max(1, box.height - headerHeight - padding - noteHeight),
   };
   if (!isInstant) drawCopies(surface, palette, painter, node, inner, waitsAs);
   else if (inner.height >= MIN_TEXT_HEIGHT)

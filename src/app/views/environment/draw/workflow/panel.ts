@@ -1,4 +1,8 @@
-/** A workflow as a graph, with the calls of its current run. */
+/**
+ * A workflow as a graph, with the calls of its current run. Edges and boxes are by vertex: 0 is the start, node i is
+ * vertex i + 1, and the end comes after the nodes. Critical means on the critical path. A strip under the graph shows
+ * the load on the LLM provider, if the scene has one.
+ */
 import { max, sum } from 'd3';
 import type { WorkflowScene } from '../../../../../engine/contract/scene.ts';
 import { LabelPlacer, listShorterForms } from '../../../drawing/draw/labels.ts';
@@ -31,39 +35,49 @@ const MIN_NODE_PITCH = 44;
 const ROOMY_HEIGHT = 360;
 /** A workflow with more layers than this may be drawn downwards, and asks for the height. */
 const MANY_LAYERS = 6;
+const LOOP_ROOM = 24;
+const VERTEX_GAP = 16;
 
+/** Follows `line` up to the neck, where the arrowhead begins. */
 function drawEdge(surface: Surface, palette: Palette, line: readonly Point[], isCritical: boolean): void {
   const colour = isCritical ? palette.ink : palette.soft;
-  const size = isCritical ? 9 : 7;
+  const headSize = isCritical ? 9 : 7;
   const tip = line[line.length - 1];
-  const last = line.findLastIndex(({ x, y }) => Math.hypot(x - tip.x, y - tip.y) > size);
-  const shaft = line.slice(0, Math.max(0, last) + 1);
+  const lastBeforeHead = line.findLastIndex(({ x, y }) => Math.hypot(x - tip.x, y - tip.y) > headSize);
+  const shaft = line.slice(0, Math.max(0, lastBeforeHead) + 1);
   const style = { stroke: colour, width: isCritical ? CRITICAL_WIDTH : 1.3 };
   const tail = shaft[shaft.length - 1];
   const length = Math.hypot(tip.x - tail.x, tip.y - tail.y) || 1;
-  const neck = pointAlong([tip, tail], size / length);
+  const neck = pointAlong([tip, tail], headSize / length);
   surface.path(style, (path) => {
     for (const [i, { x, y }] of [...shaft, neck].entries()) path[i === 0 ? 'moveTo' : 'lineTo'](x, y);
   });
-  surface.path({ fill: colour, stroke: colour }, (path) => arrow(path, neck.x, neck.y, tip.x, tip.y, size));
+  surface.path({ fill: colour, stroke: colour }, (path) =>
+    arrow(path, neck.x, neck.y, tip.x, tip.y, headSize),
+  );
 }
 
+/** The start is a filled circle and the end a hollow one. Each is named above it, or beside it in a downward layout. */
 function drawTerminals(
   surface: Surface,
   palette: Palette,
   labels: LabelPlacer,
-  ends: Rect[],
-  isDownwards: boolean,
+  { nodes }: WorkflowScene,
+  { boxes, isDownwards }: Geometry,
 ): void {
-  for (const [i, { x, y, width, height }] of ends.entries()) {
+  const terminals = [
+    { text: 'Start', box: boxes[0], fill: palette.ink, anchor: 'start' },
+    { text: 'End', box: boxes[nodes.length + 1], fill: palette.paper, anchor: 'end' },
+  ] as const;
+  for (const { text, box, fill, anchor } of terminals) {
+    const { x, y, width, height } = box;
     const centre = { x: x + width / 2, y: y + height / 2 };
-    surface.path({ fill: i === 0 ? palette.ink : palette.paper, stroke: palette.ink, width: 2 }, (path) =>
+    surface.path({ fill, stroke: palette.ink, width: 2 }, (path) =>
       circle(path, centre.x, centre.y, width / 2 - 1),
     );
-    const text = i === 0 ? 'Start' : 'End';
     const style = { fill: palette.soft };
     if (isDownwards) labels.place(text, x + width + 6, centre.y, style);
-    else labels.place(text, x + i * width, y - 11, { ...style, anchor: i === 0 ? 'start' : 'end' });
+    else labels.place(text, anchor === 'start' ? x : x + width, y - 11, { ...style, anchor });
   }
 }
 
@@ -120,10 +134,11 @@ function drawWorkflow(
   const graph = { ...rect, height: Math.max(1, rect.height - stripHeight) };
   const inner = { x: graph.x + MARGIN, y: graph.y, width: graph.width - 2 * MARGIN, height: graph.height };
   const geometry = layOutWorkflow(scene, layering, inner);
-  const { boxes, lines, isDownwards } = geometry;
+  const { boxes, lines } = geometry;
   const painter = new ScenePainter(surface, palette);
   const labels = new LabelPlacer(surface, graph, palette.paper);
 
+  // Critical edges are drawn last, on top of the others.
   for (const isCritical of [false, true])
     for (const [index, edge] of edges.entries())
       if (edge.isCritical === isCritical) drawEdge(surface, palette, lines[index], isCritical);
@@ -135,7 +150,7 @@ function drawWorkflow(
     return { rect: box, editable: { scene, row, column: 0 }, describe };
   });
   labelEdges(labels, palette, scene, geometry);
-  drawTerminals(surface, palette, labels, [boxes[0], boxes[nodes.length + 1]], isDownwards);
+  drawTerminals(surface, palette, labels, scene, geometry);
   drawHandOffs(surface, context, scene, geometry);
   if (provider) {
     const strip = { ...rect, y: graph.y + graph.height, height: stripHeight };
@@ -156,11 +171,11 @@ export function workflowPanel(context: PanelContext, scene: WorkflowScene): Pane
   const layering = layeringOf(scene);
   const { layers, routes } = layering;
   const tallestLayer = max(layers, (layer) =>
-    sum(layer, (vertex) => 16 + (nodes[vertex - 1] ? fullHeight(nodes[vertex - 1]) : 0)),
+    sum(layer, (vertex) => VERTEX_GAP + (nodes[vertex - 1] ? fullHeight(nodes[vertex - 1]) : 0)),
   );
   const mostNodesInLayer = max(layers, (layer) => layer.filter((vertex) => nodes[vertex - 1]).length);
   const hasLoops = routes.includes(null);
-  const extra = (provider ? PROVIDER_HEIGHT : 0) + (hasLoops ? 24 : 0);
+  const extra = (provider ? PROVIDER_HEIGHT : 0) + (hasLoops ? LOOP_ROOM : 0);
   const acrossHeight = MIN_NODE_PITCH * (mostNodesInLayer ?? 1);
   const downwardsHeight = layers.length > MANY_LAYERS ? MIN_NODE_PITCH * (layers.length - 1) : 0;
   const minHeight = extra + clamp(Math.max(acrossHeight, downwardsHeight), 100, 400);
@@ -171,14 +186,11 @@ export function workflowPanel(context: PanelContext, scene: WorkflowScene): Pane
     draw: (surface, rect) => drawWorkflow(surface, rect, context, scene, layering),
     table: () => ({
       headers: ['Node', 'Copies', 'State', 'Passes', 'Critical path', 'Leads to'],
-      rows: nodes.map((node, index) => [
-        node.name,
-        node.copies.length,
-        describeNode(node)[1],
-        node.visits,
-        node.isCritical ? 'yes' : 'no',
-        listTargets(scene, index + 1),
-      ]),
+      rows: nodes.map((node, index) => {
+        const { name, copies, visits, isCritical } = node;
+        const [, state] = describeNode(node);
+        return [name, copies.length, state, visits, isCritical ? 'yes' : 'no', listTargets(scene, index + 1)];
+      }),
     }),
   };
 }

@@ -1,4 +1,8 @@
-/** The strip under a workflow: the calls that wait, and the limits that they wait for. */
+/**
+ * The strip under a workflow that shows the load on its LLM provider. From left to right: the calls that wait, the
+ * calls that run, and a bar for the token bucket of each rate limit. `slots` is the limit on concurrent calls, or 0 for
+ * none. `speed` is set only for a shared server, which slows down as it runs more calls.
+ */
 import { copyStyles, type ProviderLoad } from '../../../../../engine/contract/workflowPicture.ts';
 import { formatCompact, formatCount } from '../../../../common/format.ts';
 import { writeWithin } from '../../../drawing/draw/labels.ts';
@@ -12,6 +16,8 @@ const LABEL_HEIGHT = 22;
 const TILE_SIZE = 18;
 const ARROW_WIDTH = 26;
 const MAX_TILES = 200;
+const COLUMN_GAP = 8;
+const MAX_BAR_WIDTH = 200;
 
 const describeWaiting = ({ waiting, waitsAs }: ProviderLoad): string =>
   waitsAs === 'queued' ? `${waiting} in the queue` : `${waiting} backing off (429)`;
@@ -24,13 +30,18 @@ function describeCalls({ slots, running, speed }: ProviderLoad): string | undefi
   return running > 1 ? `${calls}, at ${Math.round(100 * speed)}% speed` : calls;
 }
 
-const listBuckets = ({ bucket, requestBucket }: ProviderLoad): { label: string; share: number }[] =>
-  Object.entries({ tokens: bucket, requests: requestBucket }).flatMap(([unit, level]) => {
+/** The rate limits' labels and how full they are. A bucket's level is called `tokens` even if it counts requests. */
+function listBuckets({ bucket, requestBucket }: ProviderLoad): { label: string; share: number }[] {
+  const limits = [
+    { unit: 'tokens', level: bucket, round: Math.round },
+    { unit: 'requests', level: requestBucket, round: Math.floor },
+  ];
+  return limits.flatMap(({ unit, level, round }) => {
     if (!level) return [];
-    const left = unit === 'tokens' ? Math.round(level.tokens) : Math.floor(level.tokens);
-    const label = `${formatCompact(left)} ${unit} left (of ${formatCompact(level.size)})`;
+    const label = `${formatCompact(round(level.tokens))} ${unit} left (of ${formatCompact(level.size)})`;
     return { label, share: level.tokens / level.size };
   });
+}
 
 const hasLimit = (load: ProviderLoad): boolean => load.slots > 0 || listBuckets(load).length > 0;
 
@@ -67,7 +78,7 @@ export function drawProvider(
 
   let { x } = rect;
   if (hasLimit(load)) {
-    // The head of the queue is at the right, next to the provider.
+    // The head of the queue is at the right, next to the provider, so its tiles are mirrored.
     const head = x + width;
     writeWithin(surface, width, describeWaiting(load), head, labelY, {
       ...style,
@@ -83,15 +94,18 @@ export function drawProvider(
     x = head + ARROW_WIDTH;
   }
   if (calls) {
-    writeWithin(surface, width - 8, calls, x, labelY, style);
+    writeWithin(surface, width - COLUMN_GAP, calls, x, labelY, style);
     const count = slots || running;
-    const tiles = tilesIn({ ...row, x, width: width - 8 }, count);
-    for (const [i, tile] of tiles.entries())
-      painter.drawTile(tile, i * count < running * tiles.length ? copyStyles.running : undefined);
+    const tiles = tilesIn({ ...row, x, width: width - COLUMN_GAP }, count);
+    for (const [i, tile] of tiles.entries()) {
+      // There may be fewer tiles than slots, so this compares shares: i ÷ tiles < running ÷ count.
+      const isBusy = i * count < running * tiles.length;
+      painter.drawTile(tile, isBusy ? copyStyles.running : undefined);
+    }
     x += width;
   }
   for (const { label, share } of buckets) {
-    const bar = { ...row, x, width: Math.min(width - 8, 200) };
+    const bar = { ...row, x, width: Math.min(width - COLUMN_GAP, MAX_BAR_WIDTH) };
     writeWithin(surface, width - 4, label, x, labelY, style);
     surface.path({ fill: palette.series[GREEN] }, (path) =>
       roundedRect(path, { ...bar, width: bar.width * share }, 3),
