@@ -21,7 +21,9 @@ export interface MessageActions {
 interface MessageCardProps extends MessageActions {
   data: RunData;
   clock: PlaybackClock;
+  /** The message's id, which stays the same while its row in the recording changes. */
   serial: number;
+  /** The simulated time as of which its delivery is described. */
   until: number;
   at: Point;
   size: PlotSize;
@@ -41,6 +43,7 @@ function summarizeContents(inspection: Inspection | null): string {
   return text.length > MAX_CONTENT_LENGTH ? `${text.slice(0, MAX_CONTENT_LENGTH)}…` : text;
 }
 
+/** The card beside a selected message in the sequence diagram: its timing, its contents and a button that drops it. */
 export function MessageCard({
   data,
   clock,
@@ -52,6 +55,7 @@ export function MessageCard({
   onDrop,
   onClose,
 }: MessageCardProps): ReactNode {
+  // Null while they load.
   const [contents, setContents] = useState(inspect ? null : '');
   const latestInspect = useLatest(inspect);
   useEffect(() => {

@@ -1,3 +1,4 @@
+/** The interface of the Overview's small animated pictures, which `MiniatureView` paints, and the drawing that they share. */
 import { range } from 'd3';
 import type { RunData } from '../../../session/runData.ts';
 import { BLUE, mix, type Palette } from '../../drawing/draw/palette.ts';
@@ -29,6 +30,7 @@ export interface Miniature {
   showsMechanism?(data: RunData, time: number): boolean;
 }
 
+/** The agents' discs: the centre of each, and their common radius. */
 export interface Placement {
   points: Point[];
   radius: number;
@@ -64,7 +66,10 @@ export const centreOf = ({ width, height }: Size): Point => ({ x: width / 2, y: 
 /** Clockwise from the top. A single agent is in the centre. */
 export function placeOnRing(n: number, size: Size, margin = 0): Placement {
   const outer = Math.min(size.width, size.height) / 2 - margin;
-  const radius = clamp((2.2 * outer) / n, 2, n > 8 ? 5.5 : MAX_RADIUS);
+  // Discs of radius π × outer ÷ n would touch, so this leaves gaps between them.
+  const spacedRadius = (2.2 * outer) / n;
+  const isCrowded = n > 8;
+  const radius = clamp(spacedRadius, 2, isCrowded ? 5.5 : MAX_RADIUS);
   const { x, y } = centreOf(size);
   const distance = n === 1 ? 0 : outer - radius - 1;
   const points = range(n).map((agent) => ({

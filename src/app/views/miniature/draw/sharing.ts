@@ -1,5 +1,6 @@
 /** A miniature (a small animated picture of a run) of learners that tell their neighbours about the best option. */
 import { sum } from 'd3';
+import type { RunData } from '../../../session/runData.ts';
 import { BLUE } from '../../drawing/draw/palette.ts';
 import type { PathBuilder, Point } from '../../drawing/draw/surface.ts';
 import { forEachLink } from '../../network/draw/frame.ts';
@@ -16,12 +17,21 @@ import {
   WAITING,
 } from './miniature.ts';
 
-/** Stars are larger than the discs that they replace. */
+/** A star is this many times as large as a disc, so the ring needs a margin. */
+const STAR_SCALE = 1.55;
 const STAR_MARGIN = 3;
+const STAR_POINTS = 5;
+const INNER_RADIUS_SHARE = 0.48;
+/** Once more than this share of the learners has the best option, a still picture no longer shows it spreading. */
+const MAX_SPREADING_SHARE = 0.6;
+
+/** By learner: 1 if it chose the best option, and otherwise 0. */
+const readIsOnBest = (data: RunData, time: number): Float32Array => readChannel(data, 'choice', time);
 
 function star(path: PathBuilder, { x, y }: Point, radius: number): void {
-  for (let corner = 0; corner < 10; corner++) {
-    const [distance, angle] = [corner % 2 === 0 ? radius : 0.48 * radius, (corner * Math.PI) / 5];
+  for (let corner = 0; corner < 2 * STAR_POINTS; corner++) {
+    const distance = corner % 2 === 0 ? radius : INNER_RADIUS_SHARE * radius;
+    const angle = (corner * Math.PI) / STAR_POINTS;
     path[corner === 0 ? 'moveTo' : 'lineTo'](x + distance * Math.sin(angle), y - distance * Math.cos(angle));
   }
   path.closePath();
@@ -32,8 +42,8 @@ const placeLearners = ({ data, size }: MiniatureContext): Placement => placeOnRi
 /** A learner that chose the best option is a star. Only the messages from stars to the others are drawn. */
 export const sharing: Miniature = {
   showsMechanism(data, time) {
-    const onBest = sum(readChannel(data, 'choice', time));
-    return onBest > 0 && onBest <= Math.max(1, 0.6 * data.n);
+    const onBest = sum(readIsOnBest(data, time));
+    return onBest > 0 && onBest <= Math.max(1, MAX_SPREADING_SHARE * data.n);
   },
   drawBackdrop(surface, context) {
     const frame = createFrame(context, placeLearners(context));
@@ -43,7 +53,7 @@ export const sharing: Miniature = {
   },
   draw(surface, context) {
     const { data, time, palette } = context;
-    const isOnBest = readChannel(data, 'choice', time);
+    const isOnBest = readIsOnBest(data, time);
     const placement = placeLearners(context);
     drawMessages(surface, context, placement, (from, to) => isOnBest[from] > isOnBest[to]);
     // NaN matches no state, so `drawAgents` leaves out the learners that are drawn as stars.
@@ -51,7 +61,7 @@ export const sharing: Miniature = {
     drawAgents(surface, palette, placement, states);
     surface.path({ fill: palette.series[BLUE] }, (path) => {
       for (const [agent, point] of placement.points.entries())
-        if (isOnBest[agent]) star(path, point, 1.55 * placement.radius);
+        if (isOnBest[agent]) star(path, point, STAR_SCALE * placement.radius);
     });
     return `${sum(isOnBest)} of ${data.n} chose the best`;
   },

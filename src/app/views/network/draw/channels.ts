@@ -13,7 +13,7 @@ export interface NodeChannel extends ChannelInfo {
 }
 
 export const NO_CHANNEL = 'none';
-/** The ids of the channels that make the best default colour, best first. */
+/** The best default colours, best first. These are the ids that modules give to their `channels`. */
 const PREFERRED_COLOURS = ['choice', 'doing', 'part', 'state', 'queue', 'walk', 'value'];
 /** Channels that are the same for all agents if the environment creates no updates. */
 const UPDATE_CHANNELS = ['news', 'learned'];
@@ -62,11 +62,12 @@ export function colourChannel(
 ): NodeChannel | undefined {
   if (requested === NO_CHANNEL) return undefined;
   const byId = (id?: string): NodeChannel | undefined => channels.find((channel) => channel.id === id);
+  const chosen = byId(requested);
+  if (chosen) return chosen;
   const skipped = ['degree', componentChannel.id];
   if (scenario?.environment.updates === false) skipped.push(...UPDATE_CHANNELS);
   const [first, second] = channels.filter(({ id }) => !skipped.includes(id));
-  const chosen = byId(requested);
-  if (chosen) return chosen;
+  // A trace, which has no scenario, and a run whose subject is its protocol take their first channel.
   if (!scenario || exercisesProtocol(scenario)) return first;
   // Here the protocol only carries messages for other modules, so its own channel, "role", says little.
   const preferred = PREFERRED_COLOURS.map(byId).find(Boolean);

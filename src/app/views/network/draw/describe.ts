@@ -67,33 +67,39 @@ function messageLegend(frame: NetworkFrame, listed: readonly LegendItem[]): Lege
   const anyReply: MessageStyle = { ...UNTYPED, label: 'Hollow: reply', hollow: true };
   const replies = used.filter(({ hollow }) => hollow);
   const styles = replies.length > 1 ? [...used.filter(({ hollow }) => !hollow), anyReply] : used;
-  // A `minor` entry may be put behind a button. That of wrong messages, whose head is a burst, never is.
   const isNarrow = frame.projection.width < MIN_WIDTH_FOR_ALL_MESSAGES;
-  return styles.map((style) => ({
-    ...toItem(style),
-    minor: isNarrow && style.head !== 'burst' && (styles.length > MAX_MESSAGES_WHEN_NARROW || style.hollow),
-  }));
+  const hasManyTypes = styles.length > MAX_MESSAGES_WHEN_NARROW;
+  return styles.map((style) => {
+    const isWrongMessage = style.head === 'burst';
+    const isReply = style.hollow;
+    // A `minor` entry may be put behind a button.
+    return { ...toItem(style), minor: isNarrow && !isWrongMessage && (hasManyTypes || isReply) };
+  });
 }
 
 /** The states and glyphs that no caption explains. */
 function nodeLegend(frame: NetworkFrame): LegendItem[] {
   const { colours, palette } = frame;
   const isCaptioned = hasCaptions(frame) && findGlyph(frame.glyphs, 'caption') !== undefined;
-  const isEnlarged = frame.data.n > MAX_CAPTIONED_AGENTS;
-  // A caption gives the count of the pips in words. In a large run, one pie that `isCounted` is drawn enlarged, with
-  // the names of its parts. A number may have its label in the node, as in "Term 3".
-  const glyphs = frame.glyphs
-    .filter(({ kind, isCounted }) => !(isCounted && isEnlarged) && !(isCaptioned && kind === 'pips'))
-    .filter(({ label }) => label !== findNumberName(frame));
+  const isLargeRun = frame.data.n > MAX_CAPTIONED_AGENTS;
+  const glyphs = frame.glyphs.filter(({ kind, label, isCounted }) => {
+    const isExplainedByCaption = isCaptioned && kind === 'pips';
+    // In a large run, `drawEnlarged` shows one pie that counts units, with its caption.
+    const isExplainedByInset = isLargeRun && isCounted;
+    // As in "Term 3".
+    const isNamedInNode = label === findNumberName(frame);
+    return !isExplainedByCaption && !isExplainedByInset && !isNamedInNode;
+  });
   return [...(namesStates(frame) ? [] : colours.legend), ...glyphLegend(glyphs, palette)];
 }
 
-/** A tint reads as a weaker form of its colour, so it is the first to leave a long legend. */
+/** A long legend that has a blue state drops the pale blue one, which reads as its weaker form. */
 function dropTints(legend: LegendItem[], palette: Palette): LegendItem[] {
   if (legend.length <= MAX_PLAIN_ENTRIES) return legend;
-  const isState = (hue: Hue) => (item: LegendItem) =>
+  const isState = (item: LegendItem, hue: Hue): boolean =>
     item.mark === 'symbol' && item.colour === resolveColour(palette, hueColours[hue]);
-  return legend.some(isState('blue')) ? legend.filter((item) => !isState('paleBlue')(item)) : legend;
+  const hasBlue = legend.some((item) => isState(item, 'blue'));
+  return hasBlue ? legend.filter((item) => !isState(item, 'paleBlue')) : legend;
 }
 
 /** Entries that the picture explains by itself leave a long legend: named messages, and sizes by links. */

@@ -6,6 +6,10 @@ import { GlyphPainter } from './drawGlyphs.ts';
 import { drawNames } from './drawNames.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
 
+/**
+ * A running agent is a symbol in the style of its colour class, under any glyphs (marks that its modules add). A crashed
+ * one is a crossed circle. A Byzantine one also gets a small triangle at its upper right, unless it is a triangle itself.
+ */
 function drawNode(surface: Surface, frame: NetworkFrame, agent: number, glyphs: GlyphPainter): void {
   const { palette, colours, projection } = frame;
   const x = projection.x[agent];
@@ -24,10 +28,12 @@ function drawNode(surface: Surface, frame: NetworkFrame, agent: number, glyphs: 
       cross(path, x, y, 0.42 * radius);
     });
   }
-  if (!frame.byzantine[agent] || shape === 'triangle') return;
-  surface.path({ fill: palette.series[ORANGE], stroke: palette.paper, width: 1.2 }, (path) =>
-    symbol(path, 'triangle', x + 0.85 * radius, y - 0.75 * radius, clamp(0.48 * radius, 3.5, 11)),
-  );
+  if (frame.byzantine[agent] && shape !== 'triangle') {
+    const badgeSize = clamp(0.48 * radius, 3.5, 11);
+    surface.path({ fill: palette.series[ORANGE], stroke: palette.paper, width: 1.2 }, (path) =>
+      symbol(path, 'triangle', x + 0.85 * radius, y - 0.75 * radius, badgeSize),
+    );
+  }
 }
 
 /** Nodes with their glyphs and names. Returns the areas that other labels must avoid. */

@@ -18,6 +18,7 @@ import type { NodeChannel } from './channels.ts';
 
 const RAMP_STEPS = 16;
 const MAX_CATEGORIES = 250;
+/** These patterns guess the meaning of a category, which is a named state such as "leader", from its name. */
 const MAIN_CATEGORY =
   /^(leader|primary|server|root|commander|coordinator|orchestrator|working|busy|correct)$/i;
 const HARMFUL_CATEGORY = /\b(byzantine|fraud|harmful|bad|wrong|falsely|untrustworthy)\b/i;
@@ -45,25 +46,33 @@ export interface NodeColours {
   categories?: readonly string[];
 }
 
+/** The category of leading or working agents. Failing that, the last of a few harmless ones, or else the second. */
+function findMainCategory(categories: readonly string[]): number {
+  const named = categories.findIndex((name) => MAIN_CATEGORY.test(name));
+  if (named >= 0) return named;
+  const isHarmless = !categories.some((name) => HARMFUL_CATEGORY.test(name));
+  return categories.length <= 3 && isHarmless ? categories.length - 1 : 1;
+}
+
+/** An index into the palette's cycle of seven that skips orange, at 5: ranks 4, 5, 10 and 11 give 4, 6, 11 and 13. */
+const spareColour = (rank: number): Colour => rank + Math.floor((rank + 1) / 6);
+
 /**
- * The declared colour, if there is one. Otherwise the first category is the resting state and is grey. Harmful
- * states are orange, then purple. Blue goes to leading or working agents, or else to the final state.
+ * The declared colour, if there is one. Otherwise harmful states are orange, then purple, and the main category is
+ * blue. The first category is the resting state and is grey.
  */
 export function categoryColour({ categories = [], colours }: ChannelInfo, index: number): Colour {
   if (colours?.[index]) return hueColours[colours[index]];
   if (isByzantine(categories[index])) return ORANGE;
   const firstHarmful = categories.findIndex((name) => HARMFUL_CATEGORY.test(name));
   if (HARMFUL_CATEGORY.test(categories[index])) return index === firstHarmful ? ORANGE : PURPLE;
-  const leading = categories.findIndex((name) => MAIN_CATEGORY.test(name));
-  const defaultMain = categories.length <= 3 && firstHarmful < 0 ? categories.length - 1 : 1;
-  const main = leading >= 0 ? leading : defaultMain;
+  const main = findMainCategory(categories);
   if (index === main) return BLUE;
   if (index === 0) return 'muted';
-  // A numeric colour is an index into the palette's seven. The remaining categories take those after blue, which is 0:
-  // first the categories before the main one, backwards, and then those after it.
-  const rank = index < main ? main - index : index - Math.min(main, 1);
-  // Orange, at index 5 of each cycle, is skipped: ranks 4, 5, 10 and 11 become 4, 6, 11 and 13.
-  return rank + Math.floor((rank + 1) / 6);
+  // The rest are ranked from 1: first those before the main one, backwards, and then those after it.
+  if (index < main) return spareColour(main - index);
+  const hasGreyCategory = main > 0;
+  return spareColour(hasGreyCategory ? index - 1 : index);
 }
 
 /** Each series colour, and its tint, has a shape of its own, so that colour is not the only cue. */

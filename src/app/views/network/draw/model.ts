@@ -11,16 +11,19 @@ import { hasCaptions, hasOuterLabels } from './drawNames.ts';
 import { type ChannelScale, type NodeColours, uniformColours } from './encoding.ts';
 import { type Callout, type NetworkFrame, usesRaster } from './frame.ts';
 import { favoursNodes, glyphsThatFit } from './glyphs.ts';
-import { type Camera, FITTED, type Projection, project } from './projection.ts';
+import { type Camera, FITTED, type Projection, type ProjectionOptions, project } from './projection.ts';
 import { NetworkRunState } from './runState.ts';
 import type { Selection } from './selection.ts';
 import type { WeightedEdge } from './traffic.ts';
 
 /** Real seconds that a message takes at least to cross its link. */
 const MIN_FLIGHT_SECONDS = 0.4;
+/** In square drawing units. Large graphs are drawn as a raster, in which a message is only a few pixels. */
+const AREA_PER_MESSAGE = { raster: 400, vector: 2000 };
 /** In a smaller picture of a large graph, arrows would cover its agents. */
 const FULL_DETAIL_AREA = 250_000;
-/** On larger rings, links are drawn straight. */
+/** On smaller and larger rings, links are drawn straight. */
+const MIN_CURVED_AGENTS = 13;
 const MAX_CURVED_AGENTS = 1200;
 /** More links than this are hidden while the layout is being computed. */
 const MAX_PROVISIONAL_LINKS = 1000;
@@ -48,8 +51,9 @@ export interface NetworkInputs {
 /** The number of messages that a picture can show before they merge. */
 function messageBudget(projection: Projection): number {
   const area = projection.width * projection.height;
-  if (usesRaster(projection)) return (area / 400) * Math.min(1, area / FULL_DETAIL_AREA);
-  return clamp(Math.min(area / 2000, 60 + 3 * projection.onScreenCount), 40, 400);
+  if (usesRaster(projection)) return (area / AREA_PER_MESSAGE.raster) * Math.min(1, area / FULL_DETAIL_AREA);
+  const limitByAgents = 60 + 3 * projection.onScreenCount;
+  return clamp(Math.min(area / AREA_PER_MESSAGE.vector, limitByAgents), 40, 400);
 }
 
 function haveEqualContents(a: ArrayLike<number>, b: ArrayLike<number>): boolean {
@@ -87,6 +91,24 @@ function findOriginAgent({ recording, n }: RunData): number {
 export function findLayoutSource(data: RunData, peers: readonly RunData[] = []): RunData {
   const alike = [...peers, data].filter(({ n }) => n === data.n);
   return alike.find(({ graph }) => !graph.complete && graph.targets.length > 0) ?? alike[0];
+}
+
+function chooseProjectionOptions(
+  { data, layout, sizeScale, peers = [] }: NetworkInputs,
+  layoutSource: RunData,
+): ProjectionOptions {
+  // Compared runs of one size all get large nodes (`roomy`) and a margin for names (`labelled`) if one needs them.
+  const alike = [data, ...peers.filter(({ n }) => n === data.n)];
+  // Nodes of different sizes would overlap if enlarged, so they stay small unless a glyph has to fit inside them.
+  const keepsSizes = sizeScale && alike.every(({ glyphs }) => glyphs.every(({ kind }) => kind === 'links'));
+  const suitsCurves = data.n >= MIN_CURVED_AGENTS && data.n <= MAX_CURVED_AGENTS;
+  return {
+    curved: layout === 'ring' && !data.graph.complete && suitsCurves,
+    roomy: !keepsSizes && alike.some((one) => favoursNodes(one.glyphs, one)),
+    labelled: alike.some(hasOuterLabels),
+    sized: Boolean(sizeScale),
+    mayWrap: (layout === 'topology' || layout === 'grid') && !layoutSource.graph.complete,
+  };
 }
 
 /** Moves the agents away from where the layout has put them. */
@@ -135,25 +157,19 @@ export class NetworkModel {
     };
   }
 
-  private project({ data, run, layout, sizeScale, peers = [] }: NetworkInputs, size: Size): Projection {
+  private project(inputs: NetworkInputs, size: Size): Projection {
+    const { data, run, layout, peers } = inputs;
     const layoutSource = findLayoutSource(data, peers);
     const { hub, layoutGraph } = layoutSource === data ? run : NetworkRunState.of(layoutSource);
     const centre = layout === 'distance' ? findOriginAgent(layoutSource) : hub;
     this.layout.choose(layout, layoutGraph, layoutSource.recording.scenario?.topology?.id, centre);
     const placement = this.layout.current();
-    const curved = layout === 'ring' && !data.graph.complete && data.n > 12 && data.n <= MAX_CURVED_AGENTS;
-    // Compared runs of one size all get large nodes (`roomy`) and a margin for names (`labelled`) if one needs them.
-    const alike = [data, ...peers.filter(({ n }) => n === data.n)];
-    // Nodes of different sizes would overlap if enlarged, so they are not if the only glyphs are links between them.
-    const keepsSizes = sizeScale && alike.every(({ glyphs }) => glyphs.every(({ kind }) => kind === 'links'));
-    const roomy = !keepsSizes && alike.some((one) => favoursNodes(one.glyphs, one));
-    const labelled = alike.some(hasOuterLabels);
-    const mayWrap = (layout === 'topology' || layout === 'grid') && !layoutSource.graph.complete;
+    const options = chooseProjectionOptions(inputs, layoutSource);
     const { camera, adjustment, onProjection } = this;
-    const sized = Boolean(sizeScale);
-    const inputs = [placement, size.width, size.height, camera, data, roomy, sized, labelled, adjustment];
-    return this.projection.get(inputs, () => {
-      const fitted = project(placement, size, camera, { curved, labelled, roomy, sized, mayWrap });
+    const { roomy, sized, labelled } = options;
+    const cacheKey = [placement, size.width, size.height, camera, data, roomy, sized, labelled, adjustment];
+    return this.projection.get(cacheKey, () => {
+      const fitted = project(placement, size, camera, options);
       if (onProjection) queueMicrotask(onProjection);
       return adjustment?.(fitted, data, camera) ?? fitted;
     });

@@ -29,7 +29,18 @@ function drawLabels(surface: Surface, frame: NetworkFrame, taken: readonly Rect[
   drawMessageNames(placer, frame);
 }
 
-/** Paints frames on a canvas, redrawing only the layers whose inputs changed. */
+/** What lies on top of the graph, however that was drawn. */
+function drawOverlays(surface: Surface, frame: NetworkFrame): void {
+  drawHighlights(surface, frame);
+  drawTags(surface, frame);
+  drawNetworkChain(surface, frame);
+  drawCallout(surface, frame);
+}
+
+/**
+ * Paints frames of the network on a canvas. A small graph is drawn directly, a medium one from cached layers of edges
+ * and nodes, and a large one pixel by pixel.
+ */
 export class NetworkPainter {
   private readonly edgeLayer = document.createElement('canvas');
   private readonly nodeLayer = document.createElement('canvas');
@@ -55,10 +66,7 @@ export class NetworkPainter {
       surface.copy(this.nodeLayer);
       drawLabels(surface, frame, taken);
     }
-    drawHighlights(surface, frame);
-    drawTags(surface, frame);
-    drawNetworkChain(surface, frame);
-    drawCallout(surface, frame);
+    drawOverlays(surface, frame);
   }
 
   /** Paints off screen and places the result on a surface. */
@@ -94,14 +102,11 @@ export class NetworkPainter {
   }
 }
 
-/** Draws a frame for export. Large graphs become an embedded image. */
+/** Draws a frame without caches, for small graphs and for export. Large graphs become an embedded image. */
 export function drawNetwork(surface: Surface, frame: NetworkFrame): void {
   if (usesRaster(frame.projection)) return new NetworkPainter().paintImage(surface, frame);
   drawEdges(surface, frame);
   drawMessages(surface, frame);
   drawLabels(surface, frame, drawNodes(surface, frame));
-  drawHighlights(surface, frame);
-  drawTags(surface, frame);
-  drawNetworkChain(surface, frame);
-  drawCallout(surface, frame);
+  drawOverlays(surface, frame);
 }

@@ -33,6 +33,14 @@ const MIN_TORUS_AGENTS = 9;
 /** A smaller view leaves only a narrow margin for captions. */
 const MIN_CAPTIONED_HEIGHT = 250;
 const MIN_CAPTIONED_WIDTH = 400;
+/** The width that a widened layout leaves free for captions at its sides. */
+const STRIP_CAPTION_ROOM = 230;
+/** A node this far outside the view still counts as on screen. */
+const OVERSCAN = 20;
+/** Nodes grow with this power of the zoom. It is below 1, so that crowded nodes come apart. */
+const RADIUS_ZOOM_EXPONENT = 0.7;
+/** Coordinates that differ by less than this are taken as equal. */
+const TOLERANCE = 0.5;
 
 export interface ProjectionOptions {
   /** The layout is a ring, whose links bend towards the centre. */
@@ -50,16 +58,20 @@ export interface ProjectionOptions {
 /** The largest radius that a node may have. It is larger in a small run, and for nodes with glyphs. */
 function maxNodeRadius(n: number, { width, height }: Size, { roomy }: ProjectionOptions): number {
   const shorter = Math.min(width, height);
-  if (roomy) return clamp(shorter / (n <= 6 ? 10 : 11), 12, n <= 12 ? 42 : 24);
-  return clamp(shorter / 15, 10, n <= 12 ? 22 : 15);
+  const isSmallRun = n <= 12;
+  const { radiiPerSide, min, max } = roomy
+    ? { radiiPerSide: n <= 6 ? 10 : 11, min: 12, max: isSmallRun ? 42 : 24 }
+    : { radiiPerSide: 15, min: 10, max: isSmallRun ? 22 : 15 };
+  return clamp(shorter / radiiPerSide, min, max);
 }
 
 /** The room for the nodes' centres: the view without a margin for the nodes themselves and for their labels. */
 function roomInsideMargins(n: number, size: Size, options: ProjectionOptions): Size {
   const { width, height } = size;
   const shorter = Math.min(width, height);
-  const margin =
-    Math.min(maxNodeRadius(n, size, options), shorter / Math.sqrt(n) / 3) + clamp(shorter / 25, 8, 22);
+  const expectedRadius = Math.min(maxNodeRadius(n, size, options), shorter / Math.sqrt(n) / 3);
+  const padding = clamp(shorter / 25, 8, 22);
+  const margin = expectedRadius + padding;
   const sideRoom = options.roomy && width >= MIN_CAPTIONED_WIDTH ? width / 4 : Math.min(50, width / 12);
   // The top and bottom agents of a ring have their captions above and below them.
   const captionRoom = options.roomy && height >= MIN_CAPTIONED_HEIGHT ? 56 : 20;
@@ -91,7 +103,8 @@ function placeNodes(positions: Float32Array, centre: Point, extent: Size, { widt
   for (let i = 0; i < n; i++) {
     x[i] = centre.x + positions[2 * i] * extent.width;
     y[i] = centre.y + positions[2 * i + 1] * extent.height;
-    onScreen[i] = x[i] > -20 && x[i] < width + 20 && y[i] > -20 && y[i] < height + 20 ? 1 : 0;
+    onScreen[i] =
+      x[i] > -OVERSCAN && x[i] < width + OVERSCAN && y[i] > -OVERSCAN && y[i] < height + OVERSCAN ? 1 : 0;
     onScreenCount += onScreen[i];
   }
   return { x, y, onScreen, onScreenCount };
@@ -113,20 +126,19 @@ export function project(
   const aspect = clamp(room.width / room.height, placement.aspect / stretch, placement.aspect * stretch);
   const fittedWidth = Math.min(room.width, room.height * aspect);
   const isStrip = width > 2 * height && !options.mayWrap;
-  // Captions need the room at the sides.
-  const widening = isStrip
-    ? clamp((room.width - (options.labelled ? 230 : 0)) / fittedWidth, 1, STRIP_STRETCH)
-    : 1;
+  const stripWidth = room.width - (options.labelled ? STRIP_CAPTION_ROOM : 0);
+  const widening = isStrip ? clamp(stripWidth / fittedWidth, 1, STRIP_STRETCH) : 1;
   const extent = { width: fittedWidth * widening * camera.k, height: (fittedWidth / aspect) * camera.k };
   const centre = { x: width * (camera.x + camera.k / 2), y: height * (camera.y + camera.k / 2) };
 
   // The median distance between nearest nodes, which `spacing` gives as a share of the layout's longer side.
   const gap =
     spacing * Math.max(fittedWidth, fittedWidth / aspect) * (options.roomy ? 1 : Math.sqrt(widening));
-  // Zooming enlarges the nodes less than the distances, so that crowded nodes come apart.
-  const zoomedRadius = fitNodeRadius(n, gap, room, options) * camera.k ** 0.7;
+  const zoomedRadius = fitNodeRadius(n, gap, room, options) * camera.k ** RADIUS_ZOOM_EXPONENT;
   const radius = Math.min(maxNodeRadius(n, size, options), zoomedRadius);
-  const wrapBulge = options.mayWrap && spacing < 0.6 && n >= MIN_TORUS_AGENTS ? 0.9 * gap * camera.k : 0;
+  // A lattice with three or more nodes to a side has a spacing of at most 0.5.
+  const mayBeTorus = options.mayWrap && spacing < 0.6 && n >= MIN_TORUS_AGENTS;
+  const wrapBulge = mayBeTorus ? 0.9 * gap * camera.k : 0;
   const nodes = placeNodes(positions, centre, extent, size);
   return { width, height, ...nodes, radius, extent, centre, curved: options.curved, wrapBulge };
 }
@@ -137,9 +149,9 @@ function controlPoint({ x, y, centre, curved, extent, wrapBulge }: Projection, a
   // A link that spans a whole row or column of a lattice bulges towards the centre.
   if (wrapBulge > 0) {
     const [across, down] = [Math.abs(x[a] - x[b]), Math.abs(y[a] - y[b])];
-    if (down < 0.5 && across > extent.width - 0.5)
+    if (down < TOLERANCE && across > extent.width - TOLERANCE)
       return { x: middle.x, y: middle.y + (middle.y > centre.y ? -wrapBulge : wrapBulge) };
-    if (across < 0.5 && down > extent.height - 0.5)
+    if (across < TOLERANCE && down > extent.height - TOLERANCE)
       return { x: middle.x + (middle.x > centre.x ? -wrapBulge : wrapBulge), y: middle.y };
   }
   // On a ring, links between adjacent agents stay straight.

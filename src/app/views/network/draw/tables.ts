@@ -1,3 +1,4 @@
+/** The network view's CSV exports. Channels and glyphs are both per-agent values that a run's modules report. */
 import { range } from 'd3';
 import type { RunData } from '../../../session/runData.ts';
 import type { Cell, DataTable } from '../../export/draw/figure.ts';
@@ -39,6 +40,7 @@ export function linkTable(data: RunData, time: number, traffic: readonly Weighte
   }
   const isBlocked = blockedTest(data.linksAt(time), n);
   const rows: Cell[][] = [];
+  // Each agent's neighbours are a slice of `targets`, so a link appears once from each end.
   for (let a = 0; a < n; a++)
     for (const b of targets.subarray(offsets[a], offsets[a + 1]))
       if (a < b) rows.push([data.agentName(a), data.agentName(b), isBlocked(a, b) ? 'cut' : 'open']);
