@@ -164,6 +164,7 @@ function policyScenes(host: Host): PlotScene[] {
       y: { label: 'Expected episode length', unit: 'steps', range: [0, 60] },
       lines: [
         {
+          // The curve from 1% to 99%.
           positions: Array.from({ length: 99 }, (_, percent) => locate((percent + 1) / 100)),
           style: { label: '', colour: 'ink' },
         },

@@ -13,7 +13,7 @@ export interface Tiling {
 const ROW_DISPLACEMENT = 3;
 
 /** Includes one extra tile to cover the offset. */
-const tilesPerSide = (cells: number, tilings: number): number => Math.ceil(cells / tilings) + 1;
+const tilesPerSide = (cells: number, tileSize: number): number => Math.ceil(cells / tileSize) + 1;
 
 export const countTiles = ({ width, height, tilings }: Tiling): number =>
   tilings * tilesPerSide(width, tilings) * tilesPerSide(height, tilings);
@@ -22,11 +22,12 @@ export const countTiles = ({ width, height, tilings }: Tiling): number =>
 export function writeActiveTiles({ width, height, tilings }: Tiling, cell: number, out: Int32Array): number {
   const x = cell % width;
   const y = Math.floor(cell / width);
-  const columns = tilesPerSide(width, tilings);
-  const rows = tilesPerSide(height, tilings);
+  const tileSize = tilings;
+  const columns = tilesPerSide(width, tileSize);
+  const rows = tilesPerSide(height, tileSize);
   for (let k = 0; k < tilings; k++) {
-    const column = Math.floor((x + k) / tilings);
-    const row = Math.floor((y + ((ROW_DISPLACEMENT * k) % tilings)) / tilings);
+    const column = Math.floor((x + k) / tileSize);
+    const row = Math.floor((y + ((ROW_DISPLACEMENT * k) % tileSize)) / tileSize);
     out[k] = (k * rows + row) * columns + column;
   }
   return tilings;
@@ -39,14 +40,15 @@ export function listActiveTiles(
 ): { left: number; right: number; bottom: number; top: number }[] {
   const x = cell % width;
   const y = Math.floor(cell / width);
+  const tileSize = tilings;
   return Array.from({ length: tilings }, (_, k) => {
-    const left = x - ((x + k) % tilings);
-    const bottom = y - ((y + ROW_DISPLACEMENT * k) % tilings);
+    const left = x - ((x + k) % tileSize);
+    const bottom = y - ((y + ROW_DISPLACEMENT * k) % tileSize);
     return {
       left: Math.max(0, left),
-      right: Math.min(width, left + tilings),
+      right: Math.min(width, left + tileSize),
       bottom: Math.max(0, bottom),
-      top: Math.min(height, bottom + tilings),
+      top: Math.min(height, bottom + tileSize),
     };
   });
 }

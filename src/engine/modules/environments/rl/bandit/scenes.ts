@@ -14,6 +14,7 @@ export const MAX_AGENTS_SHOWN = 8;
 
 const NEVER_TRIED: SceneStyle = { label: 'Never tried', colour: 'wrong', pale: true };
 
+/** The part of the bandit's state that the pictures read. */
 interface PulledArms extends Crowd {
   /** Indexed by agent × arms + arm, for the first `MAX_AGENTS_SHOWN` agents. */
   pullCounts: Float64Array;
@@ -38,12 +39,13 @@ export function observePull(state: PulledArms, host: Host, agent: number, arm: n
   const isExploratory = scores?.some((score) => score > scores[arm]) ?? false;
   state.isExploring[agent] = Number(isCrowdObserved && isExploratory);
   if (!hasHistory) return;
-  state.pullCounts[agent * state.armCount + arm] += 1;
+  const countIndex = agent * state.armCount + arm;
+  state.pullCounts[countIndex] += 1;
   if (scores) countPull(state.exploration, isExploratory);
   const means = readMeans(state, agent);
   const best = Math.max(...means);
-  // A learner that tracks its uncertainty tries a new arm on purpose, even while the estimates are tied.
-  const isFirstTry = view?.intervals !== undefined && state.pullCounts[agent * state.armCount + arm] === 1;
+  // For a learner with confidence intervals, the first pull of an arm counts as exploring even if the estimates are tied.
+  const isFirstTry = view?.intervals !== undefined && state.pullCounts[countIndex] === 1;
   // Against an adversary, no arm stays the best.
   const isAdversarial = state.recentPulls.length > 0;
   recordPull(state.histories[agent], {

@@ -12,6 +12,8 @@ import type { GridWorldState } from './state.ts';
 
 /** The first trip is drawn up to this step. */
 const MAX_TRIP_STEPS = 2000;
+/** In a grid's `policy`: a cell without an arrow. */
+const NO_MOVE = -1;
 
 const AGENT: SceneStyle = { label: 'Agent', colour: 'blue' };
 const KNOWING: SceneStyle = { label: 'Knows the way', colour: 'blue' };
@@ -19,7 +21,7 @@ const SEARCHING: SceneStyle = { label: 'Still searching', colour: 'grey' };
 
 type Titles = NonNullable<GridScene['titles']>;
 
-const countSteps = (steps: number): string => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
+const formatSteps = (steps: number): string => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
 
 /** Call it after each move of a lone agent, before the step is counted. */
 export function recordFirstTrip({ firstTrip, episodes, map }: GridWorldState, cell: number): void {
@@ -31,7 +33,7 @@ export function recordFirstTrip({ firstTrip, episodes, map }: GridWorldState, ce
 
 const nameRoute = (route?: readonly number[]): Titles[number] =>
   route
-    ? { text: `Learned route: ${countSteps(route.length - 1)}`, colour: 'blue' }
+    ? { text: `Learned route: ${formatSteps(route.length - 1)}`, colour: 'blue' }
     : { text: 'No route learned yet', colour: 'grey' };
 
 function describeCliff({ map, recentFalls }: GridWorldState, route?: readonly number[]): Partial<GridScene> {
@@ -46,7 +48,7 @@ function describeCliff({ map, recentFalls }: GridWorldState, route?: readonly nu
   };
 }
 
-/** Values need not rise along a route: they are estimates, and the agent may slip. */
+/** The caption of the values. It says that they rise along the route only if they do, which estimates need not. */
 function explainValues(values: Float32Array, route?: readonly number[]): string {
   if (!route) return 'The agent is learning what each cell is worth';
   const passed = route.slice(0, -1).map((cell) => values[cell]);
@@ -61,14 +63,17 @@ function describePolicy(map: GridMap, host: Host, route?: readonly number[]): Pa
   const cells = Int32Array.from(map.cells.keys());
   const movesAt = readGreedyMoves(map, host, 0);
   const actionValues = host.policy(0, cells)?.values;
-  // `movesAt` gives the best move, or none if all are rated equally. Move 0 then has the same value as any other.
-  const valueAt = (cell: number): number =>
-    actionValues?.[cell * DIRECTIONS.length + (movesAt(cell)[0] ?? 0)] ?? NaN;
+  const greedyMove = (cell: number): number => movesAt(cell).at(0) ?? NO_MOVE;
+  const valueAt = (cell: number): number => {
+    // Without a greedy move, all have the same value, and the first stands for them.
+    const move = Math.max(0, greedyMove(cell));
+    return actionValues?.[cell * DIRECTIONS.length + move] ?? NaN;
+  };
   const values = Float32Array.from(cells, valueAt);
   const hasArrow = (cell: number): boolean => !route || route.includes(cell);
   return {
     moves: DIRECTIONS,
-    policy: cells.map((cell) => (hasArrow(cell) ? (movesAt(cell)[0] ?? -1) : -1)),
+    policy: cells.map((cell) => (hasArrow(cell) ? greedyMove(cell) : NO_MOVE)),
     values,
     valueLabel: 'Learned value',
     valueCaption: explainValues(values, route),
@@ -82,7 +87,7 @@ function describeLoneAgent(
 ): Partial<GridScene> {
   const { cells, steps } = firstTrip;
   return {
-    titles: [{ text: `First trip: ${countSteps(steps)}`, colour: 'grey' }, nameRoute(route)],
+    titles: [{ text: `First trip: ${formatSteps(steps)}`, colour: 'grey' }, nameRoute(route)],
     trail: cells,
     ...describePolicy(map, host, route),
   };

@@ -1,3 +1,4 @@
+/** The pictures of the mountain car: the hill, and the plane of positions and velocities with one agent's policy. */
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { listActiveTiles } from '../tiles.ts';
@@ -11,17 +12,28 @@ const HILL_SEGMENTS = 60;
 const MAX_POSITION = 0.6;
 /** The policy is drawn on a square raster with this many cells per side. */
 const POLICY_CELLS = 36;
+/** Offsets from the ground, whose height runs from −1 to 1. The flag is a pole with a triangle at its top. */
+const CAR_RISE = 0.14;
+const GOAL_LABEL_RISE = 0.46;
+const FLAG_OUTLINE: readonly PlotPosition[] = [
+  [0, 0],
+  [0, 0.34],
+  [0.09, 0.26],
+  [0, 0.18],
+];
 
-/** By throttle + 1. */
+/** By action, which is the throttle (−1, 0 or 1) plus 1. */
 export const THROTTLES: readonly SceneStyle[] = [
   { label: 'Reverse', colour: 'ochre', glyph: '←' },
   { label: 'Coast', colour: 'grey' },
   { label: 'Forward', colour: 'blue', glyph: '→' },
 ];
 
+/** Adds the latest step of car 0 to its path, which is cleared when its episode is over. */
 export function recordTrail({ trail, position, velocity }: Cars, isOver: boolean): void {
   if (isOver) trail.length = 0;
-  else if (trail.push([position[0], velocity[0]]) > TRAIL_STEPS) trail.shift();
+  else trail.push([position[0], velocity[0]]);
+  if (trail.length > TRAIL_STEPS) trail.shift();
 }
 
 function placeCars(
@@ -45,12 +57,7 @@ function hillScene(cars: Cars, n: number): PlotScene {
     return [position, heightAt(position)];
   });
   const top = heightAt(GOAL_POSITION);
-  const flag: PlotPosition[] = [
-    [GOAL_POSITION, top],
-    [GOAL_POSITION, top + 0.34],
-    [GOAL_POSITION + 0.09, top + 0.26],
-    [GOAL_POSITION, top + 0.18],
-  ];
+  const flag = FLAG_OUTLINE.map(([dx, dy]): PlotPosition => [GOAL_POSITION + dx, top + dy]);
   return {
     kind: 'plot',
     label: 'Hill',
@@ -65,13 +72,14 @@ function hillScene(cars: Cars, n: number): PlotScene {
     points: placeCars(
       cars,
       n,
-      (agent) => [cars.position[agent], heightAt(cars.position[agent]) + 0.14],
+      (agent) => [cars.position[agent], heightAt(cars.position[agent]) + CAR_RISE],
       'large',
     ),
-    landmarks: [{ at: [GOAL_POSITION, top + 0.46], text: 'Goal' }],
+    landmarks: [{ at: [GOAL_POSITION, top + GOAL_LABEL_RISE], text: 'Goal' }],
   };
 }
 
+/** The tiles that contain the car's state (tile coding, tiles.ts). Only the first has an entry in the legend. */
 const outlineTiles = ({ position, velocity }: Cars, agent: number): PlotLine[] =>
   listActiveTiles(tiling, discretize(position[agent], velocity[agent])).map(
     ({ left, right, bottom, top }, index) => ({
@@ -91,16 +99,20 @@ const outlineTiles = ({ position, velocity }: Cars, agent: number): PlotLine[] =
     }),
   );
 
+/** The state at the centre of a cell of the policy's raster, or -1 beyond the goal. Cells run in rows from the bottom. */
+function stateAtCell(cell: number): number {
+  const across = ((cell % POLICY_CELLS) + 0.5) / POLICY_CELLS;
+  const up = (Math.floor(cell / POLICY_CELLS) + 0.5) / POLICY_CELLS;
+  const position = MIN_POSITION + (MAX_POSITION - MIN_POSITION) * across;
+  const velocity = MAX_SPEED * (2 * up - 1);
+  return position < GOAL_POSITION ? discretize(position, velocity) : -1;
+}
+
 /** The throttle that the agent prefers in each state. A state without a preference is left blank. */
 function shadePolicy(host: Host, agent: number): PlotScene['regions'] {
-  const states = Int32Array.from({ length: POLICY_CELLS * POLICY_CELLS }, (_, cell) => {
-    const [across, up] = [cell % POLICY_CELLS, Math.floor(cell / POLICY_CELLS)].map(
-      (index) => (index + 0.5) / POLICY_CELLS,
-    );
-    const position = MIN_POSITION + (MAX_POSITION - MIN_POSITION) * across;
-    return position < GOAL_POSITION ? discretize(position, MAX_SPEED * (2 * up - 1)) : -1;
-  });
+  const states = Int32Array.from({ length: POLICY_CELLS * POLICY_CELLS }, (_, cell) => stateAtCell(cell));
   const view = host.policy(agent, states);
+  // Action values, or action probabilities for a learner without values, with a row per state.
   const ratings = view?.values ?? view?.chances;
   if (!ratings) return undefined;
   const actions = THROTTLES.length;
@@ -113,17 +125,17 @@ function shadePolicy(host: Host, agent: number): PlotScene['regions'] {
   return { columns: POLICY_CELLS, cells, styles: THROTTLES };
 }
 
-const momentumScene = (cars: Cars, host: Host, shown: number): PlotScene => ({
+const statesScene = (cars: Cars, host: Host, shownAgent: number): PlotScene => ({
   kind: 'plot',
   label: 'States',
-  caption: `agent ${shown}’s policy: blue forward, brown reverse`,
+  caption: `agent ${shownAgent}’s policy: blue forward, brown reverse`,
   main: true,
   yields: true,
   x: { label: 'Position', range: [MIN_POSITION, MAX_POSITION] },
   y: { label: 'Velocity', range: [-MAX_SPEED, MAX_SPEED] },
-  regions: shadePolicy(host, shown),
+  regions: shadePolicy(host, shownAgent),
   lines: [
-    ...outlineTiles(cars, shown),
+    ...outlineTiles(cars, shownAgent),
     { positions: cars.trail, style: { label: 'Agent 0’s path', colour: 'purple' }, look: 'thin' },
     {
       positions: [
@@ -138,5 +150,5 @@ const momentumScene = (cars: Cars, host: Host, shown: number): PlotScene => ({
 
 export const mountainCarScenes = (cars: Cars, host: Host, _values: unknown, agent: number): PlotScene[] => [
   hillScene(cars, host.n),
-  momentumScene(cars, host, agent),
+  statesScene(cars, host, agent),
 ];
