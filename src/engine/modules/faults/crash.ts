@@ -51,6 +51,8 @@ export const crash = defineAgentFault({
     },
   ],
   inject: (host, _values, agent) => host.crash(agent),
-  recover: (host, { wiped }, agent) =>
-    host.restart(agent, wiped > 0 && host.chance.at(agent).uniform() < wiped),
+  recover(host, { wiped: diskLossProbability }, agent) {
+    const losesDisk = diskLossProbability > 0 && host.chance.at(agent).uniform() < diskLossProbability;
+    host.restart(agent, losesDisk);
+  },
 });

@@ -55,8 +55,8 @@ const CURVES = {
 
 /** Which closed form the team's success follows: a plurality vote, pass@N (a perfect checker), or none. */
 function curveOf({ architecture, population, faults = [], remedies = [] }: Scenario): 'vote' | 'pass' | null {
-  if (faults.length + remedies.length > 0 || population?.dishonest) return null;
-  const { strategy, testCatches: detectionRate, testAlarms: falsePositiveRate } = architecture ?? { id: '' };
+  if (!architecture || faults.length + remedies.length > 0 || population?.dishonest) return null;
+  const { strategy, testCatches: detectionRate, testAlarms: falsePositiveRate } = architecture;
   const isCheckerPerfect = detectionRate === 1 && falsePositiveRate === 0;
   if (strategy === 'checker' && isCheckerPerfect) return 'pass';
   return strategy === 'vote' ? 'vote' : null;
@@ -64,8 +64,10 @@ function curveOf({ architecture, population, faults = [], remedies = [] }: Scena
 
 /** The success rate at which a vote levels off. Undefined if it has not done so by `MAX_VOTERS`. */
 function findPlateau(model: AttemptModel): { y: number; label: string } | undefined {
-  const [before, y] = [MAX_VOTERS / 2, MAX_VOTERS].map((n) => 100 * voteProbability(model, n));
-  return Math.abs(y - before) < FLAT_POINTS ? { y, label: 'limit set by shared mistakes' } : undefined;
+  const success = 100 * voteProbability(model, MAX_VOTERS);
+  const successOfHalf = 100 * voteProbability(model, MAX_VOTERS / 2);
+  const isFlat = Math.abs(success - successOfHalf) < FLAT_POINTS;
+  return isFlat ? { y: success, label: 'limit set by shared mistakes' } : undefined;
 }
 
 /**

@@ -12,31 +12,27 @@ const MAX_AGENTS = 100_000;
 /** From this size, the dots of the network view are too small to show how many agents are informed. */
 const CROWD_AGENTS = 2000;
 const MAX_RINGS = 30;
-/** The round intervals that one ring can stand for. Longer ones are whole minutes. */
+/** The times that one ring can stand for. Longer ones are whole minutes. */
 const RING_SECONDS = [0.01, 0.1, 1, 2, 5, 10, 60];
-
-/** An agent counts as newly informed if it received the update at or after this time. */
-export const recentSince = ({ now, expectedLatencySeconds }: Host): number =>
-  now - 2 * expectedLatencySeconds;
 
 const groupThousands = (count: number): string =>
   count < 1000 ? `${count}` : `${Math.floor(count / 1000)},${String(count % 1000).padStart(3, '0')}`;
 
-/** The shortest round interval that lasts a round trip (or 2 s, if that is less) and gives few enough rings. */
+/** The shortest time per ring that is at least a round trip (or 2 s, if that is less) and gives few enough rings. */
 function chooseRingSeconds(elapsed: number, latencySeconds: number): number {
   const minSeconds = Math.max(2 * Math.min(1, latencySeconds), elapsed / MAX_RINGS);
   return RING_SECONDS.find((seconds) => seconds >= minSeconds) ?? 60 * Math.ceil(minSeconds / 60);
 }
 
-/** The number of agents that had the update by the end of each interval of `step` seconds since its creation. */
+/** The number of agents that had the update by the end of each interval of `ringSeconds` seconds since its creation. */
 function countInformedByInterval(
   receivedAt: Float64Array,
   bornAt: number,
   elapsed: number,
-  step: number,
+  ringSeconds: number,
 ): number[] {
-  const counts = new Uint32Array(Math.floor(elapsed / step) + 1);
-  for (const time of receivedAt) if (time < Infinity) counts[Math.floor((time - bornAt) / step)] += 1;
+  const counts = new Uint32Array(Math.floor(elapsed / ringSeconds) + 1);
+  for (const time of receivedAt) if (time < Infinity) counts[Math.floor((time - bornAt) / ringSeconds)] += 1;
   for (let interval = 1; interval < counts.length; interval++) counts[interval] += counts[interval - 1];
   return Array.from(counts);
 }
@@ -53,8 +49,8 @@ export function crowdScenes(state: ArrivalTimes, host: Host, slot: number): Scen
   // Infinity until every agent has the update.
   const lastAt = receivedAt.reduce((latest, time) => Math.max(latest, time));
   const elapsed = Math.min(now, lastAt) - bornAt;
-  const step = chooseRingSeconds(elapsed, expectedLatencySeconds);
-  const totals = countInformedByInterval(receivedAt, bornAt, elapsed, step);
+  const ringSeconds = chooseRingSeconds(elapsed, expectedLatencySeconds);
+  const totals = countInformedByInterval(receivedAt, bornAt, elapsed, ringSeconds);
   const rings = totals.map((total) => ({ area: total, text: groupThousands(total) }));
   const informed = totals.at(-1) ?? 0;
   return [
@@ -69,10 +65,10 @@ export function crowdScenes(state: ArrivalTimes, host: Host, slot: number): Scen
       points: [],
       discs: [
         {
-          label: `${groupThousands(informed)} know: a ring every ${step} s`,
+          label: `${groupThousands(informed)} know: a ring every ${ringSeconds} s`,
           area: n,
           rings,
-          time: { seconds: elapsed, step },
+          time: { seconds: elapsed, step: ringSeconds },
         },
       ],
     },

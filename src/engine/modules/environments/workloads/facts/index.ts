@@ -15,7 +15,7 @@ import {
   recordArrivals,
   resetArrivalTimes,
 } from './arrivalTimes.ts';
-import { crowdScenes, recentSince } from './crowdScene.ts';
+import { crowdScenes } from './crowdScene.ts';
 import { hubScenes } from './hubScene.ts';
 import { metrics } from './metrics.ts';
 import { params } from './params.ts';
@@ -62,7 +62,8 @@ export const facts = defineEnvironment<typeof params, FactsState>({
       categories: ['uninformed', 'newly informed', 'informed'],
       colours: ['grey', 'paleBlue', 'blue'],
       read(state, host) {
-        const since = recentSince(host);
+        // An agent counts as newly informed for one round trip.
+        const since = host.now - 2 * host.expectedLatencySeconds;
         const receivedAt = readReceivedAt(state);
         const categories = new Float32Array(receivedAt.length);
         for (let agent = 0; agent < receivedAt.length; agent++) {
@@ -159,8 +160,8 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     return { state: 'converged', text };
   },
 
-  // Spares calls of `verdict`: no update is complete while some agent has received none. -1 means that no delivery
-  // can end the run.
+  // The kernel can skip `verdict` until this agent gets a message, because no update is complete while it has none. -1
+  // means that no delivery can end the run, and null that this is unknown.
   awaitedAgent: (state, _host, values) => (isCreationFinished(state, values) ? firstUninformed(state) : -1),
 });
 

@@ -12,6 +12,9 @@ import { type Operation, type RecordCommand, SHOWN_COMMANDS, type State } from '
 export const ARRIVAL_TIMER = 0;
 export const TIMEOUT_TIMER = 1;
 
+/** A timer can fire this much before the deadline that it was set for. */
+const ROUNDING_SECONDS = 1e-9;
+
 /** A command's id packs its client and its sequence number, which is below this, into one number. */
 const SEQUENCES_PER_CLIENT = 0x1_0000_0000;
 
@@ -90,7 +93,7 @@ export function retryTimedOut(state: State, host: Host, values: Values): void {
   for (const { operation, deadline } of state.pending.values()) {
     // If the timeout parameter was lowered, deadlines are out of order, and a later one waits for those
     // ahead.
-    if (deadline > host.now + 1e-9) break;
+    if (deadline > host.now + ROUNDING_SECONDS) break;
     timedOut.push(operation);
   }
   for (const operation of timedOut) {

@@ -76,6 +76,7 @@ export const requests = defineEnvironment<typeof params, RequestState>({
     if (values.limit > 0 && state.offered >= values.limit) return;
     if (timer === ARRIVAL_TIMER) scheduleArrival(host, values);
     else {
+      // THINK_TIMER: the first of the thinking users is ready.
       dequeue(state.thinking);
       scheduleNextUser(state, host);
     }
@@ -137,10 +138,10 @@ export const requests = defineEnvironment<typeof params, RequestState>({
 
 /** The time of about 20 arrivals. In a closed loop, a user also waits for at least the work of each request. */
 function paceSeconds(values: Values): number {
-  const arrivals = 20 / totalArrivalRate(values, 1);
-  if (values.arrivals !== 'closed') return arrivals;
+  const arrivalSeconds = 20 / totalArrivalRate(values, 1);
+  if (values.arrivals !== 'closed') return arrivalSeconds;
   return Math.max(
-    arrivals,
+    arrivalSeconds,
     meanServiceSeconds(values).reduce((sum, seconds) => sum + seconds, 0),
   );
 }

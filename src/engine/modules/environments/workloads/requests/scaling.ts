@@ -13,11 +13,13 @@ const LIMIT_FACTOR = 5;
 const MAX_MISSED_PERCENT = 5;
 /** A run lasts this many times a request's work, so that an overload of 10% builds a visible queue. */
 const RUN_FACTOR = 50;
+/** A closed-loop run lasts this many times a request's work, or a tenth as many think times if that is longer. */
+const CLOSED_RUN_FACTOR = 4 * RUN_FACTOR;
 /** The search for the highest load starts at this utilization of the machines. */
 const FIRST_SEARCH_LOAD = 0.55;
 
 /** Recovery from a spike is measured between these fractions of the machines' capacity. */
-const LOADS = { from: 0.1, to: 0.5 };
+const RECOVERY_LOADS = { from: 0.1, to: 0.5 };
 
 /** The mean work of one request in seconds, or 1 if it needs none. */
 const workOf = ({ services }: Values): number =>
@@ -43,20 +45,21 @@ function throughputMeasure(values: Values): ScalingMeasure {
       ...common,
       label: 'Throughput',
       help,
-      until: 4 * RUN_FACTOR * Math.max(work, thinkSeconds / 10),
+      until: CLOSED_RUN_FACTOR * Math.max(work, thinkSeconds / 10),
     };
   }
   // The default limit is rounded to milliseconds, because it appears in the help text.
-  const limit = deadlineSeconds || Math.round(1000 * LIMIT_FACTOR * work) / 1000;
+  const latencyLimit = deadlineSeconds || Math.round(1000 * LIMIT_FACTOR * work) / 1000;
   return {
     ...common,
     label: 'Throughput within the latency limit',
-    help: `The highest load at which ${100 - MAX_MISSED_PERCENT}% of requests succeed within ${limit} s.`,
+    help: `The highest load at which ${100 - MAX_MISSED_PERCENT}% of requests succeed within ${latencyLimit} s.`,
     set: {
-      // Makes the request rate one per machine.
+      // The request rate applies to each machine.
       'environment.forEach': true,
-      'environment.deadlineSeconds': limit,
+      'environment.deadlineSeconds': latencyLimit,
       'environment.spikeFactor': 1,
+      // Any number of requests.
       'environment.limit': 0,
     },
     until: RUN_FACTOR * work,
@@ -97,9 +100,11 @@ function recoveryMeasure(values: Values, { agents, architecture }: Scenario): Sc
   const machines = values.forEach ? 1 : agents;
   const workersPerMachine = Number(architecture?.workers) || 1;
   const capacity = (machines * workersPerMachine) / workOf(values);
-  const [from, to] = [LOADS.from, LOADS.to].map((load) => Number((load * capacity).toPrecision(2)));
+  const [from, to] = [RECOVERY_LOADS.from, RECOVERY_LOADS.to].map((load) =>
+    Number((load * capacity).toPrecision(2)),
+  );
   const spikeEnd = values.spikeStartSeconds + values.spikeSeconds;
-  // The last full window then begins after the spike.
+  // Goodput is read from the last full window. Two windows after the spike, that one cannot overlap it.
   const until = Math.ceil(spikeEnd + 2 * windowSeconds({ ...values, rate: from }, agents));
   const hasUnbudgetedRetries = Number(architecture?.retries) > 0 && architecture?.retryBudget === 0;
   const retryStorm = {

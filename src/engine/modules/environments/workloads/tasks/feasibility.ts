@@ -9,8 +9,10 @@ import { successProbability } from '../../../tasks/success.ts';
 const MAX_EXPECTED_ATTEMPTS = 1000;
 /** A file is rejected if each of its tasks has a step with a lower success probability for every agent. */
 const MIN_SUCCESS_PROBABILITY = 1e-6;
+/** Steps are judged in the best case, in which the agent's context is not crowded at all. */
+const EMPTY_CONTEXT = 0;
 
-/** The population's mean and highest skill, by skill type. */
+/** The population's mean and highest skill, by skill type. A step's `skill` is the type that it needs. */
 export interface SkillSummary {
   mean: number[];
   best: number[];
@@ -31,9 +33,9 @@ export function summarizeSkills({ n, traits }: Host): SkillSummary {
 /** Describes the task's first unsolvable step, or returns null if it has none. */
 export function explainUnsolvable({ serial, steps }: Task, { best }: SkillSummary): string | null {
   for (let i = 0; i < steps.length; i++) {
-    const skill = best[steps[i].skill] ?? 0;
-    if (successProbability(steps[i], skill, 0) * MAX_EXPECTED_ATTEMPTS < 1)
-      return `step ${i + 1} of task ${serial + 1} has difficulty ${steps[i].difficulty.toFixed(2)} with ${steps[i].tools} tools, and the highest skill is ${skill.toFixed(2)}`;
+    const highestSkill = best[steps[i].skill] ?? 0;
+    if (successProbability(steps[i], highestSkill, EMPTY_CONTEXT) * MAX_EXPECTED_ATTEMPTS < 1)
+      return `step ${i + 1} of task ${serial + 1} has difficulty ${steps[i].difficulty.toFixed(2)} with ${steps[i].tools} tools, and the highest skill is ${highestSkill.toFixed(2)}`;
   }
   return null;
 }
@@ -64,7 +66,7 @@ function* checkDifficulty(tasks: readonly WrittenTask[], { best }: SkillSummary)
   for (const [index, { name, steps }] of tasks.entries()) {
     yield;
     const hardStep = steps.findIndex(
-      (step) => successProbability(step, best[step.skill], 0) < MIN_SUCCESS_PROBABILITY,
+      (step) => successProbability(step, best[step.skill], EMPTY_CONTEXT) < MIN_SUCCESS_PROBABILITY,
     );
     if (hardStep < 0) return '';
     const { difficulty, skill } = steps[hardStep];

@@ -18,11 +18,7 @@ export function drawSteps(host: Host, values: Values, serial: number): readonly 
   const difficulty = Math.max(0, values.difficulty + values.spread * (2 * random.uniform() - 1));
   // Not `map`: its result changes layout once V8 optimizes the caller, and all code that reads steps is recompiled.
   const steps: Step[] = [];
-  const graph =
-    values.shape === 'relay'
-      ? shapes.chain({ ...values, steps: Math.min(host.n, MAX_STEPS) }, random)
-      : shapes[values.shape](values, random);
-  for (const needs of graph)
+  for (const needs of drawDependencies(host, values, values.shape, random))
     steps.push({
       needs,
       skill: random.below(host.traits.skills),
@@ -34,6 +30,17 @@ export function drawSteps(host: Host, values: Values, serial: number): readonly 
   return steps;
 }
 
+/** For each step, the earlier steps that it needs. A relay is a chain with one step per agent. */
+function drawDependencies(
+  { n }: Host,
+  values: Values,
+  shape: Exclude<Values['shape'], 'given'>,
+  random: Chance,
+) {
+  if (shape === 'relay') return shapes.chain({ ...values, steps: Math.min(n, MAX_STEPS) }, random);
+  return shapes[shape](values, random);
+}
+
 /** Cycles through the file's tasks. */
 function stepsFromFile(values: Values, serial: number): readonly Step[] {
   const tasks = atOnce(givenTasks.read(values.given, values));
@@ -42,12 +49,12 @@ function stepsFromFile(values: Values, serial: number): readonly Step[] {
 
 /** With this exponent, the most valuable fifth of the tasks holds about 58% of the value. */
 const PARETO_EXPONENT = 1.5;
+/** The lowest value, chosen so that the mean is 1. */
+const PARETO_MINIMUM = (PARETO_EXPONENT - 1) / PARETO_EXPONENT;
 
 /** The value of solving a task. The mean is 1. */
 export function drawValue(host: Host, { valueLaw }: Values, serial: number): number {
   if (valueLaw === 'equal') return 1;
   const random = new Chance(host.seed, `value ${serial}`);
-  return valueLaw === 'exponential'
-    ? random.exponential(1)
-    : random.pareto(PARETO_EXPONENT, (PARETO_EXPONENT - 1) / PARETO_EXPONENT);
+  return valueLaw === 'exponential' ? random.exponential(1) : random.pareto(PARETO_EXPONENT, PARETO_MINIMUM);
 }

@@ -6,7 +6,7 @@ import type { Run } from './simulate.ts';
 
 /** Seconds that sum to the time of a run. */
 export interface TimeParts {
-  /** The mean copy of each first visit. */
+  /** The mean time of a node's copies, on the node's first visit. */
   calls: number;
   /** What the slowest copy adds to the mean one. */
   slowest: number;
@@ -16,7 +16,7 @@ export interface TimeParts {
   sharing: number;
   /** What the provider's limits add to that. */
   queueing: number;
-  /** The mean copy of each later visit. */
+  /** Like `calls`, for the later visits of a node in a loop. */
   repeats: number;
 }
 
@@ -29,11 +29,22 @@ export const noTime = (): TimeParts => ({
   repeats: 0,
 });
 
-/** From the start to `last`, each visit followed by the one that it held up. */
+/** The visits from the start to `last`. A visit's blocker is the one whose end made it ready, or -1 for the start. */
 export function criticalPath({ blockers }: Run, last: number): number[] {
   const path: number[] = [];
   for (let visit = last; visit >= 0; visit = blockers[visit]) path.push(visit);
   return path.reverse();
+}
+
+/** By call: its attempts and retry waits as they would be alone, and what a shared server added to them. */
+function sumSpansByCall({ calls, spans }: Run): { ownSeconds: number[]; slowdowns: number[] } {
+  const ownSeconds = calls.map(() => 0);
+  const slowdowns = calls.map(() => 0);
+  for (const { call, kind, from, to, slowedBy = 0 } of spans) {
+    if (kind === 'attempt' || kind === 'retryWait') ownSeconds[call] += to - from - slowedBy;
+    slowdowns[call] += slowedBy;
+  }
+  return { ownSeconds, slowdowns };
 }
 
 /**
@@ -42,19 +53,14 @@ export function criticalPath({ blockers }: Run, last: number): number[] {
  * whenever there is a queue.
  */
 export function splitTime(run: Run): TimeParts {
-  const { visits, calls, spans, readyAt, endedAt, failure } = run;
+  const { visits, calls, readyAt, endedAt, failure } = run;
   const parts = noTime();
-  // By call: its attempts and retry waits as they would be alone, and what a shared server added to them.
-  const ownSeconds = calls.map(() => 0);
-  const slowdowns = calls.map(() => 0);
-  for (const { call, kind, from, to, slowedBy = 0 } of spans) {
-    if (kind === 'attempt' || kind === 'retryWait') ownSeconds[call] += to - from - slowedBy;
-    slowdowns[call] += slowedBy;
-  }
-
+  const { ownSeconds, slowdowns } = sumSpansByCall(run);
+  // The start makes no calls, and is skipped.
   for (const visit of criticalPath(run, run.lastVisit).slice(1)) {
     const { firstCall, copies, repeat } = visits[visit];
     if (failure && visit === run.lastVisit) {
+      // This visit never ended. The failed call spent its time on retries, and the rest waiting at the limits.
       parts.retries += ownSeconds[failure.call];
       parts.queueing += dropRounding(run.seconds - readyAt[visit] - ownSeconds[failure.call], run);
       break;
@@ -66,8 +72,9 @@ export function splitTime(run: Run): TimeParts {
       withRetries = Math.max(withRetries, ownSeconds[call]);
       withSharing = Math.max(withSharing, ownSeconds[call] + slowdowns[call]);
     }
-    parts[repeat > 0 ? 'repeats' : 'calls'] += sum / copies;
-    parts.slowest += dropRounding(slowest - sum / copies, run);
+    const mean = sum / copies;
+    parts[repeat > 0 ? 'repeats' : 'calls'] += mean;
+    parts.slowest += dropRounding(slowest - mean, run);
     parts.retries += dropRounding(withRetries - slowest, run);
     parts.sharing += dropRounding(withSharing - withRetries, run);
     parts.queueing += dropRounding(endedAt[visit] - readyAt[visit] - withSharing, run);

@@ -1,13 +1,16 @@
 /**
  * Contention on a shared inference server: the width at which a workflow's calls take twice as long, and
- * warnings where the server's measured figures are extrapolated too far.
+ * warnings where the server's measured figures are extrapolated too far. The width is the number of parallel copies of
+ * a widened node, and a `concurrency` of 0 means no limit.
  */
+import { nodeOfCall } from './moment.ts';
 import type { Settings, Values } from './params.ts';
 import { copiesOf, type Plan } from './plan.ts';
 import { MAX_EXTRAPOLATION, serverOf } from './server.ts';
 import { simulateRun } from './simulate.ts';
 
 const SAMPLED_RUNS = 12;
+const ROUNDING_TOLERANCE = 1e-9;
 
 /**
  * The mean slowdown of the nodes that have one copy per unit of width: the time of their calls, divided by
@@ -18,13 +21,13 @@ function slowdownAt(plan: Plan, values: Values, width: number): number {
   const seed = 1;
   let [sharedSeconds, aloneSeconds] = [0, 0];
   for (let serial = 0; serial < SAMPLED_RUNS; serial++) {
-    const { spans, calls, visits } = simulateRun(plan, unlimited, seed, serial);
-    for (const { call, from, to, slowedBy } of spans) {
-      // Only an attempt on the shared server has `slowedBy`.
-      if (slowedBy === undefined || plan.nodes[visits[calls[call].visit].node].written.copies !== 'width')
-        continue;
+    const run = simulateRun(plan, unlimited, seed, serial);
+    for (const { call, from, to, slowedBy } of run.spans) {
+      const node = plan.nodes[nodeOfCall(run, call)];
+      const isOnServer = slowedBy !== undefined;
+      if (!isOnServer || node.written.copies !== 'width') continue;
       sharedSeconds += to - from;
-      aloneSeconds += calls[call].seconds;
+      aloneSeconds += run.calls[call].seconds;
     }
   }
   return sharedSeconds / aloneSeconds;
@@ -32,7 +35,7 @@ function slowdownAt(plan: Plan, values: Values, width: number): number {
 
 /** The least width, up to `widest`, at which the copies take twice as long as each would alone. */
 export function findDoubling(plan: Plan, values: Values, widest: number): number | undefined {
-  const isDoubled = (width: number): boolean => slowdownAt(plan, values, width) >= 2 - 1e-9;
+  const isDoubled = (width: number): boolean => slowdownAt(plan, values, width) >= 2 - ROUNDING_TOLERANCE;
   if (!serverOf(values) || !isDoubled(widest)) return undefined;
   // Bisection: the time is doubled at the width `at`, and not at `below`.
   let [below, at] = [0, widest];
@@ -48,9 +51,11 @@ export function findDoubling(plan: Plan, values: Values, widest: number): number
 export function describeServerLimits(values: Values, widest: number): string | undefined {
   const server = serverOf(values);
   if (!server) return undefined;
+  const mostCalls = Math.min(values.concurrency || Infinity, widest);
+  const isMeasured = server.measuredCalls > 0;
   const reliable = MAX_EXTRAPOLATION * server.measuredCalls;
   const caveat = 'A full KV cache is not predicted.';
-  return reliable > 0 && Math.min(values.concurrency || widest, widest) > reliable
+  return isMeasured && mostCalls > reliable
     ? `The server was measured with at most ${server.measuredCalls} concurrent calls, so times beyond ${reliable} are unreliable. ${caveat}`
     : caveat;
 }

@@ -1,4 +1,7 @@
-/** A workflow's run as a Gantt chart, with a lane for each copy of each node. */
+/**
+ * A workflow's run as a Gantt chart, with a lane for each copy of each node. A visit is one execution of a node, with a
+ * call for each copy, and a span is one attempt or wait of a call. A `Moment` is what has happened by some time.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { Schedule, ScheduleScene } from '../../../../contract/scene.ts';
 import { copyStyles } from '../../../../contract/workflowPicture.ts';
@@ -55,18 +58,18 @@ function describeLane(node: PlannedNode, copy: number, width: number): Lane {
 function listBars(moment: Moment, laneOf: (call: number) => number): Bar[] {
   const { run, time, criticalCalls } = moment;
   const spans = moment.spans.filter(({ from, to }) => to > from);
-  // Under a limit, the last copy is late because it had to wait, and not because it is slow.
+  // Waits for the slowest copy are not drawn if a limit has delayed any call, because the last copy may not be slow.
   const idlePeriods = spans.some(isWaitAtLimit) ? [] : listIdlePeriods(moment);
   const heldUpVisits = new Set(idlePeriods.map(({ call }) => run.calls[call].visit));
   const spanBars = spans.map((span): Bar => {
     const { call, from, to } = span;
-    const state = stateOf(span, time);
-    const isCritical = state === 'done' && criticalCalls.has(call);
+    const copyState = stateOf(span, time);
+    const isCritical = copyState === 'done' && criticalCalls.has(call);
     return {
       lane: laneOf(call),
       from,
       to: Math.min(to, time),
-      style: copyStyles[isCritical ? 'critical' : state],
+      style: copyStyles[isCritical ? 'critical' : copyState],
       text: isCritical && heldUpVisits.has(run.calls[call].visit) ? 'slowest' : undefined,
     };
   });

@@ -8,6 +8,7 @@ import { recordLatency } from '../requests/percentiles.ts';
 import { noTime, splitTime, type TimeParts } from './criticalPath.ts';
 import { expectedSeconds } from './expected.ts';
 import { metrics } from './metrics.ts';
+import { nodeOfCall } from './moment.ts';
 import { params, planOf, type Values } from './params.ts';
 import { maxWidth, type Plan, nameCopy } from './plan.ts';
 import { warnOfExtrapolation } from './crowding.ts';
@@ -44,10 +45,7 @@ function noteFailure({ plan, run, serial }: WorkflowState, host: Host): void {
   host.note('failed run', `Run ${serial + 1} failed: ${name} ${reason}.`, undefined, 'bad');
 }
 
-function endRun(state: WorkflowState, host: Host, values: Values): void {
-  const { run } = state;
-  state.isRunning = false;
-  state.ended = { run, serial: state.serial };
+function addToTotals(state: WorkflowState, run: Run): void {
   state.runs += 1;
   state.failed += Number(run.hasFailed);
   state.seconds += run.seconds;
@@ -57,19 +55,28 @@ function endRun(state: WorkflowState, host: Host, values: Values): void {
   for (const [part, seconds] of Object.entries(splitTime(run)))
     state.parts[part as keyof TimeParts] += seconds;
   for (const { call, kind } of run.spans) {
-    const { instant } = state.plan.nodes[run.visits[run.calls[call].visit].node].written;
+    const { instant } = state.plan.nodes[nodeOfCall(run, call)].written;
     state.calls += Number(kind === 'attempt' && !instant);
     state.rejections += Number(kind === 'rejected');
   }
   // A rejection that fails the run is followed by no wait, and so has no span.
   state.rejections += Number(run.failure?.cause === 'rejections');
-  noteFailure(state, host);
-  if (isFinished(state, values)) return;
+}
 
-  const { periodSeconds } = values;
-  // Without a period, the next run follows after a pause. The timer's value is that run's serial number.
+function endRun(state: WorkflowState, host: Host, values: Values): void {
+  const { run, serial } = state;
+  state.isRunning = false;
+  state.ended = { run, serial };
+  addToTotals(state, run);
+  noteFailure(state, host);
+  if (!isFinished(state, values)) scheduleNextRun(state, host, values);
+}
+
+/** The value of the start timer is the next run's serial number. */
+function scheduleNextRun(state: WorkflowState, host: Host, { periodSeconds }: Values): void {
+  // Without a period, the next run follows after a pause.
   if (periodSeconds === 0) {
-    const pause = Math.max(MIN_PAUSE_SECONDS, PAUSE_SHARE * run.seconds);
+    const pause = Math.max(MIN_PAUSE_SECONDS, PAUSE_SHARE * state.run.seconds);
     return host.after(NO_AGENT, START_TIMER, pause, state.serial + 1);
   }
   // A run is numbered by its period, so that compared simulations show the same run at the same time.

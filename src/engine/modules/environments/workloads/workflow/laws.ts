@@ -33,6 +33,7 @@ export interface PlannedLaw {
   noiseByRun: readonly (readonly number[])[];
   /** Whether noise multiplies the value instead of being added to it. */
   isRelative: boolean;
+  /** The standard deviation of a further random factor with mean 1. */
   variation?: number;
 }
 
@@ -48,27 +49,29 @@ export interface Inputs {
   recordedRun: number;
 }
 
+/** The term for a key of a law's `per`, or null if the key is not allowed there. */
 function planTerm(
   key: string,
-  names: readonly string[],
-  own: readonly Term['of'][],
+  nodeNames: readonly string[],
+  drawnTokens: readonly Term['of'][],
 ): Omit<Term, 'coefficient'> | null {
   if (key === 'width') return { of: 'width', isPerWidth: false };
   if (key === '1/width') return { of: 'one', isPerWidth: true };
-  if (key === 'input' || key === 'output') return own.includes(key) ? { of: key, isPerWidth: false } : null;
+  if (key === 'input' || key === 'output')
+    return drawnTokens.includes(key) ? { of: key, isPerWidth: false } : null;
   // Matches "Worker.output" and "Worker.output/width".
   const [, name, perWidth] = /^(.*)\.output(\/width)?$/s.exec(key) ?? [];
-  const node = names.indexOf(name);
+  const node = nodeNames.indexOf(name);
   // Node 0 is the start, which has no output.
   return node > 0 ? { of: node, isPerWidth: perWidth !== undefined } : null;
 }
 
-/** `own` lists the call's tokens that are drawn before this law. */
+/** `drawnTokens` are the call's token counts that are drawn before this law, which may use them. Errors name `path`. */
 export function planLaw(
   amount: Amount,
   path: string,
-  names: readonly string[],
-  own: readonly ('input' | 'output')[],
+  nodeNames: readonly string[],
+  drawnTokens: readonly ('input' | 'output')[],
   isRelativeByDefault: boolean,
 ): PlannedLaw {
   const law: Law = typeof amount === 'number' ? { base: amount } : amount;
@@ -80,10 +83,10 @@ export function planLaw(
     relative: isRelative = isRelativeByDefault,
     variation,
   } = law;
-  const expected = `${['width', '1/width', ...own].join(', ')}, or NODE.output for a node of this workflow`;
+  const expected = `${['width', '1/width', ...drawnTokens].join(', ')}, or NODE.output for a node of this workflow`;
   const terms = Object.entries(per).map(([key, coefficient]) => ({
     coefficient,
-    ...(planTerm(key, names, own) ?? refuse(`${path}.per`, key, expected)),
+    ...(planTerm(key, nodeNames, drawnTokens) ?? refuse(`${path}.per`, key, expected)),
   }));
   return { base, terms, noise: [...noise, ...noiseByRun.flat()], noiseByRun, isRelative, variation };
 }
@@ -106,12 +109,17 @@ export function evaluateLaw({ base, terms }: PlannedLaw, inputs: Inputs): number
 export const variationOf = (law: PlannedLaw, fallback: number): number =>
   law.variation ?? (law.noise.length > 0 ? 0 : fallback);
 
+/** A random residual of the selected recorded run, or of all runs if that one has none. */
+function drawResidual({ noise, noiseByRun }: PlannedLaw, recordedRun: number, chance: Chance): number {
+  const ofRun = noiseByRun.at(Math.floor(recordedRun * noiseByRun.length));
+  const residuals = ofRun && ofRun.length > 0 ? ofRun : noise;
+  return residuals[chance.below(residuals.length)];
+}
+
 export function drawLaw(law: PlannedLaw, inputs: Inputs, chance: Chance, fallbackVariation = 0): number {
   let value = evaluateLaw(law, inputs);
   if (law.noise.length > 0) {
-    const ofRun = law.noiseByRun[Math.floor(inputs.recordedRun * law.noiseByRun.length)];
-    const entries = ofRun?.length > 0 ? ofRun : law.noise;
-    const noise = entries[chance.below(entries.length)];
+    const noise = drawResidual(law, inputs.recordedRun, chance);
     value = law.isRelative ? value * noise : value + noise;
   }
   const variation = variationOf(law, fallbackVariation);

@@ -19,6 +19,8 @@ import { assertWorkflow, refuse } from './read.ts';
 
 /** Probabilities that were rounded may miss 1 by this much. */
 const PROBABILITY_TOLERANCE = 0.02;
+/** The index of the start, which makes no calls. */
+const START_NODE = 0;
 
 export interface PlannedBranch {
   /** Indices of the next nodes. Empty if the branch leads only to the end. */
@@ -62,7 +64,7 @@ export const nameCopy = (node: PlannedNode, copy: number, width: number): string
 /** The index of a node other than the start. `path` names the field for the error. */
 function findNode(names: readonly string[], name: string, path: string): number {
   const index = names.indexOf(name);
-  return index > 0 ? index : refuse(path, name, `one of the nodes ${names.slice(1).join(', ')}`);
+  return index > START_NODE ? index : refuse(path, name, `one of the nodes ${names.slice(1).join(', ')}`);
 }
 
 /** Branches without a probability share equally what the others leave. */
@@ -91,7 +93,11 @@ function withoutWork({ join, next, assumed }: WorkflowNode): WorkflowNode {
 function planNode(names: readonly string[], name: string, node: WorkflowNode): PlannedNode {
   const written = node.instant ? withoutWork(node) : node;
   // `own` lists the call's own token counts on which the field may depend.
-  const plan = (field: string, amount: Amount | undefined, ...own: ('input' | 'output')[]): PlannedLaw => {
+  const planField = (
+    field: string,
+    amount: Amount | undefined,
+    ...own: ('input' | 'output')[]
+  ): PlannedLaw => {
     const noiseMultipliesByDefault = field === 'output';
     return planLaw(amount ?? 0, `${name}.${field}`, names, own, noiseMultipliesByDefault);
   };
@@ -101,16 +107,16 @@ function planNode(names: readonly string[], name: string, node: WorkflowNode): P
   return {
     name,
     written,
-    input: plan('input', written.input),
-    output: plan('output', written.output, 'input'),
-    seconds: plan('seconds', written.seconds, 'input', 'output'),
+    input: planField('input', written.input),
+    output: planField('output', written.output, 'input'),
+    seconds: planField('seconds', written.seconds, 'input', 'output'),
     failedSeconds:
       failure?.seconds === undefined
         ? undefined
-        : plan('failure.seconds', failure.seconds, 'input', 'output'),
-    retryWait: plan('failure.wait', failure?.wait),
+        : planField('failure.seconds', failure.seconds, 'input', 'output'),
+    retryWait: planField('failure.wait', failure?.wait),
     join: [...new Set(join)].map((source) =>
-      source === START ? 0 : findNode(names, source, `${name}.join`),
+      source === START ? START_NODE : findNode(names, source, `${name}.join`),
     ),
     branches: planBranches(names, name, written),
   };
@@ -149,7 +155,7 @@ function checkCycles(nodes: readonly PlannedNode[]): void {
  */
 function boundVisits(nodes: readonly PlannedNode[]): number[] {
   const targets = nodes.map((node) => [...new Set(unboundedTargets(node))]);
-  const walksFrom = nodes.map((_, node): number => (node === 0 ? 1 : 0));
+  const walksFrom = nodes.map((_, node): number => (node === START_NODE ? 1 : 0));
   for (const { to, atMost } of nodes.flatMap(({ branches }) => branches))
     if (atMost < Infinity) for (const node of to) walksFrom[node] += atMost;
   const visits = nodes.map(() => 0);
@@ -166,7 +172,10 @@ function boundVisits(nodes: readonly PlannedNode[]): number[] {
 
 /** An upper bound on the calls of one run, without retries. */
 export const maxCalls = ({ nodes, maxVisits }: Plan, width: number): number =>
-  nodes.reduce((sum, node, index) => (index === 0 ? sum : sum + maxVisits[index] * copiesOf(node, width)), 0);
+  nodes.reduce(
+    (sum, node, index) => (index === START_NODE ? sum : sum + maxVisits[index] * copiesOf(node, width)),
+    0,
+  );
 
 export function checkSize(plan: Plan, width: number): void {
   const calls = maxCalls(plan, width);

@@ -88,7 +88,7 @@ class Provider {
   /** Present if concurrent calls share one server and slow each other. */
   private readonly server?: Server;
   /** The attempts on the server, by call. */
-  private readonly served: Span[] = [];
+  private readonly spansOnServer: Span[] = [];
   private now = 0;
   private isRefillPending = false;
   /** By call. */
@@ -153,13 +153,15 @@ class Provider {
     const kind = key % EVENT_KINDS;
     if (kind === REQUEST) this.request(call);
     else if (kind === FINISH) this.finish(call);
-    else {
-      this.isRefillPending = false;
-      // The event was timed for this, and rounding must not defer it again.
-      this.tokens = Math.max(this.tokens, this.tokensNeeded(call));
-      this.requests = Math.max(this.requests, this.requestsNeeded());
-    }
+    else this.endRefillWait(call);
     if (this.result.failure === null) this.serveQueue();
+  }
+
+  /** The buckets now hold enough for the call at the head of the queue. Any rounding shortfall is topped up. */
+  private endRefillWait(call: number): void {
+    this.isRefillPending = false;
+    this.tokens = Math.max(this.tokens, this.tokensNeeded(call));
+    this.requests = Math.max(this.requests, this.requestsNeeded());
   }
 
   private after(seconds: number, call: number, kind: number): void {
@@ -183,14 +185,14 @@ class Provider {
   }
 
   /** The tokens that an attempt takes from the bucket. A failed attempt produces no output. */
-  private charge(call: number): number {
+  private tokenCost(call: number): number {
     const { input, output } = this.run.calls[call];
     return this.settings.tokensPerMinute === 0 ? 0 : input + (this.willFail(call) ? 0 : output);
   }
 
   /** A call that is larger than the bucket starts when the bucket is full. */
   private tokensNeeded(call: number): number {
-    return Math.min(this.charge(call), tokenBucket(this.settings).size);
+    return Math.min(this.tokenCost(call), tokenBucket(this.settings).size);
   }
 
   private hasSlot(): boolean {
@@ -205,11 +207,11 @@ class Provider {
   /** 0 if both buckets hold enough for the call. */
   private secondsToRefill(call: number): number {
     const { tokensPerMinute, requestsPerMinute } = this.settings;
-    const wait = (level: number, needed: number, perMinute: number): number =>
+    const secondsUntil = (level: number, needed: number, perMinute: number): number =>
       level + LEVEL_TOLERANCE >= needed ? 0 : (60 * (needed - level)) / perMinute;
     return Math.max(
-      wait(this.tokens, this.tokensNeeded(call), tokensPerMinute),
-      wait(this.requests, this.requestsNeeded(), requestsPerMinute),
+      secondsUntil(this.tokens, this.tokensNeeded(call), tokensPerMinute),
+      secondsUntil(this.requests, this.requestsNeeded(), requestsPerMinute),
     );
   }
 
@@ -251,7 +253,7 @@ class Provider {
     const seconds = fails ? failures[this.failedAttempts[call]].seconds : successSeconds;
     if (this.isLimited(call)) {
       this.running++;
-      this.tokens -= this.charge(call);
+      this.tokens -= this.tokenCost(call);
       this.requests -= this.requestsNeeded();
     }
     this.rejections[call] = 0;
@@ -268,7 +270,7 @@ class Provider {
     this.result.spans.push(span);
     // On a shared server, `span.to` is the end without contention until `release` corrects it.
     if (server && !fails && this.isLimited(call)) {
-      this.served[call] = span;
+      this.spansOnServer[call] = span;
       server.admit(call, divideWork(this.settings, this.run.calls[call]), now);
     } else this.after(seconds, call, FINISH);
   }
@@ -277,7 +279,7 @@ class Provider {
   private release(server: Server): void {
     const time = server.nextEnd();
     const call = server.release();
-    const span = this.served[call];
+    const span = this.spansOnServer[call];
     const end = time + divideWork(this.settings, this.run.calls[call]).ownSeconds;
     span.slowedBy = Math.max(0, end - span.to);
     span.to = end;
@@ -291,11 +293,11 @@ class Provider {
       if (--this.openCalls[visit] === 0) this.endVisit(visit);
       return;
     }
-    const { wait } = failures[this.failedAttempts[call]++];
+    const { wait: waitSeconds } = failures[this.failedAttempts[call]++];
     // An exhausted call has no successful attempt, so its last failure fails the run.
     const wasLastFailure = !this.willFail(call);
     if (isExhausted && wasLastFailure) this.fail(call, 'attempts');
-    else this.wait(call, 'retryWait', wait);
+    else this.wait(call, 'retryWait', waitSeconds);
   }
 
   private fail(call: number, cause: 'attempts' | 'rejections'): void {

@@ -92,7 +92,7 @@ function describeCall(
   if (state !== 'done') return { state };
   const totalSeconds = span.to - run.readyAt[run.calls[call].visit];
   const waitShare = waitSeconds > 0 ? waitSeconds / totalSeconds : 0;
-  // While a run is in progress, the Gantt chart marks the slowest copy of the one before it.
+  // The slowest copy is marked only once the run is over, because until then the Gantt chart marks the previous run's.
   return { state, isCritical: isOver && criticalCalls.has(call), waitShare };
 }
 

@@ -23,7 +23,7 @@ const presets: Readonly<Record<string, ServerLaw | undefined>> = {
   mac: { prefillMs: 0.384, stepMs: 8.18, slowdownMs: 9.23, slowdownExponent: 0.5, measuredCalls: 32 },
 };
 
-/** A preset also decides how long a call takes alone. */
+/** Undefined for a provider and for a custom server. Unlike those, a preset also decides how long a call takes alone. */
 export const presetOf = ({ server }: Values): ServerLaw | undefined => presets[server];
 
 /** Undefined if calls do not slow each other. */
@@ -45,9 +45,9 @@ export interface Work {
 }
 
 /**
- * Divides a call that takes `seconds` alone into tokens for the server and time of its own. On a custom server,
- * time beyond what the tokens need is the call's own. Otherwise the tokens are scaled to fill `seconds`: a call
- * that is quicker has less work, and a preset serves the whole call, whose length varies with its work.
+ * Divides a call that takes `seconds` alone into tokens for the server and time of its own. On a custom server, any time
+ * beyond what the tokens need is the call's own. On a preset, or if the call is quicker than its tokens allow, the tokens
+ * are instead scaled so that the server needs exactly `seconds` for them.
  */
 export function divideWork(values: Values, call: { input: number; output: number; seconds: number }): Work {
   const { prefillMs, stepMs } = serverOf(values) ?? { prefillMs: 0, stepMs: 0 };
@@ -69,7 +69,7 @@ export class Server {
   private readonly calls = createTimeQueue();
   /** The decoding steps taken so far, including a fraction of the current one. */
   private steps = 0;
-  /** The time at which `steps` holds. It lies ahead while a prompt is read. */
+  /** The time in seconds up to which `steps` is counted. While a prompt is read, it is when decoding will resume. */
   private time = 0;
 
   constructor(law: ServerLaw) {
