@@ -1,5 +1,5 @@
 import { degree } from '../../../contract/graph.ts';
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import { number } from '../../../contract/params.ts';
 import { isPauseDue } from '../../../contract/resumable.ts';
 import { components } from '../../../math/graphs/components.ts';
@@ -270,7 +270,8 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
       if (actions[agent] < 0 || !host.alive[agent]) continue;
       const estimates = encodeEstimates(memory, agent, shouldLie(host, agent));
       host.log?.followed(agent, RULES.send);
-      host.sendAround(agent, -1, ESTIMATES, 0, estimates, estimates.byteLength);
+      // To every neighbour: no agent is excluded.
+      host.sendAround(agent, NO_AGENT, ESTIMATES, 0, estimates, estimates.byteLength);
     }
   },
   receive(memory, { host, time }, to, from, payload) {

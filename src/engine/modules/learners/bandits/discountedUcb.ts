@@ -61,6 +61,10 @@ const params = {
   shares: sharingParam('experience'),
 };
 
+type Values = ValuesOf<typeof params>;
+
+const usesWindow = ({ memory: forgetting }: Values): boolean => forgetting === 'window';
+
 interface Memory {
   states: number;
   actions: number;
@@ -79,22 +83,18 @@ const MIN_WEIGHT = 1e-9;
 
 /**
  * An action's exploration bonus is √(this / its pulls N). SW-UCB's is √(ξ ln min(t, τ) / N). D-UCB's is
- * 2√(ξ ln n / N) for the total discounted count n, whose 2 becomes 4 under the root. `values.width` is ξ.
+ * 2√(ξ ln n / N) for the total discounted count n, whose 2 becomes 4 under the root.
  */
-function bonusNumerator(
-  memory: Memory,
-  values: ValuesOf<typeof params>,
-  agent: number,
-  state: number,
-): number {
-  if (values.memory === 'window') {
+function bonusNumerator(memory: Memory, values: Values, agent: number, state: number): number {
+  const { width: xi } = values;
+  if (usesWindow(values)) {
     const pulls = Math.min(memory.stateVisits[agent * memory.states + state], values.window);
-    return values.width * log(Math.max(1, pulls));
+    return xi * log(Math.max(1, pulls));
   }
   const row = rowIndex(memory, agent, state);
   let totalWeight = 0;
   for (let i = 0; i < memory.actions; i++) totalWeight += memory.weight[row + i];
-  return 4 * values.width * log(Math.max(1, totalWeight));
+  return 4 * xi * log(Math.max(1, totalWeight));
 }
 
 /**
@@ -131,7 +131,7 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
   init({ play, host, values }) {
     const states = play.stateCount();
     const actions = play.actionCount();
-    const windowEntries = values.memory === 'window' ? host.n * states * values.window : 0;
+    const windowEntries = usesWindow(values) ? host.n * states * values.window : 0;
     return {
       states,
       actions,
@@ -159,8 +159,8 @@ export const discountedUcb = defineRlLearner<typeof params, Memory>({
   update(memory, { values }, agent, step) {
     const { weight, sum, stateVisits, states } = memory;
     const row = rowIndex(memory, agent, step.state);
-    if (values.memory === 'discount') discountPulls(memory, row, values.discount);
-    else slideWindow(memory, agent, step, values.window);
+    if (usesWindow(values)) slideWindow(memory, agent, step, values.window);
+    else discountPulls(memory, row, values.discount);
     weight[row + step.action] += 1;
     sum[row + step.action] += step.reward;
     stateVisits[agent * states + step.state] += 1;
@@ -217,7 +217,7 @@ function slideWindow(
 
 function rememberedPullsScene(
   memory: Memory,
-  { play, values }: Context<ValuesOf<typeof params>>,
+  { play, values }: Context<Values>,
   agent: number,
   observations: Int32Array,
 ): MatrixScene | null {
@@ -227,7 +227,7 @@ function rememberedPullsScene(
   const meanCells = counts.map((count, arm) =>
     count > MIN_WEIGHT ? numberCell(memory.sum[row + arm] / count) : textCell('untried'),
   );
-  const isWindow = values.memory === 'window';
+  const isWindow = usesWindow(values);
   return workingsScene({
     label: `What agent ${agent} remembers`,
     caption: isWindow ? `only its last ${values.window} pulls count` : 'old pulls fade',

@@ -42,6 +42,8 @@ const params = {
   shares: sharingParam('experience'),
 };
 
+type Values = ValuesOf<typeof params>;
+
 const RULES = {
   toss: { when: 'Before choosing', action: 'Explore with probability ε, otherwise exploit.' },
   ...GREEDY_RULES,
@@ -53,17 +55,16 @@ interface Memory extends SampleAverages {
   explorationRate: number;
 }
 
-const scheduledEpsilon = (
-  { epsilon, least, decay, fading, fadeSteps }: ValuesOf<typeof params>,
-  steps: number,
-): number =>
+const scheduledEpsilon = ({ epsilon, least, decay, fading, fadeSteps }: Values, steps: number): number =>
   scheduledValue(fading, { initial: epsilon, min: least, horizon: fadeSteps, factor: decay }, steps);
 
-function agentEpsilon(memory: Memory, context: Context<ValuesOf<typeof params>>, agent: number): number {
+function agentEpsilon(memory: Memory, context: Context<Values>, agent: number): number {
   if (context.exploiting[agent]) return 0;
-  return context.resetAt[agent] === 0
-    ? memory.explorationRate
-    : scheduledEpsilon(context.values, stepsSinceReset(context, agent));
+  // A reset starts the agent's schedule again.
+  const wasReset = context.resetAt[agent] !== 0;
+  return wasReset
+    ? scheduledEpsilon(context.values, stepsSinceReset(context, agent))
+    : memory.explorationRate;
 }
 
 /**
@@ -112,7 +113,7 @@ export const epsilonGreedy = defineRlLearner<typeof params, Memory>({
 /** A table of each action's probability, split into exploitation and exploration. */
 function choiceScene(
   memory: Memory,
-  context: Context<ValuesOf<typeof params>>,
+  context: Context<Values>,
   agent: number,
   observations: Int32Array,
 ): MatrixScene | null {
@@ -121,7 +122,7 @@ function choiceScene(
   const epsilon = agentEpsilon(memory, context, agent);
   const greedy = new Float64Array(actions);
   epsilonGreedyProbabilities(mean, rowIndex(memory, agent, observations[agent]), actions, 0, greedy);
-  const percent = (chance: number) => textCell(`${Number((100 * chance).toFixed(1))}%`);
+  const percent = (probability: number) => textCell(`${Number((100 * probability).toFixed(1))}%`);
   return workingsScene({
     label: 'Chance of each choice',
     caption: `it explores with probability ε = ${Number(epsilon.toFixed(3))}`,

@@ -18,6 +18,7 @@ interface CreditLog {
   lastProbability: Float32Array;
 }
 
+/** The part of EXP3's memory that the picture reads. `states` and `actions` are the size of an agent's table. */
 export interface ObservedCredits extends CreditLog {
   states: number;
   actions: number;
@@ -46,7 +47,7 @@ export const createExp3Pictures = <M extends ObservedCredits>(
 ) => ({
   scene(
     memory: M,
-    { play, values, actions, frozen }: Context<{ gamma: number }>,
+    { play, values, actions: latestActions, frozen }: Context<{ gamma: number }>,
     agent: number,
     observations: Int32Array,
   ): MatrixScene | null {
@@ -60,7 +61,7 @@ export const createExp3Pictures = <M extends ObservedCredits>(
     const gain = `reward ${reward} ÷ chance ${formatValue(memory.lastProbability[agent])}`;
     return workingsScene({
       label: 'Exponential weights',
-      caption: frozen[agent] ? 'frozen' : `${names[actions[agent]]} was credited with ${gain}`,
+      caption: frozen[agent] ? 'frozen' : `${names[latestActions[agent]]} was credited with ${gain}`,
       columns: names,
       rows: [
         { label: 'Share of weight w', cells: Array.from(weights, (weight) => numberCell(weight)) },

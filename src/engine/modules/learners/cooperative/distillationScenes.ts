@@ -6,6 +6,9 @@ import { fitsTable, markPolicy, percentCell } from '../shared/latestUpdate.ts';
 import { qRow, type QTable } from '../shared/qTable.ts';
 import { actionNames, stateName, workingsScene } from '../shared/workings.ts';
 
+/** A student's policy is the plain softmax of its preferences. */
+const STUDENT_TEMPERATURE = 1;
+
 const TAUGHT: SceneStyle = { label: 'Just taught', colour: 'cyan', pale: true };
 const TEACHER: SceneStyle = { label: 'Teacher’s probabilities', colour: 'ochre', pale: true };
 const STUDENT: SceneStyle = { label: 'Student’s probabilities', colour: 'ink' };
@@ -28,7 +31,7 @@ export interface ObservedLessons extends QTable {
 }
 
 interface LessonObserver {
-  /** Call it while `probabilities` hold the student's policy before the step. */
+  /** Call it after the step, while `memory.probabilities` still hold the student's policy from before it. */
   taught(state: number, target: number[], loss: number): void;
 }
 
@@ -46,7 +49,7 @@ export function observeLesson(
       const largestSoFar = memory.lesson === fromEarlierMessage ? null : memory.lesson;
       if (largestSoFar && !(loss > largestSoFar.loss)) return;
       const after = new Float64Array(memory.actions);
-      softmax(memory.q, qRow(memory, student, state), memory.actions, 1, after);
+      softmax(memory.q, qRow(memory, student, state), memory.actions, STUDENT_TEMPERATURE, after);
       memory.lesson = { student, state, loss, target, before: [...memory.probabilities], after: [...after] };
     },
   };
@@ -64,12 +67,13 @@ export const createDistillationPictures = (isStudent: StudentTest) => ({
     const student = isStudent(context, agent) ? agent : context.host.n - 1;
     if (!isStudent(context, student)) return null;
     const { lesson } = memory;
+    const { sharpness: teacherTemperature } = context.values;
     const justTaught = lesson?.student === student ? [{ state: lesson.state, style: TAUGHT }] : [];
     return {
       marks: [
         ...justTaught,
-        ...markSoftmax(memory, teacher, context.values.sharpness, TEACHER),
-        ...markSoftmax(memory, student, 1, STUDENT),
+        ...markSoftmax(memory, teacher, teacherTemperature, TEACHER),
+        ...markSoftmax(memory, student, STUDENT_TEMPERATURE, STUDENT),
       ],
       caption: `student ${student} copies teacher ${teacher}`,
       valueLabel: agent === teacher ? 'Teacher’s value' : 'Student’s preference',

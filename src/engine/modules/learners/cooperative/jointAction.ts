@@ -35,6 +35,9 @@ export interface JointActionMemory {
   prediction: RunningMean;
 }
 
+// `row` is the index in `counts` of an agent's first action in a state. With a as its own action and b as the
+// partner's, the count of b is at row + b, and Q(a, b) is at (row + a) × actions + b.
+
 function totalCount({ counts, actions }: Pick<JointActionMemory, 'counts' | 'actions'>, row: number): number {
   let sum = 0;
   for (let b = 0; b < actions; b++) sum += counts[row + b];
@@ -133,17 +136,17 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
   update(memory, context, agent, { state, action, reward, next, terminal }) {
     const { values } = context;
     const row = rowIndex(memory, agent, state);
-    const other = partnerAction(context, agent);
+    const partnerAction = readPartnerAction(context, agent);
     let futureValue = 0;
     if (!terminal) {
       expectedValues(memory, agent, next, memory.expected);
       futureValue = agentDiscount(context, agent, values.gamma) * Math.max(...memory.expected);
     }
-    const index = (row + action) * memory.actions + other;
+    const index = (row + action) * memory.actions + partnerAction;
     memory.q[index] +=
       agentLearningRate(context, agent, values.alpha) * (reward + futureValue - memory.q[index]);
-    addSample(memory.prediction, (100 * memory.counts[row + other]) / totalCount(memory, row));
-    memory.counts[row + other] += 1;
+    addSample(memory.prediction, (100 * memory.counts[row + partnerAction]) / totalCount(memory, row));
+    memory.counts[row + partnerAction] += 1;
     return memory.q[index];
   },
   actionValues: (memory, _context, agent, state, into) => expectedValues(memory, agent, state, into),
@@ -166,9 +169,9 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
 });
 
 /** The partner's action in this step. It counts as 0 if there is no partner or it did not act. */
-function partnerAction({ play, actions }: Context<unknown>, agent: number): number {
+function readPartnerAction({ play, actions: latestActions }: Context<unknown>, agent: number): number {
   const partner = play.partner?.(agent) ?? -1;
-  return partner < 0 ? 0 : Math.max(0, actions[partner]);
+  return partner < 0 ? 0 : Math.max(0, latestActions[partner]);
 }
 
 /** In pixels. */
@@ -205,7 +208,9 @@ function jointValuesScene(
       ...names.map((label, action) => ({
         label,
         cells: [
-          ...counts.map((_, other) => textCell(formatValue(q[(row + action) * actions + other], 1))),
+          ...counts.map((_, partnerAction) =>
+            textCell(formatValue(q[(row + action) * actions + partnerAction], 1)),
+          ),
           numberCell(expected[action], expected[action] === best),
         ],
       })),

@@ -26,6 +26,7 @@ function styleUpdate({ target, before, after }: TracedUpdate): SceneStyle {
 
 export const observeValues = defineValueObserver(TRACE_LENGTH);
 
+/** The learner's drawing hook. It passes in its formula for the probability that a bad reward is learned. */
 export const createLenientPictures = (
   negativeUpdateProbability: (theta: number, temperature: number) => number,
 ) => ({
@@ -38,18 +39,25 @@ export const createLenientPictures = (
     const { q, temperatures, actions } = memory;
     if (actions > MAX_ACTIONS_SHOWN) return null;
     const row = qRow(memory, agent, observations[agent]);
+    const bestValue = maxValue(q, row, actions);
+    const { moderation: theta } = values;
     const leniency = workingsScene({
       label: `Agent ${agent}’s leniency`,
       caption: 'each try cools an action, and a cold one forgives less',
       columns: ['Value', 'Temperature', 'Chance to ignore'],
-      rows: actionNames(play).map((label, action) => ({
-        label,
-        cells: [
-          numberCell(q[row + action], q[row + action] === maxValue(q, row, actions)),
-          numberCell(temperatures[row + action]),
-          textCell(formatShare(1 - negativeUpdateProbability(values.moderation, temperatures[row + action]))),
-        ],
-      })),
+      rows: actionNames(play).map((label, action) => {
+        const value = q[row + action];
+        const temperature = temperatures[row + action];
+        const ignoreProbability = 1 - negativeUpdateProbability(theta, temperature);
+        return {
+          label,
+          cells: [
+            numberCell(value, value === bestValue),
+            numberCell(temperature),
+            textCell(formatShare(ignoreProbability)),
+          ],
+        };
+      }),
     });
     if (!isOneStepGame(play)) return leniency;
     return [traceScene(memory, play, 'bad ones are ignored while it is lenient', styleUpdate), leniency];

@@ -22,7 +22,7 @@ export interface PairValues {
   agents: readonly [number, number];
   state: number;
   /** By member and action. */
-  own: readonly (readonly number[])[];
+  qValues: readonly (readonly number[])[];
 }
 
 /** With more states than this, `readPair` takes the pair's current state instead of comparing all. */
@@ -30,6 +30,11 @@ const MAX_STATES_COMPARED = 3;
 const CURVE_POINTS = 24;
 /** The distance of a point's label from its curve, as a share of the plot's height. */
 const LABEL_OFFSET = 0.1;
+/** The room beside the first member's two values, as a share of the gap between them and as a minimum. */
+const SIDE_MARGIN = { share: 0.4, min: 0.1 };
+/** The room for labels, in units of the team's value. */
+const ROOM_BELOW = 2;
+const ROOM_ABOVE = 1;
 const CURVE_COLOURS = ['ochre', 'purple'] as const;
 
 export const teamErrorMetric = meanMetric({
@@ -51,15 +56,15 @@ export function readPair(
   observations: Int32Array,
 ): PairValues | null {
   const partner = play.partner?.(agent) ?? -1;
-  if (table.actions !== 2 || observations[partner] !== observations[agent]) return null;
+  if (partner < 0 || table.actions !== 2 || observations[partner] !== observations[agent]) return null;
   const agents = [Math.min(agent, partner), Math.max(agent, partner)] as const;
   const states = table.states > MAX_STATES_COMPARED ? [observations[agent]] : [...Array(table.states).keys()];
   const pairs = states.map((state) => ({
     agents,
     state,
-    own: agents.map((member) => [0, 1].map((action) => table.q[qRow(table, member, state) + action])),
+    qValues: agents.map((member) => [0, 1].map((action) => table.q[qRow(table, member, state) + action])),
   }));
-  const valueGap = ({ own: [, second] }: PairValues): number => Math.abs(second[1] - second[0]);
+  const valueGap = ({ qValues: [, second] }: PairValues): number => Math.abs(second[1] - second[0]);
   return pairs.reduce((best, pair) => (valueGap(pair) > valueGap(best) ? pair : best));
 }
 
@@ -70,10 +75,13 @@ const nameState = (play: Play, state: number): string =>
  * Opens the scene by default only if there is a single pair. With several, the game's own scene shows their
  * mean values, which one pair's would seem to contradict.
  */
-export const showIfOnlyPair = (scene: Scene, { n }: Host): Scene => ({ ...scene, main: n < 4 });
+export function showIfOnlyPair(scene: Scene, { n }: Host): Scene {
+  const pairs = Math.floor(n / 2);
+  return { ...scene, main: pairs <= 1 };
+}
 
 /** A column for each joint action, which adds up to the team's value. */
-export function sumScene({ agents, state, own }: PairValues, play: Play): MatrixScene {
+export function sumScene({ agents, state, qValues }: PairValues, play: Play): MatrixScene {
   const names = actionNames(play);
   const jointActions = [
     [0, 0],
@@ -81,7 +89,7 @@ export function sumScene({ agents, state, own }: PairValues, play: Play): Matrix
     [1, 0],
     [1, 1],
   ];
-  const sums = jointActions.map(([first, second]) => own[0][first] + own[1][second]);
+  const sums = jointActions.map(([first, second]) => qValues[0][first] + qValues[1][second]);
   return workingsScene({
     label: `Value decomposition${nameState(play, state)}`,
     caption: 'the team’s value is the sum of two own values',
@@ -89,7 +97,7 @@ export function sumScene({ agents, state, own }: PairValues, play: Play): Matrix
     rows: [
       ...agents.map((agent, member) => ({
         label: `${member > 0 ? '+ ' : ''}Agent ${agent}`,
-        cells: jointActions.map((joint) => numberCell(own[member][joint[member]])),
+        cells: jointActions.map((joint) => numberCell(qValues[member][joint[member]])),
       })),
       {
         label: '= Team',
@@ -113,12 +121,12 @@ function sampleCurve(left: number, right: number, read: (x: number) => number): 
  * marks each joint action.
  */
 export function mixerScene(
-  { agents, state, own: [firstValues, secondValues] }: PairValues,
+  { agents, state, qValues: [firstValues, secondValues] }: PairValues,
   play: Play,
   mix: (first: number, second: number) => number,
 ): PlotScene {
   const names = actionNames(play);
-  const margin = Math.max(0.1, 0.4 * Math.abs(firstValues[1] - firstValues[0]));
+  const margin = Math.max(SIDE_MARGIN.min, SIDE_MARGIN.share * Math.abs(firstValues[1] - firstValues[0]));
   const left = Math.min(...firstValues) - margin;
   const right = Math.max(...firstValues) + margin;
   const lines = secondValues.map((second, action) => ({
@@ -126,8 +134,8 @@ export function mixerScene(
     style: { label: `Agent ${agents[1]}’s action: ${names[action]}`, colour: CURVE_COLOURS[action] },
   }));
   const heights = lines.flatMap(({ positions }) => positions.map(([, height]) => height));
-  const low = Math.floor(Math.min(...heights)) - 2;
-  const high = Math.ceil(Math.max(...heights)) + 1;
+  const low = Math.floor(Math.min(...heights)) - ROOM_BELOW;
+  const high = Math.ceil(Math.max(...heights)) + ROOM_ABOVE;
 
   const upperAction = secondValues[1] > secondValues[0] ? 1 : 0;
   const points: PlotPoint[] = [];
@@ -164,8 +172,9 @@ export function memberValuesScene(
 ): MatrixScene | null {
   const { q, actions } = table;
   if (actions > MAX_ACTIONS_SHOWN) return null;
-  // An agent that did not act, or a missing partner, has no row.
-  const agents = [shown, play.partner?.(shown) ?? -1].filter((agent) => observations[agent] >= 0);
+  const partner = play.partner?.(shown) ?? -1;
+  const hasActed = (agent: number): boolean => observations[agent] >= 0;
+  const agents = (partner < 0 ? [shown] : [shown, partner]).filter(hasActed);
   const names = actionNames(play);
   return workingsScene({
     label: 'Each agent’s own Q-values',

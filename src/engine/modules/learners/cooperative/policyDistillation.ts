@@ -19,6 +19,8 @@ import { createDistillationPictures, type ObservedLessons, observeLesson } from 
 
 /** A teacher sends its policy for at most this many recently visited states. */
 const MAX_SHARED_STATES = 64;
+/** One teacher and one student. */
+const DEMO_AGENTS = 2;
 
 const params = {
   ...qTableParams,
@@ -87,12 +89,13 @@ export function distill(
   preference: Float64Array,
   row: number,
   target: ArrayLike<number>,
-  step: number,
+  learningRate: number,
   probabilities: Float64Array,
 ): number {
   softmax(preference, row, target.length, 1, probabilities);
   const loss = klDivergence(target, probabilities);
-  for (let i = 0; i < target.length; i++) preference[row + i] += step * (target[i] - probabilities[i]);
+  for (let i = 0; i < target.length; i++)
+    preference[row + i] += learningRate * (target[i] - probabilities[i]);
   return loss;
 }
 
@@ -134,7 +137,7 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
         duration: 3100,
         window: 200,
       },
-      2,
+      DEMO_AGENTS,
     ),
     // With those of the protocol, the rules would crowd out a chart.
     opensRules: false,
@@ -189,13 +192,14 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
   encodePolicy(memory, context, agent, isLying) {
     if (isStudent(context, agent)) return [];
     const message: number[] = [];
-    const row = new Float64Array(memory.actions);
+    const { sharpness: temperature } = context.values;
+    const reportedValues = new Float64Array(memory.actions);
     const probabilities = new Float64Array(memory.actions);
     for (const state of memory.visited[agent]) {
-      const offset = qRow(memory, agent, state);
-      const actionValues = Array.from(memory.q.subarray(offset, offset + memory.actions));
-      row.set(isLying ? actionValues.map(negate) : actionValues);
-      softmax(row, 0, memory.actions, context.values.sharpness, probabilities);
+      const row = qRow(memory, agent, state);
+      const actionValues = Array.from(memory.q.subarray(row, row + memory.actions));
+      reportedValues.set(isLying ? actionValues.map(negate) : actionValues);
+      softmax(reportedValues, 0, memory.actions, temperature, probabilities);
       message.push(state, ...probabilities);
     }
     memory.visited[agent] = [];
@@ -203,7 +207,7 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
   },
   applyPolicy(memory, context, agent, message) {
     if (!isStudent(context, agent)) return 0;
-    const step = agentLearningRate(context, agent, context.values.studentStep);
+    const learningRate = agentLearningRate(context, agent, context.values.studentStep);
     // The caller checks that this has not grown without bound.
     let largestValue = 0;
     const observer = observeLesson(memory, context, agent);
@@ -212,7 +216,7 @@ export const policyDistillation = defineRlLearner<typeof params, DistillationMem
       const state = message[index];
       const row = qRow(memory, agent, state);
       const target = message.slice(index + 1, index + 1 + memory.actions);
-      const loss = distill(memory.q, row, target, step, memory.probabilities);
+      const loss = distill(memory.q, row, target, learningRate, memory.probabilities);
       memory.loss[agent] = loss;
       addSample(memory.divergence, loss);
       observer?.taught(state, target, loss);

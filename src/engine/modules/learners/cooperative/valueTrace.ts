@@ -22,6 +22,7 @@ export interface TracedTable extends QTable {
   trace: TracedUpdate[];
 }
 
+const AGENTS_RECORDED = 1;
 const MIN_STEPS_SHOWN = 50;
 /** The space above and below the plotted values, as a share of their range. */
 const MARGIN_SHARE = 0.08;
@@ -38,7 +39,7 @@ export const defineValueObserver = (length: number) =>
         if (trace.length > length) trace.shift();
       },
     }),
-    1,
+    AGENTS_RECORDED,
   );
 
 /** A range that holds all targets and values, and at least 0 to 1. */
@@ -50,7 +51,7 @@ function rewardRange(trace: readonly TracedUpdate[]): [number, number] {
   return [low - margin, high + margin];
 }
 
-/** The rewards of agent 0's best action, and the value that it has learned from them. */
+/** The rewards of agent 0's best action, and the value that it has learned from them. Only for a one-step game. */
 export function traceScene(
   { trace, q, actions }: TracedTable,
   play: Play,

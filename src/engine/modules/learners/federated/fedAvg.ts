@@ -50,6 +50,7 @@ function createAlgorithm(state: ClientServerState, host: Host, values: Values): 
     requestExtra: () => null,
     *train(client, request) {
       const globalModel = request.model;
+      // The server's own vector holds the global model, so a server that also trains uses a copy.
       const localModel = client === SERVER ? globalModel.slice() : agentModel(state, client);
       localModel.set(globalModel);
       const { proximal } = values;

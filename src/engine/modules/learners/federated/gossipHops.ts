@@ -11,6 +11,8 @@ export const HOPS_LABEL = 'How the models travel';
 
 const MAX_AGENTS_SHOWN = 8;
 const ROUNDS_SHOWN = 3;
+/** In rounds: room for the discs of the oldest round. */
+const LEFT_MARGIN = 0.45;
 const SENT: SceneStyle = { label: 'Model, trained and sent', colour: 'blue' };
 const UNSENT: SceneStyle = { label: 'Not sent', colour: 'grey', pale: true };
 const HOP: SceneStyle = { label: 'Hop to a peer', colour: 'pink' };
@@ -22,12 +24,9 @@ interface Journey {
   round: number;
   firstWeight: number;
   /** The peers' models that went into it. */
-  merged: readonly { origin: number; round: number }[];
-  /**
-   * When it first reached each agent, in rounds. If it was sent, the first entry is the agent that trained
-   * it.
-   */
-  arrivals: { agent: number; from: number; at: number }[];
+  sources: readonly { origin: number; round: number }[];
+  /** When it first reached each agent, in rounds. If it was sent, the first entry is the agent that trained it. */
+  arrivals: { agent: number; sender: number; time: number }[];
 }
 
 export interface Journeys {
@@ -49,7 +48,7 @@ function recordTraining(state: Journeys, host: Host, model: Omit<Journey, 'arriv
 }
 
 interface GossipObserver {
-  merged(received: Journey['merged'], models: readonly ArrayLike<number>[]): void;
+  merged(received: Journey['sources'], models: readonly ArrayLike<number>[]): void;
   trained(): void;
 }
 
@@ -63,17 +62,17 @@ export function observeGossip(
   // `state.rounds` already counts this round, which the trace draws from `rounds - 1` to `rounds`.
   const moves = observeRound(state.trace, host, agent, state.rounds - 1, own);
   if (!moves) return undefined;
-  let merged: Journey['merged'] = [];
+  let sources: Journey['sources'] = [];
   return {
     merged(received, models) {
-      merged = received.map(({ origin, round }) => ({ origin, round }));
+      sources = received.map(({ origin, round }) => ({ origin, round }));
       moves.merged(
-        merged.map(({ origin, round }, i) => ({ from: origin, round, model: models[i] })),
+        sources.map(({ origin, round }, i) => ({ from: origin, round, model: models[i] })),
         own,
       );
     },
     trained() {
-      recordTraining(state, host, { agent, round: state.rounds, firstWeight: own[0], merged });
+      recordTraining(state, host, { agent, round: state.rounds, firstWeight: own[0], sources });
       moves.trained(own);
     },
   };
@@ -85,36 +84,67 @@ export function observeArrivals(
   host: Host,
   periodSeconds: number,
   agent: number,
-): { arrived(origin: number, round: number, from: number): void } | undefined {
+): { arrived(origin: number, round: number, sender: number): void } | undefined {
   if (!isShown(host, agent)) return undefined;
-  const at = rounds + (host.now - roundAt) / periodSeconds;
+  const time = rounds + (host.now - roundAt) / periodSeconds;
   return {
-    arrived: (origin, round, from) =>
-      findJourney(journeys, origin, round)?.arrivals.push({ agent, from, at }),
+    arrived: (origin, round, sender) =>
+      findJourney(journeys, origin, round)?.arrivals.push({ agent, sender, time }),
   };
 }
 
-/** A dashed line from each model's arrival at an agent to the model that the agent merged it into. */
-const linkMerges = (journeys: readonly Journey[], lane: (agent: number) => number): PlotLine[] =>
-  journeys.flatMap(({ agent, round, merged }) =>
-    merged.flatMap((source): PlotLine[] => {
-      const copy = findJourney(journeys, source.origin, source.round)?.arrivals.find(
-        (one) => one.agent === agent,
-      );
-      if (!copy) return [];
-      return [{ positions: [copy.at, round].map((at) => [at, lane(agent)]), style: MERGED, look: 'dashed' }];
-    }),
-  );
+/** The height of an agent's row in the plot. */
+type Lane = (agent: number) => number;
 
-const linkHops = (journeys: readonly Journey[], lane: (agent: number) => number): PlotLine[] =>
-  journeys.flatMap(({ arrivals }) =>
-    arrivals.flatMap(({ agent, from, at }): PlotLine[] => {
-      const start = arrivals.find((arrival) => arrival.agent === from);
-      if (!start) return [];
-      const positions = [[start.at, lane(from)] as const, [at, lane(agent)] as const];
-      return [{ positions, style: HOP }];
-    }),
-  );
+const findArrival = (journey: Journey | undefined, agent: number) =>
+  journey?.arrivals.find((arrival) => arrival.agent === agent);
+
+/** A dashed line from each model's arrival at an agent to the model that the agent merged it into. */
+function linkMerges(journeys: readonly Journey[], lane: Lane): PlotLine[] {
+  const lines: PlotLine[] = [];
+  for (const { agent, round, sources } of journeys)
+    for (const source of sources) {
+      const arrival = findArrival(findJourney(journeys, source.origin, source.round), agent);
+      if (!arrival) continue;
+      const positions = [[arrival.time, lane(agent)] as const, [round, lane(agent)] as const];
+      lines.push({ positions, style: MERGED, look: 'dashed' });
+    }
+  return lines;
+}
+
+function linkHops(journeys: readonly Journey[], lane: Lane): PlotLine[] {
+  const lines: PlotLine[] = [];
+  for (const journey of journeys)
+    for (const { agent, sender, time } of journey.arrivals) {
+      const start = findArrival(journey, sender);
+      if (!start) continue;
+      const positions = [[start.time, lane(sender)] as const, [time, lane(agent)] as const];
+      lines.push({ positions, style: HOP });
+    }
+  return lines;
+}
+
+/** A large disc where the model was trained, and a dot for its arrival at each peer. */
+function markJourney(
+  { agent: origin, round, arrivals, firstWeight }: Journey,
+  lane: Lane,
+  dimension: number,
+): PlotPoint[] {
+  const name = `Agent ${origin}’s model of round ${round}`;
+  const disc: PlotPoint = {
+    name,
+    at: [round, lane(origin)],
+    style: arrivals.length > 0 ? SENT : UNSENT,
+    text: dimension === 1 ? formatValue(firstWeight, 1) : undefined,
+    size: 'node',
+    agent: origin,
+  };
+  const style = { ...HOP, label: '' };
+  const dots = arrivals
+    .slice(1)
+    .map(({ agent, time }): PlotPoint => ({ name, at: [time, lane(agent)], style, size: 'small' }));
+  return [disc, ...dots];
+}
 
 /** Time runs to the right, in one row (lane) per agent. A hop starts when its sender first had the model. */
 export function hopsScene(
@@ -124,25 +154,6 @@ export function hopsScene(
   const count = Math.min(n, MAX_AGENTS_SHOWN);
   const lane = (agent: number): number => count - 1 - agent;
   const end = Math.max(rounds, ROUNDS_SHOWN) + 1;
-  const hops = linkHops(journeys, lane);
-  const points = journeys.flatMap(({ agent: origin, round, arrivals, firstWeight }): PlotPoint[] => {
-    const name = `Agent ${origin}’s model of round ${round}`;
-    const style = { ...HOP, label: '' };
-    const text = dimension === 1 ? formatValue(firstWeight, 1) : undefined;
-    return [
-      {
-        name,
-        at: [round, lane(origin)],
-        style: arrivals.length > 0 ? SENT : UNSENT,
-        text,
-        size: 'node',
-        agent: origin,
-      },
-      ...arrivals
-        .slice(1)
-        .map(({ agent, at }): PlotPoint => ({ name, at: [at, lane(agent)], style, size: 'small' })),
-    ];
-  });
   return {
     kind: 'plot',
     label: HOPS_LABEL,
@@ -150,13 +161,13 @@ export function hopsScene(
       n > count
         ? `among the first ${count} of ${n} agents`
         : `each model hops from peer to peer${dimension === 1 ? '; the number is its parameter x' : ''}`,
-    x: { label: 'Round', isInteger: true, range: [end - ROUNDS_SHOWN - 0.45, end] },
+    x: { label: 'Round', isInteger: true, range: [end - ROUNDS_SHOWN - LEFT_MARGIN, end] },
     y: {
       label: 'Agent',
       range: [-0.5, count - 0.5],
       categories: Array.from({ length: count }, (_, position) => String(lane(position))),
     },
-    lines: [...linkMerges(journeys, lane), ...hops],
-    points,
+    lines: [...linkMerges(journeys, lane), ...linkHops(journeys, lane)],
+    points: journeys.flatMap((journey) => markJourney(journey, lane, dimension)),
   };
 }

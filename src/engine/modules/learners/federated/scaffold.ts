@@ -138,7 +138,7 @@ function* train(state: State, host: Host, values: Values, client: number, reques
 const MAX_CLIENTS_SHOWN = 5;
 const MAX_DIMENSIONS_SHOWN = 2;
 
-/** The control variates of the first clients. Long vectors are given by their length. */
+/** The control variates of the first clients. A vector with many dimensions is shown as its norm. */
 function controlScene(state: State, host: Host, values: Values): Scene {
   const { serverControl, clientControls, pendingControls, acceptedRound, dimension } = state;
   const first = firstClient(host, values);

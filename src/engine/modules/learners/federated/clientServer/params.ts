@@ -59,7 +59,10 @@ export function firstClient(
   { serverTrains }: Pick<ClientValues, 'serverTrains'>,
 ): number {
   if (serverTrains) return SERVER;
-  for (let agent = SERVER + 1; agent < n; agent++) if (training?.weight(agent) !== 0) return SERVER + 1;
+  for (let agent = SERVER + 1; agent < n; agent++) {
+    const hasData = training?.weight(agent) !== 0;
+    if (hasData) return SERVER + 1;
+  }
   return SERVER;
 }
 
@@ -79,7 +82,9 @@ export function clientWarnings(
     warnings.push(
       'Local training at speed 1 takes longer than a round, so most updates will arrive too late.',
     );
-  if (2 * Number(scenario?.network.meanSeconds) > periodSeconds)
+  // NaN, and so no warning, if the network has no mean latency.
+  const roundTripSeconds = 2 * Number(scenario?.network.meanSeconds);
+  if (roundTripSeconds > periodSeconds)
     warnings.push(
       'A message to a client and back takes longer than a round, so most updates will arrive too late. Raise the round duration.',
     );

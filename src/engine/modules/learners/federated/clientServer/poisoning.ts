@@ -15,7 +15,13 @@ import type {
 import { formatValue } from '../../shared/workings.ts';
 import { agentModel } from '../shared/models.ts';
 import { isPoisoned } from './explanation.ts';
-import { type ClientServerState, type PoisonedRound, type ReceivedUpdate, SERVER } from './state.ts';
+import {
+  type ClientServerState,
+  type PoisonedRound,
+  type ReceivedUpdate,
+  SERVER,
+  type UpdateGroup,
+} from './state.ts';
 
 const MAX_ROUNDS_SHOWN = 40;
 /** The size of the picture, in the same units on both axes, and the margin at each end of the weight axis. */
@@ -49,13 +55,11 @@ const POISONED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
 const GLOBAL: SceneStyle = { label: '', colour: 'ink' };
 
 type Discs = (typeof DISCS)[number];
-/** The number of a round's honest or poisoned updates, and the mean `weight` of their models. */
-type Group = PoisonedRound['honest'];
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
 /** The honest or the poisoned updates, from the height `bottom` upwards. */
 interface Pile {
-  group: Group;
+  group: UpdateGroup;
   name: 'Honest' | 'Poisoned';
   style: SceneStyle;
   bottom: number;
@@ -76,6 +80,11 @@ const average = (numbers: Float64Array | number[]): number => {
   return sum / numbers.length;
 };
 
+const summarize = (updates: readonly ReceivedUpdate[]): UpdateGroup => ({
+  count: updates.length,
+  weight: average(updates.map(({ update }) => average(update.model))),
+});
+
 /** Call it after the updates have been aggregated. `attack` is the value of every weight in a poisoned update. */
 export function recordPoisoning(
   state: ClientServerState,
@@ -83,23 +92,18 @@ export function recordPoisoning(
   attack: number,
   updates: readonly ReceivedUpdate[],
 ): void {
-  const summarize = (arePoisoned: boolean): PoisonedRound['honest'] => {
-    const group = updates.filter(
-      ({ from, update }) => isPoisoned(host, attack, from, update) === arePoisoned,
-    );
-    return { count: group.length, weight: average(group.map(({ update }) => average(update.model))) };
-  };
+  const hasPoison = ({ from, update }: ReceivedUpdate): boolean => isPoisoned(host, attack, from, update);
   state.poisonedRounds.push({
     round: state.rounds + 1,
-    honest: summarize(false),
-    poisoned: summarize(true),
+    honest: summarize(updates.filter((update) => !hasPoison(update))),
+    poisoned: summarize(updates.filter(hasPoison)),
     global: average(agentModel(state, SERVER)),
   });
   // The first round stays, because the others are measured against it.
   if (state.poisonedRounds.length > MAX_ROUNDS_SHOWN) state.poisonedRounds.splice(1, 1);
 }
 
-const pileHeight = ({ count }: Group, { pitch, perRow }: Discs): number =>
+const pileHeight = ({ count }: UpdateGroup, { pitch, perRow }: Discs): number =>
   Math.ceil(Math.min(count, MAX_PILE) / perRow) * pitch;
 
 /** Fits the axis to `weights`, and chooses the largest discs that fit. */

@@ -179,28 +179,28 @@ function aggregate(
     addServerNoise(host, values, 1 / models.length, into);
     return;
   }
-  const weights = updates.map(({ from }) => host.training?.weight(from) ?? 1);
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
+  const sampleCounts = updates.map(({ from }) => host.training?.weight(from) ?? 1);
+  const total = sampleCounts.reduce((sum, count) => sum + count, 0);
   // None of these clients has data, so the model stays unchanged.
   if (!(total > 0)) return;
   into.fill(0);
-  let maxWeight = 0;
+  let maxCount = 0;
   for (let i = 0; i < models.length; i++) {
     const model = models[i];
-    maxWeight = Math.max(maxWeight, weights[i]);
-    for (let d = 0; d < into.length; d++) into[d] += weights[i] * model[d];
+    maxCount = Math.max(maxCount, sampleCounts[i]);
+    for (let d = 0; d < into.length; d++) into[d] += sampleCounts[i] * model[d];
   }
   for (let d = 0; d < into.length; d++) into[d] /= total;
-  addServerNoise(host, values, maxWeight / total, into);
+  addServerNoise(host, values, maxCount / total, into);
 }
 
 /**
- * Central differential privacy. The noise is σ times the sensitivity of the mean, which is the largest client
- * weight times the clipping norm (McMahan et al., ICLR 2018).
+ * Central differential privacy. The noise is σ times the sensitivity of the mean, which is the largest share
+ * of one client times the clipping norm (McMahan et al., ICLR 2018).
  */
-function addServerNoise(host: Host, values: ClientValues, largestWeight: number, model: Float64Array): void {
+function addServerNoise(host: Host, values: ClientValues, largestShare: number, model: Float64Array): void {
   if (noiseSource(values) === 'server')
-    addGaussianNoise(model, (values.noise ?? 0) * (values.clip ?? 1) * largestWeight, host.dice);
+    addGaussianNoise(model, (values.noise ?? 0) * (values.clip ?? 1) * largestShare, host.dice);
 }
 
 /**

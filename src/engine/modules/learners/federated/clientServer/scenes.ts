@@ -1,4 +1,7 @@
-/** The pictures of federated rounds, and what recorded runs keep for them. */
+/**
+ * The pictures of federated rounds, and what recorded runs keep for them. The trace plots each model's first weight
+ * as moves from one [round, weight] to another: training in the first half of a round, and merging in the second.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene } from '../../../../contract/scene.ts';
 import { hasAttackers } from '../shared/glyphs.ts';
@@ -31,20 +34,20 @@ export function recordTraining(
   });
 }
 
-/** Call it after the updates have been aggregated. `before` is what the global model's first weight was. */
+/** Call it after the updates have been aggregated. */
 export function recordRound(
   state: ClientServerState,
   host: Host,
   { attack }: ClientValues,
   updates: readonly ReceivedUpdate[],
-  before: number,
+  firstWeightBefore: number,
 ): void {
   const { trace, rounds } = state;
   const to = [rounds + 1, agentModel(state, SERVER)[0]] as const;
   for (const { from: agent, update } of updates)
     traceMove(trace, host, { kind: 'merge', agent, from: [rounds + MID_ROUND, update.model[0]], to });
-  traceMove(trace, host, { kind: 'global', agent: SERVER, from: [rounds, before], to });
-  for (const { from } of updates) state.roundsTrained[from] += 1;
+  traceMove(trace, host, { kind: 'global', agent: SERVER, from: [rounds, firstWeightBefore], to });
+  for (const { from: agent } of updates) state.roundsTrained[agent] += 1;
   if (hasAttackers(host)) recordPoisoning(state, host, attack, updates);
 }
 

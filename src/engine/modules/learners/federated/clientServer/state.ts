@@ -32,9 +32,19 @@ export interface ReceivedUpdate {
   update: ClientUpdate;
 }
 
-/** A round under attack. `weight` and `global` are means over a model's weights, and a group's over its updates. */
-export interface PoisonedRound extends Record<'honest' | 'poisoned', { count: number; weight: number }> {
+/** The honest or the poisoned updates of a round. */
+export interface UpdateGroup {
+  count: number;
+  /** The mean of all weights in their models, or NaN if there are none. */
+  weight: number;
+}
+
+/** A round under attack, which poisoning.ts records and draws. */
+export interface PoisonedRound {
   round: number;
+  honest: UpdateGroup;
+  poisoned: UpdateGroup;
+  /** The mean weight of the global model after the round. */
   global: number;
 }
 

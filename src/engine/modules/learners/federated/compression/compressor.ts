@@ -2,8 +2,11 @@
 import type { Chance } from '../../../../contract/chance.ts';
 
 export interface CompressionValues {
+  /** The `id` of the chosen compressor. */
   compression: string;
+  /** For sparsification: the fraction of the coordinates that are sent. */
   kept: number;
+  /** For quantization: the number of levels on each side of 0. */
   levels: number;
 }
 

@@ -41,6 +41,7 @@ export function onModel(
 ): void {
   if (!state.waiting[agent]) return;
   baseModel(state, agent).set(model);
+  // The server is also a worker, but its vector holds the global model and must not be overwritten.
   if (agent !== SERVER) agentModel(state, agent).set(model);
   state.baseVersion[agent] = version;
   host.cancel(agent, PULL_TIMER);

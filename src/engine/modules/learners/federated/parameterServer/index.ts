@@ -68,6 +68,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     },
   },
   params,
+  // In the order of MODEL, PUSH and PULL.
   messages: [
     { id: 'model', label: 'Model', glyph: 'reply', replyTo: 'push' },
     { id: 'push', label: 'Push', glyph: 'payload', colour: 'ink' },
@@ -90,6 +91,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
         `version ${agent === SERVER ? version : baseVersion[agent]}`,
     },
   ],
+  // In the order of COMPUTE_TIMER, PULL_TIMER and BARRIER_TIMER.
   timers: ['done', 'waited', 'deadline'],
   agentName: (_state, _host, _values, agent) => (agent === SERVER ? 'Server' : `Worker ${agent}`),
   channels: [

@@ -11,13 +11,14 @@ import { federatedScaling } from '../shared/scaling.ts';
 import type { ServerValues } from './params.ts';
 import type { ParameterServerState } from './state.ts';
 
-/** Counts a whole computation when it starts. */
+/** Counts a whole computation when it starts. Its useful part is the time that it would take without a slowdown. */
 export function countComputeTime(
   state: ParameterServerState,
   host: Host,
   agent: number,
   seconds: number,
 ): void {
+  // Clock skew stretches the timer that ends the computation.
   const duration = seconds * host.skew[agent];
   state.computeEndsAt[agent] = host.now + duration;
   state.computeSpeed[agent] = Math.min(1, host.traits.speed[agent]);

@@ -1,15 +1,14 @@
+/**
+ * The parameter server's two pictures over time, with the observers that record them: when each worker
+ * computed or waited, and how the models changed. The second plots only the first weight of each model, as a trace
+ * of moves from one [time, weight] to another.
+ */
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotScene, Schedule, ScheduleScene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentModel } from '../shared/models.ts';
 import { traceMove, type TraceNames, traceScene } from '../shared/trace.ts';
 import type { ServerValues } from './params.ts';
 import { type ComputeSpan, type ParameterServerState, SERVER } from './state.ts';
-
-/**
- * The parameter server's two pictures over time, with the observers that record them: when each worker
- * computed or waited, and how the models changed. The second plots only the first weight of each model, as a trace
- * of moves from one [time, weight] to another.
- */
 
 const MAX_WORKERS_SHOWN = 12;
 /** The timeline is as long as this many computations at normal speed. */
@@ -24,6 +23,11 @@ const STRAGGLING: SceneStyle = { label: 'Straggler: computing slowly', colour: '
 const WAITING: SceneStyle = { label: 'Idle, waiting for the server', colour: 'grey', pale: true };
 
 const normalSeconds = ({ stepSeconds, localSteps }: ServerValues): number => stepSeconds * localSteps;
+
+/** Keeps the last span that began before the window, because it or the wait after it reaches into the window. */
+function dropOldSpans(spans: ComputeSpan[], windowStart: number): void {
+  while (spans.length > MAX_SPANS || (spans.length > 1 && spans[1].from < windowStart)) spans.shift();
+}
 
 interface WorkerObserver {
   started(seconds: number): void;
@@ -51,12 +55,11 @@ export function observeWorker(
         to: now + seconds,
         isSlow: seconds >= STRAGGLER_RATIO * normalSeconds(values),
       });
-      const start = now - WINDOW_COMPUTATIONS * normalSeconds(values);
-      while (spans.length > MAX_SPANS || (spans.length > 1 && spans[1].from < start)) spans.shift();
+      dropOldSpans(spans, now - WINDOW_COMPUTATIONS * normalSeconds(values));
     },
-    trained([before], [after]) {
+    trained(base, result) {
       if (latest)
-        traceMove(trace, host, { kind: 'train', agent, from: [latest.from, before], to: [now, after] });
+        traceMove(trace, host, { kind: 'train', agent, from: [latest.from, base[0]], to: [now, result[0]] });
     },
     crashed() {
       if (latest) latest.crashedAt ??= now;

@@ -19,11 +19,13 @@ export function* trainAndPush(
   agent: number,
 ): Resumable {
   state.waiting[agent] = 1;
+  // If no model arrives in time, even because the worker drops out below, it pulls one.
   host.after(agent, PULL_TIMER, values.patienceSeconds);
   if (sampleDropout(host, values, agent)) return;
   const base = baseModel(state, agent);
   const model = base.slice();
   yield* runLocalSgd(state, host, agent, model, values.localSteps, values.rate);
+  // The server is also a worker, but its vector holds the global model and must not be overwritten.
   if (agent !== SERVER) {
     agentModel(state, agent).set(model);
     checkModelDivergence(host, 'Parameter server', state, agent);
