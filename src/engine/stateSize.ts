@@ -98,6 +98,7 @@ export function* checkStateSize(scenario: Scenario, graph: GraphSize, budget: St
   const messages = sizes.map((size) => size.messages);
   // Bursts are noisy, and only those that involve most pairs of agents matter.
   const reachesManyPairs = messages[0] > (PROBE_AGENTS * PROBE_AGENTS) / 4;
+  // Twice the agents send twice as many messages if growth is linear, and four times as many if it is quadratic.
   const growsQuadratically = messages[1] > 3 * messages[0];
   const isAllToAll = reachesManyPairs && growsQuadratically;
   const burstBytes = (agents: number): number =>
@@ -106,6 +107,7 @@ export function* checkStateSize(scenario: Scenario, graph: GraphSize, budget: St
     extrapolate(bytes, agents) + burstBytes(agents) > budget.bytes ||
     extrapolate(objects, agents) > (budget.objects ?? Infinity);
   if (!isTooLarge(n)) return;
+  // The error suggests the largest multiple of 100 that fits.
   let limit = 100 * Math.floor(n / 100);
   while (isTooLarge(limit)) limit -= 100;
   throw new RangeError(

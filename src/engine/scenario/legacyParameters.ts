@@ -1,4 +1,8 @@
-/** Parameters and option values of earlier releases. A rule applies only to what a module no longer accepts. */
+/**
+ * Parameters and option values of earlier releases, which upgrade.ts replaces when it reads an old link or file. A
+ * rule applies only to what a module no longer accepts. For example, `assigning: mapValues({ auction: { giving:
+ * 'bids' } })` turns the old `assigning: 'auction'` into the current `giving: 'bids'`.
+ */
 import type { Value } from '../contract/params.ts';
 
 type Values = Readonly<Record<string, Value>>;
@@ -36,6 +40,7 @@ const commonTeamRules: Rules = {
   incentive: mapValues({ none: { incentive: 'wage' }, team: {}, difference: {}, shapley: {} }),
 };
 
+/** Two kinds of vote remain: with equal weights ('alike'), and weighted by track record ('record'). */
 const upgradeVoting = mapValues({
   majority: { voting: 'alike' },
   mean: { voting: 'alike' },

@@ -37,7 +37,7 @@ export function* advanceSlice(
   const stopCheck = afterEvent ? 'message' : 'chunk';
   const work = advanceResumable(world, until, MAX_WORK_PER_CALL, shouldStop, isLate, stopCheck);
   while (!work.next().done) {
-    isLate();
+    wasLate ||= timer.isLate();
     yield;
   }
   yield;

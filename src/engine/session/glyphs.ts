@@ -3,30 +3,36 @@ import { type Glyph, type GlyphValues, MAX_GLYPH_AGENTS } from '../contract/expl
 import type { Layer } from '../kernel/host/layer.ts';
 import type { World } from '../kernel/world.ts';
 
-/** Each link once, whichever end lists it, or once per direction. An agent's value is the length of its list. */
+/** For a glyph whose reading is a list of peers: the distinct links to draw, and each agent's number of peers. */
 function readLinks({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
   const { kind, label, colour, isDirected } = glyph;
   const { n } = host;
   const counts = new Float64Array(n);
-  // The link from a to b has the key a × n + b. A directed link leads from the listed peer to the agent, and an
-  // undirected one starts at its lower end.
-  const keys = new Set<number>();
+  // Keyed by from × n + to, so that a link that both ends list is kept once.
+  const links = new Map<number, [from: number, to: number]>();
+  const addLink = (from: number, to: number) => links.set(from * n + to, [from, to]);
   for (let agent = 0; agent < n; agent++) {
     const reading = glyph.read(state, host, values, agent);
     const peers = typeof reading === 'object' ? Array.from(reading) : [];
     counts[agent] = peers.length;
-    for (const peer of peers)
-      if (peer >= 0 && peer < n) keys.add(isDirected || peer < agent ? peer * n + agent : agent * n + peer);
+    for (const peer of peers) {
+      const isAgent = peer >= 0 && peer < n;
+      if (!isAgent) continue;
+      if (isDirected) addLink(peer, agent);
+      else addLink(Math.min(peer, agent), Math.max(peer, agent));
+    }
   }
-  const pairs = Int32Array.from([...keys].flatMap((key) => [Math.floor(key / n), key % n]));
+  const pairs = Int32Array.from([...links.values()].flat());
   return { kind, label, colour, isDirected, values: counts, pairs };
 }
 
+/** A pie has a number for each part, and pips have two: how many are filled, and how many there are. */
 function numbersPerAgent(kind: Glyph['kind'], partCount: number): number {
   if (kind === 'pie') return partCount;
   return kind === 'pips' ? 2 : 1;
 }
 
+/** Each agent has `width` consecutive numbers, which are NaN if it has no reading. A caption has texts instead. */
 function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
   const { kind, label, colour, colours, isCounted, isNamed } = glyph;
   const parts = glyph.parts?.(state, host, values);
@@ -45,14 +51,14 @@ function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
 /** The current glyphs of all modules: at most one of each kind, and not both a pie and a fill. */
 export function readGlyphs({ layers, n }: World): GlyphValues[] {
   if (n > MAX_GLYPH_AGENTS) return [];
-  const bySlot = new Map<string, GlyphValues>();
-  // The first glyph to take a slot keeps it, so later modules take precedence.
+  const byPlace = new Map<string, GlyphValues>();
+  // The first glyph to take a place keeps it, so later modules take precedence.
   for (const layer of layers.toReversed()) {
     for (const glyph of layer.module.glyphs ?? []) {
-      const slot = glyph.kind === 'pie' ? 'fill' : glyph.kind;
-      if (bySlot.has(slot) || glyph.applies?.(layer.state, layer.host, layer.values) === false) continue;
-      bySlot.set(slot, glyph.kind === 'links' ? readLinks(layer, glyph) : readGlyph(layer, glyph));
+      const place = glyph.kind === 'pie' ? 'fill' : glyph.kind;
+      if (byPlace.has(place) || glyph.applies?.(layer.state, layer.host, layer.values) === false) continue;
+      byPlace.set(place, glyph.kind === 'links' ? readLinks(layer, glyph) : readGlyph(layer, glyph));
     }
   }
-  return [...bySlot.values()];
+  return [...byPlace.values()];
 }

@@ -1,7 +1,10 @@
 import { choice, integer } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import { RIGHT } from '../../contract/work.ts';
-import { castVote, mostCommon, createVotes } from './shared/vote.ts';
+import { castVote, mostCommon, createVotes, topCounts, type Votes } from './shared/vote.ts';
+
+/** A tally can hold several questions. Here it has one, the step's result. */
+const QUESTION = 0;
 
 const params = {
   copies: integer({
@@ -95,13 +98,13 @@ export const copies = defineRemedy<typeof params, State>({
   execute(state, _host, { copies: maxSamples, rule, lead }, _agent, sample) {
     const votes = createVotes(1);
     const first = sample();
-    castVote(votes, 0, first);
+    castVote(votes, QUESTION, first);
     let samples = 1;
-    while (samples < maxSamples && (rule === 'all' || voteMargin(votes.count) < lead)) {
-      castVote(votes, 0, sample());
+    while (samples < maxSamples && (rule === 'all' || voteMargin(votes) < lead)) {
+      castVote(votes, QUESTION, sample());
       samples += 1;
     }
-    const winner = mostCommon(votes, 0);
+    const winner = mostCommon(votes, QUESTION);
     state.steps += 1;
     state.samples += samples;
     if (first !== RIGHT && winner === RIGHT) state.corrected += 1;
@@ -111,7 +114,7 @@ export const copies = defineRemedy<typeof params, State>({
 });
 
 /** The lead of the most common result over the runner-up. */
-function voteMargin(counts: readonly number[]): number {
-  const [most, next = 0] = counts.toSorted((a, b) => b - a);
-  return most - next;
+function voteMargin(votes: Votes): number {
+  const [most, second] = topCounts(votes, QUESTION);
+  return most - second;
 }

@@ -117,19 +117,19 @@ export const heal = defineRemedy<typeof params, State>({
   },
 });
 
-/** Explains why the survivors stay connected however many agents crash. */
+/** Tells the Scaling view why the share of connected survivors stays flat as more agents crash. */
 function healingScaling(_values: unknown, { faults = [] }: Scenario, path: string): Scaling {
-  const crash = `faults.${faults.findIndex(({ id }) => id === 'crash')}`;
+  const crashFault = `faults.${faults.findIndex(({ id }) => id === 'crash')}`;
   const repair = {
     text: 'The neighbours of crashed agents link up with each other',
     explains: 'flat',
     shows: { atLeast: 1 },
-    against: `${crash}.many`,
+    against: `${crashFault}.many`,
     label: 'New links',
     unit: '',
     metric: `${path}.joined` as FullName,
   } as const;
-  return { refine: { [`${crash}.connected`]: { mechanisms: [repair] } } };
+  return { refine: { [`${crashFault}.connected`]: { mechanisms: [repair] } } };
 }
 
 /** The connected group of crashed agents that contains `agent`, and its live neighbours in index order. */

@@ -1,8 +1,8 @@
 import type { Envelope } from '../../contract/envelope.ts';
 import { type Host, NO_AGENT } from '../../contract/host.ts';
-import type { FullName } from '../../contract/metric.ts';
 import { choice, integer, number, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
+import type { Mechanism } from '../../contract/scaling.ts';
 import { type TimeQueue, createTimeQueue, enqueue } from '../../math/timeQueue.ts';
 import { decodeLt, robustSoliton } from '../../math/codes/lt.ts';
 import { popDueTimer } from './shared/timers.ts';
@@ -79,7 +79,7 @@ type Values = ValuesOf<typeof params>;
  * The payload of every fragment of one message. Decoding takes at least `needed` fragments. A fragment's
  * index travels as the message's value: data fragments come first, then parity fragments.
  */
-interface Fragment {
+interface EncodedMessage {
   readonly messageId: number;
   readonly needed: number;
   readonly envelope: Envelope;
@@ -93,7 +93,7 @@ interface Fragment {
  */
 interface SpacedSend {
   /** Null once its sender has crashed. */
-  fragment: Fragment | null;
+  message: EncodedMessage | null;
   /** The index of the next fragment to send, out of `count`. */
   next: number;
   count: number;
@@ -136,7 +136,7 @@ export const parity = defineRemedy<typeof params, State>({
     { id: 'parity', label: 'Parity fragment', glyph: 'payload', colour: 'cyan', showsValue: true },
   ],
   drawnKind: ({ value: index, payload }) =>
-    index < (payload as Fragment).needed ? DATA_FRAGMENT : PARITY_FRAGMENT,
+    index < (payload as EncodedMessage).needed ? DATA_FRAGMENT : PARITY_FRAGMENT,
   glyphs: createGlyphs(decoderOf),
   rules: RULES,
   metrics: [
@@ -168,11 +168,17 @@ export const parity = defineRemedy<typeof params, State>({
     },
   ],
 
+  // Tells the Scaling view why coverage stays flat, provided that parity fragments have recovered a message.
   scaling(_values, _scenario, path) {
-    const delivery = { label: 'Delivery per hop', unit: '%', metric: `${path}.arrived` as FullName } as const;
-    const text = 'Parity fragments make up for nearly every loss';
-    const when = { metric: `${path}.mended` as FullName, atLeast: 1 };
-    const mechanism = { text, explains: 'flat', shows: { atLeast: 98 }, when, ...delivery } as const;
+    const mechanism: Mechanism = {
+      text: 'Parity fragments make up for nearly every loss',
+      explains: 'flat',
+      shows: { atLeast: 98 },
+      when: { metric: `${path}.mended`, atLeast: 1 },
+      label: 'Delivery per hop',
+      unit: '%',
+      metric: `${path}.arrived`,
+    };
     return { refine: { coverage: { mechanisms: [mechanism] } } };
   },
 
@@ -190,7 +196,7 @@ export const parity = defineRemedy<typeof params, State>({
   carry: encodeAndSend,
   wake: sendNextSpacedFragment,
   receive(state, host, { code }, to, _from, _kind, index, payload) {
-    const { messageId, needed, envelope } = payload as Fragment;
+    const { messageId, needed, envelope } = payload as EncodedMessage;
     const fragments = state.received.get(messageId)?.fragments ?? [];
     const canDecode = decoderOf(code);
     // A duplicate, or a fragment of a message that has already been delivered.
@@ -214,7 +220,7 @@ export const parity = defineRemedy<typeof params, State>({
   crash({ received, spacedSends }, _host, _values, agent) {
     for (const [messageId, { to }] of received) if (to === agent) received.delete(messageId);
     for (const spacedSend of spacedSends.values())
-      if (spacedSend.fragment?.envelope.from === agent) spacedSend.fragment = null;
+      if (spacedSend.message?.envelope.from === agent) spacedSend.message = null;
   },
 
   warnings(_host, _values, scenario) {
@@ -227,14 +233,19 @@ export const parity = defineRemedy<typeof params, State>({
 function encodeAndSend(state: State, host: Host, values: Values, envelope: Envelope): void {
   const { parts: dataCount, spares: parityCount, headerBytes, gapSeconds } = values;
   const bytes = Math.ceil(envelope.bytes / dataCount) + headerBytes;
-  const fragment: Fragment = Object.freeze({ messageId: state.sent++, needed: dataCount, envelope, bytes });
+  const message: EncodedMessage = Object.freeze({
+    messageId: state.sent++,
+    needed: dataCount,
+    envelope,
+    bytes,
+  });
   host.log?.followed(envelope.from, RULES.encode);
   const count = dataCount + parityCount;
   const sentNow = gapSeconds === 0 ? count : 1;
   state.fragmentsSent += sentNow;
-  host.sendParts(envelope, sentNow, fragment, bytes);
+  host.sendParts(envelope, sentNow, message, bytes);
   if (gapSeconds > 0)
-    startSpacedSend(state, host, { fragment, next: 1, count, startedAt: host.now, gapSeconds });
+    startSpacedSend(state, host, { message, next: 1, count, startedAt: host.now, gapSeconds });
 }
 
 /**
@@ -261,14 +272,14 @@ function sendNextSpacedFragment(state: State, host: Host): void {
     enqueue(timers, send.startedAt + send.next * send.gapSeconds, dueKey, reservedOrder);
   } else spacedSends.delete(dueKey);
   popDueTimer(timers, host, FRAGMENT_TIMER);
-  if (send.fragment !== null) sendFragment(state, host, send.fragment, index);
+  if (send.message !== null) sendFragment(state, host, send.message, index);
 }
 
-function sendFragment(state: State, host: Host, fragment: Fragment, index: number): void {
-  const { envelope, bytes } = fragment;
+function sendFragment(state: State, host: Host, message: EncodedMessage, index: number): void {
+  const { envelope, bytes } = message;
   state.fragmentsSent += 1;
-  if (envelope.routed) host.route(envelope.from, envelope.to, DATA_FRAGMENT, index, fragment, bytes);
-  else host.send(envelope.from, envelope.to, DATA_FRAGMENT, index, fragment, bytes);
+  if (envelope.routed) host.route(envelope.from, envelope.to, DATA_FRAGMENT, index, message, bytes);
+  else host.send(envelope.from, envelope.to, DATA_FRAGMENT, index, message, bytes);
 }
 
 function decoderOf(code: Values['code']) {

@@ -76,7 +76,7 @@ export const createGlyphs = <Code>(
   {
     kind: 'caption',
     label: 'Decoding',
-    // Another module's captions matter more, and only an enlarged pie needs this one.
+    // Small networks caption every agent, and there this caption would displace another module's.
     applies: (_state, { n }) => n > MAX_CAPTIONED_AGENTS,
     read(state, host, { code }, agent) {
       const [data = 0, parity = 0] = countFragments(state, host, agent) ?? [];

@@ -64,14 +64,14 @@ interface State {
   /** Each agent's exponentially discounted counts of right and wrong results. */
   right: Float64Array;
   wrong: Float64Array;
-  /** The value of this state's `tasks` at which each agent is released. It is in quarantine until then. */
+  /** The value of `tasksOffered` at which each agent is released. It is in quarantine until then. */
   releaseAt: Float64Array;
   /** How often each agent has been quarantined. */
   ejections: Int32Array;
   /** The agents in quarantine. Frozen, because tasks carry the list. */
   quarantined: readonly number[];
   /** The number of tasks offered so far, which serves as the clock for quarantines. */
-  tasks: number;
+  tasksOffered: number;
   /** Tasks for which at most half of the active agents were honest. */
   outnumbered: number;
   /** The wrong and correct results that quarantined agents would have given, estimated from their scores. */
@@ -112,13 +112,13 @@ export const quarantine = defineRemedy<typeof params, State>({
     {
       kind: 'number',
       label: 'Trust score',
-      read: ({ right, wrong }, _host, _values, agent) => reputation(right[agent], wrong[agent]),
+      read: (state, _host, _values, agent) => trustScore(state, agent),
     },
     {
       kind: 'arc',
       label: 'Share of recent results wrong',
       colour: 'wrong',
-      read: ({ right, wrong }, _host, _values, agent) => wrong[agent] / (right[agent] + wrong[agent]) || 0,
+      read: (state, _host, _values, agent) => errorRate(state, agent) || 0,
     },
     {
       kind: 'caption',
@@ -132,20 +132,20 @@ export const quarantine = defineRemedy<typeof params, State>({
       label: 'Quarantine status',
       categories: ['active', 'quarantined'],
       colours: ['blue', 'grey'],
-      read: ({ releaseAt, tasks }) => Array.from(releaseAt, (task) => (task > tasks ? 1 : 0)),
+      read: (state, { n }) => Array.from({ length: n }, (_, agent) => (isQuarantined(state, agent) ? 1 : 0)),
     },
     {
       id: 'reputation',
       label: 'Trust score',
-      read: ({ right, wrong }) => Array.from(right, (_, agent) => reputation(right[agent], wrong[agent])),
+      read: (state, { n }) => Array.from({ length: n }, (_, agent) => trustScore(state, agent)),
     },
     {
       id: 'conduct',
       label: 'Honesty',
       categories: ['honest', 'honest, quarantined', 'untrustworthy', 'untrustworthy, quarantined'],
       colours: ['blue', 'grey', 'wrong', 'ink'],
-      read: ({ releaseAt, tasks }, host) =>
-        Array.from(releaseAt, (task, agent) => (isHonest(host, agent) ? 0 : 2) + (task > tasks ? 1 : 0)),
+      read: (state, host) =>
+        Array.from({ length: host.n }, (_, agent) => classifyConduct(state, host, agent)),
     },
   ],
   metrics: [
@@ -156,7 +156,7 @@ export const quarantine = defineRemedy<typeof params, State>({
       help: 'Mean trust score, from 0 to 1, of agents that follow the protocol and report truthfully.',
       better: 'more',
       primary: true,
-      read: (state, host) => meanTrust(state, host, true),
+      read: (state, host) => meanTrust(state, host, 'honest'),
     },
     {
       id: 'trust-untrustworthy',
@@ -165,7 +165,7 @@ export const quarantine = defineRemedy<typeof params, State>({
       help: 'Mean trust score, from 0 to 1, of Byzantine, dishonest and noisy agents. A score resets to 0.5 after quarantine.',
       better: 'less',
       primary: true,
-      read: (state, host) => meanTrust(state, host, false),
+      read: (state, host) => meanTrust(state, host, 'untrustworthy'),
     },
     {
       id: 'quarantined',
@@ -181,8 +181,8 @@ export const quarantine = defineRemedy<typeof params, State>({
       unit: '%',
       help: 'Percentage of tasks for which at most half of the agents outside quarantine were honest.',
       better: 'less',
-      count: ({ tasks }) => tasks,
-      read: ({ outnumbered, tasks }) => (100 * outnumbered) / tasks,
+      count: ({ tasksOffered }) => tasksOffered,
+      read: ({ outnumbered, tasksOffered }) => (100 * outnumbered) / tasksOffered,
     },
     {
       id: 'spared',
@@ -191,7 +191,7 @@ export const quarantine = defineRemedy<typeof params, State>({
       help: 'Percentage of all work withheld from quarantined agents that their trust scores predict would have been wrong.',
       better: 'more',
       sinceStartOnly: true,
-      read: ({ errorsAvoided, tasks, releaseAt }) => (100 * errorsAvoided) / (tasks * releaseAt.length),
+      read: ({ errorsAvoided, tasksOffered }, { n }) => (100 * errorsAvoided) / (tasksOffered * n),
     },
     {
       id: 'forgone',
@@ -199,29 +199,29 @@ export const quarantine = defineRemedy<typeof params, State>({
       unit: '%',
       help: 'Percentage of all work withheld from quarantined agents that their trust scores predict would have been correct.',
       better: 'less',
-      count: ({ tasks }) => tasks,
-      read: ({ correctForgone, tasks, releaseAt }) => (100 * correctForgone) / (tasks * releaseAt.length),
+      count: ({ tasksOffered }) => tasksOffered,
+      read: ({ correctForgone, tasksOffered }, { n }) => (100 * correctForgone) / (tasksOffered * n),
     },
   ],
 
-  scenes: ({ right, wrong, releaseAt, tasks }, host, { below }) => [
+  scenes: (state, host, { below }) => [
     trustScene(
-      Array.from(right, (_, agent) => ({
+      Array.from({ length: host.n }, (_, agent) => ({
         agent,
-        score: reputation(right[agent], wrong[agent]),
-        errorRate: wrong[agent] / (right[agent] + wrong[agent]),
+        score: trustScore(state, agent),
+        errorRate: errorRate(state, agent),
         isHonest: isHonest(host, agent),
-        isQuarantined: releaseAt[agent] > tasks,
+        isQuarantined: isQuarantined(state, agent),
       })),
       below,
     ),
   ],
 
-  inspect: ({ right, wrong, ejections, releaseAt, tasks }, _host, _values, agent) => [
+  inspect: ({ right, wrong, ejections, releaseAt, tasksOffered }, _host, _values, agent) => [
     { label: 'Recent correct results', value: right[agent] },
     { label: 'Recent wrong results', value: wrong[agent] },
     { label: 'Times quarantined', value: ejections[agent] },
-    { label: 'Tasks until release', value: Math.max(0, releaseAt[agent] - tasks) },
+    { label: 'Tasks until release', value: Math.max(0, releaseAt[agent] - tasksOffered) },
   ],
 
   init: ({ n }) => ({
@@ -230,18 +230,17 @@ export const quarantine = defineRemedy<typeof params, State>({
     releaseAt: new Float64Array(n),
     ejections: new Int32Array(n),
     quarantined: Object.freeze([]),
-    tasks: 0,
+    tasksOffered: 0,
     outnumbered: 0,
     errorsAvoided: 0,
     correctForgone: 0,
   }),
   // A task passes through on its way to the team, and is marked with the agents who may not work on it.
   offered(state, host, _values, task) {
-    const { right, wrong } = state;
-    state.tasks += 1;
+    state.tasksOffered += 1;
     releaseDueAgents(state, host);
     for (const agent of state.quarantined) {
-      const score = reputation(right[agent], wrong[agent]);
+      const score = trustScore(state, agent);
       state.correctForgone += score;
       state.errorsAvoided += 1 - score;
     }
@@ -269,25 +268,36 @@ export const quarantine = defineRemedy<typeof params, State>({
   },
 });
 
-const reputation = (right: number, wrong: number): number => (right + 1) / (right + wrong + 2);
+const trustScore = ({ right, wrong }: State, agent: number): number =>
+  (right[agent] + 1) / (right[agent] + wrong[agent] + 2);
+
+/** NaN for an agent without recent results. */
+const errorRate = ({ right, wrong }: State, agent: number): number =>
+  wrong[agent] / (right[agent] + wrong[agent]);
+
+const isQuarantined = ({ releaseAt, tasksOffered }: State, agent: number): boolean =>
+  releaseAt[agent] > tasksOffered;
+
+/** An index into the categories of the `conduct` channel. */
+function classifyConduct(state: State, host: Host, agent: number): number {
+  if (isHonest(host, agent)) return isQuarantined(state, agent) ? 1 : 0;
+  return isQuarantined(state, agent) ? 3 : 2;
+}
 
 /** A caption such as "liar: 80% wrong". Honest agents outside quarantine have none. */
-function describeRecord(
-  { right, wrong, releaseAt, tasks }: State,
-  host: Host,
-  agent: number,
-): string | undefined {
-  if (isHonest(host, agent) && releaseAt[agent] <= tasks) return undefined;
+function describeRecord(state: State, host: Host, agent: number): string | undefined {
+  if (isHonest(host, agent) && !isQuarantined(state, agent)) return undefined;
   const parts: string[] = [];
   // `honesty` is the probability of reporting truthfully.
   if (!isHonest(host, agent)) parts.push(host.traits.honesty[agent] === 0 ? 'liar' : 'faulty');
+  const { right, wrong } = state;
   const total = right[agent] + wrong[agent];
   if (total >= 1) parts.push(`${Math.round((100 * wrong[agent]) / total)}% wrong`);
   return parts.join(': ');
 }
 
 function releaseDueAgents(state: State, host: Host): void {
-  const released = state.quarantined.filter((agent) => state.releaseAt[agent] <= state.tasks);
+  const released = state.quarantined.filter((agent) => !isQuarantined(state, agent));
   if (released.length === 0) return;
   for (const agent of released) {
     state.right[agent] = 0;
@@ -299,12 +309,12 @@ function releaseDueAgents(state: State, host: Host): void {
 }
 
 /** Mean trust score of the honest agents, or of all the others. NaN if the group is empty. */
-function meanTrust({ right, wrong }: State, host: Host, ofHonest: boolean): number {
+function meanTrust(state: State, host: Host, group: 'honest' | 'untrustworthy'): number {
   let sum = 0;
   let count = 0;
   for (let agent = 0; agent < host.n; agent++) {
-    if (isHonest(host, agent) !== ofHonest) continue;
-    sum += reputation(right[agent], wrong[agent]);
+    if (isHonest(host, agent) !== (group === 'honest')) continue;
+    sum += trustScore(state, agent);
     count += 1;
   }
   return sum / count;
@@ -313,10 +323,10 @@ function meanTrust({ right, wrong }: State, host: Host, ofHonest: boolean): numb
 const isHonest = ({ byzantine, traits }: Host, agent: number): boolean =>
   byzantine[agent] === HONEST && traits.honesty[agent] === 1;
 
-function hasHonestMajority({ releaseAt, tasks }: State, host: Host): boolean {
+function hasHonestMajority(state: State, host: Host): boolean {
   let lead = 0;
   for (let agent = 0; agent < host.n; agent++)
-    if (releaseAt[agent] <= tasks) lead += isHonest(host, agent) ? 1 : -1;
+    if (!isQuarantined(state, agent)) lead += isHonest(host, agent) ? 1 : -1;
   return lead > 0;
 }
 
@@ -326,14 +336,14 @@ function quarantineWorst(
   host: Host,
   { below: threshold, tasks: firstLength, most: maxFraction }: Values,
 ): boolean {
-  const { right, wrong, quarantined, releaseAt, ejections } = state;
+  const { quarantined, releaseAt, ejections } = state;
   if (quarantined.length + 1 > maxFraction * host.n) return false;
   let worst = -1;
   let minScore = Infinity;
   let sum = 0;
   for (let agent = 0; agent < host.n; agent++) {
     if (quarantined.includes(agent)) continue;
-    const score = reputation(right[agent], wrong[agent]);
+    const score = trustScore(state, agent);
     sum += score;
     if (score < minScore) {
       worst = agent;
@@ -343,7 +353,7 @@ function quarantineWorst(
   if (minScore >= (threshold * sum) / (host.n - quarantined.length)) return false;
   ejections[worst] += 1;
   // The agent misses `firstLength` × ejections tasks, and returns for the one after them.
-  releaseAt[worst] = state.tasks + 1 + firstLength * ejections[worst];
+  releaseAt[worst] = state.tasksOffered + 1 + firstLength * ejections[worst];
   state.quarantined = Object.freeze([...quarantined, worst]);
   host.log?.followed(worst, RULES.eject);
   host.note('quarantine', `Agent ${worst} is quarantined for a low trust score.`, worst, 'bad');

@@ -54,6 +54,7 @@ export const shed = defineRemedy<typeof params, State>({
   ],
 
   init: () => ({ open: new Set(), pendingRejections: [], offered: 0, rejected: 0 }),
+  // Tasks pass through `offered` on their way to the architecture, and answers through `answered` on the way back.
   offered(state, host, { places: limitPerAgent }, task) {
     state.offered += 1;
     if (hasCapacity(limitPerAgent * host.n, state.open.size)) {
@@ -62,6 +63,7 @@ export const shed = defineRemedy<typeof params, State>({
       return;
     }
     state.rejected += 1;
+    // The error is sent from a timer, so that the caller gets no answer while it is still submitting the task.
     state.pendingRejections.push(task.serial);
     host.after(NO_AGENT, REJECT_TIMER, 0);
   },

@@ -8,10 +8,17 @@ import { formatShare } from '../../math/ratio.ts';
 const MAX_AGENTS_SHOWN = 100;
 /** A narrower column has no room for its percentage. */
 const MIN_LABELLED_WIDTH = 0.075;
-/** The width of the rows' names, of the gap between the groups, and the least width of a group. */
-const [NAMES_WIDTH, GROUP_GAP, MIN_GROUP_WIDTH] = [0.34, 0.04, 0.28];
-/** The bars of errors hang from `ERRORS_Y`. */
-const [ERRORS_Y, ERRORS_HEIGHT, HEADER_Y, HEADER_HEIGHT] = [-0.04, 0.28, 1.17, 0.18];
+/** The rows' names stand to the left of x = 0. */
+const NAMES_WIDTH = 0.34;
+/** The two groups are the honest and the dishonest agents. */
+const GROUP_GAP = 0.04;
+const MIN_GROUP_WIDTH = 0.28;
+/** A bar of errors extends downwards from `ERRORS_Y`, by `ERRORS_HEIGHT` if every result was wrong. */
+const ERRORS_Y = -0.04;
+const ERRORS_HEIGHT = 0.28;
+/** The middle and the height of the tile that names a group. */
+const HEADER_Y = 1.17;
+const HEADER_HEIGHT = 0.18;
 const SCORE_TICKS = [0, 0.5, 1];
 const TICK_OFFSET = 0.04;
 /** From a text's middle to the mark that it belongs to. */
@@ -138,27 +145,27 @@ function nameRows(threshold: number): Landmark[] {
 
 const labelTick = (score: number): Landmark => ({ at: [-TICK_OFFSET, score], text: String(score) });
 
-const spanWidth = (y: number): PlotPosition[] => [
+const horizontalAt = (y: number): PlotPosition[] => [
   [0, y],
   [1, y],
 ];
 
 const drawGridLine = (score: number): PlotLine => ({
-  positions: spanWidth(score),
+  positions: horizontalAt(score),
   style: { label: '', colour: 'grey', pale: true },
   look: 'thin',
 });
 
 const drawQuarantineZone = (threshold: number): PlotLine => ({
-  positions: [...spanWidth(threshold), ...spanWidth(0).toReversed()],
+  positions: [...horizontalAt(threshold), ...horizontalAt(0).toReversed()],
   style: { label: '', colour: 'grey' },
   look: 'area',
 });
 
-/** `below` is the threshold as a share of the mean score outside quarantine. */
-export function trustScene(standings: readonly Standing[], below: number): PlotScene {
+/** `thresholdShare` is the threshold as a share of the mean score outside quarantine. */
+export function trustScene(standings: readonly Standing[], thresholdShare: number): PlotScene {
   const active = standings.filter(({ isQuarantined }) => !isQuarantined);
-  const threshold = (below * active.reduce((sum, { score }) => sum + score, 0)) / active.length;
+  const threshold = (thresholdShare * active.reduce((sum, { score }) => sum + score, 0)) / active.length;
   const groups = layOutGroups(standings.slice(0, MAX_AGENTS_SHOWN));
   const columnWidth = Math.min(...groups.map(({ width, members }) => width / members.length));
   const columns = groups.flatMap((group) => layOutColumns(group, columnWidth));
@@ -166,7 +173,7 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
   return {
     kind: 'plot',
     label: 'Trust',
-    caption: `the threshold is ${formatShare(below)} of the active agents’ mean score`,
+    caption: `the threshold is ${formatShare(thresholdShare)} of the active agents’ mean score`,
     showsFigure: true,
     x: { range: [-NAMES_WIDTH, 1] },
     y: { range: [ERRORS_Y - ERRORS_HEIGHT - TEXT_OFFSET, HEADER_Y + HEADER_HEIGHT / 2] },
@@ -174,7 +181,7 @@ export function trustScene(standings: readonly Standing[], below: number): PlotS
       drawQuarantineZone(threshold),
       ...SCORE_TICKS.map(drawGridLine),
       ...columns.map(drawStem),
-      { positions: spanWidth(threshold), style: { label: '', colour: 'ink' }, look: 'dashed' },
+      { positions: horizontalAt(threshold), style: { label: '', colour: 'ink' }, look: 'dashed' },
     ],
     points: [...groups.map(drawHeader), ...judged.map(drawErrorBar), ...columns.map(drawDisc)],
     landmarks: [

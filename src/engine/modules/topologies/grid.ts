@@ -17,7 +17,7 @@ export const grid: Topology<typeof params> = {
   *build(n, values) {
     checkAgentCount(n);
     const columns = Math.min(n, values.columns || Math.ceil(Math.sqrt(n)));
-    const graph = yield* buildLattice(n, columns, values.neighbourhood, false);
+    const graph = yield* buildLattice(n, columns, values.neighbourhood, { isPeriodic: false });
     graph.positions = gridLayout(n, columns);
     return graph;
   },

@@ -54,8 +54,8 @@ export const hierarchy: Topology<typeof params> = {
     const requested = Math.round(values.crossLinks * n);
     checkEdgeCount('topology.crossLinks', n - 1 + requested);
     const tree = buildCompleteTree(n, values.children, requested);
-    const added = yield* addCrossLinks(n, requested, tree, values.children, values.among, chance);
-    const graph = applyTreeLayout(yield* tree.edges.graph(n), tree, values.children);
+    const added = yield* addCrossLinks(n, requested, tree, values.among, chance);
+    const graph = applyTreeLayout(yield* tree.edges.graph(n), tree);
     return yield* withWarnings(
       graph,
       added < requested ? [`Only ${added} of ${requested} cross-links found a free pair.`] : [],
@@ -63,14 +63,15 @@ export const hierarchy: Topology<typeof params> = {
   },
 };
 
+/** Adds up to `requested` random edges to the tree's list, and returns how many it added. */
 function* addCrossLinks(
   n: number,
   requested: number,
-  { edges, depth, levelStarts }: CompleteTree,
-  arity: number,
+  tree: CompleteTree,
   scope: string,
   chance: Chance,
 ): Resumable<number> {
+  const { edges } = tree;
   const taken = new EdgeSet(edges.length + requested);
   for (let e = 0; e < edges.length; e++) taken.add(edges.sources[e], edges.targets[e]);
   let added = 0;
@@ -79,7 +80,7 @@ function* addCrossLinks(
 
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       const agent = chance.below(n);
-      const [first, end] = candidateRange(agent, n, depth, levelStarts, arity, scope);
+      const [first, end] = candidateRange(agent, n, tree, scope);
       const other = first + chance.below(end - first);
       if (agent === other || !taken.add(agent, other)) continue;
       edges.push(agent, other);
@@ -94,13 +95,12 @@ function* addCrossLinks(
 function candidateRange(
   agent: number,
   n: number,
-  depth: Int32Array,
-  levelStarts: readonly number[],
-  arity: number,
+  { arity, depth, levelStarts }: CompleteTree,
   scope: string,
 ): [number, number] {
   if (scope === 'anyone') return [0, n];
   if (scope === 'level') return [levelStarts[depth[agent]], levelStarts[depth[agent] + 1]];
+  // A team is the children of one parent. The root is alone in its team.
   if (agent === 0) return [0, 1];
   const parent = Math.floor((agent - 1) / arity);
   return [parent * arity + 1, Math.min(n, parent * arity + arity + 1)];

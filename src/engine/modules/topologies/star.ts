@@ -17,6 +17,7 @@ export const star: Topology<typeof params> = {
   *build(n) {
     const edges = new EdgeList(n - 1);
     for (let i = 1; i < n; i++) edges.push(0, i);
+    // The hub is in group 0, and all others are in group 1. The circle starts at agent 1, around the hub.
     const groups = new Int32Array(n).fill(1);
     groups[0] = 0;
     return { ...(yield* edges.graph(n)), positions: circleLayout(n, 1), groups };

@@ -25,7 +25,7 @@ export const torus: Topology<typeof params> = {
     checkAgentCount(n);
     const { rows, columns } = chooseDimensions(n, values);
     const size = rows * columns;
-    const graph = yield* buildLattice(size, columns, values.neighbourhood, true);
+    const graph = yield* buildLattice(size, columns, values.neighbourhood, { isPeriodic: true });
     graph.positions = gridLayout(size, columns);
     const adjusted =
       size === n ? [] : [`A torus of ${rows} by ${columns} has ${formatAgents(size)}, not ${n}.`];

@@ -25,6 +25,6 @@ export const tree: Topology<typeof params> = {
   *build(n, values) {
     checkAgentCount(n);
     const shape = buildCompleteTree(n, values.children);
-    return applyTreeLayout(yield* shape.edges.graph(n), shape, values.children);
+    return applyTreeLayout(yield* shape.edges.graph(n), shape);
   },
 };

@@ -6,10 +6,12 @@ import { newestSlot } from './seenSet.ts';
 
 export const USED_LINK_LABEL = 'Link that carries updates';
 
-/** A tree, with n − 1 edges, has no second path for a duplicate. `graph.targets` lists each edge twice. */
+/** Copies are worth showing only if an update can reach an agent along more than one path. */
 function mayHaveDuplicates({ copies }: { copies: CopyCounts }, { graph, n }: Host): boolean {
   const hasCounted = copies.serial >= 0;
-  return hasCounted && (graph.complete || graph.targets.length >= 2 * n);
+  // `targets` lists each edge in both directions.
+  const hasMoreEdgesThanTree = graph.complete || graph.targets.length / 2 >= n;
+  return hasCounted && hasMoreEdgesThanTree;
 }
 
 export const usedLinksGlyph: Glyph<{ copies: CopyCounts }> = {
@@ -24,6 +26,9 @@ export const copiesGlyph: Glyph<{ copies: CopyCounts }> = {
   kind: 'number',
   label: 'Copies received',
   applies: mayHaveDuplicates,
-  read: ({ copies }, host, _values, agent) =>
-    host.items.serial[newestSlot(host)] === copies.serial ? copies.counts[agent] : 0,
+  read({ copies }, host, _values, agent) {
+    // Until a copy of the newest update arrives somewhere, the counts are those of an earlier one.
+    const areCurrent = host.items.serial[newestSlot(host)] === copies.serial;
+    return areCurrent ? copies.counts[agent] : 0;
+  },
 };

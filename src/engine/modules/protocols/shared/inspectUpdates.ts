@@ -1,3 +1,5 @@
+// What the inspector shows about the updates that a protocol disseminates. A slot is an index into `host.items`.
+
 import type { Host } from '../../../contract/host.ts';
 import type { Detail } from '../../../contract/inspection.ts';
 import { fields, formatAgent, tableOf } from './details.ts';
@@ -16,10 +18,11 @@ export function inspectUpdates(seen: SeenSet, { items }: Host, _values: unknown,
   ]);
 }
 
-/** Describes a message whose value, or payload if it has one, is a bit set of updates. */
+/** Describes a message that carries a set of updates. */
 export const describeUpdateSet = (_kind: number, value: number, payload: unknown): Detail[] =>
   fields({ 'Updates carried': countUpdatesInMessage(value, payload) });
 
+/** A bit set of one word travels as the message's value, and a longer one as its payload. */
 export const countUpdatesInMessage = (value: number, payload: unknown): number =>
   countUpdates((payload as SetPayload) ?? [value]);
 
@@ -29,5 +32,5 @@ export const countUpdatesInMessage = (value: number, payload: unknown): number =
 export const describeUpdate = (): Detail[] => fields({ 'Updates carried': 1 });
 
 /** Describes the updates piggybacked on a message whose payload is a bit set or undefined. */
-export const describePiggyback = (kind: number, _value: number, payload: unknown): Detail[] =>
-  describeUpdateSet(kind, 0, payload);
+export const describePiggyback = (_kind: number, _value: number, payload: unknown): Detail[] =>
+  fields({ 'Updates carried': countUpdates((payload as SetPayload) ?? []) });

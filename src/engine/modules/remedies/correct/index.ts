@@ -4,6 +4,9 @@ import { defineRemedy } from '../../../contract/remedy.ts';
 import { corruptionWarnings } from '../shared/corruption.ts';
 import { type Codec, createHammingCodec, createReedSolomonCodec } from './codecs.ts';
 
+/** The only message kind. */
+const CODED = 0;
+
 const params = {
   code: choice<'hamming' | 'extended' | 'reed-solomon'>({
     label: 'Code',
@@ -113,8 +116,8 @@ export const correct = defineRemedy<typeof params, State>({
     const bytes = selectCodec(values).encodedBytes(contentBytes(envelope.bytes));
     state.sent += 1;
     state.overheadBytes += bytes - envelope.bytes;
-    if (envelope.routed) host.route(envelope.from, envelope.to, 0, 0, envelope, bytes);
-    else host.send(envelope.from, envelope.to, 0, 0, envelope, bytes);
+    if (envelope.routed) host.route(envelope.from, envelope.to, CODED, 0, envelope, bytes);
+    else host.send(envelope.from, envelope.to, CODED, 0, envelope, bytes);
   },
   receive: (_state, host, _values, _to, _from, _kind, _value, envelope) => host.deliver(envelope as Envelope),
   // Called instead of `receive` for a message with bit errors, at the positions in `flipped`.

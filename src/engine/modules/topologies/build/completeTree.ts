@@ -3,6 +3,7 @@ import { EdgeList } from './edges.ts';
 
 /** A tree in breadth-first order, where the children of i are i × arity + 1 to i × arity + arity. */
 export interface CompleteTree {
+  arity: number;
   edges: EdgeList;
   /** Distance of each agent from agent 0. */
   depth: Int32Array;
@@ -10,7 +11,7 @@ export interface CompleteTree {
   levelStarts: number[];
 }
 
-/** The complete tree of the given arity with n agents; throws if the arity is below 1. */
+/** The complete tree of the given arity with n agents. Its edge list reserves room for `extraEdges` more. */
 export function buildCompleteTree(n: number, arity: number, extraEdges = 0): CompleteTree {
   if (!Number.isInteger(arity) || arity < 1) {
     throw new RangeError(`topology.children: got ${arity}, expected an integer of at least 1`);
@@ -25,20 +26,21 @@ export function buildCompleteTree(n: number, arity: number, extraEdges = 0): Com
     if (depth[i] === levelStarts.length) levelStarts.push(i);
   }
   levelStarts.push(n);
-  return { edges, depth, levelStarts };
+  return { arity, edges, depth, levelStarts };
 }
 
 /** Positions the agents level by level, with the root at the top, and groups them by depth. */
-export function applyTreeLayout(graph: Graph, { depth, levelStarts }: CompleteTree, arity: number): Graph {
+export function applyTreeLayout(graph: Graph, { arity, depth, levelStarts }: CompleteTree): Graph {
   const maxDepth = levelStarts.length - 2;
   const positions = new Float32Array(2 * graph.n);
-  let width = 1;
+  // The agents in a full level. An incomplete last level keeps this spacing, so children stay under their parents.
+  let fullLevelSize = 1;
   for (let level = 0; level <= maxDepth; level++) {
     for (let i = levelStarts[level]; i < levelStarts[level + 1]; i++) {
-      positions[2 * i] = (i - levelStarts[level] + 0.5) / width;
+      positions[2 * i] = (i - levelStarts[level] + 0.5) / fullLevelSize;
       positions[2 * i + 1] = maxDepth === 0 ? 0.5 : level / maxDepth;
     }
-    width *= arity;
+    fullLevelSize *= arity;
   }
   graph.positions = positions;
   graph.groups = depth;

@@ -25,9 +25,11 @@ export const latticeParams = {
 };
 
 /** The (dx, dy) of half of a cell's neighbours. Edges are undirected, so the other half follows. */
-const NEIGHBOUR_OFFSETS = [
+const STRAIGHT_OFFSETS = [
   [1, 0],
   [0, 1],
+];
+const DIAGONAL_OFFSETS = [
   [1, 1],
   [-1, 1],
 ];
@@ -37,9 +39,9 @@ export function* buildLattice(
   n: number,
   columns: number,
   neighbourhood: string,
-  isPeriodic: boolean,
+  { isPeriodic }: { isPeriodic: boolean },
 ): Resumable<Graph> {
-  const offsets = neighbourhood === 'moore' ? NEIGHBOUR_OFFSETS : NEIGHBOUR_OFFSETS.slice(0, 2);
+  const offsets = neighbourhood === 'moore' ? [...STRAIGHT_OFFSETS, ...DIAGONAL_OFFSETS] : STRAIGHT_OFFSETS;
   const rows = Math.ceil(n / columns);
   const edges = new EdgeList(n * offsets.length);
   for (let i = 0; i < n; i++) {

@@ -2,7 +2,9 @@
 
 import { cos, sin } from '../../../math/index.ts';
 
-const TWO_PI = 6.283185307179586;
+const TWO_PI = 2 * Math.PI;
+/** The radius of a cluster, as a share of the width of its grid cell. */
+const CLUSTER_RADIUS = 0.4;
 /** The golden angle, 2π(1 − 1/φ). Points at its multiples never line up. */
 const GOLDEN_ANGLE = 2.399963229728653;
 
@@ -38,8 +40,9 @@ export function clusterLayout(groups: Int32Array, count: number): Float32Array {
   const n = groups.length;
   const sizes = new Int32Array(count);
   for (let i = 0; i < n; i++) sizes[groups[i]]++;
-  const centres = gridLayout(count, Math.ceil(Math.sqrt(count)));
-  const radius = 0.4 / Math.ceil(Math.sqrt(count));
+  const columns = Math.ceil(Math.sqrt(count));
+  const centres = gridLayout(count, columns);
+  const radius = CLUSTER_RADIUS / columns;
   const positions = new Float32Array(2 * n);
   const placed = new Int32Array(count);
   for (let i = 0; i < n; i++) {

@@ -36,6 +36,8 @@ import {
   HEADER_BYTES,
   HEARTBEAT,
   HEARTBEAT_TIMER,
+  NO_WRITE,
+  primaryOf,
   type PrimaryStatus,
   REPLY,
   REQUEST,
@@ -91,7 +93,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
       better: 'less',
       primary: true,
       read: ({ leaderlessSeconds, leaderlessSince }, { now }) =>
-        leaderlessSeconds + (leaderlessSince < 0 ? 0 : now - leaderlessSince),
+        leaderlessSeconds + (leaderlessSince === null ? 0 : now - leaderlessSince),
     },
     {
       id: 'answered',
@@ -123,12 +125,12 @@ export const primaryBackup = defineProtocol<typeof params, State>({
     replicas: Array.from({ length: host.n }, createReplica),
     history: createHistory(),
     nextSequence: new Float64Array(host.n),
-    view: 0,
-    lastAcknowledged: -1,
+    latestView: 0,
+    lastAcknowledged: NO_WRITE,
     acknowledged: 0,
     lost: 0,
     leaderlessSeconds: 0,
-    leaderlessSince: -1,
+    leaderlessSince: null,
   }),
 
   start(state, host, values, agent) {
@@ -140,8 +142,9 @@ export const primaryBackup = defineProtocol<typeof params, State>({
     const { view, sessions } = state.replicas[agent];
     const request = createRequest(command, agent, host.now, state.nextSequence);
     if (wasApplied(sessions, request.client, request.sequence)) return;
-    if (view % host.n === agent) handleRequest(state, host, values, agent, request);
-    else host.route(agent, view % host.n, REQUEST, 0, request, request.bytes);
+    const primary = primaryOf(view, host.n);
+    if (primary === agent) handleRequest(state, host, values, agent, request);
+    else host.route(agent, primary, REQUEST, 0, request, request.bytes);
   },
 
   *wake(state, host, values, agent, timer) {

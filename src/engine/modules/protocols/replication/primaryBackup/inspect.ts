@@ -2,15 +2,16 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { fields, formatAgent, formatCommand } from '../../shared/details.ts';
 import type { ClientRequest } from '../../shared/replicatedLog/sessions.ts';
-import { type PrimaryStatus, REQUEST, type State } from './state.ts';
+import { NO_WRITE, primaryOf, type PrimaryStatus, REQUEST, type State } from './state.ts';
 
-const formatWrite = (write: number): string | number => (write < 0 ? 'none' : write + 1);
+/** Ids count from 0, and the inspector from 1. */
+const formatWrite = (write: number): string | number => (write === NO_WRITE ? 'none' : write + 1);
 
 export function inspect({ replicas }: State, { n }: Host, _values: unknown, agent: number): Detail[] {
   const { view, lastStored, lastAcknowledged, isCatchingUp, primary } = replicas[agent];
   return fields({
     View: view,
-    'Known primary': formatAgent(view % n),
+    'Known primary': formatAgent(primaryOf(view, n)),
     'Last write stored': formatWrite(lastStored),
     'Last write applied': formatWrite(lastAcknowledged),
     'Catching up': isCatchingUp,

@@ -1,7 +1,6 @@
 // What a replica does in primary-backup replication: taking over, storing writes and acknowledging them. A
 // write is referred to by its id, and each write links to the one before it, so an id stands for a whole log.
-// The empty log is -1. A view counts the failovers, and its primary is agent view mod n. A replica's `view` and
-// `lastAcknowledged` are what it knows. Those of the state belong to the latest primary, and only serve the metrics.
+// A view is the term of one primary, and every failover starts a later one.
 
 import type { Host } from '../../../../contract/host.ts';
 import { atOnce, isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
@@ -19,6 +18,8 @@ import {
   HEADER_BYTES,
   HEARTBEAT_TIMER,
   logLength,
+  NO_WRITE,
+  primaryOf,
   type PrimaryStatus,
   type Replica,
   REPLY,
@@ -31,7 +32,7 @@ import {
  * An agent's position in the line of succession: 1 for the agent after the primary, n for the primary itself.
  */
 export function successionRank({ view }: Replica, agent: number, n: number): number {
-  const primary = view % n;
+  const primary = primaryOf(view, n);
   return agent > primary ? agent - primary : agent - primary + n;
 }
 
@@ -54,7 +55,7 @@ export function becomePrimary(state: State, host: Host, agent: number): void {
   replica.isCatchingUp = false;
   replica.primary = {
     lastAckAt: new Float64Array(host.n).fill(host.now),
-    storedBy: new Float64Array(host.n).fill(-1),
+    storedBy: new Float64Array(host.n).fill(NO_WRITE),
     pendingRequests: new Set(),
   };
   // The writes that it has stored but not seen acknowledged are pending, so a client's retry is not stored twice.
@@ -67,10 +68,10 @@ export function becomePrimary(state: State, host: Host, agent: number): void {
 /** For the metrics: ends the time without a primary, and counts the acknowledged writes that the new one lacks. */
 function recordTakeover(state: State, host: Host, agent: number): void {
   const replica = state.replicas[agent];
-  if (state.leaderlessSince >= 0) state.leaderlessSeconds += host.now - state.leaderlessSince;
-  state.leaderlessSince = -1;
-  if (replica.view <= state.view) return;
-  state.view = replica.view;
+  if (state.leaderlessSince !== null) state.leaderlessSeconds += host.now - state.leaderlessSince;
+  state.leaderlessSince = null;
+  if (replica.view <= state.latestView) return;
+  state.latestView = replica.view;
   host.note('takeover', `Agent ${agent} takes over as primary.`, agent, 'good');
   const lostWrites = missingWrites(state.history, replica.lastStored, state.lastAcknowledged);
   if (lostWrites.length === 0) return;
@@ -133,14 +134,14 @@ export function acknowledgeWrites(state: State, host: Host, values: Values, agen
 /** Adds the writes up to `upTo` to the metrics of acknowledged and lost writes. Returns how many are new. */
 function recordAcknowledged(state: State, host: Host, agent: number, upTo: number): number {
   const replica = state.replicas[agent];
-  const isLatestPrimary = replica.view === state.view;
+  const isLatestPrimary = replica.view === state.latestView;
   const previous = isLatestPrimary ? state.lastAcknowledged : replica.lastAcknowledged;
   const count = missingWrites(state.history, previous, upTo).length;
   state.acknowledged += count;
   if (isLatestPrimary) state.lastAcknowledged = Math.max(state.lastAcknowledged, upTo);
   else {
     // This primary has been replaced without knowing it, so the writes that its successor lacks are lost.
-    const { lastStored } = state.replicas[state.view % host.n];
+    const { lastStored } = state.replicas[primaryOf(state.latestView, host.n)];
     state.lost += Math.min(count, missingWrites(state.history, lastStored, upTo).length);
   }
   return count;

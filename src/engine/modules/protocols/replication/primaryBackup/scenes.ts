@@ -2,7 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, latestIndices } from '../../shared/agentRows.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
-import { logLength, type State } from './state.ts';
+import { logLength, NO_WRITE, primaryOf, type State } from './state.ts';
 
 const SHOWN_WRITES = 7;
 
@@ -16,7 +16,7 @@ const STRANDED: SceneStyle = { label: 'Not on the new primary', colour: 'wrong',
  */
 function listWrites({ history }: State, last: number, first: number): Map<number, number> {
   const ids = new Map<number, number>();
-  for (let id = last; id >= 0; ) {
+  for (let id = last; id !== NO_WRITE; ) {
     const write = historyAt(history, id);
     if (!write || write.position < first) break;
     ids.set(write.position, id);
@@ -37,17 +37,17 @@ function describeWrite(
 ): MatrixCell | null {
   if (id === undefined) return null;
   const replica = state.replicas[agent];
-  const missedFailover = replica.view < state.view;
+  const missedFailover = replica.view < state.latestView;
   if (missedFailover && id !== primaryId) return { style: STRANDED };
   return { style: id <= replica.lastAcknowledged ? ACKNOWLEDGED : STORED };
 }
 
 /** The end of each replica's log, compared with that of the latest primary. */
 export function scenes(state: State, host: Host): Scene[] {
-  const { replicas, history, view } = state;
+  const { replicas, history, latestView } = state;
   const lengths = replicas.map(({ lastStored }) => logLength(history, lastStored));
   const positions = latestIndices(Math.max(...lengths), SHOWN_WRITES);
-  const primary = replicas[view % host.n];
+  const primary = replicas[primaryOf(latestView, host.n)];
   const primaryWrites = listWrites(state, primary.lastStored, positions[0]);
   const rows = agentRows(host, (agent) => {
     const stored = listWrites(state, replicas[agent].lastStored, positions[0]);

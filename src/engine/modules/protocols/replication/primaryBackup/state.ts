@@ -15,13 +15,16 @@ export const HEADER_BYTES = 24;
 export const HEARTBEAT_TIMER = 0;
 export const FAILOVER_TIMER = 1;
 
+/** Stands for the last write of an empty log. It is lower than every id. */
+export const NO_WRITE = -1;
+
 /**
  * A write, whose id is its index in `State.history`. Writes form a tree, because two primaries can extend the
  * same write. Immutable.
  */
 export interface Write {
   readonly request: ClientRequest;
-  /** The id of the preceding write, or -1. */
+  /** The id of the preceding write, or `NO_WRITE`. */
   readonly previous: number;
   /** The number of ancestors, which is the write's position in the replica's order. */
   readonly position: number;
@@ -34,7 +37,7 @@ export interface PrimaryStatus {
 }
 
 interface PrimaryState {
-  /** By backup: when its last Ack arrived, and the id of the last write that it has stored, or -1. */
+  /** By backup: when its last Ack arrived, and the id of the last write that it has stored, or `NO_WRITE`. */
   lastAckAt: Float64Array;
   storedBy: Float64Array;
   /** The `requestKey`s of the writes that have not been acknowledged to their clients. */
@@ -68,20 +71,20 @@ export interface State {
   // The remaining fields serve the metrics and the picture.
 
   /** The latest view, and the last acknowledged write that its primary has. */
-  view: number;
+  latestView: number;
   lastAcknowledged: number;
   /** Writes acknowledged to clients, and those of them that a later primary lacks. */
   acknowledged: number;
   lost: number;
-  /** Time without a primary up to the last failover, and the start of the current such period or -1. */
+  /** Time without a primary up to the last failover, and the start of the current such period, if any. */
   leaderlessSeconds: number;
-  leaderlessSince: number;
+  leaderlessSince: number | null;
 }
 
 export const createReplica = (): Replica => ({
   view: 0,
-  lastStored: -1,
-  lastAcknowledged: -1,
+  lastStored: NO_WRITE,
+  lastAcknowledged: NO_WRITE,
   sessions: new Map(),
   isCatchingUp: false,
   failoverTimerSetAt: 0,
@@ -89,6 +92,10 @@ export const createReplica = (): Replica => ({
   primary: null,
 });
 
-/** The number of writes in the log that ends at write `last`, which is -1 for an empty log. */
-export const logLength = (history: History<Write>, last: number): number =>
-  (historyAt(history, last)?.position ?? -1) + 1;
+/** The number of writes in the log that ends at write `last`. */
+export function logLength(history: History<Write>, last: number): number {
+  const write = historyAt(history, last);
+  return write === undefined ? 0 : write.position + 1;
+}
+
+export const primaryOf = (view: number, n: number): number => view % n;

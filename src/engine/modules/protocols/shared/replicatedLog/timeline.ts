@@ -1,15 +1,19 @@
-// What each server did over time, for the picture. No server reads this, and studies do not record it.
+// The Timeline picture of a replicated log. Each server has a lane, which is a sequence of spans of one activity.
+// Only a trailing window of time is kept. No server reads this, and studies do not record it.
 
 import type { Host } from '../../../../contract/host.ts';
 import type { ScheduleScene, SceneStyle } from '../../../../contract/scene.ts';
 
 /** More lanes could not be read. */
 const MAX_SERVERS = 25;
-const MIN_WINDOW_SECONDS = 4;
+/** The window is this many mean latencies long, but at least `MIN_WINDOW_SECONDS`. */
 const WINDOW_LATENCIES = 16;
-/** Commits that follow one another more closely share a tile. */
-const TILES_PER_WINDOW = 100;
+const MIN_WINDOW_SECONDS = 4;
+/** Commits are merged into one span if more than this many would fit in the window. */
+const MAX_COMMITS_PER_WINDOW = 100;
 const MAX_SPANS = 400;
+/** At the start of a run, the time axis covers this share of the window. */
+const INITIAL_AXIS_SHARE = 0.25;
 /** A bar keeps its text if each character has this share of the axis. */
 const CHARACTER_SHARE = 0.018;
 
@@ -56,22 +60,26 @@ export function countReachable({ alive, links }: Host, agent: number, count: num
   return reachable;
 }
 
-/** Continues a lane up to the present. A wait that ends with a newly applied command becomes its tile. */
+/** Turns the last span, in which the server waited for a command, into a commit. */
+function markCommitted({ spans }: Lane, host: Host): void {
+  const previous = spans.at(-2);
+  const followsRecentCommit =
+    previous &&
+    isSame(previous.activity, COMMITTED) &&
+    host.now - previous.from < windowSeconds(host) / MAX_COMMITS_PER_WINDOW;
+  if (followsRecentCommit) spans.pop();
+  else spans[spans.length - 1].activity = COMMITTED;
+}
+
+/** Records a server's current activity, and the number of commands that it has applied so far. */
 export function extendLane(lane: Lane, host: Host, activity: Activity, applied: number): void {
   const { spans } = lane;
-  const seconds = windowSeconds(host);
-  const last = spans[spans.length - 1];
-  if (applied > lane.applied && isSame(last.activity, WAITING)) {
-    const before = spans.at(-2);
-    const joinsTile =
-      before && isSame(before.activity, COMMITTED) && host.now - before.from < seconds / TILES_PER_WINDOW;
-    if (joinsTile) spans.pop();
-    else last.activity = COMMITTED;
-  }
+  if (applied > lane.applied && isSame(spans[spans.length - 1].activity, WAITING)) markCommitted(lane, host);
   lane.applied = applied;
   if (!isSame(spans[spans.length - 1].activity, activity)) spans.push({ from: host.now, activity });
+  const windowStart = host.now - windowSeconds(host);
   // The oldest span is dropped once it ends before the window.
-  while (spans.length > MAX_SPANS || (spans.length > 1 && spans[1].from < host.now - seconds)) spans.shift();
+  while (spans.length > MAX_SPANS || (spans.length > 1 && spans[1].from < windowStart)) spans.shift();
 }
 
 export function timelineScenes(
@@ -83,10 +91,11 @@ export function timelineScenes(
   if (timeline.length === 0) return [];
   const seconds = windowSeconds(host);
   const start = Math.max(0, host.now - seconds);
-  const horizon = Math.max(host.now, seconds / 4);
+  const horizon = Math.max(host.now, INITIAL_AXIS_SHARE * seconds);
   const bars = timeline.flatMap(({ spans }, lane) =>
     spans.map(({ from: began, activity: { style, text } }, index) => {
-      const [from, to] = [Math.max(began, start), spans.at(index + 1)?.from ?? host.now];
+      const from = Math.max(began, start);
+      const to = spans.at(index + 1)?.from ?? host.now;
       const hasRoom = to - from >= (text?.length ?? 0) * CHARACTER_SHARE * (horizon - start);
       return { lane, from, to, style, text: hasRoom ? text : undefined };
     }),
