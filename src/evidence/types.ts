@@ -13,14 +13,18 @@ export type Tolerance =
   /** At most or at least `value`, which defaults to the reference. */
   | { type: 'le' | 'ge'; value?: number };
 
+/** A case's description of its experiment, such as { system: "M/M/1", lam: 0.8 }, or part of an engine scenario. */
+export type Fields = Record<string, unknown>;
+
 export type Figure = number | boolean | string | readonly Figure[];
 
 /** A published result or closed form, as in cases.json. */
 export interface Case {
   id: string;
   family: string;
-  /** The experiment, in the source's own terms. A translator reads its keys. */
-  scenario: Record<string, unknown>;
+  /** The experiment, in the source's own terms. It is no engine scenario, so translators call it `fields`. */
+  scenario: Fields;
+  /** What is measured, in words. */
   metric: string;
   expected: Figure;
   tol: Tolerance;
@@ -61,7 +65,10 @@ export interface Outcome {
   reading?: string;
 }
 
-/** Turns a case's scenario into a simulation and runs it. Returns null for a case that it does not support. */
+/**
+ * Turns a case into a simulation or formula and runs it. Returns null for a case that it does not support. It need
+ * only tell the wordings of cases.json apart, because `findUnsupported` has already rejected unknown ones.
+ */
 export type Translator = (testCase: Case, effort: Effort) => Outcome | null;
 
 /** A published result that is not among the bundled cases, with the function that runs it. */

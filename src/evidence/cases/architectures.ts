@@ -18,22 +18,22 @@ import type { Case, Effort, Outcome, Translator } from '../types.ts';
 /** Cases from arXiv:2512.08296: each architecture's complexity, and its rank in turns and overhead. */
 export const architectureCases: Translator = (testCase, effort) => {
   if (testCase.family !== 'tasks') return null;
-  const { scenario } = testCase;
-  if (Array.isArray(scenario.turns)) {
+  const { scenario: fields } = testCase;
+  if (Array.isArray(fields.turns)) {
     // The first entry is that of the single agent.
-    const turns = scenario.turns as number[];
+    const turns = fields.turns as number[];
     return { value: turns.map((count) => overheadPercent(count, turns[0])), reps: 1 };
   }
-  if (!(textOf(scenario.architecture) in architectureComplexity)) return null;
-  return 'iterations_per_agent' in scenario
+  if (!(textOf(fields.architecture) in architectureComplexity)) return null;
+  return 'iterations_per_agent' in fields
     ? evaluateComplexity(testCase)
     : compareWithPublished(testCase, effort);
 };
 
 /** Evaluates the formulas of the paper's table 1. */
-function evaluateComplexity({ scenario }: Case): Outcome {
-  const number = (key: string, fallback: number) => Number(scenario[key] ?? fallback);
-  const { calls, depth, messages } = architectureComplexity[textOf(scenario.architecture)]({
+function evaluateComplexity({ scenario: fields }: Case): Outcome {
+  const number = (key: string, fallback: number) => Number(fields[key] ?? fallback);
+  const { calls, depth, messages } = architectureComplexity[textOf(fields.architecture)]({
     n: number('n_agents', 3),
     k: number('iterations_per_agent', 10),
     r: number('orchestrator_rounds', 5),
@@ -58,7 +58,7 @@ function simulate(id: ArchitectureId, seed: number): { turns: number; tokens: nu
   };
 }
 
-/** Columns in a row of figures. The others are error amplification and successes per 1000 tokens. */
+/** Indices into a row of figures: [turns, overhead, error amplification, successes per 1000 tokens, success]. */
 const TURNS = 0;
 const OVERHEAD = 1;
 const SUCCESS = 4;
@@ -79,8 +79,8 @@ const rankOf = (rows: readonly number[][], index: number, column: number): numbe
   rows.filter((row) => row[column] < rows[index][column]).length;
 
 /** Compares an architecture's success rate, and its rank in turns and overhead, with the published ones. */
-function compareWithPublished({ scenario, expected }: Case, { seed }: Effort): Outcome {
-  const index = architectureIds.findIndex((id) => id === scenario.architecture);
+function compareWithPublished({ scenario: fields, expected }: Case, { seed }: Effort): Outcome {
+  const index = architectureIds.findIndex((id) => id === fields.architecture);
   const published = architectureIds.map((id, i) => (i === index ? toNumbers(expected) : publishedRow(id)));
   const simulated = simulateRows(seed);
   const inOrder = [TURNS, OVERHEAD].every(
@@ -105,7 +105,7 @@ const toNumbers = (expected: unknown): number[] => (Array.isArray(expected) ? ex
 
 function publishedRow(architecture: string): number[] {
   const found = (bundled as unknown as Case[]).find(
-    ({ how, scenario }) => how === 'order' && scenario.architecture === architecture,
+    ({ how, scenario: fields }) => how === 'order' && fields.architecture === architecture,
   );
   return toNumbers(found?.expected);
 }

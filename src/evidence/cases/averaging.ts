@@ -5,32 +5,33 @@
  */
 import type { Graph } from '../../engine/contract/graph.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import { fiedlerVector } from '../../engine/math/graphs/spectrum.ts';
 import type { PairwiseAveragingState } from '../../engine/modules/protocols/aggregation/pairwiseAveraging.ts';
 import type { PushSumState } from '../../engine/modules/protocols/aggregation/pushSum.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
+import { singleUpdate } from '../simulation.ts';
 import { meanOf, replicate } from '../summary.ts';
 import { algebraicConnectivity } from '../theory/graphs/spectrum.ts';
-import type { Case, Effort, Outcome, Translator } from '../types.ts';
-import { environment, LATENCY_SECONDS, network, parseInitialValues } from './averagingScenarios.ts';
+import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import { LATENCY_SECONDS, network, parseInitialValues } from './averagingScenarios.ts';
 import { buildCaseGraph, parseGraphSpec, createGraphScenario } from './graphs.ts';
 import { linearConsensusCase } from './linearRounds.ts';
-
-type Fields = Record<string, unknown>;
 
 /**
  * Averaging: push-sum, pairwise gossip, linear consensus, and the eigenvalues that predict their convergence.
  */
 export const averageCases: Translator = (testCase, effort) => {
-  const { scenario, metric } = testCase;
-  const protocol = String(scenario.protocol ?? '').toLowerCase();
+  const { scenario: fields, metric } = testCase;
+  const protocol = String(fields.protocol ?? '').toLowerCase();
   if (/push-?sum/.test(protocol)) return pushSumCase(testCase, effort);
-  if (/pairwise/.test(protocol)) return pairwiseCase(testCase, effort);
-  const namesWeights = /weights? 1\/3|metropolis/i.test(`${scenario.graph ?? ''} ${scenario.weights ?? ''}`);
+  if (protocol.includes('pairwise')) return pairwiseCase(testCase, effort);
+  // Some cases on linear consensus name no protocol, only its weights, as in "ring n=10, weights 1/3".
+  const namesWeights = /weights? 1\/3|metropolis/i.test(`${fields.graph ?? ''} ${fields.weights ?? ''}`);
   if (/linear consensus|degroot/.test(protocol) || namesWeights) return linearConsensusCase(testCase, effort);
   if (testCase.family !== 'average') return null;
-  const graphSpec = parseGraphSpec(scenario);
+  const graphSpec = parseGraphSpec(fields);
   if (graphSpec === null || !/lambda_2\(L\)|algebraic connectivity/.test(metric)) return null;
   return {
     value: algebraicConnectivity(buildCaseGraph(graphSpec, effort.seed)).value,
@@ -39,37 +40,40 @@ export const averageCases: Translator = (testCase, effort) => {
   };
 };
 
+/** Round r starts at time r − 1. This stops just before the next, when its messages have arrived. */
+const completeRound = (world: World, round: number) => world.advance(round - LATENCY_SECONDS);
+
 /** In push-sum, each agent holds a sum s and a weight w, and estimates the mean as s / w. */
-function pushSumCase({ scenario, metric }: Case, { reps, seed }: Effort): Outcome | null {
-  const n = typeof scenario.n === 'number' ? scenario.n : 100;
-  const rounds = Number(scenario.rounds ?? 60);
-  const includesSelf = /incl|self/.test(String(scenario.partner ?? ''));
-  const scenarioToRun = {
+function pushSumCase({ scenario: fields, metric }: Case, { reps, seed }: Effort): Outcome | null {
+  const n = typeof fields.n === 'number' ? fields.n : 100;
+  const rounds = Number(fields.rounds ?? 60);
+  const includesSelf = /incl|self/.test(String(fields.partner ?? ''));
+  const scenario = {
     version: 1,
     agents: n,
     topology: { id: 'complete' },
     network,
     protocol: {
       id: 'push-sum',
-      ...parseInitialValues(String(scenario.x ?? '')),
+      ...parseInitialValues(String(fields.x ?? '')),
       partner: includesSelf ? 'self' : 'others',
       periodSeconds: 1,
     },
-    environment,
+    environment: singleUpdate,
   };
-  const example = { scenario: { ...scenarioToRun, seed } };
+  const example = { scenario: { ...scenario, seed } };
   const meanAtEnd = (read: (state: PushSumState) => number): Outcome => {
     const values = replicate(reps, seed, (runSeed) => {
-      const world = openWorld({ ...scenarioToRun, seed: runSeed }, [], { checks: false });
-      world.advance(rounds - LATENCY_SECONDS);
+      const world = openWorld({ ...scenario, seed: runSeed }, [], { checks: false });
+      completeRound(world, rounds);
       return read(layerState<PushSumState>(world));
     });
     return { ...meanOf(values), ...example };
   };
   if (/V_1\/V_0|V_t\/V_0/.test(metric)) return meanAtEnd(relativePotential);
-  if (/log10 max/.test(metric)) return meanAtEnd((state) => Math.log10(maxEstimateError(state)));
+  if (metric.includes('log10 max')) return meanAtEnd((state) => Math.log10(maxEstimateError(state)));
   if (/sum s|sum w|mass/.test(metric))
-    return { value: maxMassError({ ...scenarioToRun, seed }, rounds), reps: 1, ...example };
+    return { value: maxMassError({ ...scenario, seed }, rounds), reps: 1, ...example };
   return null;
 }
 
@@ -81,12 +85,12 @@ const maxEstimateError = ({ s, w, truth }: PushSumState): number =>
   s.reduce((max, value, i) => Math.max(max, Math.abs(value / w[i] - truth.mean)), 0);
 
 /** The largest relative error of Σ s and Σ w at the end of a round, when no message is in flight. */
-function maxMassError(scenarioToRun: Fields, rounds: number): number {
-  const world = openWorld(scenarioToRun);
+function maxMassError(scenario: Fields, rounds: number): number {
+  const world = openWorld(scenario);
   const { s, w, truth } = layerState<PushSumState>(world);
   let worst = 0;
   for (let round = 1; round <= rounds; round++) {
-    world.advance(round - LATENCY_SECONDS);
+    completeRound(world, round);
     const sum = s.reduce((total, value) => total + value, 0);
     const weight = w.reduce((total, value) => total + value, 0);
     worst = Math.max(
@@ -104,14 +108,17 @@ const RATIO_TICKS = 120_000;
 /** Ticks per run: few enough that the disagreement stays far above rounding error. */
 const RUN_TICKS = 60;
 
+/** Stops midway to the next tick, by when this tick's exchange is over. */
+const completeTick = (world: World, tick: number) => world.advance((tick + 0.5) * TICK_SECONDS);
+
 /** In pairwise gossip, two agents average their values at each tick of a global clock. */
-function pairwiseCase({ scenario, metric }: Case, { reps, seed }: Effort): Outcome | null {
-  const graphSpec = parseGraphSpec(scenario);
+function pairwiseCase({ scenario: fields, metric }: Case, { reps, seed }: Effort): Outcome | null {
+  const graphSpec = parseGraphSpec(fields);
   if (graphSpec === null) return null;
-  const description = `${scenario.semantics ?? ''} ${scenario.update ?? ''}`;
+  const description = `${fields.semantics ?? ''} ${fields.update ?? ''}`;
   const graph = buildCaseGraph(graphSpec, seed);
   const samplesEdges = /edge/i.test(description) && !graph.complete;
-  const scenarioToRun = {
+  const scenario = {
     version: 1,
     ...graphSpec,
     network: { id: 'constant', meanSeconds: TICK_SECONDS / 10 },
@@ -123,16 +130,16 @@ function pairwiseCase({ scenario, metric }: Case, { reps, seed }: Effort): Outco
       periodSeconds: graph.n * TICK_SECONDS,
       initial: /fiedler/i.test(description) ? 'slowest' : 'random',
     },
-    environment,
+    environment: singleUpdate,
   };
-  const example = { scenario: { ...scenarioToRun, seed } };
-  if (metric.includes('E[||x(t+1)')) {
+  const example = { scenario: { ...scenario, seed } };
+  if (metric === 'E[||x(t+1)-mean||^2]/||x(t)-mean||^2') {
     const runs = Math.max(reps, Math.ceil(RATIO_TICKS / RUN_TICKS));
-    const factors = replicate(runs, seed, (runSeed) => meanContraction({ ...scenarioToRun, seed: runSeed }));
+    const factors = replicate(runs, seed, (runSeed) => meanContraction({ ...scenario, seed: runSeed }));
     return { ...meanOf(factors), ...example };
   }
-  if (metric.includes('decay factor per tick of E[x'))
-    return { ...measureSlowestDecay(scenarioToRun, graph, { reps, seed }), ...example };
+  if (metric === 'decay factor per tick of E[x(t)]')
+    return { ...measureSlowestDecay(scenario, graph, { reps, seed }), ...example };
   return null;
 }
 
@@ -140,12 +147,12 @@ function pairwiseCase({ scenario, metric }: Case, { reps, seed }: Effort): Outco
  * The factor by which one tick shrinks the expected values along the Fiedler vector, which is the direction
  * that decays most slowly. The runs start on that vector.
  */
-function measureSlowestDecay(scenarioToRun: Fields, graph: Graph, { reps, seed }: Effort): Outcome {
+function measureSlowestDecay(scenario: Fields, graph: Graph, { reps, seed }: Effort): Outcome {
   const ticks = graph.n;
   const fiedler = atOnce(fiedlerVector(graph));
   const projectOntoFiedler = (runSeed: number): number => {
-    const world = openWorld({ ...scenarioToRun, seed: runSeed }, [], { checks: false });
-    world.advance((ticks + 0.5) * TICK_SECONDS);
+    const world = openWorld({ ...scenario, seed: runSeed }, [], { checks: false });
+    completeTick(world, ticks);
     const { x } = layerState<PairwiseAveragingState>(world);
     return x.reduce((sum, value, i) => sum + value * fiedler[i], 0);
   };
@@ -156,14 +163,14 @@ function measureSlowestDecay(scenarioToRun: Fields, graph: Graph, { reps, seed }
 }
 
 /** The mean factor by which one tick multiplies the disagreement. */
-function meanContraction(scenarioToRun: Fields): number {
-  const world = openWorld(scenarioToRun, [], { checks: false });
+function meanContraction(scenario: Fields): number {
+  const world = openWorld(scenario, [], { checks: false });
   const { x, truth } = layerState<PairwiseAveragingState>(world);
   const disagreement = (): number => x.reduce((sum, value) => sum + (value - truth.mean) ** 2, 0);
   let before = disagreement();
   let sum = 0;
   for (let tick = 1; tick <= RUN_TICKS; tick++) {
-    world.advance((tick + 0.5) * TICK_SECONDS);
+    completeTick(world, tick);
     const after = disagreement();
     sum += after / before;
     before = after;

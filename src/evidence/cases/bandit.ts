@@ -1,13 +1,12 @@
 /**
  * Runs the cases of cases.json on multi-armed bandits. A case is a reference figure, with its experiment described
  * in the source's own terms, such as { arms: [0.9, 0.6], algorithm: "eps0.1", T: 1000 }: each arm's mean reward, the
- * learner and the number of steps. Functions that take a `scenario` take this description, not the engine's scenario.
+ * learner and the number of steps.
  */
 import type { World } from '../../engine/kernel/world.ts';
 import type { BanditState } from '../../engine/modules/environments/rl/bandit/index.ts';
 import { ucbRegretBound } from '../../engine/modules/environments/rl/bandit/theory.ts';
 import { openWorld } from '../../engine/open.ts';
-import type { Json } from '../experiments/learning/runs.ts';
 import { layerState } from '../layerState.ts';
 import {
   captureNumbers,
@@ -19,7 +18,8 @@ import {
   textOf,
 } from '../summary.ts';
 import { laiRobbinsConstant } from '../theory/bandits.ts';
-import type { Case, Effort, Outcome, Translator } from '../types.ts';
+import { advanceToStep } from '../simulation.ts';
+import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
 
 /** The arms of the cooperative cases, used if a case gives none. */
 const DEFAULT_ARMS = [0.7, 0.5, 0.5, 0.4];
@@ -32,24 +32,26 @@ const AGENTS_PER_WORLD = 100;
 
 /** Bandit cases: the regret of ε-greedy, UCB1, Thompson sampling and EXP3, with and without sharing. */
 export const banditCases: Translator = (testCase, effort) => {
-  const { scenario, metric, family } = testCase;
-  if (family !== 'bandit' && !Array.isArray(scenario.arms)) return null;
-  if (/lai.?robbins/i.test(metric)) return { value: laiRobbinsConstant(parseArms(scenario)), reps: 1 };
-  if (/independent of N/i.test(metric)) return invarianceCase(scenario, effort);
+  const { scenario: fields, metric, family } = testCase;
+  if (family !== 'bandit' && !Array.isArray(fields.arms)) return null;
+  if (/lai.?robbins/i.test(metric)) return { value: laiRobbinsConstant(parseArms(fields)), reps: 1 };
+  if (/independent of N/i.test(metric)) return invarianceCase(fields, effort);
   if (/bound/i.test(metric)) return boundCase(testCase, effort);
   if (/per step/i.test(metric)) return slopeCase(testCase, effort);
+  // This test comes last, because the metrics above may mention regret too.
   if (/regret/i.test(metric)) return regretCase(testCase, effort);
   return null;
 };
 
-const parseArms = ({ arms }: Json): number[] => (Array.isArray(arms) ? arms.map(Number) : DEFAULT_ARMS);
+const parseArms = ({ arms }: Fields): number[] => (Array.isArray(arms) ? arms.map(Number) : DEFAULT_ARMS);
 
 /**
  * Translates "eps0.1", "eps-greedy 0.1", "UCB1 …", "Thompson" or "EXP3 gamma=0.1" into learner parameters.
  */
-function parseLearner(scenario: Json): Json | null {
-  const text = textOf(scenario.algorithm ?? scenario.learner) || 'UCB1';
+function parseLearner(fields: Fields): Fields | null {
+  const text = textOf(fields.algorithm ?? fields.learner) || 'UCB1';
   if (/^(eps|ε)/i.test(text)) {
+    // The number after "eps", "epsilon" or "ε", with or without "-greedy".
     const epsilon = numberInOr(text, '(?:eps|ε)(?:ilon)?(?:-?greedy)?[ _-]*', 0.1);
     return { id: 'epsilon-greedy', epsilon };
   }
@@ -58,19 +60,19 @@ function parseLearner(scenario: Json): Json | null {
       id: 'ucb1',
       // The factor under the root in "sqrt(2 ln t / n)".
       width: numberInOr(text, 'sqrt\\(', 2),
-      untried: /random order/.test(text) ? 'at random' : 'in order',
+      untried: text.includes('random order') ? 'at random' : 'in order',
     };
   }
-  if (/^thompson/i.test(text)) return { id: 'thompson', belief: isGaussian(scenario) ? 'normal' : 'beta' };
+  if (/^thompson/i.test(text)) return { id: 'thompson', belief: isGaussian(fields) ? 'normal' : 'beta' };
   if (/^exp3/i.test(text)) return { id: 'exp3', gamma: numberInOr(text, '(?:gamma|γ)', 0.1) };
   return null;
 }
 
-const isGaussian = ({ reward }: Json): boolean => /gauss|normal/i.test(textOf(reward));
+const isGaussian = ({ reward }: Fields): boolean => /gauss|normal/i.test(textOf(reward));
 
-function banditScenario(scenario: Json, learner: Json, agents: number, seed: number): Json {
-  const deviation = numberIn(textOf(scenario.reward), '(?:sd|sigma|deviation)');
-  const loss = Number(scenario.loss ?? 0);
+function banditScenario(fields: Fields, learner: Fields, agents: number, seed: number): Fields {
+  const deviation = numberIn(textOf(fields.reward), '(?:sd|sigma|deviation)');
+  const loss = Number(fields.loss ?? 0);
   return {
     version: 1,
     seed,
@@ -80,8 +82,8 @@ function banditScenario(scenario: Json, learner: Json, agents: number, seed: num
     protocol: { id: 'broadcast' },
     environment: {
       id: 'bandit',
-      arms: [parseArms(scenario)],
-      reward: isGaussian(scenario) ? 'gaussian' : 'bernoulli',
+      arms: [parseArms(fields)],
+      reward: isGaussian(fields) ? 'gaussian' : 'bernoulli',
       ...(Number.isNaN(deviation) ? {} : { deviation }),
     },
     learner,
@@ -90,44 +92,43 @@ function banditScenario(scenario: Json, learner: Json, agents: number, seed: num
 
 /** Advances the world, and returns each agent's regret after this many steps in all. */
 function regretsAfter(world: World, steps: number): Float64Array {
-  // Step k happens at time k − 1, so this stops midway between the last step and the next.
-  world.advance(steps - 0.5);
+  advanceToStep(world, steps);
   return layerState<BanditState>(world, 'environment').regret;
 }
 
 /** The mean regret of the agents in one run. */
-const meanRegret = (engineScenario: Json, steps: number): number =>
-  meanOf(regretsAfter(openWorld(engineScenario, [], { checks: false }), steps)).value;
+const meanRegret = (scenario: Fields, steps: number): number =>
+  meanOf(regretsAfter(openWorld(scenario, [], { checks: false }), steps)).value;
 
 /** The regret of each of `reps` independent agents after each number of steps. */
 function independentRegrets(
-  scenario: Json,
-  learner: Json,
+  fields: Fields,
+  learner: Fields,
   steps: readonly number[],
   { reps, seed }: Effort,
 ): Float64Array[] {
   const regrets = steps.map(() => new Float64Array(reps));
   for (let first = 0; first < reps; first += AGENTS_PER_WORLD) {
     const agents = Math.min(AGENTS_PER_WORLD, reps - first);
-    const world = openWorld(banditScenario(scenario, learner, agents, seed + first), [], { checks: false });
+    const world = openWorld(banditScenario(fields, learner, agents, seed + first), [], { checks: false });
     for (const [i, count] of steps.entries()) regrets[i].set(regretsAfter(world, count), first);
   }
   return regrets;
 }
 
 /** The mean regret per agent after T steps. */
-function regretCase({ scenario }: Case, effort: Effort): Outcome | null {
-  const learner = parseLearner(scenario);
+function regretCase({ scenario: fields }: Case, effort: Effort): Outcome | null {
+  const learner = parseLearner(fields);
   if (learner === null) return null;
-  const steps = Number(scenario.T ?? DEFAULT_STEPS);
-  const agents = Number(scenario.agents ?? 1);
+  const steps = Number(fields.T ?? DEFAULT_STEPS);
+  const agents = Number(fields.agents ?? 1);
   if (agents === 1) {
-    const [values] = independentRegrets(scenario, learner, [steps], effort);
-    return { ...meanOf(values), scenario: banditScenario(scenario, learner, 1, effort.seed) };
+    const [values] = independentRegrets(fields, learner, [steps], effort);
+    return { ...meanOf(values), scenario: banditScenario(fields, learner, 1, effort.seed) };
   }
-  const sharing = textOf(scenario.sharing);
+  const sharing = textOf(fields.sharing);
   const shares = sharing === '' || /^(none|no\b)/i.test(sharing) ? 'nothing' : 'experience';
-  const createScenario = (seed: number) => banditScenario(scenario, { ...learner, shares }, agents, seed);
+  const createScenario = (seed: number) => banditScenario(fields, { ...learner, shares }, agents, seed);
   const values = replicate(effort.reps, effort.seed, (seed) => meanRegret(createScenario(seed), steps));
   return {
     ...meanOf(values),
@@ -137,27 +138,27 @@ function regretCase({ scenario }: Case, effort: Effort): Outcome | null {
 }
 
 /** The mean regret, which the case compares with UCB1's upper bound. */
-function boundCase({ scenario }: Case, effort: Effort): Outcome | null {
-  const learner = parseLearner(scenario);
+function boundCase({ scenario: fields }: Case, effort: Effort): Outcome | null {
+  const learner = parseLearner(fields);
   if (learner === null) return null;
-  const steps = Number(scenario.T ?? SLOPE_TO);
-  const [values] = independentRegrets(scenario, learner, [steps], effort);
-  const limit = ucbRegretBound(parseArms(scenario), steps);
+  const steps = Number(fields.T ?? SLOPE_TO);
+  const [values] = independentRegrets(fields, learner, [steps], effort);
+  const limit = ucbRegretBound(parseArms(fields), steps);
   return {
     ...meanOf(values),
-    scenario: banditScenario(scenario, learner, 1, effort.seed),
+    scenario: banditScenario(fields, learner, 1, effort.seed),
     reading: `mean regret of UCB1; the bound evaluates to ${limit}`,
   };
 }
 
 /** The regret per step late in a run. The case's note can give the range, as in "T=5000 and 10000". */
 function slopeCase(testCase: Case, effort: Effort): Outcome | null {
-  const { scenario, note = '' } = testCase;
-  const learner = parseLearner(scenario);
+  const { scenario: fields, note = '' } = testCase;
+  const learner = parseLearner(fields);
   if (learner === null) return null;
   const { from = SLOPE_FROM, to = SLOPE_TO } = captureNumbers(/T=(?<from>\d+)\D+(?<to>\d+)/, note);
   const slopesFrom = (seed: number): number[] => {
-    const [before, after] = independentRegrets(scenario, learner, [from, to], {
+    const [before, after] = independentRegrets(fields, learner, [from, to], {
       reps: AGENTS_PER_WORLD,
       seed,
     });
@@ -170,20 +171,20 @@ function slopeCase(testCase: Case, effort: Effort): Outcome | null {
     if (index === slopes.length) slopes.push(...slopesFrom(seed));
     return slopes[index];
   });
-  return { ...meanOf(values), scenario: banditScenario(scenario, learner, 1, effort.seed) };
+  return { ...meanOf(values), scenario: banditScenario(fields, learner, 1, effort.seed) };
 }
 
 /** The relative range of mean regret across group sizes, for agents that share nothing. */
-function invarianceCase(scenario: Json, { reps, seed }: Effort): Outcome | null {
-  const learner = parseLearner(scenario);
-  const sizes = Array.isArray(scenario.agents) ? scenario.agents.map(Number) : [1, 4, 16];
+function invarianceCase(fields: Fields, { reps, seed }: Effort): Outcome | null {
+  const learner = parseLearner(fields);
+  const sizes = Array.isArray(fields.agents) ? fields.agents.map(Number) : [1, 4, 16];
   if (learner === null) return null;
-  const steps = Number(scenario.T ?? DEFAULT_STEPS);
+  const steps = Number(fields.T ?? DEFAULT_STEPS);
   // As in the cooperative cases, UCB1 first tries the arms in random order.
   const chosen = learner.id === 'ucb1' ? { ...learner, untried: 'at random' } : learner;
   const means = sizes.map((agents, k) => {
     const run = (runSeed: number): number =>
-      meanRegret(banditScenario(scenario, chosen, agents, runSeed), steps);
+      meanRegret(banditScenario(fields, chosen, agents, runSeed), steps);
     // Each size has its own seeds.
     return meanOf(replicate(reps, seed + k * reps, run)).value;
   });
@@ -191,6 +192,6 @@ function invarianceCase(scenario: Json, { reps, seed }: Effort): Outcome | null 
   return {
     value: (Math.max(...means) - Math.min(...means)) / overallMean,
     reps,
-    scenario: banditScenario(scenario, chosen, sizes[0], seed),
+    scenario: banditScenario(fields, chosen, sizes[0], seed),
   };
 }

@@ -14,14 +14,18 @@ import { countMessages } from '../../engine/modules/protocols/byzantine/oralMess
 import { maxFaulty } from '../../engine/modules/protocols/byzantine/shared/quorums.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
+import { singleUpdate } from '../simulation.ts';
 import { captureNumbers, meanOf, textOf } from '../summary.ts';
-import type { Effort, Outcome, Translator } from '../types.ts';
+import type { Effort, Fields, Outcome, Translator } from '../types.ts';
 import type { State as HotStuffState } from '../../engine/modules/protocols/byzantine/hotstuff/state.ts';
 import type { State as OralState } from '../../engine/modules/protocols/byzantine/oralMessages/state.ts';
 
-type Fields = Record<string, unknown>;
-
 const DELAY_SECONDS = 0.1;
+/** A timeout, in message delays, that never expires, so that no retransmission adds to the counts. */
+const NEVER = 1000;
+/** How long a run is watched for a violation of safety, in each of the two experiments on it. */
+const CONFLICT_RUN_SECONDS = 12;
+const TOLERANCE_RUN_SECONDS = 5;
 /** A number of Byzantine replicas counts as tolerated if none of this many seeds violates safety. */
 const SEEDS_PER_FAULT_COUNT = 40;
 
@@ -29,47 +33,46 @@ const SEEDS_PER_FAULT_COUNT = 40;
  * Byzantine agreement: message counts of PBFT, HotStuff and OM(m), the number of faults tolerated, and safety
  * within that bound.
  */
-export const bftCases: Translator = ({ scenario, metric }, effort) => {
-  const protocol = textOf(scenario.protocol).toLowerCase();
-  if (/byzantine f tolerated/i.test(metric)) return findFaultTolerance(Number(scenario.n), effort);
-  if (/pbft/.test(protocol)) {
-    if (/conflict/i.test(metric)) return countConflicts(scenario, effort);
-    if (/slope/i.test(metric)) return messageGrowthExponent(scenario.n as readonly number[], effort.seed);
-    return /messages/i.test(metric) ? pbftMessages(Number(scenario.n), effort.seed) : null;
+export const bftCases: Translator = ({ scenario: fields, metric }, effort) => {
+  const protocol = textOf(fields.protocol).toLowerCase();
+  if (/byzantine f tolerated/i.test(metric)) return findFaultTolerance(Number(fields.n), effort);
+  if (protocol.includes('pbft')) {
+    if (/conflict/i.test(metric)) return countConflicts(fields, effort);
+    if (/slope/i.test(metric)) return messageGrowthExponent(fields.n as readonly number[], effort.seed);
+    return /messages/i.test(metric) ? pbftMessages(Number(fields.n), effort.seed) : null;
   }
-  if (/hotstuff/.test(protocol) && /messages per view/i.test(metric)) {
-    const isChained = !/basic/.test(protocol);
-    return hotstuffMessagesPerView(Number(scenario.n), isChained, effort.seed);
+  if (protocol.includes('hotstuff') && /messages per view/i.test(metric)) {
+    const isChained = !protocol.includes('basic');
+    return hotstuffMessagesPerView(Number(fields.n), isChained, effort.seed);
   }
   if (/om\(m\)|oral/.test(protocol) && /messages/i.test(metric))
-    return oralMessages(Number(scenario.n), Number(scenario.m), effort.seed);
+    return oralMessages(Number(fields.n), Number(fields.m), effort.seed);
   return null;
 };
 
-/**
- * A scenario with `limit` requests, so far apart that each completes long before the next. The protocols' timers, here
- * and in the callers, are set to 1,000 message delays, so that no timeout or retransmission adds to the counts.
- */
+/** A scenario with `limit` requests, so far apart that each completes long before the next. */
 const isolatedRequests = (agents: number, seed: number, protocol: Fields, limit: number): Fields => ({
   version: 1,
   seed,
   agents,
   topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: DELAY_SECONDS },
-  protocol: { ...protocol, timeoutDelays: 1000, retryDelays: 1000 },
+  protocol: { ...protocol, timeoutDelays: NEVER, retryDelays: NEVER },
   environment: { id: 'records', limit, rate: 0.02, timeoutSeconds: 1000 },
 });
 
 function runToCompletion(scenario: Fields): World {
   const world = openWorld(scenario);
-  world.advance(1e5, 1e7, () => verdictOf(world).state !== 'running');
+  const maxSeconds = 1e5;
+  const maxWork = 1e7;
+  world.advance(maxSeconds, maxWork, () => verdictOf(world).state !== 'running');
   // The client can finish before the last message has arrived.
-  world.advance(world.now + 20 * DELAY_SECONDS, 1e7);
+  world.advance(world.now + 20 * DELAY_SECONDS, maxWork);
   return world;
 }
 
 function runOneRequest(n: number, seed: number): { messages: number; scenario: Fields } {
-  const scenario = isolatedRequests(n, seed, { id: 'pbft', statusDelays: 1000 }, 1);
+  const scenario = isolatedRequests(n, seed, { id: 'pbft', statusDelays: NEVER }, 1);
   return { messages: runToCompletion(scenario).wire.sent, scenario };
 }
 
@@ -93,7 +96,7 @@ function messageGrowthExponent(sizes: readonly number[], seed: number): Outcome 
 
 /** Measures the extra messages and views that a second request causes, excluding client traffic. */
 function hotstuffMessagesPerView(n: number, chained: boolean, seed: number): Outcome {
-  const protocol = { id: chained ? 'hotstuff' : 'basic-hotstuff', resendDelays: 1000 };
+  const protocol = { id: chained ? 'hotstuff' : 'basic-hotstuff', resendDelays: NEVER };
   const [afterOne, afterTwo] = [1, 2].map((limit) =>
     layerState<HotStuffState>(runToCompletion(isolatedRequests(n, seed, protocol, limit))),
   );
@@ -124,9 +127,10 @@ function oralMessages(n: number, m: number, seed: number): Outcome {
     topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: DELAY_SECONDS },
     protocol: { id: 'oral-messages', traitorsProvidedFor: m, periodSeconds: 1 },
-    environment: { id: 'facts', limit: 1 },
+    environment: singleUpdate,
   };
   const world = openWorld(scenario);
+  // OM(m) takes m + 1 rounds of one second, so this leaves time to spare.
   world.advance(m + 3);
   const { sent } = layerState<OralState>(world);
   return { value: countMessages(n, m), reps: 1, engine: { value: sent, reps: 1, se: 0 }, scenario };
@@ -152,15 +156,16 @@ function byzantineScenario(agents: number, liars: number, seed: number): Fields 
 /** Whether an invariant is violated within the given simulated time. */
 function violatesSafety(scenario: Fields, seconds: number): boolean {
   const world = openWorld(scenario);
-  world.advance(seconds, 1e6);
+  const maxWork = 1e6;
+  world.advance(seconds, maxWork);
   return world.verdict?.state === 'violated';
 }
 
 /** Counts the runs in which honest replicas conflict. The case asks for f or f + 1 Byzantine replicas. */
-function countConflicts(scenario: Fields, { seed }: Effort): Outcome {
-  const sizes = (Array.isArray(scenario.n) ? scenario.n : [scenario.n]).map(Number);
-  const seeds = Number(scenario.seeds ?? 1000);
-  const faultDescription = textOf(scenario.byzantine);
+function countConflicts(fields: Fields, { seed }: Effort): Outcome {
+  const sizes = (Array.isArray(fields.n) ? fields.n : [fields.n]).map(Number);
+  const seeds = Number(fields.seeds ?? 1000);
+  const faultDescription = textOf(fields.byzantine);
   // f is the number of liars that the protocol should tolerate. The description has a form such as "f = 1" or "f + 1".
   const beyondBound = /f\s*\+\s*1/.test(faultDescription) ? 1 : 0;
   const { statedF } = captureNumbers(/f\s*=\s*(?<statedF>\d+)/, faultDescription);
@@ -168,7 +173,7 @@ function countConflicts(scenario: Fields, { seed }: Effort): Outcome {
   for (const n of sizes)
     for (let r = 0; r < seeds; r++) {
       const liars = (statedF ?? maxFaulty(n)) + beyondBound;
-      if (violatesSafety(byzantineScenario(n, liars, seed + r), 12)) value += 1;
+      if (violatesSafety(byzantineScenario(n, liars, seed + r), CONFLICT_RUN_SECONDS)) value += 1;
     }
   const reps = sizes.length * seeds;
   const reading = `${seeds} seeds for each size; all invariants are checked after every event, and any violation counts.`;
@@ -186,7 +191,7 @@ function findFaultTolerance(n: number, { seed }: Effort): Outcome {
   let tolerated = 0;
   const isViolatedWith = (liars: number) =>
     Array.from({ length: SEEDS_PER_FAULT_COUNT }, (_, r) => seed + r).some((runSeed) =>
-      violatesSafety(byzantineScenario(n, liars, runSeed), 5),
+      violatesSafety(byzantineScenario(n, liars, runSeed), TOLERANCE_RUN_SECONDS),
     );
   while (tolerated < n && !isViolatedWith(tolerated + 1)) tolerated += 1;
   const reading =

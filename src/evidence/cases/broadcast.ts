@@ -5,6 +5,7 @@
 import type { FactsState } from '../../engine/modules/environments/workloads/facts/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
+import { singleUpdate } from '../simulation.ts';
 import { captureNumbers, quantileOf, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
@@ -13,9 +14,9 @@ const CHALLENGE_SECONDS = 30;
 const WARM_UP_SECONDS = 2;
 
 export const broadcastCases: Translator = (testCase, effort) => {
-  const { scenario } = testCase;
-  if (textOf(scenario.protocol).startsWith('flooding')) return floodingCase(testCase, effort);
-  if (/broadcast, \d+ nodes/.test(textOf(scenario.challenge))) return challengeCase(testCase, effort);
+  const { scenario: fields } = testCase;
+  if (textOf(fields.protocol).startsWith('flooding')) return floodingCase(testCase, effort);
+  if (/broadcast, \d+ nodes/.test(textOf(fields.challenge))) return challengeCase(testCase, effort);
   return null;
 };
 
@@ -31,33 +32,33 @@ function parseGraph(text: string): { agents: number; topology: Record<string, st
   return { agents, topology: { id: topologyIds[name] ?? name } };
 }
 
-function floodingCase({ scenario, metric }: Case, { seed }: Effort): Outcome | null {
-  const graph = parseGraph(textOf(scenario.graph).toLowerCase());
+function floodingCase({ scenario: fields, metric }: Case, { seed }: Effort): Outcome | null {
+  const graph = parseGraph(textOf(fields.graph).toLowerCase());
   if (graph === null || metric !== 'messages; completion time') return null;
-  const { hopSeconds = 1 } = captureNumbers(/constant\s+(?<hopSeconds>[\d.]+)/, textOf(scenario.latency));
-  const scenarioToRun = {
+  const { hopSeconds = 1 } = captureNumbers(/constant\s+(?<hopSeconds>[\d.]+)/, textOf(fields.latency));
+  const scenario = {
     version: 1,
     seed,
     ...graph,
-    network: { id: 'constant', meanSeconds: hopSeconds, loss: Number(scenario.loss ?? 0) },
+    network: { id: 'constant', meanSeconds: hopSeconds, loss: Number(fields.loss ?? 0) },
     protocol: { id: 'flooding' },
-    environment: { id: 'facts', limit: 1 },
+    environment: singleUpdate,
   };
-  const world = openWorld(scenarioToRun);
+  const world = openWorld(scenario);
   world.advance(1e6, 1e8, () => world.wire.inFlight === 0);
   const { lastCompletionSeconds } = layerState<FactsState>(world, 'environment');
-  return { value: [world.wire.sent, lastCompletionSeconds], reps: 1, scenario: scenarioToRun };
+  return { value: [world.wire.sent, lastCompletionSeconds], reps: 1, scenario };
 }
 
 /** Messages per operation, and the median and maximum time to full coverage, of the default spanning tree. */
-function challengeCase({ scenario }: Case, { seed }: Effort): Outcome | null {
-  const text = textOf(scenario.challenge);
+function challengeCase({ scenario: fields }: Case, { seed }: Effort): Outcome | null {
+  const text = textOf(fields.challenge);
   const { agents = 0 } = captureNumbers(/(?<agents>\d+) nodes/, text);
   const { hopMs = 0 } = captureNumbers(/(?<hopMs>\d+) ms per hop/, text);
   const { rate = 0 } = captureNumbers(/(?<rate>\d+) ops\/s/, text);
   const hopSeconds = hopMs / 1000;
   if (!(agents > 0 && hopSeconds > 0 && rate > 0)) return null;
-  const scenarioToRun = {
+  const scenario = {
     version: 1,
     seed,
     agents,
@@ -66,7 +67,7 @@ function challengeCase({ scenario }: Case, { seed }: Effort): Outcome | null {
     protocol: { id: 'spanning-tree' },
     environment: { id: 'facts', meanSeconds: 1 / rate, memory: 1024 },
   };
-  const world = openWorld(scenarioToRun, [], { checks: false });
+  const world = openWorld(scenario, [], { checks: false });
   world.advance(WARM_UP_SECONDS);
   const facts = layerState<FactsState>(world, 'environment');
   const sentBefore = world.wire.sent;
@@ -83,7 +84,7 @@ function challengeCase({ scenario }: Case, { seed }: Effort): Outcome | null {
   return {
     value: [messagesPerOperation, quantileOf(latenciesMs, 0.5), quantileOf(latenciesMs, 1)],
     reps: latenciesMs.length,
-    scenario: scenarioToRun,
+    scenario,
     reading:
       'spanning-tree broadcast with its defaults on a complete graph, control messages included; every operation is a broadcast',
   };

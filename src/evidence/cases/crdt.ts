@@ -21,10 +21,10 @@ const laws: Record<
 };
 
 /** Counts violations of the law named in the case's id, over all data types. */
-export const crdtCases: Translator = ({ id, scenario, metric }, effort) => {
+export const crdtCases: Translator = ({ id, scenario: fields, metric }, effort) => {
   const law = Object.keys(laws).find((name) => id.toLowerCase().includes(name));
-  if (!('merge' in scenario) || law === undefined || metric !== 'violations') return null;
-  const trials = Math.max(Number(scenario.trials ?? 0), effort.reps);
+  if (!('merge' in fields) || law === undefined || metric !== 'violations') return null;
+  const trials = Math.max(Number(fields.trials ?? 0), effort.reps);
   const chance = new Chance(effort.seed, 'laws of replicated types');
   let violations = 0;
   for (let trial = 0; trial < trials; trial++)

@@ -9,6 +9,9 @@ import type { Translator } from '../types.ts';
 
 const SCENARIOS = 100;
 const RUNS = 3;
+/** A run ends at whichever of these limits it reaches first. */
+const MAX_SECONDS = 20;
+const MAX_WORK = 20_000;
 
 /** Cycles through all protocols and several topologies, with message loss, duplication and crashes. */
 function createScenario(i: number): Record<string, unknown> {
@@ -31,13 +34,13 @@ function createScenario(i: number): Record<string, unknown> {
  * of them produced. Browsers are compared separately, by `npm run digest`.
  */
 export const determinismCases: Translator = ({ metric }) => {
-  if (!/distinct trajectory hashes/.test(metric)) return null;
+  if (!metric.includes('distinct trajectory hashes')) return null;
   let maxDistinct = 0;
   for (let i = 0; i < SCENARIOS; i++) {
     const fingerprints = new Set<string>();
     for (let run = 0; run < RUNS; run++) {
       const world = openWorld(createScenario(i), [], { digest: true });
-      world.advance(20, 20_000);
+      world.advance(MAX_SECONDS, MAX_WORK);
       fingerprints.add(fingerprint(world));
     }
     maxDistinct = Math.max(maxDistinct, fingerprints.size);

@@ -10,17 +10,17 @@ import type { Translator } from '../types.ts';
 
 const AUCTIONS = 100_000;
 
-export const economyCases: Translator = ({ scenario, family }, { reps, seed }) => {
+export const economyCases: Translator = ({ scenario: fields, family }, { reps, seed }) => {
   if (family !== 'econ') return null;
-  const network = /^Pigou: two links, latency ([\d.]+) and ([\d.]*)x/.exec(textOf(scenario.network));
+  const network = /^Pigou: two links, latency ([\d.]+) and ([\d.]*)x/.exec(textOf(fields.network));
   if (network) {
     // The first link's latency is fixed, and the second's is its load x times a slope, which may be left out.
     const [, fixed, slope] = network;
     const { equilibrium, optimum, priceOfAnarchy } = pigou(Number(fixed), slope === '' ? 1 : Number(slope));
     return { value: [equilibrium, optimum, priceOfAnarchy], reps: 1 };
   }
-  if (!/^second price/.test(textOf(scenario.auction))) return null;
-  const bidders = Number(scenario.bidders);
+  if (!/^second price/.test(textOf(fields.auction))) return null;
+  const bidders = Number(fields.bidders);
   const revenue = replicate(Math.max(reps, AUCTIONS), seed, (auctionSeed) =>
     drawSecondHighestBid(bidders, new Chance(auctionSeed, 'auction')),
   );

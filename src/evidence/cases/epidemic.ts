@@ -7,7 +7,8 @@ import type { World } from '../../engine/kernel/world.ts';
 import type { EpidemicState } from '../../engine/modules/protocols/epidemics/compartments.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
+import { singleUpdate } from '../simulation.ts';
+import { captureNumbers, meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { readArrivalTimes } from './spread.ts';
 
@@ -28,6 +29,9 @@ const WARM_UP_PERIODS = 20;
 const MEASURED_PERIODS = 60;
 /** Each run already averages over many periods, so few are needed. */
 const MAX_ENDEMIC_REPS = 40;
+/** These only end a run whose outbreak never dies out. */
+const MAX_SECONDS = 1e9;
+const MAX_WORK = 1e9;
 
 const network = { id: 'constant', meanSeconds: 0.0001 };
 
@@ -62,26 +66,23 @@ function createWellMixedScenario(
       contactRate: (r0 * (agents - 1)) / agents / INFECTIVE_SECONDS,
       recoverySeconds: INFECTIVE_SECONDS,
     },
-    environment: { id: 'facts', limit: 1, witnesses: initialFraction },
+    environment: { ...singleUpdate, witnesses: initialFraction },
   };
 }
 
-const runToExtinction = (scenarioToRun: SizedScenario, seed: number): World => {
-  const world = openWorld({ ...scenarioToRun, seed }, [], { checks: false });
-  world.advance(
-    1e9,
-    1e9,
-    () => layerState<EpidemicState>(world).infective === 0 && world.wire.inFlight === 0,
-  );
+const runToExtinction = (scenario: SizedScenario, seed: number): World => {
+  const world = openWorld({ ...scenario, seed }, [], { checks: false });
+  const isExtinct = () => layerState<EpidemicState>(world).infective === 0 && world.wire.inFlight === 0;
+  world.advance(MAX_SECONDS, MAX_WORK, isExtinct);
   return world;
 };
 
 function sirCase(testCase: Case, effort: Effort, model: string): Outcome | null {
-  const { scenario, metric } = testCase;
-  const r0 = Number(scenario.R0);
+  const { scenario: fields, metric } = testCase;
+  const r0 = Number(fields.R0);
   const isDeterministicLimit = /deterministic|ode/.test(model);
-  const agents = isDeterministicLimit ? LIMIT_AGENTS : Number(scenario.n ?? numberIn(model, 'n'));
-  const scenarioToRun = createWellMixedScenario(
+  const agents = isDeterministicLimit ? LIMIT_AGENTS : Number(fields.n ?? numberIn(model, 'n'));
+  const scenario = createWellMixedScenario(
     'sir',
     agents,
     r0,
@@ -89,33 +90,36 @@ function sirCase(testCase: Case, effort: Effort, model: string): Outcome | null 
   );
   const estimate = (reps: number, read: (final: EpidemicState) => number): Outcome => {
     const values = replicateWithin(testCase, { ...effort, reps }, (seed) =>
-      read(layerState<EpidemicState>(runToExtinction(scenarioToRun, seed))),
+      read(layerState<EpidemicState>(runToExtinction(scenario, seed))),
     );
-    return { ...meanOf(values), scenario: { ...scenarioToRun, seed: effort.seed } };
+    return { ...meanOf(values), scenario: { ...scenario, seed: effort.seed } };
   };
   const reps = isDeterministicLimit ? LIMIT_REPS : effort.reps;
   // At extinction, every agent that was ever infected has been removed.
   if (metric.startsWith('final size')) return estimate(reps, ({ removed }) => removed / agents);
   if (metric.startsWith('peak infective fraction')) return estimate(reps, ({ peak }) => peak / agents);
   if (metric.startsWith('E[final size')) return estimate(reps, ({ removed }) => removed);
-  const minorPercent = /^P\(minor outbreak: final size < (\d+(?:\.\d+)?)%\)/.exec(metric)?.[1];
+  const { minorPercent } = captureNumbers(
+    /^P\(minor outbreak: final size < (?<minorPercent>[\d.]+)%/,
+    metric,
+  );
   if (minorPercent === undefined) return null;
-  const minorOutbreakSize = (Number(minorPercent) / 100) * agents;
+  const minorOutbreakSize = (minorPercent / 100) * agents;
   return estimate(Math.max(effort.reps, PROBABILITY_REPS), ({ removed }) =>
     Number(removed < minorOutbreakSize),
   );
 }
 
-function sisCase({ scenario, metric }: Case, effort: Effort): Outcome | null {
+function sisCase({ scenario: fields, metric }: Case, effort: Effort): Outcome | null {
   if (!metric.startsWith('quasi-stationary infective fraction')) return null;
-  const agents = Number(scenario.n ?? numberIn(textOf(scenario.model), 'n'));
-  const r0 = Number(scenario.R0);
+  const agents = Number(fields.n ?? numberIn(textOf(fields.model), 'n'));
+  const r0 = Number(fields.R0);
   // Runs start near the endemic level, so that few die out. Those that do are discarded, because the
   // quasi-stationary distribution is conditional on survival.
-  const scenarioToRun = createWellMixedScenario('sis', agents, r0, Math.max(0.1, 1 - 1 / r0));
+  const scenario = createWellMixedScenario('sis', agents, r0, Math.max(0.1, 1 - 1 / r0));
   const values: number[] = [];
   for (let r = 0; values.length < MAX_ENDEMIC_REPS && r < effort.reps; r++) {
-    const world = openWorld({ ...scenarioToRun, seed: effort.seed + r }, [], { checks: false });
+    const world = openWorld({ ...scenario, seed: effort.seed + r }, [], { checks: false });
     let sum = 0;
     for (let period = 1; period <= MEASURED_PERIODS; period++) {
       world.advance((WARM_UP_PERIODS + period) * INFECTIVE_SECONDS);
@@ -123,49 +127,49 @@ function sisCase({ scenario, metric }: Case, effort: Effort): Outcome | null {
     }
     if (layerState<EpidemicState>(world).infective > 0) values.push(sum / MEASURED_PERIODS);
   }
-  return { ...meanOf(values), scenario: { ...scenarioToRun, seed: effort.seed } };
+  return { ...meanOf(values), scenario: { ...scenario, seed: effort.seed } };
 }
 
-function reedFrostCase({ scenario, metric }: Case, effort: Effort): Outcome | null {
+function reedFrostCase({ scenario: fields, metric }: Case, effort: Effort): Outcome | null {
   if (!metric.startsWith('E[final size')) return null;
-  const agents = Number(scenario.n);
-  const initial = Number(scenario.initial ?? 1);
-  const scenarioToRun: SizedScenario = {
+  const agents = Number(fields.n);
+  const initial = Number(fields.initial ?? 1);
+  const scenario: SizedScenario = {
     version: 1,
     agents,
     topology: { id: 'complete' },
     network,
-    protocol: { id: 'reed-frost', chance: Number(scenario.p_contact ?? scenario.p) },
-    environment: { id: 'facts', limit: 1, witnesses: initial > 1 ? initial / agents : 0 },
+    protocol: { id: 'reed-frost', chance: Number(fields.p_contact ?? fields.p) },
+    environment: { ...singleUpdate, witnesses: initial > 1 ? initial / agents : 0 },
   };
   const values = replicate(effort.reps, effort.seed, (seed) => {
-    const { removed } = layerState<EpidemicState>(runToExtinction(scenarioToRun, seed));
+    const { removed } = layerState<EpidemicState>(runToExtinction(scenario, seed));
     // The metric may exclude those who were infective at the start.
-    return /excl/.test(metric) ? removed - initial : removed;
+    return metric.includes('excl') ? removed - initial : removed;
   });
-  return { ...meanOf(values), scenario: { ...scenarioToRun, seed: effort.seed } };
+  return { ...meanOf(values), scenario: { ...scenario, seed: effort.seed } };
 }
 
 /** A cascade from the root of a b-ary tree: the mean number of leaves reached, and the chance of any. */
 function cascadeCase(testCase: Case, { reps, seed }: Effort): Outcome | null {
-  const { scenario, metric } = testCase;
+  const { scenario: fields, metric } = testCase;
   if (!metric.startsWith('E[corrupted at depth d]; P(cascade reaches depth d)')) return null;
-  const children = Number(scenario.b ?? numberIn(textOf(scenario.model), 'b'));
-  const depth = Number(scenario.depth ?? scenario.d);
+  const children = Number(fields.b ?? numberIn(textOf(fields.model), 'b'));
+  const depth = Number(fields.depth ?? fields.d);
   let agentsAboveLeaves = 0;
   for (let level = 0, size = 1; level < depth; level++, size *= children) agentsAboveLeaves += size;
   const agents = agentsAboveLeaves + children ** depth;
-  const scenarioToRun: SizedScenario = {
+  const scenario: SizedScenario = {
     version: 1,
     agents,
     topology: { id: 'tree', children },
     network,
-    protocol: { id: 'reed-frost', chance: Number(scenario.p) },
-    environment: { id: 'facts', limit: 1 },
+    protocol: { id: 'reed-frost', chance: Number(fields.p) },
+    environment: singleUpdate,
   };
   // Agents are numbered level by level, so the leaves come last.
   const countLeavesReached = (runSeed: number): number => {
-    const leafTimes = readArrivalTimes(runToExtinction(scenarioToRun, runSeed)).subarray(agentsAboveLeaves);
+    const leafTimes = readArrivalTimes(runToExtinction(scenario, runSeed)).subarray(agentsAboveLeaves);
     return leafTimes.filter((time) => time < Infinity).length;
   };
   // The first of the two expected values decides how many replicates are enough.
@@ -181,7 +185,7 @@ function cascadeCase(testCase: Case, { reps, seed }: Effort): Outcome | null {
     reps: size.reps,
     sd: size.sd,
     se: size.se,
-    scenario: { ...scenarioToRun, seed },
+    scenario: { ...scenario, seed },
   };
 }
 

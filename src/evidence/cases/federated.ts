@@ -19,11 +19,10 @@ import type { Graph } from '../../engine/contract/graph.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { openWorld } from '../../engine/open.ts';
 import { modelState } from '../experiments/federated/runs.ts';
-import type { Json } from '../experiments/learning/runs.ts';
 import { meanOf, numberIn, replicate } from '../summary.ts';
 import { secondLargestModulus } from '../theory/graphs/spectrum.ts';
 import { maximumDegreeWeights } from '../theory/graphs/weights.ts';
-import type { Case, Effort, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
 import { buildCaseGraph } from './graphs.ts';
 
 /** Rounds after which a run without noise has converged, unless the case states a number. */
@@ -39,15 +38,15 @@ const BOUND = 1e6;
 
 /** Federated cases: FedAvg, decentralized SGD (D-PSGD) and robust aggregation. */
 export const federated: Translator = (testCase, effort) => {
-  const { family, scenario, metric } = testCase;
+  const { family, scenario: fields, metric } = testCase;
   if (family !== 'fed') return null;
-  const method = String(scenario.method ?? '');
-  if (/^FedAvg/.test(method)) return fedAvgCase(testCase);
-  if (/^D-PSGD/.test(method)) return decentralizedSgdCase(testCase);
-  if (/spectral gap/.test(metric)) return spectralGap(String(scenario.W), Number(scenario.n));
-  if (scenario.attack !== undefined) return attackCase(testCase, effort);
-  if (Array.isArray(scenario.rules)) return breakdownCase(scenario.rules.map(String), Number(scenario.n));
-  return scenario.rule === undefined ? null : aggregationCase(testCase);
+  const method = String(fields.method ?? '');
+  if (method.startsWith('FedAvg')) return fedAvgCase(testCase);
+  if (method.startsWith('D-PSGD')) return decentralizedSgdCase(testCase);
+  if (metric.includes('spectral gap')) return spectralGap(String(fields.W), Number(fields.n));
+  if (fields.attack !== undefined) return attackCase(testCase, effort);
+  if (Array.isArray(fields.rules)) return breakdownCase(fields.rules.map(String), Number(fields.n));
+  return fields.rule === undefined ? null : aggregationCase(testCase);
 };
 
 const toNumbers = (value: unknown): number[] => (Array.isArray(value) ? value.map(Number) : [Number(value)]);
@@ -64,8 +63,8 @@ interface Objectives {
 function quadraticScenario(
   agents: number,
   { curvatures, minima, noise = 0 }: Objectives,
-  learner: Json,
-): Json {
+  learner: Fields,
+): Fields {
   return {
     version: 1,
     seed: 1,
@@ -78,60 +77,59 @@ function quadraticScenario(
   };
 }
 
+/** The server is agent 0, and a model is a single number. */
+const readGlobalModel = (world: World): number => agentModel(modelState(world), 0)[0];
+
 /** The global model after each round, or after the last. */
-function fedAvgCase({ scenario, metric }: Case): Outcome {
-  const curvatures = toNumbers(scenario.a);
+function fedAvgCase({ scenario: fields, metric }: Case): Outcome {
+  const curvatures = toNumbers(fields.a);
   const learner = {
     id: fedAvg.id,
-    localSteps: Number(scenario.local_steps),
-    rate: Number(scenario.lr),
+    localSteps: Number(fields.local_steps),
+    rate: Number(fields.lr),
     weights: 'uniform',
     serverTrains: true,
   };
-  const scenarioToRun = quadraticScenario(
-    curvatures.length,
-    { curvatures, minima: toNumbers(scenario.b) },
-    learner,
-  );
-  const start = Number(scenario.x0 ?? 0);
+  const scenario = quadraticScenario(curvatures.length, { curvatures, minima: toNumbers(fields.b) }, learner);
+  const start = Number(fields.x0 ?? 0);
   const world = openWorld({
-    ...scenarioToRun,
-    environment: { ...(scenarioToRun.environment as Json), start },
+    ...scenario,
+    environment: { ...(scenario.environment as Fields), start },
   });
-  const rounds = Number(scenario.rounds ?? FEDAVG_ROUNDS);
+  const rounds = Number(fields.rounds ?? FEDAVG_ROUNDS);
   const values: number[] = [];
   for (let round = 1; round <= rounds; round++) {
     // The server aggregates at the start of the next round.
     world.advance(round);
-    values.push(agentModel(modelState(world), 0)[0]);
+    values.push(readGlobalModel(world));
   }
-  const trajectory = /after each round/.test(metric);
+  const trajectory = metric.includes('after each round');
   return {
     value: trajectory ? values : values[values.length - 1],
     reps: 1,
-    scenario: scenarioToRun,
+    scenario,
     reading: 'run in the engine; agent 0 is the server and a client',
   };
 }
 
 /** On a ring with weights of 1/3: the models' fixed point or, with noise, their stationary variances. */
-function decentralizedSgdCase({ scenario, metric }: Case): Outcome | null {
-  if (!/ring 1\/3/.test(String(scenario.W))) return null;
-  const noise = Number(scenario.noise_sd ?? 0);
-  const objectives = { curvatures: [Number(scenario.a)], minima: toNumbers(scenario.b), noise };
-  const learner = { id: 'decentralized-sgd', rate: Number(scenario.eta) };
-  const scenarioToRun = {
-    ...quadraticScenario(Number(scenario.n), objectives, learner),
+function decentralizedSgdCase({ scenario: fields, metric }: Case): Outcome | null {
+  if (!/ring 1\/3/.test(String(fields.W))) return null;
+  const noise = Number(fields.noise_sd ?? 0);
+  const objectives = { curvatures: [Number(fields.a)], minima: toNumbers(fields.b), noise };
+  const learner = { id: 'decentralized-sgd', rate: Number(fields.eta) };
+  const scenario = {
+    ...quadraticScenario(Number(fields.n), objectives, learner),
     topology: { id: 'ring' },
   };
-  const world = openWorld(scenarioToRun);
-  if (noise > 0) return /E\[mean_i/.test(metric) ? measureVariances(world, scenarioToRun) : null;
+  const world = openWorld(scenario);
+  if (noise > 0) return metric.includes('E[mean_i') ? measureVariances(world, scenario) : null;
   world.advance(DECENTRALIZED_ROUNDS);
-  return { value: [...modelState(world).models], reps: 1, scenario: scenarioToRun };
+  return { value: [...modelState(world).models], reps: 1, scenario };
 }
 
 /** The time averages of the variance among the agents' models, and of the square of their mean. */
-function measureVariances(world: World, scenarioToRun: Json): Outcome {
+function measureVariances(world: World, scenario: Fields): Outcome {
   const { n } = world;
   let consensusError = 0;
   let meanModelSquare = 0;
@@ -146,7 +144,7 @@ function measureVariances(world: World, scenarioToRun: Json): Outcome {
   return {
     value: [consensusError / MEASURED_ROUNDS, meanModelSquare / MEASURED_ROUNDS],
     reps: MEASURED_ROUNDS,
-    scenario: scenarioToRun,
+    scenario,
     reading: 'time average of one run after 1,000 rounds',
   };
 }
@@ -155,30 +153,30 @@ function measureVariances(world: World, scenarioToRun: Json): Outcome {
  * The mean squared error after one round of FedAvg under attack. Honest updates are exactly N(0, 1), because
  * the gradient at 0 is pure noise and the learning rate is 1.
  */
-function attackCase({ scenario }: Case, { reps, seed }: Effort): Outcome {
-  const n = Number(scenario.n);
-  const liars = Number(scenario.byzantine);
-  const attack = numberIn(String(scenario.attack), 'value');
+function attackCase({ scenario: fields }: Case, { reps, seed }: Effort): Outcome {
+  const n = Number(fields.n);
+  const liars = Number(fields.byzantine);
+  const attack = numberIn(String(fields.attack), 'value');
   const learner = {
     id: fedAvg.id,
     localSteps: 1,
     rate: 1,
     weights: 'uniform',
     serverTrains: true,
-    merging: String(scenario.rule),
+    merging: String(fields.rule),
     liars,
     attack,
   };
-  const scenarioToRun = {
+  const scenario = {
     ...quadraticScenario(n, { curvatures: [1], minima: [0], noise: 1 }, learner),
     faults: [{ id: 'byzantine', liars, behaviour: 'lying' }],
   };
   const errors = replicate(Math.max(reps, MIN_ATTACK_REPS), seed, (replicateSeed) => {
-    const world = openWorld({ ...scenarioToRun, seed: replicateSeed });
+    const world = openWorld({ ...scenario, seed: replicateSeed });
     world.advance(1);
-    return agentModel(modelState(world), 0)[0] ** 2;
+    return readGlobalModel(world) ** 2;
   });
-  return { ...meanOf(errors), scenario: scenarioToRun };
+  return { ...meanOf(errors), scenario };
 }
 
 /** Applies a rule that expects `liars` Byzantine vectors. */
@@ -206,30 +204,30 @@ function breakdown(rule: AggregationRule, n: number, trimmed: number): number {
 /** The breakdown point of each rule: "mean", "median" or one such as "20% trimmed mean". */
 function breakdownCase(rules: readonly string[], n: number): Outcome {
   const value = rules.map((rule) => {
-    if (/trimmed/.test(rule)) return breakdown(trimmedMean, n, Math.floor((numberIn(rule) / 100) * n));
-    return breakdown(/median/.test(rule) ? median : mean, n, 0);
+    if (rule.includes('trimmed')) return breakdown(trimmedMean, n, Math.floor((numberIn(rule) / 100) * n));
+    return breakdown(rule.includes('median') ? median : mean, n, 0);
   });
   return { value, reps: 1 };
 }
 
 /** Applies a rule to the case's vectors. Without vectors, the case asks whether Krum tolerates f of n. */
-function aggregationCase({ scenario }: Case): Outcome | null {
-  const rule = String(scenario.rule);
-  if (!Array.isArray(scenario.vectors)) {
+function aggregationCase({ scenario: fields }: Case): Outcome | null {
+  const rule = String(fields.rule);
+  if (!Array.isArray(fields.vectors)) {
     if (!/^krum$/i.test(rule)) return null;
-    return { value: krumAdmits(Number(scenario.n), Number(scenario.f)), reps: 1 };
+    return { value: krumAdmits(Number(fields.n), Number(fields.f)), reps: 1 };
   }
-  const vectors = scenario.vectors as number[][];
+  const vectors = fields.vectors as number[][];
   if (/krum/i.test(rule)) {
     const models = vectors.map((vector) => Float64Array.from(vector));
-    const f = Number(scenario.f);
+    const f = Number(fields.f);
     const [selected] = krumOrder(models, f);
     // The index of the vector that Krum selects, and every vector's score.
     return { value: [selected, [...krumScores(models, f)]], reps: 1 };
   }
-  if (/trimmed/.test(rule))
+  if (rule.includes('trimmed'))
     return { value: aggregate(trimmedMean, vectors, numberIn(rule, 'drop')), reps: 1 };
-  return /median/.test(rule) ? { value: aggregate(median, vectors, 0), reps: 1 } : null;
+  return rule.includes('median') ? { value: aggregate(median, vectors, 0), reps: 1 } : null;
 }
 
 /** Two separate rings, each with half of the agents. */
@@ -243,8 +241,6 @@ function buildTwoRings(n: number): Graph {
 /** 1 − |λ₂| of the averaging weights 1 / (1 + largest degree), on the named topology. */
 function spectralGap(name: string, n: number): Outcome {
   const graph =
-    name === 'disconnected'
-      ? buildTwoRings(n)
-      : buildCaseGraph({ agents: n, topology: { id: name } } as Parameters<typeof buildCaseGraph>[0], 1);
+    name === 'disconnected' ? buildTwoRings(n) : buildCaseGraph({ agents: n, topology: { id: name } }, 1);
   return { value: 1 - secondLargestModulus(maximumDegreeWeights(graph)).value, reps: 1 };
 }

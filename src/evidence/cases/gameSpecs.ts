@@ -1,5 +1,7 @@
-import type { Json } from '../experiments/learning/runs.ts';
+// Reads the two-player matrix game that a case of cases.json names or lists. games.ts runs it.
+
 import { numberInOr, textOf } from '../summary.ts';
+import type { Fields } from '../types.ts';
 
 export type Matrix = number[][];
 
@@ -7,7 +9,7 @@ export const isMatrix = (value: unknown): value is Matrix => Array.isArray(value
 
 export interface Game {
   /** The scenario's environment that plays this game. */
-  environment: Json;
+  environment: Fields;
   /** Each player's payoffs, by the row player's action and then the column player's. */
   row: Matrix;
   column: Matrix;
@@ -23,10 +25,10 @@ function customGame(payoffs: Matrix, kind: 'common' | 'symmetric' | 'opposite'):
 }
 
 /** The game that a case gives as a common-payoff matrix or by name. Null if the name is unknown. */
-export function parseGame(scenario: Json): Game | null {
-  if (isMatrix(scenario.game)) return customGame(scenario.game, 'common');
-  if (isMatrix(scenario.payoff)) return customGame(scenario.payoff, 'common');
-  const text = textOf(scenario.game).toLowerCase();
+export function parseGame(fields: Fields): Game | null {
+  if (isMatrix(fields.game)) return customGame(fields.game, 'common');
+  if (isMatrix(fields.payoff)) return customGame(fields.payoff, 'common');
+  const text = textOf(fields.game).toLowerCase();
   if (/prisoner|^pd\b/.test(text)) {
     // The payoffs are written as in "T=5,R=3,P=1,S=0". The first action is to cooperate.
     const temptation = numberInOr(text, '\\bt', 5);
@@ -41,7 +43,7 @@ export function parseGame(scenario: Json): Game | null {
       'symmetric',
     );
   }
-  if (/pennies/.test(text))
+  if (text.includes('pennies'))
     return customGame(
       [
         [1, -1],
@@ -58,9 +60,9 @@ export function parseGame(scenario: Json): Game | null {
       ],
       'opposite',
     );
-  if (/hawk/.test(text)) {
-    const value = Number(scenario.V ?? 2);
-    const cost = Number(scenario.C ?? 4);
+  if (text.includes('hawk')) {
+    const value = Number(fields.V ?? 2);
+    const cost = Number(fields.C ?? 4);
     return customGame(
       [
         [(value - cost) / 2, value],
@@ -69,7 +71,7 @@ export function parseGame(scenario: Json): Game | null {
       'symmetric',
     );
   }
-  if (/stag/.test(text))
+  if (text.includes('stag'))
     return customGame(
       [
         [4, 0],
@@ -77,7 +79,7 @@ export function parseGame(scenario: Json): Game | null {
       ],
       'symmetric',
     );
-  if (/coordination/.test(text))
+  if (text.includes('coordination'))
     return customGame(
       [
         [1, 0],
@@ -85,7 +87,7 @@ export function parseGame(scenario: Json): Game | null {
       ],
       'common',
     );
-  if (/climbing/.test(text))
+  if (text.includes('climbing'))
     return customGame(
       [
         [11, -30, 0],
@@ -94,8 +96,8 @@ export function parseGame(scenario: Json): Game | null {
       ],
       'common',
     );
-  if (/penalty/.test(text)) {
-    const k = Number(scenario.k ?? numberInOr(text, 'k', -10));
+  if (text.includes('penalty')) {
+    const k = Number(fields.k ?? numberInOr(text, 'k', -10));
     return customGame(
       [
         [10, 0, k],

@@ -6,10 +6,11 @@
 import type { World } from '../../engine/kernel/world.ts';
 import type { ReplicatorMemory } from '../../engine/modules/learners/games/replicator.ts';
 import { openWorld } from '../../engine/open.ts';
-import { greedyAction, type Json, learnerMemory, rlScenario } from '../experiments/learning/runs.ts';
+import { greedyAction, learnerMemory, rlScenario } from '../experiments/learning/runs.ts';
+import { advanceToStep } from '../simulation.ts';
 import { numberInOr, textOf } from '../summary.ts';
 import { additiveProjection, greedyJointAction, twoStepAdditiveChoice } from '../theory/additiveValues.ts';
-import type { Case, Effort, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
 import { type Game, isMatrix, parseGame } from './gameSpecs.ts';
 
 /** Plays before the greedy joint action is read, if a case gives no number. */
@@ -25,32 +26,32 @@ const SECONDS_TO_SETTLE = 60;
 
 /** Matrix game cases: what learners converge to, replicator orbits, and additive value factorization. */
 export const gameCases: Translator = (testCase, effort) => {
-  const { scenario, family } = testCase;
+  const { scenario: fields, family } = testCase;
   if (family !== 'games') return null;
-  const dynamics = textOf(scenario.dynamics).toLowerCase();
-  const method = textOf(scenario.method).toLowerCase();
-  if (/replicator/.test(dynamics)) return replicatorCase(testCase, dynamics);
-  if (/vdn/.test(method) || /vdn/i.test(testCase.metric)) return additiveCase(testCase);
-  if (scenario.learner !== undefined && scenario.game !== undefined) return convergenceCase(testCase, effort);
+  const dynamics = textOf(fields.dynamics).toLowerCase();
+  const method = textOf(fields.method).toLowerCase();
+  if (dynamics.includes('replicator')) return replicatorCase(testCase, dynamics);
+  if (method.includes('vdn') || /vdn/i.test(testCase.metric)) return additiveCase(testCase);
+  if (fields.learner !== undefined && fields.game !== undefined) return convergenceCase(testCase, effort);
   return null;
 };
 
 /** The learner module that a case names, with Boltzmann exploration. Null if the name is unknown. */
-function parseLearner(scenario: Json): Json | null {
-  const text = textOf(scenario.learner).toLowerCase();
+function parseLearner(fields: Fields): Fields | null {
+  const text = textOf(fields.learner).toLowerCase();
   const common = {
     exploration: 'boltzmann',
-    alpha: Number(scenario.alpha ?? 0.1),
-    temperature: Number(scenario.tau0 ?? 16),
-    decay: Number(scenario.decay ?? 0.995),
+    alpha: Number(fields.alpha ?? 0.1),
+    temperature: Number(fields.tau0 ?? 16),
+    decay: Number(fields.decay ?? 0.995),
     // The temperature τ decays to this floor.
-    least: Number(scenario.tau_min ?? 0.05),
+    least: Number(fields.tau_min ?? 0.05),
     roundSeconds: 1,
   };
   if (/^iql|independent/.test(text)) return { id: 'q-learning', ...common };
   if (/^jal|joint/.test(text)) return { id: 'joint-action', ...common };
-  if (/hyster/.test(text)) return { id: 'hysteretic-q', beta: Number(scenario.beta ?? 0.01), ...common };
-  if (/lenient/.test(text)) return { id: 'lenient-q', ...common };
+  if (text.includes('hyster')) return { id: 'hysteretic-q', beta: Number(fields.beta ?? 0.01), ...common };
+  if (text.includes('lenient')) return { id: 'lenient-q', ...common };
   return null;
 }
 
@@ -74,19 +75,19 @@ function parseTarget(metric: string, { row, column }: Game): JointActionTest {
 }
 
 /** The fraction of pairs of learners whose greedy joint action, after training, is the target. */
-function convergenceCase({ scenario, metric }: Case, { reps, seed }: Effort): Outcome | null {
-  const game = parseGame(scenario);
-  const learner = parseLearner(scenario);
+function convergenceCase({ scenario: fields, metric }: Case, { reps, seed }: Effort): Outcome | null {
+  const game = parseGame(fields);
+  const learner = parseLearner(fields);
   if (game === null || learner === null) return null;
-  const plays = Number(scenario.T ?? DEFAULT_PLAYS);
+  const plays = Number(fields.T ?? DEFAULT_PLAYS);
   const isTarget = parseTarget(metric, game);
   let matches = 0;
   for (let done = 0; done < reps; done += PAIRS_PER_WORLD) {
     const pairs = Math.min(PAIRS_PER_WORLD, reps - done);
     const batch = rlScenario(game.environment, learner, 2 * pairs, seed + done);
     const world = openWorld(batch, [], { checks: false });
-    // There is one play per second from time 0. Agents 2k and 2k + 1 play each other.
-    world.advance(plays - 0.5);
+    // Agents 2k and 2k + 1 play each other.
+    advanceToStep(world, plays);
     for (let pair = 0; pair < pairs; pair++)
       if (isTarget(greedyAction(world, 2 * pair), greedyAction(world, 2 * pair + 1))) matches += 1;
   }
@@ -102,19 +103,19 @@ function convergenceCase({ scenario, metric }: Case, { reps, seed }: Effort): Ou
 }
 
 /** For each population, the fraction that plays the first action at the start. */
-function parseInitialFractions(scenario: Json, dynamics: string): number[] {
-  if (/infinitesimal/.test(dynamics)) return [0.5 + SMALL_ORBIT_RADIUS, 0.5];
-  if (Array.isArray(scenario.x0)) return scenario.x0.map(Number);
-  return [Number(scenario.x0 ?? numberInOr(dynamics, 'x0', DEFAULT_INITIAL_FRACTION))];
+function parseInitialFractions(fields: Fields, dynamics: string): number[] {
+  if (dynamics.includes('infinitesimal')) return [0.5 + SMALL_ORBIT_RADIUS, 0.5];
+  if (Array.isArray(fields.x0)) return fields.x0.map(Number);
+  return [Number(fields.x0 ?? numberInOr(dynamics, 'x0', DEFAULT_INITIAL_FRACTION))];
 }
 
 /** Replicator dynamics in a game with two actions. */
-function replicatorCase({ scenario, metric }: Case, dynamics: string): Outcome | null {
-  const game = parseGame(scenario);
+function replicatorCase({ scenario: fields, metric }: Case, dynamics: string): Outcome | null {
+  const game = parseGame(fields);
   if (game === null || game.row.length !== 2) return null;
-  const initial = parseInitialFractions(scenario, dynamics);
+  const initial = parseInitialFractions(fields, dynamics);
   if (!initial.every((x) => x >= 0 && x <= 1)) return null;
-  const hasTwoPopulations = /two/.test(dynamics) || /pennies/.test(textOf(scenario.game));
+  const hasTwoPopulations = dynamics.includes('two') || /pennies/.test(textOf(fields.game));
   const learner = {
     id: 'replicator',
     population: hasTwoPopulations ? 'two' : 'one',
@@ -123,9 +124,9 @@ function replicatorCase({ scenario, metric }: Case, dynamics: string): Outcome |
     substeps: 1,
   };
   // One run of two agents, with seed 1.
-  const engineScenario = rlScenario(game.environment, learner, 2, 1);
-  const world = openWorld(engineScenario, [], { checks: false });
-  return { value: measureOrbit(world, metric), reps: 1, scenario: engineScenario };
+  const scenario = rlScenario(game.environment, learner, 2, 1);
+  const world = openWorld(scenario, [], { checks: false });
+  return { value: measureOrbit(world, metric), reps: 1, scenario };
 }
 
 /** The fractions of the first population (x) and of the second (y) that play the first action. */
@@ -164,15 +165,15 @@ function measurePeriod(world: World): number {
  * What a value decomposition network (VDN) learns: the closest sum of one value per agent to the joint
  * payoffs. It is computed, not simulated.
  */
-function additiveCase({ scenario, metric }: Case): Outcome | null {
-  if (isMatrix(scenario.payoff)) {
-    const fitted = additiveProjection(scenario.payoff);
-    if (/greedy/.test(metric)) {
+function additiveCase({ scenario: fields, metric }: Case): Outcome | null {
+  if (isMatrix(fields.payoff)) {
+    const fitted = additiveProjection(fields.payoff);
+    if (metric.includes('greedy')) {
       const [i, j] = greedyJointAction(fitted);
-      return { value: scenario.payoff[i][j], reps: 1 };
+      return { value: fields.payoff[i][j], reps: 1 };
     }
     return { value: fitted, reps: 1, reading: 'least squares over uniform joint actions' };
   }
-  if (/two-?step/i.test(textOf(scenario.game))) return { value: twoStepAdditiveChoice(), reps: 1 };
+  if (/two-?step/i.test(textOf(fields.game))) return { value: twoStepAdditiveChoice(), reps: 1 };
   return null;
 }

@@ -7,8 +7,10 @@ import { completeScenario } from '../../engine/scenario/parse.ts';
 import type { Choice } from '../../engine/contract/scenario.ts';
 import type { Graph } from '../../engine/contract/graph.ts';
 import type { Topology } from '../../engine/contract/topology.ts';
+import { singleUpdate } from '../simulation.ts';
 import { numberIn } from '../summary.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
+import type { Fields } from '../types.ts';
 
 /** The size and topology of a graph, translated from an evidence case. */
 export interface GraphSpec {
@@ -16,10 +18,8 @@ export interface GraphSpec {
   topology: Choice;
 }
 
-type CaseFields = Record<string, unknown>;
-
 /** Looks up each name as a numeric field, then as a word followed by a number in the text. NaN if absent. */
-function findNumber(fields: CaseFields, text: string, ...names: string[]): number {
+function findNumber(fields: Fields, text: string, ...names: string[]): number {
   for (const name of names) {
     if (typeof fields[name] === 'number') return fields[name];
     // "mean_degree" also matches "mean degree" and "mean-degree".
@@ -33,17 +33,14 @@ function findNumber(fields: CaseFields, text: string, ...names: string[]): numbe
 /**
  * The graph size, given as n or directly after the keyword: "ring20", "ring 100", "ring n=16", "ring of 20".
  */
-function findSize(fields: CaseFields, text: string, keyword: string): number {
+function findSize(fields: Fields, text: string, keyword: string): number {
   const explicit = findNumber(fields, text, 'n');
   if (!Number.isNaN(explicit)) return explicit;
   return numberIn(text, `${keyword}(?: of)?`);
 }
 
 /** Parses a case's graph from its fields and description. Returns null for an unsupported graph. */
-export function parseGraphSpec(
-  fields: CaseFields,
-  text: string = String(fields.graph ?? ''),
-): GraphSpec | null {
+export function parseGraphSpec(fields: Fields, text: string = String(fields.graph ?? '')): GraphSpec | null {
   const description = text.toLowerCase();
   const spec = parseRandomGraph(fields, description) ?? parseFixedGraph(fields, description);
   // The size is NaN if the case gives none.
@@ -51,7 +48,7 @@ export function parseGraphSpec(
 }
 
 /** Watts–Strogatz ("WS"), Barabási–Albert ("BA") and Erdős–Rényi ("ER" or "G(n, p)") graphs. */
-function parseRandomGraph(fields: CaseFields, description: string): GraphSpec | null {
+function parseRandomGraph(fields: Fields, description: string): GraphSpec | null {
   const agents = findNumber(fields, description, 'n');
   if (/\bws\b|watts/.test(description)) {
     const eachSide = findNumber(fields, description, 'k') / 2;
@@ -66,7 +63,7 @@ function parseRandomGraph(fields: CaseFields, description: string): GraphSpec | 
   return /\ber\b|erd|g\(n/.test(description) ? parseErdosRenyi(fields, description) : null;
 }
 
-function parseErdosRenyi(fields: CaseFields, description: string): GraphSpec {
+function parseErdosRenyi(fields: Fields, description: string): GraphSpec {
   // The letters in the name "G(n, p)" must not be taken for parameters.
   const parameters = description.replace(/g\(n, ?p\)/, '');
   const n = findNumber(fields, parameters, 'n');
@@ -80,7 +77,7 @@ function parseErdosRenyi(fields: CaseFields, description: string): GraphSpec {
 }
 
 /** Graphs without randomness, such as "hypercube 4" (by dimension), "torus 6x6" and "ring of 20". */
-function parseFixedGraph(fields: CaseFields, description: string): GraphSpec | null {
+function parseFixedGraph(fields: Fields, description: string): GraphSpec | null {
   const dimension = /hypercube\s?(\d+)/.exec(description)?.[1];
   if (dimension) return { agents: 2 ** Number(dimension), topology: { id: 'hypercube' } };
   const lattice = /(grid|torus)\s?(\d+)\s?[x×]\s?(\d+)/.exec(description);
@@ -119,5 +116,5 @@ export const createGraphScenario = (spec: GraphSpec, seed: number): Record<strin
   ...spec,
   network: { id: 'constant' },
   protocol: { id: 'gossip' },
-  environment: { id: 'facts', limit: 1 },
+  environment: singleUpdate,
 });

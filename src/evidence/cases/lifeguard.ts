@@ -4,6 +4,7 @@
  */
 import type { Command } from '../../engine/contract/command.ts';
 import { openWorld } from '../../engine/open.ts';
+import { singleUpdate } from '../simulation.ts';
 import type { Case, Effort, Outcome } from '../types.ts';
 
 const AGENTS = 24;
@@ -20,7 +21,7 @@ const swim = { id: 'swim', periodSeconds: 1, timeoutSeconds: 0.3 };
 
 /** The ratio of healthy members declared dead by plain SWIM to those with all three Lifeguard extensions. */
 export function lifeguardRatio({ metric }: Case, { seed }: Effort): Outcome | null {
-  if (!/false-positive/.test(metric)) return null;
+  if (!metric.includes('false-positive')) return null;
   const lifeguard = { ...swim, health: true, dynamicSuspicion: true, buddy: true };
   let swimFalseDeaths = 0;
   let lifeguardFalseDeaths = 0;
@@ -44,7 +45,7 @@ const createScenario = (protocol: Record<string, unknown>, seed: number): Record
   topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.05 },
   protocol,
-  environment: { id: 'facts', limit: 1 },
+  environment: singleUpdate,
 });
 
 function countFalseDeaths(protocol: Record<string, unknown>, seed: number): number {

@@ -9,19 +9,23 @@ import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { secondLargestEigenvalue, secondLargestModulus } from '../theory/graphs/spectrum.ts';
 import { maximumDegreeWeights, metropolisWeights } from '../theory/graphs/weights.ts';
+import { singleUpdate } from '../simulation.ts';
 import { captureNumbers } from '../summary.ts';
-import type { Case, Effort, Outcome } from '../types.ts';
-import { environment, LATENCY_SECONDS, network, parseInitialValues } from './averagingScenarios.ts';
+import type { Case, Effort, Fields, Outcome } from '../types.ts';
+import { LATENCY_SECONDS, network, parseInitialValues } from './averagingScenarios.ts';
 import { buildCaseGraph, parseGraphSpec, type GraphSpec } from './graphs.ts';
 
 const MAX_ROUNDS = 200_000;
+const MAX_CONTRACTION_ROUNDS = 3000;
+/** A quantity has settled when a round changes it by less than this. */
+const SETTLED_CHANGE = 1e-9;
+/** Below this share of the initial disagreement, rounding errors dominate. */
+const MIN_DISAGREEMENT = 1e-10;
 
 /** Matches a case's `stubborn` text. The groups are the stubborn agent's value and that of the others. */
 const STUBBORN = /node \d+ keeps value (?<kept>-?[\d.]+), others start at (?<others>-?[\d.]+)/;
 /** Matches a cut link such as "(3, 4)". */
 const CUT_LINK = /\((\d+),\s*(\d+)\)/g;
-
-type Fields = Case['scenario'];
 
 /** What the runs of one case have in common. */
 interface Setup {
@@ -34,41 +38,41 @@ interface Setup {
  * Linear consensus: eigenvalues of the weight matrix, states after n rounds, and limits with cuts or stubborn
  * agents. The case describes its graph, weights and cuts in free text.
  */
-export function linearConsensusCase({ scenario, metric }: Case, { seed }: Effort): Outcome | null {
-  const description = `${scenario.protocol ?? ''} ${scenario.graph ?? ''} ${scenario.weights ?? ''}`;
-  const graphSpec = parseGraph(scenario, description);
+export function linearConsensusCase({ scenario: fields, metric }: Case, { seed }: Effort): Outcome | null {
+  const description = `${fields.protocol ?? ''} ${fields.graph ?? ''} ${fields.weights ?? ''}`;
+  const graphSpec = parseGraph(fields, description);
   if (graphSpec === null) return null;
   const setup: Setup = {
     graphSpec,
     weights: /metropolis/i.test(description) ? 'metropolis' : 'maximum-degree',
     seed,
   };
-  if (/second-largest eigenvalue modulus/.test(metric))
+  if (metric.includes('second-largest eigenvalue modulus'))
     return { value: secondLargestModulus(weightMatrix(setup)).value, reps: 1, ...measureContraction(setup) };
-  if (/^lambda_2$/.test(metric))
+  if (metric === 'lambda_2')
     return {
       value: secondLargestEigenvalue(weightMatrix(setup)).value,
       reps: 1,
       ...measureContraction(setup),
     };
 
-  const scenarioToRun = consensusScenario(setup, parseStart(scenario));
-  const world = openWorld(scenarioToRun, parseCuts(description));
-  const value = measureState(world, metric, Number(scenario.rounds));
-  return value === null ? null : { value, reps: 1, scenario: scenarioToRun };
+  const scenario = consensusScenario(setup, parseStart(fields));
+  const world = openWorld(scenario, parseCuts(description));
+  const value = measureState(world, metric, Number(fields.rounds));
+  return value === null ? null : { value, reps: 1, scenario };
 }
 
 /** The graph from the case's `graph` field, or else from a name and size anywhere in its description. */
-function parseGraph(scenario: Fields, description: string): GraphSpec | null {
+function parseGraph(fields: Fields, description: string): GraphSpec | null {
   const mentioned = /(?:ring|complete|star|hypercube)\s?\d*/.exec(description)?.[0];
-  const named = parseGraphSpec(scenario, String(scenario.graph ?? mentioned ?? ''));
+  const named = parseGraphSpec(fields, String(fields.graph ?? mentioned ?? ''));
   return named ?? parseGraphSpec({}, description.replace(/weights.*/i, ''));
 }
 
 /** The protocol's parameters for the initial values. A stubborn agent never changes its value. */
-function parseStart(scenario: Fields): Fields {
-  const { kept, others } = captureNumbers(STUBBORN, String(scenario.stubborn ?? ''));
-  if (kept === undefined) return parseInitialValues(String(scenario.x0 ?? ''));
+function parseStart(fields: Fields): Fields {
+  const { kept, others } = captureNumbers(STUBBORN, String(fields.stubborn ?? ''));
+  if (kept === undefined) return parseInitialValues(String(fields.x0 ?? ''));
   // One agent starts at `high` and the others at `low`. `stubborn` is the number of stubborn agents.
   return { initial: 'one', high: kept, low: others, stubborn: 1 };
 }
@@ -92,20 +96,23 @@ const consensusScenario = ({ graphSpec, weights, seed }: Setup, start: Fields) =
   ...graphSpec,
   network,
   protocol: { id: 'linear-consensus', weights, periodSeconds: 1, ...start },
-  environment,
+  environment: singleUpdate,
 });
+
+/** The agents update their values for round r at time r. This stops just afterwards. */
+const completeRound = (world: World, round: number) => world.advance(round + LATENCY_SECONDS / 2);
 
 /** The agents' values after some rounds, or their limit, as the metric asks. Null for any other metric. */
 function measureState(world: World, metric: string, rounds: number): number | number[] | null {
   const state = layerState<LinearConsensusState>(world);
-  if (/state vector/.test(metric)) {
-    world.advance(rounds + LATENCY_SECONDS / 2);
+  if (metric.includes('state vector')) {
+    completeRound(world, rounds);
     return Array.from(state.x);
   }
-  if (!/limit/.test(metric)) return null;
+  if (!metric.includes('limit')) return null;
   for (let round = 1; round <= MAX_ROUNDS; round++) {
-    world.advance(round + LATENCY_SECONDS / 2);
-    const isMoving = round < 2 || state.maxChange > 1e-9;
+    completeRound(world, round);
+    const isMoving = round < 2 || state.maxChange > SETTLED_CHANGE;
     if (!isMoving) break;
   }
   const { x } = state;
@@ -125,23 +132,22 @@ function componentRepresentatives(world: World): number[] {
 
 /** The simulated asymptotic contraction of the error per round, to compare with the eigenvalue. */
 function measureContraction(setup: Setup): Pick<Outcome, 'engine' | 'scenario'> {
-  const scenarioToRun = consensusScenario(setup, { initial: 'random' });
-  const world = openWorld(scenarioToRun, [], { checks: false });
+  const scenario = consensusScenario(setup, { initial: 'random' });
+  const world = openWorld(scenario, [], { checks: false });
   const { x, truth } = layerState<LinearConsensusState>(world);
   const disagreement = (): number => Math.sqrt(x.reduce((sum, value) => sum + (value - truth.mean) ** 2, 0));
   const initial = disagreement();
   let before = initial;
   let ratio = 0;
-  for (let round = 1; round <= 3000; round++) {
-    world.advance(round + LATENCY_SECONDS / 2);
+  for (let round = 1; round <= MAX_CONTRACTION_ROUNDS; round++) {
+    completeRound(world, round);
     const after = disagreement();
-    // Rounding errors would dominate any further ratio.
-    if (after < 1e-10 * initial) break;
+    if (after < MIN_DISAGREEMENT * initial) break;
     const next = after / before;
-    const hasConverged = Math.abs(next - ratio) < 1e-9;
+    const hasConverged = Math.abs(next - ratio) < SETTLED_CHANGE;
     ratio = next;
     before = after;
     if (hasConverged && round > 3) break;
   }
-  return { engine: { value: ratio, reps: 1, se: 0 }, scenario: scenarioToRun };
+  return { engine: { value: ratio, reps: 1, se: 0 }, scenario };
 }

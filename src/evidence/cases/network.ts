@@ -13,11 +13,17 @@ import { diameter, meanPathLength } from '../theory/graphs/paths.ts';
 import { powerLawExponent } from '../theory/graphs/powerLaw.ts';
 import { criticalShare, type RemovalOrder, removeAgents } from '../theory/graphs/removal.ts';
 import { spectralRadius } from '../theory/graphs/spectrum.ts';
-import type { Case, Effort, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
 import { buildCaseGraph, parseGraphSpec, createGraphScenario, type GraphSpec } from './graphs.ts';
 
-/** `fields` is the scenario of the case, and `metric` its text for what is measured. */
-type Measure = (graph: Graph, seed: number, fields: Record<string, unknown>, metric: string) => number;
+/** The seed that built a graph, and the case that asks for the measurement. */
+interface Sample {
+  seed: number;
+  fields: Fields;
+  metric: string;
+}
+
+type Measure = (graph: Graph, sample: Sample) => number;
 
 /** Stands in for n → ∞. */
 const LIMIT_AGENTS = 200_000;
@@ -28,16 +34,16 @@ const MAX_GRAPHS = 400;
 const sampledMeasures: { pattern: RegExp; read: Measure; reps?: number }[] = [
   {
     pattern: /^P\(degree\s*=\s*\d+\)/,
-    read: (graph, _seed, _fields, metric) => degreeShare(graph, numberIn(metric, 'degree')),
+    read: (graph, { metric }) => degreeShare(graph, numberIn(metric, 'degree')),
     reps: 300,
   },
-  { pattern: /^power-law exponent/, read: (graph, _seed, fields) => fitExponent(graph, fields), reps: 20 },
+  { pattern: /^power-law exponent/, read: (graph, { fields }) => fitExponent(graph, fields), reps: 20 },
   { pattern: /^giant component fraction/, read: giantFraction, reps: 20 },
   { pattern: /^P\(connected\)/, read: (graph) => (isConnected(graph) ? 1 : 0) },
   { pattern: /^giant component ?\/ ?n after removal/, read: giantAfterRemoval },
   {
     pattern: /^critical removed fraction/,
-    read: (graph, seed, fields) =>
+    read: (graph, { seed, fields }) =>
       criticalShare(graph, parseRemovalOrder(fields), new Chance(seed, 'removal')),
     reps: 8,
   },
@@ -46,20 +52,21 @@ const sampledMeasures: { pattern: RegExp; read: Measure; reps?: number }[] = [
 /** Graph generators and graph measures, selected by the text of a case. */
 export const networkCases: Translator = (testCase, effort) => {
   if (testCase.family !== 'network') return null;
-  const { scenario, metric } = testCase;
-  const graphSpec = parseGraphSpec(scenario);
+  const { scenario: fields, metric } = testCase;
+  const graphSpec = parseGraphSpec(fields);
   if (graphSpec === null) return null;
   // The percolation threshold is sharp only as n → ∞. With 10,000 agents it appears about 0.03 too low.
-  if (/^critical/.test(metric) && !('n' in scenario)) graphSpec.agents = LIMIT_AGENTS;
+  if (metric.startsWith('critical') && !('n' in fields)) graphSpec.agents = LIMIT_AGENTS;
   const exact = measureDeterministic(graphSpec, metric, effort.seed);
   if (exact !== null) return { value: exact, reps: 1, scenario: createGraphScenario(graphSpec, effort.seed) };
-  if (/^C\(p\) ?\/ ?C\(0\)/.test(metric)) return measureRelativeToRing(graphSpec, meanClustering, effort);
-  if (/^L\(p\) ?\/ ?L\(0\)/.test(metric)) return measureRelativeToRing(graphSpec, pathLength, effort);
+  // Watts and Strogatz's ratios C(p)/C(0) and L(p)/L(0), where p is the rewiring probability.
+  if (metric.startsWith('C(p)')) return measureRelativeToRing(graphSpec, meanClustering, effort);
+  if (metric.startsWith('L(p)')) return measureRelativeToRing(graphSpec, pathLength, effort);
   const measure = sampledMeasures.find(({ pattern }) => pattern.test(metric));
   if (!measure) return null;
   const count = countGraphs(testCase, measure.reps, effort);
   const values = replicate(count, effort.seed, (seed) =>
-    measure.read(buildCaseGraph(graphSpec, seed), seed, scenario, metric),
+    measure.read(buildCaseGraph(graphSpec, seed), { seed, fields, metric }),
   );
   return { ...meanOf(values), scenario: createGraphScenario(graphSpec, effort.seed) };
 };
@@ -69,7 +76,7 @@ const pathLength = (graph: Graph): number => meanPathLength(graph).value;
 /** Measures that do not depend on the seed, so that one graph is enough. */
 function measureDeterministic(graphSpec: GraphSpec, metric: string, seed: number): number | number[] | null {
   const graph = () => buildCaseGraph(graphSpec, seed);
-  if (/^clustering C\(0\)/.test(metric)) return meanClustering(graph());
+  if (metric.startsWith('clustering C(0)')) return meanClustering(graph());
   if (/^mean shortest path$/.test(metric)) return pathLength(graph());
   if (/^edges$/.test(metric)) return edgeCount(graph());
   if (/^edges; diameter; mean shortest path$/.test(metric)) {
@@ -106,14 +113,14 @@ function countGraphs({ tol }: Case, measureReps: number | undefined, { reps }: E
  * Fits the power-law exponent above the minimum degree in the case's text: "Hill/Clauset discrete approx on
  * k>=8".
  */
-function fitExponent(graph: Graph, fields: Record<string, unknown>): number {
+function fitExponent(graph: Graph, fields: Fields): number {
   const minDegree = numberIn(String(fields.estimator ?? '').replace('>=', ' '), 'k');
   return powerLawExponent(graph, Number.isNaN(minDegree) ? 8 : minDegree).exponent;
 }
 
-const parseRemovalOrder = (fields: Record<string, unknown>): RemovalOrder =>
+const parseRemovalOrder = (fields: Fields): RemovalOrder =>
   fields.removal === 'degree' ? 'degree' : 'random';
 
-function giantAfterRemoval(graph: Graph, seed: number, fields: Record<string, unknown>): number {
+function giantAfterRemoval(graph: Graph, { seed, fields }: Sample): number {
   return removeAgents(graph, Number(fields.fraction), parseRemovalOrder(fields), new Chance(seed, 'removal'));
 }

@@ -22,9 +22,7 @@ import {
 } from './serving.ts';
 import { layerState } from '../layerState.ts';
 import { meanOf, numberIn, replicate, textOf } from '../summary.ts';
-import type { Case, Effort, Outcome, Translator } from '../types.ts';
-
-type CaseScenario = Record<string, unknown>;
+import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
 
 /** Most cases run this many replicates, which gives their result a confidence interval. */
 const REPLICATES = 8;
@@ -45,17 +43,19 @@ const secondsToComplete = (completions: number, rate: number): number => complet
  */
 export const queueCases: Translator = (testCase, effort) => {
   if (testCase.family !== 'queue') return null;
-  const { scenario } = testCase;
-  const system = textOf(scenario.system);
-  if (scenario.offered_erlangs !== undefined) return erlangCase(testCase, effort);
+  const { scenario: fields } = testCase;
+  const system = textOf(fields.system);
+  if (fields.offered_erlangs !== undefined) return erlangCase(testCase, effort);
   // "same, n=100" refers to the preceding cases on the shortest queue.
-  if (/join shortest/.test(system) || /^same, n=/.test(system)) return shortestQueueCase(testCase, effort);
-  if (/^any stable run/.test(system)) return littlesLawCase(effort);
-  if (/^closed/.test(system)) return closedNetworkCase(scenario, effort);
-  if (scenario.shared !== undefined && scenario.split !== undefined) return poolingCase(scenario, effort);
-  if (scenario.failure_prob !== undefined) return retryCase(scenario, effort);
-  if (scenario.layers !== undefined) return retryAmplificationCase(scenario, effort);
-  if (scenario.fanout !== undefined) return fanOutCase(scenario, effort);
+  if (system.includes('join shortest') || system.startsWith('same, n='))
+    return shortestQueueCase(testCase, effort);
+  if (system.startsWith('any stable run')) return littlesLawCase(effort);
+  if (system.startsWith('closed')) return closedNetworkCase(fields, effort);
+  if (fields.shared !== undefined && fields.split !== undefined) return poolingCase(fields, effort);
+  if (fields.failure_prob !== undefined) return retryCase(fields, effort);
+  if (fields.layers !== undefined) return retryAmplificationCase(fields, effort);
+  if (fields.fanout !== undefined) return fanOutCase(fields, effort);
+  // Any system that is not named above is an open one, and a case without a system is a formula.
   if (system !== '') return openSystemCase(testCase, effort);
   return formulaCase(testCase);
 };
@@ -73,18 +73,18 @@ function openSystemCase(testCase: Case, { reps, seed }: Effort): Outcome | null 
 }
 
 /** The length of one replicate, which a case can state as "one replication = 20000 customers". */
-function completionsFor({ scenario, metric }: Case): number {
-  const stated = /(\d+) customers/.exec(textOf(scenario.run));
+function completionsFor({ scenario: fields, metric }: Case): number {
+  const stated = /(\d+) customers/.exec(textOf(fields.run));
   if (stated) return Number(stated[1]);
   // In a busy queue, percentiles and the number in the system converge more slowly than the mean wait.
   return /percentile|number in system/.test(metric) ? LONG_RUN_COMPLETIONS : COMPLETIONS;
 }
 
 /** Erlang B, the probability that a call is blocked, or Erlang C, the probability that it waits. */
-function erlangCase({ scenario, metric }: Case, { seed }: Effort): Outcome {
-  const servers = Number(scenario.servers);
-  const offered = Number(scenario.offered_erlangs);
-  const isLoss = /^blocking/.test(metric);
+function erlangCase({ scenario: fields, metric }: Case, { seed }: Effort): Outcome {
+  const servers = Number(fields.servers);
+  const offered = Number(fields.offered_erlangs);
+  const isLoss = metric.startsWith('blocking');
   // With a mean service time of 1 s, the arrival rate equals the offered load in erlangs.
   const setup: ServiceSetup = {
     agents: servers,
@@ -103,28 +103,28 @@ function erlangCase({ scenario, metric }: Case, { seed }: Effort): Outcome {
 }
 
 /** The supermarket model: each job joins the shortest of d sampled queues. */
-function shortestQueueCase({ scenario, id, metric }: Case, { reps, seed }: Effort): Outcome | null {
-  if (!/^mean sojourn/.test(metric)) return null;
-  const system = textOf(scenario.system);
-  const load = Number(scenario.lam_per_server) / Number(scenario.mu ?? 1);
+function shortestQueueCase({ scenario: fields, id, metric }: Case, { reps, seed }: Effort): Outcome | null {
+  if (!metric.startsWith('mean sojourn')) return null;
+  const system = textOf(fields.system);
+  const load = Number(fields.lam_per_server) / Number(fields.mu ?? 1);
   // d is a key of the case, or part of its id ("-d2") or of its description.
-  const choices = Number(scenario.d ?? (numberIn(id, '-d') || numberIn(system, 'd')));
+  const choices = Number(fields.d ?? (numberIn(id, '-d') || numberIn(system, 'd')));
   // NaN if the case gives no number of servers.
-  const n = scenario.n === undefined ? numberIn(system, 'n') : numberIn(textOf(scenario.n));
+  const n = fields.n === undefined ? numberIn(system, 'n') : numberIn(textOf(fields.n));
   if (!Number.isFinite(n))
     return {
-      value: shortestQueueSojourn(choices, load) / Number(scenario.mu ?? 1),
+      value: shortestQueueSojourn(choices, load) / Number(fields.mu ?? 1),
       reps: 1,
       reading: `In the limit of infinitely many queues; ${choices} sampled per job.`,
     };
   const setup: ServiceSetup = {
     agents: n,
-    environment: { rate: n * Number(scenario.lam_per_server), services: [[1 / Number(scenario.mu)]] },
+    environment: { rate: n * Number(fields.lam_per_server), services: [[1 / Number(fields.mu)]] },
     architecture: { id: 'microservices', services: 1, routing: 'shortest', choices },
   };
   // The run is described as "T=6000, first 1000 discarded".
-  const end = numberIn(textOf(scenario.run), 'T') || SUPERMARKET_SECONDS;
-  const warmUp = numberIn(textOf(scenario.run), 'first') || end * WARM_UP;
+  const end = numberIn(textOf(fields.run), 'T') || SUPERMARKET_SECONDS;
+  const warmUp = numberIn(textOf(fields.run), 'first') || end * WARM_UP;
   const runs = measureReplicates(setup, seed, reps, warmUp, end);
   return { ...summarizeRuns(runs, 'sojourn'), scenario: { ...serviceScenario(setup), seed } };
 }
@@ -152,17 +152,17 @@ function littlesLawCase({ seed }: Effort): Outcome {
 }
 
 /** N users who each think, visit every station once, and start again. */
-function closedNetworkCase(scenario: CaseScenario, { seed }: Effort): Outcome {
-  const description = textOf(scenario.system);
+function closedNetworkCase(fields: Fields, { seed }: Effort): Outcome {
+  const description = textOf(fields.system);
   const demands = parseDemands(description);
   const think = numberIn(description, 'think');
   const setup: ServiceSetup = {
     agents: demands.length,
-    environment: { arrivals: 'closed', users: Number(scenario.N), thinkSeconds: think, services: [demands] },
+    environment: { arrivals: 'closed', users: Number(fields.N), thinkSeconds: think, services: [demands] },
     architecture: { id: 'microservices', services: demands.length },
   };
   // The throughput cannot exceed the users' unloaded rate or the bottleneck's service rate.
-  const rate = Math.min(Number(scenario.N) / think, 1 / Math.max(...demands));
+  const rate = Math.min(Number(fields.N) / think, 1 / Math.max(...demands));
   const end = secondsToComplete(COMPLETIONS, rate);
   const runs = measureReplicates(setup, seed, REPLICATES, end * WARM_UP, end);
   return {
@@ -174,10 +174,10 @@ function closedNetworkCase(scenario: CaseScenario, { seed }: Effort): Outcome {
 }
 
 /** The ratio of the mean sojourn with one queue per server to that with one shared queue. */
-function poolingCase(scenario: CaseScenario, { seed }: Effort): Outcome {
-  const servers = Number(/M\/M\/(\d+)/.exec(textOf(scenario.shared))?.[1]);
-  const rate = numberIn(textOf(scenario.shared), 'lam');
-  const environment = { rate, services: [[1 / Number(scenario.mu)]] };
+function poolingCase(fields: Fields, { seed }: Effort): Outcome {
+  const servers = Number(/M\/M\/(\d+)/.exec(textOf(fields.shared))?.[1]);
+  const rate = numberIn(textOf(fields.shared), 'lam');
+  const environment = { rate, services: [[1 / Number(fields.mu)]] };
   const shared: ServiceSetup = {
     agents: servers,
     environment,
@@ -198,14 +198,14 @@ function poolingCase(scenario: CaseScenario, { seed }: Effort): Outcome {
 }
 
 /** The mean attempts per request and the probability of success, when attempts fail independently. */
-function retryCase(scenario: CaseScenario, { seed }: Effort): Outcome {
+function retryCase(fields: Fields, { seed }: Effort): Outcome {
   const setup: ServiceSetup = {
     agents: 1,
     environment: { rate: 1, services: [[0]] },
     architecture: {
       id: 'monolith',
-      failing: Number(scenario.failure_prob),
-      retries: Number(scenario.max_retries),
+      failing: Number(fields.failure_prob),
+      retries: Number(fields.max_retries),
     },
   };
   // One request arrives per second.
@@ -217,9 +217,9 @@ function retryCase(scenario: CaseScenario, { seed }: Effort): Outcome {
 }
 
 /** Calls to the bottom service per client request, when it always fails and every layer retries. */
-function retryAmplificationCase(scenario: CaseScenario, { seed }: Effort): Outcome {
-  const count = Number(scenario.layers);
-  const retries = Number(scenario.retries_per_layer);
+function retryAmplificationCase(fields: Fields, { seed }: Effort): Outcome {
+  const count = Number(fields.layers);
+  const retries = Number(fields.retries_per_layer);
   const callSeconds = 0.001;
   const setup: ServiceSetup = {
     agents: count,
@@ -246,13 +246,13 @@ function retryAmplificationCase(scenario: CaseScenario, { seed }: Effort): Outco
 }
 
 /** A request that waits for all of its leaf calls: the chance that one is slow, or the mean of the slowest. */
-function fanOutCase(scenario: CaseScenario, { seed }: Effort): Outcome {
-  const leaves = Number(scenario.fanout);
-  if (scenario.p_slow !== undefined)
-    return { value: anySlowProbability(leaves, Number(scenario.p_slow)), reps: 1 };
-  const description = textOf(scenario.leaf);
+function fanOutCase(fields: Fields, { seed }: Effort): Outcome {
+  const leaves = Number(fields.fanout);
+  if (fields.p_slow !== undefined)
+    return { value: anySlowProbability(leaves, Number(fields.p_slow)), reps: 1 };
+  const description = textOf(fields.leaf);
   const mean = numberIn(description, 'mean');
-  const seconds = mean * (/ms/.test(description) ? 0.001 : 1);
+  const seconds = mean * (description.includes('ms') ? 0.001 : 1);
   const setup: ServiceSetup = {
     agents: leaves,
     environment: { rate: 1, services: [new Array<number>(leaves).fill(seconds)], shape: 'parallel' },
@@ -270,25 +270,25 @@ function fanOutCase(scenario: CaseScenario, { seed }: Effort): Outcome {
 }
 
 /** Cases that only evaluate a formula. */
-function formulaCase({ scenario, metric }: Case): Outcome | null {
-  const value = evaluateFormula(scenario, metric);
+function formulaCase({ scenario: fields, metric }: Case): Outcome | null {
+  const value = evaluateFormula(fields, metric);
   return value === null ? null : { value, reps: 1 };
 }
 
-function evaluateFormula(scenario: CaseScenario, metric: string): number | null {
-  const n = Number(scenario.n);
-  if (scenario.serial_fraction !== undefined) {
-    const speedup = /^scaled/.test(metric) ? gustafson : amdahl;
-    return speedup(Number(scenario.serial_fraction), n);
+function evaluateFormula(fields: Fields, metric: string): number | null {
+  const n = Number(fields.n);
+  if (fields.serial_fraction !== undefined) {
+    const speedup = metric.startsWith('scaled') ? gustafson : amdahl;
+    return speedup(Number(fields.serial_fraction), n);
   }
-  if (scenario.sigma !== undefined) {
-    const contention = Number(scenario.sigma);
-    const coherency = Number(scenario.kappa);
-    return scenario.n === undefined
+  if (fields.sigma !== undefined) {
+    const contention = Number(fields.sigma);
+    const coherency = Number(fields.kappa);
+    return fields.n === undefined
       ? peakSize(contention, coherency)
       : universalScalability(contention, coherency, n);
   }
-  if (scenario.services !== undefined && scenario.type === 'serial')
-    return seriesAvailability(Number(scenario.services), Number(scenario.each));
+  if (fields.services !== undefined && fields.type === 'serial')
+    return seriesAvailability(Number(fields.services), Number(fields.each));
   return null;
 }

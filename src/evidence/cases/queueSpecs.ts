@@ -4,10 +4,8 @@
  * deterministic and G is any distribution.
  */
 import { captureNumbers, numberIn, textOf } from '../summary.ts';
-import type { Case } from '../types.ts';
+import type { Case, Fields } from '../types.ts';
 import type { ServiceMeasurement, ServiceSetup } from './serving.ts';
-
-type ParamValues = Record<string, unknown>;
 
 /** A common default deadline lets all metrics of one queue share a cached run. */
 const DEFAULT_DEADLINE_SECONDS = 5;
@@ -19,11 +17,11 @@ const SERVER_COUNT = /^M\/[A-Z]\/(\d+|inf)/;
 const KENDALL_NOTATION = /^M\/[A-Z]\/[^ ]+/;
 
 /** The arrival rate λ, from the key `lam` or from a description such as "tandem of 3 M/M/1, lam=0.5". */
-export const parseArrivalRate = ({ lam, system }: ParamValues): number =>
+export const parseArrivalRate = ({ lam, system }: Fields): number =>
   Number(lam ?? numberIn(textOf(system), 'lam'));
 
 /** The mean service time, given directly or as a rate μ. It is 1 if the case gives neither. */
-function parseMeanService({ mean_service: mean, mu, system }: ParamValues): number {
+function parseMeanService({ mean_service: mean, mu, system }: Fields): number {
   if (mean !== undefined) return Number(mean);
   if (mu !== undefined) return 1 / Number(mu);
   return 1 / (numberIn(textOf(system), 'mu') || 1);
@@ -33,20 +31,20 @@ function parseMeanService({ mean_service: mean, mu, system }: ParamValues): numb
  * The setup for "tandem of 3 M/M/1", "2-queue fork-join" or Kendall's notation, such as "M/D/4 FCFS": Poisson
  * arrivals, deterministic service and four servers. Returns null if the system is not supported.
  */
-export function parseOpenSystem({ scenario, metric }: Case): ServiceSetup | null {
-  const system = textOf(scenario.system);
-  const mean = parseMeanService(scenario);
+export function parseOpenSystem({ scenario: fields, metric }: Case): ServiceSetup | null {
+  const system = textOf(fields.system);
+  const mean = parseMeanService(fields);
   const serviceCode = SERVICE_CODE.exec(system)?.[1];
-  const work = parseServiceTime(textOf(scenario.service), mean, serviceCode);
+  const work = parseServiceTime(textOf(fields.service), mean, serviceCode);
   if (work === null) return null;
   const deadlineSeconds = numberIn(metric, 'sojourn>') || DEFAULT_DEADLINE_SECONDS;
-  const environment = { rate: parseArrivalRate(scenario), deadlineSeconds, ...work };
+  const environment = { rate: parseArrivalRate(fields), deadlineSeconds, ...work };
 
   const { inSeries } = captureNumbers(/^tandem of (?<inSeries>\d+)/, system);
   if (inSeries !== undefined) return createQueueNetwork('chain', inSeries, mean, environment);
   const { inParallel } = captureNumbers(/^(?<inParallel>\d+)-queue fork-join/, system);
   if (inParallel !== undefined) return createQueueNetwork('parallel', inParallel, mean, environment);
-  return parseSingleQueue(scenario, environment);
+  return parseSingleQueue(fields, environment);
 }
 
 /** Several queues with one server each and the same mean service time. */
@@ -65,16 +63,13 @@ function createQueueNetwork(
 }
 
 /** One queue in Kendall's notation. The key `K` limits the number of requests in the system. */
-function parseSingleQueue(
-  scenario: ParamValues,
-  environment: ServiceSetup['environment'],
-): ServiceSetup | null {
-  const system = textOf(scenario.system);
+function parseSingleQueue(fields: Fields, environment: ServiceSetup['environment']): ServiceSetup | null {
+  const system = textOf(fields.system);
   const servers = SERVER_COUNT.exec(system)?.[1];
   const afterNotation = system.replace(KENDALL_NOTATION, '').trim();
   const discipline = parseDiscipline(afterNotation);
   if (servers === undefined || discipline === null) return null;
-  const capacity = scenario.K === undefined ? {} : { capacity: Number(scenario.K) };
+  const capacity = fields.K === undefined ? {} : { capacity: Number(fields.K) };
   const architecture = { id: 'monolith', layout: 'pooled', ...capacity, ...discipline } as const;
   // 0 workers means no limit.
   if (servers === 'inf') return { agents: 1, environment, architecture: { ...architecture, workers: 0 } };
@@ -83,13 +78,13 @@ function parseSingleQueue(
 
 /** The measurements that a case's metric asks for. Returns null if it is not supported. */
 export function parseMetric(metric: string): (keyof ServiceMeasurement)[] | null {
-  if (/^mean wait/.test(metric)) return ['wait'];
-  if (/^P\(wait\)/.test(metric)) return ['waitedShare'];
-  if (/^P\(sojourn>/.test(metric)) return ['lateShare'];
-  if (/^P\(loss\)/.test(metric)) return ['lostShare'];
-  if (/^mean busy; variance/.test(metric)) return ['meanInSystem', 'variance'];
-  if (/^mean number in system/.test(metric)) return ['meanInSystem'];
-  if (/^99th percentile/.test(metric)) return ['p99'];
+  if (metric.startsWith('mean wait')) return ['wait'];
+  if (metric.startsWith('P(wait)')) return ['waitedShare'];
+  if (metric.startsWith('P(sojourn>')) return ['lateShare'];
+  if (metric.startsWith('P(loss)')) return ['lostShare'];
+  if (metric.startsWith('mean busy; variance')) return ['meanInSystem', 'variance'];
+  if (metric.startsWith('mean number in system')) return ['meanInSystem'];
+  if (metric.startsWith('99th percentile')) return ['p99'];
   if (/^mean (sojourn|response|end-to-end)/.test(metric)) return ['sojourn'];
   return null;
 }
@@ -101,7 +96,7 @@ export function parseDemands(description: string): number[] {
 }
 
 /** Parses the queue discipline that follows Kendall's notation. Returns null if it is not supported. */
-function parseDiscipline(description: string): ParamValues | null {
+function parseDiscipline(description: string): Fields | null {
   // First come, first served is the default.
   if (['', 'FCFS', 'FCFS one queue', '(K incl. in service)'].includes(description)) return {};
   if (description === 'processor sharing') return { discipline: 'sharing' };
@@ -112,7 +107,7 @@ function parseDiscipline(description: string): ParamValues | null {
  * Parses a service time distribution from its Kendall code or a description such as "deterministic, mean 1",
  * "50/50 exp(0.2)/exp(1.8), mean 1" or "ANY distribution with mean 1". Returns null if it is not supported.
  */
-function parseServiceTime(description: string, defaultMean: number, kendallCode = 'M'): ParamValues | null {
+function parseServiceTime(description: string, defaultMean: number, kendallCode = 'M'): Fields | null {
   const mean = numberIn(description, 'mean') || defaultMean;
   // A description overrides the letter in Kendall's notation.
   const code = description === '' ? kendallCode : undefined;

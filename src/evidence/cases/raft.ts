@@ -23,13 +23,13 @@ const PROTOCOL_LAYER = 0;
 
 /** Chooses the measurement by the case's keys and the words of its metric. Returns null if it is not about Raft. */
 export const raftCases: Translator = (testCase, effort) => {
-  const { scenario, metric } = testCase;
-  if (scenario.protocol === 'Raft election' || scenario.paper_setup !== undefined)
+  const { scenario: fields, metric } = testCase;
+  if (fields.protocol === 'Raft election' || fields.paper_setup !== undefined)
     return measureDowntime(testCase, effort);
-  if (scenario.live_followers !== undefined) return measureElectionTimers(testCase, effort);
-  if (textOf(scenario.protocol).startsWith('Raft n=')) return partitionCases(testCase, effort);
-  if (scenario.protocol !== 'Raft') return null;
-  const n = Number(scenario.n);
+  if (fields.live_followers !== undefined) return measureElectionTimers(testCase, effort);
+  if (textOf(fields.protocol).startsWith('Raft n=')) return partitionCases(testCase, effort);
+  if (fields.protocol !== 'Raft') return null;
+  const n = Number(fields.n);
   if (metric.includes('AppendEntries')) return countEntryMessages(n);
   if (metric.includes('RequestVote')) return countElectionMessages(n);
   return metric.includes('crashes') ? findCrashTolerance(n) : null;
@@ -48,22 +48,24 @@ function countMessages(world: World, kinds: readonly number[], until: number): n
 
 /** Counts the messages that commit one command, which is submitted at the leader just after a heartbeat. */
 function countEntryMessages(n: number): Outcome {
-  const simulated = clusterScenario(n, { leaderAtStart: 0 });
-  // The counted interval lies between two heartbeats, which are AppendEntries messages too.
-  const commands: Command[] = [{ time: 0.16, do: 'inject', agent: 0 }];
-  const world = openWorld(simulated, commands);
-  world.advance(0.15);
-  const value = countMessages(world, [APPEND_ENTRIES, APPEND_ENTRIES_REPLY], 0.19);
+  const scenario = clusterScenario(n, { leaderAtStart: 0 });
+  // Heartbeats are AppendEntries messages too, so only the time between two of them is counted.
+  const [countFrom, submitAt, countUntil] = [0.15, 0.16, 0.19];
+  const world = openWorld(scenario, [{ time: submitAt, do: 'inject', agent: 0 }]);
+  world.advance(countFrom);
+  const value = countMessages(world, [APPEND_ENTRIES, APPEND_ENTRIES_REPLY], countUntil);
   if (raftState(world).committed !== 1) throw new Error('the command was not committed');
-  return { value, reps: 1, scenario: simulated };
+  return { value, reps: 1, scenario };
 }
 
 /** Counts the messages of one election. It uses the first seed whose election has a single candidate. */
 function countElectionMessages(n: number): Outcome {
-  const scenario = clusterScenario(n, { electionTimeoutMin: 0.15, electionTimeoutMax: 1 });
+  // A wide range of timeouts makes a second candidate unlikely.
+  const electionTimeoutMax = 1;
+  const scenario = clusterScenario(n, { electionTimeoutMin: 0.15, electionTimeoutMax });
   for (let seed = 1; ; seed++) {
     const world = openWorld({ ...scenario, seed });
-    const value = countMessages(world, [REQUEST_VOTE, REQUEST_VOTE_REPLY], 1.1);
+    const value = countMessages(world, [REQUEST_VOTE, REQUEST_VOTE_REPLY], electionTimeoutMax + 0.1);
     if (raftState(world).elections === 1) return { value, reps: 1, scenario: { ...scenario, seed } };
   }
 }

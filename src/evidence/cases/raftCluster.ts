@@ -2,8 +2,7 @@
 import type { World } from '../../engine/kernel/world.ts';
 import type { State } from '../../engine/modules/protocols/consensus/raft/state.ts';
 import { layerState } from '../layerState.ts';
-
-export type Fields = Record<string, unknown>;
+import type { Fields } from '../types.ts';
 
 export const raftState = (world: World): State => layerState<State>(world);
 

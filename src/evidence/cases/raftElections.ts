@@ -10,8 +10,8 @@ import { REQUEST_VOTE } from '../../engine/modules/protocols/consensus/raft/mess
 import { LEADER } from '../../engine/modules/protocols/consensus/raft/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { captureNumbers, meanOf, quantileOf, replicate, replicateWithin, textOf } from '../summary.ts';
-import type { Case, Effort, Outcome } from '../types.ts';
-import { clusterScenario, type Fields, raftState } from './raftCluster.ts';
+import type { Case, Effort, Fields, Outcome } from '../types.ts';
+import { clusterScenario, raftState } from './raftCluster.ts';
 
 /** A run stops waiting for a new leader after this long. */
 const MAX_DOWNTIME_SECONDS = 10;
@@ -78,25 +78,25 @@ interface Cluster {
 }
 
 /** A case has the keys `n` and `timeout_ms`, or quotes the paper, as in "150-155 ms, 5 servers". */
-function parseCluster(scenario: Fields): Cluster {
-  const quoted = textOf(scenario.paper_setup);
+function parseCluster(fields: Fields): Cluster {
+  const quoted = textOf(fields.paper_setup);
   const stated = captureNumbers(/(?<servers>\d+) servers/, quoted);
-  const servers = Number(scenario.n ?? (stated.servers || DEFAULT_SERVERS));
-  if (quoted === '') return { servers, timeoutRangeMs: scenario.timeout_ms as number[] | undefined };
+  const servers = Number(fields.n ?? (stated.servers || DEFAULT_SERVERS));
+  if (quoted === '') return { servers, timeoutRangeMs: fields.timeout_ms as number[] | undefined };
   const { min, max } = captureNumbers(/(?<min>\d+)-(?<max>\d+)/, quoted);
   if (min === undefined || max === undefined) return { servers };
   return { servers, timeoutRangeMs: [min, max] };
 }
 
 /** After a leader crash: the chance of a second candidacy, or the mean, median or minimum downtime in ms. */
-export function measureDowntime({ scenario, metric, tol }: Case, effort: Effort): Outcome | null {
-  const { servers, timeoutRangeMs } = parseCluster(scenario);
+export function measureDowntime({ scenario: fields, metric, tol }: Case, effort: Effort): Outcome | null {
+  const { servers, timeoutRangeMs } = parseCluster(fields);
   // Variants in which the servers' logs differ are not simulated here.
-  const hasEqualLogs = scenario.variant === undefined || scenario.variant === 'equal logs';
+  const hasEqualLogs = fields.variant === undefined || fields.variant === 'equal logs';
   if (!timeoutRangeMs || !hasEqualLogs) return null;
-  const { network, protocol, reading } = delayModel(scenario.delay_model === 'S' ? 'S' : 'A');
+  const { network, protocol, reading } = delayModel(fields.delay_model === 'S' ? 'S' : 'A');
   const [minTimeout, maxTimeout] = timeoutRangeMs.map((ms) => ms / 1000);
-  const simulated = clusterScenario(
+  const scenario = clusterScenario(
     servers,
     {
       ...protocol,
@@ -108,8 +108,8 @@ export function measureDowntime({ scenario, metric, tol }: Case, effort: Effort)
     network,
   );
   const sample = (read: (failover: Failover) => number, reps = effort.reps) =>
-    replicate(reps, effort.seed, (seed) => read(runFailover(simulated, minTimeout, seed)));
-  const description = { scenario: { ...simulated, seed: effort.seed }, reading };
+    replicate(reps, effort.seed, (seed) => read(runFailover(scenario, minTimeout, seed)));
+  const description = { scenario: { ...scenario, seed: effort.seed }, reading };
   const asksProbability = metric.startsWith('P(');
   if (asksProbability)
     return { ...meanOf(sample(({ candidacies }) => Number(candidacies > 1))), ...description };
@@ -136,24 +136,24 @@ function runUntilTwoTimeouts(scenario: Fields, seed: number): { firstMs: number;
  * its vote requests would arrive before the second does. The latency is so long that no message resets a timer.
  */
 export function measureElectionTimers(testCase: Case, effort: Effort): Outcome {
-  const { scenario } = testCase;
-  const followers = Number(scenario.live_followers);
-  const [minTimeout, maxTimeout] = (scenario.timeout_ms as [number, number] | undefined) ?? [
+  const { scenario: fields } = testCase;
+  const followers = Number(fields.live_followers);
+  const [minTimeout, maxTimeout] = (fields.timeout_ms as [number, number] | undefined) ?? [
     DEFAULT_TIMEOUT_MS,
-    DEFAULT_TIMEOUT_MS + Number(scenario.timeout_range_ms),
+    DEFAULT_TIMEOUT_MS + Number(fields.timeout_range_ms),
   ];
   const timeouts = {
     electionTimeoutMin: minTimeout / 1000,
     electionTimeoutMax: maxTimeout / 1000,
     leaderAtStart: 0,
   };
-  const simulated = clusterScenario(followers + 1, timeouts, { id: 'constant', meanSeconds: 10 });
-  const oneWayDelayMs = Number(scenario.one_way_delay_ms);
+  const scenario = clusterScenario(followers + 1, timeouts, { id: 'constant', meanSeconds: 10 });
+  const oneWayDelayMs = Number(fields.one_way_delay_ms);
   const reps = Math.max(effort.reps, MIN_TIMER_REPS);
   const values = replicateWithin(testCase, { ...effort, reps }, (seed) => {
-    const { firstMs, secondMs } = runUntilTwoTimeouts(simulated, seed);
-    if (scenario.timeout_range_ms === undefined) return firstMs;
+    const { firstMs, secondMs } = runUntilTwoTimeouts(scenario, seed);
+    if (fields.timeout_range_ms === undefined) return firstMs;
     return secondMs - firstMs > oneWayDelayMs ? 1 : 0;
   });
-  return { ...meanOf(values), scenario: { ...simulated, seed: effort.seed } };
+  return { ...meanOf(values), scenario: { ...scenario, seed: effort.seed } };
 }

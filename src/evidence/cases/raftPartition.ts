@@ -22,10 +22,10 @@ const MAX_RUNS = 400;
 /**
  * Partitions the leader and a minority from the other servers, while clients submit commands on both sides.
  */
-export function partitionCases({ scenario, metric }: Case, { reps, seed }: Effort): Outcome | null {
-  const asksForProgress = /^majority/.test(metric);
-  if (!asksForProgress && !/^commits by the minority/.test(metric)) return null;
-  const n = numberIn(textOf(scenario.protocol), 'n');
+export function partitionCases({ scenario: fields, metric }: Case, { reps, seed }: Effort): Outcome | null {
+  const asksForProgress = metric.startsWith('majority');
+  if (!asksForProgress && !metric.startsWith('commits by the minority')) return null;
+  const n = numberIn(textOf(fields.protocol), 'n');
   const runs = Array.from({ length: Math.min(reps, MAX_RUNS) }, (_, r) => runPartition(n, seed + r));
   const example = raftScenario(n, seed);
   if (asksForProgress)

@@ -8,18 +8,18 @@ import { meanOf, numberIn } from '../summary.ts';
 import type { Translator } from '../types.ts';
 
 /** Checks the engine's generator (sfc32) and samplers. Test vectors of other generators are skipped. */
-export const chanceCases: Translator = ({ scenario, metric }, { seed }) => {
-  const generator = String(scenario.generator ?? '');
+export const chanceCases: Translator = ({ scenario: fields, metric }, { seed }) => {
+  const generator = String(fields.generator ?? '');
   if (/^sfc32\b/i.test(generator)) {
     // The case gives the four words of the state as "a=…, b=…", and asks for the "first N" outputs.
     const state = Int32Array.from(['a', 'b', 'c', 'd'], (name) => numberIn(generator, `\\b${name}`) | 0);
     const count = numberIn(metric, 'first');
     return { value: Array.from({ length: count }, () => nextBits(state, 0) >>> 0), reps: 1 };
   }
-  if (typeof scenario.sampler !== 'string' || !/^mean; variance/.test(metric)) return null;
-  const sample = parseSampler(scenario.sampler, new Chance(seed, 'evidence'));
+  if (typeof fields.sampler !== 'string' || !metric.startsWith('mean; variance')) return null;
+  const sample = parseSampler(fields.sampler, new Chance(seed, 'evidence'));
   if (sample === null) return null;
-  const values = Float64Array.from({ length: Number(scenario.n ?? 1e6) }, sample);
+  const values = Float64Array.from({ length: Number(fields.n ?? 1e6) }, sample);
   const { value, sd, reps } = meanOf(values);
   return { value: [value, sd * sd], reps };
 };
@@ -28,9 +28,9 @@ export const chanceCases: Translator = ({ scenario, metric }, { seed }) => {
 function parseSampler(description: string, rng: Chance): (() => number) | null {
   const numbers = Array.from(description.matchAll(/\d+(?:\.\d+)?/g), ([text]) => Number(text));
   const [first, second] = numbers;
-  if (/^U\(/.test(description)) return () => first + (second - first) * rng.uniform();
+  if (description.startsWith('U(')) return () => first + (second - first) * rng.uniform();
   if (/^Exp/i.test(description)) return () => rng.exponential(first);
-  if (/^N\(/.test(description)) return () => rng.normal(first, second);
+  if (description.startsWith('N(')) return () => rng.normal(first, second);
   if (/^Poisson/i.test(description)) return () => rng.poisson(first);
   if (/^Geometric/i.test(description)) return () => rng.geometric(first);
   if (/^Binomial/i.test(description)) return () => rng.binomial(first, second);

@@ -13,10 +13,9 @@ import { hammingBitError, hammingBlockError } from '../theory/hamming.ts';
 import { kOutOfNReliability, relayAccuracy } from '../theory/reliability.ts';
 import { summarizeRuns, type ServiceSetup, serviceScenario, measureReplicates, WARM_UP } from './serving.ts';
 import { layerState } from '../layerState.ts';
+import { singleUpdate } from '../simulation.ts';
 import { captureNumbers, meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
-import type { Case, Effort, Outcome, Translator } from '../types.ts';
-
-type CaseScenario = Record<string, unknown>;
+import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
 
 const REPLICATES = 8;
 /** The failures and repairs in one replicate of the availability case. */
@@ -28,36 +27,36 @@ const STOP_AND_WAIT_MESSAGES = 100_000;
 /** Translates the reliability cases. Failures and repairs are simulated, and codes use their formulas. */
 export const reliabilityCases: Translator = (testCase, effort) => {
   if (testCase.family !== 'reliab') return null;
-  const { scenario, metric } = testCase;
+  const { scenario: fields, metric } = testCase;
   if (/^MTTF|^mean time to data loss/.test(metric)) return timeToFailureCase(testCase, effort);
-  if (scenario.mtbf !== undefined) return availabilityCase(scenario, effort);
-  if (scenario.session_mean_s !== undefined) return churnCase(scenario, effort);
-  if (/^stop-and-wait/.test(textOf(scenario.protocol))) return stopAndWaitCase(scenario, effort);
-  if (/^E\[extra packets/.test(metric)) return fountainOverheadCase(testCase, effort);
-  const value = closedForm(scenario, metric);
+  if (fields.mtbf !== undefined) return availabilityCase(fields, effort);
+  if (fields.session_mean_s !== undefined) return churnCase(fields, effort);
+  if (/^stop-and-wait/.test(textOf(fields.protocol))) return stopAndWaitCase(fields, effort);
+  if (metric.startsWith('E[extra packets')) return fountainOverheadCase(testCase, effort);
+  const value = closedForm(fields, metric);
   return value === null ? null : { value, reps: 1 };
 };
 
-function closedForm(scenario: CaseScenario, metric: string): number | null {
-  const system = textOf(scenario.system);
-  const code = textOf(scenario.code);
-  const error = Number(scenario.bit_error ?? scenario.symbol_error);
+function closedForm(fields: Fields, metric: string): number | null {
+  const system = textOf(fields.system);
+  const code = textOf(fields.code);
+  const error = Number(fields.bit_error ?? fields.symbol_error);
   // The first numbers in a name such as "Reed-Solomon(255,223)". TMR is triple modular redundancy.
   const [n, k] = (code.match(/\d+/g) ?? []).map(Number);
-  if (/^TMR/.test(system)) return kOutOfNReliability(2, 3, Number(scenario.module_reliability));
-  if (/^k-out-of-n/.test(system))
-    return kOutOfNReliability(Number(scenario.k), Number(scenario.n), Number(scenario.p));
-  if (/^repetition/.test(code)) return repetitionError(n, error);
-  if (/^Hamming\(7,4\)/.test(code))
-    return (/block/.test(metric) ? hammingBlockError : hammingBitError)(error);
-  if (/^Reed-Solomon/.test(code)) return reedSolomonFailure(n, k, error);
-  if (/erasure/.test(code)) return decodableFraction(numberIn(code, 'n'), numberIn(code, 'k'));
+  if (system.startsWith('TMR')) return kOutOfNReliability(2, 3, Number(fields.module_reliability));
+  if (system.startsWith('k-out-of-n'))
+    return kOutOfNReliability(Number(fields.k), Number(fields.n), Number(fields.p));
+  if (code.startsWith('repetition')) return repetitionError(n, error);
+  if (code.startsWith('Hamming(7,4)'))
+    return (metric.includes('block') ? hammingBlockError : hammingBitError)(error);
+  if (code.startsWith('Reed-Solomon')) return reedSolomonFailure(n, k, error);
+  if (code.includes('erasure')) return decodableFraction(numberIn(code, 'n'), numberIn(code, 'k'));
   // `received` is written as "k+2", which means two packets beyond the k unknowns.
-  if (/fountain/.test(code))
-    return fountainDecodeProbability(Number(scenario.k), numberIn(textOf(scenario.received), '\\+'));
+  if (code.includes('fountain'))
+    return fountainDecodeProbability(Number(fields.k), numberIn(textOf(fields.received), '\\+'));
   // A bit is relayed over d hops, each of which flips it with probability e.
-  if (scenario.e !== undefined && scenario.d !== undefined)
-    return relayAccuracy(Number(scenario.d), Number(scenario.e));
+  if (fields.e !== undefined && fields.d !== undefined)
+    return relayAccuracy(Number(fields.d), Number(fields.e));
   return null;
 }
 
@@ -68,19 +67,19 @@ const crashScenario = (agents: number, betweenSeconds: number, downSeconds: numb
   topology: { id: 'complete' },
   network: { id: 'constant' },
   protocol: { id: 'flooding' },
-  environment: { id: 'facts', limit: 1 },
+  environment: singleUpdate,
   faults: [{ id: 'crash', betweenSeconds, lastsSeconds: downSeconds ?? 0 }],
 });
 
 /** The k and n of a system that works while at least k of its n agents do. */
-function parseRedundancy({ scenario, id }: Case): { needed: number; agents: number } {
-  const system = textOf(scenario.system);
+function parseRedundancy({ scenario: fields, id }: Case): { needed: number; agents: number } {
+  const system = textOf(fields.system);
   const { replicas } = captureNumbers(/^(?<replicas>\d+) replicas/, system);
   if (replicas !== undefined) return { needed: 1, agents: replicas };
-  if (/^TMR/.test(system)) return { needed: 2, agents: 3 };
+  if (system.startsWith('TMR')) return { needed: 2, agents: 3 };
   // If the scenario has no keys k and n, they are at the end of the case's id.
   const inId = captureNumbers(/-(?<k>\d+)-(?<n>\d+)$/, id);
-  return { needed: Number(scenario.k ?? inId.k), agents: Number(scenario.n ?? inId.n) };
+  return { needed: Number(fields.k ?? inId.k), agents: Number(fields.n ?? inId.n) };
 }
 
 /** The mean time until fewer than k of n agents are alive. */
@@ -95,34 +94,34 @@ function timeToFailureCase(testCase: Case, effort: Effort): Outcome | null {
   // The simulated seconds per unit of the case's time. High rates are slowed, to keep the fault interval in its range.
   const secondsPerUnit = failRate * agents > 10 ? failRate * agents : 1;
   const repairSeconds = Number.isFinite(repairRate) ? secondsPerUnit / repairRate : null;
-  const simulated = crashScenario(agents, secondsPerUnit / (agents * failRate), repairSeconds);
+  const scenario = crashScenario(agents, secondsPerUnit / (agents * failRate), repairSeconds);
   const values = replicateWithin(testCase, effort, (seed) => {
-    const world = openWorld({ ...simulated, seed }, [], { checks: false });
+    const world = openWorld({ ...scenario, seed }, [], { checks: false });
     world.advance(1e15, Infinity, () => agents - world.outages.down < needed);
     return world.now / secondsPerUnit;
   });
-  return { ...meanOf(values), scenario: { ...simulated, seed: effort.seed } };
+  return { ...meanOf(values), scenario: { ...scenario, seed: effort.seed } };
 }
 
 /** The fraction of time for which one repairable agent is up. */
-function availabilityCase(scenario: CaseScenario, { seed }: Effort): Outcome {
-  const [up, down] = [Number(scenario.mtbf), Number(scenario.mttr)];
-  const simulated = crashScenario(1, up, down);
+function availabilityCase(fields: Fields, { seed }: Effort): Outcome {
+  const [up, down] = [Number(fields.mtbf), Number(fields.mttr)];
+  const scenario = crashScenario(1, up, down);
   const shares = replicate(REPLICATES, seed, (runSeed) => {
-    const world = openWorld({ ...simulated, seed: runSeed }, [], { checks: false });
+    const world = openWorld({ ...scenario, seed: runSeed }, [], { checks: false });
     world.advance(REPAIR_CYCLES * (up + down));
     return metricValues(world)['world.available'] / 100;
   });
   return {
     ...meanOf(shares),
-    scenario: { ...simulated, seed },
+    scenario: { ...scenario, seed },
     reading: 'Times between failures and repairs are exponential.',
   };
 }
 
 /** Models sessions as an M/M/∞ queue, whose number in the system is the number of peers online. */
-function churnCase(scenario: CaseScenario, { seed }: Effort): Outcome {
-  const [rate, mean] = [Number(scenario.arrivals_per_s), Number(scenario.session_mean_s)];
+function churnCase(fields: Fields, { seed }: Effort): Outcome {
+  const [rate, mean] = [Number(fields.arrivals_per_s), Number(fields.session_mean_s)];
   const setup: ServiceSetup = {
     agents: 1,
     environment: { rate, services: [[mean]] },
@@ -141,9 +140,9 @@ function churnCase(scenario: CaseScenario, { seed }: Effort): Outcome {
  * Stop-and-wait ARQ, as one service that retries a call to another over a lossy link. The values are the
  * transmissions per message, and the share of messages that arrive more than once.
  */
-function stopAndWaitCase(scenario: CaseScenario, { seed }: Effort): Outcome | null {
-  const loss = Number(scenario.loss_data);
-  if (loss !== Number(scenario.loss_ack)) return null;
+function stopAndWaitCase(fields: Fields, { seed }: Effort): Outcome | null {
+  const loss = Number(fields.loss_data);
+  if (loss !== Number(fields.loss_ack)) return null;
   const setup: ServiceSetup = {
     agents: 2,
     environment: {

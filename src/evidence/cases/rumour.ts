@@ -6,8 +6,9 @@
 import type { RumourState } from '../../engine/modules/protocols/dissemination/rumour/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
+import { singleUpdate } from '../simulation.ts';
 import { captureNumbers, meanOf, textOf } from '../summary.ts';
-import type { Effort, Outcome, Translator } from '../types.ts';
+import type { Effort, Fields, Outcome, Translator } from '../types.ts';
 import { readArrivalTimes } from './spread.ts';
 
 const PERIOD_SECONDS = 2;
@@ -32,25 +33,25 @@ interface RunResult {
 }
 
 /** Rumour mongering, configured by the case's keys or by the text of its `variant`. */
-export const rumourCases: Translator = ({ scenario, metric }, effort) => {
-  if (scenario.protocol !== 'rumour') return null;
+export const rumourCases: Translator = ({ scenario: fields, metric }, effort) => {
+  if (fields.protocol !== 'rumour') return null;
   const measure = measures.find(({ pattern }) => pattern.test(metric));
   if (!measure) return null;
-  const k = Number(scenario.k ?? 1);
-  const n = typeof scenario.n === 'number' ? scenario.n : DEFAULT_SITES;
-  const scenarioToRun = {
+  const k = Number(fields.k ?? 1);
+  const n = typeof fields.n === 'number' ? fields.n : DEFAULT_SITES;
+  const scenario = {
     version: 1,
     agents: n,
     topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.1 },
-    protocol: { id: 'rumour', ...parseVariant(scenario), k, periodSeconds: PERIOD_SECONDS },
-    environment: { id: 'facts', limit: 1 },
+    protocol: { id: 'rumour', ...parseVariant(fields), k, periodSeconds: PERIOD_SECONDS },
+    environment: singleUpdate,
   };
-  const values = simulateCached(scenarioToRun, k, requiredEffort(scenario, effort)).map(measure.read);
+  const values = simulateCached(scenario, k, requiredEffort(fields, effort)).map(measure.read);
   const outcome: Outcome = measure.isTotal
     ? { value: values.reduce((sum, value) => sum + value, 0), reps: values.length }
     : meanOf(values);
-  return { ...outcome, scenario: { ...scenarioToRun, seed: effort.seed } };
+  return { ...outcome, scenario: { ...scenario, seed: effort.seed } };
 };
 
 /** What each of the cases' metrics reads from a run. Runs are averaged, or added up if `isTotal`. */
@@ -64,20 +65,20 @@ const measures: { pattern: RegExp; read: (run: RunResult) => number; isTotal?: b
 ];
 
 /** Raises the number of replicates to the case's own minimum, as in "reps": ">=1000". */
-function requiredEffort(scenario: Record<string, unknown>, { reps, seed }: Effort): Effort {
-  const { minimum = 0 } = captureNumbers(/(?<minimum>\d+)/, textOf(scenario.reps));
+function requiredEffort(fields: Fields, { reps, seed }: Effort): Effort {
+  const { minimum = 0 } = captureNumbers(/(?<minimum>\d+)/, textOf(fields.reps));
   return { reps: Math.max(reps, minimum), seed };
 }
 
 /** The protocol's parameters, from the case's keys (mode, feedback, coin, reset, …) or its `variant` text. */
-function parseVariant(scenario: Record<string, unknown>): Record<string, string | number | boolean> {
-  const variant = textOf(scenario.variant).toLowerCase();
+function parseVariant(fields: Fields): Record<string, string | number | boolean> {
+  const variant = textOf(fields.variant).toLowerCase();
   const parseFlag = (key: string, phrase: RegExp): boolean =>
-    key in scenario ? scenario[key] === true : phrase.test(variant);
+    key in fields ? fields[key] === true : phrase.test(variant);
   const parseCount = (key: string, phrase: RegExp): number =>
-    Number(scenario[key] ?? captureNumbers(phrase, variant).count ?? 0);
+    Number(fields[key] ?? captureNumbers(phrase, variant).count ?? 0);
   const modeInVariant = /push-?pull|push|pull/.exec(variant)?.[0];
-  const mode = textOf(scenario.mode ?? modeInVariant ?? 'push');
+  const mode = textOf(fields.mode ?? modeInVariant ?? 'push');
   const hasFeedback = parseFlag('feedback', /\bfeedback\b/) && !parseFlag('blind', /\bblind\b/);
   return {
     mode: /push.?pull/.test(mode) ? 'push-pull' : mode,

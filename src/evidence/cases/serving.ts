@@ -1,3 +1,5 @@
+// Simulates a queueing system as services that answer requests, for the cases on queues and reliability.
+
 import { openWorld } from '../../engine/open.ts';
 import type { DeploymentState } from '../../engine/modules/architectures/services/state.ts';
 import { percentile } from '../../engine/modules/environments/workloads/requests/percentiles.ts';
@@ -22,14 +24,20 @@ export interface ServiceSetup {
 export interface ServiceMeasurement {
   completions: number;
   throughput: number;
+  /** The mean time from a request's arrival to its answer. */
   sojourn: number;
+  /** Requests that missed their deadline, and requests that failed. */
   lateShare: number;
   lostShare: number;
+  /** The mean time that a call spends in a queue, and the calls that queue at all. */
   wait: number;
   waitedShare: number;
+  /** Calls per request, including retries. */
   attempts: number;
+  /** The mean and the variance of the number of open requests. */
   meanInSystem: number;
   variance: number;
+  /** The 99th percentile of the sojourn time. */
   p99: number;
 }
 
@@ -78,6 +86,7 @@ export function measureService(
   };
 }
 
+/** Totals since time 0. The state updates its integrals only at events, so they are extended to `now`. */
 function readCounters(requests: RequestState, deployment: DeploymentState, now: number) {
   const elapsed = now - requests.occupancyUpdatedAt;
   const { answered, succeeded, late, sojournSeconds } = requests;

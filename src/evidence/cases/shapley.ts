@@ -10,9 +10,9 @@ import type { Translator } from '../types.ts';
  * Shapley values of the glove game, given as "agents 0,1 hold left gloves, 2 a right glove". A coalition is
  * worth the number of pairs that it can form.
  */
-export const shapleyCases: Translator = ({ scenario }) => {
-  const description = textOf(scenario.game);
-  if (!/^glove/.test(description)) return null;
+export const shapleyCases: Translator = ({ scenario: fields }) => {
+  const description = textOf(fields.game);
+  if (!description.startsWith('glove')) return null;
   const left = parseHolders(description, 'left');
   const right = parseHolders(description, 'right');
   // A coalition is a bit mask of agents.

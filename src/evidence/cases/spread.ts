@@ -7,14 +7,14 @@ import { readReceivedAt } from '../../engine/modules/environments/workloads/fact
 import type { FactsState } from '../../engine/modules/environments/workloads/facts/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
+import { singleUpdate } from '../simulation.ts';
 import { captureNumbers, meanOf, numberIn, quantileOf, replicateWithin, textOf } from '../summary.ts';
-import type { Case, Effort, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
 
 /** When each agent received the newest update, or Infinity if it has not. */
 export const readArrivalTimes = (world: World): Float64Array =>
   readReceivedAt(layerState<FactsState>(world, 'environment'));
 
-type Fields = Record<string, unknown>;
 type SizedScenario = Fields & { agents: number };
 
 /** The latency is far below the period, because the theory assumes that contacts are instantaneous. */
@@ -29,9 +29,9 @@ const PERCENTILE_REPS = 10_000;
  * Dissemination of one update: push, pull and push-pull gossip, infect-and-die, and rounds of anti-entropy.
  */
 export const spreadCases: Translator = (testCase, effort) => {
-  const { scenario } = testCase;
+  const { scenario: fields } = testCase;
   if (testCase.family !== 'spread') return null;
-  switch (scenario.protocol) {
+  switch (fields.protocol) {
     case 'spread':
       return gossipCase(testCase, effort);
     case 'infect-and-die':
@@ -47,9 +47,9 @@ const parseMode = ({ mode }: Fields): string =>
   /push.?pull/.test(textOf(mode)) ? 'push-pull' : textOf(mode);
 
 /** A scenario without a protocol, with the case's graph (complete by default) and source agent. */
-function createBaseScenario(scenario: Fields): SizedScenario {
-  const text = textOf(scenario.graph ?? 'complete').toLowerCase();
-  const agents = Number(scenario.n ?? numberIn(text, 'n'));
+function createBaseScenario(fields: Fields): SizedScenario {
+  const text = textOf(fields.graph ?? 'complete').toLowerCase();
+  const agents = Number(fields.n ?? numberIn(text, 'n'));
   const id = ['star', 'ring', 'path', 'line', 'grid', 'complete'].find((name) => text.includes(name));
   if (id === undefined || !(agents > 0))
     throw new RangeError(`graph: ${text}, n: ${agents}; expected a known graph and a size`);
@@ -57,30 +57,30 @@ function createBaseScenario(scenario: Fields): SizedScenario {
   const ringDegree = numberIn(text, 'degree');
   if (id === 'ring' && ringDegree >= 2) topology.eachSide = Math.floor(ringDegree / 2);
   // Agent 0 is the centre of a star.
-  const origin = id === 'star' && /leaf/.test(textOf(scenario.source)) ? 1 : 0;
-  return { version: 1, agents, topology, network, environment: { id: 'facts', limit: 1, origin } };
+  const origin = id === 'star' && /leaf/.test(textOf(fields.source)) ? 1 : 0;
+  return { version: 1, agents, topology, network, environment: { ...singleUpdate, origin } };
 }
 
 function gossipCase(testCase: Case, effort: Effort): Outcome | null {
-  const { scenario, metric } = testCase;
-  const isSynchronous = !/async|poisson/i.test(textOf(scenario.timing ?? ''));
+  const { scenario: fields, metric } = testCase;
+  const isSynchronous = !/async|poisson/i.test(textOf(fields.timing ?? ''));
   const periodSeconds = isSynchronous ? PERIOD_SECONDS : ASYNCHRONOUS_PERIOD_SECONDS;
-  const scenarioToRun: SizedScenario = {
-    ...createBaseScenario(scenario),
+  const scenario: SizedScenario = {
+    ...createBaseScenario(fields),
     protocol: {
       id: 'gossip',
-      mode: parseMode(scenario),
+      mode: parseMode(fields),
       timing: isSynchronous ? 'rounds' : 'poisson',
       periodSeconds,
-      contactLoss: Number(scenario.loss ?? 0),
-      fanout: Number(scenario.fanout ?? 1),
+      contactLoss: Number(fields.loss ?? 0),
+      fanout: Number(fields.fanout ?? 1),
     },
   };
   const sample = (read: (world: World) => number, reps = effort.reps) =>
     replicateWithin(testCase, { ...effort, reps }, (seed) =>
-      read(openWorld({ ...scenarioToRun, seed }, [], { checks: false })),
+      read(openWorld({ ...scenario, seed }, [], { checks: false })),
     );
-  const example = { ...scenarioToRun, seed: effort.seed };
+  const example = { ...scenario, seed: effort.seed };
   const estimateMean = (read: (world: World) => number): Outcome => ({
     ...meanOf(sample(read)),
     scenario: example,
@@ -120,35 +120,35 @@ function countReachedBefore(world: World, seconds: number): number {
 }
 
 function infectAndDieCase(testCase: Case, effort: Effort): Outcome | null {
-  const { scenario, metric } = testCase;
+  const { scenario: fields, metric } = testCase;
   if (!metric.startsWith('E[fraction reached]')) return null;
-  const scenarioToRun: SizedScenario = {
-    ...createBaseScenario(scenario),
-    protocol: { id: 'infect-and-die', fanout: Number(scenario.fanout ?? 3) },
+  const scenario: SizedScenario = {
+    ...createBaseScenario(fields),
+    protocol: { id: 'infect-and-die', fanout: Number(fields.fanout ?? 3) },
   };
   const values = replicateWithin(testCase, effort, (seed) => {
-    const world = openWorld({ ...scenarioToRun, seed }, [], { checks: false });
+    const world = openWorld({ ...scenario, seed }, [], { checks: false });
     world.advance(1e6, 1e9, () => world.wire.inFlight === 0);
     return world.items.reached[0] / world.n;
   });
-  return { ...meanOf(values), scenario: { ...scenarioToRun, seed: effort.seed } };
+  return { ...meanOf(values), scenario: { ...scenario, seed: effort.seed } };
 }
 
 function antiEntropyCase(testCase: Case, effort: Effort): Outcome | null {
-  const { scenario, metric } = testCase;
+  const { scenario: fields, metric } = testCase;
   if (!/^E\[susceptible fraction after \d+ rounds?\]/.test(metric)) return null;
-  const setting = createBaseScenario(scenario);
+  const setting = createBaseScenario(fields);
   // Susceptible agents lack the update at the start. The others are the environment's `witnesses`.
-  const susceptible = Number(scenario.susceptible_fraction);
-  const scenarioToRun: SizedScenario = {
+  const susceptible = Number(fields.susceptible_fraction);
+  const scenario: SizedScenario = {
     ...setting,
-    protocol: { id: 'anti-entropy', mode: parseMode(scenario), periodSeconds: PERIOD_SECONDS },
+    protocol: { id: 'anti-entropy', mode: parseMode(fields), periodSeconds: PERIOD_SECONDS },
     environment: { ...(setting.environment as Fields), witnesses: 1 - susceptible },
   };
-  const rounds = Number(scenario.rounds ?? numberIn(metric, 'after'));
+  const rounds = Number(fields.rounds ?? numberIn(metric, 'after'));
   const values = replicateWithin(testCase, effort, (seed) => {
-    const world = openWorld({ ...scenarioToRun, seed }, [], { checks: false });
+    const world = openWorld({ ...scenario, seed }, [], { checks: false });
     return 1 - countReachedBefore(world, rounds * PERIOD_SECONDS) / world.n;
   });
-  return { ...meanOf(values), scenario: { ...scenarioToRun, seed: effort.seed } };
+  return { ...meanOf(values), scenario: { ...scenario, seed: effort.seed } };
 }

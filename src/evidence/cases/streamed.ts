@@ -8,18 +8,25 @@ import { defineProtocol } from '../../engine/contract/protocol.ts';
 import { defineRemedy } from '../../engine/contract/remedy.ts';
 import type { AnyModule, LayerSpec } from '../../engine/kernel/parts.ts';
 import { World } from '../../engine/kernel/world.ts';
+import { ACK } from '../../engine/modules/remedies/repeat/receiving.ts';
 import { partsOf } from '../../engine/open.ts';
+import { singleUpdate } from '../simulation.ts';
 
 const metadata = { summary: 'A test module that is not in the catalog.', source: 'Evidence.', params: {} };
 const messages = [{ id: 'one', label: 'One', glyph: 'payload' as const }];
+/** The only message kind of both modules below. */
+const MESSAGE = 0;
+const SENDER = 0;
+const RECEIVER = 1;
 
 export interface StreamState {
   count: number;
   received: number;
+  /** When the latest message arrived. */
   lastAt: number;
 }
 
-/** Agent 0 sends `count` messages to agent 1 at time 0. */
+/** Sends all `count` messages at time 0. */
 const streamProtocol = (count: number, bytes: number) =>
   defineProtocol<Record<string, never>, StreamState>({
     id: 'stream',
@@ -28,7 +35,7 @@ const streamProtocol = (count: number, bytes: number) =>
     messages,
     init: () => ({ count, received: 0, lastAt: 0 }),
     begin(_state, host) {
-      for (let i = 0; i < count; i++) host.send(0, 1, 0, i, undefined, bytes);
+      for (let i = 0; i < count; i++) host.send(SENDER, RECEIVER, MESSAGE, i, undefined, bytes);
     },
     receive(state, host) {
       state.received += 1;
@@ -48,9 +55,10 @@ function openStreamWorld(
     agents: 2,
     topology: { id: 'complete' },
     protocol: { id: 'flooding' },
-    environment: { id: 'facts', limit: 1, meanSeconds: 1000 },
+    environment: { ...singleUpdate, meanSeconds: 1000 },
     ...scenario,
   });
+  // A scenario can only name modules in the catalog, so flooding stands in for the stream until here.
   const layers = parts.layers.map((layer) =>
     layer.path === 'protocol'
       ? { ...layer, part: streamProtocol(count, bytes) as unknown as AnyModule }
@@ -63,8 +71,6 @@ function openStreamWorld(
 
 /** The message size and the bandwidth per second, so that sending a message takes one second. */
 const BYTES = 1000;
-/** The message kind of the ARQ mitigation's acknowledgements. */
-const ACK = 2;
 
 /** Sits between ARQ and a lossless network. It drops data packets but never Acks, as textbooks assume. */
 const dataLoss = (loss: number) =>
@@ -77,7 +83,7 @@ const dataLoss = (loss: number) =>
     // `carry` intercepts every outgoing message. Its copy is sent with a flag that says whether to drop it.
     carry(_state, host, _values, envelope) {
       const isLost = envelope.kind !== ACK && host.dice.uniform() < loss;
-      host.send(envelope.from, envelope.to, 0, isLost ? 1 : 0, envelope, envelope.bytes);
+      host.send(envelope.from, envelope.to, MESSAGE, isLost ? 1 : 0, envelope, envelope.bytes);
     },
     receive(_state, host, _values, _to, _from, _kind, isLost, envelope) {
       if (isLost === 0) host.deliver(envelope as Envelope);
@@ -108,6 +114,7 @@ export function runCorruptedStream(
   remedies: object[],
   { count, bytes, bitErrors, seed }: { count: number; bytes: number; bitErrors: number; seed: number },
 ): World {
+  // One fault that never ends (`lastsSeconds: 0`) corrupts the messages of the first agent, the sender.
   const noise = { id: 'garbled', law: 'once', lastsSeconds: 0, who: 'first', bitErrors };
   const world = openStreamWorld(
     { seed, network: { id: 'constant' }, faults: [noise], remedies },

@@ -4,47 +4,51 @@
  */
 import { openWorld } from '../../engine/open.ts';
 import { Chance } from '../../engine/math/chance.ts';
-import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';
-import type { World } from '../../engine/kernel/world.ts';
+import { metricValues } from '../../engine/kernel/outcome.ts';
 import { agentLoad, type PoolState } from '../../engine/modules/architectures/teams/pool.ts';
 import { listSchedule } from '../theory/listSchedule.ts';
 import { minCostAssignment } from '../theory/assignment.ts';
 import { bestOfSuccess, chainSuccess, unionError, verifiedSuccess } from '../theory/teamErrors.ts';
 import { layerState } from '../layerState.ts';
+import { CLOSED_LOOP, PARALLEL_STEPS, runToVerdict } from '../simulation.ts';
 import { meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
-/** Cases on makespan, coordination, search and team errors. Their keys and texts tell them apart. */
+/** By the exact `metric` of a case. `measure…` draws random samples, and `evaluate…` computes a formula. */
+const translatorByMetric: Partial<Record<string, Translator>> = {
+  makespan: measureMakespan,
+  'E[makespan]': measureMakespan,
+  'throughput tasks per unit time': measureCoordinatorThroughput,
+  'E[optimal assignment cost]': measureAssignmentCost,
+  'distinct sites': measureDistinctSites,
+  'E[distinct sites]': measureDistinctSites,
+  'E[time]': measureSearchTime,
+  'E[max load]': measureHighestLoad,
+  'E[max]': measureBestSkill,
+  'N* = (Z+s)/s': evaluateCoordinatorKnee,
+  'P(task success)': evaluateChain,
+  'system error; amplification vs single': evaluateUnionError,
+  success: evaluateBestOf,
+  'P(correct delivered)': evaluateVerification,
+};
+
 export const taskCases: Translator = (testCase, effort) => {
   if (testCase.family !== 'tasks') return null;
-  const { scenario, metric } = testCase;
-  const has = (...keys: string[]): boolean => keys.every((key) => key in scenario);
-  const model = textOf(scenario.model);
-  if (has('tasks', 'workers')) return measureMakespan(testCase, effort);
-  if (has('durations', 'predecessors')) return scheduleTaskGraph(testCase);
-  if (has('steps', 'step_success')) return evaluateChain(testCase);
-  if (has('N') && /coordinator/.test(model)) return measureCoordinatorThroughput(testCase, effort);
-  if (/coordinator|as COORD/.test(model) && metric.includes('N*')) return evaluateCoordinatorKnee(model);
-  if (/assignment cost/.test(metric)) return measureAssignmentCost(testCase, effort);
-  if (has('sites', 'samples')) return measureDistinctSites(testCase, effort);
-  if (has('agents', 'time_to_hit')) return measureSearchTime(testCase, effort);
-  if (has('balls', 'bins', 'choices')) return measureHighestLoad(testCase, effort);
-  if (/best of n/.test(model)) return measureBestSkill(testCase, effort);
-  if (/any wrong part spoils/.test(model)) return evaluateUnionError(testCase);
-  if (/perfect verifier/.test(model)) return evaluateBestOf(testCase);
-  if (has('catch', 'checked_rounds')) return evaluateVerification(testCase);
-  return null;
+  // The metric of a task graph is not fixed, because it lists the numbers of workers.
+  if ('predecessors' in testCase.scenario) return scheduleTaskGraph(testCase);
+  return translatorByMetric[testCase.metric]?.(testCase, effort) ?? null;
 };
 
 /** The outcome of a formula. */
 const exactly = (value: Outcome['value']): Outcome => ({ value, reps: 1 });
-const numberAt = ({ scenario }: Case, key: string): number => {
-  const value = Number(scenario[key]);
+const numberAt = ({ scenario: fields }: Case, key: string): number => {
+  const value = Number(fields[key]);
   if (!Number.isFinite(value))
-    throw new RangeError(`scenario.${key}: ${textOf(scenario[key])}; expected a number`);
+    throw new RangeError(`scenario.${key}: ${textOf(fields[key])}; expected a number`);
   return value;
 };
 
+/** Identical agents of full skill, on a network with negligible latency. */
 const baseScenario = {
   version: 1,
   topology: { id: 'complete' },
@@ -53,38 +57,30 @@ const baseScenario = {
   population: { id: 'alike', skill: 1 },
 };
 /** Tasks of one step that always succeeds. */
-const trivialTasks = { shape: 'apart', steps: 1, difficulty: 0, spread: 0, tools: 1 };
+const trivialTasks = { shape: PARALLEL_STEPS, steps: 1, difficulty: 0, spread: 0, tools: 1 };
 /** Takes no turn to read a task, and has tests that reject nothing, so that a task lasts as long as its one step. */
 const singleAttemptPool = { id: 'pool', firstTurn: 0, testCatches: 0, testAlarms: 0, budget: 10_000 };
 
-function runToEnd(scenario: Record<string, unknown>, maxSeconds = 1e9): World {
-  const world = openWorld(scenario, [], { checks: false });
-  world.advance(maxSeconds, Infinity, () => verdictOf(world).state !== 'running');
-  return world;
-}
-
-/** The mean of the `index`th distribution that the text writes as "Exp(2)" or "Exp(mean 2)". */
-const parseExponentialMean = (text: string, index: number): number =>
-  Number([...text.matchAll(/Exp\((?:mean )?([\d.]+)\)/g)][index]?.[1] ?? Number.NaN);
+/** The means of the distributions that a text writes as "Exp(2)" or "Exp(mean 2)", in order. */
+const parseExponentialMeans = (text: unknown): number[] =>
+  Array.from(textOf(text).matchAll(/Exp\((?:mean )?([\d.]+)\)/g), ([, mean]) => Number(mean));
 
 /**
  * The number of workers N* = (Z + s)/s beyond which a coordinator is the bottleneck, if each works for a mean
  * time Z and then queues for a service of mean s. This is the machine-repair model M/M/1//N (Kleinrock,
  * Queueing Systems I, section 3.8).
  */
-function evaluateCoordinatorKnee(model: string): Outcome {
-  // The text "as COORD" refers to the cases with that id, which have work Exp(mean 1) and approval Exp(mean 0.1).
-  const statesTimes = /Exp/.test(model);
-  const workSeconds = statesTimes ? parseExponentialMean(model, 0) : 1;
-  const approvalSeconds = statesTimes ? parseExponentialMean(model, 1) : 0.1;
+function evaluateCoordinatorKnee({ scenario: fields }: Case): Outcome {
+  // The model may only say "as COORD", so the defaults are the times of the other COORD cases.
+  const [workSeconds = 1, approvalSeconds = 0.1] = parseExponentialMeans(fields.model);
   return exactly((workSeconds + approvalSeconds) / approvalSeconds);
 }
 
 /** List scheduling, for each pool size in a metric such as "makespan for 1,2,infinite workers". */
-function scheduleTaskGraph({ scenario, metric }: Case): Outcome {
-  const listed = /makespan for ([^w]+) workers/.exec(metric)?.[1] ?? '';
-  const poolSizes = listed.split(',').map((text) => (/inf/.test(text) ? Infinity : Number(text)));
-  const { durations, predecessors } = scenario as { durations: number[]; predecessors: number[][] };
+function scheduleTaskGraph({ scenario: fields, metric }: Case): Outcome {
+  const listed = /makespan for (.+) workers/.exec(metric)?.[1] ?? '';
+  const poolSizes = listed.split(',').map((text) => (text.includes('inf') ? Infinity : Number(text)));
+  const { durations, predecessors } = fields as { durations: number[]; predecessors: number[][] };
   return exactly(poolSizes.map((workers) => listSchedule(durations, predecessors, workers).makespan));
 }
 
@@ -101,8 +97,9 @@ function evaluateUnionError(testCase: Case): Outcome {
 }
 
 /** The probability that at least one of n attempts is correct. */
-const evaluateBestOf = (testCase: Case): Outcome =>
-  exactly(bestOfSuccess(numberAt(testCase, 'p'), numberAt(testCase, 'n')));
+function evaluateBestOf(testCase: Case): Outcome {
+  return exactly(bestOfSuccess(numberAt(testCase, 'p'), numberAt(testCase, 'n')));
+}
 
 /** The probability of success when an imperfect verifier sends work back for another round. */
 function evaluateVerification(testCase: Case): Outcome {
@@ -112,23 +109,19 @@ function evaluateVerification(testCase: Case): Outcome {
   return exactly(verifiedSuccess(success, catchRate, falseRejectRate, numberAt(testCase, 'checked_rounds')));
 }
 
-/** The makespan of n equal tasks on m workers: ⌈n/m⌉ durations. */
-const equalMakespan = (tasks: number, workers: number, seconds = 1): number =>
-  Math.ceil(tasks / workers) * seconds;
-
 /** A pool with one shared queue. For equal durations, the formula is reported beside the simulated value. */
 function measureMakespan(testCase: Case, { reps, seed }: Effort): Outcome {
   const [count, workers] = [numberAt(testCase, 'tasks'), numberAt(testCase, 'workers')];
   const text = textOf(testCase.scenario.durations);
   const isRandom = /exp/i.test(text);
   // Equal durations are written as the word "all" and a number.
-  const seconds = isRandom ? parseExponentialMean(text, 0) : numberIn(text, 'all');
+  const seconds = isRandom ? parseExponentialMeans(text)[0] : numberIn(text, 'all');
   const setup = {
     ...baseScenario,
     agents: workers,
     environment: {
       id: 'tasks',
-      arrivals: 'one',
+      arrivals: CLOSED_LOOP,
       atOnce: count,
       limit: count,
       ...trivialTasks,
@@ -136,41 +129,49 @@ function measureMakespan(testCase: Case, { reps, seed }: Effort): Outcome {
     },
     architecture: { ...singleAttemptPool, turnSeconds: seconds },
   };
-  const run = (runSeed: number) => runToEnd({ ...setup, seed: runSeed }).now;
+  const run = (runSeed: number) => runToVerdict({ ...setup, seed: runSeed }).now;
   const scenario = { ...setup, seed };
   if (isRandom) return { ...meanOf(replicate(reps, seed, run)), scenario };
   return {
-    ...exactly(equalMakespan(count, workers, seconds)),
+    ...exactly(Math.ceil(count / workers) * seconds),
     engine: { value: run(seed), reps: 1, se: 0 },
     scenario,
   };
 }
 
+/** One run already averages over many tasks, so throughput takes fewer runs than `Effort` asks for. */
+const THROUGHPUT_RUNS = 20;
+const WARM_UP_SECONDS = 20;
+const MEASURED_SECONDS = 500;
+
 /** Throughput of a closed loop with one task per worker, each of which the coordinator must approve. */
 function measureCoordinatorThroughput(testCase: Case, { seed }: Effort): Outcome {
   const workers = numberAt(testCase, 'N');
-  const text = textOf(testCase.scenario.model);
+  const [workSeconds, approvalSeconds] = parseExponentialMeans(testCase.scenario.model);
   const setup = {
     ...baseScenario,
     // One more agent is the coordinator.
     agents: workers + 1,
-    environment: { id: 'tasks', arrivals: 'one', atOnce: workers, workLaw: 'exponential', ...trivialTasks },
+    environment: {
+      id: 'tasks',
+      arrivals: CLOSED_LOOP,
+      atOnce: workers,
+      workLaw: 'exponential',
+      ...trivialTasks,
+    },
     architecture: {
       ...singleAttemptPool,
-      turnSeconds: parseExponentialMean(text, 0),
-      signOffSeconds: parseExponentialMean(text, 1),
+      turnSeconds: workSeconds,
+      signOffSeconds: approvalSeconds,
     },
   };
-  const warmUp = 20;
-  const seconds = 500;
-  const batches = 20;
-  const rates = replicate(batches, seed, (runSeed) => {
+  const rates = replicate(THROUGHPUT_RUNS, seed, (runSeed) => {
     const world = openWorld({ ...setup, seed: runSeed }, [], { checks: false });
     const answered = () => metricValues(world)['environment.answered-tasks'];
-    world.advance(warmUp);
+    world.advance(WARM_UP_SECONDS);
     const before = answered();
-    world.advance(warmUp + seconds);
-    return (answered() - before) / seconds;
+    world.advance(WARM_UP_SECONDS + MEASURED_SECONDS);
+    return (answered() - before) / MEASURED_SECONDS;
   });
   return { ...meanOf(rates), scenario: { ...setup, seed } };
 }
@@ -200,7 +201,7 @@ function measureDistinctSites(testCase: Case, effort: Effort): Outcome {
 
 /** The time until the first of several independent searchers succeeds. */
 function measureSearchTime(testCase: Case, effort: Effort): Outcome {
-  const mean = parseExponentialMean(textOf(testCase.scenario.time_to_hit), 0);
+  const [mean] = parseExponentialMeans(testCase.scenario.time_to_hit);
   const times = replicateWithin(testCase, effort, (seed) => {
     const chance = new Chance(seed, 'search');
     return Math.min(...Array.from({ length: numberAt(testCase, 'agents') }, () => chance.exponential(mean)));
@@ -214,9 +215,10 @@ function measureHighestLoad(testCase: Case, { reps, seed }: Effort): Outcome {
   const setup = {
     ...baseScenario,
     agents: numberAt(testCase, 'bins'),
-    environment: { id: 'tasks', arrivals: 'one', atOnce: balls, limit: balls, ...trivialTasks },
+    environment: { id: 'tasks', arrivals: CLOSED_LOOP, atOnce: balls, limit: balls, ...trivialTasks },
     architecture: {
       ...singleAttemptPool,
+      // Each task joins the shortest of `choices` random queues.
       dispatch: 'lines',
       choices: numberAt(testCase, 'choices'),
       turnSeconds: 1000,
@@ -238,7 +240,9 @@ function measureBestSkill(testCase: Case, effort: Effort): Outcome {
     ...baseScenario,
     agents: numberAt(testCase, 'n'),
     environment: { id: 'tasks', limit: 1 },
+    // Only the skills that this population draws are read. The rest is for a user who opens the run.
     population: { id: 'spread', mean, deviation, speedSigma: 0 },
+    // Each step goes to the most skilled idle worker.
     architecture: { id: 'centralized', giving: 'skill' },
   };
   const best = replicateWithin(testCase, effort, (seed) => {

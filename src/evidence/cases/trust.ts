@@ -10,10 +10,10 @@ import type { Case, Translator } from '../types.ts';
  * The share of global trust that colluders capture. They trust only each other, while honest peers give them
  * a small part of their trust.
  */
-function colludersTrustShare({ scenario }: Case): number {
-  const n = Number(scenario.n);
-  const colluders = Number(scenario.colluders);
-  const leak = Number(scenario.honest_trust_leak);
+function colludersTrustShare({ scenario: fields }: Case): number {
+  const n = Number(fields.n);
+  const colluders = Number(fields.colluders);
+  const leak = Number(fields.honest_trust_leak);
   const honest = n - colluders;
   // The first peers are honest. Each peer divides its trust evenly within a group, without itself.
   const localTrust = (from: number, to: number): number => {
@@ -24,27 +24,27 @@ function colludersTrustShare({ scenario }: Case): number {
   };
   const peers = Array.from({ length: n }, (_, peer) => peer);
   const local = peers.map((from) => peers.map((to) => localTrust(from, to)));
-  const preTrusted = Array.from({ length: numberIn(String(scenario.pre_trusted)) }, (_, i) => i);
-  return eigenTrust(local, preTrusted, Number(scenario.alpha))
+  const preTrusted = Array.from({ length: numberIn(String(fields.pre_trusted)) }, (_, i) => i);
+  return eigenTrust(local, preTrusted, Number(fields.alpha))
     .slice(honest)
     .reduce((sum, trust) => sum + trust, 0);
 }
 
 /** Cases on EigenTrust and beta reputations. */
 export const trustCases: Translator = (testCase) => {
-  const { scenario } = testCase;
-  if (scenario.local_trust !== undefined)
+  const { scenario: fields } = testCase;
+  if (fields.local_trust !== undefined)
     return {
       value: eigenTrust(
-        scenario.local_trust as number[][],
-        scenario.pre_trusted as number[],
-        Number(scenario.alpha),
+        fields.local_trust as number[][],
+        fields.pre_trusted as number[],
+        Number(fields.alpha),
       ),
       reps: 1,
     };
-  if (scenario.colluders !== undefined && scenario.honest_trust_leak !== undefined)
+  if (fields.colluders !== undefined && fields.honest_trust_leak !== undefined)
     return { value: colludersTrustShare(testCase), reps: 1 };
-  if (/beta reputation/.test(String(scenario.model ?? '')))
-    return { value: betaReputation(Number(scenario.positive), Number(scenario.negative)), reps: 1 };
+  if (/beta reputation/.test(String(fields.model ?? '')))
+    return { value: betaReputation(Number(fields.positive), Number(fields.negative)), reps: 1 };
   return null;
 };

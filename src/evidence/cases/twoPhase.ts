@@ -7,9 +7,9 @@ import { numberIn } from '../summary.ts';
 import type { Translator } from '../types.ts';
 
 /** Counts the reachable and the inconsistent states of the TwoPhase.tla model. */
-export const twoPhaseCases: Translator = ({ scenario, metric }) => {
-  const model = String(scenario.model ?? '');
-  if (!/TwoPhase/.test(model) || !/reachable states/.test(metric)) return null;
+export const twoPhaseCases: Translator = ({ scenario: fields, metric }) => {
+  const model = String(fields.model ?? '');
+  if (!model.includes('TwoPhase') || !metric.includes('reachable states')) return null;
   // The number of resource managers is the first number after the first comma.
   const managers = numberIn(model.replace(/^.*?,/, ''));
   const { states, inconsistent } = reachableStates(managers);

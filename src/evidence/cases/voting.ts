@@ -7,13 +7,12 @@ import type { PollState } from '../../engine/modules/protocols/opinions/polling/
 import type { QuorumState } from '../../engine/modules/protocols/replication/partialQuorum/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
+import { singleUpdate } from '../simulation.ts';
 import { meanOf, proportionOf, textOf } from '../summary.ts';
 import { juryCorrect, weightedJuryCorrect } from '../theory/jury.ts';
 import { majorityAvailability } from '../theory/quorumAvailability.ts';
 import { staleRead } from '../theory/staleRead.ts';
-import type { Effort, Outcome, Translator } from '../types.ts';
-
-type Fields = Record<string, unknown>;
+import type { Effort, Fields, Outcome, Translator } from '../types.ts';
 
 /** The sample size of the estimates that are shown beside closed forms. */
 const MONTE_CARLO_DRAWS = 20_000;
@@ -26,15 +25,15 @@ const TIE_TOLERANCE = 1e-12;
  * Voting. The voter model and majority dynamics are simulated; juries and quorums compare a closed form with
  * an estimate.
  */
-export const votingCases: Translator = ({ scenario, metric }, effort) => {
-  const model = String(scenario.model ?? scenario.protocol ?? '').toLowerCase();
-  const system = String(scenario.system ?? '').toLowerCase();
-  if (/^voter/.test(model) || /majority, sync|(\d+)-majority/.test(model))
-    return opinionCase(scenario, model, metric, effort);
-  if (/jury/.test(model)) return juryCase(scenario, effort);
-  if (Array.isArray(scenario.competences)) return weightedJuryCase(scenario, effort);
-  if (/majority quorum/.test(system)) return majorityQuorumCase(scenario, effort);
-  if (/partial quorum/.test(system)) return partialQuorumCase(scenario, effort);
+export const votingCases: Translator = ({ scenario: fields, metric }, effort) => {
+  const model = String(fields.model ?? fields.protocol ?? '').toLowerCase();
+  const system = String(fields.system ?? '').toLowerCase();
+  if (model.startsWith('voter') || /\d-majority/.test(model))
+    return opinionCase(fields, model, metric, effort);
+  if (model.includes('jury')) return juryCase(fields, effort);
+  if (Array.isArray(fields.competences)) return weightedJuryCase(fields, effort);
+  if (system.includes('majority quorum')) return majorityQuorumCase(fields, effort);
+  if (system.includes('partial quorum')) return partialQuorumCase(fields, effort);
   return null;
 };
 
@@ -52,48 +51,43 @@ interface Consensus {
 let cache: { key: string; runs: Consensus[] } | null = null;
 
 /** The voter model, in which one agent acts per step, or "3-majority", in which all act in each round. */
-function opinionCase(
-  scenario: Fields,
-  model: string,
-  metric: string,
-  { reps, seed }: Effort,
-): Outcome | null {
-  const n = Number(scenario.n);
+function opinionCase(fields: Fields, model: string, metric: string, { reps, seed }: Effort): Outcome | null {
+  const n = Number(fields.n);
   // `initial_A` agents start with opinion A, and the others with B.
-  const share = Number(scenario.initial_A) / n;
+  const share = Number(fields.initial_A) / n;
   const samples = /(\d+)-majority/.exec(model)?.[1];
   const isSynchronous = samples !== undefined;
   const protocol = isSynchronous
     ? { id: 'majority-dynamics', samples: Number(samples), itself: true, share, periodSeconds: ROUND_SECONDS }
     : { id: 'voter', timing: 'ticks', share, periodSeconds: n * STEP_SECONDS };
-  const scenarioToRun = {
+  const scenario = {
     version: 1,
     agents: n,
     topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: (isSynchronous ? ROUND_SECONDS : STEP_SECONDS) / 10 },
     protocol,
-    environment: { id: 'facts', limit: 1 },
+    environment: singleUpdate,
   };
-  const key = JSON.stringify([scenarioToRun, reps, seed]);
+  const key = JSON.stringify([scenario, reps, seed]);
   if (cache?.key !== key) {
     const runs = Array.from({ length: reps }, (_, r) =>
-      runToConsensus({ ...scenarioToRun, seed: seed + r }, isSynchronous),
+      runToConsensus({ ...scenario, seed: seed + r }, isSynchronous),
     );
     cache = { key, runs };
   }
   const { runs } = cache;
   const estimate = (read: (run: Consensus) => number): Outcome => ({
     ...meanOf(runs.map(read)),
-    scenario: { ...scenarioToRun, seed },
+    scenario: { ...scenario, seed },
   });
-  if (/P\(A wins\)/.test(metric)) return estimate(({ aWins }) => aWins);
+  if (metric.includes('P(A wins)')) return estimate(({ aWins }) => aWins);
   if (/E\[steps to consensus\] ?\/ ?n/.test(metric)) return estimate(({ steps }) => steps / n);
   if (/E\[(rounds|steps) to consensus\]/.test(metric)) return estimate(({ steps }) => steps);
   return null;
 }
 
-function runToConsensus(scenarioToRun: Fields, isSynchronous: boolean): Consensus {
-  const world = openWorld(scenarioToRun, [], { checks: false });
+function runToConsensus(scenario: Fields, isSynchronous: boolean): Consensus {
+  const world = openWorld(scenario, [], { checks: false });
   const state = layerState<PollState>(world);
   world.advance(MAX_SECONDS, Infinity, () => state.agreedAt < Infinity);
   // Step s starts at s × STEP_SECONDS, and its reply arrives a fifth of a step later. Round r starts at time
@@ -121,9 +115,9 @@ function estimateProbability(
 const countSuccesses = (chance: Chance, probabilities: readonly number[]): number =>
   probabilities.reduce((sum, probability) => sum + (chance.flip(probability) ? 1 : 0), 0);
 
-function juryCase(scenario: Fields, { seed }: Effort): Outcome {
-  const n = Number(scenario.n);
-  const p = Number(scenario.competence);
+function juryCase(fields: Fields, { seed }: Effort): Outcome {
+  const n = Number(fields.n);
+  const p = Number(fields.competence);
   const jurors = new Array<number>(n).fill(p);
   const engine = estimateProbability(seed, 'jury', (chance) => {
     const correct = countSuccesses(chance, jurors);
@@ -140,9 +134,9 @@ function parseWeights(weights: unknown, competences: readonly number[]): number[
   return competences.map((p) => (usesLogOdds ? Math.log(p / (1 - p)) : 1));
 }
 
-function weightedJuryCase(scenario: Fields, { seed }: Effort): Outcome {
-  const competences = (scenario.competences as number[]).map(Number);
-  const weights = parseWeights(scenario.weights, competences);
+function weightedJuryCase(fields: Fields, { seed }: Effort): Outcome {
+  const competences = (fields.competences as number[]).map(Number);
+  const weights = parseWeights(fields.weights, competences);
   const half = weights.reduce((sum, weight) => sum + weight, 0) / 2;
   const engine = estimateProbability(seed, 'jury', (chance) => {
     let correct = 0;
@@ -153,33 +147,33 @@ function weightedJuryCase(scenario: Fields, { seed }: Effort): Outcome {
   return { value: weightedJuryCorrect(competences, weights), reps: 1, engine };
 }
 
-function majorityQuorumCase(scenario: Fields, { seed }: Effort): Outcome {
-  const n = Number(scenario.n);
-  const availability = Number(scenario.node_availability);
+function majorityQuorumCase(fields: Fields, { seed }: Effort): Outcome {
+  const n = Number(fields.n);
+  const availability = Number(fields.node_availability);
   const nodes = new Array<number>(n).fill(availability);
   const engine = estimateProbability(seed, 'quorum', (chance) => 2 * countSuccesses(chance, nodes) > n);
   return { value: majorityAvailability(n, availability), reps: 1, engine };
 }
 
 /** The simulated fraction of stale reads. The closed form is quoted in `reading`. */
-function partialQuorumCase(scenario: Fields, { seed, reps }: Effort): Outcome {
-  const [replicas, read, write] = [Number(scenario.N), Number(scenario.R), Number(scenario.W)];
-  const scenarioToRun = {
+function partialQuorumCase(fields: Fields, { seed, reps }: Effort): Outcome {
+  const [replicas, read, write] = [Number(fields.N), Number(fields.R), Number(fields.W)];
+  const scenario = {
     version: 1,
     seed,
     agents: replicas,
     topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: STEP_SECONDS },
     protocol: { id: 'partial-quorum', read, write, periodSeconds: ROUND_SECONDS },
-    environment: { id: 'facts', limit: 1 },
+    environment: singleUpdate,
   };
-  const world = openWorld(scenarioToRun);
+  const world = openWorld(scenario);
   const state = layerState<QuorumState>(world);
   const targetReads = Math.max(reps, 2 * MONTE_CARLO_DRAWS);
   world.advance(2 * targetReads * ROUND_SECONDS, Infinity, () => state.reads >= targetReads);
   return {
     ...proportionOf(state.staleReads / state.reads, state.reads),
-    scenario: scenarioToRun,
+    scenario,
     reading: `The closed form gives ${staleRead(replicas, read, write).toPrecision(6)}.`,
   };
 }

@@ -1,7 +1,7 @@
 /** The model of repeated attempts against the recorded votes, cascades and debates of real LLMs. */
 import { presets } from '../../engine/modules/environments/workloads/attempts/presets.ts';
+import { finalMetric } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
-import { finalMetric } from './finalMetric.ts';
 
 type Settings = Record<string, unknown>;
 

@@ -1,9 +1,11 @@
-import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';
-import { openWorld } from '../../engine/open.ts';
+import { CLOSED_LOOP, finalMetric, PARALLEL_STEPS } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
 
 const TASKS = 4000;
-const [WORK, MTBF, SAVE] = [100, 50, 0.5];
+/** In seconds: the work in a job, the mean time between failures, and the time to save a checkpoint. */
+const WORK = 100;
+const MTBF = 50;
+const SAVE = 0.5;
 
 /**
  * With exponential failures of mean M, finishing an uninterrupted segment of s seconds takes M(e^(s/M) − 1)
@@ -20,6 +22,7 @@ const checkpointExperiment = (everySeconds: number): Experiment => {
     kind: 'closed',
     scenario: { work: WORK, time_between_failures: MTBF, save: SAVE, every: everySeconds },
     metric: 'mean completion time of a job that restarts from its last checkpoint',
+    // Every segment but the last ends with a checkpoint.
     expected:
       (segments - 1) * expectedSegmentSeconds(everySeconds + SAVE) + expectedSegmentSeconds(everySeconds),
     tol: { type: 'rel', value: 0.02 },
@@ -33,14 +36,19 @@ const checkpointExperiment = (everySeconds: number): Experiment => {
         topology: { id: 'complete' },
         network: { id: 'constant' },
         protocol: { id: 'flooding' },
-        environment: { id: 'tasks', arrivals: 'one', limit: TASKS, shape: 'apart', steps: 1, work: WORK },
+        environment: {
+          id: 'tasks',
+          arrivals: CLOSED_LOOP,
+          limit: TASKS,
+          shape: PARALLEL_STEPS,
+          steps: 1,
+          work: WORK,
+        },
         architecture: { id: 'single', tests: false, tries: 'once', firstTurn: 0, budget: 10_000 },
         faults: [{ id: 'crash', betweenSeconds: MTBF, lastsSeconds: 0.001 }],
         remedies: [{ id: 'checkpoints', everySeconds, saveSeconds: SAVE }],
       };
-      const world = openWorld(scenario, [], { checks: false });
-      world.advance(1e9, Infinity, () => verdictOf(world).state !== 'running');
-      return { value: metricValues(world)['environment.seconds'], reps: TASKS, scenario };
+      return { value: finalMetric(scenario, 'environment.seconds'), reps: TASKS, scenario };
     },
   };
 };

@@ -1,6 +1,7 @@
 /** Compares the fault modules with published results on burst loss, percolation, attacks and cascades. */
 import { exp } from '../../engine/math/index.ts';
 import { openWorld } from '../../engine/open.ts';
+import { singleUpdate } from '../simulation.ts';
 import { meanOf, replicate } from '../summary.ts';
 import type { Experiment, Outcome } from '../types.ts';
 
@@ -119,7 +120,7 @@ const burstScenario = (seed: number) => ({
   topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.01 },
   protocol: { id: 'heartbeat', periodSeconds: 1 },
-  environment: { id: 'facts', limit: 1 },
+  environment: singleUpdate,
   faults: [
     { id: 'loss', share: LOSS_IN_BURST, betweenSeconds: MEAN_GAP_SECONDS, lastsSeconds: MEAN_BURST_SECONDS },
   ],
@@ -166,7 +167,7 @@ function broadcastReach(
     topology,
     protocol: { id: 'flooding' },
     network: { id: 'constant', meanSeconds: 0.1 },
-    environment: { id: 'facts', limit: 1, origin: agents - 1 },
+    environment: { ...singleUpdate, origin: agents - 1 },
     faults: [{ ...permanentCrash, ...crash }],
   };
   const world = openWorld(scenario, [], { checks: false });
@@ -204,7 +205,7 @@ function cascadeSurvival(seed: number, who: 'connected' | 'random'): number {
     topology: scaleFree,
     protocol: { id: 'flooding' },
     network: { id: 'constant' },
-    environment: { id: 'facts', limit: 1 },
+    environment: singleUpdate,
     faults: [
       { ...permanentCrash, who },
       { id: 'cascade', spare: 0.3 },

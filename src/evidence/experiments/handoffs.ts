@@ -5,8 +5,8 @@ import {
   type RelayLoss,
   relayModels,
 } from '../../engine/modules/architectures/teams/relayModels.ts';
+import { CLOSED_LOOP, finalMetric } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
-import { finalMetric } from './finalMetric.ts';
 
 type Settings = Record<string, unknown>;
 
@@ -30,13 +30,16 @@ const scenarioOf = (
   network: { id: 'constant', meanSeconds: 0.0001 },
   protocol: { id: 'flooding' },
   population: { id: 'alike', skill: 1, memory: 1000 },
-  environment: { id: 'tasks', arrivals: 'one', difficulty: 0, spread: 0, tools: 1, ...environment },
+  environment: { id: 'tasks', arrivals: CLOSED_LOOP, difficulty: 0, spread: 0, tools: 1, ...environment },
   architecture: { budget: 100_000, tests: false, ...architecture },
 });
 
 const measureSuccess = (scenario: Settings): number => finalMetric(scenario, 'environment.allRight');
 
-/** Least-squares fits to the first six edits, for the presets that were fitted to all twenty. */
+/**
+ * A case tests a prediction, so it may only use a fit to the first six rewrites. These models' presets were fitted to
+ * all twenty, and are replaced by such a least-squares fit.
+ */
 const EARLY_FITS: Record<string, RelayLoss | undefined> = {
   'gemini-3.1-pro': { loss: 0.0178, variation: 0.0734 },
   'gpt-5.4': { loss: 0.0304, variation: 0.0674 },

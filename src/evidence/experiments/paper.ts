@@ -1,3 +1,6 @@
+// Compares the team model with arXiv:2512.08296, which measured four team architectures on four benchmarks. A change
+// is a team's success rate relative to a single agent's, in %. A `margin` is half a 95% confidence interval.
+
 import { criticalValue, estimateMean } from '../paper/estimate.ts';
 import { withTasks } from '../paper/runTasks.ts';
 import { BENCHMARK_RUNS, TASKS_PER_RUN } from '../../content/questions/architecture/comparison.ts';

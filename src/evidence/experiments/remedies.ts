@@ -1,6 +1,6 @@
 /** Compares simulated mitigations with their closed forms. `remedyCases`, at the end, lists the experiments. */
 import { log } from '../../engine/math/index.ts';
-import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';
+import { metricValues } from '../../engine/kernel/outcome.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { runCorruptedStream, type StreamState, openArqStream } from '../cases/streamed.ts';
@@ -9,6 +9,7 @@ import { erlangB } from '../theory/erlang.ts';
 import { hammingBlockError } from '../theory/hamming.ts';
 import { juryCorrect } from '../theory/jury.ts';
 import { serviceScenario } from '../cases/serving.ts';
+import { CLOSED_LOOP, finalMetric } from '../simulation.ts';
 import { proportionOf } from '../summary.ts';
 import type { Case, Outcome, Experiment } from '../types.ts';
 
@@ -44,7 +45,10 @@ const arqUtilisation = {
       : (window * (1 - loss)) / ((1 + 2 * delay) * (1 - loss + window * loss)),
 };
 
-const arqExperiment = (scheme: keyof typeof arqUtilisation, window: number, loss: number): Experiment =>
+const arqExperiment = (
+  scheme: keyof typeof arqUtilisation,
+  { window, loss }: { window: number; loss: number },
+): Experiment =>
   defineExperiment(
     `${scheme}-${window}-${loss}`,
     {
@@ -85,7 +89,7 @@ function measureVoteAccuracy(
     protocol: { id: 'flooding' },
     environment: {
       id: 'tasks',
-      arrivals: 'one',
+      arrivals: CLOSED_LOOP,
       limit: TRIALS,
       steps: 1,
       difficulty: DIFFICULTY,
@@ -98,9 +102,7 @@ function measureVoteAccuracy(
     architecture: { id: 'single', tests: false, tries: 'once', sameError: 1, budget: 10_000 },
     remedies: [{ id: 'copies', ...copies }],
   };
-  const world = openWorld({ ...scenario, seed }, [], { checks: false });
-  world.advance(1e9, Infinity, () => verdictOf(world).state !== 'running');
-  const accuracy = metricValues(world)['environment.stepsRight'] / 100;
+  const accuracy = finalMetric({ ...scenario, seed }, 'environment.stepsRight') / 100;
   return { ...proportionOf(accuracy, TRIALS), scenario: { ...scenario, seed } };
 }
 
@@ -131,8 +133,7 @@ function correlatedJury(n: number, p: number, spread: number): number {
 /** The fraction of messages that an error-correcting code fails to deliver. */
 const residualErrorExperiment = (
   code: object,
-  bytes: number,
-  bitErrors: number,
+  { bytes, bitErrors }: { bytes: number; bitErrors: number },
   description: Pick<Case, 'metric' | 'expected' | 'source'> & { expected: number },
 ): Experiment =>
   defineExperiment(
@@ -202,13 +203,13 @@ const aheadByThree = 0.7 ** 3 / (0.7 ** 3 + 0.3 ** 3);
 const correlated = correlatedJury(5, 0.7, 0.3);
 
 export const remedyCases: readonly Experiment[] = [
-  arqExperiment('wait', 1, 0.05),
-  arqExperiment('wait', 1, 0.2),
-  arqExperiment('selective', 4, 0),
-  arqExperiment('selective', 512, 0.05),
-  arqExperiment('back', 4, 0),
-  arqExperiment('back', 9, 0.05),
-  arqExperiment('back', 9, 0.2),
+  arqExperiment('wait', { window: 1, loss: 0.05 }),
+  arqExperiment('wait', { window: 1, loss: 0.2 }),
+  arqExperiment('selective', { window: 4, loss: 0 }),
+  arqExperiment('selective', { window: 512, loss: 0.05 }),
+  arqExperiment('back', { window: 4, loss: 0 }),
+  arqExperiment('back', { window: 9, loss: 0.05 }),
+  arqExperiment('back', { window: 9, loss: 0.2 }),
   defineExperiment(
     'triple',
     {
@@ -270,19 +271,31 @@ export const remedyCases: readonly Experiment[] = [
     },
     ({ seed }) => measureReachAfterHealing(seed),
   ),
-  residualErrorExperiment({ code: 'hamming' }, 8, 0.01, {
-    metric: 'P(any of 16 words is wrong after decoding)',
-    expected: 1 - (1 - hammingBlockError(0.01)) ** 16,
-    source: 'Two flipped bits or more of seven: Hamming, Bell System Technical Journal 29(2), 1950',
-  }),
-  residualErrorExperiment({ code: 'extended' }, 8, 0.01, {
-    metric: 'P(any of 16 words has more than one flipped bit)',
-    expected: 1 - (0.99 ** 8 + 8 * 0.01 * 0.99 ** 7) ** 16,
-    source: 'Binomial distribution of eight bits: Hamming, Bell System Technical Journal 29(2), 1950',
-  }),
-  residualErrorExperiment({ code: 'reed-solomon', dataBytes: 223, checkBytes: 32 }, 223, BIT_ERROR_RATE, {
-    metric: 'P(more than 16 bytes of 255 are wrong)',
-    expected: reedSolomonFailure(255, 223, 0.05),
-    source: 'Bounded-distance decoding: Reed & Solomon, SIAM Journal 8(2), 1960',
-  }),
+  residualErrorExperiment(
+    { code: 'hamming' },
+    { bytes: 8, bitErrors: 0.01 },
+    {
+      metric: 'P(any of 16 words is wrong after decoding)',
+      expected: 1 - (1 - hammingBlockError(0.01)) ** 16,
+      source: 'Two flipped bits or more of seven: Hamming, Bell System Technical Journal 29(2), 1950',
+    },
+  ),
+  residualErrorExperiment(
+    { code: 'extended' },
+    { bytes: 8, bitErrors: 0.01 },
+    {
+      metric: 'P(any of 16 words has more than one flipped bit)',
+      expected: 1 - (0.99 ** 8 + 8 * 0.01 * 0.99 ** 7) ** 16,
+      source: 'Binomial distribution of eight bits: Hamming, Bell System Technical Journal 29(2), 1950',
+    },
+  ),
+  residualErrorExperiment(
+    { code: 'reed-solomon', dataBytes: 223, checkBytes: 32 },
+    { bytes: 223, bitErrors: BIT_ERROR_RATE },
+    {
+      metric: 'P(more than 16 bytes of 255 are wrong)',
+      expected: reedSolomonFailure(255, 223, 0.05),
+      source: 'Bounded-distance decoding: Reed & Solomon, SIAM Journal 8(2), 1960',
+    },
+  ),
 ];

@@ -1,10 +1,12 @@
+// The printed tables of Demers et al. on rumour mongering. ../cases/rumour.ts explains the variants and runs them.
+// k sets how soon a site loses interest in the rumour.
+
 import { rumourCases } from '../cases/rumour.ts';
 import type { Experiment } from '../types.ts';
 
 /** A column of a published table, for k = 1, 2, …, with its relative tolerance. */
 interface Column {
-  metric: string;
-  description: string;
+  metric: keyof typeof descriptions;
   published: readonly number[];
   tolerance: number;
   note?: string;
@@ -27,47 +29,20 @@ const T_AVE_NOTE =
  * residue's tolerance is three times that.
  */
 const feedbackAndCounter: readonly Column[] = [
-  {
-    metric: 'residue',
-    description: descriptions.residue,
-    published: [0.18, 0.037, 0.011, 0.0036, 0.0012],
-    tolerance: 0.15,
-  },
-  { metric: 'm', description: descriptions.m, published: [1.7, 3.3, 4.5, 5.6, 6.7], tolerance: 0.05 },
-  {
-    metric: 't_ave',
-    description: descriptions.t_ave,
-    published: [11, 12.1, 12.5, 12.7, 12.8],
-    tolerance: 0.05,
-    note: T_AVE_NOTE,
-  },
-  {
-    metric: 't_last',
-    description: descriptions.t_last,
-    published: [16.8, 16.9, 17.4, 17.5, 17.7],
-    tolerance: 0.05,
-  },
+  { metric: 'residue', published: [0.18, 0.037, 0.011, 0.0036, 0.0012], tolerance: 0.15 },
+  { metric: 'm', published: [1.7, 3.3, 4.5, 5.6, 6.7], tolerance: 0.05 },
+  { metric: 't_ave', published: [11, 12.1, 12.5, 12.7, 12.8], tolerance: 0.05, note: T_AVE_NOTE },
+  { metric: 't_last', published: [16.8, 16.9, 17.4, 17.5, 17.7], tolerance: 0.05 },
 ];
 
 /**
  * With k = 1 nearly every rumour dies out at once, and 400 runs give traffic and time a standard error of 3%.
  */
 const blindAndCoin: readonly Column[] = [
-  {
-    metric: 'residue',
-    description: descriptions.residue,
-    published: [0.96, 0.2, 0.06, 0.021, 0.008],
-    tolerance: 0.15,
-  },
-  { metric: 'm', description: descriptions.m, published: [0.04, 1.6, 2.8, 3.9, 4.9], tolerance: 0.1 },
-  {
-    metric: 't_ave',
-    description: descriptions.t_ave,
-    published: [19, 17, 15, 14.1, 13.8],
-    tolerance: 0.05,
-    note: T_AVE_NOTE,
-  },
-  { metric: 't_last', description: descriptions.t_last, published: [38, 33, 32, 32, 32], tolerance: 0.1 },
+  { metric: 'residue', published: [0.96, 0.2, 0.06, 0.021, 0.008], tolerance: 0.15 },
+  { metric: 'm', published: [0.04, 1.6, 2.8, 3.9, 4.9], tolerance: 0.1 },
+  { metric: 't_ave', published: [19, 17, 15, 14.1, 13.8], tolerance: 0.05, note: T_AVE_NOTE },
+  { metric: 't_last', published: [38, 33, 32, 32, 32], tolerance: 0.1 },
 ];
 
 /**
@@ -75,18 +50,18 @@ const blindAndCoin: readonly Column[] = [
  * that. With k = 3 only about two are missed, which is too few to compare.
  */
 const pullWithCounter: readonly Column[] = [
-  { metric: 'residue', description: descriptions.residue, published: [0.031, 0.00058], tolerance: 0.2 },
-  { metric: 'm', description: descriptions.m, published: [2.7, 4.49, 6.09], tolerance: 0.05 },
-  { metric: 't_ave', description: descriptions.t_ave, published: [9.97, 10.07, 10.08], tolerance: 0.05 },
-  { metric: 't_last', description: descriptions.t_last, published: [17.63, 15.39, 14], tolerance: 0.05 },
+  { metric: 'residue', published: [0.031, 0.00058], tolerance: 0.2 },
+  { metric: 'm', published: [2.7, 4.49, 6.09], tolerance: 0.05 },
+  { metric: 't_ave', published: [9.97, 10.07, 10.08], tolerance: 0.05 },
+  { metric: 't_last', published: [17.63, 15.39, 14], tolerance: 0.05 },
 ];
 
 const createTableExperiments = (table: number, variant: string, columns: readonly Column[]): Experiment[] =>
-  columns.map(({ metric, description, published, tolerance, note = '' }) => ({
+  columns.map(({ metric, published, tolerance, note = '' }) => ({
     id: `RUM-printed-T${table}-${metric}`,
     family: 'rumour',
     scenario: { protocol: 'rumour', n: 1000, k: published.map((_, i) => i + 1), variant },
-    metric: `${description}; k = 1 to ${published.length}, ${variant}`,
+    metric: `${descriptions[metric]}; k = 1 to ${published.length}, ${variant}`,
     expected: published,
     tol: { type: 'rel', value: tolerance },
     kind: 'published',

@@ -1,12 +1,10 @@
 import { log } from '../../engine/math/index.ts';
 import { expectedAccuracy } from '../../engine/modules/architectures/teams/shared/reputation.ts';
 import type { TeamState } from '../../engine/modules/architectures/teams/shared/defineTeam.ts';
-import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { openWorld } from '../../engine/open.ts';
 import { weightedJuryCorrect } from '../theory/jury.ts';
 import { layerState } from '../layerState.ts';
-import { meanOf, replicate } from '../summary.ts';
+import { CLOSED_LOOP, finalMetric, PARALLEL_STEPS, runToVerdict } from '../simulation.ts';
+import { meanOf, proportionOf, replicate } from '../summary.ts';
 import type { Case, Outcome, Experiment } from '../types.ts';
 
 type Settings = Record<string, unknown>;
@@ -38,8 +36,8 @@ const teamScenario = ({ agents, tasks, steps, population, architecture }: Team):
   protocol: { id: 'broadcast' },
   environment: {
     id: 'tasks',
-    arrivals: 'one',
-    shape: 'apart',
+    arrivals: CLOSED_LOOP,
+    shape: PARALLEL_STEPS,
     limit: tasks,
     steps,
     difficulty: DIFFICULTY,
@@ -49,12 +47,6 @@ const teamScenario = ({ agents, tasks, steps, population, architecture }: Team):
   population,
   architecture,
 });
-
-function runToEnd(scenario: Settings, seed: number): World {
-  const world = openWorld({ ...scenario, seed }, [], { checks: false });
-  world.advance(1e7, Infinity, () => verdictOf(world).state !== 'running');
-  return world;
-}
 
 /** Inverts the engine's logistic success curve, whose steepness is 8. */
 const skillForAccuracy = (p: number): number => DIFFICULTY + log(p / (1 - p)) / 8;
@@ -96,12 +88,10 @@ const juryScenario = (tasks: number, voting: Voting): Settings =>
 
 function measureJury(voting: Voting, seed: number): Outcome {
   const scenario = juryScenario(JURY_TASKS, voting);
-  const value = metricValues(runToEnd(scenario, seed))['environment.allRight'] / 100;
+  const value = finalMetric({ ...scenario, seed }, 'environment.allRight') / 100;
   const weights = JURY.map((p) => (voting === 'alike' ? 1 : Math.log(p / (1 - p))));
   return {
-    value,
-    reps: JURY_TASKS,
-    se: Math.sqrt((value * (1 - value)) / JURY_TASKS),
+    ...proportionOf(value, JURY_TASKS),
     scenario: { ...scenario, seed },
     reading: `Share of tasks answered correctly by the vote; enumeration of all 32 outcomes gives ${weightedJuryCorrect(JURY, weights).toFixed(5)}.`,
   };
@@ -111,7 +101,7 @@ function measureJury(voting: Voting, seed: number): Outcome {
 const OBSERVED_TASKS = 20;
 
 function noviceReputation(seed: number): number {
-  const world = runToEnd(juryScenario(OBSERVED_TASKS, 'record'), seed);
+  const world = runToVerdict({ ...juryScenario(OBSERVED_TASKS, 'record'), seed });
   const { reputation } = layerState<TeamState>(world, 'architecture');
   // An accuracy of 0.7 lies between the novices' and the experts'.
   const novice = world.traits.skill.findIndex((skill) => skill < skillForAccuracy(0.7));
@@ -128,8 +118,8 @@ function compareIncentives(seed: number): Outcome {
       population: { id: 'alike', skill: 0.8, selfish: 1 },
       architecture: { id: 'centralized', incentive },
     });
-  const [team, difference, shapley] = ['team', 'difference', 'shapley'].map(
-    (incentive) => metricValues(runToEnd(scenario(incentive), seed))['architecture.effort'],
+  const [team, difference, shapley] = ['team', 'difference', 'shapley'].map((incentive) =>
+    finalMetric({ ...scenario(incentive), seed }, 'architecture.effort'),
   );
   return {
     value: 'equal share < difference rewards; equal share < Shapley',
@@ -140,6 +130,7 @@ function compareIncentives(seed: number): Outcome {
   };
 }
 
+/** Four standard errors of a proportion p, plus `bias`. */
 const proportionTolerance = (p: number, bias: number): Case['tol'] => ({
   type: 'stat',
   sd: Math.sqrt(p * (1 - p)),

@@ -1,8 +1,7 @@
 import type { FullName } from '../../engine/contract/metric.ts';
-import { openWorld } from '../../engine/open.ts';
 import { log } from '../../engine/math/index.ts';
-import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';
 import { meanQueueWait } from '../theory/erlang.ts';
+import { CLOSED_LOOP, finalMetric, PARALLEL_STEPS } from '../simulation.ts';
 import type { Case, Outcome, Experiment } from '../types.ts';
 
 type Settings = Record<string, unknown>;
@@ -29,8 +28,8 @@ const teamScenario = (seed: number, { agents, accuracy, environment, architectur
   protocol: { id: 'broadcast' },
   environment: {
     id: 'tasks',
-    arrivals: 'one',
-    shape: 'apart',
+    arrivals: CLOSED_LOOP,
+    shape: PARALLEL_STEPS,
     difficulty: 0.5,
     spread: 0,
     tools: 1,
@@ -52,9 +51,7 @@ const teamScenario = (seed: number, { agents, accuracy, environment, architectur
 /** Runs all tasks and reads a metric. The success rate is converted from percent to a fraction. */
 function measure(scenario: Settings, metric: FullName, reading: string): Outcome {
   const factor = metric === 'environment.allRight' ? 0.01 : 1;
-  const world = openWorld(scenario, [], { checks: false });
-  world.advance(1e9, Infinity, () => verdictOf(world).state !== 'running');
-  return { value: metricValues(world)[metric] * factor, reps: TASKS, scenario, reading };
+  return { value: finalMetric(scenario, metric) * factor, reps: TASKS, scenario, reading };
 }
 
 const STEP_ACCURACY = 0.7;
@@ -111,6 +108,7 @@ const defineExperiment = (
   run: ({ seed }) => run(seed),
 });
 
+/** Four standard errors, if the result of one task has the deviation `sd`. */
 const statisticalTolerance = (sd: number): Case['tol'] => ({
   type: 'stat',
   sd,

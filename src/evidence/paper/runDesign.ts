@@ -13,6 +13,7 @@ export interface DesignRuns {
   successBySeed: number[];
 }
 
+/** Runs one team design with consecutive seeds, and averages its success rate and the reported metrics. */
 export function runDesign(scenario: Scenario, runs: number, firstSeed = 1): DesignRuns {
   const all = Array.from({ length: runs }, (_, i) => runTasks(scenario, TASKS_PER_RUN, firstSeed + i));
   const successBySeed = all.map((run) => run['environment.allRight']);

@@ -1,7 +1,7 @@
 import type { FullName } from '../../engine/contract/metric.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { metricValues, verdictOf } from '../../engine/kernel/outcome.ts';
-import { openWorld } from '../../engine/open.ts';
+import { metricValues } from '../../engine/kernel/outcome.ts';
+import { runToVerdict } from '../simulation.ts';
 
 export const withTasks = (scenario: Scenario, limit: number, seed: number): Scenario => ({
   ...scenario,
@@ -11,7 +11,5 @@ export const withTasks = (scenario: Scenario, limit: number, seed: number): Scen
 
 /** Runs a number of tasks and returns all metrics. The same seed gives every architecture the same tasks. */
 export function runTasks(scenario: Scenario, tasks: number, seed: number): Record<FullName, number> {
-  const world = openWorld(withTasks(scenario, tasks, seed), [], { checks: false });
-  world.advance(1e9, Infinity, () => verdictOf(world).state !== 'running');
-  return metricValues(world);
+  return metricValues(runToVerdict(withTasks(scenario, tasks, seed)));
 }

@@ -33,10 +33,11 @@ export function runBenchmark(
   benchmark: Benchmark,
   id: ArchitectureId,
   seed: number,
-  using?: TeamConstants,
+  teamConstants?: TeamConstants,
 ): DesignRuns {
-  const key = JSON.stringify([benchmark.id, id, seed, using]);
-  const runs = cache.get(key) ?? runDesign(architectureScenario(benchmark, id, using), BENCHMARK_RUNS, seed);
+  const key = JSON.stringify([benchmark.id, id, seed, teamConstants]);
+  const runs =
+    cache.get(key) ?? runDesign(architectureScenario(benchmark, id, teamConstants), BENCHMARK_RUNS, seed);
   cache.set(key, runs);
   return runs;
 }
@@ -46,10 +47,10 @@ export function simulateChange(
   benchmark: Benchmark,
   team: TeamId,
   seed: number,
-  using?: TeamConstants,
+  teamConstants?: TeamConstants,
 ): Estimate {
-  const single = runBenchmark(benchmark, 'single', seed, using);
-  const { result, successBySeed } = runBenchmark(benchmark, team, seed, using);
+  const single = runBenchmark(benchmark, 'single', seed, teamConstants);
+  const { result, successBySeed } = runBenchmark(benchmark, team, seed, teamConstants);
   const ratio = result.success.mean / single.result.success.mean;
   const { margin } = estimateMean(
     successBySeed.map((success, i) => success - ratio * single.successBySeed[i]),
@@ -81,6 +82,7 @@ function score(predict: Predict, mode: 'fitted' | 'leftOut'): Score {
 const architectureMean: Predict = (_benchmark, team, training) =>
   estimateMean(training.map(({ changes }) => changes[team])).mean;
 
+/** A regression on the share of parallel work, with an intercept and an offset for independent agents. */
 const straightLine: Predict = (benchmark, team, training) => {
   const features = ({ parallelShare }: Benchmark, id: TeamId): number[] => [
     1,
@@ -98,8 +100,8 @@ const straightLine: Predict = (benchmark, team, training) => {
 /** Runs the engine on the paper's 16 cells, fitted and with each benchmark left out, and scores it beside trivial predictors. */
 export function validate(seed = 1): Validation {
   const engine: Predict = (benchmark, team, training) => {
-    const using = training.includes(benchmark) ? undefined : leftOutConstants[benchmark.id];
-    return simulateChange(benchmark, team, seed, using).mean;
+    const teamConstants = training.includes(benchmark) ? undefined : leftOutConstants[benchmark.id];
+    return simulateChange(benchmark, team, seed, teamConstants).mean;
   };
   const predictors: { label: string; constantCount: number; predict: Predict }[] = [
     { label: 'This simulation', constantCount: 3, predict: engine },

@@ -1,4 +1,7 @@
-/** Exponent and logarithm tables of GF(256), with the polynomial x⁸ + x⁴ + x³ + x² + 1. */
+/**
+ * Exponent and logarithm tables of GF(256), with the polynomial x⁸ + x⁴ + x³ + x² + 1 (0x11d). Addition is XOR. The
+ * 255 powers are stored twice, so that a sum of two logarithms needs no reduction.
+ */
 const POWERS = new Uint8Array(510);
 const LOGS = new Uint8Array(256);
 for (let i = 0, value = 1; i < 255; i++) {
@@ -14,7 +17,7 @@ const inverse = (a: number): number => POWERS[255 - LOGS[a]];
 
 /**
  * The generator matrix of a systematic Cauchy erasure code, for n ≤ 256. Fragment i < k is data fragment i,
- * and fragment i ≥ k sums the data fragments with weights 1/(x_i + y_j). Blömer et al. 1995.
+ * and fragment i ≥ k sums the data fragments with weights 1/(i + j). Blömer et al. 1995.
  */
 export function cauchyRows(n: number, k: number): number[][] {
   if (n > 256 || k > n) throw new RangeError(`cauchyRows: ${k} of ${n} fragments; expected k ≤ n ≤ 256`);

@@ -8,19 +8,24 @@ import { variations } from './variations.ts';
 
 /** Keys that spell out a default and may be left out. */
 const OPTIONAL = new Set([
-  ...[
-    'arrivals',
-    'churn',
-    'crashed',
-    'iteration',
-    'latency',
-    'loss',
-    'observer',
-    'reps',
-    'retries',
-    'reward',
-  ],
-  ...['run', 'run_length', 'score', 'seed_graph', 'semantics', 'source', 'update', 'votes'],
+  'arrivals',
+  'churn',
+  'crashed',
+  'iteration',
+  'latency',
+  'loss',
+  'observer',
+  'reps',
+  'retries',
+  'reward',
+  'run',
+  'run_length',
+  'score',
+  'seed_graph',
+  'semantics',
+  'source',
+  'update',
+  'votes',
 ]);
 
 /**

@@ -7,7 +7,6 @@ import type { Experiment, Outcome } from '../../types.ts';
 import type { Json } from '../learning/runs.ts';
 import { coopUcbCases } from './coopUcb.ts';
 import {
-  fullyExploring,
   greedyPayoff,
   meanJointValues,
   PAIRS,
@@ -19,8 +18,8 @@ import {
   twoStepReturn,
 } from './pairs.ts';
 
-const trainVdn = (seed: number) => trainPairs(TWO_STEP, fullyExploring('vdn', 0.02), 8000, seed);
-const trainQmix = (seed: number) => trainPairs(TWO_STEP, fullyExploring('qmix', 0.5), 6000, seed);
+const trainVdn = (seed: number) => trainPairs(TWO_STEP, { id: 'vdn', alpha: 0.02, steps: 8000 }, seed);
+const trainQmix = (seed: number) => trainPairs(TWO_STEP, { id: 'qmix', alpha: 0.5, steps: 6000 }, seed);
 
 const QMIX_SOURCE =
   'The two-step game of Rashid et al., QMIX, ICML 2018; least squares over all joint actions, worked out';
@@ -52,11 +51,12 @@ const QTRAN = [
   [-12, 0, 0],
   [-12, 0, 0],
 ];
+/** A matrix game has a single state. */
+const ONLY_STATE = 0;
 const trainOnQtranGame = (seed: number) =>
   trainPairs(
     { id: 'matrix-game', game: 'own', column: 'common', payoffs: QTRAN },
-    fullyExploring('qmix', 0.02),
-    15_000,
+    { id: 'qmix', alpha: 0.02, steps: 15_000 },
     seed,
   );
 
@@ -175,7 +175,7 @@ export const marlCases: readonly Experiment[] = [
     note: 'least squares give −8 and 0',
     run: ({ seed }) => {
       const pairs = trainOnQtranGame(seed);
-      return outcome(meanJointValues(pairs, 0), pairs, TABULAR_READING);
+      return outcome(meanJointValues(pairs, ONLY_STATE), pairs, TABULAR_READING);
     },
   },
   {
@@ -195,7 +195,7 @@ export const marlCases: readonly Experiment[] = [
     run: ({ seed }) => {
       const pairs = trainOnQtranGame(seed);
       return outcome(
-        greedyPayoff(meanJointValues(pairs, 0), QTRAN),
+        greedyPayoff(meanJointValues(pairs, ONLY_STATE), QTRAN),
         pairs,
         'greedy in the table averaged over pairs',
       );

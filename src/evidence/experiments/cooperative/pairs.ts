@@ -34,7 +34,7 @@ export const createScenario = (
 });
 
 /** A learner that always explores, as in the paper (ε = 1, γ = 0.99). */
-export const fullyExploring = (id: string, alpha: number): Json => ({
+const fullyExploring = (id: string, alpha: number): Json => ({
   id,
   alpha,
   epsilon: 1,
@@ -49,7 +49,15 @@ export interface TrainedPairs {
   scenario: Json;
 }
 
-export function trainPairs(environment: Json, learner: Json, steps: number, seed: number): TrainedPairs {
+interface Training {
+  id: 'vdn' | 'qmix';
+  /** The learning rate. */
+  alpha: number;
+  steps: number;
+}
+
+export function trainPairs(environment: Json, { id, alpha, steps }: Training, seed: number): TrainedPairs {
+  const learner = fullyExploring(id, alpha);
   const scenario = createScenario(environment, learner, 2 * PAIRS, seed);
   const world = openWorld(scenario, [], { checks: false });
   world.advance(steps);
@@ -60,8 +68,7 @@ export function trainPairs(environment: Json, learner: Json, steps: number, seed
   const value = (pair: number, state: number, a: number, b: number): number => {
     const [first, second] = [2 * pair, 2 * pair + 1];
     // VDN adds the agents' values, and QMIX passes them through its mixing network.
-    if (learner.id !== 'qmix')
-      return agentValue(memory, first, state, a) + agentValue(memory, second, state, b);
+    if (id !== 'qmix') return agentValue(memory, first, state, a) + agentValue(memory, second, state, b);
     const states = new Int32Array(world.n).fill(state);
     const actions = new Int32Array(world.n);
     actions[first] = a;

@@ -1,3 +1,5 @@
+// Each curve in measured.json names its `points` and gives their `measured` values. Only their order is compared.
+
 import type { Outcome, Experiment } from '../../types.ts';
 import measured from './measured.json';
 import { simulateCurve } from './simulations.ts';
@@ -17,8 +19,8 @@ function findMisorderedPairs(
   return misordered;
 }
 
-function compareCurve(curve: Curve, limit: number, seed: number): Outcome | null {
-  const values = simulateCurve[curve.id]?.({ limit, seed });
+function compareCurve(curve: Curve, tasks: number, seed: number): Outcome | null {
+  const values = simulateCurve[curve.id]?.({ limit: tasks, seed });
   if (!values) return null;
   const misordered = findMisorderedPairs(curve, values);
   const formatPoints = (all: readonly number[]): string =>
@@ -29,7 +31,7 @@ function compareCurve(curve: Curve, limit: number, seed: number): Outcome | null
       : `Measured but not reproduced: ${misordered.join('; ')}.`;
   return {
     value: values.map((value) => Number(value.toPrecision(4))),
-    reps: limit,
+    reps: tasks,
     inOrder: misordered.length === 0,
     reading: `Simulated: ${formatPoints(values)}. Measured: ${formatPoints(curve.measured)}. ${verdict}`,
   };

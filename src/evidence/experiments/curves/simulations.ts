@@ -3,9 +3,7 @@
  * at the end, lists them. Each setup was written from its source before it was first run, and uses the default
  * constants of the team model. A `budget` is in thousands of tokens per task.
  */
-import type { FullName } from '../../../engine/contract/metric.ts';
-import { metricValues, verdictOf } from '../../../engine/kernel/outcome.ts';
-import { openWorld } from '../../../engine/open.ts';
+import { CLOSED_LOOP, finalMetric } from '../../simulation.ts';
 
 type Settings = Readonly<Record<string, unknown>>;
 
@@ -24,6 +22,12 @@ interface Setup {
 
 const defaultPopulation = { id: 'alike', skill: 0.6 };
 
+// Options of the architectures.
+const majorityVote = { voting: 'alike' };
+const selfReview = { tries: 'reading' };
+const oneWriterAtATime = { inTurn: true };
+const distributedKnowledge = { eachKnows: true };
+
 /** Attempts are limited by the budget, except that an orchestrator without tests reviews and allows one redo. */
 const stoppingRule = ({ id, tests }: Settings): Settings =>
   id === 'centralized' && tests === false ? { attempts: 2 } : { tries: 'all' };
@@ -38,18 +42,13 @@ const createScenario = (
   topology: { id: 'complete' },
   network: { id: 'constant', meanSeconds: 0.0001 },
   protocol: { id: 'flooding' },
-  environment: { id: 'tasks', arrivals: 'one', shape: 'mixed', limit, ...environment },
+  environment: { id: 'tasks', arrivals: CLOSED_LOOP, shape: 'mixed', limit, ...environment },
   population,
   architecture: { budget: 1000, ...stoppingRule(architecture), ...architecture },
 });
 
-function runSetup(team: Setup, tasks: Sample): Record<FullName, number> {
-  const world = openWorld(createScenario(team, tasks), [], { checks: false });
-  world.advance(1e9, Infinity, () => verdictOf(world).state !== 'running');
-  return metricValues(world);
-}
-
-const successRate = (team: Setup, tasks: Sample): number => runSetup(team, tasks)['environment.allRight'];
+const successRate = (team: Setup, tasks: Sample): number =>
+  finalMetric(createScenario(team, tasks), 'environment.allRight');
 
 /** Single-question tasks with nothing to read. An attempt costs 1,000 tokens. */
 const ANSWER_COSTS = { tests: false, firstTurn: 0, baseTokens: 1000, contextTokens: 0 };
@@ -72,7 +71,7 @@ const voteAccuracy = (
     {
       agents,
       environment,
-      architecture: { id: 'independent', voting: 'alike', ...ANSWER_COSTS, budget: agents + 1, ...overrides },
+      architecture: { id: 'independent', ...majorityVote, ...ANSWER_COSTS, budget: agents + 1, ...overrides },
     },
     tasks,
   );
@@ -101,7 +100,7 @@ function speedUps(
   const meanSpeedUp = (parallelShare: number): number => {
     const environment = { steps: 20, parallelShare };
     const countTurns = (agents: number, architecture: Settings): number =>
-      runSetup({ agents, environment, architecture }, tasks)['environment.turns'];
+      finalMetric(createScenario({ agents, environment, architecture }, tasks), 'environment.turns');
     const singleTurns = countTurns(1, { id: 'single' });
     let mean = 0;
     for (const agents of teamSizes)
@@ -163,7 +162,7 @@ function singleAgentLead(tokens: number, tasks: Sample): number {
   const successOf = (id: string, agents: number, overrides: Settings = {}): number =>
     successRate({ agents, environment, architecture: { id, ...reasoningOnly, ...overrides, budget } }, tasks);
   const teams = [
-    successOf('independent', 3, { voting: 'alike' }),
+    successOf('independent', 3, majorityVote),
     successOf('decentralized', 3),
     successOf('centralized', 4),
   ];
@@ -176,7 +175,7 @@ export const simulateCurve: Readonly<Record<string, (tasks: Sample) => number[]>
   // In the source a program assigns the work and every agent is a worker
   // (github.com/emieczkowski/distributed-llm-teams, run_amdahl_experiment.py: --no-lead --pre-assign).
   'speed-up-handed-out': (tasks) => speedUps('centralized', tasks, { orchestrators: 1 }),
-  'speed-up-self-organised': (tasks) => speedUps('decentralized', tasks, { overrides: { inTurn: true } }),
+  'speed-up-self-organised': (tasks) => speedUps('decentralized', tasks, { overrides: oneWriterAtATime }),
   'debate-or-vote': (tasks) => [
     singleAnswerAccuracy(tasks),
     voteAccuracy(5, tasks),
@@ -186,7 +185,7 @@ export const simulateCurve: Readonly<Record<string, (tasks: Sample) => number[]>
     ['chain', 'decentralized', 'centralized'].map((id) => successRetained(id, tasks)),
   checkers: (tasks) => [
     singleAnswerAccuracy(tasks, puzzle),
-    puzzleAccuracy({ tries: 'reading' }, tasks),
+    puzzleAccuracy(selfReview, tasks),
     voteAccuracy(15, tasks, puzzle),
     ...[15, 25].map((budget) => puzzleAccuracy({ ...soundVerifier, budget }, tasks)),
   ],
@@ -195,8 +194,8 @@ export const simulateCurve: Readonly<Record<string, (tasks: Sample) => number[]>
     ...[100, 1000, 5000, 10_000].map((tokens) => singleAgentLead(tokens, tasks)),
   ],
   'spread-knowledge': (tasks) => [
-    voteAccuracy(4, tasks, question, { eachKnows: true }),
-    debateAccuracy(4, tasks, { eachKnows: true }),
+    voteAccuracy(4, tasks, question, distributedKnowledge),
+    debateAccuracy(4, tasks, distributedKnowledge),
   ],
   'sub-agents': (tasks) => [
     0,

@@ -17,7 +17,10 @@ function normalVector(d: number, seed: number): Float64Array {
   return Float64Array.from({ length: d }, () => chance.normal(0, 1));
 }
 
+/** QSGD rounds one fixed vector this many times. Top-k is deterministic, so it gets many vectors instead. */
 const DRAWS = 20_000;
+const FIXED_VECTOR_SEED = 3;
+const RANDOM_VECTORS = 200;
 
 /**
  * Measures E‖Q(v) − v‖² / ‖v‖² (`variance`) and the largest bias of a coordinate, in standard errors. `exact`
@@ -28,7 +31,7 @@ function measureQsgd(
   levels: number,
   seed: number,
 ): { variance: number; largestBias: number; exact: number } {
-  const vector = normalVector(d, 3);
+  const vector = normalVector(d, FIXED_VECTOR_SEED);
   const chance = new Chance(seed, 'rounding');
   const compressed = new Float64Array(d);
   const sum = new Float64Array(d);
@@ -61,10 +64,8 @@ function measureQsgd(
  */
 function largestTopKError(d: number, k: number): number {
   const compressed = new Float64Array(d);
-  const errors = [
-    new Float64Array(d).fill(1),
-    ...Array.from({ length: 200 }, (_, seed) => normalVector(d, seed)),
-  ].map((vector) => {
+  const randomVectors = Array.from({ length: RANDOM_VECTORS }, (_, seed) => normalVector(d, seed));
+  const errors = [new Float64Array(d).fill(1), ...randomVectors].map((vector) => {
     topK.compress(
       vector,
       { compression: 'top-k', kept: k / d, levels: 1 },
@@ -145,7 +146,7 @@ export const compressionAndPrivacyCases: readonly Experiment[] = [
         source:
           'Stich, Cordonnier & Jaggi, NeurIPS 2018, eq. 7: a k-contraction, with equality where all coordinates are equal',
       }),
-      run: () => ({ value: largestTopKError(64, k), reps: 201 }),
+      run: () => ({ value: largestTopKError(64, k), reps: RANDOM_VECTORS + 1 }),
     }),
   ),
   {
@@ -189,6 +190,7 @@ export const compressionAndPrivacyCases: readonly Experiment[] = [
       run() {
         const scenario = federatedScenario(4, privateFedAvg(sigma, delta), quadratics);
         return {
+          // Round r starts at time r − 1.
           value: metricAfter(scenario, rounds - 0.5, 'learner.epsilon'),
           reps: 1,
           scenario,

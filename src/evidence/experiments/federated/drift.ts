@@ -1,9 +1,13 @@
+// Client drift: with several local steps per round, each client moves towards its own optimum, and the average of
+// their models no longer converges to the optimum of all data.
+
 import { metricValues } from '../../../engine/kernel/outcome.ts';
 import { openWorld } from '../../../engine/open.ts';
 import type { Experiment } from '../../types.ts';
 import type { Json } from '../learning/runs.ts';
 import { federatedCase, federatedScenario, metricAfter, modelState, quadratics } from './runs.ts';
 
+/** A round takes one second, and the runs have converged by this time. */
 const SECONDS = 4000;
 /** Client i minimizes ½ aᵢ (x − bᵢ)². These are the curvatures a and the targets b of `quadratics`. */
 const CURVATURES = [1, 4, 0.5, 2];
@@ -44,7 +48,8 @@ function runToFixedPoint(learner: Json, seconds = SECONDS): { value: number; rep
   return { value: modelState(world).models[0], reps: 1, scenario };
 }
 
-const distanceFromOptimum = (learner: Json, seconds: number) => {
+/** Trains a linear model on skewed data with full gradients (`batch: 0`), and compares it with the exact fit. */
+const distanceFromOptimum = (learner: Json) => {
   const environment = {
     id: 'dataset',
     source: 'line',
@@ -57,12 +62,12 @@ const distanceFromOptimum = (learner: Json, seconds: number) => {
     samples: 40,
   };
   const scenario = federatedScenario(8, learner, environment);
-  return { value: metricAfter(scenario, seconds, 'learner.off-optimum'), reps: 1, scenario };
+  return { value: metricAfter(scenario, SECONDS, 'learner.off-optimum'), reps: 1, scenario };
 };
 
-const FEDAVG =
+const FEDAVG_SOURCE =
   'closed form for quadratics: objective inconsistency of local steps (Wang et al., FedNova, NeurIPS 2020; Li et al. 2020)';
-const SCAFFOLD =
+const SCAFFOLD_SOURCE =
   'Karimireddy et al., SCAFFOLD, ICML 2020: control variates remove client drift; theorem III needs no bound on heterogeneity';
 const data = 'least squares on label-skewed data (α = 0.3), full gradients';
 
@@ -75,7 +80,7 @@ export const driftCases: readonly Experiment[] = [
       metric: 'fixed point',
       expected: fedAvgFixedPoint(steps),
       tol: { type: 'abs', value: 1e-9 },
-      source: FEDAVG,
+      source: FEDAVG_SOURCE,
     }),
     run: () => runToFixedPoint({ id: 'fedavg', localSteps: steps }),
   })),
@@ -86,7 +91,7 @@ export const driftCases: readonly Experiment[] = [
       metric: 'fixed point: the optimum',
       expected: OPTIMUM,
       tol: { type: 'abs', value: 1e-9 },
-      source: SCAFFOLD,
+      source: SCAFFOLD_SOURCE,
     }),
     run: () => runToFixedPoint({ id: 'scaffold', localSteps: steps }),
   })),
@@ -112,7 +117,7 @@ export const driftCases: readonly Experiment[] = [
       source:
         'McMahan et al., AISTATS 2017: with one full-batch step per round FedAvg is gradient descent on all data',
     }),
-    run: () => distanceFromOptimum({ id: 'fedavg', localSteps: 1, rate: 0.2 }, SECONDS),
+    run: () => distanceFromOptimum({ id: 'fedavg', localSteps: 1, rate: 0.2 }),
   },
   {
     ...federatedCase({
@@ -121,9 +126,9 @@ export const driftCases: readonly Experiment[] = [
       metric: 'distance from the centralized least-squares solution: not 0',
       expected: 0,
       tol: { type: 'ge', value: 0.05 },
-      source: FEDAVG,
+      source: FEDAVG_SOURCE,
     }),
-    run: () => distanceFromOptimum({ id: 'fedavg', localSteps: 20, rate: 0.2, weights: 'uniform' }, SECONDS),
+    run: () => distanceFromOptimum({ id: 'fedavg', localSteps: 20, rate: 0.2, weights: 'uniform' }),
   },
   {
     ...federatedCase({
@@ -132,9 +137,9 @@ export const driftCases: readonly Experiment[] = [
       metric: 'distance from the centralized least-squares solution',
       expected: 0,
       tol: { type: 'abs', value: 1e-9 },
-      source: SCAFFOLD,
+      source: SCAFFOLD_SOURCE,
     }),
-    run: () => distanceFromOptimum({ id: 'scaffold', localSteps: 20, rate: 0.05 }, SECONDS),
+    run: () => distanceFromOptimum({ id: 'scaffold', localSteps: 20, rate: 0.05 }),
   },
   {
     ...federatedCase({

@@ -6,6 +6,9 @@ import { federatedCase, federatedScenario, metricAfter, modelState } from './run
 
 const AGENTS = 20;
 const ATTACK_VALUE = 1e6;
+const ATTACK_ROUNDS = 3;
+/** Honest agents aim at values between 0 and 1, so a model beyond this has been captured. */
+const MODEL_BOUND = 10;
 
 /** The largest number of attackers, all sending one huge value, for which the global model stays bounded. */
 function toleratedAttackers(merging: string): number {
@@ -32,8 +35,9 @@ function toleratedAttackers(merging: string): number {
         faults: [{ id: 'byzantine', liars, behaviour: 'lying' }],
       }),
     );
-    world.advance(3);
-    if (!(Math.abs(modelState(world).models[0]) < 10)) return liars - 1;
+    world.advance(ATTACK_ROUNDS);
+    const isBounded = Math.abs(modelState(world).models[0]) < MODEL_BOUND;
+    if (!isBounded) return liars - 1;
   }
   return AGENTS - 1;
 }
@@ -68,6 +72,7 @@ function largestLead(bound: number): number {
     ),
   );
   let lead = 0;
+  // The stop condition serves as a hook after every event. A worker's `clock` counts its updates.
   world.advance(60, Infinity, () => {
     const { clock, waiting } = layerState<ParameterServerState>(world, 'learner');
     const slowest = Math.min(...clock);

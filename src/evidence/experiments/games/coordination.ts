@@ -1,4 +1,5 @@
 import type { JointActionMemory } from '../../../engine/modules/learners/cooperative/jointAction.ts';
+import { advanceToStep } from '../../simulation.ts';
 import type { Experiment, Outcome } from '../../types.ts';
 import {
   defineExperiment,
@@ -12,6 +13,7 @@ import {
 
 const PAPER =
   'Claus & Boutilier, The dynamics of reinforcement learning in cooperative multiagent systems, AAAI 1998';
+/** Agents 2k and 2k + 1 play each other, and each pair is a replicate. */
 const PAIRS = 500;
 
 const commonPayoffGame = (payoffs: readonly (readonly number[])[]): Json => ({
@@ -23,7 +25,10 @@ const commonPayoffGame = (payoffs: readonly (readonly number[])[]): Json => ({
 const climbing = { id: 'matrix-game', game: 'climbing' };
 
 /** A learner with Boltzmann exploration whose temperature decays exponentially. */
-const boltzmannLearner = (id: string, temperature: number, decay: number): Json => ({
+const boltzmannLearner = (
+  id: string,
+  { temperature, decay }: { temperature: number; decay: number },
+): Json => ({
   id,
   exploration: 'boltzmann',
   alpha: 0.1,
@@ -36,7 +41,7 @@ const boltzmannLearner = (id: string, temperature: number, decay: number): Json 
 /** The fraction of pairs for which a joint action is greedy after training, by the first and second agent's action. */
 function greedyJointActionShares(environment: Json, learner: Json, plays: number, seed: number): number[][] {
   const world = startWorld(rlScenario(environment, learner, 2 * PAIRS, seed));
-  world.advance(plays - 0.5);
+  advanceToStep(world, plays);
   const { actions } = learnerMemory<JointActionMemory>(world);
   const counts = Array.from({ length: actions }, () => new Array<number>(actions).fill(0));
   for (let pair = 0; pair < PAIRS; pair++)
@@ -50,9 +55,14 @@ function measureCoordination(learnerId: string, seed: number): Outcome {
     [10, 0],
     [0, 10],
   ]);
-  const scenario = rlScenario(game, boltzmannLearner(learnerId, 16, 0.9), 2 * PAIRS, seed);
+  const scenario = rlScenario(
+    game,
+    boltzmannLearner(learnerId, { temperature: 16, decay: 0.9 }),
+    2 * PAIRS,
+    seed,
+  );
   const world = startWorld(scenario);
-  world.advance(49.5);
+  advanceToStep(world, 50);
   const { actions } = rlState(world);
   let coordinated = 0;
   for (let pair = 0; pair < PAIRS; pair++) if (actions[2 * pair] === actions[2 * pair + 1]) coordinated += 1;
@@ -68,7 +78,7 @@ const REWARDED_JOINT_ACTIONS = [
 ];
 
 function measureClimbing(learnerId: string, seed: number): Outcome {
-  const learner = boltzmannLearner(learnerId, 10_000, 0.995);
+  const learner = boltzmannLearner(learnerId, { temperature: 10_000, decay: 0.995 });
   const shares = greedyJointActionShares(climbing, learner, 3000, seed);
   const reading = REWARDED_JOINT_ACTIONS.map(([a, b]) => `⟨${a}, ${b}⟩ ${shares[a][b].toFixed(2)}`).join(
     ', ',

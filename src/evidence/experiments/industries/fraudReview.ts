@@ -4,16 +4,15 @@ import { averageMetrics, industryScenario } from './run.ts';
 /** One reviewer serves a FIFO queue, and every payment has the amount 100. */
 function measureFraudReview(
   values: Record<string, unknown>,
-  seconds: number,
-  seed: number,
-  metric: string,
+  { metric, seconds, seed }: { metric: string; seconds: number; seed: number },
 ): Outcome {
   const environment = { id: 'fraud-review', sigma: 0, median: 100, order: 'first', ...values };
   return averageMetrics(industryScenario(environment, 1, seed), seconds, [metric]);
 }
 
 /**
- * Barrer's formula, worked out for an arrival rate of 0.9, a service rate of 1 and a deadline of 3 seconds.
+ * Barrer's formula ρd / (1 + ρ(1 − d) / (1 − ρ) + ρd), with the decay d = e^(−(μ − λ)T) and ρ = λ / μ. Here the
+ * arrival rate λ is 0.9, the service rate μ is 1 and the deadline T is 3 seconds.
  */
 const decay = Math.exp(-0.1 * 3);
 const expiredFraction = (0.9 * decay) / (1 + 9 * (1 - decay) + 0.9 * decay);
@@ -40,9 +39,7 @@ export const fraudCases: readonly Experiment[] = [
     run: ({ seed }) =>
       measureFraudReview(
         { rate: 0.9, alertFrom: 0, reviewSeconds: 1, settleSeconds: 3 },
-        40_000,
-        seed,
-        'settled',
+        { metric: 'settled', seconds: 40_000, seed },
       ),
   },
   {
@@ -60,9 +57,7 @@ export const fraudCases: readonly Experiment[] = [
     run: ({ seed }) =>
       measureFraudReview(
         { rate: 10, separation: 2, fraudShare: 0.1, alertFrom: 50, reviewSeconds: 0.01, settleSeconds: 0 },
-        4000,
-        seed,
-        'caught-by-score',
+        { metric: 'caught-by-score', seconds: 4000, seed },
       ),
   },
 ];

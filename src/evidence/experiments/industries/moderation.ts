@@ -1,3 +1,6 @@
+// In the cascade click model, a visitor reads a feed from the top and clicks the first item that attracts them.
+// CascadeUCB1 learns from those clicks which items to show. The parameter `visits` is a rate per second.
+
 import type { ModerationState } from '../../../engine/modules/environments/industries/moderation/state.ts';
 import { layerState } from '../../layerState.ts';
 import { industryScenario, simulate } from './run.ts';
@@ -6,6 +9,8 @@ import type { Experiment } from '../../types.ts';
 
 const ATTRACTION = 0.3;
 const SLOTS = 5;
+const RANDOM_RANKING = 'chance';
+const CASCADE_UCB1 = 'explore';
 
 const stateAfter = (scenario: Scenario, seconds: number): ModerationState =>
   layerState<ModerationState>(simulate(scenario, seconds), 'environment');
@@ -25,13 +30,14 @@ export const moderationCases: readonly Experiment[] = [
     run: ({ seed }) => {
       const environment = {
         id: 'moderation',
+        // Without skew, every item is as attractive as the top one.
         skew: 0,
         top: ATTRACTION,
         badShare: 0,
         slots: SLOTS,
         visits: 1000,
         uploads: 0,
-        ranking: 'chance',
+        ranking: RANDOM_RANKING,
         reviewFrom: 1,
       };
       const scenario = industryScenario(environment, 2, seed);
@@ -59,7 +65,7 @@ export const moderationCases: readonly Experiment[] = [
         badShare: 0,
         visits: 2000,
         uploads: 0,
-        ranking: 'explore',
+        ranking: CASCADE_UCB1,
         reviewFrom: 1,
       };
       const scenario = industryScenario(environment, 2, seed);

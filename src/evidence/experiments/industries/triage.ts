@@ -6,6 +6,8 @@ const HOUR = 3600;
 const NO_DETERIORATION = [[0, 0, 0, 0, 0]];
 /** The default percentage of patients at each acuity level. */
 const ACUITY_MIX = [5, 14, 46, 25, 10];
+/** The default mean treatment time at each level. */
+const TREATMENT_MINUTES = [73.6, 38.9, 26.3, 15, 10.9];
 
 interface Clinic {
   clinicians: number;
@@ -32,6 +34,7 @@ const sixClinicians: Clinic = {
 
 const WAIT_METRICS = [1, 2, 3, 4, 5].map((level) => `wait-${level}`);
 const ratesPerMinute = (perHour: number) => ACUITY_MIX.map((share) => (perHour / 60) * (share / 100));
+const sixCliniciansWaits = priorityWaits(6, ratesPerMinute(16.2), [20, 20, 20, 20, 20]);
 const COBHAM = 'Cobham, Priority assignment in waiting line problems, Operations Research 2(1), 1954';
 
 /** Waits by acuity level and the sensitivity of combined opinions, compared with their closed forms. */
@@ -42,11 +45,11 @@ export const triageCases: readonly Experiment[] = [
     scenario: {
       clinicians: 1,
       patientsAnHour: 1.8,
-      minutesByLevel: [73.6, 38.9, 26.3, 15, 10.9],
+      minutesByLevel: TREATMENT_MINUTES,
       worsening: 'none',
     },
     metric: 'mean wait in minutes for acuity levels 1 to 5',
-    expected: priorityWaits(1, ratesPerMinute(1.8), [73.6, 38.9, 26.3, 15, 10.9]),
+    expected: priorityWaits(1, ratesPerMinute(1.8), TREATMENT_MINUTES),
     tol: { type: 'rel', value: 0.06 },
     kind: 'closed form',
     source: `${COBHAM}, one channel: W_k = Σλ_iE[S_i²]/2 / ((1 − σ_(k−1))(1 − σ_k)).`,
@@ -58,7 +61,7 @@ export const triageCases: readonly Experiment[] = [
     family: 'domains',
     scenario: { clinicians: 6, patientsPerHour: 16.2, minutes: 20, worsening: 'none' },
     metric: 'mean wait in minutes for acuity levels 1 to 5',
-    expected: priorityWaits(6, ratesPerMinute(16.2), [20, 20, 20, 20, 20]),
+    expected: sixCliniciansWaits,
     tol: { type: 'rel', value: 0.05 },
     kind: 'closed form',
     source: `${COBHAM}, several channels: W_k = C(c, a)E[S]/c / ((1 − σ_(k−1))(1 − σ_k)).`,
@@ -70,7 +73,7 @@ export const triageCases: readonly Experiment[] = [
     family: 'domains',
     scenario: { clinicians: 6, patientsPerHour: 16.2, minutes: 20, order: 'first come, first served' },
     metric: 'sum over levels of share × mean wait: equal for all queue disciplines that ignore service time',
-    expected: overallMeanWait(priorityWaits(6, ratesPerMinute(16.2), [20, 20, 20, 20, 20])),
+    expected: overallMeanWait(sixCliniciansWaits),
     tol: { type: 'rel', value: 0.04 },
     kind: 'closed form',
     source:
@@ -92,7 +95,10 @@ function overallMeanWait(waits: readonly number[]): number {
   return waits.reduce((sum, wait, i) => sum + (ACUITY_MIX[i] / 100) * wait, 0);
 }
 
-/** Two or three unbiased clinicians with d′ = 2. Each has the sensitivity s = Φ(1) = 0.841345. */
+/**
+ * Two or three unbiased clinicians read the same patient. The evidence of ill and healthy patients lies d′ = 2
+ * standard deviations apart (`separation`), so each alone detects the share s = Φ(1) of the ill.
+ */
 function secondOpinionCases(): Experiment[] {
   const s = 0.8413447460685429;
   const rules = [

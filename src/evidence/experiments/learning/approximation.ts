@@ -13,8 +13,17 @@ import {
 
 const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 
+/** Each agent learns alone, and is a replicate. */
+const CAR_AGENTS = 20;
+const FIXED_POLICY_AGENTS = 200;
+const REINFORCE_AGENTS = 100;
+
+/** The mean length of the episodes from index `from` up to but excluding `to`. */
+const meanEpisodeLength = (scenario: Json, { from, to }: { from: number; to: number }): number =>
+  meanBetween(learningCurve(startWorld(scenario), to), from, to);
+
 const mountainCarScenario = (alpha: number, seed: number): Json =>
-  rlScenario({ id: 'mountain-car' }, { id: 'linear-td', alpha, gamma: 1, epsilon: 0 }, 20, seed);
+  rlScenario({ id: 'mountain-car' }, { id: 'linear-td', alpha, gamma: 1, epsilon: 0 }, CAR_AGENTS, seed);
 
 const carCases: readonly Experiment[] = [
   defineExperiment({
@@ -28,13 +37,13 @@ const carCases: readonly Experiment[] = [
     setup: { world: 'mountain car', alpha: [0.5, 0.2, 0.1], episodes: 100 },
     run(seed) {
       const means = [0.5, 0.2, 0.1].map((alpha) =>
-        meanBetween(learningCurve(startWorld(mountainCarScenario(alpha, seed)), 100), 0, 100),
+        meanEpisodeLength(mountainCarScenario(alpha, seed), { from: 0, to: 100 }),
       );
       const inOrder = means[0] < means[1] && means[1] < means[2];
       return {
         value: inOrder,
         inOrder,
-        reps: 20,
+        reps: CAR_AGENTS,
         reading: `${means.map((x) => x.toFixed(0)).join(' < ')} steps over 100 episodes`,
       };
     },
@@ -48,7 +57,7 @@ function fixedPolicyReturn(p: number, seed: number): number {
   const scenario = rlScenario(
     { id: 'corridor' },
     { id: 'reinforce', baseline: 'none', actorStep: 0.00001, lean },
-    200,
+    FIXED_POLICY_AGENTS,
     seed,
   );
   const world = startWorld(scenario, [{ time: 0, do: 'freeze' }]);
@@ -62,7 +71,7 @@ const reinforceScenario = (settings: Json, seed: number): Json =>
   rlScenario(
     { id: 'corridor' },
     { id: 'reinforce', gamma: 1, lean: -2.94, longest: 100_000, ...settings },
-    100,
+    REINFORCE_AGENTS,
     seed,
   );
 
@@ -83,7 +92,7 @@ const corridorCases: readonly Experiment[] = [
       source: `${SUTTON_BARTO}, example 13.1`,
       note: `text: less than −44 and −82; by the closed form ${corridorReturn(p).toFixed(2)}`,
       setup: { world: 'short corridor', right: p },
-      run: (seed) => ({ value: fixedPolicyReturn(p, seed), reps: 200 }),
+      run: (seed) => ({ value: fixedPolicyReturn(p, seed), reps: FIXED_POLICY_AGENTS }),
     }),
   ),
   defineExperiment({
@@ -99,8 +108,8 @@ const corridorCases: readonly Experiment[] = [
       const scenario = reinforceScenario(WITH_BASELINE, seed);
       // Each step has a reward of -1, so the return is the negated length of an episode.
       return {
-        value: -meanBetween(learningCurve(startWorld(scenario), 1000), 900, 1000),
-        reps: 100,
+        value: -meanEpisodeLength(scenario, { from: 900, to: 1000 }),
+        reps: REINFORCE_AGENTS,
         scenario,
       };
     },
@@ -119,12 +128,12 @@ const corridorCases: readonly Experiment[] = [
       const scenario = reinforceScenario(WITH_BASELINE, seed);
       const without = reinforceScenario(WITHOUT_BASELINE, seed);
       const [withBaseline, withoutBaseline] = [scenario, without].map((variant) =>
-        meanBetween(learningCurve(startWorld(variant), 500), 0, 500),
+        meanEpisodeLength(variant, { from: 0, to: 500 }),
       );
       return {
         value: withBaseline < withoutBaseline,
         inOrder: withBaseline < withoutBaseline,
-        reps: 100,
+        reps: REINFORCE_AGENTS,
         scenario,
         reading: `−${withBaseline.toFixed(1)} against −${withoutBaseline.toFixed(1)}`,
       };

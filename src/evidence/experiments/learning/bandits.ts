@@ -2,6 +2,7 @@ import type { Command } from '../../../engine/contract/command.ts';
 import { metricValues } from '../../../engine/kernel/outcome.ts';
 import { ucbRegretBound } from '../../../engine/modules/environments/rl/bandit/theory.ts';
 import { exp3Gamma, exp3RegretBound, laiRobbinsConstant } from '../../theory/bandits.ts';
+import { advanceToStep } from '../../simulation.ts';
 import type { Experiment, Outcome } from '../../types.ts';
 import { defineExperiment, type Json, rlScenario, startWorld } from './runs.ts';
 
@@ -15,19 +16,23 @@ interface Trial {
   commands?: Command[];
 }
 
-/** The mean regret of a learner at the end of a trial. There is one step per second from time 0. */
+/** The mean regret of a learner at the end of a trial. */
 function meanRegret(learner: Json, { environment, steps, seed, agents, commands = [] }: Trial): number {
   const world = startWorld(rlScenario({ id: 'bandit', ...environment }, learner, agents, seed), commands);
-  world.advance(steps - 0.5);
+  advanceToStep(world, steps);
   return metricValues(world)['environment.regret'];
 }
 
-/** EXP3's regret against the best fixed arm after 5000 steps, for which its γ is tuned. */
+const EXP3_STEPS = 5000;
+/** Pays nothing for the arm that was pulled most often recently. */
+const adaptiveAdversary = { change: 'spite' };
+
+/** EXP3's regret against the best fixed arm at the horizon for which its γ is tuned. */
 function measureExp3(means: number[], adversary: Json, seed: number): Outcome {
-  const learner = { id: 'exp3', gamma: exp3Gamma(means.length, 5000) };
+  const learner = { id: 'exp3', gamma: exp3Gamma(means.length, EXP3_STEPS) };
   const scenario = rlScenario({ id: 'bandit', arms: [means], ...adversary }, learner, 100, seed);
   const world = startWorld(scenario);
-  world.advance(4999.5);
+  advanceToStep(world, EXP3_STEPS);
   return { value: metricValues(world)['environment.weakRegret'], reps: 100, scenario };
 }
 
@@ -37,9 +42,9 @@ const arms = [0.7, 0.5, 0.5, 0.4];
 /** Slope of regret against ln t over the last nine tenths of the steps. */
 function regretSlope(learner: Json, seed: number): number {
   const world = startWorld(rlScenario({ id: 'bandit', arms: [arms] }, learner, 200, seed));
-  world.advance(1999.5);
+  advanceToStep(world, 2000);
   const early = metricValues(world)['environment.regret'];
-  world.advance(19_999.5);
+  advanceToStep(world, 20_000);
   return (metricValues(world)['environment.regret'] - early) / Math.log(10);
 }
 
@@ -85,24 +90,25 @@ export const regretCases: readonly Experiment[] = [
     family: 'bandit',
     metric:
       'regret of EXP3 against the best fixed arm, where an adversary pays nothing for the arm pulled most often recently, 5000 steps',
-    expected: exp3RegretBound(3, 5000),
+    expected: exp3RegretBound(3, EXP3_STEPS),
     tol: { type: 'le' },
     kind: 'bound',
     source: 'Auer, Cesa-Bianchi, Freund & Schapire, SIAM J. Computing 32, 2002, corollary 3.2',
     setup: { arms: [1, 0.8, 0.8], learner: 'EXP3', gamma: 'tuned to 5000 steps' },
-    run: (seed) => measureExp3([1, 0.8, 0.8], { change: 'spite' }, seed),
+    run: (seed) => measureExp3([1, 0.8, 0.8], adaptiveAdversary, seed),
   }),
   defineExperiment({
     id: 'EXP3-bound-rotation',
     family: 'bandit',
     metric: 'regret of EXP3 against the best fixed arm of a fixed table, 5000 steps, and its bound',
-    expected: exp3RegretBound(4, 5000),
+    expected: exp3RegretBound(4, EXP3_STEPS),
     tol: { type: 'le' },
     kind: 'bound',
     source: 'Auer, Cesa-Bianchi, Freund & Schapire 2002, corollary 3.2',
     setup: { arms, learner: 'EXP3', gamma: 'tuned to 5000 steps' },
     run: (seed) => measureExp3(arms, {}, seed),
   }),
+  // Sliding-window (SW) and discounted (D) UCB forget old rewards.
   ...[
     {
       name: 'SW',
@@ -153,6 +159,7 @@ export const regretCases: readonly Experiment[] = [
     setup: { arms: 'two arms, base and five attributes', learners: ['LinUCB', 'UCB1'] },
     run(seed) {
       const environment = {
+        // The first row has each arm's base reward, and each later row what one binary attribute adds to it.
         arms: [
           [0.5, 0.5],
           [0.3, -0.3],

@@ -15,6 +15,12 @@ import {
 
 const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 
+/** Each agent learns alone, and is a replicate. */
+const CLIFF_AGENTS = 50;
+const MAZE_AGENTS = 60;
+/** Ends a run whose episodes never finish. */
+const MAX_SECONDS = 3e6;
+
 const cliff = { id: 'grid-world', board: 'cliff' };
 const cliffLearner = (id: string, overrides: Json = {}): Json => ({
   id,
@@ -30,7 +36,7 @@ const cliffLearner = (id: string, overrides: Json = {}): Json => ({
 function meanGreedyPathLength(scenario: Json, episodes: number): number {
   const world = startWorld(scenario);
   const { episodes: finished } = episodeReturns(world);
-  world.advance(3e6, Infinity, () => finished.every((count) => count >= episodes));
+  world.advance(MAX_SECONDS, Infinity, () => finished.every((count) => count >= episodes));
   const map = parseMap(boards.cliff.map);
   const process = gridProcess(map, boards.cliff);
   const { q } = learnerMemory<QTable>(world);
@@ -59,14 +65,17 @@ const cliffCases: readonly Experiment[] = [
     note: 'greedy paths after 1000 episodes, the mean over 50 agents; Q-learning within half a step of 13, SARSA above 14',
     setup: { world: 'cliff', algorithms: ['Q-learning', 'SARSA'], eps: 0.1, alpha: 0.5, episodes: 1000 },
     run(seed) {
-      const optimal = meanGreedyPathLength(rlScenario(cliff, cliffLearner('q-learning'), 50, seed), 1000);
-      const scenario = rlScenario(cliff, cliffLearner('sarsa', { alpha: 0.1 }), 50, seed);
+      const optimal = meanGreedyPathLength(
+        rlScenario(cliff, cliffLearner('q-learning'), CLIFF_AGENTS, seed),
+        1000,
+      );
+      const scenario = rlScenario(cliff, cliffLearner('sarsa', { alpha: 0.1 }), CLIFF_AGENTS, seed);
       const safe = meanGreedyPathLength(scenario, 1000);
       const inOrder = Math.abs(optimal - 13) < 0.5 && safe > 14;
       return {
         value: inOrder,
         inOrder,
-        reps: 50,
+        reps: CLIFF_AGENTS,
         scenario,
         reading: `${optimal.toFixed(2)} and ${safe.toFixed(2)} steps; α = 0.1 for SARSA, whose paths at α = 0.5 depend on its most recent falls`,
       };
@@ -78,17 +87,21 @@ const mazeScenario = (planning: number, seed: number): Json =>
   rlScenario(
     { id: 'grid-world', board: 'maze' },
     { id: 'dyna-q', alpha: 0.1, gamma: 0.95, epsilon: 0.1, planning },
-    60,
+    MAZE_AGENTS,
     seed,
   );
 
-/**
- * The first episode whose mean length is at most 1.5 times that of episodes 40 to 50 with 50 planning steps.
- */
+const MAZE_EPISODES = 50;
+/** The planning steps of the book's fastest learner. Its last ten episodes define the final length. */
+const MOST_PLANNING = 50;
+const NEAR_OPTIMAL_FACTOR = 1.5;
+
+/** The first episode, counting from 1, whose mean length is near the final length. */
 function episodesToLearn(planning: number, seed: number): number {
-  const episodeLengths = (steps: number) => learningCurve(startWorld(mazeScenario(steps, seed)), 50);
-  const threshold = 1.5 * meanBetween(episodeLengths(50), 40, 50);
-  return episodeLengths(planning).findIndex((length) => length <= threshold) + 1;
+  const episodeLengths = (steps: number) =>
+    learningCurve(startWorld(mazeScenario(steps, seed)), MAZE_EPISODES);
+  const finalLength = meanBetween(episodeLengths(MOST_PLANNING), MAZE_EPISODES - 10, MAZE_EPISODES);
+  return episodeLengths(planning).findIndex((length) => length <= NEAR_OPTIMAL_FACTOR * finalLength) + 1;
 }
 
 /** `planning` is the number of planning steps, and `lo` to `hi` the accepted number of episodes. */
@@ -109,7 +122,7 @@ const planningCase = ({
     setup: { world: 'Dyna maze', algorithm: 'Dyna-Q', planning, alpha: 0.1, eps: 0.1, gamma: 0.95 },
     run: (seed) => ({
       value: episodesToLearn(planning, seed),
-      reps: 60,
+      reps: MAZE_AGENTS,
       scenario: mazeScenario(planning, seed),
     }),
   });
@@ -120,24 +133,9 @@ function firstEpisode(seed: number): Outcome {
 }
 
 const dynaCases: readonly Experiment[] = [
-  planningCase({
-    planning: 0,
-    expected: 25,
-    lo: 15,
-    hi: 35,
-  }),
-  planningCase({
-    planning: 5,
-    expected: 5,
-    lo: 4,
-    hi: 7,
-  }),
-  planningCase({
-    planning: 50,
-    expected: 3,
-    lo: 2,
-    hi: 4,
-  }),
+  planningCase({ planning: 0, expected: 25, lo: 15, hi: 35 }),
+  planningCase({ planning: 5, expected: 5, lo: 4, hi: 7 }),
+  planningCase({ planning: 50, expected: 3, lo: 2, hi: 4 }),
   defineExperiment({
     id: 'SB-8.2-first',
     family: 'games',

@@ -41,8 +41,9 @@ function errorCurve(world: World): Float64Array {
   return meanByEpisode(world, EPISODES, (agent) => rmsError(q, agent));
 }
 
-/** Small enough for value iteration and full exploration. */
+/** Three rows, with the start S, the goal G, a wall # and a cliff C. It is small enough to explore fully. */
 const SMALL_MAP = '...G/.#.C/S...';
+const DISCOUNT = 0.9;
 
 /** Learned values against true ones: the random walk and exact dynamic programming. */
 export const predictionCases: readonly Experiment[] = [
@@ -103,7 +104,7 @@ export const predictionCases: readonly Experiment[] = [
       tol: { type: 'abs', value: 1e-3 },
       kind: 'closed form',
       source: 'Bellman 1957, by exact value iteration; Watkins & Dayan 1992 (convergence of Q-learning)',
-      setup: { world: SMALL_MAP, algorithm: id, gamma: 0.9 },
+      setup: { world: SMALL_MAP, algorithm: id, gamma: DISCOUNT },
       run: (seed) => compareWithValueIteration(id, seed),
     }),
   ),
@@ -113,8 +114,14 @@ function compareWithValueIteration(id: string, seed: number): Outcome {
   const rewards = { step: -1, goal: 10, fall: -5 };
   const map = parseMap(SMALL_MAP);
   const process = gridProcess(map, rewards);
-  const values = optimalValues(process, 0.9);
-  const learner = { id, alpha: 0.2, gamma: 0.9, epsilon: 1, ...(id === 'q-lambda' ? { lambda: 0.5 } : {}) };
+  const values = optimalValues(process, DISCOUNT);
+  const learner = {
+    id,
+    alpha: 0.2,
+    gamma: DISCOUNT,
+    epsilon: 1,
+    ...(id === 'q-lambda' ? { lambda: 0.5 } : {}),
+  };
   const scenario = rlScenario(
     { id: 'grid-world', board: 'own', map: SMALL_MAP, ...rewards },
     learner,
@@ -130,7 +137,7 @@ function compareWithValueIteration(id: string, seed: number): Outcome {
     if (map.cells[state] !== 0 && state !== map.start) continue;
     for (let action = 0; action < process.actions; action++) {
       const learned = q[state * process.actions + action];
-      const exact = actionValue(process, values, state, action, 0.9);
+      const exact = actionValue(process, values, state, action, DISCOUNT);
       largestError = Math.max(largestError, Math.abs(learned - exact));
     }
   }

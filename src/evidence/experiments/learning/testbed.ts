@@ -1,7 +1,8 @@
 import type { BanditState } from '../../../engine/modules/environments/rl/bandit/index.ts';
 import { layerState } from '../../layerState.ts';
+import { advanceToStep } from '../../simulation.ts';
 import type { Experiment } from '../../types.ts';
-import { defineExperiment, type Json, rlScenario, rlState, startWorld } from './runs.ts';
+import { defineExperiment, type Json, meanBetween, rlScenario, rlState, startWorld } from './runs.ts';
 
 const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 /** Each agent plays a bandit problem of its own. */
@@ -37,7 +38,7 @@ function runTestbed(learner: Json, steps: number, seed: number): Curves {
   const reward = new Float64Array(steps);
   const optimal = new Float64Array(steps);
   for (let k = 0; k < steps; k++) {
-    world.advance(k + 0.5);
+    advanceToStep(world, k + 1);
     const { actions } = rlState(world);
     for (let agent = 0; agent < PROBLEMS; agent++) {
       // The arm's true mean has the same expectation as the sampled reward, with less noise.
@@ -138,7 +139,7 @@ export const testbedCases: readonly Experiment[] = [
     run(seed) {
       const ucb = runTestbed(ucbLearner, 1000, seed);
       const epsilon = runTestbed(epsilonGreedy(0.1), 1000, seed).reward;
-      const mean = (curve: Float64Array): number => curve.subarray(200).reduce((sum, x) => sum + x, 0) / 800;
+      const mean = (curve: Float64Array): number => meanBetween(curve, 200, 1000);
       const inOrder = finalValue(ucb.reward) > finalValue(epsilon) && mean(ucb.reward) > mean(epsilon);
       return {
         value: inOrder,
@@ -160,8 +161,9 @@ export const testbedCases: readonly Experiment[] = [
     setup: { testbed: '10 arms', c: 2 },
     run(seed) {
       const { reward, scenario } = runTestbed(ucbLearner, 13, seed);
-      const inOrder = reward[10] > reward[9] && reward[10] > reward[11];
-      const rewards = [9, 10, 11].map((k) => reward[k].toFixed(3)).join(', ');
+      const [tenth, eleventh, twelfth] = reward.subarray(9);
+      const inOrder = eleventh > tenth && eleventh > twelfth;
+      const rewards = [tenth, eleventh, twelfth].map((mean) => mean.toFixed(3)).join(', ');
       return { value: inOrder, inOrder, reps: PROBLEMS, scenario, reading: `steps 10 to 12: ${rewards}` };
     },
   }),

@@ -22,8 +22,9 @@ export function boundedDiameter(graph: Graph, searches: number): Estimate {
   let lower = 0;
   let upper = max(upperBounds) ?? 0;
   for (let iteration = 0; iteration < searches && lower < upper; iteration++) {
-    const central = iteration % 2 === 0 ? findMostCentral(graph, lowerBounds, upperBounds, upper) : -1;
-    search.from(central >= 0 ? central : findMostPeripheral(graph, upperBounds));
+    const seeksCentre = iteration % 2 === 0;
+    const central = seeksCentre ? findMostCentral(graph, lowerBounds, upperBounds, upper) : null;
+    search.from(central ?? findMostPeripheral(graph, upperBounds));
     lower = Math.max(lower, search.farthest);
     for (let i = 0; i < search.reached; i++) {
       const agent = search.order[i];
@@ -38,32 +39,32 @@ export function boundedDiameter(graph: Graph, searches: number): Estimate {
 
 /**
  * The node with the smallest lower bound, with ties going to the higher degree. A search from it tightens the
- * upper bounds most. Returns -1 if no node could tighten them.
+ * upper bounds most. Returns null if no node could tighten them.
  */
 function findMostCentral(
   graph: Graph,
   lowerBounds: Int32Array,
   upperBounds: Int32Array,
   upper: number,
-): number {
-  let best = -1;
+): number | null {
+  const isMoreCentral = (a: number, b: number): boolean =>
+    lowerBounds[a] === lowerBounds[b] ? degree(graph, a) > degree(graph, b) : lowerBounds[a] < lowerBounds[b];
+  let best: number | null = null;
   for (let agent = 0; agent < graph.n; agent++) {
     // A search bounds the diameter by twice its source's eccentricity, which must be able to beat `upper`.
     if (lowerBounds[agent] === upperBounds[agent] || 2 * lowerBounds[agent] >= upper) continue;
-    const isBetter = best < 0 || lowerBounds[agent] < lowerBounds[best];
-    if (isBetter || (lowerBounds[agent] === lowerBounds[best] && degree(graph, agent) > degree(graph, best)))
-      best = agent;
+    if (best === null || isMoreCentral(agent, best)) best = agent;
   }
   return best;
 }
 
 /** The node with the largest upper bound, with ties going to the lower degree. */
 function findMostPeripheral(graph: Graph, upperBounds: Int32Array): number {
+  const isMorePeripheral = (a: number, b: number): boolean =>
+    upperBounds[a] === upperBounds[b] ? degree(graph, a) < degree(graph, b) : upperBounds[a] > upperBounds[b];
   let best = 0;
   for (let agent = 1; agent < graph.n; agent++) {
-    const isBetter = upperBounds[agent] > upperBounds[best];
-    if (isBetter || (upperBounds[agent] === upperBounds[best] && degree(graph, agent) < degree(graph, best)))
-      best = agent;
+    if (isMorePeripheral(agent, best)) best = agent;
   }
   return best;
 }

@@ -1,3 +1,8 @@
+/** Smaller numbers count as zero. */
+const NEAR_UNDERFLOW = 1e-290;
+/** QL usually needs two or three iterations per eigenvalue. */
+const MAX_ITERATIONS = 60;
+
 /**
  * All eigenvalues of a dense symmetric n × n matrix, in ascending order. The row-major matrix is overwritten.
  * It uses Householder reduction to tridiagonal form, then QL with implicit shifts (Wilkinson & Reinsch,
@@ -18,41 +23,48 @@ function tridiagonalize(a: Float64Array, n: number): { diagonal: Float64Array; o
   const p = new Float64Array(n);
   for (let i = n - 1; i >= 1; i--) {
     const row = i * n;
-    const last = a[row + i - 1];
-    let tail = 0;
-    for (let k = 0; k < i - 1; k++) tail += a[row + k] * a[row + k];
+    const subdiagonal = a[row + i - 1];
+    let squaresOutsideBand = 0;
+    for (let k = 0; k < i - 1; k++) squaresOutsideBand += a[row + k] * a[row + k];
     diagonal[i] = a[row + i];
     // Skip the reflection if the row is already in tridiagonal form.
-    if (tail < 1e-290) {
-      offDiagonal[i - 1] = last;
+    if (squaresOutsideBand < NEAR_UNDERFLOW) {
+      offDiagonal[i - 1] = subdiagonal;
       continue;
     }
-    const squaredNorm = tail + last * last;
-    // The sign is the opposite of that of `last`, so that their difference does not cancel.
-    const length = last >= 0 ? -Math.sqrt(squaredNorm) : Math.sqrt(squaredNorm);
+    const squaredNorm = squaresOutsideBand + subdiagonal * subdiagonal;
+    // The sign is the opposite of that of `subdiagonal`, so that their difference does not cancel.
+    const length = subdiagonal >= 0 ? -Math.sqrt(squaredNorm) : Math.sqrt(squaredNorm);
     offDiagonal[i - 1] = length;
     // The reflection is I - v vᵀ / h, where v is the row with `length` subtracted from its last entry.
-    const h = squaredNorm - last * length;
-    a[row + i - 1] = last - length;
-    // Applies the reflection to both sides of the remaining lower triangle: A ← A - v pᵀ - p vᵀ, where
-    // p = A v / h, less its component `half` × v.
-    let projection = 0;
-    for (let j = 0; j < i; j++) {
-      let sum = 0;
-      for (let k = 0; k <= j; k++) sum += a[j * n + k] * a[row + k];
-      for (let k = j + 1; k < i; k++) sum += a[k * n + j] * a[row + k];
-      p[j] = sum / h;
-      projection += p[j] * a[row + j];
-    }
-    const half = projection / (2 * h);
-    for (let j = 0; j < i; j++) p[j] -= half * a[row + j];
-    for (let j = 0; j < i; j++) {
-      const v = a[row + j];
-      for (let k = 0; k <= j; k++) a[j * n + k] -= v * p[k] + p[j] * a[row + k];
-    }
+    const h = squaredNorm - subdiagonal * length;
+    a[row + i - 1] = subdiagonal - length;
+    reflect(a, n, i, h, p);
   }
   diagonal[0] = a[0];
   return { diagonal, offDiagonal };
+}
+
+/**
+ * Applies the reflection I - v vᵀ / h, with v in row i, to both sides of the lower triangle above that row:
+ * A ← A - v pᵀ - p vᵀ, where p is A v / h less a multiple of v. The argument `p` is scratch space.
+ */
+function reflect(a: Float64Array, n: number, i: number, h: number, p: Float64Array): void {
+  const row = i * n;
+  let projection = 0;
+  for (let j = 0; j < i; j++) {
+    let sum = 0;
+    for (let k = 0; k <= j; k++) sum += a[j * n + k] * a[row + k];
+    for (let k = j + 1; k < i; k++) sum += a[k * n + j] * a[row + k];
+    p[j] = sum / h;
+    projection += p[j] * a[row + j];
+  }
+  const half = projection / (2 * h);
+  for (let j = 0; j < i; j++) p[j] -= half * a[row + j];
+  for (let j = 0; j < i; j++) {
+    const v = a[row + j];
+    for (let k = 0; k <= j; k++) a[j * n + k] -= v * p[k] + p[j] * a[row + k];
+  }
 }
 
 /**
@@ -68,11 +80,12 @@ function tridiagonalEigenvalues(diagonal: Float64Array, offDiagonal: Float64Arra
       while (high < n - 1) {
         const scale = Math.abs(diagonal[high]) + Math.abs(diagonal[high + 1]);
         // The absolute term ensures termination when the entries are so small that their squares underflow.
-        if (Math.abs(offDiagonal[high]) <= Number.EPSILON * scale + 1e-290) break;
+        if (Math.abs(offDiagonal[high]) <= Number.EPSILON * scale + NEAR_UNDERFLOW) break;
         high++;
       }
       if (high === low) break;
-      if (iteration === 60) throw new Error(`eigenvalues: row ${low} did not converge in 60 rounds`);
+      if (iteration === MAX_ITERATIONS)
+        throw new Error(`eigenvalues: row ${low} did not converge in ${MAX_ITERATIONS} rounds`);
       qlStep(diagonal, offDiagonal, low, high);
     }
   }
