@@ -42,10 +42,11 @@ export function parameterOfKind(kind: DataKind): TextParam {
 
 function looksLikeFileName(text: string): boolean {
   if (text.length > 1000 || /[\n{<]/.test(text)) return false;
-  return (
-    /\.(?:csv|tsv|txt|json|graphml|gexf|gml|dot|mtx|mmd|sif)$/i.test(text) ||
-    (!/[\s,;]/.test(text) && /^@|[/\\]|\.[a-z]\w{0,8}$/i.test(text))
-  );
+  const hasDataExtension = /\.(?:csv|tsv|txt|json|graphml|gexf|gml|dot|mtx|mmd|sif)$/i.test(text);
+  const isOneWord = !/[\s,;]/.test(text);
+  // As in "@edges", "data/edges" or "edges.dat".
+  const isPathLike = /^@|[/\\]|\.[a-z]\w{0,8}$/i.test(text);
+  return hasDataExtension || (isOneWord && isPathLike);
 }
 
 /** Throws a RangeError if a data parameter was given a file's name in place of its contents. */

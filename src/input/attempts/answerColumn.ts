@@ -1,15 +1,14 @@
 /**
  * Finds the column with each attempt's answer, which voting needs, in a table that already has marks (right or wrong).
  * The key is the right answer. `Levels` number the distinct values of a column: `codes` has each row's number, and
- * `count` says how many there are. `divides(a, b)` says that `a` varies among rows with the same `b`.
+ * `count` says how many there are.
  */
 
 import { columnKey } from '../delimited.ts';
-import { quote } from '../report.ts';
 import { cellsOf } from '../tables/cells.ts';
 import { gradesOf } from './columns.ts';
-import type { ColumnFinder } from './finder.ts';
-import { combine, divides, type Levels } from './levels.ts';
+import { ABSENT, type ColumnFinder } from './finder.ts';
+import { combine, variesWithin, type Levels } from './levels.ts';
 import { isShortText } from './answers.ts';
 import { isUnmarked } from './marks.ts';
 import { isRepeatName, isReplyName } from './columnKinds.ts';
@@ -20,8 +19,8 @@ const MIN_DISTINCT_ANSWERS = 3;
 const MAX_DISTINCT_SHARE = 0.8;
 
 /**
- * Chooses the column of answers beside the marks in `correct`, by its name or else by its behaviour. Returns -1 for
- * none. `tasks` numbers the rows by model and task, and `taken` lists the columns that have another role.
+ * Chooses the column of answers beside the marks in `correct`, by its name or else by its behaviour.
+ * `tasks` numbers the rows by model and task, and `taken` lists the columns that have another role.
  */
 export function chooseAnswer(
   finder: ColumnFinder,
@@ -30,13 +29,13 @@ export function chooseAnswer(
   taken: readonly number[],
 ): number {
   const { table } = finder;
-  const given = finder.given('answer');
-  if (given) return given.at(0) ?? -1;
+  const given = finder.chosenFor('answer');
+  if (given) return given.at(0) ?? ABSENT;
   const marks: Levels = {
     codes: Int32Array.from(gradesOf(table, correct), (grade) => Number(grade === 1)),
     count: 2,
   };
-  const named = finder.candidates('answer').filter((column) => !taken.includes(column));
+  const named = finder.namedLike('answer').filter((column) => !taken.includes(column));
   // A column "answer" may hold the key instead. Beside it, a column of long replies is not taken for the answer.
   const key = named.find((column) => holdsKey(finder, column, tasks, marks));
   const usable = named.filter((column) => !holdsKey(finder, column, tasks, marks));
@@ -53,20 +52,16 @@ export function chooseAnswer(
   }
   if (byBehaviour.length > 0) {
     const [first, ...others] = byBehaviour;
-    const reason = `${quote(finder.name(first))} was read as the answer, because it agrees with the marks.`;
+    const reason = `${finder.quoted(first)} was read as the answer, because it agrees with the marks.`;
     const noColumn: number[] = [];
-    finder.doubt('answer', reason, [...others.map((column) => [column]), noColumn]);
+    finder.doubt('answer', reason, [...others, noColumn]);
     return first;
   }
   if (key !== undefined) {
-    const reason = `${quote(finder.name(key))} is the same in all attempts at a task, so it seems to hold the key and was not read as the answer.`;
-    finder.doubt(
-      'answer',
-      reason,
-      [key, ...usable].map((column) => [column]),
-    );
+    const reason = `${finder.quoted(key)} is the same in all attempts at a task, so it seems to hold the key and was not read as the answer.`;
+    finder.doubt('answer', reason, [key, ...usable]);
   }
-  return -1;
+  return ABSENT;
 }
 
 /** Whether, within each task, the correct attempts agree and no value is both right and wrong. */
@@ -75,8 +70,8 @@ function behavesLikeAnswers(finder: ColumnFinder, column: number, tasks: Levels,
   const valuesPerTask = combine(tasks, values);
   if (values.count < MIN_DISTINCT_ANSWERS) return false;
   if (valuesPerTask.count > MAX_DISTINCT_SHARE * finder.table.rows.length) return false;
-  const isBothRightAndWrong = divides(marks, valuesPerTask);
-  const hasTaskWithMixedMarks = divides(marks, tasks);
+  const isBothRightAndWrong = variesWithin(marks, valuesPerTask);
+  const hasTaskWithMixedMarks = variesWithin(marks, tasks);
   if (isBothRightAndWrong || !hasTaskWithMixedMarks) return false;
   const countAmongCorrect = ({ codes }: Levels): number =>
     new Set(codes.filter((_, row) => marks.codes[row] === 1)).size;
@@ -92,11 +87,11 @@ function holdsKey(finder: ColumnFinder, column: number, tasks: Levels, marks: Le
   const { table } = finder;
   const isRepeated = tasks.count < table.rows.length;
   const isNamedAnswer = columnKey(table.names[column].split('.').at(-1) ?? '') === 'answer';
-  if (!isRepeated || !isNamedAnswer || divides(finder.levels(column), tasks)) return false;
+  if (!isRepeated || !isNamedAnswer || variesWithin(finder.levels(column), tasks)) return false;
   const holdsOtherKey = (key: number): boolean =>
     key !== column &&
     cellsOf(table, key).some((cell, row) => !isUnmarked(cell) && cell !== table.rows[row].cells[column]);
-  return divides(marks, tasks) || !finder.candidates('key').some(holdsOtherKey);
+  return variesWithin(marks, tasks) || !finder.namedLike('key').some(holdsOtherKey);
 }
 
 /** Records the `candidates` that could replace `answer`: short texts that differ from it and vary within a task. */
@@ -109,10 +104,10 @@ function doubtAnswer(
   const { table } = finder;
   const isRival = (column: number): boolean =>
     table.rows.some(({ cells }) => cells[column] !== cells[answer]) &&
-    divides(finder.levels(column), tasks) &&
+    variesWithin(finder.levels(column), tasks) &&
     !isReplyName(table.names[column]) &&
     isShortText(cellsOf(table, column));
-  const rivals = [...new Set(candidates)].filter(isRival).map((column) => [column]);
-  const reason = `${quote(finder.name(answer))} was read as the answer, but other columns may hold it.`;
-  finder.doubt('answer', reason, rivals);
+  const rivals = [...new Set(candidates)].filter(isRival);
+  const reason = `${finder.quoted(answer)} was read as the answer, but other columns may hold it.`;
+  if (rivals.length > 0) finder.doubt('answer', reason, rivals);
 }

@@ -17,6 +17,17 @@ const MAX_EXTRA_LENGTH = 5;
 const NO_ANSWER =
   /^[[<(]?(?:none|null|nan|n\/a|invalid(?:answer)?|no[ _]answer(?: found)?|unparse?able|parse[ _](?:error|failed)|error)?[\]>)]?$/i;
 
+/** "The answer is" or "Answer:", possibly with the asterisks of bold text. */
+const ANSWER_IS = /\banswer(?: is\b:?|\**:)[ *]*/;
+const AFTER_ANSWER_IS = [
+  // An option's letter: "(B)" or "B.".
+  /\([A-J]\)|[A-J](?=[.*)]|$)/,
+  // A number such as "$1,200.50" that does not start a fraction or a power.
+  /\$?-?\d[\d,]*(?:\.\d+)?(?![\d/^])/,
+  // A short text that ends the reply.
+  /[^*]{1,40}(?=\**\.?$)/,
+];
+
 /** The ways in which prompts ask for a final answer, the most explicit first. Each captures the answer. */
 const STATED_ANSWERS = [
   // LaTeX's \boxed{…}, with up to two levels of braces inside.
@@ -26,8 +37,7 @@ const STATED_ANSWERS = [
   /"(?:final_)?answer": ?"?((?:[^"\\]|\\.)*?)"? ?\}[ `]*$/g,
   // The convention of GSM8K: "#### 18".
   /#### ?(\S+)$/g,
-  // "The answer is" or "Answer:", then an option's letter, a number, or a short text that ends the reply.
-  /\banswer(?: is\b:?|\**:)[ *]*(\([A-J]\)|[A-J](?=[.*)]|$)|\$?-?\d[\d,]*(?:\.\d+)?(?![\d/^])|[^*]{1,40}(?=\**\.?$))/gi,
+  new RegExp(`${ANSWER_IS.source}(${AFTER_ANSWER_IS.map(({ source }) => source).join('|')})`, 'gi'),
 ];
 
 const DOLLARS_AND_FULL_STOP = /^\$|\$?\.?$/g;

@@ -5,7 +5,7 @@
 import { columnKey } from '../delimited.ts';
 import { leafOf, splitWords, suitsRole, wordsOf } from './names.ts';
 
-/** Returns a test of the last part of a dotted name, as `columnKey` spells it. */
+/** Returns a test of the last part of a dotted name, in lower case and without separators. */
 const matchesLeaf =
   (pattern: RegExp) =>
   (name: string): boolean =>
@@ -39,12 +39,13 @@ const INPUT_WORD =
 export const isInputName = (name: string): boolean =>
   isSettingName(name) || wordsOf(name).some((word) => INPUT_WORD.test(word));
 
+const MAX_MODEL_NAME_LENGTH = 100;
 const MODEL_FAMILY =
   /(?<![a-z])(?:gpt|claude|sonnet|opus|haiku|gemini|gemma|llama|mistral|mixtral|qwen|deepseek|grok|kimi|glm|phi-?\d|o[134](?:-|$))/i;
 
 /** Whether the distinct values of a column are mostly the names of language models. */
 export const namesModels = (values: readonly string[]): boolean =>
-  values.every(({ length }) => length <= 100) &&
+  values.every(({ length }) => length <= MAX_MODEL_NAME_LENGTH) &&
   2 * values.filter((value) => MODEL_FAMILY.test(value)).length > values.length;
 
 /** Names that mean the right answer in some tables and something else in others. */
@@ -65,10 +66,13 @@ const MEASUREMENT_WORD =
   /^(?:time|timestamp|date|created|started|ended|latency|duration|elapsed|seconds|secs?|ms|tokens?|cost|usage|length|len|chars|steps|turns|calls|count|reason|status|error|score|reward|confidence|logprobs?|feedback|explanation|reasoning|answer|output|response)$/;
 
 /** Something that is measured or written during an attempt, and so differs between true repeats. */
-export const isMeasurementName = (name: string): boolean =>
-  wordsOf(name).some(
-    (word) => MEASUREMENT_WORD.test(word) || MEASUREMENT_WORD.test(word.replace(/s$/, '')),
-  ) && !/^max|limit|budget|format|style/i.test(leafOf(name));
+export function isMeasurementName(name: string): boolean {
+  // As in "max_tokens" or "answer_format", which are set before the attempt.
+  const isLimitOrFormat = /^max|limit|budget|format|style/i.test(leafOf(name));
+  const isMeasured = (word: string): boolean =>
+    MEASUREMENT_WORD.test(word) || MEASUREMENT_WORD.test(word.replace(/s$/, ''));
+  return !isLimitOrFormat && wordsOf(name).some(isMeasured);
+}
 
 /** The words for one of several attempts at the same task. */
 export const REPEAT_WORDS = splitWords(
@@ -83,14 +87,28 @@ export function isRepeatName(name: string): boolean {
   return words.length === 1 && [...REPEAT_WORDS, 'completion', 'response', 'voter'].includes(words[0]);
 }
 
+/** Like `matchesLeaf`, for any of these patterns with an optional "name" or "id" after it. */
+const matchesNoun = (...patterns: string[]) =>
+  matchesLeaf(new RegExp(`^(?:${patterns.join('|')})(?:name|id)?$`));
+
 /** A setting under which a task was attempted. */
-export const isSettingName = matchesLeaf(
-  /^(?:filter|arm|condition|treatment|variant|config|configuration|setting|setup|method|approach|strategy|technique|mode|system|agent|framework|scaffold|harness|solver|provider|model|llm|engine|checkpoint|experiment|policy|pipeline|temp|temperature|topp|topk|maxtokens|(?:reasoning|thinking)?(?:effort|budget)|(?:n|num)?(?:few)?shots?|prompt(?:type|style|variant|version|template|label)|template|quantization|table|fileseries)(?:name|id)?$/,
+export const isSettingName = matchesNoun(
+  // An experimental condition.
+  'filter|arm|condition|treatment|variant|config|configuration|setting|setup|experiment',
+  'method|approach|strategy|technique|mode|policy|pipeline',
+  // The system under test.
+  'system|agent|framework|scaffold|harness|solver|provider|model|llm|engine|checkpoint|quantization',
+  // Sampling and prompting.
+  'temp|temperature|topp|topk|maxtokens|(?:reasoning|thinking)?(?:effort|budget)',
+  '(?:n|num)?(?:few)?shots?|prompt(?:type|style|variant|version|template|label)|template',
+  // Where the row came from.
+  'table|fileseries',
 );
 
 /** A collection of tasks, within which ids may start again. */
-export const isCollectionName = matchesLeaf(
-  /^(?:dataset|datasource|benchmark|bench|suite|subset|split|subject|category|domain|topic|env|environment|task|tasktype|source|year|exam|contest|competition|language|lang|level|difficulty|db)(?:name|id)?$/,
+export const isCollectionName = matchesNoun(
+  'dataset|datasource|benchmark|bench|suite|subset|split|source|year|exam|contest|competition|db',
+  'subject|category|domain|topic|env|environment|task|tasktype|language|lang|level|difficulty',
 );
 
 /** Whether a column holds a result of an attempt, or a total of a whole run such as "n_resolved". */

@@ -1,19 +1,16 @@
 /**
  * Decides how a table of attempts is graded: by a column of marks, which say whether an attempt was correct, or by
- * comparing each answer with the key (the right answer). Columns are given by their position from 0, and -1 means none.
- * `finder.given(role)` lists the columns that the user chose: it is undefined without a choice, and empty for "none".
- * `finder.candidates(role)` lists those whose names suit the role.
+ * comparing each answer with the key (the right answer). Columns are given by their position from 0.
  */
 
 import { greatest, mean } from 'd3';
-import { quote } from '../report.ts';
 import { type CellTable, cellsOf } from '../tables/cells.ts';
-import type { ColumnFinder } from './finder.ts';
-import { divides, levelsOf } from './levels.ts';
+import { ABSENT, type ColumnFinder } from './finder.ts';
+import { variesWithin, levelsOf } from './levels.ts';
 import { canCompare, compareWithKeys } from './answers.ts';
 import { createGrader, isVerdict, profileMarks } from './marks.ts';
 import { isErrorName, isRequestStatusName } from './columnKinds.ts';
-import { findCandidates, NO_COLUMN, suitsRole, wordsOf } from './names.ts';
+import { findCandidates, suitsRole, wordsOf } from './names.ts';
 
 /** A name with one of these words may be a mark. Such a column is only tried if none has a usual name. */
 const MARK_WORD =
@@ -26,24 +23,24 @@ const MIN_AGREEMENT = 0.9;
 const hasMarkWord = (name: string): boolean =>
   wordsOf(name).some((word) => MARK_WORD.test(word)) && !SUMMARY_NAME.test(name) && !suitsRole(name, 'key');
 
-/** Either the column of marks, or those of the answer and the key that are compared instead. -1 for none. */
+/** Either the column of marks, or those of the answer and the key that are compared instead. The rest are `ABSENT`. */
 export interface Marking {
   correct: number;
   answer: number;
   key: number;
 }
 
-const markedBy = (correct: number): Marking => ({ correct, answer: -1, key: -1 });
+const markedBy = (correct: number): Marking => ({ correct, answer: ABSENT, key: ABSENT });
 
 /**
  * Decides how attempts are graded. In order of preference: the user's choice, a column named like a mark, a column
  * that behaves like one, and a comparison of answers with keys.
  */
 export function chooseMarking(finder: ColumnFinder): Marking {
-  const given = finder.given('correct');
+  const given = finder.chosenFor('correct');
   if (given?.length) return markedBy(given[0]);
   // The user has turned the marks off, or has chosen a key.
-  if (given || finder.given('key')?.length) return findComparison(finder) ?? markedBy(-1);
+  if (given || finder.chosenFor('key')?.length) return findComparison(finder) ?? markedBy(ABSENT);
 
   const named = listNamedMarks(finder);
   const best = findBestMark(named);
@@ -55,7 +52,7 @@ export function chooseMarking(finder: ColumnFinder): Marking {
     if (comparison) return comparison;
   }
   const mark = best ?? findFallbackMark(named);
-  if (!mark) return markedBy(-1);
+  if (!mark) return markedBy(ABSENT);
   const column = preferAgreeing(finder, mark.column);
   doubtMark(finder, column, named, comparison);
   return markedBy(column);
@@ -64,10 +61,10 @@ export function chooseMarking(finder: ColumnFinder): Marking {
 /** The first pair of an answer column and a key column whose cells can be compared for equality. */
 function findComparison(finder: ColumnFinder): Marking | undefined {
   const { table } = finder;
-  const keys = finder.given('key') ?? finder.candidates('key');
-  const answers = finder.given('answer') ?? finder.candidates('answer');
+  const keys = finder.chosenFor('key') ?? finder.namedLike('key');
+  const answers = finder.chosenFor('answer') ?? finder.namedLike('answer');
   const pairs = answers.flatMap((answer) =>
-    keys.filter((key) => key !== answer).map((key) => ({ correct: -1, answer, key })),
+    keys.filter((key) => key !== answer).map((key) => ({ correct: ABSENT, answer, key })),
   );
   if (finder.chosen.key !== undefined) return pairs.at(0);
   return pairs.find(({ answer, key }) => {
@@ -96,17 +93,16 @@ function findBinaryColumns({ table }: ColumnFinder): number[] {
 function findAgreeing(finder: ColumnFinder, columns: readonly number[], { answer, key }: Marking) {
   const { table } = finder;
   const matchesKey = compareWithKeys(cellsOf(table, answer), cellsOf(table, key));
-  const tasks = finder.levels(...finder.candidates('task').slice(0, 1));
-  const variesInTask = (grades: readonly number[]): boolean => divides(levelsOf(grades), tasks);
+  const tasks = finder.levels(...finder.namedLike('task').slice(0, 1));
+  const variesInTask = (grades: readonly number[]): boolean => variesWithin(levelsOf(grades), tasks);
   const rated = columns.flatMap((column) => {
     const grades = gradesOf(table, column);
     const agreement = mean(grades, (grade, row) => Number(grade === matchesKey[row])) ?? 0;
     // A column that is constant within each task, although the answers' correctness is not, marks the task's vote.
-    const varies =
-      grades.includes(0) && grades.includes(1) && (variesInTask(grades) || !variesInTask(matchesKey));
-    return varies && column !== answer && column !== key && agreement >= MIN_AGREEMENT
-      ? { column, agreement }
-      : [];
+    const marksVote = !variesInTask(grades) && variesInTask(matchesKey);
+    const hasBothGrades = grades.includes(0) && grades.includes(1);
+    if (column === answer || column === key || marksVote || !hasBothGrades) return [];
+    return agreement >= MIN_AGREEMENT ? { column, agreement } : [];
   });
   return greatest(rated, ({ agreement }) => agreement)?.column;
 }
@@ -131,14 +127,10 @@ function findUnnamedMark(finder: ColumnFinder, comparison?: Marking): number | u
   );
   const column = comparison ? findAgreeing(finder, binary, comparison) : findByWording(table, binary);
   if (column === undefined) return undefined;
-  finder.doubts.push({
-    role: 'correct',
-    reason: `No column has the usual name of a mark, so ${quote(finder.name(column))} was read as one.`,
-    alternatives: [
-      ...findRivalMarks(finder, column).map((rival) => finder.name(rival)),
-      ...(comparison ? [NO_COLUMN] : []),
-    ],
-  });
+  const reason = `No column has the usual name of a mark, so ${finder.quoted(column)} was read as one.`;
+  const rivals = findRivalMarks(finder, column);
+  const noColumn: number[] = [];
+  finder.doubt('correct', reason, comparison ? [...rivals, noColumn] : rivals);
   return column;
 }
 
@@ -152,7 +144,7 @@ function findRivalMarks({ table }: ColumnFinder, column: number): number[] {
       return false;
     const { isBinary, isAlwaysRight } = profileMarks(cellsOf(table, other));
     if (!isBinary || (isAlwaysRight && isRequestStatusName(name))) return false;
-    return gradesOf(table, other).some((grade, row) => grade >= 0 && grade !== grades[row]);
+    return gradesOf(table, other).some((grade, row) => !Number.isNaN(grade) && grade !== grades[row]);
   });
 }
 
@@ -186,7 +178,7 @@ interface NamedMark {
 }
 
 function listNamedMarks(finder: ColumnFinder): NamedMark[] {
-  return finder.candidates('correct').map((column) => {
+  return finder.namedLike('correct').map((column) => {
     const { isMarks, isBinary, isAlwaysRight, filled } = profileMarks(cellsOf(finder.table, column));
     const isStatus = isMarks && isRequestStatus(finder.table, column, isAlwaysRight);
     return { column, isMarks, isBinary, isStatus, filled };
@@ -214,20 +206,21 @@ function doubtMark(
   named: readonly NamedMark[],
   comparison?: Marking,
 ): void {
-  const name = quote(finder.name(column));
+  const name = finder.quoted(column);
   const rivals = findRivalMarks(finder, column);
-  finder.doubt(
-    'correct',
-    `${name} was read as the mark, but other columns mark the attempts differently.`,
-    rivals.map((rival) => [rival]),
-  );
+  if (rivals.length > 0)
+    finder.doubt(
+      'correct',
+      `${name} was read as the mark, but other columns mark the attempts differently.`,
+      rivals,
+    );
   if (comparison) {
     const reason = `${name} gives partial credit. Answers can be compared with a key instead.`;
-    finder.doubt('key', reason, [[comparison.key]]);
+    finder.doubt('key', reason, [comparison.key]);
   }
   const isStatus = named.some((mark) => mark.column === column && mark.isStatus);
   if (isStatus && rivals.length === 0 && finder.table.rows.length > 1) {
     const reason = `${name} marks no attempt wrong, so it may only say that the request worked.`;
-    finder.doubts.push({ role: 'correct', reason, alternatives: [] });
+    finder.doubt('correct', reason);
   }
 }

@@ -16,6 +16,7 @@ const OPTION_LIST = /^(?:choices|options)$/i;
 /** As in "option_a", "ans0" or "B". */
 const OPTION_COLUMN = /^(?:(?:option|choice|ans)[ _]?[a-j\d]|[A-J])$/i;
 
+// Names such as "num_tests_passed" and "total_cases", in lower case and without separators.
 const TESTS = '(?:tests?|(?:test)?cases)';
 const TESTS_PASSED = new RegExp(`^(?:n|num)?(?:${TESTS}passed|passed${TESTS}|passed)$`);
 const TESTS_RUN = new RegExp(`^(?:(?:n|num|total)${TESTS}|${TESTS}total)$`);
@@ -23,21 +24,19 @@ const TESTS_RUN = new RegExp(`^(?:(?:n|num|total)${TESTS}|${TESTS}total)$`);
 /** Adds a column "correct" that says whether all tests passed, if the table counts tests and has no mark. */
 export function withTestMarks(table: CellTable, chosen: AttemptColumns): CellTable {
   const { names, rows, warnings } = table;
-  const [passed, total] = [TESTS_PASSED, TESTS_RUN].map((pattern) =>
-    names.findIndex((name) => pattern.test(columnKey(name))),
-  );
-  if (passed < 0 || total < 0 || chosen.correct !== undefined || hasBinaryMark(table)) return table;
-  const counts = rows.map(({ cells }) =>
-    [passed, total].map((column) => Number(cells[column] || Number.NaN)),
-  );
-  if (
-    !counts.every(([passedCount, totalCount]) => Number.isInteger(passedCount) && passedCount <= totalCount)
-  )
+  const passedColumn = names.findIndex((name) => TESTS_PASSED.test(columnKey(name)));
+  const totalColumn = names.findIndex((name) => TESTS_RUN.test(columnKey(name)));
+  if (passedColumn < 0 || totalColumn < 0 || chosen.correct !== undefined || hasBinaryMark(table))
     return table;
-  const note = `An attempt counts as correct if ${quote(names[passed])} equals ${quote(names[total])}.`;
+  const counts = rows.map(({ cells }) => ({
+    passed: Number(cells[passedColumn] || Number.NaN),
+    total: Number(cells[totalColumn] || Number.NaN),
+  }));
+  if (!counts.every(({ passed, total }) => Number.isInteger(passed) && passed <= total)) return table;
+  const note = `An attempt counts as correct if ${quote(names[passedColumn])} equals ${quote(names[totalColumn])}.`;
   return withColumn({ ...table, warnings: [...warnings, note] }, 'correct', (row) => {
-    const [passedCount, totalCount] = counts[row];
-    return String(totalCount > 0 && passedCount === totalCount);
+    const { passed, total } = counts[row];
+    return String(total > 0 && passed === total);
   });
 }
 
@@ -65,13 +64,13 @@ export function withOptionKeys(table: CellTable, chosen: AttemptColumns): CellTa
   const answers = findCandidates(names, 'answer').flatMap((column) =>
     column === key ? [] : [cellsOf(table, column)],
   );
-  const suits = (spelled: readonly string[]): boolean => answers.some((cells) => canCompare(cells, spelled));
-  if (suits(keys)) return table;
+  const matchesAnswers = (spelled: readonly string[]): boolean =>
+    answers.some((cells) => canCompare(cells, spelled));
+  if (matchesAnswers(keys)) return table;
   const options = listOptions(table);
-  const spelled = [
-    positions.map((at) => LETTERS[at]),
-    positions.map((at, row) => options[row][at] ?? ''),
-  ].find(suits);
+  const asLetters = positions.map((at) => LETTERS[at]);
+  const asTexts = positions.map((at, row) => options[row][at] ?? '');
+  const spelled = [asLetters, asTexts].find(matchesAnswers);
   if (!spelled) return table;
   return {
     ...table,

@@ -1,15 +1,14 @@
 /**
  * Finds the columns of a table of attempts that identify the task and the system (a model with its settings), so that
  * only true repeats are pooled.
- * A column's levels are its distinct values, and `divides(a, b)` says that `a` varies among rows with the same `b`.
+ * A column's levels are its distinct values.
  * Columns are given by position, and `taken` lists those that already have another role.
  * `finder.doubt(role, reason, alternatives)` tells the user of a guess, and offers other columns for that role.
  */
 
-import { quote } from '../report.ts';
 import { cellsOf } from '../tables/cells.ts';
-import { type ColumnFinder, findRepeatColumns } from './finder.ts';
-import { combine, countRows, divides, isBalanced, type Levels } from './levels.ts';
+import { ABSENT, type ColumnFinder, findRepeatColumns } from './finder.ts';
+import { combine, countRows, variesWithin, isBalanced, type Levels } from './levels.ts';
 import { profileMarks } from './marks.ts';
 import { maskRunNumbers } from './runNumbers.ts';
 import {
@@ -37,21 +36,22 @@ const MAX_SETTING_LEVELS = 100;
 /** A column under an unknown name is a setting if each of its values was tried on this share of the tasks. */
 const MIN_CROSSED_SHARE = 0.9;
 const MIN_CROSSED_TASKS = 3;
+const UUID = /^[\da-f]{8}-[\da-f-]{27}$/i;
 
 /** Whether a column without a model's usual name holds the names of the models under test. */
 function holdsModels(finder: ColumnFinder, column: number): boolean {
   const name = finder.table.names[column];
   if (/judge|grader|file|path|id$/i.test(name) || isRepeatName(name) || isOutcomeName(name)) return false;
-  if (finder.levels(column).count > 1 && countsRuns(finder, column)) return false;
+  if (finder.countDistinct(column) > 1 && identifiesRuns(finder, column)) return false;
   return hasFewLevels(finder, column) && namesModels([...new Set(cellsOf(finder.table, column))]);
 }
 
 /** `taken` are the columns of the mark (right or wrong), the answer and the key (the right answer). */
 export function findDesign(finder: ColumnFinder, taken: readonly number[]): Design {
-  const [givenTask, givenGroup] = [finder.given('task'), finder.given('group')];
+  const [givenTask, givenGroup] = [finder.chosenFor('task'), finder.chosenFor('group')];
   const models = givenGroup ?? findModelColumn(finder, [...taken, ...(givenTask ?? [])]);
-  const task = givenTask ?? [chooseTask(finder, models, taken)].filter((column) => column >= 0);
-  const group = givenGroup ?? checkOverlap(finder, models, task);
+  const task = givenTask ?? [chooseTask(finder, models, taken)].filter((column) => column !== ABSENT);
+  const group = givenGroup ?? keepIfTasksAreShared(finder, models, task);
   const repeat = findRepeatColumns(finder).filter(
     (column) => !task.includes(column) && !group.includes(column),
   );
@@ -70,7 +70,7 @@ export function findDesign(finder: ColumnFinder, taken: readonly number[]): Desi
 /** The first column that is named like a model's, or else one that holds the names of models. */
 function findModelColumn(finder: ColumnFinder, taken: readonly number[]): number[] {
   const isFree = (column: number): boolean => !taken.includes(column);
-  const named = finder.candidates('group').find(isFree);
+  const named = finder.namedLike('group').find(isFree);
   const column =
     named ?? [...finder.table.names.keys()].filter(isFree).find((one) => holdsModels(finder, one));
   return column === undefined ? [] : [column];
@@ -80,15 +80,19 @@ function findModelColumn(finder: ColumnFinder, taken: readonly number[]): number
  * Returns the `models` columns, or none if their value only changes with the task: systems are compared on the same
  * tasks, so such names are a detail of one system.
  */
-function checkOverlap(finder: ColumnFinder, models: readonly number[], task: readonly number[]): number[] {
+function keepIfTasksAreShared(
+  finder: ColumnFinder,
+  models: readonly number[],
+  task: readonly number[],
+): number[] {
   const [systems, tasks] = [finder.levels(...models), finder.levels(...task)];
   if (task.length === 0 || systems.count < 2) return [...models];
-  const name = quote(finder.name(...models));
+  const name = finder.quoted(...models);
   // A name such as "model" is believed even without shared tasks, unless it is nested as deeply as "a.b.model": that
   // is the model of one of the row's steps.
-  const isNamed = finder.candidates('group').includes(models[0]) && name.split('.').length <= 2;
+  const isNamed = finder.namedLike('group').includes(models[0]) && name.split('.').length <= 2;
   // Some task was attempted by more than one system.
-  const overlaps = divides(systems, tasks);
+  const overlaps = variesWithin(systems, tasks);
   if (!overlaps && !isNamed) {
     finder.doubt('group', `${name} changes with the task, so all rows were read as one system.`, [models]);
     return [];
@@ -103,11 +107,11 @@ function checkOverlap(finder: ColumnFinder, models: readonly number[], task: rea
 }
 
 /** Whether a column only identifies runs: by a counter, a UUID or a date. */
-function countsRuns(finder: ColumnFinder, column: number): boolean {
+function identifiesRuns(finder: ColumnFinder, column: number): boolean {
   const values = [...new Set(cellsOf(finder.table, column))];
   return (
     new Set(maskRunNumbers(values)).size === 1 ||
-    values.every((value) => /^[\da-f]{8}-[\da-f-]{27}$/i.test(value)) ||
+    values.every((value) => UUID.test(value)) ||
     /date|time|created|^job|^batch/i.test(finder.table.names[column])
   );
 }
@@ -151,18 +155,18 @@ const isUnassigned = ({ taken, task, group, repeat }: Draft, column: number): bo
 function splitsPools(draft: Draft, column: number): boolean {
   const { finder, pools } = draft;
   const hasRepeats = pools.count < finder.table.rows.length;
-  return isUnassigned(draft, column) && hasRepeats && divides(finder.levels(column), pools);
+  return isUnassigned(draft, column) && hasRepeats && variesWithin(finder.levels(column), pools);
 }
 
 const hasFewLevels = (finder: ColumnFinder, column: number): boolean =>
-  finder.levels(column).count <= Math.min(MAX_SETTING_LEVELS, finder.table.rows.length / 2);
+  finder.countDistinct(column) <= Math.min(MAX_SETTING_LEVELS, finder.table.rows.length / 2);
 
 function isSetting({ finder, task }: Draft, column: number): boolean {
   const name = finder.table.names[column];
   if (!isSettingName(name)) return false;
-  if (!hasFewLevels(finder, column) && finder.levels(...task).count !== 1) return false;
+  if (!hasFewLevels(finder, column) && finder.countDistinct(...task) !== 1) return false;
   // The agents of one team are repeats.
-  return !(/^agent/i.test(name) && countsRuns(finder, column));
+  return !(/^agent/i.test(name) && identifiesRuns(finder, column));
 }
 
 /** Adds a column to a role, and notes the doubt. A role that the user chose keeps its columns. */
@@ -170,7 +174,7 @@ function separate(draft: Draft, role: 'task' | 'group', column: number): void {
   const { finder } = draft;
   const columns = draft[role];
   const subject = role === 'task' ? 'Tasks with the same id' : 'Attempts';
-  const name = quote(finder.name(column));
+  const name = finder.quoted(column);
   if (finder.chosen[role] === undefined) {
     finder.doubt(role, `${subject} that differ in ${name} were kept apart.`, [[...columns]]);
     columns.push(column);
@@ -182,21 +186,24 @@ function separate(draft: Draft, role: 'task' | 'group', column: number): void {
 function separateCollections(draft: Draft): void {
   const { finder, repeat } = draft;
   const { names, rows } = finder.table;
-  // Where the attempts at an id are numbered without a clash, uneven values are an outcome and no data set.
-  const numbers = repeat.filter((column) => names[column] !== ADDED.file && hasFewLevels(finder, column));
+  // Attempts whose numbers never clash are true repeats. A column that splits them unevenly is then an outcome.
+  const attemptNumbers = repeat.filter(
+    (column) => names[column] !== ADDED.file && hasFewLevels(finder, column),
+  );
   const variesByChance = (column: number): boolean =>
-    numbers.length > 0 &&
-    combine(draft.pools, finder.levels(...numbers)).count === rows.length &&
-    !isBalanced(combine(draft.pools, finder.levels(column)), 1);
+    attemptNumbers.length > 0 &&
+    combine(draft.pools, finder.levels(...attemptNumbers)).count === rows.length &&
+    !isBalanced(combine(draft.pools, finder.levels(column)));
   // A column that differs in every row of a system, such as "task_id" beside a question that repeats, is no data set.
-  const numbersRows = (column: number): boolean =>
-    finder.levels(...draft.task).count > 1 && finder.levels(column, ...draft.group).count === rows.length;
+  const isRowId = (column: number): boolean =>
+    finder.countDistinct(...draft.task) > 1 && finder.tellsRowsApart(column, ...draft.group);
   for (const column of names.keys()) {
     if (!isCollectionName(names[column]) || !splitsPools(draft, column)) continue;
-    if (!variesByChance(column) && !numbersRows(column)) separate(draft, 'task', column);
+    if (!variesByChance(column) && !isRowId(column)) separate(draft, 'task', column);
   }
 }
 
+/** The column of file series comes last, so that file names separate only what the files' own columns do not. */
 function separateNamedSettings(draft: Draft): void {
   const { names } = draft.finder.table;
   const isSeries = (column: number): boolean => names[column] === ADDED.series;
@@ -216,11 +223,11 @@ function assignCrossedColumns(draft: Draft): void {
     if (!isCrossed(values, finder.levels(...task))) continue;
     const isFlag = values.count === 2 && profileMarks(cellsOf(finder.table, column)).isBinary;
     const tellsRepeatsApart = combine(draft.pools, values).count === rows.length;
-    const isRunNumber = countsRuns(finder, column);
+    const isRunNumber = identifiesRuns(finder, column);
     // A run number that leaves some repeats alike is only believed if another column numbers the attempts too.
     if (isRunNumber && tellsRepeatsApart) repeat.push(column);
     else if (isRunNumber && !isFlag && repeat.length > 0) {
-      finder.doubt('group', `Attempts that differ in ${quote(finder.name(column))} were pooled.`, [
+      finder.doubt('group', `Attempts that differ in ${finder.quoted(column)} were pooled.`, [
         [...group, column],
       ]);
       repeat.push(column);
@@ -228,6 +235,7 @@ function assignCrossedColumns(draft: Draft): void {
   }
 }
 
+/** Rows with the same id but different question texts are different tasks. */
 function separateQuestions(draft: Draft): void {
   for (const [column, name] of draft.finder.table.names.entries())
     if (isQuestionName(name) && splitsPools(draft, column)) separate(draft, 'task', column);
@@ -238,19 +246,19 @@ function doubtPooledSettings(draft: Draft): void {
   const { finder, group } = draft;
   for (const [column, name] of finder.table.names.entries()) {
     if (!isUnassigned(draft, column) || !isSetting(draft, column) || name === ADDED.series) continue;
-    if (divides(finder.levels(column), finder.levels(...group)))
-      finder.doubt('group', `Tasks that differ in ${quote(finder.name(column))} were pooled.`, [
+    if (variesWithin(finder.levels(column), finder.levels(...group)))
+      finder.doubt('group', `Tasks that differ in ${finder.quoted(column)} were pooled.`, [
         [...group, column],
       ]);
   }
 }
 
 function doubtDifferingKeys({ finder, task, pools }: Draft): void {
-  const key = finder.candidates('key').find((column) => !isVagueKeyName(finder.table.names[column]));
-  if (key !== undefined && !task.includes(key) && divides(finder.levels(key), pools))
+  const key = finder.namedLike('key').find((column) => !isVagueKeyName(finder.table.names[column]));
+  if (key !== undefined && !task.includes(key) && variesWithin(finder.levels(key), pools))
     finder.doubt(
       'task',
-      `Attempts at one task differ in ${quote(finder.name(key))}, so they may be different tasks, or have their options in another order.`,
+      `Attempts at one task differ in ${finder.quoted(key)}, so they may be different tasks, or have their options in another order.`,
       [[...task, key]],
     );
 }

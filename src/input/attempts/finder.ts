@@ -4,10 +4,17 @@
  */
 
 import { columnKey, findColumn, splitColumnNames } from '../delimited.ts';
+import { quote } from '../report.ts';
 import { cellsOf, type CellTable } from '../tables/cells.ts';
 import { combine, type Levels, levelsOf } from './levels.ts';
 import { isMeasurementName, isOutcomeName, isRepeatName, isReplyName, isSettingName } from './columnKinds.ts';
 import { ADDED, type AttemptColumns, type AttemptRole, findCandidates, NO_COLUMN } from './names.ts';
+
+/** In place of a position: no column has the role. Its cells all read as empty. */
+export const ABSENT = -1;
+
+/** One column, or several that have a role together. An empty list leaves the role unused. */
+type Alternative = number | readonly number[];
 
 /** A guess about a column, and the values of its option that would change it. */
 export interface Doubt {
@@ -30,8 +37,7 @@ export class ColumnFinder {
 
   /** Numbers the rows by their combination of values in these columns. Without columns, all rows get one number. */
   levels(...columns: readonly number[]): Levels {
-    // The cells of column -1 are all empty, so it has one level.
-    const [first, ...others] = (columns.length > 0 ? columns : [-1]).map((column) => {
+    const [first, ...others] = (columns.length > 0 ? columns : [ABSENT]).map((column) => {
       const levels = this.levelsByColumn.get(column) ?? levelsOf(cellsOf(this.table, column));
       this.levelsByColumn.set(column, levels);
       return levels;
@@ -39,8 +45,18 @@ export class ColumnFinder {
     return combine(first, ...others);
   }
 
+  /** The number of distinct combinations of values in these columns. */
+  countDistinct(...columns: readonly number[]): number {
+    return this.levels(...columns).count;
+  }
+
+  /** Whether no two rows agree in all of these columns. */
+  tellsRowsApart(...columns: readonly number[]): boolean {
+    return this.countDistinct(...columns) === this.table.rows.length;
+  }
+
   /** The columns that the user chose, or undefined. Throws a RangeError if one does not exist. */
-  given(role: AttemptRole): number[] | undefined {
+  chosenFor(role: AttemptRole): number[] | undefined {
     const { names } = this.table;
     const value = this.chosen[role];
     if (value === undefined) return undefined;
@@ -51,7 +67,7 @@ export class ColumnFinder {
   }
 
   /** The columns with a suitable name and any value. */
-  candidates(role: AttemptRole): number[] {
+  namedLike(role: AttemptRole): number[] {
     const { names, rows } = this.table;
     return findCandidates(names, role).filter((column) => rows.some(({ cells }) => cells[column]));
   }
@@ -61,10 +77,14 @@ export class ColumnFinder {
     return columns.map((column) => this.table.names[column] || String(column + 1)).join() || NO_COLUMN;
   }
 
-  /** Records a doubt, unless there is no alternative. Each alternative is a list of columns. */
-  doubt(role: AttemptRole, reason: string, alternatives: readonly (readonly number[])[]): void {
-    if (alternatives.length > 0)
-      this.doubts.push({ role, reason, alternatives: alternatives.map((columns) => this.name(...columns)) });
+  quoted(...columns: readonly number[]): string {
+    return quote(this.name(...columns));
+  }
+
+  /** Tells the user of a guess, and offers other columns for the role. */
+  doubt(role: AttemptRole, reason: string, alternatives: readonly Alternative[] = []): void {
+    const names = alternatives.map((columns) => this.name(...[columns].flat()));
+    this.doubts.push({ role, reason, alternatives: names });
   }
 }
 
@@ -89,6 +109,6 @@ export function listUndescribed(finder: ColumnFinder, taken: readonly number[]):
     [isRepeatName, isSettingName, isReplyName, isOutcomeName].some((suits) => suits(name)) ||
     (isMeasurementName(name) && !/id$/i.test(name));
   return [...names.keys()].filter(
-    (column) => !taken.includes(column) && !describes(names[column]) && finder.levels(column).count > 1,
+    (column) => !taken.includes(column) && !describes(names[column]) && finder.countDistinct(column) > 1,
   );
 }

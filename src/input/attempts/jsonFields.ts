@@ -48,7 +48,7 @@ function listVotes(tally: JsonObject): string[] | undefined {
 }
 
 /** `[{"name": "exact_match", "score": 1}]` as `{"exact_match": 1}`. HELM wraps the name, and gives a mean. */
-function keyMetrics(key: string, value: unknown): unknown {
+function metricsToObject(key: string, value: unknown): unknown {
   if (!/^(?:stats|metrics|scores|feedback)$/.test(key) || !Array.isArray(value)) return value;
   const entries = objectsIn(value).flatMap((metric) => {
     const name = isObject(metric.name) ? metric.name.name : (metric.name ?? metric.key);
@@ -60,9 +60,14 @@ function keyMetrics(key: string, value: unknown): unknown {
 /** Rewrites a tally as its votes, a list of metrics as an object, and a list of one plain value as that value. */
 function simplify(key: string, written: unknown): unknown {
   const votes = isObject(written) && isTallyName(key) ? listVotes(written) : undefined;
-  let value = votes ?? keyMetrics(key, written);
+  let value = votes ?? metricsToObject(key, written);
   while (Array.isArray(value) && value.length === 1 && !isObject(value[0])) [value] = value;
   return value;
+}
+
+function toCell(value: unknown): string {
+  if (isScalar(value)) return cleanCell(String(value));
+  return Array.isArray(value) ? JSON.stringify(value) : '';
 }
 
 /** Flattens an object into fields with dotted names. `depth` is the number of levels that are read. */
@@ -70,14 +75,15 @@ function addFields(fields: CellRecord, object: JsonObject, prefix: string, depth
   for (const [key, written] of Object.entries(object)) {
     const name = prefix + key;
     const value = simplify(key, written);
+    if (!isObject(value)) {
+      // Of the lists of objects, only a prompt's messages are of use.
+      const isUnusedList = Array.isArray(value) && value.some(isObject) && !suitsRole(key, 'task');
+      if (!isUnusedList) fields.set(name, toCell(value));
+      continue;
+    }
     // A wrapper named "value" is opened even at the last level.
     const isWrapper = key === 'value' && prefix !== '' && !prefix.endsWith('value.');
-    if (isScalar(value)) fields.set(name, cleanCell(String(value)));
-    else if (Array.isArray(value)) {
-      // Of the lists of objects, only a prompt's messages are of use.
-      if (!value.some(isObject) || suitsRole(key, 'task')) fields.set(name, JSON.stringify(value));
-    } else if (!isObject(value)) fields.set(name, '');
-    else if (isErrorName(key)) fields.set(name, Object.keys(value).length > 0 ? 'error' : '');
+    if (isErrorName(key)) fields.set(name, Object.keys(value).length > 0 ? 'error' : '');
     else if (depth > 1 || isWrapper) addFields(fields, value, `${name}.`, Math.max(1, depth - 1));
   }
 }
@@ -88,31 +94,32 @@ export function ownFields(object: JsonObject, depth = MAX_FIELD_DEPTH): CellReco
   return fields;
 }
 
-/**
- * What the rows inside `row` inherit from it. Its marks, answers and costs sum them up, and are left out. The set is
- * that of the inner rows, so `row` belongs to its `parent`, and its `path` leads from `row` to them.
- */
-function inheritedFields(
-  row: JsonRow,
-  { path, parent }: RowSet,
-  hasKeyedRows: boolean,
-  cache: Map<JsonRow, CellRecord>,
-): CellRecord {
-  const known = cache.get(row);
+/** The object around a row, without the field that leads to the row and its siblings. */
+export function omitInnerRows(outer: JsonObject, row: JsonRow, { path }: RowSet): JsonObject {
+  // As in {"task 1": {…}, "task 2": {…}}, where every field is a row.
+  const holdsOnlyRows = row.entry !== undefined && path.length === 0;
+  if (holdsOnlyRows) return {};
+  const { [path[0]]: _innerRows, ...rest } = outer;
+  return rest;
+}
+
+/** What a row inherits from the rows around it. Their marks, answers and costs are summaries, and are left out. */
+function inheritedFields(row: JsonRow, set: RowSet, cache: Map<JsonRow, CellRecord>): CellRecord {
+  const { parent: outerRow } = row;
+  const { parent: outerSet } = set;
+  if (!outerRow) return new Map();
+  const known = cache.get(outerRow);
   if (known) return known;
-  // Leave out the field that holds the inner rows. If they are the object's own entries, no field is left.
-  const holdsOnlyRows = hasKeyedRows && path.length === 0;
-  const { [path[0]]: _innerRows, ...rest } = holdsOnlyRows ? {} : row.object;
   const fields: CellRecord = new Map();
   // A single outer row describes the whole evaluation, and only its top-level fields are inherited.
-  const depth = parent?.rows.length === 1 ? 1 : 2;
-  for (const [name, cell] of ownFields(rest, depth)) {
+  const depth = outerSet?.rows.length === 1 ? 1 : 2;
+  for (const [name, cell] of ownFields(omitInnerRows(outerRow.object, row, set), depth)) {
     // The outer "answer" may be the right one, so it is kept, under a name that differs from the attempt's own.
     if (name === 'answer') fields.set('task answer', cell);
     else if (!isResultName(name)) fields.set(name, cell);
   }
-  const all = parent ? withContext(row, parent, fields, cache) : fields;
-  cache.set(row, all);
+  const all = outerSet ? addInheritedFields(outerRow, outerSet, fields, cache) : fields;
+  cache.set(outerRow, all);
   return all;
 }
 
@@ -125,19 +132,18 @@ function renameInherited(name: string, set: RowSet): string | undefined {
 }
 
 /** Adds to `fields` what a row inherits, and the JSON key under which it is stored. */
-export function withContext(
+export function addInheritedFields(
   row: JsonRow,
   set: RowSet,
   fields: CellRecord,
   cache: Map<JsonRow, CellRecord>,
 ): CellRecord {
   if (!row.parent) return fields;
-  const hasKeyedRows = row.entry !== undefined;
-  for (const [name, cell] of inheritedFields(row.parent, set, hasKeyedRows, cache)) {
+  for (const [name, cell] of inheritedFields(row, set, cache)) {
     const newName = fields.has(name) ? renameInherited(name, set) : name;
     if (newName !== undefined) fields.set(newName, cell);
   }
-  // The rows around this one may have been stored under keys too.
+  // The rows around this one may have been stored under keys too, which then have the first names.
   const entryName = ['', ' 2', ' 3'].map((suffix) => ADDED.entry + suffix).find((name) => !fields.has(name));
   if (row.entry !== undefined && entryName) fields.set(entryName, cleanCell(row.entry));
   return fields;

@@ -12,7 +12,7 @@ import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { countOf, listSome, quote } from '../report.ts';
 import { type CellRecord, cellsOf, type CellTable } from '../tables/cells.ts';
 import { findRowSets, type JsonRow, type RowSet } from '../tables/rowSets.ts';
-import { MAX_FIELD_DEPTH, namesAttempts, ownFields, tabulate, withContext } from './jsonFields.ts';
+import { MAX_FIELD_DEPTH, namesAttempts, ownFields, tabulate, addInheritedFields } from './jsonFields.ts';
 import { parseList } from './listCells.ts';
 import { profileMarks } from './marks.ts';
 import { isTallyName } from './columnKinds.ts';
@@ -22,6 +22,7 @@ import { addNestedSettings } from './nestedSettings.ts';
 const SAMPLE_ROWS = 200;
 /** The depth at which an object's own fields are read, but not those of the objects in it. */
 const TOP_LEVEL_ONLY = 1;
+const TOP_TWO_LEVELS = 2;
 
 /** The parts of one attempt, which have marks of their own. */
 const PART_WORDS =
@@ -58,14 +59,20 @@ function mayBeAttempts({ path, parent, rows }: RowSet): boolean {
   const namesParts = words.some((word) => PART_WORDS.test(word));
   const namesTestsOfTask = outer.hasTask && words.some((word) => /^tests?$/.test(word));
   // A single outer object may be a whole evaluation, or one attempt with its own parts.
-  if (parent.rows.length <= 1)
-    return !(outer.hasTask && namesParts) && !(outer.hasBinaryMarks && namesTestsOfTask);
+  if (parent.rows.length <= 1) {
+    const isOneAttempt = (outer.hasTask && namesParts) || (outer.hasBinaryMarks && namesTestsOfTask);
+    return !isOneAttempt;
+  }
   // Several outer rows are themselves the attempts if they have marks.
   if (namesParts || namesTestsOfTask || outer.hasBinaryMarks) return false;
-  return !(outer.hasTask && profileSet(parent, MAX_FIELD_DEPTH).hasBinaryMarks);
+  const outerHasNestedMarks = outer.hasTask && profileSet(parent, MAX_FIELD_DEPTH).hasBinaryMarks;
+  return !outerHasNestedMarks;
 }
 
-/** How well a set of rows serves as attempts. An incomplete one has marks or answers, but too few to grade it. */
+/**
+ * How well a set of rows serves as attempts. An incomplete one has marks or answers, but not enough to grade
+ * attempts.
+ */
 const RATING = { none: 0, incomplete: 1, gradable: 2 };
 
 function rateSet(set: RowSet): number {
@@ -97,7 +104,7 @@ const pathOf = (set?: RowSet): string[] => (set ? [...pathOf(set.parent), ...set
 
 /** Whether these rows are results. Without tasks, an object of flags is a configuration, and a list of metrics a summary. */
 function holdsResults(set: RowSet, taskIds: ReadonlySet<string>): boolean {
-  const { hasTask, hasMarks, hasBinaryMarks, hasAnswer } = profileSet(set, 2);
+  const { hasTask, hasMarks, hasBinaryMarks, hasAnswer } = profileSet(set, TOP_TWO_LEVELS);
   if (hasTask) return hasMarks || hasAnswer;
   if (!hasBinaryMarks || set.rows.length < 2 || /metric|summar/i.test(set.path.join())) return false;
   return set.rows.some(({ entry }) => entry === undefined || taskIds.has(entry));
@@ -141,7 +148,7 @@ export function tabulateJson(json: unknown): CellTable & { isNested: boolean } {
   const outermost = rated.find(({ set }) => set.rows.length > 1) ?? rated[0];
   const { set } = best.rating > RATING.none ? best : outermost;
   const cache = new Map<JsonRow, CellRecord>();
-  const records = set.rows.map((row) => withContext(row, set, ownFields(row.object), cache));
+  const records = set.rows.map((row) => addInheritedFields(row, set, ownFields(row.object), cache));
   addNestedSettings(set, records);
   const table = tabulate(records);
   const others = rated.flatMap((one) => (one.set !== set && one.rating > RATING.none ? one.set : []));

@@ -10,7 +10,7 @@ import { chooseAnswer } from './answerColumn.ts';
 import { chooseMarking, type Marking } from './columns.ts';
 import { withOptionKeys, withTestMarks } from './derived.ts';
 import { type Design, findDesign } from './design.ts';
-import { ColumnFinder, type Doubt } from './finder.ts';
+import { ABSENT, ColumnFinder, type Doubt } from './finder.ts';
 import { isBalanced } from './levels.ts';
 import { createGrader, profileMarks } from './marks.ts';
 import { isRepeatName } from './columnKinds.ts';
@@ -26,7 +26,7 @@ const TRACE_OR_SIZE_NAME = /^(?:traceid|(?:n|num)?(?:agents|workers|threads))$/;
 /** A table with one row per attempt, and the roles of its columns. */
 export interface AttemptLayout {
   table: CellTable;
-  /** The positions of the columns by role. -1 or an empty list means that the table has none. */
+  /** The positions of the columns by role. `ABSENT` or an empty list means that the table has none. */
   at: Marking & Design & { tokens: number; cost: number };
   /** The same columns by name. */
   columns: AttemptColumns;
@@ -55,15 +55,16 @@ export function findLayout(written: CellTable, chosen: AttemptColumns = {}): Att
   if (numbered) {
     // Each row is a task of its own: start again with the added column, and keep the doubt that explains it.
     const task = [...design.task.map((column) => finder.name(column)), ADDED.occurrence].join();
+    const numberingDoubt = finder.doubts.slice(-1);
     const layout = findLayout(numbered, { ...chosen, task });
-    return { ...layout, doubts: [...finder.doubts.slice(-1), ...layout.doubts] };
+    return { ...layout, doubts: [...numberingDoubt, ...layout.doubts] };
   }
   const [tokens, cost] = (['tokens', 'cost'] as const).map(
-    (role) => (finder.given(role) ?? finder.candidates(role)).at(0) ?? -1,
+    (role) => (finder.chosenFor(role) ?? finder.namedLike(role)).at(0) ?? ABSENT,
   );
   const identity = [...design.task, ...design.group];
   const taken = [...identity, marking.correct, tokens, cost];
-  const isGradedByKey = marking.key >= 0;
+  const isGradedByKey = marking.key !== ABSENT;
   const answer = isGradedByKey
     ? marking.answer
     : chooseAnswer(finder, marking.correct, finder.levels(...identity), taken);
@@ -81,7 +82,7 @@ export function findLayout(written: CellTable, chosen: AttemptColumns = {}): Att
 function nameColumns(finder: ColumnFinder, at: AttemptLayout['at']): AttemptColumns {
   const names: AttemptColumns = {};
   for (const role of ATTEMPT_ROLES) {
-    const columns = [at[role]].flat().filter((column) => column >= 0);
+    const columns = [at[role]].flat().filter((column) => column !== ABSENT);
     if (columns.length > 0) names[role] = finder.name(...columns);
   }
   return names;
@@ -92,12 +93,12 @@ export function holdsAttempts(written: CellTable): boolean {
   if (written.names.some((name) => TRACE_OR_SIZE_NAME.test(columnKey(name)))) return false;
   const { table, at } = findLayout(written);
   const hasTaskColumn = findCandidates(table.names, 'task').length > 0;
-  const canBeGraded = at.correct >= 0 || at.key >= 0;
+  const canBeGraded = at.correct !== ABSENT || at.key !== ABSENT;
   if (!hasTaskColumn || !canBeGraded) return isShapedLikeAttempts(table);
 
   const wasExpanded = table.rows.length > written.rows.length;
   if (!wasExpanded && !table.names.some(suggestsAttempts)) return false;
-  if (at.key >= 0) return true;
+  if (at.key !== ABSENT) return true;
   const cells = cellsOf(table, at.correct);
   const rightOrWrong = cells.map(createGrader(cells)).filter((grade) => grade === 0 || grade === 1);
   return rightOrWrong.length > cells.length / 2;
@@ -115,11 +116,11 @@ function isShapedLikeAttempts(table: CellTable): boolean {
   if (names.length > UNNAMED.maxColumns) return false;
   const finder = new ColumnFinder(table, {});
   const isMarks = (_: string, column: number): boolean =>
-    finder.levels(column).count === 2 && profileMarks(cellsOf(table, column)).isBinary;
+    finder.countDistinct(column) === 2 && profileMarks(cellsOf(table, column)).isBinary;
   const isTasks = (name: string, column: number): boolean =>
     // Repeated numbers are more often sizes or nodes.
     (TASK_NAMES.includes(columnKey(name)) || Number.isNaN(Number(rows[0]?.cells[column]))) &&
-    finder.levels(column).count >= UNNAMED.minTasks &&
-    isBalanced(finder.levels(column), UNNAMED.minAttempts);
+    finder.countDistinct(column) >= UNNAMED.minTasks &&
+    isBalanced(finder.levels(column), { minRows: UNNAMED.minAttempts });
   return names.some(isMarks) && names.some(isTasks);
 }

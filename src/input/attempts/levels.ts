@@ -28,7 +28,7 @@ export function combine(first: Levels, ...others: readonly Levels[]): Levels {
 }
 
 /** Whether some rows that agree in `outer` differ in `inner`. */
-export function divides(inner: Levels, outer: Levels): boolean {
+export function variesWithin(inner: Levels, outer: Levels): boolean {
   // For each outer level, the inner level of its first row, or -1 until that row is reached.
   const seen = new Int32Array(outer.count).fill(-1);
   return outer.codes.some((code, row) => {
@@ -45,7 +45,7 @@ export function countRows({ codes, count }: Levels): Int32Array {
 }
 
 /** Whether every level has equally many rows, and at least `minRows`. */
-export function isBalanced(levels: Levels, minRows: number): boolean {
+export function isBalanced(levels: Levels, { minRows = 1 } = {}): boolean {
   const rows = countRows(levels);
   return rows.every((count) => count === rows[0] && count >= minRows);
 }

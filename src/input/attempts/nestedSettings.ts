@@ -5,6 +5,7 @@ import type { CellRecord } from '../tables/cells.ts';
 import { isScalar } from '../tables/json.ts';
 import type { JsonRow, RowSet } from '../tables/rowSets.ts';
 import { isSettingName } from './columnKinds.ts';
+import { omitInnerRows } from './jsonFields.ts';
 
 const MAX_DEPTH = 8;
 
@@ -14,25 +15,23 @@ type KeyTest = (key: string) => boolean;
 
 /**
  * Adds to each row's record the settings in it and around it, if they vary between the rows. `records[i]` holds the
- * cells of `set.rows[i]`. A row is nested in its `parent`, and the set's `path` leads from there to the row.
+ * cells of `set.rows[i]`. A row is nested in its `parent`.
  */
 export function addNestedSettings(set: RowSet, records: readonly CellRecord[]): void {
   const isSetting = cacheByKey(isSettingName);
   const settingsByParent = new Map<JsonRow, Setting[]>();
   /** The settings of the rows in which a row is nested, outermost first. */
-  function listOuterSettings({ parent, entry }: JsonRow, { path, parent: outerSet }: RowSet): Setting[] {
+  function listOuterSettings(row: JsonRow, rowSet: RowSet): Setting[] {
+    const { parent: outerRow } = row;
+    const { parent: outerSet } = rowSet;
     // A single outer row has the same settings for all, so they cannot vary.
-    if (!parent || !outerSet || outerSet.rows.length === 1) return [];
-    if (!settingsByParent.has(parent)) {
-      // Leave out the field that holds the inner rows. If they are the object's own entries, no field is left.
-      const areOwnEntries = entry !== undefined && path.length === 0;
-      const { [path[0]]: _innerRows, ...rest } = areOwnEntries ? {} : parent.object;
-      settingsByParent.set(parent, [
-        ...listOuterSettings(parent, outerSet),
-        ...listSettings(rest, isSetting),
-      ]);
-    }
-    return settingsByParent.get(parent) ?? [];
+    if (!outerRow || !outerSet || outerSet.rows.length === 1) return [];
+    const outerSettings = settingsByParent.get(outerRow) ?? [
+      ...listOuterSettings(outerRow, outerSet),
+      ...listSettings(omitInnerRows(outerRow.object, row, rowSet), isSetting),
+    ];
+    settingsByParent.set(outerRow, outerSettings);
+    return outerSettings;
   }
 
   const settings = set.rows.map(

@@ -3,15 +3,15 @@
  * true repeats, and records each as a doubt for the user. A "key" is a task's right answer.
  * A `Design` lists the columns of the task, of the system (`group`) and of the attempt's number (`repeat`).
  * `finder.levels(...columns)` numbers the distinct combinations of their values: `codes` has each row's number, and
- * `count` says how many there are. `divides(a, b)` says that `a` varies among rows with the same `b`.
+ * `count` says how many there are.
  */
 
 import { group as groupBy } from 'd3';
 import { quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
 import type { Design } from './design.ts';
-import { type ColumnFinder, listUndescribed } from './finder.ts';
-import { combine, divides, isBalanced } from './levels.ts';
+import { ABSENT, type ColumnFinder, listUndescribed } from './finder.ts';
+import { combine, variesWithin, isBalanced } from './levels.ts';
 import {
   isCollectionName,
   isInputName,
@@ -39,7 +39,7 @@ function createRegularityTest(finder: ColumnFinder, { task, group }: Design) {
     (row) => systems.codes[row],
     (row) => tasks.codes[row],
   );
-  return (column: number, minTasks: number): boolean => {
+  return (column: number, minTasks = 1): boolean => {
     const { codes } = finder.levels(column);
     const mixOf = (rows: readonly number[]): Int32Array => Int32Array.from(rows, (row) => codes[row]).sort();
     return [...rowsBySystem.values()].some((byTask) => {
@@ -54,17 +54,18 @@ function createRegularityTest(finder: ColumnFinder, { task, group }: Design) {
   };
 }
 
-/** The columns that tell the rows of a task apart: inputs, recurring values that are no results, and regular ones. */
+/** Doubts the pooling of rows that differ in a column by design, and not by the chance outcome of an attempt. */
 function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: readonly number[]): void {
   const { task, group, repeat } = design;
   const { names, rows } = finder.table;
   const pooled = finder.levels(...task, ...group);
-  const isRegular = createRegularityTest(finder, design);
+  const hasSameMixInAllTasks = createRegularityTest(finder, design);
   function isSystematic(column: number): boolean {
     const name = names[column];
     if (isOutcomeName(name) || isReplyName(name)) return false;
-    if (isMeasurementName(name)) return isRegular(column, MIN_REGULAR_TASKS);
-    return isInputName(name) || 2 * finder.levels(column).count <= rows.length || isRegular(column, 1);
+    if (isMeasurementName(name)) return hasSameMixInAllTasks(column, MIN_REGULAR_TASKS);
+    const valuesRecur = finder.countDistinct(column) <= rows.length / 2;
+    return isInputName(name) || valuesRecur || hasSameMixInAllTasks(column);
   }
   const isAlreadyDoubted = (name: string): boolean =>
     finder.doubts.some(
@@ -74,21 +75,20 @@ function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: reado
     (column) =>
       ![...taken, ...task, ...group, ...repeat].includes(column) &&
       !isAlreadyDoubted(finder.name(column)) &&
-      divides(finder.levels(column), pooled) &&
+      variesWithin(finder.levels(column), pooled) &&
       isSystematic(column),
   );
   // A setting is shared between tasks, whereas each value of a finer id belongs to one.
-  const settings = dividing.filter((column) => divides(finder.levels(...task), finder.levels(column)));
+  const settings = dividing.filter((column) => variesWithin(finder.levels(...task), finder.levels(column)));
   const ids = dividing.filter((column) => !settings.includes(column));
-  for (const [role, columns] of [
-    ['group', settings],
-    ['task', ids],
-  ] as const)
-    finder.doubt(
-      role,
-      `Attempts that differ in ${columns.map((column) => quote(finder.name(column))).join(', ')} were pooled.`,
-      columns.map((column) => [...design[role], column]),
-    );
+  function offerToAdd(role: 'group' | 'task', columns: readonly number[]): void {
+    if (columns.length === 0) return;
+    const list = columns.map((column) => finder.quoted(column)).join(', ');
+    const alternatives = columns.map((column) => [...design[role], column]);
+    finder.doubt(role, `Attempts that differ in ${list} were pooled.`, alternatives);
+  }
+  offerToAdd('group', settings);
+  offerToAdd('task', ids);
 }
 
 /** A few names such as "date_understanding", without numbered attempts, may each stand for many questions. */
@@ -99,11 +99,10 @@ function doubtKindsOfTask(finder: ColumnFinder, { task, repeat }: Design): void 
   // The name of a kind has a word in it and, unlike an id such as "task_12", does not end in a digit.
   const namesKind = (value: string): boolean => /\p{L}{3}.*\D$/u.test(value.slice(-100));
   if (values.length > MAX_KINDS || !values.every(namesKind)) return;
-  finder.doubts.push({
-    role: 'task',
-    reason: `${quote(finder.name(task[0]))} may name kinds of task, such as ${quote(values[0])}. If its rows are different questions, they are no repeats: add a column of their ids.`,
-    alternatives: [],
-  });
+  finder.doubt(
+    'task',
+    `${finder.quoted(task[0])} may name kinds of task, such as ${quote(values[0])}. If its rows are different questions, they are no repeats: add a column of their ids.`,
+  );
 }
 
 /**
@@ -112,15 +111,17 @@ function doubtKindsOfTask(finder: ColumnFinder, { task, repeat }: Design): void 
  */
 function doubtSharedTexts(finder: ColumnFinder, { task, group }: Design): boolean {
   const { table } = finder;
-  const key = finder.candidates('key').find((column) => !isVagueKeyName(table.names[column]));
+  const key = finder.namedLike('key').find((column) => !isVagueKeyName(table.names[column]));
   if (key === undefined || !task.every((column) => isTaskTextName(table.names[column]))) return false;
   const pooled = finder.levels(...task, ...group);
   const keyed = combine(pooled, finder.levels(key));
   const isShuffled = cellsOf(table, key).every(({ length }) => length <= 1);
-  if (isShuffled || keyed.count < MIN_KEYS_PER_TEXT * pooled.count || isBalanced(keyed, 2)) return false;
+  const hasSeveralKeysPerText = keyed.count >= MIN_KEYS_PER_TEXT * pooled.count;
+  const keysRepeatEvenly = isBalanced(keyed, { minRows: 2 });
+  if (isShuffled || !hasSeveralKeysPerText || keysRepeatEvenly) return false;
   finder.doubt(
     'task',
-    `Rows with the same ${quote(finder.name(...task))} differ in ${quote(finder.name(key))}, so each was read as a task of its own.`,
+    `Rows with the same ${finder.quoted(...task)} differ in ${finder.quoted(key)}, so each was read as a task of its own.`,
     [task, [...task, key]],
   );
   return true;
@@ -128,16 +129,19 @@ function doubtSharedTexts(finder: ColumnFinder, { task, group }: Design): boolea
 
 /** Whether the rows have marks but no column that could name their task; records a doubt if so. */
 function doubtBareRows(finder: ColumnFinder, { group }: Design, marked: readonly number[]): boolean {
-  if (marked.every((column) => column < 0) || listUndescribed(finder, [...marked, ...group]).length > 0)
+  if (
+    marked.every((column) => column === ABSENT) ||
+    listUndescribed(finder, [...marked, ...group]).length > 0
+  )
     return false;
   const reason = 'No column names the task, so each row was read as a task of its own.';
-  finder.doubts.push({ role: 'task', reason, alternatives: [] });
+  finder.doubt('task', reason);
   return true;
 }
 
 /**
  * If each row is a task of its own although no column says so, returns the table with a column that tells them apart.
- * `marked` are the columns of the mark, the answer and the key, with -1 for one that is missing.
+ * `marked` are the columns of the mark, the answer and the key, each of which may be `ABSENT`.
  */
 export function numberTasks(
   finder: ColumnFinder,
@@ -159,7 +163,7 @@ export function numberTasks(
 /** Records the doubts about pooled rows. `taken` are the columns of the mark, answer, key, tokens and cost. */
 export function doubtPooling(finder: ColumnFinder, design: Design, taken: readonly number[]): void {
   const { task, group } = design;
-  if (task.length === 0 || finder.levels(...task, ...group).count === finder.table.rows.length) return;
+  if (task.length === 0 || finder.tellsRowsApart(...task, ...group)) return;
   doubtDividingColumns(finder, design, taken);
   doubtKindsOfTask(finder, design);
 }

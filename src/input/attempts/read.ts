@@ -2,7 +2,7 @@
  * Reads the rows of a table as attempts, once `layout.ts` has given its columns their roles, and reports every guess
  * and every row that it leaves out. A grade is 1 for a correct attempt, 0 for a wrong one, or partial credit between.
  * It comes from a mark (a cell such as "pass"), or from comparing the answer with the key (the right answer).
- * A layout's `at` gives the position of each role's column, or -1 if there is none, and `columns` gives its name.
+ * A layout's `at` gives the position of each role's column, or `ABSENT`, and `columns` gives its name.
  */
 
 import type { TextRow } from '../delimited.ts';
@@ -10,7 +10,7 @@ import { detectDecimalMark, isMissing, isNumeric, parseNumber } from '../numbers
 import { countOf, createReport, type ImportReport, listSome, quote, reportSkipped } from '../report.ts';
 import { type CellTable, cellsOf } from '../tables/cells.ts';
 import { parseQuantity } from '../tables/quantity.ts';
-import type { Doubt } from './finder.ts';
+import { ABSENT, type Doubt } from './finder.ts';
 import { type AttemptLayout, findLayout } from './layout.ts';
 import { findStatedAnswer, isCutOff, isNoAnswerMarker, normalizeAnswer } from './answers.ts';
 import { createGrader, isErrorMark, isUnmarked, listFailureKinds } from './marks.ts';
@@ -90,7 +90,7 @@ function createAmountReader(layout: AttemptLayout, role: 'tokens' | 'cost', repo
 
 /** Returns a function that gives a row's grade, or undefined if it has none. */
 function createRowGrader({ table, at }: AttemptLayout): (row: TextRow) => number | undefined {
-  if (at.key >= 0)
+  if (at.key !== ABSENT)
     return ({ cells }) =>
       isMissing(cells[at.key] ?? '')
         ? undefined
@@ -147,7 +147,7 @@ function describeStatedAnswers(replies: readonly string[]): string[] {
 
 /** Explains how answers were compared with the key, if they were. */
 function describeComparison({ at, columns }: AttemptLayout, rows: readonly TextRow[]): string[] {
-  if (at.key < 0) return [];
+  if (at.key === ABSENT) return [];
   return [
     `An attempt counts as correct if ${quote(columns.answer ?? '')} equals ${quote(columns.key ?? '')}, apart from case, spacing, quotes and the form of a number.`,
     ...describeStatedAnswers(rows.map(({ cells }) => cells[at.answer] ?? '')),
@@ -189,7 +189,7 @@ function checkRequiredColumns({ table, at }: AttemptLayout): void {
     );
   };
   if (at.task.length === 0) refuse('task', 'names the task');
-  if (at.correct < 0 && at.key < 0)
+  if (at.correct === ABSENT && at.key === ABSENT)
     refuse('correct', 'says whether an attempt was correct, and no answer and key to compare');
 }
 
@@ -216,7 +216,7 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
     (row, i): Attempt => ({
       task: at.task.map((column) => row.cells[column]).join(' '),
       correct: grades[i] === 1,
-      answer: readAnswer(row.cells[at.answer] ?? '', at.key >= 0),
+      answer: readAnswer(row.cells[at.answer] ?? '', at.key !== ABSENT),
       model: nameModel(layout, row),
       tokens: tokensOf(row),
       cost: costOf(row),

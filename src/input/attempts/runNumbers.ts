@@ -6,12 +6,19 @@ const RUN_NUMBER = new RegExp(
   `(?<![a-z])(${[...REPEAT_WORDS, 'shard', 'part', 'chunk', 'rank'].join('|')})[ _=-]?\\d{1,12}(?:[_-]of[_-]\\d{1,6})?`,
   'gi',
 );
-/** A date with a time, as in "2024-05-01T12-30-00", or Unix seconds. */
-const TIMESTAMP =
-  /\d{4}-?\d\d-?\d\d[T_ -]{1,2}\d\d[:_-]?\d\d(?:[:_-]?\d\d(?:\.\d{1,9})?)?|(?<!\d)1\d{9}(?!\d)/g;
-/** A number at the end of a folder or file name, unless it is a decimal, a version, a temperature or a shot count. */
-const TRAILING_NUMBER =
-  /(?<!\d|\d\.|(?:temp|temperature|\bt|_t|\bv|_v|shots?)[ _=-]?)\d{1,4}(?=$|\/|\.[a-z])/i;
+/** As in "2024-05-01" or "20240501". */
+const DATE = /\d{4}-?\d\d-?\d\d/;
+/** As in "12:30" or "12-30-00.5". */
+const TIME = /\d\d[:_-]?\d\d(?:[:_-]?\d\d(?:\.\d{1,9})?)?/;
+const UNIX_SECONDS = /(?<!\d)1\d{9}(?!\d)/;
+const TIMESTAMP = new RegExp(`${DATE.source}[T_ -]{1,2}${TIME.source}|${UNIX_SECONDS.source}`, 'g');
+
+/** Digits after this count no runs. They continue a number, or give a temperature, a version or a shot count. */
+const OTHER_NUMBER_PREFIX = /\d|\d\.|(?:temp|temperature|\bt|_t|\bv|_v|shots?)[ _=-]?/;
+/** The end of the path or of a folder's name, or the start of an extension. */
+const NAME_END = /$|\/|\.[a-z]/;
+/** The "3" of "results-3.json". */
+const TRAILING_NUMBER = new RegExp(`(?<!${OTHER_NUMBER_PREFIX.source})\\d{1,4}(?=${NAME_END.source})`, 'i');
 
 /** Replaces the parts of the names that only count or date runs with "*". The runs of one system become equal. */
 export function maskRunNumbers(names: readonly string[]): string[] {

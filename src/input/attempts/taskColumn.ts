@@ -1,20 +1,18 @@
 /**
  * Chooses the column of a table of attempts that identifies the task. Columns are given by position.
- * `finder.levels(...columns).count` is the number of distinct combinations of values in those columns, so it equals
- * the number of rows if the columns tell all rows apart. `divides(a, b)` says that `a` varies among rows with the same
- * `b`. A collection is a benchmark or a kind of task, whose column may also be called "task".
+ * `first` is the column with the likeliest name, which is kept unless one of the `others` fits the rows better.
+ * A collection is a benchmark or a kind of task, whose column may also be called "task".
  */
 
 import { isNumeric } from '../numbers.ts';
-import { quote } from '../report.ts';
-import { type ColumnFinder, findRepeatColumns, listUndescribed } from './finder.ts';
-import { countRows, divides, isBalanced } from './levels.ts';
+import { ABSENT, type ColumnFinder, findRepeatColumns, listUndescribed } from './finder.ts';
+import { countRows, variesWithin, isBalanced } from './levels.ts';
 import { isCollectionName, isRepeatName, isSettingName, isTaskTextName } from './columnKinds.ts';
 import { ADDED, wordsOf } from './names.ts';
 
 /**
  * Takes the first column that is named like a task, unless it names a whole collection of tasks or each row. Returns
- * -1 for none. `models` are the columns that identify the model, and `taken` those of the mark, answer and key.
+ * `ABSENT` for none. `models` are the columns that identify the model, and `taken` those of the mark, answer and key.
  */
 export function chooseTask(
   finder: ColumnFinder,
@@ -22,17 +20,17 @@ export function chooseTask(
   taken: readonly number[],
 ): number {
   const { names, rows } = finder.table;
-  const free = finder.candidates('task').filter((column) => ![...taken, ...models].includes(column));
+  const free = finder.namedLike('task').filter((column) => ![...taken, ...models].includes(column));
   if (free.length === 0) return findUnnamedTask(finder, models, taken);
   // Keys of a JSON object such as "run1" name runs, not tasks.
   const holdsRunKeys = (column: number): boolean =>
     names[column].startsWith(ADDED.entry) && isRepeatName(rows[0].cells[column].replace(/\d/g, ''));
   const named = free.every(holdsRunKeys) ? free : free.filter((column) => !holdsRunKeys(column));
   // A column "task" with one value names the benchmark.
-  const varying = named.filter((column) => finder.levels(column).count > 1);
+  const varying = named.filter((column) => finder.countDistinct(column) > 1);
   if (varying.length < 2) return varying.at(0) ?? named[0];
   const [first, ...others] = varying;
-  const neverRepeats = finder.levels(first, ...models).count === rows.length;
+  const neverRepeats = finder.tellsRowsApart(first, ...models);
   return neverRepeats
     ? preferRepeatedText(finder, models, first, others)
     : preferFinerTask(finder, models, first, others);
@@ -46,16 +44,16 @@ function findUnnamedTask(finder: ColumnFinder, models: readonly number[], taken:
   const settings = [...names.keys()].filter((column) => isSettingName(names[column]));
   const runColumns = [...models, ...findRepeatColumns(finder), ...settings];
   const isUniqueText = (column: number): boolean =>
-    !isNumeric(rows[0].cells[column] ?? '') && finder.levels(column, ...runColumns).count === rows.length;
-  const isGraded = taken.some((column) => column >= 0);
+    !isNumeric(rows[0].cells[column] ?? '') && finder.tellsRowsApart(column, ...runColumns);
+  const isGraded = taken.some((column) => column !== ABSENT);
   const texts = isGraded ? free.filter(isUniqueText) : [];
-  const [first = -1, ...others] = ids.length > 0 ? ids : texts;
-  if (first >= 0)
-    finder.doubts.push({
-      role: 'task',
-      reason: `No column has the usual name of a task, so ${quote(finder.name(first))} was read as one.`,
-      alternatives: others.map((column) => finder.name(column)),
-    });
+  const [first = ABSENT, ...others] = ids.length > 0 ? ids : texts;
+  if (first !== ABSENT)
+    finder.doubt(
+      'task',
+      `No column has the usual name of a task, so ${finder.quoted(first)} was read as one.`,
+      others,
+    );
   return first;
 }
 
@@ -66,23 +64,18 @@ function preferRepeatedText(
   first: number,
   others: readonly number[],
 ): number {
-  const name = quote(finder.name(first));
+  const name = finder.quoted(first);
   // Each of their values has equally many rows, and at least two.
-  const repeated = others.filter((column) => isBalanced(finder.levels(column, ...models), 2));
+  const repeated = others.filter((column) => isBalanced(finder.levels(column, ...models), { minRows: 2 }));
   const text = repeated.find((column) => isTaskTextName(finder.table.names[column]));
   if (text === undefined) {
-    finder.doubt(
-      'task',
-      `${name} was read as the task, and never repeats.`,
-      repeated.map((column) => [column]),
-    );
+    if (repeated.length > 0)
+      finder.doubt('task', `${name} was read as the task, and never repeats.`, repeated);
     return first;
   }
-  finder.doubt(
-    'task',
-    `${quote(finder.name(text))} was read as the task, because ${name} differs in every row.`,
-    [[first]],
-  );
+  finder.doubt('task', `${finder.quoted(text)} was read as the task, because ${name} differs in every row.`, [
+    first,
+  ]);
   return text;
 }
 
@@ -93,14 +86,14 @@ function preferFinerTask(
   first: number,
   others: readonly number[],
 ): number {
-  const { names, rows } = finder.table;
+  const { names } = finder.table;
   const tasks = finder.levels(first, ...models);
   const finer = others.filter(
-    (column) => divides(finder.levels(column), tasks) && !isSettingName(names[column]),
+    (column) => variesWithin(finder.levels(column), tasks) && !isSettingName(names[column]),
   );
   // If the numbers of the attempts already tell the rows apart, the repeats of `first` are real.
   const repeats = findRepeatColumns(finder).filter((column) => !finer.includes(column));
-  const isNumbered = repeats.length > 0 && finder.levels(first, ...models, ...repeats).count === rows.length;
+  const isNumbered = repeats.length > 0 && finder.tellsRowsApart(first, ...models, ...repeats);
   if (isNumbered || finer.length === 0) return first;
   const id = findIdOfText(finder, first, models);
   if (id !== undefined) return id;
@@ -110,19 +103,14 @@ function preferFinerTask(
   if (isCollection && inner !== undefined) return chooseInnerTask(finder, models, first, inner);
 
   // `first` stays the task. The finer columns that could be it instead are offered to the user.
-  const repeatsWithinFirst = (column: number): boolean =>
-    finder.levels(column, first, ...models).count < rows.length;
+  const repeatsWithinFirst = (column: number): boolean => !finder.tellsRowsApart(column, first, ...models);
   const numbersAttempts = (column: number): boolean =>
-    isRepeatName(names[column]) && finder.levels(column).count <= tasks.count;
+    isRepeatName(names[column]) && finder.countDistinct(column) <= tasks.count;
   const rivals = finer.filter(
     (column) => (isCollection || repeatsWithinFirst(column)) && !numbersAttempts(column),
   );
-  const reason = `${quote(finder.name(first))} was read as the task, but other columns tell its rows apart.`;
-  finder.doubt(
-    'task',
-    reason,
-    rivals.map((column) => [column]),
-  );
+  const reason = `${finder.quoted(first)} was read as the task, but other columns tell its rows apart.`;
+  if (rivals.length > 0) finder.doubt('task', reason, rivals);
   return first;
 }
 
@@ -137,9 +125,9 @@ function namesTasksWithin(
   column: number,
 ): boolean {
   const { names, rows } = finder.table;
-  const collections = finder.levels(collection).count;
-  if (finder.levels(column).count <= collections) return false;
-  const isRepeated = finder.levels(column, collection, ...models).count < rows.length;
+  const collections = finder.countDistinct(collection);
+  if (finder.countDistinct(column) <= collections) return false;
+  const isRepeated = !finder.tellsRowsApart(column, collection, ...models);
   if (isRepeated) return true;
   // A column that never repeats is only believed if the collections are few, and are named by words.
   const hasFewCollections = collections < Math.sqrt(rows.length) / 2;
@@ -155,8 +143,8 @@ function chooseInnerTask(
 ): number {
   const id = findIdOfText(finder, inner, models);
   if (id !== undefined) return id;
-  const reason = `${quote(finder.name(inner))} was read as the task, and ${quote(finder.name(collection))} as a kind of task.`;
-  finder.doubt('task', reason, [[collection]]);
+  const reason = `${finder.quoted(inner)} was read as the task, and ${finder.quoted(collection)} as a kind of task.`;
+  finder.doubt('task', reason, [collection]);
   return inner;
 }
 
@@ -169,15 +157,13 @@ function findIdOfText(finder: ColumnFinder, text: number, models: readonly numbe
   const isSeldomShared = counts.length < rows.length && unsharedCount > counts.length / 2;
   if (!isTaskTextName(names[text]) || !isSeldomShared) return undefined;
   const id = finder
-    .candidates('task')
-    .find(
-      (column) => !isTaskTextName(names[column]) && finder.levels(column, ...models).count === rows.length,
-    );
+    .namedLike('task')
+    .find((column) => !isTaskTextName(names[column]) && finder.tellsRowsApart(column, ...models));
   if (id !== undefined)
     finder.doubt(
       'task',
-      `${quote(finder.name(id))} was read as the task, although a few rows share their ${quote(finder.name(text))}.`,
-      [[text]],
+      `${finder.quoted(id)} was read as the task, although a few rows share their ${finder.quoted(text)}.`,
+      [text],
     );
   return id;
 }

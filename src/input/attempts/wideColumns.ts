@@ -23,7 +23,7 @@ interface NameParts {
   /** What the column holds: "correct". Empty if the name does not say. */
   stem: string;
   /** The run, model or system that it belongs to: "2". */
-  run: string;
+  owner: string;
 }
 
 /** Splits "run_1", "Try B", "answer 3" or "seed2_correct". */
@@ -35,29 +35,30 @@ function splitRunName(name: string): NameParts | null {
   );
   if (runIndex < 0) return null;
   const stem = words.filter((word, i) => i !== runIndex && !REPEAT_WORDS.includes(word)).join(' ');
+  // "choice_1" and "test_2" number options or tests, not runs.
   const holdsResult = isResultName(stem) && !/choice|option|test|judge/.test(stem);
-  return stem === '' || holdsResult ? { stem, run: words[runIndex] } : null;
+  return stem === '' || holdsResult ? { stem, owner: words[runIndex] } : null;
 }
 
 /** "gpt-4o" or "Claude answer" as what it holds and which model it is. */
 function splitModelName(name: string): NameParts | null {
-  const [, run = name, stem = ''] =
+  const [, owner = name, stem = ''] =
     /^(.+?)[ _.-]((?:is.)?correct|score|answer|prediction)$/i.exec(name) ?? [];
-  return namesModels([run]) ? { stem: stem.toLowerCase(), run } : null;
+  return namesModels([owner]) ? { stem: stem.toLowerCase(), owner } : null;
 }
 
 /** "cot_correct" or "answer_direct" as what it holds and a word that may name a system. */
 function splitSystemName(name: string): NameParts | null {
   const [, before, stem = '', after] = SYSTEM_COLUMN.exec(name) ?? [];
-  const run = before ?? after;
-  return run && !(before && after) ? { stem: stem.toLowerCase(), run } : null;
+  const owner = before ?? after;
+  return owner && !(before && after) ? { stem: stem.toLowerCase(), owner } : null;
 }
 
 /** Keeps the systems with both a mark and an answer. "format_correct" alone is a second mark, not a system "format". */
 function keepWholeSystems<T extends NameParts>(members: readonly T[]): T[] {
-  const has = (run: string, role: 'correct' | 'answer'): boolean =>
-    members.some((one) => one.run === run && suitsRole(one.stem, role));
-  return members.filter(({ run }) => has(run, 'correct') && has(run, 'answer'));
+  const has = (owner: string, role: 'correct' | 'answer'): boolean =>
+    members.some((one) => one.owner === owner && suitsRole(one.stem, role));
+  return members.filter(({ owner }) => has(owner, 'correct') && has(owner, 'answer'));
 }
 
 const SPLITTERS = { run: splitRunName, model: splitModelName, system: splitSystemName };
@@ -67,15 +68,15 @@ interface WideColumn extends NameParts {
   column: number;
 }
 
-/** Joins the columns with the same stem into one, with a cell for each of the `runs`. */
+/** Joins the columns with the same stem into one, with a cell for each of the `owners`. */
 function stackByStem(
   { rows }: CellTable,
   members: readonly WideColumn[],
-  runs: readonly string[],
+  owners: readonly string[],
   keys: readonly string[],
 ): Expansion['columns'] {
   return [...new Set(members.map(({ stem }) => stem))].flatMap((stem) => {
-    const sources = runs.map((run) => members.find((one) => one.stem === stem && one.run === run));
+    const sources = owners.map((owner) => members.find((one) => one.stem === stem && one.owner === owner));
     if (sources.filter(Boolean).length < 2) return [];
     const values = rows.map(({ cells }) => sources.map((source) => (source && cells[source.column]) ?? ''));
     if (stem) return { name: stem, values };
@@ -97,20 +98,20 @@ export function findWideColumns(
     return parts ? { ...parts, name, column } : [];
   });
   const members = per === 'system' ? keepWholeSystems(named) : named;
-  const runs = [...new Set(members.map(({ run }) => run))];
+  const owners = [...new Set(members.map(({ owner }) => owner))];
   const isOneChosen = members.some(({ name }) => name === chosen.correct || name === chosen.answer);
   // A user who chose one of these columns wants that one read, not all of them stacked.
-  if (runs.length < 2 || isOneChosen) return null;
+  if (owners.length < 2 || isOneChosen) return null;
 
   const keyColumn = findCandidates(table.names, 'key').at(0);
   const keys = keyColumn === undefined ? [] : cellsOf(table, keyColumn);
-  const columns = stackByStem(table, members, runs, keys);
+  const columns = stackByStem(table, members, owners, keys);
   const holds = (role: 'correct' | 'answer'): boolean => columns.some(({ name }) => suitsRole(name, role));
   const canBeGraded = holds('correct') || (holds('answer') && keys.length > 0);
   if (!canBeGraded) return null;
 
   // Runs are repeats, but each model or system has to stay apart.
-  if (per !== 'run') columns.push({ name: per, values: table.rows.map(() => runs) });
+  if (per !== 'run') columns.push({ name: per, values: table.rows.map(() => owners) });
   const quoted = members.map(({ name }) => quote(name));
   const meaning = per === 'run' ? 'repeated attempts' : `the attempts of different ${per}s`;
   return {

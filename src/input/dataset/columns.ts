@@ -26,6 +26,12 @@ export const MAX_NUMERIC_CLASSES = 20;
 /** Up to this many distinct words among numbers are typing errors, unless they repeat like categories. */
 const MAX_STRAY_WORDS = 5;
 const MIN_ROWS_FOR_COUNTER = 10;
+/** A counter ends above the number of rows if some were deleted. */
+const MAX_COUNTER_PER_ROW = 1.2;
+const MIN_SERIAL_DIGITS = 5;
+/** The share of an identifier's values that must be unique. A weaker hint in its name takes more. */
+const MIN_UNIQUE_IF_NAMED_ID = 0.5;
+const MIN_UNIQUE_OTHERWISE = 0.9;
 const ID_WORDS = new Set(['id', 'uuid', 'guid']);
 const NUMBERING_WORDS = new Set(['no', 'nr', 'number', 'index', 'idx', 'key', 'serial']);
 
@@ -49,12 +55,12 @@ const splitName = (name: string): string[] =>
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** Whether the values count the rows from 0 or 1, allowing for a few deleted rows. */
+/** Whether the values count the rows from 0 or 1. */
 function isCounter(values: readonly string[]): boolean {
   return (
     values.length >= MIN_ROWS_FOR_COUNTER &&
     [0, 1].includes(Number(values[0])) &&
-    Number(values.at(-1)) <= 1.2 * values.length &&
+    Number(values.at(-1)) <= MAX_COUNTER_PER_ROW * values.length &&
     values.every((value, i) => i === 0 || Number(value) > Number(values[i - 1]))
   );
 }
@@ -68,12 +74,15 @@ function isIdentifier(column: Column, values: readonly string[], table: DataTabl
   const uniqueShare = distinct / Math.min(filled, SAMPLE_SIZE);
   const firstWord = words.at(0) ?? '';
   const lastWord = words.at(-1) ?? '';
-  // The weaker the hint in the name, the more of the values must be unique.
-  if (ID_WORDS.has(firstWord) || ID_WORDS.has(lastWord)) return uniqueShare > 0.5;
-  if (NUMBERING_WORDS.has(lastWord) && filled >= MIN_ROWS_FOR_COUNTER) return uniqueShare > 0.9;
+  if (ID_WORDS.has(firstWord) || ID_WORDS.has(lastWord)) return uniqueShare > MIN_UNIQUE_IF_NAMED_ID;
+  if (NUMBERING_WORDS.has(lastWord) && filled >= MIN_ROWS_FOR_COUNTER)
+    return uniqueShare > MIN_UNIQUE_OTHERWISE;
   // Without such a name, only a first column of numbers can be one.
   if (index > 0 || type !== 'number') return false;
-  const isSerialNumber = !table.hasHeader && uniqueShare > 0.9 && values.every((value) => value.length >= 5);
+  const isSerialNumber =
+    !table.hasHeader &&
+    uniqueShare > MIN_UNIQUE_OTHERWISE &&
+    values.every((value) => value.length >= MIN_SERIAL_DIGITS);
   return isCounter(values) || (isSerialNumber && filled >= MIN_ROWS_FOR_COUNTER);
 }
 
@@ -81,11 +90,12 @@ function inferType(values: readonly string[], distinct: number): ColumnType {
   if (values.length === 0) return 'empty';
   const words = values.filter((cell) => !isNumeric(cell) && !isBoolean(cell) && !isMissingNumber(cell));
   if (words.length === 0) return values.every(isMissingNumber) ? 'empty' : 'number';
-  const isCategory = distinct <= Math.min(MAX_CLASSES, Math.max(3, values.length / 2));
-  if (words.length >= values.length / 2) return isCategory ? 'category' : 'text';
+  const hasFewValues = distinct <= Math.min(MAX_CLASSES, Math.max(3, values.length / 2));
+  if (words.length >= values.length / 2) return hasFewValues ? 'category' : 'text';
   // Numbers with some words: sizes such as "2, 4, more", codes such as ticket numbers, or typing errors.
-  if (words.length < Math.max(2, values.length / 10)) return 'number';
-  if (isCategory) return 'category';
+  const areWordsRare = words.length < Math.max(2, values.length / 10);
+  if (areWordsRare) return 'number';
+  if (hasFewValues) return 'category';
   return new Set(words).size > MAX_STRAY_WORDS ? 'text' : 'number';
 }
 

@@ -17,6 +17,8 @@ const FREQUENT_NAME =
   /^(?:species|survived|diagnosis|churn|churned|exited|default|fraud|isfraud|spam|result|quality|price|saleprice)$/;
 /** Categories that are seldom the target, even if they are the only ones. */
 const USUAL_FEATURE = /^(?:sex|gender)$/;
+/** In fewer rows, class names do not repeat enough to be distinguished from free text. */
+const MIN_ROWS_FOR_FREE_TEXT = 20;
 
 export const isTargetName = (name: string): boolean =>
   [EXPLICIT_NAME, USUAL_NAME, FREQUENT_NAME].some((pattern) => pattern.test(columnKey(name)));
@@ -44,12 +46,11 @@ function findByContents(candidates: readonly Column[], hasHeader: boolean): Targ
   const last = candidates[candidates.length - 1];
   const categories = candidates.filter(({ type }) => type === 'category');
   const classLike = candidates.filter(isClassLike);
-  // The last column is certain if it is the only one of categories, or a binary number with no rival at all.
-  const isOnlyClass =
-    last.type === 'category' ? categories.length === 1 : classLike.length === 1 && last.distinct === 2;
-  if (isClassLike(last) && isOnlyClass) return { column: last };
-  const [category] = categories;
   const isLastBinary = isClassLike(last) && last.distinct === 2;
+  const isLastOnlyCategory = isClassLike(last) && last.type === 'category' && categories.length === 1;
+  const isLastOnlyClass = isLastBinary && last.type === 'number' && classLike.length === 1;
+  if (isLastOnlyCategory || isLastOnlyClass) return { column: last };
+  const [category] = categories;
   if (categories.length === 1 && !isLastBinary && !USUAL_FEATURE.test(columnKey(category.name)))
     return { column: category, reason: 'being the only column of categories' };
   // Many files of the UCI repository have no header and the class first.
@@ -61,13 +62,12 @@ function findByContents(candidates: readonly Column[], hasHeader: boolean): Targ
 /** Chooses the column to predict, by its name, then by its contents, then by its position. */
 export function guessTarget(columns: readonly Column[], hasHeader: boolean): TargetGuess {
   const usable = columns.filter(({ type }) => type === 'number' || type === 'category');
-  // In a very small table, class names do not repeat enough to be distinguished from free text.
-  const shortTextColumns = columns.filter(({ type, filled }) => type === 'text' && filled < 20);
-  const hasWordTarget = shortTextColumns.length > 0 && usable.every(({ type }) => type === 'number');
   const named = columns.findLast(({ name, type }) => type === 'text' && EXPLICIT_NAME.test(columnKey(name)));
   if (named) return { column: named };
-  if (hasWordTarget && shortTextColumns.at(-1) === columns.at(-1))
-    return { column: columns[columns.length - 1], reason: 'its position' };
+  const last = columns.at(-1);
+  const mayEndWithClasses = last?.type === 'text' && last.filled < MIN_ROWS_FOR_FREE_TEXT;
+  if (mayEndWithClasses && usable.every(({ type }) => type === 'number'))
+    return { column: last, reason: 'its position' };
   if (usable.length === 0)
     throw new RangeError('every column holds free text or identifiers; expected numbers or categories');
   return findByName(usable) ?? findByContents(usable, hasHeader);

@@ -19,15 +19,25 @@ export interface GraphFormat {
 }
 
 const SIGNATURE_LENGTH = 20_000;
-/**
- * "graph {" or "strict digraph name {", at the start of a line or after a comment. A brace followed by ' or } is
- * excluded, because it starts the attributes of a NetworkX edge from a node called "graph".
- */
-const DOT_HEADER =
-  /(?:^|\*\/)[ \t]*(?:strict\s+)?(?:di)?graph\b\s*(?:(?:"[^"]*"|[^\s{["]+)\s*)?(?:(?:\/\/.*|\/\*.*\*\/)\s*)?\{(?!['}])|^[ \t]*(?:strict\s+)?digraph\b.*\{/im;
+const LINE_START_OR_COMMENT_END = /(?:^|\*\/)[ \t]*/;
+const DOT_KEYWORD = /(?:strict\s+)?(?:di)?graph\b\s*/;
+const OPTIONAL_NAME = /(?:(?:"[^"]*"|[^\s{["]+)\s*)?/;
+const OPTIONAL_COMMENT = /(?:(?:\/\/.*|\/\*.*\*\/)\s*)?/;
+/** Not "{'" or "{}", which start the attributes of a NetworkX edge from a node called "graph". */
+const OPENING_BRACE = /\{(?!['}])/;
+/** As in "graph {" or "strict digraph name {". */
+const DOT_HEADER = new RegExp(
+  [LINE_START_OR_COMMENT_END, DOT_KEYWORD, OPTIONAL_NAME, OPTIONAL_COMMENT, OPENING_BRACE]
+    .map(({ source }) => source)
+    .join(''),
+  'im',
+);
+/** "digraph" is unlikely to name a node, so anything may stand between it and the brace. */
+const LOOSE_DIGRAPH_HEADER = /^[ \t]*(?:strict\s+)?digraph\b.*\{/im;
+/** Diagrams that cannot be read still go to the Mermaid reader, whose error says which kinds can. */
 const OTHER_MERMAID_HEADER = /^[ \t]*(?:(?:sequence|class|state|er)Diagram(?:-v2)?[ \t]*$|```mermaid)/m;
 
-/** Formats with a signature near the start of the text. */
+/** Formats with a signature near the start of the text. The first that matches is used. */
 const SIGNED_FORMATS: readonly (GraphFormat & { signature: RegExp })[] = [
   { name: 'GraphML', signature: /<(?:\w{1,20}:)?graphml[\s>]/, read: readXmlGraph },
   { name: 'GEXF', signature: /<gexf[\s>]/, read: readXmlGraph },
@@ -36,6 +46,7 @@ const SIGNED_FORMATS: readonly (GraphFormat & { signature: RegExp })[] = [
   { name: 'KONECT (bipartite)', signature: /^%[ \t]*bip\b/, read: readKonectBipartite },
   { name: 'Pajek', signature: /^[ \t]*\*vertices\s/im, read: readPajek },
   { name: 'DOT', signature: DOT_HEADER, read: readDot },
+  { name: 'DOT', signature: LOOSE_DIGRAPH_HEADER, read: readDot },
   { name: 'GML', signature: /(?:^|")[ \t]*graph\s*\[/im, read: readGml },
   { name: 'Mermaid', signature: MERMAID_HEADER, read: readMermaid },
   { name: 'Mermaid', signature: OTHER_MERMAID_HEADER, read: readMermaid },

@@ -7,6 +7,8 @@ interface Block {
   children: Block[];
 }
 
+/** A quoted string, a comment, a bracket or a bare word. */
+const TOKEN = /"[^"]*"|#.*|[[\]]|[^\s[\]]+/g;
 const ENTITIES: Record<string, string> = { amp: '&', quot: '"', lt: '<', gt: '>' };
 
 function unquote(token: string): string {
@@ -32,7 +34,7 @@ function parseBlocks(text: string): Block {
   const stack: Block[] = [{ key: '', values: new Map(), children: [] }];
   /** The key whose value comes next, or null between pairs. */
   let key: string | null = null;
-  for (const { 0: token, index } of text.matchAll(/"[^"]*"|#.*|[[\]]|[^\s[\]]+/g)) {
+  for (const { 0: token, index } of text.matchAll(TOKEN)) {
     if (token.startsWith('#')) continue;
     const parent = stack[stack.length - 1];
     if (key === null) {

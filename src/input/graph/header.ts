@@ -9,8 +9,10 @@ const TARGET =
   /^(?:node|id)?(?:target|tgt|trg|dst|dest|destination|to|end|receiver|recipient|callee|child|tail|followee|alter|v|j)(?:node|vertex|agent)?(?:id|name)?$/;
 
 /** How far down the header may be, below titles and notes. */
-const MAX_TITLE_ROWS = 20;
+export const MAX_TITLE_ROWS = 20;
 const MAX_HEADER_COLUMNS = 1000;
+/** The widest plain row of an edge list: two endpoints, a weight and a time. */
+export const MAX_EDGE_COLUMNS = 4;
 
 export interface EdgeHeader {
   /** Index of the header among the rows. */

@@ -11,7 +11,11 @@ import { countFilled, dropEmptyColumns, type TextRow } from '../delimited.ts';
 import { isMissing, isNumeric, parseNumber } from '../numbers.ts';
 import { type ImportReport, quote, reportSkipped } from '../report.ts';
 import type { GraphBuilder } from './builder.ts';
-import { isPandasDefaultHeader } from './header.ts';
+import { isPandasDefaultHeader, MAX_EDGE_COLUMNS } from './header.ts';
+
+/** Smaller tables are read as edge lists. */
+const MIN_NODES = 3;
+const MAX_TITLE_ROWS = 10;
 
 /** Adds one edge for each pair of nodes with a nonzero entry in either direction. */
 export function addMatrix(graph: GraphBuilder, matrix: readonly number[][], names?: readonly string[]): void {
@@ -49,14 +53,15 @@ export function parseMatrix(rows: readonly TextRow[]): number[][] {
 /** Distinguishes a matrix from a numeric edge list that happens to be square. */
 function looksLikeMatrix(rows: readonly TextRow[]): boolean {
   const size = rows.length;
-  if (size < 3) return false;
+  if (size < MIN_NODES) return false;
   const isBinary = (cell: string): boolean => [0, 1].includes(parseEntry(cell));
   // Rows of zeros and ones count even if they are not square, so that `parseMatrix` can report the bad row.
-  if (rows.every(({ cells }) => cells.length >= Math.min(size, 4) && cells.every(isBinary))) return true;
+  if (rows.every(({ cells }) => cells.length >= Math.min(size, MAX_EDGE_COLUMNS) && cells.every(isBinary)))
+    return true;
   if (rows.some(({ cells }) => cells.length !== size || cells.map(parseEntry).some(Number.isNaN)))
     return false;
-  // Up to four columns could be edges with a weight and a time, so a small matrix must have a zero diagonal.
-  return size > 4 || rows.every(({ cells }, i) => parseEntry(cells[i]) === 0);
+  // A matrix that is narrow enough to be an edge list must have a zero diagonal.
+  return size > MAX_EDGE_COLUMNS || rows.every(({ cells }, i) => parseEntry(cells[i]) === 0);
 }
 
 const withoutLabels = (rows: readonly TextRow[]): TextRow[] =>
@@ -68,13 +73,16 @@ const areDistinct = (names: readonly string[]): boolean => new Set(names).size =
 function findMatrix(rows: readonly TextRow[]): { entries: readonly TextRow[]; names?: string[] } | null {
   const header = rows[0].cells;
   const body = rows.slice(1);
+  // The header has a name for each row below it, and may have a corner cell before them.
   const names = header.slice(-body.length);
   const byLabel = new Map(body.map((row) => [row.cells[0], row]));
   const hasHeader = names.length === body.length && header.length <= body.length + 1 && areDistinct(names);
   // Labels above and at the left. The rows may be in another order than the columns.
   if (hasHeader && body.every(({ cells }) => cells.length === body.length + 1)) {
     const ordered = withoutLabels(names.flatMap((name) => byLabel.get(name) ?? []));
-    if (ordered.length === body.length && (header[0] === '' || body.length > 3 || looksLikeMatrix(ordered)))
+    const hasEmptyCorner = header[0] === '';
+    const isTooWideForEdges = body.length + 1 > MAX_EDGE_COLUMNS;
+    if (ordered.length === body.length && (hasEmptyCorner || isTooWideForEdges || looksLikeMatrix(ordered)))
       return { entries: ordered, names };
     // Otherwise the rows are taken to be in the order of the columns, whatever their labels.
     if (byLabel.size === body.length && looksLikeMatrix(withoutLabels(body)))
@@ -104,7 +112,7 @@ function cropAt([header, ...below]: readonly TextRow[], labelColumn: number): Te
     columns.some((i) => isNumeric(row.cells[i]));
   const entryRows = below.filter(hasEntries);
   const sharedLabels = new Set(entryRows.filter(isNamedInHeader).map(labelOf));
-  if (sharedLabels.size < 3 || isNumeric(labelOf(header))) return null;
+  if (sharedLabels.size < MIN_NODES || isNumeric(labelOf(header))) return null;
   // This includes rows without entries, which belong to isolated nodes.
   const nodeRows = below.filter(isNamedInHeader);
   if (nodeRows.length !== columns.length || !entryRows.every(isNamedInHeader))
@@ -119,11 +127,11 @@ function cropAt([header, ...below]: readonly TextRow[], labelColumn: number): Te
 
 /**
  * Cuts out a matrix whose row labels repeat its header, leaving out titles, notes and totals. The header is sought in
- * the first ten rows, and the labels in the first or last column. Returns null if there is no such matrix, and throws
+ * the first rows, and the labels in the first or last column. Returns null if there is no such matrix, and throws
  * if rows or columns are missing from it.
  */
 function cropLabelledMatrix(rows: readonly TextRow[]): TextRow[] | null {
-  for (const [start, header] of rows.slice(0, 10).entries()) {
+  for (const [start, header] of rows.slice(0, MAX_TITLE_ROWS).entries()) {
     const fromHeader = rows.slice(start);
     const cropped = cropAt(fromHeader, 0) ?? cropAt(fromHeader, header.cells.length - 1);
     if (cropped) return cropped;
@@ -151,8 +159,10 @@ export function readAdjacencyMatrix(rows: TextRow[], graph: GraphBuilder, report
   // The middle row is unlikely to be a title or a note.
   const width = rows[rows.length >> 1].cells.length;
   const start = rows.findIndex((row) => countFilled(row) > 1);
+  const height = rows.length - start;
+  if (start < 0 || width < MIN_NODES || height < MIN_NODES) return false;
   // A table that is much longer than it is wide is an edge list.
-  if (start < 0 || width < 3 || rows.length - start < 3 || rows.length - start > 2 * width) return false;
+  if (height > 2 * width) return false;
   const filled = dropEmptyColumns(rows.slice(start));
   if (isPandasEdgeList(filled)) return false;
   const needsCropping = filled[0].cells.some(isTotal) || !findMatrix(filled);

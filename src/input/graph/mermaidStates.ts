@@ -11,6 +11,7 @@ import { quote } from '../report.ts';
 import { type DiagramListener, type DiagramNode, toPlainText } from './mermaidSyntax.ts';
 
 const MAX_LINE_LENGTH = 2000;
+/** A blank line, a comment, a keyword for styling or notes with its arguments, or a text for screen readers. */
 const IGNORED =
   /^(?:$|#|(?:direction|classDef|class|style|click|scale|hide|note)\s+[^\s:-]|acc(?:Title|Descr)\s*[:{])/;
 /** Statements of several lines, by their first line and their last. */

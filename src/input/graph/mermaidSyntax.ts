@@ -63,11 +63,13 @@ const decodeEntities = (text: string): string =>
       : (ENTITIES.get(name) ?? entity);
   });
 
-/** The visible lines of a label, without HTML, Markdown or LangGraph's metadata below the rule. */
-export const toPlainText = (label: string): string =>
-  decodeEntities(
-    label
-      .split(/<hr\b/)[0]
-      .replace(/<br\s*\/?>|\\n/gi, '\n')
-      .replace(/<\/?[a-z][^<>]*>|\bfa[a-z]?:fa-[\w-]+|\*\*|`/gi, ' '),
-  ).trim();
+const LINE_BREAK = /<br\s*\/?>|\\n/gi;
+/** An HTML tag, an icon such as "fa:fa-user", or Markdown's marks for bold text and code. */
+const MARKUP = /<\/?[a-z][^<>]*>|\bfa[a-z]?:fa-[\w-]+|\*\*|`/gi;
+
+/** The visible lines of a label. */
+export function toPlainText(label: string): string {
+  // LangGraph puts a node's metadata below a horizontal rule.
+  const [aboveRule] = label.split(/<hr\b/);
+  return decodeEntities(aboveRule.replace(LINE_BREAK, '\n').replace(MARKUP, ' ')).trim();
+}

@@ -6,6 +6,8 @@
 import type { GraphBuilder } from './builder.ts';
 
 const HEADER = /^[ \t]*(\d+)[ \t]+(\d+)(?:[ \t]+([01]{1,3})(?:[ \t]+(\d+))?)?[ \t]*$/;
+/** Allows for comments and blank lines beside the one line per node. */
+const MAX_EXTRA_LINES = 1000;
 
 interface MetisFile {
   nodeCount: number;
@@ -24,16 +26,20 @@ function splitFile(text: string): MetisFile | null {
   const start = lines.findIndex((row) => row.text.trim() !== '');
   const header = HEADER.exec(lines[start]?.text ?? '');
   if (!header) return null;
-  const nodeCount = Number(header[1]);
+  const [, nodes, edges, format = '', weightsPerNode = '1'] = header;
+  const nodeCount = Number(nodes);
   // The three digits of the format say whether a line starts with a size, with node weights, and has edge weights.
-  const [hasSize, hasNodeWeights, hasEdgeWeights] = Array.from((header[3] ?? '').padStart(3, '0'), Number);
-  const leadingNumbers = hasSize + hasNodeWeights * Number(header[4] ?? 1);
+  const [hasSize, hasNodeWeights, hasEdgeWeights] = Array.from(
+    format.padStart(3, '0'),
+    (digit) => digit === '1',
+  );
+  const leadingNumbers = (hasSize ? 1 : 0) + (hasNodeWeights ? Number(weightsPerNode) : 0);
   const rows = lines.slice(start + 1);
   while (rows.length > nodeCount && rows.at(-1)?.text.trim() === '') rows.pop();
   return {
     nodeCount,
-    edgeCount: Number(header[2]),
-    hasEdgeWeights: hasEdgeWeights === 1,
+    edgeCount: Number(edges),
+    hasEdgeWeights,
     rows,
     listNeighbours: (row) =>
       (row.match(/\S+/g) ?? []).slice(leadingNumbers).filter((_, i) => !hasEdgeWeights || i % 2 === 0),
@@ -48,16 +54,15 @@ function countLines(text: string): number {
 
 /** METIS has no signature, so it is recognized by lines that fit the counts in the first one. */
 export function looksLikeMetis(text: string): boolean {
-  const header = HEADER.exec(/^[^%\n].*/m.exec(text)?.[0] ?? '');
+  const firstUncommentedLine = /^[^%\n].*/m.exec(text)?.[0] ?? '';
+  const [, nodes] = HEADER.exec(firstUncommentedLine) ?? [];
   // Rule out a large edge list without splitting it.
-  if (!header || Math.abs(countLines(text) - Number(header[1])) > 1000) return false;
+  if (!nodes || Math.abs(countLines(text) - Number(nodes)) > MAX_EXTRA_LINES) return false;
   const file = splitFile(text);
   if (!file || file.rows.length !== file.nodeCount) return false;
   const lists = file.rows.map((row) => file.listNeighbours(row.text).map(Number));
-  if (
-    !lists.every((list) => list.every((node) => Number.isInteger(node) && node >= 1 && node <= lists.length))
-  )
-    return false;
+  const isNode = (node: number): boolean => Number.isInteger(node) && node >= 1 && node <= lists.length;
+  if (!lists.every((list) => list.every(isNode))) return false;
   // No edge list has rows this uneven, so wrong counts are then reported as errors in a METIS file.
   if (lists.some(({ length }) => length > 3) && lists.some(({ length }) => length !== lists[0].length))
     return true;

@@ -16,30 +16,49 @@ import {
 } from '../delimited.ts';
 import { type ImportReport, quote, reportSkipped } from '../report.ts';
 import { quoteHashNames } from './hashNames.ts';
-import { findEndpointColumns } from './header.ts';
+import { findEndpointColumns, MAX_EDGE_COLUMNS, MAX_TITLE_ROWS } from './header.ts';
 
 const ARROWS = new Set(['--', '->', '<->', '<-', '—', '–', '-', '→', '-->']);
 /** A quoted name, a Python tuple or a bare word. */
 const WORD = /"(?:[^"]|""){0,1000}"|\([^()]{0,200}\)(?![^\s,;])|[^\s,;]+/g;
+/** A word that starts a comment, a NetworkX attribute dictionary or a Markdown fence. */
+const COMMENT_OR_ATTRIBUTES = /^(?:[#%{]|\/\/|```)/;
+const ARROW_IN_WORD = /<?--?>|--|→/;
+const QUOTED_OR_TUPLE = /"[^"]*"|\([^()]*\)/g;
+/** Attributes or a comment, up to the end of the line. */
+const TRAILING_REMARK = /(?:\{|\s(?:#|%|\/\/)).*/;
+/** A space that neither precedes nor lies within a comment, and precedes no attributes. */
+const SPACE_IN_NAME = /^[^#%/]* [^#%/{]*$/;
+/** Lines whose cells are separated by spaces, even if they contain commas. */
+const SPACE_SEPARATED_LINES = [
+  /^[^\s,;]+: /, // a: b, c
+  /^\S+ <?-[->] /, // a -> b
+  /^\d+ \d+\b/, // 1 2,7
+  /^[^\s,;]+ [^\s,;]+ \d+,\d+$/, // a b 0,5
+];
+
+/** The patterns see only this many characters, which bounds their time. */
+const MAX_SCANNED_LINE = 20_000;
+const MAX_SCANNED_CELL = 200;
 
 /** The names on a free-form line, without arrows, comments and NetworkX attribute dictionaries. */
 function splitWords(line: string): string[] {
   const words: string[] = [];
   for (const word of line.match(WORD) ?? []) {
-    if (/^(?:[#%{]|\/\/|```)/.test(word)) break;
+    if (COMMENT_OR_ATTRIBUTES.test(word)) break;
     if (/^".*"$/.test(word)) words.push(cleanCell(word.slice(1, -1).replaceAll('""', '"')));
     else if (!ARROWS.has(word)) words.push(cleanCell(word));
   }
   // "a->b" is an edge, not a node.
-  return words.length === 1 ? words[0].split(/<?--?>|--|→/).filter(Boolean) : words.slice();
+  return words.length === 1 ? words[0].split(ARROW_IN_WORD).filter(Boolean) : words.slice();
 }
 
 /** Removes quoted names, tuples, comments and attributes, whose commas and semicolons do not separate columns. */
 const maskLine = (line: string): string =>
   line
-    .slice(0, 20_000)
-    .replace(/"[^"]*"|\([^()]*\)/g, 'x')
-    .replace(/(?:\{|\s(?:#|%|\/\/)).*/, '')
+    .slice(0, MAX_SCANNED_LINE)
+    .replace(QUOTED_OR_TUPLE, 'x')
+    .replace(TRAILING_REMARK, '')
     .trimEnd()
     .replace(/[,;]$/, '');
 
@@ -52,9 +71,7 @@ function detectGraphDelimiter(text: string): Delimiter {
     for (const delimiter of DELIMITERS)
       if (findEndpointColumns(splitRecord(line, delimiter) ?? [])) return delimiter;
   const masked = lines.map(maskLine).filter((line) => /[\s,;|]/.test(line.trim()));
-  // An adjacency list ("a: b, c"), an arrow, or a weight after the names ("1 2,7", "a b 0,5").
-  const isFreeForm = (line: string): boolean =>
-    /^[^\s,;]+: |^\S+ <?-[->] |^\d+ \d+\b|^[^\s,;]+ [^\s,;]+ \d+,\d+$/.test(line);
+  const isFreeForm = (line: string): boolean => SPACE_SEPARATED_LINES.some((pattern) => pattern.test(line));
   return 2 * masked.filter(isFreeForm).length > masked.length ? ' ' : detectDelimiter(masked);
 }
 
@@ -65,16 +82,16 @@ const LINE_SUFFIX = /\s(?:#|%|\/\/) |[\s,;]\{/;
 
 /** Splits rows again where a hand-written list mixes separators, or ends a line with a comment or attributes. */
 function tidyRows(rows: TextRow[], lines: readonly string[], delimiter: Delimiter): TextRow[] {
-  // In the second cell, a space before a comment or attributes does not count.
   const hasSpacedName = ({ cells }: TextRow): boolean =>
-    cells.length > 1 && (cells[0].includes(' ') || /^[^#%/]* [^#%/{]*$/.test(cells[1].slice(0, 200)));
+    cells.length > 1 && (cells[0].includes(' ') || SPACE_IN_NAME.test(cells[1].slice(0, MAX_SCANNED_CELL)));
   // With a header, or with names that contain spaces, the delimiter is trusted and no line is split into words.
   const hasSpacedNames = rows.some(hasSpacedName);
-  const hasHeader = rows.slice(0, 20).some(({ cells }) => findEndpointColumns(cells));
+  const hasHeader = rows.slice(0, MAX_TITLE_ROWS).some(({ cells }) => findEndpointColumns(cells));
   return rows.map((row) => {
     const line = lines[row.line - 1];
     if (line.includes('"')) return row;
-    const isFreeForm = row.cells.length === 1 || (FREE_FORM_SIGN.test(line) && row.cells.length < 5);
+    const isFreeForm =
+      row.cells.length === 1 || (FREE_FORM_SIGN.test(line) && row.cells.length <= MAX_EDGE_COLUMNS);
     if (isFreeForm && !hasHeader && !hasSpacedNames) {
       const words = splitWords(line);
       // The first row may be a title, so it is split only if that gives an edge.

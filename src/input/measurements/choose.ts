@@ -4,7 +4,7 @@
  */
 
 import { listSome, quote } from '../report.ts';
-import { findGroupColumns, findPooledColumns, isFactor } from './groups.ts';
+import { findGroupColumns, findPooledColumns, isSetting } from './groups.ts';
 import {
   AGENT_COUNT_NAME_SCORE,
   isLabelName,
@@ -44,13 +44,17 @@ const kindOf = (table: MeasurementTable, name: string): MeasuredKind | undefined
   return kind ?? kindFromName(name, unit);
 };
 
+/** Labels, error bars or a reference line. */
+const isAuxiliary = (name: string): boolean =>
+  isLabelName(name) || isSpreadName(name) || isReferenceName(name);
+
 /** Best first. A tie keeps the order of the file. */
 const rank = (names: readonly string[], score: (name: string) => number): { name: string; score: number }[] =>
   names.map((name) => ({ name, score: score(name) })).sort((a, b) => b.score - a.score);
 
 /**
  * How likely a column is to be the size. A column that is named like one scores `named`, plus its `sizeNameScore` if
- * it has at least three distinct values. An auxiliary column holds labels, error bars or a reference line.
+ * it has at least three distinct values. That makes it at least `clearlyNamed`.
  */
 const SIZE_SCORE = {
   impossible: -2,
@@ -82,11 +86,11 @@ function scoreAsSize(table: MeasurementTable, name: string): number {
   if (distinct < 2 || kind) return SIZE_SCORE.impossible;
   const isWhole = numbers.every((value) => Number.isInteger(value) && value >= 0);
   const isPercentOrTime = /^(?:%|[mun]?s)$/.test(unit);
-  const named = isPercentOrTime ? 0 : Math.max(sizeNameScore(name), sizeNameScore(unit));
+  const nameScore = isPercentOrTime ? 0 : Math.max(sizeNameScore(name), sizeNameScore(unit));
   // "user" and "cpu" are times unless they are whole numbers, but an average concurrency need not be whole.
-  if (named > 0 && (isWhole || !isSecondaryName(name)))
-    return distinct < 3 ? SIZE_SCORE.named : SIZE_SCORE.named + named;
-  if (isLabelName(name) || isSpreadName(name) || isReferenceName(name)) return SIZE_SCORE.auxiliary;
+  if (nameScore > 0 && (isWhole || !isSecondaryName(name)))
+    return distinct < 3 ? SIZE_SCORE.named : SIZE_SCORE.named + nameScore;
+  if (isAuxiliary(name)) return SIZE_SCORE.auxiliary;
   if (kindOf(table, name)) return SIZE_SCORE.measured;
   return isWhole ? SIZE_SCORE.whole : SIZE_SCORE.fractional;
 }
@@ -98,8 +102,8 @@ function isProportional(pairs: readonly [number, number][]): boolean {
 
 function scoreAsValue(table: MeasurementTable, name: string, x: string): number {
   if (detailOf(table, name).kind) return VALUE_SCORE.declared;
-  if (isLabelName(name) || isSpreadName(name) || isReferenceName(name)) return VALUE_SCORE.auxiliary;
-  if (scoreAsSize(table, name) >= SIZE_SCORE.named || isFactor(table, name, x)) return VALUE_SCORE.setting;
+  if (isAuxiliary(name)) return VALUE_SCORE.auxiliary;
+  if (scoreAsSize(table, name) >= SIZE_SCORE.named || isSetting(table, name, x)) return VALUE_SCORE.setting;
   if (isSecondaryName(name) || new Set(numbersOf(table, name)).size < 2) return VALUE_SCORE.unlikely;
   // An exact multiple of the size was probably computed from it.
   if (isProportional(pairsOf(table, x, name)))
@@ -196,16 +200,16 @@ function chooseKind(
 }
 
 function chooseGroup(table: MeasurementTable, x: string, y: string, ambiguities: Ambiguity[]): string[] {
-  const factors = findGroupColumns(
+  const settings = findGroupColumns(
     table,
     table.columns.filter((name) => name !== x && name !== y),
     x,
   );
   // The pairs are [size, value], so a map of them has one entry per distinct size.
-  const canBeFitted = groupsOf(table, { x, y, group: factors }).some(
+  const canBeFitted = groupsOf(table, { x, y, group: settings }).some(
     ({ pairs }) => new Map(pairs).size >= MIN_GROUP_SIZES,
   );
-  const group = canBeFitted ? factors : [];
+  const group = canBeFitted ? settings : [];
   const pooled = findPooledColumns(table, [x, ...group], y);
   if (pooled.length > 0)
     ambiguities.push({

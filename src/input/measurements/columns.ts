@@ -23,6 +23,8 @@ const MAX_CELL_WARNINGS = 5;
 const MAX_UNIQUE_CATEGORIES = 50;
 /** One reading of "1,164" is ruled out if its ratio of largest to smallest value is this many times the other's. */
 const DECISIVE_SPAN = 30;
+/** Up to this factor, the two ratios differ only by rounding. */
+const EQUAL_SPAN = 1.001;
 
 const isBlank = (cell: string): boolean => isMissing(cell) || /^[-–—]+$/.test(cell);
 
@@ -90,10 +92,12 @@ function readWithUnknownMark(
   // The wrong mark scales some cells by 1,000, which stretches the range. A large ratio thus speaks for the comma.
   const spanRatio = maxOverMin(point.values) / maxOverMin(comma.values);
   const written = quantities[row]?.digits ?? '';
-  if (spanRatio > DECISIVE_SPAN && (written.includes(',') || table.delimiter !== ',')) return [comma];
+  const mayUseDecimalComma = written.includes(',') || table.delimiter !== ',';
+  if (spanRatio > DECISIVE_SPAN && mayUseDecimalComma) return [comma];
+  if (spanRatio < 1 / DECISIVE_SPAN) return [point];
   // A point is a decimal point, except where semicolons suggest a decimal comma and that reading has a narrower range.
-  const isPlainDecimal = written.includes('.') && (spanRatio < 1.001 || table.delimiter !== ';');
-  if (spanRatio < 1 / DECISIVE_SPAN || isPlainDecimal) return [point];
+  const isPlainDecimal = written.includes('.') && (spanRatio < EQUAL_SPAN || table.delimiter !== ';');
+  if (isPlainDecimal) return [point];
   const twin = `${point.name} (decimal comma)`;
   const role = written.includes(',') ? 'a thousands separator' : 'a decimal point';
   const reason = `The mark in ${quote(written)} (line ${table.rows[row].line}) was read as ${role}.`;
@@ -138,6 +142,12 @@ function makeNamesUnique(columns: readonly Column[]): void {
   }
 }
 
+/** The unnamed column that pandas and R write before the data. It has gaps if rows were filtered out. */
+function isRowIndex(name: string, cells: readonly string[]): boolean {
+  const isConsecutive = cells.every((cell, row) => Number(cell) === Number(cells[0]) + row);
+  return isIndexName(name) && (isConsecutive || cells[0] === '0');
+}
+
 /** `warnings` names the columns that look like measurements but cannot be read. */
 export function readColumns(table: CellTable): { columns: Column[]; warnings: string[] } {
   const { names, rows, delimiter } = table;
@@ -148,8 +158,7 @@ export function readColumns(table: CellTable): { columns: Column[]; warnings: st
   const warnings: string[] = [];
   const columns = names.flatMap((name, column): Column[] => {
     const cells = cellsOf(column);
-    const isRowNumber = cells.every((cell, row) => Number(cell) === Number(cells[0]) + row);
-    if (isIndexName(name) && names.length > 2 && (isRowNumber || cells[0] === '0')) return [];
+    if (names.length > 2 && isRowIndex(name, cells)) return [];
     const filled = cells.filter((cell) => !isBlank(cell));
     const readable = quantities[column].filter(Boolean).length;
     const isMeasure = !isLabelName(name) && (kindFromName(name) !== undefined || sizeNameScore(name) > 0);

@@ -5,6 +5,9 @@ import { isLabelName, sizeNameScore } from './names.ts';
 import { parseQuantity } from '../tables/quantity.ts';
 
 const MAX_NAME_LENGTH = 500;
+/** Including its separator. */
+const MAX_WORD_LENGTH = 32;
+/** A whole or decimal number that is not part of a longer one. */
 const NUMBER = /(?<![\d.])\d{1,15}(?:\.\d{1,15})?(?![\d])/g;
 /** Captures a word, and the separator after it. */
 const WORD_AT_END = /([A-Za-z][A-Za-z_]{0,30}?)([ :=_-]?)$/;
@@ -19,7 +22,8 @@ interface EmbeddedNumber {
 
 /** What a number is called after the words beside it. Null if its digits belong to a word, as in "Sha256". */
 function nameNumber(text: string, digits: string, at: number): string | null {
-  const [, wordBefore = '', separator = ''] = WORD_AT_END.exec(text.slice(Math.max(0, at - 32), at)) ?? [];
+  const [, wordBefore = '', separator = ''] =
+    WORD_AT_END.exec(text.slice(Math.max(0, at - MAX_WORD_LENGTH), at)) ?? [];
   const wordAfter = WORD_AT_START.exec(text.slice(at + digits.length))?.[1] ?? '';
   const lastPart = wordBefore.split('_').at(-1) ?? '';
   const sizeWord = [wordBefore, lastPart, wordAfter].find((word) => sizeNameScore(word) > 0);
@@ -50,7 +54,7 @@ const mask = (text: string, numbers: readonly EmbeddedNumber[]): string =>
     text,
   );
 
-/** Gives each number that varies between the names in a column a column of its own. */
+/** Adds a column for each number that varies between the texts in `column`, and masks it there. */
 function extractSizes(table: CellTable, column: number): CellTable {
   const numbers = table.rows.map(({ cells }) => findNumbers(cells[column] ?? ''));
   const values = new Map<string, Set<string>>();

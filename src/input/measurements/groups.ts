@@ -17,27 +17,35 @@ const isOutcome = (table: MeasurementTable, name: string): boolean =>
   /error|fail|correct/i.test(name) ||
   valuesOf(table, name).includes(0);
 
-/** Whether the values of a column each occur at several sizes, as a setting's do and a measurement's do not. */
-export function isFactor(table: MeasurementTable, name: string, x: string): boolean {
+/** A setting's values occur at this many sizes on average. Without another sign of a setting, it takes more. */
+const MIN_SIZES = 2;
+const MIN_SIZES_WITHOUT_HINT = 3;
+/** A column is a setting in any row order if this share of all combinations of a value and a size occur. */
+const MIN_COVERAGE = 0.8;
+
+/** Whether a column is a setting: each of its values occurs at several sizes, which a measurement's do not. */
+export function isSetting(table: MeasurementTable, name: string, x: string): boolean {
   const [cells, sizes] = [valuesOf(table, name), valuesOf(table, x)];
-  const levels = countDistinct(cells);
-  const sizeCount = countDistinct(sizes);
-  // Distinct pairs of a value and a size: `pairs / levels` is the mean number of sizes at which a value occurs.
-  const pairs = countDistinct(cells, sizes);
+  const valueCount = countDistinct(cells);
   const { categories, kind } = detailOf(table, name);
-  // A column has a `kind` only if the tool's format says that it is the measurement.
-  if (levels < 2 || kind || isLabelName(name) || isSpreadName(name)) return false;
-  // Text that only changes with the size may just describe it, so each value must then span more sizes.
-  const minSizesPerCategory = pairs > sizeCount ? 2 : 3;
-  if (categories) return pairs >= minSizesPerCategory * levels;
-  // With one value per size, the column is a function of the size.
-  if (pairs === sizeCount) return false;
-  if (sizeNameScore(name) > 0) return pairs >= 2 * levels;
+  const isDeclaredMeasurement = kind !== undefined;
+  if (valueCount < 2 || isDeclaredMeasurement || isLabelName(name) || isSpreadName(name)) return false;
+
+  const sizeCount = countDistinct(sizes);
+  const combinations = countDistinct(cells, sizes);
+  const sizesPerValue = combinations / valueCount;
+  const isFunctionOfSize = combinations === sizeCount;
+  // Text that only changes with the size may just describe it.
+  if (categories) return sizesPerValue >= (isFunctionOfSize ? MIN_SIZES_WITHOUT_HINT : MIN_SIZES);
+  if (isFunctionOfSize) return false;
+  const isNamedLikeSize = sizeNameScore(name) > 0;
+  if (isNamedLikeSize) return sizesPerValue >= MIN_SIZES;
+
+  if (isOutcome(table, name) || sizeCount < MIN_SIZES_WITHOUT_HINT) return false;
   // A block is a run of consecutive rows with one value, as when each setting was measured in turn.
   const blocks = cells.filter((cell, row) => row === 0 || cell !== cells[row - 1]).length;
-  const isInBlocks = blocks === levels && pairs >= 3 * levels;
-  const coversNearlyAllSizes = pairs >= 0.8 * levels * sizeCount;
-  return !isOutcome(table, name) && sizeCount >= 3 && (isInBlocks || coversNearlyAllSizes);
+  const isInBlocks = blocks === valueCount && sizesPerValue >= MIN_SIZES_WITHOUT_HINT;
+  return isInBlocks || combinations >= MIN_COVERAGE * valueCount * sizeCount;
 }
 
 /**
@@ -51,7 +59,7 @@ export function findGroupColumns(table: MeasurementTable, names: readonly string
   const sizes = valuesOf(table, x);
   const chosen: string[] = [];
   for (const name of names.toSorted((a, b) => isText(b) - isText(a))) {
-    if (!isFactor(table, name, x)) continue;
+    if (!isSetting(table, name, x)) continue;
     const cells = valuesOf(table, name);
     const finerKeys = keys.map((key, row) => `${key},${cells[row]}`);
     const curves = countDistinct(finerKeys);

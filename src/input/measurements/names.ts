@@ -7,10 +7,12 @@ import type { MeasuredKind } from './table.ts';
 /** The things whose number can be the size of a system. */
 const COUNTED =
   'agent|user|client|thread|thd|processor|process|proc|core|cpu|gpu|node|worker|server|replica|machine|instance|connection|conn|vu|rank|task|job|shard|partition|pod|executor|consumer|producer|goroutine|session|peer|voter';
+/** What may stand before one of them, as in "num_threads" or "virtual users". */
+const COUNT_PREFIX =
+  'n|nb|nr|num|no|numberof|of|alloc|mpi|omp|ompnum|max|active|virtual|concurrent|parallel|worker|cpu';
+const CONCURRENCY = 'conc|concurrency|parallelism|np|gomaxprocs|(?:team|group|pool|cluster|world)size';
 /** Matches "threads", "numworkers", "gpucount" or "concurrency", as `keyOf` spells them. */
-const AGENTS_NAME = new RegExp(
-  `^(?:conc|concurrency|parallelism|np|gomaxprocs|(?:team|group|pool|cluster|world)size|(?:n|nb|nr|num|no|numberof|of|alloc|mpi|omp|ompnum|max|active|virtual|concurrent|parallel|worker|cpu)?(?:${COUNTED})e?s?(?:count|n)?)$`,
-);
+const AGENTS_NAME = new RegExp(`^(?:${CONCURRENCY}|(?:${COUNT_PREFIX})?(?:${COUNTED})e?s?(?:count|n)?)$`);
 const GENERIC_SIZE_NAME = /^(?:[npjcx]|size|load|scale|argument)$/;
 
 /** The lookbehind keeps "hops", "loops" and "drops" from counting as "ops". */
@@ -19,6 +21,8 @@ const LATENCY_NAME = /latenc|^lat(?:[mun]?s)?$|response|wait|delay|sojourn|^p\d\
 const TIME_NAME = /time|duration|elapsed|makespan|second|minute|^wall|^real$/;
 const COST_NAME =
   /cost|token|message|msgs|byte|memory|rss|alloc|sent|error|loss|regret|usd|price|call|round|step|energy|hops/;
+/** Money or memory, such as "$", "MiB" or "B/op". */
+const COST_UNIT = /^(?:[$€£]|[kKMGT]?i?B)(?:\/op)?$/;
 const SCORE_NAME = /success|accura|score|reward|return|quality|percent(?!ile)|efficiency|^acc$|^f1$|^pass/;
 /** "req/s", "cell-updates/cpu_second", "jobs per second". */
 const PER_TIME =
@@ -69,7 +73,7 @@ export function kindFromName(name: string, unit = unitInName(name)): MeasuredKin
   if (LATENCY_NAME.test(key) && !/throughput/.test(key)) return 'latency';
   if (RATE_NAME.test(key) || unit === '×') return 'rate';
   if (TIME_NAME.test(key)) return 'time';
-  if (COST_NAME.test(key) || /^(?:[$€£]|[kKMGT]?i?B)(?:\/op)?$/.test(unit)) return 'cost';
+  if (COST_NAME.test(key) || COST_UNIT.test(unit)) return 'cost';
   return unit === '%' ? 'score' : undefined;
 }
 

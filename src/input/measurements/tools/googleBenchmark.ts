@@ -28,6 +28,10 @@ const RESULT_LINE = /(?:BM_|\/threads:)\S{0,300} {1,300}[\d.]{1,20} ([num]?s) {1
 const BOOKKEEPING =
   /^(?:name|run_\w+|\w+_index|repetitions|threads|iterations|real_time|cpu_time|time_unit|label|aggregate_\w+|error_\w+|skip\w+|big_o|rms|\w+_coefficient)$/;
 
+/** Factors beyond which a difference between two times is not taken for noise. */
+const CLEAR_FALL = 1.5;
+const CLEAR_CPU_EXCESS = 1.2;
+
 /** Whether Time falls clearly as threads are added, or is clearly below the CPU time of one thread. */
 function isDividedByThreads(runs: readonly Run[]): boolean {
   const firstTimes = new Map<string, number>();
@@ -35,8 +39,8 @@ function isDividedByThreads(runs: readonly Run[]): boolean {
     const benchmark = name.replace(/\/threads:\d+/, '');
     const firstTime = firstTimes.get(benchmark) ?? Number(time);
     firstTimes.set(benchmark, firstTime);
-    const hasFallen = Number(time) < firstTime / 1.5;
-    const isBelowCpu = Number(cpu) > 1.2 * Number(time) && !name.includes('/process_time');
+    const hasFallen = Number(time) < firstTime / CLEAR_FALL;
+    const isBelowCpu = Number(cpu) > CLEAR_CPU_EXCESS * Number(time) && !name.includes('/process_time');
     if (hasFallen || isBelowCpu) return true;
   }
   return false;
@@ -109,6 +113,7 @@ function readConsoleResult(
   words: readonly string[],
   counterNames: readonly string[],
 ): Omit<Run, 'line'> | null {
+  // A name may contain spaces, so it ends where two times in one unit begin, as in "120 ns 470 ns".
   const startsTimes = (word: string, i: number): boolean =>
     /^\d/.test(word) && /^[num]?s$/.test(words[i + 1] ?? '') && words[i + 3] === words[i + 1];
   const errorAt = words.findIndex((word) => word === 'ERROR' || word === 'SKIPPED:');

@@ -18,6 +18,7 @@ export const serving: Tool = {
     return { ...table, sizes: SERVING_LOADS, value: { name: 'output_throughput', kind: 'rate' } };
   },
 
+  // In llama-batched-bench's table, B is the batch size, and S_TG the speed of text generation in tokens per second.
   readTable(table) {
     const isBatchedBench = ['B', 'N_KV', 'S_TG t/s'].every((name) => table.names.includes(name));
     return isBatchedBench ? { ...table, sizes: ['B'], value: { name: 'S_TG t/s', kind: 'rate' } } : null;
