@@ -31,18 +31,21 @@ export function drawSkill(
   return Math.min(1, Math.max(0, drawUnclamped(random, distribution, mean, deviation)));
 }
 
+/** Each distribution is scaled and shifted to have the given mean and standard deviation. */
 function drawUnclamped(random: Chance, distribution: Distribution, mean: number, deviation: number): number {
   switch (distribution) {
     case 'normal':
       return mean + deviation * random.normal(0, 1);
     case 'uniform':
+      // A uniform variable between −√3 and √3 has a standard deviation of 1.
       return mean + deviation * Math.sqrt(3) * (2 * random.uniform() - 1);
     case 'lognormal': {
       if (mean === 0) return 0;
-      const variance = log(1 + (deviation * deviation) / (mean * mean));
-      return random.logNormal(log(mean) - variance / 2, Math.sqrt(variance));
+      const varianceOfLog = log(1 + (deviation * deviation) / (mean * mean));
+      return random.logNormal(log(mean) - varianceOfLog / 2, Math.sqrt(varianceOfLog));
     }
     case 'exponential':
+      // An exponential variable's mean equals its standard deviation.
       return mean - deviation + (deviation > 0 ? random.exponential(deviation) : 0);
     case 'constant':
       return mean;

@@ -40,8 +40,15 @@ const params = {
   ...commonTraitParams,
 };
 
-/** Labels of the Specialty channel. Generalists are shown as "all". */
+/** The categories of the Specialty channel: "all" for a generalist, then a letter for each type of work. */
 const specialtyLabels = ['all', ...Array.from('ABCDEFGHIJKLMNOP')];
+
+/** The index in `specialtyLabels` of an agent with these skills. */
+function specialtyCategory(skills: Float64Array): number {
+  const best = skills.indexOf(Math.max(...skills));
+  const isGeneralist = skills.every((skill) => skill === skills[best]);
+  return isGeneralist ? 0 : 1 + best;
+}
 
 /** Specialties are assigned round-robin. A random share of the agents are generalists instead. */
 export const specialists = definePopulation<typeof params, null>({
@@ -59,16 +66,15 @@ export const specialists = definePopulation<typeof params, null>({
       label: 'Specialty',
       categories: specialtyLabels,
       read: (_state, { n, traits }, { kinds }) =>
-        perAgent({ n }, (agent) => {
-          const skill = traits.skill.subarray(agent * kinds, (agent + 1) * kinds);
-          const best = skill.indexOf(Math.max(...skill));
-          // Category 0 is a generalist, and the specialties follow it.
-          return skill.every((value) => value === skill[best]) ? 0 : 1 + best;
-        }),
+        perAgent({ n }, (agent) =>
+          specialtyCategory(traits.skill.subarray(agent * kinds, (agent + 1) * kinds)),
+        ),
     },
   ],
+  // For the Scaling view: a cause that it may name if the success rate rises with the team's size.
   scaling({ kinds, generalists }, { architecture }) {
-    if (generalists > 0 || architecture?.giving !== 'skill') return {};
+    const assignsStepsBySkill = architecture?.giving === 'skill';
+    if (generalists > 0 || !assignsStepsBySkill) return {};
     const mechanism: Mechanism = {
       text: `A larger team is more likely to have a free worker with the right one of the ${kinds} skills`,
       explains: 'rises',
@@ -80,7 +86,7 @@ export const specialists = definePopulation<typeof params, null>({
     };
     return {
       refine: { success: { mechanisms: [mechanism] } },
-      // The orchestrator does no steps.
+      // Marks the size with one worker for each skill, plus the orchestrator, which does no steps.
       thresholds: { agents: { at: kinds + 1, label: 'All skills present' } },
     };
   },

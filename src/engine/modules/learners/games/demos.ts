@@ -9,6 +9,7 @@ type View = Partial<DemoView> & Required<Pick<DemoView, 'charts' | 'controls' | 
 
 /** Matching pennies in which two heads pay more, so that the equilibrium is not an even mix. */
 export const BIASED_PENNIES: Values = {
+  // A custom game, with these payoffs for the row player and their negatives for the column player.
   game: 'own',
   payoffs: [
     [3, -1],
@@ -18,15 +19,15 @@ export const BIASED_PENNIES: Values = {
   actions: 'Heads, Tails',
 };
 
-/** A game in which the players' mixed strategies circle or approach an equilibrium. */
+/** Two agents play a game in which their mixed strategies circle or approach an equilibrium. */
 export const showStrategies = (values: Values, view: View): Setting =>
   showScene(2, { id: 'matrix-game', ...values }, view);
 
-/** A game with a common payoff, in which pairs must find the best joint action. */
+/** 64 agents play a game with a common payoff, in which each pair must find the best joint action. */
 export const showCoordination = (game: string, view: View): Setting =>
   showScene(64, { id: 'matrix-game', game }, { window: 20, ...view });
 
-/** There is one pair, so that the table of learned team values is made from the values shown under it. */
+/** Only two agents play, so that the pictures of the team's values and of the agents' own show the same pair. */
 export const showTwoStepGame = (view: Omit<View, 'charts'>): Setting =>
   showScene(
     2,

@@ -1,3 +1,4 @@
+import { NO_AGENT } from '../../../contract/host.ts';
 import { number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import type { MatrixScene } from '../../../contract/scene.ts';
@@ -115,14 +116,14 @@ export const fictitiousPlay = defineRlLearner<typeof params, FictitiousPlayMemor
   },
   update(memory, { play, actions }, agent, { state, action }) {
     if (agent === 0) extendStreak(memory.streak, action);
-    const partner = play.partner?.(agent) ?? -1;
-    const other = partner < 0 ? -1 : actions[partner];
-    if (other < 0) return 0;
-    const index = rowIndex(memory, agent, state) + other;
+    const opponent = play.partner?.(agent) ?? NO_AGENT;
+    const hasOpponentActed = opponent >= 0 && actions[opponent] >= 0;
+    if (!hasOpponentActed) return 0;
+    const index = rowIndex(memory, agent, state) + actions[opponent];
     memory.counts[index] += 1;
     return memory.counts[index];
   },
-  actionValues: (memory, context, agent, state, into) => expectedPayoffs(memory, context, agent, state, into),
+  actionValues: expectedPayoffs,
   policy(memory, context, agent, state, into) {
     const expected = new Float64Array(memory.actions);
     expectedPayoffs(memory, context, agent, state, expected);
@@ -153,13 +154,13 @@ function expectedPayoffs(
   into: Float64Array,
 ): void {
   const row = rowIndex(memory, agent, state);
-  let sum = 0;
-  for (let b = 0; b < memory.actions; b++) sum += memory.counts[row + b];
-  for (let a = 0; a < memory.actions; a++) {
-    let value = 0;
-    for (let b = 0; b < memory.actions; b++)
-      value += (play.payoff?.(agent, a, b) ?? 0) * memory.counts[row + b];
-    into[a] = value / sum;
+  let totalCount = 0;
+  for (let reply = 0; reply < memory.actions; reply++) totalCount += memory.counts[row + reply];
+  for (let action = 0; action < memory.actions; action++) {
+    let totalPayoff = 0;
+    for (let reply = 0; reply < memory.actions; reply++)
+      totalPayoff += (play.payoff?.(agent, action, reply) ?? 0) * memory.counts[row + reply];
+    into[action] = totalPayoff / totalCount;
   }
 }
 

@@ -16,15 +16,19 @@ export function initialStrategy(
   return chance.dirichlet(new Float64Array(actions).fill(1));
 }
 
-/** Euclidean projection onto the probability simplex (Duchi et al., ICML 2008, figure 1). */
+/**
+ * The probability distribution nearest to `point` (Duchi et al., ICML 2008, figure 1). It subtracts the same
+ * `shift` from every coordinate and clips at 0, with the shift chosen so that the result sums to 1.
+ */
 export function projectOntoSimplex(point: Float64Array): Float64Array {
-  const sorted = point.slice().sort().reverse();
+  const descending = point.slice().sort().reverse();
   let sum = 0;
   let shift = 0;
-  for (let k = 0; k < sorted.length; k++) {
-    sum += sorted[k];
+  for (let k = 0; k < descending.length; k++) {
+    sum += descending[k];
+    // The shift at which the k + 1 largest coordinates sum to 1. The last that leaves them all positive is right.
     const candidate = (sum - 1) / (k + 1);
-    if (sorted[k] > candidate) shift = candidate;
+    if (descending[k] > candidate) shift = candidate;
   }
   return point.map((x) => Math.max(0, x - shift));
 }

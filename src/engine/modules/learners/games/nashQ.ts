@@ -15,7 +15,7 @@ import { stageGameScene } from './nashQScene.ts';
 const { alpha, gamma, firstValue, stepDecay, stepSpan, leastStep } = qTableParams;
 // Nash-Q always explores ε-greedily, so it has no choice of strategy, no temperature and no condition on ε.
 const {
-  exploration,
+  exploration: _exploration,
   temperature: _temperature,
   epsilon: conditionalEpsilon,
   ...decayParams
@@ -70,7 +70,7 @@ const jointIndex = (memory: Memory, agent: number, state: number, action: number
 /** Adds the parameters that the shared exploration schedule expects. ε-greedy ignores the temperature. */
 const withEpsilonGreedy = <V extends Values>(context: Context<V>) => ({
   ...context,
-  values: { ...context.values, exploration: exploration.default, temperature: 1 },
+  values: { ...context.values, exploration: 'epsilon', temperature: 1 },
 });
 
 /** The payoff matrices that an agent has learned for a state, with itself as the row player. */
@@ -180,6 +180,7 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
       short: 'Equilibrium payoff',
       unit: '',
       help: 'What agent 0 expects from the equilibrium of the game that it has learned for its present state.',
+      // `sense` is -1 while the agent does not act, and state 0 is used then.
       read: (memory, context) =>
         stageEquilibrium(memory, context, 0, Math.max(0, context.play.sense(0))).rowPayoff,
     },
@@ -236,17 +237,17 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
     }
   },
   policy(memory, context, agent, state, into) {
-    const { row } = stageEquilibrium(memory, context, agent, state);
+    const { row: strategy } = stageEquilibrium(memory, context, agent, state);
     const epsilon = agentExploration(memory.explorationRate, withEpsilonGreedy(context), agent);
-    for (let i = 0; i < memory.actions; i++) into[i] = (1 - epsilon) * row[i] + epsilon / memory.actions;
+    for (let i = 0; i < memory.actions; i++) into[i] = (1 - epsilon) * strategy[i] + epsilon / memory.actions;
   },
   actionValues(memory, context, agent, state, into) {
-    const { column } = stageEquilibrium(memory, context, agent, state);
+    const { column: opponentStrategy } = stageEquilibrium(memory, context, agent, state);
     const { actions, own } = memory;
     for (let i = 0; i < actions; i++) {
       into[i] = 0;
       for (let reply = 0; reply < actions; reply++)
-        into[i] += column[reply] * own[jointIndex(memory, agent, state, i, reply)];
+        into[i] += opponentStrategy[reply] * own[jointIndex(memory, agent, state, i, reply)];
     }
   },
   stateValue: (memory, context, agent, state) => stageEquilibrium(memory, context, agent, state).rowPayoff,

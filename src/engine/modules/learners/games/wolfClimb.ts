@@ -1,4 +1,5 @@
 /** Pictures of WoLF-PHC: who is winning, and the path of one agent's policy, coloured by its step size. */
+import { NO_AGENT } from '../../../contract/host.ts';
 import type { PlotLine, PlotPosition, PlotScene, Scene, SceneStyle } from '../../../contract/scene.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { defineObserver } from '../shared/latestUpdate.ts';
@@ -13,9 +14,10 @@ interface Segment {
   from: PlotPosition;
   to: PlotPosition;
   /** The number of updates in which the agent was winning, minus those in which it was losing. */
-  lead: number;
+  netWins: number;
 }
 
+/** The part of the learner's memory that the pictures read. wolfPhc.ts explains the tables. */
 export interface ObservedClimb {
   states: number;
   actions: number;
@@ -25,6 +27,7 @@ export interface ObservedClimb {
   climb: Segment[];
 }
 
+const OBSERVED_AGENTS = 1;
 const SEGMENT_STEPS = 25;
 const MAX_SEGMENTS = 400;
 
@@ -34,22 +37,30 @@ const LOSING: SceneStyle = { label: 'Mostly losing: large steps', colour: 'wrong
 const SLOW = textCell('Winning: slow', { label: '', colour: 'green', pale: true });
 const FAST = textCell('Losing: fast', { label: '', colour: 'wrong', pale: true });
 
+const countSteps = ({ from: [firstStep], to: [lastStep] }: Segment): number => lastStep - firstStep;
+
+/** Moves the end of the last segment to `end`, or starts a new segment if the last is long enough. */
+function extendPath(path: Segment[], end: PlotPosition, isWinning: boolean): void {
+  let last = path.at(-1);
+  if (!last || countSteps(last) >= SEGMENT_STEPS) {
+    last = { from: last?.to ?? end, to: end, netWins: 0 };
+    path.push(last);
+    if (path.length > MAX_SEGMENTS) path.shift();
+  }
+  last.to = end;
+  last.netWins += isWinning ? 1 : -1;
+}
+
 /** Observes agent 0 only, and extends its path after each update in the first state. */
 export const observeClimb = defineObserver(
   ({ climb, policy }: ObservedClimb, { time }: Context<unknown>) => ({
     climbed(state: number, isWinning: boolean): void {
       if (state !== 0) return;
-      const at: PlotPosition = [time, 100 * policy[0]];
-      let last = climb.at(-1);
-      if (!last || last.to[0] - last.from[0] >= SEGMENT_STEPS) {
-        last = { from: last?.to ?? at, to: at, lead: 0 };
-        if (climb.push(last) > MAX_SEGMENTS) climb.shift();
-      }
-      last.to = at;
-      last.lead += isWinning ? 1 : -1;
+      // The table begins with agent 0's probability of the first action in the first state.
+      extendPath(climb, [time, 100 * policy[0]], isWinning);
     },
   }),
-  1,
+  OBSERVED_AGENTS,
 );
 
 function climbScene(climb: readonly Segment[], action: string): PlotScene {
@@ -57,7 +68,7 @@ function climbScene(climb: readonly Segment[], action: string): PlotScene {
   const latest = climb.at(-1)?.to;
   const lastStep = Math.max(latest?.[0] ?? 0, firstStep + SEGMENT_STEPS);
   const lines = climb.map(
-    ({ from, to, lead }): PlotLine => ({ positions: [from, to], style: lead > 0 ? WINNING : LOSING }),
+    ({ from, to, netWins }): PlotLine => ({ positions: [from, to], style: netWins > 0 ? WINNING : LOSING }),
   );
   return {
     kind: 'plot',
@@ -73,12 +84,13 @@ function climbScene(climb: readonly Segment[], action: string): PlotScene {
   };
 }
 
+/** The learner's `scene` hook. `expectedValue` is Σ π(a) Q(a) in the state whose entries start at `row`. */
 export const createWolfPictures = <M extends ObservedClimb>(
   expectedValue: (memory: M, policy: Float64Array, row: number) => number,
 ) => ({
   scene(memory: M, { play }: Context<unknown>, shown: number, observations: Int32Array): Scene | Scene[] {
-    // The shown agent and its partner, if they have acted.
-    const agents = [shown, play.partner?.(shown) ?? -1].filter((agent) => observations[agent] >= 0);
+    const hasActed = (agent: number): boolean => agent !== NO_AGENT && observations[agent] >= 0;
+    const agents = [shown, play.partner?.(shown) ?? NO_AGENT].filter(hasActed);
     const table = workingsScene({
       label: 'Win or learn fast',
       caption: 'winning means beating your own average policy',
@@ -95,8 +107,7 @@ export const createWolfPictures = <M extends ObservedClimb>(
         };
       }),
     });
-    return memory.states === 1 && play.partner
-      ? [climbScene(memory.climb, actionNames(play)[0]), table]
-      : table;
+    const isStatelessGame = memory.states === 1 && play.partner !== null;
+    return isStatelessGame ? [climbScene(memory.climb, actionNames(play)[0]), table] : table;
   },
 });

@@ -10,7 +10,10 @@ export interface ZeroSumSolution {
 /** Smaller tableau entries count as 0. Payoffs are rescaled to [1, 2], so this can be absolute. */
 const TOLERANCE = 1e-12;
 
-/** The simplex tableau of a game with `rows` × `columns` payoffs. */
+/**
+ * The simplex tableau of a game with `rows` × `columns` payoffs. Its variables are y, one unnormalized probability
+ * for each action of the column player, and then one slack variable for each action of the row player.
+ */
 interface Tableau {
   rows: number;
   columns: number;
@@ -64,6 +67,7 @@ function createTableau(payoffs: Float64Array, rows: number, columns: number): Ta
     cells[rightSideIndex(width, i)] = 1;
     basis[i] = slackVariable;
   }
+  // The objective row is Σy.
   for (let j = 0; j < columns; j++) cells[rows * width + j] = 1;
   return { rows, columns, cells, width, basis, min, range };
 }
@@ -112,18 +116,22 @@ function pivot({ cells, basis, rows, width }: Tableau, row: number, entering: nu
  * rescaling.
  */
 function readSolution({ cells, basis, rows, columns, width, min, range }: Tableau): ZeroSumSolution {
-  const row = new Float64Array(rows);
-  const column = new Float64Array(columns);
+  const rowStrategy = new Float64Array(rows);
+  const columnStrategy = new Float64Array(columns);
+  const objectiveStart = rows * width;
   // The primal and the dual have the same optimum, so this sum of the dual solution is also Σy.
   let rowSum = 0;
   for (let i = 0; i < rows; i++) {
-    if (basis[i] < columns) column[basis[i]] = cells[rightSideIndex(width, i)];
-    row[i] = Math.max(0, -cells[rows * width + columns + i]);
-    rowSum += row[i];
+    // A basic variable equals the right-hand side of its constraint, and all others are 0.
+    const isSlackBasic = basis[i] >= columns;
+    if (!isSlackBasic) columnStrategy[basis[i]] = cells[rightSideIndex(width, i)];
+    const slackVariable = columns + i;
+    rowStrategy[i] = Math.max(0, -cells[objectiveStart + slackVariable]);
+    rowSum += rowStrategy[i];
   }
   let columnSum = 0;
-  for (const probability of column) columnSum += probability;
-  for (let i = 0; i < rows; i++) row[i] /= rowSum;
-  for (let j = 0; j < columns; j++) column[j] /= columnSum;
-  return { value: min + range * (1 / rowSum - 1), row, column };
+  for (const weight of columnStrategy) columnSum += weight;
+  for (let i = 0; i < rows; i++) rowStrategy[i] /= rowSum;
+  for (let j = 0; j < columns; j++) columnStrategy[j] /= columnSum;
+  return { value: min + range * (1 / rowSum - 1), row: rowStrategy, column: columnStrategy };
 }

@@ -15,9 +15,6 @@ import {
   workingsScene,
 } from '../shared/workings.ts';
 
-/** A percentage gets the fewest of these decimal places that show the change to two significant figures. */
-const DECIMALS = [2, 3, 4];
-
 const BETTER: SceneStyle = { label: 'Better than expected', colour: 'cyan', pale: true };
 const WORSE: SceneStyle = { label: 'Worse than expected', colour: 'ochre', pale: true };
 const UNCHANGED: SceneStyle = { label: '', colour: 'grey', pale: true };
@@ -44,12 +41,14 @@ interface EpisodeUpdate {
   /** Whether the policy can differ between states. */
   hasStates: boolean;
   byAction: ActionTotals[];
-  /** The likeliest action in the episode's first state, and its probability there. */
+  /** The watched action is the likeliest in the episode's first state. */
   watched: number;
+  /** Its probability in that state, before the update and after the steps applied so far. */
   before: number;
   after: number;
 }
 
+/** The part of the learner's memory that the picture uses. */
 export interface ObservedEpisodes {
   features: number;
   /** The latest update of each recorded agent. */
@@ -75,6 +74,7 @@ export function observeEpisode<M extends ObservedEpisodes>(
     hasBaseline: context.values.baseline === 'state',
     hasStates: memory.features > 1,
     byAction: Array.from(policy, () => ({ times: 0, advantage: 0, weight: 0, push: 0 })),
+    // `indexOf` finds nothing if the policy has diverged to NaN.
     watched: Math.max(0, policy.indexOf(before)),
     before,
     after: before,
@@ -93,6 +93,13 @@ export function observeEpisode<M extends ObservedEpisodes>(
   };
 }
 
+/** Enough decimal places, from 2 to 4, to show a change to two significant figures. */
+function chooseDecimals(change: number): number {
+  if (Math.abs(change) >= 0.1) return 2;
+  return Math.abs(change) >= 0.01 ? 3 : 4;
+}
+
+/** A table with a column for each action, and a last column of totals. Changes are in percentage points. */
 function episodeScene(play: Play, agent: number, update: EpisodeUpdate): MatrixScene {
   const { hasBaseline, hasStates, byAction, watched, before, after } = update;
   const names = actionNames(play);
@@ -100,20 +107,19 @@ function episodeScene(play: Play, agent: number, update: EpisodeUpdate): MatrixS
     .map((totals, action) => ({ ...totals, name: names[action] }))
     .filter(({ times }) => times > 0 || byAction.length <= MAX_ACTIONS_SHOWN);
   const change = 100 * (after - before);
-  // With `count` decimals, a change of at least 10^(1 − count) has two significant figures.
-  const digits =
-    DECIMALS.find((count) => Math.abs(change) >= Number(`1e${1 - count}`)) ?? Math.max(...DECIMALS);
+  const digits = chooseDecimals(change);
   const [from, to] = [before, after].map((probability) => formatValue(100 * probability, digits));
   const pushCell = (points: number): MatrixCell => textCell(formatSigned(points, digits));
-  const length = shown.reduce((sum, { times }) => sum + times, 0);
+  const episodeLength = shown.reduce((sum, { times }) => sum + times, 0);
+  const watchedName = hasStates ? `${names[watched]} in its first state` : names[watched];
   return workingsScene({
     label: `Agent ${agent}’s last episode`,
-    caption: `${names[watched]}${hasStates ? ' in its first state' : ''} went from ${from}% to ${to}%; each action pulls by ${hasBaseline ? 'advantage' : 'return'} × weight`,
+    caption: `${watchedName} went from ${from}% to ${to}%; each action pulls by ${hasBaseline ? 'advantage' : 'return'} × weight`,
     columns: [...shown.map(({ name }) => name), 'Whole episode'],
     rows: [
       {
         label: 'Times taken',
-        cells: [...shown.map(({ times }) => times), length].map((times) => textCell(String(times))),
+        cells: [...shown.map(({ times }) => times), episodeLength].map((times) => textCell(String(times))),
       },
       {
         label: hasBaseline ? 'Summed advantage' : 'Summed return',

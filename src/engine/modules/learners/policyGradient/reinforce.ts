@@ -109,6 +109,11 @@ function computePreferences(
   return preference;
 }
 
+/** Writes π, the softmax of the preferences at temperature 1. */
+function computePolicy(preference: Float64Array, into: Float64Array): void {
+  softmax(preference, 0, preference.length, 1, into);
+}
+
 /** The baseline v̂ of the state whose features are in `active`. Its weights are a table of one column. */
 const baselineValue = ({ baseline, features, active }: ReinforceMemory, agent: number): number =>
   sumWeights(baseline, agent * features, 1, 0, active);
@@ -195,7 +200,7 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
     const { host, exploiting } = context;
     const preference = computePreferences(memory, context, agent, state);
     if (exploiting[agent]) return argmaxRandomTies(preference, 0, memory.actions, host.chance.at(agent));
-    softmax(preference, 0, memory.actions, 1, memory.probabilities);
+    computePolicy(preference, memory.probabilities);
     return sampleIndex(memory.probabilities, memory.actions, host.chance.at(agent));
   },
   update(memory, context, agent, { state, action, reward, done }) {
@@ -207,7 +212,7 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
   policy(memory, context, agent, state, into) {
     const preference = computePreferences(memory, context, agent, state);
     if (context.exploiting[agent]) epsilonGreedyProbabilities(preference, 0, memory.actions, 0, into);
-    else softmax(preference, 0, memory.actions, 1, into);
+    else computePolicy(preference, into);
   },
   stateValue(memory, { play }, agent, state) {
     readFeatures(play, state, memory.active);
@@ -229,7 +234,7 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
 /** For the picture: the policy in the stored episode's first state. Overwrites the scratch space. */
 function firstStatePolicy(memory: ReinforceMemory, context: Context<unknown>, agent: number): Float64Array {
   const [state] = memory.episode[agent];
-  softmax(computePreferences(memory, context, agent, state), 0, memory.actions, 1, memory.probabilities);
+  computePolicy(computePreferences(memory, context, agent, state), memory.probabilities);
   return memory.probabilities;
 }
 
@@ -249,12 +254,12 @@ function moveBaseline({ baseline, features, active }: ReinforceMemory, agent: nu
   addToWeights(baseline, agent * features, 1, 0, active, change / active.count);
 }
 
-/** θ ← θ + `step` ∇ ln π(action), in the state whose features and policy are in the scratch space. */
-function followScore(memory: ReinforceMemory, agent: number, action: number, step: number): void {
+/** θ ← θ + `scale` ∇ ln π(action), in the state whose features and policy are in the scratch space. */
+function followScore(memory: ReinforceMemory, agent: number, action: number, scale: number): void {
   const { theta, features, actions, active, probabilities } = memory;
   const offset = agent * features * actions;
   for (let other = 0; other < actions; other++)
-    addToWeights(theta, offset, actions, other, active, step * softmaxScore(probabilities, action, other));
+    addToWeights(theta, offset, actions, other, active, scale * softmaxScore(probabilities, action, other));
 }
 
 /**
@@ -284,7 +289,7 @@ function updateFromEpisode(
       advantage -= baselineValue(memory, agent);
       moveBaseline(memory, agent, criticStep * advantage);
     }
-    softmax(preference, 0, memory.actions, 1, memory.probabilities);
+    computePolicy(preference, memory.probabilities);
     followScore(memory, agent, action, actorStep * cumulativeDiscount * advantage);
     cumulativeDiscount *= discount;
     // The negated comparison also holds for NaN.

@@ -6,6 +6,7 @@ import { honestyActions, selfishnessActions } from '../../actions/traitActions.t
 /** Whether the two players of a game can earn different rewards. Otherwise selfishness changes nothing. */
 function hasConflictingRewards({ play, n }: Host): boolean {
   if (!play?.payoff || n < 2) return false;
+  // The game of agent 0 stands for all. If it has no partner now (-1), agent 1 takes that role.
   const partner = Math.max(1, play.partner?.(0) ?? 1);
   for (let own = 0; own < play.actionCount(); own++)
     for (let other = 0; other < play.actionCount(); other++)
@@ -13,7 +14,7 @@ function hasConflictingRewards({ play, n }: Host): boolean {
   return false;
 }
 
-/** The actions of a reinforcement learner. `communicates` says whether its agents send each other anything. */
+/** The user's actions on an agent. `communicates` says whether the agents send each other anything. */
 export const rlActions = <V>(communicates: (values: V) => boolean): AgentAction<unknown, V>[] => [
   ...honestyActions<V>({
     help: 'From now on it falsifies everything that it shares.',
@@ -23,6 +24,7 @@ export const rlActions = <V>(communicates: (values: V) => boolean): AgentAction<
     selfishHelp: 'From now on it learns from its own reward only.',
     cooperativeHelp: 'From now on it learns from the mean of its own and its partner’s reward.',
     applies: (_state, host) => hasConflictingRewards(host),
+    // `concern` is the weight that an agent gives to the mean reward, so selfishness is its complement.
     read: ({ traits }, agent) => 1 - traits.concern[agent],
     write(_state, { traits }, agent, selfishness) {
       traits.concern[agent] = 1 - selfishness;

@@ -6,6 +6,9 @@ import type { RlState } from './state.ts';
 const ACTION_COLOURS = ['blue', 'ochre', 'green', 'purple', 'cyan'] as const;
 const COLOURED_ACTIONS = 2 * ACTION_COLOURS.length;
 
+/** Category 0 is "no action" (-1), and the last holds every action without a colour. */
+const actionCategory = (action: number): number => Math.min(COLOURED_ACTIONS + 1, action + 1);
+
 const meanReward = ({ totalReward, stepCounts }: RlState<unknown>, agent: number): number =>
   stepCounts[agent] > 0 ? totalReward[agent] / stepCounts[agent] : 0;
 
@@ -23,8 +26,7 @@ export const rlChannels: readonly Channel<RlState<unknown>>[] = [
       'other action',
     ],
     colours: ['grey', ...ACTION_COLOURS, ...ACTION_COLOURS, 'ink'],
-    // Actions are numbered from 0, and -1 means that the agent did not act.
-    read: ({ actions }) => actions.map((action) => Math.min(COLOURED_ACTIONS + 1, action + 1)),
+    read: ({ actions }) => actions.map(actionCategory),
   },
   {
     id: 'value',
@@ -36,6 +38,7 @@ export const rlChannels: readonly Channel<RlState<unknown>>[] = [
     label: 'Learning mode',
     categories: ['learning', 'frozen', 'greedy', 'frozen and greedy'],
     colours: ['blue', 'grey', 'ochre', 'purple'],
+    // The two flags are the low and the high bit of the category's index.
     read: ({ frozen, exploiting }) => frozen.map((isFrozen, agent) => isFrozen + 2 * exploiting[agent]),
   },
   {

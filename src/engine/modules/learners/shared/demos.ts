@@ -1,4 +1,7 @@
-/** Settings that several learners' demos share. A learner takes one step per second, so a pace is in steps. */
+/**
+ * Settings that several learners' demos share. A learner takes one step per simulated second, so `pace` is the
+ * number of steps per second of playback.
+ */
 import type { Demo, DemoView } from '../../../contract/demo.ts';
 import type { Value } from '../../../contract/params.ts';
 
@@ -22,10 +25,13 @@ export function showScene(
   };
 }
 
-/** Small enough that a random walk finds the goal within seconds. Only the goal pays. */
+/**
+ * A custom board for the gridworld: rows end at `/`, `#` is a wall, S the start and G the goal. It is small enough
+ * that a random walk finds the goal within seconds. Only reaching the goal is rewarded.
+ */
 export const MAZE: Values = { board: 'own', map: '.....#G/..#..#./S.#..../..#.#../.......' };
 
-/** A cost per step drives an agent to the cells that it has not tried. */
+/** A reward of −1 for every step, including the last, drives an agent to the cells that it has not tried. */
 export const STEP_COST_MAZE: Values = { ...MAZE, step: -1, goal: -1 };
 
 export const showMaze = (values: Values, view: View, agents = 1): Setting =>

@@ -76,15 +76,16 @@ export const visitLearningRate = ({ stepSize }: LearningRateValues, visits: numb
  * a factor on `visitLearningRate`.
  */
 export function updateLearningRates(rates: Float64Array, context: Context<LearningRateValues>): void {
-  const { stepSize, alpha, leastStep, stepSpan, stepDecay } = context.values;
+  const { stepSize: schedule, alpha, leastStep, stepSpan, stepDecay } = context.values;
   const options = { initial: alpha, min: leastStep, horizon: stepSpan, factor: stepDecay };
   const traitFactors = context.host.traits.stepSize;
+  const isTimeBased = schedule !== 'visits' && schedule !== 'visits-root';
   let rate = 1;
   for (let agent = 0; agent < rates.length; agent++) {
     // The schedule depends only on the steps since a reset, so consecutive agents usually share its value.
     const needsEvaluation = agent === 0 || context.resetAt[agent] !== context.resetAt[agent - 1];
-    if (needsEvaluation && stepSize !== 'visits' && stepSize !== 'visits-root')
-      rate = scheduledValue(stepSize, options, stepsSinceReset(context, agent));
+    if (isTimeBased && needsEvaluation)
+      rate = scheduledValue(schedule, options, stepsSinceReset(context, agent));
     rates[agent] = traitFactors[agent] === 1 ? rate : agentLearningRate(context, agent, rate);
   }
 }

@@ -8,8 +8,10 @@ import { sendItem, type SendWindow } from './sendWindow.ts';
 /** A peer's sighting is ignored once it is older than this many steps. */
 const MAX_SIGHTING_AGE = 2;
 const SIGHTING_BYTES = 8;
+/** A sighting is a number from the environment (see `Sights`), such as the cell of a prey, or else this. */
+const NO_SIGHTING = -1;
 
-/** The latest sighting, such as a prey's position, that each agent has received from a peer. */
+/** The latest sighting that each agent has received from a peer. */
 export interface PeerSightings {
   sighting: Int32Array;
   /** The step of each sighting, or -Infinity if there is none. */
@@ -19,7 +21,7 @@ export interface PeerSightings {
 export type Sighting = Readonly<{ sighting: number; step: number }>;
 
 export const createPeerSightings = (n: number): PeerSightings => ({
-  sighting: new Int32Array(n).fill(-1),
+  sighting: new Int32Array(n).fill(NO_SIGHTING),
   step: new Float64Array(n).fill(-Infinity),
 });
 
@@ -27,13 +29,14 @@ export const createPeerSightings = (n: number): PeerSightings => ({
 export function observe(sightings: PeerSightings | null, play: Play, agent: number, time: number): number {
   if (sightings === null || play.sights === null) return play.sense(agent);
   const isFresh = time - sightings.step[agent] <= MAX_SIGHTING_AGE;
-  return play.sights.senseWith(agent, isFresh ? sightings.sighting[agent] : -1);
+  return play.sights.senseWith(agent, isFresh ? sightings.sighting[agent] : NO_SIGHTING);
 }
 
 /** Shares what the agent sees, if anything (Tan 1993, case 1). A lying agent reports a random sighting. */
 export function shareSighting(window: SendWindow, host: Host, play: Play, agent: number, time: number): void {
-  const actual = play.sights === null ? -1 : play.sights.sighting(agent);
-  if (play.sights === null || actual < 0) return;
+  if (play.sights === null) return;
+  const actual = play.sights.sighting(agent);
+  if (actual < 0) return;
   const sighting = shouldLie(host, agent) ? host.chance.at(agent).below(play.sights.count()) : actual;
   host.log?.followed(agent, SHARING_RULES.sendSighting);
   sendItem(window, host, agent, { sighting, step: time }, SIGHTING_BYTES);
@@ -53,6 +56,6 @@ export function acceptSighting(
 
 /** Called when an episode ends, because its sightings do not apply to the next one. */
 export function clearSighting(sightings: PeerSightings, agent: number): void {
-  sightings.sighting[agent] = -1;
+  sightings.sighting[agent] = NO_SIGHTING;
   sightings.step[agent] = -Infinity;
 }

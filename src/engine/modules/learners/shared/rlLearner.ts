@@ -19,6 +19,8 @@ import type { SharedItem } from './sharedItems.ts';
 import { applySharedItem, clearOutbox, sharingSlots } from './sharing.ts';
 import { createRlState, type RlState } from './state.ts';
 
+const STEPS_PER_PLAYBACK_SECOND = 4;
+
 /** What every function of an algorithm is given. Null if the environment has no actions and rewards. */
 function createContext<V>(state: RlState<unknown>, host: Host, values: V): Context<V> | null {
   const { play } = host;
@@ -69,6 +71,14 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     clearOutbox(state, agent);
   }
 
+  /** Erases what the agent has learned. If all agents use one table, that resets every agent. */
+  function forget(state: RlState<M>, memory: M, context: Context<V>, agent: number): void {
+    if (commonValues(context.values).tables === 'common') {
+      state.memory = atOnce(algorithm.init(context));
+      state.resetAt.fill(state.time);
+    } else resetAgent(state, memory, context, agent);
+  }
+
   return defineLearner<P, RlState<M>>({
     id: algorithm.id,
     label: algorithm.label,
@@ -100,7 +110,7 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     },
     ...(algorithm.scene && { scenes: readScenes }),
     roundSeconds: (values) => commonValues(values).roundSeconds,
-    paceSeconds: (values) => commonValues(values).roundSeconds * 4,
+    paceSeconds: (values) => commonValues(values).roundSeconds * STEPS_PER_PLAYBACK_SECOND,
     slots: sharingSlots,
 
     scaling: (values, scenario, _path, { separates } = {}) =>
@@ -180,19 +190,15 @@ export function defineRlLearner<P extends RlParams & Params, M>(
       else if (command === 'freeze') {
         state.frozen[agent] = Number(on);
         algorithm.interrupt?.(state.memory, agent);
-      } else if (commonValues(values).tables === 'common') {
-        // Resetting a shared table resets every agent.
-        state.memory = atOnce(algorithm.init(context));
-        state.resetAt.fill(state.time);
-      } else resetAgent(state, state.memory, context, agent);
+      } else forget(state, state.memory, context, agent);
     },
 
-    policy(state, host, values, agent, states) {
+    policy(state, host, values, agent, observations) {
       const context = createContext(state, host, values);
       const { memory } = state;
       return context === null || memory === null
         ? null
-        : createPolicyView(algorithm, memory, context, state.actionCounts, agent, states);
+        : createPolicyView(algorithm, memory, context, state.actionCounts, agent, observations);
     },
 
     annotateGrid(state, host, values, agent) {
@@ -204,12 +210,12 @@ export function defineRlLearner<P extends RlParams & Params, M>(
       return shared.length > 0 ? { ...own, marks: [...shared, ...(own?.marks ?? [])] } : own;
     },
 
-    jointValues(state, host, values, first, second, at) {
+    jointValues(state, host, values, first, second, observation) {
       const context = createContext(state, host, values);
       const { memory } = state;
       return context === null || memory === null
         ? null
-        : readJointValues(algorithm, memory, context, first, second, at);
+        : readJointValues(algorithm, memory, context, first, second, observation);
     },
 
     verdict(state, _host, values) {

@@ -1,26 +1,19 @@
 /** One environment step of a reinforcement learner: all agents act, learn from the result, and share. */
 import { isResumable, resultOf, type Resumable } from '../../../contract/resumable.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
-import { type Context, createTransition, type RlAlgorithm } from './algorithm.ts';
+import { type Context, createTransition } from './algorithm.ts';
 import { checkUpdate } from './divergence.ts';
 import { reportSelection } from './explanation.ts';
 import { clearSighting, observe } from './observationSharing.ts';
 import { commonValues, type RlParams } from './params.ts';
 import { queueTransition, shareWithPeers } from './sharing.ts';
-import type { RlState } from './state.ts';
+import type { RunningLearner } from './state.ts';
 import { prosocialRewards } from './traits.ts';
 
 /** Agents that select an action or learn between two yields. */
 const AGENTS_PER_CHUNK = 16;
 /** The observation and action of an agent that does not act, and the state that follows a terminal one. */
 const NONE = -1;
-
-/** An algorithm, the module's state, and the algorithm's own tables. */
-interface RunningLearner<P extends RlParams & Params, M> {
-  algorithm: RlAlgorithm<P, M>;
-  state: RlState<M>;
-  memory: M;
-}
 
 export function* runStep<P extends RlParams & Params, M>(
   learner: RunningLearner<P, M>,

@@ -1,3 +1,7 @@
+/**
+ * The scaling studies of reinforcement learners: what they measure, against which parameter, which laws are
+ * fitted, and which causes can explain a result. `reinforcementScaling` puts these together.
+ */
 import type { Value } from '../../../contract/params.ts';
 import type { Profile } from '../../../contract/profile.ts';
 import type {
@@ -10,11 +14,6 @@ import type {
 } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { commonValues } from './params.ts';
-
-/**
- * The scaling studies of reinforcement learners: what they measure, against which parameter, which laws are
- * fitted, and which causes can explain a result. `reinforcementScaling` puts these together.
- */
 
 type Values = Readonly<Record<string, Value>>;
 
@@ -80,7 +79,10 @@ const SHARED_SEARCH: Mechanism = {
   metric: 'environment.laterRegret',
 };
 
-/** At least half of the random pulls go to a worse arm, if only one arm is best. */
+/**
+ * A share ε of the pulls is random, and at least half of those go to a worse arm if only one arm is best. This cause
+ * is therefore named only if worse arms get at least ε/2 of all pulls.
+ */
 const endlessExploration = (epsilon: number): Mechanism => ({
   text: 'Random exploration never stops',
   explains: 'rises',
@@ -128,7 +130,8 @@ const regretMeasure = (values: Values, scenario: Scenario, coupling: Coupling): 
   metric: 'environment.regret',
   breakdown: 'regret',
   seeds: 8,
-  // Every agent pays for its own first pulls, and gains little from agents that are many hops away.
+  // The laws against the number of agents. Even with messages, regret may not fall as 1/n: every agent pays for
+  // its own first pulls, and gains little from agents that are many hops away.
   laws: coupling.usesNeighbours ? ['constant', 'inverse'] : ['constant'],
   lawsAgainst: { 'learner.rounds': regretLaws(values, scenario) },
   mechanisms: regretMechanisms(values, scenario, coupling),

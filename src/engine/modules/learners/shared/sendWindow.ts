@@ -13,7 +13,7 @@ import { log2 } from '../../../math/index.ts';
 
 const MAX_SLOTS = 4096;
 const MIN_SLOTS_PER_AGENT = 4;
-/** An item is given twice its mean transit time, plus this many mean latencies. */
+/** With random latency, an item is allowed twice the mean transit time, plus this many mean latencies. */
 const TAIL_MARGIN = 10;
 
 export interface SendWindow {
@@ -26,7 +26,8 @@ export interface SendWindow {
 }
 
 /**
- * Twice the eccentricity of one agent bounds the diameter. It also allows for a detour around one failure.
+ * Any two agents are joined by a path through agent 0, so twice the distance from agent 0 to the farthest agent
+ * bounds the hops between them. It also allows for a detour around one failure.
  */
 function estimateMaxHops(graph: Graph): number {
   if (graph.complete) return 1;
@@ -57,7 +58,10 @@ export function forwardingSeconds(n: number, host?: LatencyInfo, scenario?: Scen
   return period * periods;
 }
 
-/** The slots needed if each of `n` agents creates an item every `intervalSeconds`. */
+/**
+ * The slots needed if each of `n` agents creates an item every `intervalSeconds`. An item needs its slot for the
+ * transit time, which counts as 0 without a `host`, plus the `extraSeconds` for which a protocol may hold it.
+ */
 export function requiredSlots(
   n: number,
   intervalSeconds: number,

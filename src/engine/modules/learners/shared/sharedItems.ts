@@ -7,15 +7,15 @@ import { negate, shouldLie } from './lies.ts';
 import type { Sighting } from './observationSharing.ts';
 import { sendItem, type SendWindow } from './sendWindow.ts';
 
-/** A transition is encoded as five numbers: state, action, reward, next state, done. */
+/** A transition is encoded as five numbers, at these offsets. */
+const [STATE, ACTION, REWARD, NEXT, DONE] = [0, 1, 2, 3, 4];
 const TRANSITION_LENGTH = 5;
-const REWARD_OFFSET = 2;
 const BYTES_PER_TRANSITION = 16;
 const BYTES_PER_NUMBER = 8;
 /** Longer episodes are shared in parts of this many transitions. */
 const MAX_EPISODE_TRANSITIONS = 1000;
 
-/** One agent's table, the step at which it was sent, and its entry furthest from 0, which each receiver checks. */
+/** One agent's table and the step at which it was sent. Receivers check its `largest` entry for divergence. */
 export type SharedTable = Readonly<{ table: Readonly<Float64Array>; step: number; largest: number }>;
 
 /** What agents share through the protocol. All receivers get the same object, so it must not be modified. */
@@ -38,12 +38,12 @@ export const isBatchFull = (encoded: readonly number[]): boolean =>
 export function forEachTransition(encoded: readonly number[], visit: (step: Transition) => void): void {
   const step = createTransition();
   for (let i = 0; i + TRANSITION_LENGTH <= encoded.length; i += TRANSITION_LENGTH) {
-    step.state = encoded[i];
-    step.action = encoded[i + 1];
-    step.reward = encoded[i + 2];
-    step.next = encoded[i + 3];
+    step.state = encoded[i + STATE];
+    step.action = encoded[i + ACTION];
+    step.reward = encoded[i + REWARD];
+    step.next = encoded[i + NEXT];
     step.terminal = step.next < 0;
-    step.done = encoded[i + 4] === 1;
+    step.done = encoded[i + DONE] === 1;
     visit(step);
   }
 }
@@ -51,8 +51,7 @@ export function forEachTransition(encoded: readonly number[], visit: (step: Tran
 /** Takes ownership of `transitions`. A lying agent negates their rewards. */
 export function shareTransitions(window: SendWindow, host: Host, agent: number, transitions: number[]): void {
   if (shouldLie(host, agent))
-    for (let i = REWARD_OFFSET; i < transitions.length; i += TRANSITION_LENGTH)
-      transitions[i] = -transitions[i];
+    for (let i = REWARD; i < transitions.length; i += TRANSITION_LENGTH) transitions[i] = -transitions[i];
   const bytes = countTransitions(transitions) * BYTES_PER_TRANSITION;
   host.log?.followed(agent, SHARING_RULES.sendSteps);
   sendItem(window, host, agent, { transitions }, bytes);

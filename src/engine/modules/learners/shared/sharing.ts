@@ -12,7 +12,7 @@ import type { LatencyInfo } from '../../../contract/module.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
 import { isPauseDue, type Resumable } from '../../../contract/resumable.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
-import type { Context, RlAlgorithm, Transition } from './algorithm.ts';
+import type { Context, Transition } from './algorithm.ts';
 import { checkDivergence, checkUpdate, isBounded } from './divergence.ts';
 import { SHARING_RULES } from './rules.ts';
 import { shouldLie } from './lies.ts';
@@ -32,15 +32,8 @@ import {
   shareTable,
   shareTransitions,
 } from './sharedItems.ts';
-import type { RlState } from './state.ts';
+import type { RlState, RunningLearner } from './state.ts';
 import { createTableAveraging, mergeTable, takeSnapshot } from './tableAveraging.ts';
-
-/** An algorithm together with its state in a running simulation. */
-interface Instance<P extends RlParams & Params, M> {
-  algorithm: RlAlgorithm<P, M>;
-  state: RlState<M>;
-  memory: M;
-}
 
 /** The number of item slots that the selected kind of sharing needs. */
 export function sharingSlots(values: unknown, n: number, host?: LatencyInfo, scenario?: Scenario): number {
@@ -75,12 +68,12 @@ export function clearOutbox(state: RlState<unknown>, agent: number): void {
  * as a batch, or its policy as it is by then.
  */
 export function* shareWithPeers<P extends RlParams & Params, M>(
-  instance: Instance<P, M>,
+  learner: RunningLearner<P, M>,
   context: Context<ValuesOf<P>>,
 ): Resumable {
   const { host, values, play, time } = context;
   const { shares, shareEvery = 1 } = commonValues(values);
-  const { outbox, actions, isShareDue, sendWindow: window } = instance.state;
+  const { outbox, actions, isShareDue, sendWindow: window } = learner.state;
   // There is no window if the agents share nothing.
   if (window === null) return;
   if (shares === 'sensation') {
@@ -91,7 +84,7 @@ export function* shareWithPeers<P extends RlParams & Params, M>(
     }
     return;
   }
-  if (shares === 'policy' && (time + 1) % shareEvery === 0) yield* startPolicyExchange(instance, context);
+  if (shares === 'policy' && (time + 1) % shareEvery === 0) yield* startPolicyExchange(learner, context);
   // Sending resumes with the agent that had to wait last time, so that none starves.
   const { firstSender } = window;
   for (let i = 0; i < host.n; i++) {
@@ -101,9 +94,9 @@ export function* shareWithPeers<P extends RlParams & Params, M>(
       window.firstSender = agent;
       return;
     }
-    if (shares === 'policy') sharePolicy(instance, context, window, agent);
+    if (shares === 'policy') sharePolicy(learner, context, window, agent);
     else shareTransitions(window, host, agent, outbox[agent]);
-    clearOutbox(instance.state, agent);
+    clearOutbox(learner.state, agent);
     yield;
   }
 }
@@ -112,7 +105,7 @@ export function* shareWithPeers<P extends RlParams & Params, M>(
  * Marks the policies of the agents that acted as due, and takes the snapshot that tables are averaged with.
  */
 function* startPolicyExchange<P extends RlParams & Params, M>(
-  { algorithm, state, memory }: Instance<P, M>,
+  { algorithm, state, memory }: RunningLearner<P, M>,
   { host, values, time }: Context<ValuesOf<P>>,
 ): Resumable {
   // Agents that use one table have nothing to exchange.
@@ -125,7 +118,7 @@ function* startPolicyExchange<P extends RlParams & Params, M>(
 }
 
 function sharePolicy<P extends RlParams & Params, M>(
-  { algorithm, memory }: Instance<P, M>,
+  { algorithm, memory }: RunningLearner<P, M>,
   context: Context<ValuesOf<P>>,
   window: SendWindow,
   agent: number,
@@ -139,19 +132,19 @@ function sharePolicy<P extends RlParams & Params, M>(
 
 /** Learns from an item. `origin` is the agent that created it, not the one that forwarded it. */
 export function applySharedItem<P extends RlParams & Params, M>(
-  instance: Instance<P, M>,
+  learner: RunningLearner<P, M>,
   context: Context<ValuesOf<P>>,
   agent: number,
   origin: number,
   item: SharedItem,
 ): void {
-  const { algorithm, state, memory } = instance;
+  const { algorithm, state, memory } = learner;
   const { host, time } = context;
   if ('sighting' in item) {
     if (state.peerSightings !== null && acceptSighting(state.peerSightings, agent, item))
       countApplied(state, host, agent, origin, SHARING_RULES.useSighting);
   } else if ('table' in item) {
-    applyTable(instance, context, agent, origin, item);
+    applyTable(learner, context, agent, origin, item);
   } else if ('policy' in item) {
     const { label, quantityName } = algorithm;
     const newValue = algorithm.applyPolicy?.(memory, context, agent, item.policy) ?? 0;
@@ -169,7 +162,7 @@ export function applySharedItem<P extends RlParams & Params, M>(
 
 /** Averages a peer's table into the agent's own. */
 function applyTable<P extends RlParams & Params, M>(
-  { algorithm, state, memory }: Instance<P, M>,
+  { algorithm, state, memory }: RunningLearner<P, M>,
   context: Context<ValuesOf<P>>,
   agent: number,
   origin: number,

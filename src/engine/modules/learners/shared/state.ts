@@ -1,5 +1,8 @@
 import type { Host } from '../../../contract/host.ts';
+import type { Params } from '../../../contract/params.ts';
+import type { RlAlgorithm } from './algorithm.ts';
 import { createPeerSightings, type PeerSightings } from './observationSharing.ts';
+import type { RlParams } from './params.ts';
 import { createPeerCounts, type PeerCounts } from './peerCounts.ts';
 import type { PeerLessons } from './peerLessons.ts';
 import { createSendWindow, type SendWindow } from './sendWindow.ts';
@@ -43,7 +46,17 @@ export interface RlState<M> {
   tableAveraging: TableAveraging | null;
 }
 
-/** Throws if the tables of all agents would not fit in memory. */
+/** An algorithm, the module's state, and the algorithm's own tables (`state.memory`, known not to be null). */
+export interface RunningLearner<P extends RlParams & Params, M> {
+  algorithm: RlAlgorithm<P, M>;
+  state: RlState<M>;
+  memory: M;
+}
+
+/**
+ * `shares` is the parameter that says what agents share; 'sensation' means their observations. Throws if the tables
+ * of all agents would not fit in memory.
+ */
 export function createRlState<M>(host: Host, shares: string, sendsMessages = false): RlState<M> {
   const { n, play } = host;
   const size = play === null ? 0 : n * play.stateCount() * play.actionCount();

@@ -10,7 +10,9 @@ export function agentLearningRate(
   rate: number,
 ): number {
   const factor = host.traits.stepSize[agent];
-  return factor === 1 ? rate : Math.min(Math.max(1, rate), rate * factor);
+  if (factor === 1) return rate;
+  const maxRate = Math.max(1, rate);
+  return Math.min(maxRate, rate * factor);
 }
 
 /** Adjusts a discount factor by the agent's horizon trait. */
@@ -32,6 +34,7 @@ export function prosocialRewards(
   rewards: Float64Array,
 ): Float64Array {
   if (isAllZero(concern)) return rewards;
+  // An action of -1 means that the agent did not act.
   let sum = 0;
   let count = 0;
   actions.forEach((action, agent) => {

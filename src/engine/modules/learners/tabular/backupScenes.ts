@@ -22,6 +22,7 @@ import {
 import { qRow, type QTable } from '../shared/qTable.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { actionNames, textCell, workingsScene } from '../shared/workings.ts';
+import { NO_ACTION } from './onPolicy.ts';
 
 const BEST = sourceStyle('Best next action (max)');
 const CHOSEN = sourceStyle('Action chosen next');
@@ -35,10 +36,7 @@ export interface Backup extends Update {
 }
 
 interface BackupLog {
-  /**
-   * Whether updates are recorded. By default only for a single agent, as the picture of several shows the
-   * group.
-   */
+  /** Whether updates are recorded. Q-learning and SARSA draw them only if the run has a single agent. */
   keepsBackups: boolean;
   /** The latest update of each recorded agent, and the probabilities by which Expected SARSA weighed it. */
   backups: (Backup | undefined)[];
@@ -60,27 +58,29 @@ export const readRow = ({ actions }: QTable, values: Float64Array, row: number):
   ...values.subarray(row, row + actions),
 ];
 
+const createObserver = (table: ObservedTable, context: Context<{ gamma: number }>, agent: number) => ({
+  /** Expected SARSA has weighted the next state's values by these probabilities. */
+  averaged(probabilities: Float64Array): void {
+    table.nextProbabilities[agent] = [...probabilities];
+  },
+  /** Call it once the table holds the new value `after`. */
+  updated(step: Transition, nextValue: number, before: number, after: number): void {
+    const { state, action, next, terminal } = step;
+    const nextValues = terminal ? [] : readRow(table, table.q, qRow(table, agent, next));
+    // If the step stayed in its state, the update has already changed this entry, so show its earlier value.
+    if (next === state) nextValues[action] = before;
+    // SARSA has chosen its next action. For the others, find the action whose value the target took, if any.
+    const chosen = table.nextAction?.[agent] ?? NO_ACTION;
+    const nextAction = chosen === NO_ACTION ? nextValues.indexOf(nextValue) : chosen;
+    const discount = agentDiscount(context, agent, context.values.gamma);
+    table.backups[agent] = { ...step, discount, nextValue, before, after, nextAction, nextValues };
+  },
+});
+
+/** The learner reports each update to this observer, which exists only for the agents that can be drawn. */
 export const observeBackup = defineObserver(
   (table: ObservedTable, context: Context<{ gamma: number }>, agent) =>
-    table.keepsBackups
-      ? {
-          averaged(probabilities: Float64Array): void {
-            table.nextProbabilities[agent] = [...probabilities];
-          },
-          updated(step: Transition, nextValue: number, before: number, after: number): void {
-            const { state, action, next, terminal } = step;
-            const nextValues = terminal ? [] : readRow(table, table.q, qRow(table, agent, next));
-            // If the step stayed in its state, the update has already changed this entry.
-            if (next === state) nextValues[action] = before;
-            // SARSA has chosen its next action. Otherwise it is the action whose value the target took, if there is
-            // one.
-            const chosen = table.nextAction?.[agent] ?? -1;
-            const nextAction = chosen >= 0 ? chosen : nextValues.indexOf(nextValue);
-            const discount = agentDiscount(context, agent, context.values.gamma);
-            table.backups[agent] = { ...step, discount, nextValue, before, after, nextAction, nextValues };
-          },
-        }
-      : undefined,
+    table.keepsBackups ? createObserver(table, context, agent) : undefined,
 );
 
 /** Marks the updated action, and the next action that gave it its target. */
@@ -96,7 +96,10 @@ export function markBackup(backup: Backup | undefined, source: SceneStyle): Grid
 export const blankCells = (count: number): MatrixRow['cells'] =>
   Array.from({ length: count }, () => textCell('–'));
 
-/** The two rows of the Q-table that an update involves, and its marks on a grid. */
+/**
+ * The drawing hooks of Q-learning and SARSA: the two rows of the Q-table that an update involves, and its marks on a
+ * grid. `source` is the style of the next action, from which the target's value comes.
+ */
 const createPictures = (source: SceneStyle, listNextCells: (backup: Backup) => MatrixCell[]) => ({
   scene(table: ObservedTable, { play }: Context<unknown>, agent: number): MatrixScene | null {
     const backup = table.backups[agent];
@@ -116,6 +119,7 @@ const createPictures = (source: SceneStyle, listNextCells: (backup: Backup) => M
       ],
     });
   },
+  // Backups are kept only if agent 0 is the only agent.
   annotateGrid: ({ backups }: ObservedTable) => markBackup(backups[0], source),
 });
 

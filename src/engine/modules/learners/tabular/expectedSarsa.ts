@@ -44,7 +44,7 @@ export const expectedSarsa = defineRlLearner<typeof params, BackupTable>({
   },
   metrics: [tdErrorMetric],
   *init(context) {
-    // `keepsBackups` only concerns the pictures (see backupScenes.ts).
+    // Record updates for the pictures even if there are several agents.
     return { ...(yield* createBackupTable(context)), keepsBackups: true };
   },
   update(memory, context, agent, step) {

@@ -23,7 +23,7 @@ import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { linearTdPictures, type ObservedWeights, observeWeights } from './linearTdScenes.ts';
-import { createSelections } from './onPolicy.ts';
+import { createSelections, NO_ACTION } from './onPolicy.ts';
 import { observeSelection } from './selectionLog.ts';
 
 // Weights always start at 0, so there is no initial value. The other parameters keep their order in the form.
@@ -59,9 +59,6 @@ const params = {
   shares: sharingParam('experience', 'episode'),
 };
 type Values = ExplorationValues & { gamma: number; target: string };
-
-/** In place of a next action A′ that has not been selected. */
-const NO_ACTION = -1;
 
 export interface LinearTdMemory extends ObservedWeights {
   actions: number;

@@ -16,7 +16,7 @@ import { GREEDY_RULES } from '../shared/rules.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { nStepPictures, type ObservedBuffer, observeWindow } from './nStepWindow.ts';
-import { createSelections, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
+import { createSelections, NO_ACTION, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
 import { hasExplored } from './selectionLog.ts';
 
 const params = {
@@ -112,12 +112,13 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   },
   beforeStep: qTableHooks.beforeStep,
   selectAction(memory, context, agent, state) {
-    // The last update had to choose this action for its target. It is -1 if none is pending.
+    // The last update had to choose this action for its target.
     const nextAction = memory.nextAction[agent];
-    memory.nextAction[agent] = -1;
-    // Without one, a new trajectory starts here.
-    if (nextAction < 0) memory.buffered[agent] = 0;
-    return nextAction >= 0 ? nextAction : selectOnPolicy(memory, context, agent, state);
+    memory.nextAction[agent] = NO_ACTION;
+    if (nextAction !== NO_ACTION) return nextAction;
+    // No action is pending, so a new trajectory starts here.
+    memory.buffered[agent] = 0;
+    return selectOnPolicy(memory, context, agent, state);
   },
   update(memory, context, agent, step) {
     bufferStep(memory, context.values.stepsBack, agent, step);
@@ -139,11 +140,11 @@ export const nStepSarsa = defineRlLearner<typeof params, Memory>({
   hasExplored,
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
-    memory.nextAction[agent] = -1;
+    memory.nextAction[agent] = NO_ACTION;
     memory.buffered[agent] = 0;
   },
   interrupt(memory, agent) {
-    memory.nextAction[agent] = -1;
+    memory.nextAction[agent] = NO_ACTION;
     memory.buffered[agent] = 0;
   },
 });

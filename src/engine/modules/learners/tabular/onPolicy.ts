@@ -3,15 +3,18 @@ import type { Context } from '../shared/algorithm.ts';
 import { qRow, type QTable, qTableHooks, type QTableValues } from '../shared/qTable.ts';
 import { createSelectionLog, observeSelection, type SelectionLog } from './selectionLog.ts';
 
+/** In place of a next action A′ that has not been selected. */
+export const NO_ACTION = -1;
+
 interface Selections extends SelectionLog {
-  /** A′, which was selected during the last update, or -1. */
+  /** Each agent's A′, which was selected during the last update, or NO_ACTION. */
   nextAction: Int32Array;
 }
 
 export type OnPolicyTable = QTable & Selections;
 
 export const createSelections = (n: number): Selections => ({
-  nextAction: new Int32Array(n).fill(-1),
+  nextAction: new Int32Array(n).fill(NO_ACTION),
   ...createSelectionLog(n),
 });
 

@@ -6,7 +6,7 @@ import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { tdErrorMetric } from '../shared/runningMean.ts';
 import { backUp, type BackupTable, createBackupTable } from './backup.ts';
 import { sarsaPictures } from './backupScenes.ts';
-import { createSelections, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
+import { createSelections, NO_ACTION, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
 import { hasExplored } from './selectionLog.ts';
 
 const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
@@ -54,13 +54,14 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
   },
   beforeStep: qTableHooks.beforeStep,
   selectAction(memory, context, agent, state) {
+    // Take the A′ that the last update selected for its target, if there is one.
     const nextAction = memory.nextAction[agent];
-    memory.nextAction[agent] = -1;
-    return nextAction >= 0 ? nextAction : selectOnPolicy(memory, context, agent, state);
+    memory.nextAction[agent] = NO_ACTION;
+    return nextAction !== NO_ACTION ? nextAction : selectOnPolicy(memory, context, agent, state);
   },
   update(memory, context, agent, step) {
-    const nextAction = step.terminal ? -1 : selectOnPolicy(memory, context, agent, step.next);
-    // After a truncation, A′ is sampled only for the target.
+    const nextAction = step.terminal ? NO_ACTION : selectOnPolicy(memory, context, agent, step.next);
+    // If a time limit has ended the episode, A′ serves only for the target and is never taken.
     if (!step.done) memory.nextAction[agent] = nextAction;
     const nextValue = step.terminal ? 0 : memory.q[qRow(memory, agent, step.next) + nextAction];
     return backUp(memory, context, agent, step, nextValue);
@@ -71,10 +72,10 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
   actionValues: qTableHooks.actionValues,
   reset(memory, context, agent) {
     qTableHooks.reset(memory, context, agent);
-    memory.nextAction[agent] = -1;
+    memory.nextAction[agent] = NO_ACTION;
   },
   interrupt(memory, agent) {
-    memory.nextAction[agent] = -1;
+    memory.nextAction[agent] = NO_ACTION;
   },
   sharedTable: ({ q }) => q,
 });

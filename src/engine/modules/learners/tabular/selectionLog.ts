@@ -1,6 +1,6 @@
 /**
- * Whether an action was greedy when it was selected, for the list of rules. SARSA selects its next action
- * before an update, which may then make a greedy choice look worse.
+ * Records whether an action was greedy when it was selected, so that the rules panel can highlight "Exploring" or
+ * "Exploiting". SARSA selects its next action before an update changes the values, so they cannot tell afterwards.
  */
 import { maxValue } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
@@ -25,7 +25,7 @@ export const observeSelection = defineObserver(
   Infinity,
 );
 
-/** The hook of the same name. At ε = 1 every action counts as exploratory, and otherwise the log decides. */
+/** The algorithm's `hasExplored` hook. At ε = 1 every action counts as exploratory, and otherwise the log decides. */
 export const hasExplored = (
   table: QTable & SelectionLog,
   context: Context<QTableValues>,

@@ -1,6 +1,10 @@
 import type { Choice } from '../../../../contract/scenario.ts';
 
-/** A model of one number can be drawn whole. The agents' optima are far apart, so that training separates them. */
+/**
+ * An environment for demos, in which each agent's loss is a parabola with its minimum at one of the `target`s.
+ * The model is a single number, so a plot can show all of it. The minima are far apart, so local training visibly
+ * pulls the agents' models in different directions.
+ */
 export const SPREAD_OPTIMA: Choice = {
   id: 'quadratics',
   curvature: [[1]],

@@ -6,6 +6,7 @@ import { agentVector, type ModelState } from './models.ts';
 import { isLying } from './unreliableAgents.ts';
 import { addGaussianNoise, clipNorm, type PrivacyValues } from './privacy.ts';
 
+/** `merging` is the id of the aggregation rule, and `attack` the value of every weight of a poisoned model. */
 type Values = CompressionValues & Partial<PrivacyValues> & { merging: string; attack: number };
 
 /**
@@ -19,9 +20,9 @@ export const noiseSource = ({
   privacy === 'server' && merging !== 'mean' ? 'agents' : privacy;
 
 /**
- * The agent's model as the server will decode it, after local training from `base`. The delta is clipped and
- * noised if local privacy is on, then compressed. A lying agent sends a poisoned model, which central privacy
- * clips like any other. Also counts the bytes sent and the privacy release.
+ * The agent's model as the server will decode it, after local training from `base`. Local privacy clips the delta
+ * and adds noise before compression. Central privacy only clips it here, after compression, because the server adds
+ * its noise to the mean. Also counts the bytes sent, and the update towards the agent's privacy loss.
  */
 export function encodeUpdate(
   state: ModelState,
@@ -32,18 +33,19 @@ export function encodeUpdate(
   model: Float64Array,
 ): Float64Array {
   state.bytes += updateBytes(state, values);
-  const source = noiseSource(values);
-  if (source !== 'none') state.releases[agent] += 1;
+  const noiseAddedBy = noiseSource(values);
+  const { clip: maxNorm = 1 } = values;
+  if (noiseAddedBy !== 'none') state.releases[agent] += 1;
   if (isLying(host, agent)) {
     const poisoned = new Float64Array(model.length).fill(values.attack);
-    return source === 'server' ? clipAround(poisoned, base, values.clip ?? 1) : poisoned;
+    return noiseAddedBy === 'server' ? clipAround(poisoned, base, maxNorm) : poisoned;
   }
   const compressor = selectCompressor(values);
-  if (source === 'none' && compressor.id === 'none') return model.slice();
+  if (noiseAddedBy === 'none' && compressor.id === 'none') return model.slice();
   const delta = difference(model, base);
-  if (source === 'agents') clipAndAddNoise(host, values, agent, delta);
+  if (noiseAddedBy === 'agents') clipAndAddNoise(host, values, agent, delta);
   const decoded = compressor.id === 'none' ? delta : compressWithFeedback(state, host, values, agent, delta);
-  if (source === 'server') clipNorm(decoded, values.clip ?? 1);
+  if (noiseAddedBy === 'server') clipNorm(decoded, maxNorm);
   return addTo(decoded, base);
 }
 
@@ -93,15 +95,15 @@ export function compressWithFeedback(
   vector: Float64Array,
 ): Float64Array {
   const compressor = selectCompressor(values);
-  const into = new Float64Array(vector.length);
+  const decoded = new Float64Array(vector.length);
   if (compressor.unbiased) {
-    compressor.compress(vector, values, host.chance.at(agent), into);
-    return into;
+    compressor.compress(vector, values, host.chance.at(agent), decoded);
+    return decoded;
   }
   if (state.residuals.length === 0) state.residuals = new Float64Array(state.models.length);
   const residual = agentVector(state.residuals, state.dimension, agent);
   for (let d = 0; d < vector.length; d++) residual[d] += vector[d];
-  compressor.compress(residual, values, host.chance.at(agent), into);
-  for (let d = 0; d < vector.length; d++) residual[d] -= into[d];
-  return into;
+  compressor.compress(residual, values, host.chance.at(agent), decoded);
+  for (let d = 0; d < vector.length; d++) residual[d] -= decoded[d];
+  return decoded;
 }

@@ -1,7 +1,7 @@
 /**
  * The metrics of every learner that trains one model on distributed data, such as FedAvg or gossip learning.
  */
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { agentModel, globalModel, meanModel, type ModelState, squaredDistance } from './models.ts';
 import { privacyLoss, type PrivacyValues } from './privacy.ts';
@@ -9,12 +9,15 @@ import { privacyLoss, type PrivacyValues } from './privacy.ts';
 /** With more agents than this, per-agent averages use an evenly spaced sample. */
 const MAX_EVALUATED_AGENTS = 200;
 
+/** The step between the ids of the agents in that sample. */
+const sampleStride = (n: number): number => Math.max(1, Math.ceil(n / MAX_EVALUATED_AGENTS));
+
 /**
- * `server` is the agent that holds the global model, or -1. The objective covers the agents from
- * `firstTrainer` on, weighted equally if `hasUniformWeights` and otherwise by their sample counts.
+ * `server` is the agent that holds the global model, if there is one. The learner minimizes the mean loss of the
+ * agents from `firstTrainer` on, weighted equally if `hasUniformWeights` and otherwise by their sample counts.
  */
 export const trainingMetrics = <V extends object>(
-  server = -1,
+  server = NO_AGENT,
   hasUniformWeights: (values: V) => boolean = () => true,
   firstTrainer: (host: Host, values: V) => number = () => 0,
 ): readonly Metric<ModelState, V>[] => [
@@ -26,7 +29,7 @@ export const trainingMetrics = <V extends object>(
     better: 'less',
     primary: true,
     *read(state, host, values) {
-      const stride = Math.max(1, Math.ceil(host.n / MAX_EVALUATED_AGENTS));
+      const stride = sampleStride(host.n);
       let loss = 0;
       let count = 0;
       for (let agent = firstTrainer(host, values); agent < host.n; agent += stride) {
@@ -76,7 +79,7 @@ export const trainingMetrics = <V extends object>(
     better: 'more',
     help: 'Test accuracy of each agent’s own model, averaged over agents.',
     *read(state, { n, training }) {
-      const stride = Math.max(1, Math.ceil(n / MAX_EVALUATED_AGENTS));
+      const stride = sampleStride(n);
       let accuracy = 0;
       let count = 0;
       for (let agent = 0; agent < n; agent += stride) {

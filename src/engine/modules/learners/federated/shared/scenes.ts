@@ -1,28 +1,32 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Scene } from '../../../../contract/scene.ts';
 import { agentModel, globalModel, type ModelState } from './models.ts';
 import { type TraceNames, traceScene } from './trace.ts';
 
-/** The environment's pictures of the models. `server` is the agent that holds the global model, or -1. */
+/**
+ * Asks the environment to draw the models on its data. `server` is the agent that holds the global model, if
+ * there is one. The agents from `firstTrainer` on train, and `roundsTrained` counts the rounds that used each one's
+ * update.
+ */
 export const modelScenes = (
   state: ModelState,
   host: Host,
-  server = -1,
+  server = NO_AGENT,
   firstTrainer = 0,
   roundsTrained?: Int32Array,
 ): Scene[] =>
   host.training?.scenes({
     global: globalModel(state, host.n, server),
-    globalLabel: server < 0 ? 'Mean of the models' : 'Global model',
+    globalLabel: server === NO_AGENT ? 'Mean of the models' : 'Global model',
     firstTrainer,
     roundsTrained,
     local: (agent) => (agent === server ? null : agentModel(state, agent)),
   }) ?? [];
 
-/**
- * Appends the trace of the models to the environment's scenes. The trace is open by default (`main`) unless
- * two others already are. A view that is too low leaves it out (`yields`) if another open scene must stay.
- */
+/** The trace is open by default unless this many other scenes already are. */
+const MAX_OPEN_SCENES = 2;
+
+/** Appends the trace, a plot of how the models have moved in the latest rounds, to the environment's scenes. */
 export function withTrace(
   scenes: readonly Scene[],
   state: ModelState,
@@ -30,7 +34,9 @@ export function withTrace(
   names: TraceNames,
 ): Scene[] {
   if (!host.training) return [];
-  const shown = scenes.filter(({ main }) => main);
+  const openScenes = scenes.filter(({ main }) => main);
+  // A scene that `yields` is hidden when the view lacks the height for all. The trace yields only if another stays.
+  const hasPermanentScene = openScenes.some(({ yields }) => !yields);
   const trace = traceScene(state, host, names);
-  return [...scenes, { ...trace, main: shown.length < 2, yields: shown.some(({ yields }) => !yields) }];
+  return [...scenes, { ...trace, main: openScenes.length < MAX_OPEN_SCENES, yields: hasPermanentScene }];
 }

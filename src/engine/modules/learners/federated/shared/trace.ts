@@ -34,6 +34,9 @@ export interface Move {
   to: PlotPosition;
 }
 
+const timeOf = ([time]: PlotPosition): number => time;
+const weightOf = ([, weight]: PlotPosition): number => weight;
+
 export const isTraced = ({ log }: Host, agent: number): boolean => log !== null && agent < MAX_AGENTS_TRACED;
 
 export function traceMove(trace: Move[], host: Host, move: Move): void {
@@ -44,6 +47,7 @@ export function traceMove(trace: Move[], host: Host, move: Move): void {
 
 /** A peer's model, and the round in which it was trained if that is not the present one. */
 interface MergedModel {
+  /** The peer. */
   from: number;
   model: ArrayLike<number>;
   round?: number;
@@ -63,6 +67,7 @@ export function observeRound(
   own: Float64Array,
 ): RoundObserver | undefined {
   if (!isTraced(host, agent)) return undefined;
+  // Where the agent's line ends so far.
   let at: PlotPosition = [round, own[0]];
   return {
     merged(sources, [weight]) {
@@ -102,12 +107,12 @@ const LOOKS: readonly { kind: MoveKind; colour: SceneStyle['colour']; look?: Plo
 
 /** The axis of the latest rounds. It moves in whole rounds, so that it does not jump within one. */
 function roundAxis(trace: readonly Move[]): PlotScene['x'] {
-  const end = trace.reduce((latest, { to }) => Math.max(latest, Math.ceil(to[0])), ROUNDS_SHOWN);
+  const end = trace.reduce((latest, { to }) => Math.max(latest, Math.ceil(timeOf(to))), ROUNDS_SHOWN);
   return { label: 'Round', range: [end - ROUNDS_SHOWN, end] };
 }
 
 function weightRange(moves: readonly Move[]): [number, number] {
-  const weights = moves.flatMap(({ from, to }) => [from[1], to[1]]);
+  const weights = moves.flatMap(({ from, to }) => [weightOf(from), weightOf(to)]);
   return weights.length > 0 ? [Math.min(...weights), Math.max(...weights)] : [0, 0];
 }
 
@@ -144,15 +149,16 @@ export function traceScene(
   { trace, dimension }: { trace: readonly Move[]; dimension: number },
   { n }: Host,
   { label, caption, moves: names }: TraceNames,
-  x = roundAxis(trace),
+  xAxis = roundAxis(trace),
 ): PlotScene {
-  const finite = trace.filter(({ from, to }) => Number.isFinite(from[1] + to[1]));
-  const moves = finite.filter(({ to }) => to[0] > x.range[0]);
+  const finite = trace.filter(({ from, to }) => Number.isFinite(weightOf(from) + weightOf(to)));
+  const [axisStart] = xAxis.range;
+  const moves = finite.filter(({ to }) => timeOf(to) > axisStart);
   return {
     kind: 'plot',
     label,
     caption: n > MAX_AGENTS_TRACED ? `the first ${MAX_AGENTS_TRACED} of ${n} agents` : caption,
-    x,
+    x: xAxis,
     y: {
       label: dimension === 1 ? 'Model parameter x' : `First of ${dimension} model weights`,
       range: weightAxisRange(moves, finite),

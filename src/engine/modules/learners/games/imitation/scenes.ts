@@ -1,3 +1,8 @@
+/**
+ * The pictures of the imitation learner, and the records of matches that they need. No learner reads these
+ * records.
+ */
+import { NO_AGENT } from '../../../../contract/host.ts';
 import type { Play } from '../../../../contract/play.ts';
 import type {
   BarsScene,
@@ -13,15 +18,10 @@ import { numberCell, textCell, workingsScene } from '../../shared/workings.ts';
 import type { ImitationMemory, MatchRecord } from './state.ts';
 import { COOPERATE, DEFECT, DEFECTOR, STRATEGIES } from './strategies.ts';
 
-/**
- * The pictures of the imitation learner, and the records of matches that they need. No learner reads these
- * records.
- */
-
 /** The scene shows this many of a match's first rounds. */
 const MAX_ROUNDS_SHOWN = 20;
 
-/** By move. */
+/** Indexed by COOPERATE and DEFECT. */
 const MOVE_STYLES: readonly SceneStyle[] = [
   { label: 'Cooperates', colour: 'blue', pale: true, glyph: 'C' },
   { label: 'Defects', colour: 'wrong', pale: true, glyph: 'D' },
@@ -55,8 +55,9 @@ function keepLatestMatches(memory: ImitationMemory, play: Play): void {
   const isKept = new Uint8Array(STRATEGIES.length * STRATEGIES.length);
   // Of the matches of a pairing that ended together, that of the highest-numbered agent is kept.
   for (let agent = strategy.length - 1; agent >= 0; agent--) {
-    const partner = hasFinished[agent] ? (play.partner?.(agent) ?? -1) : -1;
-    if (partner < 0 || !hasFinished[partner]) continue;
+    if (!hasFinished[agent]) continue;
+    const partner = play.partner?.(agent) ?? NO_AGENT;
+    if (partner === NO_AGENT || !hasFinished[partner]) continue;
     const pairing = pairingKey(strategy[agent], strategy[partner]);
     if (isKept[pairing]) continue;
     isKept[pairing] = 1;
@@ -139,6 +140,7 @@ function earningsScene({ latestMatches }: ImitationMemory, featured: number): Ba
   };
 }
 
+/** One stack of agents for each strategy. `used` lists the strategies that some agent began with. */
 function populationScene({ strategy: strategies }: ImitationMemory, used: readonly number[]): PlotScene {
   const stacks = used.map((strategy) => {
     const { label, colour } = STRATEGIES[strategy];

@@ -6,6 +6,7 @@ export const COOPERATE = 0;
 export const DEFECT = 1;
 
 interface Strategy {
+  /** The parameter that sets how many agents begin with it. */
   key: keyof typeof weightParams;
   label: string;
   colour: Hue;
@@ -37,11 +38,13 @@ export const STRATEGIES: readonly Strategy[] = [
   { key: 'grim', label: 'Grim trigger', colour: 'purple', moves: 'CCDDD' },
   { key: 'winStay', label: 'Win-stay', colour: 'ochre', moves: 'CCDDC' },
 ];
-/** Indices into `STRATEGIES`. */
-export const DEFECTOR = 0;
-export const TIT_FOR_TAT = 2;
+export const DEFECTOR = STRATEGIES.findIndex(({ key }) => key === 'defectors');
+export const TIT_FOR_TAT = STRATEGIES.findIndex(({ key }) => key === 'titForTat');
 
-/** `state` is the observation of a two-action matrix game with memory. Any other counts as a first round. */
+/**
+ * A two-action matrix game whose players remember the last round has five states, in the order of `moves`. In an
+ * environment with any other number of states, the strategy always makes its first move.
+ */
 export function chooseMove(strategy: number, state: number, stateCount: number): number {
   const { moves } = STRATEGIES[strategy];
   const hasMemory = stateCount === moves.length;
