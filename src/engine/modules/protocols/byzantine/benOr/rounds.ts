@@ -16,7 +16,9 @@ import {
   REPORT,
   RESEND_REQUEST,
   roundOf,
+  roundOfIndex,
   stepIndexOf,
+  stepOfIndex,
   type StepTally,
   voteOf,
 } from './state.ts';
@@ -112,17 +114,17 @@ function finishRound(
   { counts }: StepTally,
 ): void {
   const self = state.agents[agent];
-  const best = counts[1] > counts[0] ? 1 : 0;
+  const leadingValue = counts[1] > counts[0] ? 1 : 0;
   // An agent takes part for two more rounds after deciding, so that the others can decide too.
   if (hasDecided(state.decisions, agent))
     self.finished = self.round > state.decisions.decidedInRound[agent] + 1;
-  if (counts[best] >= rules.decideThreshold(n, t, byzantine)) {
+  if (counts[leadingValue] >= rules.decideThreshold(n, t, byzantine)) {
     if (!hasDecided(state.decisions, agent)) host.log?.followed(agent, RULES.decide);
-    decide(state.decisions, host, agent, best, self.round);
+    decide(state.decisions, host, agent, leadingValue, self.round);
   }
-  const isAdopted = counts[best] >= rules.adoptThreshold(t, byzantine);
+  const isAdopted = counts[leadingValue] >= rules.adoptThreshold(t, byzantine);
   if (isAdopted) host.log?.followed(agent, RULES.adopt);
-  self.value = isAdopted ? best : flipCoin(state.decisions, host, values.coin, agent, self.round);
+  self.value = isAdopted ? leadingValue : flipCoin(state.decisions, host, values.coin, agent, self.round);
   recordRoundEnd(state.decisions, agent, self, isAdopted);
 }
 
@@ -135,7 +137,10 @@ export function requestResend({ state, host, n }: BenOr, agent: number): void {
     if (to !== agent) host.route(agent, to, RESEND_REQUEST, packVote(round, 0), undefined, MESSAGE_BYTES);
 }
 
-/** Resends this agent's votes, starting at the requested round. */
+/**
+ * Resends this agent's votes from the requested round on. An equivocating agent sends 0 to even-numbered agents and
+ * 1 to the others.
+ */
 export function handleResendRequest(
   { state, host, n }: BenOr,
   agent: number,
@@ -148,9 +153,7 @@ export function handleResendRequest(
     if (sentValues[i] === undefined) continue;
     const vote = host.byzantine[agent] === EQUIVOCATING ? to % 2 : sentValues[i];
     state.sent += 1;
-    // The inverse of `stepIndexOf`.
-    const round = Math.floor(i / 2) + 1;
-    const step = i % 2;
-    if (n > 1) host.route(agent, to, step, packVote(round, vote), undefined, MESSAGE_BYTES);
+    if (n > 1)
+      host.route(agent, to, stepOfIndex(i), packVote(roundOfIndex(i), vote), undefined, MESSAGE_BYTES);
   }
 }

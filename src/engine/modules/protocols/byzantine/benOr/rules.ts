@@ -1,8 +1,8 @@
 import { hasAgent } from '../shared/agentSet.ts';
 
 /**
- * The thresholds that safety depends on, for protocol A (crashes) and B (Byzantine). A mutation test can
- * break one at a time.
+ * The thresholds that Ben-Or's safety depends on, among n agents of which at most t are faulty. The paper's protocol
+ * A tolerates crashes, and B (`byzantine`) Byzantine faults. A mutation test can break one threshold at a time.
  */
 export interface Rules {
   /** The number of messages to wait for in each step: n - t. */

@@ -31,17 +31,23 @@ export const RESEND_REQUEST = 2;
 /** A vote is 0, 1 or this, the paper's "?". */
 export const NO_PROPOSAL = 2;
 
+/** A vote takes two bits. */
+const VOTE_RANGE = 4;
+
 /** A message's value holds a round and a vote. A resend request uses only the round. */
-export const packVote = (round: number, vote: number): number => 4 * round + vote;
-export const roundOf = (packed: number): number => Math.floor(packed / 4);
-export const voteOf = (packed: number): number => packed % 4;
+export const packVote = (round: number, vote: number): number => VOTE_RANGE * round + vote;
+export const roundOf = (packed: number): number => Math.floor(packed / VOTE_RANGE);
+export const voteOf = (packed: number): number => packed % VOTE_RANGE;
 
 /** Numbers the steps of all rounds from 0. Rounds start at 1 and have two steps each. */
 export const stepIndexOf = (round: number, step: number): number => 2 * (round - 1) + step;
+export const roundOfIndex = (stepIndex: number): number => Math.floor(stepIndex / 2) + 1;
+export const stepOfIndex = (stepIndex: number): number => stepIndex % 2;
 
 /** The messages received in one step of one round. */
 export interface StepTally {
   senders: Uint32Array;
+  /** The number of votes of any value. */
   count: number;
   /** Indexed by vote. */
   counts: [number, number, number];
@@ -49,7 +55,9 @@ export interface StepTally {
 
 export interface Agent {
   round: number;
+  /** REPORT or PROPOSAL. */
   step: number;
+  /** The 0 or 1 that it currently prefers. */
   value: number;
   /** The tallies of both steps, for the current round and later ones. */
   rounds: Map<number, [StepTally, StepTally]>;
@@ -92,7 +100,10 @@ export const createState = (host: Host, values: Values): State => {
   return { decisions, agents: Array.from(decisions.inputs, createAgent), sent: 0 };
 };
 
-/** The t in use: the `tolerated` parameter, or by default the most that the protocol allows. */
+/**
+ * The t in use. If the `tolerated` parameter is 0, it is the most that the protocol allows. Otherwise it is that
+ * parameter, limited so that a step waits for at least two votes.
+ */
 export const faultThreshold = (n: number, values: Values): number =>
   values.tolerated > 0
     ? Math.min(values.tolerated, Math.max(0, n - 2))

@@ -15,15 +15,16 @@ const UNJUSTIFIED: SceneStyle = { label: 'Delivered, but not valid yet', colour:
 function describeVote(
   { state, n, t }: Bracha,
   agent: number,
-  step: number,
+  stepIndex: number,
   origin: number,
 ): MatrixCell | null {
   const { instances, steps } = state.agents[agent];
-  const instance = instances.get(broadcastId(n, step, origin));
+  const instance = instances.get(broadcastId(n, stepIndex, origin));
   if (!instance?.echoed) return null;
   if (!instance.delivered)
     return instance.readied ? { style: READIED, text: 'Ready' } : { style: ECHOED, text: 'Echo' };
-  if (steps[step].pending.some(({ from }) => from === origin)) return { style: UNJUSTIFIED, text: 'Held' };
+  if (steps[stepIndex].pending.some(({ from }) => from === origin))
+    return { style: UNJUSTIFIED, text: 'Held' };
   // The vote that was delivered is the one with 2t + 1 Readies.
   const vote = instance.readyCounts.findIndex((count) => count > 2 * t);
   const bit = bitOf(vote);

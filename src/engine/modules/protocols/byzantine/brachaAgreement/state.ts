@@ -92,6 +92,10 @@ export const createState = (host: Host, values: Values): State => {
   return { decisions, agents: Array.from(decisions.inputs, createAgent), sent: 0 };
 };
 
+/**
+ * The t in use. If the `tolerated` parameter is 0, it is the most that the protocol allows. Otherwise it is that
+ * parameter, limited so that a step waits for at least two votes.
+ */
 export const faultThreshold = (n: number, values: Values): number =>
   values.tolerated > 0 ? Math.min(values.tolerated, Math.max(0, n - 2)) : maxFaulty(n);
 
@@ -101,8 +105,11 @@ export const stepIndexOf = (round: number, step: number): number => STEPS_PER_RO
 /** Identifies a broadcast by its step index and its origin. */
 export const broadcastId = (n: number, stepIndex: number, origin: number): number => stepIndex * n + origin;
 
+/** The number of different votes: 0 or 1, with or without the flag. */
+const VOTE_RANGE = 4;
+
 /** A message's value holds a broadcast id and a vote, which may include DECIDE_FLAG. */
-export const packMessage = (id: number, vote: number): number => 4 * id + vote;
+export const packMessage = (id: number, vote: number): number => VOTE_RANGE * id + vote;
 
 export function unpackMessage(n: number, message: number) {
   const id = broadcastIdOf(message);
@@ -110,5 +117,5 @@ export function unpackMessage(n: number, message: number) {
 }
 
 /** The two parts of a packed message that can be read without knowing the number of agents. */
-export const broadcastIdOf = (message: number): number => Math.floor(message / 4);
-export const voteOf = (message: number): number => message % 4;
+export const broadcastIdOf = (message: number): number => Math.floor(message / VOTE_RANGE);
+export const voteOf = (message: number): number => message % VOTE_RANGE;

@@ -1,5 +1,6 @@
 // Validation (Bracha 1987, section 3). A delivered vote counts only once an honest agent could have computed
-// it from some n - t validated votes of the previous step. Until then it is pending.
+// it from some n - t validated votes of the previous step. Until then it is pending. Here t is the number of faults
+// tolerated. A vote is a bit, plus DECIDE_FLAG if its sender is ready to decide it, and `counts` is indexed by vote.
 
 import { commonCoin } from '../shared/binaryAgreement.ts';
 import {
@@ -49,7 +50,9 @@ function isValid(bracha: Bracha, agent: number, stepIndex: number, vote: number)
   const { count, counts } = getTally(bracha, agent, stepIndex - 1);
   if (count < bracha.n - bracha.t) return false;
   const bit = bitOf(vote);
+  // A vote in the second step is the majority of the first.
   if (step === FLAG_STEP) return couldBeMajority(bracha, counts, bit);
+  // A vote in the third step is flagged exactly if its sender saw more than n/2 votes for one bit in the second.
   if (step === DECIDE_STEP) return isFlagged ? 2 * counts[bit] > bracha.n : couldLackMajority(bracha, counts);
   // A round starts with a value that was adopted from more than t flagged votes, or with a coin flip.
   const previousRound = stepIndex / STEPS_PER_ROUND;

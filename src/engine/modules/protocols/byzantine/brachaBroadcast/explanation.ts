@@ -1,7 +1,10 @@
+// What the views show of Bracha's reliable broadcast: its rules in plain words, and each agent's progress towards
+// the quorums of the latest update. At most f agents are Byzantine.
+
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { hasPlainUpdate, newestSlot } from '../../shared/seenSet.ts';
-import { instanceIndex, type State, thresholds, VERSIONS, voteIndex } from './state.ts';
+import { FORGERY, instanceIndex, ORIGINAL, type State, thresholds, VERSIONS, voteIndex } from './state.ts';
 
 export const RULES = {
   send: { when: 'You have a new update', action: 'Send it to all.' },
@@ -14,7 +17,10 @@ export const RULES = {
 /** An agent's votes for whichever version of the latest update has more. */
 function countMatching(votes: Int32Array, host: Host, agent: number): number {
   const slot = newestSlot(host);
-  return Math.max(votes[voteIndex(host, agent, slot, 0)], votes[voteIndex(host, agent, slot, 1)]);
+  return Math.max(
+    votes[voteIndex(host, agent, slot, ORIGINAL)],
+    votes[voteIndex(host, agent, slot, FORGERY)],
+  );
 }
 
 /** The votes that the agents have for the latest update, as a percentage of those that they need. */
@@ -49,6 +55,7 @@ export const glyphs: Glyph<State>[] = [
     applies: (_state, host) => hasPlainUpdate(host),
     read({ echoes, readies, readied, delivered }, host, _values, agent) {
       const index = instanceIndex(host, agent, newestSlot(host));
+      // `delivered` holds 1 + the version, or 0 if the agent has not delivered.
       if (delivered[index]) return `value ${VERSIONS[delivered[index] - 1]}`;
       const { echo, deliver } = thresholds(host.n);
       return readied[index]

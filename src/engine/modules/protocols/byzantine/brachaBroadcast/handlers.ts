@@ -4,21 +4,24 @@
 // `firstDelivered` store 1 + version, so that 0 means none.
 
 import type { AlgorithmRule } from '../../../../contract/explanation.ts';
-import { EQUIVOCATING, HONEST, type Host, LYING } from '../../../../contract/host.ts';
+import { EQUIVOCATING, HONEST, type Host, LYING, NO_AGENT } from '../../../../contract/host.ts';
 import { hasSeen, HEADER_BYTES, isCurrent, markSeen } from '../../shared/seenSet.ts';
 import { isMalicious } from '../shared/adversary.ts';
 import { RULES } from './explanation.ts';
 import {
   instanceIndex,
   ORIGINAL,
+  packMessage,
   recordSender,
+  slotOf,
   type State,
   thresholds,
+  versionOf,
   VERSIONS,
   voteIndex,
 } from './state.ts';
 
-/** Message kinds. A message's value is 2 × item slot + version, where the version indexes VERSIONS. */
+/** Message kinds, in the order of `messages` in index.ts. */
 const INITIAL = 0;
 const ECHO = 1;
 const READY = 2;
@@ -37,8 +40,8 @@ export function handleMessage(
   kind: number,
   value: number,
 ): void {
-  const slot = value >> 1;
-  const version = value & 1;
+  const slot = slotOf(value);
+  const version = versionOf(value);
   if (!isCurrent(host, slot)) return;
   if (kind === ECHO) handleEcho(state, host, to, from, slot, version);
   else if (kind === READY) handleReady(state, host, to, from, slot, version);
@@ -105,8 +108,7 @@ function deliver(state: State, host: Host, agent: number, slot: number, version:
   if (!hasSeen(state.reported, agent, slot)) {
     markSeen(state.reported, agent, slot);
     const origin = host.items.origin[slot];
-    // The origin has learned the item from nobody, which is -1.
-    host.learned(agent, slot, agent === origin ? -1 : origin);
+    host.learned(agent, slot, agent === origin ? NO_AGENT : origin);
   }
   if (host.byzantine[agent] === HONEST) checkDelivery(state, host, agent, slot, version);
 }
@@ -135,6 +137,6 @@ function sendToAll(host: Host, from: number, kind: number, slot: number, version
   for (let to = 0; to < host.n; to++) {
     if (to === from) continue;
     const sentVersion = behaviour === EQUIVOCATING ? to % 2 : claimedVersion;
-    host.route(from, to, kind, 2 * slot + sentVersion, undefined, bytes);
+    host.route(from, to, kind, packMessage(slot, sentVersion), undefined, bytes);
   }
 }

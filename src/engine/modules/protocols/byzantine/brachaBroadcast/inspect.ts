@@ -2,7 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { fields, tableOf } from '../../shared/details.ts';
 import { newestSlot } from '../../shared/seenSet.ts';
-import { type State, thresholds, VERSIONS, voteIndex } from './state.ts';
+import { type State, thresholds, versionOf, VERSIONS, voteIndex } from './state.ts';
 
 export function inspect({ echoes, readies }: State, host: Host, _values: unknown, agent: number): Detail[] {
   const slot = newestSlot(host);
@@ -10,14 +10,14 @@ export function inspect({ echoes, readies }: State, host: Host, _values: unknown
   const { echo, deliver } = thresholds(host.n);
   return [
     ...fields({ 'Echo quorum': echo, 'Ready quorum': deliver }),
-    ...tableOf('Votes on the latest update', ['Value', 'Echo', 'Ready'], VERSIONS, (version, i) => [
-      version,
-      echoes[voteIndex(host, agent, slot, i)],
-      readies[voteIndex(host, agent, slot, i)],
+    ...tableOf('Votes on the latest update', ['Value', 'Echo', 'Ready'], VERSIONS, (name, version) => [
+      name,
+      echoes[voteIndex(host, agent, slot, version)],
+      readies[voteIndex(host, agent, slot, version)],
     ]),
   ];
 }
 
 export function describeMessage(_kind: number, value: number): Detail[] {
-  return fields({ Value: VERSIONS[value & 1] });
+  return fields({ Value: VERSIONS[versionOf(value)] });
 }

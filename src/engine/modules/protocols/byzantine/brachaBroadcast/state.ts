@@ -4,8 +4,14 @@ import { maxFaulty } from '../shared/quorums.ts';
 
 /** The possible contents of an item: what its origin sent, or a forgery. */
 export const VERSIONS = ['A', 'B'] as const;
-/** An index into VERSIONS. */
+/** Indices into VERSIONS. */
 export const ORIGINAL = 0;
+export const FORGERY = 1;
+
+/** A message's value holds the slot of its broadcast and a version. */
+export const packMessage = (slot: number, version: number): number => 2 * slot + version;
+export const slotOf = (value: number): number => value >> 1;
+export const versionOf = (value: number): number => value & 1;
 
 /**
  * Each item is one broadcast, and its slot is its index in `host.items`. Per-agent arrays use
@@ -65,17 +71,17 @@ const wordsPerRow = (n: number): number => (n + 31) >> 5;
 
 /** Records that `to` has a vote from `from`. Returns false if it already had one. */
 export function recordSender(
-  rows: (Int32Array | null)[],
+  matrices: (Int32Array | null)[],
   slot: number,
   n: number,
   to: number,
   from: number,
 ): boolean {
   const words = wordsPerRow(n);
-  let senders = rows[slot];
+  let senders = matrices[slot];
   if (senders === null) {
     senders = new Int32Array(n * words);
-    rows[slot] = senders;
+    matrices[slot] = senders;
   }
   const index = to * words + (from >> 5);
   const bit = 1 << (from & 31);
@@ -89,8 +95,8 @@ export function resetAgent(state: State, host: Host, agent: number): void {
   clearAgent(state.reported, host, agent);
   for (let slot = 0; slot < host.items.capacity; slot++) resetInstance(state, host, agent, slot);
   const words = wordsPerRow(host.n);
-  for (const rows of [...state.echoSenders, ...state.readySenders])
-    rows?.fill(0, agent * words, (agent + 1) * words);
+  for (const matrix of [...state.echoSenders, ...state.readySenders])
+    matrix?.fill(0, agent * words, (agent + 1) * words);
 }
 
 /** Forgets one broadcast at every agent, so that its slot can be reused. */

@@ -1,4 +1,5 @@
-// Catch-up: a replica that lacks the ancestors of a block fetches them from another replica.
+// Catch-up: a replica that lacks the ancestors of a block fetches them from another replica. `highQC` is the
+// latest quorum certificate (QC) that a replica knows.
 
 import { executedAt } from '../shared/executed.ts';
 import { unicast } from '../shared/send.ts';
@@ -6,18 +7,19 @@ import { applyChainRules, commit } from './commit.ts';
 import { type Block, BLOCK_RESPONSE, VOTE_BYTES } from './messages.ts';
 import { startViewTimer, storeBlock } from './replica.ts';
 import { type HotStuff, leaderOfView } from './rules.ts';
+import { NO_PENDING_COMMIT } from './state.ts';
 import { unexecutedBranch } from './tree.ts';
 import { handleProposal, tryPropose } from './voting.ts';
 
-/** Sends the known ancestors of `block`, and the block itself, above the requester's executed `height`. */
+/** Sends the known ancestors of a block, and the block itself, above the requester's executed `height`. */
 export function handleBlockRequest(
   hotstuff: HotStuff,
   agent: number,
   from: number,
-  block: number,
+  blockId: number,
   height: number,
 ): void {
-  const blocks = Object.freeze(listBlocksAbove(hotstuff, agent, block, height));
+  const blocks = Object.freeze(listBlocksAbove(hotstuff, agent, blockId, height));
   if (blocks.length === 0) return;
   const bytes = blocks.reduce((sum, { batch }) => sum + batch.bytes + VOTE_BYTES, VOTE_BYTES);
   unicast(hotstuff, agent, from, BLOCK_RESPONSE, Object.freeze({ blocks }), bytes);
@@ -51,22 +53,30 @@ export function handleBlockResponse(
   from: number,
   blocks: readonly Block[],
 ): void {
-  const replica = hotstuff.state.replicas[agent];
   for (const block of blocks) storeBlock(hotstuff, agent, block);
-  const { pendingCommit } = replica;
-  const canCommit = pendingCommit !== 0 && unexecutedBranch(replica, pendingCommit) !== null;
-  if (canCommit) commit(hotstuff, agent, from, pendingCommit);
-  if (hotstuff.chained && replica.highQC.view > 0 && replica.blocks.has(replica.highQC.block))
-    applyChainRules(hotstuff, agent, from, replica.highQC);
-  const { deferredProposal } = replica;
-  if (
-    deferredProposal !== null &&
-    deferredProposal.view === replica.view &&
-    replica.blocks.has(deferredProposal.parent)
-  ) {
-    replica.deferredProposal = null;
-    handleProposal(hotstuff, agent, leaderOfView(hotstuff, deferredProposal.view), deferredProposal);
-  }
+  resumeCommits(hotstuff, agent, from);
+  resumeDeferredProposal(hotstuff, agent);
   startViewTimer(hotstuff, agent);
   tryPropose(hotstuff, agent);
+}
+
+/** Retries a commit that lacked blocks. The chained protocol also checks whether highQC now locks or commits one. */
+function resumeCommits(hotstuff: HotStuff, agent: number, from: number): void {
+  const replica = hotstuff.state.replicas[agent];
+  const { pendingCommit } = replica;
+  const canCommit = pendingCommit !== NO_PENDING_COMMIT && unexecutedBranch(replica, pendingCommit) !== null;
+  if (canCommit) commit(hotstuff, agent, from, pendingCommit);
+  const { highQC } = replica;
+  const isGenesis = highQC.view === 0;
+  if (hotstuff.chained && !isGenesis && replica.blocks.has(highQC.block))
+    applyChainRules(hotstuff, agent, from, highQC);
+}
+
+/** Handles a proposal of the current view that was set aside, if its parent has now arrived. */
+function resumeDeferredProposal(hotstuff: HotStuff, agent: number): void {
+  const replica = hotstuff.state.replicas[agent];
+  const proposal = replica.deferredProposal;
+  if (proposal === null || proposal.view !== replica.view || !replica.blocks.has(proposal.parent)) return;
+  replica.deferredProposal = null;
+  handleProposal(hotstuff, agent, leaderOfView(hotstuff, proposal.view), proposal);
 }

@@ -8,7 +8,7 @@ import { createFakeBatch, isMalicious, randomSplit, sendTwoVersions } from '../s
 import { createFullAgentSet } from '../shared/agentSet.ts';
 import { multicast, unicast } from '../shared/send.ts';
 import { rememberForResend, storeBlock } from './replica.ts';
-import { type HotStuff, leaderOfView } from './rules.ts';
+import { type HotStuff, voteCollector } from './rules.ts';
 import { ALL_REPLICAS, GENESIS, GENESIS_QC } from './state.ts';
 import { createLeaf } from './tree.ts';
 import * as messages from './messages.ts';
@@ -131,8 +131,8 @@ const forgeQC = ({ n }: HotStuff, block: number, view: number): messages.QuorumC
 /** A Byzantine replica votes for every block it sees, in all phases at once, and sometimes twice. */
 export function voteBlindly(hotstuff: HotStuff, agent: number, { id, view }: messages.Block): void {
   const { chained, host } = hotstuff;
-  // Chained HotStuff has one phase of voting, and its votes go to the next view's leader.
-  const leader = leaderOfView(hotstuff, chained ? view + 1 : view);
+  const leader = voteCollector(hotstuff, view);
+  // Chained HotStuff has only one phase of voting.
   const lastPhase = chained ? messages.PREPARE_PHASE : messages.COMMIT_PHASE;
   for (let phase = messages.PREPARE_PHASE; phase <= lastPhase; phase++) {
     const vote: messages.Vote = Object.freeze({ phase, view, block: id });

@@ -42,7 +42,9 @@ export function retransmitRequests(hotstuff: HotStuff, agent: number): void {
  */
 export function handleRequest(hotstuff: HotStuff, agent: number, request: Request): void {
   const { state, rules } = hotstuff;
-  if (!rules.authentic(request) || resendReply(hotstuff, agent, request)) return;
+  if (!rules.authentic(request)) return;
+  const wasExecuted = resendReply(hotstuff, agent, request);
+  if (wasExecuted) return;
   const { pendingRequests } = state.replicas[agent];
   const key = requestKey(request.client, request.sequence);
   if (pendingRequests.has(key)) return;
@@ -54,6 +56,7 @@ export function handleRequest(hotstuff: HotStuff, agent: number, request: Reques
 /** A client accepts a result after f + 1 matching replies, since at least one is from an honest replica. */
 export function handleReply(hotstuff: HotStuff, agent: number, from: number, { key, result }: Reply): void {
   const { state, host, rules, n, f } = hotstuff;
-  if (recordReply(state.clients, n, agent, from, key, result, rules.repliesNeeded(f), host.now))
-    checkReply(hotstuff, agent, result);
+  const needed = rules.repliesNeeded(f);
+  const isAccepted = recordReply(state.clients, n, agent, from, key, result, needed, host.now);
+  if (isAccepted) checkReply(hotstuff, agent, result);
 }

@@ -20,6 +20,7 @@ import {
 } from './messages.ts';
 import { advanceViewTo, stopViewTimer } from './replica.ts';
 import type { HotStuff } from './rules.ts';
+import { NO_PENDING_COMMIT } from './state.ts';
 import { pruneBlocks, unexecutedBranch } from './tree.ts';
 
 /** Processes a QC. In the chained protocol it can also move the lock and commit a block. */
@@ -75,12 +76,12 @@ export function commit(hotstuff: HotStuff, agent: number, from: number, id: numb
   if (target !== undefined) checkCommitted(hotstuff, agent, target);
   const branch = unexecutedBranch(replica, id);
   if (branch === null) {
-    // The commit is tried again when the missing blocks arrive. 0 means that none is waiting.
+    // The commit is tried again when the missing blocks arrive.
     replica.pendingCommit = id;
     requestBlock(hotstuff, agent, from, id);
     return;
   }
-  replica.pendingCommit = 0;
+  replica.pendingCommit = NO_PENDING_COMMIT;
   if (branch.length === 0) return;
   // Checking the parent detects a branch that forks from the executed chain.
   const parent = replica.blocks.get(branch[0].parent);
@@ -142,7 +143,7 @@ export function resendReply(hotstuff: HotStuff, agent: number, request: Request)
 
 /**
  * Requests a block and its unexecuted ancestors from replica `from`, or from a random signer of highQC if
- * `from` is -1.
+ * `from` is NO_AGENT or the replica itself.
  */
 export function requestBlock(hotstuff: HotStuff, agent: number, from: number, block: number): void {
   const { state, host } = hotstuff;

@@ -5,6 +5,7 @@ import type { Request } from '../shared/requests.ts';
 import type { Block, QuorumCertificate, Reply, Sync, Vote } from './messages.ts';
 import type { State } from './state.ts';
 
+/** A quorum certificate (QC) proves that a quorum voted for a block. */
 const formatQC = ({ view, block }: QuorumCertificate): string => `view ${view}, block ${formatHash(block)}`;
 
 const blockTable = (blocks: readonly Block[]): Detail[] =>
@@ -28,11 +29,12 @@ export function inspect({ replicas }: State, _host: Host, _values: unknown, agen
   ];
 }
 
-/** These fields mean the same in every message that has them. */
+/** The payload of any message. A field means the same in all that have it, and absent fields are not shown. */
 type Payload = Partial<Block & Vote & Sync & Reply & { request: Request; blocks: readonly Block[] }>;
 
 export function describeMessage(_kind: number, _value: number, payload: unknown): Detail[] {
   const message = payload as Payload;
+  // A proposal's payload is the block itself. Other messages refer to a block by its id.
   const block = message.id ?? message.block;
   const qc = message.justify ?? message.highQC;
   return [

@@ -1,7 +1,7 @@
 // Finds the latest blocks and the stage that each has reached, for scenes.ts. No replica reads this.
 
 import { HONEST, type Host } from '../../../../contract/host.ts';
-import { historyAt } from '../../shared/replicatedLog/history.ts';
+import { executedAt } from '../shared/executed.ts';
 import type { Block } from './messages.ts';
 import { GENESIS, type Replica, type State } from './state.ts';
 
@@ -31,7 +31,7 @@ export function findLatestChain(state: State, host: Host): Chain {
   return { replica, blocks };
 }
 
-/** The stage of a block on the replica's latest branch. */
+/** The stage of a block on the replica's latest branch, from its locked and its highest quorum certificate (QC). */
 export function stageOf({ lastExecuted, lockedQC, highQC }: Replica, { height, view }: Block): number {
   if (height <= lastExecuted.height) return EXECUTED;
   if (view <= lockedQC.view) return LOCKED;
@@ -52,12 +52,8 @@ function findTip({ replicas }: State, { byzantine }: Host): { replica: Replica; 
   return best;
 }
 
-/**
- * Executed blocks are pruned from a replica's tree, so the history is searched first. Its index 0 is height
- * 1.
- */
+/** Executed blocks are pruned from a replica's tree, so the history is searched first. */
 function findParent({ history }: State, replica: Replica, block: Block): Block | undefined {
-  const parentHeight = block.height - 1;
-  const executed = historyAt(history, parentHeight - 1)?.block;
+  const executed = executedAt(history, block.height - 1)?.block;
   return executed?.id === block.parent ? executed : replica.blocks.get(block.parent);
 }

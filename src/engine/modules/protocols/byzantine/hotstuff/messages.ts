@@ -1,6 +1,7 @@
 import type { MessageKind } from '../../../../contract/frame.ts';
 import type { Batch } from '../shared/requests.ts';
 
+/** Message kinds: indices into `messages`. */
 export const REQUEST = 0;
 export const PROPOSAL = 1;
 export const VOTE = 2;
@@ -43,6 +44,7 @@ export const VOTE_BYTES = 96;
 export interface QuorumCertificate {
   readonly phase: number;
   readonly view: number;
+  /** The block's id. */
   readonly block: number;
   readonly signers: Uint32Array;
 }
@@ -61,6 +63,7 @@ export interface Block {
 export interface Vote {
   readonly phase: number;
   readonly view: number;
+  /** The block's id. */
   readonly block: number;
 }
 

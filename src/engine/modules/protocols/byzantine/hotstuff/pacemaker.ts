@@ -46,7 +46,8 @@ function sendWish(hotstuff: HotStuff, agent: number, view: number): void {
 /** If the sender is behind, replies with this replica's view and QCs. */
 export function handleWish(hotstuff: HotStuff, agent: number, from: number, wish: Sync): void {
   const { view, highQC, commitQC } = hotstuff.state.replicas[agent];
-  if (!isMalicious(hotstuff.host, agent) && (wish.view <= view || wish.highQC.view < highQC.view))
+  const isSenderBehind = wish.view <= view || wish.highQC.view < highQC.view;
+  if (isSenderBehind && !isMalicious(hotstuff.host, agent))
     unicast(
       hotstuff,
       agent,
@@ -87,7 +88,7 @@ function countWishes(hotstuff: HotStuff, agent: number): void {
   const replica = state.replicas[agent];
   // A typed array sorts numerically, in ascending order, so k replicas wish for at least `sorted[n - k]`.
   const sorted = replica.wishes.slice().sort();
-  const echoView = sorted[n - 1 - f];
+  const echoView = sorted[n - (f + 1)];
   const quorumView = sorted[n - quorum];
   if (quorumView > replica.view) enterView(hotstuff, agent, quorumView);
   if (echoView > replica.wishes[agent] && echoView > replica.view) sendWish(hotstuff, agent, echoView);
@@ -139,7 +140,8 @@ export function onResendTimeout(hotstuff: HotStuff, agent: number): void {
   if (!replica.isTimerRunning) return;
   const period = values.resendDelays * host.expectedLatencySeconds;
   const remaining = replica.lastSentAt + period - host.now;
-  // The margin absorbs rounding errors in the clock.
+  // If the replica has sent something since the timer was set, it waits out the rest of the period. The margin of
+  // a thousandth absorbs rounding errors in the clock.
   const isEarly = remaining > period / 1000;
   host.after(agent, RESEND_TIMER, isEarly ? remaining : period);
   if (isEarly) return;

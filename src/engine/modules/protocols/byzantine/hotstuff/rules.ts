@@ -1,3 +1,7 @@
+// The context of HotStuff's handlers, and the conditions that its safety depends on. A quorum certificate (QC) proves
+// that a quorum voted for a block, and a block's `justify` is the QC that it carries. Algorithm numbers refer to the
+// paper that index.ts cites.
+
 import type { Host } from '../../../../contract/host.ts';
 import { markApplied, type Sessions } from '../../shared/replicatedLog/sessions.ts';
 import { countAgents, hasAgent } from '../shared/agentSet.ts';
@@ -6,7 +10,7 @@ import type { Request } from '../shared/requests.ts';
 import { verifySignatures } from '../shared/signatures.ts';
 import { type Block, COMMIT_PHASE, type QuorumCertificate, type Vote, voteStatement } from './messages.ts';
 import type { Values } from './params.ts';
-import type { Replica, State } from './state.ts';
+import { GENESIS, type Replica, type State } from './state.ts';
 import { extendsFrom } from './tree.ts';
 
 /** The context that every handler receives. */
@@ -18,6 +22,7 @@ export interface HotStuff {
   readonly callbacks: Callbacks;
   readonly chained: boolean;
   readonly n: number;
+  /** The number of Byzantine faults tolerated. */
   readonly f: number;
   readonly quorum: number;
 }
@@ -35,6 +40,7 @@ export interface Callbacks {
 export interface Rules {
   /** The number of votes in a QC: n - f when n = 3f + 1. */
   quorum(n: number): number;
+  /** A request must carry its client's signature. */
   authentic(request: Request): boolean;
   /** Each replica's vote counts once. */
   isNewVote(voters: Uint32Array, from: number): boolean;
@@ -54,6 +60,7 @@ export interface Rules {
   isThreeChain(oldest: Block, child: Block, grandchild: Block): boolean;
   /** Chained: a three-chain commits its oldest block. */
   blockToCommit(oldest: Block, child: Block): Block;
+  /** Marks a request as executed. Returns false for a duplicate. */
   executeOnce(sessions: Sessions, client: number, sequence: number): boolean;
   /** The number of matching replies that a client needs. */
   repliesNeeded(f: number): number;
@@ -67,7 +74,8 @@ export const standardRules: Rules = {
   isNewVote: (voters, from) => !hasAgent(voters, from),
 
   isValidQC({ state, host, quorum }, { phase, view, block, signers }) {
-    if (view === 0) return block === 0;
+    // The QC of the genesis block needs no signatures.
+    if (view === GENESIS.view) return block === GENESIS.id;
     return (
       countAgents(signers) >= quorum &&
       verifySignatures(state.signatures, host, view, voteStatement(phase, block), signers)
@@ -100,8 +108,13 @@ export const standardRules: Rules = {
   repliesNeeded: (f) => f + 1,
 };
 
+/** Views start at 1. The replicas take turns to lead, each for `tenure` views in a row. */
 export const leaderOfView = ({ n, values }: Pick<HotStuff, 'n' | 'values'>, view: number): number =>
   Math.floor((view - 1) / values.tenure) % n;
+
+/** The replica that counts the votes of a view: its leader or, in the chained protocol, the next view's. */
+export const voteCollector = (hotstuff: HotStuff, view: number): number =>
+  leaderOfView(hotstuff, hotstuff.chained ? view + 1 : view);
 
 export const createContext = (
   state: State,

@@ -20,6 +20,9 @@ export const MIN_PRUNE_THRESHOLD = 256;
 /** The `to` of a multicast. */
 export const ALL_REPLICAS = -1;
 
+/** The id of the genesis block, which never has to be committed. */
+export const NO_PENDING_COMMIT = 0;
+
 /** A message that is kept for retransmission. */
 export interface SentMessage {
   view: number;
@@ -63,7 +66,7 @@ export interface Replica {
   lastSentAt: number;
   /** A proposal that cannot be evaluated yet, because it is for a later view or its parent is missing. */
   deferredProposal: Block | null;
-  /** The id of a block that will be committed once its ancestors arrive, or 0. */
+  /** The id of a block that will be committed once its ancestors arrive, or NO_PENDING_COMMIT. */
   pendingCommit: number;
   /** Equivocating leader: its two blocks, and which half of the replicas received which. */
   equivocation: { view: number; blocks: number[]; side: Uint8Array } | null;
@@ -142,7 +145,7 @@ export function createReplica(n: number): Replica {
     lastSent: [],
     lastSentAt: 0,
     deferredProposal: null,
-    pendingCommit: 0,
+    pendingCommit: NO_PENDING_COMMIT,
     equivocation: null,
   };
 }

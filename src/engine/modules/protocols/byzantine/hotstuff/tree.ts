@@ -11,13 +11,17 @@ export function createLeaf(parent: Block, view: number, batch: Batch, justify: Q
   return Object.freeze({ id, parent: parent.id, height: parent.height + 1, view, batch, justify });
 }
 
-/** Whether `block` descends from `ancestor`. False if a block between them is missing. */
+/** Whether `block` descends from the block whose id is `ancestor`. False if a block between them is missing. */
 export function extendsFrom({ blocks, lastExecuted }: Replica, block: Block, ancestor: number): boolean {
   if (ancestor === GENESIS.id) return true;
   let current: Block | undefined = block;
   while (current !== undefined && current.id !== ancestor) {
-    // Executed blocks form one chain, so an ancestor that is lower or already pruned is on it.
-    if (current.id === lastExecuted.id) return (blocks.get(ancestor)?.height ?? 0) < lastExecuted.height;
+    if (current.id === lastExecuted.id) {
+      // The walk can stop here. Executed blocks form one chain, so an ancestor that is lower is taken to be on it.
+      // One that is not in the tree has been pruned, and counts as lower.
+      const ancestorHeight = blocks.get(ancestor)?.height ?? GENESIS.height;
+      return ancestorHeight < lastExecuted.height;
+    }
     current = blocks.get(current.parent);
   }
   return current !== undefined;

@@ -3,6 +3,7 @@
 // Basic votes on each block in three phases. Chained votes once per view, and that vote also advances the earlier
 // blocks. `rules` has the safety conditions. Algorithm numbers refer to the HotStuff paper.
 
+import { NO_AGENT } from '../../../../contract/host.ts';
 import { isMalicious } from '../shared/adversary.ts';
 import { addAgent, createAgentSet } from '../shared/agentSet.ts';
 import { createBatch, type Request } from '../shared/requests.ts';
@@ -13,9 +14,17 @@ import { decide, requestBlock, updateHighQC } from './commit.ts';
 import { RULES } from './explanation.ts';
 import { checkQC } from './invariants.ts';
 import { advanceViewTo, rememberForResend, startViewTimer, storeBlock } from './replica.ts';
-import { type HotStuff, leaderOfView } from './rules.ts';
+import { type HotStuff, leaderOfView, voteCollector } from './rules.ts';
+import type { Replica } from './state.ts';
 import { createLeaf, requestKeysOnBranch } from './tree.ts';
 import * as messages from './messages.ts';
+
+/** Basic: the kind of message in which the leader announces the QC of each phase. */
+const QC_MESSAGE_BY_PHASE: Readonly<Record<number, number>> = {
+  [messages.PREPARE_PHASE]: messages.PRE_COMMIT,
+  [messages.PRE_COMMIT_PHASE]: messages.COMMIT,
+  [messages.COMMIT_PHASE]: messages.DECIDE,
+};
 
 /** The leader waits for n - f new-view messages and takes the highest QC (Algorithm 2, line 2). */
 export function handleNewView(
@@ -60,15 +69,11 @@ export function tryPropose(hotstuff: HotStuff, agent: number): void {
   const parent = replica.blocks.get(highQC.block);
   const keysOnBranch = parent && requestKeysOnBranch(replica, parent.id);
   if (parent === undefined || !keysOnBranch) {
-    // The leader lacks a block of the branch to extend. With -1, a random signer of highQC is asked for it.
-    requestBlock(hotstuff, agent, -1, highQC.block);
+    // The leader lacks a block of the branch to extend. It asks a random signer of highQC for it.
+    requestBlock(hotstuff, agent, NO_AGENT, highQC.block);
     return;
   }
-  const requests: Request[] = [];
-  for (const [key, request] of replica.pendingRequests) {
-    if (requests.length === values.batch) break;
-    if (!keysOnBranch.has(key)) requests.push(request);
-  }
+  const requests = selectNewRequests(replica, keysOnBranch, values.batch);
   const needsSuccessor = chained && keysOnBranch.size > 0;
   if (requests.length === 0 && !needsSuccessor) return;
   hotstuff.host.log?.followed(agent, RULES.propose);
@@ -76,6 +81,20 @@ export function tryPropose(hotstuff: HotStuff, agent: number): void {
   const block = createLeaf(parent, view, createBatch(requests), highQC);
   const ownBlock = multicastProposal(hotstuff, agent, block);
   handleProposal(hotstuff, agent, agent, ownBlock);
+}
+
+/** The oldest pending requests that no block on the branch has yet, up to `limit`. */
+function selectNewRequests(
+  { pendingRequests }: Replica,
+  keysOnBranch: Set<number>,
+  limit: number,
+): Request[] {
+  const requests: Request[] = [];
+  for (const [key, request] of pendingRequests) {
+    if (requests.length === limit) break;
+    if (!keysOnBranch.has(key)) requests.push(request);
+  }
+  return requests;
 }
 
 /** A replica votes for the leader's proposal if it is safe (Algorithm 2, line 7; Algorithm 3, line 10). */
@@ -107,12 +126,13 @@ export function handleProposal(hotstuff: HotStuff, agent: number, from: number, 
 
 /** Signs a vote and sends it to the leader of this view or, in the chained protocol, of the next view. */
 function sendVote(hotstuff: HotStuff, agent: number, phase: number, block: number, view: number): void {
-  const { state, n, chained, host } = hotstuff;
+  const { state, n, host } = hotstuff;
   state.replicas[agent].lastVotedView[phase] = view;
   sign(state.signatures, n, view, messages.voteStatement(phase, block), agent);
-  const leader = leaderOfView(hotstuff, chained ? view + 1 : view);
+  const leader = voteCollector(hotstuff, view);
   const payload: messages.Vote = Object.freeze({ phase, view, block });
   if (leader === agent) handleVote(hotstuff, agent, agent, payload);
+  // A Byzantine replica has already sent its votes, in `voteBlindly`.
   else if (!isMalicious(host, agent)) {
     unicast(hotstuff, agent, leader, messages.VOTE, payload, messages.VOTE_BYTES);
     rememberForResend(hotstuff, agent, {
@@ -138,7 +158,7 @@ export function handleVote(
   const { state, rules, n, quorum, chained } = hotstuff;
   const replica = state.replicas[agent];
   // Votes for the previous view still count: a chained leader enters its view as soon as it has cast its own vote.
-  if (view < replica.view - 1 || leaderOfView(hotstuff, chained ? view + 1 : view) !== agent) return;
+  if (view < replica.view - 1 || voteCollector(hotstuff, view) !== agent) return;
   let tally = replica.tallies.find(
     (candidate) => candidate.view === view && candidate.phase === phase && candidate.block === block,
   );
@@ -149,6 +169,7 @@ export function handleVote(
   if (!rules.isNewVote(tally.signers, from)) return;
   addAgent(tally.signers, from);
   tally.count += 1;
+  // Only the vote that completes the quorum forms a QC.
   if (tally.count !== quorum) return;
   hotstuff.host.log?.followed(agent, RULES.certify);
   const qc = Object.freeze({ phase, view, block, signers: tally.signers.slice() });
@@ -160,8 +181,7 @@ export function handleVote(
     else tryPropose(hotstuff, agent);
     return;
   }
-  // PRE_COMMIT, COMMIT and DECIDE follow VOTE in the list of message kinds.
-  multicastPhaseQC(hotstuff, agent, messages.VOTE + phase, qc);
+  multicastPhaseQC(hotstuff, agent, QC_MESSAGE_BY_PHASE[phase], qc);
   handlePhaseQC(hotstuff, agent, agent, qc);
 }
 
@@ -181,8 +201,8 @@ export function handlePhaseQC(
   if (from !== leaderOfView(hotstuff, view) || !rules.isValidQC(hotstuff, qc)) return;
   checkQC(hotstuff, agent, qc);
   if (rules.isDecidingPhase(phase)) {
-    if (view >= replica.view || replica.commitQC === null || view > replica.commitQC.view)
-      decide(hotstuff, agent, from, qc);
+    const isNewerDecision = replica.commitQC === null || view > replica.commitQC.view;
+    if (view >= replica.view || isNewerDecision) decide(hotstuff, agent, from, qc);
     // Only a mutation test makes an earlier phase decide, and voting then goes on.
     if (phase === messages.COMMIT_PHASE) return;
   }

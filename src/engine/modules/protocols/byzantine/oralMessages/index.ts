@@ -25,13 +25,24 @@ import {
   pathCodeOf,
 } from './paths.ts';
 import { scenes } from './scenes.ts';
-import { ATTACK, ORDER_NAMES, params, recursionDepth, RETREAT, type State, type Values } from './state.ts';
+import {
+  ATTACK,
+  COMMANDER,
+  ORDER_NAMES,
+  params,
+  recursionDepth,
+  RETREAT,
+  type State,
+  type Values,
+} from './state.ts';
 import { agreementScaling } from '../shared/scaling.ts';
 
-/** Message kinds. A message's value is made by `packOrder`. Agent 0 is the commander. */
+/** Message kinds. A message's value is made by `packOrder`. */
 const DIRECT_ORDER = 0;
 const RELAYED_ORDER = 1;
 const MESSAGE_BYTES = 16;
+
+const FIRST_LIEUTENANT = COMMANDER + 1;
 
 export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeof params, State>({
   id: 'oral-messages',
@@ -59,7 +70,7 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
     { id: 'attack', label: 'Order to attack', glyph: 'vote', colour: 'blue', showsValue: true },
   ],
   drawnKind,
-  // The colours must show what a traitor tells to whom.
+  // A traitor's messages are not drawn as wrong, so that their colours still show which order each lieutenant gets.
   isWrongMessage: () => false,
   glyphs,
   scenes,
@@ -74,7 +85,7 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
 
   roundSeconds: (values) => values.periodSeconds,
 
-  agentName: (_state, _host, _values, agent) => (agent === 0 ? 'Commander' : `Lieutenant ${agent}`),
+  agentName: (_state, _host, _values, agent) => (agent === COMMANDER ? 'Commander' : `Lieutenant ${agent}`),
 
   init: ({ n }) => ({
     received: Array.from({ length: n }, () => new Map()),
@@ -87,37 +98,19 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
 
   *round(state, host, values, round) {
     if (state.done) return;
-    const { n } = host;
-    const m = recursionDepth(n, values);
+    const m = recursionDepth(host.n, values);
     state.round = round;
-    // Round 1 sends the commander's order, rounds 2 to m + 1 relay, and round m + 2 decides. An order that is sent in
-    // round r has r − 1 lieutenants on its path.
-    if (round === 1) {
-      if (host.alive[0])
-        yield* relay(state, host, 0, COMMANDER_PATH, values.order === 'attack' ? ATTACK : RETREAT);
-      return;
-    }
-    if (round > m + 1) {
-      decideAll(state, host, values);
-      return;
-    }
-    for (let agent = 1; agent < n; agent++) {
-      if (!host.alive[agent]) continue;
-      for (const [code, value] of state.received[agent]) {
-        yield;
-        const path = decodePath(n, code);
-        const isFromPreviousRound = path.relays.length === round - 2;
-        if (isFromPreviousRound) yield* relay(state, host, agent, extendPath(n, path, agent), value);
-      }
-    }
+    if (round === 1) yield* giveOrder(state, host, values);
+    else if (round <= m + 1) yield* relayLatestOrders(state, host, round);
+    else decideAll(state, host, values);
   },
 
   receive(state, host, _values, to, from, _kind, value) {
     const path = decodePath(host.n, pathCodeOf(value));
-    const sender = path.relays.at(-1) ?? 0;
+    const sender = path.relays.at(-1) ?? COMMANDER;
     // The receiver knows who sent a message (assumption A2). A message that misses its round counts as
     // absent.
-    if (sender !== from || path.relays.length !== state.round - 1) return;
+    if (sender !== from || roundOf(path) !== state.round) return;
     if (state.received[to].has(path.code)) return;
     host.log?.followed(to, RULES.keep);
     state.received[to].set(path.code, orderOf(value));
@@ -132,10 +125,32 @@ export const oralMessages: Protocol<typeof params, State> = defineProtocol<typeo
   },
 });
 
+const commandersOrder = ({ order }: Values): number => (order === 'attack' ? ATTACK : RETREAT);
+
+/** The round in which an order with this path is sent. Each round after the first adds one lieutenant. */
+const roundOf = ({ relays }: Path): number => relays.length + 1;
+
+function* giveOrder(state: State, host: Host, values: Values): Resumable {
+  if (host.alive[COMMANDER]) yield* relay(state, host, COMMANDER, COMMANDER_PATH, commandersOrder(values));
+}
+
+/** Every lieutenant relays the orders that it received in the previous round. */
+function* relayLatestOrders(state: State, host: Host, round: number): Resumable {
+  const { n } = host;
+  for (let agent = FIRST_LIEUTENANT; agent < n; agent++) {
+    if (!host.alive[agent]) continue;
+    for (const [code, order] of state.received[agent]) {
+      yield;
+      const path = decodePath(n, code);
+      if (roundOf(path) === round - 1) yield* relay(state, host, agent, extendPath(n, path, agent), order);
+    }
+  }
+}
+
 /** Sends an order to every lieutenant that is not already on its path. */
 function* relay(state: State, host: Host, from: number, path: Path, value: number): Resumable {
-  host.log?.followed(from, from === 0 ? RULES.order : RULES.relay);
-  for (let to = 1; to < host.n; to++) {
+  host.log?.followed(from, from === COMMANDER ? RULES.order : RULES.relay);
+  for (let to = FIRST_LIEUTENANT; to < host.n; to++) {
     if (isPauseDue(to)) yield;
     if (to === from || path.relays.includes(to)) continue;
     state.sent += 1;
@@ -161,11 +176,11 @@ function valueToSend(host: Host, agent: number, to: number, value: number): numb
 function majorityValue(state: State, n: number, m: number, agent: number, path: Path): number {
   const own = state.received[agent].get(path.code) ?? RETREAT;
   if (path.relays.length === m) return own;
-  let attackVotes = own;
+  let attackVotes = own === ATTACK ? 1 : 0;
   let votes = 1;
-  for (let other = 1; other < n; other++) {
+  for (let other = FIRST_LIEUTENANT; other < n; other++) {
     if (other === agent || path.relays.includes(other)) continue;
-    attackVotes += majorityValue(state, n, m, agent, extendPath(n, path, other));
+    if (majorityValue(state, n, m, agent, extendPath(n, path, other)) === ATTACK) attackVotes += 1;
     votes += 1;
   }
   return 2 * attackVotes > votes ? ATTACK : RETREAT;
@@ -174,10 +189,10 @@ function majorityValue(state: State, n: number, m: number, agent: number, path: 
 function decideAll(state: State, host: Host, values: Values): void {
   const { n } = host;
   const m = recursionDepth(n, values);
-  const order = values.order === 'attack' ? ATTACK : RETREAT;
+  const order = commandersOrder(values);
   state.done = true;
-  if (host.alive[0]) state.decided[0] = order;
-  for (let agent = 1; agent < n; agent++) {
+  if (host.alive[COMMANDER]) state.decided[COMMANDER] = order;
+  for (let agent = FIRST_LIEUTENANT; agent < n; agent++) {
     if (!host.alive[agent]) continue;
     host.log?.followed(agent, RULES.decide);
     state.decided[agent] = majorityValue(state, n, m, agent, COMMANDER_PATH);
@@ -191,11 +206,11 @@ function decideAll(state: State, host: Host, values: Values): void {
  */
 function findViolation({ decided }: State, { alive, byzantine }: Host, order: number): State['violation'] {
   const isLoyal = (agent: number): boolean => alive[agent] === 1 && byzantine[agent] === HONEST;
-  const lieutenants = [...alive.keys()].filter((agent) => agent > 0 && isLoyal(agent));
+  const lieutenants = [...alive.keys()].filter((agent) => agent !== COMMANDER && isLoyal(agent));
   const [first] = lieutenants;
   for (const agent of lieutenants) {
     const decision = `agent ${agent} decides to ${ORDER_NAMES[decided[agent]]}`;
-    if (isLoyal(0) && decided[agent] !== order)
+    if (isLoyal(COMMANDER) && decided[agent] !== order)
       return { invariant: 'IC2', text: `the loyal commander orders ${ORDER_NAMES[order]}, but ${decision}.` };
     if (decided[agent] !== decided[first])
       return { invariant: 'IC1', text: `${decision}, but agent ${first} decides the opposite.` };

@@ -1,8 +1,8 @@
 // Reads from the replicas' logs who voted for which version of one batch. versionsScene.ts draws the result.
 
 import { HONEST, type Host } from '../../../../contract/host.ts';
-import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { hasAgent } from '../shared/agentSet.ts';
+import { executedAt } from '../shared/executed.ts';
 import { byzantineQuorum } from '../shared/quorums.ts';
 import { NULL_BATCH } from '../shared/requests.ts';
 import { primaryOfView, type Replica, type State, type VoteTally } from './state.ts';
@@ -38,13 +38,14 @@ export function readBatchVotes(state: State, host: Host): BatchVotes {
 }
 
 /**
- * The latest executed batch, whose sequence number is `history.length`. It is the next one if a checkpoint has removed
- * that from a log, or if no quorum is running.
+ * The sequence number to draw: that of the latest executed batch. The next one is drawn instead if a checkpoint has
+ * removed that batch's votes from a log, or if too few replicas are running to finish the next.
  */
 function chooseSequence({ replicas, history }: State, host: Host): number {
-  const isDiscarded = replicas.some(({ stableCheckpoint }) => stableCheckpoint.sequence >= history.length);
+  const latestExecuted = history.length;
+  const isDiscarded = replicas.some(({ stableCheckpoint }) => stableCheckpoint.sequence >= latestExecuted);
   const running = replicas.filter((_, agent) => host.alive[agent]).length;
-  return isDiscarded || running < byzantineQuorum(host.n) ? history.length + 1 : history.length;
+  return isDiscarded || running < byzantineQuorum(host.n) ? latestExecuted + 1 : latestExecuted;
 }
 
 /**
@@ -65,8 +66,8 @@ function listCountedDigests(tallies: readonly VoteTally[], voter: number): numbe
 }
 
 function listExecutedDigests({ history }: State, replicas: readonly Replica[], sequence: number): number[] {
-  // The history of executed batches stands in for a log that has no certificate for this one.
-  const agreedBatch = historyAt(history, sequence - 1)?.batch;
+  // A replica without a commit certificate, as after a state transfer, has executed the batch in the history.
+  const agreedBatch = executedAt(history, sequence)?.batch;
   const digests: number[] = [];
   for (const { log, lastExecuted } of replicas) {
     const batch = log.get(sequence)?.commitCertificate?.batch ?? agreedBatch;

@@ -1,4 +1,5 @@
-// Clients (section 4.1), and how a replica receives their requests.
+// Clients (section 4.1 of the PBFT paper), and how a replica receives their requests. Every agent hosts both a
+// client and a replica. A replica is `active` unless it is in the middle of a view change.
 
 import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { listOverdueRequests, recordReply, REQUEST_HEADER_BYTES, startRequest } from '../shared/clients.ts';
@@ -63,6 +64,7 @@ export function handleRequest(pbft: Pbft, agent: number, request: Request): void
 /** A client accepts a result after f + 1 matching replies, since at least one is from an honest replica. */
 export function handleReply(pbft: Pbft, agent: number, from: number, { key, result }: Reply): void {
   const { state, host, rules, n, f } = pbft;
-  if (recordReply(state.clients, n, agent, from, key, result, rules.repliesNeeded(f), host.now))
-    checkReply(pbft, agent, result);
+  const needed = rules.repliesNeeded(f);
+  const isAccepted = recordReply(state.clients, n, agent, from, key, result, needed, host.now);
+  if (isAccepted) checkReply(pbft, agent, result);
 }

@@ -1,4 +1,5 @@
 // A replica executes committed batches in the order of their sequence numbers, and replies to their clients.
+// A request's own `sequence` is a different number, which counts the requests of one client.
 
 import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { corruptResult } from '../shared/adversary.ts';
@@ -26,9 +27,9 @@ function findExecutable({ state, rules }: Pbft, agent: number): LogEntry | undef
   const { log, lastExecuted } = state.replicas[agent];
   const successor = log.get(lastExecuted + 1);
   let next = successor?.commitCertificate ? successor : undefined;
-  // The standard rules never allow a sequence number to be skipped. A mutation test does.
-  if (!next && rules.mayExecute(lastExecuted, lastExecuted + 2))
-    next = findLowestCommitted(log, lastExecuted);
+  // The standard rules never allow a gap. A mutation test does, to show that the invariant checks notice it.
+  const maySkipGap = !next && rules.mayExecute(lastExecuted, lastExecuted + 2);
+  if (maySkipGap) next = findLowestCommitted(log, lastExecuted);
   return next && rules.mayExecute(lastExecuted, next.sequence) ? next : undefined;
 }
 

@@ -2,7 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { commandTable, fields, formatAgent, formatHash, tableOf } from '../../shared/details.ts';
 import type { PrePrepare, Reply, RequestMessage, ViewChange, Vote } from './messages.ts';
-import { acceptedTally, type LogEntry, type State } from './state.ts';
+import { acceptedTally, type LogEntry, primaryOfView, type State } from './state.ts';
 
 function describePhase(entry: LogEntry, lastExecuted: number): string {
   if (entry.sequence <= lastExecuted) return 'executed';
@@ -16,7 +16,7 @@ export function inspect({ replicas }: State, host: Host, _values: unknown, agent
   const log = [...replica.log.values()].sort((a, b) => a.sequence - b.sequence);
   return [
     ...fields({
-      Primary: formatAgent(replica.view % host.n),
+      Primary: formatAgent(primaryOfView(host.n, replica.view)),
       'Stable checkpoint': replica.stableCheckpoint.sequence,
       'State digest': formatHash(replica.stateDigest),
     }),
@@ -32,7 +32,7 @@ export function inspect({ replicas }: State, host: Host, _values: unknown, agent
   ];
 }
 
-/** These fields mean the same in every message that has them. */
+/** The payload of any message. A field means the same in all that have it, and absent fields are not shown. */
 type Payload = Partial<
   PrePrepare & Vote & Reply & RequestMessage & Pick<ViewChange, 'prepared'> & { lastExecuted: number }
 >;

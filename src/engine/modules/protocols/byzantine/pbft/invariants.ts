@@ -169,7 +169,7 @@ export function checkStableCheckpoint(
   agent: number,
   { sequence, digest }: StableCheckpoint,
 ): void {
-  const { state, host, values } = pbft;
+  const { state, host } = pbft;
   if (host.byzantine[agent] !== HONEST) return;
   const executed = executedAt(state.history, sequence);
   if (sequence > 0 && executed?.stateDigest !== digest)
@@ -178,6 +178,12 @@ export function checkStableCheckpoint(
       'Checkpoint',
       `agent ${agent} accepts a stable checkpoint at sequence number ${sequence} that no honest replica reached.`,
     );
+  pruneOldRecords(pbft, sequence);
+}
+
+/** Drops the signatures and prepared digests that lie well before the stable checkpoint at `sequence`. */
+function pruneOldRecords(pbft: Pbft, sequence: number): void {
+  const { state, values } = pbft;
   const pruneBelow = oldestReferencedSequence(
     pbft,
     sequence - RETAINED_CHECKPOINTS * values.checkpointPeriod,

@@ -3,6 +3,7 @@
 import type { MessageKind } from '../../../../contract/frame.ts';
 import type { Batch, Request } from '../shared/requests.ts';
 
+/** Message kinds: indices into `messages`. */
 export const REQUEST = 0;
 export const PRE_PREPARE = 1;
 export const PREPARE = 2;

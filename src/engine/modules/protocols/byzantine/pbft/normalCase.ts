@@ -5,7 +5,7 @@
 import { requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { isMalicious } from '../shared/adversary.ts';
 import { addAgent } from '../shared/agentSet.ts';
-import { createBatch, type Request } from '../shared/requests.ts';
+import { type Batch, createBatch, type Request } from '../shared/requests.ts';
 import { multicast } from '../shared/send.ts';
 import { sign } from '../shared/signatures.ts';
 import { multicastPrePrepare, voteBlindly } from './byzantine.ts';
@@ -13,6 +13,7 @@ import { executeReady } from './execution.ts';
 import { RULES } from './explanation.ts';
 import { checkCommitted, checkPrepared } from './invariants.ts';
 import { COMMIT, PREPARE, type PrePrepare, type Vote, VOTE_BYTES } from './messages.ts';
+import { logWindow } from './params.ts';
 import { getLogEntry, getTally, startStatusTimer, startViewChangeTimer } from './replica.ts';
 import { commitStatement, type Pbft, prepareStatement } from './rules.ts';
 import { isPrimary, type LogEntry, primaryOfView, type VoteTally } from './state.ts';
@@ -25,7 +26,7 @@ export function propose(pbft: Pbft, agent: number): void {
   const { state, values, n } = pbft;
   const replica = state.replicas[agent];
   if (!isPrimary(n, agent, replica)) return;
-  const highWatermark = replica.stableCheckpoint.sequence + 2 * values.checkpointPeriod;
+  const highWatermark = replica.stableCheckpoint.sequence + logWindow(values);
   while (
     replica.queue.length > 0 &&
     replica.lastAssigned < highWatermark &&
@@ -54,8 +55,11 @@ export function handlePrePrepare(pbft: Pbft, agent: number, from: number, prePre
   const { view, sequence, batch } = prePrepare;
   if (view < replica.view || !rules.isFromPrimary(n, view, from)) return;
   const entry = getLogEntry(pbft, agent, sequence);
-  if (entry === null) noteHigherSequence(pbft, agent, sequence);
-  if (entry === null || !batch.requests.every(rules.authentic)) return;
+  if (entry === null) {
+    noteHigherSequence(pbft, agent, sequence);
+    return;
+  }
+  if (!batch.requests.every(rules.authentic)) return;
   if (isMalicious(pbft.host, agent))
     voteBlindly(pbft, agent, view, sequence, batch.digest, getTally(pbft, entry, view, batch.digest));
   if (view > replica.view || !replica.active) {
@@ -149,28 +153,33 @@ function noteHigherSequence(pbft: Pbft, agent: number, sequence: number): void {
   startStatusTimer(pbft, agent);
 }
 
-/** Once the entry is prepared, multicasts COMMIT. Once it is committed-local, executes it. */
+/** Once the entry is prepared, multicasts COMMIT. Once it also has a quorum of commits, executes it. */
 function checkQuorums(pbft: Pbft, agent: number, entry: LogEntry, tally: VoteTally): void {
-  const { state, rules, quorum, n } = pbft;
+  const { state, rules, quorum } = pbft;
   const { batch, view, sequence } = entry;
   if (batch === null || (entry.commitCertificate !== null && entry.prepared)) return;
   if (view !== state.replicas[agent].view || !rules.matchesTally(tally, view, batch.digest)) return;
-  if (!entry.prepared && rules.isPrepared(tally, quorum)) {
-    pbft.host.log?.followed(agent, RULES.prepared);
-    entry.prepared = true;
-    entry.preparedCertificate = Object.freeze({ view, sequence, batch, signers: tally.prepares.slice() });
-    // A Byzantine replica keeps its first certificate, to present it in a view change when it is out of date.
-    if (isMalicious(pbft.host, agent)) entry.firstCertificate ??= entry.preparedCertificate;
-    checkPrepared(pbft, agent, view, sequence, batch);
-    sign(state.signatures, n, sequence, commitStatement(view, batch.digest), agent);
-    if (!isMalicious(pbft.host, agent))
-      multicast(pbft, agent, COMMIT, Object.freeze({ view, sequence, digest: batch.digest }), VOTE_BYTES);
-    countCommit(pbft, tally, agent);
-  }
+  if (!entry.prepared && rules.isPrepared(tally, quorum)) becomePrepared(pbft, agent, entry, batch, tally);
   if (entry.commitCertificate !== null || !rules.isCommitted(entry, tally, quorum)) return;
   pbft.host.log?.followed(agent, RULES.committed);
   entry.commitCertificate = Object.freeze({ view, sequence, batch, signers: tally.commits.slice() });
   checkCommitted(pbft, agent, sequence, batch);
   executeReady(pbft, agent);
   propose(pbft, agent);
+}
+
+/** Keeps the quorum of prepares as a certificate, and votes to commit. */
+function becomePrepared(pbft: Pbft, agent: number, entry: LogEntry, batch: Batch, tally: VoteTally): void {
+  const { state, n } = pbft;
+  const { view, sequence } = entry;
+  pbft.host.log?.followed(agent, RULES.prepared);
+  entry.prepared = true;
+  entry.preparedCertificate = Object.freeze({ view, sequence, batch, signers: tally.prepares.slice() });
+  // A Byzantine replica keeps its first certificate, to present it in a view change when it is out of date.
+  if (isMalicious(pbft.host, agent)) entry.firstCertificate ??= entry.preparedCertificate;
+  checkPrepared(pbft, agent, view, sequence, batch);
+  sign(state.signatures, n, sequence, commitStatement(view, batch.digest), agent);
+  if (!isMalicious(pbft.host, agent))
+    multicast(pbft, agent, COMMIT, Object.freeze({ view, sequence, digest: batch.digest }), VOTE_BYTES);
+  countCommit(pbft, tally, agent);
 }

@@ -62,3 +62,9 @@ export const params = {
 };
 
 export type Values = ValuesOf<typeof params>;
+
+/**
+ * A replica accepts only this many sequence numbers after that of its stable checkpoint. The two ends of this range
+ * are the low and the high watermark.
+ */
+export const logWindow = ({ checkpointPeriod }: Values): number => 2 * checkpointPeriod;

@@ -2,6 +2,7 @@
 // null. Parameters named `…Delays` are times in multiples of the mean latency.
 
 import { createAgentSet } from '../shared/agentSet.ts';
+import { logWindow } from './params.ts';
 import type { Pbft } from './rules.ts';
 import { CLIENT_TIMER, type LogEntry, STATUS_TIMER, VIEW_CHANGE_TIMER, type VoteTally } from './state.ts';
 
@@ -14,7 +15,7 @@ export function getLogEntry({ state, values }: Pbft, agent: number, sequence: nu
   let entry = log.get(sequence);
   if (entry !== undefined) return entry;
   const lowWatermark = stableCheckpoint.sequence;
-  const highWatermark = lowWatermark + 2 * values.checkpointPeriod;
+  const highWatermark = lowWatermark + logWindow(values);
   if (sequence <= lowWatermark || sequence > highWatermark) return null;
   entry = {
     sequence,

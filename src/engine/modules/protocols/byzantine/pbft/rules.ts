@@ -8,8 +8,8 @@ import { byzantineQuorum, maxFaulty } from '../shared/quorums.ts';
 import { type Batch, NULL_BATCH, type Request } from '../shared/requests.ts';
 import { verifySignatures } from '../shared/signatures.ts';
 import type { Certificate, NewView, StableCheckpoint, ViewChange } from './messages.ts';
-import type { Values } from './params.ts';
-import { type LogEntry, primaryOfView, type State, type VoteTally } from './state.ts';
+import { logWindow, type Values } from './params.ts';
+import { type LogEntry, primaryOfView, type State, viewChangeKey, type VoteTally } from './state.ts';
 
 /** The context that every handler receives. */
 export interface Pbft {
@@ -158,7 +158,7 @@ export function isValidCheckpoint(
 function isValidViewChange(pbft: Pbft, { view, stableCheckpoint, prepared }: ViewChange): boolean {
   if (!isValidCheckpoint(pbft, stableCheckpoint)) return false;
   const lowWatermark = stableCheckpoint.sequence;
-  const highWatermark = lowWatermark + 2 * pbft.values.checkpointPeriod;
+  const highWatermark = lowWatermark + logWindow(pbft.values);
   return prepared.every((certificate) => {
     const isInWindow = certificate.sequence > lowWatermark && certificate.sequence <= highWatermark;
     return certificate.view < view && isInWindow && isValidPreparedCertificate(pbft, certificate);
@@ -222,4 +222,4 @@ function isValidNewView(pbft: Pbft, { view, viewChanges, stableCheckpoint, prePr
 /** A view-change attributed to an honest replica must be one that it really sent. */
 const isSignedBySender = ({ state, host, n }: Pbft, change: ViewChange): boolean =>
   host.byzantine[change.agent] !== HONEST ||
-  state.signedViewChanges.get(change.view * n + change.agent) === change;
+  state.signedViewChanges.get(viewChangeKey(n, change.view, change.agent)) === change;

@@ -107,7 +107,7 @@ export interface State {
   history: History<ExecutedBatch>;
   /** Prepare, commit and checkpoint signatures, by sequence number. */
   signatures: Signatures;
-  /** The view-change messages that replicas really sent, by view × n + agent. Any other is a forgery. */
+  /** The view-change messages that replicas really sent, by `viewChangeKey`. Any other is a forgery. */
   signedViewChanges: Map<number, ViewChange>;
   /** Message counts by kind. */
   sent: Float64Array;
@@ -176,10 +176,13 @@ export const createState = ({ n }: Host): State => ({
   violation: null,
 });
 
+/** Keys increase with the view. */
+export const viewChangeKey = (n: number, view: number, agent: number): number => view * n + agent;
+
 export const primaryOfView = (n: number, view: number): number => view % n;
 
 export const isPrimary = (n: number, agent: number, { view, active }: Replica): boolean =>
-  active && view % n === agent;
+  active && primaryOfView(n, view) === agent;
 
 /** The votes that match the batch that the replica has accepted for a sequence number. */
 export function acceptedTally({ log }: Replica, sequence: number): VoteTally | undefined {

@@ -10,16 +10,21 @@ import { byzantineQuorum } from '../shared/quorums.ts';
 import { type BatchVotes, readBatchVotes, type Version } from './batchVotes.ts';
 import type { State } from './state.ts';
 
+/** The horizontal positions of the two columns of replicas, of the left edge of the votes, and of the headings. */
 const X = { primary: 0.05, replica: 0.34, votes: 0.57, leftHeading: 0.23, rightHeading: 0.76 };
 const HEADING_Y = 0.98;
 const QUORUM_LINE_Y = { bottom: 0.08, top: 0.75, label: 0.79 };
 const REPLICA_WIDTH = 0.12;
+/** The primary is alone in its column, and the backups divide their height among them. */
+const PRIMARY_HEIGHT = 1;
 const BACKUPS_HEIGHT = 0.88;
 /** The width of a row of n votes. */
 const VOTES_WIDTH = 0.43;
 const VOTE_HEIGHT = 0.12;
 /** The share of its space that a backup or a vote fills, which leaves a gap to the next. */
 const FILL = 0.9;
+/** How far the text of a row of votes is below the row's centre. */
+const VOTE_LABEL_OFFSET = 0.9 * VOTE_HEIGHT;
 
 /** `y` is the centre of the version's row of votes. */
 const VERSIONS: Record<Version, { style: SceneStyle; y: number }> = {
@@ -85,7 +90,7 @@ function drawReplicas(batch: BatchVotes, host: Host): { lines: PlotLine[]; point
   const rowHeight = BACKUPS_HEIGHT / backups.length;
   const primaryAt: PlotPosition = [X.primary, BACKUPS_HEIGHT / 2];
   const lines: PlotLine[] = [];
-  const points = [createNode(host, batch.primary, primaryAt, 1)];
+  const points = [createNode(host, batch.primary, primaryAt, PRIMARY_HEIGHT)];
   for (const [row, agent] of backups.entries()) {
     const backupAt: PlotPosition = [X.replica, BACKUPS_HEIGHT - (row + 0.5) * rowHeight];
     points.push(createNode(host, agent, backupAt, FILL * rowHeight, batch.votes[agent].at(0)));
@@ -142,7 +147,7 @@ function labelVotes(batch: BatchVotes, host: Host, version: Version): Landmark {
   const { style, y } = VERSIONS[version];
   const quorum = byzantineQuorum(host.n);
   return {
-    at: [X.votes + (quorum * voteSpacing(host)) / 2, y - FILL * VOTE_HEIGHT],
+    at: [X.votes + (quorum * voteSpacing(host)) / 2, y - VOTE_LABEL_OFFSET],
     ...describeOutcome(batch, version, quorum),
     colour: batch.executed.includes(version) ? style.colour : undefined,
   };

@@ -26,7 +26,7 @@ import {
   viewChangeTimeout,
 } from './replica.ts';
 import { type Pbft, prepareStatement } from './rules.ts';
-import { primaryOfView, type Replica, VIEW_CHANGE_TIMER } from './state.ts';
+import { primaryOfView, type Replica, VIEW_CHANGE_TIMER, viewChangeKey } from './state.ts';
 
 /** Above this many recorded view-changes, those older than RETAINED_VIEWS are dropped. */
 const MAX_SIGNED_VIEW_CHANGES = 4096;
@@ -45,7 +45,7 @@ export function startViewChange(pbft: Pbft, agent: number, view: number): void {
   // Only a Byzantine replica alters its message.
   const change = corruptViewChange(pbft, agent, truthful);
   // This record stands for the signature: a new-view may quote an honest replica only with a message recorded here.
-  state.signedViewChanges.set(view * n + agent, change);
+  state.signedViewChanges.set(viewChangeKey(n, view, agent), change);
   if (state.signedViewChanges.size > MAX_SIGNED_VIEW_CHANGES) pruneSignedViewChanges(pbft);
   replica.viewChanges[agent] = change;
   multicast(pbft, agent, VIEW_CHANGE, change, viewChangeBytes(pbft, change));
@@ -76,9 +76,8 @@ const viewChangeBytes = ({ quorum }: Pbft, { prepared }: ViewChange): number =>
   VOTE_BYTES + SIGNATURE_BYTES * quorum * (1 + prepared.length);
 
 function pruneSignedViewChanges({ state, n }: Pbft): void {
-  const oldestView = state.highestView - RETAINED_VIEWS;
-  for (const key of state.signedViewChanges.keys())
-    if (key < oldestView * n) state.signedViewChanges.delete(key);
+  const oldestKey = viewChangeKey(n, state.highestView - RETAINED_VIEWS, 0);
+  for (const key of state.signedViewChanges.keys()) if (key < oldestKey) state.signedViewChanges.delete(key);
 }
 
 export function resendViewChange(pbft: Pbft, agent: number, to: number): void {

@@ -6,6 +6,10 @@ import { type Batch, createBatch } from './requests.ts';
 
 /** The probability that an equivocating agent sends both versions of a message to every honest agent. */
 const BOTH_TO_ALL_PROBABILITY = 0.3;
+const FAKE_REQUEST_BYTES = 64;
+/** A false result is too large by this offset, plus a random number below the spread. */
+const FALSE_RESULT_OFFSET = 1_000_000;
+const FALSE_RESULT_SPREAD = 100;
 
 /**
  * Whether the protocol must simulate the agent's misbehaviour. The kernel handles silent and delaying agents.
@@ -20,13 +24,13 @@ export const isMalicious = ({ byzantine }: Host, agent: number): boolean =>
 export function createFakeBatch(host: Host, serial: number, agent: number, authentic: boolean): Batch {
   return createBatch([
     Object.freeze({
-      // No real client has this id.
+      // The id of the adversary's client, which no real client has.
       client: -1 - host.n,
       sequence: serial,
       command: `invented by agent ${agent}`,
       via: agent,
       submittedAt: host.now,
-      bytes: 64,
+      bytes: FAKE_REQUEST_BYTES,
       authentic,
     }),
   ]);
@@ -37,7 +41,7 @@ export function randomSplit({ n, chance, byzantine }: Host, agent: number): Uint
   const side = new Uint8Array(n);
   let count = 0;
   for (const other of chance.at(agent).permutation(n))
-    if (byzantine[other] === HONEST) side[other] = count++ & 1;
+    if (byzantine[other] === HONEST) side[other] = count++ % 2;
   return side;
 }
 
@@ -66,10 +70,12 @@ export function sendTwoVersions(
 export function fixedSplit({ n, byzantine }: Host): Uint8Array {
   const side = new Uint8Array(n);
   let count = 0;
-  for (let agent = 0; agent < n; agent++) if (byzantine[agent] === HONEST) side[agent] = count++ & 1;
+  for (let agent = 0; agent < n; agent++) if (byzantine[agent] === HONEST) side[agent] = count++ % 2;
   return side;
 }
 
 /** The result that a replica reports to a client. A Byzantine replica reports a false one. */
 export const corruptResult = (host: Host, agent: number, result: number): number =>
-  isMalicious(host, agent) ? result + 1_000_000 + host.chance.at(agent).below(100) : result;
+  isMalicious(host, agent)
+    ? result + FALSE_RESULT_OFFSET + host.chance.at(agent).below(FALSE_RESULT_SPREAD)
+    : result;

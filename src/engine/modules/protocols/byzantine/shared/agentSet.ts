@@ -1,4 +1,4 @@
-// Sets of agents as bit sets in 32-bit words.
+// Sets of agents as bit sets in 32-bit words. An agent is bit `agent & 31` of word `agent >>> 5`.
 
 /** An empty set that can hold agents 0 to n - 1. */
 export const createAgentSet = (n: number): Uint32Array => new Uint32Array((n + 31) >>> 5);
@@ -19,8 +19,8 @@ export function createFullAgentSet(n: number): Uint32Array {
 export function countAgents(set: Uint32Array): number {
   let count = 0;
   for (let i = 0; i < set.length; i++) {
-    let word = set[i];
-    for (; word !== 0; word &= word - 1) count += 1;
+    // Each pass clears the lowest bit that is set.
+    for (let word = set[i]; word !== 0; word &= word - 1) count += 1;
   }
   return count;
 }

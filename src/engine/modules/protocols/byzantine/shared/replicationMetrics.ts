@@ -59,14 +59,14 @@ export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<Rep
  * waiting.
  */
 export function secondsWithoutProgress({ clients, lastProgressAt }: ReplicatedState, host: Host): number {
-  let oldest = Infinity;
+  let oldestSubmittedAt = Infinity;
   for (let agent = 0; agent < host.n; agent++) {
     if (!host.alive[agent] || host.byzantine[agent] !== HONEST) continue;
     // Pending requests are in order of submission.
     const [first] = clients.pending[agent].values();
-    if (first) oldest = Math.min(oldest, first.request.submittedAt);
+    if (first) oldestSubmittedAt = Math.min(oldestSubmittedAt, first.request.submittedAt);
   }
-  return host.now - Math.max(lastProgressAt, oldest);
+  return host.now - Math.max(lastProgressAt, oldestSubmittedAt);
 }
 
 /** Why the honest replicas cannot form a quorum, or null if they can. */
@@ -95,13 +95,14 @@ export function replicaWarnings(
 ): string[] {
   const found: string[] = [];
   const f = maxFaulty(n);
-  if (n < 4)
+  const minReplicas = 3 * f + 1;
+  if (f === 0)
     found.push(
       `${n} ${n === 1 ? 'replica tolerates' : 'replicas tolerate'} no Byzantine faults: tolerating f needs 3f + 1 replicas, so at least 4.`,
     );
-  else if ((n - 1) % 3 !== 0)
+  else if (n > minReplicas)
     found.push(
-      `${n} replicas tolerate ${f} ${f === 1 ? 'Byzantine fault' : 'Byzantine faults'}, the same as ${3 * f + 1} replicas.`,
+      `${n} replicas tolerate ${f} ${f === 1 ? 'Byzantine fault' : 'Byzantine faults'}, the same as ${minReplicas} replicas.`,
     );
   found.push(...protocolWarnings);
   const { count } = components(graph);

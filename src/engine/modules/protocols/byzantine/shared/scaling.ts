@@ -5,7 +5,7 @@ import type { Scaling } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
 import { isIdeal, phasesOfCommit, withoutUpdates } from '../../shared/scaling.ts';
 
-/** Only a group of 3f + 1 tolerates more Byzantine agents than a smaller one. */
+/** Studies use sizes of the form 3f + 1, the smallest groups that tolerate f Byzantine agents. */
 const sizeForm = { step: 3, offset: 1 };
 
 export const pbftScaling = (): Scaling => ({

@@ -1,3 +1,5 @@
+// Sending for PBFT and HotStuff. Their messages have all their content in the payload, so the numeric value is 0.
+
 import type { Host } from '../../../../contract/host.ts';
 
 /** `sent` counts messages by kind. */
@@ -20,8 +22,8 @@ export function multicast(
 }
 
 /**
- * Sends to one agent. A client and a replica at the same agent are separate processes, so their messages are
- * real too.
+ * Sends to one agent. A client and a replica at the same agent are separate processes, so a message between them
+ * is also sent and counted.
  */
 export function unicast(
   { state, host }: SendContext,
