@@ -1,7 +1,7 @@
 import type { Demo } from '../../../contract/demo.ts';
 import { latency, regularCrashes } from '../shared/demos.ts';
 
-/** Agent 2 wins the first election. */
+/** Agent 2, which wins the first election, is down for 0.8 s in every 2 s. */
 const leaderCrashes = { ...regularCrashes(0.8, 2, 0.8), who: 'named', named: '2' };
 
 export const raftDemo: Demo = {
@@ -55,6 +55,7 @@ export const twoPhaseCommitDemo: Demo = {
     network: latency(0.4),
     // One transaction at a time.
     environment: { id: 'records', rate: 10, outstanding: 1, timeoutSeconds: 5 },
+    // The coordinator crashes at 6.1 s, for 4 s.
     faults: [{ ...regularCrashes(6.1, 25, 4), who: 'first' }],
   },
   view: {

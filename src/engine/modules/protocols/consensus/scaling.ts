@@ -17,7 +17,7 @@ const majorityCommits: Mechanism = {
   metric: 'environment.median',
 };
 
-/** An even number of servers tolerates no more crashes than the odd number below it. */
+/** What Raft and Multi-Paxos share. `phases` lists the message ids in each part of the traffic. */
 function majorityScaling(
   phases: Parameters<typeof phasesOfCommit>[0],
   refine: Scaling['refine'] = {},
@@ -26,6 +26,7 @@ function majorityScaling(
   return {
     ...scaling,
     sizes: [3, 33],
+    // Odd sizes only: an even number of servers tolerates no more crashes than the odd number below it.
     sizeForm: { step: 2, offset: 1 },
     refine: { ...scaling.refine, 'partition-commits': { mechanisms: [majorityCommits] }, ...refine },
     textbook: { 'messages-per-commit': { label: '2(n − 1), replication alone', at: (n) => 2 * (n - 1) } },

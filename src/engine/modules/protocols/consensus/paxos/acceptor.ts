@@ -2,6 +2,7 @@
 // replicated log, and `slotOut` is the next one that the agent will execute. `persist` starts a disk write and so
 // comes before the change that it saves; `sendAfterSync` holds a message until the write is done.
 
+import { NO_AGENT } from '../../../../contract/host.ts';
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { RULES } from './explanation.ts';
@@ -41,7 +42,7 @@ export function handlePrepare(
   }
   persist(paxos, agent);
   server.promisedBallot = ballot;
-  server.leaderId = -1;
+  server.leaderId = NO_AGENT;
   becomeFollower(paxos, agent);
   resetElectionTimer(paxos, agent);
   const promise = createPromise(paxos, server, fromSlot);

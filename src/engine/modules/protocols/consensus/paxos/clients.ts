@@ -1,6 +1,7 @@
 // A command may be submitted at any agent, which forwards it to the leader and resubmits it until it has been
 // executed locally.
 
+import { NO_AGENT } from '../../../../contract/host.ts';
 import {
   type ClientRequest,
   createRequest,
@@ -46,7 +47,7 @@ function sendToLeader(paxos: Paxos, agent: number, requests: readonly ClientRequ
     proposeCommands(paxos, agent, requests);
     return;
   }
-  if (server.leaderId < 0) return;
+  if (server.leaderId === NO_AGENT) return;
   let bytes = FORWARD_BYTES;
   for (const request of requests) bytes += request.bytes;
   paxos.host.route(agent, server.leaderId, CLIENT_REQUEST, 0, { requests }, bytes);

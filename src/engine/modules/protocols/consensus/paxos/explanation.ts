@@ -1,9 +1,9 @@
 // What the page shows of Paxos: its rules in plain words, and the marks (glyphs) on each agent in the network view.
 
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Values } from './params.ts';
-import { LEADER, PREPARING, type State } from './state.ts';
+import { LEADER, NO_BALLOT, PREPARING, proposerOf, type State } from './state.ts';
 
 export const RULES = {
   timeout: { when: 'The leader is silent', action: 'Send Prepare with a higher ballot.' },
@@ -24,16 +24,17 @@ function countAnswering(
   if (role === PREPARING) return promises.size;
   if (role !== LEADER) return undefined;
   const since = now - Math.max(values.timeoutMax, 2 * values.heartbeatSeconds);
-  return lastReplyAt.filter((at, other) => other < acceptors && (other === agent || at >= since)).length;
+  const acceptorReplyTimes = lastReplyAt.subarray(0, acceptors);
+  // The leader counts itself.
+  return acceptorReplyTimes.filter((at, acceptor) => acceptor === agent || at >= since).length;
 }
 
 /** What became of an acceptor's last ballot, while it knows no leader. */
 function describePromise({ servers }: State, agent: number): string | undefined {
   const { ballot, promisedBallot, leaderId } = servers[agent];
-  if (leaderId >= 0 || promisedBallot < 0) return undefined;
-  // A ballot is round × n + proposer, and -1 means none.
-  const proposer = promisedBallot % servers.length;
-  const hasProposed = ballot >= 0;
+  if (leaderId !== NO_AGENT || promisedBallot === NO_BALLOT) return undefined;
+  const proposer = proposerOf(promisedBallot, servers.length);
+  const hasProposed = ballot !== NO_BALLOT;
   if (proposer === agent) return hasProposed ? 'outbid' : undefined;
   const wasOutbid = hasProposed && ballot < promisedBallot;
   return wasOutbid ? `outbid by agent ${proposer}` : `promised agent ${proposer}`;

@@ -35,6 +35,7 @@ import { type Paxos, type Rules, standardRules } from './rules.ts';
 import { scenes } from './scenes.ts';
 import { discardVolatileState, resetElectionTimer } from './server.ts';
 import {
+  createBallot,
   createServer,
   createState,
   ELECTION_TIMER,
@@ -93,13 +94,14 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
       const paxos = context(state, host, values);
       const server = state.servers[agent];
       const initialLeader = values.leaderAtStart;
-      // The initial leader's ballot is that of round 0, which equals its agent number.
-      if (initialLeader >= 0 && initialLeader < state.acceptors) {
-        server.promisedBallot = initialLeader;
+      const hasInitialLeader = initialLeader >= 0 && initialLeader < state.acceptors;
+      const initialBallot = createBallot(0, initialLeader, host.n);
+      if (hasInitialLeader) {
+        server.promisedBallot = initialBallot;
         server.leaderId = initialLeader;
       }
-      if (agent === initialLeader && initialLeader < state.acceptors) {
-        server.ballot = initialLeader;
+      if (hasInitialLeader && agent === initialLeader) {
+        server.ballot = initialBallot;
         becomeLeader(paxos, agent);
         host.after(agent, HEARTBEAT_TIMER, values.heartbeatSeconds);
       } else resetElectionTimer(paxos, agent);
@@ -174,7 +176,7 @@ function receive(
       return handleForwardedRequests(paxos, to, payload as kinds.ForwardedRequests);
     case kinds.ACCEPT_SYNCED:
       return handleAcceptSynced(paxos, to, ballot, payload as kinds.SlotValues);
-    default:
+    case kinds.HEARTBEAT_REPLY:
       return handleHeartbeatReply(paxos, to, from, ballot);
   }
 }

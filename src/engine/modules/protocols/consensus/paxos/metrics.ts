@@ -6,7 +6,7 @@ import type { Protocol } from '../../../../contract/protocol.ts';
 import { commitLatencyMetric, committedMetric } from '../../shared/replicatedLog/leader.ts';
 import { roundTripSeconds } from './explanation.ts';
 import type { params, Values } from './params.ts';
-import type { State } from './state.ts';
+import { roundOf, type State } from './state.ts';
 
 type PaxosProtocol = Protocol<typeof params, State>;
 
@@ -30,7 +30,7 @@ export const channels: PaxosProtocol['channels'] = [
   {
     id: 'ballot',
     label: 'Promised round',
-    read: ({ servers }, { n }) => servers.map(({ promisedBallot }) => Math.floor(promisedBallot / n)),
+    read: ({ servers }, { n }) => servers.map(({ promisedBallot }) => roundOf(promisedBallot, n)),
   },
   {
     id: 'executed',
@@ -60,7 +60,7 @@ export const metrics: PaxosProtocol['metrics'] = [
     unit: '',
     help: 'Highest round that any acceptor has promised.',
     read: ({ servers }, { n }) =>
-      servers.reduce((highest, { promisedBallot }) => Math.max(highest, Math.floor(promisedBallot / n)), 0),
+      servers.reduce((highest, { promisedBallot }) => Math.max(highest, roundOf(promisedBallot, n)), 0),
   },
   {
     id: 'timeout',

@@ -38,16 +38,21 @@ export const params = {
 
 export type Values = ValuesOf<typeof params>;
 
+const MAX_PRACTICAL_ACCEPTORS = 25;
+
+export const countAcceptors = ({ acceptors }: Values, n: number): number =>
+  acceptors === 0 ? n : Math.min(acceptors, n);
+
 /** Explains which settings will prevent or slow progress. */
 export function warnings({ n, graph }: Pick<Host, 'n' | 'graph'>, values: Values): string[] {
   const found: string[] = [];
-  const acceptors = values.acceptors === 0 ? n : Math.min(values.acceptors, n);
+  const acceptors = countAcceptors(values, n);
   if (acceptors === 1) found.push('A single acceptor tolerates no crashes.');
   else if (acceptors % 2 === 0)
     found.push(
       `${acceptors} acceptors tolerate no more crashes than ${acceptors - 1}: a majority of ${acceptors} is ${acceptors / 2 + 1}.`,
     );
-  if (acceptors > 25)
+  if (acceptors > MAX_PRACTICAL_ACCEPTORS)
     found.push(`Every command takes ${3 * (n - 1)} messages; Paxos is meant for a handful of acceptors.`);
   if (components(graph).count > 1)
     found.push(

@@ -2,6 +2,7 @@
 // each slot, which is a position in the replicated log. A server's `slotOut` is the next slot to execute, and a
 // leader's `slotIn` the next free one. Agents below `state.acceptors` are acceptors, and the rest only learn.
 
+import { NO_AGENT } from '../../../../contract/host.ts';
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
 import { type ClientRequest, requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { acceptValues, createPromise } from './acceptor.ts';
@@ -24,12 +25,14 @@ import {
 import type { Paxos } from './rules.ts';
 import { becomeFollower, persist, resetElectionTimer } from './server.ts';
 import {
+  createBallot,
   ELECTION_TIMER,
   type Entry,
   FOLLOWER,
   HEARTBEAT_TIMER,
   LEADER,
   PREPARING,
+  roundOf,
   type Server,
 } from './state.ts';
 
@@ -42,13 +45,12 @@ export function startPhase1(paxos: Paxos, agent: number): void {
   // The previous ballot is not on disk yet, so its Prepare messages have not even been sent.
   if (server.role === PREPARING && !server.promises.has(agent)) return;
   host.log?.followed(agent, RULES.timeout);
-  const highestSeen = Math.max(server.promisedBallot, server.ballot, -1);
-  // A ballot is round × n + agent. Take this agent's ballot in the next round.
-  server.ballot = (Math.floor(highestSeen / host.n) + 1) * host.n + agent;
+  const highestSeen = Math.max(server.promisedBallot, server.ballot);
+  server.ballot = createBallot(roundOf(highestSeen, host.n) + 1, agent, host.n);
   persist(paxos, agent);
   server.promisedBallot = server.ballot;
   server.role = PREPARING;
-  server.leaderId = -1;
+  server.leaderId = NO_AGENT;
   server.promises = new Set();
   server.highestAccepted = new Map();
   state.ballots += 1;

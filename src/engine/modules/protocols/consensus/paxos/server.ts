@@ -1,6 +1,7 @@
 // Behaviour common to all Paxos roles: the election timer, stepping down and persistence. A slot is a position in
 // the replicated log, and `slotOut` is the next one that the agent will execute.
 
+import { NO_AGENT } from '../../../../contract/host.ts';
 import { beginWrite, discardPendingWrites } from '../../shared/replicatedLog/disk.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { markApplied } from '../../shared/replicatedLog/sessions.ts';
@@ -34,7 +35,7 @@ export function becomeFollower({ state, host }: Paxos, agent: number): void {
   server.proposals = new Map();
   server.unappliedRequests = new Set();
   server.lastReplyAt = new Float64Array(0);
-  if (server.leaderId === agent) server.leaderId = -1;
+  if (server.leaderId === agent) server.leaderId = NO_AGENT;
 }
 
 /**

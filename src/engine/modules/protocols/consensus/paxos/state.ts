@@ -1,9 +1,9 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { createDisk, type Disk } from '../../shared/replicatedLog/disk.ts';
 import { createHistory, type History } from '../../shared/replicatedLog/history.ts';
 import type { ClientRequest, Sessions } from '../../shared/replicatedLog/sessions.ts';
 import { createTimeline, type Timeline } from '../../shared/replicatedLog/timeline.ts';
-import type { Values } from './params.ts';
+import { countAcceptors, type Values } from './params.ts';
 
 export const FOLLOWER = 0;
 export const PREPARING = 1;
@@ -14,6 +14,13 @@ export const ELECTION_TIMER = 0;
 export const HEARTBEAT_TIMER = 1;
 export const RETRY_TIMER = 2;
 export const timers = ['patience', 'heartbeat', 'retry', 'disk'] as const;
+
+/** A ballot is round × n + proposer, so no two agents share one, and a later round outbids an earlier one. */
+export const createBallot = (round: number, proposer: number, n: number): number => round * n + proposer;
+export const roundOf = (ballot: number, n: number): number => Math.floor(ballot / n);
+export const proposerOf = (ballot: number, n: number): number => ballot % n;
+/** Lower than every ballot. Its round is -1. */
+export const NO_BALLOT = -1;
 
 /** The invariant checks remember at least this many slots before they drop the executed ones. */
 export const MIN_PRUNE_THRESHOLD = 1024;
@@ -29,10 +36,10 @@ export interface PValue {
   readonly entry: Entry;
 }
 
-/** One agent's state in all three roles. A ballot is round × n + agent, so no two agents share one. */
+/** One agent's state in all three roles. */
 export interface Server {
   // Acceptor (persistent).
-  /** The highest ballot promised, or -1. */
+  /** The highest ballot promised, or NO_BALLOT. */
   promisedBallot: number;
   /** The latest accepted value of each unexecuted slot. */
   accepted: Map<number, PValue>;
@@ -49,7 +56,7 @@ export interface Server {
   // Learner (volatile).
   /** Chosen values that are waiting for an earlier slot. */
   chosen: Map<number, Entry>;
-  /** The leader that this agent knows of, or -1. */
+  /** The leader that this agent knows of, or NO_AGENT. */
   leaderId: number;
   /** Requests submitted at this agent and not yet executed here, by `requestKey`. */
   pendingRequests: Map<number, ClientRequest>;
@@ -112,7 +119,7 @@ export interface State {
 }
 
 export const createServer = (): Server => ({
-  promisedBallot: -1,
+  promisedBallot: NO_BALLOT,
   accepted: new Map(),
   slotOut: 0,
   sessions: new Map(),
@@ -125,7 +132,7 @@ export const createVolatileState = () => ({
   disk: createDisk<Undo>(),
   chosen: new Map<number, Entry>(),
   role: FOLLOWER,
-  ballot: -1,
+  ballot: NO_BALLOT,
   promises: new Set<number>(),
   highestAccepted: new Map<number, PValue>(),
   proposals: new Map<number, { entry: Entry; acceptedBy: Set<number> }>(),
@@ -134,14 +141,14 @@ export const createVolatileState = () => ({
   lastReplyAt: new Float64Array(0),
   electionTimerSetAt: 0,
   electionTimeout: 0,
-  leaderId: -1,
+  leaderId: NO_AGENT,
   pendingRequests: new Map<number, ClientRequest>(),
 });
 
 export function createState(host: Host, values: Values): State {
   return {
     servers: Array.from({ length: host.n }, createServer),
-    acceptors: values.acceptors === 0 ? host.n : Math.min(values.acceptors, host.n),
+    acceptors: countAcceptors(values, host.n),
     history: createHistory(),
     commandsDelivered: new Float64Array(host.n),
     nextSequence: new Float64Array(host.n),

@@ -1,6 +1,6 @@
 // Each agent's ballots and commits over time, for the picture.
 
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Scene, SceneStyle, Schedule, ScheduleFlight } from '../../../../contract/scene.ts';
 import {
   type Activity,
@@ -17,7 +17,7 @@ import { standardRules } from './rules.ts';
 import { LEADER, PREPARING, type State } from './state.ts';
 
 const OPEN_BALLOT: SceneStyle = { label: 'Open ballot', colour: 'paleBlue' };
-/** It looks like any wait, but does not become part of the next commit's tile. */
+/** Drawn like WAITING. The empty text makes it differ, because `extendLane` restyles WAITING after a commit. */
 const NO_LEADER: Activity = { ...WAITING, text: '' };
 const CANCELLED: Activity = { style: { label: 'Cancelled ballot', colour: 'wrong', glyph: '×' } };
 const WON: Activity = { style: { label: 'Winning ballot', colour: 'ink' }, text: 'wins' };
@@ -29,7 +29,7 @@ function readActivity({ servers, acceptors }: State, host: Host, agent: number):
     return { style: UNREACHABLE, text: `cut off: only ${reachable} of ${acceptors}` };
   const { role, ballot, leaderId } = servers[agent];
   if (role === PREPARING) return { style: OPEN_BALLOT, ballot };
-  return leaderId < 0 ? NO_LEADER : WAITING;
+  return leaderId === NO_AGENT ? NO_LEADER : WAITING;
 }
 
 /** Call it after every event. */
@@ -61,14 +61,16 @@ function describeRule({ acceptors }: State, host: Host, values: Values): string 
 function listRoundTrips({ bars }: Schedule, start: number, host: Host, values: Values): ScheduleFlight[] {
   const roundTrip = roundTripSeconds(host, values);
   return bars.flatMap(({ lane, from, to, style }) => {
-    if (from <= start) return [];
+    const isClipped = from <= start;
+    if (isClipped) return [];
     if (style === WON.style) return { lane, from, to, text: 'reply in time' };
-    const due = from + roundTrip;
-    const hasTimedOut = style === CANCELLED.style && to >= from + values.timeoutMin && to < due;
-    return hasTimedOut && due <= host.now ? { lane, from, to: due, text: 'reply too late' } : [];
+    const replyAt = from + roundTrip;
+    const hasTimedOut = style === CANCELLED.style && to >= from + values.timeoutMin && to < replyAt;
+    return hasTimedOut && replyAt <= host.now ? { lane, from, to: replyAt, text: 'reply too late' } : [];
   });
 }
 
+/** The timeline. If a timeout can expire before a reply arrives, it also shows the round trips. */
 export function ballotScenes(state: State, host: Host, values: Values): Scene[] {
   const scenes = timelineScenes(state.timeline, host, describeRule(state, host, values));
   if (values.timeoutMin >= roundTripSeconds(host, values)) return scenes;

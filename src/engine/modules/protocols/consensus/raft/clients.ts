@@ -1,6 +1,7 @@
 // Client interaction (section 8). A command may be submitted at any server, which forwards it to the leader
 // and resubmits it until it has been applied locally.
 
+import { NO_AGENT } from '../../../../contract/host.ts';
 import {
   type ClientRequest,
   createRequest,
@@ -42,7 +43,7 @@ export function resubmitPending(raft: Raft, agent: number): void {
 function sendToLeader(raft: Raft, agent: number, requests: readonly ClientRequest[]): void {
   const server = raft.state.servers[agent];
   if (server.role === LEADER) appendCommands(raft, agent, requests);
-  else if (server.leaderId >= 0) {
+  else if (server.leaderId !== NO_AGENT) {
     let bytes = FORWARD_BYTES;
     for (const request of requests) bytes += request.bytes;
     raft.host.route(agent, server.leaderId, CLIENT_REQUEST, server.currentTerm, { requests }, bytes);

@@ -17,7 +17,12 @@ const MAX_LATER_ENTRIES = 1;
 const X = { server: 0.04, before: 0.19, newer: 0.335, vote: 0.6, after: 0.89 };
 const TILE_WIDTH = 0.125;
 const VOTE_WIDTH = 0.26;
+const SERVER_WIDTH = 0.08;
+const OUTLINE_WIDTH = 1.2 * TILE_WIDTH;
 const ROWS_HEIGHT = 0.81;
+/** A mark (a server or an entry) is less tall than its row, and a vote less tall than a mark. */
+const MARK_SHARE_OF_ROW = 0.76;
+const VOTE_SHARE_OF_MARK = 0.65;
 /** The heights of the texts above and below the rows. */
 const Y = { title: 0.955, heading: 0.875, reason: -0.07, bottom: -0.1 };
 /** The left and right edge of each step's tinted panel. */
@@ -36,7 +41,7 @@ const SERVER: SceneStyle = { label: '', colour: 'grey', pale: true };
 const MAJORITY: SceneStyle = { label: '', colour: 'ink' };
 const PANEL: SceneStyle = { label: '', colour: 'grey', pale: true };
 
-/** One of the picture's three columns. */
+/** What is drawn on one of the three PANELS. */
 type Step = Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>>;
 type Landmark = Step['landmarks'][number];
 
@@ -102,10 +107,10 @@ export function recordWinner({ conflict }: State, agent: number): void {
 const hasNewerEntry = ({ lastTerms, rival }: Conflict, agent: number): boolean =>
   lastTerms[agent] > lastTerms[rival];
 
-const rowOf = ({ terms }: Conflict, agent: number): number =>
-  ROWS_HEIGHT * (1 - (agent + 0.5) / terms.length);
+/** The centre of an agent's row, with agent 0 at the top. The row's edges are at `agent` ± 0.5. */
+const rowY = ({ terms }: Conflict, agent: number): number => ROWS_HEIGHT * (1 - (agent + 0.5) / terms.length);
 
-const measureMarkHeight = ({ terms }: Conflict): number => (0.76 * ROWS_HEIGHT) / terms.length;
+const measureMarkHeight = ({ terms }: Conflict): number => (MARK_SHARE_OF_ROW * ROWS_HEIGHT) / terms.length;
 
 function createTile(
   conflict: Conflict,
@@ -117,7 +122,7 @@ function createTile(
 ): PlotPoint {
   return {
     name: `Agent ${agent} ${when}: entry ${style.glyph}`,
-    at: [x, rowOf(conflict, agent)],
+    at: [x, rowY(conflict, agent)],
     style,
     note: `term ${term}`,
     size: 'tile',
@@ -134,15 +139,15 @@ function listEntries(conflict: Conflict, terms: readonly number[], x: number, wh
   );
 }
 
-/** A ring around each run of servers that belonged to the majority. */
-function ringMajority(conflict: Conflict, x: number): PlotLine[] {
+/** An outline around each run of adjacent servers that stored A before the crash. */
+function outlineMajority(conflict: Conflict, x: number): PlotLine[] {
   const { terms, term } = conflict;
-  const [left, right] = [x - 0.6 * TILE_WIDTH, x + 0.6 * TILE_WIDTH];
+  const [left, right] = [x - OUTLINE_WIDTH / 2, x + OUTLINE_WIDTH / 2];
   return terms.flatMap((own, first): PlotLine[] => {
     if (own !== term || terms[first - 1] === term) return [];
     // `first` starts a run of holders of A. The appended 0 is no term, so it ends a run that reaches the last server.
     const end = [...terms, 0].findIndex((other, agent) => agent > first && other !== term);
-    const [top, bottom] = [rowOf(conflict, first - 0.5), rowOf(conflict, end - 0.5)];
+    const [top, bottom] = [rowY(conflict, first - 0.5), rowY(conflict, end - 0.5)];
     return [createOutline({ left, right, top, bottom }, MAJORITY)];
   });
 }
@@ -150,11 +155,11 @@ function ringMajority(conflict: Conflict, x: number): PlotLine[] {
 function createServer(conflict: Conflict, agent: number): PlotPoint {
   return {
     name: `Agent ${agent}`,
-    at: [X.server, rowOf(conflict, agent)],
+    at: [X.server, rowY(conflict, agent)],
     style: SERVER,
     text: `S${agent}`,
     size: 'node',
-    room: [0.08, measureMarkHeight(conflict)],
+    room: [SERVER_WIDTH, measureMarkHeight(conflict)],
     agent,
   };
 }
@@ -186,7 +191,7 @@ function drawBefore(conflict: Conflict): Step {
     );
   const heading = `A is on ${countCopies(terms, term)} of ${terms.length}`;
   return frameStep('Before', heading, OLD_ENTRY.colour, {
-    lines: ringMajority(conflict, X.before),
+    lines: outlineMajority(conflict, X.before),
     points: [
       ...agents.map((agent) => createServer(conflict, agent)),
       ...listEntries(conflict, terms, X.before, 'before'),
@@ -199,11 +204,11 @@ function drawBefore(conflict: Conflict): Step {
 function createVote(conflict: Conflict, agent: number, isGranted: boolean): PlotPoint {
   return {
     name: `Agent ${agent} ${isGranted ? 'votes for' : 'refuses'} agent ${conflict.rival}`,
-    at: [X.vote, rowOf(conflict, agent)],
+    at: [X.vote, rowY(conflict, agent)],
     style: isGranted ? GRANTED : REFUSED,
     text: isGranted ? 'votes for B' : 'refuses',
     size: 'tile',
-    room: [VOTE_WIDTH, 0.65 * measureMarkHeight(conflict)],
+    room: [VOTE_WIDTH, VOTE_SHARE_OF_MARK * measureMarkHeight(conflict)],
     agent,
   };
 }
@@ -223,7 +228,7 @@ function drawElection(conflict: Conflict): Step {
   const { votes, leader, hasWon } = conflict;
   const heading = `B ${hasWon ? 'wins' : 'gets'} ${votes.filter(Boolean).length} of ${votes.length}`;
   const absence: Landmark[] =
-    votes[leader] === null ? [{ at: [X.vote, rowOf(conflict, leader)], text: 'crashed' }] : [];
+    votes[leader] === null ? [{ at: [X.vote, rowY(conflict, leader)], text: 'crashed' }] : [];
   return frameStep('Election', heading, 'ink', {
     lines: [],
     points: votes.flatMap((vote, agent) => (vote === null ? [] : createVote(conflict, agent, vote))),
@@ -237,7 +242,7 @@ function drawAfter(state: State, conflict: Conflict): Step {
   const isLost = 2 * countCopies(terms, conflict.term) <= terms.length;
   const { colour } = isLost ? RIVAL_ENTRY : OLD_ENTRY;
   return frameStep('After', isLost ? 'A is lost' : 'A remains', colour, {
-    lines: ringMajority(conflict, X.after),
+    lines: outlineMajority(conflict, X.after),
     points: listEntries(conflict, terms, X.after, 'now'),
     landmarks: [],
   });

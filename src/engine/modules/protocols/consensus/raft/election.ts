@@ -2,6 +2,7 @@
 // and so comes before the change that it saves; `sendAfterSync` holds a message until the write is done. `recordVote`
 // and `recordWinner` serve only a picture.
 
+import { NO_AGENT } from '../../../../contract/host.ts';
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
 import { recordVote, recordWinner } from './conflictScenes.ts';
 import { RULES } from './explanation.ts';
@@ -72,7 +73,7 @@ function startElection(raft: Raft, agent: number): void {
   server.role = CANDIDATE;
   server.currentTerm += 1;
   server.votedFor = agent;
-  server.leaderId = -1;
+  server.leaderId = NO_AGENT;
   server.votesGranted = new Set();
   state.elections += 1;
   recordVote(state, agent, agent, true);
@@ -179,7 +180,7 @@ const createNoOp = (term: number, agent: number, now: number): Entry =>
 function startPreVote(raft: Raft, agent: number): void {
   const server = raft.state.servers[agent];
   server.role = PRE_CANDIDATE;
-  server.leaderId = -1;
+  server.leaderId = NO_AGENT;
   server.votesGranted = new Set([agent]);
   if (hasMajorityOfVotes(raft, server)) startElection(raft, agent);
   else requestVotes(raft, agent, PRE_VOTE, server.currentTerm + 1);

@@ -1,4 +1,7 @@
+// What the page shows of Raft: its rules in plain words, and the marks (glyphs) on each agent in the network view.
+
 import { type AlgorithmRule, type Glyph, MAX_CAPTIONED_AGENTS } from '../../../../contract/explanation.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { latestConfiguration } from './log.ts';
 import type { Values } from './params.ts';
 import { CANDIDATE, LEADER, PRE_CANDIDATE, type State } from './state.ts';
@@ -25,6 +28,28 @@ function isOnlyCandidate({ servers }: State, agent: number): boolean {
   return rivals.length === 0;
 }
 
+/** A server's part in the latest election: why it stood and how many votes it has, or whom it voted for. */
+function describeElection(
+  state: State,
+  { alive }: Host,
+  { preVote }: Values,
+  agent: number,
+): string | undefined {
+  const { role, votesGranted, votedFor, leaderId, log } = state.servers[agent];
+  const { voters } = latestConfiguration(log);
+  const votes = `${votesGranted.size} of ${voters.length} votes`;
+  // An earlier timeout may have ended in a failed pre-vote, which leaves no trace.
+  const cause = !preVote && isOnlyCandidate(state, agent) ? 'timed out first' : 'timed out';
+  if (role === LEADER) {
+    const running = voters.filter((voter) => alive[voter]).length;
+    if (2 * running <= voters.length) return `no majority: ${running} of ${voters.length} up`;
+    // A leader that the run started with has no votes.
+    return votesGranted.size > 0 ? `${cause}; won ${votes}` : undefined;
+  }
+  if (role === CANDIDATE || role === PRE_CANDIDATE) return `${cause}; has ${votes}`;
+  return leaderId === NO_AGENT && votedFor !== NO_AGENT ? `voted for agent ${votedFor}` : undefined;
+}
+
 export const glyphs: Glyph<State, Values>[] = [
   {
     kind: 'number',
@@ -39,8 +64,9 @@ export const glyphs: Glyph<State, Values>[] = [
     read({ servers }, host, { electionTimeoutMax }, agent) {
       const { role, electionTimerSetAt, electionTimeout } = servers[agent];
       if (role === LEADER) return undefined;
+      const elapsedOnOwnClock = (host.now - electionTimerSetAt) / host.skew[agent];
       // All servers share one scale, so the shortest arc is the next to expire.
-      return (electionTimeout - (host.now - electionTimerSetAt) / host.skew[agent]) / electionTimeoutMax;
+      return (electionTimeout - elapsedOnOwnClock) / electionTimeoutMax;
     },
   },
   {
@@ -67,20 +93,6 @@ export const glyphs: Glyph<State, Values>[] = [
   {
     kind: 'caption',
     label: 'Election',
-    read(state, { alive }, { preVote }, agent) {
-      const { role, votesGranted, votedFor, leaderId, log } = state.servers[agent];
-      const { voters } = latestConfiguration(log);
-      const votes = `${votesGranted.size} of ${voters.length} votes`;
-      // An earlier timeout may have ended in a failed pre-vote, which leaves no trace.
-      const cause = !preVote && isOnlyCandidate(state, agent) ? 'timed out first' : 'timed out';
-      if (role === LEADER) {
-        const running = voters.filter((voter) => alive[voter]).length;
-        if (2 * running <= voters.length) return `no majority: ${running} of ${voters.length} up`;
-        // A leader that the run started with has no votes.
-        return votesGranted.size > 0 ? `${cause}; won ${votes}` : undefined;
-      }
-      if (role === CANDIDATE || role === PRE_CANDIDATE) return `${cause}; has ${votes}`;
-      return leaderId < 0 && votedFor >= 0 ? `voted for agent ${votedFor}` : undefined;
-    },
+    read: describeElection,
   },
 ];

@@ -170,7 +170,9 @@ function installSnapshot(
   } else server.log = { ...createLog(configuration), baseIndex: index, baseTerm: term };
   server.commitIndex = index;
   while (server.lastApplied < index) {
-    const entry = historyAt(state.history, server.lastApplied++);
+    // `history` counts from 0 and the log from 1, so this is the entry after `lastApplied`.
+    const entry = historyAt(state.history, server.lastApplied);
+    server.lastApplied += 1;
     if (entry === undefined || entry.kind !== COMMAND_ENTRY) continue;
     if (markApplied(server.sessions, entry.client, entry.sequence))
       deliverCommand(raft, agent, entry.command, entry.submittedAt);

@@ -71,6 +71,7 @@ export function describeMessage(kind: number, term: number, payload: unknown): D
     case kinds.CLIENT_REQUEST:
       return commandTable((payload as kinds.ForwardedRequests).requests);
     default: {
+      // The reply to AppendEntries or to a heartbeat.
       const { success, matchIndex } = payload as kinds.AppendEntriesReply;
       return fields({ term, success, [success ? 'matchIndex' : 'retryIndex']: matchIndex });
     }

@@ -89,6 +89,7 @@ export function truncate(log: Log, index: number): void {
   log.entries.length = Math.max(0, index - log.baseIndex);
   if (index + 1 < log.firstUncheckedIndex) log.firstUncheckedIndex = index + 1;
   const { configurations } = log;
+  // Deleting a configuration entry restores the configuration before it.
   while (configurations.length > 1 && configurations[configurations.length - 1].index > index)
     configurations.pop();
 }
@@ -100,6 +101,7 @@ export function compact(log: Log, index: number): void {
   log.entries.splice(0, index - log.baseIndex);
   log.baseIndex = index;
   const { configurations } = log;
+  // The last compacted configuration is kept, because it is still in effect at `index`.
   while (configurations.length > 1 && configurations[1].index <= index) configurations.shift();
 }
 

@@ -1,3 +1,4 @@
+import { NO_AGENT } from '../../../../contract/host.ts';
 import type { DiskContext, DiskRules } from '../../shared/replicatedLog/disk.ts';
 import {
   append,
@@ -62,7 +63,7 @@ export const standardRules: Rules = {
     request.lastLogTerm > lastLogTerm(log) ||
     (request.lastLogTerm === lastLogTerm(log) && request.lastLogIndex >= lastLogIndex(log)),
 
-  mayVote: (server, candidate) => server.votedFor === -1 || server.votedFor === candidate,
+  mayVote: (server, candidate) => server.votedFor === NO_AGENT || server.votedFor === candidate,
 
   majority: (size) => Math.floor(size / 2) + 1,
 

@@ -41,9 +41,9 @@ const isContested = ({ servers }: State, index: number, term: number): boolean =
   servers.some(({ log }) => termAt(log, index) >= 1 && termAt(log, index) !== term);
 
 /**
- * One entry of one server's log. `prefix` is written before its term; if it is undefined, the term is left out.
+ * One entry of one server's log. `termPrefix` is written before its term; if it is undefined, the term is left out.
  */
-function createCell(state: State, agent: number, index: number, prefix?: string): MatrixCell | null {
+function createCell(state: State, agent: number, index: number, termPrefix?: string): MatrixCell | null {
   const { servers, lastOverwrite } = state;
   const { log } = servers[agent];
   if (index > lastLogIndex(log)) return null;
@@ -59,7 +59,7 @@ function createCell(state: State, agent: number, index: number, prefix?: string)
         pale: !isCommitted,
       };
   if (lastOverwrite?.index === index && lastOverwrite.servers.includes(agent))
-    return { style: OVERWRITTEN, text: `${prefix ?? ''}${lastOverwrite.oldTerm}→${term}` };
+    return { style: OVERWRITTEN, text: `${termPrefix ?? ''}${lastOverwrite.oldTerm}→${term}` };
   // Terms are left out only while there is one, whose no-op is the first entry.
   const commandText = isCommitted ? '✓' : undefined;
   const plainText = isNoOp ? 'start' : commandText;
@@ -71,7 +71,7 @@ function createCell(state: State, agent: number, index: number, prefix?: string)
     2 * countCopies(state, index, term) > servers.length;
   return {
     style,
-    text: prefix === undefined ? plainText : `${prefix}${term}`,
+    text: termPrefix === undefined ? plainText : `${termPrefix}${term}`,
     mark: isAtStake ? 'On a majority' : undefined,
   };
 }
@@ -141,8 +141,9 @@ function describeLogs(state: State, { n, alive }: Host, firstIndex: number): str
   const isOverwriteShown = lastOverwrite && lastOverwrite.index >= firstIndex;
   const rival = isOverwriteShown ? undefined : describeRival(state);
   if (rival) return rival;
-  const loser = servers.findIndex((_, agent) => alive[agent] && isUnelectable(state, agent));
-  if (loser >= 0 && currentLeader < 0) return `Agent ${loser} cannot win: a majority has newer entries`;
+  const unelectable = servers.findIndex((_, agent) => alive[agent] && isUnelectable(state, agent));
+  if (unelectable >= 0 && currentLeader < 0)
+    return `Agent ${unelectable} cannot win: a majority has newer entries`;
   if (!isOverwriteShown) return describeOldEntry(state);
   const { index, oldTerm, newTerm, copies } = lastOverwrite;
   return 2 * copies > n && newTerm > oldTerm
@@ -168,21 +169,23 @@ export function scenes(state: State, host: Host): Scene[] {
   const longest = Math.max(...shown.map(({ log }) => lastLogIndex(log)));
   const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
   const hasWideCells = hasSeveralTerms && longest <= MAX_WIDE_ENTRIES;
-  const last = Math.max(MAX_WIDE_ENTRIES, longest);
-  const count = Math.min(last, MAX_SHOWN_ENTRIES);
-  const indices = Array.from({ length: count }, (_, i) => last - count + 1 + i);
-  // In a longer log, entries pass through this state too quickly to read about it.
-  const minority = hasWideCells ? describeMinority(state) : undefined;
-  const prefix = hasWideCells ? 'term ' : '';
+  const lastIndex = Math.max(MAX_WIDE_ENTRIES, longest);
+  const count = Math.min(lastIndex, MAX_SHOWN_ENTRIES);
+  const firstIndex = lastIndex - count + 1;
+  const indices = Array.from({ length: count }, (_, i) => firstIndex + i);
+  // In a longer log, entries reach a majority too quickly for this caption to be read.
+  const minorityCaption = hasWideCells ? describeMinority(state) : undefined;
+  const termPrefix = hasWideCells ? 'term ' : '';
   const rows = shown.map((_, agent) => ({
     label: `Agent ${agent}`,
     agent,
     note: describeRole(state, host, agent, hasWideCells),
-    cells: indices.map((index) => createCell(state, agent, index, hasSeveralTerms ? prefix : undefined)),
+    cells: indices.map((index) => createCell(state, agent, index, hasSeveralTerms ? termPrefix : undefined)),
   }));
+  // With one term and no snapshots, a caption can replace the legend.
   const isPlain = !hasSeveralTerms && shown.every(({ log }) => log.baseIndex === 0);
   const safetyCaption =
-    host.n <= MAX_SHOWN_SERVERS ? (describeLogs(state, host, indices[0]) ?? minority) : undefined;
+    host.n <= MAX_SHOWN_SERVERS ? (describeLogs(state, host, firstIndex) ?? minorityCaption) : undefined;
   const beforeAndAfter = conflictScenes(state, host);
   return [
     {

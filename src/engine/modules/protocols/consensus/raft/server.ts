@@ -1,6 +1,6 @@
 // Rules for all servers (Figure 2): terms, applying committed entries, log compaction and persistence.
 
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { beginWrite, discardPendingWrites } from '../../shared/replicatedLog/disk.ts';
 import { copySessions, markApplied, requestKey } from '../../shared/replicatedLog/sessions.ts';
 import {
@@ -52,8 +52,8 @@ export function stepDown(raft: Raft, agent: number, term: number): void {
   becomeFollower(raft, agent);
   persist(raft, agent);
   server.currentTerm = term;
-  server.votedFor = -1;
-  server.leaderId = -1;
+  server.votedFor = NO_AGENT;
+  server.leaderId = NO_AGENT;
 }
 
 /** Converts to follower within the current term. */

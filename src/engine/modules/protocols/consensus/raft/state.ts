@@ -1,4 +1,4 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { createDisk, type Disk } from '../../shared/replicatedLog/disk.ts';
 import { appendToHistory, createHistory, type History } from '../../shared/replicatedLog/history.ts';
 import type { ClientRequest, Sessions } from '../../shared/replicatedLog/sessions.ts';
@@ -23,7 +23,7 @@ export const MIN_PRUNE_THRESHOLD = 8192;
 export interface Server {
   // Persistent state on all servers.
   currentTerm: number;
-  /** The candidate that received this server's vote in the current term, or -1. */
+  /** The candidate that received this server's vote in the current term, or NO_AGENT. */
   votedFor: number;
   log: Log;
   /** The state machine as of log entry `index`. */
@@ -35,7 +35,7 @@ export interface Server {
   role: number;
   commitIndex: number;
   lastApplied: number;
-  /** The leader that this server knows of, or -1. */
+  /** The leader that this server knows of, or NO_AGENT. */
   leaderId: number;
   /** When it last heard from a current leader, or -Infinity. */
   leaderContactAt: number;
@@ -169,11 +169,11 @@ export function createServer(configuration: Configuration): Server {
   return {
     role: FOLLOWER,
     currentTerm: 0,
-    votedFor: -1,
+    votedFor: NO_AGENT,
     log: createLog(configuration),
     disk: createDisk(),
     snapshot: { index: 0, commandsApplied: 0, sessions: new Map() },
-    leaderId: -1,
+    leaderId: NO_AGENT,
     leaderContactAt: -Infinity,
     votesGranted: new Set(),
     electionTimerSetAt: 0,

@@ -6,6 +6,7 @@ import { type ClientRequest, requestKey, wasApplied } from '../../shared/replica
 import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
 import { RULES } from './explanation.ts';
 import { ABORT, COMMIT, HEADER_BYTES, PREPARE, VOTE_COMMIT } from './messages.ts';
+import { recheckSeconds } from './params.ts';
 import { applyDecision, castVote } from './participant.ts';
 import { ABORTED, COORDINATOR, COORDINATOR_TIMER, type Decision, type TwoPhase } from './state.ts';
 
@@ -143,5 +144,5 @@ export function onCoordinatorTimeout(twoPhase: TwoPhase): void {
       for (const agent of unacknowledged) sendDecision(twoPhase, agent, transaction, decision);
   }
   if (state.active.size > 0 || state.unacknowledged.size > 0)
-    host.after(COORDINATOR, COORDINATOR_TIMER, values.timeoutSeconds / 2);
+    host.after(COORDINATOR, COORDINATOR_TIMER, recheckSeconds(values));
 }

@@ -13,7 +13,9 @@ export const RULES = {
 /** The votes that have reached the coordinator for its oldest open transaction, without its own. */
 function countVotes({ active }: State): number | undefined {
   const [oldest] = active.values();
-  return oldest && oldest.prepared.size - Number(oldest.prepared.has(COORDINATOR));
+  if (!oldest) return undefined;
+  const voters = oldest.prepared;
+  return voters.has(COORDINATOR) ? voters.size - 1 : voters.size;
 }
 
 function describeCoordinator(state: State, { n }: Host): string {

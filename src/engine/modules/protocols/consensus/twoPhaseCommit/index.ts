@@ -41,7 +41,7 @@ import {
   VOTE_COMMIT,
 } from './messages.ts';
 import { channels, metrics, verdict, warnings } from './metrics.ts';
-import { params, type Values } from './params.ts';
+import { params, recheckSeconds, resubmitSeconds, type Values } from './params.ts';
 import { applyDecision, handleDecision, requestDecisions } from './participant.ts';
 import { scenes } from './scenes.ts';
 import {
@@ -119,7 +119,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
       else if (kind === ACK) handleAck(twoPhase, from, transaction);
       else if (kind === DECISION_REQUEST)
         handleDecisionRequest(twoPhase, from, transaction, payload as ClientRequest);
-      else beginTransaction(twoPhase, payload as ClientRequest);
+      else if (kind === CLIENT_REQUEST) beginTransaction(twoPhase, payload as ClientRequest);
       recordTimeline(state, host);
     },
 
@@ -158,7 +158,7 @@ function submitCommand(twoPhase: TwoPhase, agent: number, command: unknown): voi
   const participant = state.participants[agent];
   const request = createRequest(command, agent, host.now, state.nextSequence);
   if (wasApplied(participant.sessions, request.client, request.sequence)) return;
-  if (participant.pendingRequests.size === 0) host.after(agent, RETRY_TIMER, 2 * values.timeoutSeconds);
+  if (participant.pendingRequests.size === 0) host.after(agent, RETRY_TIMER, resubmitSeconds(values));
   participant.pendingRequests.set(requestKey(request.client, request.sequence), request);
   sendToCoordinator(twoPhase, agent, request);
   recordTimeline(state, host);
@@ -172,7 +172,7 @@ function sendToCoordinator(twoPhase: TwoPhase, agent: number, request: ClientReq
 function resubmitPending(twoPhase: TwoPhase, agent: number): void {
   const { state, host, values } = twoPhase;
   const { pendingRequests } = state.participants[agent];
-  if (pendingRequests.size > 0) host.after(agent, RETRY_TIMER, 2 * values.timeoutSeconds);
+  if (pendingRequests.size > 0) host.after(agent, RETRY_TIMER, resubmitSeconds(values));
   for (const request of [...pendingRequests.values()].slice(0, MAX_RESUBMIT_BATCH))
     sendToCoordinator(twoPhase, agent, request);
 }
@@ -188,7 +188,7 @@ function recover(twoPhase: TwoPhase, agent: number): void {
   // Presumed abort: the coordinator's own prepared transactions have no logged decision, so they abort.
   for (const [transaction, request] of [...prepared])
     applyDecision(twoPhase, agent, transaction, { commitIndex: ABORTED, request });
-  host.after(agent, COORDINATOR_TIMER, values.timeoutSeconds / 2);
+  host.after(agent, COORDINATOR_TIMER, recheckSeconds(values));
 }
 
 function wipeDisk(state: State, agent: number): void {

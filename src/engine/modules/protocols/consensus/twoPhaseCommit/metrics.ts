@@ -88,8 +88,10 @@ export const verdict: TwoPhaseProtocol['verdict'] = (state, host) => {
   return { state: 'stalled', text: `The coordinator, agent ${COORDINATOR}, is down${consequence}.` };
 };
 
+const MAX_PRACTICAL_AGENTS = 100;
+
 export const warnings: TwoPhaseProtocol['warnings'] = ({ n }) =>
-  n > 100
+  n > MAX_PRACTICAL_AGENTS
     ? [`Every transaction takes ${4 * (n - 1)} messages, all of them through agent ${COORDINATOR}.`]
     : [];
 

@@ -25,9 +25,11 @@ function readActivity({ participants, active }: State, host: Host, agent: number
   const mayBeCutOff = links.touched && alive[COORDINATOR] && agent !== COORDINATOR;
   if (mayBeCutOff && !links.joins(COORDINATOR, agent)) return CUT_OFF;
   if (prepared.size === 0) return hasJustAborted ? RELEASED : WAITING;
-  // The wait lasts until the coordinator's abort has arrived.
-  const lacksVote = active.size > 0 || participants[COORDINATOR].hasJustAborted;
-  return lacksVote && countReachable(host, COORDINATOR, n) < n ? MISSING_VOTE : WAITING;
+  const isCollectingVotes = active.size > 0;
+  // This participant is still prepared, so it goes on waiting until the abort reaches it.
+  const isAbortOnItsWay = participants[COORDINATOR].hasJustAborted;
+  if (!isCollectingVotes && !isAbortOnItsWay) return WAITING;
+  return countReachable(host, COORDINATOR, n) < n ? MISSING_VOTE : WAITING;
 }
 
 /** Call it after every event. */
