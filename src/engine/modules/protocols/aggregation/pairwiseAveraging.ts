@@ -22,15 +22,20 @@ import {
 import { pairwiseAveragingDemo } from './demos.ts';
 import { averagingScaling } from './scaling.ts';
 
-const average = { when: 'A request arrives', action: 'Take the mean of both values, and reply with it.' };
+/** The text that the rules panel highlights at each exchange. */
+const AVERAGING_STEP = {
+  when: 'A request arrives',
+  action: 'Take the mean of both values, and reply with it.',
+};
 
-const rule: ExchangeRule = {
+/** Gives both agents their mean. The values themselves are the mass, whose sum the shared hooks check. */
+const averaging: ExchangeRule = {
   invariant: 'Mass conservation',
   exchange(responder, initiator) {
     const mean = responder + (initiator - responder) / 2;
     return [mean, mean];
   },
-  explain: () => average,
+  explain: () => AVERAGING_STEP,
   mass: (value) => value,
 };
 
@@ -70,17 +75,17 @@ export const pairwiseAveraging = defineProtocol<typeof params, PairwiseAveraging
   scenes: (state) => [
     { ...exchangesScene(state, (value) => ({ value })), valueRange: [state.low, state.high] },
   ],
-  rules: listExchangeRules({ average }),
-  metrics: [...errorMetrics, ...createPairwiseMetrics(rule)],
+  rules: listExchangeRules({ average: AVERAGING_STEP }),
+  metrics: [...errorMetrics, ...createPairwiseMetrics(averaging)],
   paceSeconds: (values) => values.periodSeconds,
 
-  ...createPairwiseHooks(rule),
+  ...createPairwiseHooks(averaging),
 
   scaling: averagingScaling,
 
   *init(host, values) {
     const x = yield* createInitialValues(host, values);
-    return { ...createPairwiseState(host, x, rule), truth: computeGroundTruth(x) };
+    return { ...createPairwiseState(host, x, averaging), truth: computeGroundTruth(x) };
   },
 
   verdict: (state, host) => averagingVerdict(state.x, state.truth, host),

@@ -3,6 +3,7 @@
 import type { Mechanism, Scaling, ScalingMeasure, ScalingTarget } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 
+/** The remaining error is read after this many rounds. */
 const SETTLING_ROUNDS = 100;
 
 const agreementTarget: ScalingTarget = {
@@ -12,7 +13,7 @@ const agreementTarget: ScalingTarget = {
   value: -4,
 };
 
-/** Lost messages shift the value that the agents agree on, so they would never reach the target. */
+/** The first measure on a lossy network, where the estimates settle on a value other than the true mean. */
 const remainingError: ScalingMeasure = {
   id: 'remaining-error',
   label: 'Remaining error',
@@ -24,7 +25,10 @@ const remainingError: ScalingMeasure = {
   seeds: 12,
 };
 
-/** A random regular graph of degree d ≥ 3 keeps a gap near 1 − 2√(d − 1)/d at any size (Friedman, 2008). */
+/**
+ * The cause that is named if agreement takes longer while the spectral gap falls. The gap of a random regular graph
+ * of degree d ≥ 3 has a floor, near 1 − 2√(d − 1)/d (Friedman, 2008).
+ */
 const slowerMixing = ({ id, degree }: Scenario['topology']): Mechanism => ({
   text:
     id === 'random-regular' && Number(degree) >= 3
@@ -44,7 +48,7 @@ export function averagingScaling(
 ): Scaling {
   const losesMessages = network.loss !== 0 && mitigations.length === 0;
   return {
-    // Elsewhere, a large group takes too many rounds or messages to simulate at once.
+    // The default range of agents. On other topologies, large groups need too many rounds or messages.
     sizes: topology.id === 'random-regular' ? [8, 512] : [8, 64],
     measures: [
       ...(losesMessages ? [{ ...remainingError, until: SETTLING_ROUNDS * periodSeconds }] : []),
@@ -55,7 +59,8 @@ export function averagingScaling(
         help: 'Time until the disagreement between estimates, relative to its initial value, falls to the target.',
         kind: 'time',
         metric: 'world.seconds',
-        // The target is relative, so the time follows the graph's mixing time, which is bounded on an expander.
+        // The target is relative to the initial disagreement, so the time is proportional to the graph's mixing
+        // time. That ranges from bounded, on a well-connected graph, to quadratic, on a ring.
         laws: ['constant', 'diminishing', 'saturating', 'linear', 'quadratic'],
         mechanisms: topology.id === 'complete' ? [] : [slowerMixing(topology)],
         seeds: 12,

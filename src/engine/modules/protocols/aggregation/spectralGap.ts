@@ -3,15 +3,19 @@ import type { Metric } from '../../../contract/metric.ts';
 import type { Resumable } from '../../../contract/resumable.ts';
 import { fiedlerVector } from '../../../math/graphs/spectrum.ts';
 
-/** The eigenvalue of a larger graph would slow its run. */
+/** For a larger graph the metric is missing, because computing the eigenvalue would slow the run. */
 const MAX_AGENTS = 1024;
 
 /** A graph never changes, so its gap is computed once. */
 const gaps = new WeakMap<Graph, number>();
 
-/** λ₂ divided by the mean degree. λ₂ is vᵀLv, where L is the Laplacian and v its unit eigenvector (Fiedler's). */
+/**
+ * λ₂ divided by the mean degree. λ₂ is the second-smallest eigenvalue of the Laplacian L. It equals vᵀLv for its unit
+ * eigenvector v (the Fiedler vector), where (Lv)ᵢ is the sum of vᵢ − vⱼ over the neighbours j of i.
+ */
 function* computeGap(graph: Graph): Resumable<number> {
   const { n } = graph;
+  // A complete graph has λ₂ = n and degree n − 1.
   if (graph.complete) return n / (n - 1);
   const vector = yield* fiedlerVector(graph);
   let eigenvalue = 0;

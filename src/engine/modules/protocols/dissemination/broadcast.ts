@@ -1,5 +1,5 @@
 import { neighbour } from '../../../contract/graph.ts';
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Params } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
@@ -51,7 +51,7 @@ export const broadcast = defineProtocol<Params, ObservedSources>({
   share(seen, host, _values, agent, slot) {
     host.log?.followed(agent, RULES.send);
     markSeen(seen, agent, slot);
-    host.learned(agent, slot, -1);
+    host.learned(agent, slot, NO_AGENT);
     observeSources(seen, host)?.sent(agent, slot);
     sendToAll(host, agent, slot);
   },

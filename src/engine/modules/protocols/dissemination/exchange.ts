@@ -1,6 +1,6 @@
 import type { Channel } from '../../../contract/channel.ts';
 import type { Glyph } from '../../../contract/explanation.ts';
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import { MAX_NUMBERED_AGENTS } from '../shared/copyCounts.ts';
 import { roundSeconds, schedulePoissonTick, type TimingValues } from '../shared/gossipTiming.ts';
@@ -92,12 +92,12 @@ export const createExchangeHooks = <S extends ExchangeState, V extends TimingVal
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
   },
 
-  // A new update appears at `agent`. It is identified by its slot in `host.items`, and -1 means no sender.
+  // A new update appears at `agent`. It is identified by its slot in `host.items`.
   share({ seen, newThisRound }: S, host: Host, values: V, agent: number, slot: number) {
     if (hasSeen(seen, agent, slot)) return;
     markSeen(seen, agent, slot);
     if (values.timing === 'rounds') markSeen({ words: seen.words, bits: newThisRound }, agent, slot);
-    host.learned(agent, slot, -1);
+    host.learned(agent, slot, NO_AGENT);
   },
 
   wake(state: S, host: Host, values: V, agent: number) {

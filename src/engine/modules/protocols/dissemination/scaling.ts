@@ -27,6 +27,8 @@ const SPARSE = [
 const WITH_HUBS = ['barabasi-albert', 'star'];
 /** Enough for the first update, which floods every link, to be a small part of Plumtree's cost. */
 const PLUMTREE_UPDATES = 20;
+/** The most copies of an update per agent that still count as a tree. A perfect tree sends one. */
+const PLUMTREE_MAX_COPIES = 2.5;
 
 /**
  * Quantities that the Scaling view measures to test an explanation (a `Mechanism`). The explanation is stated only if
@@ -228,7 +230,7 @@ export const plumtreeScaling = (): Scaling => ({
         {
           text: 'After the first update, most links carry only ids',
           explains: 'rises',
-          shows: { atMost: 2.5 },
+          shows: { atMost: PLUMTREE_MAX_COPIES },
           metric: 'protocol.sent:gossip',
           ...copies,
         },

@@ -17,6 +17,8 @@ export const SUSCEPTIBLE = 0;
 export const INFECTIVE = 1;
 export const REMOVED = 2;
 
+export const NO_SLOT = -1;
+
 export const compartmentChannel = {
   id: 'role',
   label: 'State',
@@ -37,7 +39,7 @@ export interface EpidemicState {
   /** The updates with which each agent has ever been infected. */
   seen: SeenSet;
   compartment: Uint8Array;
-  /** The slot of the update that an infective agent transmits, otherwise -1. */
+  /** The slot of the update that an infective agent transmits, otherwise NO_SLOT. */
   carriedSlot: Int32Array;
   infectionLog: InfectionLog | null;
   infective: number;
@@ -53,7 +55,7 @@ export function createEpidemicState(host: Host): EpidemicState {
   return {
     seen: createSeenSet(host),
     compartment: new Uint8Array(host.n),
-    carriedSlot: new Int32Array(host.n).fill(-1),
+    carriedSlot: new Int32Array(host.n).fill(NO_SLOT),
     infectionLog: createInfectionLog(host),
     infective: 0,
     removed: 0,
@@ -84,7 +86,7 @@ export function infect(state: EpidemicState, host: Host, agent: number, slot: nu
 export function recover(state: EpidemicState, agent: number, nextCompartment: number): void {
   if (state.compartment[agent] !== INFECTIVE) return;
   state.compartment[agent] = nextCompartment;
-  state.carriedSlot[agent] = -1;
+  state.carriedSlot[agent] = NO_SLOT;
   state.infective -= 1;
   if (nextCompartment === REMOVED) state.removed += 1;
 }

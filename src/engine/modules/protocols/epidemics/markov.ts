@@ -1,5 +1,5 @@
 import type { Entry } from '../../../contract/entry.ts';
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import { number, type ValuesOf } from '../../../contract/params.ts';
 import { defineProtocol, type Protocol } from '../../../contract/protocol.ts';
@@ -15,6 +15,7 @@ import {
   epidemicVerdict,
   infect,
   infectivePercent,
+  NO_SLOT,
   receiveInfection,
   recover,
   REMOVED,
@@ -44,7 +45,7 @@ const params = {
     words: 'infection rate, transmission rate',
     default: 0.6,
     min: 0,
-    // From this maximum on, a slider that starts at 0 is logarithmic.
+    // Large enough to get a logarithmic slider. With a lower maximum, a range from 0 gets a linear one.
     max: 200,
     step: 0.01,
     unit: '1/s',
@@ -139,7 +140,7 @@ interface Variant extends Omit<Entry, 'params'> {
  * A stochastic epidemic in continuous time. An infective agent contacts random neighbours as a Poisson
  * process with rate β, infects those that are susceptible, and recovers after an exponential time with mean
  * 1/γ. Unlike in the textbook model, each contact is a message, so it has a latency and can be lost. The infection is
- * an update that the workload shares: `carriedSlot` identifies the one that an agent is spreading, or is -1.
+ * an update that the workload shares: `carriedSlot` identifies the one that an agent is spreading.
  */
 export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, EpidemicState> {
   const { nextCompartment, ...entry } = variant;
@@ -173,8 +174,7 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
     init: createEpidemicState,
 
     share(state, host, values, agent, slot) {
-      // The first case has no infector, which is -1.
-      if (infect(state, host, agent, slot, -1)) startInfectiousPeriod(host, values, agent);
+      if (infect(state, host, agent, slot, NO_AGENT)) startInfectiousPeriod(host, values, agent);
     },
 
     receive(state, host, values, to, from, _kind, slot) {
@@ -199,7 +199,7 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
       if (wiped) {
         clearAgent(state.seen, host, agent);
         recover(state, agent, SUSCEPTIBLE);
-      } else if (state.carriedSlot[agent] >= 0) startInfectiousPeriod(host, values, agent);
+      } else if (state.carriedSlot[agent] !== NO_SLOT) startInfectiousPeriod(host, values, agent);
     },
 
     retired(state, host, _values, slot) {

@@ -1,4 +1,5 @@
 import { degree, neighbour } from '../../../contract/graph.ts';
+import { NO_AGENT } from '../../../contract/host.ts';
 import { number } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { periodSeconds } from '../shared/gossipTiming.ts';
@@ -109,7 +110,7 @@ export const reedFrost = defineProtocol<typeof params, ReedFrostState>({
   init: (host) => ({ ...createEpidemicState(host), lastGenerationAt: 0, generationSize: 0 }),
 
   share(state, host, _values, agent, slot) {
-    if (infect(state, host, agent, slot, -1)) state.generationSize = state.infective;
+    if (infect(state, host, agent, slot, NO_AGENT)) state.generationSize = state.infective;
   },
 
   *round(state, host, values) {

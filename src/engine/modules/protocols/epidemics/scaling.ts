@@ -16,6 +16,7 @@ const CONTACT_RATE = 'protocol.contactRate';
 const MIN_FIRST_CASES = 8;
 /** The number of infectious periods after which the prevalence has settled. */
 const SETTLING_PERIODS = 12;
+const FINAL_SIZE_ITERATIONS = 500;
 
 const oneOutbreak = { set: { 'environment.limit': 1 }, until: 'verdict' } as const;
 
@@ -72,7 +73,7 @@ function againstReproduction(measure: ScalingMeasure, { recoverySeconds }: Rates
  */
 function solveFinalSize(reproduction: number, infectedShare: number): number {
   let size = 1;
-  for (let i = 0; i < 500; i++) size = 1 - (1 - infectedShare) * exp(-reproduction * size);
+  for (let i = 0; i < FINAL_SIZE_ITERATIONS; i++) size = 1 - (1 - infectedShare) * exp(-reproduction * size);
   return size;
 }
 

@@ -1,3 +1,6 @@
+// Three pictures of an outbreak: one case with its contacts, the population as a grid of cells, and bars that show
+// how many of those contacts become new cases.
+
 import type { Host } from '../../../contract/host.ts';
 import type {
   BarsScene,
@@ -18,19 +21,21 @@ import {
   susceptiblePercent,
 } from './compartments.ts';
 
-/** The scenes are rebuilt in every frame. */
+/** A larger population gets no scenes, because they are rebuilt in every frame. */
 const MAX_AGENTS = 5000;
 /** A larger population is shown as an even sample. */
 const MAX_CELLS = 900;
+/** The grid's columns per row. */
 const ASPECT_RATIO = 25 / 16;
 
 /** More contacts than this are drawn as this many. */
 const MAX_CONTACTS = 60;
-/** A case and its contacts stand in a unit square. */
+/** Positions and sizes in the picture of one case, whose axes run from 0 to 1. */
 const CASE_AT: PlotPosition = [0.15, 0.5];
 const CONTACTS_X = 0.85;
-const DISC_ROOM: PlotPosition = [0.42, 0.16];
-const MAX_CONTACT_PITCH = 0.24;
+const DISC_WIDTH = 0.42;
+const DISC_HEIGHT = 0.16;
+const MAX_CONTACT_SPACING = 0.24;
 
 /** By compartment. */
 const STYLES: readonly SceneStyle[] = [
@@ -39,7 +44,7 @@ const STYLES: readonly SceneStyle[] = [
   { label: 'Recovered and immune', colour: 'blue', pale: true },
 ];
 
-/** The infected fill the first columns, so that their width is the height of the curve. */
+/** The infected fill the first columns, so that the width of their block shows their share. */
 const COLUMN_ORDER = [INFECTIVE, REMOVED, SUSCEPTIBLE];
 
 const roundToTenth = (value: number): number => Math.round(10 * value) / 10;
@@ -48,8 +53,8 @@ function populationScene(state: EpidemicState, host: Host): MatrixScene {
   const stride = Math.ceil(host.n / MAX_CELLS);
   const sorted = COLUMN_ORDER.flatMap((wanted) => [...state.compartment.filter((own) => own === wanted)]);
   const shown = sorted.filter((_, index) => index % stride === 0);
-  const height = Math.ceil(Math.sqrt(shown.length / ASPECT_RATIO));
-  const columns = Array.from({ length: Math.ceil(shown.length / height) }, () => '');
+  const rowCount = Math.ceil(Math.sqrt(shown.length / ASPECT_RATIO));
+  const columns = Array.from({ length: Math.ceil(shown.length / rowCount) }, () => '');
   const createCell = (index: number): MatrixCell | null =>
     index < shown.length ? { style: STYLES[shown[index]] } : null;
   const infected = Math.round((100 * state.infective) / host.n);
@@ -61,9 +66,9 @@ function populationScene(state: EpidemicState, host: Host): MatrixScene {
     main: true,
     minWidth: 210,
     columns,
-    rows: Array.from({ length: height }, (_, row) => ({
+    rows: Array.from({ length: rowCount }, (_, row) => ({
       label: '',
-      cells: columns.map((_name, column) => createCell(column * height + row)),
+      cells: columns.map((_name, column) => createCell(column * rowCount + row)),
     })),
   };
 }
@@ -71,17 +76,17 @@ function populationScene(state: EpidemicState, host: Host): MatrixScene {
 /** A column of discs. A fraction of a contact has that share of a disc's area. */
 function drawContacts(contacts: number): PlotPoint[] {
   const count = Math.min(Math.ceil(contacts), MAX_CONTACTS);
-  const pitch = Math.min(MAX_CONTACT_PITCH, 1 / count);
+  const spacing = Math.min(MAX_CONTACT_SPACING, 1 / count);
   return Array.from({ length: count }, (_, index) => {
     const share = Math.min(1, roundToTenth(contacts - index));
     const scale = Math.sqrt(share);
     return {
       name: `Contact ${index + 1}`,
-      at: [CONTACTS_X, CASE_AT[1] + pitch * ((count - 1) / 2 - index)],
+      at: [CONTACTS_X, CASE_AT[1] + spacing * ((count - 1) / 2 - index)],
       style: { label: 'Contact', colour: 'grey' },
       text: share < 1 ? String(share) : '',
       size: 'node',
-      room: [scale * DISC_ROOM[0], scale * Math.min(DISC_ROOM[1], pitch)],
+      room: [scale * DISC_WIDTH, scale * Math.min(DISC_HEIGHT, spacing)],
     };
   });
 }
@@ -98,7 +103,10 @@ function caseScene(contacts: number): PlotScene {
     x: { range: [0, 1] },
     y: { range: [0, 1] },
     lines: met.map(({ at }) => ({ positions: [CASE_AT, at], style: { label: '', colour: 'ochre' } })),
-    points: [{ name: 'A case', at: CASE_AT, style: infected, size: 'node', room: DISC_ROOM }, ...met],
+    points: [
+      { name: 'A case', at: CASE_AT, style: infected, size: 'node', room: [DISC_WIDTH, DISC_HEIGHT] },
+      ...met,
+    ],
   };
 }
 

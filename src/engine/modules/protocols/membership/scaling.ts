@@ -7,13 +7,16 @@ import { isIdeal, withoutUpdates } from '../shared/scaling.ts';
 
 const MEMBER_LOAD = 'member-load';
 const NEVER_SECONDS = 1e6;
+const OVERLAY_RUN_SECONDS = 60;
 
 /**
  * Postpones one-off faults beyond the end of any run, because one crash would distort a small group's load
  * more than a large one's.
  */
 function withoutSingleFaults({ faults = [] }: Scenario): ScalingMeasure['set'] {
-  const paths = faults.flatMap(({ law }, i) => (law === 'once' ? [`faults.${i}.atSeconds`] : []));
+  const paths = faults.flatMap(({ law: schedule }, i) =>
+    schedule === 'once' ? [`faults.${i}.atSeconds`] : [],
+  );
   return Object.fromEntries(paths.map((path) => [path, NEVER_SECONDS]));
 }
 
@@ -93,7 +96,7 @@ export const overlayScaling = (_values: unknown, scenario: Scenario): Scaling =>
   measures: [
     {
       ...memberLoad(scenario),
-      until: 60,
+      until: OVERLAY_RUN_SECONDS,
       mechanisms: [
         {
           text: 'Each member keeps only a small active view',

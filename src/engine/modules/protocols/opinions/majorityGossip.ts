@@ -49,7 +49,7 @@ function classifyExchange(a: number, b: number): keyof typeof RESPONSES {
 
 const rule: ExchangeRule = {
   invariant: 'Votes conserved',
-  // Opposite strong votes cancel, and a strong vote converts a weak one. The agents then swap states.
+  // Opposite strong votes cancel, and a strong vote converts a weak one. The agents then swap votes.
   exchange(responder, initiator) {
     const [first, second] = transition(Math.min(responder, initiator), Math.max(responder, initiator));
     return responder <= initiator ? [first, second] : [second, first];
@@ -58,7 +58,7 @@ const rule: ExchangeRule = {
     return RESPONSES[classifyExchange(responder, initiator)];
   },
   // The conserved sum is the lead of A among the strong votes.
-  mass: (state) => Number(state === STRONG_A) - Number(state === STRONG_B),
+  mass: (vote) => Number(vote === STRONG_A) - Number(vote === STRONG_B),
 };
 
 const params = {
@@ -75,7 +75,7 @@ const params = {
 };
 
 const isStrong = (vote: number): boolean => vote === STRONG_A || vote === STRONG_B;
-const supportsA = (state: number): boolean => state === STRONG_A || state === WEAK_A;
+const supportsA = (vote: number): boolean => vote === STRONG_A || vote === WEAK_A;
 
 function describeVote(vote: number): MatrixCell {
   const isA = supportsA(vote);

@@ -5,8 +5,7 @@ import { withoutUpdates } from '../shared/scaling.ts';
 /** The Scaling view's measures for an opinion protocol. It spreads no updates, so a run ends at consensus. */
 function consensusScaling(
   scenario: Scenario,
-  seeds: number,
-  time: Pick<ScalingMeasure, 'laws' | 'mechanisms'>,
+  { seeds, ...time }: Pick<ScalingMeasure, 'seeds' | 'laws' | 'mechanisms'>,
 ): Scaling {
   const experiment = { set: withoutUpdates(scenario), until: 'verdict', seeds } as const;
   return {
@@ -38,9 +37,9 @@ function consensusScaling(
 }
 
 export const majorityScaling = (_values: unknown, scenario: Scenario): Scaling =>
-  consensusScaling(scenario, 18, { laws: ['constant', 'log', 'linear', 'quadratic'] });
+  consensusScaling(scenario, { seeds: 18, laws: ['constant', 'log', 'linear', 'quadratic'] });
 
-/** An even number of votes can tie, and then there is no majority to find. */
+/** Uses odd sizes only. An even number of votes can tie, and then there is no majority to find. */
 export const exactMajorityScaling = (values: unknown, scenario: Scenario): Scaling => ({
   ...majorityScaling(values, scenario),
   sizeForm: { step: 2, offset: 1 },
@@ -48,7 +47,10 @@ export const exactMajorityScaling = (values: unknown, scenario: Scenario): Scali
 
 /** Averaging opinions takes as long as the graph needs to mix, which is bounded if it is well connected. */
 export function opinionScaling({ openness }: { openness: number }, scenario: Scenario): Scaling {
-  const scaling = consensusScaling(scenario, 3, { laws: ['constant', 'diminishing', 'linear', 'quadratic'] });
+  const scaling = consensusScaling(scenario, {
+    seeds: 3,
+    laws: ['constant', 'diminishing', 'linear', 'quadratic'],
+  });
   const range: ScalingMeasure = {
     id: 'opinion-range',
     label: 'Remaining opinion range',
@@ -66,7 +68,8 @@ export function opinionScaling({ openness }: { openness: number }, scenario: Sce
 }
 
 export const voterScaling = (_values: unknown, scenario: Scenario): Scaling =>
-  consensusScaling(scenario, 24, {
+  consensusScaling(scenario, {
+    seeds: 24,
     laws: ['linear', 'nlogn', 'quadratic', 'power'],
     mechanisms: [
       {

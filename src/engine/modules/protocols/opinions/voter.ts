@@ -1,4 +1,4 @@
-import type { Host } from '../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import { choice, type ValuesOf } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { reversibleByzantineActions } from '../shared/byzantineActions.ts';
@@ -13,6 +13,9 @@ import { createPollState, opinionChannel, pollMetrics, type PollState } from './
 import { voterScaling } from './scaling.ts';
 
 const CLOCK_TIMER = 0;
+
+const SAMPLE_SIZE = 1;
+const CAN_SAMPLE_SELF = false;
 
 const params = {
   timing: choice({
@@ -56,7 +59,7 @@ export const voter = defineProtocol<typeof params, PollState>({
 
   ...pollHooks,
 
-  init: (host, values) => createPollState(host, values.share, 1),
+  init: (host, values) => createPollState(host, values.share, SAMPLE_SIZE),
   // `start` runs once per agent, and `begin` once for the whole run.
   start: (_state, host, values, agent) => schedulePoissonTick(host, values, agent, CLOCK_TIMER),
   begin: (_state, host, values) => scheduleGlobalTick(host, values),
@@ -67,7 +70,7 @@ export const voter = defineProtocol<typeof params, PollState>({
   },
 
   wake(state, host, values, agent) {
-    if (agent >= 0) {
+    if (agent !== NO_AGENT) {
       pollOneNeighbour(state, host, agent);
       schedulePoissonTick(host, values, agent, CLOCK_TIMER);
       return;
@@ -94,10 +97,10 @@ export const voter = defineProtocol<typeof params, PollState>({
 
 function pollOneNeighbour(state: PollState, host: Host, agent: number): void {
   host.log?.followed(agent, VOTER_RULES.poll);
-  startPoll(state, host, agent, 1, false);
+  startPoll(state, host, agent, SAMPLE_SIZE, CAN_SAMPLE_SELF);
 }
 
-/** Sequential timing uses one global clock, the timer of agent -1. On each tick, one random agent polls. */
+/** Sequential timing uses one global clock, the timer of NO_AGENT. On each tick, one random agent polls. */
 function scheduleGlobalTick(host: Host, values: Values): void {
-  if (values.timing === 'ticks') host.after(-1, CLOCK_TIMER, values.periodSeconds / host.n);
+  if (values.timing === 'ticks') host.after(NO_AGENT, CLOCK_TIMER, values.periodSeconds / host.n);
 }

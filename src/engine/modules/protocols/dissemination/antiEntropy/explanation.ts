@@ -17,12 +17,15 @@ const listLatest = (host: Host): number[] =>
     .sort((a, b) => host.items.serial[a] - host.items.serial[b])
     .slice(-SHOWN_UPDATES);
 
+/** On the page, updates are numbered from 1 in the order of their creation. */
+const updateNumber = ({ items }: Host, slot: number): number => items.serial[slot] + 1;
+
 export const digestGlyph: Glyph<ExchangeState> = {
   kind: 'caption',
   label: 'Digest',
   read({ seen }, host, _values, agent) {
     const held = listLatest(host).filter((slot) => hasSeen(seen, agent, slot));
-    return `digest {${held.map((slot) => host.items.serial[slot] + 1).join(', ')}}`;
+    return `digest {${held.map((slot) => updateNumber(host, slot)).join(', ')}}`;
   },
 };
 
@@ -30,16 +33,16 @@ export const digestGlyph: Glyph<ExchangeState> = {
 export function scenes({ seen, newThisRound }: ExchangeState, host: Host): Scene[] {
   const slots = listLatest(host);
   if (slots.length === 0 || host.n > MAX_NUMBERED_AGENTS) return [];
-  const fresh = { words: seen.words, bits: newThisRound };
+  const seenThisRound = { words: seen.words, bits: newThisRound };
   const describe = (agent: number, slot: number): MatrixCell | null =>
-    hasSeen(seen, agent, slot) ? { style: hasSeen(fresh, agent, slot) ? REPAIRED : HELD } : null;
+    hasSeen(seen, agent, slot) ? { style: hasSeen(seenThisRound, agent, slot) ? REPAIRED : HELD } : null;
   return [
     {
       kind: 'matrix',
       label: 'Digests',
       main: true,
       rowTitle: 'Update',
-      columns: slots.map((slot) => String(host.items.serial[slot] + 1)),
+      columns: slots.map((slot) => String(updateNumber(host, slot))),
       rows: agentRows(host, (agent) => ({ cells: slots.map((slot) => describe(agent, slot)) })),
     },
   ];

@@ -45,11 +45,13 @@ export function refreshAllInformed(state: GossipState): void {
  */
 export function listInformed(informed: Int32Array, first: number, end: number, into: Int32Array): number {
   let count = 0;
+  // `| 0` tells the JavaScript engine that the counter is a 32-bit integer.
   for (let w = first | 0; w < end; w++) {
     const firstAgent = w << 5;
     let word = informed[w];
     if (word === ALL_BITS_SET) {
       // All 32 agents are informed, so an unrolled loop lists them without testing bits.
+      // `agent` is a multiple of 4, so `agent | 1` is `agent + 1` without an overflow check.
       for (let agent = firstAgent; agent < firstAgent + 32; agent += 4, count += 4) {
         into[count] = agent;
         into[count + 1] = agent | 1;

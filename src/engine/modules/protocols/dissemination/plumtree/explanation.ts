@@ -15,13 +15,15 @@ export const RULES = {
 
 export const glyphs: Glyph<PlumtreeState>[] = [
   copiesGlyph,
+  // The broadcast tree: each agent's eager links.
   {
     kind: 'links',
     label: USED_LINK_LABEL,
     colour: 'ink',
     read({ overlay: { offsets, targets }, eager }, _host, _values, agent) {
-      const start = offsets[agent];
-      return targets.subarray(start, offsets[agent + 1]).filter((_, i) => eager[start + i] === 1);
+      const firstLink = offsets[agent];
+      const peers = targets.subarray(firstLink, offsets[agent + 1]);
+      return peers.filter((_, i) => eager[firstLink + i] === 1);
     },
   },
 ];

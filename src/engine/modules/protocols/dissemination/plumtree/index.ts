@@ -1,4 +1,5 @@
 import { perAgent } from '../../../../contract/channel.ts';
+import { NO_AGENT } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { countUpdatesInMessage } from '../../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot } from '../../shared/seenSet.ts';
@@ -102,7 +103,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
 
   init: createPlumtreeState,
 
-  share: (state, host, values, agent, slot) => deliver(state, host, values, agent, slot, -1),
+  share: (state, host, values, agent, slot) => deliver(state, host, values, agent, slot, NO_AGENT),
 
   receive(state, host, values, to, from, kind, value, payload) {
     if (kind === GOSSIP) receiveGossip(state, host, values, to, from, value);

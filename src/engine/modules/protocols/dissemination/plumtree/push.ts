@@ -6,6 +6,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { countCopy } from '../../shared/copyCounts.ts';
 import { hasSeen, HEADER_BYTES, isCurrent, markSeen } from '../../shared/seenSet.ts';
+import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
 import { containsSlot, countUpdates, isEmpty, sendSet, type SetPayload } from '../../shared/updateSets.ts';
 import { RULES } from './explanation.ts';
 import type { Values } from './params.ts';
@@ -153,13 +154,13 @@ export function sendDueGrafts(state: PlumtreeState, host: Host, values: Values, 
   const { capacity } = host.items;
   for (let slot = 0; slot < capacity; slot++) {
     const entry = state.missing.get(missingKey(host, agent, slot));
-    // With clock skew, rounding can fire the timer slightly early.
-    if (!entry || entry.dueAt > host.now + 1e-9) continue;
+    if (!entry || entry.dueAt > host.now + ROUNDING_SECONDS) continue;
     const announcer = entry.announcers.shift();
     if (announcer === undefined) {
       state.missing.delete(missingKey(host, agent, slot));
       continue;
     }
+    // If this Graft goes unanswered, the next announcer is asked after half the first wait.
     entry.dueAt = host.now + (values.graftDelays / 2) * host.expectedLatencySeconds;
     host.log?.followed(agent, RULES.missing);
     setEager(state, agent, announcer, true);

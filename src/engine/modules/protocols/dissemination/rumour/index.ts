@@ -1,3 +1,4 @@
+import { NO_AGENT } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { forEachAlive } from '../../shared/forEachAlive.ts';
 import { roundSeconds, schedulePoissonTick } from '../../shared/gossipTiming.ts';
@@ -74,9 +75,9 @@ export const rumour = defineProtocol<typeof params, RumourState>({
 
   start: (_state, host, values, agent) => schedulePoissonTick(host, values, agent, CLOCK_TIMER),
 
-  // A new rumour appears at `agent`. It is identified by its slot in `host.items`, and -1 means no sender.
+  // A new rumour appears at `agent`. It is identified by its slot in `host.items`.
   share(state, host, _values, agent, slot) {
-    if (!hasSeen(state.seen, agent, slot)) infect(state, host, agent, slot, -1);
+    if (!hasSeen(state.seen, agent, slot)) infect(state, host, agent, slot, NO_AGENT);
   },
 
   *round(state, host, values) {

@@ -1,6 +1,6 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { edgeCount } from '../../../../contract/graph.ts';
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { fields, formatAgent } from '../../shared/details.ts';
 import { inspectUpdates } from '../../shared/inspectUpdates.ts';
@@ -83,7 +83,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
       read: ({ root, parent, children }, host) =>
         perAgent(host, (agent) => {
           if (root[agent] === agent) return ROOT;
-          if (parent[agent] < 0) return DETACHED;
+          if (parent[agent] === NO_AGENT) return DETACHED;
           return children[agent].length > 0 ? INTERNAL : LEAF;
         }),
     },
@@ -101,7 +101,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
       better: 'more',
       primary: true,
       read: ({ root, parent }, host) =>
-        (100 * countRunning(host, (agent) => root[agent] === agent || parent[agent] >= 0)) / host.n,
+        (100 * countRunning(host, (agent) => root[agent] === agent || parent[agent] !== NO_AGENT)) / host.n,
     },
     {
       id: 'roots',
@@ -136,7 +136,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
   },
 
   share(state, host, _values, agent, slot) {
-    deliver(state, host, agent, slot, -1);
+    deliver(state, host, agent, slot, NO_AGENT);
   },
 
   wake(state, host, values, agent, timer) {
@@ -158,8 +158,8 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
 
   // The tree is volatile, and the seen set is persistent.
   crash(state, _host, _values, agent) {
-    state.root[agent] = -1;
-    state.parent[agent] = -1;
+    state.root[agent] = NO_AGENT;
+    state.parent[agent] = NO_AGENT;
     state.children[agent] = [];
     state.lastHelloAt[agent] = -Infinity;
   },

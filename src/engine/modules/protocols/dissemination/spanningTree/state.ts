@@ -1,4 +1,4 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
 
 /** A child is dropped if its last Join is more than this many Hellos old. */
@@ -10,7 +10,7 @@ interface Child {
   joinedAt: number;
 }
 
-/** Each agent's position in the tree of the root that it currently accepts. -1 means no root or no parent. */
+/** Each agent's position in the tree of the root that it currently accepts. A missing root or parent is NO_AGENT. */
 export interface TreeState {
   seen: SeenSet;
   root: Int32Array;
@@ -24,7 +24,7 @@ export interface TreeState {
 }
 
 export function createTreeState(host: Host): TreeState {
-  const createUnset = () => new Int32Array(host.n).fill(-1);
+  const createUnset = () => new Int32Array(host.n).fill(NO_AGENT);
   return {
     seen: createSeenSet(host),
     root: createUnset(),

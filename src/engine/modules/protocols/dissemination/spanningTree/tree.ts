@@ -1,9 +1,9 @@
 // Builds and repairs the spanning tree, and forwards updates along it. An update is identified by its slot in
 // `host.items`. Join and Request carry a set of updates, in their value or their payload
 // (shared/updateSets.ts). The root floods a numbered Hello at intervals, and each agent joins the neighbour from
-// which it first hears each one. A `root` or `parent` of -1 means that the agent has none.
+// which it first hears each one.
 
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { hasSeen, HEADER_BYTES, markSeen } from '../../shared/seenSet.ts';
 import {
   containsSlot,
@@ -31,13 +31,13 @@ const updateListBytes = ({ seen }: TreeState): number => HEADER_BYTES + 4 * seen
 export function becomeRoot(state: TreeState, host: Host, agent: number): void {
   leaveParent(state, host, agent);
   state.root[agent] = agent;
-  state.parent[agent] = -1;
+  state.parent[agent] = NO_AGENT;
   host.cancel(agent, ROOT_TIMEOUT_TIMER);
   host.after(agent, HELLO_TIMER, 0);
 }
 
 function leaveParent({ parent }: TreeState, host: Host, agent: number): void {
-  if (parent[agent] >= 0) host.send(agent, parent[agent], LEAVE, 0, undefined, HEADER_BYTES);
+  if (parent[agent] !== NO_AGENT) host.send(agent, parent[agent], LEAVE, 0, undefined, HEADER_BYTES);
 }
 
 /** Lower indexes time out first, so that one agent usually becomes the new root before the others try. */
@@ -53,11 +53,11 @@ export function onHelloTimer(state: TreeState, host: Host, values: Values, agent
   state.sequence[agent] += 1;
   state.lastHelloAt[agent] = host.now;
   expireChildren(state, agent);
-  sendHello(state, host, agent, -1);
+  sendHello(state, host, agent, NO_AGENT);
   host.after(agent, HELLO_TIMER, values.helloSeconds);
 }
 
-/** Sends to all neighbours but `except`, which is -1 to skip none. */
+/** Sends to all neighbours but `except`, which is NO_AGENT to skip none. */
 function sendHello({ root, sequence }: TreeState, host: Host, agent: number, except: number): void {
   host.sendAround(agent, except, HELLO, encodeHello(root[agent], sequence[agent]), undefined, HEADER_BYTES);
 }
@@ -101,7 +101,7 @@ export function receiveHello(
  */
 function prefersRoot(state: TreeState, host: Host, values: Values, agent: number, root: number): boolean {
   const current = state.root[agent];
-  if (current < 0 || root < current) return true;
+  if (current === NO_AGENT || root < current) return true;
   const isRootSilent = host.now > state.lastHelloAt[agent] + STALE_ROOT_INTERVALS * values.helloSeconds;
   return current !== agent && isRootSilent;
 }
@@ -154,6 +154,6 @@ export function deliver(state: TreeState, host: Host, agent: number, slot: numbe
   markSeen(state.seen, agent, slot);
   host.learned(agent, slot, from);
   const parent = state.parent[agent];
-  if (parent >= 0 && parent !== from) sendUpdate(host, agent, parent, slot);
+  if (parent !== NO_AGENT && parent !== from) sendUpdate(host, agent, parent, slot);
   for (const { id } of state.children[agent]) if (id !== from) sendUpdate(host, agent, id, slot);
 }

@@ -1,4 +1,5 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
+import { NO_AGENT } from '../../../../contract/host.ts';
 import type { HyParViewState } from './state.ts';
 
 const MAX_LISTED_SPARES = 4;
@@ -28,7 +29,7 @@ export const glyphs: Glyph<HyParViewState>[] = [
     read({ active, passive, pendingPeer }, { alive }, _values, agent) {
       const crashed = active[agent].find((peer) => !alive[peer]);
       if (crashed !== undefined) return `still counts on ${crashed}`;
-      if (pendingPeer[agent] >= 0) return `asks spare ${pendingPeer[agent]} for a link`;
+      if (pendingPeer[agent] !== NO_AGENT) return `asks spare ${pendingPeer[agent]} for a link`;
       const spares = passive[agent];
       if (spares.length === 0) return undefined;
       return spares.length > MAX_LISTED_SPARES ? `${spares.length} spares` : `spares: ${spares.join(', ')}`;

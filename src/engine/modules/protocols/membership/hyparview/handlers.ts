@@ -3,7 +3,7 @@
 // to the paper. `values.active` is the capacity of the active view. `activeWalk` is the length of a random walk (the
 // paper's ARWL), and `passiveWalk` the number of hops left at which it fills a passive view (PRWL).
 
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { RULES } from './explanation.ts';
 import {
   ACCEPT,
@@ -26,7 +26,7 @@ import { type HyParViewState, KEEP_ALIVE_TIMER, REPLY_TIMER, SHUFFLE_TIMER } fro
 
 const MEMBER_BYTES = 8;
 
-/** Joins through a contact, which is -1 for the first agent, and starts the periodic timers. */
+/** Joins through a contact, which is NO_AGENT for the first agent, and starts the periodic timers. */
 export function join(
   state: HyParViewState,
   host: Host,
@@ -37,7 +37,7 @@ export function join(
   const isFirstJoin = state.joined[agent] === 0;
   state.joined[agent] = 1;
   state.counts.joins += 1;
-  if (contact >= 0) host.route(agent, contact, JOIN, 0, undefined, MESSAGE_BYTES);
+  if (contact !== NO_AGENT) host.route(agent, contact, JOIN, 0, undefined, MESSAGE_BYTES);
   if (!isFirstJoin) return;
   host.after(agent, KEEP_ALIVE_TIMER, values.periodSeconds);
   host.after(agent, SHUFFLE_TIMER, values.shuffleSeconds * host.chance.at(agent).uniform());
@@ -99,7 +99,7 @@ export function receiveNeighbour(
   host.route(to, from, isAccepted ? ACCEPT : REJECT, 0, undefined, MESSAGE_BYTES);
 }
 
-/** Handles Accept or Reject. `pendingPeer` is the member that the agent has asked to be its neighbour, or -1. */
+/** Handles Accept or Reject. `pendingPeer` is the member that the agent has asked to be its neighbour. */
 export function receiveReply(
   state: HyParViewState,
   host: Host,
@@ -109,7 +109,7 @@ export function receiveReply(
   accepted: boolean,
 ): void {
   if (state.pendingPeer[to] === from) {
-    state.pendingPeer[to] = -1;
+    state.pendingPeer[to] = NO_AGENT;
     host.cancel(to, REPLY_TIMER);
   }
   if (accepted) addActive(state, host, values, to, from);
@@ -152,11 +152,11 @@ export function sendKeepAlives(state: HyParViewState, host: Host, values: Values
 
 /** Asks a random member of the passive view to fill a gap in the active one. */
 export function refillActiveView(state: HyParViewState, host: Host, values: Values, agent: number): void {
-  const isAwaitingReply = state.pendingPeer[agent] >= 0;
+  const isAwaitingReply = state.pendingPeer[agent] !== NO_AGENT;
   const isFull = state.active[agent].length >= values.active;
   if (state.joined[agent] === 0 || isAwaitingReply || isFull) return;
   const candidate = pickRandom(host, agent, state.passive[agent]);
-  if (candidate < 0) {
+  if (candidate === NO_AGENT) {
     // With both views empty, the agent has to join again.
     if (state.active[agent].length === 0 && host.n > 1) {
       // Draws a random agent other than this one.
@@ -176,7 +176,7 @@ export function refillActiveView(state: HyParViewState, host: Host, values: Valu
 /** Treats the silent candidate as failed and asks another. */
 export function handleReplyTimeout(state: HyParViewState, host: Host, values: Values, agent: number): void {
   dropPassive(state, agent, state.pendingPeer[agent]);
-  state.pendingPeer[agent] = -1;
+  state.pendingPeer[agent] = NO_AGENT;
   refillActiveView(state, host, values, agent);
 }
 
@@ -184,7 +184,7 @@ export function handleReplyTimeout(state: HyParViewState, host: Host, values: Va
 export function shuffle(state: HyParViewState, host: Host, values: Values, agent: number): void {
   host.after(agent, SHUFFLE_TIMER, values.shuffleSeconds);
   const peer = pickRandom(host, agent, state.active[agent]);
-  if (peer < 0) return;
+  if (peer === NO_AGENT) return;
   const otherNeighbours = state.active[agent].filter((member) => member !== peer);
   const activeSample = sampleMembers(host, agent, otherNeighbours, values.shuffledActive);
   const passiveSample = sampleMembers(host, agent, state.passive[agent], values.shuffledPassive);

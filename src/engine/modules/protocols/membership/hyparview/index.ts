@@ -1,4 +1,4 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { clearAgent, clearSlot, hasSeen, isCurrent, markSeen } from '../../shared/seenSet.ts';
 import { formatAgent } from '../../shared/details.ts';
@@ -90,7 +90,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
     host.after(agent, KEEP_ALIVE_TIMER, (values.joinSeconds * agent) / host.n);
   },
 
-  share: (state, host, _values, agent, slot) => flood(state, host, agent, slot, -1),
+  share: (state, host, _values, agent, slot) => flood(state, host, agent, slot, NO_AGENT),
   retired: ({ seen }, _host, _values, slot) => clearSlot(seen, slot),
 
   wake(state, host, values, agent, timer) {
@@ -99,7 +99,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
     else if (state.joined[agent]) sendKeepAlives(state, host, values, agent);
     else {
       // Agents join in index order, each through a random earlier one. Agent 0 has no contact.
-      const contact = agent === 0 ? -1 : host.chance.at(agent).below(agent);
+      const contact = agent === 0 ? NO_AGENT : host.chance.at(agent).below(agent);
       join(state, host, values, agent, contact);
     }
   },
@@ -136,7 +136,7 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
       if (!state.passive[agent].includes(member)) state.passive[agent].push(member);
     state.active[agent] = [];
     state.lastMessageAt[agent] = [];
-    state.pendingPeer[agent] = -1;
+    state.pendingPeer[agent] = NO_AGENT;
     state.offered[agent] = [];
   },
 
@@ -165,8 +165,8 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
   describeMessage,
 
   check(state, host, values) {
-    // Only the agent whose views changed last is checked. It is -1 until any have.
-    if (state.lastChanged < 0 || host.alive[state.lastChanged] === 0) return;
+    // Only the agent whose views changed last is checked.
+    if (state.lastChanged === NO_AGENT || host.alive[state.lastChanged] === 0) return;
     const violation = findViolation(state, values, state.lastChanged);
     if (violation !== '') host.violate('Views', violation);
   },
@@ -180,7 +180,7 @@ function receiveBroadcast(state: HyParViewState, host: Host, to: number, from: n
 
 /**
  * Delivers an update, identified by its slot in `host.items`, and forwards it to every active neighbour except
- * the sender. `from` is -1 at the update's source.
+ * the sender. `from` is NO_AGENT at the update's source.
  */
 function flood(state: HyParViewState, host: Host, agent: number, slot: number, from: number): void {
   if (hasSeen(state.seen, agent, slot)) return;

@@ -1,6 +1,7 @@
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
 
+/** Indices into the protocol's `timers`. */
 export const KEEP_ALIVE_TIMER = 0;
 export const SHUFFLE_TIMER = 1;
 export const REPLY_TIMER = 2;
@@ -13,7 +14,7 @@ export interface HyParViewState {
   lastMessageAt: number[][];
   /** 1 once an agent has started to join. */
   joined: Uint8Array;
-  /** Target of the outstanding Neighbour request, or -1. */
+  /** Target of the outstanding Neighbour request, or NO_AGENT. */
   pendingPeer: Int32Array;
   /** Members sent in the latest shuffle. They are evicted first when the reply arrives. */
   offered: number[][];
@@ -30,10 +31,10 @@ export const createHyParViewState = (host: Host): HyParViewState => {
     passive: lists(),
     lastMessageAt: lists(),
     joined: new Uint8Array(host.n),
-    pendingPeer: new Int32Array(host.n).fill(-1),
+    pendingPeer: new Int32Array(host.n).fill(NO_AGENT),
     offered: lists(),
     seen: createSeenSet(host),
-    lastChanged: -1,
+    lastChanged: NO_AGENT,
     counts: { joins: 0, failures: 0, repairs: 0, rejected: 0, shuffles: 0 },
   };
 };

@@ -2,14 +2,14 @@
  * Operations on an agent's active and passive views, and the invariant that they keep. `values.active` and
  * `values.passive` are their capacities. `lastMessageAt[agent]` is parallel to the active view.
  */
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { DISCONNECT, MESSAGE_BYTES } from './messages.ts';
 import type { Values } from './params.ts';
 import type { HyParViewState } from './state.ts';
 
-/** A random element, or -1 if the list is empty. */
+/** A random member, or NO_AGENT if the list is empty. */
 export const pickRandom = (host: Host, agent: number, list: readonly number[]): number =>
-  list.length === 0 ? -1 : list[host.chance.at(agent).below(list.length)];
+  list.length === 0 ? NO_AGENT : list[host.chance.at(agent).below(list.length)];
 
 /** Up to `count` distinct elements in random order. */
 export function sampleMembers(host: Host, agent: number, list: readonly number[], count: number): number[] {

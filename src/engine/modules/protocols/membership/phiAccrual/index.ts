@@ -1,4 +1,5 @@
 import { degree, neighbour } from '../../../../contract/graph.ts';
+import { NO_AGENT } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { percent } from '../../../../math/ratio.ts';
 import { formatAgent, tableOf } from '../../shared/details.ts';
@@ -128,8 +129,8 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     host.after(agent, HEARTBEAT_TIMER, Math.max(MIN_INTERVAL_SECONDS, interval));
     const piggyback = createPiggyback(state.seen, agent);
     const bytes = bytesWithPiggyback(host, piggyback, 0);
-    // -1 means that no neighbour is skipped.
-    host.sendAround(agent, -1, HEARTBEAT, 0, piggyback, bytes);
+    // The second argument is a neighbour to skip.
+    host.sendAround(agent, NO_AGENT, HEARTBEAT, 0, piggyback, bytes);
   },
 
   receive(state, host, values, to, from, _kind, _value, payload) {

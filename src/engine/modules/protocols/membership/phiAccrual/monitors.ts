@@ -1,3 +1,7 @@
+// The receiving side of the φ accrual detector. The suspicion level φ is −log₁₀ of the probability that a running
+// neighbour would stay silent for this long. The distribution of intervals is estimated from a window of recent ones,
+// or else is 'known': taken from the senders' parameters.
+
 import { degree, neighbour } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
@@ -11,12 +15,11 @@ import {
 import type { Values } from './params.ts';
 import { deviationsAt, phi } from './phi.ts';
 
-// The receiving side of the φ accrual detector. The suspicion level φ is −log₁₀ of the probability that a running
-// neighbour would stay silent for this long. The distribution of intervals is estimated from a window of recent ones,
-// or else is 'known': taken from the senders' parameters.
-
 export const HEARTBEAT_TIMER = 0;
 export const THRESHOLD_TIMER = 1;
+
+/** Keeps the deviation positive when heartbeats are perfectly regular. */
+const MIN_KNOWN_DEVIATION_SECONDS = 1e-9;
 
 export const RULES = {
   beat: { when: 'A heartbeat is due', action: 'Send it to all neighbours.' },
@@ -121,7 +124,10 @@ export const hasIntervalEstimate = (
 export function estimateInterval(state: PhiAccrualState, values: Values, link: number): IntervalEstimate {
   const { leastDeviationSeconds: minDeviation } = values;
   if (values.estimate === 'known')
-    return { mean: values.periodSeconds, deviation: Math.max(values.deviationSeconds, 1e-9) };
+    return {
+      mean: values.periodSeconds,
+      deviation: Math.max(values.deviationSeconds, MIN_KNOWN_DEVIATION_SECONDS),
+    };
   const { mean, deviation } = estimateFromWindow(state.windows, link);
   return { mean, deviation: Math.max(minDeviation, deviation) };
 }

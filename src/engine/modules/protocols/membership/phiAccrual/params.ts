@@ -16,7 +16,7 @@ export const params = {
     help: 'Standard deviation of the normally distributed interval between heartbeats.',
     default: 0.2,
     min: 0,
-    // From this maximum on, a slider that starts at 0 is logarithmic.
+    // Large enough to get a logarithmic slider. With a lower maximum, a range from 0 gets a linear one.
     max: 200,
     step: 0.01,
     unit: 's',

@@ -1,20 +1,32 @@
-import { type Channel, perAgent } from '../../../../contract/channel.ts';
-import type { Host } from '../../../../contract/host.ts';
-import { ALIVE, type SwimState } from './state.ts';
+// The values by which the page can colour SWIM's agents. Agent a's entry for member m is at index a × n + m.
 
-/** The member that crashed last and is still down, or -1. */
+import { type Channel, perAgent } from '../../../../contract/channel.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
+import { ALIVE, DEAD, SUSPECT, type SwimState } from './state.ts';
+
+/** The member that crashed last and is still down, or NO_AGENT. */
 export function findLatestCrash({ crashedAt }: SwimState, host: Host): number {
-  let latest = -1;
+  let latest = NO_AGENT;
   for (let member = 0; member < host.n; member++)
-    if (!host.alive[member] && (latest < 0 || crashedAt[member] > crashedAt[latest])) latest = member;
+    if (!host.alive[member] && (latest === NO_AGENT || crashedAt[member] > crashedAt[latest]))
+      latest = member;
   return latest;
 }
 
 /** The status that each agent lists for the member that crashed last. ALIVE if no member is down. */
 export function readBeliefs(state: SwimState, host: Host): Float32Array {
   const latest = findLatestCrash(state, host);
-  return perAgent(host, (agent) => (latest < 0 ? ALIVE : state.status[agent * host.n + latest]));
+  return perAgent(host, (agent) => (latest === NO_AGENT ? ALIVE : state.status[agent * host.n + latest]));
 }
+
+/** The worst status that any running agent lists for a member. */
+function worstStatus({ deadBy, suspectedBy }: SwimState, member: number): number {
+  if (deadBy[member] > 0) return DEAD;
+  return suspectedBy[member] > 0 ? SUSPECT : ALIVE;
+}
+
+/** The `role` channel has a category for each status of a running member, and then for each of a crashed one. */
+const FIRST_DOWN_CATEGORY = 3;
 
 export const channels: readonly Channel<SwimState>[] = [
   {
@@ -29,13 +41,8 @@ export const channels: readonly Channel<SwimState>[] = [
       'down and declared dead',
     ],
     colours: ['grey', 'wrong', 'purple', 'cyan', 'ochre', 'blue'],
-    read: ({ deadBy, suspectedBy }, host) =>
-      perAgent(host, (member) => {
-        // There are three categories for a running member, and then three for a crashed one.
-        const first = host.alive[member] ? 0 : 3;
-        if (deadBy[member] > 0) return first + 2;
-        return suspectedBy[member] > 0 ? first + 1 : first;
-      }),
+    read: (state, host) =>
+      perAgent(host, (member) => (host.alive[member] ? 0 : FIRST_DOWN_CATEGORY) + worstStatus(state, member)),
   },
   {
     id: 'incarnation',

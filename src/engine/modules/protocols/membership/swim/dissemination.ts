@@ -1,12 +1,12 @@
+// SWIM's infection-style dissemination (section 4.1). Updates are never sent on their own: they are
+// piggybacked on probe messages, least-sent first, until each has been sent λ ln n times. An update is news about a
+// member. An item is data that another module wants spread; it travels in the same way, in a buffer of its own.
+
 import type { Host } from '../../../../contract/host.ts';
 import { clearSlot, hasSeen, HEADER_BYTES, markSeen } from '../../shared/seenSet.ts';
 import { ACK, type MemberUpdate, PING, type Probe, type ProbePayload } from './messages.ts';
 import { retransmitLimit, type Values } from './params.ts';
 import { ALIVE, DEAD, SUSPECT, type SwimState } from './state.ts';
-
-// SWIM's infection-style dissemination (section 4.1). Updates are never sent on their own: they are
-// piggybacked on probe messages, least-sent first, until each has been sent λ ln n times. An update is news about a
-// member. An item is data that another module wants spread; it travels in the same way, in a buffer of its own.
 
 const UPDATE_BYTES = 12;
 const NO_UPDATES: readonly MemberUpdate[] = Object.freeze([]);
@@ -23,9 +23,11 @@ export function enqueueUpdate(state: SwimState, agent: number, update: MemberUpd
 /**
  * Suspicions raised by different members are kept separately, because each is an independent confirmation.
  */
-const supersedes = (update: MemberUpdate, old: MemberUpdate): boolean =>
-  old.member === update.member &&
-  (old.status !== SUSPECT || update.status !== SUSPECT || old.from === update.from);
+function supersedes(update: MemberUpdate, old: MemberUpdate): boolean {
+  if (old.member !== update.member) return false;
+  const areBothSuspicions = old.status === SUSPECT && update.status === SUSPECT;
+  return !areBothSuspicions || old.from === update.from;
+}
 
 /** Queues an update which says that the agent itself is alive, in its current incarnation. */
 export function announceAlive(state: SwimState, { n }: Host, agent: number): void {
@@ -50,8 +52,9 @@ export function send(
   let bytes = HEADER_BYTES + UPDATE_BYTES * memberUpdates.length;
   for (const slot of itemSlots) bytes += host.items.bytes[slot];
   // In a direct probe, the origin and the target follow from the sender and the receiver.
-  const isDirect = kind === PING ? origin === from : kind === ACK && origin === to && target === from;
-  const isBare = isDirect && memberUpdates.length === 0 && itemSlots.length === 0;
+  const isDirectPing = kind === PING && origin === from;
+  const isDirectAck = kind === ACK && origin === to && target === from;
+  const isBare = (isDirectPing || isDirectAck) && memberUpdates.length === 0 && itemSlots.length === 0;
   const payload: ProbePayload | undefined = isBare
     ? undefined
     : Object.freeze({ origin, target, memberUpdates, itemSlots });

@@ -1,7 +1,7 @@
 // Draws how the news of the latest crash has spread, as a tree over the time since the crash, with a row for
-// each member in it. Those that have not heard of the crash wait beyond the present. y runs from -n up to 0.
+// each member in it. Those that have not heard of the crash stand to the right of it. y runs from -n up to 0.
 
-import type { Host } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { findLatestCrash } from './channels.ts';
 import { ALIVE, type SwimState } from './state.ts';
@@ -11,7 +11,7 @@ const MAX_MEMBERS = 128;
 const MAX_NODES = 24;
 /** The least length of the time axis. */
 const MIN_SECONDS = 1;
-/** As shares of the time axis: the space before and after the tree, the width of a node, and the distance to a node's label. */
+/** As shares of the time axis: the margin on each side of the tree, a node's width, and the distance to its label. */
 const X_MARGIN = 0.09;
 const NODE_WIDTH = 0.1;
 const LABEL_OFFSET = 0.13;
@@ -30,7 +30,7 @@ const TOLD: SceneStyle = { label: '', colour: 'blue' };
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
 interface NewsTree {
-  /** The crashed member at the root, or -1 if there is none. */
+  /** The crashed member at the root, or NO_AGENT if there is none. */
   crashed: number;
   /**
    * For each member that has heard of the crash: who told it, or the crashed member if it noticed by itself.
@@ -43,16 +43,7 @@ interface NewsTree {
 export function newsScenes(state: SwimState, host: Host): PlotScene[] {
   if (host.n > MAX_MEMBERS) return [];
   const tree = buildTree(state, host);
-  const unaware = [...host.alive.keys()].filter((agent) => host.alive[agent] && !tree.delays.has(agent));
-  const elapsed = tree.crashed < 0 ? 0 : host.now - state.crashedAt[tree.crashed];
-  const end = Math.max(MIN_SECONDS, ...(unaware.length > 0 ? [elapsed] : tree.delays.values()));
-  const positions = new Map([
-    ...placeInRows([...tree.delays], host),
-    ...placeInRows(
-      unaware.map((agent) => [agent, (1 + X_MARGIN) * end]),
-      host,
-    ),
-  ]);
+  const { positions, end } = placeMembers(state, host, tree);
   const hasNodes = host.n <= MAX_NODES;
   const points = [...positions].map(
     ([agent, at]): PlotPoint => ({
@@ -69,7 +60,7 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
       kind: 'plot',
       label: 'How the news spread',
       x: {
-        label: tree.crashed < 0 ? undefined : 'Time since the crash',
+        label: tree.crashed === NO_AGENT ? undefined : 'Time since the crash',
         unit: 's',
         range: [-X_MARGIN * end, (1 + X_MARGIN + NODE_WIDTH / 2) * end],
       },
@@ -81,6 +72,19 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
   ];
 }
 
+/** Also returns the `end` of the time axis: the present, or the time by which every running member had heard. */
+function placeMembers(
+  { crashedAt }: SwimState,
+  host: Host,
+  { crashed, delays }: NewsTree,
+): { positions: Map<number, PlotPosition>; end: number } {
+  const unaware = [...host.alive.keys()].filter((agent) => host.alive[agent] && !delays.has(agent));
+  const elapsed = crashed === NO_AGENT ? 0 : host.now - crashedAt[crashed];
+  const end = Math.max(MIN_SECONDS, unaware.length > 0 ? elapsed : Math.max(...delays.values()));
+  const pastTheEnd = unaware.map((agent): [number, number] => [agent, (1 + X_MARGIN) * end]);
+  return { positions: new Map([...placeInRows([...delays], host), ...placeInRows(pastTheEnd, host)]), end };
+}
+
 /** Spreads members evenly over the picture's height, each at its time. */
 function placeInRows(times: [agent: number, seconds: number][], { n }: Host): [number, PlotPosition][] {
   const rowHeight = n / times.length;
@@ -89,7 +93,7 @@ function placeInRows(times: [agent: number, seconds: number][], { n }: Host): [n
 
 function buildTree(state: SwimState, host: Host): NewsTree {
   const crashed = findLatestCrash(state, host);
-  if (crashed < 0) return { crashed, parents: new Map(), delays: new Map() };
+  if (crashed === NO_AGENT) return { crashed, parents: new Map(), delays: new Map() };
   const parents = findParents(state, host, crashed);
   const delays = new Map<number, number>();
   const delayOf = (member: number): number => measureDelay(state, crashed, member);

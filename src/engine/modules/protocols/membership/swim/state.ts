@@ -11,6 +11,7 @@ export const ALIVE = 0;
 export const SUSPECT = 1;
 export const DEAD = 2;
 
+/** Indices into the protocol's `timers`. */
 export const PERIOD_TIMER = 0;
 export const PING_TIMER = 1;
 export const SUSPICION_TIMER = 2;
@@ -134,7 +135,7 @@ export function* createSwimState(host: Host, values: Values): Resumable<SwimStat
     target: new Int32Array(n).fill(-1),
     sequence: new Float64Array(n),
     acked: new Uint8Array(n),
-    missingNacks: Array.from({ length: n }, () => []),
+    missingNacks: createLists(),
     health: new Int32Array(n),
     suspicions: createLists(),
     relayedPings: createLists(),
@@ -195,7 +196,9 @@ export function setStatus(
   if (status === DEAD) state.liveMembers[agent] -= 1;
   countStatus(state, member, before, -1);
   countStatus(state, member, status, 1);
-  if (status === ALIVE || state.crashedAt[member] === Infinity) return;
+  // The rest serves the picture and the metrics.
+  const isRealCrash = status !== ALIVE && state.crashedAt[member] !== Infinity;
+  if (!isRealCrash) return;
   if (before === ALIVE && !knowsOfLaterCrash(state, agent, member))
     state.learned[agent] = { at: host.now, about: member };
   recordDetection(state, host, member);
@@ -258,6 +261,7 @@ export function setEarliestTimer(
 ): void {
   let earliest = Infinity;
   for (const { deadline } of entries) earliest = Math.min(earliest, deadline);
+  // A timer lasts its delay times the agent's clock skew, which the division undoes.
   if (earliest === Infinity) host.cancel(agent, timer);
   else host.after(agent, timer, Math.max(0, earliest - host.now) / host.skew[agent]);
 }

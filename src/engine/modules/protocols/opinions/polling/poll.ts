@@ -88,7 +88,10 @@ export function receivePollMessage(
   const payload = rawPayload as PollPayload;
   const pollId = readPollId(payload);
   if (typeof payload !== 'number') acceptPiggyback(state.seen, host, to, from, payload.piggyback);
-  if (kind !== POLL) return state.pollId[to] === pollId && countReply(state, host, to, from, value);
+  if (kind === OPINION) {
+    const isForCurrentPoll = state.pollId[to] === pollId;
+    return isForCurrentPoll && countReply(state, host, to, from, value);
+  }
   host.log?.followed(to, REPLY_RULE);
   send(state, host, to, from, OPINION, reportedOpinion(state, host, to, from), pollId);
   return false;
@@ -176,9 +179,10 @@ export const pollHooks = {
     }),
 
   verdict({ opinion, initial }: PollState, { alive, n }: Host): Omit<Verdict, 'time'> | null {
-    const winner = opinion[alive.indexOf(1)];
-    if (winner === undefined || opinion.some((value, agent) => alive[agent] === 1 && value !== winner))
-      return null;
+    const firstRunning = alive.indexOf(1);
+    if (firstRunning < 0) return null;
+    const winner = opinion[firstRunning];
+    if (opinion.some((value, agent) => alive[agent] === 1 && value !== winner)) return null;
     const initialSupport = initial.filter((value) => value === winner).length;
     return {
       state: 'agreed',

@@ -3,6 +3,7 @@ import type { MatrixCell, MatrixRow, MatrixScene, SceneStyle } from '../../../..
 import type { PollRecord } from './pollLog.ts';
 import { opinionNames, type PollState } from './state.ts';
 
+/** By opinion: B is 0 and A is 1. */
 const HUES = ['ochre', 'blue'] as const;
 
 const heldStyle = (opinion: number): SceneStyle => ({
@@ -39,10 +40,13 @@ function pollRow({ before, replies, after }: PollRecord, agent: number, samples:
 
 /** The support for A among all agents, which the few rows above may not reflect. */
 function totalRow({ published, countA }: PollState, n: number, samples: number): MatrixRow {
-  const [before, after] = [published.reduce((sum, opinion) => sum + opinion, 0), countA].map(
-    (count): MatrixCell => ({ style: { label: '', colour: 'grey', pale: true }, text: `${count} for A` }),
-  );
-  const cells = [before, ...Array<null>(samples).fill(null), after];
+  const countCell = (count: number): MatrixCell => ({
+    style: { label: '', colour: 'grey', pale: true },
+    text: `${count} for A`,
+  });
+  // `published` holds the opinions at the start of the round.
+  const countBefore = published.reduce((sum, opinion) => sum + opinion, 0);
+  const cells = [countCell(countBefore), ...Array<null>(samples).fill(null), countCell(countA)];
   return { label: `All ${n}`, cells, isSummary: true, startsGroup: true };
 }
 

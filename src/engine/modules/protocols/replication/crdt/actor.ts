@@ -3,7 +3,7 @@
  * identity it would count from zero again, and a merge would hide its new updates behind its old ones.
  */
 
-/** Added to an actor for each wipe. An agent's first actor is its own index. */
+/** 2³², which exceeds every agent's index. An actor is agent + wipes × INCARNATION_STRIDE. */
 export const INCARNATION_STRIDE = 4_294_967_296;
 
 /** The identity under which an agent rejoins after losing its disk. */

@@ -22,6 +22,7 @@ export const lwwCounter: ReplicatedType<Total> = {
   applyCommand: (state, actor, _serial, command) => add(state, actor, parseAmount(command)),
   format: ({ count }) => String(count),
   toNumber: ({ count }) => count,
+  // Each write adds 1 to the timestamp that it read, so the timestamp counts the writes that led to this value.
   countRetained: ({ timestamp }) => timestamp,
   bytes: () => STATE_BYTES,
 };

@@ -22,6 +22,7 @@ export const lwwRegister: ReplicatedType<Register> = {
   applyCommand: (state, actor, _serial, command) => write(state, actor, parseOperand(command)),
   format: (state) =>
     state.actor === NO_WRITER ? 'empty' : `"${state.text}", written by ${formatActor(state.actor)}`,
+  // Each write adds 1 to the timestamp that it read, so the timestamp counts the writes that led to this value.
   countRetained: ({ timestamp }) => timestamp,
   bytes: (state) => METADATA_BYTES + state.text.length,
 };

@@ -13,6 +13,9 @@ interface PnCounter {
   readonly decrements: CounterVector;
 }
 
+const netCount = ({ increments, decrements }: PnCounter): number =>
+  sumCounts(increments) - sumCounts(decrements);
+
 /**
  * PN-Counter: one G-Counter for increments and one for decrements. The value is their difference (Shapiro et
  * al. 2011, specification 7).
@@ -30,8 +33,8 @@ export const pnCounter: ReplicatedType<PnCounter> = {
   // Two thirds of the random updates are increments, so that the value drifts visibly.
   applyRandom: (state, actor, _serial, random) => add(state, actor, random % 3 < 2 ? 1 : -1),
   applyCommand: (state, actor, _serial, command) => add(state, actor, parseAmount(command)),
-  format: (state) => String(sumCounts(state.increments) - sumCounts(state.decrements)),
-  toNumber: (state) => sumCounts(state.increments) - sumCounts(state.decrements),
+  format: (state) => String(netCount(state)),
+  toNumber: netCount,
   bytes: (state) => ENTRY_BYTES * (state.increments.actors.length + state.decrements.actors.length),
 };
 

@@ -11,7 +11,7 @@ const stateSize: ScalingMeasure = {
   help: 'Size of a replica’s data, which every message carries whole, once each agent has written and all have merged.',
   kind: 'cost',
   metric: 'protocol.size',
-  // Every agent starts with one update of its own.
+  // Every agent starts with one update of its own, and the buffer of updates (`memory`) has room for them all.
   set: { 'environment.own': 1, 'environment.memory': 1024 },
   until: 'verdict',
   laws: ['constant', 'linear'],

@@ -21,6 +21,7 @@ const MIN_ROWS = 3;
 const BLOCK = { bottom: 0.37, height: 0.46, width: 0.8 };
 /** The share of its cell that a tile fills. */
 const TILE_FILL = 0.88;
+const MERGE_LINE_GAP = 0.02;
 const HEADING_Y = 0.98;
 /** The centre and the height of a replica's value, and its width as a share of the picture's. */
 const VALUE_Y = 0.1;
@@ -82,11 +83,10 @@ function readSides(state: CrdtState, host: Host): Sides {
 
 /** The groups of agents that can reach each other now. `links.touched` is false in a healthy network. */
 function findSides({ n, links }: Host): number[][] {
+  if (!links.touched) return [Array.from({ length: n }, (_, agent) => agent)];
   const sides = [[0]];
   for (let agent = 1; agent < n; agent++) {
-    const side = sides.find(
-      ([first], index) => !links.touched || index === MAX_SIDES - 1 || links.joins(first, agent),
-    );
+    const side = sides.find(([first]) => links.joins(first, agent)) ?? sides.at(MAX_SIDES - 1);
     if (side) side.push(agent);
     else sides.push([agent]);
   }
@@ -187,7 +187,7 @@ function drawMergeLines(sides: Sides): PlotLine[] {
   return sides.tallies.map(({ received, kept }, side) => {
     const isLost = received > 0 && kept === 0;
     return {
-      positions: [[side, BLOCK.bottom - 0.02], valuePosition(sides, side)],
+      positions: [[side, BLOCK.bottom - MERGE_LINE_GAP], valuePosition(sides, side)],
       style: { ...(isLost ? LOST : KEPT), label: '' },
       look: isLost ? 'dashed' : 'thick',
     };
