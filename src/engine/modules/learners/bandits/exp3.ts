@@ -1,6 +1,6 @@
 import { number } from '../../../contract/params.ts';
 import type { Choice } from '../../../contract/scenario.ts';
-import { type GameId, games, type Payoffs } from '../../../math/matrixGames.ts';
+import { type GameId, games } from '../../../math/matrixGames.ts';
 import {
   argmaxRandomTies,
   epsilonGreedyProbabilities,
@@ -141,11 +141,9 @@ function exp3Probabilities(
 function hasRewardsOutsideUnitInterval(environment: Choice | undefined): boolean {
   if (environment?.id === 'bandit') return environment.reward !== 'bernoulli';
   if (environment?.id !== 'matrix-game') return false;
-  const tables: readonly Payoffs['row'][] =
-    environment.game === 'own'
-      ? [environment.payoffs as number[][]]
-      : Object.values(games[environment.game as GameId].payoffs);
-  const isOutside = tables.some((rows) => rows.some((row) => row.some((payoff) => payoff < 0 || payoff > 1)));
+  const preset = environment.game === 'own' ? undefined : games[environment.game as GameId].payoffs;
+  const rows = preset ? [...preset.row, ...preset.column] : (environment.payoffs as number[][]);
+  const isOutside = rows.flat().some((payoff) => payoff < 0 || payoff > 1);
   // In a custom zero-sum game, the column player earns the negated payoffs.
   const isNegated = environment.game === 'own' && environment.column === 'opposite';
   return isOutside || isNegated;
