@@ -292,9 +292,9 @@ function updateFromEpisode(
     computePolicy(preference, memory.probabilities);
     followScore(memory, agent, action, actorStep * cumulativeDiscount * advantage);
     cumulativeDiscount *= discount;
-    // The negated comparison also holds for NaN.
+    // Nothing compares as larger than NaN, so a NaN stays.
     for (const value of preference)
-      if (!(Math.abs(value) <= Math.abs(largestPreference))) largestPreference = value;
+      if (Number.isNaN(value) || Math.abs(value) > Math.abs(largestPreference)) largestPreference = value;
     observer?.stepped(action, advantage, memory.probabilities);
   }
   memory.episode[agent] = [];

@@ -28,6 +28,15 @@ describe('REINFORCE', () => {
       }
   });
 
+  it('reports a NaN preference in the first update, even if finite ones follow it', () => {
+    const world = train({ id: 'bandit', arms: [[0.9, 0.2, 0.1]] }, { id: 'reinforce', longest: 1 }, 1, 0);
+    const { theta } = learnerMemory<ReinforceMemory>(world);
+    theta[0] = Number.NaN;
+    // The first update spreads the NaN to the other actions.
+    for (let time = 0; time < 5 && !Number.isNaN(theta[2]); time += 0.25) world.advance(time);
+    expect(world.verdict?.text).toContain('Numerical divergence');
+  });
+
   it('learns to prefer the best arm', () => {
     const bandit = { id: 'bandit', arms: [[0.9, 0.2, 0.1]] };
     const world = train(bandit, { id: 'reinforce', longest: 1 }, 20, 3000, 2);
