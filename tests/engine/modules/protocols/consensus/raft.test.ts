@@ -314,6 +314,15 @@ describe('unusual configurations', () => {
     expect(findLeaders(world)).toEqual([]);
   });
 
+  it('starts with an election if the initial leader is not a voting server', () => {
+    const world = raftWorld({ protocol: { servers: 3, leaderAtStart: 4 } });
+    expect(world.warnings.join(' ')).toContain('Agent 4 cannot be the initial leader');
+    world.advance(0.001);
+    expect(findLeaders(world)).toEqual([]);
+    world.advance(2);
+    expect(findLeaders(world)[0]).toBeLessThan(3);
+  });
+
   it('works over multi-hop routes', () => {
     const world = raftWorld({ servers: 9, topology: { id: 'ring' }, environment: { rate: 10 } });
     world.advance(10);

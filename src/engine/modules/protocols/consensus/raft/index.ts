@@ -42,7 +42,7 @@ import { advanceConfiguration } from './membership.ts';
 import { sendHeartbeats } from './replication.ts';
 import { handleAppendEntriesReply, handleInstallSnapshotReply, initLeaderState } from './leader.ts';
 import { channels, metrics, verdict } from './metrics.ts';
-import { params, type Values, warnings } from './params.ts';
+import { params, targetVoterCount, type Values, warnings } from './params.ts';
 import { type Raft, type Rules, standardRules } from './rules.ts';
 import {
   discardVolatileState,
@@ -109,15 +109,16 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
     start(state, host, values, agent) {
       const raft = context(state, host, values);
       const server = state.servers[agent];
-      // -1 starts with an election. Otherwise every server starts as if this one had won term 1.
+      // Every server starts as if this one had won term 1. With -1 or a non-voter, they start with an election.
       const initialLeader = values.leaderAtStart;
-      if (initialLeader >= 0 && initialLeader < host.n) {
+      const hasInitialLeader = initialLeader >= 0 && initialLeader < targetVoterCount(host.n, values);
+      if (hasInitialLeader) {
         server.currentTerm = 1;
         server.votedFor = initialLeader;
         server.leaderId = initialLeader;
         server.leaderContactAt = host.now;
       }
-      if (agent === initialLeader) {
+      if (hasInitialLeader && agent === initialLeader) {
         initLeaderState(raft, agent);
         host.after(agent, HEARTBEAT_TIMER, values.heartbeatSeconds);
       } else resetElectionTimer(raft, agent);
