@@ -52,6 +52,17 @@ describe('sequence diagram', () => {
     expect(messageTable(filtered).rows).toHaveLength(filtered.arrows.length);
   });
 
+  it.each(['Wrong or malicious', 'Heartbeat'])(
+    'exports the wrong messages that it draws with "%s" hidden',
+    (label) => {
+      const { data, seek } = drive(raft);
+      seek(1);
+      data.recording.messages.wrong.fill(1);
+      const filtered = frameAt(data, 1, [label]);
+      expect(messageTable(filtered).rows).toHaveLength(filtered.arrows.length);
+    },
+  );
+
   it('shows the selected agent and its peers in a large run', () => {
     const { data, seek } = drive(gossip);
     seek(30);

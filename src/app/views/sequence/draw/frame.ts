@@ -132,12 +132,13 @@ export function selectInSequence(
 /** Every recorded message of the shown types in the visible time range, between any agents. */
 export function messageTable({ data, range, until, hidden }: SequenceInputs): DataTable {
   const { from, to, sentAt, endedAt } = data.recording.messages;
+  const styles = messageStyles(data);
   const rows: [number, ...Cell[]][] = [];
   data.forEachMessage(range.from, Math.min(range.to, until), (row) => {
     const { label } = data.messageKind(row);
     const fate = data.messageFate(row, until);
     const received = fate === 'delivered' ? endedAt[row] : '';
-    if (!hidden.has(label))
+    if (!hidden.has(styles.of(row).label))
       rows.push([sentAt[row], received, label, data.agentName(from[row]), data.agentName(to[row]), fate]);
   });
   return {
