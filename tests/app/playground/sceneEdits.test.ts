@@ -78,6 +78,16 @@ describe('painting a grid', () => {
     expect(moveCell(board, GOAL, START).commands).toEqual([]);
   });
 
+  it('refuses to move a goal onto another goal', () => {
+    const { grid, send } = edit(maze, 0);
+    send(paintCells(grid(), [0], 'goal').commands);
+    expect([0, GOAL].map((cell) => kindAt(grid(), cell))).toEqual(['goal', 'goal']);
+    expect(moveCell(grid(), GOAL, 0)).toEqual({
+      commands: [],
+      message: 'There is another goal at row 1, column 1.',
+    });
+  });
+
   it('keeps what was learned, and the agent adapts to a new start and goal', () => {
     const { grid, send, seek } = edit(maze, 600);
     const { values, routes } = grid();

@@ -69,7 +69,9 @@ export function paintCells(board: Board, stroke: readonly number[], kind: string
 export function moveCell(board: Board, from: number, to: number): GridEdit {
   const kind = kindAt(board, from);
   if (from === to) return { commands: [], message: `The ${kind} stays where it is.` };
-  if (kind !== kindAt(board, to) && removesLast(board, to, [to])) return refuseRemoval(board, to);
+  if (kind === kindAt(board, to))
+    return { commands: [], message: `There is another ${kind} at ${describePosition(board, to)}.` };
+  if (removesLast(board, to, [to])) return refuseRemoval(board, to);
   return {
     // In this order, the map is never without the kind.
     commands: [
