@@ -50,7 +50,7 @@ export function warnings({ n, graph }: Pick<Host, 'n' | 'graph'>, values: Values
   if (acceptors === 1) found.push('A single acceptor tolerates no crashes.');
   else if (acceptors % 2 === 0)
     found.push(
-      `${acceptors} acceptors tolerate no more crashes than ${acceptors - 1}: a majority of ${acceptors} is ${acceptors / 2 + 1}.`,
+      `A cluster of ${acceptors} acceptors is no more fault-tolerant than a cluster of ${acceptors - 1}: a majority of ${acceptors} is ${acceptors / 2 + 1}.`,
     );
   if (acceptors > MAX_PRACTICAL_ACCEPTORS)
     found.push(`Every command takes ${3 * (n - 1)} messages; Paxos is meant for a handful of acceptors.`);

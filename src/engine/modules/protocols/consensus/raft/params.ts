@@ -108,7 +108,7 @@ function warnAboutSize(n: number, voters: number, values: Values): string[] {
   else if (voters === 2) found.push('Two servers tolerate no crashes, because a majority needs both.');
   else if (voters % 2 === 0)
     found.push(
-      `${voters} servers tolerate no more crashes than ${voters - 1}: a majority of ${voters} is ${voters / 2 + 1}.`,
+      `A cluster of ${voters} servers is no more fault-tolerant than a cluster of ${voters - 1}: a majority of ${voters} is ${voters / 2 + 1}.`,
     );
   if (voters > MANY_VOTERS)
     found.push(
