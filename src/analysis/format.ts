@@ -57,10 +57,13 @@ export function displayUnit(magnitude: number, unit: string): DisplayUnit {
 export const singularOf = (unit: string): string =>
   /^[a-z]{3,}(?<![hi]e)s$/.test(unit) ? unit.slice(0, -1) : unit;
 
-/** A number with its unit: "200 ms", "20%", "1.5 MB", "40/s". Percentages are given from 0 to 100. */
-export function formatQuantity(value: number, baseUnit = '', digits = 3): string {
+/**
+ * A number with its unit: "200 ms", "20%", "1.5 MB", "40/s". Percentages are given from 0 to 100. Values that are
+ * given the same `magnitude` get the same multiple of the unit.
+ */
+export function formatQuantity(value: number, baseUnit = '', digits = 3, magnitude = value): string {
   if (isCurrency(baseUnit)) return formatMoney(value, baseUnit, digits);
-  const { unit, factor } = displayUnit(value, baseUnit);
+  const { unit, factor } = displayUnit(magnitude, baseUnit);
   const number = formatNumber(value / factor, digits);
   if (unit === '' || Number.isNaN(value)) return number;
   // A rate in "1/s" is written "40/s".

@@ -5,6 +5,7 @@
 import type { Command } from '../engine/contract/command.ts';
 import type { ProtocolGoal } from '../engine/contract/program.ts';
 import type { Choice, Scenario } from '../engine/contract/scenario.ts';
+import { formatNumber } from '../analysis/format.ts';
 
 export const faultKinds = ['loss', 'duplication', 'delay', 'crash', 'partition'] as const;
 export type FaultKind = (typeof faultKinds)[number];
@@ -123,7 +124,7 @@ export const listTally = (tally: Partial<Tally>): string[] =>
   tallyKeys.flatMap((key) => {
     const count = tally[key] ?? 0;
     const [singular, plural] = TALLY_NOUNS[key];
-    return count > 0 ? `${count.toLocaleString('en-US')} ${count === 1 ? singular : plural}` : [];
+    return count > 0 ? `${formatNumber(count)} ${count === 1 ? singular : plural}` : [];
   });
 
 /** What a check that passed has shown, and what it has not. */

@@ -18,7 +18,7 @@ export const formatKnownCost = ({ dollars, knownDollars }: Cost, isLowerBound = 
   atLeast(formatCost(knownDollars), isLowerBound || dollars === null);
 
 export const formatScore = (score: number, isShare: boolean): string =>
-  isShare ? formatShare(score) : String(Number(score.toPrecision(3)));
+  isShare ? formatShare(score) : formatNumber(score);
 
 /** A recorded time. Less than a microsecond is rounding noise from subtracting timestamps. */
 export const formatDuration = (seconds: number | null): string =>

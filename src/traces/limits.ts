@@ -1,3 +1,5 @@
+import { formatNumber } from '../analysis/format.ts';
+
 /** For all files together, also after decompression. */
 export const MAX_TRACE_BYTES = 250e6;
 export const MAX_SCORE_BYTES = 20e6;
@@ -9,8 +11,7 @@ export const MAX_BROKEN_LINES = 10_000;
 export class LimitError extends RangeError {}
 
 export function checkSize(bytes: number, files = 1): void {
-  if (files > MAX_FILES)
-    throw new LimitError(`too many files; expected at most ${MAX_FILES.toLocaleString('en')}`);
+  if (files > MAX_FILES) throw new LimitError(`too many files; expected at most ${formatNumber(MAX_FILES)}`);
   if (bytes > MAX_TRACE_BYTES)
     throw new LimitError(
       `too large (${Math.ceil(bytes / 1e6)} MB); expected at most ${MAX_TRACE_BYTES / 1e6} MB in total`,
@@ -18,8 +19,7 @@ export function checkSize(bytes: number, files = 1): void {
 }
 
 export function checkSpanCount(count: number): void {
-  if (count > MAX_SPANS)
-    throw new LimitError(`too many spans; expected at most ${MAX_SPANS.toLocaleString('en')}`);
+  if (count > MAX_SPANS) throw new LimitError(`too many spans; expected at most ${formatNumber(MAX_SPANS)}`);
 }
 
 export const isTableFileName = (name: string): boolean => /\.[ct]sv$/i.test(name);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { formatMoney } from '../../src/analysis/format.ts';
-import { formatMetricValue } from '../../src/analysis/studies/sweep/format.ts';
+import { formatRoughly } from '../../src/analysis/studies/sweep/figures.ts';
+import { formatMetricValue, sharedMagnitude } from '../../src/analysis/studies/sweep/format.ts';
 import { formatQuantity } from '../../src/app/common/format.ts';
 import { formatCost } from '../../src/traces/display.ts';
 
@@ -21,6 +22,20 @@ it.each([
     formatMetricValue({ id: 'cost', label: 'Cost', unit: '$' }, dollars),
     formatCost(dollars),
   ]).toEqual([text, text, text, text]);
+});
+
+it.each([
+  ['s', [0.0123, 0.25, Number.NaN], ['12.3 ms', '250 ms', '–']],
+  ['s', [0.8, 1.2], ['0.8 s', '1.2 s']],
+  ['B', [500_000, 2_500_000], ['0.5 MB', '2.5 MB']],
+])('writes a question’s values in one multiple of %s: %j', (unit, values, texts) => {
+  const metric = { id: 'cost', label: 'Cost', unit };
+  expect(values.map((value) => formatMetricValue(metric, value, sharedMagnitude(values)))).toEqual(texts);
+});
+
+it('rounds a quoted figure in the unit that it is shown in', () => {
+  const metric = { id: 'delay', label: 'Delay', unit: 's', better: 'less' } as const;
+  expect([0.0123, 2000].map((value) => formatRoughly(metric, value))).toEqual(['12 ms', '33 min']);
 });
 
 it('keeps the cents of a large amount if more digits are asked for', () => {

@@ -39,7 +39,7 @@ export function EffectPreview({ parameter, isActive }: EffectPreviewProps): Reac
       {points.map(({ at, mean }) => (
         <span key={at}>
           <strong style={{ backgroundSize: `100% ${barHeightPercent(mean)}%` }}>
-            {Number.isNaN(mean) ? '–' : formatMetricValue(metric, mean)}
+            {formatMetricValue(metric, mean, max)}
           </strong>
           {formatSetting(at, parameter.param)}
         </span>

@@ -8,6 +8,7 @@ import {
   formatResult,
   formatMetricValue,
   listDesigns,
+  sharedMagnitude,
 } from '../../analysis/studies/sweep/format.ts';
 import { type MitigationPlan, planMitigations } from './store/mitigations.ts';
 import type { ChartSeries } from '../views/charts/draw/types.ts';
@@ -69,6 +70,8 @@ interface AlternativesTableProps {
 }
 
 function AlternativesTable({ metric, cost, leads, onApply }: AlternativesTableProps): ReactNode {
+  const magnitude = sharedMagnitude(leads.map(({ first }) => first.mean));
+  const costMagnitude = sharedMagnitude(leads.map(({ first }) => first.sample.means[cost.id]));
   return (
     <table className="table" aria-label="Alternatives">
       <thead>
@@ -89,8 +92,12 @@ function AlternativesTable({ metric, cost, leads, onApply }: AlternativesTablePr
                   {design.label}
                 </button>
               </td>
-              <td>{formatResult(metric, lead.first)}</td>
-              <td>{cost.id in sample.means ? formatMetricValue(cost, sample.means[cost.id]) : '–'}</td>
+              <td>{formatResult(metric, lead.first, magnitude)}</td>
+              <td>
+                {cost.id in sample.means
+                  ? formatMetricValue(cost, sample.means[cost.id], costMagnitude)
+                  : '–'}
+              </td>
               <td title={formatLead(metric, lead)}>{relations[lead.relation].label}</td>
             </tr>
           );

@@ -1,5 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { formatNumber } from '../common/format.ts';
 import { showTrace, type TraceSource } from './store/library.ts';
 import { priceStore, toPricing } from './store/prices.ts';
 import { formatCost, formatDuration, formatInteger, UNKNOWN } from '../../traces/display.ts';
@@ -43,7 +44,7 @@ const columns: Column<ListedRun>[] = [
   {
     label: 'Outcome',
     isText: true,
-    value: ({ row, score }) => (score === null ? row.outcome : `Score ${Number(score.toPrecision(3))}`),
+    value: ({ row, score }) => (score === null ? row.outcome : `Score ${formatNumber(score)}`),
   },
 ];
 

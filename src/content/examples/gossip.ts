@@ -1,3 +1,4 @@
+import { formatNumber } from '../../analysis/format.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 
@@ -84,7 +85,7 @@ export const gossipExamples: Example[] = defineExamples([
       'network.loss': [0, 0.8],
     },
     nameRun: (setting) =>
-      `${setting('agents')?.toLocaleString('en-US')} agent${setting('agents') === 1 ? '' : 's'}`,
+      `${formatNumber(Number(setting('agents')))} agent${setting('agents') === 1 ? '' : 's'}`,
     mainFigure: 'environment.allKnow',
     figures: ['environment.doubling'],
     keywords: 'scalability, large scale, logarithmic scaling',

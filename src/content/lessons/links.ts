@@ -1,3 +1,4 @@
+import { formatQuantity } from '../../analysis/format.ts';
 import { packJson } from '../documents/packedJson.ts';
 import { MODEL_REVISION } from '../documents/savedFile.ts';
 import { LESSON_FORMAT, LESSON_VERSION, type Lesson, toStudentCopy } from './lesson.ts';
@@ -22,7 +23,7 @@ export function packLesson(lesson: Lesson): string {
   const packed = PACKED_PREFIX + packJson(toJson(lesson));
   if (packed.length <= MAX_URL_LENGTH) return packed;
   throw new RangeError(
-    `lesson: ${(packed.length / 1e6).toFixed(1)} MB when compressed; expected at most ${MAX_URL_LENGTH / 1e6} MB. Use smaller graphs or data sets.`,
+    `lesson: ${formatQuantity(packed.length, 'B')} when compressed; expected at most ${formatQuantity(MAX_URL_LENGTH, 'B')}. Use smaller graphs or data sets.`,
   );
 }
 

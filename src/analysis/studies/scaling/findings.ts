@@ -4,6 +4,7 @@
  */
 import { describeVerdict, formatExponent, namePower } from '../../statistics/scaling/describe.ts';
 import type { LawFit, Prediction, ScalingFit } from '../../statistics/scaling/fit.ts';
+import { formatNumber } from '../../format.ts';
 import type { CurvePoint, ScalingCurve } from './curve.ts';
 import { findDoubt, MIN_LAW_SIZES } from './lawEvidence.ts';
 import { isPredicted } from './prediction.ts';
@@ -44,7 +45,7 @@ export function conjugate(label: string, verb: string): string {
 /** "8 agents", "8 to 64 agents" or "latency 20 ms to 80 ms". */
 function describeRange(from: number, to: number, { formatSize, parameter }: Subject, link = 'to'): string {
   if (from === to) return formatSize(to);
-  const format = parameter?.format ?? ((n: number) => n.toLocaleString('en-US'));
+  const format = parameter?.format ?? formatNumber;
   const end = formatSize(to);
   // The range replaces the number, so that the noun or name around it appears once.
   return end.includes(format(to))
@@ -128,7 +129,7 @@ const directionOf = ({ shape }: ScalingCurve, { label }: Subject): string =>
 /** "between 2 and 64 agents", or "as latency rises from 20 ms to 80 ms". */
 function describeAxis(curve: ScalingCurve, { formatSize, parameter }: Subject): string {
   const [from, to] = [curve.points[0].n, lastPointOf(curve).n];
-  if (!parameter) return `between ${from.toLocaleString('en-US')} and ${formatSize(to)}`;
+  if (!parameter) return `between ${formatNumber(from)} and ${formatSize(to)}`;
   const { name, format } = parameter;
   return `as ${name} ${conjugate(name, 'rise')} from ${format(from)} to ${format(to)}`;
 }

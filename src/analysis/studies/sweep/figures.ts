@@ -2,28 +2,32 @@
  * Writes the sentences that back the headline of a comparison of designs. Each quotes at most two measured values,
  * rounded; the chart has the rest.
  */
+import { displayUnit } from '../../format.ts';
 import { meanOf } from '../../statistics/interval.ts';
 import { type Comparison, measureLead, type Result } from './comparison.ts';
-import { axisPhrase, formatMetricValue, listDesigns } from './format.ts';
+import { axisPhrase, formatMetricValue, listDesigns, sharedMagnitude } from './format.ts';
 import type { Sweep, SweepMetric } from './sweep.ts';
 
 /** Two values that differ by less than this fraction are quoted with all their digits. */
 const CLOSE_SHARE = 0.25;
 
 /** Two significant digits below 100. A percentage just short of 100 keeps its decimal. */
-export function formatRoughly(metric: SweepMetric, value: number): string {
-  const keepsDigits = Math.abs(value) >= (metric.unit === '%' ? 99 : 100);
-  return formatMetricValue(metric, keepsDigits ? value : Number(value.toPrecision(2)));
+export function formatRoughly(metric: SweepMetric, value: number, magnitude = value): string {
+  const { factor } = displayUnit(magnitude, metric.unit);
+  const shown = value / factor;
+  const keepsDigits = Math.abs(shown) >= (metric.unit === '%' ? 99 : 100);
+  return formatMetricValue(metric, keepsDigits ? value : Number(shown.toPrecision(2)) * factor, magnitude);
 }
 
-/** Two values, with more digits if rounding would distort their difference. */
+/** Two values in one unit, with more digits if rounding would distort their difference. */
 function formatPair(metric: SweepMetric, first: number, second: number): [string, string] {
   const isClose =
     metric.unit === '%'
       ? formatRoughly(metric, first) === formatRoughly(metric, second)
       : Math.abs(first - second) < CLOSE_SHARE * Math.abs(second);
   const format = isClose ? formatMetricValue : formatRoughly;
-  return [format(metric, first), format(metric, second)];
+  const magnitude = sharedMagnitude([first, second]);
+  return [format(metric, first, magnitude), format(metric, second, magnitude)];
 }
 
 const describeMissing = ({ unfinished, values }: Result): string =>

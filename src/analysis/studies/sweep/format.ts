@@ -1,19 +1,25 @@
-import { formatMoney, formatNumber, isCurrency } from '../../format.ts';
+import { formatNumber, formatQuantity } from '../../format.ts';
 import type { Lead, Result } from './comparison.ts';
 import type { Axis, MetricLabel, SweepMetric } from './sweep.ts';
 
 const toTenths = (value: number): number => Math.round(value * 10) / 10;
 
-export function formatMetricValue({ unit }: MetricLabel, value: number): string {
-  if (unit === '%') return `${formatNumber(toTenths(value))}%`;
-  if (isCurrency(unit)) return formatMoney(value, unit);
-  return `${formatNumber(value)} ${unit}`.trim();
+/** The magnitude that chooses one unit for values that are read together. As on a chart's axis, it is the largest. */
+export const sharedMagnitude = (values: readonly number[]): number =>
+  Math.max(0, ...values.filter(Number.isFinite).map(Math.abs));
+
+export function formatMetricValue({ unit }: MetricLabel, value: number, magnitude = value): string {
+  return formatQuantity(unit === '%' ? toTenths(value) : value, unit, 3, magnitude);
 }
 
-export function formatResult(metric: MetricLabel, { mean, unfinished, values }: Result): string {
+export function formatResult(
+  metric: MetricLabel,
+  { mean, unfinished, values }: Result,
+  magnitude = mean,
+): string {
   return unfinished > 0
     ? `no result in ${unfinished} of ${values.length} runs`
-    : formatMetricValue(metric, mean);
+    : formatMetricValue(metric, mean, magnitude);
 }
 
 export function formatDifference(metric: MetricLabel, value: number): string {

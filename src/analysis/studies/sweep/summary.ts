@@ -2,7 +2,14 @@
  * Puts a comparison of designs into sentences: one verdict, one axis value, or a whole Map of two parameters.
  */
 import { type Column, type Comparison, RELATIVE_MARGIN, type Verdict } from './comparison.ts';
-import { axisPhrase, formatDifference, formatLead, formatResult, listDesigns } from './format.ts';
+import {
+  axisPhrase,
+  formatDifference,
+  formatLead,
+  formatResult,
+  listDesigns,
+  sharedMagnitude,
+} from './format.ts';
 import { allDesigns, type Sweep, type SweepMetric } from './sweep.ts';
 
 export function describeVerdict(
@@ -29,9 +36,10 @@ export function describeVerdict(
 
 /** The values and the verdict at one axis value. */
 export function describeColumn({ axis, metric }: Sweep, { at, results, verdict }: Column): string {
+  const magnitude = sharedMagnitude(results.map(({ mean }) => mean));
   const values = results.map(
     (result) =>
-      `${formatResult(metric, result)} for ${result.design.label}${result.design.unranked ? ' [not ranked]' : ''}`,
+      `${formatResult(metric, result, magnitude)} for ${result.design.label}${result.design.unranked ? ' [not ranked]' : ''}`,
   );
   const sentence = `${metric.label} with ${axisPhrase(axis, at)}: ${values.join(', ') || 'not measured yet'}.`;
   return verdict ? `${sentence} ${describeVerdict(metric, verdict)}` : sentence;

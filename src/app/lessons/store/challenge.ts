@@ -12,6 +12,7 @@ import {
 } from '../../playground/store/parameters.ts';
 import { seriesOf } from '../../session/series.ts';
 import type { SeriesRun } from '../../session/seriesRun.ts';
+import { formatQuantity } from '../../common/format.ts';
 
 /** The run that a check simulates. */
 export interface Attempt extends RunSpec {
@@ -101,6 +102,10 @@ export async function checkChallenge(
   const [firstReadAt] = times;
   const actedTooLate = attempt.actions.some(({ time }) => time >= firstReadAt);
   if (!isSolved && !problem && actedTooLate)
-    return { goals, isSolved, problem: `Act before ${firstReadAt} s of simulated time. Reset to try again.` };
+    return {
+      goals,
+      isSolved,
+      problem: `Act before ${formatQuantity(firstReadAt, 's', 6)} of simulated time. Reset to try again.`,
+    };
   return { goals, isSolved, problem };
 }

@@ -4,11 +4,14 @@ import { type LogLine, PROGRAM_ERROR, type ProgramFamily } from '../../../engine
 import { withAgentNames } from '../../session/agentNames.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import { selectedAgent } from '../../views/network/draw/selection.ts';
+import { formatClock } from '../../common/format.ts';
 import { useController, usePlayground, useSession } from '../context.ts';
 import { useCode, useCodeEditor } from './useCodeEditor.ts';
 
 const REFRESH_MS = 250;
 const MAX_SHOWN_LINES = 100;
+/** Times read as on a short timeline, to the millisecond, however long the run is. */
+const CLOCK_SPAN_SECONDS = 1;
 /** The kinds of event that come before the lines logged at the same instant. A fact is a new update to spread. */
 const CAUSES = ['fact', 'restart', 'inject', 'request'];
 
@@ -113,7 +116,7 @@ export function RunLog(): ReactNode {
           {entries.map(({ time, agent: author, text, tone }, index) => (
             <li key={index} data-tone={tone}>
               <button type="button" className="link" title="Rewind to here" onClick={() => goTo(time)}>
-                {time.toFixed(3)} s
+                {formatClock(time, CLOCK_SPAN_SECONDS)}
               </button>
               <span>{tone === undefined ? `${data.agentName(author ?? 0)}: ${text}` : text}</span>
             </li>

@@ -4,6 +4,7 @@ import type { Patch, Question, Setting } from '../../../content/questions/questi
 import { type Catalog, valueAtPath } from '../../../content/questions/setting.ts';
 import type { PartDescription } from '../../../engine/contract/description.ts';
 import { formatParamValue } from '../../common/store/quantity.ts';
+import { formatQuantity } from '../../common/format.ts';
 
 const MAX_LABEL_LENGTH = 40;
 
@@ -54,7 +55,7 @@ function describeModule(catalog: Catalog, changes: Patch, idPath: string): strin
   const chosen = changes[idPath];
   const label = modulesAt(catalog, idPath).find(({ id }) => id === chosen)?.label ?? String(chosen);
   const time = changes[siblingPath(idPath, 'atSeconds')];
-  return time === undefined ? label : `${label} at ${String(time)} s`;
+  return time === undefined ? label : `${label} at ${formatQuantity(Number(time), 's', 6)}`;
 }
 
 function describeParameter(catalog: Catalog, question: Question, changes: Patch, path: string): string {

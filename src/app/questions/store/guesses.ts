@@ -89,5 +89,6 @@ export function guessFeedback(question: Question, guess: Guess, comparison: Comp
   const result = resultsOf(comparison, design).find((one) => one.at === at);
   if (!result) return `${opening}.`;
   const grade = result.unfinished === 0 ? gradeValue(metric, guess.value, result) : undefined;
-  return `${withGrade(grade)} The result was ${formatResult(metric, result)}.`;
+  // The result takes the unit of the guess.
+  return `${withGrade(grade)} The result was ${formatResult(metric, result, guess.value)}.`;
 }

@@ -1,5 +1,6 @@
 /** Packs the built app into one HTML file, which `offline/launcher.ts` unpacks. Doing it on request keeps the build fast and small. */
 import { MAX_URL_LENGTH } from '../../../content/lessons/links.ts';
+import { formatQuantity } from '../../common/format.ts';
 import { escapeHtml, siteUrl } from './links.ts';
 
 const MANIFEST = 'standalone.json';
@@ -56,7 +57,7 @@ export async function buildStandaloneHtml(title: string, start: string): Promise
     throw new Error('The HTML file is made from the built app. Run npm start instead of npm run dev.');
   if (start.length > MAX_URL_LENGTH)
     throw new RangeError(
-      `scenario: ${(start.length / 1e6).toFixed(1)} MB when compressed; expected at most ${MAX_URL_LENGTH / 1e6} MB. Save it as a scenario file instead.`,
+      `scenario: ${formatQuantity(start.length, 'B')} when compressed; expected at most ${formatQuantity(MAX_URL_LENGTH, 'B')}. Save it as a scenario file instead.`,
     );
   const manifest: { launcher: string; files: string[] } = JSON.parse(
     await (await readBuiltFile(MANIFEST)).text(),

@@ -4,6 +4,7 @@ import { MODEL_REVISION } from '../../../../content/documents/savedFile.ts';
 import type { Challenge, Step } from '../../../../content/lessons/lesson.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
+import { formatQuantity } from '../../../common/format.ts';
 import type { Attempt } from '../../store/challenge.ts';
 import { applyChanges } from '../../store/changes.ts';
 import type { StepWork } from '../../store/work.ts';
@@ -39,6 +40,8 @@ export async function verifySolution(
     return { outcome: isSolved ? 'verified' : 'failed' };
   } catch (error) {
     cancel.throwIfAborted();
-    return notVerified(signal.aborted ? `It ran for more than ${TIME_LIMIT_SECONDS} s.` : errorText(error));
+    return notVerified(
+      signal.aborted ? `It ran for more than ${formatQuantity(TIME_LIMIT_SECONDS, 's')}.` : errorText(error),
+    );
   }
 }

@@ -17,6 +17,7 @@ import {
 import type { ByPath, Study } from '../../../../analysis/studies/study.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { ScenarioService } from '../../../../worker/studies/scenarioService.ts';
+import { formatQuantity } from '../../../common/format.ts';
 import { runLabels } from '../../store/runLabels.ts';
 import { hasSettledMeans } from '../../store/frame.ts';
 import { chartsOf, exampleOf, hasStage } from '../../store/presentation.ts';
@@ -104,7 +105,7 @@ async function targetOf(
     settings.target ?? until.value ?? (await service.findTarget(smallest, finalValues(run), until, seconds));
   if (target !== null) return { target };
   return {
-    problem: `${until.label} did not improve in a trial run of ${seconds} s, so there is no target to reach. Choose another measure, or set a target under View.`,
+    problem: `${until.label} did not improve in a trial run of ${formatQuantity(seconds, 's')}, so there is no target to reach. Choose another measure, or set a target under View.`,
   };
 }
 

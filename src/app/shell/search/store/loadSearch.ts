@@ -8,6 +8,7 @@ import { fetchManualPage, manualPages } from '../../../help/store/manual.ts';
 import { describeCatalog } from '../../../session/client.ts';
 import { listAgentNames, searchAgents } from '../../../session/findAgents.ts';
 import { searchableRunStore } from '../../../session/searchableRun.ts';
+import { formatCount } from '../../../common/format.ts';
 import { builtInItems, catalogItems, manualItems, type SearchItem } from './items.ts';
 import { createSearch, type Search } from './ranking.ts';
 
@@ -68,7 +69,7 @@ function agentItems(query: string): SearchItem[] {
     return {
       kind: 'Agent',
       title: names[agent],
-      description: `Select this agent. It has ${links.toLocaleString('en-US')} ${links === 1 ? 'link' : 'links'}.`,
+      description: `Select this agent. It has ${formatCount(links, 'link')}.`,
       keywords: '',
       target: () => run.selectAgent(agent),
     };

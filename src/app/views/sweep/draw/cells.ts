@@ -101,13 +101,13 @@ export function valueCells(rows: readonly Comparison[], design: string, palette:
   const colour = resolveColour(palette, designColour(sweep, design));
   const fillAt = (share: number) =>
     mix(palette.paper, colour, MIN_VALUE_TINT + share * (MAX_TINT - MIN_VALUE_TINT));
-  const label = `${formatMetricValue(sweep.metric, min)} to ${formatMetricValue(sweep.metric, max)}`;
+  const label = `${formatMetricValue(sweep.metric, min, max)} to ${formatMetricValue(sweep.metric, max)}`;
   return {
     content({ results }) {
       const result = results.find((one) => one.design.id === design);
       if (!result || result.unfinished > 0) return { title: result ? 'No result' : '…', fill: palette.paper };
       return {
-        title: formatMetricValue(sweep.metric, result.mean),
+        title: formatMetricValue(sweep.metric, result.mean, max),
         fill: fillAt((result.mean - min) / (max - min || 1)),
       };
     },
