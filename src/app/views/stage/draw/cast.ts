@@ -1,7 +1,8 @@
 /**
  * Places agents as a column of discs, a crowd of dots or a ring, and says what each is doing when. A `Draft` holds
  * the script, the list of timed marks, while it is being built (see script.ts). `when` converts a simulated time to
- * seconds of the animation. A `Cast` is a group of agents with their places.
+ * seconds of the animation. A `Cast` is a group of agents with their places. A pitch is the distance between the
+ * centres of neighbours, and all lengths are in pixels.
  */
 import { group, range, sort } from 'd3';
 import type { ReplayAttempt } from '../../../../engine/contract/replay.ts';
@@ -9,7 +10,7 @@ import { RIGHT } from '../../../../engine/contract/work.ts';
 import { formatNumber, formatQuantity } from '../../../common/format.ts';
 import { clamp, type Point, type Rect } from '../../drawing/draw/surface.ts';
 import { shift } from './routes.ts';
-import { addLabel, type Disc, type Draft, isAnswer, since, skillLetter } from './script.ts';
+import { addLabel, type Disc, type DiscState, type Draft, isAnswer, since, skillLetter } from './script.ts';
 import { MAX_TILE } from './trays.ts';
 
 const MAX_DISCS = 12;
@@ -21,11 +22,14 @@ const MIN_VOTER_PITCH = 19;
 /** Where agents have specialties, the letters on the discs have to be read too. */
 const MIN_SPECIALIST_PITCH = 24;
 const MAX_DISC_PITCH = 58;
+const MAX_VOTER_PITCH = 40;
 const MAX_RADIUS = 19;
 const MAX_DOT_PITCH = 34;
 /** The radius of a dot, as a share of the distance between dots. */
 const DOT_SHARE = 0.43;
 const MIN_RADIUS = 6;
+const MIN_RADIUS_FOR_LETTER = 6;
+const MIN_RADIUS_FOR_NAME = 12;
 /** Where discs show prices, the strong model's is in proportion to this one. */
 const CHEAP_RADIUS = 9.5;
 const MAX_STRONG_RADIUS = 34;
@@ -62,21 +66,30 @@ export const fitsColumn = (count: number, height: number, pitch = MIN_DISC_PITCH
 /** Samples up to MAX_DOTS agents, in proportion to their last results. `places` maps every agent to its dot. */
 function chooseShown(agents: readonly number[], attempts: readonly ReplayAttempt[]) {
   if (agents.length <= MAX_DOTS) return { shown: agents, places: new Map(agents.map((one, i) => [one, i])) };
-  const results = new Map(attempts.map(({ agent, result }) => [agent, result === RIGHT ? 0 : 1]));
-  const ordered = sort(agents, (agent) => results.get(agent) ?? 2);
-  const each = agents.length / MAX_DOTS;
+  const results = new Map(attempts.map(({ agent, result }) => [agent, result]));
+  // Those that are right come first, and those without a result last.
+  const ordered = sort(
+    agents,
+    (agent) => results.get(agent) !== RIGHT,
+    (agent) => !results.has(agent),
+  );
+  const agentsPerDot = agents.length / MAX_DOTS;
   return {
-    shown: range(MAX_DOTS).map((i) => ordered[Math.floor((i + 0.5) * each)]),
-    places: new Map(ordered.map((agent, i) => [agent, Math.floor(i / each)])),
+    shown: range(MAX_DOTS).map((i) => ordered[Math.floor((i + 0.5) * agentsPerDot)]),
+    places: new Map(ordered.map((agent, i) => [agent, Math.floor(i / agentsPerDot)])),
   };
+}
+
+function stateAfter(result: number): DiscState {
+  if (result === RIGHT) return 'right';
+  return isAnswer(result) ? 'wrong' : 'waiting';
 }
 
 /** Adds a disc per agent with its phases: results (for dots only), then work, then crashes. Later ones override earlier ones. */
 function addDiscs(
   draft: Draft,
   placed: readonly (Point & { agent: number; radius: number })[],
-  isDot: boolean,
-  { decides = false, prefix, attempts = draft.replay.attempts }: CastOptions,
+  { isDot, decides = false, prefix, attempts = draft.replay.attempts }: CastOptions & Pick<Disc, 'isDot'>,
 ): void {
   const { replay, when, script } = draft;
   const { readings, aborted, reviews, debates, specialties, crashes, dishonest } = replay;
@@ -86,9 +99,10 @@ function addDiscs(
     const own = results.get(agent) ?? [];
     const phases: Disc['phases'] = (isDot ? own : []).map(({ to, result }) => ({
       ...since(when(to)),
-      state: result === RIGHT ? 'right' : isAnswer(result) ? 'wrong' : 'waiting',
+      state: stateAfter(result),
     }));
-    for (const { from, to } of [...(work.get(agent) ?? []), ...(isDot || own.length === 0 ? [] : debates)])
+    const ownDebates = !isDot && own.length > 0 ? debates : [];
+    for (const { from, to } of [...(work.get(agent) ?? []), ...ownDebates])
       phases.push({ from: when(from), to: when(to), state: 'working' });
     for (const { at } of crashes.filter((crash) => crash.agent === agent)) {
       const resumed = work.get(agent)?.find(({ from }) => from > at);
@@ -96,8 +110,8 @@ function addDiscs(
       phases.push({ from, to: resumed ? when(resumed.from) : Infinity, state: 'crashed' });
     }
     const specialty = decides ? -1 : (specialties?.[agent] ?? -1);
-    const name = prefix && !isDot && radius >= 12 ? `${prefix}${agent}` : '';
-    const text = specialty >= 0 && radius >= 6 ? skillLetter(specialty) : name;
+    const name = prefix && !isDot && radius >= MIN_RADIUS_FOR_NAME ? `${prefix}${agent}` : '';
+    const text = specialty >= 0 && radius >= MIN_RADIUS_FOR_LETTER ? skillLetter(specialty) : name;
     const isDishonest = dishonest.includes(agent);
     script.discs.push({ agent, x, y, radius, text, decides, isDot, isDishonest, phases });
   }
@@ -114,7 +128,10 @@ function radiusByPrice(draft: Draft, agent: number): number | undefined {
 }
 
 function placeColumn(draft: Draft, agents: readonly number[], box: Rect, options: CastOptions): Cast {
-  const pitch = Math.min(draft.replay.steps.length > 1 ? MAX_DISC_PITCH : 40, box.height / agents.length);
+  const pitch = Math.min(
+    draft.replay.steps.length > 1 ? MAX_DISC_PITCH : MAX_VOTER_PITCH,
+    box.height / agents.length,
+  );
   const widest = draft.isNarrow || draft.replay.models ? MAX_TILE / 2 - 1 : MAX_RADIUS;
   const radius = clamp(pitch / 2 - 1.5, MIN_RADIUS, options.maxRadius ?? widest);
   const radiusLimit = agents.length === 1 ? Infinity : pitch / 2;
@@ -130,17 +147,17 @@ function placeColumn(draft: Draft, agents: readonly number[], box: Rect, options
     y: agents.length === 1 ? draft.axis : (options.heightOf?.(agent) ?? top + (i + 0.5) * pitch),
     radius: Math.min(radiusLimit, radiusByPrice(draft, agent) ?? radius),
   }));
-  addDiscs(draft, placed, draft.showsPrices, options);
-  const find = (agent: number) => placed[Math.max(0, agents.indexOf(agent))];
+  addDiscs(draft, placed, { ...options, isDot: draft.showsPrices });
+  const discOf = (agent: number) => placed[Math.max(0, agents.indexOf(agent))];
   const [y, bottom] = [placed[0].y - placed[0].radius, placed[placed.length - 1].y + placed[0].radius];
   return {
     agents,
     isCrowd: false,
     bounds: { x: x - radius, y, width: 2 * radius, height: bottom - y },
     tileSize: Math.min(draft.isNarrow ? 19 : MAX_TILE, pitch - 1.5),
-    centre: find,
-    entry: (agent) => shift(find(agent), -find(agent).radius),
-    exit: (agent) => shift(find(agent), find(agent).radius),
+    centre: discOf,
+    entry: (agent) => shift(discOf(agent), -discOf(agent).radius),
+    exit: (agent) => shift(discOf(agent), discOf(agent).radius),
   };
 }
 
@@ -158,10 +175,10 @@ function placeCrowd(draft: Draft, agents: readonly number[], room: Rect, options
   const { shown, places } = chooseShown(agents, options.attempts ?? draft.replay.attempts);
   const box = captionCrowd(draft, agents.length, room);
   // The price goes under the dots.
-  const limit = box.height - (draft.replay.models && agents.length <= MAX_DOTS ? 2 * CAPTION_HEIGHT : 0);
+  const maxHeight = box.height - (draft.replay.models && agents.length <= MAX_DOTS ? 2 * CAPTION_HEIGHT : 0);
   const largest = Math.min(MAX_DOT_PITCH, (radiusByPrice(draft, shown[0]) ?? Infinity) / DOT_SHARE);
   const pitchFor = (columns: number): number =>
-    Math.min(largest, box.width / columns, limit / Math.ceil(shown.length / columns));
+    Math.min(largest, box.width / columns, maxHeight / Math.ceil(shown.length / columns));
   // Of the grids with the largest dots, the narrowest of those with the fewest gaps.
   const [columns] = sort(
     range(1, shown.length + 1),
@@ -178,7 +195,7 @@ function placeCrowd(draft: Draft, agents: readonly number[], room: Rect, options
     y: y + (Math.floor(i / columns) + 0.5) * pitch,
     radius: pitch * DOT_SHARE,
   }));
-  addDiscs(draft, placed, true, options);
+  addDiscs(draft, placed, { ...options, isDot: true });
   const centre = (agent: number): Point => placed[places.get(agent) ?? 0];
   return {
     agents,
@@ -217,6 +234,15 @@ export function placeAgents(
   return place(draft, agents, box, options);
 }
 
+/**
+ * Clockwise from the top of a ring: the angle of the i-th of `count` evenly spaced heights, left and right
+ * in turn.
+ */
+function alternatingAngle(i: number, count: number): number {
+  const angle = Math.acos(1 - (2 * i) / (count - 1));
+  return i % 2 === 0 ? -angle : angle;
+}
+
 /** Peers on a ring. Discs alternate between its sides, so that each has a height of its own for its results. */
 export function placeRing(draft: Draft, agents: readonly number[], room: Rect): Cast {
   const isCrowd = !fitsColumn(agents.length, room.height);
@@ -234,12 +260,10 @@ export function placeRing(draft: Draft, agents: readonly number[], room: Rect): 
   const halfWidth = Math.min(box.width / 2 - radius, Math.max(halfHeight, 30));
   const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   const placed = shown.map((agent, i) => {
-    const angle = isCrowd
-      ? (2 * Math.PI * i) / count
-      : (i % 2 ? 1 : -1) * Math.acos(1 - (2 * i) / (count - 1));
+    const angle = isCrowd ? (2 * Math.PI * i) / count : alternatingAngle(i, count);
     return { agent, radius, ...shift(middle, halfWidth * Math.sin(angle), -halfHeight * Math.cos(angle)) };
   });
-  addDiscs(draft, placed, isCrowd, {});
+  addDiscs(draft, placed, { isDot: isCrowd });
   const centre = (agent: number): Point => placed[places.get(agent) ?? 0];
   const [left, width] = [middle.x - halfWidth - radius, 2 * (halfWidth + radius)];
   return {
@@ -260,10 +284,10 @@ export function labelModel(draft: Draft, cast: Cast): void {
   const tilesEnd = isCrowd ? 0 : cast.centre(agents[agents.length - 1]).y + tileSize / 2;
   const y = Math.max(bounds.y + bounds.height, tilesEnd) + 12;
   if (!models || y + 6 > draft.area.y + draft.area.height || agents.length > MAX_DOTS) return;
-  const strong = agents.filter((agent) => models.strong.includes(agent)).length;
-  if (strong > 0 && strong < agents.length) return;
-  const price = formatQuantity(strong > 0 ? models.strongPrice : models.cheapPrice, '¢');
-  const model = strong > 0 ? 'strong, ' : '';
+  const strongCount = agents.filter((agent) => models.strong.includes(agent)).length;
+  if (strongCount > 0 && strongCount < agents.length) return;
+  const price = formatQuantity(strongCount > 0 ? models.strongPrice : models.cheapPrice, '¢');
+  const model = strongCount > 0 ? 'strong, ' : '';
   const at = { x: bounds.x + bounds.width / 2, y: agents.length === 1 ? y : y - 2 };
   addLabel(draft, `${model}${price}${agents.length > 1 ? ' each' : ''}`, at);
 }

@@ -56,10 +56,17 @@ export function describeReplay(names: Names, replay: TaskReplay): string {
 
 export interface StageMark extends Point {
   radius: number;
+  /** The text of its tooltip. */
   lines: string[];
   agent?: number;
   /** A wrong or missing result. */
   isFault?: boolean;
+}
+
+/** In a task of one step, a tile is the question or an answer, and a small letter names a mistake. */
+function describeQuestionTile(state: TileLook['state'], text: string): string[] {
+  if (state === 'wrong' && /[a-z]/.test(text)) return ['Answer', `Wrong: mistake “${text}”`];
+  return [state === 'waiting' ? 'Question' : 'Answer', TILE_STATES[state]];
 }
 
 /** The agents and the resting tiles, for the pointer and the keyboard. */
@@ -75,9 +82,8 @@ export function listMarks(names: Names, { steps }: TaskReplay, script: Script, t
   });
   const resting = script.tiles.filter((tile) => tile.route.length === 1 && isShown(tile, time));
   const tiles = resting.map(({ route: [{ x, y }], size, step, look: { state, text } }): StageMark => {
-    const title = steps.length > 1 ? `Part ${step + 1}` : state === 'waiting' ? 'Question' : 'Answer';
-    const isLettered = steps.length === 1 && state === 'wrong' && /[a-z]/.test(text);
-    const lines = [title, isLettered ? `Wrong: mistake “${text}”` : TILE_STATES[state]];
+    const lines =
+      steps.length > 1 ? [`Part ${step + 1}`, TILE_STATES[state]] : describeQuestionTile(state, text);
     return { x, y, radius: size / 2, lines, isFault: state === 'wrong' || state === 'missing' };
   });
   return [...discs, ...tiles];

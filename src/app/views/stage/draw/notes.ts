@@ -6,7 +6,7 @@ import type { CauseKind } from '../../../../engine/contract/causes.ts';
 import { PROPAGATED } from '../../../../engine/contract/results.ts';
 import { RIGHT } from '../../../../engine/contract/work.ts';
 import type { Point } from '../../drawing/draw/surface.ts';
-import { type Draft, skillLetter, stepText, type Tray } from './script.ts';
+import { type Draft, type Note, skillLetter, stepText, type Tray } from './script.ts';
 import { type Ends, planningEnd } from './trays.ts';
 
 /** What an agent did, where that was more than a plain error. */
@@ -17,6 +17,7 @@ const ORIGINS: Partial<Record<CauseKind, string>> = {
   missingFact: 'was not told a fact',
 };
 
+/** Why a step was not finished in time. */
 const LIMITS: Partial<Record<CauseKind, string>> = {
   deadline: 'out of time',
   budget: 'out of tokens',
@@ -58,35 +59,54 @@ export function addCrashNote({ replay, when, notes }: Draft, placeOf: (agent: nu
 /** Notes on a failed task's first cause, then on a crash. `arrivals` has when each step reaches the answer. */
 export function addFailureNotes(
   draft: Draft,
-  { task, answer }: Pick<Ends, 'task' | 'answer'>,
+  ends: Ends,
   arrivals: ReadonlyMap<number, number>,
   placeOf: (agent: number) => Point,
 ): void {
-  const { replay, when, notes } = draft;
-  const root = replay.causes.at(0);
-  const add = (text: string, from: number, at: Point, orAt?: Point): void =>
-    void notes.push({ text, tone: 'wrong', from, at, orAt });
-  if (root) {
-    const { kind, step, agent } = root;
-    const [origin, limit] = [ORIGINS[kind], LIMITS[kind]];
-    if (kind === 'overlooked')
-      add(
-        `nobody noticed part ${stepText(replay, step)}`,
-        planningEnd(draft),
-        task.cells[step],
-        answer.cells[step],
-      );
-    else if (limit) add(limit, when(replay.endedAt), answer.cells[step]);
-    else {
-      if (origin) add(`${namePart(draft, step).replace(/ $/, ': ')}${origin}`, when(root.to), placeOf(agent));
-      const from = arrivals.get(step) ?? when(replay.endedAt);
-      const fate = describeFate(draft, step);
-      // Where skills differ, the missing check is not why a part is wrong.
-      if (fate !== UNCHECKED || !(origin || replay.specialties))
-        add(`${namePart(draft, step)}wrong: ${fate}`, from, answer.cells[step]);
-    }
-  }
+  draft.notes.push(
+    ...explainRootCause(draft, ends, arrivals, placeOf).map((note): Note => ({ ...note, tone: 'wrong' })),
+  );
   addCrashNote(draft, placeOf);
+}
+
+function explainRootCause(
+  draft: Draft,
+  { task, answer }: Ends,
+  arrivals: ReadonlyMap<number, number>,
+  placeOf: (agent: number) => Point,
+): Omit<Note, 'tone'>[] {
+  const { replay, when } = draft;
+  const root = replay.causes.at(0);
+  if (!root) return [];
+  const { kind, step, agent } = root;
+  const answerCell = answer.cells[step];
+  if (kind === 'overlooked') {
+    const text = `nobody noticed part ${stepText(replay, step)}`;
+    return [{ text, from: planningEnd(draft), at: task.cells[step], orAt: answerCell }];
+  }
+  const limit = LIMITS[kind];
+  if (limit) return [{ text: limit, from: when(replay.endedAt), at: answerCell }];
+
+  // A wrong result gets up to two notes: its origin at the agent, and its fate at the answer.
+  const notes = [];
+  const part = namePart(draft, step);
+  const origin = ORIGINS[kind];
+  if (origin)
+    notes.push({
+      text: part ? `${part.trimEnd()}: ${origin}` : origin,
+      from: when(root.to),
+      at: placeOf(agent),
+    });
+  const fate = describeFate(draft, step);
+  // An origin, or a difference in skills, explains the error better than the lack of a check does.
+  const hasBetterReason = fate === UNCHECKED && (origin || replay.specialties);
+  if (!hasBetterReason)
+    notes.push({
+      text: `${part}wrong: ${fate}`,
+      from: arrivals.get(step) ?? when(replay.endedAt),
+      at: answerCell,
+    });
+  return notes;
 }
 
 /** Names the parts that are wrong only because they use a wrong one. */

@@ -27,6 +27,8 @@ const TRAIL_LENGTH = 80;
 const TRAIL_SEGMENTS = 10;
 /** Smaller tiles have no room for their text. */
 const MIN_TEXT_TILE = 11;
+/** With more messages in flight, they are small and have no trails. */
+const MAX_TRAILS = 24;
 
 export const isShown = ({ from, to }: Span, time: number): boolean => from <= time && time < to;
 
@@ -63,19 +65,22 @@ function trace(path: PathBuilder, [first, ...rest]: Route): void {
   for (const { x, y } of rest) path.lineTo(x, y);
 }
 
-/** A wedge along the route that widens towards the share `head`. */
+/** A wedge along the route that is widest at `head`, a share of the route's length. */
 function drawTrail(surface: Surface, palette: Palette, route: Route, head: number, width: number): void {
   const { length, pointAt } = measureRoute(route);
   const tail = Math.max(0, head - TRAIL_LENGTH / length);
   const points = range(TRAIL_SEGMENTS + 1).map((i) => pointAt(tail + ((head - tail) * i) / TRAIL_SEGMENTS));
-  const side = (way: number): Point[] =>
+  // Each point moves at a right angle to the route, by half the wedge's width there.
+  const edge = (side: 1 | -1): Point[] =>
     points.map(({ x, y }, i) => {
-      const [a, b] = [points[Math.max(0, i - 1)], points[Math.min(TRAIL_SEGMENTS, i + 1)]];
-      const scale = (way * width * i) / TRAIL_SEGMENTS / 2 / (Math.hypot(b.x - a.x, b.y - a.y) || 1);
-      return { x: x - (b.y - a.y) * scale, y: y + (b.x - a.x) * scale };
+      const [before, after] = [points[Math.max(0, i - 1)], points[Math.min(TRAIL_SEGMENTS, i + 1)]];
+      const [dx, dy] = [after.x - before.x, after.y - before.y];
+      const halfWidth = (width * i) / TRAIL_SEGMENTS / 2;
+      const scale = (side * halfWidth) / (Math.hypot(dx, dy) || 1);
+      return { x: x - dy * scale, y: y + dx * scale };
     });
   surface.path({ fill: palette.live, opacity: 0.62 }, (path) =>
-    trace(path, [...side(1), ...side(-1).reverse()]),
+    trace(path, [...edge(1), ...edge(-1).reverse()]),
   );
 }
 
@@ -105,8 +110,7 @@ function drawTray(surface: Surface, palette: Palette, tray: Tray): void {
 }
 
 function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point, size: number): void {
-  const { state, text, isRinged } = look;
-  const { x, y } = at;
+  const { state, isRinged } = look;
   const colour = tileColour(palette, state);
   if (isRinged)
     surface.path({ fill: palette.paper, stroke: palette.ink, width: 1.4 }, (path) =>
@@ -117,6 +121,16 @@ function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point,
       tilePath(path, at, size - 1),
     );
   else surface.path({ fill: colour }, (path) => tilePath(path, at, size));
+  drawTileText(surface, palette, look, at, size);
+}
+
+function drawTileText(
+  surface: Surface,
+  palette: Palette,
+  { state, text }: TileLook,
+  { x, y }: Point,
+  size: number,
+): void {
   const ink = tileTextColour(palette, state);
   if (size < MIN_TEXT_TILE) {
     if (state === 'wrong' && size >= 6) surface.path({ stroke: ink }, (path) => cross(path, x, y, size / 5));
@@ -131,14 +145,16 @@ function drawTile(surface: Surface, palette: Palette, look: TileLook, at: Point,
       ]),
     );
   const fontSize = Math.min(Math.max(13, size * 0.58), size * fontShare(text));
-  surface.text(text, x, y - (/[a-z]/.test(text) ? 0.8 : 0), {
+  const lowerCaseLift = /[a-z]/.test(text) ? 0.8 : 0;
+  surface.text(text, x, y - lowerCaseLift, {
     fill: ink,
     size: fontSize,
     bold: true,
     anchor: 'middle',
   });
-  // A letter already marks a wrong answer. A wrong step has its number, and so needs a badge.
+  // A small letter already marks a wrong answer. A wrong step has its number or capital, and so needs a badge.
   if (state !== 'wrong' || !/[\dA-Z]/.test(text)) return;
+  const colour = tileColour(palette, state);
   const [badgeX, badgeY, radius] = [x + size * 0.44, y - size * 0.44, size * 0.24];
   surface.path({ fill: palette.paper, stroke: colour }, (path) => circle(path, badgeX, badgeY, radius));
   surface.path({ stroke: colour, width: 1.2 }, (path) => cross(path, badgeX, badgeY, radius * 0.42));
@@ -155,6 +171,7 @@ function drawDisc(surface: Surface, palette: Palette, disc: Disc, time: number):
       cross(path, x, y, radius * 0.42);
     });
   const isBusy = state === 'working';
+  // A busy disc has the full blue of a right tile. A dot keeps that colour for its result.
   const fill = decides ? palette.ink : tileColour(palette, isBusy && !isDot ? 'right' : state);
   surface.path({ fill }, (path) => circle(path, x, y, radius));
   if (decides && isBusy && !isDot) ring(palette.series[BLUE], 3);
@@ -216,23 +233,19 @@ export function paintScript(surface: Surface, palette: Palette, script: Script, 
   for (const dot of dots) {
     const share = progressOf(dot, time);
     const { x, y } = measureRoute(dot.route).pointAt(share);
-    if (dots.length <= 24) drawTrail(surface, palette, dot.route, share, 4);
-    surface.path({ fill: palette.live }, (path) => circle(path, x, y, dots.length <= 24 ? 3.5 : 2));
+    if (dots.length <= MAX_TRAILS) drawTrail(surface, palette, dot.route, share, 4);
+    surface.path({ fill: palette.live }, (path) => circle(path, x, y, dots.length <= MAX_TRAILS ? 3.5 : 2));
   }
   for (const disc of script.discs) drawDisc(surface, palette, disc, time);
   for (const bar of script.bars) drawBar(surface, palette, bar, time);
   for (const { look, route, size } of tiles)
     if (route.length === 1) drawTile(surface, palette, look, route[0], size);
   for (const label of shown(script.labels)) drawLabel(surface, palette, label);
-  for (const tile of tiles)
-    if (tile.route.length > 1)
-      drawTile(
-        surface,
-        palette,
-        tile.look,
-        measureRoute(tile.route).pointAt(progressOf(tile, time)),
-        tile.size,
-      );
+  // Moving tiles pass over the labels, and resting ones lie under them.
+  for (const tile of tiles.filter(({ route }) => route.length > 1)) {
+    const at = measureRoute(tile.route).pointAt(progressOf(tile, time));
+    drawTile(surface, palette, tile.look, at, tile.size);
+  }
   for (const { text, ...rect } of script.pills) {
     surface.path({ fill: palette.ink }, (path) => roundedRect(path, rect, rect.height / 2));
     surface.text(text, rect.x + rect.width / 2, rect.y + rect.height / 2, {

@@ -1,4 +1,4 @@
-/** Divides the stage into one row per run: its name, its scene and its figures. */
+/** Divides the stage into one row per run: its name, its scene and its figures (the run's metrics). */
 import { sum } from 'd3';
 import { clamp, type Rect, type Size } from '../../drawing/draw/surface.ts';
 import type { StageRoom } from './writeScript.ts';
@@ -16,6 +16,8 @@ const COLUMN_GAP = 28;
 const PADDING = 4;
 /** A row gains nothing from more height than this multiple of its preferred height. */
 const MAX_GROWTH = 3;
+/** How far a row may shrink, as a share of its preferred height. */
+const MIN_HEIGHT_SHARE = { wide: 0.56, narrow: 0.66 };
 
 export interface StageRow extends StageRoom {
   /** The name and the figures are above the scene. */
@@ -36,48 +38,56 @@ export const isNarrowStage = (width: number): boolean => width < MIN_WIDE;
 export const figuresWidth = (width: number): number => clamp(width * 0.29, 150, 280);
 
 export function minStageHeight(agents: readonly number[], width: number): number {
-  if (!isNarrowStage(width)) return sum(agents, (n) => preferredHeight(n) * 0.56);
+  if (!isNarrowStage(width)) return sum(agents, (n) => preferredHeight(n) * MIN_HEIGHT_SHARE.wide);
   if (agents.length > 2) return agents.length * (NARROW_HEADER + LOW_NARROW_SCENE);
-  return sum(agents, (n) => NARROW_HEADER + clamp(preferredHeight(n) * 0.66, 82, 124));
+  return sum(agents, (n) => NARROW_HEADER + clamp(preferredHeight(n) * MIN_HEIGHT_SHARE.narrow, 82, 124));
 }
 
 /** `agents` has each run's number of agents. */
 export function layOutRows(agents: readonly number[], { width, height }: Size): StageRow[] {
-  const isNarrow = isNarrowStage(width);
-  const header = isNarrow ? NARROW_HEADER : 0;
+  const isStacked = isNarrowStage(width);
+  const header = isStacked ? NARROW_HEADER : 0;
   const growth = Math.min(MAX_GROWTH, (height - header * agents.length) / sum(agents, preferredHeight));
   let y = 0;
-  return agents.map((n): StageRow => {
+  return agents.map((n) => {
     const bounds = { x: 0, y, width, height: header + preferredHeight(n) * growth };
     y += bounds.height;
-    const inner = { y: bounds.y + header + PADDING, height: bounds.height - header - 2 * PADDING };
-    if (isNarrow) {
-      const [line, area] = [
-        { ...bounds, height: header },
-        { ...inner, x: 1, width: width - 2 },
-      ];
-      return {
-        bounds,
-        isNarrow,
-        isStacked: true,
-        area,
-        noteArea: area,
-        reserved: [],
-        name: line,
-        figures: line,
-      };
-    }
-    const right = width - figuresWidth(width) - COLUMN_GAP;
-    const name = { x: 0, y: bounds.y, width: NAME_WIDTH - 6, height: NAME_HEIGHT };
-    return {
-      bounds,
-      isNarrow: right - NAME_WIDTH < MIN_WIDE_SCENE,
-      isStacked: false,
-      name,
-      area: { ...inner, x: NAME_WIDTH, width: right - NAME_WIDTH },
-      noteArea: { y: bounds.y + 2, height: bounds.height - 4, x: 0, width: right + COLUMN_GAP / 2 },
-      reserved: [name],
-      figures: { ...bounds, x: right + COLUMN_GAP, width: figuresWidth(width) },
-    };
+    return isStacked ? layOutStacked(bounds) : layOutSideBySide(bounds);
   });
+}
+
+function layOutStacked(bounds: Rect): StageRow {
+  const header = { ...bounds, height: NARROW_HEADER };
+  const area = {
+    x: 1,
+    y: bounds.y + NARROW_HEADER + PADDING,
+    width: bounds.width - 2,
+    height: bounds.height - NARROW_HEADER - 2 * PADDING,
+  };
+  return {
+    bounds,
+    isNarrow: true,
+    isStacked: true,
+    area,
+    noteArea: area,
+    reserved: [],
+    name: header,
+    figures: header,
+  };
+}
+
+function layOutSideBySide(bounds: Rect): StageRow {
+  const { y, width, height } = bounds;
+  const sceneRight = width - figuresWidth(width) - COLUMN_GAP;
+  const name = { x: 0, y, width: NAME_WIDTH - 6, height: NAME_HEIGHT };
+  return {
+    bounds,
+    isNarrow: sceneRight - NAME_WIDTH < MIN_WIDE_SCENE,
+    isStacked: false,
+    name,
+    area: { x: NAME_WIDTH, y: y + PADDING, width: sceneRight - NAME_WIDTH, height: height - 2 * PADDING },
+    noteArea: { y: y + 2, height: height - 4, x: 0, width: sceneRight + COLUMN_GAP / 2 },
+    reserved: [name],
+    figures: { ...bounds, x: sceneRight + COLUMN_GAP, width: figuresWidth(width) },
+  };
 }

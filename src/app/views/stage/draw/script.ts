@@ -45,7 +45,10 @@ export interface Dot extends Span {
 
 export interface Link extends Span {
   route: Route;
-  /** A dotted link carries no messages. The others that are not solid mark messages that were sent. */
+  /**
+   * A `solid` line can carry messages, and a `dotted` one cannot. `used` is the trail that a message leaves, and `band`
+   * that of a crowd's messages. `read` leads from an answer to an agent that reads it in a debate.
+   */
   kind: 'solid' | 'dotted' | 'used' | 'read' | 'band';
   width?: number;
 }
@@ -139,7 +142,10 @@ export interface Draft extends StageScale {
   errors: readonly number[];
 }
 
-export const skillLetter = (skill: number): string => String.fromCharCode(65 + (skill % 26));
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+
+export const skillLetter = (skill: number): string =>
+  String.fromCharCode('A'.charCodeAt(0) + (skill % LETTERS.length));
 
 /** A step is known by its number, or by its skill where agents have specialties. */
 export function stepText({ steps, specialties }: TaskReplay, step: number): string {
@@ -147,15 +153,18 @@ export function stepText({ steps, specialties }: TaskReplay, step: number): stri
   return specialties ? skillLetter(steps[step].skill) : String(step + 1);
 }
 
+/** Whether a result is RIGHT or the number of a specific mistake. OPEN and WRONG name no answer. */
 export const isAnswer = (result: number): boolean => result !== OPEN && result !== WRONG;
+
+/** The index of the step in a task that is a single question. */
+export const ONLY_STEP = 0;
 
 /** In a task of one step, a tile is an answer, and equal letters are equal mistakes. */
 export function resultLook({ replay, errors }: Draft, step: number, result: number): TileLook {
   const state = result === RIGHT ? 'right' : isAnswer(result) ? 'wrong' : 'missing';
   if (replay.steps.length > 1) return { state, text: stepText(replay, step) };
   if (state !== 'wrong') return { state, text: state === 'right' ? '✓' : '' };
-  const index = errors.indexOf(result);
-  return { state, text: index >= 0 && index < 26 ? String.fromCharCode(97 + index) : '×' };
+  return { state, text: LETTERS[errors.indexOf(result)] ?? '×' };
 }
 
 export function addLabel(

@@ -18,10 +18,11 @@ export const INSTANT = 1e-6;
 /** Converts a simulated time in one of the replays to seconds on stage. */
 export type Timing = (replay: TaskReplay, time: number) => number;
 
+/** An event between two instants (see `instantOf`), and the least time that it gets on stage. */
 interface Interval {
   from: number;
   to: number;
-  seconds: number;
+  minSeconds: number;
 }
 
 /** The time since the task began, in whole multiples of INSTANT, so that it can be a key. */
@@ -30,28 +31,24 @@ const instantOf = ({ startedAt }: TaskReplay, time: number): number =>
 
 function listIntervals(replay: TaskReplay): Interval[] {
   const { readings, attempts, aborted, reviews, debates, messages, crashes, startedAt, endedAt } = replay;
-  const stretch = (events: readonly { from: number; to: number }[], seconds: number): Interval[] =>
-    events.map(({ from, to }) => ({ from: instantOf(replay, from), to: instantOf(replay, to), seconds }));
+  const lasting = (events: readonly { from: number; to: number }[], minSeconds: number): Interval[] =>
+    events.map(({ from, to }) => ({ from: instantOf(replay, from), to: instantOf(replay, to), minSeconds }));
   const byAgent = group(attempts, ({ agent }) => agent);
+  // From the arrival of each assignment to the end of the attempt that it asks for.
   const assigned = messages.flatMap(({ kind, recipients: [agent], steps: [step], from, to }) => {
     const own = kind === 'assignment' ? byAgent.get(agent) : undefined;
     const attempt = own?.find((one) => one.step === step && one.to > from);
     return attempt ? { from: to, to: attempt.to } : [];
   });
+  const crashMoments = crashes.map(({ at }) => ({ from: at, to: at }));
+  const worked = attempts.filter(({ cause }) => cause !== 'copied');
   return [
-    ...stretch([{ from: startedAt, to: endedAt }, ...readings, ...aborted], 0),
-    ...stretch(
-      crashes.map(({ at }) => ({ from: at, to: at })),
-      0,
-    ),
-    ...stretch(messages, MIN_SECONDS.message),
-    ...stretch(
-      attempts.filter(({ cause }) => cause !== 'copied'),
-      MIN_SECONDS.attempt,
-    ),
-    ...stretch(assigned, MIN_SECONDS.afterAssignment),
-    ...stretch(reviews, MIN_SECONDS.review),
-    ...stretch(debates, MIN_SECONDS.debate),
+    ...lasting([{ from: startedAt, to: endedAt }, ...readings, ...aborted, ...crashMoments], 0),
+    ...lasting(messages, MIN_SECONDS.message),
+    ...lasting(worked, MIN_SECONDS.attempt),
+    ...lasting(assigned, MIN_SECONDS.afterAssignment),
+    ...lasting(reviews, MIN_SECONDS.review),
+    ...lasting(debates, MIN_SECONDS.debate),
   ];
 }
 
@@ -63,14 +60,15 @@ export function createTiming(replays: readonly TaskReplay[]): Timing {
   const usualAttempt = median(
     replays.flatMap(({ attempts }) => attempts.map(({ from, to }) => to - from).filter(Boolean)),
   );
+  // At this rate, the median attempt takes its minimum time.
   const secondsPerInstant = (MIN_SECONDS.attempt * INSTANT) / (usualAttempt ?? 1);
   // Walks through the instants in order, and gives each its time on stage.
   const positions = new Map<number, number>();
   let position = 0;
   for (const [i, instant] of instants.entries()) {
     position += Math.min(MAX_GAP_SECONDS, secondsPerInstant * (instant - (instants[i - 1] ?? 0)));
-    for (const { from, seconds } of endingAt.get(instant) ?? [])
-      if (from < instant) position = Math.max(position, (positions.get(from) ?? 0) + seconds);
+    for (const { from, minSeconds } of endingAt.get(instant) ?? [])
+      if (from < instant) position = Math.max(position, (positions.get(from) ?? 0) + minSeconds);
     positions.set(instant, position);
   }
   const stretch = Math.min(
@@ -79,6 +77,7 @@ export function createTiming(replays: readonly TaskReplay[]): Timing {
   );
   return (replay, time) => {
     const instant = instantOf(replay, time);
+    // A time between two events takes the position of the earlier one.
     const known = positions.get(instant) ?? positions.get(instants.findLast((one) => one < instant) ?? 0);
     return stretch * (known ?? 0);
   };

@@ -15,6 +15,7 @@ import {
   addLink,
   ALWAYS,
   type Draft,
+  MOVE_SECONDS,
   moveFrom,
   resultLook,
   since,
@@ -23,16 +24,18 @@ import {
 } from './script.ts';
 
 export const MAX_TILE = 28;
-/** A task of one part. */
+/** The size of the tile of a task that has one step. */
 const LONE_TILE = 38;
 const CAPTION_OFFSET = 11;
 /** With the row's padding, this holds a caption under a tray of full height. */
 const CAPTION_ROOM = 15;
 const MIN_CAPTION_WIDTH = 44;
+/** A move to the answer that is longer than this takes more time. */
+const FAR_MOVE = { pixels: 220, seconds: 0.8 };
 export const PILL_FONT = { size: 14, bold: true };
 export const PILL_HEIGHT = 32;
 
-/** The largest grid of `count` cells within `room`, with its left edge at `x`. */
+/** The largest grid of `count` cells within `room`, with the middle of its left edge at (`x`, `middle`). */
 export function layOutTray(count: number, x: number, middle: number, room: Size, largest = MAX_TILE): Tray {
   const padding = room.width < 50 ? 3 : 5;
   const pitchFor = (columns: number): number =>
@@ -42,8 +45,11 @@ export function layOutTray(count: number, x: number, middle: number, room: Size,
       (room.height - 2 * padding) / Math.ceil(count / columns),
     );
   // Of the grids with the largest cells, the one that is nearest to a square and no taller than wide.
-  const options = range(Math.ceil(Math.sqrt(count)), count + 1).concat(range(1, Math.sqrt(count)).reverse());
-  const columns = options.reduce((best, one) => (pitchFor(one) > pitchFor(best) + 0.5 ? one : best));
+  const squareToWide = range(Math.ceil(Math.sqrt(count)), count + 1);
+  const squareToTall = range(1, Math.sqrt(count)).reverse();
+  const columns = [...squareToWide, ...squareToTall].reduce((best, next) =>
+    pitchFor(next) > pitchFor(best) + 0.5 ? next : best,
+  );
   const pitch = pitchFor(columns);
   const height = Math.ceil(count / columns) * pitch + 2 * padding;
   const y = middle - height / 2;
@@ -59,6 +65,7 @@ export const captionPoint = ({ x, y, width, height }: Tray): Point => ({
   y: y + height + CAPTION_OFFSET,
 });
 
+/** The two ends of a row's scene. Each is a tray: a box with a cell per step. */
 export interface Ends {
   task: Tray;
   answer: Tray;
@@ -78,25 +85,17 @@ export function addTrays(draft: Draft, room?: Size): Ends {
   };
   const largest = count === 1 && !isNarrow ? LONE_TILE : MAX_TILE;
   const task = layOutTray(count, area.x, axis, size, largest);
-  const answer = layOutTray(
-    count,
-    area.x + area.width - task.width - Math.max(1, (MIN_CAPTION_WIDTH - task.width) / 2),
-    axis,
-    size,
-    largest,
-  );
+  const captionOverhang = Math.max(1, (MIN_CAPTION_WIDTH - task.width) / 2);
+  const answer = layOutTray(count, area.x + area.width - task.width - captionOverhang, axis, size, largest);
   script.trays.push(task, answer);
-  addLabel(
-    draft,
-    count > 1 && task.width > 62 && !isNarrow ? `Task in ${count} parts` : 'Task',
-    captionPoint(task),
-  );
+  const fitsLongCaption = task.width > 62 && !isNarrow;
+  addLabel(draft, count > 1 && fitsLongCaption ? `Task in ${count} parts` : 'Task', captionPoint(task));
   addLabel(draft, 'Answer', captionPoint(answer));
   const [start, end] = [task.x + task.width, answer.x].map((x) => ({ x, y: axis }));
   return { task, answer, start, end, xAt: (share) => start.x + share * (end.x - start.x) };
 }
 
-/** When it shows that a step is in nobody's plan: as the work begins. */
+/** The start of the first attempt. From then on, a step that is in nobody's plan is shown as missing. */
 export const planningEnd = ({ replay, when }: Draft): number =>
   when(min(replay.attempts, ({ from }) => from) ?? replay.endedAt);
 
@@ -106,8 +105,8 @@ export function addWaitingTiles(draft: Draft, tray: Tray, leavesAt: ReadonlyMap<
   for (const [step, { code }] of replay.steps.entries()) {
     const tile = { route: [tray.cells[step]], size: tray.cellSize, step };
     const text = stepText(replay, step);
-    const left = replay.steps.length > 1 ? leavesAt.get(step) : undefined;
-    const to = code === OVERLOOKED ? planningEnd(draft) : (left ?? Infinity);
+    const takenAt = replay.steps.length > 1 ? leavesAt.get(step) : undefined;
+    const to = code === OVERLOOKED ? planningEnd(draft) : (takenAt ?? Infinity);
     const state = code === OVERLOOKED ? 'missing' : 'taken';
     script.tiles.push({ ...tile, from: -Infinity, to, look: { text, state: 'waiting' } });
     if (to < Infinity) script.tiles.push({ ...tile, ...since(to), look: { text, state } });
@@ -120,8 +119,8 @@ export function submitTile(draft: Draft, answer: Tray, step: number, route: Rout
   const { result } = replay.steps[step];
   const tile = { size: answer.cellSize, step, look: resultLook(draft, step, result) };
   const cell = answer.cells[step];
-  const isFar = route.length > 0 && cell.x - route[0].x > 220;
-  const move = result === OPEN ? { from: at, to: at } : moveFrom(at, isFar ? 0.8 : undefined);
+  const isFar = route.length > 0 && cell.x - route[0].x > FAR_MOVE.pixels;
+  const move = result === OPEN ? { from: at, to: at } : moveFrom(at, isFar ? FAR_MOVE.seconds : MOVE_SECONDS);
   if (result !== OPEN) script.tiles.push({ ...tile, ...move, route: [...route, cell] });
   script.tiles.push({ ...tile, ...since(move.to), route: [cell] });
   return move.to;
@@ -133,6 +132,7 @@ function nameRule({ rule, lead }: TaskReplay): string {
   return rule === 'check' ? 'Checker' : rule === 'join' ? 'Join' : 'Vote';
 }
 
+/** The rounded label of the team's rule: its centre, and its left and right ends. */
 export interface Pill extends Point {
   entry: Point;
   exit: Point;

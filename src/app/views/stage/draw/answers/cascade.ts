@@ -6,12 +6,16 @@
 import { range } from 'd3';
 import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
 import { bow, shift } from '../routes.ts';
-import { addLabel, addLink, type Draft, moveFrom, since } from '../script.ts';
+import { addLabel, addLink, type Draft, moveFrom, ONLY_STEP, since } from '../script.ts';
 import { addPill, type Ends, PILL_HEIGHT, submitTile } from '../trays.ts';
 import { addAttempts, addNote, addVoters, BEAT_SECONDS, deskOf, sendToPill } from './voters.ts';
 
 /** How far the way around the strong agent rises above the axis, if the row has room. */
 const BYPASS_HEIGHT = 44;
+/** A `bow` bulges by this share of its offset. */
+const BOW_BULGE = 0.75;
+/** How long the question takes to reach the strong agent. */
+const ASK_SECONDS = 0.4;
 
 /**
  * Adds a model cascade to the stage: the cheap agents answer first, and the strong one only if they differ.
@@ -22,43 +26,39 @@ export function addCascade(draft: Draft, ends: Ends): Cast {
   const strongAgent = replay.agents - 1;
   const cheap = addVoters(draft, ends, range(strongAgent), replay.attempts);
   const answers = addAttempts(draft, cheap, replay.attempts);
+  // The pill is the label "Agree?". `xAt` takes a share of the way from the task to the answer.
   const pill = addPill(draft, ends.xAt(isNarrow ? 0.58 : 0.54));
   const comparedAt = Math.max(0, ...sendToPill(draft, cheap, answers, pill));
   const strong = placeAgents(draft, [strongAgent], columnBox(draft, ends.xAt(isNarrow ? 0.75 : 0.78), 40));
   labelModel(draft, strong);
-  const [escalated] = addAttempts(draft, strong, replay.attempts);
+  const [strongAnswer] = addAttempts(draft, strong, replay.attempts);
 
   // Two routes lead from the decision to the answer: through the strong agent, and in a bow above it.
-  const start = shift(pill, 0, -PILL_HEIGHT / 2);
+  const pillTop = shift(pill, 0, -PILL_HEIGHT / 2);
   const peak = Math.max(area.y + 2, axis - BYPASS_HEIGHT);
-  const bypass = bow(start, { x: ends.end.x, y: start.y }, { x: 0, y: Math.min(0, peak - start.y) / 0.75 });
+  const bypass = bow(
+    pillTop,
+    { x: ends.end.x, y: pillTop.y },
+    { x: 0, y: Math.min(0, peak - pillTop.y) / BOW_BULGE },
+  );
   const route = [pill.exit, strong.entry(strongAgent)];
   addLink(draft, 'solid', route);
   addLink(draft, 'dotted', bypass);
   addLink(draft, 'dotted', [strong.exit(strongAgent), ends.end]);
   const between = { x: (route[0].x + route[1].x) / 2, y: axis };
-  if (escalated) {
-    const askedAt = Math.max(comparedAt, when(escalated.attempt.from));
-    script.dots.push({ route, ...moveFrom(askedAt, 0.4) });
-    script.links.push({ kind: 'used', route, ...since(askedAt + 0.4) });
+  if (strongAnswer) {
+    const askedAt = Math.max(comparedAt, when(strongAnswer.attempt.from));
+    script.dots.push({ route, ...moveFrom(askedAt, ASK_SECONDS) });
+    script.links.push({ kind: 'used', route, ...since(askedAt + ASK_SECONDS) });
     addLabel(draft, 'no', shift(between, 0, -11), { tone: 'ink', from: askedAt });
-  } else addLabel(draft, 'yes', shift(start, -6, -10), { tone: 'ink', anchor: 'end', from: comparedAt });
+  } else addLabel(draft, 'yes', shift(pillTop, -6, -10), { tone: 'ink', anchor: 'end', from: comparedAt });
 
-  const finalRoute = escalated ? [deskOf(strong, strongAgent)] : bypass;
-  const arrivedAt = submitTile(
-    draft,
-    ends.answer,
-    0,
-    finalRoute,
-    Math.max(comparedAt, escalated?.readyAt ?? 0) + BEAT_SECONDS,
-  );
-  if (replay.causes.length > 0)
-    addNote(
-      draft,
-      escalated ? 'strong model is wrong' : 'agreed on a mistake',
-      'wrong',
-      arrivedAt,
-      escalated ? finalRoute[0] : ends.answer.cells[0],
-    );
+  const finalRoute = strongAnswer ? [deskOf(strong, strongAgent)] : bypass;
+  const decidedAt = Math.max(comparedAt, strongAnswer?.readyAt ?? 0);
+  const answeredAt = submitTile(draft, ends.answer, ONLY_STEP, finalRoute, decidedAt + BEAT_SECONDS);
+  const hasFailed = replay.causes.length > 0;
+  if (hasFailed && strongAnswer) addNote(draft, 'strong model is wrong', 'wrong', answeredAt, finalRoute[0]);
+  else if (hasFailed)
+    addNote(draft, 'agreed on a mistake', 'wrong', answeredAt, ends.answer.cells[ONLY_STEP]);
   return cheap;
 }

@@ -8,7 +8,7 @@ import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import type { Cast } from '../cast.ts';
 import { shift } from '../routes.ts';
-import { addLabel, type Draft, isAnswer, moveFrom, resultLook } from '../script.ts';
+import { addLabel, type Draft, isAnswer, moveFrom, ONLY_STEP, resultLook } from '../script.ts';
 import { addPill, type Ends, PILL_HEIGHT, submitTile } from '../trays.ts';
 import { addPiles, type Pile } from './piles.ts';
 import { addNote, type Answer, BEAT_SECONDS, sendToPill } from './voters.ts';
@@ -52,8 +52,12 @@ export function addCheck(draft: Draft, ends: Ends, cast: Cast, answers: readonly
   addPiles(draft, piles, { width, tileSize, capacity: cast.agents.length, asBars: cast.isCrowd });
 
   const judgedAt = Math.max(when(replay.endedAt), ...arrivals.map((at) => moveFrom(at).to));
-  const answeredAt = submitTile(draft, ends.answer, 0, [pill.exit], judgedAt + BEAT_SECONDS);
-  addVerdictNotes(draft, verdicts, layout, { answerCell: ends.answer.cells[0], judgedAt, answeredAt });
+  const answeredAt = submitTile(draft, ends.answer, ONLY_STEP, [pill.exit], judgedAt + BEAT_SECONDS);
+  addVerdictNotes(draft, verdicts, layout, {
+    answerCell: ends.answer.cells[ONLY_STEP],
+    judgedAt,
+    answeredAt,
+  });
 }
 
 function sortByVerdict(answers: readonly Answer[], arrivals: readonly number[]): Verdicts {
@@ -92,10 +96,10 @@ function layOutSide(
   return rows.map(
     (members, row): Pile => ({
       at: rowStart(row),
-      look: isRight(members[0]) ? resultLook(draft, 0, RIGHT) : { state: 'wrong', text: '×' },
+      look: isRight(members[0]) ? resultLook(draft, ONLY_STEP, RIGHT) : { state: 'wrong', text: '×' },
       deliveries: members.map(({ result, arrivedAt }) => ({
         ...moveFrom(arrivedAt),
-        look: resultLook(draft, 0, result),
+        look: resultLook(draft, ONLY_STEP, result),
         route: [pill],
         isSent: false,
       })),

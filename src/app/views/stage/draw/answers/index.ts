@@ -4,7 +4,7 @@
  * to seconds of the animation. A `Cast` is a group of agents with their places (see ../cast.ts).
  */
 import { range } from 'd3';
-import type { Point } from '../../../drawing/draw/surface.ts';
+import type { Cast } from '../cast.ts';
 import { addCrashNote } from '../notes.ts';
 import { addLabel, type Draft } from '../script.ts';
 import { addTrays, addWaitingTiles } from '../trays.ts';
@@ -21,37 +21,41 @@ function pileShare({ replay, isNarrow }: Draft): number {
 }
 
 export function stageAnswers(draft: Draft): void {
-  const { replay, when } = draft;
+  const { replay } = draft;
   const ends = addTrays(draft);
   addWaitingTiles(draft, ends.task, new Map());
-  const debatedAt = replay.debates.at(0)?.to ?? Infinity;
-  const first = replay.attempts.filter(({ from }) => from < debatedAt);
-  const isDebate = replay.rule === 'debate';
-  const cast =
-    replay.rule === 'cascade' ? addCascade(draft, ends) : addVoters(draft, ends, range(replay.agents), first);
-  const placeOf = (agent: number): Point => cast.centre(agent);
-  const lie = replay.attempts.find(({ cause }) => cause === 'lie');
-  if (lie) addNote(draft, 'lied', 'wrong', when(lie.to), placeOf(lie.agent));
-  else addCrashNote(draft, placeOf);
-  if (replay.rule === 'cascade') return;
-  const answers = addAttempts(draft, cast, first);
+  if (replay.rule === 'cascade') {
+    const cheapAgents = addCascade(draft, ends);
+    return noteLieOrCrash(draft, cheapAgents);
+  }
+
+  const debate = replay.debates.at(0);
+  const beforeDebate = replay.attempts.filter(({ from }) => !debate || from < debate.to);
+  const cast = addVoters(draft, ends, range(replay.agents), beforeDebate);
+  noteLieOrCrash(draft, cast);
+  const answers = addAttempts(draft, cast, beforeDebate);
   if (replay.rule === 'check') return addCheck(draft, ends, cast, answers);
-  const final = replay.debates.length > 0 ? addDebate(draft, ends, cast, answers) : answers;
-  const arrived = addVote(draft, ends, cast, final, pileShare(draft));
-  const unasked = cast.agents.filter((agent) => !first.some((one) => one.agent === agent));
-  if (isDebate && replay.debates.length === 0)
-    addLabel(
-      draft,
-      'agreed: no debate',
-      { x: ends.xAt(pileShare(draft)), y: draft.axis - 27 },
-      { tone: 'ink', anchor: 'start', from: answers[0]?.readyAt ?? 0 },
-    );
-  if (replay.rule === 'lead' && unasked.length > replay.crashes.length)
-    addNote(
-      draft,
-      `${unasked.length} not asked`,
-      'ink',
-      arrived - BEAT_SECONDS,
-      placeOf(unasked[unasked.length - 1]),
-    );
+
+  const votes = debate ? addDebate(draft, ends, cast, answers) : answers;
+  const answeredAt = addVote(draft, ends, cast, votes, pileShare(draft));
+  if (replay.rule === 'debate' && !debate) {
+    const abovePile = { x: ends.xAt(pileShare(draft)), y: draft.axis - 27 };
+    addLabel(draft, 'agreed: no debate', abovePile, {
+      tone: 'ink',
+      anchor: 'start',
+      from: answers[0]?.readyAt ?? 0,
+    });
+  }
+  // The rule 'lead' stops asking once one answer is far enough ahead.
+  const unasked = cast.agents.filter((agent) => !beforeDebate.some((attempt) => attempt.agent === agent));
+  if (replay.rule === 'lead' && unasked.length > replay.crashes.length) {
+    const lastUnasked = cast.centre(unasked[unasked.length - 1]);
+    addNote(draft, `${unasked.length} not asked`, 'ink', answeredAt - BEAT_SECONDS, lastUnasked);
+  }
+}
+
+function noteLieOrCrash(draft: Draft, cast: Cast): void {
+  const lie = draft.replay.attempts.find(({ cause }) => cause === 'lie');
+  if (lie) addNote(draft, 'lied', 'wrong', draft.when(lie.to), cast.centre(lie.agent));
+  else addCrashNote(draft, cast.centre);
 }

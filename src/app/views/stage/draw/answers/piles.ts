@@ -5,16 +5,22 @@
 import { max } from 'd3';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { type Route, shift } from '../routes.ts';
-import { type Draft, MIXED, since, type Span, type TileLook } from '../script.ts';
+import { type Draft, MIXED, ONLY_STEP, since, type Span, type TileLook } from '../script.ts';
 
+/** Room for the number after a bar. */
 const COUNT_WIDTH = 30;
+/** The pitch is the distance between the centres of neighbouring tiles. Below this, piles become bars. */
 const MIN_PITCH = 14;
+const TILE_GAP = 2;
+/** After a pile's last tile. */
+const END_GAP = 3;
 
 /** One answer on its way to a pile. */
 export interface Delivery extends Span {
   look: TileLook;
   /** The way to the pile's left edge. */
   route: Route;
+  /** It travels in a message, and so has a trail. */
   isSent: boolean;
 }
 
@@ -35,31 +41,41 @@ export interface PileRoom {
 }
 
 /** Returns the right edge of each pile. */
-export function addPiles({ script }: Draft, piles: readonly Pile[], room: PileRoom): Point[] {
-  const { width, tileSize, capacity } = room;
+export function addPiles(draft: Draft, piles: readonly Pile[], room: PileRoom): Point[] {
   const longest = max(piles, ({ deliveries }) => deliveries.length) ?? 1;
-  const pitch = Math.min(tileSize + 2, width / longest);
+  const pitch = Math.min(room.tileSize + TILE_GAP, room.width / longest);
   const asBars = room.asBars || pitch < MIN_PITCH;
-  const size = asBars ? tileSize : pitch - 2;
-  const lengthPerTile = Math.max(8, width - size - COUNT_WIDTH) / capacity;
-  return piles.map(({ at, look, deliveries }) => {
-    const head = shift(at, size / 2);
-    for (const [i, { route, ...delivery }] of deliveries.entries()) {
-      const place = shift(head, asBars ? 0 : i * pitch);
-      // The answers of a crowd that leave together travel as one tile.
-      if (asBars && i > 0 && delivery.from === deliveries[i - 1].from) continue;
-      const tile = { size, step: 0, look: asBars ? look : delivery.look };
-      script.tiles.push({ ...delivery, ...tile, route: [...route, place] });
-      if (!asBars || i === 0) script.tiles.push({ ...tile, ...since(delivery.to), route: [place] });
-    }
-    if (!asBars) return shift(at, size + (deliveries.length - 1) * pitch + 3);
-    script.bars.push({
-      ...shift(at, size + 3),
-      look,
-      lengthPerTile,
-      arrivals: deliveries.map(({ to }) => to),
-    });
-    const length = look.text === MIXED ? COUNT_WIDTH : deliveries.length * lengthPerTile;
-    return shift(at, size + length + COUNT_WIDTH + 3);
-  });
+  return piles.map((pile) => (asBars ? addBar(draft, pile, room) : addTileRow(draft, pile, pitch)));
+}
+
+/** Each answer moves to a place of its own, and rests there. */
+function addTileRow({ script }: Draft, { at, deliveries }: Pile, pitch: number): Point {
+  const size = pitch - TILE_GAP;
+  const firstPlace = shift(at, size / 2);
+  for (const [i, delivery] of deliveries.entries()) {
+    const place = shift(firstPlace, i * pitch);
+    const tile = { size, step: ONLY_STEP, look: delivery.look };
+    script.tiles.push({ ...delivery, ...tile, route: [...delivery.route, place] });
+    script.tiles.push({ ...tile, ...since(delivery.to), route: [place] });
+  }
+  return shift(at, size + (deliveries.length - 1) * pitch + END_GAP);
+}
+
+/** All answers move to one tile, and the bar beside it grows with each. */
+function addBar({ script }: Draft, { at, look, deliveries }: Pile, room: PileRoom): Point {
+  const size = room.tileSize;
+  const place = shift(at, size / 2);
+  const tile = { size, step: ONLY_STEP, look };
+  for (const [i, delivery] of deliveries.entries()) {
+    // Answers that leave together travel as one tile.
+    if (i > 0 && delivery.from === deliveries[i - 1].from) continue;
+    script.tiles.push({ ...delivery, ...tile, route: [...delivery.route, place] });
+    if (i === 0) script.tiles.push({ ...tile, ...since(delivery.to), route: [place] });
+  }
+  const lengthPerTile = Math.max(8, room.width - size - COUNT_WIDTH) / room.capacity;
+  const arrivals = deliveries.map(({ to }) => to);
+  script.bars.push({ ...shift(at, size + END_GAP), look, lengthPerTile, arrivals });
+  // A pile of different answers has a text such as "12 others" in place of the bar.
+  const length = look.text === MIXED ? COUNT_WIDTH : deliveries.length * lengthPerTile;
+  return shift(at, size + length + COUNT_WIDTH + END_GAP);
 }

@@ -3,19 +3,20 @@
  * timed marks, while it is being built (see ../script.ts). `when` converts a simulated time to seconds of the
  * animation. A `Cast` is a group of agents with their places (see ../cast.ts).
  */
-import { groups, max, sort } from 'd3';
+import { groups, max, sort, sum } from 'd3';
 import { RIGHT } from '../../../../../engine/contract/work.ts';
-import type { Point } from '../../../drawing/draw/surface.ts';
+import { clamp, type Point } from '../../../drawing/draw/surface.ts';
 import type { Cast } from '../cast.ts';
-import { curve, shift } from '../routes.ts';
-import { addLink, type Draft, isAnswer, MIXED, resultLook, since } from '../script.ts';
-import { addPill, type Ends, submitTile } from '../trays.ts';
-import { addPiles, type Pile } from './piles.ts';
+import { curve, type Route, shift } from '../routes.ts';
+import { addLink, type Draft, isAnswer, MIXED, ONLY_STEP, resultLook, since, type Tone } from '../script.ts';
+import { addPill, type Ends, type Pill, submitTile } from '../trays.ts';
+import { addPiles, type Delivery, type Pile } from './piles.ts';
 import { addNote, type Answer, BEAT_SECONDS, deliver, MAX_BAND, portOf } from './voters.ts';
 
-const MAX_PILES = 5;
+/** The limit on the number of piles depends on the height, within these bounds. */
+const [MIN_PILES, MAX_PILES] = [3, 5];
 /** The answers of more agents pile up as bars. */
-const MAX_PILED = 12;
+const MAX_AGENTS_WITH_TILES = 12;
 
 /** At most `limit` piles, the winner's first. The rarest answers share the last, but the right one keeps its own. */
 function groupAnswers(answers: readonly Answer[], winner: number, limit: number): Answer[][] {
@@ -34,40 +35,92 @@ function groupAnswers(answers: readonly Answer[], winner: number, limit: number)
   return [...kept, sort(ranked.filter((pile) => !kept.includes(pile)).flat(), ({ readyAt }) => readyAt)];
 }
 
+const isMixed = (pile: readonly Answer[]): boolean =>
+  pile.some(({ attempt }) => attempt.result !== pile[0].attempt.result);
+
 /** Says why the first pile won, and what became of the right answer. */
 function addVoteNotes(
   draft: Draft,
-  groupsOfAnswers: readonly Answer[][],
+  piles: readonly Answer[][],
   places: readonly Point[],
   from: number,
 ): void {
-  const results = groupsOfAnswers.map(([{ attempt }]) => attempt.result);
-  const [top, second] = groupsOfAnswers;
-  const right = results.indexOf(RIGHT);
-  const isTie =
-    second?.length === top?.length && second?.every(({ attempt }) => attempt.result === results[1]);
-  if (!top) return;
+  const [winners, runnersUp = []] = piles;
+  if (!winners) return;
+  const note = (pile: number, text: string, tone: Tone): void =>
+    addNote(draft, text, tone, from, places[pile]);
   const { rule, lead = 0 } = draft.replay;
-  if (rule === 'lead' && top.length - (second?.length ?? 0) < lead && !isTie)
-    addNote(draft, 'all asked: most votes win', 'ink', from, places[0]);
-  else if (isTie) addNote(draft, 'a tie: the earlier one wins', 'ink', from, places[0]);
-  else if (right !== 0 && top.length > 1)
-    addNote(
-      draft,
-      `${top.length} share mistake “${resultLook(draft, 0, results[0]).text}”`,
-      'wrong',
-      from,
-      places[0],
-    );
-  if (right > 0)
-    addNote(
-      draft,
-      groupsOfAnswers[right].length === top.length ? 'right, but lost the tie' : 'right, but outvoted',
-      'right',
-      from,
-      places[right],
-    );
-  else if (right < 0) addNote(draft, 'no right answer given', 'wrong', from, places[places.length - 1]);
+  const margin = winners.length - runnersUp.length;
+  const { result } = winners[0].attempt;
+  if (margin === 0 && !isMixed(runnersUp)) note(0, 'a tie: the earlier one wins', 'ink');
+  else if (rule === 'lead' && margin < lead) note(0, 'all asked: most votes win', 'ink');
+  else if (result !== RIGHT && winners.length > 1)
+    note(0, `${winners.length} share mistake “${resultLook(draft, ONLY_STEP, result).text}”`, 'wrong');
+
+  if (result === RIGHT) return;
+  const rightPile = piles.findIndex(([{ attempt }]) => attempt.result === RIGHT);
+  if (rightPile < 0) note(piles.length - 1, 'no right answer given', 'wrong');
+  else if (piles[rightPile].length === winners.length) note(rightPile, 'right, but lost the tie', 'right');
+  else note(rightPile, 'right, but outvoted', 'right');
+}
+
+/** Each agent of a column sends its answer along a line of its own. */
+function sendSeparately(draft: Draft, answers: readonly Answer[], target: Point): Delivery[] {
+  const deliveries = answers.map((answer) => deliver(draft, answer, curve(answer.port, target)));
+  for (const { route, from, to } of deliveries)
+    draft.script.links.push({ kind: 'solid', route, ...since(from) }, { kind: 'used', route, ...since(to) });
+  return deliveries;
+}
+
+const bandWidth = (crowd: Cast, answerCount: number): number =>
+  Math.max(1.5, (MAX_BAND * 1.6 * answerCount) / Math.max(crowd.agents.length, 16));
+
+/** The answers of a crowd share a band, which widens as each of them leaves. */
+function sendAlongBand(draft: Draft, crowd: Cast, answers: readonly Answer[], route: Route): Delivery[] {
+  const deliveries = answers.map((answer) => deliver(draft, answer, route));
+  for (const [i, { from }] of deliveries.entries()) {
+    const to = deliveries[i + 1]?.from ?? Infinity;
+    if (to > from) draft.script.links.push({ kind: 'band', route, width: bandWidth(crowd, i + 1), from, to });
+  }
+  return deliveries;
+}
+
+/** Gives each group of answers a row that starts at `x`, and sends the answers there. */
+function sendToPiles(
+  draft: Draft,
+  cast: Cast,
+  grouped: readonly Answer[][],
+  x: number,
+  tileSize: number,
+): Pile[] {
+  const { area, axis } = draft;
+  const rowHeight = Math.min(tileSize + 10, (area.height - 8) / Math.max(1, grouped.length));
+  // The bands leave a crowd one above the other, centred on the axis.
+  let bandTop = axis - sum(grouped, ({ length }) => bandWidth(cast, length)) / 2;
+  return grouped.map((answers, row): Pile => {
+    const at = { x, y: axis + (row - (grouped.length - 1) / 2) * rowHeight };
+    const target = shift(at, -2);
+    const bandStart = { x: answers[0].port.x + 2, y: bandTop + bandWidth(cast, answers.length) / 2 };
+    bandTop += bandWidth(cast, answers.length);
+    const deliveries = cast.isCrowd
+      ? sendAlongBand(draft, cast, answers, curve(bandStart, target))
+      : sendSeparately(draft, answers, target);
+    return { at, deliveries, look: isMixed(answers) ? { state: 'wrong', text: MIXED } : deliveries[0].look };
+  });
+}
+
+/** The agents are linked straight to the rule until the first answer leaves or a debate begins. */
+function addInitialLinks(draft: Draft, cast: Cast, piles: readonly Pile[], pill: Pill): void {
+  const { replay, axis, when } = draft;
+  const linkedUntil = Math.min(
+    ...piles.map(({ deliveries }) => deliveries[0].from),
+    ...replay.debates.map(({ from }) => when(from)),
+  );
+  const ports = cast.isCrowd
+    ? [{ x: portOf(cast, 0).x, y: axis }]
+    : cast.agents.map((agent) => portOf(cast, agent));
+  for (const port of ports)
+    addLink(draft, 'solid', curve(port, pill.entry), { from: -Infinity, to: linkedUntil });
 }
 
 /** The piles start at `pileShare` of the way from the task to the answer. Returns when the winner reaches the answer. */
@@ -78,69 +131,35 @@ export function addVote(
   answers: readonly Answer[],
   pileShare: number,
 ): number {
-  const { replay, area, axis, script, when, isNarrow } = draft;
+  const { replay, area, when, isNarrow } = draft;
   const pill = addPill(draft, ends.end.x - (isNarrow ? 10 : 18), ends.end);
   const tileSize = isNarrow ? 16 : Math.max(cast.tileSize, 20);
-  const limit = Math.max(3, Math.min(MAX_PILES, Math.floor((area.height - 20) / (tileSize + 5))));
-  const grouped = groupAnswers(answers, replay.steps[0].result, limit);
-  const pitch = Math.min(tileSize + 10, (area.height - 8) / Math.max(1, grouped.length));
+  const fittingPiles = Math.floor((area.height - 20) / (tileSize + 5));
+  const grouped = groupAnswers(
+    answers,
+    replay.steps[ONLY_STEP].result,
+    clamp(fittingPiles, MIN_PILES, MAX_PILES),
+  );
   const x = ends.xAt(pileShare);
-
-  // Each answer travels to its pile. Those of a crowd share a band, which widens with their number.
-  const bandWidth = (count: number): number =>
-    Math.max(1.5, (MAX_BAND * 1.6 * count) / Math.max(cast.agents.length, 16));
-  let bandTop = axis - grouped.reduce((sum, { length }) => sum + bandWidth(length), 0) / 2;
-  const piles = grouped.map((pile, i): Pile => {
-    const at = { x, y: axis + (i - (grouped.length - 1) / 2) * pitch };
-    const band = curve({ x: pile[0].port.x + 2, y: bandTop + bandWidth(pile.length) / 2 }, shift(at, -2));
-    bandTop += bandWidth(pile.length);
-    const deliveries = pile.map((answer) =>
-      deliver(draft, answer, cast.isCrowd ? band : curve(answer.port, shift(at, -2))),
-    );
-    for (const [count, { route, from, to }] of deliveries.entries()) {
-      const next = deliveries[count + 1]?.from ?? Infinity;
-      if (cast.isCrowd && next > from)
-        script.links.push({ kind: 'band', route, width: bandWidth(count + 1), from, to: next });
-      if (!cast.isCrowd)
-        script.links.push({ kind: 'solid', route, ...since(from) }, { kind: 'used', route, ...since(to) });
-    }
-    const isMixed = pile.some(({ attempt }) => attempt.result !== pile[0].attempt.result);
-    return { at, deliveries, look: isMixed ? { state: 'wrong', text: MIXED } : deliveries[0].look };
-  });
+  const piles = sendToPiles(draft, cast, grouped, x, tileSize);
   const width = pill.entry.x - x - (isNarrow ? 6 : 20);
   const pileEnds = addPiles(draft, piles, {
     width,
     tileSize,
     capacity: cast.agents.length,
     // A crowd has no tiles of its own to explain a long pile of different answers.
-    asBars: cast.agents.length > MAX_PILED || (cast.isCrowd && piles.some(({ look }) => look.text === MIXED)),
+    asBars:
+      cast.agents.length > MAX_AGENTS_WITH_TILES ||
+      (cast.isCrowd && piles.some(({ look }) => look.text === MIXED)),
   });
 
-  // The agents are linked straight to the rule until the first answer leaves, and the piles once they are complete.
-  const linkedUntil = Math.min(
-    ...piles.map(({ deliveries }) => deliveries[0].from),
-    ...replay.debates.map(({ from }) => when(from)),
-  );
-  const ports = cast.isCrowd
-    ? [{ x: portOf(cast, 0).x, y: axis }]
-    : cast.agents.map((agent) => portOf(cast, agent));
-  for (const port of ports)
-    addLink(draft, 'solid', curve(port, pill.entry), { from: -Infinity, to: linkedUntil });
+  addInitialLinks(draft, cast, piles, pill);
+  const completedAt = piles.map(({ deliveries }) => max(deliveries, ({ to }) => to) ?? 0);
   for (const [i, edge] of pileEnds.entries())
-    addLink(draft, 'solid', curve(edge, pill.entry), since(max(piles[i].deliveries, ({ to }) => to) ?? 0));
-  const countedAt = Math.max(
-    when(replay.endedAt),
-    max(
-      piles.flatMap(({ deliveries }) => deliveries),
-      ({ to }) => to,
-    ) ?? 0,
-  );
-  addVoteNotes(
-    draft,
-    grouped,
-    pileEnds.map((edge) => shift(edge, -8)),
-    countedAt,
-  );
+    addLink(draft, 'solid', curve(edge, pill.entry), since(completedAt[i]));
+  const countedAt = Math.max(when(replay.endedAt), ...completedAt);
+  const notePlaces = pileEnds.map((edge) => shift(edge, -8));
+  addVoteNotes(draft, grouped, notePlaces, countedAt);
   const route = pileEnds.length > 0 ? curve(shift(pileEnds[0], -tileSize / 2), pill.entry) : [];
-  return submitTile(draft, ends.answer, 0, route, countedAt + BEAT_SECONDS);
+  return submitTile(draft, ends.answer, ONLY_STEP, route, countedAt + BEAT_SECONDS);
 }

@@ -7,7 +7,7 @@ import type { ReplayAttempt } from '../../../../../engine/contract/replay.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { type Cast, columnBox, labelModel, placeAgents } from '../cast.ts';
 import { curve, type Route, shift } from '../routes.ts';
-import { addLink, type Draft, moveFrom, resultLook, since, type Tone } from '../script.ts';
+import { addLink, type Draft, moveFrom, ONLY_STEP, resultLook, since, type Tone } from '../script.ts';
 import type { Ends, Pill } from '../trays.ts';
 import type { Delivery } from './piles.ts';
 
@@ -41,7 +41,7 @@ export function addAttempts(draft: Draft, cast: Cast, attempts: readonly ReplayA
   const { script, when, replay } = draft;
   const members = new Set(cast.agents);
   const own = attempts.filter(({ agent }) => members.has(agent));
-  const tileAt = (agent: number) => ({ route: [deskOf(cast, agent)], size: cast.tileSize, step: 0 });
+  const tileAt = (agent: number) => ({ route: [deskOf(cast, agent)], size: cast.tileSize, step: ONLY_STEP });
   if (!cast.isCrowd) {
     for (const { agent, from, to } of [...own, ...replay.aborted.filter((one) => members.has(one.agent))])
       script.tiles.push({
@@ -51,7 +51,7 @@ export function addAttempts(draft: Draft, cast: Cast, attempts: readonly ReplayA
         look: { state: 'working', text: '?' },
       });
     for (const { agent, to, result } of own)
-      script.tiles.push({ ...tileAt(agent), ...since(when(to)), look: resultLook(draft, 0, result) });
+      script.tiles.push({ ...tileAt(agent), ...since(when(to)), look: resultLook(draft, ONLY_STEP, result) });
   }
   // An agent that tries again submits its last answer.
   const latest = new Map(own.map((attempt) => [attempt.agent, attempt]));
@@ -79,7 +79,7 @@ export function addVoters(
 
 export const deliver = (draft: Draft, { attempt, readyAt }: Answer, route: Route): Delivery => ({
   ...moveFrom(readyAt + BEAT_SECONDS / 2, SEND_SECONDS),
-  look: resultLook(draft, 0, attempt.result),
+  look: resultLook(draft, ONLY_STEP, attempt.result),
   route,
   isSent: true,
 });
@@ -89,12 +89,13 @@ export function sendToPill(draft: Draft, cast: Cast, answers: readonly Answer[],
   const { script, axis } = draft;
   const routeFrom = (port: Point): Route =>
     curve(cast.isCrowd ? { x: port.x + 2, y: axis } : port, pill.entry);
+  // A crowd has one link and one message for all its agents.
   for (const agent of cast.isCrowd ? [0] : cast.agents)
     addLink(draft, 'solid', routeFrom(portOf(cast, agent)));
   return answers.map((answer, i) => {
     const { route, ...delivery } = deliver(draft, answer, routeFrom(answer.port));
     if (!cast.isCrowd) {
-      script.tiles.push({ ...delivery, route, size: cast.tileSize, step: 0 });
+      script.tiles.push({ ...delivery, route, size: cast.tileSize, step: ONLY_STEP });
       script.links.push({ kind: 'used', route, ...since(delivery.to) });
     } else if (i === 0) {
       script.links.push({

@@ -2,14 +2,17 @@
  * Workers do the steps and report to an orchestrator, perhaps through managers. Without one, each works alone. A
  * `Draft` holds the script, the list of timed marks, while it is being built (see ../script.ts). `when` converts a
  * simulated time to seconds of the animation.
+ *
+ * A job is one attempt at a step. Its tile moves from the task to the worker's desk, then to the inbox of the agent that
+ * it is reported to, and from there to the answer, or back to a desk for a redo.
  */
 import { max, sort } from 'd3';
 import type { ReplayMessage } from '../../../../../engine/contract/replay.ts';
 import { RIGHT } from '../../../../../engine/contract/work.ts';
 import type { Point } from '../../../drawing/draw/surface.ts';
 import { addFailureNotes, addMismatchNote, namePart } from '../notes.ts';
-import { curve, measureRoute, type Route, shift } from '../routes.ts';
-import { addLink, type Draft, type Note, resultLook, stepText, type TileLook } from '../script.ts';
+import { curve, measureRoute, shift } from '../routes.ts';
+import { addLink, type Draft, type Note, resultLook, stepText, type Tile, type TileLook } from '../script.ts';
 import { INSTANT } from '../timing.ts';
 import { addTrays, addWaitingTiles, type Ends, submitTile } from '../trays.ts';
 import { type Job, listJobs } from './jobs.ts';
@@ -33,17 +36,12 @@ interface Scene extends Tree, Places {
   rejections: Map<number, Note>;
 }
 
-function addTile(
-  { draft, tileSize }: Scene,
-  step: number,
-  look: TileLook,
-  route: Route,
-  from: number,
-  to: number,
-): void {
-  if (to > from) draft.script.tiles.push({ look, route, from, to, size: tileSize, step });
+/** A tile rests if its route is one point. `from` and `to` are seconds of the animation. */
+function addTile({ draft, tileSize }: Scene, tile: Omit<Tile, 'size'>): void {
+  if (tile.to > tile.from) draft.script.tiles.push({ ...tile, size: tileSize });
 }
 
+/** Draws messages that carry no tile. */
 function addDots({ draft, between, castOf, workers }: Scene, messages: Iterable<ReplayMessage>): void {
   for (const { sender, recipients, from, to } of messages)
     for (const recipient of recipients) {
@@ -87,22 +85,17 @@ function addWork(scene: Scene, job: Job, isFirst: boolean): Point {
   const returned = scene.returning.get(job);
   if (returned) {
     sendTile(scene, returned.look, assignment, returned.place, desk);
-    addTile(scene, step, look, [desk], assignedAt, end);
+    addTile(scene, { step, look, route: [desk], from: assignedAt, to: end });
     return desk;
   }
   addDots(scene, assignment);
   const leaves = Math.min(Math.max(start, assignedAt), end);
+  // A worker that redoes a step without a new assignment already has its tile.
   const isFetched = isFirst || assignment.length > 0;
   const arrives = isFetched ? Math.min(leaves + FETCH_SECONDS, (leaves + end) / 2) : leaves;
-  addTile(
-    scene,
-    step,
-    look,
-    [ends.task.cells[step], ...curve(ends.start, workers.entry(agent)), desk],
-    leaves,
-    arrives,
-  );
-  addTile(scene, step, look, [desk], arrives, end);
+  const taskToDesk = [ends.task.cells[step], ...curve(ends.start, workers.entry(agent)), desk];
+  addTile(scene, { step, look, route: taskToDesk, from: leaves, to: arrives });
+  addTile(scene, { step, look, route: [desk], from: arrives, to: end });
   leavesAt.set(step, Math.min(leaves, leavesAt.get(step) ?? Infinity));
   return desk;
 }
@@ -120,12 +113,12 @@ function noteRejection(
   desk: Point,
 ): void {
   const { step, result } = job.attempt;
-  const way = redo.assignment.at(-1);
+  const hopBack = redo.assignment.at(-1);
   if (rejections.has(step)) return;
   const isFalseAlarm = result === RIGHT;
-  const onTheWay = way && measureRoute(between(way.recipients[0], way.sender)).pointAt(0.45);
+  const onTheWay = hopBack && measureRoute(between(hopBack.recipients[0], hopBack.sender)).pointAt(0.45);
   rejections.set(step, {
-    text: `${namePart(draft, step)}${isFalseAlarm ? 'right, but' : 'wrong:'} ${way ? 'sent back' : 'redone'}`,
+    text: `${namePart(draft, step)}${isFalseAlarm ? 'right, but' : 'wrong:'} ${hopBack ? 'sent back' : 'redone'}`,
     tone: isFalseAlarm ? 'ink' : 'wrong',
     from: verdictTimeOf(draft, job),
     at: onTheWay && !keepsResults ? onTheWay : desk,
@@ -134,45 +127,70 @@ function noteRejection(
   });
 }
 
-/** Reports a result and keeps it until it is sent back or the step is settled. Returns its place, unless it is redone. */
-function addResult(
-  scene: Scene,
+/** What becomes of a job's result. Times are seconds of the animation. */
+interface Verdict {
+  judgedAt: number;
+  isRejected: boolean;
+  /** The job that does the step again after the rejection. */
+  redo?: Job;
+  /** Whether this result's tile travels back to the worker of the redo. */
+  isReturned: boolean;
+  shownUntil: number;
+}
+
+/** `settledAt` is the time of the last verdict among `stepJobs`, the jobs of the same step. */
+function findVerdict(
+  { draft, returning }: Scene,
   job: Job,
-  others: readonly Job[],
-  desk: Point,
+  stepJobs: readonly Job[],
   settledAt: number,
-): Point | undefined {
-  const { draft, returning } = scene;
-  const { attempt, report, review } = job;
-  const look = resultLook(draft, attempt.step, attempt.result);
-  const [arrival, judgedAt] = [arrivalOf(draft, job), verdictTimeOf(draft, job)];
-  const isRejected = review?.isRejected ?? attempt.hasPassedTests === false;
-  const redo = others.find(
-    (one) => isRejected && one !== job && draft.when(one.attempt.from) >= judgedAt - INSTANT,
-  );
-  // Of several results that went into one review, only the most common one is sent back.
-  const isReturned = redo && !returning.has(redo) && (review ?? attempt).result === attempt.result;
-  let until = redo ? judgedAt : settledAt;
-  if (isReturned)
-    until = redo.assignment[0] ? draft.when(redo.assignment[0].from) : judgedAt + LINGER_SECONDS;
-  const holder = report.at(-1)?.recipients[0];
-  const stay = { from: arrival - CLEARANCE_SECONDS, to: until + CLEARANCE_SECONDS };
-  const isMoved = holder !== undefined || (until > arrival && !scene.keepsResults);
-  const place = isMoved ? scene.inInbox(holder ?? attempt.agent, stay) : desk;
-  const judged = { ...look, isRinged: isRejected };
-  if (scene.keepsResults) {
-    if (isMoved) addTile(scene, attempt.step, look, [desk], draft.when(attempt.to), judgedAt);
-    const kept: TileLook = redo ? { state: 'redoing', text: look.text } : judged;
-    addTile(scene, attempt.step, kept, [desk], isMoved ? judgedAt : until, Infinity);
+): Verdict {
+  const { attempt, review } = job;
+  const judgedAt = verdictTimeOf(draft, job);
+  const isRejected = review ? review.isRejected : attempt.hasPassedTests === false;
+  const verdict = { judgedAt, isRejected, isReturned: false };
+  const redo =
+    isRejected &&
+    stepJobs.find((other) => other !== job && draft.when(other.attempt.from) >= judgedAt - INSTANT);
+  if (!redo) return { ...verdict, shownUntil: settledAt };
+  // Of several results that went into one review, only the most common one is sent back, and only once.
+  const isOutvoted = review !== undefined && review.result !== attempt.result;
+  if (isOutvoted || returning.has(redo)) return { ...verdict, redo, shownUntil: judgedAt };
+  const [firstHop] = redo.assignment;
+  const shownUntil = firstHop ? draft.when(firstHop.from) : judgedAt + LINGER_SECONDS;
+  return { ...verdict, redo, isReturned: true, shownUntil };
+}
+
+/** Moves a result from its desk to where it waits for its verdict, and returns that place. */
+function addResult(scene: Scene, job: Job, desk: Point, verdict: Verdict): Point {
+  const { draft, keepsResults } = scene;
+  const { attempt, report } = job;
+  const { judgedAt, isRejected, redo, isReturned, shownUntil } = verdict;
+  const rest = (look: TileLook, at: Point, from: number, to: number): void =>
+    addTile(scene, { step: attempt.step, look, route: [at], from, to });
+  const unjudged = resultLook(draft, attempt.step, attempt.result);
+  const judged = { ...unjudged, isRinged: isRejected };
+
+  const arrivedAt = arrivalOf(draft, job);
+  const recipient = report.at(-1)?.recipients[0];
+  // An unreported result waits in its author's own inbox if the desk has no room to keep it.
+  const leavesDesk = recipient !== undefined || (shownUntil > arrivedAt && !keepsResults);
+  const stay = { from: arrivedAt - CLEARANCE_SECONDS, to: shownUntil + CLEARANCE_SECONDS };
+  const place = leavesDesk ? scene.inInbox(recipient ?? attempt.agent, stay) : desk;
+  if (keepsResults) {
+    // A copy stays on the desk until the end.
+    if (leavesDesk) rest(unjudged, desk, draft.when(attempt.to), judgedAt);
+    const kept: TileLook = redo ? { state: 'redoing', text: judged.text } : judged;
+    rest(kept, desk, leavesDesk ? judgedAt : shownUntil, Infinity);
   }
-  sendTile(scene, look, report, desk, place);
-  addTile(scene, attempt.step, look, [place], arrival, Math.min(judgedAt, until));
-  addTile(scene, attempt.step, judged, [place], judgedAt, until);
-  if (isReturned) {
-    returning.set(redo, { look: judged, place });
-    noteRejection(scene, job, redo, scene.keepsResults ? desk : place);
+  sendTile(scene, unjudged, report, desk, place);
+  rest(unjudged, place, arrivedAt, Math.min(judgedAt, shownUntil));
+  rest(judged, place, judgedAt, shownUntil);
+  if (redo && isReturned) {
+    scene.returning.set(redo, { look: judged, place });
+    noteRejection(scene, job, redo, keepsResults ? desk : place);
   }
-  return redo ? undefined : place;
+  return place;
 }
 
 /** All attempts at one step. Returns when its result reaches the answer. */
@@ -180,20 +198,18 @@ function addStep(scene: Scene, step: number, jobs: readonly Job[]): number {
   const { draft, ends, castOf, tileSize } = scene;
   const { orchestrator, steps } = draft.replay;
   const settledAt = max(jobs, (job) => verdictTimeOf(draft, job)) ?? 0;
-  let from: Point | undefined;
+  // Where the tile for the answer starts: at a result that was not redone, by preference the submitted one.
+  let origin: Point | undefined;
   for (const job of jobs) {
-    const place = addResult(scene, job, jobs, addWork(scene, job, job === jobs[0]), settledAt);
-    if (place && (!from || job.attempt.result === steps[step].result)) from = place;
+    const desk = addWork(scene, job, job === jobs[0]);
+    const verdict = findVerdict(scene, job, jobs, settledAt);
+    const place = addResult(scene, job, desk, verdict);
+    if (!verdict.redo && (!origin || job.attempt.result === steps[step].result)) origin = place;
   }
   const lastStop = orchestrator >= 0 ? castOf(orchestrator).exit(orchestrator) : ends.end;
-  from ??= lastStop;
-  return submitTile(
-    draft,
-    ends.answer,
-    step,
-    from.x < lastStop.x - tileSize ? curve(from, lastStop) : [from],
-    settledAt,
-  );
+  origin ??= lastStop;
+  const route = origin.x < lastStop.x - tileSize ? curve(origin, lastStop) : [origin];
+  return submitTile(draft, ends.answer, step, route, settledAt);
 }
 
 /** The note on the earliest mistake that was caught, or else on the earliest false alarm. */
@@ -217,23 +233,17 @@ export function stageDelegation(draft: Draft): void {
     rejections: new Map(),
   };
   const unused = new Set(replay.messages);
-  const jobs = listJobs(draft, unused);
+  const jobs = listJobs(replay, unused);
   const arrivals = new Map<number, number>();
-  for (const [step, own] of sort(jobs, ([, [{ attempt }]]) => attempt.from))
-    arrivals.set(step, addStep(scene, step, own));
+  for (const [step, stepJobs] of sort(jobs, ([, [firstJob]]) => firstJob.attempt.from))
+    arrivals.set(step, addStep(scene, step, stepJobs));
   for (const step of replay.steps.keys())
     if (!jobs.has(step)) arrivals.set(step, submitTile(draft, ends.answer, step, [], when(replay.endedAt)));
   addDots(scene, unused);
   for (const { agent, step, from, to } of replay.aborted) {
     const span = { from: when(from), to: when(to) };
-    addTile(
-      scene,
-      step,
-      { state: 'working', text: stepText(replay, step) },
-      [scene.atDesk(agent, span)],
-      span.from,
-      span.to,
-    );
+    const look: TileLook = { state: 'working', text: stepText(replay, step) };
+    addTile(scene, { step, look, route: [scene.atDesk(agent, span)], ...span });
   }
   addWaitingTiles(draft, ends.task, scene.leavesAt);
   const placeOf = (agent: number): Point => tree.castOf(agent).centre(agent);

@@ -12,10 +12,13 @@ import type { Tree } from './tree.ts';
 const MIN_TILE = 15;
 /** Leaves room for the rings of two rejected tiles. */
 const GAP = 7;
+/** Between a worker and its first tile. */
+const DESK_MARGIN = 6;
 const DESK_PLACES = 5;
+/** The places of an inbox in the order in which they fill, in tiles to the right of its agent. */
 const INBOX_COLUMNS = [0, -1, 1, -2, 2, -3];
 
-/** Each call takes the first place that no other tile has during the span. */
+/** Each call takes the first place that no other tile has during the span, or else the very first. */
 export interface Places {
   tileSize: number;
   /** Whether there is room for every result to stay beside its worker. */
@@ -31,7 +34,7 @@ export function createPlaces({ area, replay }: Draft, { workers, castOf, deskWid
     ({ agent }) => agent,
   );
   const mostAttempts = max(attemptCounts.values()) ?? 1;
-  const fittingSize = (deskWidth - 6) / mostAttempts - GAP;
+  const fittingSize = (deskWidth - DESK_MARGIN) / mostAttempts - GAP;
   const keepsResults = !workers.isCrowd && fittingSize >= MIN_TILE;
   const size = Math.max(Math.min(workers.tileSize, keepsResults ? fittingSize : Infinity), MIN_TILE);
   const taken: (Point & Span)[] = [];
@@ -45,7 +48,7 @@ export function createPlaces({ area, replay }: Draft, { workers, castOf, deskWid
   };
   const deskOf = (agent: number): Point[] =>
     range(Math.max(DESK_PLACES, keepsResults ? mostAttempts : 0)).map((i) =>
-      shift(workers.exit(agent), size / 2 + 6 + i * (size + GAP)),
+      shift(workers.exit(agent), size / 2 + DESK_MARGIN + i * (size + GAP)),
     );
   return {
     tileSize: size,
@@ -53,6 +56,7 @@ export function createPlaces({ area, replay }: Draft, { workers, castOf, deskWid
     atDesk: (agent, span) => take(deskOf(agent), span),
     inInbox(agent, span) {
       const cast = castOf(agent);
+      // A worker's inbox is its desk, except for the first place.
       if (cast === workers) return take(deskOf(agent).slice(1), span);
       const { x, y } = cast.centre(agent);
       const radius = x - cast.entry(agent).x;
