@@ -10,17 +10,20 @@ import {
 import { MAX_AGENTS, type Measure } from '../../content/overview/systems.ts';
 import { formatCount } from '../common/format.ts';
 
-/** The axis ends this far above the curve, which leaves room for the value. */
+/** The y-axis extends to this multiple of the highest value, which leaves room for the dot's label. */
 const HEADROOM = 1.25;
-/** Between these sizes, the current one fits between the labels of the axis's ends. */
+/** The y of the x-axis, as a percentage of the plot's height. */
+const BOTTOM = 100;
+/** A size is a number of agents. Outside this range, its label on the x-axis would overlap those at the ends. */
 const LABELLED_SIZES = { min: 5, max: 31 };
-/** The value's label fits to the right of the dot below the first size, and to its left from the second on. */
-const LABEL_FITS = { rightBelow: 38, leftFrom: 6 };
+/** The sizes at which the plot has room for the value on each side of the dot. */
+const VALUE_FITS_RIGHT_BELOW = 38;
+const VALUE_FITS_LEFT_FROM = 6;
 
 /** Where the value goes beside the dot: off the curve, and inside the plot at both of its ends. */
 function chooseLabelSide(agents: number, isRising: boolean): 'right' | 'above' | 'left' {
-  if (!isRising && agents < LABEL_FITS.rightBelow) return 'right';
-  return agents < LABEL_FITS.leftFrom ? 'above' : 'left';
+  if (!isRising && agents < VALUE_FITS_RIGHT_BELOW) return 'right';
+  return agents < VALUE_FITS_LEFT_FROM ? 'above' : 'left';
 }
 
 interface SizeCurveProps {
@@ -31,11 +34,11 @@ interface SizeCurveProps {
   agents: number;
 }
 
-/** A measure against the number of agents, with a dot at the current number. Positions are percentages. */
+/** A measure against the number of agents, with a dot at the current number. Positions are percentages of the plot. */
 export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps): ReactNode {
   const x = scaleLinear([1, MAX_AGENTS], [0, 100]);
-  const best = max(curve, ({ value }) => value) ?? 1;
-  const y = scaleLinear([0, HEADROOM * (measure.unit === '%' ? 100 : best)], [100, 0]);
+  const highest = measure.unit === '%' ? 100 : (max(curve, ({ value }) => value) ?? 1);
+  const y = scaleLinear([0, HEADROOM * highest], [BOTTOM, 0]);
   const toXY = (point: CurvePoint): [number, number] => [x(point.agents), y(point.value)];
   const points = curve.map(toXY);
   // Beyond the largest size that was measured on a real system, the line is dashed.
@@ -45,12 +48,13 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
   const dashed = curve.slice(solid.length - 1);
   const pathOf = (part: readonly CurvePoint[]): string => line().curve(curveMonotoneX)(part.map(toXY)) ?? '';
   const areaUnder = area()
-    .y0(100)
+    .y0(BOTTOM)
     .y1(([, top]) => top)
     .curve(curveMonotoneX);
-  // In a chain of agents, each one after the first rewrites the work, so the axis counts from 0.
-  const noun = measure.countsRewrites ? 'rewrite' : 'agent';
-  const offset = measure.countsRewrites ? 1 : 0;
+  // In a chain, each agent after the first rewrites the work, so n agents are labelled as n − 1 rewrites.
+  const countAt = (size: number): number => (measure.countsRewrites ? size - 1 : size);
+  const formatSize = (size: number): string =>
+    formatCount(countAt(size), measure.countsRewrites ? 'rewrite' : 'agent');
   const place = (point: CurvePoint): CSSProperties => ({
     left: `${x(point.agents)}%`,
     top: `${y(point.value)}%`,
@@ -59,7 +63,7 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
   const isRising = agents < findLandmarks(curve).plateau;
   const side = chooseLabelSide(agents, isRising);
   const readings = [...new Set([1, agents, MAX_AGENTS])].map(
-    (size) => `${formatValue(valueAt(curve, size), measure)} with ${formatCount(size - offset, noun)}`,
+    (size) => `${formatValue(valueAt(curve, size), measure)} with ${formatSize(size)}`,
   );
   return (
     <div className="overview-curve" role="img" aria-label={`${measure.label}: ${readings.join(', ')}.`}>
@@ -67,7 +71,7 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
       <div className="overview-plot">
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
           <path className="overview-area" d={areaUnder(points) ?? ''} />
-          <path className="overview-guide" d={`M${x(agents)},${y(value)}V100`} />
+          <path className="overview-guide" d={`M${x(agents)},${y(value)}V${BOTTOM}`} />
           <path className="overview-line" d={pathOf(solid)} />
           {dashed.length > 1 && <path className="overview-line extrapolated" d={pathOf(dashed)} />}
         </svg>
@@ -90,11 +94,11 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
         </strong>
       </div>
       <div className="overview-axis">
-        <span>{1 - offset}</span>
+        <span>{countAt(1)}</span>
         {agents >= LABELLED_SIZES.min && agents <= LABELLED_SIZES.max && (
-          <b style={{ left: `${x(agents)}%` }}>{agents - offset}</b>
+          <b style={{ left: `${x(agents)}%` }}>{countAt(agents)}</b>
         )}
-        <span>{formatCount(MAX_AGENTS - offset, noun)}</span>
+        <span>{formatSize(MAX_AGENTS)}</span>
       </div>
     </div>
   );

@@ -8,18 +8,20 @@ import { ChartOverridesContext, usePlayground } from './context.ts';
 import { fitFrame, planFrame } from './store/frame.ts';
 import type { Views } from './useViews.ts';
 
+/** The code of the curves loads late, so that it does not delay the main picture. */
 async function loadCurves() {
   await afterFirstPicture();
   return (await import('./scaling/SmallCurves.tsx')).SmallCurves;
 }
 
 interface FrameChartsProps extends Pick<Views, 'offered'> {
+  /** The most charts that there is room for. */
   limit?: number;
   /** Where the limit leaves no room for both, keeps an example's scaling curve rather than its live chart. */
   prefersCurve?: boolean;
 }
 
-/** The charts that accompany a picture: the live ones, then the scaling curves. */
+/** The charts that accompany a picture: those of the playing run, then small versions of the Scaling tab's curves. */
 export function FrameCharts({
   offered,
   limit = Infinity,
@@ -27,22 +29,23 @@ export function FrameCharts({
 }: FrameChartsProps): ReactNode {
   const document = usePlayground('document');
   const { hidesCurves } = use(ChartOverridesContext);
-  // A challenge's goal plot and goal lines are among the live charts.
+  // A challenge draws its goals on the live charts, so curves must not replace them.
   const hasGoals = use(ChartGoalsContext) !== null;
-  const allowsCurve = offered.includes('scaling') && !hidesCurves && !hasGoals;
+  const hasScalingTab = offered.includes('scaling');
+  const allowsCurve = hasScalingTab && !hidesCurves && !hasGoals;
   const plan = planFrame(usePlayground('catalog'), document, allowsCurve);
-  // How many live charts and how many scaling curves to show.
-  const { live, curves } = fitFrame(plan, limit, prefersCurve);
+  const { live: liveCount, curves: curveCount } = fitFrame(plan, limit, prefersCurve);
   const placeholder = <div className="playground-tile" aria-busy="true" />;
-  const fallback = <ChartList from={live} limit={curves} />;
+  // If the scenario turns out to have no curve, the next live charts take the room.
+  const fallback = <ChartList from={liveCount} limit={curveCount} />;
   return (
     <>
-      <ChartList limit={live} />
-      {curves > 0 && (
+      <ChartList limit={liveCount} />
+      {curveCount > 0 && (
         <ErrorBoundary key={document.example} name="Scaling">
           <Lazy
             load={loadCurves}
-            props={{ limit: curves, placeholder, fallback }}
+            props={{ limit: curveCount, placeholder, fallback }}
             placeholder={placeholder}
           />
         </ErrorBoundary>

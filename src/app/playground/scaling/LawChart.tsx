@@ -37,7 +37,7 @@ export interface ReferenceLine extends FormulaLine {
 
 interface LawChartProps extends CurveStyle, Pick<ChartSpec, 'x' | 'markers'> {
   curves: readonly ColouredCurve[];
-  /** Drawn only as values, because a speed-up would be a conclusion. */
+  /** Means over runs of which many failed. They are left out of speed-up and efficiency charts. */
   failing?: readonly FailingPoints[];
   axes: Axes;
   reference?: ReferenceLine;
@@ -100,6 +100,14 @@ function comparisonSeries(props: LawChartProps, { smallest, largest, highest }: 
   return series;
 }
 
+/** The values at which the laws' lines and the tops of their bands end, if the y-axis should extend to them. */
+function listPredictions(laws: readonly ChartSeries[], axes: Axes, highest: number): number[] {
+  return laws
+    .flatMap(({ y, high }) => (high ? [y, high] : [y]))
+    .map((values) => values[values.length - 1])
+    .filter((end) => end > 0 && (isLogY(axes) || end < MAX_PREDICTION_RATIO * highest));
+}
+
 /** The law that all curves share, or else each curve's label with its own law. */
 function nameLaws({ curves, subject }: LawChartProps): string {
   const names = curves.map((curve) => describeLaw(curve, subject).at(0));
@@ -107,25 +115,26 @@ function nameLaws({ curves, subject }: LawChartProps): string {
   return names.flatMap((name, i) => (name === undefined ? [] : `${curves[i].label}: ${name}`)).join(' · ');
 }
 
-/** Values along an axis with their intervals, their formulas or fitted laws, and a reference line. */
+/**
+ * Plots a measure against a size `n`, such as the number of agents. Each curve has its measured points and the line
+ * of its law: a formula or a fit. `subject` describes the measure, and `show` chooses values, speed-up and so on.
+ */
 export function LawChart(props: LawChartProps): ReactNode {
   const { curves, x, subject, unit, axes, show, markers, selected, caption, actions, onSelect } = props;
   const { peak, notes = {} } = props;
-  const points = curves.map((curve) => ({
+  const measured = curves.map((curve) => ({
     ...pointSeries(curve, props),
     ...(Object.hasOwn(notes, curve.label) && { notes: [notes[curve.label]] }),
   }));
   const laws = curves.flatMap((curve) => lawSeries(curve, props));
   const smallest = Math.min(...curves.map((curve) => curve.points[0].n));
-  const largest = Math.max(...[...points, ...laws].flatMap((series) => Array.from(series.x)));
-  const highest = Math.max(...points.flatMap(({ y }) => Array.from(y)));
-  // The end of each law's line and of its band, which the y-axis must cover. The 0 for no band is filtered out.
-  const predicted = laws
-    .flatMap(({ y, high }) => [y[y.length - 1], high?.[high.length - 1] ?? 0])
-    .filter((end) => end > 0 && (isLogY(axes) || end < MAX_PREDICTION_RATIO * highest));
+  const largest = Math.max(...[...measured, ...laws].flatMap((series) => Array.from(series.x)));
+  const highest = Math.max(...measured.flatMap(({ y }) => Array.from(y)));
   const comparisons = comparisonSeries(props, { smallest, largest, highest });
   const peaks = peak ? [peakSeries(peak)] : [];
-  const named = nameLaws(props);
+  const lawNames = nameLaws(props);
+  // The measured series come first, so they have the indices of their curves. Only they can be selected.
+  const isCurve = (series: number): boolean => series < curves.length;
   return (
     <div className="scaling-law-chart">
       <Chart
@@ -133,9 +142,9 @@ export function LawChart(props: LawChartProps): ReactNode {
         y={{
           ...valueAxis(show, subject.label, unit, subject.formatSize(smallest)),
           log: isLogY(axes),
-          include: predicted,
+          include: listPredictions(laws, axes, highest),
         }}
-        series={[...points, ...comparisons, ...laws, ...peaks]}
+        series={[...measured, ...comparisons, ...laws, ...peaks]}
         markers={markers}
         labelWidth={LABEL_WIDTH}
         labels="direct"
@@ -145,14 +154,13 @@ export function LawChart(props: LawChartProps): ReactNode {
         selected={
           selected && {
             series: selected.curve,
-            index: Array.from(points[selected.curve]?.x ?? []).indexOf(selected.n),
+            index: Array.from(measured[selected.curve]?.x ?? []).indexOf(selected.n),
           }
         }
-        // The curves' points are the first series, and only they can be selected.
-        onSelect={onSelect && (({ series, x: n }) => series < curves.length && onSelect(series, n))}
-        onSelectLabel={onSelect && ((series) => series < curves.length && onSelect(series))}
+        onSelect={onSelect && (({ series, x: n }) => isCurve(series) && onSelect(series, n))}
+        onSelectLabel={onSelect && ((series) => isCurve(series) && onSelect(series))}
       />
-      {named && <p className="scaling-law-names muted">{named}</p>}
+      {lawNames && <p className="scaling-law-names muted">{lawNames}</p>}
     </div>
   );
 }

@@ -1,11 +1,14 @@
-/** Where the discs of a review line stand: the waiting items in a crowd, and each server beside the item that it holds. */
+/**
+ * Lays out the picture of a queue for review, which reviewLine.ts draws. Waiting items are discs in a horizontal lane.
+ * Each server (a reviewer) has a desk: a cell of a grid, which it shares with the item that it is working on.
+ */
 import { range, sort } from 'd3';
 import type { QueueItem } from '../../../../engine/contract/scene.ts';
 import { clamp, type Point, type Rect } from '../../drawing/draw/surface.ts';
 
 const DISC_GAP = 1.5;
-/** The distance between the heights that a disc tries. */
-const HEIGHT_STEP = 2;
+/** The search for a free place moves up and down in steps of this many pixels. */
+const Y_STEP = 2;
 const MAX_SERVER_RADIUS = 11;
 /** A desk is about this many times as wide as high. */
 const DESK_ASPECT = 1.5;
@@ -21,26 +24,27 @@ export interface Disc extends Circle {
 export type RadiusOf = (item: QueueItem) => number;
 
 function overlaps(a: Circle, b: Circle): boolean {
-  const [dx, dy, apart] = [a.x - b.x, a.y - b.y, a.radius + b.radius + DISC_GAP];
-  return dx * dx + dy * dy < apart * apart;
+  const [dx, dy] = [a.x - b.x, a.y - b.y];
+  const minDistance = a.radius + b.radius + DISC_GAP;
+  return dx * dx + dy * dy < minDistance * minDistance;
 }
 
-/** The free height nearest to the middle of the lane. In a full lane, the disc lies over others at its edge. */
-function findFreeHeight(x: number, radius: number, placed: readonly Disc[], lane: Rect): number {
+/** The free y nearest to the middle of the lane. In a full lane, the disc lies over others at its edge. */
+function findFreeY(x: number, radius: number, placed: readonly Disc[], lane: Rect): number {
   const middle = lane.y + lane.height / 2;
-  const reach = Math.max(0, lane.height / 2 - radius);
+  const maxOffset = Math.max(0, lane.height / 2 - radius);
   const near = placed.filter((other) => Math.abs(other.x - x) < other.radius + radius + DISC_GAP);
   const isFree = (y: number): boolean => !near.some((other) => overlaps({ x, y, radius }, other));
-  for (let offset = 0; offset <= reach; offset += HEIGHT_STEP) {
+  for (let offset = 0; offset <= maxOffset; offset += Y_STEP) {
     if (isFree(middle + offset)) return middle + offset;
     if (isFree(middle - offset)) return middle - offset;
   }
-  return middle + reach;
+  return middle + maxOffset;
 }
 
 /**
- * A beeswarm with the front of the queue on the right and `pitch` between places. The largest discs are placed first,
- * so that they move steadily along the middle.
+ * A beeswarm with the front of the queue on the right and `pitch` pixels between places. `item.at` is the place in
+ * line, from 0. The largest discs are placed first, so that they move steadily along the middle.
  */
 export function placeWaiting(
   items: readonly QueueItem[],
@@ -53,13 +57,14 @@ export function placeWaiting(
   for (const item of sort(items, (one) => -radiusOf(one))) {
     const radius = radiusOf(item);
     const x = clamp(right - (item.at + 0.5) * pitch, lane.x + radius, right - radius);
-    placed.push({ item, x, y: findFreeHeight(x, radius, placed, lane), radius });
+    placed.push({ item, x, y: findFreeY(x, radius, placed, lane), radius });
   }
   return placed;
 }
 
 /** A grid with a desk for each server. */
 export function listDesks(count: number, area: Rect): Rect[] {
+  // Solves desk width = DESK_ASPECT × desk height, with count / columns rows.
   const columns = Math.max(1, Math.round(Math.sqrt((count * area.width) / (DESK_ASPECT * area.height))));
   const [width, height] = [area.width / columns, area.height / Math.ceil(count / columns)];
   return range(count).map((desk) => ({
@@ -80,6 +85,7 @@ export function placeServer({ x, y, width, height }: Rect): Circle {
 export function placeHeld(item: QueueItem, radiusOf: RadiusOf, desk: Rect): Disc {
   const server = placeServer(desk);
   const right = server.x - server.radius - DISC_GAP;
-  const radius = clamp(Math.min(right - desk.x, desk.height) / 2, 0, radiusOf(item));
+  const fittingRadius = Math.min(right - desk.x, desk.height) / 2;
+  const radius = clamp(fittingRadius, 0, radiusOf(item));
   return { item, x: right - radius, y: server.y, radius };
 }

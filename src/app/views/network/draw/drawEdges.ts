@@ -22,6 +22,18 @@ const MAX_SHORTCUTS = 250;
 const MAX_STRONG_LINKS = 20;
 const MAX_ADDED_LINKS = 2000;
 
+/** Traffic is scaled to at least this weight, so that a single message does not look heavy. */
+const MIN_HEAVIEST = 4;
+
+/** The agents at its two ends. */
+type Edge = [number, number];
+
+const undirected = ({ from, to }: { from: number; to: number }): Edge => [
+  Math.min(from, to),
+  Math.max(from, to),
+];
+const fadeIfMany = ({ length }: readonly Edge[]): number => Math.min(1, Math.sqrt(MAX_STRONG_LINKS / length));
+
 export const cutStyle = (palette: Palette) => ({ stroke: palette.series[ORANGE], dash: [2, 4], width: 1.3 });
 export const slowStyle = (palette: Palette) => ({ stroke: palette.series[OCHRE], dash: [7, 3], width: 1.6 });
 export const repairStyle = (palette: Palette) => ({ stroke: palette.series[GREEN], width: 2 });
@@ -30,12 +42,13 @@ export const shortcutStyle = ({ palette, glyphs }: NetworkFrame) => ({
   stroke: findGlyph(glyphs, 'links') ? palette.muted : palette.ink,
   width: 1.2,
 });
+/** For traffic that was inferred, or that need not follow a link of the topology. */
 export const INDIRECT_DASH = [4, 3];
 
 export function strokeEdges(
   surface: Surface,
   frame: NetworkFrame,
-  edges: readonly [number, number][],
+  edges: readonly Edge[],
   style: PathStyle,
 ): void {
   for (let first = 0; first < edges.length; first += EDGES_PER_PATH) {
@@ -47,7 +60,7 @@ export function strokeEdges(
 }
 
 /** Edges fade as their total length approaches the area of the picture, so that dense graphs stay light. */
-function edgeOpacity({ projection }: NetworkFrame, edges: readonly [number, number][]): number {
+function edgeOpacity({ projection }: NetworkFrame, edges: readonly Edge[]): number {
   const limit = projection.width / 2;
   const length = edges.reduce((sum, [a, b]) => sum + Math.min(limit, edgeLength(projection, a, b)), 0);
   return clamp(0.17 * Math.sqrt((projection.width * projection.height) / length), 0.1, 0.85);
@@ -61,25 +74,23 @@ function drawTraffic(surface: Surface, frame: NetworkFrame): void {
   const isBlocked = blockedTest(frame.links, data.n);
   const running = frame.traffic.filter(({ from, to }) => from !== to && alive[from] && alive[to]);
   const open = running.filter(({ from, to }) => !isBlocked(from, to));
-  const blocked = running
-    .filter(({ from, to }) => isBlocked(from, to))
-    .map(({ from, to }): [number, number] => [Math.min(from, to), Math.max(from, to)]);
+  const blocked = running.filter(({ from, to }) => isBlocked(from, to)).map(undirected);
   strokeEdges(surface, frame, blocked, cutStyle(palette));
-  // Measured traffic is that of a trace.
-  const isMeasured = Boolean(open[0]?.unit);
+  const isFromTrace = Boolean(open[0]?.unit);
   // A module's own directed links, such as who informed whom, would be lost among the recent traffic.
-  if (findGlyph(frame.glyphs, 'links')?.isDirected && !isMeasured) return;
-  const heaviest = Math.max(4, max(open, ({ weight }) => weight) ?? 0);
+  if (findGlyph(frame.glyphs, 'links')?.isDirected && !isFromTrace) return;
+  const heaviest = Math.max(MIN_HEAVIEST, max(open, ({ weight }) => weight) ?? 0);
   const opacity = edgeOpacity(
     frame,
     open.map(({ from, to }) => [from, to]),
   );
   // Between nodes with glyphs, plain lines leave the attention to the nodes and the moving messages.
   const isPlain = favoursNodes(frame.glyphs, data);
-  const offset = isPlain && !isMeasured ? 0 : laneOffset(frame);
-  if (offset === 0)
+  const offset = isPlain && !isFromTrace ? 0 : laneOffset(frame);
+  const hasLanePerDirection = offset !== 0;
+  if (!hasLanePerDirection)
     drawTrafficLines(surface, frame, open, { heaviest, opacity: isPlain ? 0.5 * opacity : opacity });
-  else drawTrafficArrows(surface, frame, open, { heaviest, opacity, offset, isMeasured });
+  else drawTrafficArrows(surface, frame, open, { heaviest, opacity, offset, isFromTrace });
 }
 
 /** A line per pair, which is more opaque the closer its weight is to `heaviest`. */
@@ -104,15 +115,16 @@ function drawTrafficArrows(
   surface: Surface,
   frame: NetworkFrame,
   traffic: Traffic,
-  look: { heaviest: number; opacity: number; offset: number; isMeasured: boolean },
+  look: { heaviest: number; opacity: number; offset: number; isFromTrace: boolean },
 ): void {
   const { palette, projection } = frame;
-  const { heaviest, opacity, offset, isMeasured } = look;
-  // Measured weights are the subject of the picture; recent traffic is background.
-  const emphasis = isMeasured ? 2 : 1;
+  const { heaviest, opacity, offset, isFromTrace } = look;
+  // A trace's weights are the subject of the picture; recent traffic is background.
+  const emphasis = isFromTrace ? 2 : 1;
   const colour = mix(palette.paper, palette.muted, Math.min(1, 0.85 * opacity * emphasis));
   const size = Math.min(offset, 4.8);
   for (const { from, to, weight, inferred } of traffic) {
+    // The arrow stops short of the node. Places on an edge are shares of its length.
     const gap = (nodeRadius(frame, to) + 4) / edgeLength(projection, from, to);
     const tail = pointOnEdge(projection, from, to, 0, offset);
     const tip = pointOnEdge(projection, from, to, 1 - gap, offset);
@@ -125,11 +137,11 @@ function drawTrafficArrows(
 }
 
 /** On a ring of mostly short links, the few that span more than a tenth of it. */
-export function listShortcuts(frame: NetworkFrame): [number, number][] {
+export function listShortcuts(frame: NetworkFrame): Edge[] {
   const { n, targets } = frame.data.graph;
   // Only a ring has curved links.
   if (!frame.projection.curved) return [];
-  const shortcuts: [number, number][] = [];
+  const shortcuts: Edge[] = [];
   forEachLink(frame, (a, b) => {
     const distanceAlongRing = Math.min(b - a, n - b + a);
     if (distanceAlongRing > Math.max(4, n / 10)) shortcuts.push([a, b]);
@@ -138,9 +150,10 @@ export function listShortcuts(frame: NetworkFrame): [number, number][] {
   return shortcuts.length <= Math.min(MAX_SHORTCUTS, targets.length / 8) ? shortcuts : [];
 }
 
+/** The repair links. `addedLinks` is a flat list with two agents per link. */
 export function drawAddedLinks(surface: Surface, frame: NetworkFrame): void {
   const links = listPairs(frame.addedLinks.subarray(0, 2 * MAX_ADDED_LINKS));
-  const opacity = Math.min(1, Math.sqrt(MAX_STRONG_LINKS / links.length), 1.6 * edgeOpacity(frame, links));
+  const opacity = Math.min(fadeIfMany(links), 1.6 * edgeOpacity(frame, links));
   strokeEdges(surface, frame, links, { ...repairStyle(frame.palette), opacity });
 }
 
@@ -155,9 +168,9 @@ function drawLosses(surface: Surface, { losses, projection, palette, data }: Net
   for (const { from, to, weight } of losses) {
     const { x, y } = pointOnEdge(projection, from, to, DROP_PROGRESS);
     surface.path({ stroke: palette.series[ORANGE], width }, (path) => cross(path, x, y, size));
-    const side = projection.x[to] < projection.x[from] ? -1 : 1;
+    const towardsRecipient = projection.x[to] < projection.x[from] ? -1 : 1;
     const style = { fill: palette.series[ORANGE], halo: palette.paper, size: 11, anchor: 'middle' } as const;
-    if (!areFragments && weight > 1) surface.text(`${weight}`, x + 13 * side, y - 5, style);
+    if (!areFragments && weight > 1) surface.text(`${weight}`, x + 13 * towardsRecipient, y - 5, style);
   }
 }
 
@@ -165,34 +178,37 @@ function drawLosses(surface: Surface, { losses, projection, palette, data }: Net
 export function drawChangedLinks(surface: Surface, frame: NetworkFrame): void {
   for (const { from, to, factor } of frame.links.links) {
     const style = (factor === 0 ? cutStyle : slowStyle)(frame.palette);
-    strokeEdges(surface, frame, [[Math.min(from, to), Math.max(from, to)]], style);
+    strokeEdges(surface, frame, [undirected({ from, to })], style);
   }
 }
 
-/** Everything under the nodes. It changes rarely, so the screen caches it. */
-export function drawEdges(surface: Surface, frame: NetworkFrame): void {
+function drawTopology(surface: Surface, frame: NetworkFrame): void {
   const { palette, alive, links } = frame;
-  drawSides(surface, frame);
   const isBlocked = blockedTest(links, frame.data.n);
-  const open: [number, number][] = [];
-  const unused: [number, number][] = [];
-  const blocked: [number, number][] = [];
-  const shortcuts: [number, number][] = [];
+  const open: Edge[] = [];
+  const toCrashed: Edge[] = [];
+  const blocked: Edge[] = [];
+  const shortcuts: Edge[] = [];
   const { n } = frame.data;
   const shortcutKeys = new Set(listShortcuts(frame).map(([a, b]) => a * n + b));
   forEachLink(frame, (a, b) => {
     if (isBlocked(a, b)) blocked.push([a, b]);
-    else if (!alive[a] || !alive[b]) unused.push([a, b]);
+    else if (!alive[a] || !alive[b]) toCrashed.push([a, b]);
     else if (shortcutKeys.has(a * n + b)) shortcuts.push([a, b]);
     else open.push([a, b]);
   });
   const opacity = edgeOpacity(frame, [...open, ...blocked]);
-  const unusedOpacity = 0.3 * edgeOpacity(frame, [...open, ...unused, ...blocked]);
-  strokeEdges(surface, frame, unused, { stroke: palette.muted, opacity: unusedOpacity });
+  const crashedOpacity = 0.3 * edgeOpacity(frame, [...open, ...toCrashed, ...blocked]);
+  strokeEdges(surface, frame, toCrashed, { stroke: palette.muted, opacity: crashedOpacity });
   strokeEdges(surface, frame, open, { stroke: palette.muted, opacity });
-  const strength = Math.min(1, Math.sqrt(MAX_STRONG_LINKS / shortcuts.length));
-  strokeEdges(surface, frame, shortcuts, { ...shortcutStyle(frame), opacity: 0.7 * strength });
+  strokeEdges(surface, frame, shortcuts, { ...shortcutStyle(frame), opacity: 0.7 * fadeIfMany(shortcuts) });
   strokeEdges(surface, frame, blocked, { ...cutStyle(palette), opacity });
+}
+
+/** Everything under the nodes. It changes rarely, so the screen caches it. */
+export function drawEdges(surface: Surface, frame: NetworkFrame): void {
+  drawSides(surface, frame);
+  drawTopology(surface, frame);
   drawTraffic(surface, frame);
   drawAddedLinks(surface, frame);
   drawChangedLinks(surface, frame);
