@@ -11,7 +11,7 @@ interface ExampleSpec extends Omit<Example, 'document'> {
   commands?: readonly Command[];
   /** Names the scenario next to its pinned runs. */
   label?: string;
-  /** Pinned runs by label. Each replaces whole fields of the scenario, or the commands. */
+  /** The runs that it is compared with, by label. Each replaces whole fields of the scenario, or the commands. */
   pinned?: Readonly<Record<string, Partial<Scenario> & Pick<ExampleSpec, 'commands'>>>;
   /** With pinned runs, a picture in `main` opens side by side. The scaling curve is shown unless `scaling.tile` is false. */
   view: ViewSettings;
@@ -19,42 +19,36 @@ interface ExampleSpec extends Omit<Example, 'document'> {
   opensAlone?: boolean;
 }
 
+/** Opens the Compare view with the main picture once per run. Other views stay as they are. */
 function sideBySide(view: ViewSettings): ViewSettings {
   const { main = 'network' } = view;
   if (main !== 'network' && main !== 'sequence' && main !== 'environment' && main !== 'stage') return view;
   return { ...view, main: 'compare', compared: main };
 }
 
-/** Expands examples into complete Playground documents. */
-export function defineExamples(specs: readonly ExampleSpec[]): Example[] {
-  return specs.map((spec) => {
-    const {
-      scenario: fields,
-      commands = [],
-      label,
-      pinned = {},
-      view: own,
-      opensAlone,
-      ...description
-    } = spec;
-    const view = { ...own, scaling: { tile: true, ...own.scaling } };
-    const scenario: Scenario = { ...plainScenario, ...fields };
-    const runs = Object.entries(pinned).map(([label, { commands: own = commands, ...changes }]) => ({
-      label,
-      linked: true,
-      scenario: { ...scenario, ...changes },
-      commands: own,
-    }));
-    return {
-      ...description,
-      document: {
-        example: description.id,
-        scenario,
-        commands,
-        pinned: runs,
-        view: runs.length > 0 && !opensAlone ? sideBySide(view) : view,
-        ...(label && { label }),
-      },
-    };
-  });
+function defineExample(spec: ExampleSpec): Example {
+  const { scenario: overrides, commands = [], label, pinned = {}, view, opensAlone, ...details } = spec;
+  const scenario: Scenario = { ...plainScenario, ...overrides };
+  const pinnedRuns = Object.entries(pinned).map(([runLabel, { commands: runCommands, ...changes }]) => ({
+    label: runLabel,
+    // It follows the user's changes to the settings that it shares with the main run.
+    linked: true,
+    scenario: { ...scenario, ...changes },
+    commands: runCommands ?? commands,
+  }));
+  const viewWithCurve = { ...view, scaling: { tile: true, ...view.scaling } };
+  return {
+    ...details,
+    document: {
+      example: spec.id,
+      scenario,
+      commands,
+      pinned: pinnedRuns,
+      view: pinnedRuns.length > 0 && !opensAlone ? sideBySide(viewWithCurve) : viewWithCurve,
+      ...(label && { label }),
+    },
+  };
 }
+
+/** Expands examples into complete Playground documents. */
+export const defineExamples = (specs: readonly ExampleSpec[]): Example[] => specs.map(defineExample);

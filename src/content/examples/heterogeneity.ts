@@ -1,14 +1,27 @@
+/**
+ * Examples of teams whose members differ in skill, motive or honesty.
+ * example.ts explains the fields, and public/docs/modules.md each module's parameters. In a `view`, `start`, `duration`
+ * and `window` are simulated seconds, and `pace` is simulated seconds per second of playback.
+ */
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { taskStream, teamNetwork } from './teamSettings.ts';
 
+// Names for published ids.
+const EQUAL_SKILLS = 'alike';
+const MAJORITY_VOTE = 'alike';
+const ALLOCATION = { firstAvailable: 'turn', mostSkilled: 'skill' };
+
+const parallelSubtasks = { ...taskStream, shape: 'apart' };
+
+/** Each agent repeats its attempts until it has spent its own budget, in thousands of tokens. */
 const voters = {
   id: 'independent',
   tests: false,
   tries: 'all',
   budget: 5,
   budgetFor: 'each',
-  voting: 'alike',
+  voting: MAJORITY_VOTE,
 };
 
 /** One unchecked attempt per step, so that the results show each worker's own skill and effort. */
@@ -24,16 +37,17 @@ export const heterogeneityExamples: Example[] = defineExamples([
     summary:
       'Specialists beat generalists because the orchestrator gives each step to a worker with the skill for it.',
     suggestion: 'set Task allocation to “First available worker”.',
-    action: { set: { 'architecture.giving': 'turn' } },
+    action: { set: { 'architecture.giving': ALLOCATION.firstAvailable } },
     menu: 'population',
+    // `own` and `foreign` are the skill inside and outside an agent's specialty.
     sliderRanges: { agents: [2, 64], 'population.own': [0.35, 1], 'population.foreign': [0, 0.85] },
     keywords: 'capability heterogeneity, task allocation, routing, division of labour',
     scenario: {
       agents: 9,
       network: teamNetwork,
-      environment: { ...taskStream, shape: 'apart', steps: 4, difficulty: 0.45, spread: 0.1 },
+      environment: { ...parallelSubtasks, steps: 4, difficulty: 0.45, spread: 0.1 },
       population: { id: 'specialists', kinds: 4 },
-      architecture: { ...oneAttempt, giving: 'skill' },
+      architecture: { ...oneAttempt, giving: ALLOCATION.mostSkilled },
     },
     label: 'Specialists',
     pinned: { Generalists: { population: { id: 'specialists', kinds: 4, generalists: 1 } } },
@@ -64,8 +78,8 @@ export const heterogeneityExamples: Example[] = defineExamples([
     scenario: {
       agents: 7,
       network: teamNetwork,
-      environment: { ...taskStream, shape: 'apart', difficulty: 0.5, spread: 0 },
-      population: { id: 'alike', skill: 0.75, selfish: 1 },
+      environment: { ...parallelSubtasks, difficulty: 0.5, spread: 0 },
+      population: { id: EQUAL_SKILLS, skill: 0.75, selfish: 1 },
       architecture: { ...paidTeam, incentive: 'team' },
     },
     label: 'Shared reward',
@@ -101,7 +115,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
       agents: 10,
       network: teamNetwork,
       environment: { ...taskStream, steps: 2 },
-      population: { id: 'alike', skill: 0.8, dishonest: 0.4, colluding: true },
+      population: { id: EQUAL_SKILLS, skill: 0.8, dishonest: 0.4, colluding: true },
       architecture: voters,
       remedies: [{ id: 'quarantine' }],
     },

@@ -1,8 +1,19 @@
+/**
+ * Examples from industries, each of which compares two policies.
+ * example.ts explains the fields, and public/docs/modules.md each module's parameters. In a `view`, `start`, `duration`
+ * and `window` are simulated seconds, and `pace` is simulated seconds per second of playback.
+ */
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 
-// Patients do not deteriorate here. If they do, a busy day can tip either queue into lasting overload.
-const triage = { id: 'triage', perHour: 17, worseMinutes: [[0, 0, 0, 0, 0]] };
+const HOUR = 3600;
+// Published values of the parameter `order`.
+const OLDEST_FIRST = 'first';
+const INDEPENDENTLY = 'at-once';
+
+/** A 0 for each level of urgency. If patients deteriorate, a busy day can tip either queue into lasting overload. */
+const NEVER_DETERIORATE = [[0, 0, 0, 0, 0]];
+const triage = { id: 'triage', perHour: 17, worseMinutes: NEVER_DETERIORATE };
 const analysts = { id: 'analysts', thinkSeconds: 0.15, pauseSeconds: 7 };
 // With one-minute units, makespans in units read the same as the time axis.
 const jobShop = { id: 'job-shop', rule: 'shortest', unitSeconds: 60 };
@@ -15,6 +26,7 @@ const moderation = {
   catalogue: 1000,
   uploads: 4,
   badShare: 0.15,
+  // A harmful post is clicked this many times as often.
   lure: 3,
   reviewSeconds: 5,
 };
@@ -34,15 +46,16 @@ export const industryExamples: Example[] = defineExamples([
     keywords: 'hospital, emergency department, priority queue, medicine',
     scenario: { agents: 8, network: { id: 'constant', meanSeconds: 10 }, environment: triage },
     label: 'Most urgent first',
-    pinned: { 'First come, first served': { environment: { ...triage, order: 'first' } } },
+    pinned: { 'First come, first served': { environment: { ...triage, order: OLDEST_FIRST } } },
     view: {
       main: 'environment',
       panel: 'Waiting room',
+      // The waits at urgency levels 2 (emergent) and 4 (less urgent).
       charts: ['environment.wait-2', 'environment.wait-4'],
       controls: ['agents', 'environment.perHour', 'environment.readers', 'environment.order'],
       pace: 1200,
-      duration: 3 * 86_400,
-      start: 30 * 3600,
+      duration: 72 * HOUR,
+      start: 30 * HOUR,
       seeds: 10,
     },
   },
@@ -59,7 +72,7 @@ export const industryExamples: Example[] = defineExamples([
     keywords: 'banking, payments, fraud detection, review queue',
     scenario: { agents: 4, environment: fraudReview },
     label: 'Highest expected loss first',
-    pinned: { 'Oldest first': { environment: { ...fraudReview, order: 'first' } } },
+    pinned: { 'Oldest first': { environment: { ...fraudReview, order: OLDEST_FIRST } } },
     view: {
       main: 'environment',
       charts: ['environment.losses'],
@@ -77,7 +90,7 @@ export const industryExamples: Example[] = defineExamples([
       'Each analyst has a private clue. In one group, they also hear the earlier forecasts before giving their own.',
     summary: 'Analysts who hear earlier forecasts copy them, and this information cascade costs accuracy.',
     suggestion: 'set Reporting order to “Independent”.',
-    action: { set: { 'environment.order': 'at-once' } },
+    action: { set: { 'environment.order': INDEPENDENTLY } },
     sliderRanges: { agents: [3, 51], 'environment.precision': [0.5, 0.95], 'network.loss': [0, 0.6] },
     hidesLiveChart: true,
     keywords: 'information cascade, wisdom of crowds, markets, groupthink',
@@ -88,7 +101,7 @@ export const industryExamples: Example[] = defineExamples([
       environment: analysts,
     },
     label: 'Forecasts in sequence',
-    pinned: { 'Independent forecasts': { environment: { ...analysts, order: 'at-once' } } },
+    pinned: { 'Independent forecasts': { environment: { ...analysts, order: INDEPENDENTLY } } },
     view: {
       main: 'environment',
       charts: ['environment.right'],
@@ -143,7 +156,7 @@ export const industryExamples: Example[] = defineExamples([
     keywords: 'content moderation, recommender system, recommendation, social media, streaming',
     scenario: { agents: 4, environment: moderation },
     label: 'Most harmful first',
-    pinned: { 'Oldest first': { environment: { ...moderation, order: 'first' } } },
+    pinned: { 'Oldest first': { environment: { ...moderation, order: OLDEST_FIRST } } },
     view: {
       main: 'environment',
       charts: ['environment.bad-views', 'environment.removed-bad'],

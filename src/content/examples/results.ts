@@ -2,9 +2,10 @@
  * Each example's result in one sentence. A sentence reports what its runs measure and names no cause, so that it
  * is true for any parameter values. It gives a ratio or a time where the figures change faster than one reads.
  *
- * A statement takes one `Reading` per run. `valuesOf` gives its callback the formatted values of two runs. `ratioOf`
- * gives it `as`, a phrase such as "2.4 times as" or "about as", and `inverseRatioOf` swaps the runs first.
- * `unlessShort` reports a shortage of samples in place of the statement.
+ * The tables at the end hold the statements: functions from one `Reading` per run to a sentence. These helpers make one:
+ * - `valuesOf` gives its callback a metric's formatted values in two runs.
+ * - `ratioOf` gives it a phrase such as "2.4 times as" or "about as", and `inverseRatioOf` swaps the runs first.
+ * - `unlessShort` reports a shortage of samples in place of another statement.
  */
 import {
   describeAttempts,
@@ -33,7 +34,7 @@ import {
 } from './resultPhrases.ts';
 
 const COVERAGE = 'environment.spread';
-const FULL_COVERAGE = 'environment.allKnow';
+const TIME_TO_REACH_ALL = 'environment.allKnow';
 const COMMITTED = 'protocol.committed';
 const STEPS_CORRECT = 'environment.stepsRight';
 const ACCURACY = 'learner.accuracy';
@@ -59,7 +60,10 @@ const isMissingRequests = (run: Reading): boolean => run.has(MISSED) && run.valu
 function describeLatency(services: Reading, monolith: Reading): string | undefined {
   const queueing = !isWithinNoise(QUEUEING, services, monolith) && compare(QUEUEING, services, monolith);
   const queues = queueing ? `, and queue ${queueing} long` : '';
-  return ratioOf(LATENCY, (as) => `Requests take ${as} long as in the monolith${queues}`)(services, monolith);
+  return ratioOf(LATENCY, (timesAs) => `Requests take ${timesAs} long as in the monolith${queues}`)(
+    services,
+    monolith,
+  );
 }
 
 function describeElections(run: Reading): string {
@@ -76,7 +80,7 @@ function describeElections(run: Reading): string {
 }
 
 function describeHubs(run: Reading): string {
-  if (run.has(FULL_COVERAGE)) return `The rumour reached everyone in ${run.text(FULL_COVERAGE)}.`;
+  if (run.has(TIME_TO_REACH_ALL)) return `The rumour reached everyone in ${run.text(TIME_TO_REACH_ALL)}.`;
   const bars = run.scenes.flatMap((scene) => (scene.kind === 'bars' ? scene.bars : []));
   const [hubs, others] = ['Hubs', 'Other'].map((name) => bars.find(({ label }) => label.startsWith(name)));
   return hubs && others
@@ -88,11 +92,12 @@ function describeHubs(run: Reading): string {
 function describeParity(...runs: Reading[]): string | undefined {
   const spreading = runs.filter((run) => run.value(COVERAGE) < 100 && run.value('world.in-flight') > 0);
   if (spreading.length > 0) return `After ${runs[0].time}, the update was still spreading.`;
-  return valuesOf(
+  const statement = valuesOf(
     COVERAGE,
     ([coded, plain], time) =>
       `After ${time}, the update had reached ${coded} with parity, and ${plain} without`,
-  )(...runs);
+  );
+  return statement(...runs);
 }
 
 /** Until the first repair, equal figures do not mean that healing is useless. */
@@ -101,13 +106,14 @@ function describeHealing(healing: Reading, plain: Reading): string | undefined {
   const isUnrepaired = healing.value(connected) < 100 && healing.value('remedies.0.joined') === 0;
   if (isUnrepaired && healing.text(connected) === plain.text(connected))
     return `${healing.text(connected)} of the survivors are connected, and no link has been repaired yet.`;
-  return valuesOf(
+  const statement = valuesOf(
     connected,
     ([healed, unhealed]) => `${healed} of the survivors are connected with healing, and ${unhealed} without`,
-  )(healing, plain);
+  );
+  return statement(healing, plain);
 }
 
-/** Who is in quarantine, if that is charted and the picture has every agent. */
+/** Counts the quarantined agents by their labels in the Trust plot, if it has them all. Otherwise gives the scores. */
 function describeTrust(run: Reading): string {
   const scene = run.scenes.find(({ label }) => label === 'Trust');
   const agents = scene?.kind === 'plot' ? scene.points.filter(({ agent }) => agent !== undefined) : [];
@@ -133,7 +139,8 @@ function describeRoute(run: Reading): string {
 function describeGroupSizes(...runs: Reading[]): string | undefined {
   const bySize = runs.toSorted((a, b) => Number(a.setting('agents')) - Number(b.setting('agents')));
   const [small, large] = [bySize[0], bySize[bySize.length - 1]];
-  const ratio = large.has(FULL_COVERAGE) && small.has(FULL_COVERAGE) && compare(FULL_COVERAGE, large, small);
+  const ratio =
+    large.has(TIME_TO_REACH_ALL) && small.has(TIME_TO_REACH_ALL) && compare(TIME_TO_REACH_ALL, large, small);
   if (ratio) return `Reaching ${large.label} took ${ratio} long as reaching ${small.label}.`;
   // Growth is exponential only until about half of the agents know.
   return large.has('environment.doubling') && large.value(COVERAGE) < 50
@@ -145,10 +152,11 @@ function describeGroupSizes(...runs: Reading[]): string | undefined {
 function describeChange(metric: string, before: Reading, after: Reading): string {
   const [number, unit] = before.text(metric).split(/\s/);
   const to = after.text(metric);
-  return `from ${to.split(/\s/)[1] === unit ? number : before.text(metric)} to ${to}`;
+  const [, unitAfter] = to.split(/\s/);
+  return `from ${unitAfter === unit ? number : before.text(metric)} to ${to}`;
 }
 
-/** A queue that never reaches a level has no mean wait for it, and is not faster for that. */
+/** Compares the waits at two levels of urgency, unless a run has seen too few patients of one to have a mean. */
 function describeTriage(byUrgency: Reading, inOrder: Reading): string | undefined {
   const levels = { emergent: 'environment.wait-2', 'less urgent': 'environment.wait-4' };
   const shortages = Object.entries(levels).flatMap(
@@ -159,10 +167,58 @@ function describeTriage(byUrgency: Reading, inOrder: Reading): string | undefine
     isWithinNoise(metric, byUrgency, inOrder) ? undefined : describeChange(metric, inOrder, byUrgency),
   );
   if (emergent && mild) return `Triage takes emergent waits ${emergent}, and less urgent ones ${mild}.`;
-  return valuesOf(
+  const statement = valuesOf(
     levels.emergent,
     ([triaged, plain]) => `Emergent cases wait ${triaged} with triage, and ${plain} without`,
-  )(byUrgency, inOrder);
+  );
+  return statement(byUrgency, inOrder);
+}
+
+function describeMicroservices(services: Reading, monolith: Reading): string | undefined {
+  const statement = [services, monolith].some(isMissingRequests)
+    ? valuesOf(
+        MISSED,
+        ([own, other]) => `${own} of requests fail or are late, against ${other} in the monolith`,
+      )
+    : unlessShort(LATENCY, 'requests', describeLatency);
+  return statement(services, monolith);
+}
+
+function describeShortcuts(shortcuts: Reading, ring: Reading): string | undefined {
+  if (ring.has(TIME_TO_REACH_ALL) && shortcuts.has(TIME_TO_REACH_ALL))
+    return `The rumour took ${shortcuts.text(TIME_TO_REACH_ALL)} with shortcuts, and ${ring.text(TIME_TO_REACH_ALL)} without.`;
+  const statement = ratioOf(
+    COVERAGE,
+    (timesAs) => `With shortcuts, the rumour has reached ${timesAs} many agents`,
+  );
+  return statement(shortcuts, ring);
+}
+
+/** Compares the retries while both runs fail alike, and otherwise the failures. */
+function describeRetryStorm(unlimited: Reading, limited: Reading): string | undefined {
+  const [withoutBudget, withBudget] = [unlimited.value(MISSED), limited.value(MISSED)];
+  const areBothFailing = Math.min(withoutBudget, withBudget) > 50 && !areFarApart(withoutBudget, withBudget);
+  const retries = areBothFailing && compare('rate:architecture.retried', unlimited, limited);
+  if (retries)
+    return `Most requests fail or are late in both. Without a budget, retries are ${retries} frequent.`;
+  const statement = valuesOf(
+    MISSED,
+    ([without, within]) =>
+      `${without} of requests fail or are late without a retry budget, and ${within} with one`,
+  );
+  return statement(unlimited, limited);
+}
+
+function describeJobShop(local: Reading, central: Reading): string | undefined {
+  const percentDone = 'environment.operations';
+  const haveBothFinished = local.value(percentDone) === 100 && central.value(percentDone) === 100;
+  if (!haveBothFinished)
+    return `After ${local.time}, the local rule had done ${local.text(percentDone)} of the steps, and the plan ${central.text(percentDone)}.`;
+  const statement = ratioOf(
+    'environment.earliest-finish',
+    (timesAs) => `In this shop, the local rule took ${timesAs} long as the central plan`,
+  );
+  return statement(local, central);
 }
 
 /** For a single run that is no example, by the id of its environment. */
@@ -191,25 +247,13 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   'debate-or-vote': describeAttempts('Debate', 'the vote'),
   'workflow-patterns': describeWorkflow,
   'rate-limit': describeRateLimit,
-  microservices: (services, monolith) =>
-    [services, monolith].some(isMissingRequests)
-      ? valuesOf(
-          MISSED,
-          ([own, other]) => `${own} of requests fail or are late, against ${other} in the monolith`,
-        )(services, monolith)
-      : unlessShort(LATENCY, 'requests', describeLatency)(services, monolith),
+  microservices: describeMicroservices,
   'how-far': ratioOf(
     'environment.throughput',
-    (as) => `With lock and updates, throughput is ${as} high as with nothing shared`,
+    (timesAs) => `With lock and updates, throughput is ${timesAs} high as with nothing shared`,
   ),
   'scale-free-gossip': describeHubs,
-  'small-world-gossip': (shortcuts, ring) =>
-    ring.has(FULL_COVERAGE) && shortcuts.has(FULL_COVERAGE)
-      ? `The rumour took ${shortcuts.text(FULL_COVERAGE)} with shortcuts, and ${ring.text(FULL_COVERAGE)} without.`
-      : ratioOf(COVERAGE, (as) => `With shortcuts, the rumour has reached ${as} many agents`)(
-          shortcuts,
-          ring,
-        ),
+  'small-world-gossip': describeShortcuts,
   'sir-epidemic': valuesOf(
     'protocol.peak',
     ([full, half]) => `With half the contacts, the peak so far is ${half} instead of ${full}`,
@@ -268,11 +312,14 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   ),
   crdts: (counter, lastWriter) =>
     `The G-Counter has lost ${count(counter, 'protocol.lost', 'update')}, and the single total has lost ${bareCount(lastWriter, 'protocol.lost')}.`,
-  'shared-learning': ratioOf('environment.optimal', (as) => `Agents that share are right ${as} often`),
+  'shared-learning': ratioOf(
+    'environment.optimal',
+    (timesAs) => `Agents that share are right ${timesAs} often`,
+  ),
   'q-learning': describeRoute,
   'shared-q-learning': ratioOf(
     'environment.episodes',
-    (as) => `Agents that share have reached the goal ${as} often`,
+    (timesAs) => `Agents that share have reached the goal ${timesAs} often`,
   ),
   'value-factorization'(...runs) {
     const [qmix, vdn, iql] = runs.map((run) => run.text('environment.greedy'));
@@ -284,7 +331,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
       : `After ${count(uneven, 'learner.rounds', 'round')}, accuracy was ${uneven.text(ACCURACY)} with uneven data and ${even.text(ACCURACY)} with even data.`,
   'model-poisoning': ratioOf(
     ACCURACY,
-    (as) => `With the median, the model is right ${as} often as with the mean`,
+    (timesAs) => `With the median, the model is right ${timesAs} often as with the mean`,
   ),
   cliff: valuesOf(
     'environment.fallRate',
@@ -301,18 +348,24 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   'predator-prey': unlessShort(
     'environment.meanSteps',
     'hunts',
-    inverseRatioOf('environment.meanSteps', (as) => `Without communication, a hunt takes ${as} long`),
+    inverseRatioOf(
+      'environment.meanSteps',
+      (timesAs) => `Without communication, a hunt takes ${timesAs} long`,
+    ),
   ),
   'training-stragglers': inverseRatioOf(
     'learner.throughput',
-    (as) => `Asynchronous training applies ${as} many updates per second`,
+    (timesAs) => `Asynchronous training applies ${timesAs} many updates per second`,
   ),
   specialists: valuesOf(
     'environment.allRight',
     ([specialists, generalists]) =>
       `Specialists solve ${specialists} of the tasks, and generalists ${generalists}`,
   ),
-  incentives: inverseRatioOf('architecture.effort', (as) => `Workers who keep their own gain try ${as} hard`),
+  incentives: inverseRatioOf(
+    'architecture.effort',
+    (timesAs) => `Workers who keep their own gain try ${timesAs} hard`,
+  ),
   trust: describeTrust,
   'majority-vote': valuesOf(
     STEPS_CORRECT,
@@ -321,24 +374,11 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   ),
   'erasure-coding': describeParity,
   'self-healing': describeHealing,
-  'retry-storm': (unlimited, limited) => {
-    const [withoutBudget, withBudget] = [unlimited.value(MISSED), limited.value(MISSED)];
-    // Once the shares part, one run is recovering, and that is the finding.
-    const areBothFailing =
-      Math.min(withoutBudget, withBudget) > 50 && !areFarApart(withoutBudget, withBudget);
-    const retries = areBothFailing && compare('rate:architecture.retried', unlimited, limited);
-    return retries
-      ? `Most requests fail or are late in both. Without a budget, retries are ${retries} frequent.`
-      : valuesOf(
-          MISSED,
-          ([without, within]) =>
-            `${without} of requests fail or are late without a retry budget, and ${within} with one`,
-        )(unlimited, limited);
-  },
+  'retry-storm': describeRetryStorm,
   healthcare: describeTriage,
   finance: inverseRatioOf(
     'environment.losses',
-    (as) => `Checking the oldest first has lost ${as} much to fraud`,
+    (timesAs) => `Checking the oldest first has lost ${timesAs} much to fraud`,
   ),
   herding: unlessShort(
     'environment.right',
@@ -349,14 +389,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
         `The group is right ${hearing} of the time if analysts listen, and ${alone} if not`,
     ),
   ),
-  manufacturing: (local, central) =>
-    // Each value is the percentage of steps done, so 200 means that both runs have finished.
-    local.value('environment.operations') + central.value('environment.operations') === 200
-      ? ratioOf(
-          'environment.earliest-finish',
-          (as) => `In this shop, the local rule took ${as} long as the central plan`,
-        )(local, central)
-      : `After ${local.time}, the local rule had done ${local.text('environment.operations')} of the steps, and the plan ${central.text('environment.operations')}.`,
+  manufacturing: describeJobShop,
   entertainment: valuesOf(
     'environment.bad-views',
     ([worstFirst, oldestFirst]) =>
