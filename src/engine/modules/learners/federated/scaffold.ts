@@ -1,11 +1,9 @@
 import type { Host } from '../../../contract/host.ts';
 import { defineLearner } from '../../../contract/learner.ts';
 import { number, type ValuesOf } from '../../../contract/params.ts';
-import type { Scene } from '../../../contract/scene.ts';
-import { formatValue, textCell, workingsScene } from '../shared/workings.ts';
-import { nameTrace, RULES } from './clientServer/explanation.ts';
+import { RULES } from './clientServer/explanation.ts';
 import { agentName, clientChannels, clientMetrics } from './clientServer/metrics.ts';
-import { clientParams, clientWarnings, firstClient } from './clientServer/params.ts';
+import { clientParams, type ClientValues, clientWarnings, firstClient } from './clientServer/params.ts';
 import { clientServerHooks } from './clientServer/rounds.ts';
 import {
   type ClientAlgorithm,
@@ -25,9 +23,8 @@ import {
   missingDataWarnings,
   runLocalSgd,
 } from './shared/models.ts';
-import { modelScenes } from './shared/scenes.ts';
-import { traceScene } from './shared/trace.ts';
 import { clientScaling } from './clientServer/scaling.ts';
+import { listScenes } from './scaffoldScenes.ts';
 
 // SCAFFOLD weights all clients equally, so it has no parameter for that.
 const { weights: _unused, ...unweightedParams } = clientParams;
@@ -135,40 +132,16 @@ function* train(state: State, host: Host, values: Values, client: number, reques
   };
 }
 
-const MAX_CLIENTS_SHOWN = 5;
-const MAX_DIMENSIONS_SHOWN = 2;
-
-/** The control variates of the first clients. A vector with many dimensions is shown as its norm. */
-function controlScene(state: State, host: Host, values: Values): Scene {
-  const { serverControl, clientControls, pendingControls, acceptedRound, dimension } = state;
-  const first = firstClient(host, values);
-  const clients = Array.from({ length: Math.min(host.n - first, MAX_CLIENTS_SHOWN) }, (_, i) => first + i);
-  const controls = clients.map((client) => {
-    // An accepted control variate is already part of the server's, and the client will train with it next.
-    const isAccepted = isPendingAccepted(state, client, acceptedRound[client]);
-    return [...agentVector(isAccepted ? pendingControls : clientControls, dimension, client)];
-  });
-  const format = (vector: number[]): string =>
-    dimension <= MAX_DIMENSIONS_SHOWN
-      ? vector.map((value) => formatValue(value, dimension === 1 ? 2 : 1)).join(', ')
-      : `norm ${formatValue(Math.sqrt(vector.reduce((sum, value) => sum + value * value, 0)))}`;
-  return workingsScene({
-    label: 'Control variates',
-    caption: `the server’s estimate of the mean gradient is c = ${format([...serverControl])}`,
-    columns: clients.map((client) => `Client ${client}`),
-    rows: [
-      { label: 'Its gradient cᵢ', cells: controls.map((control) => textCell(format(control))) },
-      {
-        label: 'Correction c − cᵢ',
-        cells: controls.map((control) => textCell(format(control.map((own, d) => serverControl[d] - own)))),
-      },
-    ],
-  });
+/** The cᵢ that a client will train with next. An accepted cᵢ⁺ is already part of the server's c. */
+function currentControl(state: State, client: number): Float64Array {
+  const isAccepted = isPendingAccepted(state, client, state.acceptedRound[client]);
+  return agentVector(isAccepted ? state.pendingControls : state.clientControls, state.dimension, client);
 }
 
+const withUniformWeights = (values: Values): ClientValues => ({ ...values, weights: 'uniform' });
 const hasUniformWeights = (): boolean => true;
 
-const hooks = clientServerHooks(createAlgorithm, (values) => ({ ...values, weights: 'uniform' }));
+const hooks = clientServerHooks(createAlgorithm, withUniformWeights);
 
 /**
  * SCAFFOLD. It runs FedAvg's rounds, but each client corrects its gradients by the difference between the
@@ -233,21 +206,8 @@ export const scaffold = defineLearner<typeof params, State>({
   },
 
   ...hooks,
-  scenes(state, host, values) {
-    if (!host.training) return [];
-    return [
-      ...modelScenes(state, host, SERVER, firstClient(host, values)).map((scene) => ({
-        ...scene,
-        main: false,
-      })),
-      {
-        ...traceScene(state, host, nameTrace(values)),
-        caption: 'from the second round on, corrections counter the drift',
-        main: true,
-      },
-      controlScene(state, host, values),
-    ];
-  },
+  scenes: (state, host, values) =>
+    listScenes(state, host, withUniformWeights(values), (client) => currentControl(state, client)),
   rules,
   hand(state, host, _values, command, agent, on) {
     applyCommand(state, host, command, agent, on);
@@ -259,6 +219,6 @@ export const scaffold = defineLearner<typeof params, State>({
 
   warnings: (host, values, scenario) => [
     ...missingDataWarnings(host, 'SCAFFOLD'),
-    ...clientWarnings({ ...values, weights: 'uniform' }, scenario),
+    ...clientWarnings(withUniformWeights(values), scenario),
   ],
 });

@@ -1,0 +1,177 @@
+/**
+ * A round of decentralized SGD: each agent averages the models that it has received, takes a gradient step
+ * and sends.
+ */
+import type { AlgorithmRule } from '../../../../contract/explanation.ts';
+import { degree } from '../../../../contract/graph.ts';
+import { type Host, NO_AGENT } from '../../../../contract/host.ts';
+import type { Resumable } from '../../../../contract/resumable.ts';
+import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
+import { clipAndAddNoise, updateBytes } from '../shared/encodeUpdate.ts';
+import { agentModel, agentVector, aggregateModels, checkModelDivergence } from '../shared/models.ts';
+import { computeSeconds, reportedModel, sampleDropout } from '../shared/unreliableAgents.ts';
+import { acceptDelta, type ChocoState, publicCopy, publishDelta } from './choco.ts';
+import { observeRound } from '../shared/trace.ts';
+import type { Values } from './params.ts';
+
+/** Indices into `messages` in index.ts. All but MODEL belong to CHOCO-SGD. */
+export const MODEL = 0;
+export const DELTA = 1;
+const RESYNC_REQUEST = 2;
+const FULL_COPY = 3;
+
+export const RULES = {
+  send: { when: 'In each round', action: 'Send your model to your neighbours.' },
+  collect: { when: 'A model arrives', action: 'Keep the latest one from each neighbour.' },
+  average: { when: 'The round ends', action: 'Average your model with theirs.' },
+  descend: { when: 'Averaging is done', action: 'Take one gradient step on your own data.' },
+} satisfies Record<string, AlgorithmRule>;
+
+export interface State extends ChocoState {
+  /** The models that each agent has received in this round, by sender. */
+  inbox: Map<number, Float64Array>[];
+}
+
+export function* runRound(state: State, host: Host, values: Values, round: number): Resumable {
+  if (!host.training) return;
+  // Models received in one round are averaged at the start of the next, so the first round only sends.
+  if (round > 1) {
+    yield* averageAndDescend(state, host, values);
+    state.rounds += 1;
+  }
+  for (let agent = 0; agent < host.n; agent++) {
+    if (!host.alive[agent] || sampleDropout(host, values, agent)) continue;
+    sendModel(state, host, values, agent, round);
+    yield;
+  }
+}
+
+// A delta's payload is the resulting public copy, which a receiver with all earlier deltas could compute.
+export function receive(
+  state: State,
+  host: Host,
+  values: Values,
+  to: number,
+  from: number,
+  kind: number,
+  version: number,
+  payload: unknown,
+): void {
+  if (kind === RESYNC_REQUEST) {
+    sendFullCopy(state, host, values, to, from);
+    return;
+  }
+  if (kind === DELTA) {
+    const outcome = acceptDelta(state, to, from, version);
+    if (outcome === 'gap') host.send(to, from, RESYNC_REQUEST, version);
+    if (outcome !== 'applied') return;
+  } else if (kind === FULL_COPY) state.receivedVersions[to].set(from, version);
+  host.log?.followed(to, RULES.collect);
+  state.inbox[to].set(from, Float64Array.from(payload as readonly number[]));
+}
+
+/** Sends an agent's model to its neighbours or, with compression, the change in its public copy. */
+function sendModel(state: State, host: Host, values: Values, agent: number, round: number): void {
+  const isCompressed = values.compression !== 'none';
+  const current = isCompressed ? publishDelta(state, host, values, agent) : agentModel(state, agent);
+  const model = Object.freeze(Array.from(reportedModel(host, values, agent, current)));
+  const bytes = updateBytes(state, values);
+  state.bytes += degree(host.graph, agent) * bytes;
+  host.log?.followed(agent, RULES.send);
+  const skipped = NO_AGENT;
+  if (isCompressed) host.sendAround(agent, skipped, DELTA, state.publishedVersion[agent], model, bytes);
+  else host.sendAround(agent, skipped, MODEL, round, model, bytes);
+}
+
+/** Sends an agent's whole public copy to a neighbour that has missed a delta. */
+function sendFullCopy(state: State, host: Host, values: Values, agent: number, neighbour: number): void {
+  const copy = Object.freeze(Array.from(reportedModel(host, values, agent, publicCopy(state, agent))));
+  const bytes = state.dimension * BYTES_PER_NUMBER;
+  state.bytes += bytes;
+  host.send(agent, neighbour, FULL_COPY, state.publishedVersion[agent], copy, bytes);
+}
+
+/**
+ * x ← W x − η ∇f(x) for all agents at once, where x is the models, W the mixing weights and η the learning rate. The
+ * weight of a missing neighbour stays with the agent.
+ */
+function* averageAndDescend(state: State, host: Host, values: Values): Resumable {
+  const { models, dimension } = state;
+  const next = models.slice();
+  for (let agent = 0; agent < host.n; agent++) {
+    if (!host.alive[agent]) continue;
+    const inbox = emptyInbox(state, agent);
+    if (state.frozen[agent]) continue;
+    host.log?.followed(agent, RULES.average);
+    const own = agentModel(state, agent);
+    const into = agentVector(next, dimension, agent);
+    if (values.merging === 'mean') mixWithNeighbours(state, host, values, agent, inbox, into);
+    else aggregateModels(values, [own, ...inbox.map(({ model }) => model)], into);
+    const observer = observeRound(state.trace, host, agent, state.rounds, own);
+    observer?.merged(inbox, into);
+    // A straggler that is still computing its previous gradient only averages.
+    if (host.now >= state.busyUntil[agent]) yield* addGradientStep(state, host, values, agent, own, into);
+    observer?.trained(into);
+    yield;
+  }
+  models.set(next);
+  for (let agent = 0; agent < host.n; agent++) checkModelDivergence(host, 'Decentralized SGD', state, agent);
+}
+
+interface ReceivedModel {
+  from: number;
+  model: Float64Array;
+}
+
+/** Returns the models by sender, so that the floating-point result does not depend on the order of arrival. */
+function emptyInbox({ inbox }: State, agent: number): ReceivedModel[] {
+  const received = Array.from(inbox[agent], ([from, model]) => ({ from, model }));
+  inbox[agent].clear();
+  return received.sort((a, b) => a.from - b.from);
+}
+
+/**
+ * Adds Σ w (neighbour's model − own model) to `into`, with the Metropolis weight w = 1 / (1 + the larger degree).
+ * CHOCO-SGD compares the public copies instead, and scales the sum by its consensus step size.
+ */
+function mixWithNeighbours(
+  state: State,
+  { graph }: Host,
+  values: Values,
+  agent: number,
+  received: readonly ReceivedModel[],
+  into: Float64Array,
+): void {
+  const isCompressed = values.compression !== 'none';
+  const stepSize = isCompressed ? values.mixing : 1;
+  const own = isCompressed ? publicCopy(state, agent) : agentModel(state, agent);
+  for (const { from, model } of received) {
+    const weight = stepSize / (1 + Math.max(degree(graph, agent), degree(graph, from)));
+    for (let d = 0; d < into.length; d++) into[d] += weight * (model[d] - own[d]);
+  }
+}
+
+/** Adds −η ∇f(own) to `into`, clipped and noised if privacy is on. */
+function* addGradientStep(
+  state: State,
+  host: Host,
+  values: Values,
+  agent: number,
+  own: Float64Array,
+  into: Float64Array,
+): Resumable {
+  host.log?.followed(agent, RULES.descend);
+  const gradient = new Float64Array(own.length);
+  yield* host.training?.findingGradient(agent, own, gradient) ?? [];
+  state.busyUntil[agent] = host.now + computeSeconds(host, values, agent, 1);
+  const learningRate = values.rate * host.traits.stepSize[agent];
+  if (values.privacy === 'none') {
+    for (let d = 0; d < own.length; d++) into[d] -= learningRate * gradient[d];
+    return;
+  }
+  const delta = gradient.map((component) => -learningRate * component);
+  clipAndAddNoise(host, values, agent, delta);
+  // Each noised update counts against the agent's privacy budget.
+  state.releases[agent] += 1;
+  for (let d = 0; d < own.length; d++) into[d] += delta[d];
+}
