@@ -7,8 +7,9 @@ import type { Chance } from '../../engine/contract/chance.ts';
 import { createTimeQueue, dequeue, earliestTime, enqueue } from '../../engine/math/timeQueue.ts';
 import type { Trace } from '../model.ts';
 
-/** Spans do not show the order of calls that start within this many seconds. */
+/** Under a limit, calls that start within this many seconds queue in random order, since spans do not show theirs. */
 const ORDER_JITTER = 0.01;
+const NO_STEP = -1;
 
 /** By step, the steps that it waits for. Entries beyond the trace's steps are joins, which take no time. */
 export type Needs = readonly (readonly number[])[];
@@ -16,20 +17,21 @@ export type Needs = readonly (readonly number[])[];
 export interface Schedule {
   starts: Float64Array;
   ends: Float64Array;
-  /** By step: the step whose end let it start, or -1. */
+  /** By step: the step whose end let it start, or NO_STEP. */
   blockers: Int32Array;
   seconds: number;
 }
 
 export interface Conditions {
+  /** 2 halves a step's recorded duration. */
   speedOf(step: number): number;
   /** The most model calls in progress, with the source of their order among near ties. */
   limit?: { calls: number; chance: Chance };
 }
 
-/** The need that ended last in the recording, or -1. */
+/** The need that ended last in the recording, or NO_STEP. */
 export const lastNeed = ({ steps }: Trace, step: number): number =>
-  greatest(steps[step].needs, (need) => steps[need].end) ?? -1;
+  greatest(steps[step].needs, (need) => steps[need].end) ?? NO_STEP;
 
 /**
  * Keeps only the needs of the same target as the last one: the least that each step can have waited for. `targets`
@@ -56,17 +58,19 @@ export function runInParallel(needs: Needs, runs: readonly (readonly number[])[]
     const run = runOf.get(need);
     return run === undefined ? need : joinOf(run);
   };
-  const first = needs[runs[0][0]];
+  const needsOfFirstRun = needs[runs[0][0]];
   const rewired = needs.map((own, step) => {
     const run = runOf.get(step);
     if (run === undefined) return own.map(rewire);
     const inner = own.filter((need) => runOf.get(need) === run);
-    return inner.length > 0 ? inner : first;
+    return inner.length > 0 ? inner : needsOfFirstRun;
   });
   const needsOfJoinOfAll = [...runOf.keys()];
   const needsOfRunJoins = runs.map(([firstStep]) => [joinOfAll, ...needs[firstStep].map(rewire)]);
   return [...rewired, needsOfJoinOfAll, ...needsOfRunJoins];
 }
+
+const savedSeconds = (seconds: number, speed: number): number => seconds * (1 - 1 / speed);
 
 /** Returns a function that plays the steps. It throws a RangeError if they wait for each other in a cycle. */
 export function createScheduler(trace: Trace, needs: Needs): (conditions: Conditions) => Schedule {
@@ -75,29 +79,36 @@ export function createScheduler(trace: Trace, needs: Needs): (conditions: Condit
   for (const [step, own] of needs.entries()) for (const need of own) dependents[need].push(step);
   const lastNeeds = steps.map((_, step) => lastNeed(trace, step));
   const recordedEnd = steps.reduce((latest, { end }) => Math.max(latest, end), 0);
+  const isJoin = (step: number): boolean => step >= steps.length;
+
+  /**
+   * A step's start if its needs end at `readyAt`. It shifts the recorded start, so an unchanged step keeps
+   * its exact time.
+   */
+  function shiftStart(step: number, readyAt: number, speedOf: Conditions['speedOf']): number {
+    const need = lastNeeds[step];
+    const recordedReadyAt = need === NO_STEP ? 0 : steps[need].end;
+    // A tool may start while the call that requested it still streams, and that overlap follows the call's speed.
+    const overlap = recordedReadyAt - steps[step].start;
+    const lostOverlap = overlap > 0 ? savedSeconds(overlap, speedOf(need)) : 0;
+    const shift = readyAt - recordedReadyAt + lostOverlap;
+    return Math.max(0, steps[step].start + shift);
+  }
 
   return ({ speedOf, limit }) => {
     const starts = new Float64Array(needs.length);
     const ends = new Float64Array(needs.length);
-    const blockers = new Int32Array(needs.length).fill(-1);
+    const blockers = new Int32Array(needs.length).fill(NO_STEP);
     const openNeeds = needs.map(({ length }) => length);
     /** The steps whose needs have ended, by their start. */
     const readySteps = createTimeQueue();
     /** The model calls that count against the limit, by their end. */
     const runningCalls = createTimeQueue();
-    const endOf = (step: number): number => (step < 0 ? 0 : ends[step]);
+    const endOf = (step: number): number => (step === NO_STEP ? 0 : ends[step]);
 
-    // Times are shifts of the recorded ones, so that an unchanged step keeps its exact time.
     function markReady(step: number): void {
-      starts[step] = endOf(blockers[step]);
-      if (step < steps.length) {
-        const last = lastNeeds[step];
-        const recordedReady = last < 0 ? 0 : steps[last].end;
-        // A tool may start while the call that requested it still streams, and that overlap follows the call's speed.
-        const overlap = Math.max(0, recordedReady - steps[step].start);
-        const shift = starts[step] - recordedReady + (overlap > 0 ? overlap * (1 - 1 / speedOf(last)) : 0);
-        starts[step] = Math.max(0, steps[step].start + shift);
-      }
+      const readyAt = endOf(blockers[step]);
+      starts[step] = isJoin(step) ? readyAt : shiftStart(step, readyAt, speedOf);
       enqueue(readySteps, starts[step] + (limit ? ORDER_JITTER * limit.chance.uniform() : 0), step);
     }
 
@@ -114,20 +125,19 @@ export function createScheduler(trace: Trace, needs: Needs): (conditions: Condit
         }
       }
       const shift = starts[step] - start;
-      const savedSeconds = (end - start) * (1 - 1 / speedOf(step));
-      ends[step] = Math.max(starts[step], end + shift - savedSeconds);
+      ends[step] = Math.max(starts[step], end + shift - savedSeconds(end - start, speedOf(step)));
       if (isLimited) enqueue(runningCalls, ends[step], step);
     }
 
     for (const [step, count] of openNeeds.entries()) if (count === 0) markReady(step);
     let latest = 0;
     for (let step = dequeue(readySteps); step >= 0; step = dequeue(readySteps)) {
-      const isJoin = step >= steps.length;
-      if (isJoin) ends[step] = starts[step];
+      if (isJoin(step)) ends[step] = starts[step];
       else play(step);
       latest = Math.max(latest, ends[step]);
       for (const next of dependents[step]) {
-        if (ends[step] >= endOf(blockers[next])) blockers[next] = isJoin ? blockers[step] : step;
+        // A join is no step of the trace, so it passes on its own blocker.
+        if (ends[step] >= endOf(blockers[next])) blockers[next] = isJoin(step) ? blockers[step] : step;
         if (--openNeeds[next] === 0) markReady(next);
       }
     }

@@ -1,4 +1,7 @@
-/** Simulates a learned workflow at the recorded settings, and says where it departs from the recorded runs. */
+/**
+ * Simulates a learned workflow at the recorded settings, and says where it departs from the recorded runs. A run's width
+ * is the number of parallel copies in its fan-out, and a visit is one execution of a node.
+ */
 import { deviation, greatest, group, max, mean, quantile, range, sum } from 'd3';
 import { defaultsOf } from '../../engine/contract/params.ts';
 import type { Workflow } from '../../engine/contract/workflow.ts';
@@ -68,8 +71,8 @@ function measureNode(runs: readonly Run[], node: number): { seconds: number; vis
     visits: average(() => 1),
     lost: average(({ calls }, visit) => {
       // The copies of a visit run in parallel, so the one that lost most counts.
-      const own = calls.filter((call) => call.visit === visit);
-      return max(own, ({ failures }) => sum(failures, ({ seconds, wait }) => seconds + wait)) ?? 0;
+      const visitCalls = calls.filter((call) => call.visit === visit);
+      return max(visitCalls, ({ failures }) => sum(failures, ({ seconds, wait }) => seconds + wait)) ?? 0;
     }),
   };
 }
@@ -77,7 +80,7 @@ function measureNode(runs: readonly Run[], node: number): { seconds: number; vis
 const p95Of = (runs: readonly Run[]): number => quantile(runs, 0.95, ({ seconds }) => seconds) ?? 0;
 
 /** What sets the slowest of `runs` apart from `typical`, in the node that adds most to them. */
-function explainTail({ nodes }: Plan, runs: readonly Run[], typical: readonly Run[]): string {
+function explainTail({ nodes }: Plan, runs: readonly Run[], typical = runs): string {
   const p95 = p95Of(runs);
   const slowest = runs.filter(({ seconds }) => seconds >= p95);
   // Node 0 is the start.
@@ -89,10 +92,11 @@ function explainTail({ nodes }: Plan, runs: readonly Run[], typical: readonly Ru
   const { name, slow, usual } =
     greatest(measured, (one) => one.slow.seconds - one.usual.seconds) ?? measured[0];
   const excess = slow.seconds - usual.seconds;
-  // The excess that more visits of the usual length would explain. A cause is named if it explains over half.
+  // The seconds that retries explain, and those that more visits of the usual length do.
+  const byRetries = slow.lost - usual.lost;
   const byRepeats = (slow.visits - usual.visits) * (usual.seconds / usual.visits);
-  if (2 * (slow.lost - usual.lost) > excess) return `${name} fails and is retried`;
-  if (2 * byRepeats > excess)
+  if (byRetries > excess / 2) return `${name} fails and is retried`;
+  if (byRepeats > excess / 2)
     return slow.visits > 1
       ? `${name} runs ${Math.round(slow.visits)} times`
       : `the branch to ${name} is taken`;
@@ -128,24 +132,26 @@ function describeMiss(
 export function compareWithRecording(learned: Learned): string[] {
   const { workflow, recorded } = learned;
   const plan = planWorkflow(workflow);
-  const byWidth = [...group(recorded, ({ width }) => width)].toSorted(([a], [b]) => b - a);
+  const widestFirst = [...group(recorded, ({ width }) => width)].toSorted(([a], [b]) => b - a);
   // The largest width, and the others that have enough runs.
-  const common = byWidth.filter(
-    ([width, own], index) => width <= maxWidth(plan) && (index === 0 || own.length >= MIN_RUNS_PER_WIDTH),
+  const comparable = widestFirst.filter(
+    ([width, recordedAtWidth], index) =>
+      width <= maxWidth(plan) && (index === 0 || recordedAtWidth.length >= MIN_RUNS_PER_WIDTH),
   );
   const slowest = max(recorded, ({ seconds }) => seconds) ?? 0;
-  let miss: string | undefined;
-  let tail: string | undefined;
-  for (const [width, own] of thin(common, MAX_WIDTHS)) {
+  let meanWarning: string | undefined;
+  let tailWarning: string | undefined;
+  for (const [width, recordedAtWidth] of thin(comparable, MAX_WIDTHS)) {
     const runs = simulateRuns(plan, settingsOf(learned, width));
-    const place = byWidth.length > 1 ? ` at width ${width}` : '';
-    const difference = describeMiss('seconds', runs, own) ?? describeMiss('tokens', runs, own);
-    if (difference && own.length >= MIN_RUNS_PER_WIDTH)
-      miss ??= `Simulated runs${place} ${difference}. The workflow misses part of their structure, so its predictions are unreliable.`;
+    const place = widestFirst.length > 1 ? ` at width ${width}` : '';
+    const difference =
+      describeMiss('seconds', runs, recordedAtWidth) ?? describeMiss('tokens', runs, recordedAtWidth);
+    if (difference && recordedAtWidth.length >= MIN_RUNS_PER_WIDTH)
+      meanWarning ??= `Simulated runs${place} ${difference}. The workflow misses part of their structure, so its predictions are unreliable.`;
     if (p95Of(runs) > FAR_ABOVE * slowest)
-      tail ??= `The 95th percentile${place} is far above the slowest of the ${recorded.length} recorded runs, ${formatDuration(slowest)}. It comes from simulated runs that combine slow parts of different recorded ones, chiefly where ${explainTail(plan, runs, runs)}. More runs would show whether that happens.`;
+      tailWarning ??= `The 95th percentile${place} is far above the slowest of the ${recorded.length} recorded runs, ${formatDuration(slowest)}. It comes from simulated runs that combine slow parts of different recorded ones, chiefly where ${explainTail(plan, runs)}. More runs would show whether that happens.`;
   }
-  return [miss, tail].filter((warning) => warning !== undefined);
+  return [meanWarning, tailWarning].filter((warning) => warning !== undefined);
 }
 
 /** Says where the time goes, if other settings than the recorded ones put the 95th percentile far above every run. */
@@ -153,7 +159,8 @@ export function explainPercentile(learned: Learned, settings: Settings): string 
   const { workflow, recorded } = learned;
   const plan = planWorkflow(workflow);
   const widest = Math.min(maxWidth(plan), max(recorded, ({ width }) => width) ?? 1);
-  const [runs, typical] = [settings, settingsOf(learned, widest)].map((own) => simulateRuns(plan, own));
+  const runs = simulateRuns(plan, settings);
+  const typical = simulateRuns(plan, settingsOf(learned, widest));
   const slowest = max(recorded, ({ seconds }) => seconds) ?? 0;
   if (p95Of(runs) <= Math.max(FAR_ABOVE * slowest, p95Of(typical))) return undefined;
   return `The 95th percentile is far above the slowest recorded run, ${formatDuration(slowest)}, chiefly because at these settings ${explainTail(plan, runs, typical)}.`;

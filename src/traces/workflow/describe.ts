@@ -37,33 +37,35 @@ export const listLawColumns = (nodes: readonly NodeLaws[]): typeof LAW_COLUMNS =
 const numbers = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 });
 export const formatPercent = (p: number): string => `${round(100 * p)}%`;
 
+/** One term of a law, such as "2 × input" or "output / 50". `Law.per` in the contract lists the terms. */
 function formatTerm(term: string, coefficient: number): string {
   if (term === '1/width') return `${numbers.format(coefficient)} / width`;
   const name = term.replace(/\/width$/, ' / width');
   if (round(coefficient) === 1) return name;
-  // Tokens per second are more familiar than their inverse.
+  // A small coefficient, such as seconds per token, reads better as a division by tokens per second.
   if (coefficient < 0.1) return `${name} / ${numbers.format(1 / coefficient)}`;
   return `${numbers.format(coefficient)} × ${name}`;
 }
 
+/** A constant or a linear formula, such as "0.4 + output / 50". */
 function formatLaw(amount: Amount | undefined): string {
   if (amount === undefined) return '';
   const { base = 0, per = {} } = typeof amount === 'number' ? { base: amount } : amount;
   const terms = Object.entries(per).flatMap(([term, value]) => (value > 0 ? formatTerm(term, value) : []));
-  return [...(base > 0 || terms.length === 0 ? [numbers.format(base)] : []), ...terms].join(' + ');
+  if (base > 0 || terms.length === 0) terms.unshift(numbers.format(base));
+  return terms.join(' + ');
 }
 
 /** A branch with probability 0 is taken only when the others have reached their bounds (`atMost`). */
 function formatBranch({ to, p, atMost }: Branch): string {
-  const details = [
-    ...(p === undefined ? [] : [p > 0 ? formatPercent(p) : 'at the bound']),
-    ...(atMost === undefined ? [] : [`at most ${atMost}×`]),
-  ];
+  const details: string[] = [];
+  if (p !== undefined) details.push(p > 0 ? formatPercent(p) : 'at the bound');
+  if (atMost !== undefined) details.push(`at most ${atMost}×`);
   return `${to.join(' and ')}${details.length > 0 ? ` (${details.join(', ')})` : ''}`;
 }
 
 export function describeNodes({ nodes }: Workflow): NodeLaws[] {
-  // A start that always leads to the first row says nothing.
+  // The start node gets no row if it has a single successor.
   const hasPlainStart = nodes[START].next?.flatMap(({ to }) => to).length === 1;
   const shown = Object.entries(nodes).filter(([name]) => name !== START || !hasPlainStart);
   return shown.map(([name, { copies = 1, input, output, seconds, failure, join, next = [] }]) => ({
@@ -85,9 +87,11 @@ export function describeServer({ prefillMs, slowdownMs }: ServerLaw): string {
   return `The seconds are those of a call alone. Each call beside it adds ${effects.join(', and ') || 'nothing'}.`;
 }
 
+/** Names the recorded runs (the pilot). A width is the number of parallel copies in a fan-out. */
 export function describePilot(runCount: number, widths: readonly number[], work?: WorkRule): string {
   const runs = `Learned from ${formatInteger(runCount)} runs`;
   if (widths.length === 0) return `${runs}, which have no fan-out.`;
+  // "1, 2, 4" becomes "1, 2 and 4".
   const listed = listSome(widths).replace(/, (\d+)$/, ' and $1');
   const rule = work && `, assuming a fixed ${work === 'total' ? 'total of work' : 'amount of work per copy'}`;
   return `${runs} at ${widths.length > 1 ? 'widths' : 'width'} ${listed}${rule ?? ''}.`;

@@ -1,8 +1,10 @@
 /**
  * Detects model calls that slow each other, and learns how their server does so. A call's companions are the calls
- * that overlap it in time. Its seconds are fitted as a linear function of its own input and output tokens, of its
- * companions' input tokens (`others`), and of how many companions were writing at each of its output tokens
- * (`crowd`).
+ * that overlap it in time. The fit, whose terms are the fields of `Load`, is
+ *
+ *   seconds = base + a × input + b × output + c × others + d × crowd
+ *
+ * The last two terms are the delay from sharing: the server also reads the companions' input and writes their output.
  */
 import { bisectLeft, group, max, median, sum } from 'd3';
 import type { ServerLaw } from '../../engine/modules/environments/workloads/workflow/server.ts';
@@ -13,13 +15,13 @@ import { evaluate, fitLaw, type LinearFit, type Sample, thin } from './regressio
 
 /** Calls that overlap by less than this many seconds did not share the server. */
 const MIN_OVERLAP = 0.003;
-/** Calls slow each other if the shared terms lengthen those that had companions by this share. */
+/** A server counts as shared if calls with companions take at least this fraction longer. */
 const MIN_SLOWDOWN = 0.1;
 /** How often the speed factors of the files and the fit are updated in turn. */
 const SPEED_FITS = 8;
-/** Fewer calls with companions than this show nothing. */
+/** The fewest calls with companions from which a slowdown is estimated. */
 const MIN_ACCOMPANIED = 8;
-/** This many calls without companions show the speed of a file. */
+/** With this many calls without companions, a trace file's speed factor is estimated from them alone. */
 const MIN_LONE = 5;
 const MAX_FITTED_CALLS = 2000;
 
@@ -33,7 +35,7 @@ interface Call {
   output: number;
 }
 
-/** The node that made each model call. */
+/** The node of the workflow that made each model call. */
 type CallNodes = ReadonlyMap<Span, string>;
 
 /** What a model call met on its server. */
@@ -84,15 +86,15 @@ function createLoadFinder(calls: readonly Call[]): (call: Call) => Load {
       .filter(
         (other) => other !== call && Math.min(end, other.end) - Math.max(start, other.start) > MIN_OVERLAP,
       );
-    // The companion with the k-th longest output raises n from k to k + 1 for as long as both write.
-    const overlaps = companions.map((other) => Math.min(output, other.output)).toSorted((a, b) => b - a);
+    // By companion, the tokens during which both write. Longest first, so the one at index k raises n from k + 1 to k + 2.
+    const sharedTokens = companions.map((other) => Math.min(output, other.output)).toSorted((a, b) => b - a);
     return {
       seconds: end - start,
       input,
       output,
       others: sum(companions, (other) => other.input),
-      crowd: sum(overlaps),
-      rootCrowd: sum(overlaps, (tokens, k) => tokens * (Math.sqrt(k + 2) - Math.sqrt(k + 1))),
+      crowd: sum(sharedTokens),
+      rootCrowd: sum(sharedTokens, (tokens, k) => tokens * (Math.sqrt(k + 2) - Math.sqrt(k + 1))),
     };
   };
 }
@@ -105,7 +107,7 @@ const toSample = ({ seconds, input, output, others, crowd, rootCrowd }: Load, ex
 const hasCompanions = ({ terms }: Sample): boolean => Boolean(terms.get('others') || terms.get('crowd'));
 
 /** The seconds of a sample that the fit attributes to its companions. */
-const sharedPart = ({ per }: LinearFit, { terms }: Sample): number =>
+const delayFromCompanions = ({ per }: LinearFit, { terms }: Sample): number =>
   evaluate({ base: 0, per: { others: per.others ?? 0, crowd: per.crowd ?? 0 } }, terms);
 
 /**
@@ -131,8 +133,9 @@ function measureSlowdown(calls: readonly Call[], loadOf: (call: Call) => Load, n
       const adjusted = files.flatMap((own) => removeSpeedFactor(own, fit));
       fit = fitLaw(adjusted, { isRobust: true });
     }
-  const shared = sum(accompanied, (sample) => sharedPart(fit, sample));
-  return shared / (sum(accompanied, ({ terms }) => evaluate(fit, terms)) - shared);
+  const delay = sum(accompanied, (sample) => delayFromCompanions(fit, sample));
+  const secondsAlone = sum(accompanied, ({ terms }) => evaluate(fit, terms)) - delay;
+  return delay / secondsAlone;
 }
 
 /** Divides the seconds of one file's samples by how much slower than the fit they typically are. */
@@ -167,21 +170,21 @@ export function fitServer({ loads, peak, exponent }: SharedServer, spans: readon
   const known = spans.flatMap((span) => loads.get(span) ?? []);
   const samples = thin(known, MAX_FITTED_CALLS).map((load) => toSample(load, exponent));
   const fit = fitLaw(samples, { isRobust: true });
-  const { others = 0, crowd = 0, ...per } = fit.per;
+  const { others = 0, crowd = 0, ...ownCoefficients } = fit.per;
   const toMs = (seconds = 0): number => round(1000 * seconds, 4);
   return {
     law: {
       // Milliseconds per input token of a companion, per output token, and per unit of `crowd`.
       prefillMs: toMs(others),
-      stepMs: toMs(per.output),
+      stepMs: toMs(ownCoefficients.output),
       slowdownMs: toMs(crowd),
       slowdownExponent: exponent,
       measuredCalls: peak,
     },
-    alone: { ...fit, per },
+    alone: { ...fit, per: ownCoefficients },
     slowdownOf(span) {
       const load = loads.get(span);
-      return load ? sharedPart(fit, toSample(load, exponent)) : 0;
+      return load ? delayFromCompanions(fit, toSample(load, exponent)) : 0;
     },
   };
 }

@@ -44,13 +44,11 @@ function addAutoGenMessage(conversation: Conversation, message: JsonObject, reco
   if (type === 'ToolCallExecutionEvent')
     for (const result of asObjects(message.content))
       conversation.finishTool(result.call_id, contentText(result.content), result.is_error === true);
-  const requestsTools = type === 'ToolCallRequestEvent';
-  const isCall =
-    requestsTools ||
-    isObject(message.models_usage) ||
-    (!recordsUsage && /^(?:Text|MultiModal|Structured)/.test(type));
-  if (!isCall && type.endsWith('Event')) return;
-  const agentKind = isCall ? 'llm' : 'message';
+  const isToolRequest = type === 'ToolCallRequestEvent';
+  const isOrdinaryReply = /^(?:Text|MultiModal|Structured)/.test(type);
+  const isModelCall = isToolRequest || isObject(message.models_usage) || (!recordsUsage && isOrdinaryReply);
+  if (!isModelCall && type.endsWith('Event')) return;
+  const agentKind = isModelCall ? 'llm' : 'message';
   conversation.add({
     kind: isHumanName(agent) ? 'human' : agentKind,
     name: type,
@@ -58,16 +56,16 @@ function addAutoGenMessage(conversation: Conversation, message: JsonObject, reco
     to: asString(message.target),
     requestsTool: type === 'ToolCallSummaryMessage',
     usage: readProviderUsage(message.models_usage),
-    output: requestsTools ? message.content : contentText(message.content),
+    output: isToolRequest ? message.content : contentText(message.content),
   });
-  if (requestsTools)
+  if (isToolRequest)
     for (const call of asObjects(message.content))
       conversation.startTool(call.id, agent, asString(call.name), call.arguments);
 }
 
 function addAssistantMessage(conversation: Conversation, message: JsonObject): void {
   const agent = asString(message.name ?? message.sender) ?? 'assistant';
-  // LangChain lists the calls of an Anthropic model in both places.
+  // LangChain repeats an Anthropic model's tool calls in `content`, so that is only the fallback.
   const listed = asObjects(message.tool_calls ?? [message.function_call]);
   const calls =
     listed.length > 0 ? listed : asObjects(message.content).filter(({ type }) => type === 'tool_use');
@@ -92,7 +90,7 @@ function addAssistantMessage(conversation: Conversation, message: JsonObject): v
   }
 }
 
-function addOtherMessage(conversation: Conversation, message: JsonObject, userName: string): void {
+function addUserOrToolMessage(conversation: Conversation, message: JsonObject, userName: string): void {
   const output = contentText(message.content);
   const results = asObjects(message.content).filter(({ type }) => type === 'tool_result');
   for (const result of results)
@@ -137,7 +135,7 @@ export function readMessages(messages: readonly JsonObject[], userName = 'User')
     if (isAutoGen(message)) addAutoGenMessage(conversation, message, recordsUsage);
     else if (role === 'assistant' || role === 'model' || (role === 'user' && agents.has(name)))
       addAssistantMessage(conversation, message);
-    else addOtherMessage(conversation, message, userName);
+    else addUserOrToolMessage(conversation, message, userName);
   }
   return conversation;
 }
@@ -157,14 +155,18 @@ function addConversationUsage(trace: TraceRecord, log: JsonObject, warnings: War
     warnings.count('Conversations with one usage record, which is assigned to their last model call');
 }
 
+function isChat(value: JsonObject): boolean {
+  if (isMessage(value)) return true;
+  const messages = messagesIn(value);
+  // SWE-agent and Who&When also keep chat messages under `history`, and have their own readers. So a `history` is read
+  // here only if it holds items of OpenAI's Responses API, which have the type "message".
+  if (value.history && !value.messages) return messages.some(({ type }) => type === 'message');
+  return messages.length > 0;
+}
+
 export const chat: Reader = {
   format: 'chat',
-  // SWE-agent and Who&When have a `history` of chat messages too, but none of Responses API items.
-  matches: (value) =>
-    isMessage(value) ||
-    (value.history && !value.messages
-      ? messagesIn(value).some(({ type }) => type === 'message')
-      : messagesIn(value).length > 0),
+  matches: isChat,
   *read(files, warnings) {
     for (const { name, path, values } of files) {
       // A value without messages may be a list of conversations, which is flattened.

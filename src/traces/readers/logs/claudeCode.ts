@@ -1,6 +1,9 @@
 /**
- * Reads Claude Code's session logs. Resumed and forked sessions repeat earlier lines, so those are dropped before
- * `claudeSession.ts` turns the rest into spans.
+ * Reads Claude Code's session logs. Before `claudeSession.ts` makes spans, three kinds of copy are dropped:
+ * - A resumed session repeats lines with the same `uuid`.
+ * - A side question or a compaction (an aside) copies the conversation under an `agentId` of its own.
+ * - A continued or forked session copies it under a new `sessionId`.
+ * A line with `isSidechain` belongs to a subagent.
  */
 
 import { asObject, asString, asTime, getOrCreate, type JsonObject } from '../../values.ts';
@@ -8,8 +11,8 @@ import type { Warnings } from '../../warnings.ts';
 import { matchingObjects, type Reader } from '../reader.ts';
 import { Session } from './claudeSession.ts';
 
-/** The id of a side question or a compaction. Its log may begin with a copy of the conversation. */
-const FORK_ID = /^(?:aside_question|acompact)-/;
+/** Matches the `agentId` of an aside. */
+const ASIDE_ID = /^(?:aside_question|acompact)-/;
 
 /** Identifies a model's reply across sessions. Without a request id, as behind a proxy, message ids may repeat. */
 function replyKey({ type, message, requestId, timestamp }: JsonObject): string | undefined {
@@ -17,8 +20,8 @@ function replyKey({ type, message, requestId, timestamp }: JsonObject): string |
   return id ? `${id} ${asString(requestId ?? timestamp)}` : undefined;
 }
 
-/** A continued or forked session copies earlier lines under new ids. They count for the session that ended first. */
-function dropCopiedHistory(lines: readonly JsonObject[], warnings: Warnings): JsonObject[] {
+/** A reply that occurs in several sessions is kept only in the one that ended first. */
+function dropCopiesAcrossSessions(lines: readonly JsonObject[], warnings: Warnings): JsonObject[] {
   // The lines are in order of time, so a session's end is the index of its last line.
   const lastLines = new Map(lines.map(({ sessionId }, index) => [sessionId, index]));
   const endOf = ({ sessionId }: JsonObject): number => lastLines.get(sessionId) ?? 0;
@@ -28,26 +31,28 @@ function dropCopiedHistory(lines: readonly JsonObject[], warnings: Warnings): Js
   for (const [index, key] of keys.entries())
     if (key) earliestEnds.set(key, Math.min(endOf(lines[index]), earliestEnds.get(key) ?? Infinity));
   const isCopy = keys.map((key, index) => key !== undefined && earliestEnds.get(key) !== endOf(lines[index]));
-  const lastCopies = new Map<unknown, number>();
-  for (const [index, { sessionId }] of lines.entries()) if (isCopy[index]) lastCopies.set(sessionId, index);
-  warnings.count('Sessions that repeat the history of another, which is counted once', lastCopies.size);
+  const lastCopyIndex = new Map<unknown, number>();
+  for (const [index, { sessionId }] of lines.entries())
+    if (isCopy[index]) lastCopyIndex.set(sessionId, index);
+  warnings.count('Sessions that repeat the history of another, which is counted once', lastCopyIndex.size);
   return lines.filter(({ sessionId, isSidechain }, index) => {
     if (keys[index] || isSidechain) return !isCopy[index];
     // Other lines have no key, and count as copies up to the session's last copied reply.
-    return index > (lastCopies.get(sessionId) ?? -1);
+    return index > (lastCopyIndex.get(sessionId) ?? -1);
   });
 }
 
-const isFork = ({ agentId }: JsonObject): boolean => FORK_ID.test(asString(agentId) ?? '');
+const isAside = ({ agentId }: JsonObject): boolean => ASIDE_ID.test(asString(agentId) ?? '');
 
-/** Drops a fork's lines up to its last copy of a reply, which keeps its message id but not its other ids. */
-function dropForkedHistory(lines: readonly JsonObject[]): JsonObject[] {
-  const replyOf = ({ type, message }: JsonObject): unknown => type === 'assistant' && asObject(message).id;
-  const replies = new Set(lines.filter((line) => !isFork(line)).map(replyOf));
-  const lastCopies = new Map<unknown, number>();
+/** Drops an aside's lines up to its last copy of a reply, which keeps its message id but not its other ids. */
+function dropCopiesInAsides(lines: readonly JsonObject[]): JsonObject[] {
+  const replyIdOf = ({ type, message }: JsonObject): unknown => type === 'assistant' && asObject(message).id;
+  const replies = new Set(lines.filter((line) => !isAside(line)).map(replyIdOf));
+  const lastCopyIndex = new Map<unknown, number>();
   for (const [index, line] of lines.entries())
-    if (isFork(line) && replyOf(line) && replies.has(replyOf(line))) lastCopies.set(line.agentId, index);
-  return lines.filter(({ agentId }, index) => index > (lastCopies.get(agentId) ?? -1));
+    if (isAside(line) && replyIdOf(line) && replies.has(replyIdOf(line)))
+      lastCopyIndex.set(line.agentId, index);
+  return lines.filter(({ agentId }, index) => index > (lastCopyIndex.get(agentId) ?? -1));
 }
 
 /** A line without a timestamp takes that of the line before it. */
@@ -64,18 +69,17 @@ export const claudeCode: Reader = {
   format: 'claude-code',
   matches: (line) => typeof line.sessionId === 'string' && typeof line.uuid === 'string' && 'type' in line,
   *read(files, warnings) {
-    // A resumed session repeats the lines of the one it continues.
-    const lines = new Map<unknown, JsonObject>();
+    const linesByUuid = new Map<unknown, JsonObject>();
     const paths = new Map<unknown, string>();
     for (const [line, { path }] of matchingObjects(files, claudeCode)) {
-      // A fork's copy never replaces the original line, and a subagent's file (a sidechain) never the main file.
-      if (!isFork(line) || !lines.has(line.uuid)) lines.set(line.uuid, line);
+      // An aside's copy never replaces the original line, and a subagent's file (a sidechain) never the main file.
+      if (!isAside(line) || !linesByUuid.has(line.uuid)) linesByUuid.set(line.uuid, line);
       if (!line.isSidechain || !paths.has(line.sessionId)) paths.set(line.sessionId, path);
     }
 
     const sessions = new Map<string, Session>();
-    const ordered = sortByTime(lines.values());
-    for (const line of dropCopiedHistory(dropForkedHistory(ordered), warnings))
+    const ordered = sortByTime(linesByUuid.values());
+    for (const line of dropCopiesAcrossSessions(dropCopiesInAsides(ordered), warnings))
       getOrCreate(sessions, String(line.sessionId), () => new Session()).add(line);
     for (const [id, session] of sessions) yield { ...session.finish(id, warnings), file: paths.get(id) };
   },

@@ -39,9 +39,11 @@ const LINE_TYPES = new Set<unknown>([
   'event_msg',
   'compacted',
 ]);
-/** Codex sends its own instructions as user messages too. */
+/** Codex sends its own instructions as user messages too. They start with a tag or the heading of AGENTS.md. */
 const INJECTED_MESSAGE = /^(?:<[a-z_ ]+>|# AGENTS\.md)/;
+/** A nonzero exit code, as text or JSON. It is looked for only in the header of a tool's output. */
 const FAILED_OUTPUT = /^(?:Exit code:|Process exited with code) -?[1-9]|"exit_code":\s*-?[1-9]/m;
+const OUTPUT_HEADER_LENGTH = 300;
 /** Copied lines are written in one burst, and no model answers within this many seconds. */
 const MAX_BURST_GAP = 0.25;
 
@@ -52,6 +54,7 @@ const joinCounts = (counts: JsonObject): string => Object.values(counts).map(asN
 
 /** Identifies a `token_count` event, which is repeated with the same totals. Empty for other lines. */
 const usageSignature = (line: JsonObject): string => joinCounts(totalUsage(line));
+const hasUsage = (line: JsonObject): boolean => usageSignature(line) !== '';
 
 function isModelItem({ type, payload }: JsonObject): boolean {
   const item = asObject(payload);
@@ -61,15 +64,19 @@ function isModelItem({ type, payload }: JsonObject): boolean {
   );
 }
 
-/** The length of the history that a fork copied as it started. The copies have the fork's time, or their earlier own. */
+/**
+ * Counts the lines of a log's opening burst, up to its last model call. A copy has the fork's time or an
+ * earlier one.
+ */
 function countCopiedLines(lines: readonly JsonObject[]): number {
   let latest = asTime(lines[0].timestamp);
   let count = 0;
   for (const [index, line] of lines.entries()) {
     const time = asTime(line.timestamp);
-    if (!(time - latest <= MAX_BURST_GAP)) break;
+    const isInBurst = time - latest <= MAX_BURST_GAP;
+    if (!isInBurst) break;
     latest = Math.max(latest, time);
-    if (usageSignature(line) || isModelItem(line)) count = index + 1;
+    if (hasUsage(line) || isModelItem(line)) count = index + 1;
   }
   return count;
 }
@@ -77,7 +84,7 @@ function countCopiedLines(lines: readonly JsonObject[]): number {
 /** Older versions write a call's usage before its items. In newer ones, only a compaction's usage comes first. */
 function writesUsageFirst(lines: readonly JsonObject[]): boolean {
   const opening = lines.slice(0, Math.max(0, lines.findIndex(isModelItem)));
-  return opening.some(usageSignature) && !opening.some(({ type }) => type === 'compacted');
+  return opening.some(hasUsage) && !opening.some(({ type }) => type === 'compacted');
 }
 
 /** Turns the lines of one log into a conversation of model calls, tool calls and user messages. */
@@ -94,16 +101,16 @@ class Rollout {
   /** The first `inherited` lines repeat the history of another thread. */
   constructor({ id, meta, lines }: Log, inherited: number) {
     this.conversation = new Conversation(`${id} `);
-    this.recordsUsage = lines.some(usageSignature);
+    this.recordsUsage = lines.some(hasUsage);
     this.usageComesFirst = writesUsageFirst(lines);
     this.provider = asString(meta.model_provider);
     for (const [index, line] of lines.entries()) {
       const payload = asObject(line.payload);
       if (line.type === 'turn_context') this.model = asString(payload.model);
-      else if (usageSignature(line) && index < inherited) this.previousTotal = totalUsage(line);
-      else if (usageSignature(line)) this.addUsage(line, asObject(payload.info));
-      else if (line.type === 'response_item' && index >= inherited)
-        this.addItem(payload, asTime(line.timestamp));
+      else if (index < inherited) {
+        if (hasUsage(line)) this.previousTotal = totalUsage(line);
+      } else if (hasUsage(line)) this.addUsage(line, asObject(payload.info));
+      else if (line.type === 'response_item') this.addItem(payload, asTime(line.timestamp));
     }
   }
 
@@ -136,7 +143,8 @@ class Rollout {
     // Usage separates two calls: it starts the next one if it comes first, and otherwise ends the current one.
     if (this.usageComesFirst) this.call = undefined;
     // A compaction is a call without items.
-    (this.call ?? this.openCall(asTime(line.timestamp))).usage = usage;
+    const call = this.call ?? this.openCall(asTime(line.timestamp));
+    call.usage = usage;
     if (!this.usageComesFirst) this.call = undefined;
   }
 
@@ -146,7 +154,11 @@ class Rollout {
     if (isToolResultItem(item)) {
       const output = contentText(item.output);
       conversation.advance(time);
-      conversation.finishTool(toolCallOf(item).id, output, FAILED_OUTPUT.test(output.slice(0, 300)));
+      conversation.finishTool(
+        toolCallOf(item).id,
+        output,
+        FAILED_OUTPUT.test(output.slice(0, OUTPUT_HEADER_LENGTH)),
+      );
       // Without usage, only a tool's result shows that a call has ended.
       if (!this.recordsUsage) this.call = undefined;
     } else if (isToolCallItem(item)) {
@@ -179,8 +191,7 @@ function countInherited(
   );
   const forkedFrom = meta.forked_from_id ?? asObject(copiedMeta?.payload).id;
   const origin = logs.get(forkedFrom ?? parentThreadId(meta));
-  const original = new Set(origin?.lines.map(usageSignature));
-  original.delete('');
+  const original = new Set(origin?.lines.filter(hasUsage).map(usageSignature));
   // Two estimates: up to the last usage that the original also has, and the burst of lines at the start.
   const shared = lines.findLastIndex((line) => original.has(usageSignature(line))) + 1;
   const copied = forkedFrom || parentThreadId(meta) ? countCopiedLines(lines) : 0;

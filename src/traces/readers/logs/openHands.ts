@@ -20,6 +20,7 @@ import {
 import { Conversation } from './conversation.ts';
 import { objectsOf, type Reader, toLabels } from '../reader.ts';
 
+/** Actions and observations that involve no work, and are skipped. */
 const BOOKKEEPING = new Set<unknown>([
   'system',
   'change_agent_state',
@@ -28,6 +29,7 @@ const BOOKKEEPING = new Set<unknown>([
   'condensation',
   'agent_state_changed',
 ]);
+/** Actions that answer the user. They are tool calls only if the model made them through a function. */
 const REPLIES = new Set<unknown>(['message', 'finish', 'reject']);
 
 const isEvent = (value: JsonObject): boolean =>
@@ -41,7 +43,7 @@ class Run {
   readonly conversation = new Conversation();
   /** The chain of delegation. The last agent is the active one. */
   private readonly agents = ['agent'];
-  private readonly responses = new Set<unknown>();
+  private readonly seenResponseIds = new Set<unknown>();
 
   add(event: JsonObject): void {
     if (BOOKKEEPING.has(event.action ?? event.observation)) return;
@@ -60,10 +62,11 @@ class Run {
   private addObservation(event: JsonObject): void {
     const output = contentText(event.content);
     const failed = event.observation === 'error';
+    const answersAction = typeof event.cause === 'number';
     // The observation 'delegate' is the result of a delegation, so control returns to the agent before.
     if (event.observation === 'delegate') {
       if (this.agents.length > 1) this.agents.pop();
-    } else if (failed && typeof event.cause !== 'number')
+    } else if (failed && !answersAction)
       this.conversation.add({
         kind: 'other',
         name: 'Error',
@@ -80,7 +83,7 @@ class Run {
     const response = asObject(metadata.model_response);
     const { thought, ...input } = asObject(event.args);
     // One response can request several tools, and is repeated on each.
-    if (!response.id || !this.responses.has(response.id))
+    if (!response.id || !this.seenResponseIds.has(response.id))
       conversation.add({
         kind: 'llm',
         name: 'Model call',
@@ -89,7 +92,7 @@ class Run {
         usage: readProviderUsage(response.usage),
         output: thought || event.message,
       });
-    this.responses.add(response.id);
+    this.seenResponseIds.add(response.id);
     if (event.action === 'delegate') {
       const to = asString(input.agent) ?? 'delegate';
       conversation.add({ kind: 'tool', name: 'delegate', agent, to, input, output: input.inputs });
@@ -109,27 +112,29 @@ function readRun(events: readonly JsonObject[], name: string): TraceRecord {
   return run.conversation.finish(name);
 }
 
+/** A list of events, or an evaluation result with its task and score. Anything else gives an empty run. */
+function readNestedRun(item: unknown, fileName: string): TraceRecord {
+  const { instance_id: task, report } = asObject(item);
+  const labels = toLabels({ task, 'score.resolved': asObject(report).resolved });
+  return { ...readRun(eventsIn(item), asString(task) ?? fileName), labels };
+}
+
 export const openHands: Reader = {
   format: 'openhands',
   matches: (value) => isEvent(value) || eventsIn(value).length > 0,
   // Runs are yielded for every layout. Those of the layouts that a file does not have are empty, and are dropped later.
   *read(files) {
     // A session folder has one file per event.
-    const singles: JsonObject[] = [];
+    const loneEvents: JsonObject[] = [];
     for (const { name, path, values } of files) {
+      // A list of events stays whole, and any other list, such as one of results, is flattened.
       const items = [...values].flatMap((value) => (eventsIn(value).length > 0 ? [value] : value));
-      const lines = asObjects(items).filter(isEvent);
-      if (lines.length === 1) singles.push(lines[0]);
-      else yield { ...readRun(lines, name), file: path };
-      for (const item of items) {
-        const { instance_id: task, report } = asObject(item);
-        const labels = toLabels({ task, 'score.resolved': asObject(report).resolved });
-        yield { ...readRun(eventsIn(item), asString(task) ?? name), file: path, labels };
-      }
+      const topLevelEvents = asObjects(items).filter(isEvent);
+      if (topLevelEvents.length === 1) loneEvents.push(topLevelEvents[0]);
+      else yield { ...readRun(topLevelEvents, name), file: path };
+      for (const item of items) yield { ...readNestedRun(item, name), file: path };
     }
-    yield readRun(
-      singles.toSorted((a, b) => asTime(a.timestamp) - asTime(b.timestamp)),
-      'OpenHands session',
-    );
+    loneEvents.sort((a, b) => asTime(a.timestamp) - asTime(b.timestamp));
+    yield readRun(loneEvents, 'OpenHands session');
   },
 };

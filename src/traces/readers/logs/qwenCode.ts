@@ -1,22 +1,21 @@
-/** Sessions of Qwen Code: lines like Claude Code's, around messages and usage in Gemini's form. */
+/**
+ * Reads the session logs of Qwen Code by converting each line to a message for chat.ts. Each session and each of its
+ * subagents is one trace. Messages and usage have the form of Gemini's API:
+ *
+ *   {"sessionId": "s", "uuid": "u", "message": {"role": "model", "parts": […]}, "usageMetadata": {"promptTokenCount": 90, …}}
+ */
 import { asNumber, asObject, asString, getOrCreate, type JsonObject } from '../../values.ts';
 import { matchingObjects, type Reader } from '../reader.ts';
 import { readMessages } from './chat.ts';
 
-function toChatMessage({
-  message,
-  timestamp,
-  model,
-  usageMetadata,
-  agentName,
-  agentId,
-}: JsonObject): JsonObject {
+function toChatMessage(line: JsonObject): JsonObject {
+  const { message, timestamp, model, usageMetadata, agentName, agentId } = line;
   const counts = asObject(usageMetadata);
   const input = asNumber(counts.promptTokenCount);
   const total = asNumber(counts.totalTokenCount);
   const usage = {
     prompt_tokens: input,
-    // Thoughts are inside the candidates' count for some providers and beside it for others.
+    // Some providers leave reasoning tokens out of `candidatesTokenCount`, so the total is preferred.
     completion_tokens: total && input ? total - input : counts.candidatesTokenCount,
     cached_input_tokens: counts.cachedContentTokenCount,
   };
@@ -26,6 +25,7 @@ function toChatMessage({
 
 export const qwenCode: Reader = {
   format: 'qwen-code',
+  // Claude Code's lines have the same ids, but neither `parts` nor `systemPayload`.
   matches: ({ sessionId, uuid, message, systemPayload }) =>
     typeof sessionId === 'string' &&
     typeof uuid === 'string' &&
