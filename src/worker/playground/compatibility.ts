@@ -13,7 +13,7 @@ import type { Family } from './availability.ts';
 /** What an environment asks of the agents. */
 export type Workload = 'updates' | 'commands' | 'actions' | 'training' | 'tasks';
 
-/** Stands for any program. Its author decides which workloads it suits, so it is taken to suit them all. */
+/** Stands for any user's program. Its author decides which workloads it suits, so it is taken to suit them all. */
 const anyProgram: Partial<AnyModule> = { params: {}, share: () => undefined, agree: () => undefined };
 
 export function moduleOf(family: Family, id: string): AnyModule {
@@ -42,6 +42,7 @@ export const spreadsUpdates = (protocol: string): boolean =>
   moduleOf('protocol', protocol).share !== undefined &&
   moduleProfile('protocol', protocol).purpose === undefined;
 
+/** Learners that train on data, unlike reinforcement learners, report a loss. */
 const trainsModel = (learner: string): boolean =>
   moduleOf('learner', learner).metrics?.some(({ id }) => id === 'loss') ?? false;
 
@@ -51,11 +52,13 @@ export function learnerFits(learner: string, environment: string): boolean {
   const { problem } = moduleProfile('learner', learner);
   if (problem === undefined) return perform !== undefined;
   if (problem === moduleProfile('environment', environment).problem) return true;
-  // A learner made for another problem still works if the environment has the hook that it relies on.
+  // A learner made for another problem still works if the environment has the hook that it relies on: `payoff`
+  // (the reward for a pair of actions) or, for two-player and team games, `partner` (the other player).
   const needsPayoff = problem === 'bandit' || problem === 'matrixGame';
   return needsPayoff ? payoff !== undefined : partner !== undefined;
 }
 
+/** A deployment serves requests, and any other architecture is a team. An environment suits one of the two kinds. */
 const isDeployment = (architecture?: string): boolean =>
   architecture !== undefined && moduleProfile('architecture', architecture).isDeployment === true;
 
@@ -69,19 +72,21 @@ export function architectureFits(architecture: string, environment: string): boo
 /** Whether the choice of protocol would make a difference in this scenario. */
 export function protocolFits(protocol: string, { environment, learner }: Scenario): boolean {
   const { share, agree } = moduleOf('protocol', protocol);
+  const canDisseminate = share !== undefined;
+  const isConsensus = agree !== undefined;
   const workload = workloadOf(environment.id);
-  // `agree` is the hook of consensus protocols, and `share` that of dissemination protocols.
-  if (workload === 'commands') return agree !== undefined;
+  if (workload === 'commands') return isConsensus;
   // Every protocol but a pure consensus protocol can run here, even one that spreads nothing.
-  if (workload === 'updates') return share !== undefined || agree === undefined;
-  const isShared =
+  if (workload === 'updates') return canDisseminate || !isConsensus;
+  // Elsewhere, a protocol only carries what the learners share.
+  const learnerUsesProtocol =
     learner !== undefined && moduleProfile('learner', learner.id).sharesThroughProtocol === true;
-  return spreadsUpdates(protocol) && (workload === 'actions' || isShared);
+  return spreadsUpdates(protocol) && (workload === 'actions' || learnerUsesProtocol);
 }
 
 /** The scenario in which a module is best shown, or undefined for a program or a module without a demo. */
 export function usualScenario(family: SingleFamily, id: string): Scenario | undefined {
   const { demo } = moduleOf(family, id);
-  const subject = demoFamilies.find((name) => name === family);
-  return demo && subject && demoScenario(subject, id, demo);
+  const demoFamily = demoFamilies.find((name) => name === family);
+  return demo && demoFamily && demoScenario(demoFamily, id, demo);
 }

@@ -17,6 +17,9 @@ export interface MergeOptions {
   onWarning?: (warning: string) => void;
 }
 
+const MISSING = -1;
+const MAX_SHARDS_LISTED = 64;
+
 interface Input {
   path: string;
   header: Header;
@@ -25,8 +28,9 @@ interface Input {
 
 /** By run number: where the row is in the temporary file. Only these 16 bytes per run stay in memory. */
 interface RowIndex {
-  /** The input that the row came from, from 1, or 0 if it is missing. */
-  input: Uint32Array;
+  /** The index of the input that the row came from, or MISSING. */
+  input: Int32Array;
+  /** In bytes, like `length`. */
   offset: Float64Array;
   length: Uint32Array;
   /** The number of runs that the work limit ended. */
@@ -42,8 +46,9 @@ function openInput(path: string): Input {
 function mergeHeaders(inputs: readonly Input[]): Header {
   const [first] = inputs;
   for (const { path, header } of inputs.slice(1)) {
-    const sizes = header.runs === first.header.runs ? null : `${first.header.runs} vs ${header.runs} runs`;
-    const difference = findStudyDifference(first.header, header) ?? sizes;
+    const sizeDifference =
+      header.runs === first.header.runs ? null : `${first.header.runs} vs ${header.runs} runs`;
+    const difference = findStudyDifference(first.header, header) ?? sizeDifference;
     if (difference !== null)
       throw new RangeError(`${first.path} and ${path} hold different studies (${difference})`);
     if (header.engine !== first.header.engine)
@@ -80,13 +85,14 @@ function* indexRows(inputs: readonly Input[], format: TableFormat, index: RowInd
         throw new RangeError(
           `${path}: run ${run} is beyond the ${header.runs} runs in its header; repeat the study command to repair the table`,
         );
-      if (index.input[run] > 0)
-        throw new RangeError(`duplicate run ${run} in ${inputs[index.input[run] - 1].path} and ${path}`);
+      if (index.input[run] !== MISSING)
+        throw new RangeError(`duplicate run ${run} in ${inputs[index.input[run]].path} and ${path}`);
       const line = formatRow(row);
-      index.input[run] = i + 1;
+      index.input[run] = i;
       index.offset[run] = offset;
       index.length[run] = Buffer.byteLength(line);
-      if (row.ended === 'events') index.cutShort += 1;
+      const hitWorkLimit = row.ended === 'events';
+      if (hitWorkLimit) index.cutShort += 1;
       // The extra byte is the line break.
       offset += index.length[run] + 1;
       yield line;
@@ -97,15 +103,15 @@ function* indexRows(inputs: readonly Input[], format: TableFormat, index: RowInd
 function checkComplete(inputs: readonly Input[], index: RowIndex): void {
   const [{ header }] = inputs;
   const count = shardCount(header);
-  const shards = new Set<number>();
+  const incompleteShards = new Set<number>();
   let missing = 0;
   for (let run = 0; run < header.runs; run++) {
-    if (index.input[run] > 0) continue;
+    if (index.input[run] !== MISSING) continue;
     missing += 1;
-    shards.add(shardOfRun(header, run, count));
+    incompleteShards.add(shardOfRun(header, run, count));
   }
   if (missing === 0) return;
-  const problems = [...shards]
+  const problems = [...incompleteShards]
     .sort((a, b) => a - b)
     .map((part) => {
       if (count === 1) return `${inputs[0].path} is incomplete`;
@@ -114,7 +120,7 @@ function checkComplete(inputs: readonly Input[], index: RowIndex): void {
       return input ? `shard ${shard} (${input.path}) is incomplete` : `shard ${shard} is missing`;
     });
   throw new RangeError(
-    `${missing} of ${header.runs} runs are missing: ${listSome(problems, 64)}. Repeat the study command to resume.`,
+    `${missing} of ${header.runs} runs are missing: ${listSome(problems, MAX_SHARDS_LISTED)}. Repeat the study command to resume.`,
   );
 }
 
@@ -125,8 +131,10 @@ function* sortedLines(
 ): Generator<string> {
   yield* headerLines;
   const buffer = Buffer.allocUnsafe(length.reduce((a, b) => Math.max(a, b), 0));
-  for (let run = 0; run < offset.length; run++)
-    yield buffer.toString('utf8', 0, readSync(file, buffer, 0, length[run], offset[run]));
+  for (let run = 0; run < offset.length; run++) {
+    const bytesRead = readSync(file, buffer, 0, length[run], offset[run]);
+    yield buffer.toString('utf8', 0, bytesRead);
+  }
 }
 
 /**
@@ -145,7 +153,7 @@ export function merge(paths: readonly string[], out: string, options: MergeOptio
     throw new RangeError(`${out} already exists and holds other data; choose another name or use --force`);
   const { runs } = header;
   const index: RowIndex = {
-    input: new Uint32Array(runs),
+    input: new Int32Array(runs).fill(MISSING),
     offset: new Float64Array(runs),
     length: new Uint32Array(runs),
     cutShort: 0,
