@@ -145,6 +145,19 @@ describe('industry scenes', () => {
     for (const { to } of waits) expect(ahead.some((bar) => Math.abs(bar.to - to) < 1)).toBe(true);
   });
 
+  it('blames the machine that the longest job waits for, also after a breakdown interrupted it', () => {
+    const breakdown: Command[] = [
+      { time: 1000, do: 'crash', agent: 1 },
+      { time: 1030, do: 'restart', agent: 1 },
+    ];
+    const [{ bars }] = open('manufacturing', 0, breakdown).sceneAt('schedule', 8000).schedules;
+    const own = bars.filter(({ text }) => text === 'Job 2');
+    const ahead = bars.filter(({ style }) => style.label === 'Holds up job 2');
+    expect(own).toHaveLength(7);
+    expect(ahead.filter(({ from }) => from > 1030)).not.toEqual([]);
+    for (const bar of ahead) expect(own.find(({ from }) => from >= bar.to)?.lane).toBe(bar.lane);
+  });
+
   it('gives each busy moderator a post that has left the queue', () => {
     const [{ items = [], serving = [] }] = open('entertainment', 1).sceneAt('queues', 15).queues;
     expect(serving.filter(Boolean)).toHaveLength(4);

@@ -26,7 +26,7 @@ const MAX_BARS = 3000;
 /** Dispatching rules typically finish within this multiple of the longest job's or busiest machine's work. */
 const HORIZON_FACTOR = 1.5;
 const OTHER: SceneStyle = { label: 'Other jobs', colour: 'grey', pale: true };
-const WAITING: SceneStyle = { label: '', colour: 'wrong' };
+const WAITING: SceneStyle = { label: '', colour: 'grey' };
 const TO_DO: SceneStyle = { label: 'Other jobs', colour: 'grey' };
 const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const BREAKDOWN: SceneStyle = { label: 'Breakdown', colour: 'wrong', glyph: '×' };
@@ -65,12 +65,16 @@ function traceJob(operations: readonly Bar[], lane: number, openUntil: number | 
 const styleLongest = (job: number): SceneStyle => ({ label: `Job ${job + 1}, the longest`, colour: 'blue' });
 
 /** When a job waited for each machine: before each operation that it has started, and until `now` for the next. */
-function listWaits({ shop }: JobShopState, job: number, started: readonly Operation[], now: number): Wait[] {
-  return shop.jobs[job].slice(0, started.length + 1).map(({ machine }, index) => ({
+function listWaits(state: JobShopState, job: number, started: readonly Operation[], now: number): Wait[] {
+  // A breakdown makes an operation start twice, so `started` does not line up with the job's route.
+  const waits = started.map(({ machine, from }, index) => ({
     machine,
     from: index > 0 ? started[index - 1].to : 0,
-    to: started.at(index)?.from ?? now,
+    to: from,
   }));
+  const next = state.shop.jobs[job].at(state.progress[job]);
+  if (next) waits.push({ machine: next.machine, from: started.at(-1)?.to ?? 0, to: now });
+  return waits;
 }
 
 const formatWork = (seconds: number): string =>
