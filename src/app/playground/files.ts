@@ -18,7 +18,8 @@ function downloadDocument({ state }: PlaygroundController): void {
 /** A change that is under way and edits in the Code tab are applied first, so that the file contains them. */
 export function saveDocument(controller: PlaygroundController): void {
   if (isEditUnderWay(controller.state)) {
-    controller.waitWhile(isEditUnderWay, () => saveDocument(controller));
+    // An edit that replaces this one ends it just before it begins itself, so the check is repeated after both.
+    controller.waitWhile(isEditUnderWay, () => queueMicrotask(() => saveDocument(controller)));
     return;
   }
   const editor = editors.get(controller);

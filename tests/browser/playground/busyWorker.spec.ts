@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { loadLink } from '../../../src/content/documents/load.ts';
 import { holdWorkerMessages } from '../holdWorkerMessages.ts';
 import { expect, type PlaygroundDriver, test } from './fixture.ts';
@@ -27,4 +28,18 @@ test('a kept run has a change that the worker had yet to accept', async ({ playg
   await expect
     .poll(() => loadLink(page.url()).document.pinned.at(0)?.commands)
     .toMatchObject([{ do: 'set', path: 'network.loss', value: 0.12 }]);
+});
+
+test('a waiting Save has the edit that replaced the one it waited for', async ({ playground, page }) => {
+  const agents = playground.field('Agents');
+  await playground.openExample('raft');
+  const release = await holdWorkerMessages(page);
+  const download = page.waitForEvent('download');
+  await agents.fill('7');
+  await agents.blur();
+  await page.keyboard.press('Control+s');
+  await agents.fill('9');
+  await agents.blur();
+  await release();
+  expect(await readFile(await (await download).path(), 'utf8')).toMatch(/"agents": ?9\b/);
 });
