@@ -132,6 +132,11 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
     .map((curve) => ({ label: curve.label, points: curve.failing }));
   const peak = isBrief && show === 'value' ? findPeak(chosen, subject) : undefined;
   const styled = peak ? emphasize(drawn, chosen) : drawn;
+  // Unnamed, the ring at the present setting would read as the peak.
+  const hasRingAndPeak = peak && chosen.points.some(({ n }) => n === currentX);
+  const settingMarkers = hasRingAndPeak
+    ? [{ x: currentX, label: `Now: ${subject.formatSize(currentX)}` }]
+    : [];
 
   function select(index: number, x?: number): void {
     // The user's own curve comes after the simulated ones, and cannot be chosen.
@@ -152,7 +157,7 @@ export function SimulatedCharts(props: SimulatedChartsProps): ReactNode {
       peak={peak}
       reference={referenceOf(chosen)}
       recorded={drawn.map(({ variant }) => variant.along.recorded)}
-      markers={listMarkers(scaling, chosen, curves)}
+      markers={[...listMarkers(scaling, chosen, curves), ...settingMarkers]}
       selected={{ curve: drawn.indexOf(chosen), n: currentX }}
       onSelect={select}
     />

@@ -90,7 +90,7 @@ function layOutLine(draft: Draft, workerCount: number): { ends: Ends; stations: 
     layOutTray(replay.steps.length, ends.task.x + i * pitch, axis, trayRoom),
   );
   script.trays.push(...handoffTrays);
-  if (!draft.isNarrow) for (const tray of handoffTrays) addLabel(draft, 'Handoff', captionPoint(tray));
+  for (const tray of handoffTrays) addLabel(draft, 'Handoff', captionPoint(tray));
   const trays = [ends.task, ...handoffTrays, ends.answer];
   const stations = agents.map((agent, i) => ({
     agent,
