@@ -26,17 +26,25 @@ const KNOWN_UNVISITED: SceneStyle = {
 const NO_REWARDS = { step: 0, goal: 0, fall: 0 };
 const ALL_MOVES = [...DIRECTIONS.keys()];
 
+/** Every metric sample needs this many times, and a loop is much faster than spreading an iterator. */
+function listCells(map: GridMap): number[] {
+  const cells = [];
+  for (let cell = 0; cell < map.cells.length; cell++) cells.push(cell);
+  return cells;
+}
+
 /**
  * The steps from each cell to a goal, using only the given moves. Infinity if they lead to none. It is a
  * breadth-first search backwards from the goals.
  */
 function measureDistances(map: GridMap, movesAt: (cell: number) => readonly number[]): number[] {
-  const predecessors = Array.from(map.cells, (): number[] => []);
-  for (const cell of map.cells.keys())
+  const cells = listCells(map);
+  const predecessors = cells.map((): number[] => []);
+  for (const cell of cells)
     if (!isBlocked(map, cell))
       for (const move of movesAt(cell)) predecessors[transition(map, NO_REWARDS, cell, move).next].push(cell);
-  const distances = Array.from(map.cells, (kind) => (kind === GOAL ? 0 : Infinity));
-  const queue = [...map.cells.keys()].filter((cell) => distances[cell] === 0);
+  const distances = cells.map((cell) => (map.cells[cell] === GOAL ? 0 : Infinity));
+  const queue = cells.filter((cell) => distances[cell] === 0);
   for (const cell of queue)
     for (const previous of predecessors[cell]) {
       if (distances[previous] < Infinity) continue;
@@ -52,7 +60,7 @@ export const findEnclosedCells = (map: GridMap): boolean[] =>
 
 /** In each cell, the agent's first best move, or none if it rates all moves equally. */
 export function readGreedyMoves(map: GridMap, host: Host, agent: number): (cell: number) => number[] {
-  const view = host.policy(agent, Int32Array.from(map.cells.keys()));
+  const view = host.policy(agent, new Int32Array(listCells(map)));
   // Action values, or action probabilities for a learner without values, indexed by cell × moves + move.
   const table = view?.values ?? view?.chances;
   return (cell) => {
