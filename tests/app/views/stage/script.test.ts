@@ -198,6 +198,15 @@ it('a crash shows from its moment on, and a dishonest agent is marked', () => {
   expect(stage(replay).script.discs.filter(({ isDishonest }) => isDishonest)).toHaveLength(2);
 });
 
+it('the note of a crash in a cascade points at the strong agent if that one crashed', () => {
+  const [replay] = runTasks(attempts('cascade', 3)).replays;
+  const { script } = stage({ ...replay, causes: [], crashes: [{ agent: 2, at: replay.startedAt }] });
+  const note = script.labels.find(({ text }) => text === 'crashed');
+  const tip = note?.leader?.at(-1) ?? expect.unreachable();
+  const distances = script.discs.map(({ x, y }) => Math.hypot(x - tip.x, y - tip.y));
+  expect(script.discs[distances.indexOf(Math.min(...distances))].agent).toBe(2);
+});
+
 it('only a part outside its worker’s specialty is noted', () => {
   const notes = ['turn', 'skill'].map((giving) => {
     const overrides = {

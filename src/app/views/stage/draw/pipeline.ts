@@ -90,7 +90,9 @@ function layOutLine(draft: Draft, workerCount: number): { ends: Ends; stations: 
     layOutTray(replay.steps.length, ends.task.x + i * pitch, axis, trayRoom),
   );
   script.trays.push(...handoffTrays);
-  for (const tray of handoffTrays) addLabel(draft, 'Handoff', captionPoint(tray));
+  // In a narrow row, the label would touch the longer name of an agent that follows a gap.
+  if (!draft.isNarrow || agents.length === workerCount)
+    for (const tray of handoffTrays) addLabel(draft, 'Handoff', captionPoint(tray));
   const trays = [ends.task, ...handoffTrays, ends.answer];
   const stations = agents.map((agent, i) => ({
     agent,

@@ -45,8 +45,6 @@ export interface Wall {
   /** The headings of the verdicts: the rules that choose an answer from the tiles. */
   rules: string[];
   bars: WallBar[];
-  /** Whether it takes half of the height. Debates and specialists need that height on the stage. */
-  isLarge: boolean;
 }
 
 /** A row of the stage: the task that it replays, and the tasks up to that one. */
@@ -155,7 +153,6 @@ function countOutcomes(
     tilesHeading,
     rules: Object.keys(rules),
     bars,
-    isLarge: true,
   };
 }
 
@@ -193,7 +190,7 @@ function buildAnswerWall(row: WallRow): Wall {
     rules: { Vote: winsVote, Debate: isSolved },
   });
   const unchanged = row.tasks.filter((task) => isSolved(task) === winsVote(task));
-  return { ...wall, subtitle: `of one seed; ${formatNumber(unchanged.length)} unchanged`, isLarge: false };
+  return { ...wall, subtitle: `of one seed; ${formatNumber(unchanged.length)} unchanged` };
 }
 
 function buildHandoffWall(row: WallRow): Wall {
@@ -231,7 +228,7 @@ function buildSkillWall(rows: readonly WallRow[]): Wall {
     };
   });
   const subtitle = `a task needs all ${rows[0].replay.steps.length}`;
-  return { title: 'Parts right', subtitle, tilesHeading: 'Typical task', rules: [], bars, isLarge: false };
+  return { title: 'Parts right', subtitle, tilesHeading: 'Typical task', rules: [], bars };
 }
 
 /** The picture follows from the first team's design, never from an outcome. Some designs have none. */

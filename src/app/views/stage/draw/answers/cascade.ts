@@ -19,9 +19,9 @@ const ASK_SECONDS = 0.4;
 
 /**
  * Adds a model cascade to the stage: the cheap agents answer first, and the strong one only if they differ.
- * Returns the placement of the cheap agents.
+ * Returns a function that gives any agent's position.
  */
-export function addCascade(draft: Draft, ends: Ends): Cast {
+export function addCascade(draft: Draft, ends: Ends): Cast['centre'] {
   const { replay, script, axis, area, isNarrow, when } = draft;
   const strongAgent = replay.agents - 1;
   const cheap = addVoters(draft, ends, range(strongAgent), replay.attempts);
@@ -60,5 +60,5 @@ export function addCascade(draft: Draft, ends: Ends): Cast {
   if (hasFailed && strongAnswer) addNote(draft, 'strong model is wrong', 'wrong', answeredAt, finalRoute[0]);
   else if (hasFailed)
     addNote(draft, 'agreed on a mistake', 'wrong', answeredAt, ends.answer.cells[ONLY_STEP]);
-  return cheap;
+  return (agent) => (agent === strongAgent ? strong : cheap).centre(agent);
 }

@@ -25,14 +25,14 @@ export function stageAnswers(draft: Draft): void {
   const ends = addTrays(draft);
   addWaitingTiles(draft, ends.task, new Map());
   if (replay.rule === 'cascade') {
-    const cheapAgents = addCascade(draft, ends);
-    return noteLieOrCrash(draft, cheapAgents);
+    const centreOf = addCascade(draft, ends);
+    return noteLieOrCrash(draft, centreOf);
   }
 
   const debate = replay.debates.at(0);
   const beforeDebate = replay.attempts.filter(({ from }) => !debate || from < debate.to);
   const cast = addVoters(draft, ends, range(replay.agents), beforeDebate);
-  noteLieOrCrash(draft, cast);
+  noteLieOrCrash(draft, cast.centre);
   const answers = addAttempts(draft, cast, beforeDebate);
   if (replay.rule === 'check') return addCheck(draft, ends, cast, answers);
 
@@ -54,8 +54,8 @@ export function stageAnswers(draft: Draft): void {
   }
 }
 
-function noteLieOrCrash(draft: Draft, cast: Cast): void {
+function noteLieOrCrash(draft: Draft, centreOf: Cast['centre']): void {
   const lie = draft.replay.attempts.find(({ cause }) => cause === 'lie');
-  if (lie) addNote(draft, 'lied', 'wrong', draft.when(lie.to), cast.centre(lie.agent));
-  else addCrashNote(draft, cast.centre);
+  if (lie) addNote(draft, 'lied', 'wrong', draft.when(lie.to), centreOf(lie.agent));
+  else addCrashNote(draft, centreOf);
 }
