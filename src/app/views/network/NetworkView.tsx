@@ -3,6 +3,7 @@ import type { Point } from '../drawing/draw/surface.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { describeFailure } from '../failure/sentences.ts';
 import { formatQuantity } from '../../common/format.ts';
+import { showError } from '../../common/store/errors.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { describeSelection, summarizeNetwork } from './draw/describe.ts';
 import type { Callout, NetworkFrame } from './draw/frame.ts';
@@ -29,7 +30,10 @@ import { PaintScheduler, type RunViewProps, useRunCanvas, useSelection } from '.
 
 async function loadGestures() {
   await afterFirstPicture();
-  return (await import('./draw/gestures.ts')).attachGestures;
+  const module = await import('./draw/gestures.ts').catch(() =>
+    showError('Zooming and dragging could not be loaded. Check the connection and reload.'),
+  );
+  return module?.attachGestures;
 }
 
 /** What the view passes to its editor. */

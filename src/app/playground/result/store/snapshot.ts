@@ -85,6 +85,8 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
   const counts: Snapshot['counts'][number][] = [];
 
   function noteCount(run: number, metric: string, { value, span }: Figure): void {
+    // Nobody counts moving messages, and their number changes in nearly every frame.
+    if (metric === 'world.in-flight') return;
     const [seed] = seedsOf(run);
     const isCount = !span && Number.isInteger(value) && value < MAX_PICTURED_COUNT;
     if (isCount && seed.current && seed.metrics.some(({ id, unit }) => id === metric && !unit))
