@@ -67,7 +67,7 @@ export interface Outcome {
 
 /**
  * Turns a case into a simulation or formula and runs it. Returns null for a case that it does not support. It need
- * only tell the wordings of cases.json apart, because `findUnsupported` has already rejected unknown ones.
+ * only tell apart the wordings of cases.json and cases/support/variations.ts: `findUnsupported` rejects the rest.
  */
 export type Translator = (testCase: Case, effort: Effort) => Outcome | null;
 

@@ -27,7 +27,7 @@ export type Need =
  *
  * Three facts are read from parameters, and need no entry here:
  * - A learner whose `shares` is not "nothing" sends messages.
- * - A learner with `stepSeconds` does work that takes time.
+ * - A learner with `stepSeconds` above 0 does work that takes time.
  * - An architecture with `timeoutSeconds` above 0 has timeouts.
  */
 export interface Profile {

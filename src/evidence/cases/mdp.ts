@@ -1,7 +1,8 @@
 /**
  * Runs the cases of cases.json on reinforcement learning in gridworlds. A case is a reference figure, with its
- * experiment described in the source's own terms, such as { env: "cliff walking", algorithm: "Q-learning", eps: 0.1
- * }. The pursuit cases follow Tan (1993), in which hunters learn to catch prey, and a trial is an episode.
+ * experiment described in the source's own terms, such as
+ * { env: "cliff walking", algorithm: "Q-learning", eps: 0.1 }.
+ * The pursuit cases follow Tan (1993), in which hunters learn to catch prey, and a trial is an episode.
  */
 import type { World } from '../../engine/kernel/world.ts';
 import { boards, parseMap } from '../../engine/modules/environments/rl/gridMap.ts';

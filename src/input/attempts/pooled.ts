@@ -1,6 +1,7 @@
 /**
  * Rows with the same task and system are pooled as repeated attempts. This file looks for signs that they are not
- * true repeats, and records each as a doubt for the user. A "key" is a task's right answer.
+ * true repeats, and records each as a doubt for the user. Where they cannot be repeats, `numberTasks` also makes
+ * each row a task. A "key" is a task's right answer, and a "mark" says whether an attempt was right.
  * A `Design` lists the columns of the task, of the system (`group`) and of the attempt's number (`repeat`).
  * `finder.levels(...columns)` numbers the distinct combinations of their values: `codes` has each row's number, and
  * `count` says how many there are.
@@ -64,6 +65,7 @@ function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: reado
     const name = names[column];
     if (isOutcomeName(name) || isReplyName(name)) return false;
     if (isMeasurementName(name)) return hasSameMixInAllTasks(column, MIN_REGULAR_TASKS);
+    // On average, each value occurs at least twice, unlike a timestamp or an id per row.
     const valuesRecur = finder.countDistinct(column) <= rows.length / 2;
     return isInputName(name) || valuesRecur || hasSameMixInAllTasks(column);
   }
@@ -117,6 +119,7 @@ function doubtSharedTexts(finder: ColumnFinder, { task, group }: Design): boolea
   const keyed = combine(pooled, finder.levels(key));
   const isShuffled = cellsOf(table, key).every(({ length }) => length <= 1);
   const hasSeveralKeysPerText = keyed.count >= MIN_KEYS_PER_TEXT * pooled.count;
+  // If every key of a text has equally many rows, and at least two, the rows look like planned repeats after all.
   const keysRepeatEvenly = isBalanced(keyed, { minRows: 2 });
   if (isShuffled || !hasSeveralKeysPerText || keysRepeatEvenly) return false;
   finder.doubt(

@@ -15,7 +15,7 @@ import { isPandasDefaultHeader, MAX_EDGE_COLUMNS } from './header.ts';
 
 /** Smaller tables are read as edge lists. */
 const MIN_NODES = 3;
-const MAX_TITLE_ROWS = 10;
+const MAX_MATRIX_TITLE_ROWS = 10;
 
 /** Adds one edge for each pair of nodes with a nonzero entry in either direction. */
 export function addMatrix(graph: GraphBuilder, matrix: readonly number[][], names?: readonly string[]): void {
@@ -131,7 +131,7 @@ function cropAt([header, ...below]: readonly TextRow[], labelColumn: number): Te
  * if rows or columns are missing from it.
  */
 function cropLabelledMatrix(rows: readonly TextRow[]): TextRow[] | null {
-  for (const [start, header] of rows.slice(0, MAX_TITLE_ROWS).entries()) {
+  for (const [start, header] of rows.slice(0, MAX_MATRIX_TITLE_ROWS).entries()) {
     const fromHeader = rows.slice(start);
     const cropped = cropAt(fromHeader, 0) ?? cropAt(fromHeader, header.cells.length - 1);
     if (cropped) return cropped;

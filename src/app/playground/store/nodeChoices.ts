@@ -28,7 +28,7 @@ export interface NodeChoice {
 }
 
 /** The node without its kind. Numbers that it lacks are taken from `defaults`, and are marked as assumed. */
-function withDefaults(
+function replaceKind(
   { instant: _instant, tool: _tool, ...node }: WorkflowNode,
   defaults: WorkflowNode,
 ): WorkflowNode {
@@ -37,11 +37,11 @@ function withDefaults(
 }
 
 const asModelCall = (node: WorkflowNode): WorkflowNode =>
-  withDefaults(node, { ...ASSUMED_TIME, ...ASSUMED_TOKENS });
+  replaceKind(node, { ...ASSUMED_TIME, ...ASSUMED_TOKENS });
 
 /** A tool takes time but no tokens. */
 function asTool(node: WorkflowNode): WorkflowNode {
-  const { input: _input, output: _output, ...timed } = withDefaults(node, ASSUMED_TIME);
+  const { input: _input, output: _output, ...timed } = replaceKind(node, ASSUMED_TIME);
   return {
     ...timed,
     tool: true,
@@ -86,11 +86,11 @@ function fanOutChoice(workflow: Workflow, name: string): ChoiceSpec {
   };
 }
 
-/** Removes a field from a node's guesses. */
+/** Updates a node's guesses after the user has chosen a value for a field. */
 function confirmField(workflow: Workflow, name: string, key: AssumableField): Workflow {
   const { assumed = [], ...node } = workflow.nodes[name];
   const stillAssumed = assumed.filter((other) => other !== key);
-  // Branches whose percentage is a threshold still have assumed probabilities.
+  // The option Threshold (flowChoices.ts) leaves a branch without its probability `p`, which then stays a guess.
   if (key === 'next' && node.next?.some(({ p }) => p === undefined)) stillAssumed.push(key);
   return withNode(workflow, name, stillAssumed.length > 0 ? { ...node, assumed: stillAssumed } : node);
 }

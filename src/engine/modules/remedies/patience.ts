@@ -45,7 +45,7 @@ export const patience = defineRemedy<typeof params, State>({
       id: 'patience',
       label: 'Mean timeout',
       unit: 's',
-      help: 'Mean of the adaptive timeouts used.',
+      help: 'Mean of the estimated timeouts, before the minimum and the doubling after a timeout.',
       primary: true,
       count: ({ waits }) => waits,
       read: ({ timeoutSum, waits }) => timeoutSum / waits,

@@ -42,7 +42,7 @@ function distanceAfter(scenario: Json, steps: number): number {
   return Math.sqrt(first ** 2 + second ** 2);
 }
 
-/** The steps until the strategies have gone once around the equilibrium. NaN if they never do. */
+/** The steps until the strategies have gone once around the equilibrium. NaN if they have not by `MAX_PERIOD`. */
 function measurePeriod(scenario: Json): number {
   const world = startWorld(scenario);
   let wasSecondAbove = false;

@@ -3,6 +3,7 @@
  * an episode's rewards.
  */
 import type { Host } from '../../../contract/host.ts';
+import { sum } from '../../../math/sum.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import type { ScalingMeasure } from '../../../contract/scaling.ts';
 import { ratio } from '../../../math/ratio.ts';
@@ -76,8 +77,6 @@ function meanOfLastEpisodes(
   }
   return finished / (finished + unfinished) >= MIN_FINISHED_SHARE ? total / (finished + unfinished) : NaN;
 }
-
-const sum = (perAgent: Float64Array): number => perAgent.reduce((total, value) => total + value, 0);
 
 export const meanReturn = ({ episodes, totalReturn }: Returns): number =>
   ratio(sum(totalReturn), sum(episodes));

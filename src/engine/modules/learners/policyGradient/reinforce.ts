@@ -65,7 +65,7 @@ const params = {
   }),
   longest: integer({
     label: 'Max episode length',
-    help: 'Longer episodes are truncated at this many steps for the update.',
+    help: 'Longer episodes are learned from in pieces of this many steps.',
     unit: 'steps',
     default: 1000,
     min: 1,

@@ -1,11 +1,10 @@
 /** The metrics that every reinforcement learner has. */
 import type { Host } from '../../../contract/host.ts';
+import { sum } from '../../../math/sum.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import { log2 } from '../../../math/index.ts';
 import { ratio } from '../../../math/ratio.ts';
 import type { RlState } from './state.ts';
-
-const sum = (numbers: ArrayLike<number>): number => Array.from(numbers).reduce((total, x) => total + x, 0);
 
 /** Writes an agent's action probabilities in its current state. */
 export type PolicyReader = (agent: number, probabilities: Float64Array) => void;

@@ -92,7 +92,7 @@ export const benOrDemo: Demo = {
 
 export const brachaAgreementDemo: Demo = {
   topic: 'byzantine',
-  tagline: 'Agree on one bit, with up to a third of traitors',
+  tagline: 'Agree on one bit, if fewer than a third are traitors',
   scenario: { agents: 4, network: latency(0.6), environment: noUpdates, faults: [traitors(1)] },
   view: {
     main: 'environment',

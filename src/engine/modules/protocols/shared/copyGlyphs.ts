@@ -1,5 +1,6 @@
 /** The glyphs that show how many copies of the latest update each agent received, and over which links. */
 import type { Glyph } from '../../../contract/explanation.ts';
+import { edgeCount } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { CopyCounts } from './copyCounts.ts';
 import { newestSlot } from './seenSet.ts';
@@ -9,8 +10,7 @@ export const USED_LINK_LABEL = 'Link that carries updates';
 /** Copies are worth showing only if an update can reach an agent along more than one path. */
 function mayHaveDuplicates({ copies }: { copies: CopyCounts }, { graph, n }: Host): boolean {
   const hasCounted = copies.serial >= 0;
-  // `targets` lists each edge in both directions.
-  const hasMoreEdgesThanTree = graph.complete || graph.targets.length / 2 >= n;
+  const hasMoreEdgesThanTree = graph.complete || edgeCount(graph) >= n;
   return hasCounted && hasMoreEdgesThanTree;
 }
 

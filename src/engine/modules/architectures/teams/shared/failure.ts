@@ -4,6 +4,7 @@
  * made the error is its origin, and `originIndex` is its place in `trail.attempts`.
  */
 import type { Cause, CauseKind } from '../../../../contract/causes.ts';
+import { NO_AGENT } from '../../../../contract/host.ts';
 import type { ReplayAttempt, ReplayEvent } from '../../../../contract/replay.ts';
 import { CONTAMINATED, OVERLOOKED } from '../../../../contract/results.ts';
 import { OPEN, RIGHT } from '../../../../contract/work.ts';
@@ -22,14 +23,12 @@ type ResultCode = number;
 /** `attemptsBefore` is the number of attempts in the trail when the review ended. */
 type Review = Trail['reviews'][number];
 
-const NOBODY = -1;
-
 /** `from` and `to` are the start and end time. `source` is the other agent involved, such as a reviewed author. */
 const createCause = (
   kind: CauseKind,
   step: number,
   { agent, from, to }: ReplayEvent,
-  source = NOBODY,
+  source = NO_AGENT,
 ): Cause => ({
   kind,
   agent,
@@ -73,13 +72,13 @@ function findInputAuthor(
   { agent, step }: ReplayAttempt,
 ): number {
   const inputs = earlier.filter((attempt) => run.task.steps[step].needs.includes(attempt.step));
-  return inputs.some((input) => input.agent === agent) ? agent : (inputs.at(-1)?.agent ?? NOBODY);
+  return inputs.some((input) => input.agent === agent) ? agent : (inputs.at(-1)?.agent ?? NO_AGENT);
 }
 
-/** The agent that last produced the result which a review examined, or NOBODY. */
+/** The agent that last produced the result which a review examined, or NO_AGENT. */
 function findReviewedAuthor({ attempts }: Trail, { step, result, attemptsBefore }: Review): number {
   const earlier = attempts.slice(0, attemptsBefore);
-  return earlier.findLast((attempt) => attempt.step === step && attempt.result === result)?.agent ?? NOBODY;
+  return earlier.findLast((attempt) => attempt.step === step && attempt.result === result)?.agent ?? NO_AGENT;
 }
 
 /** The review, if any, that rejected a correct result and so led to the attempt that made the error. */
@@ -96,7 +95,7 @@ function traceFalseAlarm(trail: Trail, originIndex: number): Cause[] {
 function traceOwnTests({ agent, step, to, hasPassedTests }: ReplayAttempt): Cause[] {
   if (hasPassedTests === null) return [];
   const kind = hasPassedTests ? 'testsMissed' : 'testsRejected';
-  return [createCause(kind, step, { agent: NOBODY, from: to, to }, agent)];
+  return [createCause(kind, step, { agent: NO_AGENT, from: to, to }, agent)];
 }
 
 /** The verdicts of the reviews that saw the error after it was made. */
@@ -117,7 +116,7 @@ function classifyVerdict({ isByTests, isRejected }: Review): CauseKind {
 
 /** A review by tests is not attributed to the agent that ran them. */
 const toReviewEvent = ({ agent, from, to, isByTests }: Review): ReplayEvent => ({
-  agent: isByTests ? NOBODY : agent,
+  agent: isByTests ? NO_AGENT : agent,
   from,
   to,
 });
@@ -184,14 +183,14 @@ function findCrash({ host, run }: Team, trail: Trail, step: number): ReplayEvent
   const aborted = trail.aborted.findLast((attempt) => attempt.step === step) ?? trail.aborted.at(-1);
   if (aborted) return aborted;
   const crashedReader = trail.readings.findLast(({ agent }) => !host.alive[agent]);
-  return { agent: crashedReader?.agent ?? NOBODY, ...now };
+  return { agent: crashedReader?.agent ?? NO_AGENT, ...now };
 }
 
 /** The plan lacked this step, so the cause lies with each planner's reading of the task. */
 function traceOmission({ run }: Team, trail: Trail, step: number): Cause[] {
   const planners = new Set(trail.planners);
   const readings = firstPerAgent(trail.readings).filter(({ agent }) => planners.has(agent));
-  if (readings.length === 0) readings.push({ agent: NOBODY, from: run.startedAt, to: run.startedAt });
+  if (readings.length === 0) readings.push({ agent: NO_AGENT, from: run.startedAt, to: run.startedAt });
   return readings.map((reading) => createCause('overlooked', step, reading));
 }
 
@@ -208,9 +207,9 @@ interface Failure {
 /** The chain of causes of a failure. The first is its root. */
 export function traceFailure(team: Team, trail: Trail, { step, result, code, limit }: Failure): Cause[] {
   const { host, run } = team;
-  if (step < 0) return [createCause('late', 0, { agent: NOBODY, from: run.task.deadline, to: host.now })];
+  if (step < 0) return [createCause('late', 0, { agent: NO_AGENT, from: run.task.deadline, to: host.now })];
   if (code === OVERLOOKED) return traceOmission(team, trail, step);
   if (result !== OPEN) return traceError(team, trail, step, result, code);
   if (limit === 'crash') return [createCause('crash', step, findCrash(team, trail, step))];
-  return [createCause(limit, step, { agent: NOBODY, from: host.now, to: host.now })];
+  return [createCause(limit, step, { agent: NO_AGENT, from: host.now, to: host.now })];
 }

@@ -36,7 +36,7 @@ export interface Group {
   accepted: number[];
   /** The steps that can be worked on, in the order in which they became ready. */
   readyQueue: number[];
-  /** The subtasks that are missing from the group's plan. */
+  /** A list of the steps that are missing from the group's plan. */
   overlooked: number[];
   votes: Votes;
   /** In a pipeline, the first step that has not been reviewed. */
@@ -311,6 +311,7 @@ export function acceptStep(team: Team, group: Group, step: number): void {
   const { steps } = team.run.task;
   // Nobody attempts an overlooked step, so it is accepted as soon as it is ready.
   const skipped: number[] = [];
+  // A step needs only earlier ones.
   for (let later = step + 1; later < steps.length; later++) {
     if (!isUnblockedBy(step, steps[later].needs, accepted)) continue;
     if (group.overlooked.includes(later)) skipped.push(later);

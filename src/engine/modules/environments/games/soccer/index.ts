@@ -4,6 +4,7 @@
  * Each pair of agents plays on its own field.
  */
 import { perAgent } from '../../../../contract/channel.ts';
+import { sum } from '../../../../math/sum.ts';
 import { number } from '../../../../contract/params.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
@@ -53,8 +54,6 @@ export interface SoccerState extends Returns {
   lost: Float64Array;
   drawn: Float64Array;
 }
-
-const sum = (counts: Float64Array): number => counts.reduce((total, count) => total + count, 0);
 
 const countGames = ({ won, lost, drawn }: SoccerState): number => sum(won) + sum(lost) + sum(drawn);
 

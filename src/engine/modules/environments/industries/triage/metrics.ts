@@ -1,4 +1,5 @@
 import type { Metric } from '../../../../contract/metric.ts';
+import { sum } from '../../../../math/sum.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { utilizationPercent } from '../shared/serverPool.ts';
@@ -115,8 +116,6 @@ function waitMetric(levelIndex: number): Metric<TriageState, Values> {
 
 const successPercent = (successes: number, failures: number): number =>
   percent(successes, successes + failures);
-const sum = (numbers: Float64Array): number => numbers.reduce((total, value) => total + value, 0);
-
 const countDiagnoses = (state: TriageState): number =>
   state.truePositives + state.falseNegatives + state.trueNegatives + state.falsePositives;
 

@@ -6,14 +6,12 @@
  * An operation's `index` is the command's position in the agreed log, or -1 until some agent has applied it.
  */
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
+import { ROUNDING_SECONDS } from '../../../../math/timerRounding.ts';
 import type { Values } from './params.ts';
 import { type Operation, type RecordCommand, SHOWN_COMMANDS, type State } from './state.ts';
 
 export const ARRIVAL_TIMER = 0;
 export const TIMEOUT_TIMER = 1;
-
-/** A timer can fire this much before the deadline that it was set for. */
-const ROUNDING_SECONDS = 1e-9;
 
 /** A command's id packs its client and its sequence number, which is below this, into one number. */
 const SEQUENCES_PER_CLIENT = 0x1_0000_0000;

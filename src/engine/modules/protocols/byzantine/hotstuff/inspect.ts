@@ -34,7 +34,7 @@ type Payload = Partial<Block & Vote & Sync & Reply & { request: Request; blocks:
 
 export function describeMessage(_kind: number, _value: number, payload: unknown): Detail[] {
   const message = payload as Payload;
-  // A proposal's payload is the block itself. Other messages refer to a block by its id.
+  // A proposal's payload is the block itself. A vote or QC refers to a block by its id.
   const block = message.id ?? message.block;
   const qc = message.justify ?? message.highQC;
   return [

@@ -3,7 +3,7 @@
 // second one. A decision's `commitIndex` is its position in the order of commits, or ABORTED.
 
 import { type ClientRequest, requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
-import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
+import { ROUNDING_SECONDS } from '../../../../math/timerRounding.ts';
 import { RULES } from './explanation.ts';
 import { ABORT, COMMIT, HEADER_BYTES, PREPARE, VOTE_COMMIT } from './messages.ts';
 import { recheckSeconds } from './params.ts';

@@ -6,7 +6,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import { countCopy } from '../../shared/copyCounts.ts';
 import { hasSeen, HEADER_BYTES, isCurrent, markSeen } from '../../shared/seenSet.ts';
-import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
+import { ROUNDING_SECONDS } from '../../../../math/timerRounding.ts';
 import { containsSlot, countUpdates, isEmpty, sendSet, type SetPayload } from '../../shared/updateSets.ts';
 import { RULES } from './explanation.ts';
 import type { Values } from './params.ts';

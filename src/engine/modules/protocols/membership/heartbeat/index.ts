@@ -10,7 +10,7 @@ import {
   piggybackHooks,
 } from '../../shared/piggyback.ts';
 import { clearAgent, createSeenSet } from '../../shared/seenSet.ts';
-import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
+import { ROUNDING_SECONDS } from '../../../../math/timerRounding.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
 import { heartbeatDemo } from '../demos.ts';
 import {

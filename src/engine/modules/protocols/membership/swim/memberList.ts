@@ -3,7 +3,7 @@
 // itself raises its incarnation, which lets its news override older claims. Lifeguard is a set of extensions to SWIM.
 
 import { HONEST, type Host } from '../../../../contract/host.ts';
-import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
+import { ROUNDING_SECONDS } from '../../../../math/timerRounding.ts';
 import { announceAlive, enqueueUpdate } from './dissemination.ts';
 import { RULES } from './explanation.ts';
 import type { MemberUpdate } from './messages.ts';

@@ -2,7 +2,7 @@
 // Lifeguard's local health (`values.health`), it sends the origin a Nack if the target stays silent.
 
 import type { Host } from '../../../../contract/host.ts';
-import { ROUNDING_SECONDS } from '../../shared/timerRounding.ts';
+import { ROUNDING_SECONDS } from '../../../../math/timerRounding.ts';
 import { send } from './dissemination.ts';
 import { ACK, NACK, PING, type Probe } from './messages.ts';
 import type { Values } from './params.ts';
