@@ -142,3 +142,12 @@ export function guardLabels(surface: Surface, { width, height }: Size): Surface 
     },
   };
 }
+
+/** Where a label such as "Worker 3" or "Pays 0.3" would be cut, its number alone still tells it from its neighbours. */
+export function numberIfCut(label: string, width: number): string {
+  const number = listShorterForms(label)
+    .at(-1)
+    ?.match(/ (−?[\d.]+)$/)?.[1];
+  // Measured in bold, so that an emphasized label and its plain neighbours are shortened together.
+  return number && fitLabel(label, width, { bold: true }).text.endsWith('…') ? number : label;
+}

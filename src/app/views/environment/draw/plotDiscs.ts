@@ -6,7 +6,7 @@
 import { max, range } from 'd3';
 import type { PlotDisc, PlotScene } from '../../../../engine/contract/scene.ts';
 import { formatQuantity, formatReading } from '../../../common/format.ts';
-import { writeWithin } from '../../drawing/draw/labels.ts';
+import { numberIfCut, writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, GREEN, mix, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
@@ -202,7 +202,15 @@ function drawDiscs(
     drawRings(surface, palette, disc, { x, y }, radiusOf);
     const bar = { x: x - width / 2, y: y + fullRadius + 2 * GAP, width, height: LABEL_HEIGHT - GAP };
     if (disc.time) drawTime(surface, palette, disc.time, bar, longestSeconds);
-    else writeWithin(surface, width - GAP, disc.label, x, y + radius + GAP + LABEL_HEIGHT / 2, style);
+    else
+      writeWithin(
+        surface,
+        width - GAP,
+        numberIfCut(disc.label, width - GAP),
+        x,
+        y + radius + GAP + LABEL_HEIGHT / 2,
+        style,
+      );
     return {
       rect: { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
       agent: disc.agent,

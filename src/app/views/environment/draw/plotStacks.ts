@@ -5,7 +5,7 @@
 import { greatest, range, sum } from 'd3';
 import type { PlotScene, PlotStack } from '../../../../engine/contract/scene.ts';
 import { formatCount } from '../../../common/format.ts';
-import { fitLabel, listShorterForms, writeWithin } from '../../drawing/draw/labels.ts';
+import { numberIfCut, writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
@@ -79,21 +79,16 @@ function drawPile(surface: Surface, palette: Palette, stack: PlotStack, box: Rec
   return bottom - Math.ceil(drawn / perRow) * pitch;
 }
 
-/** Where "Pays 0.3" would be cut or touch its neighbour, the number alone tells the columns apart. */
-function shortenLabel(label: string, width: number): string {
-  const number = listShorterForms(label)
-    .at(-1)
-    ?.match(/ (−?[\d.]+)$/)?.[1];
-  const isCut = fitLabel(label, width - GAP, { bold: true }).text.endsWith('…');
-  return isCut && number ? number : label;
-}
-
 function drawLabel(surface: Surface, palette: Palette, stack: PlotStack, box: Rect, top: number): void {
   const { label, note, colour } = stack;
   const fill = colour ? resolveColour(palette, hueColours[colour]) : palette.ink;
   const font = { size: box.width < MIN_WIDE_COLUMN ? 12 : 13, bold: colour !== undefined };
   const [x, y] = [box.x + box.width / 2, top + LINE_HEIGHT / 2];
-  writeWithin(surface, box.width, shortenLabel(label, box.width), x, y, { ...font, fill, anchor: 'middle' });
+  writeWithin(surface, box.width, numberIfCut(label, box.width - GAP), x, y, {
+    ...font,
+    fill,
+    anchor: 'middle',
+  });
   if (note)
     writeWithin(surface, box.width, note, x, y + LINE_HEIGHT, { fill: palette.soft, anchor: 'middle' });
 }
