@@ -138,6 +138,9 @@ export function StageView({
   const explainedData = explained && data[explained.row];
   const emptyTitle = replays.length > 0 ? 'No task is finished yet' : 'Starting…';
   const taskTitle = isEmpty ? emptyTitle : `${nameTasks(replays, isNarrow)}, slowed down`;
+  // The wall is counted a moment after the task changes.
+  const isCounted = !isEmpty && wall?.staged?.replay === replays[0];
+  const frequency = isCounted && !isNarrow ? wall?.staged?.text : undefined;
   const banner = (
     <div className="stage-titles">
       <p role={explained ? 'status' : undefined}>
@@ -150,7 +153,14 @@ export function StageView({
             onClose={cursor.closeExplanation}
           />
         ) : (
-          taskTitle
+          <>
+            {taskTitle}
+            {frequency && (
+              <>
+                : <strong>{frequency}</strong>
+              </>
+            )}
+          </>
         )}
       </p>
       {!(isNarrow && explained) && (

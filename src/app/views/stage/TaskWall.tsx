@@ -33,12 +33,19 @@ export const TaskWall = memo(function TaskWall({
   tilesHeading,
   rules,
   bars,
+  isLarge,
   isStale,
 }: Wall & { isStale: boolean }): ReactNode {
   const widestRow = max(bars, ({ tiles }) => sum(tiles, ({ size }) => size)) || 1;
   const style = { '--tiles': widestRow, '--rules': rules.length, '--bars': bars.length } as CSSProperties;
   return (
-    <section className="task-wall" aria-label="Many tasks" data-stale={isStale} style={style}>
+    <section
+      className="task-wall"
+      aria-label="Many tasks"
+      data-large={isLarge}
+      data-stale={isStale}
+      style={style}
+    >
       <p className="wall-title">
         <b>{title}</b> <small>{subtitle}</small>
       </p>

@@ -118,3 +118,13 @@ it('tasks are listed from a change up to the one on stage', () => {
   expect(log.list(since, Infinity, 12, TASKS).map(({ serial }) => serial)).toEqual([10, 11, 12]);
   expect(log.list(0, Infinity, 12, 2).map(({ serial }) => serial)).toEqual([11, 12]);
 });
+
+it('says how common the outcome on stage is, unless a debate changed nothing', () => {
+  const vote = tallyRow(attempts('vote', 5));
+  const solved = { ...vote.tasks[0], isSolved: true, winsVote: true };
+  const failed = { ...solved, isSolved: false, winsVote: false, right: 1, mistakes: [4] };
+  const textOf = (row: WallRow, tasks: WallRow['tasks']) => buildWall([{ ...row, tasks }])?.staged?.text;
+  expect(textOf(vote, [solved, failed, solved])).toBe('2 of 3 ended this way for “Run”');
+  expect(textOf(vote, [solved, solved, failed])).toBe('1 of 3 ended this way for “Run”');
+  expect(textOf(tallyRow(attempts('debate', 3)), [failed, solved])).toBeUndefined();
+});

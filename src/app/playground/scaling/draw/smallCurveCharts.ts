@@ -51,7 +51,7 @@ interface Quantity {
 
 /** A quantity on a y-axis. */
 interface Plotted extends Quantity {
-  references: { y: number; label: string }[];
+  references: { y: number; label: string; bold?: boolean }[];
   isLowerBetter: boolean;
   /** Whether a run's dot has room for its value. */
   isLabelled(run: number): boolean;
@@ -137,7 +137,9 @@ function listPlateau({ setup, curves, hasStage }: ChartInputs): Plotted['referen
   if (!plateau || !hasStage || curves.length === 0) return [];
   // Between several lines, a longer label would find no room.
   if (curves.length > 1) return [plateau];
-  return [{ y: plateau.y, label: `${formatReading(plateau.y, setup.measure.unit)}: ${plateau.label}` }];
+  return [
+    { y: plateau.y, label: `${formatReading(plateau.y, setup.measure.unit)}: ${plateau.label}`, bold: true },
+  ];
 }
 
 function measureQuantity(inputs: ChartInputs, prefersLog: boolean): Plotted {

@@ -82,11 +82,12 @@ function writeClearOfLines(
 function drawReferenceLabel(
   palette: Palette,
   { plot, y }: ChartLayout,
-  reference: { y: number; label: string },
+  reference: { y: number; label: string; bold?: boolean },
   labels: LabelPlacer,
   crossesLine: (area: Rect) => boolean,
 ): void {
-  const look = { fill: palette.soft, halo: palette.paper };
+  const emphasis = reference.bold && { fill: palette.ink, size: 15, bold: true };
+  const look = { fill: palette.soft, halo: palette.paper, ...emphasis };
   const sides = [
     { x: plot.x + plot.width - 2, style: { ...look, anchor: 'end' } as const },
     { x: plot.x + 4, style: { ...look, anchor: 'start' } as const },

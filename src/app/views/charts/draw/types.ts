@@ -71,8 +71,8 @@ export interface ChartSpec {
   subtitle?: string;
   /** Vertical lines, such as commands. One with an `end` is a shaded period. */
   markers?: readonly { x: number; end?: number; label: string }[];
-  /** Horizontal lines, such as a target. */
-  references?: readonly { y: number; label: string }[];
+  /** Horizontal lines, such as a target. A bold one is the chart's message. */
+  references?: readonly { y: number; label: string; bold?: boolean }[];
   /** Shades the area between the first two series, which are the lines of two compared runs. */
   shadesGap?: boolean;
   playhead?: number;

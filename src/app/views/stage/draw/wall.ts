@@ -45,6 +45,10 @@ export interface Wall {
   /** The headings of the verdicts: the rules that choose an answer from the tiles. */
   rules: string[];
   bars: WallBar[];
+  /** How common the outcome of the task on stage is, since one task may go against the result. */
+  staged?: { replay: TaskReplay; text: string };
+  /** Whether it takes half of the height. Debates and specialists need that height on the stage. */
+  isLarge: boolean;
 }
 
 /** A row of the stage: the task that it replays, and the tasks up to that one. */
@@ -130,7 +134,7 @@ function findTypical(tasks: readonly TaskTally[]): TaskTally | undefined {
 
 /** A wall with a bar for each outcome. The commonest has the full length. */
 function countOutcomes(
-  { name, tasks }: WallRow,
+  { name, replay, tasks }: WallRow,
   { outcomes, tilesHeading, toTiles, rules }: WallDesign,
 ): Wall {
   const outcomeOf = (task: TaskTally): Outcome | undefined => outcomes.find((one) => one.matches(task));
@@ -147,12 +151,19 @@ function countOutcomes(
     return { ...bar, tiles: toTiles(typical), verdicts, isCause };
   });
   const title = `${name}: ${formatCount(tasks.length, 'task')}`;
+  const stagedOutcome = outcomeOf(tasks[tasks.length - 1]);
+  const alike = tasks.filter((task) => outcomeOf(task) === stagedOutcome).length;
   return {
     title,
+    staged: stagedOutcome && {
+      replay,
+      text: `${formatNumber(alike)} of ${formatNumber(tasks.length)} ended this way for “${name}”`,
+    },
     subtitle: 'of one seed, by outcome',
     tilesHeading,
     rules: Object.keys(rules),
     bars,
+    isLarge: true,
   };
 }
 
@@ -190,7 +201,7 @@ function buildAnswerWall(row: WallRow): Wall {
     rules: { Vote: winsVote, Debate: isSolved },
   });
   const unchanged = row.tasks.filter((task) => isSolved(task) === winsVote(task));
-  return { ...wall, subtitle: `of one seed; ${formatNumber(unchanged.length)} unchanged` };
+  return { ...wall, subtitle: `of one seed; ${formatNumber(unchanged.length)} unchanged`, isLarge: false };
 }
 
 function buildHandoffWall(row: WallRow): Wall {
@@ -228,7 +239,7 @@ function buildSkillWall(rows: readonly WallRow[]): Wall {
     };
   });
   const subtitle = `a task needs all ${rows[0].replay.steps.length}`;
-  return { title: 'Parts right', subtitle, tilesHeading: 'Typical task', rules: [], bars };
+  return { title: 'Parts right', subtitle, tilesHeading: 'Typical task', rules: [], bars, isLarge: false };
 }
 
 /** The picture follows from the first team's design, never from an outcome. Some designs have none. */
