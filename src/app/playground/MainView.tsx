@@ -70,9 +70,11 @@ const hasStateTile = ({ views, panels, isNarrow }: LayoutProps): boolean =>
 
 /** What the agents store, as a small view that accompanies the network. */
 export function StateTile(props: LayoutProps): ReactNode {
+  const { data } = useSession();
+  const hasOnlyBars = data.scenesAt(data.end).every(({ main, kind }) => !main || kind === 'bars');
   return (
     hasStateTile(props) && (
-      <div className="playground-tile playground-state">
+      <div className="playground-tile playground-state" data-low={hasOnlyBars}>
         <RunView picture="environment" compact />
       </div>
     )
@@ -82,14 +84,12 @@ export function StateTile(props: LayoutProps): ReactNode {
 interface SidePanelsProps extends LayoutProps {
   /** False if a lesson or embed leaves the environment out. */
   allowsScenes: boolean;
-  /** The caller draws the `StateTile` under the picture. */
-  isStateBelow?: boolean;
   maxCharts?: number;
 }
 
 /** The right column: one run's charts, and the panels that are open. */
 export function SidePanels(props: SidePanelsProps): ReactNode {
-  const { views, panels, isNarrow, allowsScenes, isStateBelow = false, maxCharts } = props;
+  const { views, panels, isNarrow, allowsScenes, maxCharts } = props;
   const { offered, main } = views;
   const { data } = useSession();
   const isExplainingFailure = useFailure(data) !== undefined;
@@ -115,7 +115,7 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
   return (
     <section className="playground-side" aria-label="Details">
       <div className="playground-tiles">
-        {showsState && !isStateBelow && <StateTile {...props} />}
+        {showsState && !panels.isStateBelow && <StateTile {...props} />}
         {showsFailureNetwork && (
           <div className="playground-tile">
             <RunView picture="network" title="Network" compact />
@@ -127,7 +127,7 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
             props={{
               isComparing: main === 'compare',
               offersCode: offered.includes('code'),
-              isBrief: showsState && isStateBelow,
+              isBrief: showsState,
             }}
           />
         )}

@@ -99,8 +99,6 @@ interface Layout {
   isStatusInBar: boolean;
   /** The card about the selection is beside the picture, and not in the left column. */
   isCardBeside: boolean;
-  /** The tile with what the agents store is under the picture while the rules fill the right column. */
-  isStateBelow: boolean;
 }
 
 function useLayout(
@@ -127,7 +125,6 @@ function useLayout(
     hasChartBelow: isNarrow && wantsChart && !isSpaceBelowTaken,
     isStatusInBar: !isNarrow && (main === 'compare' || isStage),
     isCardBeside: !isNarrow && picture === 'network',
-    isStateBelow: showsRules,
   };
 }
 
@@ -201,7 +198,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
           </ErrorBoundary>
           {layout.hasPicture && <HealButton />}
         </div>
-        {allowsScenes && layout.isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
+        {allowsScenes && panels.isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
         {layout.isCardBeside && card}
         {layout.hasChartBelow && (
           <div className="playground-curve">
@@ -210,11 +207,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
         )}
         <RunStatus hasCharts={offered.includes('charts')} lineTarget={statusSlot} />
       </div>
-      <SidePanels
-        {...{ views, panels, isNarrow }}
-        allowsScenes={allowsScenes}
-        isStateBelow={layout.isStateBelow}
-      />
+      <SidePanels {...{ views, panels, isNarrow }} allowsScenes={allowsScenes} />
       {tab !== 'scaling' && (
         <PlaybackBar shortcuts={shortcuts} showsSeed={controls?.includes('seed') ?? false} />
       )}

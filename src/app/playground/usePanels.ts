@@ -16,6 +16,8 @@ export interface Panels {
   rules: Switch | null;
   /** A small view of what a protocol's agents store. */
   state: Switch | null;
+  /** That view is under the picture where the rules or an example's two charts fill the right column. */
+  isStateBelow: boolean;
   /** Hides all panels and charts, which enlarges the picture. */
   enlarged: Switch;
 }
@@ -46,9 +48,11 @@ export function usePanels(hasRoom: boolean): Panels {
   const enlarged = useDocumentSwitch(false);
   const scenes = data.scenesAt(data.end).filter(({ main }) => main);
   const fitsTile = data.n <= MAX_STATE_TILE_AGENTS || scenes.every(({ kind }) => kind === 'bars');
+  const hasRules = Boolean(data.recording.rules?.length);
   return {
-    rules: data.recording.rules?.length ? rules : null,
+    rules: hasRules ? rules : null,
     state: subject === 'protocol' && scenes.length > 0 && fitsTile ? state : null,
+    isStateBelow: (hasRules && rules.isOn) || (hasRoom && example?.showsState === true),
     enlarged,
   };
 }

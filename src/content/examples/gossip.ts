@@ -19,6 +19,7 @@ export const gossipExamples: Example[] = defineExamples([
     suggestion: 'raise Fanout to 3.',
     action: { set: { 'protocol.fanout': 3 } },
     menu: 'topology',
+    showsState: true,
     sliderRanges: { agents: [50, 600], 'protocol.fanout': [1, 8], 'network.meanSeconds': [0.05, 5] },
     keywords: 'push gossip, epidemic protocol, hubs, Barabási–Albert, rumour spreading, flooding, broadcast',
     scenario: {
@@ -227,7 +228,7 @@ export const gossipExamples: Example[] = defineExamples([
       ranges: { 'protocol.error': { log: true } },
       controls: ['agents', 'topology.degree', 'network.meanSeconds', 'network.loss'],
       colour: 'closeness',
-      pace: 1.3,
+      pace: 2.4,
       duration: 50,
     },
   },

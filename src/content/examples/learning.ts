@@ -196,6 +196,10 @@ export const learningExamples: Example[] = defineExamples([
       environment: clientData,
       learner: { id: 'fedavg', rate: 0.12, participation: 0.15 },
     },
+    runNotes: {
+      'Uneven data': 'Each client holds mostly a few classes',
+      'Even data': 'Each client holds a random share',
+    },
     label: 'Uneven data',
     pinned: { 'Even data': { environment: { ...clientData, split: 'alike' } } },
     view: {

@@ -68,6 +68,10 @@ export const replicationExamples: Example[] = defineExamples([
       environment: { id: 'facts', meanSeconds: 0.4, limit: 20, memory: 32 },
       faults: [{ id: 'partition', how: 'named', named: '2,3', law: 'once', atSeconds: 0, lastsSeconds: 8 }],
     },
+    runNotes: {
+      'G-Counter: one count per replica': 'A merge keeps each replica’s highest count',
+      'One total: last writer wins': 'Totals overwrite each other, even within a side',
+    },
     label: 'G-Counter: one count per replica',
     pinned: { 'One total: last writer wins': { protocol: { ...counter, kind: 'lww-counter' } } },
     view: {

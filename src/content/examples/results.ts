@@ -270,7 +270,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   },
   swim(run) {
     if (!run.has('protocol.aware')) return undefined;
-    const aware = `After ${run.time}, ${run.text('protocol.aware')} of the members suspected or knew of the crash`;
+    const aware = `${run.text('protocol.aware')} of the members now suspect or know of the crash`;
     return run.value('protocol.false-suspicions') > 0
       ? `${aware}, with ${count(run, 'protocol.false-suspicions', 'false alarm')}.`
       : `${aware}.`;

@@ -105,8 +105,6 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   // The Stage view lays out its own charts and legend. Under any other picture, the slide does.
   const hasChartsInStage = hasChartsBelow && picture === 'stage';
   const allowsScenes = props.views?.includes('environment') ?? true;
-  // As in the normal view, the rules fill the side column.
-  const isStateBelow = panels.rules?.isOn === true;
   const layout = { views: { offered: views, main }, panels, isNarrow: false };
   const charts = <FrameCharts offered={views} limit={MAX_CHARTS} />;
   return (
@@ -132,8 +130,8 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
               </ErrorBoundary>
             </section>
             <SlideLegend />
-            {hasSide && allowsScenes && isStateBelow && <StateTile {...layout} />}
-            {hasSide && <SidePanels {...layout} {...{ allowsScenes, isStateBelow }} maxCharts={MAX_CHARTS} />}
+            {hasSide && allowsScenes && panels.isStateBelow && <StateTile {...layout} />}
+            {hasSide && <SidePanels {...layout} allowsScenes={allowsScenes} maxCharts={MAX_CHARTS} />}
             {hasChartsBelow && !hasChartsInStage && <div className="present-charts">{charts}</div>}
           </div>
         </SlideLegendScope>
