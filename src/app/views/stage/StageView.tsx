@@ -74,9 +74,13 @@ export function StageView({
   const { replays, isEmpty } = useStore(player.store);
   const [scheduler] = useState(() => new PaintScheduler());
   const agentCounts = useAgentCounts(runs);
-  const plan = useMemo(() => planStage(agentCounts, replays, size), [agentCounts, replays, size]);
   const tallies = useTallies(sources, replays, isEmpty);
   const wall = useWall(runs, tallies);
+  const remark = wall?.remark;
+  const plan = useMemo(
+    () => planStage(agentCounts, replays, size, remark),
+    [agentCounts, replays, size, remark],
+  );
   // The last task stays until a team of a new size has finished one.
   const isOutdated = runs.some(({ agents }, row) => (replays[row]?.agents ?? agents) !== agents);
   const isNarrow = isNarrowStage(size.width);
@@ -119,7 +123,7 @@ export function StageView({
 
   const getFigure = (): ExportableFigure => {
     const full = { width: EXPORT_WIDTH, height: Math.round(1.7 * minStageHeight(agentCounts, EXPORT_WIDTH)) };
-    const exported = planStage(agentCounts, replays, full);
+    const exported = planStage(agentCounts, replays, full, remark);
     const captions = runs.map(({ name, figureLines }) => ({ name, figures: figureLines }));
     return {
       title: 'Stage',
@@ -138,9 +142,6 @@ export function StageView({
   const explainedData = explained && data[explained.row];
   const emptyTitle = replays.length > 0 ? 'No task is finished yet' : 'Starting…';
   const taskTitle = isEmpty ? emptyTitle : `${nameTasks(replays, isNarrow)}, slowed down`;
-  // The wall is counted a moment after the task changes.
-  const isCounted = !isEmpty && wall?.staged?.replay === replays[0];
-  const frequency = isCounted && !isNarrow ? wall?.staged?.text : undefined;
   const banner = (
     <div className="stage-titles">
       <p role={explained ? 'status' : undefined}>
@@ -153,14 +154,7 @@ export function StageView({
             onClose={cursor.closeExplanation}
           />
         ) : (
-          <>
-            {taskTitle}
-            {frequency && (
-              <>
-                : <strong>{frequency}</strong>
-              </>
-            )}
-          </>
+          taskTitle
         )}
       </p>
       {!(isNarrow && explained) && (

@@ -74,11 +74,11 @@ it('a perfect checker alone solves the tasks on which a vote passes a right answ
 it('a debate’s two bars differ by what it gained over a vote on its first answers', () => {
   const row = tallyRow(attempts('debate', 3));
   const bars = barsOf(row);
-  const [won, lost] = bars.map(({ value }) => Number(value));
+  const [unchanged, won, lost] = bars.map(({ value }) => Number(value));
   expect(Math.min(won, lost)).toBeGreaterThan(0);
   expect(won - lost).toBe(countSolved(row) - row.tasks.filter(({ winsVote }) => winsVote).length);
-  expect(buildWall([row])?.subtitle).toBe(`of one seed; ${TASKS - won - lost} unchanged`);
-  expect(bars[0].share / bars[1].share).toBeCloseTo(won / lost);
+  expect(unchanged).toBe(TASKS - won - lost);
+  expect(bars[1].share / bars[2].share).toBeCloseTo(won / lost);
 });
 
 it('a task that is lost at a handoff goes wrong right after one', () => {
@@ -119,12 +119,11 @@ it('tasks are listed from a change up to the one on stage', () => {
   expect(log.list(0, Infinity, 12, 2).map(({ serial }) => serial)).toEqual([11, 12]);
 });
 
-it('says how common the outcome on stage is, unless a debate changed nothing', () => {
+it('remarks on how often the cause occurred, and not on a cause that never did', () => {
   const vote = tallyRow(attempts('vote', 5));
   const solved = { ...vote.tasks[0], isSolved: true, winsVote: true };
   const failed = { ...solved, isSolved: false, winsVote: false, right: 1, mistakes: [4] };
-  const textOf = (row: WallRow, tasks: WallRow['tasks']) => buildWall([{ ...row, tasks }])?.staged?.text;
-  expect(textOf(vote, [solved, failed, solved])).toBe('2 of 3 ended this way for “Run”');
-  expect(textOf(vote, [solved, solved, failed])).toBe('1 of 3 ended this way for “Run”');
-  expect(textOf(tallyRow(attempts('debate', 3)), [failed, solved])).toBeUndefined();
+  const remarkOn = (tasks: WallRow['tasks']) => buildWall([{ ...vote, tasks }])?.remark;
+  expect(remarkOn([solved, failed, solved])?.text).toBe('a shared mistake won 1 of 3 tasks');
+  expect(remarkOn([solved, { ...failed, mistakes: [1, 1, 1, 1] }])).toBeUndefined();
 });

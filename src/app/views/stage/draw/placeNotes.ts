@@ -205,14 +205,16 @@ function findPlace(draft: Draft, note: Note, room: Rect, reserved: readonly Rect
 export function placeNotes(draft: Draft, room: Rect, reserved: readonly Rect[]): void {
   for (const note of draft.notes.slice(0, MAX_NOTES)) {
     const marks = note.orAt ? [note.at, note.orAt] : [note.at];
-    const place = least(
-      marks.flatMap((at) => findPlace(draft, { ...note, at }, room, reserved) ?? []),
-      ({ cost }) => cost,
-    );
+    const findBest = (text: string): (Place & { text: string }) | undefined => {
+      const places = marks.flatMap((at) => findPlace(draft, { ...note, text, at }, room, reserved) ?? []);
+      const best = least(places, ({ cost }) => cost);
+      return best && { ...best, text };
+    };
+    const place = findBest(note.text) ?? (note.shortText && findBest(note.shortText));
     if (!place) continue;
-    const { box, leader, hasPlate } = place;
+    const { text, box, leader, hasPlate } = place;
     draft.script.labels.push({
-      text: note.text,
+      text,
       tone: note.tone,
       size: noteSize(draft),
       x: box.x + box.width / 2,

@@ -104,6 +104,14 @@ export interface Note {
   at: Point;
   /** Another mark of the same thing, which may have more room around it. */
   orAt?: Point;
+  /** Replaces a text that finds no room. */
+  shortText?: string;
+}
+
+/** A note on what a row's rule or handoffs did over many tasks, which the one on stage may not show. */
+export interface Remark extends Pick<Note, 'text' | 'tone' | 'shortText'> {
+  /** The last task that it counts, and the only one beside which it appears. */
+  replay: TaskReplay;
 }
 
 export interface Script {

@@ -117,8 +117,10 @@ function noteRejection(
   if (rejections.has(step)) return;
   const isFalseAlarm = result === RIGHT;
   const onTheWay = hopBack && measureRoute(between(hopBack.recipients[0], hopBack.sender)).pointAt(0.45);
+  const action = hopBack ? 'sent back' : 'redone';
   rejections.set(step, {
-    text: `${namePart(draft, step)}${isFalseAlarm ? 'right, but' : 'wrong:'} ${hopBack ? 'sent back' : 'redone'}`,
+    text: `${namePart(draft, step)}${isFalseAlarm ? 'right, but' : 'wrong:'} ${action}`,
+    shortText: isFalseAlarm ? 'false alarm' : action,
     tone: isFalseAlarm ? 'ink' : 'wrong',
     from: verdictTimeOf(draft, job),
     at: onTheWay && !keepsResults ? onTheWay : desk,
