@@ -149,8 +149,8 @@ export const learningExamples: Example[] = defineExamples([
     },
     runNotes: {
       'Joint value (QMIX)': 'Values the two moves together',
-      'Summed values (VDN)': 'Adds a value for each move',
-      'Separate values (IQL)': 'Each agent values its own move',
+      'Summed values (VDN)': 'A sum cannot express “only together”',
+      'Separate values (IQL)': 'Averages over the partner’s moves',
     },
     label: 'Joint value (QMIX)',
     pinned: {

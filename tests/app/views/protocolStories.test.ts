@@ -123,6 +123,9 @@ describe('Figure 8', () => {
     const countCopies = ({ points }: PlotScene) =>
       points.filter(({ name }) => name.endsWith('now: entry A')).length;
     expect([erased, kept].map(countCopies)).toEqual([0, 3]);
+    const countNewer = ({ points }: PlotScene) =>
+      points.filter(({ name }) => name.endsWith('now: entry C')).length;
+    expect([erased, kept].map(countNewer)).toEqual([0, 3]);
     expect([listVoters(erased, 'votes for B'), listVoters(erased, 'refuses')]).toEqual([[1, 2, 3, 4], []]);
     const tiles = kept.points.flatMap(({ style, note }) => (note ? `${style.glyph}: ${note}` : []));
     expect(new Set(tiles)).toEqual(new Set(['A: term 2', 'B: term 3', 'C: term 4']));

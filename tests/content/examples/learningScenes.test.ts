@@ -102,7 +102,7 @@ it('marks the estimate that keeps independent learners from the risky game', () 
     points.filter(({ style }) => style.colour === colour).map(({ name }) => name);
   expect(namesIn('wrong')).toEqual([expect.stringMatching(/^Risky: 3\.\d too low$/)]);
   expect(namesIn('ink')).toEqual(['Safe: ✓ chosen']);
-  expect(landmarks.map(({ note }) => note)).toEqual(['always 7', '8 if both commit']);
+  expect(landmarks.map(({ note }) => note)).toEqual(['always 7', '8 together, 1 alone']);
 });
 
 it('shows the mean of the updates moving to the poison, and their median staying with the honest ones', () => {

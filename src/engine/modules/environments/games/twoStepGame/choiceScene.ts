@@ -65,6 +65,9 @@ function listGames(truth: MatrixScene, learned: MatrixScene): Game[] {
 function describePayoff({ payoffs, best }: Game): string {
   if (isCertain(payoffs)) return `always ${formatPayoff(best)}`;
   const needsBoth = payoffs.indexOf(best) === payoffs.length - 1;
+  // The middle two payoffs are for one player taking it.
+  if (needsBoth && payoffs[1] === payoffs[2])
+    return `${formatPayoff(best)} together, ${formatPayoff(payoffs[1])} alone`;
   return needsBoth ? `${formatPayoff(best)} if both commit` : `up to ${formatPayoff(best)}`;
 }
 

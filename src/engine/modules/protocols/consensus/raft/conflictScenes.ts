@@ -14,9 +14,9 @@ const MAX_SERVERS = 25;
 const MAX_LATER_ENTRIES = 1;
 
 /** The centres of the columns, the widths of tiles and the height of all rows, as shares of the picture. */
-const X = { server: 0.04, before: 0.19, newer: 0.335, vote: 0.6, after: 0.89 };
-const TILE_WIDTH = 0.125;
-const VOTE_WIDTH = 0.26;
+const X = { server: 0.04, before: 0.175, newer: 0.31, vote: 0.545, after: 0.79, newerAfter: 0.925 };
+const TILE_WIDTH = 0.115;
+const VOTE_WIDTH = 0.25;
 const SERVER_WIDTH = 0.08;
 const OUTLINE_WIDTH = 1.2 * TILE_WIDTH;
 const ROWS_HEIGHT = 0.81;
@@ -26,7 +26,7 @@ const VOTE_SHARE_OF_MARK = 0.65;
 /** The heights of the texts above and below the rows. */
 const Y = { title: 0.955, heading: 0.875, reason: -0.07, bottom: -0.1 };
 /** The left and right edge of each step's tinted panel. */
-const PANELS = { Before: [0.095, 0.42], Election: [0.445, 0.755], After: [0.78, 1] };
+const PANELS = { Before: [0.095, 0.385], Election: [0.405, 0.685], After: [0.705, 1] };
 const PANEL_BOTTOM = -0.02;
 
 const OLD_ENTRY: SceneStyle = { label: 'Old entry', colour: 'blue', glyph: 'A' };
@@ -236,6 +236,16 @@ function drawElection(conflict: Conflict): Step {
   });
 }
 
+/** The newer entry on each server that had it at the crash and still has. */
+function listKeptNewerEntries(state: State, conflict: Conflict): PlotPoint[] {
+  const style = conflict.isNoOp ? NO_OP : NEWER_ENTRY;
+  return readTerms(state, conflict.lastIndex).flatMap((term, agent) =>
+    hasNewerEntry(conflict, agent) && term === conflict.lastTerms[agent]
+      ? createTile(conflict, agent, X.newerAfter, style, term, 'now')
+      : [],
+  );
+}
+
 /** The contested entry as each server has it now. */
 function drawAfter(state: State, conflict: Conflict): Step {
   const terms = readTerms(state, conflict.index);
@@ -243,7 +253,7 @@ function drawAfter(state: State, conflict: Conflict): Step {
   const { colour } = isLost ? RIVAL_ENTRY : OLD_ENTRY;
   return frameStep('After', isLost ? 'A is lost' : 'A remains', colour, {
     lines: outlineMajority(conflict, X.after),
-    points: listEntries(conflict, terms, X.after, 'now'),
+    points: [...listEntries(conflict, terms, X.after, 'now'), ...listKeptNewerEntries(state, conflict)],
     landmarks: [],
   });
 }
