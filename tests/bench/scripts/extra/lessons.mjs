@@ -16,7 +16,10 @@ async function advance() {
   const probe = new OffscreenCanvas(64, 64).getContext('2d', { willReadFrequently: true });
   function hasPicture() {
     if (document.querySelector('.lesson-body > [aria-busy=true]')) return false;
-    const stage = document.querySelector('.playground-view, .lesson-question');
+    // The Code tab has its picture in the side column.
+    const stage = document.querySelector(
+      '.playground-view:not([aria-label="Code"]), .playground-side, .lesson-question',
+    );
     if (stage?.querySelector('.viz-plot svg text, .architecture-bar')) return true;
     for (const canvas of stage?.querySelectorAll('canvas') ?? [])
       if (canvas.width * canvas.height > 0) probe?.drawImage(canvas, 0, 0, 64, 64);

@@ -28,14 +28,15 @@ async function timeChange(bench, id) {
     .evaluate(async (/** @type {HTMLSelectElement | HTMLInputElement} */ control, firstShare) => {
       const start = performance.now();
       if (control instanceof HTMLSelectElement) control.selectedIndex = control.length - 1;
-      else control.value = control.value === '0' ? control.max : '0';
+      // React ignores a change that was made through `value`.
+      else control.valueAsNumber = control.value === '0' ? Number(control.max) : 0;
       control.dispatchEvent(new Event('change', { bubbles: true }));
       let first = Infinity;
       for (let wasBusy = false; ; wasBusy = true) {
         await new Promise(requestAnimationFrame);
         const seconds = (performance.now() - start) / 1000;
         const progress = document.querySelector('progress');
-        if (!progress && !wasBusy) throw new Error('The change showed no progress.');
+        if (!progress && !wasBusy) throw new Error(`${location.hash}: the change showed no progress.`);
         if (!progress || progress.value >= firstShare) first = Math.min(first, seconds);
         if (!progress) return { first, final: seconds };
       }

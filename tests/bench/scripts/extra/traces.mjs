@@ -131,7 +131,7 @@ async function measurePage(path) {
     const started = performance.now();
     await page.waitForFunction(() => document.querySelector('canvas[aria-label^="Timeline of"]'));
     const ms = performance.now() - started;
-    const scrolling = await page.getByLabel('Timeline rows').evaluate(frameRate);
+    const scrolling = await page.getByLabel('Timeline rows', { exact: true }).evaluate(frameRate);
     const zooming = await page.getByRole('img', { name: /^Timeline of/ }).evaluate(frameRate);
     const blank = await browser.newPage();
     await blank.setContent('<input type="file">');
