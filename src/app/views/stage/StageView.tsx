@@ -74,13 +74,9 @@ export function StageView({
   const { replays, isEmpty } = useStore(player.store);
   const [scheduler] = useState(() => new PaintScheduler());
   const agentCounts = useAgentCounts(runs);
+  const plan = useMemo(() => planStage(agentCounts, replays, size), [agentCounts, replays, size]);
   const tallies = useTallies(sources, replays, isEmpty);
   const wall = useWall(runs, tallies);
-  const remark = wall?.remark;
-  const plan = useMemo(
-    () => planStage(agentCounts, replays, size, remark),
-    [agentCounts, replays, size, remark],
-  );
   // The last task stays until a team of a new size has finished one.
   const isOutdated = runs.some(({ agents }, row) => (replays[row]?.agents ?? agents) !== agents);
   const isNarrow = isNarrowStage(size.width);
@@ -123,7 +119,7 @@ export function StageView({
 
   const getFigure = (): ExportableFigure => {
     const full = { width: EXPORT_WIDTH, height: Math.round(1.7 * minStageHeight(agentCounts, EXPORT_WIDTH)) };
-    const exported = planStage(agentCounts, replays, full, remark);
+    const exported = planStage(agentCounts, replays, full);
     const captions = runs.map(({ name, figureLines }) => ({ name, figures: figureLines }));
     return {
       title: 'Stage',

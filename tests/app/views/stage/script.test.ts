@@ -207,18 +207,6 @@ it('the note of a crash in a cascade points at the strong agent if that one cras
   expect(script.discs[distances.indexOf(Math.min(...distances))].agent).toBe(2);
 });
 
-it('a remark on many tasks appears in its own row, once the task has ended', () => {
-  const replays = [attempts('vote', 3), attempts('vote', 5)].map(
-    (scenario) =>
-      runTasks(scenario).replays.find(({ causes }) => causes.length === 0) ?? expect.unreachable(),
-  );
-  const remark = { replay: replays[1], text: 'won 3 of 9', tone: 'wrong' } as const;
-  const { rows } = planStage([3, 5], replays, { ...WIDE, height: 320 }, remark);
-  const [other, own] = rows.map(({ script }) => script?.labels.find(({ text }) => text === remark.text));
-  expect(other).toBeUndefined();
-  expect(own?.from).toBe(Math.max(...(rows[1].script?.tiles ?? []).map(({ from }) => from)));
-});
-
 it('only a part outside its worker’s specialty is noted', () => {
   const notes = ['turn', 'skill'].map((giving) => {
     const overrides = {

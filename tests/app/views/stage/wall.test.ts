@@ -118,12 +118,3 @@ it('tasks are listed from a change up to the one on stage', () => {
   expect(log.list(since, Infinity, 12, TASKS).map(({ serial }) => serial)).toEqual([10, 11, 12]);
   expect(log.list(0, Infinity, 12, 2).map(({ serial }) => serial)).toEqual([11, 12]);
 });
-
-it('remarks on how often the cause occurred, and not on a cause that never did', () => {
-  const vote = tallyRow(attempts('vote', 5));
-  const solved = { ...vote.tasks[0], isSolved: true, winsVote: true };
-  const failed = { ...solved, isSolved: false, winsVote: false, right: 1, mistakes: [4] };
-  const remarkOn = (tasks: WallRow['tasks']) => buildWall([{ ...vote, tasks }])?.remark;
-  expect(remarkOn([solved, failed, solved])?.text).toBe('a shared mistake won 1 of 3 tasks');
-  expect(remarkOn([solved, { ...failed, mistakes: [1, 1, 1, 1] }])).toBeUndefined();
-});

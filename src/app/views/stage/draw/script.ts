@@ -108,12 +108,6 @@ export interface Note {
   shortText?: string;
 }
 
-/** A note on what a row's rule or handoffs did over many tasks, which the one on stage may not show. */
-export interface Remark extends Pick<Note, 'text' | 'tone' | 'shortText'> {
-  /** The last task that it counts, and the only one beside which it appears. */
-  replay: TaskReplay;
-}
-
 export interface Script {
   links: Link[];
   trays: Tray[];

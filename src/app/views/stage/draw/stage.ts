@@ -10,7 +10,7 @@ import type { Size, Surface } from '../../drawing/draw/surface.ts';
 import { wrapText } from '../../drawing/draw/text.ts';
 import { paintScript } from './paint.ts';
 import { layOutRows, type StageRow } from './rows.ts';
-import type { Remark, Script, StageScale } from './script.ts';
+import type { Script, StageScale } from './script.ts';
 import { createTiming } from './timing.ts';
 import { durationOf, listMoments, writeScript } from './writeScript.ts';
 
@@ -25,7 +25,6 @@ export function planStage(
   agents: readonly number[],
   replays: readonly (TaskReplay | null)[],
   size: Size,
-  remark?: Remark,
 ): StagePlan {
   const timing = createTiming(replays.filter((replay) => replay !== null));
   const rooms = layOutRows(agents, size);
@@ -35,10 +34,7 @@ export function planStage(
   };
   const rows = rooms.map((row, i) => {
     const replay = replays[i];
-    return {
-      ...row,
-      script: replay && size.width > 0 ? writeScript(replay, timing, row, scale, remark) : undefined,
-    };
+    return { ...row, script: replay && size.width > 0 ? writeScript(replay, timing, row, scale) : undefined };
   });
   const scripts = rows.flatMap(({ script }) => script ?? []);
   return {

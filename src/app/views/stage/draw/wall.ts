@@ -6,7 +6,7 @@ import { least, max, mean, range, sum } from 'd3';
 import type { TaskReplay } from '../../../../engine/contract/replay.ts';
 import { MAX_TALLIED_PARTS, type PartTally, type TaskTally } from '../../../../worker/session/tally.ts';
 import { formatCount, formatNumber } from '../../../common/format.ts';
-import type { Remark, Tone } from './script.ts';
+import type { Tone } from './script.ts';
 
 /** With more agents than this, equal answers are drawn as one block. */
 const MAX_TILES = 12;
@@ -45,8 +45,6 @@ export interface Wall {
   /** The headings of the verdicts: the rules that choose an answer from the tiles. */
   rules: string[];
   bars: WallBar[];
-  /** How often the outcome that explains the result occurred, if it did. */
-  remark?: Remark;
   /** Whether it takes half of the height. Debates and specialists need that height on the stage. */
   isLarge: boolean;
 }
@@ -65,8 +63,7 @@ interface Outcome {
   matches(task: TaskTally): boolean;
   /** It has no bar while no task matches. */
   isOptional?: boolean;
-  /** Only the outcome that explains the result has it. It precedes a count such as "20 of 42 tasks". */
-  cause?: string;
+  isCause?: boolean;
 }
 
 /** How a wall sorts tasks, and how it draws a typical one. */
@@ -93,25 +90,20 @@ const VOTE_OUTCOMES: readonly Outcome[] = [
     label: 'won by a shared mistake',
     tone: 'wrong',
     matches: (task) => !task.winsVote && task.mistakes[0] > 1,
-    cause: 'a shared mistake won',
+    isCause: true,
   },
   OTHER_FAILURES,
 ];
 
 const CHECK_OUTCOMES: readonly Outcome[] = [
   { label: 'solved by both', tone: 'soft', matches: (task) => task.isSolved && task.winsVote },
-  { label: 'by the checker only', tone: 'right', matches: isSolved, cause: 'rescued' },
+  { label: 'by the checker only', tone: 'right', matches: isSolved, isCause: true },
   { label: 'missed by the checker', tone: 'wrong', matches: (task) => task.right > 0, isOptional: true },
   { label: 'had no right answer', tone: 'wrong', matches: () => true },
 ];
 
 const DEBATE_OUTCOMES: readonly Outcome[] = [
-  {
-    label: 'ended the same',
-    tone: 'ink',
-    matches: (task) => task.isSolved === task.winsVote,
-    cause: 'no difference in',
-  },
+  { label: 'ended the same', tone: 'ink', matches: (task) => task.isSolved === task.winsVote, isCause: true },
   {
     label: 'talked into the right answer',
     tone: 'right',
@@ -122,12 +114,7 @@ const DEBATE_OUTCOMES: readonly Outcome[] = [
 
 const HANDOFF_OUTCOMES: readonly Outcome[] = [
   { label: 'solved', tone: 'right', matches: isSolved },
-  {
-    label: 'lost at a handoff',
-    tone: 'wrong',
-    matches: (task) => task.isLostAtHandoff,
-    cause: 'handoffs lost',
-  },
+  { label: 'lost at a handoff', tone: 'wrong', matches: (task) => task.isLostAtHandoff, isCause: true },
   OTHER_FAILURES,
 ];
 
@@ -146,7 +133,7 @@ function findTypical(tasks: readonly TaskTally[]): TaskTally | undefined {
 
 /** A wall with a bar for each outcome. The commonest has the full length. */
 function countOutcomes(
-  { name, replay, tasks }: WallRow,
+  { name, tasks }: WallRow,
   { outcomes, tilesHeading, toTiles, rules }: WallDesign,
 ): Wall {
   const outcomeOf = (task: TaskTally): Outcome | undefined => outcomes.find((one) => one.matches(task));
@@ -154,25 +141,17 @@ function countOutcomes(
     .map((outcome) => ({ ...outcome, members: tasks.filter((task) => outcomeOf(task) === outcome) }))
     .filter(({ members, isOptional }) => members.length > 0 || !isOptional);
   const longest = max(groups, ({ members }) => members.length) || 1;
-  const bars = groups.map(({ label, tone, cause, members }): WallBar => {
+  const bars = groups.map(({ label, tone, isCause, members }): WallBar => {
     const bar = { value: formatNumber(members.length), label, tone, share: members.length / longest };
     // Failures for mixed reasons have no typical task.
     const typical = label === OTHER_FAILURES.label ? undefined : findTypical(members);
     if (!typical) return { ...bar, tiles: [], verdicts: [] };
     const verdicts = Object.values(rules).map((solves) => solves(typical));
-    return { ...bar, tiles: toTiles(typical), verdicts, isCause: cause !== undefined };
+    return { ...bar, tiles: toTiles(typical), verdicts, isCause };
   });
   const title = `${name}: ${formatCount(tasks.length, 'task')}`;
-  const causal = groups.find(({ cause, members }) => cause && members.length > 0);
-  const counted = causal && `${causal.cause} ${formatNumber(causal.members.length)} of`;
   return {
     title,
-    remark: causal && {
-      replay,
-      text: `${counted} ${formatCount(tasks.length, 'task')}`,
-      shortText: `${counted} ${formatNumber(tasks.length)}`,
-      tone: causal.tone,
-    },
     subtitle: 'of one seed, by outcome',
     tilesHeading,
     rules: Object.keys(rules),

@@ -10,7 +10,7 @@ import { stageAnswers } from './answers/index.ts';
 import { stageDelegation } from './delegation/index.ts';
 import { stagePipeline } from './pipeline.ts';
 import { placeNotes } from './placeNotes.ts';
-import { type Draft, isAnswer, type Remark, type Script, type StageScale } from './script.ts';
+import { type Draft, isAnswer, type Script, type StageScale } from './script.ts';
 import { stageShelves } from './shelves.ts';
 import type { Timing } from './timing.ts';
 
@@ -30,22 +30,7 @@ function chooseLayout({ links, rule, steps }: TaskReplay): (draft: Draft) => voi
   return links === 'mesh' || rule === 'join' || steps.length > 1 ? stageShelves : stageAnswers;
 }
 
-/** It points at the rule or else at the last handoff, once the task has ended. The task's own notes come first. */
-function addRemark({ script, notes }: Draft, { text, shortText, tone }: Remark): void {
-  const [_task, _answer, ...handoffs] = script.trays;
-  const mark = script.pills.at(0) ?? handoffs.at(-1);
-  if (!mark) return;
-  const at = { x: mark.x + mark.width / 2, y: mark.y + mark.height / 2 };
-  notes.push({ text, shortText, tone, at, from: durationOf(script) });
-}
-
-export function writeScript(
-  replay: TaskReplay,
-  timing: Timing,
-  room: StageRoom,
-  scale: StageScale,
-  remark?: Remark,
-): Script {
+export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom, scale: StageScale): Script {
   const { area, noteArea, reserved, isNarrow } = room;
   const results = new Set(replay.attempts.map(({ result }) => result));
   const draft: Draft = {
@@ -61,7 +46,6 @@ export function writeScript(
     errors: [...results].filter((result) => result !== RIGHT && isAnswer(result)),
   };
   chooseLayout(replay)(draft);
-  if (remark?.replay === replay) addRemark(draft, remark);
   placeNotes(draft, noteArea, reserved);
   return draft.script;
 }
