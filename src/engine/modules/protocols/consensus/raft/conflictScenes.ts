@@ -239,11 +239,13 @@ function drawElection(conflict: Conflict): Step {
 /** The newer entry on each server that had it at the crash and still has. */
 function listKeptNewerEntries(state: State, conflict: Conflict): PlotPoint[] {
   const style = conflict.isNoOp ? NO_OP : NEWER_ENTRY;
-  return readTerms(state, conflict.lastIndex).flatMap((term, agent) =>
-    hasNewerEntry(conflict, agent) && term === conflict.lastTerms[agent]
-      ? createTile(conflict, agent, X.newerAfter, style, term, 'now')
-      : [],
-  );
+  return state.servers.flatMap(({ log }, agent) => {
+    if (!hasNewerEntry(conflict, agent)) return [];
+    const term = conflict.lastTerms[agent];
+    for (let index = conflict.index + 1; index <= conflict.lastIndex; index++)
+      if (termAt(log, index) === term) return createTile(conflict, agent, X.newerAfter, style, term, 'now');
+    return [];
+  });
 }
 
 /** The contested entry as each server has it now. */
