@@ -127,9 +127,14 @@ async function measurePage(path) {
   try {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
     await page.goto(`${server.address}#traces`);
+    // The page opens with a sample, whose timeline must not be mistaken for that of the file.
+    const sample = await page.getByRole('img', { name: /^Timeline of/ }).getAttribute('aria-label');
     await page.getByLabel('Trace files').setInputFiles(path);
     const started = performance.now();
-    await page.waitForFunction(() => document.querySelector('canvas[aria-label^="Timeline of"]'));
+    await page.waitForFunction((before) => {
+      const timeline = document.querySelector('canvas[aria-label^="Timeline of"]');
+      return timeline && timeline.ariaLabel !== before;
+    }, sample);
     const ms = performance.now() - started;
     const scrolling = await page.getByLabel('Timeline rows', { exact: true }).evaluate(frameRate);
     const zooming = await page.getByRole('img', { name: /^Timeline of/ }).evaluate(frameRate);
