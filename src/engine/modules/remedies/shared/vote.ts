@@ -61,6 +61,14 @@ export function mostCommon(votes: Votes, question: number): number {
   return votes.result[best];
 }
 
+/** Like `mostCommon`, but tests do not count. */
+export function mostVoted(votes: Votes, question: number): number {
+  let best = votes.first[question];
+  if (best < 0) return 0;
+  for (let i = votes.next[best]; i >= 0; i = votes.next[i]) if (votes.count[i] > votes.count[best]) best = i;
+  return votes.result[best];
+}
+
 /** The votes for the two most common results, the larger count first. */
 export function topCounts(votes: Votes, question: number): [most: number, second: number] {
   let [most, second] = [0, 0];

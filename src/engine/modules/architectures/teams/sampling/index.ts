@@ -4,7 +4,7 @@
  * the votes. A turn is an attempt, a debate or the wait for the last answer, and `proceed` runs when none is left.
  */
 import { OPEN } from '../../../../contract/work.ts';
-import { clearVotes, topCounts } from '../../../remedies/shared/vote.ts';
+import { clearVotes, mostCommon, mostVoted, topCounts } from '../../../remedies/shared/vote.ts';
 import { defineTeam } from '../shared/defineTeam.ts';
 import { samplingDemo } from '../shared/demos.ts';
 import { recordMessage, RESULT } from '../shared/messages.ts';
@@ -12,6 +12,7 @@ import { listRules, RULES } from '../shared/rules.ts';
 import { acceptStep, addGroup, type Group, resultIndex, type Team } from '../shared/state.ts';
 import { finishAttempt, scheduleTurnEnd, startAttempt } from '../shared/turn.ts';
 import { finishDebate, startDebate } from './debate.ts';
+import { countOverruled, countSharedMistake, metrics } from './metrics.ts';
 import { params, toTeamValues, type Values } from './params.ts';
 
 /** The owner of the timer for messages and debates. */
@@ -32,6 +33,7 @@ export const sampling = defineTeam<typeof params>(
   },
   {
     structure: ({ strategy, lead }) => ({ rule: strategy === 'checker' ? 'check' : strategy, lead }),
+    metrics,
     messages: [RESULT],
     rules: listRules('attempt', 'askAnother', 'escalate', 'debate', 'submit'),
     toTeamValues,
@@ -51,15 +53,20 @@ export const sampling = defineTeam<typeof params>(
   },
 );
 
-/**
- * Finishes an agent's attempt and sends its answer to the collector. The strong model's answer replaces all
- * earlier votes.
- */
+/** The strong model's answer replaces all earlier votes. */
+function finishStrongAttempt(team: Team, group: Group, step: number): void {
+  const voted = mostVoted(group.votes, step);
+  clearVotes(group.votes, step);
+  finishAttempt(team, group, team.run.strongAgent);
+  countOverruled(team, voted, mostCommon(group.votes, step));
+}
+
+/** Finishes an agent's attempt and sends its answer to the collector. */
 function handIn(team: Team<Values>, group: Group, agent: number): void {
   const { host, values, run } = team;
   const step = run.currentStep[agent];
-  if (agent === run.strongAgent) clearVotes(group.votes, step);
-  finishAttempt(team, group, agent);
+  if (agent === run.strongAgent) finishStrongAttempt(team, group, step);
+  else finishAttempt(team, group, agent);
   const collector = group.members.find((member) => host.alive[member]) ?? agent;
   const seconds = values.messageTurns * values.turnSeconds;
   if (agent !== collector)
@@ -75,8 +82,11 @@ const firstUndecided = ({ accepted }: Group): number => accepted.indexOf(0);
 function proceed(team: Team<Values>, group: Group): void {
   const agents = group.members.filter((agent) => team.host.alive[agent]);
   for (let step = firstUndecided(group); step >= 0; step = firstUndecided(group)) {
+    const voted = mostVoted(group.votes, step);
     if (team.run.isDebating) finishDebate(team, group, agents, step);
     else if (startTurns(team, group, agents, step)) return;
+    countOverruled(team, voted, mostCommon(group.votes, step));
+    countSharedMistake(team, group.votes, step);
     acceptStep(team, group, step);
   }
 }

@@ -87,7 +87,7 @@ export function defineTeam<P extends Params>(
     messages: design.messages ?? [],
     rules: design.rules,
     actions: teamActions,
-    metrics: teamMetrics,
+    metrics: [...teamMetrics, ...(design.metrics ?? [])],
     scaling: teamScaling,
     ...teamViewHooks(design),
     init: (host: Host, values: V): TeamState => ({

@@ -1,9 +1,11 @@
 import type { AlgorithmRule, MessageKind } from '../../../../contract/frame.ts';
+import type { Metric } from '../../../../contract/metric.ts';
 import type { TeamStructure } from '../../../../contract/replay.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import type { TeamValues } from './params.ts';
 import type { Team } from './state.ts';
 import type { PeerCheckTest } from './stepGlyphs.ts';
+import type { Totals } from './totals.ts';
 
 /**
  * The coordination logic of one team architecture, as `defineTeam` takes it. A pass is one try at the whole
@@ -28,6 +30,8 @@ export interface Design<V extends TeamValues = TeamValues> {
   /** Whether the network view names each agent's step. A tree always numbers them. */
   namesSteps?: boolean;
   isPeerCheck?: PeerCheckTest<V>;
+  /** Besides those of every team. */
+  metrics?: readonly Metric<{ totals: Totals }>[];
   messages?: readonly MessageKind[];
   rules: Readonly<Record<string, AlgorithmRule>>;
 }

@@ -17,6 +17,11 @@ export interface Usage {
   messages: number;
   handoffs: number;
   attempts: number;
+  /** The share of a task's steps on which a strategy overruled a wrong vote, and a right one. */
+  votesCorrected: number;
+  votesSpoiled: number;
+  /** The share of its steps whose commonest answer is a mistake that several agents made. */
+  sharedMistakes: number;
 }
 
 export const createUsage = (): Usage => ({
@@ -26,6 +31,9 @@ export const createUsage = (): Usage => ({
   messages: 0,
   handoffs: 0,
   attempts: 0,
+  votesCorrected: 0,
+  votesSpoiled: 0,
+  sharedMistakes: 0,
 });
 
 export function addUsage(total: Usage, usage: Usage): void {
@@ -37,6 +45,9 @@ export function addUsage(total: Usage, usage: Usage): void {
   total.messages += usage.messages;
   total.handoffs += usage.handoffs;
   total.attempts += usage.attempts;
+  total.votesCorrected += usage.votesCorrected;
+  total.votesSpoiled += usage.votesSpoiled;
+  total.sharedMistakes += usage.sharedMistakes;
 }
 
 export type FailureCause = 'error' | 'overlooked' | 'stateLost' | 'deadline' | 'budget' | 'crash';
