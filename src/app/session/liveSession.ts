@@ -8,7 +8,6 @@ import { errorText } from '../../engine/contract/values.ts';
 import type { SessionOptions } from '../../engine/session/session.ts';
 import type { Connection } from '../../worker/session/connection.ts';
 import type { OpenedSession } from '../../worker/session/service.ts';
-import type { TaskTally } from '../../worker/session/tally.ts';
 import { Listeners } from './listeners.ts';
 import { LiveData } from './liveData.ts';
 import { inspectMessage } from './messageInspection.ts';
@@ -220,13 +219,6 @@ export class LiveSession implements RunSource {
       await this.reachTarget();
       return this.connection.call((service) => service.readReplay(this.id, maxSerial));
     });
-  }
-
-  /** What happened in the last `count` tasks up to `maxSerial` that began at `since` or later. */
-  readTallies(since: number, maxSerial: number, count: number): Promise<TaskTally[] | null> {
-    return this.enqueue(() =>
-      this.connection.call((service) => service.readTallies(this.id, since, maxSerial, count)),
-    );
   }
 
   close(): void {

@@ -63,6 +63,7 @@ export const architectureExamples: Example[] = defineExamples([
       'If handoffs lose state, as fitted to one planning benchmark (PlanCraft), one agent beats a team. Coding agents that shared files mostly lost far less.',
     suggestion: 'set State loss per handoff to 0%.',
     action: { set: { 'architecture.stateLoss': 0 } },
+    runNotes: { 'Single agent': 'no handoffs' },
     menu: 'architecture',
     designs,
     nameRun: nameTeam,

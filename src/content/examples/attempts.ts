@@ -7,6 +7,7 @@ const benchmark = { id: 'attempts' };
 const codeBenchmark = { ...benchmark, preset: 'cruxeval' };
 /** The sampling architecture, whose default strategy is a majority vote. */
 const vote = { id: 'sampling' };
+const VOTE_NOTE = 'the most common answer wins';
 /** These sliders appear when the user describes a model of their own in place of a preset. */
 const customModelControls = ['environment.accuracy', 'environment.correlation', 'environment.sameError'];
 const sliderRanges = { agents: [1, 128], 'environment.price': [0.01, 100] } as const;
@@ -57,6 +58,7 @@ export const attemptExamples: Example[] = defineExamples([
       'Some attempt is usually correct, but a vote often picks another. A good checker keeps gaining long after the vote has stopped.',
     suggestion: 'lower Checker detection rate to 50%.',
     action: { set: { 'architecture.testCatches': 0.5 } },
+    runNotes: { Checker: 'an answer that passes wins', Vote: VOTE_NOTE },
     keywords:
       'best of N, pass@k, verifier, unit tests, reward model, LLM judge, coverage, generation-verification gap',
     ...customModelOptions,
@@ -86,7 +88,7 @@ export const attemptExamples: Example[] = defineExamples([
     action: { set: { 'environment.strongPrice': 30 } },
     figures: ['environment.cost'],
     runNotes: {
-      'Cheap vote': 'the most common answer wins',
+      'Cheap vote': VOTE_NOTE,
       'Strong model': 'one attempt',
       Cascade: 'strong only if two cheap answers differ',
     },
@@ -120,6 +122,7 @@ export const attemptExamples: Example[] = defineExamples([
     summary: 'One round of debate adds about a point, as much as its calls would add as further voters.',
     suggestion: 'raise Persuasiveness to 3.',
     action: { set: { 'architecture.persuasion': 3 } },
+    runNotes: { Debate: 'they copy right and wrong answers', Vote: VOTE_NOTE },
     keywords:
       'multi-agent debate, discussion, deliberation, debate vs voting at equal cost, debate versus majority vote, compute-matched, same budget, MMLU, DyLAN',
     ...customModelOptions,

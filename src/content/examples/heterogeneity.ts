@@ -38,6 +38,10 @@ export const heterogeneityExamples: Example[] = defineExamples([
       'Specialists beat generalists because the orchestrator gives each step to a worker with the skill for it.',
     suggestion: 'set Task allocation to “First available worker”.',
     action: { set: { 'architecture.giving': ALLOCATION.firstAvailable } },
+    runNotes: {
+      Specialists: 'each is an expert in one skill',
+      Generalists: 'each is average at every skill',
+    },
     menu: 'population',
     // `own` and `foreign` are the skill inside and outside an agent's specialty.
     sliderRanges: { agents: [2, 64], 'population.own': [0.35, 1], 'population.foreign': [0, 0.85] },

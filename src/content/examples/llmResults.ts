@@ -18,6 +18,8 @@ const SUCCESS = 'environment.success';
 const LOST_AT_HANDOFF = 'architecture.failedByStateLost';
 /** The percentage of tasks in which some attempt was right, but another answer was chosen. */
 const NOT_CHOSEN = 'environment.notChosen';
+const CORRECTED = 'architecture.votesCorrected';
+const SPOILED = 'architecture.votesSpoiled';
 const COST = 'environment.cost';
 
 /** Completes "for …": "1.6 times the tokens", "about as many tokens" or "60% of the tokens". */
@@ -70,6 +72,17 @@ export const describeAttempts = (first: string, second: string): ResultStatement
       ? `${first} (${successAndCost(a)} a task) ties with ${second} (${successAndCost(b)}).`
       : `${first} solves ${successAndCost(a)} a task, and ${second} ${successAndCost(b)}.`,
   );
+
+/** A tie is explained by what the debates changed. */
+export const describeDebate = unlessShort(SUCCESS, 'tasks', (debate, vote) => {
+  const [saved, spoiled] = [CORRECTED, SPOILED].map((id) =>
+    debate.has(id) ? Math.round(debate.value(id)) : 0,
+  );
+  const isExplainedTie = isWithinNoise(SUCCESS, debate, vote) && saved > 0 && spoiled > 0;
+  return isExplainedTie
+    ? `Debate (${debate.text(SUCCESS)}) ties with the vote (${vote.text(SUCCESS)}): it saves ${saved}% of tasks, and spoils ${spoiled}%.`
+    : describeAttempts('Debate', 'the vote')(debate, vote);
+});
 
 /** For compared attempts that are not an example's, where naming the best would hide what it costs. */
 export const listAttempts = unlessShort(SUCCESS, 'tasks', (...runs) => {

@@ -10,6 +10,7 @@
 import {
   describeAttempts,
   describeChecker,
+  describeDebate,
   describeFailingWorkflows,
   describeRateLimit,
   describeTeams,
@@ -244,7 +245,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   'votes-level-off': describeAttempts('The vote', 'stopping at a lead'),
   'finding-and-choosing': describeChecker,
   'cheap-or-strong': describeAttempts('The vote', 'the strong model'),
-  'debate-or-vote': describeAttempts('Debate', 'the vote'),
+  'debate-or-vote': describeDebate,
   'workflow-patterns': describeWorkflow,
   'rate-limit': describeRateLimit,
   microservices: describeMicroservices,

@@ -44,16 +44,6 @@ export class ReplayLog {
     return found;
   }
 
-  /** The last `count` tasks up to `maxSerial` that began at `since` or later and had finished by `time`. */
-  list(since: number, time: number, maxSerial: number, count: number): TaskReplay[] {
-    return [...this.tasks.values()]
-      .filter(
-        ({ startedAt, endedAt, serial }) => startedAt >= since && endedAt <= time && serial <= maxSerial,
-      )
-      .sort((a, b) => a.serial - b.serial)
-      .slice(-count);
-  }
-
   /** A command changes what follows it. */
   discardAfter(time: number): void {
     for (const { serial, endedAt } of this.tasks.values()) if (endedAt > time) this.remove(serial);

@@ -33,7 +33,6 @@ import { checkStateSize, PAGE_BUDGET } from '../../engine/stateSize.ts';
 import { type ScenarioService, scenarioService } from '../studies/scenarioService.ts';
 import { Scheduler } from './scheduler.ts';
 import { type SeekRequest, Updater } from './updater.ts';
-import { type TaskTally, tallyTask } from './tally.ts';
 
 /** Milliseconds between progress reports of a metric series. */
 const SERIES_BUDGET_MS = 150;
@@ -158,11 +157,6 @@ export class SessionService {
   readReplay(id: number, maxSerial: number): TaskReplay | null {
     const { replays, world } = lookUp(this.sessions, id).session;
     return replays.find(world.now, maxSerial);
-  }
-
-  readTallies(id: number, since: number, maxSerial: number, count: number): TaskTally[] {
-    const { replays, world } = lookUp(this.sessions, id).session;
-    return replays.list(since, world.now, maxSerial, count).map(tallyTask);
   }
 
   async openSeries(id: number, { scenario, commands }: RunSpec, keepsHistory = true): Promise<void> {

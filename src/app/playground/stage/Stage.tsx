@@ -8,9 +8,10 @@ import { explainEarlierFailure } from '../../views/stage/store/failures.ts';
 import { PinnedSource } from '../compare/PinnedSource.tsx';
 import { useCaption, useCharts, useController, usePlayground, useRunLabels, useSession } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
-import { hasStage } from '../store/presentation.ts';
+import { exampleOf, hasStage } from '../store/presentation.ts';
 import type { PinnedResult } from '../usePinnedSession.ts';
-import { describeSample, readFigure } from './figures.ts';
+import { describeSample, readFigure, type StageFigure } from './figures.ts';
+import { describeOutcomes, type Team } from './outcomes.ts';
 import { RunFigures } from './RunFigures.tsx';
 import './stage.css';
 
@@ -34,11 +35,12 @@ interface RunHeadingProps {
   editable: boolean;
 }
 
-/** A run's name, and under it its design and size unless the name implies them. */
+/** A run's name, then its design and size unless the name implies them, and the example's note on it. */
 function RunHeading({ run, name, agents, design, comparesDesigns, editable }: RunHeadingProps): ReactNode {
   const findModule = finderOf(usePlayground('catalog'));
   const worksAlone = design && findModule('architecture', design.id)?.profile?.worksAlone;
   const namesDesign = design && comparesDesigns && !worksAlone && !name.includes(design.label);
+  const { runNotes = {} } = exampleOf(usePlayground('document')) ?? {};
   const isSingleAgent = worksAlone && agents === 1;
   return (
     <>
@@ -54,6 +56,7 @@ function RunHeading({ run, name, agents, design, comparesDesigns, editable }: Ru
       <p className="muted">
         {namesDesign && `${design.label}, `}
         {!isSingleAgent && <span>{formatCount(agents, 'agent')}</span>}
+        {Object.hasOwn(runNotes, name) && <span className="stage-run-note">{runNotes[name]}</span>}
       </p>
     </>
   );
@@ -90,9 +93,8 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
     const name = design && !hasRunNames ? design.label : labels[run];
     const agents = sessions[run]?.data.n ?? scenario.agents;
     const isStaged = hasStage(catalog, scenario);
-    const figures = charts.flatMap(
-      (id) => (snapshot && readFigure(snapshot, run, sessions.length, id)) ?? [],
-    );
+    const readFigures = (teams: readonly (Team | null)[]): StageFigure[] =>
+      charts.flatMap((id) => (snapshot && readFigure(snapshot, run, sessions.length, id, teams)) ?? []);
     return {
       name,
       agents,
@@ -101,10 +103,18 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
         results[run - 1]?.error ??
         (isStaged ? undefined : 'Only the built-in teams can be shown on the stage'),
       heading: <RunHeading {...{ run, name, agents, design, comparesDesigns, editable }} />,
-      figures: (
-        <RunFigures {...{ name, figures }} onReplayFailure={() => explainEarlierFailure(data, clock, run)} />
+      renderFigures: (teams, hasGrid) => (
+        <RunFigures
+          {...{ name, hasGrid }}
+          figures={readFigures(teams)}
+          onReplayFailure={() => explainEarlierFailure(data, clock, run)}
+        />
       ),
-      figureLines: figures.map(({ value, noun }) => `${value} ${noun}`),
+      listFigures: (teams) =>
+        readFigures(teams).flatMap(({ value, noun, outcomes }) => [
+          `${value} ${noun}`,
+          ...describeOutcomes(outcomes),
+        ]),
     };
   });
 

@@ -2,40 +2,21 @@
  * A run's score and cost on the stage, which is the animated picture of a team, each with the parts that its bar
  * shows.
  */
-import { range, sort, sum } from 'd3';
+import { range, sum } from 'd3';
 import { formatNumber, formatQuantity, formatReading } from '../../common/format.ts';
 import type { Figure } from '../result/store/figure.ts';
 import type { Snapshot } from '../result/store/snapshot.ts';
+import {
+  type ComparedRun,
+  countsTasks,
+  type Outcomes,
+  type ReadMetric,
+  readOutcomes,
+  type Team,
+} from './outcomes.ts';
 
 /** A relay's score: the share of items that arrive intact. Its bar has no causes of failure. */
 const INTACT = 'architecture.intact';
-const PLAIN_ERROR = 'architecture.failedByError';
-
-interface FailureKind {
-  metric: string;
-  label: string;
-  /** It leaves a part missing instead of wrong. */
-  isMissing?: boolean;
-}
-
-const teamFailures: readonly FailureKind[] = [
-  { metric: PLAIN_ERROR, label: 'wrong part' },
-  { metric: 'architecture.failedByStateLost', label: 'state lost' },
-  { metric: 'architecture.failedByOverlooked', label: 'overlooked', isMissing: true },
-  { metric: 'architecture.failedByDeadline', label: 'out of time', isMissing: true },
-  { metric: 'architecture.failedByBudget', label: 'out of tokens', isMissing: true },
-  { metric: 'architecture.failedByCrash', label: 'crash', isMissing: true },
-];
-
-/** The scores that count solved tasks, with the disjoint ways in which the other tasks fail. */
-const FAILURES: Readonly<Record<string, readonly FailureKind[] | undefined>> = {
-  'environment.allRight': teamFailures,
-  'environment.success': [
-    { metric: 'environment.notChosen', label: 'not chosen' },
-    { metric: 'environment.notFound', label: 'none right' },
-  ],
-};
-const MAX_CAUSES = 2;
 const TOKENS = 'environment.tokens';
 const TOKEN_PARTS = [
   { kind: 'work', metrics: ['architecture.tokensFirstAttempts', 'architecture.tokensUnderstanding'] },
@@ -47,8 +28,6 @@ export interface BarPart {
   kind: 'right' | 'wrong' | 'missing' | 'work' | 'messages' | 'redo' | 'cost';
   /** From 0 to 1. */
   share: number;
-  /** Why the tasks of this part failed, if that is more than a plain error. */
-  cause?: string;
 }
 
 export interface StageFigure {
@@ -62,40 +41,18 @@ export interface StageFigure {
   help: string;
   isStale: boolean;
   parts: BarPart[];
-  /** Why the other tasks failed, for a score that counts tasks. */
-  failures: string[];
+  /** For a score that counts tasks. */
+  outcomes?: Outcomes;
 }
 
-function splitPercentage(read: (id: string) => number, id: string, isBetterHigh: boolean): BarPart[] {
-  const share = read(id) / 100;
-  const failures = id === INTACT ? [] : FAILURES[id];
-  if (!failures) return [{ kind: isBetterHigh ? 'right' : 'cost', share }];
-  // Only a team's bar is divided by cause. Any other score is simply right or wrong.
-  if (failures !== teamFailures)
-    return [
-      { kind: 'right', share },
-      { kind: 'wrong', share: 1 - share },
-    ];
+function splitPercentage(id: string, share: number, isBetterHigh: boolean, outcomes?: Outcomes): BarPart[] {
+  if (id !== INTACT && !countsTasks(id)) return [{ kind: isBetterHigh ? 'right' : 'cost', share }];
+  const missing = outcomes?.lost?.isMissing ? outcomes.lost.percent / 100 : 0;
   return [
     { kind: 'right', share },
-    ...failures.map(
-      ({ metric, label, isMissing }): BarPart => ({
-        kind: isMissing ? 'missing' : 'wrong',
-        share: read(metric) / 100,
-        cause: metric === PLAIN_ERROR ? undefined : label,
-      }),
-    ),
+    { kind: 'wrong', share: 1 - share - missing },
+    { kind: 'missing', share: missing },
   ];
-}
-
-/** The most common reasons first, as shares of all tasks: "18% not chosen", "14% none right". */
-function describeFailures(read: (id: string) => number, id: string): string[] {
-  if (id === INTACT) return [`${formatReading(100 - read(id), '%')} lost`];
-  // A reason that would round to 0% is left out.
-  const present = (FAILURES[id] ?? []).filter(({ metric }) => read(metric) >= 0.5);
-  return sort(present, ({ metric }) => -read(metric))
-    .slice(0, MAX_CAUSES)
-    .map(({ metric, label }) => `${Math.round(read(metric))}% ${label}`);
 }
 
 function formatValue(id: string, value: number, unit: string): string {
@@ -104,13 +61,19 @@ function formatValue(id: string, value: number, unit: string): string {
 }
 
 /** The parts of the bar of an amount, as shares of the `largest` in any run. Only tokens have parts, and so a bar. */
-function splitAmount(read: (id: string) => number, id: string, largest: number): BarPart[] {
+function splitAmount(read: ReadMetric, id: string, largest: number): BarPart[] {
   if (id !== TOKENS) return [];
   return TOKEN_PARTS.map(({ kind, metrics }) => ({ kind, share: sum(metrics, read) / largest }));
 }
 
+/** "Of these: work 70%, messages 20%, redo 10%." */
+function describeParts(parts: readonly BarPart[]): string {
+  const total = sum(parts, ({ share }) => share);
+  return `Of these: ${parts.map(({ kind, share }) => `${kind} ${formatReading((100 * share) / total, '%')}`).join(', ')}.`;
+}
+
 function nounOf(id: string, label: string, short: string): string {
-  if (FAILURES[id]) return 'solved';
+  if (countsTasks(id)) return 'solved';
   const isPerTask = /^(Tokens|Cost|Time) per task$/.test(label);
   if (!isPerTask) return short.toLowerCase();
   return id === TOKENS ? 'tokens a task' : 'a task';
@@ -125,6 +88,7 @@ export function readFigure(
   run: number,
   runs: number,
   id: string,
+  teams: readonly (Team | null)[],
 ): StageFigure | undefined {
   const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
   if (!metric) return undefined;
@@ -134,18 +98,24 @@ export function readFigure(
   const others = range(runs)
     .filter((other) => other !== run)
     .map((other) => snapshot.read(other, id));
-  const read = (other: string): number => snapshot.read(run, other).value;
+  const compared = range(runs).map(
+    (one): ComparedRun => ({ read: (other) => snapshot.read(one, other).value, team: teams[one] }),
+  );
+  const outcomes = readOutcomes(id, compared, run);
   const largest = Math.max(...[figure, ...others].map((one) => one.value || 0));
-  const parts = unit === '%' ? splitPercentage(read, id, better === 'more') : splitAmount(read, id, largest);
+  const parts =
+    unit === '%'
+      ? splitPercentage(id, value / 100, better === 'more', outcomes)
+      : splitAmount(compared[run].read, id, largest);
   const points = Math.max(1, Math.round(margin));
   return {
     value: formatValue(id, value, unit),
     noun: nounOf(id, label, short),
     margin: unit === '%' && margin > 0 ? `± ${points} ${points === 1 ? 'point' : 'points'}` : undefined,
     isTied: others.some((other) => areTied(figure, other)),
-    help,
+    help: id === TOKENS && value > 0 ? `${help} ${describeParts(parts)}` : help,
     isStale,
-    failures: describeFailures(read, id),
+    outcomes,
     parts: parts.filter(({ share }) => share > 1e-6),
   };
 }

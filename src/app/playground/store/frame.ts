@@ -32,7 +32,7 @@ function planForStage({ view, scenario }: PlaygroundDocument, allowsCurve: boole
   const wantsCurve = view.scaling?.tile ?? true;
   if (!allowsCurve || !wantsCurve) return { live: MAX_CHARTS, curves: 0 };
   const isSecondChartTokens = view.charts?.[1] === 'environment.tokens';
-  // A pipeline needs the room for its chart of handoffs.
+  // A pipeline divides the same work among its agents, so its curve of tokens says little.
   const isPipeline = scenario.architecture?.id === 'chain';
   return { live: 0, curves: isSecondChartTokens && !isPipeline ? MAX_CHARTS : 1 };
 }

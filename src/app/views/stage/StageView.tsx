@@ -6,23 +6,21 @@ import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 import type { PlaybackClock } from '../../session/clock.ts';
 import type { Failure } from '../../session/failures.ts';
 import { CanvasSurface } from '../drawing/draw/canvasSurface.ts';
-import type { Rect, Size } from '../drawing/draw/surface.ts';
+import type { Rect } from '../drawing/draw/surface.ts';
 import { FigureFrame, type FigureProps } from '../drawing/FigureFrame.tsx';
 import { PlotCanvas } from '../drawing/PlotCanvas.tsx';
 import { PlotTooltip, TooltipLines } from '../drawing/PlotTooltip.tsx';
 import { usePalette } from '../drawing/usePalette.ts';
-import { usePlotSize } from '../drawing/usePlotSize.ts';
+import { type PlotSize, usePlotSize } from '../drawing/usePlotSize.ts';
 import { PaintScheduler, useRunCanvas } from '../drawing/useRunCanvas.ts';
 import type { ExportableFigure } from '../export/draw/figure.ts';
 import { describeFailure } from '../failure/sentences.ts';
 import { attemptTable, describeReplay, nameTasks } from './draw/describe.ts';
 import { stageLegend } from './draw/paint.ts';
-import { figuresWidth, isNarrowStage, minStageHeight } from './draw/rows.ts';
+import { isNarrowStage, minStageHeight } from './draw/rows.ts';
 import { paintCaptions, paintStage, planStage, type StagePlan } from './draw/stage.ts';
-import { buildWall } from './draw/wall.ts';
-import { TaskWall } from './TaskWall.tsx';
+import type { ReplaySource } from './store/player.ts';
 import { useStagePlayer } from './useStagePlayer.ts';
-import { type StageSource, type TalliedRow, useTallies } from './useTallies.ts';
 import type { TaskReplay } from '../../../engine/contract/replay.ts';
 import type { RunData } from '../../session/runData.ts';
 import { useStageCursor } from './useStageCursor.ts';
@@ -36,14 +34,14 @@ export interface StageRun {
   name: string;
   agents: number;
   /** Undefined while the run starts, and if it cannot be shown. */
-  source?: StageSource;
+  source?: ReplaySource;
   /** Why it cannot be shown. */
   problem?: string;
   /** The elements on either side of the scene: the run's name on the left, and its metrics on the right. */
   heading: ReactNode;
-  figures: ReactNode;
+  renderFigures(replays: readonly (TaskReplay | null)[], hasGrid: boolean): ReactNode;
   /** The figures as text, for an exported picture. */
-  figureLines: readonly string[];
+  listFigures(replays: readonly (TaskReplay | null)[]): string[];
 }
 
 interface StageViewProps extends FigureProps {
@@ -55,10 +53,7 @@ interface StageViewProps extends FigureProps {
   onSelectAgent(agent: number): void;
 }
 
-/**
- * A slow replay of LLM teams at work on one task: a row per run, beside that run's metrics over all tasks.
- * Under it, `TaskWall` sums up many tasks.
- */
+/** A slow replay of LLM teams at work on one task: a row per run, beside that run's metrics over all tasks. */
 export function StageView({
   clock,
   runs,
@@ -75,8 +70,6 @@ export function StageView({
   const [scheduler] = useState(() => new PaintScheduler());
   const agentCounts = useAgentCounts(runs);
   const plan = useMemo(() => planStage(agentCounts, replays, size), [agentCounts, replays, size]);
-  const tallies = useTallies(sources, replays, isEmpty);
-  const wall = useWall(runs, tallies);
   // The last task stays until a team of a new size has finished one.
   const isOutdated = runs.some(({ agents }, row) => (replays[row]?.agents ?? agents) !== agents);
   const isNarrow = isNarrowStage(size.width);
@@ -99,7 +92,7 @@ export function StageView({
       paintStage(new CanvasSurface(element, size, ratio), palette, plan, readTime(), notices);
       if (player.isReplaying) scheduler.request();
       return () => ({
-        legend: stageLegend(palette, hasMissingResults(plan, tallies)),
+        legend: stageLegend(palette, hasMissingResults(plan), !isNarrow && replays[0]?.steps.length === 1),
         description: describeTasks(shownTasks),
       });
     },
@@ -120,7 +113,7 @@ export function StageView({
   const getFigure = (): ExportableFigure => {
     const full = { width: EXPORT_WIDTH, height: Math.round(1.7 * minStageHeight(agentCounts, EXPORT_WIDTH)) };
     const exported = planStage(agentCounts, replays, full);
-    const captions = runs.map(({ name, figureLines }) => ({ name, figures: figureLines }));
+    const captions = runs.map((run) => ({ name: run.name, figures: run.listFigures(replays) }));
     return {
       title: 'Stage',
       caption: isEmpty ? '' : `${nameTasks(replays)}. Figures: ${figuresTitle.toLowerCase()}.`,
@@ -138,6 +131,7 @@ export function StageView({
   const explainedData = explained && data[explained.row];
   const emptyTitle = replays.length > 0 ? 'No task is finished yet' : 'Starting…';
   const taskTitle = isEmpty ? emptyTitle : `${nameTasks(replays, isNarrow)}, slowed down`;
+  const [{ hasGrid }] = plan.rows;
   const banner = (
     <div className="stage-titles">
       <p role={explained ? 'status' : undefined}>
@@ -150,11 +144,15 @@ export function StageView({
             onClose={cursor.closeExplanation}
           />
         ) : (
-          taskTitle
+          <>
+            {hasGrid && <b>How it works </b>}
+            {taskTitle}
+          </>
         )}
       </p>
       {!(isNarrow && explained) && (
-        <p style={isNarrow ? undefined : { minWidth: figuresWidth(size.width) * size.scale }}>
+        <p style={isNarrow ? undefined : { minWidth: plan.rows[0].figures.width * size.scale }}>
+          {hasGrid && <b>Results </b>}
           {figuresTitle}
         </p>
       )}
@@ -164,44 +162,41 @@ export function StageView({
     '--stage-height': `${minStageHeight(agentCounts, size.width) * size.scale}px`,
   } as CSSProperties;
   return (
-    <>
-      <div className={isNarrow ? 'stage narrow' : 'stage'} style={style} data-outdated={isOutdated}>
-        <FigureFrame
-          {...figure}
-          className="viz-stage"
-          name="Stage"
-          legend={summary.legend}
-          banner={banner}
-          announcement={cursor.announcement}
-          plotRef={plotRef}
-          getFigure={getFigure}
-          animated
-        >
-          <PlotCanvas
-            ref={canvas}
-            size={size}
-            description={summary.description}
-            keyboardHelp="Left and right: read each agent and tile. Enter: select it. W: replay a failed task."
-            {...cursor.canvasProps}
-          />
-          <RowOverlays runs={runs} plan={plan} size={size} />
-          {cursor.mark && (
-            <PlotTooltip at={cursor.mark} size={size}>
-              <TooltipLines lines={cursor.mark.lines} />
-            </PlotTooltip>
-          )}
-        </FigureFrame>
-        <ViewMenuItems>
-          <MenuItem
-            label="Replay a failed task"
-            help="Why did it fail? (W)"
-            keywords="cause, error"
-            onSelect={cursor.explainEarlier}
-          />
-        </ViewMenuItems>
-      </div>
-      {wall && <TaskWall {...wall} isStale={isEmpty || isOutdated} />}
-    </>
+    <div className={isNarrow ? 'stage narrow' : 'stage'} style={style} data-outdated={isOutdated}>
+      <FigureFrame
+        {...figure}
+        className="viz-stage"
+        name="Stage"
+        legend={summary.legend}
+        banner={banner}
+        announcement={cursor.announcement}
+        plotRef={plotRef}
+        getFigure={getFigure}
+        animated
+      >
+        <PlotCanvas
+          ref={canvas}
+          size={size}
+          description={summary.description}
+          keyboardHelp="Left and right: read each agent and tile. Enter: select it. W: replay a failed task."
+          {...cursor.canvasProps}
+        />
+        <RowOverlays runs={runs} replays={replays} plan={plan} size={size} />
+        {cursor.mark && (
+          <PlotTooltip at={cursor.mark} size={size}>
+            <TooltipLines lines={cursor.mark.lines} />
+          </PlotTooltip>
+        )}
+      </FigureFrame>
+      <ViewMenuItems>
+        <MenuItem
+          label="Replay a failed task"
+          help="Why did it fail? (W)"
+          keywords="cause, error"
+          onSelect={cursor.explainEarlier}
+        />
+      </ViewMenuItems>
+    </div>
   );
 }
 
@@ -209,18 +204,6 @@ export function StageView({
 function useAgentCounts(runs: readonly StageRun[]): number[] {
   const joined = runs.map(({ agents }) => agents).join();
   return useMemo(() => joined.split(',').map(Number), [joined]);
-}
-
-/** The contents of the `TaskWall`. Like the counts of agents, the names are memoized by way of a string. */
-function useWall(
-  runs: readonly StageRun[],
-  tallies: readonly (TalliedRow | null)[],
-): ReturnType<typeof buildWall> {
-  const joinedNames = runs.map(({ name }) => name).join('\n');
-  return useMemo(() => {
-    const names = joinedNames.split('\n');
-    return buildWall(names.flatMap((name, row) => (tallies[row] ? { name, ...tallies[row] } : [])));
-  }, [joinedNames, tallies]);
 }
 
 /** A task on stage, with the name of its run and the source of its agents' names. */
@@ -242,12 +225,9 @@ function describeTasks(tasks: readonly ShownTask[]): string {
   return tasks.map(({ name, names, replay }) => `${name}: ${describeReplay(names, replay)}`).join(' ');
 }
 
-/** Whether the stage or the wall under it shows a missing result, which then needs an entry in the legend. */
-function hasMissingResults(plan: StagePlan, tallies: readonly (TalliedRow | null)[]): boolean {
-  const isMissing = ({ state }: { state: string }): boolean => state === 'missing';
-  const isOnStage = plan.rows.some(({ script }) => script?.tiles.some(({ look }) => isMissing(look)));
-  return isOnStage || tallies.some((row) => row?.tasks.some(({ parts }) => parts.some(isMissing)));
-}
+/** Whether the stage shows a missing result, which then needs an entry in the legend. */
+const hasMissingResults = ({ rows }: StagePlan): boolean =>
+  rows.some(({ script }) => script?.tiles.some(({ look }) => look.state === 'missing'));
 
 interface FailureTitleProps {
   runName: string;
@@ -282,12 +262,13 @@ function classifyRowHeight(height: number): 'tall' | 'medium' | 'low' {
 
 interface RowOverlaysProps {
   runs: readonly StageRun[];
+  replays: readonly (TaskReplay | null)[];
   plan: StagePlan;
-  size: Size & { scale: number };
+  size: PlotSize;
 }
 
 /** Each run's heading and figures, as HTML over the areas that the canvas leaves free for them. */
-function RowOverlays({ runs, plan, size }: RowOverlaysProps): ReactNode {
+function RowOverlays({ runs, replays, plan, size }: RowOverlaysProps): ReactNode {
   const lowestHeight = min(plan.rows, ({ figures }) => figures.height) ?? 0;
   const room = isNarrowStage(size.width) ? 'low' : classifyRowHeight(lowestHeight);
   const toBox = ({ x, y, width, height }: Rect): CSSProperties => ({
@@ -296,11 +277,17 @@ function RowOverlays({ runs, plan, size }: RowOverlaysProps): ReactNode {
     width: width * size.scale,
     height: height * size.scale,
   });
-  return plan.rows.map(({ name, figures }, row) => (
-    <section key={row} className="stage-row" aria-label={runs[row].name}>
+  return plan.rows.map(({ name, figures, hasGrid, isNarrow }, row) => (
+    <section
+      key={row}
+      className="stage-row"
+      data-grid={hasGrid}
+      data-narrow={isNarrow}
+      aria-label={runs[row].name}
+    >
       <header style={toBox(name)}>{runs[row].heading}</header>
       <div className="stage-figures" data-room={room} style={toBox(figures)}>
-        {runs[row].figures}
+        {runs[row].renderFigures(replays, hasGrid)}
       </div>
     </section>
   ));

@@ -23,7 +23,7 @@ const MIN_VOTER_PITCH = 19;
 const MIN_SPECIALIST_PITCH = 24;
 const MAX_DISC_PITCH = 58;
 const MAX_VOTER_PITCH = 40;
-const MAX_RADIUS = 19;
+const MAX_RADIUS = 16;
 const MAX_DOT_PITCH = 34;
 /** The radius of a dot, as a share of the distance between dots. */
 const DOT_SHARE = 0.43;
@@ -31,7 +31,7 @@ const MIN_RADIUS = 6;
 const MIN_RADIUS_FOR_LETTER = 6;
 const MIN_RADIUS_FOR_NAME = 12;
 /** Where discs show prices, the strong model's is in proportion to this one. */
-const CHEAP_RADIUS = 9.5;
+const CHEAP_RADIUS = 8;
 const MAX_STRONG_RADIUS = 34;
 const CAPTION_HEIGHT = 15;
 

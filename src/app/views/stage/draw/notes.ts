@@ -125,7 +125,11 @@ export function addSpreadNote({ replay, notes }: Draft, answer: Tray, from: numb
 }
 
 /** Notes one step that went to a specialist in something else, by preference one that failed. */
-export function addMismatchNote({ replay, when, notes }: Draft, placeOf: (agent: number) => Point): void {
+export function addMismatchNote(
+  { replay, when, notes }: Draft,
+  answer: Tray,
+  placeOf: (agent: number) => Point,
+): void {
   const { attempts, specialties, steps } = replay;
   const mismatches = attempts.filter(({ agent, step }) => {
     const specialty = specialties?.[agent] ?? -1;
@@ -134,5 +138,11 @@ export function addMismatchNote({ replay, when, notes }: Draft, placeOf: (agent:
   const shown = mismatches.find(({ result }) => result !== RIGHT) ?? mismatches.at(0);
   if (!shown || !specialties) return;
   const text = `expert in ${skillLetter(specialties[shown.agent])} gets part ${skillLetter(steps[shown.step].skill)}`;
-  notes.push({ text, tone: 'ink', from: when(shown.from), at: placeOf(shown.agent) });
+  notes.push({
+    text,
+    tone: 'ink',
+    from: when(shown.from),
+    at: placeOf(shown.agent),
+    orAt: answer.cells[shown.step],
+  });
 }

@@ -256,12 +256,19 @@ export function paintScript(surface: Surface, palette: Palette, script: Script, 
   }
 }
 
-export function stageLegend(palette: Palette, hasMissing: boolean): LegendItem[] {
+/** With `explainsLetters`, it says what the letter on a wrong answer means. */
+export function stageLegend(palette: Palette, hasMissing: boolean, explainsLetters: boolean): LegendItem[] {
   const orange = palette.series[ORANGE];
   const items: LegendItem[] = [
     { label: 'At work or right', mark: 'symbol', colour: palette.series[BLUE] },
     { label: 'Waiting', mark: 'symbol', colour: palette.muted },
-    { label: 'Wrong', mark: 'box', colour: orange, secondColour: palette.paper, glyph: '×' },
+    {
+      label: explainsLetters ? 'Wrong (same letter, same mistake)' : 'Wrong',
+      mark: 'box',
+      colour: orange,
+      secondColour: palette.paper,
+      glyph: explainsLetters ? 'a' : '×',
+    },
     { label: 'Message', mark: 'comet', colour: palette.live },
   ];
   return hasMissing

@@ -27,7 +27,9 @@ import {
 import { addTrays, addWaitingTiles, captionPoint, type Ends, layOutTray } from './trays.ts';
 
 /** The least room for an agent and its links between two trays. */
-const GAP = 54;
+const GAP = 58;
+/** Beside a narrower tray, the agents' names would touch its caption. */
+const MIN_TRAY_BETWEEN_NAMES = 44;
 /** The time that a finished tile takes to move into its tray. */
 const FILE_SECONDS = 0.3;
 /** The results of a handoff travel as tiles up to this many, and otherwise as one message. */
@@ -47,7 +49,8 @@ export function stagePipeline(draft: Draft): void {
   const workerCount = Math.min(replay.agents, replay.steps.length);
   const { ends, stations } = layOutLine(draft, workerCount);
   // Otherwise there is room only for an agent's number.
-  const isNamed = !draft.isNarrow && stations.length === workerCount;
+  const isNamed =
+    !draft.isNarrow && stations.length === workerCount && ends.task.width >= MIN_TRAY_BETWEEN_NAMES;
   const answeredAt = when(replay.endedAt) + FILE_SECONDS;
 
   const centres = new Map<number, Point>();
@@ -76,7 +79,7 @@ export function stagePipeline(draft: Draft): void {
 /** Chooses the agents that fit, and adds the trays: the task, the answer and one for each handoff between them. */
 function layOutLine(draft: Draft, workerCount: number): { ends: Ends; stations: Station[] } {
   const { replay, script, area, axis } = draft;
-  const leastShown = Math.min(workerCount, draft.isNarrow ? 3 : 5);
+  const leastShown = Math.min(workerCount, draft.isNarrow ? 3 : 4);
   const trayRoom = {
     width: Math.min(96, (area.width - leastShown * GAP) / (leastShown + 1)),
     // Notes go above and below the trays.

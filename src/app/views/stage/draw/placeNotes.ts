@@ -196,6 +196,7 @@ function findPlace(draft: Draft, note: Note, room: Rect, reserved: readonly Rect
     // Penalties only add to a cost, so no later candidate can win.
     if (best && candidate.cost >= best.cost) break;
     const place = assessCandidate(candidate, surroundings);
+    if (place?.hasPlate && note.isMinor) continue;
     if (place && (!best || place.cost < best.cost)) best = place;
   }
   return best;

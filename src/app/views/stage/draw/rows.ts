@@ -12,16 +12,20 @@ const NAME_HEIGHT = 52;
 const NARROW_HEADER = 22;
 /** At this height of a scene, three rows fit on a phone above the chart. */
 const LOW_NARROW_SCENE = 68;
-const COLUMN_GAP = 28;
+const COLUMN_GAP = 36;
 const PADDING = 4;
 /** A row gains nothing from more height than this multiple of its preferred height. */
 const MAX_GROWTH = 3;
 /** How far a row may shrink, as a share of its preferred height. */
 const MIN_HEIGHT_SHARE = { wide: 0.56, narrow: 0.66 };
+/** From this size of a row, its figures are a grid of all tasks, which takes this share of the width. */
+const GRID = { minWidth: 680, minHeight: 94, share: 0.455 };
 
 export interface StageRow extends StageRoom {
   /** The name and the figures are above the scene. */
   isStacked: boolean;
+  /** The figures have room for a grid. The name is then above the scene. */
+  hasGrid: boolean;
   bounds: Rect;
   name: Rect;
   figures: Rect;
@@ -35,8 +39,6 @@ function preferredHeight(agents: number): number {
 
 export const isNarrowStage = (width: number): boolean => width < MIN_WIDE;
 
-export const figuresWidth = (width: number): number => clamp(width * 0.29, 150, 280);
-
 export function minStageHeight(agents: readonly number[], width: number): number {
   if (!isNarrowStage(width)) return sum(agents, (n) => preferredHeight(n) * MIN_HEIGHT_SHARE.wide);
   if (agents.length > 2) return agents.length * (NARROW_HEADER + LOW_NARROW_SCENE);
@@ -45,6 +47,11 @@ export function minStageHeight(agents: readonly number[], width: number): number
 
 /** `agents` has each run's number of agents. */
 export function layOutRows(agents: readonly number[], { width, height }: Size): StageRow[] {
+  const equalHeight = height / agents.length;
+  if (width >= GRID.minWidth && equalHeight >= GRID.minHeight)
+    return agents.map((_, row) =>
+      layOutSideBySide({ x: 0, y: row * equalHeight, width, height: equalHeight }, true),
+    );
   const isStacked = isNarrowStage(width);
   const header = isStacked ? NARROW_HEADER : 0;
   const growth = Math.min(MAX_GROWTH, (height - header * agents.length) / sum(agents, preferredHeight));
@@ -52,7 +59,7 @@ export function layOutRows(agents: readonly number[], { width, height }: Size): 
   return agents.map((n) => {
     const bounds = { x: 0, y, width, height: header + preferredHeight(n) * growth };
     y += bounds.height;
-    return isStacked ? layOutStacked(bounds) : layOutSideBySide(bounds);
+    return isStacked ? layOutStacked(bounds) : layOutSideBySide(bounds, false);
   });
 }
 
@@ -68,6 +75,7 @@ function layOutStacked(bounds: Rect): StageRow {
     bounds,
     isNarrow: true,
     isStacked: true,
+    hasGrid: false,
     area,
     noteArea: area,
     reserved: [],
@@ -76,18 +84,29 @@ function layOutStacked(bounds: Rect): StageRow {
   };
 }
 
-function layOutSideBySide(bounds: Rect): StageRow {
+function layOutSideBySide(bounds: Rect, hasGrid: boolean): StageRow {
   const { y, width, height } = bounds;
-  const sceneRight = width - figuresWidth(width) - COLUMN_GAP;
-  const name = { x: 0, y, width: NAME_WIDTH - 6, height: NAME_HEIGHT };
+  const figuresWidth = hasGrid ? width * GRID.share : clamp(width * 0.29, 150, 280);
+  const sceneLeft = hasGrid ? 1 : NAME_WIDTH;
+  const sceneRight = width - figuresWidth - COLUMN_GAP;
+  const sceneTop = PADDING + (hasGrid ? NARROW_HEADER : 0);
+  const name = hasGrid
+    ? { x: 0, y, width: sceneRight, height: sceneTop }
+    : { x: 0, y, width: NAME_WIDTH - 6, height: NAME_HEIGHT };
   return {
     bounds,
-    isNarrow: sceneRight - NAME_WIDTH < MIN_WIDE_SCENE,
+    isNarrow: sceneRight - sceneLeft < MIN_WIDE_SCENE,
     isStacked: false,
+    hasGrid,
     name,
-    area: { x: NAME_WIDTH, y: y + PADDING, width: sceneRight - NAME_WIDTH, height: height - 2 * PADDING },
+    area: {
+      x: sceneLeft,
+      y: y + sceneTop,
+      width: sceneRight - sceneLeft,
+      height: height - sceneTop - PADDING,
+    },
     noteArea: { y: y + 2, height: height - 4, x: 0, width: sceneRight + COLUMN_GAP / 2 },
     reserved: [name],
-    figures: { ...bounds, x: sceneRight + COLUMN_GAP, width: figuresWidth(width) },
+    figures: { ...bounds, x: sceneRight + COLUMN_GAP, width: figuresWidth },
   };
 }

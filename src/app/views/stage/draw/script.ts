@@ -106,6 +106,8 @@ export interface Note {
   orAt?: Point;
   /** Replaces a text that finds no room. */
   shortText?: string;
+  /** It is left out rather than cover a link. */
+  isMinor?: boolean;
 }
 
 export interface Script {

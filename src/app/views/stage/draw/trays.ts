@@ -81,14 +81,14 @@ export function addTrays(draft: Draft, room?: Size): Ends {
   const count = replay.steps.length;
   const size = room ?? {
     width: area.width * (isNarrow ? 0.21 : 0.17),
-    height: sharedHeight - 2 * CAPTION_ROOM,
+    height: Math.min(0.62 * sharedHeight, sharedHeight - 2 * CAPTION_ROOM),
   };
   const largest = count === 1 && !isNarrow ? LONE_TILE : MAX_TILE;
   const task = layOutTray(count, area.x, axis, size, largest);
   const captionOverhang = Math.max(1, (MIN_CAPTION_WIDTH - task.width) / 2);
   const answer = layOutTray(count, area.x + area.width - task.width - captionOverhang, axis, size, largest);
   script.trays.push(task, answer);
-  const fitsLongCaption = task.width > 62 && !isNarrow;
+  const fitsLongCaption = task.width > 84 && !isNarrow;
   addLabel(draft, count > 1 && fitsLongCaption ? `Task in ${count} parts` : 'Task', captionPoint(task));
   addLabel(draft, 'Answer', captionPoint(answer));
   const [start, end] = [task.x + task.width, answer.x].map((x) => ({ x, y: axis }));

@@ -38,7 +38,7 @@ const isRight = ({ result }: Checked): boolean => result === RIGHT;
 
 export function addCheck(draft: Draft, ends: Ends, cast: Cast, answers: readonly Answer[]): void {
   const { replay, isNarrow, when } = draft;
-  const pill = addPill(draft, ends.xAt(isNarrow ? 0.72 : 0.76), ends.end);
+  const pill = addPill(draft, ends.xAt(isNarrow ? 0.84 : 0.76), ends.end);
   const arrivals = sendToPill(draft, cast, answers, pill);
   const verdicts = sortByVerdict(answers, arrivals);
 

@@ -121,6 +121,7 @@ function noteRejection(
   rejections.set(step, {
     text: `${namePart(draft, step)}${isFalseAlarm ? 'right, but' : 'wrong:'} ${action}`,
     shortText: isFalseAlarm ? 'false alarm' : action,
+    isMinor: isFalseAlarm,
     tone: isFalseAlarm ? 'ink' : 'wrong',
     from: verdictTimeOf(draft, job),
     at: onTheWay && !keepsResults ? onTheWay : desk,
@@ -182,7 +183,7 @@ function addResult(scene: Scene, job: Job, desk: Point, verdict: Verdict): Point
   if (keepsResults) {
     // A copy stays on the desk until the end.
     if (leavesDesk) rest(unjudged, desk, draft.when(attempt.to), judgedAt);
-    const kept: TileLook = redo ? { state: 'redoing', text: judged.text } : judged;
+    const kept: TileLook = redo ? { state: 'redoing', text: '↻' } : judged;
     rest(kept, desk, leavesDesk ? judgedAt : shownUntil, Infinity);
   }
   sendTile(scene, unjudged, report, desk, place);
@@ -249,7 +250,7 @@ export function stageDelegation(draft: Draft): void {
   }
   addWaitingTiles(draft, ends.task, scene.leavesAt);
   const placeOf = (agent: number): Point => tree.castOf(agent).centre(agent);
-  addMismatchNote(draft, (agent) =>
+  addMismatchNote(draft, ends.answer, (agent) =>
     scene.keepsResults ? shift(tree.workers.exit(agent), scene.tileSize / 2 + 6) : placeOf(agent),
   );
   addFailureNotes(draft, ends, arrivals, placeOf);

@@ -9,7 +9,7 @@ import { shift } from '../routes.ts';
 import type { Draft, Span } from '../script.ts';
 import type { Tree } from './tree.ts';
 
-const MIN_TILE = 15;
+const [MIN_TILE, MAX_TILE] = [15, 22];
 /** Leaves room for the rings of two rejected tiles. */
 const GAP = 7;
 /** Between a worker and its first tile. */
@@ -36,7 +36,10 @@ export function createPlaces({ area, replay }: Draft, { workers, castOf, deskWid
   const mostAttempts = max(attemptCounts.values()) ?? 1;
   const fittingSize = (deskWidth - DESK_MARGIN) / mostAttempts - GAP;
   const keepsResults = !workers.isCrowd && fittingSize >= MIN_TILE;
-  const size = Math.max(Math.min(workers.tileSize, keepsResults ? fittingSize : Infinity), MIN_TILE);
+  const size = Math.max(
+    Math.min(workers.tileSize, MAX_TILE, keepsResults ? fittingSize : Infinity),
+    MIN_TILE,
+  );
   const taken: (Point & Span)[] = [];
   const take = (candidates: readonly Point[], span: Span): Point => {
     const busy = taken.filter(({ from, to }) => from < span.to && span.from < to);

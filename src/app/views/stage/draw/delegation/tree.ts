@@ -11,6 +11,7 @@ import type { Ends } from '../trays.ts';
 
 /** Between the tiles beside the workers and whoever they report to. */
 const LINK_ROOM = 24;
+const BEND_WIDTH = 72;
 
 export interface Tree {
   workers: Cast;
@@ -106,8 +107,11 @@ function routeBetween(castOf: (agent: number) => Cast, sender: number, recipient
     const [start, end] = [source.entry(sender), target.entry(recipient)];
     return bow(start, end, { x: -10 - Math.abs(start.y - end.y) / 5, y: 0 });
   }
-  if (source.bounds.x < target.bounds.x) return curve(source.exit(sender), target.entry(recipient));
-  return routeBetween(castOf, recipient, sender).toReversed();
+  if (source.bounds.x >= target.bounds.x) return routeBetween(castOf, recipient, sender).toReversed();
+  const [start, end] = [source.exit(sender), target.entry(recipient)];
+  // A long link first runs level, along the row of tiles beside its worker.
+  const levelLength = source.isCrowd ? 0 : end.x - start.x - BEND_WIDTH;
+  return levelLength > 0 ? [start, ...curve(shift(start, levelLength), end)] : curve(start, end);
 }
 
 function labelOrchestrator(draft: Draft, { bounds }: Cast, hasManagers: boolean): void {

@@ -1,0 +1,85 @@
+import { expect, it } from 'vitest';
+import {
+  type ComparedRun,
+  countTiles,
+  describeOutcomes,
+  readOutcomes,
+} from '../../../src/app/playground/stage/outcomes.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { runToEnd } from '../../helpers/teams.ts';
+import { drive } from '../session/helpers.ts';
+import { attempts, everyDesign, team } from '../views/stage/cases.ts';
+
+/** With 100 tasks, a percentage is a count. */
+function finish(scenario: Scenario): ComparedRun & { score: string } {
+  const { session, seek } = drive({ ...scenario, environment: { ...scenario.environment, limit: 100 } });
+  seek(1e6);
+  const values = runToEnd(session.world);
+  return {
+    score: scenario.environment.id === 'attempts' ? 'environment.success' : 'environment.allRight',
+    read: (id) => values[id] ?? NaN,
+    team: session.replays.find(Infinity, Infinity),
+  };
+}
+
+function compare(...scenarios: Scenario[]) {
+  const runs = scenarios.map(finish);
+  return runs.map(({ score }, run) => {
+    const outcomes = readOutcomes(score, runs, run);
+    if (!outcomes) throw new Error('The run has no outcomes.');
+    return { outcomes, ...countTiles(outcomes), labels: describeOutcomes(outcomes) };
+  });
+}
+
+it.each([...everyDesign(1), ...everyDesign(4)])('%s counts no task twice', (_, scenario) => {
+  const [{ outcomes }] = compare(scenario);
+  expect(outcomes.failed.percent).toBeGreaterThan(-1e-9);
+  expect(outcomes.saved?.percent ?? 0).toBeLessThanOrEqual(outcomes.solved);
+});
+
+it('a perfect checker saves exactly the tasks whose right answer is outvoted', () => {
+  const perfect = { sameAnswers: true, testCatches: 1, testAlarms: 0 };
+  const [checker, vote] = compare(attempts('checker', 5, perfect), attempts('vote', 5));
+  expect(checker.labels).toEqual([`${vote.lost}% saved by the checker`, `${vote.failed}% wrong`]);
+  expect(vote.labels[0]).toBe(`${checker.saved}% right, but outvoted`);
+});
+
+it.each([
+  ['debate', attempts('debate', 3), 3],
+  ['cascade', attempts('cascade', 3), 2],
+  ['faulty checker', attempts('checker', 5, { sameAnswers: true, testCatches: 0.6, testAlarms: 0.4 }), 5],
+])('a %s spoils only tasks that a vote solves, and saves only others', (_, scenario, voters) => {
+  const [run, vote] = compare(scenario, attempts('vote', voters));
+  expect(Math.min(run.saved, run.lost)).toBeGreaterThan(0);
+  expect(run.solved + run.lost).toBe(vote.solved);
+});
+
+it('a mistake is shared only if several voters make it', () => {
+  const [one, two, many] = compare(...[1, 2, 41].map((agents) => attempts('vote', agents)));
+  expect(one.labels).toEqual([`${100 - one.solved}% wrong`]);
+  expect(Math.min(two.lost, two.failed)).toBeGreaterThan(0);
+  expect(many.labels).toEqual([`${100 - many.solved}% lost to a shared mistake`]);
+});
+
+it('blames handoffs only where they lose state', () => {
+  const [lossy, lossless] = compare(
+    ...[0.5, 0].map((stateLoss) => team('chain', 3, { architecture: { stateLoss } })),
+  );
+  expect(lossy.labels[0]).toBe(`${lossy.lost}% lost at a handoff`);
+  expect(lossless.labels).toEqual([`${100 - lossless.solved}% wrong`]);
+});
+
+it('has 100 tiles when every share rounds up', () => {
+  const reason = (percent: number) => ({ label: '', percent });
+  expect(countTiles({ solved: 60.5, lost: reason(39.5), failed: reason(0) })).toEqual({
+    solved: 61,
+    saved: 0,
+    lost: 39,
+    failed: 0,
+  });
+});
+
+it('says nothing without values, or of a score that counts no tasks', () => {
+  expect(readOutcomes('environment.success', [{ read: () => NaN }], 0)).toBeUndefined();
+  expect(readOutcomes('environment.stepsRight', [{ read: () => 50 }], 0)).toBeUndefined();
+});
