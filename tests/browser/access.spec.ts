@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from './playground/fixture.ts';
 
-test('a screen reader hears the user’s actions and the election that follows', async ({
+test('a screen reader hears the user’s actions, and no event during playback', async ({
   playground,
   page,
 }) => {
@@ -13,10 +13,17 @@ test('a screen reader hears the user’s actions and the election that follows',
   await playground.click('Crash');
   await expect(region).toContainText('Agent 2 crashed');
   await playground.choose('Speed', '4×');
-  // The result is read 4 s after a restart and replaces unread events, so Play follows at once.
   await playground.click('Reset');
+  const heard = await region.evaluateHandle((element) => {
+    const texts: string[] = [];
+    const observer = new MutationObserver(() => texts.push(element.textContent));
+    observer.observe(element, { childList: true, characterData: true, subtree: true });
+    return texts;
+  });
   await playground.click('Play');
-  await expect(region).toContainText(/Agent \d is elected leader/);
+  await expect(page.locator('.transport-note')).toContainText('is elected leader');
+  await expect(region).toContainText(/first agent to time out|Finding a leader took/);
+  expect((await heard.jsonValue()).join()).not.toContain('is elected leader');
 });
 
 test('a screen reader hears the result after a change and on pause, and Ctrl+S saves a typed value', async ({

@@ -1,17 +1,14 @@
-/** Describes a Playground's changes, their result and the notable events of its run to screen readers. */
+/** Describes a Playground's changes and their result to screen readers. Events are read only while it is paused. */
 import { withAgentNames } from '../../session/agentNames.ts';
 import { announce, announceIfQuiet } from '../../common/store/announce.ts';
 import type { PlaygroundController } from './controller.ts';
 import { scenarioDifferences } from './differences.ts';
-import { EventSummary } from './eventSummary.ts';
 import { describeCommand, timelineNotes } from './markers.ts';
 import { isSameValue } from './parameters.ts';
 import { headingOf } from './presentation.ts';
 import type { PlaygroundState } from './state.ts';
 
 const POLL_MS = 250;
-/** Time for reading the user's action before any event. */
-const ACTION_READING_MS = 2000;
 /** A changed run plays this long before its result is read, since its first figures say little. */
 const RESULT_DELAY_MS = 4000;
 const MAX_LISTED_CHANGES = 3;
@@ -45,10 +42,11 @@ const changesResult = (state: PlaygroundState, previous: PlaygroundState): boole
   previous.session !== null &&
   (state.session !== previous.session || state.document.commands !== previous.document.commands);
 
-/** Changes are announced as they happen. Playback is polled, so that its events can be summarized. */
+/** Changes are announced as they happen. The clock is polled. */
 class Announcer {
   private readonly controller: PlaygroundController;
-  private readonly events = new EventSummary();
+  /** The latest notable event that has not been read. */
+  private unreadEvent = '';
   /** Whether the clock was playing at the last poll. */
   private wasPlaying = false;
   /** The simulated time up to which events have been collected. */
@@ -65,14 +63,14 @@ class Announcer {
     const text = describeChange(state, previous);
     if (text) announceIfQuiet(text);
     if (!text && state.session === previous.session) return;
-    this.events.reset(Date.now() + ACTION_READING_MS);
+    this.unreadEvent = '';
     if (state.opened !== previous.opened) this.resultDueAt = Infinity;
     else if (changesResult(state, previous)) this.resultDueAt = Date.now() + RESULT_DELAY_MS;
     // A new run has its start time and plays only after this notification.
     queueMicrotask(() => this.catchUpWithClock());
   }
 
-  /** Announces one thing: the result if it is due, or else a start or pause, or else the latest events. */
+  /** Announces one thing: the result if it is due, or else a start, or else a pause and the latest event. */
   poll(): void {
     const { store, clock, keyEvents } = this.controller;
     const { session, reachedDuration } = store.getState();
@@ -87,8 +85,9 @@ class Announcer {
     // A pause by the user reads the result at once.
     const isResultDue = isToggled ? !playing : Date.now() >= this.resultDueAt;
     if (result !== '' && isResultDue) return this.announceResult(isToggled ? `Paused. ${result}` : result);
-    const playback = playing ? 'Playing.' : 'Paused.';
-    const text = isToggled ? playback : this.events.read(Date.now());
+    if (playing) return isToggled ? announceIfQuiet('Playing.') : undefined;
+    const text = isToggled ? `Paused. ${this.unreadEvent}`.trim() : this.unreadEvent;
+    this.unreadEvent = '';
     if (text) announceIfQuiet(withAgentNames(text, session.data.recording.names));
   }
 
@@ -98,7 +97,7 @@ class Announcer {
     this.readUntil = clock.time;
   }
 
-  /** Adds the notable events that the clock has passed since the last poll. */
+  /** Keeps the last notable event that the clock has passed since the last poll. */
   private collectEvents(
     { data, readyUntil }: NonNullable<PlaygroundState['session']>,
     hasPlayed: boolean,
@@ -107,8 +106,7 @@ class Announcer {
     const from = this.readUntil;
     const until = Math.min(clock.time, readyUntil);
     this.readUntil = until;
-    // After a rewind, the collected events are dropped, with no period of silence.
-    if (until < from) this.events.reset(0);
+    if (until < from) this.unreadEvent = '';
     if (until <= from) return;
     // A seek or step while paused reads only the events at its target.
     const isPassed = (time: number): boolean => (hasPlayed ? time > from && time <= until : time === until);
@@ -116,12 +114,13 @@ class Announcer {
     const passed = data.recording.notes.filter(
       (note) => isPassed(note.time) && note.tone !== 'neutral' && note !== callout,
     );
-    this.events.add(timelineNotes(passed, store.getState().document.commands), Date.now());
+    this.unreadEvent =
+      timelineNotes(passed, store.getState().document.commands).at(-1)?.text ?? this.unreadEvent;
   }
 
   private announceResult(text: string): void {
     this.resultDueAt = Infinity;
-    this.events.reset(Date.now() + RESULT_DELAY_MS);
+    this.unreadEvent = '';
     announce(text);
   }
 }
