@@ -42,6 +42,25 @@ describe('chart', () => {
     expect(second.y - first.y).toBeGreaterThanOrEqual(15);
   });
 
+  it('writes the setting on the axis, unless it lies outside', () => {
+    expect(draw([line([1, 2, 3])], { setting: 1.25 }).words).toContain('1.25');
+    expect(draw([line([1, 2, 3])], { setting: 7 }).words).not.toContain('7');
+  });
+
+  it('never writes a dot’s value beyond another dot', () => {
+    const dot = (y: number): ChartSeries => ({
+      label: '',
+      x: [1],
+      y: [y],
+      live: true,
+      valueLabel: `at ${y}`,
+    });
+    const { texts, words } = draw([line([100, 100, 100]), dot(49), dot(50), dot(51)]);
+    const [lower, upper] = texts.filter(({ text }) => text.startsWith('at '));
+    expect(words).not.toContain('at 50');
+    expect(lower.y).toBeGreaterThan(upper.y);
+  });
+
   it('shades the gap between two lines, unless one has a break', () => {
     const findGaps = (second: number[]) =>
       draw([line([1, 2, 3]), line(second)], { shadesGap: true }).paths.filter(

@@ -17,13 +17,13 @@ it.each([
   (horizon, clock, moment, length) => {
     expect(formatClock(1200, horizon)).toBe(clock);
     expect(formatTime(1200, horizon)).toBe(moment);
-    expect(describeSpan([lineTo(600)], { horizon })).toBe(`trailing window of ${length}`);
+    expect(describeSpan([lineTo(600)], { horizon })).toBe(`last ${length}`);
   },
 );
 
 it('states a window in what the x-axis counts', () => {
   const axis = { horizon: 600, counts: 'round' } as const;
-  expect(describeSpan([lineTo(5990)], axis)).toBe('trailing window of about 1,200 rounds');
-  expect(describeSpan([lineTo(100), lineTo(400)], axis)).toBe('trailing window of 20 to 80 rounds');
+  expect(describeSpan([lineTo(5990)], axis)).toBe('about the last 1,200 rounds');
+  expect(describeSpan([lineTo(100), lineTo(400)], axis)).toBe('last 20 to 80 rounds');
   expect(describeSpan([lineTo(0)], axis)).toBe('trailing window');
 });

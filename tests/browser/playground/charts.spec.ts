@@ -8,7 +8,7 @@ test('a rate shows the present up to the playhead, or the mean since the start',
   await playground.open();
   await playground.seek(0.5);
   const chart = playground.chart('Optimal action rate');
-  await expect(chart).toContainText('trailing window of 5 s');
+  await expect(chart).toContainText('last 5 s');
   await expect(chart.getByRole('img').first()).toHaveAccessibleName(/No communication: from .* at 30 s\./);
   expect(await playground.lastValue('Optimal action rate')).toBeGreaterThan(90);
   await playground.show('Charts');
@@ -116,4 +116,12 @@ test('a compared picture is dimmed while it shows the earlier setting', async ({
   });
   await page.getByRole('slider', { name: 'Agents', exact: true }).press('End');
   await expect.poll(() => seen.jsonValue()).toEqual(['true', 'false']);
+});
+
+test('the curve’s point has its value, which is marked if it is interpolated', async ({ playground }) => {
+  await playground.openExample('raft');
+  const curve = playground.chart('Messages per commit against Agents');
+  await expect(curve).toContainText(/avg \d/);
+  await playground.type('Agents', '6');
+  await expect(curve).toContainText(/avg ≈ \d/);
 });

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type CSSProperties, type ReactNode, useEffect, useState } from 'react';
 import { useAsync } from '../../common/useAsync.ts';
 import { useController, usePlayground } from '../context.ts';
 import { shownResults } from '../store/announcements.ts';
@@ -26,9 +26,12 @@ export function ResultSentence({ className = '' }: { className?: string }): Reac
     if (text) shownResults.set(controller, text);
     return () => void shownResults.delete(controller);
   }, [controller, text]);
+  const shown = text ?? (session === last.session ? last.text : '');
+  // The length sets the font size. Short numbers count alike, so that it does not change with every digit.
+  const style = { '--letters': shown.replaceAll(/\d[\d.]{0,3}/g, '000').length || 1 } as CSSProperties;
   return (
-    <p className={`playground-result ${className}`} data-stale={text === null}>
-      {text ?? (session === last.session && last.text)}
+    <p className={`playground-result ${className}`} style={style} data-stale={text === null}>
+      {shown}
     </p>
   );
 }

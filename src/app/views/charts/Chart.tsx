@@ -126,7 +126,8 @@ export function Chart(props: ChartProps): ReactNode {
   const { box, ...zoomDrag } = useZoomDrag(layout, size, props.onZoom);
   const hovered = cursor ? listHoveredPoints(layout, cursor) : [];
   const cursorPosition = cursor && positionOf(layout, cursor);
-  const needsSeriesLegend = props.series.length > 1 && !layout.hasDirectLabels;
+  // Until the chart is measured no label fits, and a legend for that one frame would resize its neighbours.
+  const needsSeriesLegend = size.width > 0 && props.series.length > 1 && !layout.hasDirectLabels;
 
   useLayoutEffect(() => {
     if (svg.current && size.width > 0)

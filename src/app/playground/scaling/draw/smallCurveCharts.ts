@@ -30,6 +30,8 @@ const MIN_COST_SPAN = 4;
 const LOG_RATIO = 30;
 /** On a logarithmic axis, larger sizes serve as ticks only if they are powers of two. */
 const MAX_ODD_TICK = 16;
+/** Between two points that differ by more than this ratio, the line may hide a jump, so no value is read off it. */
+const MAX_INTERPOLATED_RATIO = 2;
 
 interface ChartInputs {
   state: PlaygroundState;
@@ -209,18 +211,17 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     .map((curve): ChartSeries => {
       const run = curve.variant.index;
       const isLive = hasStage || isBeyondCurve(setup, swept.ofRun(run));
-      const position = isLive ? liveDot(run, x, y) : dotOnLine(curve, horizontal, y);
+      const position = isLive ? liveDot(run, x, y) : dotOnLine(curve, horizontal, y, setup.seeds);
       return { label: curve.label, colour: curve.colour, decoration: true, live: true, ...position };
     })
     .filter((dot) => Number.isFinite(dot.y[0]));
   const setting = swept.ofRun(0);
-  const marksSetting = !hasStage && x === swept && dots.length > 0 && Number.isFinite(setting);
   return {
     x: { ...x.axis, log: isLog },
     y: isBeyondCurve(setup, setting) ? { ...y.axis, include: dots.map((dot) => dot.y[0]) } : y.axis,
-    subtitle: subtitleOf(inputs, y),
+    subtitle: subtitleOf(inputs, y, dots),
     series: [...lines, ...dots],
-    markers: marksSetting ? [{ x: setting, label: subjectOf(setup).formatSize(setting) }] : [],
+    setting: x === swept && dots.length > 0 ? setting : undefined,
     references: y.references,
     shadesGap: lines.length === 2,
     intervalInLegend: false,
@@ -253,7 +254,7 @@ function liveDot(run: number, x: Quantity, y: Plotted): Dot {
 }
 
 /** The point of a run's line at its present setting. Its y is NaN if the line does not reach that far. */
-function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Quantity): Dot {
+function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Quantity, seeds: number): Dot {
   const setting = swept.ofRun(curve.variant.index);
   const sweptValues = swept.ofCurve(curve);
   const valueOf = (quantity: Quantity): number =>
@@ -261,7 +262,18 @@ function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Qu
       logX: isLog,
       logY: quantity.axis.log === true,
     });
-  return { x: [x === swept ? setting : valueOf(x)], y: [valueOf(y)] };
+  const dot = { x: [x === swept ? setting : valueOf(x)], y: [valueOf(y)] };
+  const next = sweptValues.findIndex((value) => value >= setting);
+  const isMeasured = sweptValues[next] === setting;
+  const [before, after] = [next - 1, next].map((i) => y.ofCurve(curve)[i]);
+  const isGradual =
+    before === after || Math.abs(Math.log(after / before)) <= Math.log(MAX_INTERPOLATED_RATIO);
+  if (!isMeasured && !isGradual) return dot;
+  const { unit } = y.axis;
+  const value = isMeasured || unit === '%' ? dot.y[0] : Number(dot.y[0].toPrecision(2));
+  // "avg" tells the value from the live figure, which is that of one run at one moment.
+  const words = [seeds > 1 && 'avg', !isMeasured && '≈', formatReading(value, unit)];
+  return { ...dot, valueLabel: words.filter(Boolean).join(' ') };
 }
 
 /** A line's value between its points, as it is drawn. NaN beyond its ends. */
@@ -278,16 +290,21 @@ function interpolate(
   return logY ? Math.exp(value) : value;
 }
 
-function subtitleOf({ state, setup, hasStage }: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
+function subtitleOf(
+  { state, setup, hasStage }: ChartInputs,
+  { isLowerBetter }: Plotted,
+  dots: readonly Dot[],
+): string | undefined {
   if (hasStage && !isLowerBetter) {
     // Takes "agents" from "2 agents".
     const pluralNoun = subjectOf(setup).formatSize(2).slice('2 '.length);
     return setup.axis.path === 'agents' ? `with more ${pluralNoun}` : undefined;
   }
   const remarks: string[] = [];
-  // This explains why a point can differ from the live figure, which is that of one moment.
-  if (!hasStage && setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
-  if (isBeyondCurve(setup, state.document.scenario.agents)) remarks.push('last point: one run');
+  const isBeyond = isBeyondCurve(setup, state.document.scenario.agents);
+  const dotSaysMean = !isBeyond && dots.some(({ valueLabel }) => valueLabel);
+  if (!hasStage && setup.seeds > 1 && !dotSaysMean) remarks.push(`mean of ${setup.seeds} runs`);
+  if (isBeyond) remarks.push('last point: one run');
   if (isLowerBetter) remarks.push('lower is better');
   return remarks.join('; ');
 }

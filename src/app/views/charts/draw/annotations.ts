@@ -20,13 +20,19 @@ const POINT_LABEL_DY = 12;
 /** Vertical offsets from a reference line at which its label may stand, in order of preference. */
 const REFERENCE_LABEL_OFFSETS = [-9, 10, -20, 21];
 
+/** A value further below its point than this is joined to it by a line. */
+const MAX_UNJOINED_DY = 25;
 /** Where a point's value may stand, relative to the point and in order of preference. */
 const VALUE_LABEL_PLACES = [
-  { dx: 0, dy: -14, anchor: 'middle' },
-  { dx: -6, dy: -13, anchor: 'end' },
-  { dx: 6, dy: -13, anchor: 'start' },
-  { dx: 7, dy: 14, anchor: 'start' },
-  { dx: 0, dy: 15, anchor: 'middle' },
+  { dx: 0, dy: -16, anchor: 'middle' },
+  { dx: -6, dy: -14, anchor: 'end' },
+  { dx: 6, dy: -14, anchor: 'start' },
+  { dx: 7, dy: 15, anchor: 'start' },
+  { dx: -7, dy: 15, anchor: 'end' },
+  { dx: 12, dy: 8, anchor: 'start' },
+  { dx: 0, dy: -27, anchor: 'middle' },
+  { dx: 4, dy: -27, anchor: 'start' },
+  { dx: 6, dy: 24, anchor: 'start' },
   { dx: 0, dy: 29, anchor: 'middle' },
   { dx: 0, dy: 48, anchor: 'middle' },
 ] as const;
@@ -99,26 +105,40 @@ function drawReferenceLabel(
   writeClearOfLines(reference.label, places, labels, crossesLine);
 }
 
-/** Writes a series' `valueLabel` beside its last point, clear of the lines if possible. */
+const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+
+/** Writes a series' `valueLabel` beside its last point, if there is a place clear of the lines and of other dots. */
 export function drawValueLabels(
+  surface: Surface,
   palette: Palette,
   layout: ChartLayout,
   styles: SeriesStyle[],
   labels: LabelPlacer,
 ): void {
   const crossesLine = createLineTest(layout);
-  for (const [i, series] of layout.series.entries()) {
-    const { valueLabel } = series;
-    if (!valueLabel) continue;
-    const at = positionOf(layout, { series: i, index: lastDefined(layout, series) });
-    if (!at) continue;
-    const look = { fill: styles[i].colour, size: 14, bold: true, halo: palette.paper };
-    const places = VALUE_LABEL_PLACES.map(({ dx, dy, anchor }) => ({
+  const ends = layout.series.map((one, series) =>
+    positionOf(layout, { series, index: lastDefined(layout, one) }),
+  );
+  const dots = ends.flatMap((end, i) => (end && layout.series[i].live ? end : []));
+  for (const [i, { valueLabel }] of layout.series.entries()) {
+    const at = ends[i];
+    if (!valueLabel || !at) continue;
+    const look = { fill: styles[i].colour, size: 15, bold: true, halo: palette.paper };
+    const place = VALUE_LABEL_PLACES.map(({ dx, dy, anchor }) => ({
       x: at.x + dx,
       y: at.y + dy,
       style: { ...look, anchor },
-    }));
-    writeClearOfLines(valueLabel, places, labels, crossesLine);
+    }))
+      // A value that is nearer to another dot would be read as that dot's.
+      .filter((point) => dots.every((dot) => distance(point, dot) >= distance(point, at)))
+      .find(({ x, y, style }) => labels.fits(valueLabel, x, y, style, crossesLine));
+    if (!place) continue;
+    const isFar = place.y - at.y > MAX_UNJOINED_DY;
+    if (isFar)
+      surface.path({ stroke: look.fill, width: 1.5 }, (path) =>
+        segment(path, at.x, at.y, place.x, place.y - LEADER_END),
+      );
+    labels.write(valueLabel, place.x, place.y, place.style, isFar ? palette.paper : undefined);
   }
 }
 

@@ -3,6 +3,7 @@ import { area, curveLinear, curveStepAfter, line, pairs, range } from 'd3';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface, TICK_PADDING } from '../../drawing/draw/surface.ts';
+import { formatNumber } from '../../../common/format.ts';
 import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { drawAnnotations, drawValueLabels } from './annotations.ts';
@@ -16,6 +17,7 @@ import {
   lastDefined,
   MAX_BAR_WIDTH,
   positionOf,
+  shortTitleOf,
   titleOf,
 } from './layout.ts';
 import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
@@ -27,11 +29,14 @@ const SHADE_OPACITY = 0.7;
 const TICK_ROW = TICK_PADDING + 5.5;
 /** From the x-axis to the middle of its title. */
 const TITLE_ROW = 28;
+const SETTING_FONT = { size: 13, bold: true };
+/** The least room between the setting's label and another tick's. */
+const SETTING_GAP = 6;
 /** The share of the distance between two bars that a bar may fill. */
 const BAR_SHARE = 0.85;
 /** More points than this are translucent, so that overlaps show. */
 const MAX_OPAQUE_POINTS = 60;
-const RADII = { lonePoint: 1.6, symbol: 3.6, hovered: 4, growingEnd: 4.5, selected: 7.5 };
+const RADII = { lonePoint: 1.6, symbol: 3.6, hovered: 4, growingEnd: 5.5, selected: 7.5 };
 
 function drawXTicks(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks): void {
   const { scale, values, labels } = ticks;
@@ -50,16 +55,43 @@ export function drawXAxis(surface: Surface, palette: Palette, plot: Rect, ticks:
   writeWithin(surface, right, title, right, bottom + TITLE_ROW, { fill: palette.soft, anchor: 'end' });
 }
 
-function drawXAxisInOneRow(surface: Surface, palette: Palette, { x, plot, width }: ChartLayout): void {
-  drawXTicks(surface, palette, plot, x);
-  const tickEnds = x.values.map((value, i) => x.scale(value) + textWidth(x.labels[i]) / 2);
-  const left = Math.max(plot.x + plot.width, ...tickEnds) + END_LABEL_GAP;
+/** Draws the setting's tick and its line. Returns the stretch of the axis that its label covers. */
+function drawSetting(surface: Surface, palette: Palette, layout: ChartLayout): [number, number] {
+  const { x, y, plot, series, spec, width } = layout;
+  const { setting = NaN } = spec;
+  if (!(setting >= x.domain[0] && setting <= x.domain[1])) return [-Infinity, -Infinity];
+  const [at, bottom] = [x.scale(setting), plot.y + plot.height];
+  const points = series.filter((one) => one.live && one.x[0] === setting && isDefined(layout, one, 0));
+  const top = Math.min(bottom, ...points.map((one) => y.scale(one.y[0])));
+  surface.path({ stroke: palette.soft, dash: [2, 3] }, (path) =>
+    segment(path, at, bottom + 4, at, Math.max(plot.y, top)),
+  );
+  const label = x.format?.(setting) ?? formatNumber(setting / x.factor);
+  const half = textWidth(label, SETTING_FONT) / 2;
+  const centre = clamp(at, half, width - half);
+  surface.text(label, centre, bottom + TICK_ROW, { ...SETTING_FONT, fill: palette.ink, anchor: 'middle' });
+  return [centre - half, centre + half];
+}
+
+/** A chart's x-axis. Ticks give way to the setting, and the title follows them in their row if there is room. */
+function drawChartXAxis(surface: Surface, palette: Palette, layout: ChartLayout): void {
+  const { x, plot, width } = layout;
+  const [from, to] = drawSetting(surface, palette, layout);
+  const edgeOf = (i: number, side: -1 | 1): number =>
+    x.scale(x.values[i]) + (side * textWidth(x.labels[i])) / 2;
+  const kept = range(x.values.length).filter(
+    (i) => edgeOf(i, 1) < from - SETTING_GAP || edgeOf(i, -1) > to + SETTING_GAP,
+  );
+  const ticks = { ...x, values: kept.map((i) => x.values[i]), labels: kept.map((i) => x.labels[i]) };
+  if (!layout.hasTitleInMargin) return drawXAxis(surface, palette, plot, ticks, titleOf(x));
+  drawXTicks(surface, palette, plot, ticks);
+  const left = Math.max(plot.x + plot.width, to, ...kept.map((i) => edgeOf(i, 1))) + END_LABEL_GAP;
   const titleY = plot.y + plot.height + TICK_ROW;
-  writeWithin(surface, width - left, titleOf(x), left, titleY, { fill: palette.soft });
+  writeWithin(surface, width - left, shortTitleOf(x), left, titleY, { fill: palette.soft });
 }
 
 function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void {
-  const { x, y, plot, spec } = layout;
+  const { y, plot, spec } = layout;
   const { scale, values, labels } = y;
   surface.path({ stroke: palette.grid }, (path) => {
     for (const value of values) {
@@ -69,8 +101,7 @@ function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void
     }
   });
   surface.axis({ side: 'left', scale, values, labels, position: plot.x, colour: palette.soft });
-  if (layout.hasTitleInMargin) drawXAxisInOneRow(surface, palette, layout);
-  else drawXAxis(surface, palette, plot, x, titleOf(x));
+  drawChartXAxis(surface, palette, layout);
   // Without a title of its own, the chart has the y-axis title as its heading.
   if (spec.title) surface.text(titleOf(y), 0, 9, { fill: palette.soft });
 }
@@ -153,8 +184,8 @@ function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, co
 
 function weightOf({ faint, bold, decoration }: ChartSeries): { width: number; opacity?: number } {
   if (faint) return { width: 1, opacity: 0.55 };
-  if (bold) return { width: 4.5 };
-  return { width: decoration ? 2 : 2.5 };
+  if (bold) return { width: 5 };
+  return { width: decoration ? 2.5 : 3.25 };
 }
 
 function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, style: SeriesStyle): void {
@@ -194,7 +225,7 @@ export function drawChart(
   if (spec.shadesGap) shadeBetweenLines(surface, palette, layout);
   drawAxes(surface, palette, layout);
   // The clip is a little larger than the plot, so that dots on its edges stay whole.
-  surface.clip({ x: plot.x - 5, y: plot.y - 6, width: plot.width + 11, height: plot.height + 12 }, () => {
+  surface.clip({ x: plot.x - 6, y: plot.y - 6, width: plot.width + 12, height: plot.height + 12 }, () => {
     // Every band goes under every line, and the first series is on top.
     series.forEach((one, i) => drawInterval(surface, layout, one, styles[i].colour));
     for (let i = series.length - 1; i >= 0; i--) drawSeries(surface, layout, series[i], styles[i]);
@@ -211,7 +242,7 @@ export function drawChart(
   const labels = new LabelPlacer(surface, hasEndLabels ? room : plot);
   if (layout.hasDirectLabels && hasEndLabels) drawEndLabels(palette, layout, styles, labels);
   drawAnnotations(surface, palette, layout, labels);
-  drawValueLabels(palette, layout, styles, labels);
+  drawValueLabels(surface, palette, layout, styles, labels);
   if (layout.hasDirectLabels && !hasEndLabels) drawDirectLabels(surface, palette, layout, styles);
   const selected = spec.selected && positionOf(layout, spec.selected);
   if (selected)

@@ -17,8 +17,8 @@ export const DIRECT_LABEL_GAP = 22;
 
 export const END_LABEL_GAP = 9;
 export const END_LABEL_HEIGHT = 14;
-/** A name at a line's end that is wider than this share of the chart takes two rows. */
-const WRAP_SHARE = 0.22;
+/** A name at a line's end that is wider than this share of the chart, and than the x-axis title, takes two rows. */
+const WRAP_SHARE = 0.185;
 /** A name is wrapped only if that brings it below this share of its width. */
 const MAX_WRAPPED_SHARE = 0.8;
 /** More labels than this would hide the lines of a chart that has no margin for them. */
@@ -79,15 +79,21 @@ function wrapName(name: string, room: number): string[] {
 }
 
 /** The names for the ends of the lines. They are wrapped if the plot is high enough for all their rows. */
-function layOutNames(labels: string[], width: number, height: number): string[][] {
+function layOutNames(labels: string[], { width, height }: Size, minRoom: number): string[][] {
   const names = shortenNames(labels, MARGIN_SHARE * width - DIRECT_LABEL_GAP);
-  const wrapped = names.map((name) => wrapName(name, WRAP_SHARE * width));
+  const wrapped = names.map((name) => wrapName(name, Math.max(minRoom, WRAP_SHARE * width)));
   // A decoration has an empty name, which takes no row.
   const rowCount = sum(wrapped, (rows) => (rows[0] ? rows.length : 0));
   return rowCount * END_LABEL_HEIGHT <= height ? wrapped : names.map((name) => [name]);
 }
 
 export const titleOf = ({ title, log }: FittedAxis): string => (log ? `${title}, log scale` : title);
+
+/** The title for the right margin, which takes its width from the plot: "Agents (log)" or "Cost (¢, log)". */
+export function shortTitleOf({ title, log }: FittedAxis): string {
+  if (!log) return title;
+  return title.endsWith(')') ? `${title.slice(0, -1)}, log)` : `${title} (log)`;
+}
 
 /** Decorations, such as a guide line, do not affect the limits. */
 function fitYAxis(spec: ChartSpec, series: readonly ChartSeries[]): FittedAxis {
@@ -112,16 +118,20 @@ const hasEndLabels = (spec: ChartSpec): boolean => spec.labels === 'ends' && cou
 function planRightMargin(spec: ChartSpec, xTitle: string, width: number, plotHeight: number) {
   const isAtEnds = hasEndLabels(spec);
   const labels = spec.series.map(({ label, decoration }) => (decoration ? '' : label));
-  const names = isAtEnds ? layOutNames(labels, width, plotHeight) : labels.map((label) => [label]);
+  const titleWidth = textWidth(xTitle) + X_TITLE_GAP;
+  const titleFits = titleWidth < MARGIN_SHARE * width;
+  const roomAboveTitle = titleFits ? titleWidth - END_LABEL_GAP : 0;
+  const names = isAtEnds
+    ? layOutNames(labels, { width, height: plotHeight }, roomAboveTitle)
+    : labels.map((label) => [label]);
   const labelWidth = spec.labelWidth ?? widthOfRows(names.flat());
   const namesWidth = labelWidth + (isAtEnds ? END_LABEL_GAP : DIRECT_LABEL_GAP);
   const maxShare = spec.labelWidth || hasBars(spec) ? WIDE_MARGIN_SHARE : MARGIN_SHARE;
   const hasNames = (spec.labels === 'direct' || isAtEnds) && namesWidth < maxShare * width;
 
-  const titleWidth = textWidth(xTitle) + X_TITLE_GAP;
   // Names that stand inside the plot need all of its width.
   const hasNamesInPlot = isAtEnds && !hasNames;
-  const hasXTitle = spec.labels === 'ends' && !hasNamesInPlot && titleWidth < MARGIN_SHARE * width;
+  const hasXTitle = spec.labels === 'ends' && !hasNamesInPlot && titleFits;
   // Text in a scaled SVG can be a few pixels wider than the canvas measures it.
   const marginWidth = Math.max(hasNames ? namesWidth + 5 : 0, hasXTitle ? titleWidth + 2 : 0);
   return { names, hasNames, hasXTitle, width: marginWidth };
@@ -149,7 +159,7 @@ export function layOutChart(spec: ChartSpec, { width, height }: Size): ChartLayo
 
   // Each of the plot's edges depends on the one before: top, bottom, left, right.
   const top = spec.title ? TOP_MARGIN.withYTitle : TOP_MARGIN.plain;
-  const margin = planRightMargin(spec, titleOf(x), width, height - X_AXIS_HEIGHT - top);
+  const margin = planRightMargin(spec, shortTitleOf(x), width, height - X_AXIS_HEIGHT - top);
   const bottom = Math.max(top + 1, height - (margin.hasXTitle ? TICK_ROW_HEIGHT : X_AXIS_HEIGHT));
   const yTicks = layOutTicks(y, [bottom, top], 'y');
   const yLabelWidth = Math.max(MIN_Y_LABEL_WIDTH, ...yTicks.labels.map((label) => textWidth(label)));

@@ -45,12 +45,12 @@ export function describeWindow(
   return `${formatNumber(least)} to ${formatCount(most, counts)}`;
 }
 
-/** What the points of some lines are computed from: "trailing window of 5 s" or "since start". Empty for current values. */
+/** What the points of some lines are computed from: "last 5 s" or "since start". Empty for current values. */
 export function describeSpan(lines: readonly Line[], axis: WindowAxis): string {
   const spans = lines.flatMap(({ span }) => span ?? []);
   if (spans.length === 0) return '';
   if (spans[0].seconds === 0) return spans[0].restarted ? 'since the last change' : 'since start';
   const length = describeWindow(spans[0].seconds, lines, axis);
   const suffix = spans.some(({ widened }) => widened) ? ' or more' : '';
-  return length ? `trailing window of ${length}${suffix}` : 'trailing window';
+  return length ? `last ${length}${suffix}`.replace('last about', 'about the last') : 'trailing window';
 }
