@@ -12,10 +12,13 @@ import './panels.css';
 import './narrow.css';
 
 const MIN_WIDE_LAYOUT = 900;
-/** The same height as in narrow.css. */
-const MAX_LOW_WINDOW = 480;
+/** The same limits as in narrow.css. */
+const LOW_WINDOW = { maxHeight: 480, minWidth: 540 };
 
-const isSmall = (width: number): boolean => width < MIN_WIDE_LAYOUT || innerHeight <= MAX_LOW_WINDOW;
+function chooseLayout(width: number): 'wide' | 'narrow' | 'low' {
+  if (innerHeight <= LOW_WINDOW.maxHeight) return innerWidth < LOW_WINDOW.minWidth ? 'narrow' : 'low';
+  return width < MIN_WIDE_LAYOUT ? 'narrow' : 'wide';
+}
 
 const loadPresented = async () => (await import('./present/PresentedWorkspace.tsx')).PresentedWorkspace;
 
@@ -23,19 +26,27 @@ interface PlaygroundProps extends WorkspaceOptions {
   controller: PlaygroundController;
   /** False removes crashes, cuts, partitions and dropped messages. */
   actions?: boolean;
+  /** Hides the controller's run, because another is about to replace it. */
+  isStarting?: boolean;
 }
 
 /** The whole Playground in a box that fills its parent. It does not read or write the URL. */
-export function Playground({ controller, actions = true, ...options }: PlaygroundProps): ReactNode {
-  const session = useStore(controller.store, (state) => state.session);
-  const isBusy = useStore(controller.store, ({ draft, loading }) => draft !== null || loading);
+export function Playground({
+  controller,
+  actions = true,
+  isStarting,
+  ...options
+}: PlaygroundProps): ReactNode {
+  const session = useStore(controller.store, (state) => (isStarting ? null : state.session));
+  const isBusy = useStore(controller.store, ({ draft, loading }) => isStarting || draft !== null || loading);
   const box = useRef<HTMLDivElement>(null);
-  const [isNarrow, setNarrow] = useState(isSmall(innerWidth));
+  const [layout, setLayout] = useState(chooseLayout(innerWidth));
+  const isNarrow = layout !== 'wide';
   const isSlide = useStore(presentingStore) && !isNarrow;
   useEffect(() => announcePlayground(controller), [controller]);
   useSearchableAgents(controller);
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(([{ contentRect }]) => setNarrow(isSmall(contentRect.width)));
+    const observer = new ResizeObserver(([{ contentRect }]) => setLayout(chooseLayout(contentRect.width)));
     if (box.current) observer.observe(box.current);
     return () => observer.disconnect();
   }, []);
@@ -45,7 +56,7 @@ export function Playground({ controller, actions = true, ...options }: Playgroun
         <SessionContext value={session}>
           <ActionsContext value={actions}>
             {session && isSlide && <Lazy load={loadPresented} props={options} />}
-            {session && !isSlide && <Workspace {...options} isNarrow={isNarrow} />}
+            {session && !isSlide && <Workspace {...options} isNarrow={isNarrow} isLow={layout === 'low'} />}
             {!session && isBusy && (
               <p className="playground-centre playground-hint">Starting the simulation…</p>
             )}

@@ -1,5 +1,6 @@
-import { type ReactNode, useEffect } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { splitFragment } from '../../content/documents/fragment.ts';
 import { defaultExample } from '../../content/examples/index.ts';
 import { PlaygroundController } from './store/controller.ts';
 import { showError } from '../common/store/errors.ts';
@@ -60,8 +61,10 @@ function useDroppedFile(): void {
 export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   const isStartPage = useStore(controller.store, ({ document }) => document.example === defaultExample.id);
   useEffect(() => urlState.watch(), []);
+  // A module's link first opens a scenario to add the module to, which nobody asked to see.
+  const [isStarting, setStarting] = useState(() => splitFragment(hash).query?.has('module'));
   // oxlint-disable-next-line react/exhaustive-effect-dependencies -- following the same link again must reopen it
-  useEffect(() => void urlState.read(hash), [hash, visit]);
+  useEffect(() => void urlState.read(hash).finally(() => setStarting(false)), [hash, visit]);
   useStartPageReplay();
   useDroppedFile();
   useCapture(capture);
@@ -79,7 +82,13 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   return (
     <EditableContext value>
       <DocumentItems controller={controller} />
-      <Playground controller={controller} heading={<Heading />} suggestion={<Suggestion />} footer={footer} />
+      <Playground
+        controller={controller}
+        heading={<Heading />}
+        suggestion={<Suggestion />}
+        footer={footer}
+        isStarting={isStarting}
+      />
     </EditableContext>
   );
 }

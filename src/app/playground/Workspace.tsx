@@ -83,7 +83,11 @@ function useWorkspaceKeys({ isEnabled, isEditor, toggleEnlarged, closeSheet }: W
   useShortcuts(isEnabled ? keys : null);
 }
 
-type WorkspaceProps = WorkspaceOptions & { isNarrow: boolean };
+type WorkspaceProps = WorkspaceOptions & {
+  isNarrow: boolean;
+  /** A low window has its text beside the picture, and the chart under that text. */
+  isLow: boolean;
+};
 
 /** Which of the workspace's optional parts are shown, and where. */
 interface Layout {
@@ -133,7 +137,7 @@ function useLayout(
  * playback bar. A narrow box stacks them.
  */
 export function Workspace(props: WorkspaceProps): ReactNode {
-  const { controls, heading, sidebar, isNarrow, shortcuts = true } = props;
+  const { controls, heading, sidebar, isNarrow, isLow, shortcuts = true } = props;
   const { example } = usePlayground('document');
   const selection = usePlayground('selection');
   // The full Playground, as opposed to a lesson or an embed that offers only some controls.
@@ -164,12 +168,18 @@ export function Workspace(props: WorkspaceProps): ReactNode {
   const card = selection && tab !== 'scaling' && (
     <Lazy load={loadCard} props={{ selection, isBeside: layout.isCardBeside }} />
   );
+  const chart = layout.hasChartBelow && (
+    <div className="playground-curve">
+      <FrameCharts offered={offered} limit={1} prefersCurve />
+    </div>
+  );
   return (
     <ViewMenuContext value={menuSlots}>
       {isNarrow && (
         <div className="playground-intro">
           {text}
           {layout.hasResult && <ResultSentence />}
+          {isLow && sidebar === undefined && chart}
         </div>
       )}
       <div className="playground-column" data-all={allParameters.isOn}>
@@ -200,11 +210,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
         </div>
         {allowsScenes && panels.isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
         {layout.isCardBeside && card}
-        {layout.hasChartBelow && (
-          <div className="playground-curve">
-            <FrameCharts offered={offered} limit={1} prefersCurve />
-          </div>
-        )}
+        {!isLow && chart}
         <RunStatus hasCharts={offered.includes('charts')} lineTarget={statusSlot} />
       </div>
       <SidePanels {...{ views, panels, isNarrow }} allowsScenes={allowsScenes} />

@@ -192,3 +192,28 @@ test('an agent’s card is beside its node, names its last rule, and shrinks no 
   await expect(chart).toBeInViewport(whole);
   expect(await chart.boundingBox()).toEqual(before);
 });
+
+test('a window of 640×480 has a chart beside the picture', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 640, height: 480 });
+  await playground.openExample('raft');
+  await expect(page.getByRole('figure', { name: /against Agents$/ })).toBeInViewport(whole);
+  await expect(playground.view.getByRole('img', { name: /^Network/ })).toBeInViewport(whole);
+});
+
+for (const link of ['example=raft', 'example=shared-learning', 'module=protocol.raft'])
+  test(`${link} opens with one title and one picture size`, async ({ playground, page }) => {
+    await page.addInitScript(() => {
+      const seen = new Set<string>();
+      new MutationObserver(() => {
+        const picture = document.querySelector('canvas.viz-layer');
+        if (!picture) return;
+        seen.add(`${document.querySelector('h1')?.textContent} ${picture.clientHeight}`);
+        document.body.dataset.seen = [...seen].join('|');
+      }).observe(document, { childList: true, subtree: true });
+    });
+    await playground.open(`playground?${link}`);
+    await expect(page.getByRole('list', { name: 'Legend' }).first()).toBeVisible();
+    await expect(page.locator('.viz-chart .x-axis').first()).toBeAttached();
+    await expect(page.locator('.playground-tile[aria-busy=true]')).toHaveCount(0);
+    await expect(page.locator('body')).toHaveAttribute('data-seen', /^[^|]+$/);
+  });
