@@ -1,3 +1,4 @@
+import { formatNumber } from '../engine/contract/format.ts';
 import { errorText } from '../engine/contract/values.ts';
 
 export type ColumnType = 'number' | 'category' | 'identifier' | 'text' | 'empty';
@@ -41,7 +42,7 @@ export const createReport = (): ImportReport => ({
 
 /** "1 row", "2 classes". */
 export const countOf = (count: number, plural: string): string =>
-  `${count.toLocaleString('en-US')} ${count === 1 ? plural.replace(/(?<=ss)es$|s$/, '') : plural}`;
+  `${formatNumber(count)} ${count === 1 ? plural.replace(/(?<=ss)es$|s$/, '') : plural}`;
 
 /** The first few items of a list, for a message. A single further item is named instead of counted. */
 export const listSome = (items: readonly (string | number)[], limit = 6): string =>

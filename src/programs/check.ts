@@ -5,7 +5,7 @@
 import type { Command } from '../engine/contract/command.ts';
 import type { ProtocolGoal } from '../engine/contract/program.ts';
 import type { Choice, Scenario } from '../engine/contract/scenario.ts';
-import { formatNumber } from '../analysis/format.ts';
+import { formatNumber } from '../engine/contract/format.ts';
 
 export const faultKinds = ['loss', 'duplication', 'delay', 'crash', 'partition'] as const;
 export type FaultKind = (typeof faultKinds)[number];

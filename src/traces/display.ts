@@ -1,5 +1,5 @@
 /** Number formats that the page and the command line share. Null is always shown as unknown, never as zero. */
-import { formatMoney, formatNumber, formatQuantity } from '../analysis/format.ts';
+import { formatMoney, formatNumber, formatQuantity } from '../engine/contract/format.ts';
 import type { Cost } from './analysis/cost.ts';
 
 export const UNKNOWN = 'unknown';

@@ -1,4 +1,4 @@
-import { formatNumber } from '../analysis/format.ts';
+import { formatNumber } from '../engine/contract/format.ts';
 
 /** For all files together, also after decompression. */
 export const MAX_TRACE_BYTES = 250e6;

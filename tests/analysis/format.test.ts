@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
-import { formatMoney } from '../../src/analysis/format.ts';
+import { formatRows } from '../../src/app/views/sweep/draw/table.ts';
+import { bytesSent } from '../../src/content/questions/common.ts';
+import { formatFixed, formatMoney, formatNumber, formatRounded } from '../../src/engine/contract/format.ts';
 import { formatRoughly } from '../../src/analysis/studies/sweep/figures.ts';
 import { formatMetricValue, sharedMagnitude } from '../../src/analysis/studies/sweep/format.ts';
 import { formatQuantity } from '../../src/app/common/format.ts';
@@ -40,4 +42,31 @@ it('rounds a quoted figure in the unit that it is shown in', () => {
 
 it('keeps the cents of a large amount if more digits are asked for', () => {
   expect(formatMoney(1200.3, '€', 6)).toBe('€1,200.30');
+});
+
+it.each([
+  [-1234.5, '−1,234.50', '−1,234.5', '−1,235'],
+  [1000, '1,000.00', '1,000', '1,000'],
+  [-0.001_234, '0.00', '0', '−0.00123'],
+  [-2.5e-7, '0.00', '0', '−2.5e-7'],
+  [-Infinity, '−∞', '−∞', '−∞'],
+  [Number.NaN, '–', '–', '–'],
+])('writes %s with two decimals, with at most two, and with three digits', (value, ...texts) => {
+  expect([formatFixed(value), formatRounded(value), formatNumber(value)]).toEqual(texts);
+});
+
+it('scales the bytes in a question’s table, and nothing else', () => {
+  const table = {
+    headers: ['Nodes', 'Bytes sent'],
+    rows: [
+      [1000, 500_000],
+      [2000, 2_500_000],
+      [4000, ''],
+    ],
+  };
+  expect(formatRows(table, [bytesSent])).toEqual([
+    ['1,000', '0.5 MB'],
+    ['2,000', '2.5 MB'],
+    ['4,000', ''],
+  ]);
 });

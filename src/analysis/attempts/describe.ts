@@ -1,6 +1,6 @@
 /** The wording of a report on attempts, for the command line and the page. */
 import { countOf } from '../../input/report.ts';
-import { formatMoney, formatNumber } from '../format.ts';
+import { formatMoney, formatNumber } from '../../engine/contract/format.ts';
 import type { CurvePoint } from './curve.ts';
 import type { ForecastValue } from './forecast.ts';
 import { type ModelReport, TESTED_PILOT } from './report.ts';

@@ -6,7 +6,7 @@ import {
   formatNumber,
   formatQuantity,
   singularOf,
-} from '../../analysis/format.ts';
+} from '../../engine/contract/format.ts';
 
 export { displayUnit, formatMoney, formatNumber, formatQuantity, singularOf };
 

@@ -1,12 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { formatCsv } from '../../input/csv.ts';
 import type { Comparison } from '../../analysis/studies/sweep/comparison.ts';
-import { formatNumber } from '../../analysis/format.ts';
 import { axisPhrase } from '../../analysis/studies/sweep/format.ts';
 import { describeColumn, describeSeeds } from '../../analysis/studies/sweep/summary.ts';
 import { build } from '../../analysis/build.ts';
 import { linkOf } from './store/model.ts';
-import { comparisonTable } from '../views/sweep/draw/table.ts';
+import { comparisonTable, formatRows } from '../views/sweep/draw/table.ts';
 import { CoordinationTable } from './architecture/CoordinationTable.tsx';
 import { downloadFile } from '../common/download.ts';
 import { captionOf } from './caption.ts';
@@ -65,11 +64,11 @@ export function DataTable({ comparison }: { comparison: Comparison }): ReactNode
           </tr>
         </thead>
         <tbody>
-          {rows.map((cells) => (
+          {formatRows({ headers, rows }, question.details).map((cells, row) => (
             // The first two cells are the axis value and the design.
-            <tr key={`${cells[0]} ${cells[1]}`} aria-current={cells[0] === setting.at}>
+            <tr key={`${cells[0]} ${cells[1]}`} aria-current={rows[row][0] === setting.at}>
               {cells.map((cell, index) => (
-                <td key={headers[index]}>{typeof cell === 'number' ? formatNumber(cell) : cell}</td>
+                <td key={headers[index]}>{cell}</td>
               ))}
             </tr>
           ))}

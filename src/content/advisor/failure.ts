@@ -1,5 +1,5 @@
 import { advisorFields, type AdvisorInputs } from '../questions/advisor/inputs.ts';
-import { formatNumber } from '../../analysis/format.ts';
+import { formatNumber } from '../../engine/contract/format.ts';
 import { type Candidate, MIN_SUCCESS } from './recommend.ts';
 
 /** Deadline and budget are binding if together they stop at least this share of tasks, in %. */

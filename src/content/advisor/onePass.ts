@@ -1,5 +1,5 @@
 /** The arithmetic behind the advisor's success rates, so that none of them comes as a surprise. */
-import { formatNumber } from '../../analysis/format.ts';
+import { formatNumber } from '../../engine/contract/format.ts';
 import { overlookProbability } from '../../engine/modules/architectures/teams/shared/coverage.ts';
 import { teamParams } from '../../engine/modules/architectures/teams/shared/params.ts';
 import { classifySteps } from '../../engine/modules/architectures/teams/shared/structure.ts';

@@ -1,5 +1,5 @@
 /** Builds the question that the advisor simulates from the user's description of a task. */
-import { formatNumber } from '../../analysis/format.ts';
+import { formatNumber } from '../../engine/contract/format.ts';
 import type { Workload } from '../../engine/contract/task.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { meanErrorRate } from '../../engine/modules/tasks/success.ts';

@@ -1,4 +1,4 @@
-import { formatNumber } from '../../analysis/format.ts';
+import { formatNumber } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 

@@ -1,4 +1,4 @@
-import { formatQuantity } from '../../analysis/format.ts';
+import { formatQuantity } from '../../engine/contract/format.ts';
 import { packJson } from '../documents/packedJson.ts';
 import { MODEL_REVISION } from '../documents/savedFile.ts';
 import { LESSON_FORMAT, LESSON_VERSION, type Lesson, toStudentCopy } from './lesson.ts';

@@ -1,5 +1,5 @@
 /** Building blocks for the questions in `topics`. */
-import { formatNumber } from '../../analysis/format.ts';
+import { formatNumber } from '../../engine/contract/format.ts';
 import type { Axis, MetricLabel, SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
 import type { Parameter, ParameterOption, Patch } from './question.ts';
 
@@ -40,7 +40,7 @@ export const yesIfBetter = { ahead: 'Yes', behind: 'No' } as const;
 export const yesIfWorse = { ahead: 'No', behind: 'Yes' } as const;
 
 export const messagesSent: MetricLabel = { id: 'world.sent', label: 'Messages sent', unit: '' };
-export const bytesSent: MetricLabel = { id: 'world.bytes', label: 'Bytes sent', unit: '' };
+export const bytesSent: MetricLabel = { id: 'world.bytes', label: 'Bytes sent', unit: 'B' };
 
 /** Values of `architecture.voting`. */
 export const MAJORITY_VOTE = 'alike';

@@ -1,4 +1,5 @@
 /** Refuses a table with too many rows before its text is split or parsed, which takes many times its size in memory. */
+import { formatNumber } from '../../engine/contract/format.ts';
 
 const NEWLINE = 0x0a;
 const RETURN = 0x0d;
@@ -52,7 +53,7 @@ function hasMoreItems(text: string, limit: number): boolean {
 
 export class TooManyRowsError extends RangeError {
   constructor(limit: number) {
-    super(`too many rows; expected at most ${limit.toLocaleString('en-US')}`);
+    super(`too many rows; expected at most ${formatNumber(limit)}`);
   }
 }
 

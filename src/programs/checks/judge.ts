@@ -6,6 +6,7 @@
  * was stopped, for example by a broken safety property or by an error in the program.
  */
 import type { Command } from '../../engine/contract/command.ts';
+import { formatNumber } from '../../engine/contract/format.ts';
 import { type ProgramModule, programErrorIn, type ProtocolGoal } from '../../engine/contract/program.ts';
 import type { Resumable } from '../../engine/contract/resumable.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
@@ -45,8 +46,6 @@ const MAX_EVENTS = 1_000_000;
 const MAX_SETTLE_SECONDS = 120;
 /** An aimed trial ends when its goals are met twice in a row at this interval. */
 const GOAL_POLL_SECONDS = 1;
-
-const format = (value: number): number => Number(value.toPrecision(3));
 
 /** Follows a run, and notes when its messages last moved and when they exceeded the budget. */
 class TrialRun {
@@ -157,7 +156,7 @@ function* compareWithBaseline(
     throw new RangeError(`check.baseline.metric: "${metric}"; expected a metric of the scenario`);
   if (own <= share * reference) return null;
   const name = other.layer('learner')?.module.label;
-  return `The program has ${format(own)} and the baseline (${name}) has ${format(reference)}; expected at most ${format(share * reference)}.`;
+  return `The program has ${formatNumber(own)} and the baseline (${name}) has ${formatNumber(reference)}; expected at most ${formatNumber(share * reference)}.`;
 }
 
 /** Gives the program its time to recover. Returns the goals that it misses, unless the run stops first. */

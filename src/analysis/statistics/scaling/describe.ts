@@ -1,5 +1,5 @@
 /** Fitted laws in words. */
-import { formatNumber } from '../../format.ts';
+import { formatFixed, formatNumber } from '../../../engine/contract/format.ts';
 import type { Bounded } from '../regression.ts';
 import type { LawFit } from './candidate.ts';
 import type { ScalingFit } from './fit.ts';
@@ -14,7 +14,7 @@ export const formatBounded = (
 ): string => `${format(value)} (${format(low)} to ${format(high)})`;
 
 const formatPercent = (value: number): string => `${formatNumber(Number((100 * value).toPrecision(2)))}%`;
-export const formatExponent = (value: number): string => value.toFixed(2).replaceAll('-', '−');
+export const formatExponent = (value: number): string => formatFixed(value);
 
 const NAMED_POWERS = Object.entries({ '1/n²': -2, '1/n': -1, '1/√n': -0.5, '√n': 0.5, 'n√n': 1.5 });
 /** A power is named only if the whole interval of its exponent is this close to the name's. */

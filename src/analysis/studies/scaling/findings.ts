@@ -4,7 +4,7 @@
  */
 import { describeVerdict, formatExponent, namePower } from '../../statistics/scaling/describe.ts';
 import type { LawFit, Prediction, ScalingFit } from '../../statistics/scaling/fit.ts';
-import { formatNumber } from '../../format.ts';
+import { formatNumber } from '../../../engine/contract/format.ts';
 import type { CurvePoint, ScalingCurve } from './curve.ts';
 import { findDoubt, MIN_LAW_SIZES } from './lawEvidence.ts';
 import { isPredicted } from './prediction.ts';

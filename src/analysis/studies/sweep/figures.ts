@@ -2,7 +2,7 @@
  * Writes the sentences that back the headline of a comparison of designs. Each quotes at most two measured values,
  * rounded; the chart has the rest.
  */
-import { displayUnit } from '../../format.ts';
+import { displayUnit } from '../../../engine/contract/format.ts';
 import { meanOf } from '../../statistics/interval.ts';
 import { type Comparison, measureLead, type Result } from './comparison.ts';
 import { axisPhrase, formatMetricValue, listDesigns, sharedMagnitude } from './format.ts';

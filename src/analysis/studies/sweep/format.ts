@@ -1,4 +1,4 @@
-import { formatNumber, formatQuantity } from '../../format.ts';
+import { formatFixed, formatNumber, formatQuantity } from '../../../engine/contract/format.ts';
 import type { Lead, Result } from './comparison.ts';
 import type { Axis, MetricLabel, SweepMetric } from './sweep.ts';
 
@@ -23,9 +23,7 @@ export function formatResult(
 }
 
 export function formatDifference(metric: MetricLabel, value: number): string {
-  return metric.unit === '%'
-    ? `${value.toFixed(1).replace('-', '−')} points`
-    : formatMetricValue(metric, value);
+  return metric.unit === '%' ? `${formatFixed(value, 1)} points` : formatMetricValue(metric, value);
 }
 
 /** A ratio for metrics with a relative tie margin, otherwise a difference. Empty if a design has no result. */

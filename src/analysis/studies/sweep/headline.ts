@@ -4,7 +4,7 @@
  * `Lead` compares two results: its `relation` says where `first` stands, and its `mean` by how much it is better.
  */
 
-import { formatNumber } from '../../format.ts';
+import { formatNumber } from '../../../engine/contract/format.ts';
 import { writeBaseline } from './baselineHeadline.ts';
 import { type Comparison, type Lead, measureLead, type Result, resultsOf, selectBest } from './comparison.ts';
 import { formatRoughly, placeOthers, quoteChange, quoteFigures, quoteSpread } from './figures.ts';

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { formatNumber, formatShare } from '../../../engine/contract/format.ts';
 import type { ImportOptions } from '../../../input/kinds.ts';
 import { compare, type CompareOptions, type Comparison } from '../../package/compare.ts';
 import { parseDesign, parseNumber, parseRange } from '../arguments.ts';
@@ -72,11 +73,9 @@ async function runComparison(argument: string, all: Options & ImportOptions): Pr
 }
 
 const estimateCells = ({ mean, low, high }: { mean: number; low: number; high: number }): string[] => [
-  mean.toPrecision(3),
-  `${low.toPrecision(3)} to ${high.toPrecision(3)}`,
+  formatNumber(mean),
+  `${formatNumber(low)} to ${formatNumber(high)}`,
 ];
-
-const percent = (share: number): string => `${(100 * share).toFixed(0)}%`;
 
 function formatComparison({ means, difference, parts, holds, effects }: Comparison, metric: string): string {
   const [first, second] = Object.keys(means);
@@ -93,7 +92,7 @@ function formatComparison({ means, difference, parts, holds, effects }: Comparis
   ];
   if (holds && effects)
     sections.push(
-      `"${second}" is better in ${percent(holds.share)} of ${holds.settings} sampled settings (95% CI ${percent(holds.low)} to ${percent(holds.high)}).`,
+      `"${second}" is better in ${formatShare(holds.share)} of ${holds.settings} sampled settings (95% CI ${formatShare(holds.low)} to ${formatShare(holds.high)}).`,
       formatColumns([
         ['parameter', 'effect on the difference', '95% CI'],
         ...effects.map((effect) => [effect.path, ...estimateCells(effect)]),

@@ -1,4 +1,5 @@
 import { type Command, Option } from 'commander';
+import { formatFixed } from '../../../engine/contract/format.ts';
 import { type CurveFit, fit, type FitOptions, type Fitted } from '../../package/fit.ts';
 import {
   describeParameters,
@@ -22,7 +23,7 @@ function formatCurve(fitted: CurveFit, { x, y, kind }: Fitted): string {
   const rows = fits.map(({ law, formula, error, parameters }) => [
     law,
     formula,
-    `${(100 * error).toFixed(1)}%`,
+    `${formatFixed(100 * error, 1)}%`,
     Object.entries(parameters)
       .map(([name, value]) => `${name} ${formatBounded(value)}`)
       .join(', '),

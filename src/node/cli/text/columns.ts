@@ -1,3 +1,5 @@
+import { formatFixed, formatNumber } from '../../../engine/contract/format.ts';
+
 /** A cell that is empty, or starts with a digit, a point, a minus sign or the dash of a missing value. */
 const NUMERIC_CELL = /^[-−–\d.]|^$/;
 
@@ -19,10 +21,10 @@ export function formatColumns(rows: readonly (readonly string[])[], alignsNumber
 
 /** "43.2 ± 1.4", rounded to two significant digits of the half-width. */
 export function formatInterval({ mean, half }: { mean: number; half: number }): string {
-  if (!Number.isFinite(half)) return String(Number(mean.toPrecision(4)));
-  if (half <= 0) return String(Number(mean.toPrecision(6)));
+  if (!Number.isFinite(half)) return formatNumber(mean, 4);
+  if (half <= 0) return formatNumber(mean, 6);
   const decimals = Math.max(0, 1 - Math.floor(Math.log10(half)));
-  return `${mean.toFixed(decimals)} ± ${half.toFixed(decimals)}`;
+  return `${formatFixed(mean, decimals)} ± ${formatFixed(half, decimals)}`;
 }
 
 /** Fits a long or multi-line value into one cell. */

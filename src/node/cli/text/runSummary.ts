@@ -9,7 +9,7 @@ import { describeEnd } from './messages.ts';
 
 const labelOf = ({ label }: RunDetails): string => label ?? 'Main run';
 
-/** Six significant digits, or all digits before the decimal point if there are more. */
+/** At least six significant digits. Scripts read this column, so it has no separators and an ASCII minus. */
 function formatSummaryValue(value = Number.NaN): string {
   if (Number.isNaN(value)) return '–';
   return String(Math.abs(value) >= 1e6 ? Math.round(value) : Number(value.toPrecision(6)));

@@ -5,6 +5,7 @@
 import { hasMetric, metricsOf, resolveMetricId } from '../../../analysis/studies/metrics.ts';
 import { plan, scenarioOf } from '../../../analysis/studies/plan.ts';
 import type { Cell, Row, Study } from '../../../analysis/studies/study.ts';
+import { formatFixed } from '../../../engine/contract/format.ts';
 import { completeScenario } from '../../../engine/scenario/parse.ts';
 import { guessKind } from '../../../input/measurements/names.ts';
 import { describeParameters, describeVerdict } from '../../../analysis/statistics/scaling/describe.ts';
@@ -117,8 +118,8 @@ function tabulateFit(rows: readonly Row[], design: string, metric: string): stri
   return [
     designLabel(design),
     metric,
-    `n^${value.toFixed(2)}`,
-    `${low.toFixed(2)} to ${high.toFixed(2)}`,
+    `n^${formatFixed(value)}`,
+    `${formatFixed(low)} to ${formatFixed(high)}`,
     law,
   ];
 }

@@ -1,3 +1,4 @@
+import { formatFixed } from '../../../engine/contract/format.ts';
 import type { TraceSummary } from '../../../traces/analysis/summary.ts';
 import { formatCost, formatInteger, formatShare, UNKNOWN } from '../../../traces/display.ts';
 import {
@@ -46,7 +47,7 @@ function linkTable({ graph, runs }: GroupSummary): string {
     .slice(0, MAX_LINKS)
     .map(({ from, to, handoffs }) => [
       `${abbreviate(graph.names[from])} → ${abbreviate(graph.names[to])}`,
-      (handoffs / runs).toFixed(2),
+      formatFixed(handoffs / runs),
     ]);
   return rows.length > 0 ? formatColumns([['Busiest links', 'Handoffs per run'], ...rows]) : '';
 }

@@ -2,6 +2,7 @@
  * Connects the simulation (the host) with a user's program in the sandbox (the guest). For each event it calls the
  * guest, and then applies the effects that the handler recorded, such as sent messages.
  */
+import { formatRounded } from '../../../engine/contract/format.ts';
 import type { Host } from '../../../engine/contract/host.ts';
 import type { Detail } from '../../../engine/contract/inspection.ts';
 import type { Value } from '../../../engine/contract/params.ts';
@@ -124,6 +125,6 @@ export class Dispatcher<S extends ProgramState> {
 
   private fail(state: S, host: Host, agent: number, problem: string): void {
     state.hasFailed = true;
-    host.violate(PROGRAM_ERROR, `${problem} (agent ${agent} at ${Number(host.now.toFixed(3))} s)`);
+    host.violate(PROGRAM_ERROR, `${problem} (agent ${agent} at ${formatRounded(host.now, 3)} s)`);
   }
 }

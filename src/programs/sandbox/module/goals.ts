@@ -4,6 +4,7 @@
  */
 import type { Channel } from '../../../engine/contract/channel.ts';
 import type { Glyph } from '../../../engine/contract/explanation.ts';
+import { formatRounded } from '../../../engine/contract/format.ts';
 import type { Verdict } from '../../../engine/contract/frame.ts';
 import type { Host } from '../../../engine/contract/host.ts';
 import type { Metric } from '../../../engine/contract/metric.ts';
@@ -55,8 +56,6 @@ function findWorstEstimate(
   }
   return worst;
 }
-
-const round = (value: number, digits: number): number => Number(value.toFixed(digits));
 
 function timeAndMessages(verb: string, event: string): Scaling {
   const common = (id: string, noun: string) => ({
@@ -131,7 +130,7 @@ const average: Goal = {
   glyph: {
     kind: 'number',
     label: 'Estimate',
-    read: ({ estimates }, _host, _values, agent) => round(estimates[agent], 0),
+    read: ({ estimates }, _host, _values, agent) => Number(estimates[agent].toFixed(0)),
   },
   ending: {
     isReached: ({ estimates, inputMean }, { alive }) =>
@@ -142,7 +141,7 @@ const average: Goal = {
   describeUnmet(state, host) {
     const { agent, error } = findWorstEstimate(state, host);
     if (error <= TOLERANCE) return null;
-    return `Agent ${agent} estimates ${round(state.estimates[agent], 2)}, but the mean is ${round(state.inputMean, 2)}; expected an error of at most ${TOLERANCE}.`;
+    return `Agent ${agent} estimates ${formatRounded(state.estimates[agent])}, but the mean is ${formatRounded(state.inputMean)}; expected an error of at most ${TOLERANCE}.`;
   },
 };
 

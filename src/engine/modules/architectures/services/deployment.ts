@@ -1,5 +1,6 @@
 import { type Architecture, defineArchitecture } from '../../../contract/architecture.ts';
 import type { Entry } from '../../../contract/entry.ts';
+import { formatFixed } from '../../../contract/format.ts';
 import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Params } from '../../../contract/params.ts';
 import { autoscale, onReplicaStarted } from './autoscaler.ts';
@@ -108,6 +109,6 @@ function overloadVerdict(deployment: Deployment): { state: 'diverged'; text: str
   const name = deployment.isMonolith ? 'The monolith' : deployment.state.serviceNames[service];
   return {
     state: 'diverged',
-    text: `${name} is overloaded: its offered load is ρ = ${offeredLoad(deployment, service).toFixed(2)} ≥ 1, so its queue keeps growing.`,
+    text: `${name} is overloaded: its offered load is ρ = ${formatFixed(offeredLoad(deployment, service))} ≥ 1, so its queue keeps growing.`,
   };
 }

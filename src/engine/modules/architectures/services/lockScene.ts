@@ -1,4 +1,5 @@
 /** A monolith's workers as three rows of tiles: those that work, hold the global lock, or wait for it. */
+import { formatShare } from '../../../contract/format.ts';
 import type { Hue } from '../../../contract/frame.ts';
 import type { MatrixRow, MatrixScene } from '../../../contract/scene.ts';
 import { type Deployment, NO_JOB } from './state.ts';
@@ -6,14 +7,12 @@ import { type Deployment, NO_JOB } from './state.ts';
 /** With more workers, a tile stands for several. */
 const MAX_TILES = 48;
 
-const formatShare = (share: number): string => `${Math.round(1000 * share) / 10}%`;
-
 function describeLock({ values, host }: Deployment): string {
   // As shares of a request's work, the lock is held for `lockShare`, plus `coherency` for each other live agent.
   const updates = values.coherency * (host.n - host.down - 1);
   if (values.lockShare + updates === 0) return 'no lock, so nobody waits';
-  const own = `the lock is held for ${formatShare(values.lockShare)} of a request`;
-  return updates > 0 ? `${own}, plus ${formatShare(updates)} to update the others` : own;
+  const own = `the lock is held for ${formatShare(values.lockShare, 1)} of a request`;
+  return updates > 0 ? `${own}, plus ${formatShare(updates, 1)} to update the others` : own;
 }
 
 /** What the workers of a monolith are doing now. `busy` includes those that hold or wait for the lock. */

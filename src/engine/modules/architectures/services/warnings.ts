@@ -1,5 +1,6 @@
 /** Warnings about settings of a monolith or of microservices, shown before the run starts. */
 import type { Entry } from '../../../contract/entry.ts';
+import { formatNumber } from '../../../contract/format.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import type { DeploymentValues } from './params.ts';
 import { memoryPerCopy } from './sizing.ts';
@@ -63,7 +64,7 @@ export function deploymentWarnings(
   const memory = largestCopyMemory(values, isMonolith ? 1 : Math.min(values.services, n), scenario);
   if (values.machineMemory > 0 && memory > values.machineMemory)
     warnings.push(
-      `A copy needs ${Number(memory.toPrecision(6))} GB, but an agent has ${values.machineMemory} GB. Each agent runs one copy anyway.`,
+      `A copy needs ${formatNumber(memory, 6)} GB, but an agent has ${values.machineMemory} GB. Each agent runs one copy anyway.`,
     );
   return warnings;
 }

@@ -1,11 +1,12 @@
 /** Tables of cooperative UCB's messages and of an agent's latest consensus step. No learner reads these records. */
+import { formatFixed } from '../../../contract/format.ts';
 import { degree } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { Detail } from '../../../contract/inspection.ts';
 import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
-import { actionNames, formatValue, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
 
 /** Steps are recorded only for the first agents, and only if their messages fit the table. */
 const MAX_AGENTS_RECORDED = 64;
@@ -83,15 +84,15 @@ export const observeAveraging = (memory: ObservedAveraging, { log }: Host, agent
 function averagingScene(step: Averaging, agent: number, columns: readonly string[]): MatrixScene {
   const row = (label: string, counts: Float64Array, style?: SceneStyle): MatrixScene['rows'][number] => ({
     label,
-    cells: Array.from(counts, (count) => textCell(formatValue(count), style)),
+    cells: Array.from(counts, (count) => textCell(formatFixed(count), style)),
   });
-  const weight = formatValue(step.messageWeight);
+  const weight = formatFixed(step.messageWeight);
   return workingsScene({
     label: `Agent ${agent} averages with its neighbours`,
     caption: 'pull counts; rewards are averaged alike',
     columns,
     rows: [
-      row(`Its own × ${formatValue(step.ownWeight)}`, step.before),
+      row(`Its own × ${formatFixed(step.ownWeight)}`, step.before),
       ...step.received
         .toSorted((a, b) => a.from - b.from)
         .map(({ from, counts }) => row(`+ from agent ${from} × ${weight}`, counts, RECEIVED)),

@@ -1,3 +1,4 @@
+import { formatRounded, formatShare } from '../../../contract/format.ts';
 import { number, type ValuesOf } from '../../../contract/params.ts';
 import type { MatrixScene } from '../../../contract/scene.ts';
 import { argmaxRandomTies, epsilonGreedyProbabilities } from '../shared/actionSelection.ts';
@@ -122,10 +123,10 @@ function choiceScene(
   const epsilon = agentEpsilon(memory, context, agent);
   const greedy = new Float64Array(actions);
   epsilonGreedyProbabilities(mean, rowIndex(memory, agent, observations[agent]), actions, 0, greedy);
-  const percent = (probability: number) => textCell(`${Number((100 * probability).toFixed(1))}%`);
+  const percent = (probability: number) => textCell(formatShare(probability, 1));
   return workingsScene({
     label: 'Chance of each choice',
-    caption: `it explores with probability ε = ${Number(epsilon.toFixed(3))}`,
+    caption: `it explores with probability ε = ${formatRounded(epsilon, 3)}`,
     columns: actionNames(context.play),
     rows: [
       {

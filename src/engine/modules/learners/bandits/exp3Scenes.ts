@@ -1,16 +1,11 @@
 /** A picture of EXP3's weights, and of the reward that it has just credited. */
+import { formatFixed, formatRounded } from '../../../contract/format.ts';
 import type { MatrixScene } from '../../../contract/scene.ts';
 import { softmax } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { defineObserver } from '../shared/latestUpdate.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
-import {
-  actionNames,
-  formatValue,
-  MAX_ACTIONS_SHOWN,
-  numberCell,
-  workingsScene,
-} from '../shared/workings.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, numberCell, workingsScene } from '../shared/workings.ts';
 
 interface CreditLog {
   /** Each agent's latest reward, and the probability of the action that earned it. */
@@ -57,8 +52,8 @@ export const createExp3Pictures = <M extends ObservedCredits>(
     const chances = new Float64Array(memory.actions);
     readProbabilities(memory, values.gamma, agent, observations[agent], chances);
     const names = actionNames(play);
-    const reward = Number(memory.lastReward[agent].toFixed(2));
-    const gain = `reward ${reward} ÷ chance ${formatValue(memory.lastProbability[agent])}`;
+    const reward = formatRounded(memory.lastReward[agent]);
+    const gain = `reward ${reward} ÷ chance ${formatFixed(memory.lastProbability[agent])}`;
     return workingsScene({
       label: 'Exponential weights',
       caption: frozen[agent] ? 'frozen' : `${names[latestActions[agent]]} was credited with ${gain}`,

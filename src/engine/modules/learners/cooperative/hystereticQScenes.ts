@@ -1,4 +1,5 @@
 /** Pictures of how much hysteretic Q-learning learns from good and from bad outcomes. */
+import { formatNumber } from '../../../contract/format.ts';
 import type { MatrixScene, Scene, SceneStyle } from '../../../contract/scene.ts';
 import { changeCell } from '../games/cells.ts';
 import type { Context } from '../shared/algorithm.ts';
@@ -42,15 +43,10 @@ function updatesScene(trace: readonly TracedUpdate[]): MatrixScene {
     rows: extremes.map(({ label, update }) => {
       if (!update) return { label, cells: [] };
       const change = update.after - update.before;
-      const rate = Number((change / surprise(update)).toPrecision(2));
+      const rate = formatNumber(change / surprise(update), 2);
       return {
         label,
-        cells: [
-          numberCell(update.before),
-          numberCell(update.target),
-          textCell(String(rate)),
-          changeCell(change),
-        ],
+        cells: [numberCell(update.before), numberCell(update.target), textCell(rate), changeCell(change)],
       };
     }),
   });

@@ -1,3 +1,4 @@
+import { formatFixed } from '../../../contract/format.ts';
 import { filled } from '../../../contract/resumable.ts';
 import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import { formatShare } from '../../../math/ratio.ts';
@@ -16,7 +17,7 @@ import { qTableParams } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount, agentLearningRate } from '../shared/traits.ts';
-import { actionNames, formatValue, MAX_ACTIONS_SHOWN, numberCell, textCell } from '../shared/workings.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, numberCell, textCell } from '../shared/workings.ts';
 
 const { alpha, gamma, firstValue } = qTableParams;
 const params = { alpha, gamma, firstValue, ...explorationParams, ...rlParams };
@@ -209,7 +210,7 @@ function jointValuesScene(
         label,
         cells: [
           ...counts.map((_, partnerAction) =>
-            textCell(formatValue(q[(row + action) * actions + partnerAction], 1)),
+            textCell(formatFixed(q[(row + action) * actions + partnerAction], 1)),
           ),
           numberCell(expected[action], expected[action] === best),
         ],

@@ -2,20 +2,14 @@
  * The pictures and the error metric that VDN and QMIX share. They show how the members' own Q-values make up
  * a team's value: VDN adds them, and QMIX passes them through a learned monotonic function, the mixer.
  */
+import { formatFixed } from '../../../contract/format.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixScene, PlotPoint, PlotPosition, PlotScene, Scene } from '../../../contract/scene.ts';
 import { meanMetric } from '../shared/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import { qRow, type QTable } from '../shared/qTable.ts';
-import {
-  actionNames,
-  formatValue,
-  MAX_ACTIONS_SHOWN,
-  numberCell,
-  stateName,
-  workingsScene,
-} from '../shared/workings.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, numberCell, stateName, workingsScene } from '../shared/workings.ts';
 
 /** Two partners with two actions each, in one state. */
 export interface PairValues {
@@ -145,7 +139,7 @@ export function mixerScene(
     const labelOffset = (action === upperAction ? LABEL_OFFSET : -LABEL_OFFSET) * (high - low);
     for (const first of firstValues) {
       const teamValue = mix(first, second);
-      const name = `mix(${formatValue(first, 1)}, ${formatValue(second, 1)}) = ${formatValue(teamValue, 1)}`;
+      const name = `mix(${formatFixed(first, 1)}, ${formatFixed(second, 1)}) = ${formatFixed(teamValue, 1)}`;
       points.push({ name, at: [first, teamValue], style: { label: '', colour: CURVE_COLOURS[action] } });
       labels.push({ at: [first, teamValue + labelOffset], text: name });
     }

@@ -1,9 +1,9 @@
 /**
  * Records and draws how gossip learning's models travel from agent to agent. No learner reads these records.
  */
+import { formatFixed } from '../../../contract/format.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../contract/scene.ts';
-import { formatValue } from '../shared/workings.ts';
 import { agentModel, type ModelState } from './shared/models.ts';
 import { observeRound } from './shared/trace.ts';
 
@@ -135,7 +135,7 @@ function markJourney(
     name,
     at: [round, lane(origin)],
     style: arrivals.length > 0 ? SENT : UNSENT,
-    text: dimension === 1 ? formatValue(firstWeight, 1) : undefined,
+    text: dimension === 1 ? formatFixed(firstWeight, 1) : undefined,
     size: 'node',
     agent: origin,
   };

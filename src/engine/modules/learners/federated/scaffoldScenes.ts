@@ -1,7 +1,8 @@
 /** The pictures of SCAFFOLD: the models, their moves in each round, and a table of the control variates. */
+import { formatFixed } from '../../../contract/format.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { Scene } from '../../../contract/scene.ts';
-import { formatValue, textCell, workingsScene } from '../shared/workings.ts';
+import { textCell, workingsScene } from '../shared/workings.ts';
 import { nameTrace } from './clientServer/explanation.ts';
 import { type ClientValues, firstClient } from './clientServer/params.ts';
 import { type ClientServerState, SERVER } from './clientServer/state.ts';
@@ -23,8 +24,8 @@ function controlScene(state: State, host: Host, values: ClientValues, controlOf:
   const controls = clients.map((client) => [...controlOf(client)]);
   const format = (vector: number[]): string =>
     dimension <= MAX_DIMENSIONS_SHOWN
-      ? vector.map((value) => formatValue(value, dimension === 1 ? 2 : 1)).join(', ')
-      : `norm ${formatValue(Math.sqrt(vector.reduce((sum, value) => sum + value * value, 0)))}`;
+      ? vector.map((value) => formatFixed(value, dimension === 1 ? 2 : 1)).join(', ')
+      : `norm ${formatFixed(Math.sqrt(vector.reduce((sum, value) => sum + value * value, 0)))}`;
   return workingsScene({
     label: 'Control variates',
     caption: `the server’s estimate of the mean gradient is c = ${format([...serverControl])}`,

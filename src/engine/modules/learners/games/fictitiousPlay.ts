@@ -1,3 +1,4 @@
+import { formatRounded } from '../../../contract/format.ts';
 import { NO_AGENT } from '../../../contract/host.ts';
 import { number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
@@ -186,7 +187,7 @@ function reasoningScene(
     rows: actionNames(context.play).map((label, action) => ({
       label,
       cells: [
-        textCell(String(Number(counts[action].toFixed(1)))),
+        textCell(formatRounded(counts[action], 1)),
         textCell(formatShare(counts[action] / total)),
         numberCell(expected[action], expected[action] === best),
       ],

@@ -1,8 +1,9 @@
 /** A table of the game that a Nash-Q agent has learned for one state. */
+import { formatFixed } from '../../../contract/format.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixScene } from '../../../contract/scene.ts';
 import { formatShare } from '../../../math/ratio.ts';
-import { actionNames, formatValue, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
 import type { Equilibrium } from './bimatrix.ts';
 
 /** `own` and `other` are the two players' payoffs, indexed by own action × actions + the opponent's action. */
@@ -16,7 +17,7 @@ export function stageGameScene(
   if (actions > MAX_ACTIONS_SHOWN) return null;
   const names = actionNames(play);
   const payoffCell = (index: number) =>
-    textCell(`${formatValue(own[index], 1)}, ${formatValue(other[index], 1)}`);
+    textCell(`${formatFixed(own[index], 1)}, ${formatFixed(other[index], 1)}`);
   return workingsScene({
     label: `The game as agent ${agent} has learned it`,
     caption: 'both payoffs, and the equilibrium mix',

@@ -1,4 +1,5 @@
 /** Pictures of the critic's latest TD error, and of how it moved the actor's policy. */
+import { formatFixed } from '../../../contract/format.ts';
 import type { GridAnnotation, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import { softmax } from '../shared/actionSelection.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
@@ -12,7 +13,7 @@ import {
 } from '../shared/latestUpdate.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { actionNames, formatSigned, formatValue, workingsScene } from '../shared/workings.ts';
+import { actionNames, formatSigned, workingsScene } from '../shared/workings.ts';
 import { styleOfChange } from './policyChange.ts';
 
 const ACTOR: SceneStyle = { label: 'Actor’s probabilities', colour: 'ink' };
@@ -71,7 +72,7 @@ export const createActorCriticPictures = <M extends ObservedActorCritic>(
     const { action, tdError, before, policyBefore, policyAfter } = update;
     return workingsScene({
       label: 'Critic’s TD error',
-      caption: `${formatSigned(tdError)}: it expected ${formatValue(before)}, and ${actionNames(play)[action]} gave ${formatTarget(update)}`,
+      caption: `${formatSigned(tdError)}: it expected ${formatFixed(before)}, and ${actionNames(play)[action]} gave ${formatTarget(update)}`,
       columns: actionNames(play),
       rows: [
         { label: 'Actor before', cells: policyBefore.map((p) => percentCell(p)) },

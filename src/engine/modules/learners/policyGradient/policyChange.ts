@@ -2,18 +2,12 @@
  * REINFORCE's picture of its latest update: how the actions of an episode changed the probability of one
  * watched action. Actor–critic shares the colours of `styleOfChange`.
  */
+import { formatFixed } from '../../../contract/format.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { isRecorded } from '../shared/latestUpdate.ts';
-import {
-  actionNames,
-  formatSigned,
-  formatValue,
-  MAX_ACTIONS_SHOWN,
-  textCell,
-  workingsScene,
-} from '../shared/workings.ts';
+import { actionNames, formatSigned, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
 
 const BETTER: SceneStyle = { label: 'Better than expected', colour: 'cyan', pale: true };
 const WORSE: SceneStyle = { label: 'Worse than expected', colour: 'ochre', pale: true };
@@ -108,7 +102,7 @@ function episodeScene(play: Play, agent: number, update: EpisodeUpdate): MatrixS
     .filter(({ times }) => times > 0 || byAction.length <= MAX_ACTIONS_SHOWN);
   const change = 100 * (after - before);
   const digits = chooseDecimals(change);
-  const [from, to] = [before, after].map((probability) => formatValue(100 * probability, digits));
+  const [from, to] = [before, after].map((probability) => formatFixed(100 * probability, digits));
   const pushCell = (points: number): MatrixCell => textCell(formatSigned(points, digits));
   const episodeLength = shown.reduce((sum, { times }) => sum + times, 0);
   const watchedName = hasStates ? `${names[watched]} in its first state` : names[watched];
@@ -127,7 +121,7 @@ function episodeScene(play: Play, agent: number, update: EpisodeUpdate): MatrixS
       },
       {
         label: 'Weight (1 − its chance)',
-        cells: shown.map(({ weight, times }) => (times > 0 ? textCell(formatValue(weight / times)) : null)),
+        cells: shown.map(({ weight, times }) => (times > 0 ? textCell(formatFixed(weight / times)) : null)),
       },
       {
         label: `Push on ${names[watched]} (points)`,

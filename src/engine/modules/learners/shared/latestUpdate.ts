@@ -2,10 +2,11 @@
  * Helpers for pictures of an agent's latest update: observers that record it, marks on the environment's
  * grid, and the cells and captions of a table.
  */
+import { formatFixed, formatRounded } from '../../../contract/format.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { GridAnnotation, MatrixCell, SceneStyle } from '../../../contract/scene.ts';
 import type { Context, Transition } from './algorithm.ts';
-import { actionNames, formatValue, MAX_ACTIONS_SHOWN, numberCell, textCell } from './workings.ts';
+import { actionNames, MAX_ACTIONS_SHOWN, numberCell, textCell } from './workings.ts';
 
 /** Recording costs time in every step, so only the first agents do it. */
 const MAX_AGENTS_RECORDED = 8;
@@ -83,27 +84,24 @@ export function markPolicy(
 /** A row of values. The one at index `stressed`, if any, gets `style`. */
 export const valueCells = (values: ArrayLike<number>, stressed = -1, style?: SceneStyle): MatrixCell[] =>
   Array.from(values, (value, i) =>
-    i === stressed ? textCell(formatValue(value), style) : numberCell(value),
+    i === stressed ? textCell(formatFixed(value), style) : numberCell(value),
   );
 
 export const percentCell = (probability: number, style?: SceneStyle): MatrixCell =>
-  textCell(`${(100 * probability).toFixed(1)}%`, style);
-
-/** A reward without trailing zeros: "−1". */
-export const formatReward = (reward: number): string => String(Number(reward.toFixed(2))).replace('-', '−');
+  textCell(`${formatFixed(100 * probability, 1)}%`, style);
 
 /** A factor of a product, in brackets if it is negative. */
 export function formatFactor(value: number): string {
-  const text = formatValue(value);
+  const text = formatFixed(value);
   return text.startsWith('−') ? `(${text})` : text;
 }
 
 /** "−1 + 0.95 × (−4.86)", or the reward alone after a terminal step. */
 export const formatTarget = ({ reward, discount, nextValue, terminal }: Update): string =>
-  formatReward(reward) + (terminal ? '' : ` + ${formatReward(discount)} × ${formatFactor(nextValue)}`);
+  formatRounded(reward) + (terminal ? '' : ` + ${formatRounded(discount)} × ${formatFactor(nextValue)}`);
 
 export const describeChange = (play: Play, action: number, before: number, after: number): string =>
-  `Q(${actionNames(play)[action]}) goes from ${formatValue(before)} to ${formatValue(after)}`;
+  `Q(${actionNames(play)[action]}) goes from ${formatFixed(before)} to ${formatFixed(after)}`;
 
 export const describeUpdate = (play: Play, update: Update): string =>
   `${describeChange(play, update.action, update.before, update.after)}, ` +

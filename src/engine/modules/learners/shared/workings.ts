@@ -1,4 +1,5 @@
 /** Helpers for the small tables that show a learner's calculation (its workings): cells, numbers and names. */
+import { formatFixed } from '../../../contract/format.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 
@@ -9,18 +10,14 @@ const PLAIN: SceneStyle = { label: '', colour: 'grey', pale: true };
 const STRESSED: SceneStyle = { label: '', colour: 'purple', pale: true };
 
 export const numberCell = (value: number, isStressed = false): MatrixCell => ({
-  text: formatValue(value),
+  text: formatFixed(value),
   style: isStressed ? STRESSED : PLAIN,
 });
 
 export const textCell = (text: string, style = PLAIN): MatrixCell => ({ text, style });
 
-/** With a typographic minus sign. Rounding first keeps a tiny negative value from showing as “−0.00”. */
-export const formatValue = (value: number, digits = 2): string =>
-  Number(value.toFixed(digits)).toFixed(digits).replace('-', '−');
-
 export const formatSigned = (value: number, digits = 2): string =>
-  (Number(value.toFixed(digits)) > 0 ? '+' : '') + formatValue(value, digits);
+  (Number(value.toFixed(digits)) > 0 ? '+' : '') + formatFixed(value, digits);
 
 export const actionNames = (play: Play): readonly string[] =>
   play.actionNames?.() ?? Array.from({ length: play.actionCount() }, (_, action) => `Action ${action + 1}`);

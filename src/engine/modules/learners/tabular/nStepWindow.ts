@@ -2,13 +2,13 @@
  * Pictures of the last n steps (the window) whose rewards n-step SARSA sums into a return: marks on the grid, and
  * a table of the sum. nStepSarsa.ts reports each step to `observeWindow`, which keeps a copy for the pictures.
  */
+import { formatFixed, formatRounded } from '../../../contract/format.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { GridAnnotation, MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import type { Context } from '../shared/algorithm.ts';
 import {
   defineObserver,
   describeChange,
-  formatReward,
   markAction,
   sourceStyle,
   type StateMark,
@@ -17,7 +17,7 @@ import {
 import type { QTable } from '../shared/qTable.ts';
 import { locateEntry } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
-import { formatValue, numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 const MAX_STEPS_SHOWN = 6;
 
@@ -137,12 +137,12 @@ function listTerms(window: StepWindow, n: number): Term[] {
   const terms = Array.from({ length: Math.min(n, MAX_STEPS_SHOWN) }, (_, position): Term => {
     const heading = `Step ${position + 1}`;
     if (position >= steps.length) return placeholderTerm(heading, '–');
-    const value = textCell(formatReward(steps[position].reward), styleOfStep(window, position));
+    const value = textCell(formatRounded(steps[position].reward), styleOfStep(window, position));
     return { heading, value, discount: numberCell(discounts[position]) };
   });
   if (n > MAX_STEPS_SHOWN) terms.push(placeholderTerm('', '…'));
   if (update && next) {
-    const value = textCell(formatValue(next.value), BOOTSTRAPPED);
+    const value = textCell(formatFixed(next.value), BOOTSTRAPPED);
     terms.push({ heading: 'Next Q', value, discount: numberCell(discounts[steps.length]) });
   } else terms.push(placeholderTerm('Next Q', '–'));
   return terms;
@@ -151,7 +151,7 @@ function listTerms(window: StepWindow, n: number): Term[] {
 function describeWindow(play: Play, n: number, { steps, update }: StepWindow): string {
   if (!update) return `step 1 is updated once step ${n} has its reward`;
   const change = describeChange(play, steps[0].action, update.before, update.after);
-  return `step 1’s ${change}, towards the discounted sum ${formatValue(update.target)}`;
+  return `step 1’s ${change}, towards the discounted sum ${formatFixed(update.target)}`;
 }
 
 function windowScene(play: Play, n: number, window: StepWindow): MatrixScene {

@@ -1,11 +1,12 @@
 /** Pictures of how Q(λ) passes one TD error back along its trace. */
+import { formatFixed, formatNumber } from '../../../contract/format.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { GridAnnotation, MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { defineObserver, formatFactor, markAction } from '../shared/latestUpdate.ts';
 import type { QTable } from '../shared/qTable.ts';
 import { locateEntry } from '../shared/tableLayout.ts';
-import { actionNames, formatValue, numberCell, textCell, workingsScene } from '../shared/workings.ts';
+import { actionNames, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
 const MAX_ENTRIES_SHOWN = 6;
 /** A smaller trace would be written as 0.00. */
@@ -64,7 +65,7 @@ function markTrace(update: TraceUpdate): GridAnnotation {
   const strongest = new Map<number, TraceEntry>();
   for (const entry of listWeakestFirst(update)) strongest.set(entry.state, entry);
   const marks = [...strongest.values()].flatMap(({ state, action, trace }) =>
-    markAction(state, action, TRACE, { weight: trace, text: formatValue(trace) }),
+    markAction(state, action, TRACE, { weight: trace, text: formatFixed(trace) }),
   );
   if (update.cutAt >= 0) marks.push({ state: update.cutAt, style: CUT });
   return { marks };
@@ -81,13 +82,13 @@ function traceScene(play: Play, update: TraceUpdate): MatrixScene {
     ...Array<null>(emptyColumns).fill(null),
     ...entries.map(read),
   ];
-  const traces = listCells(({ trace }) => textCell(formatValue(trace), { ...TRACE, label: '', pale: true }));
+  const traces = listCells(({ trace }) => textCell(formatFixed(trace), { ...TRACE, label: '', pale: true }));
   // If the whole trace is shown, the empty column before it marks the cut.
   if (cutAt >= 0 && emptyColumns > 0 && entries.length === applied.length)
     traces[emptyColumns - 1] = textCell('Cut', { ...CUT, label: '', pale: true });
   return workingsScene({
     label: 'Update along the trace',
-    caption: `change = α × TD error × trace = ${Number(learningRate.toPrecision(2))} × ${formatFactor(tdError)} × trace`,
+    caption: `change = α × TD error × trace = ${formatNumber(learningRate, 2)} × ${formatFactor(tdError)} × trace`,
     columns: [...Array<string>(emptyColumns).fill(''), ...entries.map(({ action }) => names[action])],
     rows: [
       { label: 'Trace', cells: traces },

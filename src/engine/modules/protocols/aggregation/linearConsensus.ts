@@ -1,3 +1,4 @@
+import { formatNumber } from '../../../contract/format.ts';
 import { degree } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import { choice, number, type ValuesOf } from '../../../contract/params.ts';
@@ -9,7 +10,6 @@ import {
   errorMetrics,
   type GroundTruth,
 } from '../shared/averaging/convergence.ts';
-import { formatNumber } from '../shared/averaging/formatNumber.ts';
 import { createInitialValues, initialParams } from '../shared/averaging/initial.ts';
 import {
   createRoundState,
@@ -114,7 +114,7 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
     const maxDegree = maximumDegree(graph);
     if (values.weights !== 'fixed' || values.weight * maxDegree <= 1) return [];
     return [
-      `With an edge weight of ${formatNumber(values.weight)}, an agent of degree ${maxDegree} has a negative self-weight: values oscillate and may diverge.`,
+      `With an edge weight of ${formatNumber(values.weight, 5)}, an agent of degree ${maxDegree} has a negative self-weight: values oscillate and may diverge.`,
     ];
   },
 
@@ -187,7 +187,7 @@ function checkSum({ x, truth, expectedSum }: LinearConsensusState, host: Host): 
   if (Math.abs(error) > SUM_TOLERANCE * Math.max(truth.magnitude, Math.abs(expectedSum)))
     host.violate(
       'Sum conservation',
-      `the sum changed by ${formatNumber(error)} in a round without message loss`,
+      `the sum changed by ${formatNumber(error, 5)} in a round without message loss`,
     );
 }
 
@@ -197,7 +197,7 @@ function checkRange({ x, low, high }: LinearConsensusState, host: Host): void {
     if (x[agent] < low - slack || x[agent] > high + slack)
       host.violate(
         'Range',
-        `agent ${agent} holds ${formatNumber(x[agent])}, outside the range of the initial values`,
+        `agent ${agent} holds ${formatNumber(x[agent], 5)}, outside the range of the initial values`,
       );
 }
 

@@ -1,3 +1,4 @@
+import { formatNumber } from '../../../contract/format.ts';
 import { degree, neighbour } from '../../../contract/graph.ts';
 import { HONEST, type Host } from '../../../contract/host.ts';
 import { describeMetric } from '../../../contract/metric.ts';
@@ -12,7 +13,6 @@ import {
   flooredLog10,
   type GroundTruth,
 } from '../shared/averaging/convergence.ts';
-import { formatNumber } from '../shared/averaging/formatNumber.ts';
 import { createInitialValues, initialParams } from '../shared/averaging/initial.ts';
 import { byzantineActions } from '../shared/byzantineActions.ts';
 import { fields } from '../shared/details.ts';
@@ -123,7 +123,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
       kind: 'caption',
       label: 'Sum and weight',
       read: ({ s, w }, _host, _values, agent) =>
-        `sum ${roundForCaption(s[agent])} ÷ weight ${roundForCaption(w[agent])}`,
+        `sum ${formatNumber(s[agent], 4)} ÷ weight ${formatNumber(w[agent], 4)}`,
     },
   ],
   scenes: estimateScenes,
@@ -215,8 +215,6 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
   verdict: (state, host) => averagingVerdict(computeEstimates(state), state.truth, host),
 });
 
-const roundForCaption = (value: number): number => Number(value.toPrecision(4));
-
 const readWeight = (payload: PushPayload): number => (typeof payload === 'number' ? payload : payload.w);
 
 function computeEstimates({ s, w }: PushSumState): Float64Array {
@@ -274,11 +272,11 @@ function checkMassConservation(state: PushSumState, host: Host): void {
   if (Math.abs(sumError) > MASS_TOLERANCE * truth.magnitude)
     host.violate(
       'Mass conservation',
-      `the total sum, including messages, changed by ${formatNumber(sumError)} from ${formatNumber(truth.sum)}`,
+      `the total sum, including messages, changed by ${formatNumber(sumError, 5)} from ${formatNumber(truth.sum, 5)}`,
     );
   if (Math.abs(weightError) > MASS_TOLERANCE * host.n)
     host.violate(
       'Mass conservation',
-      `the total weight, including messages, changed by ${formatNumber(weightError)} from ${host.n}`,
+      `the total weight, including messages, changed by ${formatNumber(weightError, 5)} from ${host.n}`,
     );
 }

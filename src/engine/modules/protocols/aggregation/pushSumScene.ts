@@ -1,6 +1,7 @@
 // Plots each agent's push-sum estimate against time, with one message drawn large as an example. pushSum.ts
 // reports every message that arrives to `recordReceipt`. The algorithm never reads what is recorded here.
 
+import { formatNumber } from '../../../contract/format.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../contract/scene.ts';
 import type { GroundTruth } from '../shared/averaging/convergence.ts';
@@ -61,7 +62,7 @@ export function estimateScenes(state: EstimateHistory, host: Host): PlotScene[] 
     style: MEAN,
     look: 'dashed',
   };
-  const meanLabel = `Mean ${Number(truth.mean.toPrecision(3))}`;
+  const meanLabel = `Mean ${formatNumber(truth.mean)}`;
   const scene: PlotScene = {
     kind: 'plot',
     label: host.n > MAX_SHOWN_AGENTS ? `Estimates of ${MAX_SHOWN_AGENTS} agents` : 'Estimates',
@@ -179,7 +180,7 @@ function addExample(scene: PlotScene, { time, before, received, after }: Receipt
 
 function drawExamplePoint(name: string, time: number, estimate: number, style: SceneStyle): PlotPoint {
   const digits = Math.abs(estimate) < 10 ? 1 : 2;
-  const text = String(Number(estimate.toPrecision(digits)));
+  const text = formatNumber(estimate, digits);
   // An empty label keeps the point out of the legend.
   return { name, at: [time, estimate], style: { ...style, label: '' }, text, size: 'large' };
 }

@@ -1,8 +1,8 @@
+import { formatNumber } from '../../../contract/format.ts';
 import { degree } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import { number } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
-import { formatNumber } from '../shared/averaging/formatNumber.ts';
 import { createInitialValues, initialParams } from '../shared/averaging/initial.ts';
 import {
   createRoundState,
@@ -94,7 +94,7 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
     {
       kind: 'caption',
       label: 'Initial opinion',
-      read: ({ initial }, _host, _values, agent) => `began at ${Number(initial[agent].toPrecision(3))}`,
+      read: ({ initial }, _host, _values, agent) => `began at ${formatNumber(initial[agent])}`,
     },
   ],
   scenes: (state, _host, _values, agent) => updateScenes(state, agent, state.openness),
@@ -173,13 +173,13 @@ export const opinionDynamics = defineProtocol<typeof params, OpinionDynamicsStat
     const scale = state.high - state.low || 1;
     if (range <= AGREEMENT_TOLERANCE * scale) {
       const isDeGroot = values.stubborn === 0 && values.openness === 1;
-      const prediction = isDeGroot ? ` DeGroot’s theorem predicts ${formatNumber(state.predicted)}.` : '';
-      return { state: 'agreed', text: `All agents agree on ${formatNumber(mean)}.${prediction}` };
+      const prediction = isDeGroot ? ` DeGroot’s theorem predicts ${formatNumber(state.predicted, 5)}.` : '';
+      return { state: 'agreed', text: `All agents agree on ${formatNumber(mean, 5)}.${prediction}` };
     }
     if (state.maxChange > SETTLED_TOLERANCE * scale) return null;
     return {
       state: 'diverged',
-      text: `Opinions settled ${formatNumber(range)} apart: no consensus was reached.`,
+      text: `Opinions settled ${formatNumber(range, 5)} apart: no consensus was reached.`,
     };
   },
 });

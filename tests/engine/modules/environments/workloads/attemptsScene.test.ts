@@ -12,8 +12,8 @@ function plotOf(environment: object): PlotScene {
 }
 
 it.each([
-  ['cheap', 'gpt-oss-20b (cheap): 63.8% correct, 1¢ a try', 63.8],
-  ['strong', 'Qwen3-30B (strong): 72% correct, 10¢ a try', 72],
+  ['cheap', 'gpt-oss-20b (cheap): 63.8% correct, 1 ¢ a try', 63.8],
+  ['strong', 'Qwen3-30B (strong): 72% correct, 10 ¢ a try', 72],
 ])('the attempts of the %s model scatter around its solid curve', (model, label, accuracy) => {
   const { lines, points } = plotOf({ model });
   const [{ positions, style }] = lines.filter(({ look }) => look !== 'dashed');

@@ -1,9 +1,8 @@
 /** Shows on the nodes of the network view how much effort selfish agents have learned to make, and why. */
 import type { Glyph } from '../../../../contract/explanation.ts';
+import { formatFixed } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { effortAt, type EffortLearner, hasLearned, preferredEffortLevel, weighFullEffort } from './effort.ts';
-
-const formatAmount = (amount: number): string => amount.toFixed(2).replace('-', '−');
 
 const isAnySelfish = (_state: unknown, { traits }: Host): boolean =>
   traits.selfishness.some((weight) => weight > 0);
@@ -33,7 +32,7 @@ export const effortGlyphs: readonly Glyph<{ effort: EffortLearner }>[] = [
     read({ effort }, host, _values, agent) {
       if (agent !== findFirstLearned(effort, host)) return undefined;
       const { gain, cost } = weighFullEffort(effort, agent);
-      return `hard work pays ${formatAmount(gain)}, costs ${formatAmount(cost)}`;
+      return `hard work pays ${formatFixed(gain)}, costs ${formatFixed(cost)}`;
     },
   },
 ];

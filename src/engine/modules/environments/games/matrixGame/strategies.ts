@@ -2,6 +2,7 @@
  * Pictures of what the players of a one-shot game have learned. Agents 2k and 2k + 1 are the row and column
  * players of pair k. `strategyScenes`, at the end, chooses the picture by the number of actions.
  */
+import { formatRounded } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { PolicyView } from '../../../../contract/play.ts';
 import type {
@@ -214,7 +215,7 @@ function actionsScene(host: Host, names: readonly string[], content: 'values' | 
     const hasFavourite = numbers.some((value) => value < best);
     const cells = numbers.map((value) => ({
       value,
-      text: String(Number(value.toFixed(decimals))).replace('-', '−'),
+      text: formatRounded(value, decimals),
       style: hasFavourite && value === best ? PREFERRED : OTHER_ACTION,
     }));
     return { label: String(agent), agent, cells, startsGroup: agent % 2 === 0 };

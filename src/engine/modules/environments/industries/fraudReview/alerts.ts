@@ -1,4 +1,5 @@
 /** The life of an alert: it is raised, waits in the queue, and is then reviewed or expires. */
+import { formatMoney } from '../../../../contract/format.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { exp, log } from '../../../../math/index.ts';
 import { dequeue, earliestTime } from '../../../../math/timeQueue.ts';
@@ -104,7 +105,7 @@ function expireAlert(state: FraudReviewState, host: Host, alert: Alert): void {
   if (alert.amount > NOTABLE_LOSS)
     host.note(
       'loss',
-      `A fraudulent payment of €${alert.amount.toFixed(0)} goes through unreviewed.`,
+      `A fraudulent payment of ${formatMoney(alert.amount, '€')} goes through unreviewed.`,
       undefined,
       'bad',
     );

@@ -5,6 +5,7 @@
  * offered to it as a task instead.
  */
 import { perAgent } from '../../../../contract/channel.ts';
+import { formatMoney } from '../../../../contract/format.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Step } from '../../../../contract/task.ts';
@@ -212,7 +213,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
     if (values.limit === 0 || state.payments < values.limit || state.alerts.size > 0) return null;
     return {
       state: 'done',
-      text: `Processed all ${state.payments} payments at a cost of €${((1000 * totalCost(state, values)) / state.payments).toFixed(0)} per 1,000.`,
+      text: `Processed all ${state.payments} payments at a cost of ${formatMoney((1000 * totalCost(state, values)) / state.payments, '€')} per 1,000.`,
     };
   },
   paceSeconds: (values) => 2 * values.reviewSeconds,

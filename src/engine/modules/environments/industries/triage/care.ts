@@ -3,6 +3,7 @@
  * is the most urgent. Waiting patients are treated in order of `rank`, lowest first. After the treatment, the clinician
  * and any colleagues that it consults each give an opinion, and together these decide the diagnosis.
  */
+import { formatFixed } from '../../../../contract/format.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { LATE, LISTENING, OPEN, RIGHT, WORKING, WRONG } from '../../../../contract/work.ts';
 import { dequeue, earliestTime } from '../../../../math/timeQueue.ts';
@@ -71,7 +72,7 @@ function deteriorate(state: TriageState, host: Host, values: Values, patient: Pa
     if (patient.logId >= 0) host.log?.handedIn(patient.logId, LATE);
     host.note(
       'lost',
-      `Patient ${patient.id + 1} dies after waiting ${formatWaitMinutes(host, patient)} min.`,
+      `Patient ${patient.id + 1} dies after waiting ${formatFixed((host.now - patient.arrivedAt) / MINUTE, 0)} min.`,
       undefined,
       'bad',
     );
@@ -80,9 +81,6 @@ function deteriorate(state: TriageState, host: Host, values: Values, patient: Pa
   patient.level -= 1;
   enqueuePatient(state, host, values, patient);
 }
-
-const formatWaitMinutes = (host: Host, { arrivedAt }: Patient): string =>
-  ((host.now - arrivedAt) / MINUTE).toFixed(0);
 
 /** Assigns waiting patients to idle clinicians. */
 export function startTreatments(state: TriageState, host: Host, values: Values): void {

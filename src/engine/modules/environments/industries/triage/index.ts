@@ -4,6 +4,7 @@
  * diagnosis. Deterioration while waiting is our own assumption and is not part of the cited models.
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { formatFixed } from '../../../../contract/format.ts';
 import { setSkill } from '../../../actions/traitActions.ts';
 import { markIdle } from '../shared/serverPool.ts';
 import { admitPatient, scheduleNextArrival } from './arrivals.ts';
@@ -155,7 +156,7 @@ export const triage = defineEnvironment<typeof params, TriageState>({
     const load = offeredLoad(values) / host.n;
     if (load < 1) return [];
     return [
-      `Demand is ${load.toFixed(2)} times the capacity of ${host.n} clinicians, so the queue grows and low-priority patients may never be seen.`,
+      `Demand is ${formatFixed(load)} times the capacity of ${host.n} clinicians, so the queue grows and low-priority patients may never be seen.`,
     ];
   },
 

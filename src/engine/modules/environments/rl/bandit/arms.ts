@@ -151,5 +151,3 @@ export function readMeans(arms: Arms, agent: number): number[] {
 }
 
 export const nameArm = (arm: number): string => `Arm ${arm + 1}`;
-
-export const formatMean = (mean: number): string => String(Number(mean.toFixed(2))).replace('-', '−');

@@ -2,10 +2,11 @@
  * Pictures of a contextual bandit, as tables with a column per arm. A context is a number: either a row of
  * the table of arms, or a set of binary features with one bit each.
  */
+import { formatRounded } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { PolicyView } from '../../../../contract/play.ts';
 import type { MatrixCell, MatrixRow, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
-import { type Arms, countBinaryFeatures, formatMean } from './arms.ts';
+import { type Arms, countBinaryFeatures } from './arms.ts';
 import type { Values } from './params.ts';
 
 /** The names of a context's bits, lowest first. */
@@ -102,7 +103,7 @@ function markHighest(row: readonly number[]): MatrixCell[] {
   const hasLower = row.some((value) => value < highest);
   return row.map((value) => ({
     value,
-    text: formatMean(value),
+    text: formatRounded(value),
     ...(hasLower && value === highest && { mark: 'Highest in its context' }),
   }));
 }
@@ -140,7 +141,7 @@ function linearScene(
 
 const styledCell = (value: number, style: SceneStyle): MatrixCell => ({
   value,
-  text: formatMean(value),
+  text: formatRounded(value),
   style,
 });
 

@@ -1,7 +1,8 @@
 /** A picture of all agents, each standing on the arm that it pulled last. */
+import { formatRounded } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotScene, PlotStack, SceneStyle } from '../../../../contract/scene.ts';
-import { type Arms, formatMean, nameArm, readMeans } from './arms.ts';
+import { type Arms, nameArm, readMeans } from './arms.ts';
 import { type Exploration, hasStoppedExploring } from './exploration.ts';
 
 /** Telling whether a pull explores reads the agent's policy, which is too slow for larger groups. */
@@ -34,7 +35,7 @@ function labelArms(arms: Arms): Omit<PlotStack, 'groups'>[] {
   const best = Math.max(...means);
   return means.map((mean, arm) => {
     if (!hasCommonMeans(arms)) return { label: nameArm(arm) };
-    const label = `Pays ${formatMean(mean)}`;
+    const label = `Pays ${formatRounded(mean)}`;
     return mean === best ? { label: `${label}: the best`, colour: 'blue' } : { label };
   });
 }

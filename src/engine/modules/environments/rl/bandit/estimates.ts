@@ -1,8 +1,9 @@
 /** A picture of what one agent has learned about the arms, beside their true means. */
+import { formatRounded } from '../../../../contract/format.ts';
 import type { PolicyView } from '../../../../contract/play.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { exp } from '../../../../math/index.ts';
-import { formatMean, nameArm } from './arms.ts';
+import { nameArm } from './arms.ts';
 import type { Values } from './params.ts';
 
 /** With more arms, the values of their bounds do not fit. */
@@ -61,7 +62,7 @@ function markBounds(
   const landmarks = points.flatMap(({ interval }, arm) => {
     if (!interval || points.length > MAX_ARMS_LABELLED) return [];
     const [, upperBound] = interval;
-    return [{ at: [arm, Math.min(top, upperBound + labelGap)] as const, text: formatMean(upperBound) }];
+    return [{ at: [arm, Math.min(top, upperBound + labelGap)] as const, text: formatRounded(upperBound) }];
   });
   return {
     caption: 'estimate + bonus for uncertainty = upper bound',

@@ -1,7 +1,8 @@
 /** Pictures of an agent's latest pulls. No learner reads this history. */
+import { formatRounded } from '../../../../contract/format.ts';
 import type { Hue } from '../../../../contract/frame.ts';
 import type { MatrixCell, MatrixScene, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
-import { formatMean, nameArm } from './arms.ts';
+import { nameArm } from './arms.ts';
 
 const PULLS_SHOWN = 40;
 
@@ -38,7 +39,7 @@ function styleOfPull({ isExploratory }: Pull): SceneStyle {
 
 function describeArm(pull: Pull | undefined, arm: number): MatrixCell | null {
   if (!pull) return null;
-  if (pull.arm === arm) return { style: styleOfPull(pull), text: formatMean(pull.reward) };
+  if (pull.arm === arm) return { style: styleOfPull(pull), text: formatRounded(pull.reward) };
   if (pull.blocked === arm) return { style: BLOCKED };
   return pull.isBest[arm] ? { style: BEST } : null;
 }

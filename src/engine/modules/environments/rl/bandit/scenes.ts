@@ -1,7 +1,8 @@
 /** Chooses the pictures of the bandit, and records the pulls that they show. */
+import { formatRounded } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
-import { blockedArm, formatMean, readMeans } from './arms.ts';
+import { blockedArm, readMeans } from './arms.ts';
 import { contextScenes } from './contexts.ts';
 import { type Crowd, crowdScene, hasCommonMeans, MAX_AGENTS_OBSERVED } from './crowd.ts';
 import { estimatesScene } from './estimates.ts';
@@ -81,7 +82,7 @@ function pullsScene(state: PulledArms, host: Host): MatrixScene {
     rowTitle: 'Agent',
     columnTitle: showsMeans ? 'True mean reward (★ best)' : 'Arm',
     columns: means.map((mean, arm) =>
-      showsMeans ? `${formatMean(mean)}${mean === best ? '★' : ''}` : String(arm + 1),
+      showsMeans ? `${formatRounded(mean)}${mean === best ? '★' : ''}` : String(arm + 1),
     ),
     rows,
   };

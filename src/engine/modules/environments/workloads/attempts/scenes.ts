@@ -2,6 +2,7 @@
  * A plot of each model's success probability against task difficulty, with a dot for each of the latest
  * tasks. A task's `rank` is its place among all tasks, from 0 for the hardest to 1 for the easiest.
  */
+import { formatQuantity, formatShare } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import type { Answer } from '../../../../contract/task.ts';
@@ -37,8 +38,6 @@ export function rememberTask(state: AttemptsState, { model }: Values, { right, a
   if (state.recent.length > SHOWN_TASKS) state.recent.shift();
 }
 
-const formatCents = (cents: number): string => `${Number(cents.toPrecision(3))}¢`;
-
 function modelCurve(state: AttemptsState, values: Values, role: 'cheap' | 'strong'): PlotLine {
   const isCheap = role === 'cheap';
   const model = modelsOf(values)[role];
@@ -47,14 +46,14 @@ function modelCurve(state: AttemptsState, values: Values, role: 'cheap' | 'stron
   const recorded = values.preset === 'custom' ? undefined : presets[values.preset];
   const title = (recorded?.[role] ?? recorded?.cheap)?.name ?? `The ${role} model`;
   const name = recorded?.strong ? `${title} (${role})` : title;
-  const price = formatCents(isCheap ? values.price : values.strongPrice);
+  const price = formatQuantity(isCheap ? values.price : values.strongPrice, '¢');
   return {
     positions: Array.from({ length: CURVE_POINTS }, (_, i) => {
       const rank = (i + 0.5) / CURVE_POINTS;
       return [100 * rank, 100 * successAt(model, table, rank)];
     }),
     style: {
-      label: `${name}: ${Number((100 * model.accuracy).toFixed(1))}% correct, ${price} a try`,
+      label: `${name}: ${formatShare(model.accuracy, 1)} correct, ${price} a try`,
       colour: isCheap ? 'ink' : 'purple',
     },
     look: values.model === role || values.model === 'mixed' ? undefined : 'dashed',
@@ -62,7 +61,7 @@ function modelCurve(state: AttemptsState, values: Values, role: 'cheap' | 'stron
 }
 
 const describeTask = ({ number, correct, count, cost }: FinishedTask): string =>
-  `task ${number}: ${correct} of ${count} correct, for ${formatCents(cost)}`;
+  `task ${number}: ${correct} of ${count} correct, for ${formatQuantity(cost, '¢')}`;
 
 export function scenes(state: AttemptsState, _host: Host, values: Values): PlotScene[] {
   const latest = state.recent.at(-1);

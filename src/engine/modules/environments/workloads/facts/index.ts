@@ -1,5 +1,6 @@
 import type { AgentAction } from '../../../../contract/action.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { formatQuantity } from '../../../../contract/format.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { ValuesOf } from '../../../../contract/params.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
@@ -188,7 +189,7 @@ function recordFullCoverage(state: FactsState, host: Host, lastAgent: number, sl
   const age = host.now - host.items.bornAt[slot];
   state.completed += 1;
   state.lastCompletionSeconds = age;
-  const text = `${nameItem(host, host.items.serial[slot] + 1)} reached all agents after ${age.toFixed(2)} s.`;
+  const text = `${nameItem(host, host.items.serial[slot] + 1)} reached all agents after ${formatQuantity(age, 's')}.`;
   host.note('known to all', text, lastAgent, host.isEpidemic ? 'neutral' : 'good');
 }
 

@@ -1,4 +1,5 @@
 /** Detects tasks that no agent can solve, so that a run can end with a reason. */
+import { formatFixed } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import type { Task } from '../../../../contract/task.ts';
@@ -35,7 +36,7 @@ export function explainUnsolvable({ serial, steps }: Task, { best }: SkillSummar
   for (let i = 0; i < steps.length; i++) {
     const highestSkill = best[steps[i].skill] ?? 0;
     if (successProbability(steps[i], highestSkill, EMPTY_CONTEXT) * MAX_EXPECTED_ATTEMPTS < 1)
-      return `step ${i + 1} of task ${serial + 1} has difficulty ${steps[i].difficulty.toFixed(2)} with ${steps[i].tools} tools, and the highest skill is ${highestSkill.toFixed(2)}`;
+      return `step ${i + 1} of task ${serial + 1} has difficulty ${formatFixed(steps[i].difficulty)} with ${steps[i].tools} tools, and the highest skill is ${formatFixed(highestSkill)}`;
   }
   return null;
 }
@@ -70,7 +71,7 @@ function* checkDifficulty(tasks: readonly WrittenTask[], { best }: SkillSummary)
     );
     if (hardStep < 0) return '';
     const { difficulty, skill } = steps[hardStep];
-    firstProblem ||= `No agent can solve step ${hardStep + 1} of ${displayName(name, index)}: its difficulty is ${difficulty.toFixed(2)}, and the highest skill is ${best[skill].toFixed(2)}.`;
+    firstProblem ||= `No agent can solve step ${hardStep + 1} of ${displayName(name, index)}: its difficulty is ${formatFixed(difficulty)}, and the highest skill is ${formatFixed(best[skill])}.`;
   }
   return firstProblem;
 }

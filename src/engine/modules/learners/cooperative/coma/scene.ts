@@ -1,6 +1,7 @@
+import { formatFixed } from '../../../../contract/format.ts';
 import type { Scene } from '../../../../contract/scene.ts';
 import type { Context } from '../../shared/algorithm.ts';
-import { actionNames, formatValue, numberCell, textCell, workingsScene } from '../../shared/workings.ts';
+import { actionNames, numberCell, textCell, workingsScene } from '../../shared/workings.ts';
 import { activeTeams, positionInTeam } from '../teams.ts';
 import { advantage, type ComaMemory, jointKey, type Values } from './credit.ts';
 import { valueIndex } from './critic.ts';
@@ -44,7 +45,7 @@ export function creditScene(
         cells: [
           numberCell(value),
           numberCell(value - credit),
-          textCell(formatValue(credit), { label: '', colour: credit < 0 ? 'wrong' : 'green', pale: true }),
+          textCell(formatFixed(credit), { label: '', colour: credit < 0 ? 'wrong' : 'green', pale: true }),
         ],
       };
     }),

@@ -3,6 +3,7 @@
  * From the top, the rows are the latest poisoned updates, the global model and the latest honest updates.
  * A line marks where the honest updates were before any poison. No learner reads the recorded rounds.
  */
+import { formatFixed } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type {
   PlotAxis,
@@ -12,7 +13,6 @@ import type {
   PlotScene,
   SceneStyle,
 } from '../../../../contract/scene.ts';
-import { formatValue } from '../../shared/workings.ts';
 import { agentModel } from '../shared/models.ts';
 import { isPoisoned } from './explanation.ts';
 import {
@@ -129,7 +129,7 @@ function pileUp({ group, name, style, bottom }: Pile, { discs, unit }: Layout): 
     const across = (index % perRow) - (discsInRow - 1) / 2;
     return {
       name: `${name} update`,
-      note: `mean weight ${formatValue(group.weight, 1)}`,
+      note: `mean weight ${formatFixed(group.weight, 1)}`,
       at: [group.weight + across * pitch * unit, bottom + (row + 0.5) * pitch],
       style,
       size: 'node',
@@ -223,7 +223,7 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
     name: 'Global model',
     at: [global, layout.modelY],
     style: GLOBAL,
-    text: formatValue(global, 1),
+    text: formatFixed(global, 1),
     size: 'node',
   };
   return {

@@ -2,6 +2,7 @@
  * The pictures of the imitation learner, and the records of matches that they need. No learner reads these
  * records.
  */
+import { formatRounded } from '../../../../contract/format.ts';
 import { NO_AGENT } from '../../../../contract/host.ts';
 import type { Play } from '../../../../contract/play.ts';
 import type {
@@ -94,7 +95,7 @@ function matchesScene({ latestMatches }: ImitationMemory, pairings: readonly Pai
       rows.push({
         label: STRATEGIES[pairing[player]].label,
         cells: moves.map((move) => ({ style: MOVE_STYLES[move] })),
-        note: `earns ${String(Number(points.toFixed(1))).replace('-', '−')}`,
+        note: `earns ${formatRounded(points, 1)}`,
         startsGroup: player === 0,
       });
   }

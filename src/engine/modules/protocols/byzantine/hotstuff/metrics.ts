@@ -1,3 +1,4 @@
+import { formatQuantity } from '../../../../contract/format.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
 import {
@@ -86,7 +87,7 @@ export function createVerdict(chained: boolean): HotStuffProtocol['verdict'] {
     if (!isStalled) return null;
     return {
       state: 'stalled',
-      text: `No command has been executed for ${silence.toFixed(1)} s: ${explainStall(host, chained, values)}.`,
+      text: `No command has been executed for ${formatQuantity(silence, 's')}: ${explainStall(host, chained, values)}.`,
     };
   };
 }

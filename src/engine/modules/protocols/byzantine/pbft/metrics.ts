@@ -1,3 +1,4 @@
+import { formatQuantity } from '../../../../contract/format.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
 import {
@@ -77,7 +78,7 @@ export const verdict: PbftProtocol['verdict'] = (state, host, values) => {
   if (!(silence > limit)) return null;
   return {
     state: 'stalled',
-    text: `No command has been executed for ${silence.toFixed(1)} s: ${explainStall(state, host)}.`,
+    text: `No command has been executed for ${formatQuantity(silence, 's')}: ${explainStall(state, host)}.`,
   };
 };
 

@@ -3,6 +3,7 @@
 
 import { type Channel, perAgent } from '../../../../contract/channel.ts';
 import type { Glyph } from '../../../../contract/explanation.ts';
+import { formatQuantity } from '../../../../contract/format.ts';
 import type { Verdict } from '../../../../contract/frame.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
@@ -220,7 +221,7 @@ function reportStall<S, V extends AgreementValues>(
   const text =
     honest < quorum
       ? `A quorum needs ${quorum} agents, but only ${honest} honest agents are running.`
-      : `No progress for ${idleSeconds.toFixed(1)} s: too few agents are reachable.`;
+      : `No progress for ${formatQuantity(idleSeconds, 's')}: too few agents are reachable.`;
   return { state: 'stalled', text };
 }
 

@@ -1,6 +1,7 @@
 // What Paxos reports: per-agent values for the views (channels), metrics, and the verdict on a stalled run.
 // A ballot is round × n + proposer, so dividing it by n gives its round.
 
+import { formatNumber, formatQuantity } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
 import { commitLatencyMetric, committedMetric } from '../../shared/replicatedLog/leader.ts';
@@ -83,7 +84,7 @@ export const verdict: PaxosProtocol['verdict'] = (state, host, values) => {
   if (silence <= STALLED_TIMEOUTS * values.timeoutMax) return null;
   return {
     state: 'stalled',
-    text: `No leader has held a majority for ${silence.toFixed(1)} s: ${explainStall(state, host, values)}.`,
+    text: `No leader has held a majority for ${formatQuantity(silence, 's')}: ${explainStall(state, host, values)}.`,
   };
 };
 
@@ -97,6 +98,6 @@ function explainStall({ acceptors }: State, host: Host, values: Values): string 
   if (host.links.touched) return 'links are cut, and no acceptor reaches a majority';
   const twoRoundTrips = 4 * (host.expectedLatencySeconds + values.diskSeconds);
   return twoRoundTrips > values.timeoutMin
-    ? `the two phases take ${Number(twoRoundTrips.toPrecision(3))} s, but the election timeout is only ${values.timeoutMin} to ${values.timeoutMax} s`
+    ? `the two phases take ${formatNumber(twoRoundTrips)} s, but the election timeout is only ${values.timeoutMin} to ${values.timeoutMax} s`
     : 'proposers keep pre-empting each other';
 }

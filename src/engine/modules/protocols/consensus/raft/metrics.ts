@@ -1,3 +1,4 @@
+import { formatNumber, formatQuantity } from '../../../../contract/format.ts';
 import { degree } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
@@ -74,7 +75,7 @@ export const verdict: RaftProtocol['verdict'] = (state, host, values) => {
   if (silence <= STALLED_TIMEOUTS * values.electionTimeoutMax) return null;
   return {
     state: 'stalled',
-    text: `No leader has held a majority for ${silence.toFixed(1)} s: ${explainStall(state, host, values)}.`,
+    text: `No leader has held a majority for ${formatQuantity(silence, 's')}: ${explainStall(state, host, values)}.`,
   };
 };
 
@@ -96,7 +97,7 @@ function explainStall({ servers }: State, host: Host, values: Values): string {
     return `no server reaches more than ${mostReachable} of ${voters.length}, which is not a majority`;
   const roundTrip = 2 * (host.expectedLatencySeconds + values.diskSeconds);
   if (roundTrip > values.electionTimeoutMin / 2)
-    return `a RequestVote round trip takes ${formatSeconds(roundTrip)} s, but the election timeout is ${formatSeconds(values.electionTimeoutMin)} to ${formatSeconds(values.electionTimeoutMax)} s`;
+    return `a RequestVote round trip takes ${formatNumber(roundTrip)} s, but the election timeout is ${formatNumber(values.electionTimeoutMin)} to ${formatNumber(values.electionTimeoutMax)} s`;
   return 'elections keep splitting the vote';
 }
 
@@ -114,5 +115,3 @@ function countMostReachable(host: Host, alive: readonly number[], voterCount: nu
   }
   return mostReachable;
 }
-
-const formatSeconds = (seconds: number): string => String(Number(seconds.toPrecision(3)));

@@ -1,6 +1,7 @@
 // What the page shows of all-to-all heartbeats: how long each peer has been silent, and who suspects whom.
 
 import type { Glyph } from '../../../../contract/explanation.ts';
+import { formatFixed } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
@@ -23,7 +24,7 @@ export function timersScene(
     if (peer === agent || !host.alive[agent]) return null;
     const index = linkIndex(host, agent, peer);
     const value = host.now - lastHeartbeatAt[index];
-    return { value, text: value.toFixed(1), style: suspects[index] ? TIMED_OUT : undefined };
+    return { value, text: formatFixed(value, 1), style: suspects[index] ? TIMED_OUT : undefined };
   };
   return {
     kind: 'matrix',

@@ -1,3 +1,4 @@
+import { formatQuantity } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
 import { BreadthFirst } from '../../../../math/graphs/breadthFirst.ts';
@@ -237,7 +238,7 @@ function recordDetection(state: SwimState, host: Host, member: number): void {
   addDelay(state.counts.disseminationTime, secondsSinceCrash);
   host.note(
     'known dead',
-    `All running agents know that agent ${member} is down, ${secondsSinceCrash.toFixed(1)} s after it crashed.`,
+    `All running agents know that agent ${member} is down, ${formatQuantity(secondsSinceCrash, 's')} after it crashed.`,
     member,
   );
 }

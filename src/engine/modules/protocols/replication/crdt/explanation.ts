@@ -2,6 +2,7 @@
 // `toNumber` only if it is a counter, and `countRetained` only if its merge can lose updates.
 
 import type { Glyph } from '../../../../contract/explanation.ts';
+import { formatFixed } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixRow, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { countsByAgent, EMPTY_VECTOR, getCount, sumCounts } from './counterVector.ts';
@@ -72,7 +73,9 @@ function mergeScene(merge: Merge | null, n: number, type: ReplicatedType<unknown
   return {
     kind: 'matrix',
     label: 'Latest merge',
-    caption: merge ? `agent ${merge.from} → agent ${merge.agent} at ${merge.time.toFixed(1)} s` : 'none yet',
+    caption: merge
+      ? `agent ${merge.from} → agent ${merge.agent} at ${formatFixed(merge.time, 1)} s`
+      : 'none yet',
     main: true,
     columnTitle: 'Updates by agent',
     columns: countsBefore.map((_, agent) => String(agent)),

@@ -1,10 +1,10 @@
 // Measures how close the agents of an averaging protocol are to the true mean of their initial values.
 
+import { formatNumber } from '../../../../contract/format.ts';
 import type { Verdict } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { log } from '../../../../math/index.ts';
-import { formatNumber } from './formatNumber.ts';
 
 /** Statistics of the initial values. Only metrics, checks and simulated Byzantine agents may read them. */
 export interface GroundTruth {
@@ -133,7 +133,7 @@ export function averagingVerdict(
   const hasAgreed = highest - lowest <= tolerance;
   if (!hasAgreed || lowest === Infinity) return null;
   const consensus = (lowest + highest) / 2;
-  const value = formatNumber(consensus);
+  const value = formatNumber(consensus, 5);
   if (Math.abs(consensus - truth.mean) <= CORRECTNESS_FACTOR * tolerance)
     return {
       state: 'converged',
@@ -141,6 +141,6 @@ export function averagingVerdict(
     };
   return {
     state: 'diverged',
-    text: `All agents converged to ${value}, but the true mean was ${formatNumber(truth.mean)}: the sum was not conserved.`,
+    text: `All agents converged to ${value}, but the true mean was ${formatNumber(truth.mean, 5)}: the sum was not conserved.`,
   };
 }

@@ -1,5 +1,6 @@
 // Records the terms of each agent's latest weighted mean as rounds.ts computes it, and shows them in a table.
 
+import { formatNumber } from '../../../../contract/format.ts';
 import type { Hue } from '../../../../contract/frame.ts';
 import type { MatrixCell, MatrixRow, Scene } from '../../../../contract/scene.ts';
 import type { RoundState, RoundUpdate } from './roundState.ts';
@@ -67,6 +68,6 @@ const termRow = (label: string, value: number, weight: number): MatrixRow => ({
 
 function toCell(value: number, digits: number, colour: Hue = 'grey'): MatrixCell | null {
   if (Number.isNaN(value)) return null;
-  const text = String(Number(value.toPrecision(digits)));
+  const text = formatNumber(value, digits);
   return { value, text, style: { label: '', colour, pale: colour === 'grey' } };
 }

@@ -1,8 +1,8 @@
+import { formatNumber } from '../../../../contract/format.ts';
 import { degree, type Graph } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Protocol } from '../../../../contract/protocol.ts';
 import { hasFalseReports, reportedValue } from '../averaging/byzantine.ts';
-import { formatNumber } from '../averaging/formatNumber.ts';
 import { randomNeighbour } from '../gossipTiming.ts';
 import { acceptPiggyback, bytesWithPiggyback, createPiggyback, piggybackHooks } from '../piggyback.ts';
 import { clearAgent } from '../seenSet.ts';
@@ -97,7 +97,7 @@ export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
       if (Math.abs(error) > SUM_TOLERANCE * state.magnitude)
         host.violate(
           rule.invariant,
-          `the sum changed by ${formatNumber(error)} from ${formatNumber(state.initialMass)} although all exchanges are accounted for`,
+          `the sum changed by ${formatNumber(error, 5)} from ${formatNumber(state.initialMass, 5)} although all exchanges are accounted for`,
         );
     },
   };

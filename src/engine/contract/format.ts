@@ -1,27 +1,47 @@
-/** Numbers, durations and money as the page and the command line write them. */
-import { format } from 'd3';
+/** Numbers, durations and money as modules, the page and the command line write them, in any locale. */
 
-const grouped = format(',.0f');
-const exponential = format('.2~e');
-const withCents = format(',.2f');
+const withMinusSign = (text: string): string => text.replace(/^-/, '−');
+
+/** The power of ten of a number's first digit. */
+const exponentOf = (value: number): number => Number(value.toExponential().split('e')[1]);
+
+/** "1,234.50", for numbers that line up or change in place. NaN is a dash. */
+export function formatFixed(value: number, decimals = 2): string {
+  if (Number.isNaN(value)) return '–';
+  if (!Number.isFinite(value)) return value > 0 ? '∞' : '−∞';
+  // Rounding first keeps a tiny negative value from showing as “−0.00”.
+  const text = Number(value.toFixed(decimals)).toFixed(decimals);
+  return withMinusSign(text.replace(/\d+/, (whole) => whole.replace(/\B(?=(\d{3}){1,7}$)/g, ',')));
+}
+
+/** At most so many decimals: "1,234.5". */
+export const formatRounded = (value: number, decimals = 2): string =>
+  formatFixed(value, decimals).replace(/\.0+$|(\.\d*[1-9])0+$/, '$1');
+
+/** A share from 0 to 1 as a percentage, such as "42%". */
+export const formatShare = (share: number, decimals = 0): string =>
+  `${formatRounded(100 * share, decimals)}%`;
+
+/** The decimals that show `digits` significant digits, up to the 100 that `toFixed` allows. */
+const decimalsFor = (size: number, digits: number): number =>
+  Number.isFinite(size) ? Math.min(100, Math.max(0, digits - 1 - exponentOf(size))) : 0;
 
 /** A number for reading: three significant digits by default, whole numbers in full, a dash for NaN. */
 export function formatNumber(value: number, digits = 3): string {
-  if (Number.isNaN(value)) return '–';
-  if (!Number.isFinite(value)) return value > 0 ? '∞' : '−∞';
   const size = Math.abs(value);
-  if (size >= 1e12 || (size > 0 && size < 1e-5)) return exponential(value);
-  if (Number.isInteger(value) || size >= 10 ** (digits - 1)) return grouped(value);
-  return format(`,.${digits}~r`)(value);
+  const isExtreme = (size >= 1e12 && size < Infinity) || (size > 0 && size < 1e-5);
+  if (isExtreme) return withMinusSign(Number(value.toPrecision(3)).toExponential());
+  return formatRounded(value, decimalsFor(size, digits));
 }
 
 export const isCurrency = (unit: string): boolean => unit === '$' || unit === '€';
 
 function formatAmount(size: number, digits: number): string {
-  if (size === 0 || size >= 10 ** (digits - 1)) return formatNumber(size, digits);
-  const rounded = format(`.${digits}~r`)(size);
+  const decimals = decimalsFor(size, digits);
+  if (size === 0 || decimals === 0) return formatNumber(size, digits);
+  const rounded = formatRounded(size, decimals);
   const hasPartOfCent = size < 1 && /\.\d{3}/.test(rounded);
-  return hasPartOfCent ? rounded : withCents(size);
+  return hasPartOfCent ? rounded : formatFixed(size);
 }
 
 /** "$0.0035", "$0.50", "$12.34", "$1,235": at least `digits` significant digits, and cents unless they exceed that. */
