@@ -27,7 +27,8 @@ test('the import note lets the user correct the target and the columns', async (
   await playground.open();
   await playground.dropFile('birds.csv', birds);
   await expect(playground.report).toContainText(/Target: "species".*is a guess.*"ring_id" \(identifier\)/);
-  await playground.button('Dismiss report').click();
+  await playground.button('Dismiss report').press('Enter');
+  await expect(playground.view).toBeFocused();
   await playground.click('Import options…');
   const dialog = page.getByRole('dialog', { name: 'Import birds.csv' });
   await expect(dialog.getByRole('row', { name: /island/ })).toContainText('north, south, west');

@@ -108,9 +108,11 @@ function listPredictions(laws: readonly ChartSeries[], axes: Axes, highest: numb
     .filter((end) => end > 0 && (isLogY(axes) || end < MAX_PREDICTION_RATIO * highest));
 }
 
-/** The law that all curves share, or else each curve's label with its own law. */
-function nameLaws({ curves, subject }: LawChartProps): string {
-  const names = curves.map((curve) => describeLaw(curve, subject).at(0));
+/** The law that all curves share, or else each curve's label with its own law or note. */
+function nameLaws({ curves, subject, notes = {} }: LawChartProps): string {
+  const names = curves.map((curve) =>
+    Object.hasOwn(notes, curve.label) ? notes[curve.label] : describeLaw(curve, subject).at(0),
+  );
   if (names.every((name) => name === names[0])) return names[0] ?? '';
   return names.flatMap((name, i) => (name === undefined ? [] : `${curves[i].label}: ${name}`)).join(' · ');
 }

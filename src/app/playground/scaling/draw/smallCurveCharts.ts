@@ -302,7 +302,8 @@ function subtitleOf(
   }
   const remarks: string[] = [];
   const isBeyond = isBeyondCurve(setup, state.document.scenario.agents);
-  const dotSaysMean = !isBeyond && dots.some(({ valueLabel }) => valueLabel);
+  // Two remarks crowd the title, so a dot that says "avg" replaces this one.
+  const dotSaysMean = isLowerBetter && !isBeyond && dots.some(({ valueLabel }) => valueLabel);
   if (!hasStage && setup.seeds > 1 && !dotSaysMean) remarks.push(`mean of ${setup.seeds} runs`);
   if (isBeyond) remarks.push('last point: one run');
   if (isLowerBetter) remarks.push('lower is better');

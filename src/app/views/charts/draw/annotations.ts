@@ -24,9 +24,9 @@ const REFERENCE_LABEL_OFFSETS = [-9, 10, -20, 21];
 const MAX_UNJOINED_DY = 25;
 /** Where a point's value may stand, relative to the point and in order of preference. */
 const VALUE_LABEL_PLACES = [
-  { dx: 0, dy: -16, anchor: 'middle' },
   { dx: -6, dy: -14, anchor: 'end' },
   { dx: 6, dy: -14, anchor: 'start' },
+  { dx: 0, dy: -16, anchor: 'middle' },
   { dx: 7, dy: 15, anchor: 'start' },
   { dx: -7, dy: 15, anchor: 'end' },
   { dx: 12, dy: 8, anchor: 'start' },

@@ -10,7 +10,7 @@ export const X_AXIS_HEIGHT = 37;
 /** The height of an x-axis whose title follows its ticks in their row. */
 const TICK_ROW_HEIGHT = 23;
 /** Between the plot and such a title: half a tick's label, and a space. */
-const X_TITLE_GAP = 20;
+const X_TITLE_GAP = 24;
 export const DIRECT_LABEL_FONT = { size: 13, bold: true };
 /** Room between the plot and a direct label, for the leader line. */
 export const DIRECT_LABEL_GAP = 22;
