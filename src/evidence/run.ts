@@ -1,4 +1,4 @@
-import { errorText } from '../engine/contract/values.ts';
+import { errorText, type JsonObject } from '../engine/contract/values.ts';
 import { translators } from './cases/index.ts';
 import { type Criterion, criterionOf, type Judgement, judge, repsFor } from './judge.ts';
 import { type Origin, originOf } from './origin.ts';
@@ -13,7 +13,7 @@ export interface Row {
   from: Origin;
   source: string;
   metric: string;
-  parameters: Record<string, unknown>;
+  parameters: JsonObject;
   expected: Figure;
   ours: Outcome | null;
   verdict: Judgement;

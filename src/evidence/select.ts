@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import type { JsonObject } from '../engine/contract/values.ts';
 import { decodeText } from '../input/decode.ts';
 import bundled from './cases.json';
 import { experiments } from './experiments/index.ts';
@@ -13,7 +14,7 @@ export function readCases(file?: string): Case[] {
   const json: unknown = JSON.parse(decodeText(readFileSync(file)));
   if (!Array.isArray(json) || json.length === 0)
     throw new Error(`--cases: ${file}; expected a non-empty JSON array of cases`);
-  return json.map((item: Record<string, unknown> | null, i) => {
+  return json.map((item: JsonObject | null, i) => {
     for (const [key, type] of Object.entries(REQUIRED))
       if (!item?.[key] || typeof item[key] !== type)
         throw new Error(`--cases: case ${i} has no ${key}; expected a JSON ${type}`);

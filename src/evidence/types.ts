@@ -1,4 +1,5 @@
 import type { Scenario } from '../engine/contract/scenario.ts';
+import type { JsonObject } from '../engine/contract/values.ts';
 
 /** How far the engine's value may differ from the reference. */
 export type Tolerance =
@@ -13,9 +14,6 @@ export type Tolerance =
   /** At most or at least `value`, which defaults to the reference. */
   | { type: 'le' | 'ge'; value?: number };
 
-/** A case's description of its experiment, such as { system: "M/M/1", lam: 0.8 }, or part of an engine scenario. */
-export type Fields = Record<string, unknown>;
-
 export type Figure = number | boolean | string | readonly Figure[];
 
 /** A published result or closed form, as in cases.json. */
@@ -23,7 +21,7 @@ export interface Case {
   id: string;
   family: string;
   /** The experiment, in the source's own terms. It is no engine scenario, so translators call it `fields`. */
-  scenario: Fields;
+  scenario: JsonObject;
   /** What is measured, in words. */
   metric: string;
   expected: Figure;
@@ -60,7 +58,7 @@ export interface Outcome {
   /** How each of several values is compared, if not all in the same way. */
   criteria?: readonly string[];
   /** One of the simulated runs, which the page can open. */
-  scenario?: Scenario | Record<string, unknown>;
+  scenario?: Scenario | JsonObject;
   /** How the source was interpreted, or why the value differs. */
   reading?: string;
 }

@@ -1,20 +1,19 @@
 import { catalog } from '../../engine/catalog.ts';
-import { checkValue, show } from '../../engine/contract/values.ts';
+import { checkValue, type JsonObject, show } from '../../engine/contract/values.ts';
 import type { ByPath } from './study.ts';
 import { PROGRAM_ID, programFamilies, type ProgramFamily } from '../../engine/contract/program.ts';
 
-type Json = Record<string, unknown>;
-
-const isObject = (value: unknown): value is Json => typeof value === 'object' && value !== null;
+const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null;
 
 /** A shallow copy. Only objects on a changed path are copied. */
-const copyOf = (json: Json): Json => (Array.isArray(json) ? (json.slice() as unknown as Json) : { ...json });
+const copyOf = (json: JsonObject): JsonObject =>
+  Array.isArray(json) ? (json.slice() as unknown as JsonObject) : { ...json };
 
 /**
  * Returns a scenario's JSON with values set by path, without validating it. A replaced module keeps the
  * parameters that its replacement also accepts, so that designs share prices and budgets.
  */
-export function patched(scenario: unknown, given: ByPath): Json {
+export function patched(scenario: unknown, given: ByPath): JsonObject {
   if (!isObject(scenario)) throw new RangeError(`scenario: ${show(scenario)}; expected an object`);
   const copy = copyOf(scenario);
   const values = { ...impliedProgramIds(scenario, given), ...given };
@@ -35,20 +34,20 @@ export function patched(scenario: unknown, given: ByPath): Json {
  * Replaces each object along a path by a copy, and returns the last one, which can then be changed. Missing
  * objects are created, and missing lists too, as for "faults.0".
  */
-function copyAlongPath(root: Json, keys: readonly string[]): Json {
+function copyAlongPath(root: JsonObject, keys: readonly string[]): JsonObject {
   let parent = root;
   for (const [i, key] of keys.entries()) {
     const child = Object.hasOwn(parent, key) ? parent[key] : undefined;
     const isNextAnIndex = /^\d+$/.test(keys[i + 1]);
     if (isObject(child)) parent[key] = copyOf(child);
     else parent[key] = isNextAnIndex ? [] : {};
-    parent = parent[key] as Json;
+    parent = parent[key] as JsonObject;
   }
   return parent;
 }
 
 /** Setting a path such as "protocol.source" selects a program, unless the module has such a parameter. */
-function impliedProgramIds(scenario: Json, values: ByPath): ByPath {
+function impliedProgramIds(scenario: JsonObject, values: ByPath): ByPath {
   const hasSourceParameter = (family: ProgramFamily): boolean => {
     const id = String(valueAt(scenario, `${family}.id`));
     return catalog[family].get(id)?.params.source !== undefined;
@@ -59,7 +58,7 @@ function impliedProgramIds(scenario: Json, values: ByPath): ByPath {
   return Object.fromEntries(families.map((family) => [`${family}.id`, PROGRAM_ID]));
 }
 
-function dropUnsupportedParameters(choice: Json, family: string, id: unknown): void {
+function dropUnsupportedParameters(choice: JsonObject, family: string, id: unknown): void {
   if (!Object.hasOwn(catalog, family)) return;
   const params = catalog[family as keyof typeof catalog].get(String(id))?.params ?? {};
   for (const [key, value] of Object.entries(choice))

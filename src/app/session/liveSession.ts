@@ -8,6 +8,7 @@ import { errorText } from '../../engine/contract/values.ts';
 import type { SessionOptions } from '../../engine/session/session.ts';
 import type { Connection } from '../../worker/session/connection.ts';
 import type { OpenedSession } from '../../worker/session/service.ts';
+import { delay } from '../common/delay.ts';
 import { Listeners } from './listeners.ts';
 import { LiveData } from './liveData.ts';
 import { inspectMessage } from './messageInspection.ts';
@@ -290,7 +291,7 @@ export class LiveSession implements RunSource {
 
   private async sendLatestSet(path: string): Promise<void> {
     const wait = (this.lastSetAt.get(path) ?? -Infinity) + SET_INTERVAL_MS - performance.now();
-    if (wait > 0) await new Promise((resolve) => setTimeout(resolve, wait));
+    if (wait > 0) await delay(wait);
     await this.enqueue(async () => {
       const waiting = this.waitingSets.get(path);
       this.waitingSets.delete(path);

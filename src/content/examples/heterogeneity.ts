@@ -5,11 +5,10 @@
  */
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { taskStream, teamNetwork } from './teamSettings.ts';
+import { MAJORITY_VOTE, taskStream, teamNetwork } from './teamSettings.ts';
 
 // Names for published ids.
 const EQUAL_SKILLS = 'alike';
-const MAJORITY_VOTE = 'alike';
 const ALLOCATION = { firstAvailable: 'turn', mostSkilled: 'skill' };
 
 const parallelSubtasks = { ...taskStream, shape: 'apart' };

@@ -42,10 +42,6 @@ export const yesIfWorse = { ahead: 'No', behind: 'Yes' } as const;
 export const messagesSent: MetricLabel = { id: 'world.sent', label: 'Messages sent', unit: '' };
 export const bytesSent: MetricLabel = { id: 'world.bytes', label: 'Bytes sent', unit: 'B' };
 
-/** Values of `architecture.voting`. */
-export const MAJORITY_VOTE = 'alike';
-export const REPUTATION_VOTE = 'record';
-
 /** A random graph in which no two agents are linked. */
 export const noLinks: Patch = {
   'topology.id': 'gnp',

@@ -5,6 +5,7 @@
  */
 import type { Graph } from '../../engine/contract/graph.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
+import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { fiedlerVector } from '../../engine/math/graphs/spectrum.ts';
 import type { PairwiseAveragingState } from '../../engine/modules/protocols/aggregation/pairwiseAveraging.ts';
@@ -14,7 +15,7 @@ import { layerState } from '../layerState.ts';
 import { singleUpdate } from '../simulation.ts';
 import { meanOf, replicate } from '../summary.ts';
 import { algebraicConnectivity } from '../theory/graphs/spectrum.ts';
-import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { LATENCY_SECONDS, network, parseInitialValues } from './averagingScenarios.ts';
 import { buildCaseGraph, parseGraphSpec, createGraphScenario } from './graphs.ts';
 import { linearConsensusCase } from './linearRounds.ts';
@@ -85,7 +86,7 @@ const maxEstimateError = ({ s, w, truth }: PushSumState): number =>
   s.reduce((max, value, i) => Math.max(max, Math.abs(value / w[i] - truth.mean)), 0);
 
 /** The largest relative error of Σ s and Σ w at the end of a round, when no message is in flight. */
-function maxMassError(scenario: Fields, rounds: number): number {
+function maxMassError(scenario: JsonObject, rounds: number): number {
   const world = openWorld(scenario);
   const { s, w, truth } = layerState<PushSumState>(world);
   let worst = 0;
@@ -147,7 +148,7 @@ function pairwiseCase({ scenario: fields, metric }: Case, { reps, seed }: Effort
  * The factor by which one tick shrinks the expected values along the Fiedler vector, which is the direction
  * that decays most slowly. The runs start on that vector.
  */
-function measureSlowestDecay(scenario: Fields, graph: Graph, { reps, seed }: Effort): Outcome {
+function measureSlowestDecay(scenario: JsonObject, graph: Graph, { reps, seed }: Effort): Outcome {
   const ticks = graph.n;
   const fiedler = atOnce(fiedlerVector(graph));
   const projectOntoFiedler = (runSeed: number): number => {
@@ -163,7 +164,7 @@ function measureSlowestDecay(scenario: Fields, graph: Graph, { reps, seed }: Eff
 }
 
 /** The mean factor by which one tick multiplies the disagreement. */
-function meanContraction(scenario: Fields): number {
+function meanContraction(scenario: JsonObject): number {
   const world = openWorld(scenario, [], { checks: false });
   const { x, truth } = layerState<PairwiseAveragingState>(world);
   const disagreement = (): number => x.reduce((sum, value) => sum + (value - truth.mean) ** 2, 0);

@@ -3,6 +3,7 @@
  * in the source's own terms, such as { arms: [0.9, 0.6], algorithm: "eps0.1", T: 1000 }: each arm's mean reward, the
  * learner and the number of steps.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { BanditState } from '../../engine/modules/environments/rl/bandit/index.ts';
 import { ucbRegretBound } from '../../engine/modules/environments/rl/bandit/theory.ts';
@@ -19,7 +20,7 @@ import {
 } from '../summary.ts';
 import { laiRobbinsConstant } from '../theory/bandits.ts';
 import { advanceToStep } from '../simulation.ts';
-import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 /** The arms of the cooperative cases, used if a case gives none. */
 const DEFAULT_ARMS = [0.7, 0.5, 0.5, 0.4];
@@ -43,12 +44,12 @@ export const banditCases: Translator = (testCase, effort) => {
   return null;
 };
 
-const parseArms = ({ arms }: Fields): number[] => (Array.isArray(arms) ? arms.map(Number) : DEFAULT_ARMS);
+const parseArms = ({ arms }: JsonObject): number[] => (Array.isArray(arms) ? arms.map(Number) : DEFAULT_ARMS);
 
 /**
  * Translates "eps0.1", "eps-greedy 0.1", "UCB1 …", "Thompson" or "EXP3 gamma=0.1" into learner parameters.
  */
-function parseLearner(fields: Fields): Fields | null {
+function parseLearner(fields: JsonObject): JsonObject | null {
   const text = textOf(fields.algorithm ?? fields.learner) || 'UCB1';
   if (/^(eps|ε)/i.test(text)) {
     // The number after "eps", "epsilon" or "ε", with or without "-greedy".
@@ -68,9 +69,9 @@ function parseLearner(fields: Fields): Fields | null {
   return null;
 }
 
-const isGaussian = ({ reward }: Fields): boolean => /gauss|normal/i.test(textOf(reward));
+const isGaussian = ({ reward }: JsonObject): boolean => /gauss|normal/i.test(textOf(reward));
 
-function banditScenario(fields: Fields, learner: Fields, agents: number, seed: number): Fields {
+function banditScenario(fields: JsonObject, learner: JsonObject, agents: number, seed: number): JsonObject {
   const deviation = numberIn(textOf(fields.reward), '(?:sd|sigma|deviation)');
   const loss = Number(fields.loss ?? 0);
   return {
@@ -97,13 +98,13 @@ function regretsAfter(world: World, steps: number): Float64Array {
 }
 
 /** The mean regret of the agents in one run. */
-const meanRegret = (scenario: Fields, steps: number): number =>
+const meanRegret = (scenario: JsonObject, steps: number): number =>
   meanOf(regretsAfter(openWorld(scenario, [], { checks: false }), steps)).value;
 
 /** The regret of each of `reps` independent agents after each number of steps. */
 function independentRegrets(
-  fields: Fields,
-  learner: Fields,
+  fields: JsonObject,
+  learner: JsonObject,
   steps: readonly number[],
   { reps, seed }: Effort,
 ): Float64Array[] {
@@ -175,7 +176,7 @@ function slopeCase(testCase: Case, effort: Effort): Outcome | null {
 }
 
 /** The relative range of mean regret across group sizes, for agents that share nothing. */
-function invarianceCase(fields: Fields, { reps, seed }: Effort): Outcome | null {
+function invarianceCase(fields: JsonObject, { reps, seed }: Effort): Outcome | null {
   const learner = parseLearner(fields);
   const sizes = Array.isArray(fields.agents) ? fields.agents.map(Number) : [1, 4, 16];
   if (learner === null) return null;

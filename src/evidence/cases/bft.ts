@@ -2,6 +2,7 @@
  * Runs the cases of cases.json on Byzantine fault tolerance. A case is a reference figure, with its experiment
  * described in the source's own terms.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { verdictOf } from '../../engine/kernel/outcome.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import {
@@ -16,7 +17,7 @@ import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { singleUpdate } from '../simulation.ts';
 import { captureNumbers, meanOf, textOf } from '../summary.ts';
-import type { Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Effort, Outcome, Translator } from '../types.ts';
 import type { State as HotStuffState } from '../../engine/modules/protocols/byzantine/hotstuff/state.ts';
 import type { State as OralState } from '../../engine/modules/protocols/byzantine/oralMessages/state.ts';
 
@@ -51,7 +52,7 @@ export const bftCases: Translator = ({ scenario: fields, metric }, effort) => {
 };
 
 /** A scenario with `limit` requests, so far apart that each completes long before the next. */
-const isolatedRequests = (agents: number, seed: number, protocol: Fields, limit: number): Fields => ({
+const isolatedRequests = (agents: number, seed: number, protocol: JsonObject, limit: number): JsonObject => ({
   version: 1,
   seed,
   agents,
@@ -61,7 +62,7 @@ const isolatedRequests = (agents: number, seed: number, protocol: Fields, limit:
   environment: { id: 'records', limit, rate: 0.02, timeoutSeconds: 1000 },
 });
 
-function runToCompletion(scenario: Fields): World {
+function runToCompletion(scenario: JsonObject): World {
   const world = openWorld(scenario);
   const maxSeconds = 1e5;
   const maxWork = 1e7;
@@ -71,7 +72,7 @@ function runToCompletion(scenario: Fields): World {
   return world;
 }
 
-function runOneRequest(n: number, seed: number): { messages: number; scenario: Fields } {
+function runOneRequest(n: number, seed: number): { messages: number; scenario: JsonObject } {
   const scenario = isolatedRequests(n, seed, { id: 'pbft', statusDelays: NEVER }, 1);
   return { messages: runToCompletion(scenario).wire.sent, scenario };
 }
@@ -140,7 +141,7 @@ function oralMessages(n: number, m: number, seed: number): Outcome {
  * PBFT under an equivocating first primary and colluding backups, on a network that delays, reorders,
  * duplicates and loses.
  */
-function byzantineScenario(agents: number, liars: number, seed: number): Fields {
+function byzantineScenario(agents: number, liars: number, seed: number): JsonObject {
   return {
     version: 1,
     seed,
@@ -154,7 +155,7 @@ function byzantineScenario(agents: number, liars: number, seed: number): Fields 
 }
 
 /** Whether an invariant is violated within the given simulated time. */
-function violatesSafety(scenario: Fields, seconds: number): boolean {
+function violatesSafety(scenario: JsonObject, seconds: number): boolean {
   const world = openWorld(scenario);
   const maxWork = 1e6;
   world.advance(seconds, maxWork);
@@ -162,7 +163,7 @@ function violatesSafety(scenario: Fields, seconds: number): boolean {
 }
 
 /** Counts the runs in which honest replicas conflict. The case asks for f or f + 1 Byzantine replicas. */
-function countConflicts(fields: Fields, { seed }: Effort): Outcome {
+function countConflicts(fields: JsonObject, { seed }: Effort): Outcome {
   const sizes = (Array.isArray(fields.n) ? fields.n : [fields.n]).map(Number);
   const seeds = Number(fields.seeds ?? 1000);
   const faultDescription = textOf(fields.byzantine);

@@ -2,6 +2,7 @@
  * Runs the cases of cases.json on determinism. A case is a reference figure, with its experiment described in the
  * source's own terms.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { openWorld } from '../../engine/open.ts';
 import { catalog } from '../../engine/catalog.ts';
 import { fingerprint } from '../../analysis/conformance/worlds.ts';
@@ -14,7 +15,7 @@ const MAX_SECONDS = 20;
 const MAX_WORK = 20_000;
 
 /** Cycles through all protocols and several topologies, with message loss, duplication and crashes. */
-function createScenario(i: number): Record<string, unknown> {
+function createScenario(i: number): JsonObject {
   const protocols = [...catalog.protocol.keys()];
   const topologies = ['complete', 'ring', 'watts-strogatz', 'star', 'random-regular'];
   return {

@@ -3,6 +3,7 @@
  * source's own terms. An outbreak is simulated as the spread of one fact. The environment's `witnesses` is the fraction
  * of agents that start infective, where 0 means a single agent.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { EpidemicState } from '../../engine/modules/protocols/epidemics/compartments.ts';
 import { openWorld } from '../../engine/open.ts';
@@ -12,7 +13,7 @@ import { captureNumbers, meanOf, numberIn, replicate, replicateWithin, textOf } 
 import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { readArrivalTimes } from './spread.ts';
 
-type SizedScenario = Record<string, unknown> & { agents: number };
+type SizedScenario = JsonObject & { agents: number };
 
 /**
  * The mean infectious period. It is far above the latency, so that contacts are effectively instantaneous.

@@ -3,6 +3,7 @@
  * in the source's own terms. In them, W names the mixing weights, n counts the agents and f the Byzantine ones.
  */
 import { atOnce } from '../../engine/contract/resumable.ts';
+import type { JsonObject } from '../../engine/contract/values.ts';
 import {
   krumAdmits,
   krumOrder,
@@ -22,7 +23,7 @@ import { modelState } from '../experiments/federated/runs.ts';
 import { meanOf, numberIn, replicate } from '../summary.ts';
 import { secondLargestModulus } from '../theory/graphs/spectrum.ts';
 import { maximumDegreeWeights } from '../theory/graphs/weights.ts';
-import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { buildCaseGraph } from './graphs.ts';
 
 /** Rounds after which a run without noise has converged, unless the case states a number. */
@@ -63,8 +64,8 @@ interface Objectives {
 function quadraticScenario(
   agents: number,
   { curvatures, minima, noise = 0 }: Objectives,
-  learner: Fields,
-): Fields {
+  learner: JsonObject,
+): JsonObject {
   return {
     version: 1,
     seed: 1,
@@ -94,7 +95,7 @@ function fedAvgCase({ scenario: fields, metric }: Case): Outcome {
   const start = Number(fields.x0 ?? 0);
   const world = openWorld({
     ...scenario,
-    environment: { ...(scenario.environment as Fields), start },
+    environment: { ...(scenario.environment as JsonObject), start },
   });
   const rounds = Number(fields.rounds ?? FEDAVG_ROUNDS);
   const values: number[] = [];
@@ -129,7 +130,7 @@ function decentralizedSgdCase({ scenario: fields, metric }: Case): Outcome | nul
 }
 
 /** The time averages of the variance among the agents' models, and of the square of their mean. */
-function measureVariances(world: World, scenario: Fields): Outcome {
+function measureVariances(world: World, scenario: JsonObject): Outcome {
   const { n } = world;
   let consensusError = 0;
   let meanModelSquare = 0;

@@ -1,7 +1,7 @@
 // Reads the two-player matrix game that a case of cases.json names or lists. games.ts runs it.
 
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { numberInOr, textOf } from '../summary.ts';
-import type { Fields } from '../types.ts';
 
 export type Matrix = number[][];
 
@@ -9,7 +9,7 @@ export const isMatrix = (value: unknown): value is Matrix => Array.isArray(value
 
 export interface Game {
   /** The scenario's environment that plays this game. */
-  environment: Fields;
+  environment: JsonObject;
   /** Each player's payoffs, by the row player's action and then the column player's. */
   row: Matrix;
   column: Matrix;
@@ -25,7 +25,7 @@ function customGame(payoffs: Matrix, kind: 'common' | 'symmetric' | 'opposite'):
 }
 
 /** The game that a case gives as a common-payoff matrix or by name. Null if the name is unknown. */
-export function parseGame(fields: Fields): Game | null {
+export function parseGame(fields: JsonObject): Game | null {
   if (isMatrix(fields.game)) return customGame(fields.game, 'common');
   if (isMatrix(fields.payoff)) return customGame(fields.payoff, 'common');
   const text = textOf(fields.game).toLowerCase();

@@ -3,6 +3,7 @@
  * free text, from which regular expressions pick the words that matter: for example, { game: "hawk-dove", dynamics:
  * "replicator from x0=0.9" }. A `Game` has the payoff matrices of the `row` player and of the `column` player.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { ReplicatorMemory } from '../../engine/modules/learners/games/replicator.ts';
 import { openWorld } from '../../engine/open.ts';
@@ -10,7 +11,7 @@ import { greedyAction, learnerMemory, rlScenario } from '../experiments/learning
 import { advanceToStep } from '../simulation.ts';
 import { numberInOr, textOf } from '../summary.ts';
 import { additiveProjection, greedyJointAction, twoStepAdditiveChoice } from '../theory/additiveValues.ts';
-import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { type Game, isMatrix, parseGame } from './gameSpecs.ts';
 
 /** Plays before the greedy joint action is read, if a case gives no number. */
@@ -37,7 +38,7 @@ export const gameCases: Translator = (testCase, effort) => {
 };
 
 /** The learner module that a case names, with Boltzmann exploration. Null if the name is unknown. */
-function parseLearner(fields: Fields): Fields | null {
+function parseLearner(fields: JsonObject): JsonObject | null {
   const text = textOf(fields.learner).toLowerCase();
   const common = {
     exploration: 'boltzmann',
@@ -103,7 +104,7 @@ function convergenceCase({ scenario: fields, metric }: Case, { reps, seed }: Eff
 }
 
 /** For each population, the fraction that plays the first action at the start. */
-function parseInitialFractions(fields: Fields, dynamics: string): number[] {
+function parseInitialFractions(fields: JsonObject, dynamics: string): number[] {
   if (dynamics.includes('infinitesimal')) return [0.5 + SMALL_ORBIT_RADIUS, 0.5];
   if (Array.isArray(fields.x0)) return fields.x0.map(Number);
   return [Number(fields.x0 ?? numberInOr(dynamics, 'x0', DEFAULT_INITIAL_FRACTION))];

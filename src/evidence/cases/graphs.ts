@@ -2,6 +2,7 @@
  * Reads the graph that a case of cases.json describes, in fields or in words such as "ring of 20", and builds it.
  */
 import { catalog } from '../../engine/catalog.ts';
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { completeScenario } from '../../engine/scenario/parse.ts';
 import type { Choice } from '../../engine/contract/scenario.ts';
@@ -10,7 +11,6 @@ import type { Topology } from '../../engine/contract/topology.ts';
 import { singleUpdate } from '../simulation.ts';
 import { numberIn } from '../summary.ts';
 import { atOnce } from '../../engine/contract/resumable.ts';
-import type { Fields } from '../types.ts';
 
 /** The size and topology of a graph, translated from an evidence case. */
 export interface GraphSpec {
@@ -19,7 +19,7 @@ export interface GraphSpec {
 }
 
 /** Looks up each name as a numeric field, then as a word followed by a number in the text. NaN if absent. */
-function findNumber(fields: Fields, text: string, ...names: string[]): number {
+function findNumber(fields: JsonObject, text: string, ...names: string[]): number {
   for (const name of names) {
     if (typeof fields[name] === 'number') return fields[name];
     // "mean_degree" also matches "mean degree" and "mean-degree".
@@ -33,14 +33,17 @@ function findNumber(fields: Fields, text: string, ...names: string[]): number {
 /**
  * The graph size, given as n or directly after the keyword: "ring20", "ring 100", "ring n=16", "ring of 20".
  */
-function findSize(fields: Fields, text: string, keyword: string): number {
+function findSize(fields: JsonObject, text: string, keyword: string): number {
   const explicit = findNumber(fields, text, 'n');
   if (!Number.isNaN(explicit)) return explicit;
   return numberIn(text, `${keyword}(?: of)?`);
 }
 
 /** Parses a case's graph from its fields and description. Returns null for an unsupported graph. */
-export function parseGraphSpec(fields: Fields, text: string = String(fields.graph ?? '')): GraphSpec | null {
+export function parseGraphSpec(
+  fields: JsonObject,
+  text: string = String(fields.graph ?? ''),
+): GraphSpec | null {
   const description = text.toLowerCase();
   const spec = parseRandomGraph(fields, description) ?? parseFixedGraph(fields, description);
   // The size is NaN if the case gives none.
@@ -48,7 +51,7 @@ export function parseGraphSpec(fields: Fields, text: string = String(fields.grap
 }
 
 /** Watts–Strogatz ("WS"), Barabási–Albert ("BA") and Erdős–Rényi ("ER" or "G(n, p)") graphs. */
-function parseRandomGraph(fields: Fields, description: string): GraphSpec | null {
+function parseRandomGraph(fields: JsonObject, description: string): GraphSpec | null {
   const agents = findNumber(fields, description, 'n');
   if (/\bws\b|watts/.test(description)) {
     const eachSide = findNumber(fields, description, 'k') / 2;
@@ -63,7 +66,7 @@ function parseRandomGraph(fields: Fields, description: string): GraphSpec | null
   return /\ber\b|erd|g\(n/.test(description) ? parseErdosRenyi(fields, description) : null;
 }
 
-function parseErdosRenyi(fields: Fields, description: string): GraphSpec {
+function parseErdosRenyi(fields: JsonObject, description: string): GraphSpec {
   // The letters in the name "G(n, p)" must not be taken for parameters.
   const parameters = description.replace(/g\(n, ?p\)/, '');
   const n = findNumber(fields, parameters, 'n');
@@ -77,7 +80,7 @@ function parseErdosRenyi(fields: Fields, description: string): GraphSpec {
 }
 
 /** Graphs without randomness, such as "hypercube 4" (by dimension), "torus 6x6" and "ring of 20". */
-function parseFixedGraph(fields: Fields, description: string): GraphSpec | null {
+function parseFixedGraph(fields: JsonObject, description: string): GraphSpec | null {
   const dimension = /hypercube\s?(\d+)/.exec(description)?.[1];
   if (dimension) return { agents: 2 ** Number(dimension), topology: { id: 'hypercube' } };
   const lattice = /(grid|torus)\s?(\d+)\s?[x×]\s?(\d+)/.exec(description);
@@ -110,7 +113,7 @@ export function buildCaseGraph(spec: GraphSpec, seed: number): Graph {
 }
 
 /** A scenario that displays the graph, for the link beside a measurement. */
-export const createGraphScenario = (spec: GraphSpec, seed: number): Record<string, unknown> => ({
+export const createGraphScenario = (spec: GraphSpec, seed: number): JsonObject => ({
   version: 1,
   seed,
   ...spec,

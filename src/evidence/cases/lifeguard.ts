@@ -3,6 +3,7 @@
  * experiment described in the source's own terms.
  */
 import type { Command } from '../../engine/contract/command.ts';
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { openWorld } from '../../engine/open.ts';
 import { singleUpdate } from '../simulation.ts';
 import type { Case, Effort, Outcome } from '../types.ts';
@@ -38,7 +39,7 @@ export function lifeguardRatio({ metric }: Case, { seed }: Effort): Outcome | nu
   };
 }
 
-const createScenario = (protocol: Record<string, unknown>, seed: number): Record<string, unknown> => ({
+const createScenario = (protocol: JsonObject, seed: number): JsonObject => ({
   version: 1,
   seed,
   agents: AGENTS,
@@ -48,7 +49,7 @@ const createScenario = (protocol: Record<string, unknown>, seed: number): Record
   environment: singleUpdate,
 });
 
-function countFalseDeaths(protocol: Record<string, unknown>, seed: number): number {
+function countFalseDeaths(protocol: JsonObject, seed: number): number {
   const world = openWorld(createScenario(protocol, seed), createSlowdowns(), { checks: false });
   world.advance(RUN_SECONDS);
   return world.notes.filter(({ kind, agent }) => kind === 'false death' && (agent ?? 0) >= SLOW_MEMBERS)

@@ -3,6 +3,7 @@
  * the source's own terms.
  */
 import type { Command } from '../../engine/contract/command.ts';
+import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { LinearConsensusState } from '../../engine/modules/protocols/aggregation/linearConsensus.ts';
 import { openWorld } from '../../engine/open.ts';
@@ -11,7 +12,7 @@ import { secondLargestEigenvalue, secondLargestModulus } from '../theory/graphs/
 import { maximumDegreeWeights, metropolisWeights } from '../theory/graphs/weights.ts';
 import { singleUpdate } from '../simulation.ts';
 import { captureNumbers } from '../summary.ts';
-import type { Case, Effort, Fields, Outcome } from '../types.ts';
+import type { Case, Effort, Outcome } from '../types.ts';
 import { LATENCY_SECONDS, network, parseInitialValues } from './averagingScenarios.ts';
 import { buildCaseGraph, parseGraphSpec, type GraphSpec } from './graphs.ts';
 
@@ -63,14 +64,14 @@ export function linearConsensusCase({ scenario: fields, metric }: Case, { seed }
 }
 
 /** The graph from the case's `graph` field, or else from a name and size anywhere in its description. */
-function parseGraph(fields: Fields, description: string): GraphSpec | null {
+function parseGraph(fields: JsonObject, description: string): GraphSpec | null {
   const mentioned = /(?:ring|complete|star|hypercube)\s?\d*/.exec(description)?.[0];
   const named = parseGraphSpec(fields, String(fields.graph ?? mentioned ?? ''));
   return named ?? parseGraphSpec({}, description.replace(/weights.*/i, ''));
 }
 
 /** The protocol's parameters for the initial values. A stubborn agent never changes its value. */
-function parseStart(fields: Fields): Fields {
+function parseStart(fields: JsonObject): JsonObject {
   const { kept, others } = captureNumbers(STUBBORN, String(fields.stubborn ?? ''));
   if (kept === undefined) return parseInitialValues(String(fields.x0 ?? ''));
   // One agent starts at `high` and the others at `low`. `stubborn` is the number of stubborn agents.
@@ -90,7 +91,7 @@ function weightMatrix({ graphSpec, weights, seed }: Setup) {
   return weights === 'metropolis' ? metropolisWeights(graph) : maximumDegreeWeights(graph);
 }
 
-const consensusScenario = ({ graphSpec, weights, seed }: Setup, start: Fields) => ({
+const consensusScenario = ({ graphSpec, weights, seed }: Setup, start: JsonObject) => ({
   version: 1,
   seed,
   ...graphSpec,

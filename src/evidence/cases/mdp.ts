@@ -4,6 +4,7 @@
  * { env: "cliff walking", algorithm: "Q-learning", eps: 0.1 }.
  * The pursuit cases follow Tan (1993), in which hunters learn to catch prey, and a trial is an episode.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { boards, parseMap } from '../../engine/modules/environments/rl/gridMap.ts';
 import type { QTable } from '../../engine/modules/learners/shared/qTable.ts';
@@ -11,7 +12,7 @@ import { openWorld } from '../../engine/open.ts';
 import { episodeReturns, learnerMemory, rlScenario } from '../experiments/learning/runs.ts';
 import { captureNumbers, meanOf, numberIn, numberInOr, replicate, textOf } from '../summary.ts';
 import { greedySteps, gridProcess, optimalValues } from '../theory/valueIteration.ts';
-import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 /** Episodes after which Q-learning's greedy path is read. */
 const EPISODES_TO_LEARN = 3000;
@@ -42,7 +43,7 @@ function runEpisodes(world: World, episodes: number): void {
 }
 
 /** V* of the start state by value iteration, and the length of the greedy path that Q-learning learns. */
-function cliffOptimum({ env }: Fields, { seed }: Effort): Outcome {
+function cliffOptimum({ env }: JsonObject, { seed }: Effort): Outcome {
   const gamma = numberInOr(textOf(env), 'gamma', 1);
   const map = parseMap(boards.cliff.map);
   const process = gridProcess(map, boards.cliff);
@@ -68,7 +69,7 @@ function cliffOptimum({ env }: Fields, { seed }: Effort): Outcome {
 }
 
 /** Translates the textbook's algorithm names into learner parameters. */
-function parseLearner({ algorithm, eps, alpha, gamma, n, lambda, planning }: Fields): Fields | null {
+function parseLearner({ algorithm, eps, alpha, gamma, n, lambda, planning }: JsonObject): JsonObject | null {
   const text = textOf(algorithm)
     .toLowerCase()
     .replace(/[^a-z0-9λ]/g, '');
@@ -103,7 +104,7 @@ function cliffReturn({ scenario: fields, metric }: Case, { reps, seed }: Effort)
 }
 
 /** Translates a description such as "10x10 grid, 1 hunter 1 prey, visual depth 4" into an environment. */
-function parsePursuit(fields: Fields): { environment: Fields; agents: number } {
+function parsePursuit(fields: JsonObject): { environment: JsonObject; agents: number } {
   const text = textOf(fields.env).toLowerCase();
   const rules = [text, fields.borders, fields.order, fields.capture].map(textOf).join(' ').toLowerCase();
   const { hunterCount = 1 } = captureNumbers(/(?<hunterCount>\d+) hunter/, text);
@@ -162,7 +163,7 @@ function pursuitCase({ scenario: fields, metric }: Case, effort: Effort): Outcom
 }
 
 /** Tan's learner settings, unless the case overrides them. Its β is the learning rate, and T the temperature. */
-const tanLearner = ({ beta, alpha, gamma, T, temperature }: Fields): Fields => ({
+const tanLearner = ({ beta, alpha, gamma, T, temperature }: JsonObject): JsonObject => ({
   id: 'q-learning',
   exploration: 'boltzmann',
   temperature: Number(temperature ?? T ?? 0.4),
@@ -172,7 +173,7 @@ const tanLearner = ({ beta, alpha, gamma, T, temperature }: Fields): Fields => (
 });
 
 /** Translates a case's policy description into sharing parameters. */
-function parseSharing(policy: string): Fields {
+function parseSharing(policy: string): JsonObject {
   if (policy.includes('episode')) return { shares: 'episode' };
   const every = numberIn(policy, 'every');
   if (/averag|exchange/.test(policy))
@@ -181,7 +182,7 @@ function parseSharing(policy: string): Fields {
 }
 
 /** The steps to a capture in each of `reps` episodes, which are run in batches to save opening a world for each. */
-function randomCaptureTimes(scenarioFor: (seed: number) => Fields, { reps, seed }: Effort): Float64Array {
+function randomCaptureTimes(scenarioFor: (seed: number) => JsonObject, { reps, seed }: Effort): Float64Array {
   const steps = new Float64Array(reps);
   for (let first = 0; first < reps; first += HUNTS_PER_WORLD) {
     const world = openWorld(scenarioFor(seed + first), [], { checks: false });

@@ -2,6 +2,7 @@
  * Runs the cases of cases.json on failure detection. A case is a reference figure, with its experiment described in
  * the source's own terms, such as { protocol: "SWIM", n: 10, loss: 0 }.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import {
   currentPhi,
   type PhiAccrualState,
@@ -18,7 +19,7 @@ import { layerState } from '../layerState.ts';
 import { singleUpdate } from '../simulation.ts';
 import { meanOf, proportionOf, replicate } from '../summary.ts';
 import { failedProbe, messagesPerProbe } from '../theory/falseSuspicion.ts';
-import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { lifeguardRatio } from './lifeguard.ts';
 
 const PERIOD_SECONDS = 1;
@@ -45,7 +46,7 @@ export const membershipCases: Translator = (testCase, effort) => {
   return null;
 };
 
-const createSwimScenario = (n: number, protocol: Fields, network: Fields = {}): Fields => ({
+const createSwimScenario = (n: number, protocol: JsonObject, network: JsonObject = {}): JsonObject => ({
   version: 1,
   agents: n,
   topology: { id: 'complete' },
@@ -104,7 +105,7 @@ function measureMessagesPerProbe(setup: ProbeSetup, { reps, seed }: Effort): Out
 }
 
 /** Messages per member and period, over a whole number of periods. */
-function measureLoad(scenario: Fields, { seed, periods }: { seed: number; periods: number }): Outcome {
+function measureLoad(scenario: JsonObject, { seed, periods }: { seed: number; periods: number }): Outcome {
   const seeded = { ...scenario, seed };
   const world = openWorld(seeded, [], { checks: false });
   world.advance(periods * PERIOD_SECONDS - INSTANT_SECONDS);
@@ -165,7 +166,7 @@ function runProbes(
   { n, loss, indirect }: ProbeSetup,
   probes: number,
   seed: number,
-): { counts: SwimCounts; scenario: Fields } {
+): { counts: SwimCounts; scenario: JsonObject } {
   const protocol = { selection: 'random', indirect, suspicionMultiplier: 1000, buddy: true };
   const scenario = { ...createSwimScenario(n, protocol, { loss }), seed };
   const world = openWorld(scenario, [], { checks: false });
@@ -184,7 +185,7 @@ function phiAccrualCase({ scenario: fields, metric }: Case, effort: Effort): Out
 const createPhiScenario = (
   detector: Pick<Values, 'periodSeconds' | 'deviationSeconds' | 'threshold'>,
   seed: number,
-): Fields => ({
+): JsonObject => ({
   version: 1,
   seed,
   agents: 2,
@@ -195,7 +196,7 @@ const createPhiScenario = (
 });
 
 /** The suspicion level φ at a given time after the latest heartbeat. */
-function measurePhi(fields: Fields, { seed }: Effort): Outcome {
+function measurePhi(fields: JsonObject, { seed }: Effort): Outcome {
   const periodSeconds = Number(fields.mean_ms) / 1000;
   const deviationSeconds = Number(fields.std_ms) / 1000;
   const scenario = createPhiScenario({ periodSeconds, deviationSeconds, threshold: 16 }, seed);
@@ -211,7 +212,7 @@ function measurePhi(fields: Fields, { seed }: Effort): Outcome {
 }
 
 /** The share of heartbeat intervals with a false suspicion. In theory it is 10 to the power of −threshold. */
-function measureFalseSuspicions(fields: Fields, { reps, seed }: Effort): Outcome {
+function measureFalseSuspicions(fields: JsonObject, { reps, seed }: Effort): Outcome {
   const threshold = Number(fields.threshold);
   const scenario = createPhiScenario({ periodSeconds: 1, deviationSeconds: 0.1, threshold }, seed);
   const world = openWorld(scenario, [], { checks: false });
@@ -225,7 +226,7 @@ function measureFalseSuspicions(fields: Fields, { reps, seed }: Effort): Outcome
  * The timeouts that the engine's mitigations compute from a series of round trips. They use the RFC's
  * constants.
  */
-function retransmissionTimeoutCase(fields: Fields): Outcome | null {
+function retransmissionTimeoutCase(fields: JsonObject): Outcome | null {
   const { alpha, beta, K } = fields;
   if (alpha !== 1 / 8 || beta !== 1 / 4 || K !== 4) return null;
   const estimator = createRttEstimate();

@@ -3,6 +3,7 @@
  * source's own terms.
  */
 import { edgeCount, type Graph } from '../../engine/contract/graph.ts';
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { isConnected } from '../../engine/math/graphs/components.ts';
 import { meanOf, numberIn, replicate } from '../summary.ts';
@@ -13,13 +14,13 @@ import { diameter, meanPathLength } from '../theory/graphs/paths.ts';
 import { powerLawExponent } from '../theory/graphs/powerLaw.ts';
 import { criticalShare, type RemovalOrder, removeAgents } from '../theory/graphs/removal.ts';
 import { spectralRadius } from '../theory/graphs/spectrum.ts';
-import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 import { buildCaseGraph, parseGraphSpec, createGraphScenario, type GraphSpec } from './graphs.ts';
 
 /** The seed that built a graph, and the case that asks for the measurement. */
 interface Sample {
   seed: number;
-  fields: Fields;
+  fields: JsonObject;
   metric: string;
 }
 
@@ -113,12 +114,12 @@ function countGraphs({ tol }: Case, measureReps: number | undefined, { reps }: E
  * Fits the power-law exponent above the minimum degree in the case's text: "Hill/Clauset discrete approx on
  * k>=8".
  */
-function fitExponent(graph: Graph, fields: Fields): number {
+function fitExponent(graph: Graph, fields: JsonObject): number {
   const minDegree = numberIn(String(fields.estimator ?? '').replace('>=', ' '), 'k');
   return powerLawExponent(graph, Number.isNaN(minDegree) ? 8 : minDegree).exponent;
 }
 
-const parseRemovalOrder = (fields: Fields): RemovalOrder =>
+const parseRemovalOrder = (fields: JsonObject): RemovalOrder =>
   fields.removal === 'degree' ? 'degree' : 'random';
 
 function giantAfterRemoval(graph: Graph, { seed, fields }: Sample): number {

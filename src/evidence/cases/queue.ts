@@ -3,6 +3,7 @@
  * source's own terms, such as { system: "M/M/1 FCFS", lam: 0.8, mu: 1 } for arrivals at rate λ and service at rate μ.
  * In the setups that simulate them, `environment.services` holds one row: the mean seconds of work at each service.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { openWorld } from '../../engine/open.ts';
 import type { DeploymentState } from '../../engine/modules/architectures/services/state.ts';
 import type { RequestState } from '../../engine/modules/environments/workloads/requests/metrics.ts';
@@ -22,7 +23,7 @@ import {
 } from './serving.ts';
 import { layerState } from '../layerState.ts';
 import { meanOf, numberIn, replicate, textOf } from '../summary.ts';
-import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 /** Most cases run this many replicates, which gives their result a confidence interval. */
 const REPLICATES = 8;
@@ -152,7 +153,7 @@ function littlesLawCase({ seed }: Effort): Outcome {
 }
 
 /** N users who each think, visit every station once, and start again. */
-function closedNetworkCase(fields: Fields, { seed }: Effort): Outcome {
+function closedNetworkCase(fields: JsonObject, { seed }: Effort): Outcome {
   const description = textOf(fields.system);
   const demands = parseDemands(description);
   const think = numberIn(description, 'think');
@@ -174,7 +175,7 @@ function closedNetworkCase(fields: Fields, { seed }: Effort): Outcome {
 }
 
 /** The ratio of the mean sojourn with one queue per server to that with one shared queue. */
-function poolingCase(fields: Fields, { seed }: Effort): Outcome {
+function poolingCase(fields: JsonObject, { seed }: Effort): Outcome {
   const servers = Number(/M\/M\/(\d+)/.exec(textOf(fields.shared))?.[1]);
   const rate = numberIn(textOf(fields.shared), 'lam');
   const environment = { rate, services: [[1 / Number(fields.mu)]] };
@@ -198,7 +199,7 @@ function poolingCase(fields: Fields, { seed }: Effort): Outcome {
 }
 
 /** The mean attempts per request and the probability of success, when attempts fail independently. */
-function retryCase(fields: Fields, { seed }: Effort): Outcome {
+function retryCase(fields: JsonObject, { seed }: Effort): Outcome {
   const setup: ServiceSetup = {
     agents: 1,
     environment: { rate: 1, services: [[0]] },
@@ -217,7 +218,7 @@ function retryCase(fields: Fields, { seed }: Effort): Outcome {
 }
 
 /** Calls to the bottom service per client request, when it always fails and every layer retries. */
-function retryAmplificationCase(fields: Fields, { seed }: Effort): Outcome {
+function retryAmplificationCase(fields: JsonObject, { seed }: Effort): Outcome {
   const count = Number(fields.layers);
   const retries = Number(fields.retries_per_layer);
   const callSeconds = 0.001;
@@ -246,7 +247,7 @@ function retryAmplificationCase(fields: Fields, { seed }: Effort): Outcome {
 }
 
 /** A request that waits for all of its leaf calls: the chance that one is slow, or the mean of the slowest. */
-function fanOutCase(fields: Fields, { seed }: Effort): Outcome {
+function fanOutCase(fields: JsonObject, { seed }: Effort): Outcome {
   const leaves = Number(fields.fanout);
   if (fields.p_slow !== undefined)
     return { value: anySlowProbability(leaves, Number(fields.p_slow)), reps: 1 };
@@ -275,7 +276,7 @@ function formulaCase({ scenario: fields, metric }: Case): Outcome | null {
   return value === null ? null : { value, reps: 1 };
 }
 
-function evaluateFormula(fields: Fields, metric: string): number | null {
+function evaluateFormula(fields: JsonObject, metric: string): number | null {
   const n = Number(fields.n);
   if (fields.serial_fraction !== undefined) {
     const speedup = metric.startsWith('scaled') ? gustafson : amdahl;

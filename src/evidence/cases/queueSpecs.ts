@@ -3,8 +3,9 @@
  * runs the result. Kendall's notation names a queue as arrivals/service/servers, where M is exponential, D is
  * deterministic and G is any distribution.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { captureNumbers, numberIn, textOf } from '../summary.ts';
-import type { Case, Fields } from '../types.ts';
+import type { Case } from '../types.ts';
 import type { ServiceMeasurement, ServiceSetup } from './serving.ts';
 
 /** A common default deadline lets all metrics of one queue share a cached run. */
@@ -17,11 +18,11 @@ const SERVER_COUNT = /^M\/[A-Z]\/(\d+|inf)/;
 const KENDALL_NOTATION = /^M\/[A-Z]\/[^ ]+/;
 
 /** The arrival rate λ, from the key `lam` or from a description such as "tandem of 3 M/M/1, lam=0.5". */
-export const parseArrivalRate = ({ lam, system }: Fields): number =>
+export const parseArrivalRate = ({ lam, system }: JsonObject): number =>
   Number(lam ?? numberIn(textOf(system), 'lam'));
 
 /** The mean service time, given directly or as a rate μ. It is 1 if the case gives neither. */
-function parseMeanService({ mean_service: mean, mu, system }: Fields): number {
+function parseMeanService({ mean_service: mean, mu, system }: JsonObject): number {
   if (mean !== undefined) return Number(mean);
   if (mu !== undefined) return 1 / Number(mu);
   return 1 / (numberIn(textOf(system), 'mu') || 1);
@@ -63,7 +64,7 @@ function createQueueNetwork(
 }
 
 /** One queue in Kendall's notation. The key `K` limits the number of requests in the system. */
-function parseSingleQueue(fields: Fields, environment: ServiceSetup['environment']): ServiceSetup | null {
+function parseSingleQueue(fields: JsonObject, environment: ServiceSetup['environment']): ServiceSetup | null {
   const system = textOf(fields.system);
   const servers = SERVER_COUNT.exec(system)?.[1];
   const afterNotation = system.replace(KENDALL_NOTATION, '').trim();
@@ -96,7 +97,7 @@ export function parseDemands(description: string): number[] {
 }
 
 /** Parses the queue discipline that follows Kendall's notation. Returns null if it is not supported. */
-function parseDiscipline(description: string): Fields | null {
+function parseDiscipline(description: string): JsonObject | null {
   // First come, first served is the default.
   if (['', 'FCFS', 'FCFS one queue', '(K incl. in service)'].includes(description)) return {};
   if (description === 'processor sharing') return { discipline: 'sharing' };
@@ -107,7 +108,7 @@ function parseDiscipline(description: string): Fields | null {
  * Parses a service time distribution from its Kendall code or a description such as "deterministic, mean 1",
  * "50/50 exp(0.2)/exp(1.8), mean 1" or "ANY distribution with mean 1". Returns null if it is not supported.
  */
-function parseServiceTime(description: string, defaultMean: number, kendallCode = 'M'): Fields | null {
+function parseServiceTime(description: string, defaultMean: number, kendallCode = 'M'): JsonObject | null {
   const mean = numberIn(description, 'mean') || defaultMean;
   // A description overrides the letter in Kendall's notation.
   const code = description === '' ? kendallCode : undefined;

@@ -1,17 +1,17 @@
 /** The simulated cluster that the Raft cases share. */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { State } from '../../engine/modules/protocols/consensus/raft/state.ts';
 import { layerState } from '../layerState.ts';
-import type { Fields } from '../types.ts';
 
 export const raftState = (world: World): State => layerState<State>(world);
 
 /** A cluster with almost no background client load. Cases inject the commands they need. */
 export const clusterScenario = (
   n: number,
-  protocol: Fields,
-  network: Fields = { id: 'constant', meanSeconds: 0.0075 },
-): Fields => ({
+  protocol: JsonObject,
+  network: JsonObject = { id: 'constant', meanSeconds: 0.0075 },
+): JsonObject => ({
   version: 1,
   seed: 1,
   agents: n,

@@ -3,6 +3,7 @@
  * Ousterhout 2014), and when the followers' election timers fire.
  */
 import type { Protocol } from '../../engine/contract/protocol.ts';
+import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { createRaft } from '../../engine/modules/protocols/consensus/raft/index.ts';
@@ -10,7 +11,7 @@ import { REQUEST_VOTE } from '../../engine/modules/protocols/consensus/raft/mess
 import { LEADER } from '../../engine/modules/protocols/consensus/raft/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { captureNumbers, meanOf, quantileOf, replicate, replicateWithin, textOf } from '../summary.ts';
-import type { Case, Effort, Fields, Outcome } from '../types.ts';
+import type { Case, Effort, Outcome } from '../types.ts';
 import { clusterScenario, raftState } from './raftCluster.ts';
 
 /** A run stops waiting for a new leader after this long. */
@@ -31,7 +32,7 @@ const hasLeader = (world: World): boolean =>
  * The message delays of the reference values. cases.json calls the models "S" (constant delays) and "A" (exponential
  * network and disk delays). `reading` tells the user how the source was interpreted.
  */
-function delayModel(model: 'S' | 'A'): { network: Fields; protocol: Fields; reading: string } {
+function delayModel(model: 'S' | 'A'): { network: JsonObject; protocol: JsonObject; reading: string } {
   const reading =
     'Agent 0 starts as leader, just after a heartbeat. Downtime ends when a candidate has a majority.';
   if (model === 'S') return { network: { id: 'constant', meanSeconds: 0.0075 }, protocol: {}, reading };
@@ -59,7 +60,7 @@ interface Failover {
  * Crashes the leader at a random time after a heartbeat, and measures the time and candidacies until the next
  * leader.
  */
-function runFailover(scenario: Fields, minTimeout: number, seed: number): Failover {
+function runFailover(scenario: JsonObject, minTimeout: number, seed: number): Failover {
   // The crash is uniform within one heartbeat interval, which is half the shortest election timeout.
   const crashAt = (new Chance(seed, 'evidence/raft').uniform() * minTimeout) / 2;
   const world = openWorld({ ...scenario, seed }, [{ time: crashAt, do: 'crash', agent: 0 }], {
@@ -78,7 +79,7 @@ interface Cluster {
 }
 
 /** A case has the keys `n` and `timeout_ms`, or quotes the paper, as in "150-155 ms, 5 servers". */
-function parseCluster(fields: Fields): Cluster {
+function parseCluster(fields: JsonObject): Cluster {
   const quoted = textOf(fields.paper_setup);
   const stated = captureNumbers(/(?<servers>\d+) servers/, quoted);
   const servers = Number(fields.n ?? (stated.servers || DEFAULT_SERVERS));
@@ -123,7 +124,7 @@ export function measureDowntime({ scenario: fields, metric, tol }: Case, effort:
 }
 
 /** Crashes the leader at time 0, and returns the times in ms at which the first two followers time out. */
-function runUntilTwoTimeouts(scenario: Fields, seed: number): { firstMs: number; secondMs: number } {
+function runUntilTwoTimeouts(scenario: JsonObject, seed: number): { firstMs: number; secondMs: number } {
   const world = openWorld({ ...scenario, seed }, [{ time: 0, do: 'crash', agent: 0 }], { checks: false });
   world.advance(1, Infinity, () => raftState(world).elections >= 1);
   const firstMs = world.now * 1000;

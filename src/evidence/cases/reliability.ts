@@ -2,6 +2,7 @@
  * Runs the cases of cases.json on redundancy and error-correcting codes. A case is a reference figure, with its
  * experiment described in the source's own terms, such as { code: "repetition 3 majority", bit_error: 0.001 }.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { metricValues } from '../../engine/kernel/outcome.ts';
 import { openWorld } from '../../engine/open.ts';
 import { Chance } from '../../engine/math/chance.ts';
@@ -15,7 +16,7 @@ import { summarizeRuns, type ServiceSetup, serviceScenario, measureReplicates, W
 import { layerState } from '../layerState.ts';
 import { singleUpdate } from '../simulation.ts';
 import { captureNumbers, meanOf, numberIn, replicate, replicateWithin, textOf } from '../summary.ts';
-import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 const REPLICATES = 8;
 /** The failures and repairs in one replicate of the availability case. */
@@ -37,7 +38,7 @@ export const reliabilityCases: Translator = (testCase, effort) => {
   return value === null ? null : { value, reps: 1 };
 };
 
-function closedForm(fields: Fields, metric: string): number | null {
+function closedForm(fields: JsonObject, metric: string): number | null {
   const system = textOf(fields.system);
   const code = textOf(fields.code);
   const error = Number(fields.bit_error ?? fields.symbol_error);
@@ -104,7 +105,7 @@ function timeToFailureCase(testCase: Case, effort: Effort): Outcome | null {
 }
 
 /** The fraction of time for which one repairable agent is up. */
-function availabilityCase(fields: Fields, { seed }: Effort): Outcome {
+function availabilityCase(fields: JsonObject, { seed }: Effort): Outcome {
   const [up, down] = [Number(fields.mtbf), Number(fields.mttr)];
   const scenario = crashScenario(1, up, down);
   const shares = replicate(REPLICATES, seed, (runSeed) => {
@@ -120,7 +121,7 @@ function availabilityCase(fields: Fields, { seed }: Effort): Outcome {
 }
 
 /** Models sessions as an M/M/∞ queue, whose number in the system is the number of peers online. */
-function churnCase(fields: Fields, { seed }: Effort): Outcome {
+function churnCase(fields: JsonObject, { seed }: Effort): Outcome {
   const [rate, mean] = [Number(fields.arrivals_per_s), Number(fields.session_mean_s)];
   const setup: ServiceSetup = {
     agents: 1,
@@ -140,7 +141,7 @@ function churnCase(fields: Fields, { seed }: Effort): Outcome {
  * Stop-and-wait ARQ, as one service that retries a call to another over a lossy link. The values are the
  * transmissions per message, and the share of messages that arrive more than once.
  */
-function stopAndWaitCase(fields: Fields, { seed }: Effort): Outcome | null {
+function stopAndWaitCase(fields: JsonObject, { seed }: Effort): Outcome | null {
   const loss = Number(fields.loss_data);
   if (loss !== Number(fields.loss_ack)) return null;
   const setup: ServiceSetup = {

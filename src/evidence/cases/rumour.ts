@@ -3,12 +3,13 @@
  * on an update in each cycle until they lose interest. They do so after k contacts (counter) or with probability
  * 1/k per contact (coin), counting either every contact (blind) or only those that knew the update (feedback).
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import type { RumourState } from '../../engine/modules/protocols/dissemination/rumour/state.ts';
 import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { singleUpdate } from '../simulation.ts';
 import { captureNumbers, meanOf, textOf } from '../summary.ts';
-import type { Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Effort, Outcome, Translator } from '../types.ts';
 import { readArrivalTimes } from './spread.ts';
 
 const PERIOD_SECONDS = 2;
@@ -65,13 +66,13 @@ const measures: { pattern: RegExp; read: (run: RunResult) => number; isTotal?: b
 ];
 
 /** Raises the number of replicates to the case's own minimum, as in "reps": ">=1000". */
-function requiredEffort(fields: Fields, { reps, seed }: Effort): Effort {
+function requiredEffort(fields: JsonObject, { reps, seed }: Effort): Effort {
   const { minimum = 0 } = captureNumbers(/(?<minimum>\d+)/, textOf(fields.reps));
   return { reps: Math.max(reps, minimum), seed };
 }
 
 /** The protocol's parameters, from the case's keys (mode, feedback, coin, reset, …) or its `variant` text. */
-function parseVariant(fields: Fields): Record<string, string | number | boolean> {
+function parseVariant(fields: JsonObject): Record<string, string | number | boolean> {
   const variant = textOf(fields.variant).toLowerCase();
   const parseFlag = (key: string, phrase: RegExp): boolean =>
     key in fields ? fields[key] === true : phrase.test(variant);
@@ -97,7 +98,7 @@ function parseVariant(fields: Fields): Record<string, string | number | boolean>
 const runCache = new Map<string, RunResult[]>();
 
 /** Results are cached, because several cases read different metrics from the same runs. */
-function simulateCached(scenario: Record<string, unknown>, k: number, { reps, seed }: Effort): RunResult[] {
+function simulateCached(scenario: JsonObject, k: number, { reps, seed }: Effort): RunResult[] {
   const key = JSON.stringify([scenario, reps, seed]);
   const runs =
     runCache.get(key) ?? Array.from({ length: reps }, (_, r) => simulate({ ...scenario, seed: seed + r }, k));
@@ -105,7 +106,7 @@ function simulateCached(scenario: Record<string, unknown>, k: number, { reps, se
   return runs;
 }
 
-function simulate(scenario: Record<string, unknown>, k: number): RunResult {
+function simulate(scenario: JsonObject, k: number): RunResult {
   const world = openWorld(scenario, [], { checks: false });
   const state = layerState<RumourState>(world);
   // Blind senders lose interest as they send, so the run also waits for their last messages to arrive.

@@ -1,5 +1,6 @@
 // Simulates a queueing system as services that answer requests, for the cases on queues and reliability.
 
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { openWorld } from '../../engine/open.ts';
 import type { DeploymentState } from '../../engine/modules/architectures/services/state.ts';
 import { percentile } from '../../engine/modules/environments/workloads/requests/percentiles.ts';
@@ -15,8 +16,8 @@ const HOP_SECONDS = 0.0001;
 /** The settings of a service scenario that differ from the defaults. */
 export interface ServiceSetup {
   agents: number;
-  environment: Record<string, unknown>;
-  architecture: Record<string, unknown> & { id: 'monolith' | 'microservices' };
+  environment: JsonObject;
+  architecture: JsonObject & { id: 'monolith' | 'microservices' };
   loss?: number;
 }
 

@@ -2,6 +2,7 @@
  * Runs the cases of cases.json on gossip. A case is a reference figure, with its experiment described in the
  * source's own terms. A run spreads a single update, so `world.items.reached[0]` counts the agents that have it.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { readReceivedAt } from '../../engine/modules/environments/workloads/facts/arrivalTimes.ts';
 import type { FactsState } from '../../engine/modules/environments/workloads/facts/state.ts';
@@ -9,13 +10,13 @@ import { openWorld } from '../../engine/open.ts';
 import { layerState } from '../layerState.ts';
 import { singleUpdate } from '../simulation.ts';
 import { captureNumbers, meanOf, numberIn, quantileOf, replicateWithin, textOf } from '../summary.ts';
-import type { Case, Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Case, Effort, Outcome, Translator } from '../types.ts';
 
 /** When each agent received the newest update, or Infinity if it has not. */
 export const readArrivalTimes = (world: World): Float64Array =>
   readReceivedAt(layerState<FactsState>(world, 'environment'));
 
-type SizedScenario = Fields & { agents: number };
+type SizedScenario = JsonObject & { agents: number };
 
 /** The latency is far below the period, because the theory assumes that contacts are instantaneous. */
 const PERIOD_SECONDS = 1;
@@ -43,17 +44,17 @@ export const spreadCases: Translator = (testCase, effort) => {
   }
 };
 
-const parseMode = ({ mode }: Fields): string =>
+const parseMode = ({ mode }: JsonObject): string =>
   /push.?pull/.test(textOf(mode)) ? 'push-pull' : textOf(mode);
 
 /** A scenario without a protocol, with the case's graph (complete by default) and source agent. */
-function createBaseScenario(fields: Fields): SizedScenario {
+function createBaseScenario(fields: JsonObject): SizedScenario {
   const text = textOf(fields.graph ?? 'complete').toLowerCase();
   const agents = Number(fields.n ?? numberIn(text, 'n'));
   const id = ['star', 'ring', 'path', 'line', 'grid', 'complete'].find((name) => text.includes(name));
   if (id === undefined || !(agents > 0))
     throw new RangeError(`graph: ${text}, n: ${agents}; expected a known graph and a size`);
-  const topology: Fields = { id: id === 'line' ? 'path' : id };
+  const topology: JsonObject = { id: id === 'line' ? 'path' : id };
   const ringDegree = numberIn(text, 'degree');
   if (id === 'ring' && ringDegree >= 2) topology.eachSide = Math.floor(ringDegree / 2);
   // Agent 0 is the centre of a star.
@@ -143,7 +144,7 @@ function antiEntropyCase(testCase: Case, effort: Effort): Outcome | null {
   const scenario: SizedScenario = {
     ...setting,
     protocol: { id: 'anti-entropy', mode: parseMode(fields), periodSeconds: PERIOD_SECONDS },
-    environment: { ...(setting.environment as Fields), witnesses: 1 - susceptible },
+    environment: { ...(setting.environment as JsonObject), witnesses: 1 - susceptible },
   };
   const rounds = Number(fields.rounds ?? numberIn(metric, 'after'));
   const values = replicateWithin(testCase, effort, (seed) => {

@@ -2,6 +2,7 @@
  * Runs the cases of cases.json on voting. A case is a reference figure, with its experiment described in the
  * source's own terms.
  */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import type { PollState } from '../../engine/modules/protocols/opinions/polling/state.ts';
 import type { QuorumState } from '../../engine/modules/protocols/replication/partialQuorum/state.ts';
@@ -12,7 +13,7 @@ import { meanOf, proportionOf, textOf } from '../summary.ts';
 import { juryCorrect, weightedJuryCorrect } from '../theory/jury.ts';
 import { majorityAvailability } from '../theory/quorumAvailability.ts';
 import { staleRead } from '../theory/staleRead.ts';
-import type { Effort, Fields, Outcome, Translator } from '../types.ts';
+import type { Effort, Outcome, Translator } from '../types.ts';
 
 /** The sample size of the estimates that are shown beside closed forms. */
 const MONTE_CARLO_DRAWS = 20_000;
@@ -51,7 +52,12 @@ interface Consensus {
 let cache: { key: string; runs: Consensus[] } | null = null;
 
 /** The voter model, in which one agent acts per step, or "3-majority", in which all act in each round. */
-function opinionCase(fields: Fields, model: string, metric: string, { reps, seed }: Effort): Outcome | null {
+function opinionCase(
+  fields: JsonObject,
+  model: string,
+  metric: string,
+  { reps, seed }: Effort,
+): Outcome | null {
   const n = Number(fields.n);
   // `initial_A` agents start with opinion A, and the others with B.
   const share = Number(fields.initial_A) / n;
@@ -86,7 +92,7 @@ function opinionCase(fields: Fields, model: string, metric: string, { reps, seed
   return null;
 }
 
-function runToConsensus(scenario: Fields, isSynchronous: boolean): Consensus {
+function runToConsensus(scenario: JsonObject, isSynchronous: boolean): Consensus {
   const world = openWorld(scenario, [], { checks: false });
   const state = layerState<PollState>(world);
   world.advance(MAX_SECONDS, Infinity, () => state.agreedAt < Infinity);
@@ -115,7 +121,7 @@ function estimateProbability(
 const countSuccesses = (chance: Chance, probabilities: readonly number[]): number =>
   probabilities.reduce((sum, probability) => sum + (chance.flip(probability) ? 1 : 0), 0);
 
-function juryCase(fields: Fields, { seed }: Effort): Outcome {
+function juryCase(fields: JsonObject, { seed }: Effort): Outcome {
   const n = Number(fields.n);
   const p = Number(fields.competence);
   const jurors = new Array<number>(n).fill(p);
@@ -134,7 +140,7 @@ function parseWeights(weights: unknown, competences: readonly number[]): number[
   return competences.map((p) => (usesLogOdds ? Math.log(p / (1 - p)) : 1));
 }
 
-function weightedJuryCase(fields: Fields, { seed }: Effort): Outcome {
+function weightedJuryCase(fields: JsonObject, { seed }: Effort): Outcome {
   const competences = (fields.competences as number[]).map(Number);
   const weights = parseWeights(fields.weights, competences);
   const half = weights.reduce((sum, weight) => sum + weight, 0) / 2;
@@ -147,7 +153,7 @@ function weightedJuryCase(fields: Fields, { seed }: Effort): Outcome {
   return { value: weightedJuryCorrect(competences, weights), reps: 1, engine };
 }
 
-function majorityQuorumCase(fields: Fields, { seed }: Effort): Outcome {
+function majorityQuorumCase(fields: JsonObject, { seed }: Effort): Outcome {
   const n = Number(fields.n);
   const availability = Number(fields.node_availability);
   const nodes = new Array<number>(n).fill(availability);
@@ -156,7 +162,7 @@ function majorityQuorumCase(fields: Fields, { seed }: Effort): Outcome {
 }
 
 /** The simulated fraction of stale reads. The closed form is quoted in `reading`. */
-function partialQuorumCase(fields: Fields, { seed, reps }: Effort): Outcome {
+function partialQuorumCase(fields: JsonObject, { seed, reps }: Effort): Outcome {
   const [replicas, read, write] = [Number(fields.N), Number(fields.R), Number(fields.W)];
   const scenario = {
     version: 1,

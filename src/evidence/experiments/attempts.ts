@@ -1,14 +1,13 @@
 /** The model of repeated attempts against the recorded votes, cascades and debates of real LLMs. */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { presets } from '../../engine/modules/environments/workloads/attempts/presets.ts';
 import { finalMetric } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
 
-type Settings = Record<string, unknown>;
-
 const TASKS = 10_000;
 const common = { family: 'attempts', how: 'engine', kind: 'published' } as const;
 
-const scenarioOf = (agents: number, environment: Settings, strategy: string, seed: number): Settings => ({
+const scenarioOf = (agents: number, environment: JsonObject, strategy: string, seed: number): JsonObject => ({
   version: 1,
   seed,
   agents,
@@ -19,7 +18,7 @@ const scenarioOf = (agents: number, environment: Settings, strategy: string, see
   architecture: { id: 'sampling', strategy },
 });
 
-const measureSuccess = (scenario: Settings): number => finalMetric(scenario, 'environment.success');
+const measureSuccess = (scenario: JsonObject): number => finalMetric(scenario, 'environment.success');
 
 const RECORDS: Record<string, string> = {
   gpqa: 'Best-of-Infinity, recorded attempts on GPQA (jkomiyama/BoInf-code-publish)',

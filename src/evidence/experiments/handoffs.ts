@@ -1,4 +1,5 @@
 /** Losses at handoffs against real LLM agents: relays that rewrite a document, and coding teams that share files. */
+import type { JsonObject } from '../../engine/contract/values.ts';
 import {
   RECORDED_REWRITES,
   RELAY_SOURCE,
@@ -7,8 +8,6 @@ import {
 } from '../../engine/modules/architectures/teams/relayModels.ts';
 import { CLOSED_LOOP, finalMetric } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
-
-type Settings = Record<string, unknown>;
 
 const ITEMS = 10_000;
 const CODING_TASKS = 1000;
@@ -19,10 +18,10 @@ const common = { family: 'handoffs', how: 'engine', kind: 'published' } as const
 /** Agents that almost never get a step wrong, so that only handoffs lose anything. */
 const scenarioOf = (
   agents: number,
-  environment: Settings,
-  architecture: Settings,
+  environment: JsonObject,
+  architecture: JsonObject,
   seed: number,
-): Settings => ({
+): JsonObject => ({
   version: 1,
   seed,
   agents,
@@ -34,7 +33,7 @@ const scenarioOf = (
   architecture: { budget: 100_000, tests: false, ...architecture },
 });
 
-const measureSuccess = (scenario: Settings): number => finalMetric(scenario, 'environment.allRight');
+const measureSuccess = (scenario: JsonObject): number => finalMetric(scenario, 'environment.allRight');
 
 /**
  * A case tests a prediction, so it may only use a fit to the first six rewrites. These models' presets were fitted to

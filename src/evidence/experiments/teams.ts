@@ -1,3 +1,4 @@
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { log } from '../../engine/math/index.ts';
 import { expectedAccuracy } from '../../engine/modules/architectures/teams/shared/reputation.ts';
 import type { TeamState } from '../../engine/modules/architectures/teams/shared/defineTeam.ts';
@@ -6,8 +7,6 @@ import { layerState } from '../layerState.ts';
 import { CLOSED_LOOP, finalMetric, PARALLEL_STEPS, runToVerdict } from '../simulation.ts';
 import { meanOf, proportionOf, replicate } from '../summary.ts';
 import type { Case, Outcome, Experiment } from '../types.ts';
-
-type Settings = Record<string, unknown>;
 
 const defineExperiment = (
   id: string,
@@ -23,12 +22,12 @@ interface Team {
   tasks: number;
   /** The independent steps of each task. */
   steps: number;
-  population: Settings;
-  architecture: Settings;
+  population: JsonObject;
+  architecture: JsonObject;
 }
 
 /** A team on a closed loop of equally difficult tasks. */
-const teamScenario = ({ agents, tasks, steps, population, architecture }: Team): Settings => ({
+const teamScenario = ({ agents, tasks, steps, population, architecture }: Team): JsonObject => ({
   version: 1,
   agents,
   topology: { id: 'complete' },
@@ -62,7 +61,7 @@ type Voting = 'alike' | 'record';
  * Yes-or-no questions, so all wrong answers are identical. The budget pays for one 400-token answer per juror
  * and for the final vote.
  */
-const juryScenario = (tasks: number, voting: Voting): Settings =>
+const juryScenario = (tasks: number, voting: Voting): JsonObject =>
   teamScenario({
     agents: JURY.length,
     tasks,
@@ -110,7 +109,7 @@ function noviceReputation(seed: number): number {
 
 /** Compares selfish agents' effort under three reward schemes. */
 function compareIncentives(seed: number): Outcome {
-  const scenario = (incentive: string): Settings =>
+  const scenario = (incentive: string): JsonObject =>
     teamScenario({
       agents: 7,
       tasks: 1000,

@@ -1,10 +1,9 @@
 import type { FullName } from '../../engine/contract/metric.ts';
+import type { JsonObject } from '../../engine/contract/values.ts';
 import { log } from '../../engine/math/index.ts';
 import { meanQueueWait } from '../theory/erlang.ts';
 import { CLOSED_LOOP, finalMetric, PARALLEL_STEPS } from '../simulation.ts';
 import type { Case, Outcome, Experiment } from '../types.ts';
-
-type Settings = Record<string, unknown>;
 
 const TASKS = 4000;
 /** Inverts the engine's logistic success curve, whose steepness is 8, at a difficulty of 0.5. */
@@ -14,12 +13,12 @@ interface Team {
   agents: number;
   /** The probability that an agent gets a step right. */
   accuracy: number;
-  environment: Settings;
-  architecture: Settings;
+  environment: JsonObject;
+  architecture: JsonObject;
 }
 
 /** A team with identical steps, lossless handoffs and an ample budget. */
-const teamScenario = (seed: number, { agents, accuracy, environment, architecture }: Team): Settings => ({
+const teamScenario = (seed: number, { agents, accuracy, environment, architecture }: Team): JsonObject => ({
   version: 1,
   seed,
   agents,
@@ -49,7 +48,7 @@ const teamScenario = (seed: number, { agents, accuracy, environment, architectur
 });
 
 /** Runs all tasks and reads a metric. The success rate is converted from percent to a fraction. */
-function measure(scenario: Settings, metric: FullName, reading: string): Outcome {
+function measure(scenario: JsonObject, metric: FullName, reading: string): Outcome {
   const factor = metric === 'environment.allRight' ? 0.01 : 1;
   return { value: finalMetric(scenario, metric) * factor, reps: TASKS, scenario, reading };
 }
@@ -62,7 +61,7 @@ const STEPS = 4;
 const PASS_PROBABILITY =
   STEP_ACCURACY * (1 - FALSE_POSITIVE_RATE) + (1 - STEP_ACCURACY) * (1 - DETECTION_RATE);
 const TASK_SUCCESS = ((STEP_ACCURACY * (1 - FALSE_POSITIVE_RATE)) / PASS_PROBABILITY) ** STEPS;
-const retryScenario = (seed: number): Settings =>
+const retryScenario = (seed: number): JsonObject =>
   teamScenario(seed, {
     agents: 1,
     accuracy: STEP_ACCURACY,
@@ -71,7 +70,7 @@ const retryScenario = (seed: number): Settings =>
   });
 
 /** A pipeline whose tests accept every result. */
-const pipelineScenario = (seed: number): Settings =>
+const pipelineScenario = (seed: number): JsonObject =>
   teamScenario(seed, {
     agents: STEPS,
     accuracy: STEP_ACCURACY,
@@ -81,7 +80,7 @@ const pipelineScenario = (seed: number): Settings =>
 
 const SERVERS = 4;
 const ARRIVAL_RATE = 3;
-const poolScenario = (seed: number): Settings =>
+const poolScenario = (seed: number): JsonObject =>
   teamScenario(seed, {
     agents: SERVERS,
     accuracy: 0.98,

@@ -7,7 +7,7 @@
  */
 import { type NumberParam, number } from '../../engine/contract/params.ts';
 import type { ProgramFamily } from '../../engine/contract/program.ts';
-import { show } from '../../engine/contract/values.ts';
+import { type JsonObject, show } from '../../engine/contract/values.ts';
 import { agentFields, entriesFor } from '../api.ts';
 import { LIMITS } from '../limits.ts';
 import type { DeclaredNames, FunctionMarker } from './abi.ts';
@@ -31,8 +31,6 @@ export class DeclarationError extends RangeError {
   }
 }
 
-type Fields = Record<string, unknown>;
-
 const FUNCTION: FunctionMarker = '[function]';
 const MAX_NAME_LENGTH = 40;
 const MAX_HELP_LENGTH = 300;
@@ -46,9 +44,9 @@ function refuse(path: readonly string[], value: unknown, expected: string): neve
   throw new DeclarationError(path, `${field}: ${shown}; expected ${expected}.`);
 }
 
-function readObject(path: readonly string[], value: unknown, expected: string): Fields {
+function readObject(path: readonly string[], value: unknown, expected: string): JsonObject {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) refuse(path, value, expected);
-  return value as Fields;
+  return value as JsonObject;
 }
 
 function readText(path: readonly string[], value: unknown, maxLength: number): string {

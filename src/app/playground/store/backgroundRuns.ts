@@ -5,6 +5,7 @@ import { cacheKey } from '../../../content/documents/longTexts.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { MetricSeries } from '../../../engine/contract/session.ts';
 import { errorText } from '../../../engine/contract/values.ts';
+import { delay } from '../../common/delay.ts';
 import { openSeries } from '../../session/client.ts';
 import type { Catalog } from './parameters.ts';
 import { chartOfRun, chartsOf, hasChart } from './presentation.ts';
@@ -123,7 +124,7 @@ export class BackgroundRuns {
       this.publish();
     };
     this.active = job;
-    this.startup ??= new Promise((resolve) => setTimeout(resolve, STARTUP_DELAY_MS));
+    this.startup ??= delay(STARTUP_DELAY_MS);
     await this.startup;
     if (this.active !== job) return;
     try {

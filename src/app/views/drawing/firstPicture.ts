@@ -1,11 +1,10 @@
 /** Lets code that the first picture does not need load after it, so that the two do not compete. */
+import { delay } from '../../common/delay.ts';
 
 /** Time for the first picture to start moving. */
 const HEAD_START_MS = 100;
 /** A page that draws no picture waits no longer than this. */
 const MAX_WAIT_MS = 1000;
-
-const delay = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 let resolveDrawn: () => void;
 const drawn = new Promise<void>((resolve) => {

@@ -3,13 +3,12 @@
  * updates to spread. A fault with `law: 'once'` strikes at `atSeconds`, and with `lastsSeconds: 0` it is permanent.
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
+import { MAJORITY_VOTE, REPUTATION_VOTE } from '../../examples/teamSettings.ts';
 import {
-  MAJORITY_VOTE,
   messagesSent,
   numberOptions,
   packetLoss,
   percentMetric,
-  REPUTATION_VOTE,
   sizeAxis,
   SOLE_PARAMETER,
 } from '../common.ts';

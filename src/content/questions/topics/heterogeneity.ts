@@ -3,7 +3,8 @@
  * `kinds` counts the skill types, and `giving` is how the orchestrator assigns steps.
  * ../question.ts documents a question's fields. Links hold the ids, so they stay when a label changes.
  */
-import { MAJORITY_VOTE, numberOptions, percentOptions, REPUTATION_VOTE, sizeAxis } from '../common.ts';
+import { MAJORITY_VOTE, REPUTATION_VOTE } from '../../examples/teamSettings.ts';
+import { numberOptions, percentOptions, sizeAxis } from '../common.ts';
 import {
   communicationTokens,
   correctSteps,

@@ -2,8 +2,8 @@
  * Questions about LLM teams. In their scenarios, `budget` is in thousands of tokens, a turn takes one second, and a
  * `deadlineSeconds` of 0 means no deadline. Links use the ids, which is why some differ from their labels.
  */
+import { MAJORITY_VOTE } from '../../examples/teamSettings.ts';
 import {
-  MAJORITY_VOTE,
   numberOptions,
   percentMetric,
   percentOptions,

@@ -3,8 +3,8 @@
  * the two-step game, the first agent's first action chooses the next game: A always pays 7, and B pays 0, 1, 1 or 8.
  * Tables of joint values have a row for each action of the first agent.
  */
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { Experiment, Outcome } from '../../types.ts';
-import type { Json } from '../learning/runs.ts';
 import { coopUcbCases } from './coopUcb.ts';
 import {
   greedyPayoff,
@@ -26,7 +26,7 @@ const QMIX_SOURCE =
 const QTRAN_SOURCE =
   'FSV: Learning to factorize soft value function, OpenReview ijVgDcvLmZ, table 3: QMIX on the matrix game of Son et al., QTRAN, ICML 2019';
 const caseDefaults = { family: 'games', kind: 'closed', how: 'engine' } as const;
-const twoStepSetup = (scenario: Json) => ({
+const twoStepSetup = (scenario: JsonObject) => ({
   game: 'two-step game',
   exploration: 'uniformly random',
   discount: 0.99,

@@ -4,10 +4,11 @@
  */
 import type { Play } from '../../../engine/contract/play.ts';
 import { atOnce } from '../../../engine/contract/resumable.ts';
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { jointValue, type QmixMemory } from '../../../engine/modules/learners/cooperative/qmix/index.ts';
 import type { QTable } from '../../../engine/modules/learners/shared/qTable.ts';
 import { openWorld } from '../../../engine/open.ts';
-import { type Json, learnerMemory } from '../learning/runs.ts';
+import { learnerMemory } from '../learning/runs.ts';
 
 /** Pairs per world. Each is a replicate. */
 export const PAIRS = 40;
@@ -17,12 +18,12 @@ export const STATE_1 = 0;
 export const STATE_2B = 2;
 
 export const createScenario = (
-  environment: Json,
-  learner: Json,
+  environment: JsonObject,
+  learner: JsonObject,
   agents: number,
   seed: number,
   topology = 'complete',
-): Json => ({
+): JsonObject => ({
   version: 1,
   seed,
   agents,
@@ -34,7 +35,7 @@ export const createScenario = (
 });
 
 /** A learner that always explores, as in the paper (ε = 1, γ = 0.99). */
-const fullyExploring = (id: string, alpha: number): Json => ({
+const fullyExploring = (id: string, alpha: number): JsonObject => ({
   id,
   alpha,
   epsilon: 1,
@@ -46,7 +47,7 @@ export interface TrainedPairs {
   actions: number;
   /** A pair's Q_tot for the joint action (a, b) in a state. */
   value: (pair: number, state: number, a: number, b: number) => number;
-  scenario: Json;
+  scenario: JsonObject;
 }
 
 interface Training {
@@ -56,7 +57,11 @@ interface Training {
   steps: number;
 }
 
-export function trainPairs(environment: Json, { id, alpha, steps }: Training, seed: number): TrainedPairs {
+export function trainPairs(
+  environment: JsonObject,
+  { id, alpha, steps }: Training,
+  seed: number,
+): TrainedPairs {
   const learner = fullyExploring(id, alpha);
   const scenario = createScenario(environment, learner, 2 * PAIRS, seed);
   const world = openWorld(scenario, [], { checks: false });

@@ -3,9 +3,8 @@
  * at the end, lists them. Each setup was written from its source before it was first run, and uses the default
  * constants of the team model. A `budget` is in thousands of tokens per task.
  */
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { CLOSED_LOOP, finalMetric } from '../../simulation.ts';
-
-type Settings = Readonly<Record<string, unknown>>;
 
 /** The number of tasks and the first seed. */
 interface Sample {
@@ -15,9 +14,9 @@ interface Sample {
 
 interface Setup {
   agents: number;
-  architecture: Settings;
-  environment?: Settings;
-  population?: Settings;
+  architecture: JsonObject;
+  environment?: JsonObject;
+  population?: JsonObject;
 }
 
 const defaultPopulation = { id: 'alike', skill: 0.6 };
@@ -29,13 +28,13 @@ const oneWriterAtATime = { inTurn: true };
 const distributedKnowledge = { eachKnows: true };
 
 /** Attempts are limited by the budget, except that an orchestrator without tests reviews and allows one redo. */
-const stoppingRule = ({ id, tests }: Settings): Settings =>
+const stoppingRule = ({ id, tests }: JsonObject): JsonObject =>
   id === 'centralized' && tests === false ? { attempts: 2 } : { tries: 'all' };
 
 const createScenario = (
   { agents, architecture, environment, population = defaultPopulation }: Setup,
   { limit, seed }: Sample,
-): Settings => ({
+): JsonObject => ({
   version: 1,
   seed,
   agents,
@@ -54,7 +53,7 @@ const successRate = (team: Setup, tasks: Sample): number =>
 const ANSWER_COSTS = { tests: false, firstTurn: 0, baseTokens: 1000, contextTokens: 0 };
 const question = { steps: 1, tools: 1 };
 
-const singleAnswerAccuracy = (tasks: Sample, environment: Settings = question): number =>
+const singleAnswerAccuracy = (tasks: Sample, environment: JsonObject = question): number =>
   successRate(
     { agents: 1, environment, architecture: { id: 'single', tries: 'once', ...ANSWER_COSTS } },
     tasks,
@@ -64,8 +63,8 @@ const singleAnswerAccuracy = (tasks: Sample, environment: Settings = question): 
 const voteAccuracy = (
   agents: number,
   tasks: Sample,
-  environment: Settings = question,
-  overrides: Settings = {},
+  environment: JsonObject = question,
+  overrides: JsonObject = {},
 ): number =>
   successRate(
     {
@@ -77,7 +76,7 @@ const voteAccuracy = (
   );
 
 /** Two rounds in which all agents answer and broadcast. A message costs a quarter of an attempt. */
-const debateAccuracy = (agents: number, tasks: Sample, overrides: Settings = {}): number =>
+const debateAccuracy = (agents: number, tasks: Sample, overrides: JsonObject = {}): number =>
   successRate(
     {
       agents,
@@ -94,12 +93,12 @@ const debateAccuracy = (agents: number, tasks: Sample, overrides: Settings = {})
 function speedUps(
   id: string,
   tasks: Sample,
-  { overrides = {}, orchestrators = 0 }: { overrides?: Settings; orchestrators?: number },
+  { overrides = {}, orchestrators = 0 }: { overrides?: JsonObject; orchestrators?: number },
 ): number[] {
   const teamSizes = [3, 4, 5].map((workers) => workers + orchestrators);
   const meanSpeedUp = (parallelShare: number): number => {
     const environment = { steps: 20, parallelShare };
-    const countTurns = (agents: number, architecture: Settings): number =>
+    const countTurns = (agents: number, architecture: JsonObject): number =>
       finalMetric(createScenario({ agents, environment, architecture }, tasks), 'environment.turns');
     const singleTurns = countTurns(1, { id: 'single' });
     let mean = 0;
@@ -135,7 +134,7 @@ function successRetained(id: string, { limit, seed }: Sample): number {
 
 /** At this difficulty one plain answer in six is correct, as measured. */
 const puzzle = { ...question, difficulty: 0.87 };
-const puzzleAccuracy = (architecture: Settings, tasks: Sample): number =>
+const puzzleAccuracy = (architecture: JsonObject, tasks: Sample): number =>
   successRate(
     { agents: 1, environment: puzzle, architecture: { id: 'single', ...ANSWER_COSTS, ...architecture } },
     tasks,
@@ -143,7 +142,7 @@ const puzzleAccuracy = (architecture: Settings, tasks: Sample): number =>
 const soundVerifier = { tests: true, testCatches: 1, testAlarms: 0 };
 
 /** The change in success rate, in points, from an orchestrator with three sub-agents. */
-function subAgentGain(environment: Settings, tasks: Sample): number {
+function subAgentGain(environment: JsonObject, tasks: Sample): number {
   const team = successRate({ agents: 4, environment, architecture: { id: 'centralized' } }, tasks);
   return team - successRate({ agents: 1, environment, architecture: { id: 'single' } }, tasks);
 }
@@ -159,7 +158,7 @@ const reasoningOnly = { tests: false, baseTokens: 4000, contextTokens: 0 };
 function singleAgentLead(tokens: number, tasks: Sample): number {
   const budget = (ONE_PASS.simulatedThousands * tokens) / ONE_PASS.measuredTokens;
   const environment = { steps: 3, parallelShare: 0 };
-  const successOf = (id: string, agents: number, overrides: Settings = {}): number =>
+  const successOf = (id: string, agents: number, overrides: JsonObject = {}): number =>
     successRate({ agents, environment, architecture: { id, ...reasoningOnly, ...overrides, budget } }, tasks);
   const teams = [
     successOf('independent', 3, majorityVote),

@@ -1,6 +1,6 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { openWorld } from '../../../engine/open.ts';
 import type { Experiment } from '../../types.ts';
-import type { Json } from '../learning/runs.ts';
 import { federatedCase, federatedScenario, modelState } from './runs.ts';
 
 const NOISY_SECONDS = 20;
@@ -15,7 +15,11 @@ function consensusDistance({ models }: { models: Float64Array }): number {
  * Gradient noise first spreads the models out and is then turned off, which leaves x ← W x. Once the faster
  * modes have decayed, the consensus distance shrinks by |λ₂(W)| per round.
  */
-function contraction(agents: number, topology: Json, rounds: number): { value: number; scenario: Json } {
+function contraction(
+  agents: number,
+  topology: JsonObject,
+  rounds: number,
+): { value: number; scenario: JsonObject } {
   const scenario = federatedScenario(
     agents,
     { id: 'decentralized-sgd', rate: 1 },

@@ -1,10 +1,10 @@
 // Client drift: with several local steps per round, each client moves towards its own optimum, and the average of
 // their models no longer converges to the optimum of all data.
 
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { metricValues } from '../../../engine/kernel/outcome.ts';
 import { openWorld } from '../../../engine/open.ts';
 import type { Experiment } from '../../types.ts';
-import type { Json } from '../learning/runs.ts';
 import { federatedCase, federatedScenario, metricAfter, modelState, quadratics } from './runs.ts';
 
 /** A round takes one second, and the runs have converged by this time. */
@@ -35,21 +35,24 @@ const fedProxFixedPoint = (mu: number): number =>
 /** The minimum of the sum of all objectives: Σ a b / Σ a. */
 const OPTIMUM = 9 / 7.5;
 
-function runToFixedPoint(learner: Json, seconds = SECONDS): { value: number; reps: number; scenario: Json } {
+function runToFixedPoint(
+  learner: JsonObject,
+  seconds = SECONDS,
+): { value: number; reps: number; scenario: JsonObject } {
   const scenario = federatedScenario(
     4,
     { weights: 'uniform', rate: RATE, serverTrains: true, ...learner },
     quadratics,
   );
   // SCAFFOLD has no such parameter.
-  if (learner.id === 'scaffold') delete (scenario.learner as Json).weights;
+  if (learner.id === 'scaffold') delete (scenario.learner as JsonObject).weights;
   const world = openWorld(scenario);
   world.advance(seconds);
   return { value: modelState(world).models[0], reps: 1, scenario };
 }
 
 /** Trains a linear model on skewed data with full gradients (`batch: 0`), and compares it with the exact fit. */
-const distanceFromOptimum = (learner: Json) => {
+const distanceFromOptimum = (learner: JsonObject) => {
   const environment = {
     id: 'dataset',
     source: 'line',
@@ -165,7 +168,7 @@ function roundsTo95(localSteps: number): number {
   return Infinity;
 }
 
-const clusterScenario = (localSteps: number): Json =>
+const clusterScenario = (localSteps: number): JsonObject =>
   federatedScenario(10, { id: 'fedavg', localSteps, rate: 0.02 }, { id: 'dataset', split: 'alike' });
 
 function fewerRounds() {

@@ -1,19 +1,19 @@
 import type { FullName } from '../../../engine/contract/metric.ts';
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { metricValues } from '../../../engine/kernel/outcome.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { ModelState } from '../../../engine/modules/learners/federated/shared/models.ts';
 import { openWorld } from '../../../engine/open.ts';
 import { layerState } from '../../layerState.ts';
 import type { Case } from '../../types.ts';
-import type { Json } from '../learning/runs.ts';
 
 /** Agents on a complete graph with a latency of 0.1 s. */
 export const federatedScenario = (
   agents: number,
-  learner: Json,
-  environment: Json,
-  overrides: Json = {},
-): Json => ({
+  learner: JsonObject,
+  environment: JsonObject,
+  overrides: JsonObject = {},
+): JsonObject => ({
   version: 1,
   seed: 1,
   agents,
@@ -26,7 +26,7 @@ export const federatedScenario = (
 });
 
 /** The quadratic objectives of the bundled cases, one per agent. */
-export const quadratics: Json = {
+export const quadratics: JsonObject = {
   id: 'quadratics',
   curvature: [[1, 4, 0.5, 2]],
   target: [[0, 1, -2, 3]],
@@ -37,7 +37,7 @@ export const quadratics: Json = {
 export const modelState = (world: World): ModelState => layerState<ModelState>(world, 'learner');
 
 /** A metric at the end of a run. */
-export function metricAfter(scenario: Json, seconds: number, id: FullName): number {
+export function metricAfter(scenario: JsonObject, seconds: number, id: FullName): number {
   const world = openWorld(scenario);
   world.advance(seconds);
   return metricValues(world)[id];

@@ -1,10 +1,10 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { JointActionMemory } from '../../../engine/modules/learners/cooperative/jointAction.ts';
 import { advanceToStep } from '../../simulation.ts';
 import type { Experiment, Outcome } from '../../types.ts';
 import {
   defineExperiment,
   greedyAction,
-  type Json,
   learnerMemory,
   rlScenario,
   rlState,
@@ -16,7 +16,7 @@ const PAPER =
 /** Agents 2k and 2k + 1 play each other, and each pair is a replicate. */
 const PAIRS = 500;
 
-const commonPayoffGame = (payoffs: readonly (readonly number[])[]): Json => ({
+const commonPayoffGame = (payoffs: readonly (readonly number[])[]): JsonObject => ({
   id: 'matrix-game',
   game: 'own',
   payoffs,
@@ -28,7 +28,7 @@ const climbing = { id: 'matrix-game', game: 'climbing' };
 const boltzmannLearner = (
   id: string,
   { temperature, decay }: { temperature: number; decay: number },
-): Json => ({
+): JsonObject => ({
   id,
   exploration: 'boltzmann',
   alpha: 0.1,
@@ -39,7 +39,12 @@ const boltzmannLearner = (
 });
 
 /** The fraction of pairs for which a joint action is greedy after training, by the first and second agent's action. */
-function greedyJointActionShares(environment: Json, learner: Json, plays: number, seed: number): number[][] {
+function greedyJointActionShares(
+  environment: JsonObject,
+  learner: JsonObject,
+  plays: number,
+  seed: number,
+): number[][] {
   const world = startWorld(rlScenario(environment, learner, 2 * PAIRS, seed));
   advanceToStep(world, plays);
   const { actions } = learnerMemory<JointActionMemory>(world);

@@ -1,17 +1,11 @@
 // Infinitesimal gradient ascent (IGA): each player moves its mixed strategy along the gradient of its payoff.
 // WoLF-IGA ("win or learn fast") takes larger steps while it is losing.
 
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { GradientPlayMemory } from '../../../engine/modules/learners/games/gradientPlay.ts';
 import type { Experiment } from '../../types.ts';
-import {
-  defineExperiment,
-  type Json,
-  learnerMemory,
-  rlScenario,
-  rlState,
-  startWorld,
-} from '../learning/runs.ts';
+import { defineExperiment, learnerMemory, rlScenario, rlState, startWorld } from '../learning/runs.ts';
 
 const pennies = { id: 'matrix-game', game: 'matching-pennies' };
 /** Each player's initial probabilities of heads and tails, at a distance of 0.1 from the equilibrium. */
@@ -26,7 +20,7 @@ const MIN_PERIOD = 100;
 const MAX_PERIOD = 1000;
 const PAIRS = 400;
 
-const penniesScenario = (overrides: Json, seed: number): Json =>
+const penniesScenario = (overrides: JsonObject, seed: number): JsonObject =>
   rlScenario(pennies, { id: 'gradient-play', start: START, step: ETA, ...overrides }, 2, seed);
 
 /** Advances to just after a step, and returns how far each player's probability of heads is above 0.5. */
@@ -37,13 +31,13 @@ function offsetsAfter(world: World, step: number): { first: number; second: numb
 }
 
 /** The distance from the uniform equilibrium. */
-function distanceAfter(scenario: Json, steps: number): number {
+function distanceAfter(scenario: JsonObject, steps: number): number {
   const { first, second } = offsetsAfter(startWorld(scenario), steps);
   return Math.sqrt(first ** 2 + second ** 2);
 }
 
 /** The steps until the strategies have gone once around the equilibrium. NaN if they have not by `MAX_PERIOD`. */
-function measurePeriod(scenario: Json): number {
+function measurePeriod(scenario: JsonObject): number {
   const world = startWorld(scenario);
   let wasSecondAbove = false;
   for (let step = 1; step < MAX_PERIOD; step++) {

@@ -1,11 +1,12 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { meanOf, replicate } from '../../summary.ts';
 import type { Experiment } from '../../types.ts';
-import { defineExperiment, episodeReturns, type Json, rlScenario, startWorld } from '../learning/runs.ts';
+import { defineExperiment, episodeReturns, rlScenario, startWorld } from '../learning/runs.ts';
 
 const PAPER = 'M. Tan, Multi-agent reinforcement learning: independent vs. cooperative agents, ICML 1993';
 
 /** Tan's learner: Boltzmann at T = 0.4, β = 0.8, γ = 0.9. */
-const tanLearner = (overrides: Json): Json => ({
+const tanLearner = (overrides: JsonObject): JsonObject => ({
   id: 'q-learning',
   exploration: 'boltzmann',
   temperature: 0.4,
@@ -18,9 +19,9 @@ const randomPolicy = { id: 'q-learning', epsilon: 1 };
 interface Hunt {
   /** The hunters share one prey. */
   hunters: number;
-  learner: Json;
+  learner: JsonObject;
   /** Parameters of the pursuit environment. */
-  environment?: Json;
+  environment?: JsonObject;
   /** The first and the last trial that count. A trial ends with a capture. */
   trials: { from: number; to: number };
   /** Turns exploration off for the trials that count. */
@@ -30,7 +31,7 @@ interface Hunt {
 
 const MAX_SECONDS = 3e6;
 
-const huntScenario = ({ hunters, learner, environment }: Hunt, seed: number): Json =>
+const huntScenario = ({ hunters, learner, environment }: Hunt, seed: number): JsonObject =>
   rlScenario({ id: 'pursuit', ...environment }, learner, hunters + 1, seed);
 
 /** The mean number of steps to a capture in one run. */
@@ -54,7 +55,7 @@ interface TableCase extends Pick<Experiment, 'id' | 'metric' | 'expected' | 'tol
   /** The number of the paper's table. */
   table: 1 | 3;
   note: string;
-  setup: Json;
+  setup: JsonObject;
   hunt: Hunt;
 }
 
@@ -124,7 +125,7 @@ export const hunterCases: readonly Experiment[] = [
     note: 'the figure’s curves differ at first and converge after a few hundred trials',
     setup: { hunters: 2, prey: 1, policies: ['apart', 'same policy', 'episodes'] },
     run(seed) {
-      const trainWith = (sharing: Json) =>
+      const trainWith = (sharing: JsonObject) =>
         captureTime(
           { hunters: 2, learner: tanLearner(sharing), trials: { from: 1, to: 100 }, reps: 60 },
           seed,

@@ -1,10 +1,11 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { SoccerState } from '../../../engine/modules/environments/games/soccer/index.ts';
 import { MOVES, STATE_COUNT } from '../../../engine/modules/environments/games/soccer/rules.ts';
 import { layerState } from '../../layerState.ts';
 import { type GameResults, evaluateAgainstBestResponse } from '../../theory/soccerBestResponse.ts';
 import type { Experiment } from '../../types.ts';
-import { defineExperiment, type Json, rlScenario, startWorld } from '../learning/runs.ts';
+import { defineExperiment, rlScenario, startWorld } from '../learning/runs.ts';
 
 const PAPER =
   'Littman, Markov games as a framework for multi-agent reinforcement learning, ICML 1994, table 3';
@@ -13,7 +14,7 @@ const STEPS = 1_000_000;
 const DRAW_PROBABILITY = 0.1;
 
 /** Littman's settings: γ = 0.9, ε = 0.2, initial values 1, and a learning rate that decays from 1 to 0.01. */
-const selfPlay = (id: string, seed: number): Json =>
+const selfPlay = (id: string, seed: number): JsonObject =>
   rlScenario(
     { id: 'soccer', draw: 0 },
     {

@@ -1,3 +1,4 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { Experiment, Outcome } from '../../types.ts';
 import { averageMetrics, industryScenario } from './run.ts';
 
@@ -9,12 +10,7 @@ const CASCADE_ANALYSTS = 10;
 /** The standard deviation σ₀ of the quantity that forecasters estimate. */
 const PRIOR_DEVIATION = 2;
 
-function measureAnalysts(
-  values: Record<string, unknown>,
-  agents: number,
-  seed: number,
-  metric: string,
-): Outcome {
+function measureAnalysts(values: JsonObject, agents: number, seed: number, metric: string): Outcome {
   const environment = {
     id: 'analysts',
     thinkSeconds: 0.001,

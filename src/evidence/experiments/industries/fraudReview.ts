@@ -1,9 +1,10 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { Experiment, Outcome } from '../../types.ts';
 import { averageMetrics, industryScenario } from './run.ts';
 
 /** One reviewer serves a FIFO queue, and every payment has the amount 100. */
 function measureFraudReview(
-  values: Record<string, unknown>,
+  values: JsonObject,
   { metric, seconds, seed }: { metric: string; seconds: number; seed: number },
 ): Outcome {
   const environment = { id: 'fraud-review', sigma: 0, median: 100, order: 'first', ...values };

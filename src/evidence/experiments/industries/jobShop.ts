@@ -2,6 +2,7 @@
  * Checks the job-shop environment against known optima. Each job is a sequence of operations on machines. The
  * makespan is the time at which the last job ends, and a job's flow time is the time until it ends.
  */
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { JobShopState } from '../../../engine/modules/environments/industries/jobShop/state.ts';
 import { layerState } from '../../layerState.ts';
 import { industryScenario, simulate, readMetric } from './run.ts';
@@ -44,7 +45,7 @@ function johnsonMakespan(jobs: readonly (readonly number[])[]): number {
 const ONE_MACHINE = [[7], [2], [9], [4], [1], [6]];
 
 /** One agent runs each machine. Without a `shop` among the values, the instance is ft06, which has six. */
-const shopScenario = (values: Record<string, unknown>, agents: number) =>
+const shopScenario = (values: JsonObject, agents: number) =>
   industryScenario({ id: 'job-shop', transport: 'at-once', unitSeconds: 1, ...values }, agents);
 
 const RULES = ['first', 'shortest', 'longest', 'most-work-left', 'least-next', 'plan'];

@@ -1,3 +1,4 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { openWorld } from '../../../engine/open.ts';
 import type { Layer } from '../../../engine/kernel/host/layer.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
@@ -11,11 +12,7 @@ const LATENCY_SECONDS = 0.0001;
 const REPLICATES = 8;
 
 /** A scenario without an architecture, so that the environment's own agents do the work. */
-export const industryScenario = (
-  environment: Record<string, unknown> & { id: string },
-  agents: number,
-  seed = 1,
-) =>
+export const industryScenario = (environment: JsonObject & { id: string }, agents: number, seed = 1) =>
   ({
     version: 1,
     seed,

@@ -1,3 +1,4 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { priorityWaits } from '../../theory/priorityWaits.ts';
 import type { Outcome, Experiment } from '../../types.ts';
 import { averageMetrics, industryScenario } from './run.ts';
@@ -13,7 +14,7 @@ interface Clinic {
   clinicians: number;
   hours: number;
   /** Parameters of the triage environment. Patients never deteriorate, as the closed forms assume. */
-  values: Record<string, unknown>;
+  values: JsonObject;
 }
 
 function measureTriage(

@@ -1,9 +1,9 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { OPTIMAL_RIGHT_PROBABILITY, corridorReturn } from '../../theory/corridor.ts';
 import type { Experiment } from '../../types.ts';
 import {
   defineExperiment,
   episodeReturns,
-  type Json,
   learningCurve,
   meanBetween,
   rlScenario,
@@ -19,10 +19,10 @@ const FIXED_POLICY_AGENTS = 200;
 const REINFORCE_AGENTS = 100;
 
 /** The mean length of the episodes from index `from` up to but excluding `to`. */
-const meanEpisodeLength = (scenario: Json, { from, to }: { from: number; to: number }): number =>
+const meanEpisodeLength = (scenario: JsonObject, { from, to }: { from: number; to: number }): number =>
   meanBetween(learningCurve(startWorld(scenario), to), from, to);
 
-const mountainCarScenario = (alpha: number, seed: number): Json =>
+const mountainCarScenario = (alpha: number, seed: number): JsonObject =>
   rlScenario({ id: 'mountain-car' }, { id: 'linear-td', alpha, gamma: 1, epsilon: 0 }, CAR_AGENTS, seed);
 
 const carCases: readonly Experiment[] = [
@@ -67,7 +67,7 @@ function fixedPolicyReturn(p: number, seed: number): number {
 }
 
 /** The book's REINFORCE. It starts by moving right with probability 0.05, whose log-odds are -2.94. */
-const reinforceScenario = (settings: Json, seed: number): Json =>
+const reinforceScenario = (settings: JsonObject, seed: number): JsonObject =>
   rlScenario(
     { id: 'corridor' },
     { id: 'reinforce', gamma: 1, lean: -2.94, longest: 100_000, ...settings },

@@ -1,14 +1,15 @@
 import type { Command } from '../../../engine/contract/command.ts';
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { metricValues } from '../../../engine/kernel/outcome.ts';
 import { ucbRegretBound } from '../../../engine/modules/environments/rl/bandit/theory.ts';
 import { exp3Gamma, exp3RegretBound, laiRobbinsConstant } from '../../theory/bandits.ts';
 import { advanceToStep } from '../../simulation.ts';
 import type { Experiment, Outcome } from '../../types.ts';
-import { defineExperiment, type Json, rlScenario, startWorld } from './runs.ts';
+import { defineExperiment, rlScenario, startWorld } from './runs.ts';
 
 interface Trial {
   /** The parameters of the bandit environment. */
-  environment: Json;
+  environment: JsonObject;
   steps: number;
   seed: number;
   /** Each agent is an independent replicate. */
@@ -17,7 +18,7 @@ interface Trial {
 }
 
 /** The mean regret of a learner at the end of a trial. */
-function meanRegret(learner: Json, { environment, steps, seed, agents, commands = [] }: Trial): number {
+function meanRegret(learner: JsonObject, { environment, steps, seed, agents, commands = [] }: Trial): number {
   const world = startWorld(rlScenario({ id: 'bandit', ...environment }, learner, agents, seed), commands);
   advanceToStep(world, steps);
   return metricValues(world)['environment.regret'];
@@ -28,7 +29,7 @@ const EXP3_STEPS = 5000;
 const adaptiveAdversary = { change: 'spite' };
 
 /** EXP3's regret against the best fixed arm at the horizon for which its γ is tuned. */
-function measureExp3(means: number[], adversary: Json, seed: number): Outcome {
+function measureExp3(means: number[], adversary: JsonObject, seed: number): Outcome {
   const learner = { id: 'exp3', gamma: exp3Gamma(means.length, EXP3_STEPS) };
   const scenario = rlScenario({ id: 'bandit', arms: [means], ...adversary }, learner, 100, seed);
   const world = startWorld(scenario);
@@ -40,7 +41,7 @@ function measureExp3(means: number[], adversary: Json, seed: number): Outcome {
 const arms = [0.7, 0.5, 0.5, 0.4];
 
 /** Slope of regret against ln t over the last nine tenths of the steps. */
-function regretSlope(learner: Json, seed: number): number {
+function regretSlope(learner: JsonObject, seed: number): number {
   const world = startWorld(rlScenario({ id: 'bandit', arms: [arms] }, learner, 200, seed));
   advanceToStep(world, 2000);
   const early = metricValues(world)['environment.regret'];

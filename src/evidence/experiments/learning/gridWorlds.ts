@@ -1,3 +1,4 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import { boards, parseMap } from '../../../engine/modules/environments/rl/gridMap.ts';
 import type { QTable } from '../../../engine/modules/learners/shared/qTable.ts';
 import { greedySteps, gridProcess } from '../../theory/valueIteration.ts';
@@ -5,7 +6,6 @@ import type { Experiment, Outcome } from '../../types.ts';
 import {
   defineExperiment,
   episodeReturns,
-  type Json,
   learnerMemory,
   learningCurve,
   meanBetween,
@@ -22,7 +22,7 @@ const MAZE_AGENTS = 60;
 const MAX_SECONDS = 3e6;
 
 const cliff = { id: 'grid-world', board: 'cliff' };
-const cliffLearner = (id: string, overrides: Json = {}): Json => ({
+const cliffLearner = (id: string, overrides: JsonObject = {}): JsonObject => ({
   id,
   alpha: 0.5,
   gamma: 1,
@@ -33,7 +33,7 @@ const cliffLearner = (id: string, overrides: Json = {}): Json => ({
 /**
  * The mean length of the agents' greedy paths after training. A path that loops counts as 48, the grid size.
  */
-function meanGreedyPathLength(scenario: Json, episodes: number): number {
+function meanGreedyPathLength(scenario: JsonObject, episodes: number): number {
   const world = startWorld(scenario);
   const { episodes: finished } = episodeReturns(world);
   world.advance(MAX_SECONDS, Infinity, () => finished.every((count) => count >= episodes));
@@ -83,7 +83,7 @@ const cliffCases: readonly Experiment[] = [
   }),
 ];
 
-const mazeScenario = (planning: number, seed: number): Json =>
+const mazeScenario = (planning: number, seed: number): JsonObject =>
   rlScenario(
     { id: 'grid-world', board: 'maze' },
     { id: 'dyna-q', alpha: 0.1, gamma: 0.95, epsilon: 0.1, planning },

@@ -2,12 +2,13 @@
  * Compares learned values with true ones. In the random walk, an agent steps left or right until it leaves a row of
  * states, and earns 1 if it leaves on the right. A state's true value is thus the probability of that exit.
  */
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { parseMap } from '../../../engine/modules/environments/rl/gridMap.ts';
 import type { QTable } from '../../../engine/modules/learners/shared/qTable.ts';
 import { actionValue, gridProcess, optimalValues } from '../../theory/valueIteration.ts';
 import type { Experiment, Outcome } from '../../types.ts';
-import { defineExperiment, type Json, learnerMemory, meanByEpisode, rlScenario, startWorld } from './runs.ts';
+import { defineExperiment, learnerMemory, meanByEpisode, rlScenario, startWorld } from './runs.ts';
 
 const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 const EPISODES = 100;
@@ -16,8 +17,8 @@ const STATES = 5;
 const AGENTS = 400;
 
 /** With one action, Q-learning is TD(0), and n-step SARSA with a very large n is constant-α Monte Carlo. */
-const td0 = (alpha: number): Json => ({ id: 'q-learning', alpha, gamma: 1, firstValue: 0.5 });
-const monteCarlo = (alpha: number): Json => ({
+const td0 = (alpha: number): JsonObject => ({ id: 'q-learning', alpha, gamma: 1, firstValue: 0.5 });
+const monteCarlo = (alpha: number): JsonObject => ({
   id: 'n-step-sarsa',
   stepsBack: 100,
   alpha,
@@ -25,7 +26,7 @@ const monteCarlo = (alpha: number): Json => ({
   firstValue: 0.5,
 });
 
-const randomWalkScenario = (learner: Json, seed: number): Json =>
+const randomWalkScenario = (learner: JsonObject, seed: number): JsonObject =>
   rlScenario({ id: 'random-walk', states: STATES }, learner, AGENTS, seed);
 
 /** The RMS error of an agent's five state values against the true values i/6. */
@@ -59,7 +60,7 @@ export const predictionCases: readonly Experiment[] = [
     note: 'α of TD: 0.05, 0.1, 0.15; of Monte Carlo: 0.01, 0.02, 0.03, 0.04, as in the plot. Text: "the TD method was consistently better than the MC method on this task"',
     setup: { world: 'random walk, 5 states', methods: ['TD(0)', 'constant-α MC'] },
     run(seed) {
-      const meanError = (learner: Json): number =>
+      const meanError = (learner: JsonObject): number =>
         errorCurve(startWorld(randomWalkScenario(learner, seed))).reduce((sum, x) => sum + x, 0) / EPISODES;
       const td = Math.min(...[0.05, 0.1, 0.15].map((alpha) => meanError(td0(alpha))));
       const mc = Math.min(...[0.01, 0.02, 0.03, 0.04].map((alpha) => meanError(monteCarlo(alpha))));

@@ -3,6 +3,7 @@
  * learned.
  */
 import type { Command } from '../../../engine/contract/command.ts';
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { Returns } from '../../../engine/modules/environments/rl/episodeReturns.ts';
 import {
@@ -15,12 +16,15 @@ import { openWorld } from '../../../engine/open.ts';
 import { layerState } from '../../layerState.ts';
 import type { Case, Experiment, Outcome } from '../../types.ts';
 
-export type Json = Record<string, unknown>;
-
 /**
  * Agents on a complete graph. Unless the learner shares experience, each agent is an independent replicate.
  */
-export const rlScenario = (environment: Json, learner: Json, agents: number, seed: number): Json => ({
+export const rlScenario = (
+  environment: JsonObject,
+  learner: JsonObject,
+  agents: number,
+  seed: number,
+): JsonObject => ({
   version: 1,
   seed,
   agents,
@@ -32,7 +36,7 @@ export const rlScenario = (environment: Json, learner: Json, agents: number, see
 });
 
 /** Opens a world without invariant checks, for speed. */
-export const startWorld = (scenario: Json, commands: readonly Command[] = []): World =>
+export const startWorld = (scenario: JsonObject, commands: readonly Command[] = []): World =>
   openWorld(scenario, commands, { checks: false });
 
 export const episodeReturns = (world: World): Returns => layerState<Returns>(world, 'environment');
@@ -104,7 +108,7 @@ export const meanBetween = (values: ArrayLike<number>, from: number, to: number)
 type ExperimentSpec = Pick<Case, 'id' | 'family' | 'metric' | 'expected' | 'tol' | 'source'> &
   Partial<Pick<Case, 'note' | 'how' | 'kind'>> & {
     /** The setup as the evidence table shows it. */
-    setup: Json;
+    setup: JsonObject;
     run: (seed: number) => Outcome;
   };
 

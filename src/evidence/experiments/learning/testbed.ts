@@ -1,8 +1,9 @@
+import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { BanditState } from '../../../engine/modules/environments/rl/bandit/index.ts';
 import { layerState } from '../../layerState.ts';
 import { advanceToStep } from '../../simulation.ts';
 import type { Experiment } from '../../types.ts';
-import { defineExperiment, type Json, meanBetween, rlScenario, rlState, startWorld } from './runs.ts';
+import { defineExperiment, meanBetween, rlScenario, rlState, startWorld } from './runs.ts';
 
 const SUTTON_BARTO = 'Sutton & Barto, Reinforcement Learning, 2nd edition, 2018';
 /** Each agent plays a bandit problem of its own. */
@@ -15,19 +16,19 @@ const testbed = {
   reward: 'gaussian',
   deviation: 1,
 };
-const epsilonGreedy = (epsilon: number): Json => ({ id: 'epsilon-greedy', epsilon });
+const epsilonGreedy = (epsilon: number): JsonObject => ({ id: 'epsilon-greedy', epsilon });
 /** `width` is inside the square root, so it equals c² for the book's c. */
-const ucbLearner: Json = { id: 'ucb1', width: 4, untried: 'at random' };
+const ucbLearner: JsonObject = { id: 'ucb1', width: 4, untried: 'at random' };
 
 interface Curves {
   /** By step: the mean reward, and the fraction of agents that pull their best arm. */
   reward: Float64Array;
   optimal: Float64Array;
-  scenario: Json;
+  scenario: JsonObject;
 }
 
 /** Runs a learner on 2000 random bandit problems. */
-function runTestbed(learner: Json, steps: number, seed: number): Curves {
+function runTestbed(learner: JsonObject, steps: number, seed: number): Curves {
   const scenario = rlScenario(testbed, learner, PROBLEMS, seed);
   const world = startWorld(scenario);
   const { means } = layerState<BanditState>(world, 'environment');
@@ -53,7 +54,7 @@ function runTestbed(learner: Json, steps: number, seed: number): Curves {
 const finalValue = (curve: Float64Array): number => curve.subarray(-50).reduce((sum, x) => sum + x, 0) / 50;
 
 interface Figure22Case extends Pick<Experiment, 'id' | 'metric' | 'expected' | 'tol'> {
-  learner: Json;
+  learner: JsonObject;
   curve: 'reward' | 'optimal';
   note: string;
 }

@@ -12,14 +12,18 @@ import { categoryColour } from '../../network/draw/encoding.ts';
 import { TilePainter, type TileStyle } from '../../timeline/activities.ts';
 import { barOf, drawLanes, layOutLanes } from '../../timeline/lanes.ts';
 import { stateBands } from '../../timeline/states.ts';
-import { agentsThatFit, type DrawnPanel, type Panel, type PanelContext } from './panel.ts';
+import {
+  agentsThatFit,
+  BAR_SHARE_OF_LANE,
+  type DrawnPanel,
+  lanePanelHeights,
+  type Panel,
+  type PanelContext,
+} from './panel.ts';
 
 const MIN_LANE_HEIGHT = 4;
 const MAX_LANE_HEIGHT = 64;
-/** The panel asks for this height per lane, up to a total of `MAX_REQUESTED_HEIGHT`. */
-const REQUESTED_LANE_HEIGHT = 14;
-const MAX_REQUESTED_HEIGHT = 140;
-const BAND_HEIGHT = { shareOfLane: 0.76, max: 36 };
+const MAX_BAND_HEIGHT = 36;
 
 /** The initial of a name's first word that the other names lack: "2" for "Level 2". */
 function distinctInitial(names: readonly string[], index: number): string | undefined {
@@ -53,7 +57,7 @@ function drawStates(surface: Surface, rect: Rect, context: PanelContext, channel
   drawLanes(surface, lanes, context);
   const areas = bands.map((band) => {
     const { agent, name, from, to } = band;
-    const bar = barOf(lanes, band, Math.min(BAND_HEIGHT.max, BAND_HEIGHT.shareOfLane * lanes.laneHeight));
+    const bar = barOf(lanes, band, Math.min(MAX_BAND_HEIGHT, BAR_SHARE_OF_LANE * lanes.laneHeight));
     tiles.draw(bar, styles[band.category]);
     const describe = (): string[] => [
       data.agentName(agent),
@@ -80,8 +84,7 @@ export function agentStatesPanel(context: PanelContext, channel: number): Panel 
   const { label } = data.recording.channels[channel];
   return {
     title: `${label} over time`,
-    minHeight: X_AXIS_HEIGHT + 4 + Math.min(MAX_REQUESTED_HEIGHT, REQUESTED_LANE_HEIGHT * data.n),
-    maxHeight: X_AXIS_HEIGHT + MAX_LANE_HEIGHT * data.n,
+    ...lanePanelHeights(data.n, MAX_LANE_HEIGHT),
     draw: (surface, rect) => drawStates(surface, rect, context, channel),
     table: () => ({
       headers: ['Agent', label, 'Start (s)', 'End (s)'],

@@ -11,14 +11,18 @@ import { drawGanttChain, failureRange } from '../../failure/ganttChain.ts';
 import { formatQuantity } from '../../../common/format.ts';
 import { activityStyle, TilePainter, visibleActivities, WORKING_STYLE } from '../../timeline/activities.ts';
 import { barOf, drawLanes, layOutLanes, outages } from '../../timeline/lanes.ts';
-import { agentsThatFit, type DrawnPanel, type Panel, type PanelContext } from './panel.ts';
+import {
+  agentsThatFit,
+  BAR_SHARE_OF_LANE,
+  type DrawnPanel,
+  lanePanelHeights,
+  type Panel,
+  type PanelContext,
+} from './panel.ts';
 
 const MIN_LANE_HEIGHT = 5;
 const MAX_LANE_HEIGHT = 48;
-/** The panel asks for this height per lane, up to a total of `MAX_REQUESTED_HEIGHT`. */
-const REQUESTED_LANE_HEIGHT = 14;
-const MAX_REQUESTED_HEIGHT = 140;
-const BAR_HEIGHT = { shareOfLane: 0.76, max: 30 };
+const MAX_BAR_HEIGHT = 30;
 const CRASH_DASH = [2, 4];
 
 /** Whether a team has worked on any task with several steps. */
@@ -47,7 +51,7 @@ function drawGantt(surface: Surface, rect: Rect, context: PanelContext): DrawnPa
   const focus = failure?.causes[0].agent ?? context.agent;
   const shown = agentsThatFit({ ...context, agent: focus }, (rect.height - X_AXIS_HEIGHT) / MIN_LANE_HEIGHT);
   const lanes = layOutLanes(data, shown.agents, failure ? failureRange(failure) : context.range, rect);
-  const barHeight = Math.min(BAR_HEIGHT.max, BAR_HEIGHT.shareOfLane * lanes.laneHeight);
+  const barHeight = Math.min(MAX_BAR_HEIGHT, BAR_SHARE_OF_LANE * lanes.laneHeight);
   const { activities, note } = visibleActivities(data, lanes, until);
   const tiles = new TilePainter(surface, palette);
   drawLanes(surface, lanes, context);
@@ -93,8 +97,7 @@ export function ganttPanel(context: PanelContext): Panel {
       hasMultiStepTasks(data.recording) && !data.recording.activityLabels
         ? 'numbers are the steps of a task'
         : undefined,
-    minHeight: X_AXIS_HEIGHT + 4 + Math.min(MAX_REQUESTED_HEIGHT, REQUESTED_LANE_HEIGHT * data.n),
-    maxHeight: X_AXIS_HEIGHT + MAX_LANE_HEIGHT * data.n,
+    ...lanePanelHeights(data.n, MAX_LANE_HEIGHT),
     draw: (surface, rect) => drawGantt(surface, rect, context),
     table() {
       const { agent, from, to } = data.recording.activities;

@@ -2,6 +2,7 @@ import { range } from 'd3';
 import type { GridScene, MatrixScene, WorkflowScene } from '../../../../engine/contract/scene.ts';
 import type { Failure } from '../../../session/failures.ts';
 import type { RunData } from '../../../session/runData.ts';
+import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
 import type { PictureSummary } from '../../drawing/draw/legend.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { clamp, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
@@ -88,3 +89,17 @@ export function agentsThatFit(
   const note = count < data.n ? `Showing ${count} of ${formatCount(data.n, 'agent')}.` : '';
   return { agents: range(first, first + count), note };
 }
+
+export const BAR_SHARE_OF_LANE = 0.76;
+/** A panel asks for this height per lane, up to a total of `MAX_REQUESTED_HEIGHT`. */
+const REQUESTED_LANE_HEIGHT = 14;
+const MAX_REQUESTED_HEIGHT = 140;
+
+/** The heights of a panel with lanes above a time axis. */
+export const lanePanelHeights = (
+  count: number,
+  maxLaneHeight: number,
+): Pick<Panel, 'minHeight' | 'maxHeight'> => ({
+  minHeight: X_AXIS_HEIGHT + 4 + Math.min(MAX_REQUESTED_HEIGHT, REQUESTED_LANE_HEIGHT * count),
+  maxHeight: X_AXIS_HEIGHT + maxLaneHeight * count,
+});
