@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundDocument, ViewSettings } from '../../../content/documents/document.ts';
-import type { Command } from '../../../engine/contract/command.ts';
+import { type Command, namesMessage } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { LiveCommand } from '../../../engine/contract/session.ts';
@@ -62,6 +62,8 @@ export class PlaygroundController {
   private moduleChoice: Promise<unknown> | null = null;
   /** The commands that were given to the running simulation, as opposed to scheduled or opened with it. */
   private liveCommands: Command[] = [];
+  /** The actions that the session has yet to accept, each with the time at which it was given. */
+  private readonly unacceptedActions = new Set<Command>();
   private request = new AbortController();
   private releaseSession: (() => void) | null = null;
 
@@ -128,10 +130,19 @@ export class PlaygroundController {
   /** Starts again with another scenario. Actions stay on the timeline if they are still valid. */
   restart(scenario: Scenario, options: OpenOptions = {}): Promise<void> {
     const { catalog, draft, document, appliedCommands } = this.state;
-    const source = draft ?? document;
-    const commands = carryCommands(source, scenario, draft ? 0 : appliedCommands);
+    const unaccepted = [...this.unacceptedActions];
+    this.liveCommands.push(...unaccepted);
+    const given = [...document.commands, ...unaccepted];
+    const source = draft ?? {
+      ...document,
+      commands: given,
+      pinned: unaccepted.length > 0 ? followCommands(catalog, document, given) : document.pinned,
+    };
+    const commands = carryCommands(source, scenario, draft ? 0 : appliedCommands).sort(
+      (a, b) => a.time - b.time,
+    );
     const revised = reviseDocument(catalog, source, scenario, commands);
-    return this.open(revised, { isRevision: true, ...options, carriedFrom: document.commands });
+    return this.open(revised, { isRevision: true, ...options, carriedFrom: given });
   }
 
   /** Goes back to time 0 and takes back the live actions. Scheduled ones, the sliders' values and grid edits stay. */
@@ -166,16 +177,25 @@ export class PlaygroundController {
     return this.sendAll([command], command.path);
   }
 
-  /** Applies commands in order, as one undo step. Quick changes of the same `control` share a step. */
+  /**
+   * Applies commands in order, as one undo step. Quick changes of the same `control` share a step. During a restart,
+   * they wait for the new run.
+   */
   async sendAll(commands: readonly LiveCommand[], control?: string): Promise<void> {
     if (commands.length === 0) return;
-    const { session, pendingCommands } = this.state;
+    const before = this.state;
+    while (this.state.draft)
+      await new Promise<void>((resolve) => this.waitWhile(({ draft }) => draft !== null, resolve));
+    const { session, opened, pendingCommands } = this.state;
+    if (!session) return;
+    if (session !== before.session && (opened !== before.opened || commands.some(namesMessage)))
+      throw new Error('The action was not applied, because the run has changed.');
     const wasAtEnd = this.isAtEnd;
     this.recordUndoStep(control);
     this.store.setState({ pendingCommands: [...pendingCommands, ...commands] });
     try {
-      if (session) await Promise.all(commands.map((command) => session.command(command)));
-      if (wasAtEnd && !session?.data.finished && !prefersReducedMotion()) this.clock.play();
+      await Promise.all(commands.map((command) => this.deliver(session, command)));
+      if (wasAtEnd && !session.data.finished && !prefersReducedMotion()) this.clock.play();
     } finally {
       this.store.setState((state) => ({
         pendingCommands: state.pendingCommands.filter((other) => !commands.includes(other)),
@@ -255,6 +275,13 @@ export class PlaygroundController {
     return this.state.reachedDuration || this.clock.status.getState().ended;
   }
 
+  private deliver(session: LiveSession, command: LiveCommand): Promise<void> {
+    const given = { ...command, time: this.clock.time };
+    // A slider's value reaches a restart through `currentSettings`.
+    if (command.do !== 'set') this.unacceptedActions.add(given);
+    return session.command(command).finally(() => this.unacceptedActions.delete(given));
+  }
+
   /** Applies a change that needs no restart. */
   private amend(change: (document: PlaygroundDocument) => PlaygroundDocument): void {
     this.store.setState(({ document, draft }) => ({
@@ -283,6 +310,7 @@ export class PlaygroundController {
     const previousRun = isRevision ? this.keepOutgoingRun(document) : null;
 
     clearError();
+    this.unacceptedActions.clear();
     this.releaseSession?.();
     clock.pause();
     void clock.seek(0);
