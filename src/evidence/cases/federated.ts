@@ -58,12 +58,14 @@ interface Objectives {
   minima: number[];
   /** The standard deviation of the noise in a gradient. */
   noise?: number;
+  /** The initial model, x0. */
+  start?: number;
 }
 
 /** A round takes one second, and latency is a tenth of it. */
 function quadraticScenario(
   agents: number,
-  { curvatures, minima, noise = 0 }: Objectives,
+  { curvatures, minima, noise = 0, start = 0 }: Objectives,
   learner: JsonObject,
 ): JsonObject {
   return {
@@ -73,7 +75,7 @@ function quadraticScenario(
     topology: { id: 'complete' },
     network: { id: 'constant', meanSeconds: 0.1 },
     protocol: { id: 'broadcast' },
-    environment: { id: 'quadratics', curvature: [curvatures], target: [minima], noise, start: 0 },
+    environment: { id: 'quadratics', curvature: [curvatures], target: [minima], noise, start },
     learner,
   };
 }
@@ -91,12 +93,9 @@ function fedAvgCase({ scenario: fields, metric }: Case): Outcome {
     weights: 'uniform',
     serverTrains: true,
   };
-  const scenario = quadraticScenario(curvatures.length, { curvatures, minima: toNumbers(fields.b) }, learner);
-  const start = Number(fields.x0 ?? 0);
-  const world = openWorld({
-    ...scenario,
-    environment: { ...(scenario.environment as JsonObject), start },
-  });
+  const objectives = { curvatures, minima: toNumbers(fields.b), start: Number(fields.x0 ?? 0) };
+  const scenario = quadraticScenario(curvatures.length, objectives, learner);
+  const world = openWorld(scenario);
   const rounds = Number(fields.rounds ?? FEDAVG_ROUNDS);
   const values: number[] = [];
   for (let round = 1; round <= rounds; round++) {

@@ -6,6 +6,7 @@ import { CLOSED_LOOP, finalMetric, PARALLEL_STEPS } from '../simulation.ts';
 import type { Case, Outcome, Experiment } from '../types.ts';
 
 const TASKS = 4000;
+const POOL_TASKS = 20 * TASKS;
 /** Inverts the engine's logistic success curve, whose steepness is 8, at a difficulty of 0.5. */
 const skillForAccuracy = (p: number): number => 0.5 + log(p / (1 - p)) / 8;
 
@@ -48,9 +49,9 @@ const teamScenario = (seed: number, { agents, accuracy, environment, architectur
 });
 
 /** Runs all tasks and reads a metric. The success rate is converted from percent to a fraction. */
-function measure(scenario: JsonObject, metric: FullName, reading: string): Outcome {
+function measure(scenario: JsonObject, metric: FullName, reading: string, reps = TASKS): Outcome {
   const factor = metric === 'environment.allRight' ? 0.01 : 1;
-  return { value: finalMetric(scenario, metric) * factor, reps: TASKS, scenario, reading };
+  return { value: finalMetric(scenario, metric) * factor, reps, scenario, reading };
 }
 
 const STEP_ACCURACY = 0.7;
@@ -89,7 +90,7 @@ const poolScenario = (seed: number): JsonObject =>
       meanSeconds: 1 / ARRIVAL_RATE,
       steps: 1,
       workLaw: 'exponential',
-      limit: 20 * TASKS,
+      limit: POOL_TASKS,
     },
     architecture: { id: 'pool', testCatches: 0, testAlarms: 0 },
   });
@@ -182,6 +183,7 @@ export const turnCases: readonly Experiment[] = [
         poolScenario(seed),
         'environment.seconds',
         '4 agents share one queue of single-step tasks with exponential service times.',
+        POOL_TASKS,
       ),
   ),
 ];

@@ -96,12 +96,17 @@ const MAZE_EPISODES = 50;
 const MOST_PLANNING = 50;
 const NEAR_OPTIMAL_FACTOR = 1.5;
 
-/** The first episode, counting from 1, whose mean length is near the final length. */
-function episodesToLearn(planning: number, seed: number): number {
+/** The first episode, counting from 1, whose mean length is near the final length. NaN if none is. */
+export function episodesToLearn(lengths: Float64Array, finalLength: number): number {
+  const index = lengths.findIndex((length) => length <= NEAR_OPTIMAL_FACTOR * finalLength);
+  return index < 0 ? Number.NaN : index + 1;
+}
+
+function learnMaze(planning: number, seed: number): number {
   const episodeLengths = (steps: number) =>
     learningCurve(startWorld(mazeScenario(steps, seed)), MAZE_EPISODES);
   const finalLength = meanBetween(episodeLengths(MOST_PLANNING), MAZE_EPISODES - 10, MAZE_EPISODES);
-  return episodeLengths(planning).findIndex((length) => length <= NEAR_OPTIMAL_FACTOR * finalLength) + 1;
+  return episodesToLearn(episodeLengths(planning), finalLength);
 }
 
 /** `planning` is the number of planning steps, and `lo` to `hi` the accepted number of episodes. */
@@ -121,7 +126,7 @@ const planningCase = ({
     note: `text: "the nonplanning agent took about 25 episodes to reach (ε-)optimal performance, whereas the n = 5 agent took about five episodes, and the n = 50 agent took only three episodes"; near-optimal is read as at most 1.5 times the final episode length, mean of 60 runs; band ${lo} to ${hi}`,
     setup: { world: 'Dyna maze', algorithm: 'Dyna-Q', planning, alpha: 0.1, eps: 0.1, gamma: 0.95 },
     run: (seed) => ({
-      value: episodesToLearn(planning, seed),
+      value: learnMaze(planning, seed),
       reps: MAZE_AGENTS,
       scenario: mazeScenario(planning, seed),
     }),
