@@ -12,19 +12,24 @@ export const copyStyles = {
   running: { label: 'Running', colour: 'blue', pale: true },
   done: { label: 'Done', colour: 'blue' },
   critical: { label: 'On the critical path', colour: 'ink' },
+  early: { label: 'Waiting for the slowest', colour: 'grey', pale: true },
   queued: { label: 'Queued', colour: 'grey' },
   rejected: { label: 'Backing off after a 429', colour: 'wrong', glyph: '↻' },
   failed: { label: 'Failed', colour: 'wrong', glyph: '×' },
   retryWait: { label: 'Waiting to retry', colour: 'wrong', pale: true },
 } as const;
 
+/** Shares are of the time that the whole node takes, so that its copies have one scale. */
 export interface PicturedCopy {
   state: CopyState;
-  /** While it runs, from 0 to 1. */
+  /** The share at which its latest attempt ended, or which it has reached. */
   progress?: number;
   isCritical?: boolean;
-  /** Once it is done: the share of its time that it waited at the provider's limit. */
+  /** The share that it waited at the provider's limit. */
   waitShare?: number;
+  /** Once it is done: the share that it has since waited for slower copies, and the time that it took. */
+  idleShare?: number;
+  seconds?: number;
 }
 
 export interface PicturedNode {

@@ -106,21 +106,40 @@ it('shows the queue, the limits and what is assumed', () => {
   );
 });
 
-it('leaves out the Gantt chart where the graph needs the room', () => {
-  const titles = (size: Size) =>
-    draw(scenarioOf(patterns.orchestrator, 6), 1, size).panels.map(({ title }) => title);
-  expect(titles(DESKTOP)).toEqual(['Workflow', 'Gantt chart']);
-  expect(titles(PHONE)).toEqual(['Workflow']);
+it.each([DESKTOP, PHONE])('opens with the graph alone in %o', (size) => {
+  const { panels } = draw(scenarioOf(patterns.orchestrator, 6), 1, size);
+  expect(panels.map(({ title }) => title)).toEqual(['Workflow']);
 });
 
-it('keeps the latest complete run in the Gantt chart, and marks its slowest copy', () => {
+describe('parallel copies', () => {
   const workflow = workflowOf({ a: { copies: 'width', seconds: 2 } });
-  const wordsAt = (time: number, variation: number) =>
-    draw(scenarioOf(workflow, 4, { variation, periodSeconds: 100 }), time, DESKTOP).words;
-  const words = wordsAt(100.01, 1);
-  expect(words).toEqual(expect.arrayContaining(['run 2 at 0.0 s', 'slowest', 'waits']));
-  expect(words.filter((word) => word.startsWith('run 1 finished'))).toHaveLength(1);
-  expect(wordsAt(100.01, 0)).not.toContain('slowest');
+  const scenarioWith = (values: object) =>
+    scenarioOf(workflow, 4, { variation: 1, periodSeconds: 100, ...values });
+  const textAt = (time: number, values = {}) => draw(scenarioWith(values), time, DESKTOP).words.join('|');
+
+  it('have bars on one scale, which their waits for the slowest fill up', () => {
+    const [{ copies }] = scenesAt(scenarioWith({}), 99)[0].nodes;
+    const longest = Math.max(...copies.map(({ seconds = NaN }) => seconds));
+    expect(copies).toHaveLength(4);
+    for (const { seconds = NaN, progress, idleShare, isCritical } of copies) {
+      expect(progress).toBeCloseTo(seconds / longest);
+      expect(idleShare).toBeCloseTo(1 - seconds / longest);
+      expect(isCritical).toBe(seconds === longest);
+    }
+  });
+
+  it('name the slowest, unless they tie or a limit delayed them', () => {
+    expect(textAt(99)).toContain('slowest');
+    expect(textAt(99)).toContain('waits');
+    expect(textAt(99, { variation: 0 })).not.toContain('slowest');
+    expect(textAt(99, { concurrency: 2 })).not.toContain('slowest');
+  });
+
+  it('stay until the next run has a result, or a load on the provider', () => {
+    expect(textAt(100.01)).toContain('run 1 finished');
+    expect(textAt(199)).toContain('run 2 finished');
+    expect(textAt(100.01, { concurrency: 2 })).toContain('run 2 at 0.0 s');
+  });
 });
 
 it('draws nodes that nothing leads to, and a workflow that ends at once', () => {

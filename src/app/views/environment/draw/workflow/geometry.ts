@@ -14,7 +14,10 @@ import { fitName } from './names.ts';
 export const HEADER_HEIGHT = 24;
 export const NOTE_HEIGHT = 14;
 export const BOX_PADDING = 6;
-const COPY_HEIGHT = 20;
+const SINGLE_CALL_HEIGHT = 40;
+const MAX_COPY_HEIGHT = 60;
+/** A layer of single calls gives width to the layers with parallel copies, but keeps this much. */
+const NARROW_BOX_WIDTH = 76;
 const MAX_BOX_WIDTH = 170;
 const MAX_DOWNWARD_HEIGHT = 64;
 const MIN_BOX_HEIGHT = 18;
@@ -45,7 +48,10 @@ export const layeringOf = ({ nodes, edges, source }: WorkflowScene): Layering =>
 
 /** The height of a box whose copies all have their full height. */
 export const fullHeight = ({ copies, isAssumed }: WorkflowScene['nodes'][number]): number =>
-  HEADER_HEIGHT + COPY_HEIGHT * copies.length + BOX_PADDING + (isAssumed ? NOTE_HEIGHT : 0);
+  HEADER_HEIGHT +
+  (copies.length > 1 ? MAX_COPY_HEIGHT * copies.length : SINGLE_CALL_HEIGHT) +
+  BOX_PADDING +
+  (isAssumed ? NOTE_HEIGHT : 0);
 
 /** Max-min fair sizes: small requests are met in full, and the larger ones share the rest of `room` equally. */
 function shareFairly(wanted: readonly number[], room: number): number[] {
@@ -59,7 +65,7 @@ function shareFairly(wanted: readonly number[], room: number): number[] {
 }
 
 /** An S-shaped curve that is horizontal at both ends. */
-const curve = (from: Point, to: Point): Point[] =>
+export const curve = (from: Point, to: Point): Point[] =>
   range(CURVE_POINTS + 1).map((i) => {
     const t = i / CURVE_POINTS;
     // x advances almost evenly, and a little faster at the ends. y follows the smoothstep function.
@@ -96,13 +102,28 @@ function measureSpacing({ layers, routes }: Layering, rect: Rect, maxThickness: 
   return { thickness, gap, laneHeight, room: rect.height - laneHeight * loopCount };
 }
 
+/** The width of each layer of nodes. Parallel copies get what single calls can spare, because their lengths are compared. */
+function shareWidth({ nodes }: WorkflowScene, { layers }: Layering, thickness: number): number[] {
+  const members = layers.slice(1, -1).map((layer) => layer.flatMap((vertex) => nodes[vertex - 1] ?? []));
+  const isParallel = members.map((layer) => layer.some(({ copies }) => copies.length > 1));
+  const parallelCount = isParallel.filter(Boolean).length;
+  const spare = members.map((layer, i) => {
+    const canShrink =
+      parallelCount > 0 && !isParallel[i] && layer.every(({ name }) => fitName(name, NARROW_BOX_WIDTH, 1));
+    return canShrink ? Math.max(0, thickness - NARROW_BOX_WIDTH) : 0;
+  });
+  return spare.map((given, i) => thickness + (isParallel[i] ? sum(spare) / parallelCount : -given));
+}
+
 /** A box for each vertex. Each layer is a column, centred vertically. `nodeHeights` are the heights that the nodes want. */
 function placeBoxes(
   layers: Layering['layers'],
   nodeHeights: readonly number[],
+  layerWidths: readonly number[],
   rect: Rect,
-  { thickness, gap, room }: Spacing,
+  { gap, room }: Spacing,
 ): Rect[] {
+  const widths = [TERMINAL_SIZE, ...layerWidths, TERMINAL_SIZE];
   const boxes: Rect[] = [];
   for (const [depth, layer] of layers.entries()) {
     const isTerminal = depth === 0 || depth === layers.length - 1;
@@ -113,10 +134,10 @@ function placeBoxes(
     const heights = shareFairly(wanted, room - leastGap * layer.length);
     const spare = room - sum(heights);
     const boxGap = Math.min(spare / layer.length, 5 * SLOT_GAP);
-    const x = rect.x + (depth === 0 ? 0 : TERMINAL_SIZE + gap + (depth - 1) * (thickness + gap));
+    const x = rect.x + sum(widths.slice(0, depth)) + depth * gap;
     let y = rect.y + (spare - boxGap * (layer.length - 1)) / 2;
     for (const [i, vertex] of layer.entries()) {
-      boxes[vertex] = { x, y, width: isTerminal ? TERMINAL_SIZE : thickness, height: heights[i] };
+      boxes[vertex] = { x, y, width: widths[depth], height: heights[i] };
       y += heights[i] + boxGap;
     }
   }
@@ -149,18 +170,24 @@ function traceLoop(
 
 /** Lays out from left to right, in layers of at most `maxThickness`. */
 function arrange(
-  { edges }: WorkflowScene,
+  scene: WorkflowScene,
   layering: Layering,
   rect: Rect,
   maxThickness: number,
   nodeHeights: readonly number[],
 ) {
   const spacing = measureSpacing(layering, rect, maxThickness);
-  const boxes = placeBoxes(layering.layers, nodeHeights, rect, spacing);
+  const boxes = placeBoxes(
+    layering.layers,
+    nodeHeights,
+    shareWidth(scene, layering, spacing.thickness),
+    rect,
+    spacing,
+  );
   const lines: Point[][] = [];
   let nextLane = 0;
   for (const [index, route] of layering.routes.entries()) {
-    const { from, to } = edges[index];
+    const { from, to } = scene.edges[index];
     if (route) lines.push(pairs(route).flatMap(([a, b]) => curve(exitOf(boxes[a]), entryOf(boxes[b]))));
     else lines.push(traceLoop(boxes[from], boxes[to], boxes, nextLane++, spacing));
   }

@@ -1,6 +1,6 @@
 /**
  * One node of a workflow: its name above the stack of its copies. A copy is one of the node's parallel instances,
- * drawn as a progress bar. Critical means on the critical path, and `waitsAs` is the state in whose style a copy's
+ * drawn as a bar of its time. Critical means on the critical path, and `waitsAs` is the state in whose style a copy's
  * waiting time is drawn.
  */
 import { rollups } from 'd3';
@@ -9,6 +9,7 @@ import {
   copyStyles,
   type PicturedNode,
 } from '../../../../../engine/contract/workflowPicture.ts';
+import { formatQuantity } from '../../../../common/format.ts';
 import { writeWithin } from '../../../drawing/draw/labels.ts';
 import type { Palette } from '../../../drawing/draw/palette.ts';
 import { roundedRect } from '../../../drawing/draw/shapes.ts';
@@ -19,13 +20,14 @@ import { fitName, NAME_MARGIN } from './names.ts';
 
 export const CRITICAL_WIDTH = 3;
 /** Copies that would be lower than this are stacked in several columns. */
-const MIN_COPY_HEIGHT = 6;
+const MIN_COPY_HEIGHT = 3;
 /** Below the name, a box needs this height for a note as well as its copies. */
 const MIN_NOTED_HEIGHT = 26;
 const MIN_WRAPPED_HEIGHT = 36;
 const WRAPPED_HEADER_HEIGHT = 28;
 const MIN_TEXT_HEIGHT = 9;
 const LOW_NAME_SIZE = 11;
+const WAIT_TEXT_SIZE = 13;
 const WAITING: readonly CopyState[] = ['queued', 'rejected', 'retryWait'];
 
 /** Fills a rectangle with equal cells, column by column. */
@@ -35,7 +37,7 @@ function stack(count: number, rect: Rect): Rect[] {
   const columns = clamp(Math.ceil(count / maxRows), 1, columnsIfSquare);
   const rows = Math.ceil(count / columns);
   const [width, height] = [rect.width / columns, rect.height / rows];
-  const gap = clamp(0.16 * Math.min(width, height), 0.5, 3);
+  const gap = clamp(0.16 * Math.min(width, height), 0.5, 8);
   return Array.from({ length: count }, (_, i) => ({
     x: rect.x + Math.floor(i / rows) * width,
     y: rect.y + (i % rows) * height,
@@ -44,6 +46,7 @@ function stack(count: number, rect: Rect): Rect[] {
   }));
 }
 
+/** Returns the cell of each copy. */
 function drawCopies(
   surface: Surface,
   palette: Palette,
@@ -51,23 +54,33 @@ function drawCopies(
   { copies }: PicturedNode,
   rect: Rect,
   waitsAs: CopyState,
-): void {
+): Rect[] {
   const cells = stack(copies.length, rect);
-  surface.path({ fill: palette.grid }, (path) => {
+  surface.path({ stroke: palette.grid }, (path) => {
     for (const cell of cells) roundedRect(path, cell, Math.min(4, cell.height / 6));
   });
-  for (const [i, { state, progress = 1, isCritical, waitShare = 0 }] of copies.entries()) {
+  // Behind a limit, the last copy to end need not be slow.
+  const hasStraggler =
+    copies.some(({ idleShare }) => idleShare) && !copies.some(({ waitShare }) => waitShare);
+  for (const [i, copy] of copies.entries()) {
+    const { state, progress = 1, isCritical, waitShare = 0, idleShare = 0, seconds } = copy;
     if (state === 'idle') continue;
     const { x, width, height } = cells[i];
+    const slice = (from: number, share: number): Rect => ({
+      ...cells[i],
+      x: x + from * width,
+      width: Math.max(1, share * width),
+    });
     // A waiting copy gets a short stub, because a full bar would look finished.
-    const length = WAITING.includes(state) ? Math.min(height, width / 2) : progress * width;
-    const waited = waitShare * width;
-    if (waited > 0) painter.drawTile({ ...cells[i], width: waited }, copyStyles[waitsAs]);
-    painter.drawTile(
-      { ...cells[i], x: x + waited, width: Math.max(1, length - waited) },
-      copyStyles[isCritical ? 'critical' : state],
-    );
+    const end = WAITING.includes(state) ? Math.min(height / width, 0.5) : progress;
+    if (waitShare > 0) painter.drawTile(slice(0, waitShare), copyStyles[waitsAs]);
+    if (hasStraggler && idleShare > 0)
+      painter.drawTile(slice(end, idleShare), copyStyles.early, 'waits', WAIT_TEXT_SIZE);
+    const time = isCritical && seconds ? formatQuantity(Number(seconds.toPrecision(2)), 's') : undefined;
+    const text = time && hasStraggler ? `slowest: ${time}` : time;
+    painter.drawTile(slice(waitShare, end - waitShare), copyStyles[isCritical ? 'critical' : state], text);
   }
+  return cells;
 }
 
 /** The fullest form of the name that fits: with the copies and the pass, with the copies, or alone. */
@@ -99,7 +112,10 @@ function drawHeader(surface: Surface, palette: Palette, node: PicturedNode, box:
   return height;
 }
 
-/** A node whose numbers are assumed, not measured, has a dashed outline and a note. One that takes no time has no bars. */
+/**
+ * A node whose numbers are assumed, not measured, has a dashed outline and a note. One that takes no time has no bars.
+ * Returns the cells of its copies.
+ */
 export function drawNode(
   surface: Surface,
   palette: Palette,
@@ -107,8 +123,10 @@ export function drawNode(
   node: PicturedNode,
   box: Rect,
   waitsAs: CopyState = 'queued',
-): void {
-  const { isCritical, isAssumed, isInstant } = node;
+): Rect[] {
+  const { isAssumed, isInstant } = node;
+  // Among parallel copies, the critical path runs through one.
+  const isCritical = node.isCritical && node.copies.length === 1;
   surface.path(
     {
       fill: palette.paper,
@@ -132,9 +150,10 @@ export function drawNode(
     width: box.width - 2 * padding,
     height: Math.max(1, box.height - headerHeight - padding - noteHeight),
   };
-  if (!isInstant) drawCopies(surface, palette, painter, node, inner, waitsAs);
-  else if (inner.height >= MIN_TEXT_HEIGHT)
+  if (!isInstant) return drawCopies(surface, palette, painter, node, inner, waitsAs);
+  if (inner.height >= MIN_TEXT_HEIGHT)
     writeWithin(surface, room, 'No work', centre, inner.y + inner.height / 2, noteStyle);
+  return [];
 }
 
 /** A heading followed by details. */

@@ -3,7 +3,7 @@
  * vertex i + 1, and the end comes after the nodes. Critical means on the critical path. A strip under the graph shows
  * the load on the LLM provider, if the scene has one.
  */
-import { max, sum } from 'd3';
+import { max, sort, sum } from 'd3';
 import type { WorkflowScene } from '../../../../../engine/contract/scene.ts';
 import { LabelPlacer, listShorterForms } from '../../../drawing/draw/labels.ts';
 import type { Palette } from '../../../drawing/draw/palette.ts';
@@ -11,7 +11,7 @@ import { arrow, circle } from '../../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from '../panel.ts';
 import { ScenePainter } from '../scenePainter.ts';
-import { fullHeight, type Geometry, layeringOf, layOutWorkflow, pointAlong } from './geometry.ts';
+import { curve, fullHeight, type Geometry, layeringOf, layOutWorkflow, pointAlong } from './geometry.ts';
 import type { Layering } from './layers.ts';
 import { CRITICAL_WIDTH, describeNode, drawNode } from './node.ts';
 import { describeProvider, drawProvider, PROVIDER_HEIGHT } from './provider.ts';
@@ -29,17 +29,24 @@ const LABEL_OFFSETS = [
 ];
 /** No label covers this much around the tip of an arrow. */
 const ARROW_ROOM = 8;
+/** A line to or from a copy ends level, for its arrowhead. Lower copies have no room for one. */
+const STRAIGHT_END = 10;
+const MIN_ARROW_PITCH = 12;
 const MARGIN = 3;
 const MIN_NODE_PITCH = 44;
-/** The height that even a chain of single calls asks for, so that it stands clear of a panel below. */
-const ROOMY_HEIGHT = 360;
+/** The height that even a chain of single calls asks for. */
+const ROOMY_HEIGHT = 480;
 /** A workflow with more layers than this may be drawn downwards, and asks for the height. */
 const MANY_LAYERS = 6;
 const LOOP_ROOM = 24;
 const VERTEX_GAP = 16;
 
 /** Follows `line` up to the neck, where the arrowhead begins. */
-function drawEdge(surface: Surface, palette: Palette, line: readonly Point[], isCritical: boolean): void {
+function drawEdge(surface: Surface, palette: Palette, { line, isCritical, isFaint }: Strand): void {
+  if (isFaint)
+    return surface.path({ stroke: palette.muted, width: 0.5 }, (path) => {
+      for (const [i, { x, y }] of line.entries()) path[i === 0 ? 'moveTo' : 'lineTo'](x, y);
+    });
   const colour = isCritical ? palette.ink : palette.soft;
   const headSize = isCritical ? 9 : 7;
   const tip = line[line.length - 1];
@@ -55,6 +62,45 @@ function drawEdge(surface: Surface, palette: Palette, line: readonly Point[], is
   surface.path({ fill: colour, stroke: colour }, (path) =>
     arrow(path, neck.x, neck.y, tip.x, tip.y, headSize),
   );
+}
+
+/** One of the lines that an edge is drawn as. */
+interface Strand {
+  line: readonly Point[];
+  isCritical: boolean;
+  secondsAgo?: number;
+  /** One of many, which is thin and has no arrowhead. */
+  isFaint?: boolean;
+}
+
+/** An edge between a single call and a column of copies in the next layer has a line for each copy. `cells` is by node. */
+function listStrands(
+  { nodes, edges }: WorkflowScene,
+  { routes }: Layering,
+  { lines, isDownwards }: Geometry,
+  cells: readonly Rect[][],
+): Strand[] {
+  return edges.flatMap(({ from, to, label, isCritical, secondsAgo }, index): Strand[] => {
+    const line = lines[index];
+    const whole = [{ line, isCritical, secondsAgo }];
+    const parallel = [from - 1, to - 1].filter((node) => cells[node]?.length > 1);
+    if (isDownwards || label || routes[index]?.length !== 2 || parallel.length !== 1) return whole;
+    const [node] = parallel;
+    if (cells[node].some(({ x }) => x !== cells[node][0].x)) return whole;
+    const [tail, tip] = [line[0], line[line.length - 1]];
+    return cells[node].map(({ y, height }, copy) => {
+      const middle = y + height / 2;
+      const [start, end] = node === to - 1 ? [tail, { ...tip, y: middle }] : [{ ...tail, y: middle }, tip];
+      const isOnPath = isCritical && nodes[node].copies[copy].isCritical === true;
+      const neck = { ...end, x: end.x - Math.min(STRAIGHT_END, (end.x - start.x) / 2) };
+      return {
+        line: [...curve(start, neck), end],
+        isCritical: isOnPath,
+        secondsAgo,
+        isFaint: !isOnPath && height < MIN_ARROW_PITCH,
+      };
+    });
+  });
 }
 
 /** The start is a filled circle and the end a hollow one. Each is named above it, or beside it in a downward layout. */
@@ -98,17 +144,14 @@ function labelEdges(
   }
 }
 
-function drawHandOffs(
-  surface: Surface,
-  { palette, range }: PanelContext,
-  scene: WorkflowScene,
-  { lines }: Geometry,
-): void {
+function drawHandOffs(surface: Surface, { palette, range }: PanelContext, strands: readonly Strand[]): void {
   const flight = FLIGHT_SHARE * (range.to - range.from);
-  for (const [index, { secondsAgo = Infinity }] of scene.edges.entries()) {
+  for (const { line, isFaint, secondsAgo = Infinity } of strands) {
     if (secondsAgo >= flight) continue;
-    const { x, y } = pointAlong(lines[index], secondsAgo / flight);
-    surface.path({ fill: palette.soft, stroke: palette.paper }, (path) => circle(path, x, y, 5));
+    const { x, y } = pointAlong(line, secondsAgo / flight);
+    surface.path({ fill: palette.soft, stroke: palette.paper }, (path) =>
+      circle(path, x, y, isFaint ? 2 : 5),
+    );
   }
 }
 
@@ -129,39 +172,38 @@ function drawWorkflow(
   layering: Layering,
 ): DrawnPanel {
   const { palette } = context;
-  const { nodes, edges, provider } = scene;
+  const { nodes, provider } = scene;
   const stripHeight = provider ? PROVIDER_HEIGHT : 0;
   const graph = { ...rect, height: Math.max(1, rect.height - stripHeight) };
   const inner = { x: graph.x + MARGIN, y: graph.y, width: graph.width - 2 * MARGIN, height: graph.height };
   const geometry = layOutWorkflow(scene, layering, inner);
-  const { boxes, lines } = geometry;
+  const { boxes } = geometry;
   const painter = new ScenePainter(surface, palette);
   const labels = new LabelPlacer(surface, graph, palette.paper);
 
+  const cells = nodes.map((node, row) =>
+    drawNode(surface, palette, painter, node, boxes[row + 1], provider?.waitsAs),
+  );
+  const strands = listStrands(scene, layering, geometry, cells);
   // Critical edges are drawn last, on top of the others.
-  for (const isCritical of [false, true])
-    for (const [index, edge] of edges.entries())
-      if (edge.isCritical === isCritical) drawEdge(surface, palette, lines[index], isCritical);
+  for (const strand of sort(strands, ({ isCritical }) => isCritical)) drawEdge(surface, palette, strand);
   const areas = nodes.map((node, row): HitArea => {
     const box = boxes[row + 1];
-    drawNode(surface, palette, painter, node, box, provider?.waitsAs);
     labels.reserve(box);
     const describe = (): string[] => [...describeNode(node), `Leads to ${listTargets(scene, row + 1)}`];
     return { rect: box, editable: { scene, row, column: 0 }, describe };
   });
   labelEdges(labels, palette, scene, geometry);
   drawTerminals(surface, palette, labels, scene, geometry);
-  drawHandOffs(surface, context, scene, geometry);
+  drawHandOffs(surface, context, strands);
   if (provider) {
     const strip = { ...rect, y: graph.y + graph.height, height: stripHeight };
     drawProvider(surface, palette, painter, provider, strip);
     areas.push({ rect: strip, describe: () => describeProvider(provider) });
   }
-  const handoff = { label: 'Handoff', mark: 'symbol', symbol: 'circle', colour: palette.soft } as const;
   return {
     areas,
-    // A provider's states fill the legend, and a dot on an arrow can be read without it.
-    legend: provider ? painter.legend : [...painter.legend, handoff],
+    legend: painter.legend,
     description: areas.map((area) => `${area.describe().join('. ')}.`).join(' '),
   };
 }

@@ -14,7 +14,6 @@ type Lane = Schedule['lanes'][number];
 type Bar = Schedule['bars'][number];
 
 const MAX_NAMED_COPIES = 8;
-const IDLE = { label: 'Waiting for the slowest', colour: 'grey', pale: true } as const;
 
 /** The latest complete run, with what held it up. Until a run has ended, the first one so far. */
 export function ganttScene(state: WorkflowState, { now, n: width }: Host): ScheduleScene {
@@ -27,8 +26,6 @@ export function ganttScene(state: WorkflowState, { now, n: width }: Host): Sched
     kind: 'schedule',
     label: 'Gantt chart',
     caption: describeMoment(moment, shown.serial),
-    main: true,
-    yields: true,
     isLabelled: true,
     schedules: [{ label: '', lanes, bars: listBars(moment, laneOf) }],
     horizon: run.seconds || 1,
@@ -74,7 +71,7 @@ function listBars(moment: Moment, laneOf: (call: number) => number): Bar[] {
     };
   });
   const idleBars = idlePeriods.map(
-    ({ call, from, to }): Bar => ({ lane: laneOf(call), from, to, style: IDLE, text: 'waits' }),
+    ({ call, from, to }): Bar => ({ lane: laneOf(call), from, to, style: copyStyles.early, text: 'waits' }),
   );
   return [...spanBars, ...idleBars];
 }

@@ -24,16 +24,22 @@ import type { WorkflowState } from './state.ts';
 export function scenes(state: WorkflowState, host: Host, values: Values): Scene[] {
   const { plan } = state;
   const { n: width, now } = host;
-  const moment = momentOf(state, now);
+  const current = momentOf(state, now);
+  const provider = describeProvider(plan, current, { ...values, width });
+  // A new run has nothing to show until a call ends, except a provider's load. Until then the previous run stays.
+  const isBlank =
+    !provider && !current.isOver && current.spans.every(({ to }) => to === 0 || to > current.time);
+  const previous = isBlank ? state.ended : null;
+  const moment = previous ? momentOf({ ...state, ...previous, isRunning: false }, now) : current;
   const widthNote = usesWidth(plan) ? '' : '; no node depends on the width';
   const graph: WorkflowScene = {
     kind: 'workflow',
     label: 'Workflow',
-    caption: describeMoment(moment, state.serial) + widthNote,
+    caption: describeMoment(moment, (previous ?? state).serial) + widthNote,
     main: true,
     nodes: describeNodes(plan, moment, width),
-    edges: describeEdges(plan, moment, now - state.startedAt),
-    provider: describeProvider(plan, moment, { ...values, width }),
+    edges: describeEdges(plan, moment, previous ? Infinity : now - state.startedAt),
+    provider,
     source: values.pattern === 'custom' ? values.graph : JSON.stringify(plan.workflow),
   };
   return [graph, ganttScene(state, host)];
@@ -88,12 +94,17 @@ function describeCall(
   if (!history) return { state: 'idle' };
   const { span, waitSeconds } = history;
   const state = stateOf(span, time);
-  if (state === 'running') return { state, progress: (time - span.from) / (span.to - span.from) };
-  if (state !== 'done') return { state };
-  const totalSeconds = span.to - run.readyAt[run.calls[call].visit];
-  const waitShare = waitSeconds > 0 ? waitSeconds / totalSeconds : 0;
-  // The slowest copy is marked only once the run is over, because until then the Gantt chart marks the previous run's.
-  return { state, isCritical: isOver && criticalCalls.has(call), waitShare };
+  if (state !== 'running' && state !== 'done') return { state };
+  const { visit } = run.calls[call];
+  // A visit of a failed run may never end.
+  const end = Math.min(run.endedAt[visit], run.seconds);
+  const visitSeconds = end - run.readyAt[visit];
+  const isCritical = criticalCalls.has(call);
+  if (visitSeconds === 0) return { state, isCritical };
+  const seconds = Math.min(time, span.to) - run.readyAt[visit];
+  const bar = { state, progress: seconds / visitSeconds, waitShare: waitSeconds / visitSeconds };
+  if (state === 'running') return bar;
+  return { ...bar, isCritical, seconds, idleShare: (Math.min(time, end) - span.to) / visitSeconds };
 }
 
 const edgeKey = (from: number, to: number): string => `${from} ${to}`;

@@ -166,8 +166,8 @@ describe('the environment', () => {
     expect(sceneAt(7.5).nodes[1].copies.map(({ waitShare }) => waitShare)).toEqual([
       0,
       0,
-      1 / 2,
-      1 / 2,
+      1 / 3,
+      1 / 3,
       2 / 3,
     ]);
     expect(during.provider).toMatchObject({ running: 2, waiting: 1 });
