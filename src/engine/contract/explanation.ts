@@ -28,7 +28,7 @@ export interface GlyphInfo {
   kind: GlyphKind;
   /** The legend entry, such as "Time to election timeout". */
   label: string;
-  /** Of an arc, a fill or links. By default an arc is grey, and a fill has the node's colour. */
+  /** Of an arc (default: grey), a fill (default: the node's) or links. With a number, of the nodes where it is not 0. */
   colour?: Hue;
   /** The colours of a pie's parts. */
   colours?: readonly Hue[];

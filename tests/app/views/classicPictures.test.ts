@@ -43,11 +43,11 @@ it('Plumtree’s thick links shrink from the whole graph to a spanning tree', ()
   expect(new Set(linksAt(3).flat()).size).toBe(28);
 });
 
-it('once the tree is pruned, each agent gets one copy of an update, where flooding brings several', () => {
+it('once the tree is pruned, no agent gets a duplicate of an update, where flooding brings several', () => {
   const [pruned, flooded] = [0, 1].map((run) => [...look('plumtree', 2.69, run).glyph('number').values]);
-  expect(Math.max(...pruned)).toBe(1);
-  // Each of the 81 links carries two copies, except the 27 that bring an agent its first.
-  expect(flooded.reduce((sum, copies) => sum + copies, 0)).toBe(2 * 81 - 27);
+  expect(Math.max(...pruned)).toBe(0);
+  // Each of the 81 links carries two copies, except the 27 that bring an agent its first, which is no duplicate.
+  expect(flooded.reduce((sum, copies) => sum + copies, 0)).toBe(2 * (81 - 27));
 });
 
 it('the Raft caption says whether the server with the conflicting entry can win', () => {

@@ -8,6 +8,7 @@ import { mix } from '../../drawing/draw/palette.ts';
 import { arcFromTop, circle, discBelow, roundedRect, slice } from '../../drawing/draw/shapes.ts';
 import { clamp, type Font, type Rect, type Surface, type TextStyle } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
+import { textColourOn } from './encoding.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
 import { findGlyph, formatGlyphNumber, glyphColour, glyphReading, partColours } from './glyphs.ts';
 
@@ -83,7 +84,7 @@ export class GlyphPainter {
       const colour = glyphColour(fill, palette, style.fill);
       if (level) this.drawFill(node, level[0], colour);
       // A node that has the colour of the level, but no level, would look full.
-      else if (fill.colour && colour === style.fill) this.greyOut(node);
+      else if (fill.colour && colour === style.fill) this.cover(node, palette.muted);
     }
 
     const weights = glyphReading(findGlyph(glyphs, 'pie'), agent);
@@ -93,9 +94,20 @@ export class GlyphPainter {
     const share = glyphReading(arc, agent);
     if (arc && share) this.drawArc(node, share[0], arc);
 
+    // A number with a colour is a count of incidents, which marks only the nodes that have any.
+    const counter = findGlyph(glyphs, 'number');
+    const tint =
+      counter?.colour && glyphReading(counter, agent)?.[0]
+        ? glyphColour(counter, palette, style.fill)
+        : undefined;
+    if (tint) this.cover(node, tint);
+
     // Text over several colours needs a halo.
-    const ink = level || weights ? { fill: palette.ink, halo: palette.paper } : { fill: style.text };
-    this.drawNumberAndPips(node, agent, ink);
+    const ink =
+      level || weights
+        ? { fill: palette.ink, halo: palette.paper }
+        : { fill: tint ? textColourOn(tint, palette) : style.text };
+    if (tint || !counter?.colour) this.drawNumberAndPips(node, agent, ink);
 
     const badge = layOutBadge(frame, agent);
     if (badge) this.drawBadge(badge);
@@ -119,8 +131,8 @@ export class GlyphPainter {
     }
   }
 
-  private greyOut({ x, y, radius }: Node): void {
-    this.surface.path({ fill: this.frame.palette.muted }, (path) => circle(path, x, y, radius + 0.5));
+  private cover({ x, y, radius }: Node, fill: string): void {
+    this.surface.path({ fill }, (path) => circle(path, x, y, radius + 0.5));
   }
 
   /** Fills the node from the bottom up to a level between 0 and 1. */

@@ -46,6 +46,13 @@ function versionOf({ data, byzantine }: NetworkFrame, row: number): string | und
   return byzantine[from[row]] ? data.messageKind(row).versions?.[wrong[row]] : undefined;
 }
 
+/** Keeps names off the thick links of a glyph, on which they could not be read. */
+function reserveLinks(placer: LabelPlacer, { glyphs, projection: { x, y } }: NetworkFrame): void {
+  for (const [a, b] of glyphs.flatMap(({ pairs }) => (pairs ? listPairs(pairs) : [])))
+    for (const share of [0.3, 0.5, 0.7])
+      placer.reserveDisc(x[a] + share * (x[b] - x[a]), y[a] + share * (y[b] - y[a]), 6);
+}
+
 /** Names each type of message once, beside the oldest one that has room, and likewise one that was dropped. */
 export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void {
   const { data, palette, marks } = frame;
@@ -54,6 +61,7 @@ export function drawMessageNames(placer: LabelPlacer, frame: NetworkFrame): void
   // Names keep clear of every message's tip.
   const tips = marks.map((mark) => markSegment(frame, mark)[1]);
   for (const { x, y } of tips) placer.reserve({ x: x - 7, y: y - 7, width: 14, height: 14 });
+  reserveLinks(placer, frame);
   const candidates = marks
     .filter(({ state }) => state === 'dropped' || (state === 'moving' && marks.length <= MAX_NAMED_MARKS))
     .filter(({ row }) => !versionOf(frame, row))

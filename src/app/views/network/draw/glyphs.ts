@@ -78,6 +78,8 @@ export function glyphLegend(glyphs: readonly GlyphValues[], palette: Palette): L
   return glyphs.flatMap((glyph): LegendItem[] => {
     const { kind, label, parts = [] } = glyph;
     if (kind === 'caption') return [];
+    if (kind === 'number' && glyph.colour)
+      return [{ label, mark: 'symbol', colour: glyphColour(glyph, palette, palette.soft) }];
     const colours = partColours(glyph, palette);
     const line = glyph.isDirected ? 'arrow' : 'line';
     const listed = parts.length <= MAX_PARTS_IN_LEGEND ? parts : [];

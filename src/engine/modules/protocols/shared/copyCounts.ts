@@ -1,14 +1,14 @@
-// Counts the copies of the latest update that reach each agent, for the picture. No agent reads this.
+// Counts the duplicates of the latest update that reach each agent, for the picture. No agent reads this.
 
 import type { Host } from '../../../contract/host.ts';
 
 /** Larger networks have no room for the numbers. */
-export const MAX_NUMBERED_AGENTS = 50;
+export const MAX_NUMBERED_AGENTS = 64;
 
 export interface CopyCounts {
   /** The serial number of the update that is counted, or -1. */
   serial: number;
-  /** By agent. Empty in large networks. */
+  /** The duplicates, by agent. Empty in large networks. */
   counts: Uint32Array;
   /** By agent, the neighbours that its copies came from. Empty unless a small network is recorded. */
   senders: number[][];
@@ -25,7 +25,14 @@ export function createCopyCounts({ n, graph, log }: Host): CopyCounts {
 }
 
 /** Call it for every message that brings the update at index `slot` of `host.items` to `agent`. */
-export function countCopy(copies: CopyCounts, host: Host, agent: number, from: number, slot: number): void {
+export function countCopy(
+  copies: CopyCounts,
+  host: Host,
+  agent: number,
+  from: number,
+  slot: number,
+  isDuplicate: boolean,
+): void {
   if (copies.counts.length === 0) return;
   // Items with contents, such as shared experience, are too frequent to follow one at a time.
   if (host.items.bodies[slot] !== null) return;
@@ -36,6 +43,6 @@ export function countCopy(copies: CopyCounts, host: Host, agent: number, from: n
     copies.senders = copies.senders.map(() => []);
   }
   copies.serial = serial;
-  copies.counts[agent] += 1;
+  if (isDuplicate) copies.counts[agent] += 1;
   copies.senders.at(agent)?.push(from);
 }

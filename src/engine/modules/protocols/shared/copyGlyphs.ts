@@ -1,4 +1,4 @@
-/** The glyphs that show how many copies of the latest update each agent received, and over which links. */
+/** The glyphs that show how many duplicates of the latest update each agent received, and the links that carried it. */
 import type { Glyph } from '../../../contract/explanation.ts';
 import { edgeCount } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
@@ -24,7 +24,8 @@ export const usedLinksGlyph: Glyph<{ copies: CopyCounts }> = {
 
 export const copiesGlyph: Glyph<{ copies: CopyCounts }> = {
   kind: 'number',
-  label: 'Copies received',
+  label: 'Duplicates received',
+  colour: 'paleWrong',
   applies: mayHaveDuplicates,
   read({ copies }, host, _values, agent) {
     // Until a copy of the newest update arrives somewhere, the counts are those of an earlier one.

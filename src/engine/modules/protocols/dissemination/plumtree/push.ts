@@ -36,8 +36,8 @@ export function receiveGossip(
   slot: number,
 ): void {
   if (!isCurrent(host, slot)) return;
-  if (host.log) countCopy(state.copies, host, agent, from, slot);
   const isNew = !hasSeen(state.seen, agent, slot);
+  if (host.log) countCopy(state.copies, host, agent, from, slot, !isNew);
   setEager(state, agent, from, isNew);
   if (isNew) return deliver(state, host, values, agent, slot, from);
   host.log?.followed(agent, RULES.duplicate);
