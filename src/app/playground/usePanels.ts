@@ -4,6 +4,8 @@ import { exampleOf, findDemo, subjectOf } from './store/presentation.ts';
 
 /** The small view of what agents store has no room for a row per agent beyond this. */
 const MAX_STATE_TILE_AGENTS = 9;
+/** An example that is about that view keeps it, with rows that are only stripes. */
+const MAX_STRIPED_AGENTS = 25;
 
 export interface Switch {
   isOn: boolean;
@@ -47,7 +49,9 @@ export function usePanels(hasRoom: boolean): Panels {
   const state = useDocumentSwitch(!example || example.showsState === true);
   const enlarged = useDocumentSwitch(false);
   const scenes = data.scenesAt(data.end).filter(({ main }) => main);
-  const fitsTile = data.n <= MAX_STATE_TILE_AGENTS || scenes.every(({ kind }) => kind === 'bars');
+  const fitsTile =
+    data.n <= (example?.showsState ? MAX_STRIPED_AGENTS : MAX_STATE_TILE_AGENTS) ||
+    scenes.every(({ kind }) => kind === 'bars');
   const hasRules = Boolean(data.recording.rules?.length);
   return {
     rules: hasRules ? rules : null,

@@ -3,7 +3,7 @@
 
 import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
-import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type { MatrixCell, MatrixRow, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { conflictScenes } from './conflictScenes.ts';
 import { entryAt, lastLogIndex, lastLogTerm, latestConfiguration, NO_OP_ENTRY, termAt } from './log.ts';
@@ -14,6 +14,7 @@ import { CANDIDATE, LEADER, type State } from './state.ts';
 const MAX_WIDE_ENTRIES = 4;
 const MAX_SHOWN_ENTRIES = 10;
 const MAX_SHOWN_SERVERS = 50;
+const MAX_NAMED_SERVERS = 9;
 
 const TERM_HUES: readonly Hue[] = ['blue', 'purple', 'cyan', 'green', 'ochre'];
 const NO_OP: SceneStyle = { label: 'Start of a term', colour: 'grey', pale: true };
@@ -163,6 +164,10 @@ function describeRole(
   return role === CANDIDATE ? 'candidate' : undefined;
 }
 
+/** Many rows shrink to stripes, so the leader's comes first and keeps its height. */
+const setLeaderApart = (rows: MatrixRow[], leader: number): MatrixRow[] =>
+  rows[leader] ? [{ ...rows[leader], isSummary: true }, ...rows.toSpliced(leader, 1)] : rows;
+
 /** The end of each server's log, with entries coloured by term as in Figures 6 to 8 of the Raft paper. */
 export function scenes(state: State, host: Host): Scene[] {
   const shown = state.servers.slice(0, MAX_SHOWN_SERVERS);
@@ -197,7 +202,7 @@ export function scenes(state: State, host: Host): Scene[] {
       rowTitle: hasWideCells ? undefined : 'Entry',
       columnTitle: hasWideCells ? 'Nobody votes for a log that ends in an older term' : undefined,
       columns: indices.map((index) => (hasWideCells ? `Entry ${index}` : String(index))),
-      rows,
+      rows: rows.length > MAX_NAMED_SERVERS ? setLeaderApart(rows, state.currentLeader) : rows,
     },
     ...beforeAndAfter,
   ];
