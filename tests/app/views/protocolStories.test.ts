@@ -177,27 +177,31 @@ it.each([
   const outlined = lines.map(({ positions: [[left, top], , [right, bottom]] }) =>
     points.filter(({ at: [x, y] }) => x > left && x < right && y > bottom && y < top),
   );
-  expect(outlined.map((read) => read.filter(({ style }) => style.label !== '').length)).toEqual(overlaps);
+  expect(outlined.map((read) => read.filter(({ style }) => style.colour === 'blue').length)).toEqual(
+    overlaps,
+  );
   const countOf = (word: string): number =>
     points.reduce((sum, { text }) => sum + (text?.includes(word) ? parseInt(text, 10) : 0), 0);
   const reads = metrics['protocol.reads'];
-  expect(countOf('read') + countOf('stale')).toBe(reads);
+  expect(countOf('fresh') + countOf('stale')).toBe(reads);
   expect((100 * countOf('stale')) / reads).toBeCloseTo(metrics['protocol.stale']);
 });
 
 it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware at %f s', (time) => {
   const run = look('swim', time);
   const [{ lines, points }] = run.ofKind('plot');
-  expect(points).toHaveLength(12);
+  expect(points.filter(({ size }) => size === 'node')).toHaveLength(12);
   expect(lines).toHaveLength(Math.round((11 * run.metrics['protocol.aware']) / 100));
   expect(lines.filter(({ look }) => look === 'dashed').length).toBeGreaterThan(0);
 });
 
 it('SWIM’s tree says when each member learned of the crash, starting at the detection time', () => {
   const run = look('swim', 50);
-  const delays = run.ofKind('plot')[0].points.flatMap(({ at: [delay] }) => (delay > 0 ? delay : []));
+  const [{ points }] = run.ofKind('plot');
+  const delays = points.flatMap(({ at: [delay], size }) => (size === 'node' && delay > 0 ? delay : []));
   expect(delays).toHaveLength(11);
   expect(Math.min(...delays)).toBeCloseTo(run.metrics['protocol.detection'], 1);
+  expect(points.find(({ text }) => text === 'Nobody knows')?.room?.[0]).toBe(Math.min(...delays));
   // The crash is at 1 s.
   const awareAfterNineSeconds = look('swim', 10).metrics['protocol.aware'];
   expect((100 * delays.filter((delay) => delay < 9).length) / 11).toBeCloseTo(awareAfterNineSeconds);

@@ -1,5 +1,5 @@
 // Draws how the news of the latest crash has spread, as a tree over the time since the crash, with a row for
-// each member in it. Those that have not heard of the crash stand to the right of it. y runs from -n up to 0.
+// each member in it. Those that have not heard of the crash stand to the right of it. Rows run from y = -n up to 0.
 
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
@@ -14,16 +14,20 @@ const MIN_SECONDS = 1;
 /** As shares of the time axis: the margin on each side of the tree, a node's width, and the distance to its label. */
 const X_MARGIN = 0.09;
 const NODE_WIDTH = 0.1;
-const LABEL_OFFSET = 0.13;
+const LABEL_OFFSET = 0.21;
 /** From the crashed member down to its label, as a share of the height of all rows. */
 const LABEL_DROP = 0.1;
+/** The strip of phases above the tree, as the same share. */
+const PHASE_HEIGHT = 0.17;
 
 const CRASHED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
 const UNAWARE: SceneStyle = { label: 'Unaware', colour: 'grey' };
-const NOTICED: SceneStyle = { label: 'Noticed', colour: 'purple' };
+const NOTICED: SceneStyle = { label: 'Noticed by itself', colour: 'ink' };
 const INFORMED: SceneStyle = { label: 'Was told', colour: 'blue' };
 const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong', pale: true };
 const SILENCE: SceneStyle = { label: 'Ping without an answer', colour: 'wrong' };
+const UNNOTICED: SceneStyle = { label: '', colour: 'paleGrey' };
+const SPREADING: SceneStyle = { label: '', colour: 'paleBlue' };
 const TOLD: SceneStyle = { label: '', colour: 'blue' };
 
 /** A text at a position in the picture. */
@@ -51,6 +55,7 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
       agent,
       at,
       style: styleMember(state, tree, agent),
+      text: agent === tree.crashed ? undefined : String(agent),
       size: hasNodes || agent === tree.crashed ? 'node' : 'small',
       room: hasNodes ? [NODE_WIDTH * end, 1] : undefined,
     }),
@@ -64,9 +69,9 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
         unit: 's',
         range: [-X_MARGIN * end, (1 + X_MARGIN + NODE_WIDTH / 2) * end],
       },
-      y: { range: [-(1 + LABEL_DROP / 2) * host.n, 0] },
+      y: { range: [-(1 + LABEL_DROP / 2) * host.n, PHASE_HEIGHT * host.n] },
       lines: drawEdges(tree, positions, hasNodes),
-      points,
+      points: [...points, ...drawPhases(tree, end, host)],
       landmarks: labelMembers(tree, positions, end, host),
     },
   ];
@@ -154,12 +159,32 @@ function drawEdges(
     const to = positions.get(child);
     if (!from || !to) continue;
     if (parent === crashed) lines.push({ positions: [from, to], style: SILENCE, look: 'dashed' });
-    else lines.push({ positions: [from, to], style: TOLD, look: isThick ? 'thick' : 'thin' });
+    else lines.push({ positions: [from, to], style: TOLD, look: isThick ? undefined : 'thin' });
   }
   return lines;
 }
 
-/** Names the crashed member, and the first to notice if there is room on its left. `end` ends the time axis. */
+/** The time until the first member noticed the crash, and the time in which the news has spread since. */
+function drawPhases({ crashed, parents, delays }: NewsTree, end: number, { n }: Host): PlotPoint[] {
+  if (crashed === NO_AGENT) return [];
+  const noticed = Math.min(end, ...[...parents.keys()].map((agent) => delays.get(agent) ?? end));
+  const phases = [
+    { text: 'Nobody knows', from: 0, to: noticed, style: UNNOTICED },
+    { text: 'Members tell each other', from: noticed, to: end, style: SPREADING },
+  ];
+  return phases
+    .filter(({ from, to }) => to > from)
+    .map(({ text, from, to, style }) => ({
+      name: text,
+      text,
+      style,
+      at: [(from + to) / 2, 0.6 * PHASE_HEIGHT * n],
+      size: 'tile',
+      room: [to - from, 0.7 * PHASE_HEIGHT * n],
+    }));
+}
+
+/** Names the crashed member, and the first unanswered ping if there is room. `end` ends the time axis. */
 function labelMembers(
   { crashed, parents }: NewsTree,
   positions: ReadonlyMap<number, PlotPosition>,
@@ -168,15 +193,12 @@ function labelMembers(
 ): Landmark[] {
   const root = positions.get(crashed);
   if (!root) return [];
-  const labels: Landmark[] = [{ at: [0, root[1] - LABEL_DROP * n], text: 'Crashed', colour: CRASHED.colour }];
+  const labels: Landmark[] = [{ at: [0, root[1] - LABEL_DROP * n], text: 'Crashed' }];
   const [, firstNotice] = [...positions].find(([agent]) => parents.get(agent) === crashed) ?? [];
-  if (firstNotice && firstNotice[0] >= LABEL_OFFSET * end) {
+  if (firstNotice) {
     const [delay, y] = firstNotice;
-    labels.push({
-      at: [delay - LABEL_OFFSET * end, y + (LABEL_DROP * n) / 3],
-      text: 'Noticed',
-      colour: NOTICED.colour,
-    });
+    const x = delay - LABEL_OFFSET * end;
+    if (x >= X_MARGIN * end) labels.push({ at: [x, y + (LABEL_DROP * n) / 3], text: 'Ping unanswered' });
   }
-  return labels.map((label) => ({ ...label, isLarge: true }));
+  return labels.map((label) => ({ ...label, colour: CRASHED.colour, isLarge: true }));
 }

@@ -1,6 +1,6 @@
 import type { AlgorithmRule, Glyph } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
-import type { PlotLine, PlotPoint, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { createOutline } from '../../shared/outline.ts';
 import type { Values } from './params.ts';
 import type { QuorumState } from './state.ts';
@@ -12,13 +12,20 @@ const MAX_SHOWN_REPLICAS = 30;
 const REPLICAS_WIDTH = 0.72;
 const COUNT_WIDTH = 0.22;
 /** The heights of a read's outline and of its count, as shares of their row. */
-const READ_HEIGHT = 0.8;
+const READ_HEIGHT = 0.9;
 const COUNT_HEIGHT = 0.6;
+/** Within an outline, as shares of the row: the replicas' size and place, and the place of the label above them. */
+const REPLICA_HEIGHT = 0.5;
+const REPLICA_Y = -0.12;
+const LABEL_Y = 0.28;
+/** The room for the headings, as a share of the height of all rows. */
+const HEADING_HEIGHT = 0.08;
+/** Half the width of a heading, as a share of the picture. */
+const HEADING_REACH = 0.07;
 
-const WRITTEN: SceneStyle = { label: 'Written', colour: 'paleBlue' };
-const OVERLAP: SceneStyle = { label: 'Written and read', colour: 'blue' };
+const WRITTEN: SceneStyle = { label: '', colour: 'blue' };
 const UNWRITTEN: SceneStyle = { label: '', colour: 'paleGrey' };
-const READ: SceneStyle = { label: 'Outline: read', colour: 'ink' };
+const READ: SceneStyle = { label: '', colour: 'ink' };
 const COUNT: SceneStyle = { label: '', colour: 'paleGrey' };
 const STALE: SceneStyle = { label: '', colour: 'wrong' };
 
@@ -75,13 +82,12 @@ function drawReplicas({ y, columns, write, read, overlap }: Row): PlotPoint[] {
   return Array.from({ length: columns }, (_, column) => {
     const isWritten = column < write;
     const isRead = column >= firstRead && column < firstRead + read;
-    const written = isRead ? OVERLAP : WRITTEN;
     return {
       name: `A replica that is ${isWritten ? '' : 'not '}written and ${isRead ? '' : 'not '}read`,
-      at: [(column + 0.5) * pitch, y],
-      style: isWritten ? written : UNWRITTEN,
+      at: [(column + 0.5) * pitch, y + REPLICA_Y],
+      style: isWritten ? WRITTEN : UNWRITTEN,
       size: 'node',
-      room: [0.8 * pitch, 0.8 * READ_HEIGHT],
+      room: [0.8 * pitch, REPLICA_HEIGHT],
     };
   });
 }
@@ -94,8 +100,7 @@ function outlineRead({ y, columns, write, read, overlap }: Row): PlotLine {
 }
 
 function drawCount({ y, overlap, count }: Row): PlotPoint {
-  const reads = count === 1 ? '1 read' : `${count} reads`;
-  const text = overlap > 0 ? reads : `${count} stale`;
+  const text = `${count} ${overlap > 0 ? 'fresh' : 'stale'}`;
   return {
     name: `Overlap of ${overlap}: ${text}`,
     at: [1 - COUNT_WIDTH / 2, y],
@@ -106,11 +111,27 @@ function drawCount({ y, overlap, count }: Row): PlotPoint {
   };
 }
 
+/** Names the written columns, the counts, and each read in its outline. */
+function labelRows(rows: readonly Row[], top: number): PlotScene['landmarks'] {
+  const [{ columns, write, read }] = rows;
+  const placeOf = (column: number): number => Math.max(HEADING_REACH, (column * REPLICAS_WIDTH) / columns);
+  return [
+    { at: [placeOf(write / 2), top], text: 'Written', colour: WRITTEN.colour, isLarge: true },
+    { at: [1 - COUNT_WIDTH / 2, top], text: 'Reads', colour: READ.colour, isLarge: true },
+    ...rows.map(({ y, overlap }) => ({
+      at: [placeOf(write - overlap + read / 2), y + LABEL_Y] as const,
+      text: overlap > 0 ? 'Read' : 'Missed',
+      colour: (overlap > 0 ? READ : STALE).colour,
+    })),
+  ];
+}
+
 /** One row for each overlap of the two quorums, with the number of reads that had it. */
 export function scenes(state: QuorumState, { n }: Host, values: Values): Scene[] {
   const { write, read } = values;
   const sum = `${write} written + ${read} read`;
   const rows = listRows(state, n, values);
+  const top = HEADING_HEIGHT * rows.length;
   return [
     {
       kind: 'plot',
@@ -122,7 +143,8 @@ export function scenes(state: QuorumState, { n }: Host, values: Values): Scene[]
       main: true,
       showsFigure: true,
       x: { range: [0, 1] },
-      y: { range: [-rows.length, 0] },
+      y: { range: [-rows.length, top] },
+      landmarks: labelRows(rows, top),
       lines: rows.map(outlineRead),
       points: rows.flatMap((row) => [...drawReplicas(row), drawCount(row)]),
     },
