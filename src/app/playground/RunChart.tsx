@@ -9,6 +9,7 @@ import {
   curveUntil,
   timeAxis,
 } from './store/curves.ts';
+import { readHubShares } from './store/hubLine.ts';
 import { describePrevious } from './store/runLabels.ts';
 import { exampleOf } from './store/presentation.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
@@ -16,7 +17,7 @@ import { sharedExtent } from '../views/charts/draw/axis.ts';
 import { settledLimit } from '../views/charts/draw/range.ts';
 import type { TimeSeries } from '../session/series.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../views/charts/draw/types.ts';
-import { runColour } from '../views/drawing/draw/palette.ts';
+import { BLUE, runColour } from '../views/drawing/draw/palette.ts';
 import { capitalize } from '../common/format.ts';
 import { Chart } from '../views/charts/Chart.tsx';
 import { ChartGoalsContext } from './chartGoals.ts';
@@ -71,6 +72,24 @@ function useSeries({ shown, live, previous }: RunCurves): ChartSeries[] {
   } else if (isMeanOfSingleRun)
     series.push({ ...live, label: `Seed ${document.scenario.seed} alone`, colour: 'muted', live: true });
   return series;
+}
+
+/** Sets the hubs beside all agents, if the example asks for it and the chart compares nothing else. */
+function useHubLine({ id }: MetricInfo, series: ChartSeries[], time: number): ChartSeries[] {
+  const { data } = useSession();
+  const document = usePlayground('document');
+  const hubLine = exampleOf(document)?.hubLine;
+  if (hubLine?.chart !== id || series.length !== 1 || document.view.xAxis) return series;
+  const [all] = series;
+  // One hub is a large step, so the line ends at the playhead and not at the last sample.
+  const x = [...Array.from(all.x).filter((at) => at < time), time];
+  const y = readHubShares(data, hubLine.channel, x);
+  return y
+    ? [
+        { ...all, label: 'All agents' },
+        { ...all, x, y, label: 'Hubs', colour: BLUE, dashed: false },
+      ]
+    : series;
 }
 
 /** The chart's markers. Against a counter, whose samples are `counts`, their times are converted to its values. */
@@ -135,7 +154,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const [range, setRange] = useChartRange(metric.id);
   const group = useRunCurves(useChartGroup(metric));
   const [own] = group;
-  const series = useSeries(own);
+  const series = useHubLine(metric, useSeries(own), time);
   // The whole curves, also beyond the playhead, so that the axes hold still.
   const known = group.flatMap((curves) => curves.known);
   const until = range.x ? horizon : chartedTime(time, horizon);

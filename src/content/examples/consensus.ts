@@ -71,8 +71,8 @@ export const consensusExamples: Example[] = defineExamples([
       environment: { ...environment, limit: 1, timeoutSeconds: 10 },
     },
     commands: overwriteScript,
-    label: 'Newer entry cut off',
-    pinned: { 'Newer entry replicated': { commands: commitScript } },
+    label: 'Leader is cut off, then crashes',
+    pinned: { 'Leader copies C, then crashes': { commands: commitScript } },
     view: {
       main: 'environment',
       charts: ['protocol.overwritten', 'protocol.committed'],
@@ -187,6 +187,7 @@ export const consensusExamples: Example[] = defineExamples([
       'A participant that has voted yes may neither commit nor abort alone, so a crashed coordinator blocks everyone until it returns.',
     suggestion: 'restart the crashed agent after 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },
+    hidesLiveChart: true,
     menu: 'protocol',
     sliderRanges: {
       agents: [3, 25],

@@ -57,6 +57,8 @@ export interface Example {
   offersEvaluation?: boolean;
   /** Its picture already shows the run over time, so only a scaling curve accompanies it. */
   hidesLiveChart?: boolean;
+  /** Adds a line to a single run's chart: the percentage of the graph's hubs whose value in a channel is not 0. */
+  hubLine?: { chart: string; channel: string };
   /** Opens with the Rules panel. */
   opensRules?: boolean;
   /** Shows what the agents store in a small view beside the network. */

@@ -19,7 +19,7 @@ export const gossipExamples: Example[] = defineExamples([
     suggestion: 'raise Fanout to 3.',
     action: { set: { 'protocol.fanout': 3 } },
     menu: 'topology',
-    showsState: true,
+    hubLine: { chart: 'environment.spread', channel: 'news' },
     sliderRanges: { agents: [50, 600], 'protocol.fanout': [1, 8], 'network.meanSeconds': [0.05, 5] },
     keywords: 'push gossip, epidemic protocol, hubs, Barabási–Albert, rumour spreading, flooding, broadcast',
     scenario: {
@@ -164,6 +164,7 @@ export const gossipExamples: Example[] = defineExamples([
       'Each duplicate removes a link, so later updates arrive about once. Overlapping updates prune too much, and grafts repair that.',
     suggestion: 'crash two agents in the middle, and watch the tree mend.',
     action: { crash: [10, 17] },
+    hidesLiveChart: true,
     menu: 'protocol',
     sliderRanges: {
       agents: [21, 63],

@@ -83,9 +83,9 @@ function describeElections(run: Reading): string {
 function describeHubs(run: Reading): string {
   if (run.has(TIME_TO_REACH_ALL)) return `The rumour reached everyone in ${run.text(TIME_TO_REACH_ALL)}.`;
   const bars = run.scenes.flatMap((scene) => (scene.kind === 'bars' ? scene.bars : []));
-  const [hubs, others] = ['Hubs', 'Other'].map((name) => bars.find(({ label }) => label.startsWith(name)));
-  return hubs && others
-    ? `The rumour has reached ${hubs.value}% of the hubs, and ${others.value}% of the other agents.`
+  const hubs = bars.find(({ label }) => label.startsWith('Hubs'));
+  return hubs
+    ? `The rumour has reached ${hubs.value}% of the hubs, and ${run.text(COVERAGE)} of all agents.`
     : `After ${run.time}, the rumour had reached ${count(run, 'environment.informed', 'agent')}.`;
 }
 
@@ -271,6 +271,12 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   },
   swim(run) {
     if (!run.has('protocol.aware')) return undefined;
+    if (
+      run.value('protocol.aware') === 100 &&
+      run.value('protocol.false-suspicions') === 0 &&
+      run.has('protocol.detection')
+    )
+      return `Noticing a crash took ${run.text('protocol.detection')}, and the news has since reached every member.`;
     const aware = `${run.text('protocol.aware')} of the members now suspect or know of the crash`;
     return run.value('protocol.false-suspicions') > 0
       ? `${aware}, with ${count(run, 'protocol.false-suspicions', 'false alarm')}.`
@@ -279,11 +285,11 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   raft: describeElections,
   'raft-figure-8'(cutOff, replicated) {
     const lost = 'protocol.overwritten';
-    if (cutOff.value(lost) > 0 && replicated.value(lost) === 0)
-      return `A rival overwrote ${count(cutOff, lost, 'entry', 'entries')} on a majority, but none where a newer one was replicated.`;
+    if (cutOff.value(lost) === 1 && replicated.value(lost) === 0)
+      return 'A majority held 1 entry and still lost it. With a newer entry on top, it lost none.';
     return cutOff.value(lost) + replicated.value(lost) === 0
       ? 'No entry that reached a majority has been overwritten so far.'
-      : `Entries lost from a majority: ${cutOff.value(lost)} if the newer entry is cut off, ${replicated.value(lost)} if it is replicated.`;
+      : `Entries lost from a majority: ${cutOff.value(lost)} if the leader is cut off, and ${replicated.value(lost)} if not.`;
   },
   'paxos-duel': (short, long) =>
     short.value(COMMITTED) + long.value(COMMITTED) === 0
@@ -300,7 +306,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
       : `Despite ${liars === 1 ? 'the liar' : `${liars} liars`}, the honest replicas ${agreed}.`;
   },
   'two-phase-commit': (coordinator, participant) =>
-    `Blocked at ${coordinator.time}: ${coordinator.text('protocol.blocked')} if the coordinator crashes, ${participant.text('protocol.blocked')} if a participant does.`,
+    `The coordinator’s crash now blocks ${count(coordinator, 'protocol.blocked', 'agent')}, and a participant’s blocks ${bareCount(participant, 'protocol.blocked')}.`,
   partition: (paxos, twoPhase) =>
     `After ${paxos.time}, Multi-Paxos had committed ${count(paxos, COMMITTED, 'command')}, and two-phase commit ${bareCount(twoPhase, COMMITTED)}.`,
   quorums: unlessShort(

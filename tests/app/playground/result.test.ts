@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { readHubShares } from '../../../src/app/playground/store/hubLine.ts';
 import { stateResult } from '../../../src/app/playground/result/store/sentence.ts';
 import { takeSnapshot } from '../../../src/app/playground/result/store/snapshot.ts';
 import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
@@ -82,12 +83,12 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   'sir-epidemic': (read) => read('protocol.peak').toReversed(),
   plumtree: (read) => read('world.redundant'),
   'push-sum': (read, time) => [time, ...read('protocol.error')],
-  swim: (read) => read('protocol.aware'),
+  swim: (read) => read('protocol.detection'),
   raft: (read) => read('protocol.committed'),
   'raft-figure-8': (read) => read('protocol.overwritten'),
   'paxos-duel': (read, time) => [time, ...read('protocol.committed')],
   pbft: (read) => read('protocol.committed'),
-  'two-phase-commit': (read, time) => [time, ...read('protocol.blocked')],
+  'two-phase-commit': (read) => read('protocol.blocked'),
   partition: (read, time) => [time, ...read('protocol.committed')],
   quorums: (read) => [read('protocol.stale')[0], 2, read('protocol.stale')[1], 3],
   crdts: (read) => read('protocol.lost'),
@@ -167,11 +168,13 @@ describe('the result sentence', () => {
   });
 
   it('quotes the picture of a live run for the hubs, which no metric measures', () => {
-    const { sentence, scenes } = stateLive('scale-free-gossip', 8);
-    const [hubs, others] = scenes.flatMap((scene) => (scene.kind === 'bars' ? scene.bars : []));
+    const { sentence, scenes, data } = stateLive('scale-free-gossip', 8);
+    const [hubs] = scenes.flatMap((scene) => (scene.kind === 'bars' ? scene.bars : []));
     expect(sentence).toBe(
-      `The rumour has reached ${hubs.value}% of the hubs, and ${others.value}% of the other agents.`,
+      `The rumour has reached ${hubs.value}% of the hubs, and ${Math.round(data.metricAt('environment.spread', 8))}% of all agents.`,
     );
+    expect(readHubShares(data, 'news', [-1, 8])).toEqual([0, hubs.value]);
+    expect(readHubShares(stateLive('small-world-gossip', 8).data, 'news', [8])).toBeUndefined();
   });
 
   it('quotes the first trip through the maze from the picture of a live run', () => {
