@@ -1,17 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from './fixture.ts';
 
-const released = (name: string) =>
+const released = (version: string, name: string) =>
   JSON.parse(
-    readFileSync(new URL(`../../content/documents/corpus/release-0.3/${name}.json`, import.meta.url), 'utf8'),
+    readFileSync(
+      new URL(`../../content/documents/corpus/release-${version}/${name}.json`, import.meta.url),
+      'utf8',
+    ),
   );
 
 test('the drafts, answers and scores that release 0.3 stored come back', async ({ playground, page }) => {
-  const links = released('links');
+  const links = released('0.3', 'links');
   await playground.open();
   await page.evaluate(
     (entries) => void Object.assign(localStorage, entries),
-    released('storage').localStorage,
+    released('0.3', 'storage').localStorage,
   );
   await page.reload();
   for (const [link, text] of [
@@ -24,4 +27,38 @@ test('the drafts, answers and scores that release 0.3 stored come back', async (
     await page.goto(new URL(link, page.url()).href);
     await expect(page.getByText(text).first()).toBeVisible();
   }
+});
+
+test('the tab’s draft and the large measurements that release 0.4 stored come back', async ({
+  playground,
+  page,
+}) => {
+  const [links, storage] = ['links', 'storage'].map((name) => released('0.4', name));
+  await playground.open();
+  await page.evaluate(async (stored) => {
+    Object.assign(localStorage, stored.localStorage);
+    Object.assign(sessionStorage, stored.sessionStorage);
+    const request = indexedDB.open('keyval-store');
+    request.addEventListener('upgradeneeded', () => request.result.createObjectStore('keyval'));
+    await new Promise((resolve) => request.addEventListener('success', resolve));
+    const transaction = request.result.transaction('keyval', 'readwrite');
+    for (const [key, value] of Object.entries(stored.indexedDB))
+      transaction.objectStore('keyval').put(value, key);
+    await new Promise((resolve) => transaction.addEventListener('complete', resolve));
+  }, storage);
+  await page.reload();
+  await page.goto(new URL(links.counterexample, page.url()).href);
+  await expect(page.getByText('// The edit of the first tab')).toBeVisible();
+
+  const address = new URL(links.large, page.url()).href;
+  await page.goto('about:blank');
+  await page.goto(address);
+  await playground.settle();
+  const download = page.waitForEvent('download');
+  await page.keyboard.press('Control+s');
+  const saved = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
+  const [measured] = Object.values<{ view?: { measured: Record<string, unknown> } }>(
+    storage.indexedDB,
+  ).flatMap(({ view }) => view?.measured ?? []);
+  expect(saved.view.measured).toMatchObject(measured);
 });

@@ -1,12 +1,14 @@
 /** What release 0.4 added must still be accepted. Its files are frozen in corpus/release-0.4. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { loadLink } from '../../../src/content/documents/load.ts';
+import { catalog } from '../../../src/engine/catalog.ts';
 import * as library from '../../../src/node/package/index.ts';
+import * as testing from '../../../src/node/package/testing.ts';
 import { flagsOf, murmuration } from '../../helpers/command.ts';
 import { read } from '../../helpers/source.ts';
 import { BUILD_TIMEOUT_MS, expectModules, listKeys, openRelease } from './releases.ts';
 
-const { file, pathTo, readText, readJson } = openRelease('0.4');
+const { file, pathTo, readText, readJson, importProtocol } = openRelease('0.4');
 const [names, keys, links] = ['names', 'keys', 'links'].map(readJson);
 
 async function runJson(command: string, name: string, options = '') {
@@ -59,17 +61,20 @@ describe('saved work', () => {
     }
   });
 
-  it.each(Object.keys(documents))('the %s link keeps its scenario and view', (name) => {
-    const { scenario, commands = [], view } = readJson(`saved-${name}`);
-    const kept = Object.entries(view).filter(([key]) =>
-      /^(charts|scaling|measured|subject|panel)$/.test(key),
-    );
-    expect(loadLink(links[name]).document).toMatchObject({
-      scenario,
-      commands,
-      view: Object.fromEntries(kept),
-    });
-  });
+  it.each([...Object.keys(documents), 'counterexample'])(
+    'the %s link keeps its scenario and view',
+    (name) => {
+      const { scenario, commands = [], view } = readJson(`saved-${name}`);
+      const kept = Object.entries(view).filter(([key]) =>
+        /^(charts|scaling|measured|subject|panel)$/.test(key),
+      );
+      expect(loadLink(links[name]).document).toMatchObject({
+        scenario,
+        commands,
+        view: Object.fromEntries(kept),
+      });
+    },
+  );
 });
 
 describe('workflows', { timeout: BUILD_TIMEOUT_MS }, () => {
@@ -145,5 +150,43 @@ describe('data and programs', { timeout: BUILD_TIMEOUT_MS }, () => {
     const result = await runJson('check', file('register.js', readText('register.txt')), options);
     expect(listKeys(result)).toEqual(expect.arrayContaining(keys.check));
     expect(result.passed).toBe(true);
+  });
+});
+
+describe('custom code', { timeout: BUILD_TIMEOUT_MS }, () => {
+  const base = {
+    version: 1,
+    seed: 1,
+    agents: 2,
+    topology: { id: 'complete' },
+    network: { id: 'constant', meanSeconds: 0.25 },
+    environment: { id: 'facts' },
+  };
+
+  it('a program that needs ordered messages fails check only under delays', async () => {
+    const program = file('ordered.js', readText('ordered.txt'));
+    const options = { runs: 60, threads: 0, set: { agents: 2 } };
+    expect((await library.check(program, { ...options, faults: [] })).passed).toBe(true);
+    expect((await library.check(program, { ...options, faults: ['delay'] })).passed).toBe(false);
+  });
+
+  it.each(['delay', 'duplicate'] as const)('the command %s breaks that program', (name) => {
+    const scenario = {
+      ...base,
+      protocol: { id: 'custom', source: readText('ordered.txt') },
+      environment: { id: 'facts', updates: false },
+    };
+    const commands = [{ time: 0.6, do: name, from: 0, to: 1, value: 0.75, until: 2 }];
+    expect(() => library.run(scenario, { seconds: 5 })).not.toThrow();
+    expect(() => library.run(scenario, { seconds: 5, commands })).toThrow('out of order');
+  });
+
+  it('a module with a demo, a plot and Scaling keeps the contract, and its profile causes a warning', async () => {
+    // The file also defines a fault.
+    onTestFinished(() => void (catalog.faults as Map<string, unknown>).delete('hiccup'));
+    for (const { check } of testing.contract(await importProtocol('echo'))) check();
+    const countWarnings = (faults: { id: string }[]): number =>
+      library.run({ ...base, protocol: { id: 'echo' }, faults }, { seconds: 1 }).warnings?.length ?? 0;
+    expect(countWarnings([{ id: 'skew' }])).toBeGreaterThan(countWarnings([]));
   });
 });
