@@ -35,16 +35,18 @@ const LAW_COLUMNS: readonly { key: keyof NodeLaws; label: string }[] = [
 export const listLawColumns = (nodes: readonly NodeLaws[]): typeof LAW_COLUMNS =>
   LAW_COLUMNS.filter(({ key }) => nodes.some((node) => node[key] !== ''));
 
+/** A fitted number has three significant digits, however large it is. */
+const formatFitted = (value: number): string => formatNumber(round(value));
 export const formatPercent = (p: number): string => `${round(100 * p)}%`;
 
 /** One term of a law, such as "2 × input" or "output / 50". `Law.per` in the contract lists the terms. */
 function formatTerm(term: string, coefficient: number): string {
-  if (term === '1/width') return `${formatNumber(coefficient)} / width`;
+  if (term === '1/width') return `${formatFitted(coefficient)} / width`;
   const name = term.replace(/\/width$/, ' / width');
   if (round(coefficient) === 1) return name;
   // A small coefficient, such as seconds per token, reads better as a division by tokens per second.
-  if (coefficient < 0.1) return `${name} / ${formatNumber(1 / coefficient)}`;
-  return `${formatNumber(coefficient)} × ${name}`;
+  if (coefficient < 0.1) return `${name} / ${formatFitted(1 / coefficient)}`;
+  return `${formatFitted(coefficient)} × ${name}`;
 }
 
 /** A constant or a linear formula, such as "0.4 + output / 50". */
@@ -52,7 +54,7 @@ function formatLaw(amount: Amount | undefined): string {
   if (amount === undefined) return '';
   const { base = 0, per = {} } = typeof amount === 'number' ? { base: amount } : amount;
   const terms = Object.entries(per).flatMap(([term, value]) => (value > 0 ? formatTerm(term, value) : []));
-  if (base > 0 || terms.length === 0) terms.unshift(formatNumber(base));
+  if (base > 0 || terms.length === 0) terms.unshift(formatFitted(base));
   return terms.join(' + ');
 }
 
@@ -81,8 +83,8 @@ export function describeNodes({ nodes }: Workflow): NodeLaws[] {
 
 export function describeServer({ prefillMs, slowdownMs }: ServerLaw): string {
   const effects = [
-    prefillMs > 0 && `${formatNumber(prefillMs)} ms per token of its own input`,
-    slowdownMs > 0 && `${formatNumber(slowdownMs)} ms per token that both write`,
+    prefillMs > 0 && `${formatFitted(prefillMs)} ms per token of its own input`,
+    slowdownMs > 0 && `${formatFitted(slowdownMs)} ms per token that both write`,
   ].filter(Boolean);
   return `The seconds are those of a call alone. Each call beside it adds ${effects.join(', and ') || 'nothing'}.`;
 }
