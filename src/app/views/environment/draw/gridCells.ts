@@ -218,9 +218,10 @@ export function drawCells(
   if (!wordFont && scene.cells.includes(scene.cellKinds.indexOf('start')))
     legend.push({ label: 'Start', mark: 'box', colour: palette.grid, secondColour: palette.ink, glyph: 'S' });
   legend.push(...valueScale.legend);
-  // The arrows get their entry before any is learned, unless marks or values may stand in their place.
-  const hasReplacedArrows = Boolean(scene.marks?.length) || hasNumberedRoute(scene, size);
-  if (scene.policy && scene.moves && (drewGreedyArrow || !hasReplacedArrows))
+  // The arrows get their entry before any is learned, unless marks may stand in their place.
+  const expectsArrows = drewGreedyArrow || !scene.marks?.length;
+  // A captioned grid has arrows only in the moments without a route, and their entry would outlast them.
+  if (scene.policy && scene.moves && expectsArrows && !scene.valueCaption)
     legend.push({ label: 'Greedy action', mark: 'arrow', head: 'open', colour: palette.ink });
   return legend;
 }
