@@ -353,6 +353,8 @@ export interface PlotDisc {
   rings: readonly { area: number; text?: string }[];
   /** How long it has been filling, and the seconds per ring. A bar of that length takes the place of the label. */
   time?: { seconds: number; step: number };
+  /** Written under the disc in place of its label. It colours the rings too. */
+  status?: { text: string; colour: Hue };
   agent?: number;
 }
 
@@ -380,7 +382,14 @@ export interface PlotScene extends SceneHeading {
   /** A row of discs, which takes the place of axes, lines and points. */
   discs?: readonly PlotDisc[];
   /** A bar above the discs, cut into equal parts. Each flows to one disc, from the first. */
-  split?: { title: string; parts: number };
+  split?: {
+    title: string;
+    parts: number;
+    /** A member without a disc, who stands last and gets any part that is left. */
+    lastRecipient?: string;
+    /** What follows from the split, written under the discs. */
+    conclusion?: { text: string; colour: Hue };
+  };
 }
 
 /** What one replica of a service holds now. */

@@ -8,7 +8,7 @@ import type { PlotDisc, PlotScene } from '../../../../engine/contract/scene.ts';
 import { formatQuantity, formatReading } from '../../../common/format.ts';
 import { numberIfCut, writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE, GREEN, mix, type Palette } from '../../drawing/draw/palette.ts';
+import { BLUE, GREEN, hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
 import type { Point, Rect, Surface } from '../../drawing/draw/surface.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
@@ -16,14 +16,16 @@ import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
 import { counterparts, drawFittedText } from './scenePainter.ts';
 
 const LABEL_HEIGHT = 22;
+const CONCLUSION_HEIGHT = 32;
 const GAP = 3;
+const LABEL_FONT = { size: 13, anchor: 'middle' } as const;
 const RING_FONT = { size: 12, bold: true };
 /** Every other ring has this much of the full colour. */
 const TINT = 0.78;
 /** The room for the figure after a bar of time. */
 const TIME_WIDTH = 44;
 /** The share of the height that a split takes, with its title and its ribbons. */
-const SPLIT_SHARE = 0.56;
+const SPLIT_SHARE = 0.48;
 const SPLIT_FONT = { size: 16, bold: true };
 const RIBBON_OPACITY = 0.22;
 /** The width of a ribbon's lower end if it carries the whole bar, as a share of a column. */
@@ -48,14 +50,14 @@ const describeDisc = (disc: PlotDisc): string[] => [disc.label, `${Math.round(10
 function drawRings(
   surface: Surface,
   palette: Palette,
-  { rings }: PlotDisc,
+  { rings, status }: PlotDisc,
   { x, y }: Point,
   radiusOf: (area: number) => number,
 ): void {
   for (let index = rings.length - 1; index >= 0; index--) {
     const { area, text } = rings[index];
     const [inner, outer] = [radiusOf(rings[index - 1]?.area ?? 0), radiusOf(area)];
-    const fill = colourRing(palette, index);
+    const fill = status ? resolveColour(palette, hueColours[status.colour]) : colourRing(palette, index);
     surface.path({ fill }, (path) => circle(path, x, y, outer));
     if (!text || outer - inner < RING_FONT.size) continue;
     const style = { ...RING_FONT, fill: textColourOn(fill, palette), anchor: 'middle' } as const;
@@ -127,7 +129,7 @@ const countPartsWithoutDisc = ({ discs = [], split }: PlotScene): number =>
   Math.max(0, (split?.parts ?? 0) - discs.length);
 
 const countColumns = (scene: PlotScene): number =>
-  (scene.discs?.length ?? 0) + Math.min(1, countPartsWithoutDisc(scene));
+  (scene.discs?.length ?? 0) + (scene.split?.lastRecipient || countPartsWithoutDisc(scene) > 0 ? 1 : 0);
 
 function explainRings(palette: Palette, discs: readonly PlotDisc[]): LegendItem[] {
   const step = discs.at(0)?.time?.step;
@@ -161,7 +163,7 @@ function layOutDiscs(rect: Rect, context: PanelContext, scene: PlotScene, discCo
   const centreOf = (column: number): number =>
     rect.x + rect.width / 2 + (column - (columnCount - 1) / 2) * width;
   const splitHeight = scene.split ? SPLIT_SHARE * rect.height : 0;
-  const rowHeight = rect.height - splitHeight - LABEL_HEIGHT;
+  const rowHeight = rect.height - splitHeight - LABEL_HEIGHT - (scene.split ? CONCLUSION_HEIGHT : 0);
   const fullRadius = Math.max(1, Math.min(width, rowHeight) / 2 - GAP);
   return {
     columns: { discCount, width, centreOf },
@@ -172,6 +174,37 @@ function layOutDiscs(rect: Rect, context: PanelContext, scene: PlotScene, discCo
   };
 }
 
+function drawConclusion(surface: Surface, palette: Palette, { conclusion }: Split, rect: Rect): void {
+  if (!conclusion) return;
+  const style = { ...SPLIT_FONT, fill: resolveColour(palette, hueColours[conclusion.colour]) };
+  writeWithin(
+    surface,
+    rect.width,
+    conclusion.text,
+    rect.x,
+    rect.y + rect.height - CONCLUSION_HEIGHT / 2,
+    style,
+  );
+}
+
+/** The column for a split's parts without a disc: their number, or a dot for a named recipient, with its legend entry. */
+function drawOtherRecipients(
+  surface: Surface,
+  { ink }: Palette,
+  scene: PlotScene,
+  { columns, y, fullRadius }: DiscLayout,
+): LegendItem[] {
+  const count = countPartsWithoutDisc(scene);
+  const x = columns.centreOf(columns.discCount);
+  const label = scene.split?.lastRecipient;
+  if (count <= 1 && label) {
+    surface.path({ fill: ink }, (path) => circle(path, x, y, fullRadius / 2));
+    return [{ label, mark: 'symbol', colour: ink }];
+  }
+  if (count > 0) writeWithin(surface, columns.width, `+${count}`, x, y, { ...LABEL_FONT, fill: ink });
+  return [];
+}
+
 function drawDiscs(
   surface: Surface,
   rect: Rect,
@@ -180,19 +213,14 @@ function drawDiscs(
   discs: readonly PlotDisc[],
 ): DrawnPanel {
   const { palette } = context;
-  const { columns, y, fullRadius, radiusOf, longestSeconds } = layOutDiscs(
-    rect,
-    context,
-    scene,
-    discs.length,
-  );
+  const layout = layOutDiscs(rect, context, scene, discs.length);
+  const { columns, y, fullRadius, radiusOf, longestSeconds } = layout;
   const { width, centreOf } = columns;
-  const style = { size: 13, fill: palette.ink, anchor: 'middle' } as const;
+  const style = { ...LABEL_FONT, fill: palette.ink };
   if (scene.split) {
     const box = { ...rect, height: y - fullRadius - GAP - rect.y };
     drawSplit(surface, palette, scene.split, box, columns);
-    const others = countPartsWithoutDisc(scene);
-    if (others > 0) writeWithin(surface, width, `+${others} more`, centreOf(discs.length), y, style);
+    drawConclusion(surface, palette, scene.split, rect);
   }
   const areas = discs.map((disc, index): HitArea => {
     const x = centreOf(index);
@@ -206,7 +234,7 @@ function drawDiscs(
       writeWithin(
         surface,
         width - GAP,
-        numberIfCut(disc.label, width - GAP),
+        disc.status?.text ?? numberIfCut(disc.label, width - GAP),
         x,
         y + radius + GAP + LABEL_HEIGHT / 2,
         style,
@@ -220,13 +248,17 @@ function drawDiscs(
   const description = discs.map((disc) => `${describeDisc(disc).join(', ')}.`).join(' ');
   if (!scene.split) return { areas, legend: explainRings(palette, discs), description };
   // The split's title stands where the heading would, so the legend says what the discs show.
-  const legend: LegendItem[] = [{ label: scene.label, mark: 'symbol', colour: colourRing(palette, 0) }];
-  return { areas, legend, description: `${scene.split.title}. ${description}` };
+  const legend: LegendItem[] = [
+    { label: scene.label, mark: 'sizes', colour: palette.soft },
+    ...drawOtherRecipients(surface, palette, scene, layout),
+  ];
+  const { title, conclusion } = scene.split;
+  return { areas, legend, description: [title, conclusion?.text, description].filter(Boolean).join('. ') };
 }
 
 export const discsPanel = (context: PanelContext, scene: PlotScene, discs: readonly PlotDisc[]): Panel => ({
   title: scene.label,
-  minHeight: (scene.split ? 6 : 3) * LABEL_HEIGHT,
+  minHeight: (scene.split ? 8 : 3) * LABEL_HEIGHT,
   maxHeight: (scene.split ? 8 : 1) * LABEL_HEIGHT + 640 / Math.max(1, discs.length),
   draw: (surface, rect) => drawDiscs(surface, rect, context, scene, discs),
   table: () => ({

@@ -5,6 +5,12 @@ import { type EffortLearner, hasLearned, weighFullEffort } from './effort.ts';
 import type { Incentive } from './params.ts';
 
 const MAX_DISCS = 6;
+/** A worker shirks if it makes less than this share of the full effort. */
+const SHIRKING_BELOW = 0.5;
+const SHIRKS = { text: 'shirks', colour: 'wrong' } as const;
+const WORKS = { text: 'works', colour: 'blue' } as const;
+
+type Split = NonNullable<PlotScene['split']>;
 
 function describeBalance(gain: number, cost: number): string {
   if (gain === cost) return 'breaks even';
@@ -12,7 +18,7 @@ function describeBalance(gain: number, cost: number): string {
 }
 
 /** Where the gain from one worker's effort goes under a reward scheme. `parts` is how many agents get some of it. */
-function describeSplit(incentive: Incentive, worker: string, teamSize: number): PlotScene['split'] {
+function describeSplit(incentive: Incentive, worker: string, teamSize: number): Split {
   if (incentive === 'wage') return { title: `${worker} is paid per step, whatever the gain`, parts: 0 };
   if (incentive === 'shapley') return { title: `${worker} is paid its Shapley value`, parts: 1 };
   if (incentive === 'difference' || teamSize === 1)
@@ -25,7 +31,7 @@ function effortDiscs(
   effort: EffortLearner,
   { traits }: Host,
   workers: readonly number[],
-  split: PlotScene['split'],
+  split: Split,
   nameAgent: (agent: number) => string,
 ): PlotScene {
   return {
@@ -42,7 +48,9 @@ function effortDiscs(
     split,
     discs: workers.slice(0, MAX_DISCS).map((agent) => {
       const recentEffort = traits.selfishness[agent] === 0 ? 1 : effort.recent[agent];
-      return { agent, label: nameAgent(agent), area: 1, rings: [{ area: recentEffort }] };
+      const disc = { agent, label: nameAgent(agent), area: 1, rings: [{ area: recentEffort }] };
+      // The effort is 0 only until the worker's first task.
+      return recentEffort === 0 ? disc : { ...disc, status: recentEffort < SHIRKING_BELOW ? SHIRKS : WORKS };
     }),
   };
 }
@@ -60,13 +68,16 @@ function payoffBars(effort: EffortLearner, workers: readonly number[]): BarsScen
     label: 'Hard work on a task',
     caption:
       estimates.length > 0 ? `${describeBalance(gain, cost)} for a selfish worker` : 'has yet to be tried',
-    main: true,
-    isFooter: true,
     bars: [
       { label: 'Pays', value: gain, unit: 'points', colour: 'green' },
       { label: 'Costs', value: cost, unit: 'points', colour: 'grey' },
     ],
   };
+}
+
+function conclude({ bars: [{ value: gain }, { value: cost }] }: BarsScene): Split['conclusion'] {
+  if (gain < cost) return { text: 'Hard work costs more than it pays', colour: SHIRKS.colour };
+  return gain > cost ? { text: 'Hard work pays more than it costs', colour: WORKS.colour } : undefined;
 }
 
 /** Empty if nobody is selfish. The workers are the agents from `firstWorker` on. */
@@ -79,6 +90,11 @@ export function effortScenes(
 ): Scene[] {
   if (!host.traits.selfishness.some((weight) => weight > 0)) return [];
   const workers = Array.from({ length: host.n - firstWorker }, (_, i) => firstWorker + i);
-  const split = describeSplit(incentive, nameAgent(firstWorker), host.n);
-  return [effortDiscs(effort, host, workers, split, nameAgent), payoffBars(effort, workers)];
+  const payoff = payoffBars(effort, workers);
+  const split = {
+    ...describeSplit(incentive, nameAgent(firstWorker), host.n),
+    lastRecipient: firstWorker === 1 && workers.length <= MAX_DISCS ? nameAgent(0) : undefined,
+    conclusion: conclude(payoff),
+  };
+  return [effortDiscs(effort, host, workers, split, nameAgent), payoff];
 }
