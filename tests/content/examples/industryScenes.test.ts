@@ -83,7 +83,7 @@ describe('industry scenes', () => {
     const levels = byUrgency.map(({ name }) => Number(/level (\d)/.exec(name)?.[1]));
     expect(new Set(levels).size).toBeGreaterThan(1);
     expect(levels).toEqual(levels.toSorted());
-    expect(byUrgency.map(({ size }) => size)).toEqual(levels.map((level) => 5 - level));
+    expect(byUrgency.map(({ size }) => size)).toEqual(levels.map((level) => 2 ** (5 - level)));
     expect(byArrival.length).toBeGreaterThan(5);
     expect(pairs(byArrival).every(([a, b]) => a.id < b.id)).toBe(true);
   });

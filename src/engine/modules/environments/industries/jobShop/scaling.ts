@@ -22,7 +22,7 @@ const MAKESPAN: ScalingMeasure = {
 
 const makespanRatio = ({ moves }: Values): ScalingMeasure => ({
   id: 'makespan-ratio',
-  label: 'Makespan ÷ bound in random shops',
+  label: 'Finish time ÷ lower bound, random shops',
   unit: '',
   help: `Each run draws a random shop. A central schedule gets at most ${MAX_MOVES} annealing moves.`,
   kind: 'cost',

@@ -143,7 +143,7 @@ function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: V
   const operations = listOperations(state, host.now);
   const ofLongestJob = operations.filter(({ job }) => job === longestJob);
   const waits = listWaits(state, longestJob, ofLongestJob, host.now);
-  const blocking: SceneStyle = { label: `Holds up job ${longestJob + 1}`, colour: 'paleWrong' };
+  const blocking: SceneStyle = { label: `Holds up job ${longestJob + 1}`, colour: 'wrong' };
   function toBar(operation: Operation): Bar {
     const { machine: lane, job, from, to } = operation;
     if (job === longestJob) return { lane, from, to, style: styleLongest(job), text: `Job ${job + 1}` };

@@ -29,14 +29,12 @@ const OVERDUE: SceneStyle = { label: 'Patient past target', colour: 'wrong', gly
 const TREATING: SceneStyle = { label: 'Treating a patient', colour: 'blue' };
 const GIVING_OPINION: SceneStyle = { label: 'Giving a second opinion', colour: 'purple' };
 const MAX_CLINICIANS = 32;
-/** A patient's size is its urgency, from 0 to 4. The scale ends far above that, to keep the discs small. */
-const FULL_SIZE = 20;
+/** A patient's size doubles with each level of urgency. The scale ends above that, to keep the discs small. */
+const LEVEL_SIZES = [16, 8, 4, 2, 1];
+const FULL_SIZE = 48;
 
-/** The colour fades from purple to grey as urgency falls. */
-const HIGH: SceneStyle = { label: '1–2 Emergent or above', colour: 'purple' };
-const MIDDLE: SceneStyle = { label: '3 Urgent', colour: 'purple', pale: true };
-const LOW: SceneStyle = { label: '4–5 Less urgent or below', colour: 'grey' };
-const LEVEL_STYLES: readonly SceneStyle[] = [HIGH, HIGH, MIDDLE, LOW, LOW];
+const HIGH: SceneStyle = { label: 'Emergent or above', colour: 'purple' };
+const LOW: SceneStyle = { label: 'Other patients', colour: 'grey', pale: true };
 /** An index into `ACUITY_NAMES`. */
 const EMERGENT = 1;
 
@@ -79,8 +77,8 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
     id: patient.id,
     name: `Patient ${patient.id + 1}, level ${ACUITY_NAMES[patient.level]}`,
     at: placeInLine,
-    size: ACUITY_NAMES.length - 1 - patient.level,
-    style: LEVEL_STYLES[patient.level],
+    size: LEVEL_SIZES[patient.level],
+    style: patient.level <= EMERGENT ? HIGH : LOW,
     text: patient.level === EMERGENT ? 'An emergent case waits' : undefined,
   });
   const inOrder = waiting.toSorted((a, b) => a.rank - b.rank || a.id - b.id);
