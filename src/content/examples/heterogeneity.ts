@@ -77,6 +77,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
     suggestion: 'set Reward scheme to “Difference reward”.',
     action: { set: { 'architecture.incentive': 'difference' }, from: 200 },
     sliderRanges: { agents: [2, 40], 'architecture.effortCost': [0, 1] },
+    hidesLiveChart: true,
     keywords: 'objective heterogeneity, incentives, mechanism design, social loafing, alignment',
     scenario: {
       agents: 7,
@@ -123,17 +124,19 @@ export const heterogeneityExamples: Example[] = defineExamples([
       remedies: [{ id: 'quarantine' }],
     },
     label: 'Quarantine',
-    pinned: { 'No quarantine': { remedies: [] } },
-    opensAlone: true,
+    // It keeps the scores, and never acts on them.
+    pinned: { 'No quarantine': { remedies: [{ id: 'quarantine', most: 0 }] } },
     view: {
       main: 'environment',
       panel: 'Trust',
-      charts: ['remedies.0.quarantined', 'agents:reputation'],
+      charts: ['environment.allRight', 'remedies.0.quarantined', 'agents:reputation'],
       scaling: { against: 'population.dishonest', from: 0, to: 0.6, steps: 7, spacing: 'linear' },
       colour: 'standing',
       controls: ['agents', 'population.dishonest', 'population.skill', 'remedies.0.below'],
       pace: 6,
       duration: 300,
+      window: 0,
+      seeds: 10,
     },
   },
 ]);

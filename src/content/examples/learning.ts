@@ -160,8 +160,7 @@ export const learningExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Choice of game',
-      charts: ['environment.greedy', 'environment.coordinationValue'],
-      ranges: { 'environment.greedy': { y: [6.5, 8.5] } },
+      charts: ['environment.optimalPairs'],
       controls: ['agents', 'learner.alpha', 'learner.epsilon', 'learner.gamma'],
       scaling: { seeds: 3, tile: false },
       pace: 15,

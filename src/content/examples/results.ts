@@ -114,19 +114,6 @@ function describeHealing(healing: Reading, plain: Reading): string | undefined {
   return statement(healing, plain);
 }
 
-/** Counts the quarantined agents by their labels in the Trust plot, if it has them all. Otherwise gives the scores. */
-function describeTrust(run: Reading): string {
-  const scene = run.scenes.find(({ label }) => label === 'Trust');
-  const agents = scene?.kind === 'plot' ? scene.points.filter(({ agent }) => agent !== undefined) : [];
-  if (agents.length !== run.setting('agents') || !run.isCharted('remedies.0.quarantined'))
-    return `Honest agents have a trust score of ${run.text('remedies.0.trust-honest')}, and dishonest ones of ${run.text('remedies.0.trust-untrustworthy')}.`;
-  const [dishonest, honest] = ['Dishonest', 'Honest'].map((kind) => {
-    const group = agents.filter(({ style }) => style.label === kind);
-    return `${group.filter(({ name }) => name.endsWith('in quarantine')).length} of ${group.length}`;
-  });
-  return `Quarantine now holds ${dishonest} dishonest agents, and ${honest} honest ones.`;
-}
-
 /** The length of the first trip is in the picture of a live run, and in no metric. */
 function describeRoute(run: Reading): string {
   if (!run.has(ROUTE)) return 'The agent’s best moves do not lead to the goal yet.';
@@ -329,8 +316,8 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     (timesAs) => `Agents that share have reached the goal ${timesAs} often`,
   ),
   'value-factorization'(...runs) {
-    const [qmix, vdn, iql] = runs.map((run) => run.text('environment.greedy'));
-    return `The learned moves earn ${qmix} with a joint value, ${vdn} with a sum and ${iql} with separate values.`;
+    const [qmix, vdn, iql] = runs.map((run) => run.text('environment.optimalPairs'));
+    return `${qmix} of the pairs find the best move with QMIX, ${vdn} with VDN and ${iql} with IQL.`;
   },
   fedavg: (uneven, even) =>
     uneven.value('learner.rounds') === 0
@@ -373,7 +360,10 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
     'architecture.effort',
     (timesAs) => `Workers who keep their own gain try ${timesAs} hard`,
   ),
-  trust: describeTrust,
+  trust: valuesOf(
+    'environment.allRight',
+    ([guarded, open]) => `${guarded} of tasks succeed with quarantine, ${open} without`,
+  ),
   'majority-vote': valuesOf(
     STEPS_CORRECT,
     ([independent, correlated]) =>

@@ -201,7 +201,8 @@ describe('declarations', () => {
   });
 
   it('a slider that returns to its value, or that the experiment overrides, leaves the studies as they were', async () => {
-    const document = example('microservices');
+    const services = example('microservices');
+    const document = { ...services, view: { ...services.view, scaling: { measure: 'throughput' } } };
     const keyAfter = async (path: string, value: number) => {
       const changed = { ...document, commands: [{ time: 1, do: 'set', path, value } as const] };
       return cacheKey(scalingStudies(await setUpScaling(scenarioService, catalog, changed, 20)));

@@ -95,7 +95,7 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   'shared-learning': (read) => [ratio(read('environment.optimal'))],
   'q-learning': (read) => read('environment.routeSteps'),
   'shared-q-learning': (read) => [ratio(read('environment.episodes'))],
-  'value-factorization': (read) => read('environment.greedy'),
+  'value-factorization': (read) => read('environment.optimalPairs'),
   fedavg: (read) => [read('learner.rounds')[0], ...read('learner.accuracy')],
   'model-poisoning': (read) => [ratio(read('learner.accuracy'))],
   cliff: (read) => read('environment.fallRate'),
@@ -108,7 +108,7 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   'training-stragglers': (read) => [inverse(read('learner.throughput'))],
   specialists: (read) => read('environment.allRight'),
   incentives: (read) => [inverse(read('architecture.effort'))],
-  trust: (read) => [read('remedies.0.trust-honest')[0], read('remedies.0.trust-untrustworthy')[0]],
+  trust: (read) => read('environment.allRight'),
   'majority-vote': (read) => read('environment.stepsRight'),
   'erasure-coding': (read, time) => [time, ...read('environment.spread')],
   'self-healing': (read) => read('faults.0.connected'),
@@ -162,9 +162,8 @@ describe('the result sentence', () => {
     expect(stateAt(findExample('microservices').document, 0.2)).toBe('');
   });
 
-  it('waits for a pinned run only if it mentions that run', () => {
+  it('waits for a pinned run that it mentions', () => {
     expect(stateAt(findExample('erasure-coding').document, 3, 1)).toBe('');
-    expect(stateAt(findExample('trust').document, 60, 1)).toMatch(/^Honest agents/);
   });
 
   it('quotes the picture of a live run for the hubs, which no metric measures', () => {
@@ -180,13 +179,6 @@ describe('the result sentence', () => {
   it('quotes the first trip through the maze from the picture of a live run', () => {
     const { sentence, data } = stateLive('q-learning', 600);
     expect(numbersIn(sentence)).toEqual([515, data.metricAt('environment.routeSteps', 600)]);
-  });
-
-  it.each([5, 20, 50])('divides the quarantined agents by honesty at %d s', (time) => {
-    const { sentence, data } = stateLive('trust', time);
-    const [caught, dishonest, wronged, honest] = numbersIn(sentence);
-    expect([dishonest, honest]).toEqual([4, 6]);
-    expect(caught + wronged).toBe(data.metricAt('remedies.0.quarantined', time));
   });
 
   it('compares the retries of a storm until the budget has ended the overload', () => {

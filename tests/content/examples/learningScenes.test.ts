@@ -93,16 +93,37 @@ it('piles up the prisoners by strategy, above what each earns against tit for ta
 });
 
 it('marks the estimate that keeps independent learners from the risky game', () => {
-  const { points, lines, landmarks = [] } = findPlot(watch('value-factorization', 2)(100), 'Choice of game');
-  const [safe, risky] = points.filter(({ name }) => name.includes('expects'));
-  expect(risky.room?.[1]).toBeLessThan(Number(safe.room?.[1]));
-  const heights = lines.flatMap(({ positions }) => positions.map(([, height]) => height));
-  expect(new Set(heights)).toEqual(new Set([safe.room?.[1]]));
-  const namesIn = (colour: string): string[] =>
-    points.filter(({ style }) => style.colour === colour).map(({ name }) => name);
-  expect(namesIn('wrong')).toEqual([expect.stringMatching(/^Risky: 3\.\d too low$/)]);
-  expect(namesIn('ink')).toEqual(['Safe: ✓ chosen']);
-  expect(landmarks.map(({ note }) => note)).toEqual(['always 7', '8 together, 1 alone']);
+  const { points } = findPlot(watch('value-factorization', 2)(100), 'Choice of game');
+  expect(points.filter(({ style }) => style.isMissing)).toMatchObject([
+    { name: 'Risky', note: expect.stringMatching(/^expects only 4/) },
+  ]);
+  const outcomes = points.filter(({ name }) => name.startsWith('Pays'));
+  expect(outcomes.map(({ name, note }) => `${name} ${note}`)).toEqual([
+    'Pays 7 always',
+    'Pays ≤ 1 if one strays',
+    'Pays 8 together',
+  ]);
+  const places = points.filter(({ agent }) => agent !== undefined).map(({ at }) => at[0]);
+  expect(places).toHaveLength(16);
+  expect(total(places) / 16).toBeCloseTo(outcomes[0].at[0]);
+});
+
+it('draws as many agents on the best move as the metric counts', () => {
+  const { points } = findPlot(watch('value-factorization', 0)(260), 'Choice of game');
+  const { length } = points.filter(({ style }) => style.label === 'Agent on the best move');
+  expect(length).toBeGreaterThan(0);
+  expect((100 * length) / 16).toBe(
+    experiment(findExample('value-factorization'))('environment.optimalPairs', { at: 260 }),
+  );
+});
+
+it('moves quarantined agents into a box, and counts the dishonest ones that still work', () => {
+  const [guarded, open] = [0, 1].map((run) => findPlot(watch('trust', run)(50), 'Trust'));
+  const boxed = guarded.points.filter(({ agent, at }) => agent !== undefined && at[0] > 1);
+  expect(boxed.length).toBeGreaterThan(0);
+  expect(boxed).toHaveLength(experiment(findExample('trust'))('remedies.0.quarantined', { at: 50 }));
+  expect(open.points).toHaveLength(10);
+  expect(open.landmarks?.map(({ text }) => text)).toEqual(['4 still at work']);
 });
 
 it('shows the mean of the updates moving to the poison, and their median staying with the honest ones', () => {
@@ -199,10 +220,10 @@ it('shows the first sighting of a hunt of about the mean length, and a tile for 
 describe('the classes of federated clients', () => {
   const runs = [0, 1].map((run) => watch('fedavg', run)(8.5));
   const [uneven, even] = runs.map((scenes) => findPlot(scenes, 'Accuracy by class'));
-  const listTiles = ({ points }: PlotScene, label: string) =>
-    points.filter(({ style }) => style.label === label);
-  const listHeights = (scene: PlotScene, label: string): number[] =>
-    listTiles(scene, label).map(({ room }) => room?.[1] ?? NaN);
+  const listHeights = ({ points }: PlotScene, hue: string): number[] =>
+    points
+      .filter(({ size, style }) => size === 'tile' && style.colour === hue)
+      .map(({ room }) => room?.[1] ?? NaN);
 
   it('are few for each client if the data is uneven', () => {
     const [few, all] = runs.map((scenes) =>
@@ -212,21 +233,26 @@ describe('the classes of federated clients', () => {
   });
 
   it('are in the order of their shares of the training, which are far apart if the data is uneven', () => {
-    const [few, all] = [uneven, even].map(({ points }) =>
-      points.flatMap(({ name }) => /(\d+)% of the training/.exec(name)?.[1] ?? []).map(Number),
-    );
-    for (const shares of [few, all]) {
-      expect(shares).toHaveLength(10);
-      expect(shares).toEqual(shares.toSorted((a, b) => b - a));
-      expect(Math.abs(total(shares) - 100)).toBeLessThanOrEqual(5);
-    }
+    const [few, all] = [uneven, even].map(({ lines }) => {
+      const widths = new Array<number>(10).fill(0);
+      for (const { positions } of lines) {
+        const [[left], [right]] = positions.filter(([, y]) => y === 1);
+        widths[Math.floor(left)] += right - left;
+      }
+      return widths.map((width) => Number((width / total(widths)).toFixed(6)));
+    });
+    for (const shares of [few, all]) expect(shares).toEqual(shares.toSorted((a, b) => b - a));
     expect(few[0] - few[9]).toBeGreaterThan(2 * (all[0] - all[9]));
   });
 
+  it('flow from no client before the first round', () => {
+    const { points, lines } = findPlot(watch('fedavg', 0)(0), 'Accuracy by class');
+    expect(points.filter(({ style }) => style.label === 'Not picked yet')).toHaveLength(12);
+    expect(lines).toEqual([]);
+  });
+
   it('are mostly wrong where they are rarely trained', () => {
-    const [starved, none] = [uneven, even].map((scene) =>
-      listHeights(scene, 'Wrong, and rarely trained so far'),
-    );
+    const [starved, none] = [uneven, even].map((scene) => listHeights(scene, 'wrong'));
     expect(starved.length).toBeGreaterThan(0);
     expect(total(starved)).toBeGreaterThan(starved.length / 2);
     expect(none).toEqual([]);
@@ -234,7 +260,7 @@ describe('the classes of federated clients', () => {
 
   it('have bars whose mean is about the model’s accuracy', () => {
     const accuracy = experiment(findExample('fedavg'))('learner.accuracy', { at: 8.5 });
-    expect(Math.abs(10 * total(listHeights(uneven, 'Right')) - accuracy)).toBeLessThanOrEqual(5);
+    expect(Math.abs(10 * total(listHeights(uneven, 'blue')) - accuracy)).toBeLessThanOrEqual(5);
   });
 });
 

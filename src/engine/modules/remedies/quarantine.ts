@@ -204,16 +204,15 @@ export const quarantine = defineRemedy<typeof params, State>({
     },
   ],
 
-  scenes: (state, host, { below }) => [
+  scenes: (state, host, { below, most }) => [
     trustScene(
       Array.from({ length: host.n }, (_, agent) => ({
         agent,
         score: trustScore(state, agent),
-        errorRate: errorRate(state, agent),
         isHonest: isHonest(host, agent),
         isQuarantined: isQuarantined(state, agent),
       })),
-      below,
+      most * host.n >= 1 ? below : undefined,
     ),
   ],
 

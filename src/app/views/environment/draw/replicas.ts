@@ -52,11 +52,11 @@ function drawQueue(surface: Surface, { palette }: PanelContext, { replica, proce
   surface.path({ fill: palette.paper, stroke: palette.muted }, (path) => {
     for (let place = replica.queue; place < QUEUE_PLACES; place++) roundedRect(path, boxOf(place, 1), 2);
   });
-  surface.path({ fill: palette.muted }, (path) => {
+  surface.path({ fill: palette.soft }, (path) => {
     if (isLong) roundedRect(path, boxOf(0, QUEUE_PLACES), 2);
     else for (let place = 0; place < replica.queue; place++) roundedRect(path, boxOf(place, 1), 2);
   });
-  const style = { fill: palette.ink, size: 11, bold: true, anchor: 'middle' } as const;
+  const style = { fill: palette.paper, size: 11, bold: true, anchor: 'middle' } as const;
   if (isLong && height >= MIN_TEXT_HEIGHT)
     surface.text(formatNumber(replica.queue), x - 2 - QUEUE_WIDTH / 2, y, style);
 }
@@ -270,7 +270,7 @@ export function drawReplicas(
   const legend: LegendItem[] = [
     { label: 'At work', mark: 'box', colour: palette.series[BLUE] },
     { label: 'Free', mark: 'box', colour: palette.grid },
-    { label: 'Waiting request', mark: 'box', colour: palette.muted },
+    { label: 'Waiting request', mark: 'box', colour: palette.soft },
   ];
   if (data.recording.messages.count > 0)
     legend.push({ label: 'Message', mark: 'comet', colour: palette.live });

@@ -126,11 +126,8 @@ it('draws rising QMIX curves through the team values of game B, and its choice o
     expect(heights).toEqual(heights.toSorted((a, b) => a - b));
   }
   const choice = readScenes(world, 0).find(({ label }) => label === 'Choice of game') as PlotScene;
-  const strong = choice.points.filter(({ style }) => !style.isMissing && !style.pale);
-  expect(strong.map(({ name }) => name)).toEqual([
-    expect.stringMatching(/^Risky: expects /),
-    'Risky: ✓ chosen',
-  ]);
+  const agents = choice.points.filter(({ agent }) => agent !== undefined);
+  expect(agents.map(({ style }) => style.colour)).toEqual(['blue', 'blue']);
 });
 
 it.each(['vdn', 'qmix'])('does not open one pair’s %s values beside the mean of several', (id) => {

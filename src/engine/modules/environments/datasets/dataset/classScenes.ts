@@ -1,8 +1,16 @@
 /**
- * The pictures of a task with many classes. A plot has a column per class, with its name at the bottom, then a bar of the
- * model's accuracy, then a bar of its share of the training. A matrix shows which agents hold which classes.
+ * The pictures of a task with many classes. A plot has a bar of the model's accuracy per class, under the clients whose
+ * samples flow into it. A matrix shows which agents hold which classes.
  */
-import type { MatrixScene, PlotPoint, PlotScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import { curveBetween } from '../../../../contract/plotLayout.ts';
+import type {
+  MatrixScene,
+  PlotLine,
+  PlotPoint,
+  PlotScene,
+  Scene,
+  SceneStyle,
+} from '../../../../contract/scene.ts';
 import type { TrainedModels } from '../../../../contract/training.ts';
 import { formatShare } from '../../../../math/ratio.ts';
 import { countClasses, measureRecall } from './classCounts.ts';
@@ -19,31 +27,42 @@ const RARE_FRACTION = 0.5;
 const BAR_WIDTH = 0.84;
 /** The share of the width that the names of the rows take. */
 const NAMES_SHARE = 0.19;
+/** The share of the columns' width that the note on rare classes needs. */
+const NOTE_SHARE = 0.3;
 /** About this many characters fit under all the bars. */
 const AXIS_CHARACTERS = 48;
-/** With more classes, a bar has no room for its share. */
-const MAX_LABELLED_CLASSES = 10;
 /** Heights, in units in which a bar of 100% accuracy reaches from 0 to 1. */
 const BOTTOM_Y = -0.08;
 const CLASS_NAME_Y = -0.1;
-const TRAINING_Y = 1.1;
-const TRAINING_HEIGHT = 0.6;
-const LABEL_HEIGHT = 0.16;
-/** A bar of training has its full height at this multiple of an even share (1 / classes), or at the largest share if that is more. */
-const FULL_TRAINING = 2.5;
+const NOTE_Y = 1.14;
+const CLIENT_Y = 2;
+const CLIENT_HEIGHT = 0.28;
+/** The ribbons into a class are together this wide if it has an even share of the training, unless a bar is too narrow. */
+const EVEN_FLOW_WIDTH = 0.42;
+/** Only the widest ribbons are drawn. */
+const MAX_RIBBONS = 240;
 
 const HELD: SceneStyle = { label: 'Holds the class', colour: 'grey' };
-const TRAINED: SceneStyle = { label: '', colour: 'ink' };
-const RARELY_TRAINED: SceneStyle = { label: '', colour: 'wrong' };
-const RIGHT: SceneStyle = { label: 'Right', colour: 'blue' };
-const WRONG: SceneStyle = { label: 'Wrong', colour: 'paleGrey' };
-const NEGLECTED: SceneStyle = { label: 'Wrong, and rarely trained so far', colour: 'wrong', isMissing: true };
+const PICKED: SceneStyle = { label: 'Has trained', colour: 'blue' };
+const UNPICKED: SceneStyle = { label: 'Not picked yet', colour: 'grey' };
+const RIGHT: SceneStyle = { label: '', colour: 'blue' };
+const WRONG: SceneStyle = { label: '', colour: 'paleGrey' };
+const NEGLECTED: SceneStyle = { label: '', colour: 'wrong', isMissing: true };
 
 /** An agent's number of samples in each class. */
 type CountSamples = (agent: number) => Float64Array;
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
+interface Client {
+  agent: number;
+  /** The rounds that used its update. */
+  rounds: number;
+  /** Its samples in each class. */
+  counts: Float64Array;
+}
+
 interface ClassColumn {
+  classIndex: number;
   name: string;
   /** The middle of the column. */
   x: number;
@@ -54,16 +73,24 @@ interface ClassColumn {
   isRare: boolean;
 }
 
-/** Each class's share of the samples trained on so far. Empty if no client has trained, or more than can be counted. */
-function measureTraining(countSamples: CountSamples, roundsTrained: Int32Array = new Int32Array()): number[] {
-  const clients = [...roundsTrained.keys()].filter((agent) => roundsTrained[agent] > 0);
-  if (clients.length > MAX_CLIENTS_COUNTED) return [];
-  const samples: number[] = [];
-  for (const client of clients)
-    for (const [classIndex, count] of countSamples(client).entries())
-      samples[classIndex] = (samples[classIndex] ?? 0) + roundsTrained[client] * count;
-  const total = samples.reduce((sum, count) => sum + count, 0);
-  return samples.map((count) => count / total);
+const sumOf = (values: Iterable<number>): number => [...values].reduce((sum, value) => sum + value, 0);
+
+/** Empty if the learner does not count each client's rounds. Of too many clients, it lists those that have trained, or none. */
+function listClients({ firstTrainer, roundsTrained }: TrainedModels, countSamples: CountSamples): Client[] {
+  if (!roundsTrained) return [];
+  const all = [...roundsTrained.keys()].slice(firstTrainer);
+  const agents = all.length > MAX_CLIENTS_COUNTED ? all.filter((agent) => roundsTrained[agent] > 0) : all;
+  if (agents.length > MAX_CLIENTS_COUNTED) return [];
+  return agents.map((agent) => ({ agent, rounds: roundsTrained[agent], counts: countSamples(agent) }));
+}
+
+/** Each class's share of the samples trained on so far. Empty if no client has trained. */
+function measureTraining({ classNames }: Dataset, clients: readonly Client[]): number[] {
+  const samples = classNames.map((_, index) =>
+    sumOf(clients.map(({ rounds, counts }) => rounds * counts[index])),
+  );
+  const total = sumOf(samples);
+  return total > 0 ? samples.map((count) => count / total) : [];
 }
 
 /** The most trained class comes first. */
@@ -71,6 +98,7 @@ function listColumns({ classNames }: Dataset, recall: Float64Array, shares: numb
   const classIndices = [...classNames.keys()];
   if (shares.length > 0) classIndices.sort((a, b) => shares[b] - shares[a]);
   return classIndices.map((classIndex, place) => ({
+    classIndex,
     name: classNames[classIndex],
     x: place + 0.5,
     recall: recall[classIndex],
@@ -99,47 +127,82 @@ function accuracyTiles({ name, x, recall, isRare }: ClassColumn): PlotPoint[] {
   ];
 }
 
-/** A bar for each class's share of the training, with the share above it. */
-function trainingRow(columns: readonly ClassColumn[]): { bars: PlotPoint[]; labels: Landmark[] } {
-  const known = columns.filter(({ trainedShare }) => !Number.isNaN(trainedShare));
-  const [mostTrained] = columns;
-  const fullShare = Math.max(FULL_TRAINING / columns.length, mostTrained.trainedShare);
-  const topOf = (share: number): number => TRAINING_Y + (TRAINING_HEIGHT * share) / fullShare;
-  const bars = known.map(
-    ({ name, x, trainedShare, isRare }): PlotPoint => ({
-      ...spanColumn(x, TRAINING_Y, topOf(trainedShare)),
-      name: `Class ${name}: ${formatShare(trainedShare)} of the training so far`,
-      style: isRare ? RARELY_TRAINED : TRAINED,
-    }),
-  );
-  const labels = known.map(
-    ({ x, trainedShare, isRare }): Landmark => ({
-      at: [x, topOf(trainedShare) + LABEL_HEIGHT / 2],
-      text: formatShare(trainedShare),
-      ...(isRare && { colour: RARELY_TRAINED.colour }),
-    }),
-  );
-  return { bars, labels: columns.length <= MAX_LABELLED_CLASSES ? labels : [] };
+/** Spreads the clients over the columns, each near the classes that it holds, so that few ribbons cross. */
+function placeClients(
+  clients: readonly Client[],
+  columns: readonly ClassColumn[],
+): (Client & { x: number })[] {
+  const centreOf = ({ counts }: Client): number =>
+    sumOf(columns.map(({ x, classIndex }) => x * counts[classIndex])) / (sumOf(counts) || 1);
+  return clients
+    .toSorted((a, b) => centreOf(a) - centreOf(b))
+    .map((client, place) => ({ ...client, x: (columns.length * (place + 0.5)) / clients.length }));
 }
 
-/** How much each class has been trained, above the model's accuracy in it. */
-function accuracyScene(columns: readonly ClassColumn[]): PlotScene {
-  const training = trainingRow(columns);
-  const hasTraining = training.bars.length > 0;
+/** A ribbon from each client to each class, which widens to the samples of it that the client has trained on. */
+function drawRibbons(
+  clients: readonly (Client & { x: number })[],
+  columns: readonly ClassColumn[],
+): PlotLine[] {
+  const total = sumOf(clients.map(({ rounds, counts }) => rounds * sumOf(counts)));
+  const fullWidth = Math.min(EVEN_FLOW_WIDTH * columns.length, BAR_WIDTH / columns[0].trainedShare);
+  const ribbons = columns.flatMap(({ x, classIndex, trainedShare, isRare }) => {
+    let right = x - (fullWidth * trainedShare) / 2;
+    return clients.map((client) => {
+      const width = (fullWidth * client.rounds * client.counts[classIndex]) / total;
+      right += width;
+      return { from: client.x, right, width, isRare };
+    });
+  });
+  return ribbons
+    .filter(({ width }) => width > 0)
+    .toSorted((a, b) => b.width - a.width)
+    .slice(0, MAX_RIBBONS)
+    .map(({ from, right, width, isRare }) => ({
+      positions: [
+        ...curveBetween([from - width / 2, CLIENT_Y], [right - width, 1]),
+        ...curveBetween([right, 1], [from + width / 2, CLIENT_Y]),
+      ],
+      style: { label: '', colour: isRare ? NEGLECTED.colour : RIGHT.colour },
+      look: 'area',
+    }));
+}
+
+/** A note over the rarely trained classes, which stand last. */
+function noteRareClasses(columns: readonly ClassColumn[]): Landmark[] {
+  const rareCount = columns.filter(({ isRare }) => isRare).length;
+  if (rareCount === 0) return [];
+  const x = columns.length - Math.max(rareCount, NOTE_SHARE * columns.length) / 2;
+  return [{ at: [x, NOTE_Y], text: 'Rarely trained', colour: NEGLECTED.colour, isLarge: true }];
+}
+
+/** Who has trained each class, above the model's accuracy in it. */
+function accuracyScene(columns: readonly ClassColumn[], clients: readonly Client[]): PlotScene {
+  const placed = placeClients(clients, columns);
+  const discs = placed.map(
+    ({ agent, rounds, x }): PlotPoint => ({
+      name: `Agent ${agent}`,
+      note: `rounds trained: ${rounds}`,
+      at: [x, CLIENT_Y],
+      size: 'node',
+      room: [(BAR_WIDTH * columns.length) / clients.length, CLIENT_HEIGHT],
+      style: rounds > 0 ? PICKED : UNPICKED,
+      agent,
+    }),
+  );
+  const hasClients = clients.length > 0;
   // The columns start at x = 0. The rows are named to the left of that, near the middle of their margin.
   const namesWidth = (columns.length * NAMES_SHARE) / (1 - NAMES_SHARE);
   const namesX = -0.55 * namesWidth;
   const rowNames: Landmark[] = [
-    { at: [namesX, 0.5], text: 'Accuracy', note: 'per class', colour: RIGHT.colour },
+    { at: [namesX, 0.5], text: 'Accuracy', colour: 'ink' },
     { at: [namesX, CLASS_NAME_Y], text: 'Class' },
   ];
-  if (hasTraining)
-    rowNames.push({
-      at: [namesX, TRAINING_Y + TRAINING_HEIGHT / 2],
-      text: 'Samples',
-      note: 'trained on',
-      colour: TRAINED.colour,
-    });
+  if (hasClients)
+    rowNames.push(
+      { at: [namesX, CLIENT_Y], text: 'Clients', colour: 'ink' },
+      { at: [namesX, (1 + CLIENT_Y) / 2], text: 'Samples', colour: 'ink' },
+    );
   const classNames = columns.map(
     ({ name, x }): Landmark => ({
       at: [x, CLASS_NAME_Y],
@@ -153,10 +216,10 @@ function accuracyScene(columns: readonly ClassColumn[]): PlotScene {
     showsFigure: true,
     isLabelled: true,
     x: { range: [-namesWidth, columns.length] },
-    y: { range: [BOTTOM_Y, hasTraining ? TRAINING_Y + TRAINING_HEIGHT + LABEL_HEIGHT / 2 : 1] },
-    lines: [],
-    points: [...training.bars, ...columns.flatMap(accuracyTiles)],
-    landmarks: [...rowNames, ...classNames, ...training.labels],
+    y: { range: [BOTTOM_Y, hasClients ? CLIENT_Y + CLIENT_HEIGHT / 2 : 1] },
+    lines: drawRibbons(placed, columns),
+    points: [...discs, ...columns.flatMap(accuracyTiles)],
+    landmarks: [...rowNames, ...classNames, ...noteRareClasses(columns)],
   };
 }
 
@@ -174,7 +237,7 @@ function holdingsScene(
     hidesColumns: true,
     label: 'What each agent holds',
     ...(agents.length < trainerCount && { caption: `the first ${agents.length} of ${trainerCount}` }),
-    // It stands in for the bars of training if the learner does not count each agent's rounds.
+    // It stands in for the ribbons if the learner does not count each agent's rounds.
     main: !roundsTrained,
     minWidth: 170,
     columns: agents.map((agent) => `Agent ${agent}`),
@@ -193,6 +256,7 @@ export function classScenes(
 ): Scene[] {
   const countSamples: CountSamples = (agent) => countClasses(data, seconds, values, agent);
   const recall = measureRecall(data, seconds, values, models.global);
-  const trainedShares = measureTraining(countSamples, models.roundsTrained);
-  return [accuracyScene(listColumns(data, recall, trainedShares)), holdingsScene(data, models, countSamples)];
+  const clients = listClients(models, countSamples);
+  const columns = listColumns(data, recall, measureTraining(data, clients));
+  return [accuracyScene(columns, clients), holdingsScene(data, models, countSamples)];
 }

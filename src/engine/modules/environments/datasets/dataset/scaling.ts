@@ -29,7 +29,7 @@ const ROUNDS_TO_ACCURACY: ScalingMeasure = {
 
 const ACCURACY: ScalingMeasure = {
   id: 'accuracy',
-  label: 'Test accuracy',
+  label: 'Final test accuracy',
   unit: '%',
   help: 'Accuracy of the global model on the test set, at the end of the run.',
   kind: 'score',

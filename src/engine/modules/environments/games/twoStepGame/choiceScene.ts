@@ -1,162 +1,166 @@
-/** The choice between the two games: a bar for what the learner expects of each, against what it can pay. */
-import type {
-  MatrixRow,
-  MatrixScene,
-  PlotLine,
-  PlotPoint,
-  PlotScene,
-  SceneStyle,
-} from '../../../../contract/scene.ts';
+/**
+ * The game as a tree in a unit square: the choice at the top, then each game with what the learner expects of it, then
+ * its payoffs. Agents stand under the payoff that their learned moves lead to.
+ */
+import { curveBetween, placeInGrid } from '../../../../contract/plotLayout.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 
-/** What most pairs would do if they did not explore. */
-export const GREEDY_CHOICE = 'Greedy choice';
+const ROOT: PlotPosition = [0.5, 1];
+const GAME_Y = 0.78;
+const OUTCOME_Y = 0.48;
+const CROWD_TOP = 0.37;
+const TILE_HEIGHT = 0.18;
+/** A game's tile is as wide as its outcomes, up to this width. */
+const MAX_GAME_WIDTH = 0.46;
+/** The share of its column that an outcome's tile and its crowd take. */
+const COLUMN_SHARE = 0.92;
+const MIN_CROWD_COLUMNS = 4;
 
-const CHOICE: SceneStyle = { label: '', colour: 'ink' };
-const SHORTFALL: SceneStyle = { label: '', colour: 'grey', isMissing: true };
+const BEST: SceneStyle = { label: 'Agent on the best move', colour: 'blue' };
+const WORSE: SceneStyle = { label: 'Agent that settles for less', colour: 'wrong' };
+const PLAIN: SceneStyle = { label: '', colour: 'paleGrey' };
 const UNDERRATED: SceneStyle = { label: '', colour: 'wrong', isMissing: true };
 
-/** Each game has one unit of width. */
-const BAR_WIDTH = 0.8;
-/** Heights as shares of the range of the bars, which is from 0 to 1. */
-const BOTTOM_Y = -0.18;
-const NAME_Y = -0.08;
-const CHOICE_Y = 1.11;
-const TOP_Y = 1.14;
-const CHOICE_HEIGHT = 0.14;
-/** A game is underrated if the estimate is below its best payoff by this share of the range. */
-const NOTABLE_ERROR = 0.1;
-
-interface Game {
-  name: string;
-  /** Per joint action. */
+/** The arrays are indexed by joint action. */
+export interface Game {
+  label: string;
   payoffs: number[];
-  best: number;
-  /** The learner's estimate for the joint action that it rates highest. */
-  expected: number;
-  isChosen: boolean;
+  estimates: number[];
+  /** The agents that would play it if they did not explore. */
+  players: number[][];
 }
 
-/** Converts a payoff to a height in the picture. */
-type Scale = (payoff: number) => number;
+/** A leaf of the tree, which stands for one or more joint actions. */
+interface Outcome {
+  game: Game;
+  payoffs: number[];
+  condition: string;
+  agents: number[];
+}
 
-const listValues = ({ cells }: MatrixRow): number[] => cells.map((cell) => cell?.value ?? NaN);
+type Column = Outcome & { x: number; width: number; isBest: boolean };
+
 const formatPayoff = (payoff: number): string => String(Number(payoff.toFixed(1))).replace('-', '−');
 const isCertain = (payoffs: readonly number[]): boolean => payoffs.every((payoff) => payoff === payoffs[0]);
+const expectedOf = ({ estimates }: Game): number => Math.max(...estimates);
+const bestOf = ({ payoffs }: Game | Outcome): number => Math.max(...payoffs);
 
 /** A game is safe if its payoff does not depend on the moves, while the other's does. */
-function nameGame(game: MatrixRow, other: MatrixRow): string {
-  const isSafe = isCertain(listValues(game));
-  if (isSafe === isCertain(listValues(other))) return game.label;
-  return isSafe ? 'Safe' : 'Risky';
+function nameGame({ label, payoffs }: Game, other: Game): string {
+  if (isCertain(payoffs) === isCertain(other.payoffs)) return label;
+  return isCertain(payoffs) ? 'Safe' : 'Risky';
 }
 
-/** Both tables have a row per game and a cell per joint action. In `learned`, the greedy choice is marked. */
-function listGames(truth: MatrixScene, learned: MatrixScene): Game[] {
-  return truth.rows.map((row, index) => ({
-    name: nameGame(row, truth.rows[1 - index]),
-    payoffs: listValues(row),
-    best: Math.max(...listValues(row)),
-    expected: Math.max(...listValues(learned.rows[index])),
-    isChosen: learned.rows[index].cells.some((cell) => cell?.mark),
-  }));
+/** A game's lower payoffs, if it has any, and then its best one. */
+function listOutcomes(game: Game): Outcome[] {
+  const { payoffs, players } = game;
+  const best = bestOf(game);
+  const gather = (condition: string, includes: (payoff: number) => boolean): Outcome => ({
+    game,
+    condition,
+    payoffs: payoffs.filter(includes),
+    agents: players.filter((_, joint) => includes(payoffs[joint])).flat(),
+  });
+  if (isCertain(payoffs)) return [gather('always', () => true)];
+  const needsBoth = payoffs.indexOf(best) === payoffs.lastIndexOf(best);
+  return [
+    gather(needsBoth ? 'if one strays' : 'otherwise', (payoff) => payoff < best),
+    gather(needsBoth ? 'together' : 'at best', (payoff) => payoff === best),
+  ];
 }
 
-/** The note under a game's name. It calls the second action "commit", and the last payoff is for both taking it. */
-function describePayoff({ payoffs, best }: Game): string {
-  if (isCertain(payoffs)) return `always ${formatPayoff(best)}`;
-  const needsBoth = payoffs.indexOf(best) === payoffs.length - 1;
-  // The middle two payoffs are for one player taking it.
-  if (needsBoth && payoffs[1] === payoffs[2])
-    return `${formatPayoff(best)} together, ${formatPayoff(payoffs[1])} alone`;
-  return needsBoth ? `${formatPayoff(best)} if both commit` : `up to ${formatPayoff(best)}`;
+/** A branch is coloured if any agent takes it, and bold if at least half of them do. */
+function drawBranch(
+  from: PlotPosition,
+  to: PlotPosition,
+  leadsTo: readonly Column[],
+  agentCount: number,
+): PlotLine {
+  const positions = curveBetween(from, to);
+  const taken = leadsTo.filter(({ agents }) => agents.length > 0);
+  if (taken.length === 0) return { positions, style: { label: '', colour: 'grey' }, look: 'thin' };
+  const { colour } = taken.some(({ isBest }) => isBest) ? BEST : WORSE;
+  const isBold = 2 * taken.flatMap(({ agents }) => agents).length >= agentCount;
+  return { positions, style: { label: '', colour }, look: isBold ? 'thick' : 'thin' };
 }
 
-function createScale(games: readonly Game[]): Scale {
-  const values = games.flatMap(({ best, expected }) => [best, expected]);
-  const [lowest, highest] = [Math.min(0, ...values), Math.max(0, ...values)];
-  return (payoff) => (payoff - lowest) / (highest - lowest || 1);
-}
-
-const middleOf = (column: number): number => column + 0.5;
-
-/** The size and place of a tile between two heights in a game's column. */
-const spanColumn = (column: number, from: number, to: number): Pick<PlotPoint, 'size' | 'at' | 'room'> => ({
-  size: 'tile',
-  at: [middleOf(column), (from + to) / 2],
-  room: [BAR_WIDTH, Math.abs(to - from)],
-});
-
-function estimateTile(game: Game, column: number, scale: Scale, paysMost: boolean): PlotPoint {
-  const text = `expects ${formatPayoff(game.expected)}`;
+/** A game is underrated if it can pay more than the other, and the learner expects less of it. */
+function drawGame(game: Game, other: Game, x: number, width: number): PlotPoint {
+  const name = nameGame(game, other);
+  const isUnderrated = bestOf(game) > bestOf(other) && expectedOf(game) < expectedOf(other);
   return {
-    ...spanColumn(column, scale(0), scale(game.expected)),
-    name: `${game.name}: ${text}`,
-    text,
-    style: { label: '', colour: paysMost ? 'blue' : 'grey', pale: !game.isChosen },
+    name,
+    text: name,
+    note: `expects ${isUnderrated ? 'only ' : ''}${formatPayoff(expectedOf(game))}`,
+    at: [x, GAME_Y],
+    size: 'tile',
+    room: [Math.min(width, MAX_GAME_WIDTH), TILE_HEIGHT],
+    style: isUnderrated ? UNDERRATED : PLAIN,
   };
 }
 
-/** The gap from the estimate up to the best payoff, if there is one. */
-function shortfallTiles({ name, best, expected }: Game, column: number, scale: Scale): PlotPoint[] {
-  const gap = formatPayoff(best - expected);
-  if (expected > best || gap === '0') return [];
-  const text = `${gap} too low`;
-  const isNotable = scale(best) - scale(expected) > NOTABLE_ERROR;
-  return [
-    {
-      ...spanColumn(column, scale(expected), scale(best)),
-      name: `${name}: ${text}`,
-      ...(isNotable ? { style: UNDERRATED, text } : { style: SHORTFALL }),
-    },
-  ];
+function drawOutcome({ payoffs, condition, x, width, isBest }: Column): PlotPoint {
+  const name = `Pays ${isCertain(payoffs) ? '' : '≤ '}${formatPayoff(Math.max(...payoffs))}`;
+  return {
+    name,
+    text: name,
+    note: condition,
+    at: [x, OUTCOME_Y],
+    size: 'tile',
+    room: [width, TILE_HEIGHT],
+    style: isBest ? { label: '', colour: 'paleBlue' } : PLAIN,
+  };
 }
 
-const choiceTile = ({ name }: Game, column: number, text: string): PlotPoint => ({
-  ...spanColumn(column, CHOICE_Y - CHOICE_HEIGHT / 2, CHOICE_Y + CHOICE_HEIGHT / 2),
-  name: `${name}: ${text}`,
-  text,
-  style: CHOICE,
-});
-
-/** A line at the estimate for the safe game, which the other must beat. It breaks off at the other's bar. */
-function thresholdLines(games: readonly Game[], scale: Scale): PlotLine[] {
-  const safeGames = games.filter(({ payoffs }) => isCertain(payoffs));
-  if (safeGames.length !== 1) return [];
-  const height = scale(safeGames[0].expected);
-  const riskyMiddle = middleOf(games.findIndex((game) => game !== safeGames[0]));
-  const spans = [
-    [0, riskyMiddle - BAR_WIDTH / 2],
-    [riskyMiddle + BAR_WIDTH / 2, games.length],
-  ];
-  return spans.map((ends) => ({ positions: ends.map((x) => [x, height]), style: CHOICE }));
+/** Every column has room for all `agentCount` agents. Rows have an even length, so that partners stand together. */
+function drawCrowd({ agents, x, width, isBest }: Column, agentCount: number): PlotPoint[] {
+  const side = Math.max(MIN_CROWD_COLUMNS, 2 * Math.ceil(Math.sqrt(agentCount) / 2));
+  return agents.map((agent, place) => ({
+    ...placeInGrid(place, Math.min(side, agents.length), [x, CROWD_TOP], [width / side, CROWD_TOP / side]),
+    name: `Agent ${agent}`,
+    style: isBest ? BEST : WORSE,
+    agent,
+  }));
 }
 
-/**
- * Builds the picture from the tables of true and learned payoffs in scenes.ts. `majority` says how many pairs play
- * the chosen game, unless all do.
- */
-export function choiceScene(truth: MatrixScene, learned: MatrixScene, majority?: string): PlotScene {
-  const games = listGames(truth, learned);
-  const scale = createScale(games);
-  const mostPaid = Math.max(...games.map(({ best }) => best));
+export function choiceScene(games: readonly Game[]): PlotScene {
+  const columns = games.flatMap(listOutcomes).map(
+    (outcome, place, all): Column => ({
+      ...outcome,
+      x: (place + 0.5) / all.length,
+      width: COLUMN_SHARE / all.length,
+      isBest: bestOf(outcome) === Math.max(...games.map(bestOf)),
+    }),
+  );
+  const agentCount = columns.flatMap(({ agents }) => agents).length;
+  const lines: PlotLine[] = [];
+  const points: PlotPoint[] = [];
+  for (const [index, game] of games.entries()) {
+    const own = columns.filter((column) => column.game === game);
+    const x = own.reduce((sum, column) => sum + column.x, 0) / own.length;
+    lines.push(drawBranch(ROOT, [x, GAME_Y + TILE_HEIGHT / 2], own, agentCount));
+    points.push(drawGame(game, games[1 - index], x, own.length * own[0].width));
+    for (const column of own) {
+      lines.push(
+        drawBranch(
+          [x, GAME_Y - TILE_HEIGHT / 2],
+          [column.x, OUTCOME_Y + TILE_HEIGHT / 2],
+          [column],
+          agentCount,
+        ),
+      );
+      points.push(drawOutcome(column), ...drawCrowd(column, agentCount));
+    }
+  }
   return {
     kind: 'plot',
     label: 'Choice of game',
     caption: 'player 1 picks a game, then both move at once',
     isLabelled: true,
-    x: { range: [0, games.length] },
-    y: { range: [BOTTOM_Y, TOP_Y] },
-    lines: thresholdLines(games, scale),
-    points: games.flatMap((game, column) => [
-      ...shortfallTiles(game, column, scale),
-      estimateTile(game, column, scale, game.best === mostPaid),
-      ...(game.isChosen ? [choiceTile(game, column, `✓ ${majority ?? 'chosen'}`)] : []),
-    ]),
-    landmarks: games.map((game, column) => ({
-      at: [middleOf(column), NAME_Y],
-      text: game.name,
-      note: describePayoff(game),
-      colour: 'ink',
-    })),
+    showsFigure: true,
+    x: { range: [0, 1] },
+    y: { range: [0, 1] },
+    lines,
+    points: [{ name: 'Start', at: ROOT, style: { label: '', colour: 'ink' } }, ...points],
   };
 }

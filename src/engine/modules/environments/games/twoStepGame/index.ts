@@ -6,7 +6,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Host } from '../../../../contract/host.ts';
-import { percent } from '../../../../math/ratio.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
 import {
   ACTIONS,
@@ -103,6 +103,14 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       help: 'What pairs expect from the best joint action of game B.',
       read: (_state, host, values) => coordinationValue(host, values),
     },
+    {
+      id: 'optimalPairs',
+      label: 'Pairs on the best move',
+      unit: '%',
+      help: 'Percentage of pairs whose learned policy earns the highest payoff.',
+      better: 'more',
+      read: (_state, host, values) => percentOptimalPairs(host, values),
+    },
   ],
   warnings: ({ n }) => (n % 2 === 1 ? ['agents: the number is odd, so one agent has no partner.'] : []),
 
@@ -159,13 +167,24 @@ function findPartner(agent: number, n: number): number {
   return agent + 1 < n ? agent + 1 : -1;
 }
 
-/** NaN if there is no policy to evaluate. */
+/** What each pair earns without exploring. Empty if there is no policy to evaluate. */
+function listGreedyPayoffs(host: Host, values: Values): number[] {
+  const length = host.actionScores(0, FIRST_STEP) ? Math.floor(host.n / 2) : 0;
+  return Array.from({ length }, (_, pair) => payoff(values, ...findGreedyOutcome(host, 2 * pair)));
+}
+
 function greedyReturn(host: Host, values: Values): number {
-  if (!host.actionScores(0, FIRST_STEP)) return Number.NaN;
-  let total = 0;
-  for (let first = 0; first + 1 < host.n; first += 2)
-    total += payoff(values, ...findGreedyOutcome(host, first));
-  return total / Math.floor(host.n / 2);
+  const payoffs = listGreedyPayoffs(host, values);
+  return ratio(
+    payoffs.reduce((sum, earned) => sum + earned, 0),
+    payoffs.length,
+  );
+}
+
+function percentOptimalPairs(host: Host, values: Values): number {
+  const payoffs = listGreedyPayoffs(host, values);
+  const best = maxPayoff(values);
+  return percent(payoffs.filter((earned) => earned === best).length, payoffs.length);
 }
 
 /** NaN if the learner has no action values. */

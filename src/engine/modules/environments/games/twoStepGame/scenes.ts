@@ -1,8 +1,8 @@
 /** The pictures of the two-step game: tables of the true and the learned payoffs, and the choice between its games. */
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene } from '../../../../contract/scene.ts';
-import { choiceScene, GREEDY_CHOICE } from './choiceScene.ts';
-import { ACTIONS, findGreedyOutcome, GAME_A, GAME_B, payoff, type Values } from './game.ts';
+import { choiceScene, type Game } from './choiceScene.ts';
+import { ACTIONS, findGreedyOutcome, GAME_A, GAME_B, listPayoffs, payoff, type Values } from './game.ts';
 
 /** Learned values are averaged over at most this many pairs, because they are read in every frame. */
 const MAX_PAIRS = 16;
@@ -53,30 +53,26 @@ function truePayoffScene(values: Values): MatrixScene {
   };
 }
 
-/** What the first pairs have learned of one game. The arrays are indexed by joint action. */
-interface Survey {
-  /** The learned values, summed over the pairs. */
-  valueSums: number[];
-  /** The pairs that would play each joint action if they did not explore, and their total. */
-  choices: number[];
-  choosers: number;
-}
-
-/** One survey for each of `GAMES`. */
-function surveyPairs(host: Host, pairs: number): Survey[] {
-  const zeros = (): number[] => JOINT_ACTIONS.map(() => 0);
-  const surveys = GAMES.map(() => ({ valueSums: zeros(), choices: zeros(), choosers: 0 }));
+/** What the first pairs have learned of each of `GAMES`, and what they would play. */
+function surveyPairs(host: Host, values: Values): Game[] {
+  const pairs = Math.min(MAX_PAIRS, Math.floor(host.n / 2));
+  const games = GAMES.map(
+    ({ stage, label }): Game => ({
+      label,
+      payoffs: listPayoffs(values, stage),
+      estimates: JOINT_ACTIONS.map(() => 0),
+      players: JOINT_ACTIONS.map(() => []),
+    }),
+  );
   for (let first = 0; first < 2 * pairs; first += 2) {
     for (const [game, { stage }] of GAMES.entries())
       host.jointValues(first, first + 1, stage)?.values.forEach((value, joint) => {
-        surveys[game].valueSums[joint] += value;
+        games[game].estimates[joint] += value / pairs;
       });
     const [stage, row, column] = findGreedyOutcome(host, first);
-    const chosen = surveys[stage - GAME_A];
-    chosen.choices[row * ACTIONS + column] += 1;
-    chosen.choosers += 1;
+    games[stage - GAME_A].players[row * ACTIONS + column].push(first, first + 1);
   }
-  return surveys;
+  return games;
 }
 
 /** The true payoffs, and the learner's estimates of them with the outcome that most pairs would choose. */
@@ -85,21 +81,20 @@ export function payoffScenes(host: Host, values: Values): Scene[] {
   // A learner with joint action values names the method by which it gets them.
   const method = host.n > 1 ? host.jointValues(0, 1, GAME_A)?.method : undefined;
   if (!method) return [truth];
-  const pairs = Math.min(MAX_PAIRS, Math.floor(host.n / 2));
-  const [gameA, gameB] = surveyPairs(host, pairs);
+  const [gameA, gameB] = surveyPairs(host, values);
   // Pairs may spread over equally good cells of one game, so the game is decided first.
-  const chosen = gameB.choosers > gameA.choosers ? gameB : gameA;
-  const chosenJoint = chosen.choices.indexOf(Math.max(...chosen.choices));
+  const chosen = gameB.players.flat().length > gameA.players.flat().length ? gameB : gameA;
+  const counts = chosen.players.map(({ length }) => length);
+  const chosenJoint = counts.indexOf(Math.max(...counts));
   const learned = createMatrix('Learned', (stage, joint) => {
     const game = stage === GAME_A ? gameA : gameB;
-    const value = game.valueSums[joint] / pairs;
+    const value = game.estimates[joint];
     const isChosen = game === chosen && joint === chosenJoint;
     return {
       value,
       text: formatEstimate(value),
-      ...(isChosen && { mark: GREEDY_CHOICE }),
+      ...(isChosen && { mark: 'Greedy choice' }),
     };
   });
-  const majority = chosen.choosers < pairs ? `${chosen.choosers} of ${pairs} pairs` : undefined;
-  return [truth, { ...learned, caption: method }, choiceScene(truth, learned, majority)];
+  return [truth, { ...learned, caption: method }, choiceScene([gameA, gameB])];
 }
