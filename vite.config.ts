@@ -92,7 +92,7 @@ export default defineConfig({
             // Small helpers that the start page needs compress better together than in a chunk each.
             {
               name: 'helpers',
-              test: /idb-keyval|d3-format|src\/(app\/common\/(format|useAsync|usePageTitle|download|controls\/(Slider|DraftInput)|store\/storedRecords)|content\/(documents\/(document|fragment|longTexts|savedFile)|examples\/teamSettings)|engine\/contract\/(scenario|command|profile|graph|demo|description))\.tsx?$/,
+              test: /idb-keyval|d3-format|src\/(app\/(session\/searchableRun|views\/network\/draw\/selection)|app\/common\/(format|useAsync|usePageTitle|download|delay|controls\/(Slider|DraftInput)|store\/storedRecords)|content\/(documents\/(document|fragment|longTexts|savedFile)|examples\/teamSettings)|engine\/contract\/(scenario|command|profile|graph|demo|description))\.tsx?$/,
               priority: 2,
             },
             // So do the basics of drawing, which every section with a figure needs, and the code around the examples.
@@ -103,7 +103,7 @@ export default defineConfig({
             },
             {
               name: 'documents',
-              test: /src\/(content\/(examples\/index|documents\/exampleLink)|app\/playground\/(context|store\/(differences|editing|editorClient|markers|pinning|presentation|revise)))\.ts$/,
+              test: /src\/(content\/(examples\/index|documents\/exampleLink)|app\/playground\/(context|store\/(differences|editing|editorClient|markers|pinning|presentation|programCatalog|revise)))\.ts$/,
             },
             // The Playground's sentence and figures always load together.
             {
@@ -111,6 +111,8 @@ export default defineConfig({
               test: /src\/(app\/playground\/result\/store\/|content\/examples\/(results|llmResults|resultPhrases)\.ts$)/,
               includeDependenciesRecursively: false,
             },
+            // Confidence intervals, with the t distribution and the functions that it needs.
+            { name: 'interval', test: /src\/analysis\/statistics\/interval\.ts$/ },
             // The price table is larger than the rest of the Traces page, and stays cached when that changes.
             { name: 'prices', test: /genai-prices/ },
             // Every section needs the shell's modules, which compress better together than as a dozen chunks.
