@@ -1,20 +1,24 @@
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { expose } from 'comlink';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
 import { blankDocument } from '../../../src/app/playground/store/presentation.ts';
+import { SessionService } from '../../../src/worker/session/service.ts';
 import { gossip, raft } from '../session/helpers.ts';
 
-vi.mock('../../../src/app/common/store/motion.ts', () => ({ prefersReducedMotion: () => true }));
-vi.mock('../../../src/worker/startEngineWorker.ts', async () => {
-  const { expose } = await import('comlink');
-  const { SessionService } = await import('../../../src/worker/session/service.ts');
-  return {
-    startEngineWorker() {
-      const { port1, port2 } = new MessageChannel();
-      expose(new SessionService(), port1);
-      return port2;
-    },
-  };
+/** Stands in for `new Worker`, with the real service in this thread. */
+function serveSessions(): MessagePort {
+  const { port1, port2 } = new MessageChannel();
+  expose(new SessionService(), port1);
+  return port2;
+}
+
+beforeAll(() => {
+  vi.stubGlobal('Worker', serveSessions);
+  vi.stubGlobal('location', new URL(import.meta.url));
+  // With reduced motion, runs open paused.
+  vi.stubGlobal('matchMedia', () => ({ matches: true }));
 });
+afterAll(() => vi.unstubAllGlobals());
 
 const crash = { do: 'crash', agent: 4 } as const;
 

@@ -57,8 +57,7 @@ test('the tab’s draft and the large measurements that release 0.4 stored come 
   const download = page.waitForEvent('download');
   await page.keyboard.press('Control+s');
   const saved = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
-  const [measured] = Object.values<{ view?: { measured: Record<string, unknown> } }>(
-    storage.indexedDB,
-  ).flatMap(({ view }) => view?.measured ?? []);
-  expect(saved.view.measured).toMatchObject(measured);
+  const stored = Object.values<{ view?: { measured: object } }>(storage.indexedDB).find(({ view }) => view);
+  expect(stored?.view?.measured).toBeDefined();
+  expect(saved.view).toMatchObject({ measured: stored?.view?.measured });
 });
