@@ -68,6 +68,7 @@ const pictures: Record<string, Arrange> = {
   'environment-view': example('retry-storm', 0.5),
   'scaling-view': async (playground, page) => {
     await playground.openExample('how-far');
+    await playground.show('Scaling');
     await page.getByRole('button', { name: 'Why?' }).click();
   },
   'code-view': example('scale-free-gossip', 0.25, 'Code'),

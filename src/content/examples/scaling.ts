@@ -29,6 +29,7 @@ export const scalingExamples: Example[] = defineExamples([
       'Nothing shared': 'every server works',
       'Shared lock': 'servers queue for the lock',
     },
+    hidesLiveChart: true,
     keywords: 'Amdahl, Universal Scalability Law, USL, contention, coherency, plateau, peak, speed-up',
     scenario: {
       agents: 16,
@@ -42,12 +43,14 @@ export const scalingExamples: Example[] = defineExamples([
       'Shared lock': { architecture: { ...monolith, lockShare: 0.1, coherency: 0 } },
     },
     view: {
-      main: 'scaling',
+      main: 'compare',
       compared: 'environment',
       panel: 'Workers',
       scaling: { from: 1, to: 48, steps: 8, axes: 'log-log', breakdown: 'none' },
       charts: ['environment.throughput'],
       controls: ['agents', 'architecture.lockShare', 'architecture.coherency'],
+      window: 0,
+      start: 4,
       pace: 0.5,
       duration: 20,
     },

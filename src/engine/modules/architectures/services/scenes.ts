@@ -189,11 +189,7 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
 
   const scenes: Scene[] = [];
   if (hasLock)
-    scenes.push(
-      { ...graph, main: false, totals: undefined },
-      { ...workersScene, main: true, totals: LATENCY },
-      queuesScene,
-    );
+    scenes.push({ ...graph, main: false, totals: undefined }, { ...workersScene, main: true }, queuesScene);
   else {
     const diagram = canTrace && !hasTimeouts && !isPooled ? addReplicas(deployment, graph) : graph;
     scenes.push({ ...diagram, main: !hasTimeouts, totals: LATENCY });
