@@ -88,7 +88,6 @@ export const gossipExamples: Example[] = defineExamples([
     nameRun: (setting) =>
       `${formatNumber(Number(setting('agents')))} agent${setting('agents') === 1 ? '' : 's'}`,
     mainFigure: 'environment.allKnow',
-    figures: ['environment.doubling'],
     keywords: 'scalability, large scale, logarithmic scaling',
     scenario: {
       agents: 10_000,

@@ -238,12 +238,13 @@ export interface QueuesScene extends SceneHeading {
   serverLabel?: string;
 }
 
-/** A message's flight, drawn as an arrow over a lane. */
+/** A message's flight, drawn as an arrow to `toLane`. A round trip has none, and is drawn under its lane. */
 export interface ScheduleFlight {
   lane: number;
+  toLane?: number;
   from: number;
   to: number;
-  /** Written over the first flight that has it. */
+  /** Written beside the first flight that has it. */
   text: string;
 }
 
@@ -350,9 +351,9 @@ export interface PlotDisc {
   label: string;
   area: number;
   /** From the centre outwards. A ring's `area` includes those inside it, and its text is written if it fits. */
-  rings: readonly { area: number; text?: string }[];
-  /** How long it has been filling, and the seconds per ring. A bar of that length takes the place of the label. */
-  time?: { seconds: number; step: number };
+  rings: readonly { area: number; text?: string; seconds?: number }[];
+  /** Makes a single disc a crowd, above a bar of this time. A ring ends at its `seconds`, or else lasts one `step`. */
+  time?: { seconds: number; step?: number };
   /** Written under the disc in place of its label. It colours the rings too. */
   status?: { text: string; colour: Hue };
   agent?: number;

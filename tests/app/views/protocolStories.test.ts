@@ -44,12 +44,34 @@ describe('the timeline of servers', () => {
   it('shows replies that come after their ballot has ended, and one in time for the winner', () => {
     const [short, long] = [0, 1].map((run) => look('paxos-duel', 2, run).ofKind('schedule')[0].schedules[0]);
     const { bars, flights = [] } = short;
-    expect(flights.length).toBeGreaterThan(5);
-    for (const { lane, from, to, text } of flights) {
-      expect(text).toBe('reply too late');
-      expect(bars.find((bar) => bar.lane === lane && bar.from === from)?.to).toBeLessThan(to);
-    }
+    const trips = flights.filter(({ toLane }) => toLane === undefined);
+    expect(trips.map(({ text }) => text)).toEqual(['reply after the timeout']);
+    const [{ lane, from, to }] = trips;
+    expect(bars.find((bar) => bar.lane === lane && bar.from === from)?.to).toBeLessThan(to);
     expect(long.flights?.map(({ text }) => text)).toEqual(['reply in time']);
+  });
+
+  it('points from the start of a higher ballot to the end of each that it cancels', () => {
+    const [{ bars, flights = [] }] = look('paxos-duel', 2).ofKind('schedule')[0].schedules;
+    const ballots = bars.filter(({ style }) => /ballot/.test(style.label));
+    const outbids = flights.filter(({ text }) => text === 'outbids');
+    expect(outbids.length).toBeGreaterThan(5);
+    for (const { lane, toLane, from, to } of outbids) {
+      expect(ballots).toContainEqual(expect.objectContaining({ lane, from }));
+      expect(ballots).toContainEqual(expect.objectContaining({ lane: toLane, to }));
+    }
+  });
+
+  it('shows a decision only from a live coordinator, and no arrows among many transactions', () => {
+    const listTexts = (id: string, run: number) =>
+      new Set(
+        look(id, 4.5, run)
+          .ofKind('schedule')[0]
+          .schedules[0].flights?.map(({ text }) => text),
+      );
+    expect(listTexts('two-phase-commit', 0)).toEqual(new Set(['vote?']));
+    expect(listTexts('two-phase-commit', 1)).toEqual(new Set(['vote?', 'abort!']));
+    expect(listTexts('partition', 1).size).toBe(0);
   });
 
   it('shows commits during a partition only on the side of the Paxos majority', () => {
@@ -223,13 +245,17 @@ it('flooding draws every link as used, and Plumtree a tree', () => {
   expect([0, 1].map(countLinks)).toEqual([27, 81]);
 });
 
-it('a crowd has a ring with the informed count for every 2 s, until all know', () => {
+it('a crowd has a ring for each tenfold growth, until all know', () => {
   const run = look('large-gossip', 30, 1);
   const [{ area, rings, time }] = run.ofKind('plot')[0].discs ?? [];
-  expect(rings).toHaveLength(Math.ceil(run.metrics['environment.allKnow'] / 2));
+  expect(rings.map((ring) => ring.area)).toEqual([10, 100, 1000]);
   expect(time?.seconds).toBeCloseTo(run.metrics['environment.allKnow']);
   expect([area, rings.at(-1)?.area]).toEqual([1000, 1000]);
-  expect(rings[4].area).toBe(look('large-gossip', 10, 1).metrics['environment.informed']);
+  const { seconds = NaN } = rings[1];
+  const informedAfter = (delay: number) =>
+    look('large-gossip', run.world.items.bornAt[0] + delay, 1).metrics['environment.informed'];
+  expect(informedAfter(seconds - 1e-6)).toBeLessThan(100);
+  expect(informedAfter(seconds + 1e-6)).toBeGreaterThanOrEqual(100);
 });
 
 it('push-sum’s lines end within the measured error, and its example moves towards the neighbour', () => {

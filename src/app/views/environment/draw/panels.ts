@@ -9,6 +9,7 @@ import { matrixPanel } from './matrix.ts';
 import { outcomesPanel } from './outcomes.ts';
 import type { Panel, PanelContext } from './panel.ts';
 import { plotPanel } from './plot.ts';
+import { crowdPanel } from './plotCrowd.ts';
 import { discsPanel } from './plotDiscs.ts';
 import { queueItemsPanel } from './queueItems.ts';
 import { queuesPanel } from './queues.ts';
@@ -46,6 +47,7 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
     case 'bars':
       return barsPanel(context, scene);
     case 'plot':
+      if (scene.discs?.[0]?.time) return crowdPanel(context, scene, scene.discs[0]);
       return scene.discs ? discsPanel(context, scene, scene.discs) : plotPanel(context, scene);
     case 'services':
       return servicesPanel(context, scene);

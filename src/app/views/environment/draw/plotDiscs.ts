@@ -1,11 +1,10 @@
 /**
  * A row of discs that show progress: a disc's area is the whole amount, and rings fill it from the centre. Under each
- * disc stands its label, or a bar of the time that it has taken. Above the row there may be a split: a bar that is
+ * disc stands its label. Above the row there may be a split: a bar that is
  * divided into equal parts, with a ribbon from each part to its disc. Compared runs share all scales.
  */
 import { max, range } from 'd3';
 import type { PlotDisc, PlotScene } from '../../../../engine/contract/scene.ts';
-import { formatQuantity, formatReading } from '../../../common/format.ts';
 import { numberIfCut, writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, GREEN, hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
@@ -22,8 +21,6 @@ const LABEL_FONT = { size: 13, anchor: 'middle' } as const;
 const RING_FONT = { size: 12, bold: true };
 /** Every other ring has this much of the full colour. */
 const TINT = 0.78;
-/** The room for the figure after a bar of time. */
-const TIME_WIDTH = 44;
 /** The share of the height that a split takes, with its title and its ribbons. */
 const SPLIT_SHARE = 0.48;
 const SPLIT_FONT = { size: 16, bold: true };
@@ -63,30 +60,6 @@ function drawRings(
     const style = { ...RING_FONT, fill: textColourOn(fill, palette), anchor: 'middle' } as const;
     surface.text(text, x, y - (inner + outer) / 2, style);
   }
-}
-
-/** A bar for the time that a disc has taken, in one segment per ring. A time of `longestSeconds` fills `box`. */
-function drawTime(
-  surface: Surface,
-  palette: Palette,
-  { seconds, step }: NonNullable<PlotDisc['time']>,
-  box: Rect,
-  longestSeconds: number,
-): void {
-  const toPixels = (time: number): number => ((box.width - TIME_WIDTH) * time) / longestSeconds;
-  for (let ring = 0; ring * step < seconds; ring++) {
-    const width = toPixels(Math.min(step, seconds - ring * step));
-    surface.path({ fill: colourRing(palette, ring) }, (path) =>
-      path.rect(box.x + toPixels(ring * step), box.y, width, box.height),
-    );
-  }
-  const style = { size: 13, bold: true, fill: palette.ink };
-  surface.text(
-    formatReading(seconds, 's'),
-    box.x + toPixels(seconds) + 2 * GAP,
-    box.y + box.height / 2,
-    style,
-  );
 }
 
 /** A band from the lower edge of `part` that narrows to `endWidth` at `end`. */
@@ -131,17 +104,6 @@ const countPartsWithoutDisc = ({ discs = [], split }: PlotScene): number =>
 const countColumns = (scene: PlotScene): number =>
   (scene.discs?.length ?? 0) + (scene.split?.lastRecipient || countPartsWithoutDisc(scene) > 0 ? 1 : 0);
 
-function explainRings(palette: Palette, discs: readonly PlotDisc[]): LegendItem[] {
-  const step = discs.at(0)?.time?.step;
-  if (step === undefined) return [];
-  const interval = formatQuantity(step, 's');
-  const colour = colourRing(palette, 0);
-  return [
-    { label: `One ring: ${interval}, with the total reached`, mark: 'outline', colour },
-    { label: `One stripe: ${interval}`, mark: 'box', colour },
-  ];
-}
-
 interface DiscLayout {
   columns: Columns;
   /** Of the discs' centres. */
@@ -149,7 +111,6 @@ interface DiscLayout {
   /** Of the largest disc in any compared run. */
   fullRadius: number;
   radiusOf: (area: number) => number;
-  longestSeconds: number;
 }
 
 function layOutDiscs(rect: Rect, context: PanelContext, scene: PlotScene, discCount: number): DiscLayout {
@@ -170,7 +131,6 @@ function layOutDiscs(rect: Rect, context: PanelContext, scene: PlotScene, discCo
     y: rect.y + splitHeight + rowHeight / 2,
     fullRadius,
     radiusOf: (area) => fullRadius * Math.sqrt(area / largestArea),
-    longestSeconds: max(allDiscs, ({ time }) => time?.seconds) || 1,
   };
 }
 
@@ -214,7 +174,7 @@ function drawDiscs(
 ): DrawnPanel {
   const { palette } = context;
   const layout = layOutDiscs(rect, context, scene, discs.length);
-  const { columns, y, fullRadius, radiusOf, longestSeconds } = layout;
+  const { columns, y, fullRadius, radiusOf } = layout;
   const { width, centreOf } = columns;
   const style = { ...LABEL_FONT, fill: palette.ink };
   if (scene.split) {
@@ -228,17 +188,14 @@ function drawDiscs(
     const stroke = disc.agent !== undefined && disc.agent === context.agent ? palette.ink : palette.muted;
     surface.path({ fill: palette.grid, stroke }, (path) => circle(path, x, y, radius));
     drawRings(surface, palette, disc, { x, y }, radiusOf);
-    const bar = { x: x - width / 2, y: y + fullRadius + 2 * GAP, width, height: LABEL_HEIGHT - GAP };
-    if (disc.time) drawTime(surface, palette, disc.time, bar, longestSeconds);
-    else
-      writeWithin(
-        surface,
-        width - GAP,
-        disc.status?.text ?? numberIfCut(disc.label, width - GAP),
-        x,
-        y + radius + GAP + LABEL_HEIGHT / 2,
-        style,
-      );
+    writeWithin(
+      surface,
+      width - GAP,
+      disc.status?.text ?? numberIfCut(disc.label, width - GAP),
+      x,
+      y + radius + GAP + LABEL_HEIGHT / 2,
+      style,
+    );
     return {
       rect: { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius },
       agent: disc.agent,
@@ -246,7 +203,7 @@ function drawDiscs(
     };
   });
   const description = discs.map((disc) => `${describeDisc(disc).join(', ')}.`).join(' ');
-  if (!scene.split) return { areas, legend: explainRings(palette, discs), description };
+  if (!scene.split) return { areas, legend: [], description };
   // The split's title stands where the heading would, so the legend says what the discs show.
   const legend: LegendItem[] = [
     { label: scene.label, mark: 'sizes', colour: palette.soft },

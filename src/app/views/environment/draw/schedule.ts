@@ -1,6 +1,6 @@
 /**
  * Draws the Gantt charts of a schedule scene. Each has a lane of bars for each resource, and may have flights:
- * arrows above a lane's bars for things that are in transit.
+ * arrows for messages, between two lanes or under one.
  */
 import { max, sort, sum } from 'd3';
 import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.ts';
@@ -23,22 +23,22 @@ const MAX_LANE_HEIGHT = 64;
 const MIN_NAME_HEIGHT = 13;
 const HEADER_FONT = { size: 13, bold: true };
 const BAR_FONT = { size: 12, bold: true };
-const FLIGHT_FONT = { size: 16, bold: true };
+const FLIGHT_FONT = { size: 15, bold: true };
 
 /** The height of a bar, as a share of its lane. */
-const BAR_SHARE = { plain: 0.8, underFlights: 0.42 };
+const BAR_SHARE = { plain: 0.8, withFlights: 0.6 };
 /** Lower lanes have no room for flights. */
 const MIN_FLIGHT_LANE_HEIGHT = 24;
-/** In a narrower gap between lanes, a flight's text would cover the bars above it. */
-const MIN_FLIGHT_TEXT_GAP = 25;
-/** A failure whose bar is narrower than this gets a disc of this diameter. */
-const FAILURE_MARK_SIZE = 16;
+/** In a narrower gap between lanes, a round trip would cover the bars below it. */
+const MIN_ROUND_TRIP_GAP = 12;
+/** A failure whose bar is narrower than this is widened to it. */
+const FAILURE_MARK_SIZE = 14;
 
 const showsFlights = ({ flights }: Schedule, { laneHeight }: Lanes): boolean =>
   flights !== undefined && laneHeight >= MIN_FLIGHT_LANE_HEIGHT;
 
 const measureBarHeight = (schedule: Schedule, lanes: Lanes): number =>
-  lanes.laneHeight * (showsFlights(schedule, lanes) ? BAR_SHARE.underFlights : BAR_SHARE.plain);
+  lanes.laneHeight * (showsFlights(schedule, lanes) ? BAR_SHARE.withFlights : BAR_SHARE.plain);
 
 const shortenBarText = (text: string | undefined, width: number): string | undefined =>
   text && textWidth(text, BAR_FONT) > width - 12 ? keepNumber(text) : text;
@@ -100,12 +100,19 @@ function drawBars(
 }
 
 /** Marks the failures that ended too soon for their bars to be seen. */
-function drawBriefFailures(painter: ScenePainter, lanes: Lanes, { bars }: Schedule): void {
+function drawBriefFailures(painter: ScenePainter, lanes: Lanes, schedule: Schedule): void {
   if (lanes.laneHeight < FAILURE_MARK_SIZE) return;
-  for (const { lane, from, to, style } of bars) {
-    const { x, y, width, height } = barOf(lanes, { agent: lane, from, to }, FAILURE_MARK_SIZE);
+  for (const { lane, from, to, style } of schedule.bars) {
+    const { x, y, width, height } = barOf(
+      lanes,
+      { agent: lane, from, to },
+      measureBarHeight(schedule, lanes),
+    );
     if (style.colour === 'wrong' && style.glyph && width < FAILURE_MARK_SIZE / 2)
-      painter.drawDisc({ x: x + width / 2, y: y + height / 2 }, FAILURE_MARK_SIZE / 2, style);
+      painter.drawTile(
+        { x: x + (width - FAILURE_MARK_SIZE) / 2, y, width: FAILURE_MARK_SIZE, height },
+        style,
+      );
   }
 }
 
@@ -114,20 +121,32 @@ function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule:
   const barHeight = measureBarHeight(schedule, lanes);
   const gap = lanes.laneHeight - barHeight;
   const named = new Set<string>();
-  const thickness = clamp(gap / 7, 2, 4);
-  for (const [index, { lane, from, to, text }] of (schedule.flights ?? []).entries()) {
+  const labels: [text: string, x: number, y: number][] = [];
+  for (const { lane, toLane, from, to, text } of schedule.flights ?? []) {
+    if (toLane === undefined && gap < MIN_ROUND_TRIP_GAP) continue;
     const { x, y: top, width } = barOf(lanes, { agent: lane, from, to }, barHeight);
-    // A flight may outlast the start of the next, so they take turns on two levels.
-    const y = top - (index % 2 === 0 ? 1.5 : 3.5) * thickness;
-    // The outline makes the head reach beyond its tip.
-    const tip = x + Math.max(0, width - thickness);
-    surface.path({ fill: colour, stroke: colour, width: thickness }, (path) =>
-      arrow(path, x, y, tip, y, 1.5 * thickness),
+    const middle = top + barHeight / 2;
+    const drop = ((toLane ?? lane) - lane) * lanes.laneHeight;
+    // A message leaves the edge of its sender's bar that faces the receiver. A round trip runs below the bar.
+    const side = drop < 0 ? -1 : 1;
+    const edge = middle + (side * barHeight) / 2;
+    const beside = edge + side * Math.min(gap / 2, 10);
+    const [tail, tip] = drop === 0 ? [beside, beside] : [edge, middle + drop - (side * barHeight) / 2];
+    surface.path({ fill: colour, stroke: colour, width: drop === 0 ? 3 : 1.75 }, (path) =>
+      arrow(path, x, tail, x + width - 1, tip, 7),
     );
-    if (named.has(text) || gap < MIN_FLIGHT_TEXT_GAP) continue;
+    if (!named.has(text))
+      labels.push([text, x + width + 6, drop === 0 ? beside : middle + drop - (side * lanes.laneHeight) / 2]);
     named.add(text);
-    surface.text(text, x, top - 6.5 * thickness, { ...FLIGHT_FONT, fill: colour, halo: palette.paper });
   }
+  const style = {
+    ...FLIGHT_FONT,
+    size: clamp(Math.floor(gap), 11, FLIGHT_FONT.size),
+    fill: colour,
+    halo: palette.paper,
+  };
+  const right = lanes.rect.x + lanes.rect.width;
+  for (const [text, x, y] of labels) if (x + textWidth(text, style) <= right) surface.text(text, x, y, style);
 }
 
 /** The line above a schedule: its heading, and if it has finished, the label of a vertical line at that time. */
@@ -195,7 +214,9 @@ function drawSchedules(
   drawXAxis(surface, palette, plot, ticks, ticks.title);
 
   const areas: HitArea[][] = [];
-  let top = rect.y + HEADER_HEIGHT;
+  // An empty header gives its room to a round trip under the last lane.
+  const isRaised = schedules.length === 1 && schedules[0].flights && schedules[0].finish === undefined;
+  let top = rect.y + (isRaised ? HEADER_HEIGHT / 3 : HEADER_HEIGHT);
   for (const schedule of schedules) {
     const bottom = top + laneHeight * schedule.lanes.length;
     const rows = new Map<number, number>();

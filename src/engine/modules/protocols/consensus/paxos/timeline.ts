@@ -4,9 +4,11 @@ import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Scene, SceneStyle, Schedule, ScheduleFlight } from '../../../../contract/scene.ts';
 import {
   type Activity,
+  addFlights,
   countReachable,
   CRASHED,
   extendLane,
+  recordArrival,
   timelineScenes,
   UNREACHABLE,
   WAITING,
@@ -14,13 +16,14 @@ import {
 import { roundTripSeconds } from './explanation.ts';
 import type { Values } from './params.ts';
 import { standardRules } from './rules.ts';
-import { LEADER, PREPARING, type State } from './state.ts';
+import { LEADER, PREPARING, proposerOf, type State } from './state.ts';
 
 const OPEN_BALLOT: SceneStyle = { label: 'Open ballot', colour: 'paleBlue' };
 /** Drawn like WAITING. The empty text makes it differ, because `extendLane` restyles WAITING after a commit. */
 const NO_LEADER: Activity = { ...WAITING, text: '' };
 const CANCELLED: Activity = { style: { label: 'Cancelled ballot', colour: 'wrong', glyph: '×' } };
 const WON: Activity = { style: { label: 'Winning ballot', colour: 'ink' }, text: 'wins' };
+const IN_TIME = 'reply in time';
 
 function readActivity({ servers, acceptors }: State, host: Host, agent: number): Activity {
   if (!host.alive[agent]) return CRASHED;
@@ -35,12 +38,15 @@ function readActivity({ servers, acceptors }: State, host: Host, agent: number):
 /** Call it after every event. */
 export function recordTimeline(state: State, host: Host): void {
   for (const [agent, lane] of state.timeline.entries()) {
-    const { role, commandsApplied } = state.servers[agent];
+    const { role, commandsApplied, promisedBallot } = state.servers[agent];
     const activity = readActivity(state, host, agent);
     const last = lane.spans[lane.spans.length - 1];
     const hasBallotEnded = last.activity.ballot !== undefined && last.activity.ballot !== activity.ballot;
     // A ballot's span is drawn as open while it lasts, and restyled here once its outcome is known.
     if (hasBallotEnded && activity.style !== UNREACHABLE) last.activity = role === LEADER ? WON : CANCELLED;
+    // A proposer promises its own ballot, so a promise to another is due to the message that has just arrived.
+    if (hasBallotEnded && last.activity === CANCELLED)
+      recordArrival(state.timeline, host, proposerOf(promisedBallot, host.n), agent, 'outbids');
     extendLane(lane, host, activity, commandsApplied);
   }
 }
@@ -63,22 +69,26 @@ function listRoundTrips({ bars }: Schedule, start: number, host: Host, values: V
   return bars.flatMap(({ lane, from, to, style }) => {
     const isClipped = from <= start;
     if (isClipped) return [];
-    if (style === WON.style) return { lane, from, to, text: 'reply in time' };
+    if (style === WON.style) return { lane, from, to, text: IN_TIME };
     const replyAt = from + roundTrip;
     const hasTimedOut = style === CANCELLED.style && to >= from + values.timeoutMin && to < replyAt;
-    return hasTimedOut && replyAt <= host.now ? { lane, from, to: replyAt, text: 'reply too late' } : [];
+    return hasTimedOut && replyAt <= host.now
+      ? { lane, from, to: replyAt, text: 'reply after the timeout' }
+      : [];
   });
 }
 
-/** The timeline. If a timeout can expire before a reply arrives, it also shows the round trips. */
+/** The timeline. If a timeout can expire before a reply arrives, it also shows who outbid whom, and one round trip. */
 export function ballotScenes(state: State, host: Host, values: Values): Scene[] {
   const scenes = timelineScenes(state.timeline, host, describeRule(state, host, values));
   if (values.timeoutMin >= roundTripSeconds(host, values)) return scenes;
-  return scenes.map((scene) => ({
-    ...scene,
-    schedules: scene.schedules.map((schedule) => ({
-      ...schedule,
-      flights: listRoundTrips(schedule, scene.start ?? 0, host, values),
-    })),
-  }));
+  const outbids = state.timeline.flatMap(({ arrivals }) => arrivals);
+  return scenes.map((scene) => {
+    const trips = listRoundTrips(scene.schedules[0], scene.start ?? 0, host, values);
+    // The winner's, or else the first in the lowest lane, under which there is most room.
+    const trip =
+      trips.find(({ text }) => text === IN_TIME) ??
+      trips.findLast(({ lane }, i) => lane !== trips[i - 1]?.lane);
+    return addFlights(scene, trip ? [...outbids, trip] : outbids);
+  });
 }

@@ -3,6 +3,7 @@ import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.t
 import { agentRows, latestIndices } from '../../shared/agentRows.ts';
 import { timelineScenes } from '../../shared/replicatedLog/timeline.ts';
 import { COORDINATOR, nameAgent, type State } from './state.ts';
+import { addOrders } from './timeline.ts';
 
 const SHOWN_TRANSACTIONS = 4;
 
@@ -44,6 +45,8 @@ export function scenes(state: State, host: Host): Scene[] {
         cells: transactions.map((transaction) => describeProgress(state, host, agent, transaction)),
       })),
     },
-    ...timelineScenes(state.timeline, host, describeRule(host), nameAgent),
+    ...timelineScenes(state.timeline, host, describeRule(host), nameAgent).map((scene) =>
+      addOrders(state, scene),
+    ),
   ];
 }

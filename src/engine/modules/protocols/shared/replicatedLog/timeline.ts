@@ -2,7 +2,7 @@
 // Only a trailing window of time is kept. No server reads this, and studies do not record it.
 
 import type { Host } from '../../../../contract/host.ts';
-import type { ScheduleScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { ScheduleFlight, ScheduleScene, SceneStyle } from '../../../../contract/scene.ts';
 
 /** More lanes could not be read. */
 const MAX_SERVERS = 25;
@@ -12,6 +12,9 @@ const MIN_WINDOW_SECONDS = 4;
 /** Commits are merged into one span if more than this many would fit in the window. */
 const MAX_COMMITS_PER_WINDOW = 100;
 const MAX_SPANS = 400;
+const MAX_ARRIVALS = 40;
+/** With more servers, arrows would hide the lanes. */
+const MAX_SERVERS_WITH_ARROWS = 7;
 /** At the start of a run, the time axis covers this share of the window. */
 const INITIAL_AXIS_SHARE = 0.25;
 /** A bar keeps its text if each character has this share of the axis. */
@@ -29,6 +32,8 @@ interface Lane {
   spans: { from: number; activity: Activity }[];
   /** The number of commands that the server had applied at the last event. */
   applied: number;
+  /** The latest messages that changed what the server does. */
+  arrivals: ScheduleFlight[];
 }
 
 /** A lane per server, or none if the run is too large or is not recorded. */
@@ -43,6 +48,7 @@ export const createTimeline = ({ n, log }: Host): Timeline =>
   Array.from({ length: log && n <= MAX_SERVERS ? n : 0 }, () => ({
     spans: [{ from: 0, activity: WAITING }],
     applied: 0,
+    arrivals: [],
   }));
 
 const windowSeconds = (host: Host): number =>
@@ -81,6 +87,20 @@ export function extendLane(lane: Lane, host: Host, activity: Activity, applied: 
   // The oldest span is dropped once it ends before the window.
   while (spans.length > MAX_SPANS || (spans.length > 1 && spans[1].from < windowStart)) spans.shift();
 }
+
+/** Records the message that is being delivered. */
+export function recordArrival(timeline: Timeline, host: Host, from: number, to: number, text: string): void {
+  const arrivals = timeline.at(to)?.arrivals;
+  if (!arrivals || from === to || host.n > MAX_SERVERS_WITH_ARROWS) return;
+  arrivals.push({ lane: from, toLane: to, from: host.sentAt, to: host.now, text });
+  if (arrivals.length > MAX_ARRIVALS) arrivals.shift();
+}
+
+/** Adds the flights that began within the scene's window. */
+export const addFlights = (scene: ScheduleScene, flights: readonly ScheduleFlight[]): ScheduleScene => ({
+  ...scene,
+  schedules: [{ ...scene.schedules[0], flights: flights.filter(({ from }) => from >= (scene.start ?? 0)) }],
+});
 
 export function timelineScenes(
   timeline: Timeline,
