@@ -28,7 +28,8 @@ const MAX_LISTED_PARTS = 12;
 const MAX_PARTS_IN_LEGEND = 4;
 
 export const glyphsThatFit = (glyphs: readonly GlyphValues[], radius: number): readonly GlyphValues[] =>
-  glyphs.filter(({ kind }) => radius >= MIN_RADIUS[kind]);
+  // A number's colour shows on nodes that are too small for its digits.
+  glyphs.filter(({ kind, colour }) => radius >= MIN_RADIUS[kind === 'number' && colour ? 'fill' : kind]);
 
 /**
  * Whether the picture should emphasize nodes over links, as it does when the nodes carry glyphs. Captions on the

@@ -16,7 +16,7 @@ export const NOTE_HEIGHT = 14;
 export const BOX_PADDING = 6;
 const SINGLE_CALL_HEIGHT = 40;
 const MAX_COPY_HEIGHT = 60;
-/** A layer of single calls gives width to the layers with parallel copies, but keeps this much. */
+/** A layer of single calls gives width to the layers with parallel copies, and keeps at most this much. */
 const NARROW_BOX_WIDTH = 76;
 const MAX_BOX_WIDTH = 170;
 const MAX_DOWNWARD_HEIGHT = 64;
@@ -107,10 +107,11 @@ function shareWidth({ nodes }: WorkflowScene, { layers }: Layering, thickness: n
   const members = layers.slice(1, -1).map((layer) => layer.flatMap((vertex) => nodes[vertex - 1] ?? []));
   const isParallel = members.map((layer) => layer.some(({ copies }) => copies.length > 1));
   const parallelCount = isParallel.filter(Boolean).length;
+  const narrow = Math.min(NARROW_BOX_WIDTH, 0.8 * thickness);
   const spare = members.map((layer, i) => {
     const canShrink =
-      parallelCount > 0 && !isParallel[i] && layer.every(({ name }) => fitName(name, NARROW_BOX_WIDTH, 1));
-    return canShrink ? Math.max(0, thickness - NARROW_BOX_WIDTH) : 0;
+      parallelCount > 0 && !isParallel[i] && layer.every(({ name }) => fitName(name, narrow, 1));
+    return canShrink ? thickness - narrow : 0;
   });
   return spare.map((given, i) => thickness + (isParallel[i] ? sum(spare) / parallelCount : -given));
 }

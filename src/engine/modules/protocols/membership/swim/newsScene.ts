@@ -14,7 +14,7 @@ const MIN_SECONDS = 1;
 /** As shares of the time axis: the margin on each side of the tree, a node's width, and the distance to its label. */
 const X_MARGIN = 0.09;
 const NODE_WIDTH = 0.1;
-const LABEL_OFFSET = 0.21;
+const LABEL_OFFSET = 0.18;
 /** From the crashed member down to its label, as a share of the height of all rows. */
 const LABEL_DROP = 0.1;
 /** The strip of phases above the tree, as the same share. */
@@ -170,7 +170,7 @@ function drawPhases({ crashed, parents, delays }: NewsTree, end: number, { n }: 
   const noticed = Math.min(end, ...[...parents.keys()].map((agent) => delays.get(agent) ?? end));
   const phases = [
     { text: 'Nobody knows', from: 0, to: noticed, style: UNNOTICED },
-    { text: 'Members tell each other', from: noticed, to: end, style: SPREADING },
+    { text: 'The news spreads', from: noticed, to: end, style: SPREADING },
   ];
   return phases
     .filter(({ from, to }) => to > from)
@@ -198,7 +198,7 @@ function labelMembers(
   if (firstNotice) {
     const [delay, y] = firstNotice;
     const x = delay - LABEL_OFFSET * end;
-    if (x >= X_MARGIN * end) labels.push({ at: [x, y + (LABEL_DROP * n) / 3], text: 'Ping unanswered' });
+    if (x >= X_MARGIN * end) labels.push({ at: [x, y + (LABEL_DROP * n) / 3], text: 'No answer' });
   }
   return labels.map((label) => ({ ...label, colour: CRASHED.colour, isLarge: true }));
 }

@@ -114,13 +114,18 @@ function drawCount({ y, overlap, count }: Row): PlotPoint {
 /** Names the written columns, the counts, and each read in its outline. */
 function labelRows(rows: readonly Row[], top: number): PlotScene['landmarks'] {
   const [{ columns, write, read }] = rows;
-  const placeOf = (column: number): number => Math.max(HEADING_REACH, (column * REPLICAS_WIDTH) / columns);
+  const placeOf = (column: number): number => (column * REPLICAS_WIDTH) / columns;
   return [
-    { at: [placeOf(write / 2), top], text: 'Written', colour: WRITTEN.colour, isLarge: true },
+    {
+      at: [Math.max(HEADING_REACH, placeOf(write / 2)), top],
+      text: 'Written',
+      colour: WRITTEN.colour,
+      isLarge: true,
+    },
     { at: [1 - COUNT_WIDTH / 2, top], text: 'Reads', colour: READ.colour, isLarge: true },
     ...rows.map(({ y, overlap }) => ({
       at: [placeOf(write - overlap + read / 2), y + LABEL_Y] as const,
-      text: overlap > 0 ? 'Read' : 'Missed',
+      text: overlap > 0 ? 'Read' : 'Miss',
       colour: (overlap > 0 ? READ : STALE).colour,
     })),
   ];
