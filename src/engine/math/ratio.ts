@@ -3,6 +3,3 @@ export const ratio = (total: number, count: number): number => (count === 0 ? Nu
 
 /** A percentage, or NaN if the whole is 0. */
 export const percent = (part: number, whole: number): number => ratio(100 * part, whole);
-
-/** A share from 0 to 1 as a whole percentage, such as "42%". */
-export const formatShare = (share: number): string => `${Math.round(100 * share)}%`;

@@ -2,9 +2,9 @@
  * The quarantine mitigation's picture. Each agent has a column, the honest ones first, and stands at the height of its
  * trust score. In quarantine it leaves the column for a box on the right. The columns span x from 0 to 1.
  */
+import { formatFixed, formatShare } from '../../contract/format.ts';
 import { placeInGrid } from '../../contract/plotLayout.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../contract/scene.ts';
-import { formatShare } from '../../math/ratio.ts';
 
 const MAX_AGENTS_SHOWN = 100;
 const BOX = { left: 1.04, width: 0.32, top: 0.62, padding: 0.03 };
@@ -36,7 +36,7 @@ function describeAgent({ agent, score, isHonest, isQuarantined }: Standing): Omi
   const style = isHonest ? HONEST : DISHONEST;
   return {
     name: `Agent ${agent}, ${style.label.toLowerCase()}${isQuarantined ? ', in quarantine' : ''}`,
-    note: `trust score ${score.toFixed(2)}`,
+    note: `trust score ${formatFixed(score)}`,
     style,
     agent,
   };

@@ -1,7 +1,6 @@
-import { formatFixed } from '../../../contract/format.ts';
+import { formatFixed, formatShare } from '../../../contract/format.ts';
 import { filled } from '../../../contract/resumable.ts';
 import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
-import { formatShare } from '../../../math/ratio.ts';
 import { showCoordination } from '../games/demos.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import type { Context } from '../shared/algorithm.ts';

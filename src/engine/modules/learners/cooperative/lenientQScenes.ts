@@ -1,6 +1,6 @@
 /** Pictures of the rewards that lenient Q-learning ignores, and of how lenient it still is. */
+import { formatShare } from '../../../contract/format.ts';
 import type { Scene, SceneStyle } from '../../../contract/scene.ts';
-import { formatShare } from '../../../math/ratio.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { qRow } from '../shared/qTable.ts';

@@ -1,9 +1,8 @@
-import { formatRounded } from '../../../contract/format.ts';
+import { formatRounded, formatShare } from '../../../contract/format.ts';
 import { NO_AGENT } from '../../../contract/host.ts';
 import { number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import type { MatrixScene } from '../../../contract/scene.ts';
-import { formatShare } from '../../../math/ratio.ts';
 import {
   argmaxRandomTies,
   epsilonGreedyProbabilities,

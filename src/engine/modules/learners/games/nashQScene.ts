@@ -1,8 +1,7 @@
 /** A table of the game that a Nash-Q agent has learned for one state. */
-import { formatFixed } from '../../../contract/format.ts';
+import { formatFixed, formatShare } from '../../../contract/format.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixScene } from '../../../contract/scene.ts';
-import { formatShare } from '../../../math/ratio.ts';
 import { actionNames, MAX_ACTIONS_SHOWN, textCell, workingsScene } from '../shared/workings.ts';
 import type { Equilibrium } from './bimatrix.ts';
 

@@ -1,7 +1,7 @@
+import { formatShare } from '../../../contract/format.ts';
 import { choice, integer, type ValuesOf } from '../../../contract/params.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixScene } from '../../../contract/scene.ts';
-import { formatShare } from '../../../math/ratio.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { initialStrategyParam, rlParams } from '../shared/params.ts';

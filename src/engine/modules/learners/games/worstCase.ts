@@ -1,7 +1,7 @@
 /** Pictures of the game that a minimax learner has learned for one state. */
+import { formatShare } from '../../../contract/format.ts';
 import type { Play } from '../../../contract/play.ts';
 import type { MatrixScene, PlotLine, PlotScene, Scene } from '../../../contract/scene.ts';
-import { formatShare } from '../../../math/ratio.ts';
 import { actionNames, MAX_ACTIONS_SHOWN, numberCell, workingsScene } from '../shared/workings.ts';
 
 interface LearnedGame {

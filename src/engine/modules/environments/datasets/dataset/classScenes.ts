@@ -2,6 +2,7 @@
  * The pictures of a task with many classes. A plot has a bar of the model's accuracy per class, under the clients whose
  * samples flow into it. A matrix shows which agents hold which classes.
  */
+import { formatShare } from '../../../../contract/format.ts';
 import { curveBetween } from '../../../../contract/plotLayout.ts';
 import type {
   MatrixScene,
@@ -12,7 +13,6 @@ import type {
   SceneStyle,
 } from '../../../../contract/scene.ts';
 import type { TrainedModels } from '../../../../contract/training.ts';
-import { formatShare } from '../../../../math/ratio.ts';
 import { countClasses, measureRecall } from './classCounts.ts';
 import type { Dataset } from './data.ts';
 import type { DatasetValues } from './params.ts';

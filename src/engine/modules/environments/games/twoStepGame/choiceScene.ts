@@ -2,6 +2,7 @@
  * The game as a tree in a unit square: the choice at the top, then each game with what the learner expects of it, then
  * its payoffs. Agents stand under the payoff that their learned moves lead to.
  */
+import { formatRounded } from '../../../../contract/format.ts';
 import { curveBetween, placeInGrid } from '../../../../contract/plotLayout.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 
@@ -40,7 +41,6 @@ interface Outcome {
 
 type Column = Outcome & { x: number; width: number; isBest: boolean };
 
-const formatPayoff = (payoff: number): string => String(Number(payoff.toFixed(1))).replace('-', '−');
 const isCertain = (payoffs: readonly number[]): boolean => payoffs.every((payoff) => payoff === payoffs[0]);
 const expectedOf = ({ estimates }: Game): number => Math.max(...estimates);
 const bestOf = ({ payoffs }: Game | Outcome): number => Math.max(...payoffs);
@@ -91,7 +91,7 @@ function drawGame(game: Game, other: Game, x: number, width: number): PlotPoint 
   return {
     name,
     text: name,
-    note: `expects ${isUnderrated ? 'only ' : ''}${formatPayoff(expectedOf(game))}`,
+    note: `expects ${isUnderrated ? 'only ' : ''}${formatRounded(expectedOf(game), 1)}`,
     at: [x, GAME_Y],
     size: 'tile',
     room: [Math.min(width, MAX_GAME_WIDTH), TILE_HEIGHT],
@@ -100,7 +100,7 @@ function drawGame(game: Game, other: Game, x: number, width: number): PlotPoint 
 }
 
 function drawOutcome({ payoffs, condition, x, width, isBest }: Column): PlotPoint {
-  const name = `Pays ${isCertain(payoffs) ? '' : '≤ '}${formatPayoff(Math.max(...payoffs))}`;
+  const name = `Pays ${isCertain(payoffs) ? '' : '≤ '}${formatRounded(Math.max(...payoffs), 1)}`;
   return {
     name,
     text: name,

@@ -1,4 +1,5 @@
 /** The pictures of the two-step game: tables of the true and the learned payoffs, and the choice between its games. */
+import { formatFixed } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixScene, Scene } from '../../../../contract/scene.ts';
 import { choiceScene, type Game } from './choiceScene.ts';
@@ -13,9 +14,6 @@ const GAMES = [
 ];
 /** Player 1's action and player 2's, in the order of `JointValues`. */
 const JOINT_ACTIONS = ['1 and 1', '1 and 2', '2 and 1', '2 and 2'];
-
-/** One decimal, with a true minus sign and never "−0.0". */
-const formatEstimate = (value: number): string => Number(value.toFixed(1)).toFixed(1).replace('-', '−');
 
 /** A table with a row per game and a column per joint action. */
 const createMatrix = (
@@ -92,7 +90,7 @@ export function payoffScenes(host: Host, values: Values): Scene[] {
     const isChosen = game === chosen && joint === chosenJoint;
     return {
       value,
-      text: formatEstimate(value),
+      text: formatFixed(value, 1),
       ...(isChosen && { mark: 'Greedy choice' }),
     };
   });

@@ -3,6 +3,7 @@
  * the job with the most work, and marks the operations that hold it up. Work is in the shop's units of `unitSeconds`,
  * and times are in seconds. A job's `progress` counts its finished operations. An idle machine's `currentJob` is -1.
  */
+import { formatNumber } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type {
   MatrixCell,
@@ -78,7 +79,7 @@ function listWaits(state: JobShopState, job: number, started: readonly Operation
 }
 
 const formatWork = (seconds: number): string =>
-  seconds < 60 ? `${Number(seconds.toPrecision(2))} s` : `${Math.round(seconds / 60)} min`;
+  seconds < 60 ? `${formatNumber(seconds, 2)} s` : `${Math.round(seconds / 60)} min`;
 
 /** The machines that each job has yet to visit. */
 function routesScene(state: JobShopState, { now }: Host, { unitSeconds }: Values): MatrixScene {
