@@ -111,7 +111,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
     summary:
       'Dishonest agents give wrong results, so their trust scores fall and they are quarantined until their next chance.',
     suggestion: 'raise Dishonest agents to 60%.',
-    action: { set: { 'population.dishonest': 0.6 }, pauseAt: 'quarantine' },
+    action: { set: { 'population.dishonest': 0.6 }, from: 150 },
     sliderRanges: { agents: [5, 40], 'population.dishonest': [0.1, 0.8], 'population.skill': [0.4, 1] },
     hidesLiveChart: true,
     keywords: 'trust score, trust heterogeneity, malicious agents, reputation-weighted voting, quarantine',
@@ -136,7 +136,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
       pace: 6,
       duration: 300,
       window: 0,
-      seeds: 10,
+      seeds: 30,
     },
   },
 ]);
