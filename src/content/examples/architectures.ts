@@ -102,7 +102,7 @@ export const architectureExamples: Example[] = defineExamples([
     scenario: {
       agents: 6,
       network: { id: 'exponential', meanSeconds: 0.03 },
-      environment: { id: 'requests', rate: 16 },
+      environment: { id: 'requests', rate: 15 },
       architecture: { id: 'microservices', services: 3, routing: 'shortest' },
     },
     pinned: { Monolith: { architecture: { id: 'monolith', routing: 'shortest' } } },
