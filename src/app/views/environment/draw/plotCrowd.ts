@@ -1,5 +1,5 @@
 /**
- * A crowd as a disc with a dot per agent, which fills from the centre in rings. Under it, a bar of time has a segment
+ * A crowd as a disc of dots or cells, which fills from the centre in rings. Under it, a bar of time has a segment
  * for each ring. Compared runs share the scale of time.
  */
 import { max } from 'd3';
@@ -19,7 +19,7 @@ const GAP = 6;
 /** The room for the figure after the bar. */
 const TIME_WIDTH = 44;
 /** More dots are too slow to draw, so a larger crowd is a filled disc that a mesh cuts into cells. */
-const MAX_DOTS = 1000;
+const MAX_DOTS = 300;
 /** A dot's radius, in the units of `discLayout`. */
 const DOT_RADIUS = 0.72;
 /** In pixels. A finer mesh could not be seen, so a cell may stand for several agents. */
@@ -63,7 +63,7 @@ function drawAgents(surface: Surface, palette: Palette, { area, rings }: PlotDis
 function drawMesh(surface: Surface, { paper }: Palette, { x, y, width }: Rect, cellSize: number): void {
   // Whole pixels avoid a moiré pattern.
   for (let at = 0; at < width; at += Math.max(MIN_CELL_SIZE, Math.round(cellSize))) {
-    const style = { fill: paper, opacity: 0.7 };
+    const style = { fill: paper, opacity: 0.8 };
     surface.path(style, (path) => path.rect(Math.round(x) + at, y, 1, width));
     surface.path(style, (path) => path.rect(x, Math.round(y) + at, width, 1));
   }
