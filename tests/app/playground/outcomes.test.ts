@@ -14,7 +14,7 @@ import { attempts, everyDesign, team } from '../views/stage/cases.ts';
 function finish(scenario: Scenario): ComparedRun & { score: string } {
   const { session, seek } = drive({ ...scenario, environment: { ...scenario.environment, limit: 100 } });
   seek(1e6);
-  const values = runToEnd(session.world);
+  const values: Record<string, number> = runToEnd(session.world);
   return {
     score: scenario.environment.id === 'attempts' ? 'environment.success' : 'environment.allRight',
     read: (id) => values[id] ?? NaN,
