@@ -140,7 +140,7 @@ export function StageFrame({
   ...props
 }: Omit<CompareViewProps, 'maxPanes' | 'isNarrow'> & { isCompared: boolean }): ReactNode {
   return (
-    <div className="playground-staged">
+    <div className="playground-staged" data-compared={props.isCompared}>
       <Lazy load={loadStage} props={props} />
       {children}
     </div>
