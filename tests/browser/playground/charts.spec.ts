@@ -117,11 +117,3 @@ test('a compared picture is dimmed while it shows the earlier setting', async ({
   await page.getByRole('slider', { name: 'Agents', exact: true }).press('End');
   await expect.poll(() => seen.jsonValue()).toEqual(['true', 'false']);
 });
-
-test('the curve’s point has its value, which is marked if it is interpolated', async ({ playground }) => {
-  await playground.openExample('raft');
-  const curve = playground.chart('Messages per commit against Agents');
-  await expect(curve).toContainText(/avg \d/);
-  await playground.type('Agents', '6');
-  await expect(curve).toContainText(/avg ≈ \d/);
-});

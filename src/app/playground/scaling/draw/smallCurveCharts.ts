@@ -30,8 +30,6 @@ const MIN_COST_SPAN = 4;
 const LOG_RATIO = 30;
 /** On a logarithmic axis, larger sizes serve as ticks only if they are powers of two. */
 const MAX_ODD_TICK = 16;
-/** Between two points that differ by more than this ratio, the line may hide a jump, so no value is read off it. */
-const MAX_INTERPOLATED_RATIO = 2;
 
 interface ChartInputs {
   state: PlaygroundState;
@@ -211,7 +209,7 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     .map((curve): ChartSeries => {
       const run = curve.variant.index;
       const isLive = hasStage || isBeyondCurve(setup, swept.ofRun(run));
-      const position = isLive ? liveDot(run, x, y) : dotOnLine(curve, horizontal, y, setup.seeds);
+      const position = isLive ? liveDot(run, x, y) : dotOnLine(curve, horizontal, y);
       return { label: curve.label, colour: curve.colour, decoration: true, live: true, ...position };
     })
     .filter((dot) => Number.isFinite(dot.y[0]));
@@ -219,7 +217,7 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
   return {
     x: { ...x.axis, log: isLog },
     y: isBeyondCurve(setup, setting) ? { ...y.axis, include: dots.map((dot) => dot.y[0]) } : y.axis,
-    subtitle: subtitleOf(inputs, y, dots),
+    subtitle: subtitleOf(inputs, y),
     series: [...lines, ...dots],
     setting: x === swept && dots.length > 0 ? setting : undefined,
     references: y.references,
@@ -254,7 +252,7 @@ function liveDot(run: number, x: Quantity, y: Plotted): Dot {
 }
 
 /** The point of a run's line at its present setting. Its y is NaN if the line does not reach that far. */
-function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Quantity, seeds: number): Dot {
+function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Quantity): Dot {
   const setting = swept.ofRun(curve.variant.index);
   const sweptValues = swept.ofCurve(curve);
   const valueOf = (quantity: Quantity): number =>
@@ -262,18 +260,8 @@ function dotOnLine(curve: SimulatedCurve, { swept, x, isLog }: Horizontal, y: Qu
       logX: isLog,
       logY: quantity.axis.log === true,
     });
-  const dot = { x: [x === swept ? setting : valueOf(x)], y: [valueOf(y)] };
-  const next = sweptValues.findIndex((value) => value >= setting);
-  const isMeasured = sweptValues[next] === setting;
-  const [before, after] = [next - 1, next].map((i) => y.ofCurve(curve)[i]);
-  const isGradual =
-    before === after || Math.abs(Math.log(after / before)) <= Math.log(MAX_INTERPOLATED_RATIO);
-  if (!isMeasured && !isGradual) return dot;
-  const { unit } = y.axis;
-  const value = isMeasured || unit === '%' ? dot.y[0] : Number(dot.y[0].toPrecision(2));
-  // "avg" tells the value from the live figure, which is that of one run at one moment.
-  const words = [seeds > 1 && 'avg', !isMeasured && '≈', formatReading(value, unit)];
-  return { ...dot, valueLabel: words.filter(Boolean).join(' ') };
+  // A written value would compete with the live figure, which is that of one run at one moment.
+  return { x: [x === swept ? setting : valueOf(x)], y: [valueOf(y)] };
 }
 
 /** A line's value between its points, as it is drawn. NaN beyond its ends. */
@@ -290,11 +278,7 @@ function interpolate(
   return logY ? Math.exp(value) : value;
 }
 
-function subtitleOf(
-  { state, setup, hasStage }: ChartInputs,
-  { isLowerBetter }: Plotted,
-  dots: readonly Dot[],
-): string | undefined {
+function subtitleOf({ state, setup, hasStage }: ChartInputs, { isLowerBetter }: Plotted): string | undefined {
   if (hasStage && !isLowerBetter) {
     // Takes "agents" from "2 agents".
     const pluralNoun = subjectOf(setup).formatSize(2).slice('2 '.length);
@@ -302,9 +286,8 @@ function subtitleOf(
   }
   const remarks: string[] = [];
   const isBeyond = isBeyondCurve(setup, state.document.scenario.agents);
-  // Two remarks crowd the title, so a dot that says "avg" replaces this one.
-  const dotSaysMean = isLowerBetter && !isBeyond && dots.some(({ valueLabel }) => valueLabel);
-  if (!hasStage && setup.seeds > 1 && !dotSaysMean) remarks.push(`mean of ${setup.seeds} runs`);
+  // This explains why a point can differ from the live figure.
+  if (!hasStage && setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
   if (isBeyond) remarks.push('last point: one run');
   if (isLowerBetter) remarks.push('lower is better');
   return remarks.join('; ');
