@@ -117,9 +117,12 @@ it('draws as many agents on the best move as the metric counts', () => {
   );
 });
 
-it('moves quarantined agents into a box, and counts the dishonest ones that still work', () => {
+it('draws a box around quarantined agents, and counts the dishonest ones that still work', () => {
   const [guarded, open] = [0, 1].map((run) => findPlot(watch('trust', run)(50), 'Trust'));
-  const boxed = guarded.points.filter(({ agent, at }) => agent !== undefined && at[0] > 1);
+  const boxes = guarded.lines.filter(({ style }) => style.label === 'Quarantine');
+  const boxed = guarded.points.filter(({ at: [x, y] }) =>
+    boxes.some(({ positions: [[left], , [right, top]] }) => left < x && x < right && y < top),
+  );
   expect(boxed.length).toBeGreaterThan(0);
   expect(boxed).toHaveLength(experiment(findExample('trust'))('remedies.0.quarantined', { at: 50 }));
   expect(open.points).toHaveLength(10);

@@ -1,20 +1,15 @@
 /**
  * The quarantine mitigation's picture. Each agent has a column, the honest ones first, and stands at the height of its
- * trust score. In quarantine it leaves the column for a box on the right. The columns span x from 0 to 1.
+ * trust score. In quarantine it has a box around it. The columns span x from 0 to 1.
  */
 import { formatFixed, formatShare } from '../../contract/format.ts';
-import { placeInGrid } from '../../contract/plotLayout.ts';
-import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../contract/scene.ts';
 
 const MAX_AGENTS_SHOWN = 100;
-const BOX = { left: 1.04, width: 0.32, top: 0.62, padding: 0.03 };
-const FULL_WIDTH = BOX.left + BOX.width;
-const BOX_X = BOX.left + BOX.width / 2;
-const LABEL_OFFSET = 0.08;
 /** The width of a disc, as a share of its column. */
-const DISC_SHARE = 0.92;
+const DISC_SHARE = 0.72;
 const DISC_HEIGHT = 0.17;
-/** The middle of the note on dishonest agents stays this far from the columns' ends. */
+/** The middle of a note stays this far from the columns' ends. */
 const NOTE_MARGIN = 0.2;
 
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
@@ -42,6 +37,8 @@ function describeAgent({ agent, score, isHonest, isQuarantined }: Standing): Omi
   };
 }
 
+const highestScore = (columns: readonly Column[]): number => Math.max(...columns.map(({ score }) => score));
+
 const drawStem = ({ score, isHonest, x }: Column): PlotLine => ({
   positions: [
     [x, 0],
@@ -51,50 +48,53 @@ const drawStem = ({ score, isHonest, x }: Column): PlotLine => ({
   look: 'thick',
 });
 
-function drawQuarantined(held: readonly Standing[]): PlotPoint[] {
-  const side = Math.max(2, Math.ceil(Math.sqrt(held.length)));
-  const cell: PlotPosition = [(BOX.width - 2 * BOX.padding) / side, (2 * DISC_HEIGHT + BOX.padding) / side];
-  const top = (BOX.top + Math.ceil(held.length / side) * cell[1]) / 2;
-  return held.map((standing, place) => ({
-    ...describeAgent(standing),
-    ...placeInGrid(place, Math.min(side, held.length), [BOX_X, top], cell),
-  }));
+/** One box for each stretch of neighbouring columns that are in quarantine. */
+function drawBoxes(columns: readonly Column[]): PlotLine[] {
+  const stretches: Column[][] = [];
+  for (const [i, column] of columns.entries()) {
+    if (!column.isQuarantined) continue;
+    if (columns[i - 1]?.isQuarantined) stretches[stretches.length - 1].push(column);
+    else stretches.push([column]);
+  }
+  const halfColumn = 0.5 / columns.length;
+  return stretches.map((held) => {
+    const [left, right] = [held[0].x - halfColumn, held[held.length - 1].x + halfColumn];
+    const top = Math.min(1, highestScore(held) + 0.6 * DISC_HEIGHT);
+    return {
+      positions: [
+        [left, 0],
+        [left, top],
+        [right, top],
+        [right, 0],
+        [left, 0],
+      ],
+      style: { label: 'Quarantine', colour: 'green' },
+      look: 'thick',
+    };
+  });
 }
-
-const QUARANTINE_BOX: PlotPoint = {
-  name: 'Quarantine',
-  at: [BOX_X, BOX.top / 2],
-  size: 'tile',
-  room: [BOX.width, BOX.top],
-  style: { label: '', colour: 'paleGrey' },
-};
-const QUARANTINE_NAME: Landmark = {
-  at: [BOX_X, BOX.top + LABEL_OFFSET],
-  text: 'Quarantine',
-  colour: 'ink',
-  isLarge: true,
-};
 
 const drawThreshold = (score: number): PlotLine => ({
   positions: [
     [0, score],
-    [BOX.left, score],
+    [1, score],
   ],
   style: { label: 'Trust threshold', colour: 'ink' },
   look: 'dashed',
 });
 
-/** A note above the dishonest agents that are outside quarantine. */
-function noteDishonest(active: readonly Column[]): Landmark[] {
-  const dishonest = active.filter(({ isHonest }) => !isHonest);
+/** Says how many dishonest agents are at work, or that none is. It stands above them and above the `threshold`. */
+function noteDishonest(columns: readonly Column[], threshold: number): Landmark[] {
+  const dishonest = columns.filter(({ isHonest }) => !isHonest);
   if (dishonest.length === 0) return [];
+  const atWork = dishonest.filter(({ isQuarantined }) => !isQuarantined).length;
   const middle = dishonest.reduce((sum, { x }) => sum + x, 0) / dishonest.length;
-  const top = Math.max(...dishonest.map(({ score }) => score)) + DISC_HEIGHT;
+  const top = Math.max(highestScore(dishonest) + DISC_HEIGHT, threshold + DISC_HEIGHT / 2);
   return [
     {
       at: [Math.min(middle, 1 - NOTE_MARGIN), Math.min(1, top)],
-      text: `${dishonest.length} still at work`,
-      colour: DISHONEST.colour,
+      text: atWork > 0 ? `${atWork} still at work` : `${dishonest.length} in quarantine`,
+      colour: atWork > 0 ? DISHONEST.colour : 'green',
       isLarge: true,
     },
   ];
@@ -107,18 +107,16 @@ export function trustScene(standings: readonly Standing[], thresholdShare?: numb
     .toSorted((a, b) => Number(b.isHonest) - Number(a.isHonest))
     .map((standing, place, all): Column => ({ ...standing, x: (place + 0.5) / all.length }));
   const active = columns.filter(({ isQuarantined }) => !isQuarantined);
-  const held = columns.filter(({ isQuarantined }) => isQuarantined);
   const scores = standings.filter(({ isQuarantined }) => !isQuarantined).map(({ score }) => score);
   const meanScore = scores.reduce((sum, score) => sum + score, 0) / scores.length;
   const hasThreshold = thresholdShare !== undefined;
-  const hasBox = hasThreshold || held.length > 0;
-  const width = hasBox ? FULL_WIDTH : 1;
-  const discs = active.map(
+  const threshold = hasThreshold ? thresholdShare * meanScore : 0;
+  const discs = columns.map(
     (column): PlotPoint => ({
       ...describeAgent(column),
       at: [column.x, column.score],
       size: 'node',
-      room: [(DISC_SHARE * width) / (FULL_WIDTH * columns.length), DISC_HEIGHT],
+      room: [DISC_SHARE / columns.length, DISC_HEIGHT],
     }),
   );
   return {
@@ -129,10 +127,14 @@ export function trustScene(standings: readonly Standing[], thresholdShare?: numb
     }),
     showsFigure: true,
     isLabelled: true,
-    x: { range: [0, width] },
+    x: { range: [0, 1] },
     y: { label: 'Trust score', range: [0, 1] },
-    lines: [...active.map(drawStem), ...(hasThreshold ? [drawThreshold(thresholdShare * meanScore)] : [])],
-    points: [...discs, ...(hasBox ? [QUARANTINE_BOX, ...drawQuarantined(held)] : [])],
-    landmarks: [...noteDishonest(active), ...(hasBox ? [QUARANTINE_NAME] : [])],
+    lines: [
+      ...active.map(drawStem),
+      ...drawBoxes(columns),
+      ...(hasThreshold ? [drawThreshold(threshold)] : []),
+    ],
+    points: discs,
+    landmarks: noteDishonest(columns, threshold),
   };
 }
