@@ -122,7 +122,6 @@ export const attemptExamples: Example[] = defineExamples([
     summary: 'One round of debate adds about a point, as much as its calls would add as further voters.',
     suggestion: 'raise Persuasiveness to 3.',
     action: { set: { 'architecture.persuasion': 3 } },
-    runNotes: { Debate: 'they copy right and wrong answers', Vote: VOTE_NOTE },
     keywords:
       'multi-agent debate, discussion, deliberation, debate vs voting at equal cost, debate versus majority vote, compute-matched, same budget, MMLU, DyLAN',
     ...customModelOptions,

@@ -48,7 +48,7 @@ export const workflowExamples: Example[] = defineExamples([
     runNotes: {
       Queue: 'calls wait for a free slot',
       Reject: 'calls retry after a growing delay',
-      'Own GPU': 'one B200, where calls slow each other',
+      'Own GPU': 'all calls share one B200',
     },
     keywords:
       '429, too many requests, throttling, tokens per minute, TPM, concurrency limit, semaphore, exponential backoff, LangGraph, requests per minute, RPM, own GPU, self-hosted, vLLM',

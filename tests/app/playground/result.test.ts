@@ -74,7 +74,11 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   'votes-level-off': successAndCost,
   'finding-and-choosing': (read) => [...read('environment.success'), read('environment.notChosen')[1]],
   'cheap-or-strong': successAndCost,
-  'debate-or-vote': successAndCost,
+  'debate-or-vote': (read) => [
+    ...read('environment.success'),
+    // Whole percentages, as in the grid of outcomes.
+    ...['architecture.votesCorrected', 'architecture.votesSpoiled'].map((id) => Math.round(read(id)[0])),
+  ],
   microservices: (read) => [ratio(read('environment.sojourn')), ratio(read('environment.latency-queueing'))],
   'how-far': (read) => [100 * ratio(read('environment.throughput'))],
   'scale-free-gossip': (read, time) => [time, ...read('environment.informed')],

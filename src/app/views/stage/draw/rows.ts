@@ -6,7 +6,7 @@ import type { StageRoom } from './writeScript.ts';
 /** Below this width, the name and the figures share a line above the scene. */
 const MIN_WIDE = 560;
 /** A scene below this width has smaller marks and fewer words. */
-const MIN_WIDE_SCENE = 460;
+const MIN_WIDE_SCENE = 440;
 const NAME_WIDTH = 104;
 const NAME_HEIGHT = 52;
 const NARROW_HEADER = 22;

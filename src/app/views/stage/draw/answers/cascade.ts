@@ -35,7 +35,7 @@ export function addCascade(draft: Draft, ends: Ends): Cast['centre'] {
 
   // Two routes lead from the decision to the answer: through the strong agent, and in a bow above it.
   const pillTop = shift(pill, 0, -PILL_HEIGHT / 2);
-  const peak = Math.max(area.y + 2, axis - BYPASS_HEIGHT);
+  const peak = Math.max(area.y + 6, axis - BYPASS_HEIGHT);
   const bypass = bow(
     pillTop,
     { x: ends.end.x, y: pillTop.y },
@@ -51,7 +51,7 @@ export function addCascade(draft: Draft, ends: Ends): Cast['centre'] {
     script.dots.push({ route, ...moveFrom(askedAt, ASK_SECONDS) });
     script.links.push({ kind: 'used', route, ...since(askedAt + ASK_SECONDS) });
     addLabel(draft, 'no', shift(between, 0, -11), { tone: 'ink', from: askedAt });
-  } else addLabel(draft, 'yes', shift(pillTop, -6, -10), { tone: 'ink', anchor: 'end', from: comparedAt });
+  } else addLabel(draft, 'yes', shift(pillTop, -6, -8), { tone: 'ink', anchor: 'end', from: comparedAt });
 
   const finalRoute = strongAnswer ? [deskOf(strong, strongAgent)] : bypass;
   const decidedAt = Math.max(comparedAt, strongAnswer?.readyAt ?? 0);
