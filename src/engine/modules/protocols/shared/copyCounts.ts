@@ -8,15 +8,15 @@ export const MAX_NUMBERED_AGENTS = 64;
 export interface CopyCounts {
   /** The serial number of the update that is counted, or -1. */
   serial: number;
-  /** The duplicates, by agent. Empty in large networks. */
+  /** The duplicates, by agent. Empty unless a small network is recorded. */
   counts: Uint32Array;
   /** By agent, the neighbours that its copies came from. Empty unless a small network is recorded. */
   senders: number[][];
 }
 
 export function createCopyCounts({ n, graph, log }: Host): CopyCounts {
-  const showsCounts = n <= MAX_NUMBERED_AGENTS;
-  const showsLinks = showsCounts && log && !graph.complete;
+  const showsCounts = log && n <= MAX_NUMBERED_AGENTS;
+  const showsLinks = showsCounts && !graph.complete;
   return {
     serial: -1,
     counts: new Uint32Array(showsCounts ? n : 0),
