@@ -34,8 +34,8 @@ it('warns when an override contradicts a label', () => {
 });
 
 it('sets a parameter only in the runs that have its module', () => {
-  const { outcome, runs } = runWithReport('trust', { set: { 'remedies.0.below': 0.05 }, seconds: 1 });
-  expect(runs.map(({ scenario }) => scenario.remedies?.[0]?.below)).toEqual([0.05, undefined]);
+  const { outcome, runs } = runWithReport('erasure-coding', { set: { 'remedies.0.spares': 3 }, seconds: 1 });
+  expect(runs.map(({ scenario }) => scenario.remedies?.[0]?.spares)).toEqual([3, undefined]);
   expect(outcome.warnings).toBeUndefined();
   expect(() => runWithReport('trust', { set: { 'remedies.1.below': 0.05 } })).toThrow('remedies.1.id');
 });
