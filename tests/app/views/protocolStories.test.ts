@@ -126,9 +126,9 @@ describe('Figure 8', () => {
       'Before',
       'A is on 3 of 5',
       'Election',
-      'B wins 4 of 5',
+      'S4 wins 4 of 5',
       'crashed',
-      'B is newer than A',
+      'Holders of A vote for its rival',
       'After',
       'A is lost',
     ]);
@@ -136,9 +136,9 @@ describe('Figure 8', () => {
       'Before',
       'A is on 3 of 5',
       'Election',
-      'B gets 2 of 5',
+      'S4 gets 2 of 5',
       'crashed',
-      'C is newer than B',
+      'A newer entry protects A',
       'After',
       'A remains',
     ]);
@@ -148,11 +148,15 @@ describe('Figure 8', () => {
     const countNewer = ({ points }: PlotScene) =>
       points.filter(({ name }) => name.endsWith('now: entry C')).length;
     expect([erased, kept].map(countNewer)).toEqual([0, 3]);
-    expect([listVoters(erased, 'votes for B'), listVoters(erased, 'refuses')]).toEqual([[1, 2, 3, 4], []]);
-    const tiles = kept.points.flatMap(({ style, note }) => (note ? `${style.glyph}: ${note}` : []));
-    expect(new Set(tiles)).toEqual(new Set(['A: term 2', 'B: term 3', 'C: term 4']));
-    expect(listVoters(kept, 'votes for B')).toEqual([3, 4]);
-    expect(listVoters(kept, 'refuses')).toEqual([1, 2]);
+    expect([listVoters(erased, 'yes'), listVoters(erased, 'no')]).toEqual([[1, 2, 3, 4], []]);
+    const tiles = kept.points.flatMap(({ style, text, note }) =>
+      note ? `${text ?? style.glyph}: ${note}` : [],
+    );
+    expect(new Set(tiles)).toEqual(
+      new Set(['A: term 2', 'B: term 3', 'C: term 4', 'no: C is newer', 'yes: the candidate']),
+    );
+    expect(listVoters(kept, 'yes')).toEqual([3, 4]);
+    expect(listVoters(kept, 'no')).toEqual([1, 2]);
   });
 
   it('shows no election before the crash, and no winner or reason before the votes', () => {
@@ -161,7 +165,7 @@ describe('Figure 8', () => {
       'Before',
       'A is on 3 of 5',
       'Election',
-      'B gets 0 of 5',
+      'S4 gets 0 of 5',
       'crashed',
       'After',
       'A remains',

@@ -20,9 +20,8 @@ const VOTE_WIDTH = 0.25;
 const SERVER_WIDTH = 0.08;
 const OUTLINE_WIDTH = 1.2 * TILE_WIDTH;
 const ROWS_HEIGHT = 0.81;
-/** A mark (a server or an entry) is less tall than its row, and a vote less tall than a mark. */
+/** A mark (a server, an entry or a vote) is less tall than its row. */
 const MARK_SHARE_OF_ROW = 0.76;
-const VOTE_SHARE_OF_MARK = 0.65;
 /** The heights of the texts above and below the rows. */
 const Y = { title: 0.955, heading: 0.875, reason: -0.07, bottom: -0.1 };
 /** The left and right edge of each step's tinted panel. */
@@ -201,32 +200,43 @@ function drawBefore(conflict: Conflict): Step {
   });
 }
 
+/** Nothing where the logs at the crash do not explain the answer. */
+function explainVote(conflict: Conflict, agent: number, isGranted: boolean): string | undefined {
+  if (agent === conflict.rival) return 'the candidate';
+  if (hasNewerEntry(conflict, agent)) return isGranted ? undefined : 'C is newer';
+  return isGranted && conflict.terms[agent] === conflict.term ? 'B is newer' : undefined;
+}
+
 function createVote(conflict: Conflict, agent: number, isGranted: boolean): PlotPoint {
   return {
     name: `Agent ${agent} ${isGranted ? 'votes for' : 'refuses'} agent ${conflict.rival}`,
     at: [X.vote, rowY(conflict, agent)],
     style: isGranted ? GRANTED : REFUSED,
-    text: isGranted ? 'votes for B' : 'refuses',
+    text: isGranted ? 'yes' : 'no',
+    note: explainVote(conflict, agent, isGranted),
     size: 'tile',
-    room: [VOTE_WIDTH, VOTE_SHARE_OF_MARK * measureMarkHeight(conflict)],
+    room: [VOTE_WIDTH, measureMarkHeight(conflict)],
     agent,
   };
 }
 
-/** Why the servers that hold the old entry, and so decide the election, answered as they did. */
+/** How the servers that hold the old entry, and so decide the election, answered. */
 function explainVotes(conflict: Conflict): Landmark[] {
   const { votes, terms, term, hasWon } = conflict;
   const at = [X.vote, Y.reason] as const;
   const isRefused = votes.some((vote, agent) => vote === false && hasNewerEntry(conflict, agent));
-  if (isRefused && !hasWon) return [{ at, text: 'C is newer than B', colour: REFUSED.colour, isLarge: true }];
+  if (isRefused && !hasWon)
+    return [{ at, text: 'A newer entry protects A', colour: REFUSED.colour, isLarge: true }];
   const isGranted = votes.some((vote, agent) => vote === true && terms[agent] === term);
-  return isGranted ? [{ at, text: 'B is newer than A', colour: GRANTED.colour, isLarge: true }] : [];
+  return isGranted
+    ? [{ at, text: 'Holders of A vote for its rival', colour: GRANTED.colour, isLarge: true }]
+    : [];
 }
 
 /** The rival's latest election since the leader's crash. */
 function drawElection(conflict: Conflict): Step {
   const { votes, leader, hasWon } = conflict;
-  const heading = `B ${hasWon ? 'wins' : 'gets'} ${votes.filter(Boolean).length} of ${votes.length}`;
+  const heading = `S${conflict.rival} ${hasWon ? 'wins' : 'gets'} ${votes.filter(Boolean).length} of ${votes.length}`;
   const absence: Landmark[] =
     votes[leader] === null ? [{ at: [X.vote, rowY(conflict, leader)], text: 'crashed' }] : [];
   return frameStep('Election', heading, 'ink', {
