@@ -42,7 +42,7 @@ it('the vote row has the accuracy of the submitted answers, and correlation make
       'Votes',
     );
   const countPatterns = ({ rows }: ReturnType<typeof vote>) =>
-    new Set(rows.map(({ cells }) => JSON.stringify(cells))).size;
+    new Set(rows.map(({ cells }) => cells.map((cell) => cell?.text ?? cell?.style?.glyph).join())).size;
   const independent = vote(0);
   // A percentage here would cover another window than the result above the grid.
   expect(independent.rows.filter(({ note }) => note)).toEqual([]);

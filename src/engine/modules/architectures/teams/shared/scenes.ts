@@ -16,6 +16,7 @@ const WRONG: SceneStyle = {
   colour: 'wrong',
   glyph: 'a',
 };
+const SUBMITTED_CORRECT: SceneStyle = { ...CORRECT, label: 'Group correct', pale: false };
 const MISSING: SceneStyle = { label: 'No answer', colour: 'grey', pale: true, glyph: '–' };
 const NOT_ASKED: SceneStyle = { label: 'Not asked', colour: 'grey', pale: true, glyph: '·' };
 const HARD: SceneStyle = {
@@ -84,7 +85,8 @@ function createAnswerCell(ballot: Ballot, result: number): MatrixCell {
 /** The answers that the team submitted, with the tied votes on a benchmark marked. */
 function createSubmittedRow(ballots: readonly Ballot[], isPluralityVote: boolean): MatrixRow {
   const cells = ballots.map((ballot): MatrixCell => {
-    const cell = createAnswerCell(ballot, ballot.winner);
+    const cell =
+      ballot.winner === RIGHT ? { style: SUBMITTED_CORRECT } : createAnswerCell(ballot, ballot.winner);
     const showsTie = isPluralityVote && isBenchmark(ballot) && ballot.isTie;
     return showsTie ? { ...cell, mark: 'Tie: the earliest answer wins' } : cell;
   });

@@ -32,6 +32,7 @@ const OVERRULED_CORRECT: SceneStyle = {
 };
 const OVERRULED_WRONG: SceneStyle = { label: 'Against own signal', colour: 'wrong', glyph: '!' };
 const CORRECT: SceneStyle = { label: 'Correct forecast', colour: 'blue', pale: true };
+const GROUP_CORRECT: SceneStyle = { label: 'Group correct', colour: 'blue' };
 const WRONG: SceneStyle = { label: 'Wrong forecast', colour: 'wrong' };
 const WRONG_COPY: SceneStyle = {
   label: 'Wrong, copied from the speakers above',
@@ -131,7 +132,7 @@ function forecastCell({ forecasts, truth, cascadeStart }: PastDecision, position
 
 function groupCell({ group, truth }: PastDecision): MatrixCell | null {
   if (group === SILENT) return null;
-  return group === truth ? { style: CORRECT, text: '✓' } : { style: WRONG, text: '×' };
+  return group === truth ? { style: GROUP_CORRECT, text: '✓' } : { style: WRONG, text: '×' };
 }
 
 /** A column for each decision. The one in progress fills from the top. */
