@@ -27,7 +27,7 @@ function compare(...scenarios: Scenario[]) {
   return runs.map(({ score }, run) => {
     const outcomes = readOutcomes(score, runs, run);
     if (!outcomes) throw new Error('The run has no outcomes.');
-    return { outcomes, ...countTiles(outcomes), labels: describeOutcomes(outcomes) };
+    return { ...runs[run], outcomes, ...countTiles(outcomes), labels: describeOutcomes(outcomes) };
   });
 }
 
@@ -50,8 +50,10 @@ it.each([
   ['faulty checker', attempts('checker', 5, { sameAnswers: true, testCatches: 0.6, testAlarms: 0.4 }), 5],
 ])('a %s spoils only tasks that a vote solves, and saves only others', (_, scenario, voters) => {
   const [run, vote] = compare(scenario, attempts('vote', voters));
-  expect(Math.min(run.saved, run.lost)).toBeGreaterThan(0);
-  expect(run.solved + run.lost).toBe(vote.solved);
+  const spoiled = run.read('architecture.votesSpoiled');
+  expect(Math.min(run.saved, spoiled)).toBeGreaterThan(0);
+  expect(run.solved + spoiled).toBe(vote.solved);
+  expect(run.lost).toBe(4 * spoiled < run.saved ? 0 : spoiled);
 });
 
 it('a mistake is shared only if several voters make it', () => {

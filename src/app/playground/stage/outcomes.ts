@@ -11,6 +11,8 @@ const CORRECTED = 'architecture.votesCorrected';
 const SPOILED = 'architecture.votesSpoiled';
 /** A smaller percentage rounds to 0. */
 const MIN_PERCENT = 0.5;
+/** Fewer spoiled tasks than this share of the saved ones count among the other failures. */
+const MIN_SPOILED_SHARE = 0.25;
 
 /** A metric's value in one run, or NaN. */
 export type ReadMetric = (id: string) => number;
@@ -98,7 +100,9 @@ function splitAttempts({ read, team }: ComparedRun, runs: readonly ComparedRun[]
   if (!overruler || Number.isNaN(read(CORRECTED)))
     return withRest(solved, { label: 'right, but not chosen', percent: read(NOT_CHOSEN) });
   const saved = { label: `saved by ${overruler}`, percent: read(CORRECTED) };
-  return { ...withRest(solved, { label: 'spoiled', percent: read(SPOILED) }), saved };
+  const spoiled = { label: 'spoiled', percent: read(SPOILED) };
+  const offsetsGain = spoiled.percent >= MIN_SPOILED_SHARE * saved.percent;
+  return { ...withRest(solved, offsetsGain ? spoiled : undefined), saved };
 }
 
 /** For one of the `runs`. Undefined if `score` does not count tasks, or while it has no value. */
