@@ -71,8 +71,8 @@ export const consensusExamples: Example[] = defineExamples([
       environment: { ...environment, limit: 1, timeoutSeconds: 10 },
     },
     commands: overwriteScript,
-    label: 'Leader is cut off, then crashes',
-    pinned: { 'Leader copies C, then crashes': { commands: commitScript } },
+    label: 'Newer entry cut off',
+    pinned: { 'Newer entry replicated': { commands: commitScript } },
     view: {
       main: 'environment',
       charts: ['protocol.overwritten', 'protocol.committed'],

@@ -47,7 +47,7 @@ export const protocolEffects: Record<string, (read: ReadMetric) => void> = {
     );
   },
   'raft-figure-8'(read) {
-    const pinned = 'Leader copies C, then crashes';
+    const pinned = 'Newer entry replicated';
     for (const run of [{}, { pinned }]) expect(read('protocol.committed', { ...run, at: 0.9 })).toBe(1);
     expect([read('protocol.overwritten'), read('protocol.committed')]).toEqual([1, 1]);
     expect([read('protocol.overwritten', { pinned }), read('protocol.committed', { pinned })]).toEqual([
