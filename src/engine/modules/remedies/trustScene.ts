@@ -135,6 +135,6 @@ export function trustScene(standings: readonly Standing[], thresholdShare?: numb
       ...(hasThreshold ? [drawThreshold(threshold)] : []),
     ],
     points: discs,
-    landmarks: noteDishonest(columns, threshold),
+    landmarks: columns.length < standings.length ? [] : noteDishonest(columns, threshold),
   };
 }

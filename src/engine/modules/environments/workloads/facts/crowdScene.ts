@@ -1,4 +1,5 @@
 /** A picture of how fast an update has spread through a group that is too large for its links to be drawn. */
+import { formatNumber } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene } from '../../../../contract/scene.ts';
 import { type ArrivalTimes, readReceivedAt } from './arrivalTimes.ts';
@@ -13,9 +14,6 @@ const MAX_AGENTS = 100_000;
 const CROWD_AGENTS = 2000;
 const RING_FACTOR = 10;
 
-const groupThousands = (count: number): string =>
-  count < 1000 ? `${count}` : `${Math.floor(count / 1000)},${String(count % 1000).padStart(3, '0')}`;
-
 /**
  * Draws all agents as a disc that fills from the centre. Each ring ends when ten times as many have the update. `slot`
  * is the update's index in `host.items`, or -1.
@@ -28,7 +26,7 @@ export function crowdScenes(state: ArrivalTimes, { n, now, items }: Host, slot: 
   const elapsed = Math.min(now, times[n - 1]) - bornAt;
   const createRing = (total: number, seconds: number) => ({
     area: total,
-    text: groupThousands(total),
+    text: formatNumber(total),
     seconds,
   });
   const rings = [];
@@ -47,7 +45,7 @@ export function crowdScenes(state: ArrivalTimes, { n, now, items }: Host, slot: 
       points: [],
       discs: [
         {
-          label: `${groupThousands(informed)} know`,
+          label: `${formatNumber(informed)} know`,
           area: n,
           rings,
           time: { seconds: elapsed },

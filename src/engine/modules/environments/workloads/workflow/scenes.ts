@@ -99,7 +99,8 @@ function describeCall(
   // A visit of a failed run may never end.
   const end = Math.min(run.endedAt[visit], run.seconds);
   const visitSeconds = end - run.readyAt[visit];
-  const isCritical = criticalCalls.has(call);
+  // The critical path is known only once the run is over.
+  const isCritical = isOver && criticalCalls.has(call);
   if (visitSeconds === 0) return { state, isCritical };
   const seconds = Math.min(time, span.to) - run.readyAt[visit];
   const bar = { state, progress: seconds / visitSeconds, waitShare: waitSeconds / visitSeconds };
