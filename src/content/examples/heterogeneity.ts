@@ -38,7 +38,7 @@ export const heterogeneityExamples: Example[] = defineExamples([
     suggestion: 'set Task allocation to “First available worker”.',
     action: { set: { 'architecture.giving': ALLOCATION.firstAvailable } },
     runNotes: {
-      Specialists: 'each is an expert in one skill',
+      Specialists: 'each has one specialty',
       Generalists: 'each is average at every skill',
     },
     menu: 'population',

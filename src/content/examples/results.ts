@@ -293,7 +293,9 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
       : `Despite ${liars === 1 ? 'the liar' : `${liars} liars`}, the honest replicas ${agreed}.`;
   },
   'two-phase-commit': (coordinator, participant) =>
-    `The coordinator’s crash now blocks ${count(coordinator, 'protocol.blocked', 'agent')}, and a participant’s blocks ${bareCount(participant, 'protocol.blocked')}.`,
+    coordinator.value('protocol.blocked') + participant.value('protocol.blocked') === 0
+      ? 'No agent is blocked now.'
+      : `The coordinator’s crash now blocks ${count(coordinator, 'protocol.blocked', 'agent')}, and a participant’s blocks ${bareCount(participant, 'protocol.blocked')}.`,
   partition: (paxos, twoPhase) =>
     `After ${paxos.time}, Multi-Paxos had committed ${count(paxos, COMMITTED, 'command')}, and two-phase commit ${bareCount(twoPhase, COMMITTED)}.`,
   quorums: unlessShort(

@@ -166,8 +166,9 @@ describe('the result sentence', () => {
     expect(stateAt(findExample('microservices').document, 0.2)).toBe('');
   });
 
-  it('waits for a pinned run that it mentions', () => {
+  it('waits for a pinned run only if it mentions that run', () => {
     expect(stateAt(findExample('erasure-coding').document, 3, 1)).toBe('');
+    expect(stateAt(findExample('rate-limit').document, 300, 2)).toMatch(/^Runs average/);
   });
 
   it('quotes the picture of a live run for the hubs, which no metric measures', () => {

@@ -32,7 +32,7 @@ export const attempts: BuiltInLesson = {
           picture: 'stage',
           verdictAt,
           explanation:
-            'Where the right answer is the model’s most common one, the vote finds it. But on about a quarter of the questions a wrong answer is more common, and more voters only confirm it. The top picture shows one question, and the columns below it show many.',
+            'Where the right answer is the model’s most common one, the vote finds it. But on about a quarter of the questions a wrong answer is more common, and more voters only confirm it. The agents answer one question at a time, and the score counts all of them.',
         },
         notes:
           'Switch on Independent errors: with the same accuracy on every question, the vote approaches 100%. Under Scaling, the real model’s recorded votes are drawn beside the simulated ones.',

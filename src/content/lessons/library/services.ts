@@ -36,7 +36,7 @@ export const services: BuiltInLesson = {
       },
       {
         title: 'A hot service',
-        text: 'Now the second stage, Inventory, has four times the work of each of the others. Each agent is a machine. With two per service, requests pile up at Inventory while other machines are often free.\n\nSet “Replica allocation” to “By load”. The hot service gets four of the six machines, and latency falls by over three quarters.',
+        text: 'Now 12 requests arrive each second, and the second stage, Inventory, has four times the work of each of the others. Each agent is a machine. With two per service, requests pile up at Inventory while other machines are often free.\n\nSet “Replica allocation” to “By load”. The hot service gets four of the six machines, and latency falls by over three quarters.',
         ...fromExample('microservices', {
           changes: {
             environment: { rate: 12, services: [[0.05, 0.2, 0.05]] },
