@@ -314,6 +314,8 @@ export interface PlotLine {
   style: SceneStyle;
   /** `ground` fills the area below the line, and `area` tints the one that it encloses. Default: a solid line. */
   look?: 'thin' | 'thick' | 'dashed' | 'ground' | 'area';
+  /** Ends the line in an arrowhead. */
+  isArrow?: boolean;
 }
 
 export interface PlotPoint {
@@ -328,6 +330,8 @@ export interface PlotPoint {
   size?: 'small' | 'large' | 'node' | 'tile';
   /** The width and height available to a node or a tile, in the units of the axes. */
   room?: PlotPosition;
+  /** Marks the point as crashed, deleted or blocked. Only a `strike` leaves its text legible. */
+  icon?: 'cross' | 'strike' | 'lock';
   /** Draws a ring around a point that is not a tile. */
   ring?: SceneStyle;
   /** The ends of a vertical interval, which the scene's `intervalLabel` explains. */

@@ -335,3 +335,13 @@ it('a legend keeps no entry of a picture that another has replaced', () => {
   expect(show(2, 'Committed')).toEqual(['Committed', 'Awaits commit']);
   expect(show(3, 'On a majority', 'Conflicting')).toEqual(['On a majority', 'Conflicting']);
 });
+
+it('a plot adds a head to an arrow, even one without length, and an icon to a point', () => {
+  const countAdded = (changes: Partial<PlotScene>): number =>
+    draw([{ ...plot, ...changes }]).paths.length - draw([plot]).paths.length;
+  const [start, end] = plot.lines[0].positions;
+  for (const tip of [start, end])
+    expect(countAdded({ lines: [{ positions: [start, tip], style: RIGHT, isArrow: true }] })).toBe(1);
+  for (const icon of ['cross', 'strike', 'lock'] as const)
+    expect(countAdded({ points: [{ ...plot.points[0], icon }] })).toBeGreaterThan(0);
+});

@@ -6,7 +6,7 @@ import { layOutTicks, type Ticks } from '../../charts/draw/axis.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
-import { circle, segment } from '../../drawing/draw/shapes.ts';
+import { arrow, circle, cross, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import {
   clamp,
   type Point,
@@ -38,6 +38,8 @@ const MAX_NODE_RADIUS = 36;
 const RING_SCALE = 1.3;
 const NOTE_OFFSET = 17;
 const LINE_WIDTHS = { thin: 1.25, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
+/** An arrow is no wider than this share of the plot's shorter side. */
+const ARROW_SHARE = 0.015;
 const AREA_OPACITY = 0.2;
 const DASH = [5, 4];
 /** With more points, the description counts them by style. */
@@ -134,13 +136,23 @@ function drawRegions(surface: Surface, palette: Palette, { regions }: PlotScene,
   });
 }
 
+/** Draws a head at the end of a line, and returns the line up to that head. */
+function drawArrowhead(surface: Surface, pixels: number[][], fill: string, lineWidth: number): number[][] {
+  if (pixels.length < 2) return pixels;
+  const [[x0, y0], [x1, y1]] = pixels.slice(-2);
+  const size = 5 + 2.5 * lineWidth;
+  surface.path({ fill }, (path) => arrow(path, x0, y0, x1, y1, size));
+  const headShare = Math.min(1, (size - 1) / Math.hypot(x1 - x0, y1 - y0));
+  return pixels.with(-1, [x1 - headShare * (x1 - x0), y1 - headShare * (y1 - y0)]);
+}
+
 function drawLine(
   surface: Surface,
   palette: Palette,
   line: PlotLine,
   { plot, x, y }: PlotLayout,
 ): LegendItem {
-  const { positions, style, look } = line;
+  const { positions, style, look, isArrow } = line;
   const full = resolveColour(palette, hueColours[style.colour]);
   const colour = style.pale ? mix(palette.paper, full, 0.5) : full;
   const pixels = positions.map(([across, up]) => [x.scale(across), y.scale(up)]);
@@ -151,12 +163,14 @@ function drawLine(
       path.lineTo(plot.x + plot.width, plot.y + plot.height);
     });
   const dash = look === 'dashed' ? DASH : undefined;
-  const paint =
-    look === 'area'
-      ? { fill: colour, opacity: AREA_OPACITY }
-      : { stroke: colour, width: LINE_WIDTHS[look ?? 'solid'], dash };
+  const maxWidth = isArrow
+    ? Math.max(LINE_WIDTHS.solid, ARROW_SHARE * Math.min(plot.width, plot.height))
+    : Infinity;
+  const width = look === 'area' ? 0 : Math.min(LINE_WIDTHS[look ?? 'solid'], maxWidth);
+  const paint = look === 'area' ? { fill: colour, opacity: AREA_OPACITY } : { stroke: colour, width, dash };
+  const shaft = isArrow ? drawArrowhead(surface, pixels, colour, width) : pixels;
   surface.path(paint, (path) => {
-    for (const [index, [left, top]] of pixels.entries()) path[index === 0 ? 'moveTo' : 'lineTo'](left, top);
+    for (const [index, [left, top]] of shaft.entries()) path[index === 0 ? 'moveTo' : 'lineTo'](left, top);
   });
   return { label: style.label, mark: 'line', colour, dash };
 }
@@ -216,6 +230,29 @@ function drawRing(
   return { label: ring.label, mark: 'outline', colour };
 }
 
+function drawIcon(surface: Surface, palette: Palette, icon: PlotPoint['icon'], box: Rect): void {
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  const radius = Math.min(box.width, box.height) / 2;
+  const width = Math.max(1.25, radius / 7);
+  const stroke = resolveColour(palette, hueColours.wrong);
+  if (icon === 'cross') {
+    surface.path({ stroke, width: 1.5 * width }, (path) => cross(path, x, y, 0.85 * radius));
+  } else if (icon === 'strike') {
+    // A cross without its middle, where the text is.
+    surface.path({ stroke, width }, (path) => {
+      for (const dx of [-radius, radius])
+        for (const dy of [-radius, radius])
+          segment(path, x + 0.35 * dx, y + 0.35 * dy, x + 0.95 * dx, y + 0.95 * dy);
+    });
+  } else if (icon === 'lock') {
+    const body = { x: x - 0.45 * radius, y: y - 0.15 * radius, width: 0.9 * radius, height: 0.65 * radius };
+    surface.path({ stroke: palette.paper, width }, (path) =>
+      circle(path, x, y - 0.25 * radius, 0.27 * radius),
+    );
+    surface.path({ fill: palette.paper }, (path) => roundedRect(path, body, radius / 10));
+  }
+}
+
 function drawPoints(
   surface: Surface,
   { palette, agent: selectedAgent }: PanelContext,
@@ -245,6 +282,8 @@ function drawPoints(
     const rect = { x: centre.x - radius, y: centre.y - radius, width: 2 * radius, height: 2 * radius };
     return { rect, agent, describe };
   });
+  for (const [index, { icon }] of scene.points.entries())
+    if (icon) drawIcon(surface, palette, icon, areas[index].rect);
   const legend = [...painter.discLegend, ...rings.values()];
   if (scene.intervalLabel)
     legend.push({ label: scene.intervalLabel, mark: 'box', colour: mix(palette.paper, palette.soft, 0.3) });
