@@ -207,7 +207,7 @@ export const consensusExamples: Example[] = defineExamples([
     pinned: { 'A participant crashes': { faults: [{ ...crashAfterPrepare, named: '2', atSeconds: 0.4 }] } },
     view: {
       main: 'environment',
-      panel: 'Timeline',
+      panel: 'Votes and decision',
       charts: ['protocol.blocked', 'protocol.aborted'],
       controls: ['agents', 'faults.0.atSeconds', 'faults.0.lastsSeconds', 'protocol.timeoutSeconds'],
       pace: 0.36,

@@ -62,18 +62,6 @@ describe('the timeline of servers', () => {
     }
   });
 
-  it('shows a decision only from a live coordinator, and no arrows among many transactions', () => {
-    const listTexts = (id: string, run: number) =>
-      new Set(
-        look(id, 4.5, run)
-          .ofKind('schedule')[0]
-          .schedules[0].flights?.map(({ text }) => text),
-      );
-    expect(listTexts('two-phase-commit', 0)).toEqual(new Set(['vote?']));
-    expect(listTexts('two-phase-commit', 1)).toEqual(new Set(['vote?', 'abort!']));
-    expect(listTexts('partition', 1).size).toBe(0);
-  });
-
   it('shows commits during a partition only on the side of the Paxos majority', () => {
     const [paxos, twoPhase] = [0, 1].map((run) => readLanes(look('partition', 4, run)));
     const listCommitting = (lanes: typeof paxos): number[] =>
@@ -117,60 +105,48 @@ const readTexts = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ 
 describe('Figure 8', () => {
   const pictureAt = (time: number, run: number): PlotScene =>
     look('raft-figure-8', time, run).ofKind('plot')[0];
-  const listVoters = ({ points }: PlotScene, answer: string) =>
-    points.filter(({ text }) => text === answer).map(({ agent }) => agent);
+  const listHolders = ({ points }: PlotScene, ending: string) =>
+    points.filter(({ name }) => name.endsWith(ending)).map(({ agent }) => agent);
+  const countWalls = ({ lines }: PlotScene) => lines.filter(({ style }) => style.colour === 'green').length;
+  const listGrants = ({ lines }: PlotScene) =>
+    lines.flatMap(({ isArrow, style }) => (isArrow ? !style.pale : []));
 
   it('erases the majority’s entry only if the newer one is on a minority', () => {
-    const [erased, kept] = [0, 1].map((run) => pictureAt(1.6, run));
-    expect(readTexts(erased)).toEqual([
-      'Before',
-      'A is on 3 of 5',
-      'Election',
-      'S4 wins 4 of 5',
-      'crashed',
-      'Holders of A vote for its rival',
-      'After',
-      'A is lost',
+    const pictures = [0, 1].map((run) => pictureAt(1.6, run));
+    expect(pictures.map(readTexts)).toEqual([
+      ['A is overwritten', 'B is newer than A'],
+      ['A is on 3 of 5', 'C is newer than B'],
     ]);
-    expect(readTexts(kept)).toEqual([
-      'Before',
-      'A is on 3 of 5',
-      'Election',
-      'S4 gets 2 of 5',
-      'crashed',
-      'A newer entry protects A',
-      'After',
-      'A remains',
+    expect(pictures.flatMap(readNotes)).toEqual(['rival wins 4 of 5 votes', 'rival gets 2 of 5 votes']);
+    expect(pictures.map((one) => listHolders(one, 'term 2, overwritten'))).toEqual([[0, 1, 2], []]);
+    expect(pictures.map((one) => listHolders(one, 'Rival entry, term 3'))).toEqual([[0, 1, 2, 3, 4], [4]]);
+    expect(pictures.map((one) => listHolders(one, 'Newer entry, term 4'))).toEqual([[], [0, 1, 2]]);
+    expect(pictures.map(listGrants)).toEqual([
+      [true, true, true],
+      [false, false, true],
     ]);
-    const countCopies = ({ points }: PlotScene) =>
-      points.filter(({ name }) => name.endsWith('now: entry A')).length;
-    expect([erased, kept].map(countCopies)).toEqual([0, 3]);
-    const countNewer = ({ points }: PlotScene) =>
-      points.filter(({ name }) => name.endsWith('now: entry C')).length;
-    expect([erased, kept].map(countNewer)).toEqual([0, 3]);
-    expect([listVoters(erased, 'yes'), listVoters(erased, 'no')]).toEqual([[1, 2, 3, 4], []]);
-    const tiles = kept.points.flatMap(({ style, text, note }) =>
-      note ? `${text ?? style.glyph}: ${note}` : [],
-    );
-    expect(new Set(tiles)).toEqual(
-      new Set(['A: term 2', 'B: term 3', 'C: term 4', 'no: C is newer', 'yes: the candidate']),
-    );
-    expect(listVoters(kept, 'yes')).toEqual([3, 4]);
-    expect(listVoters(kept, 'no')).toEqual([1, 2]);
+    expect(pictures.map(countWalls)).toEqual([0, 2]);
   });
 
-  it('shows no election before the crash, and no winner or reason before the votes', () => {
-    expect(readTexts(pictureAt(0.8, 0))).toEqual(['Before', 'A is on 3 of 5']);
-    expect(readTexts(pictureAt(1.1, 0))).toEqual([
-      'Before',
-      'A is on 3 of 5',
-      'Election',
-      'S4 gets 0 of 5',
-      'crashed',
-      'After',
-      'A remains',
-    ]);
+  it.each([0.8, 1.1])('shows no arrow, winner or reason at %f s, before the votes', (time) => {
+    expect(readTexts(pictureAt(time, 0))).toEqual(['A is on 3 of 5']);
+    expect(listGrants(pictureAt(time, 0))).toEqual([]);
   });
+});
+
+it.each([
+  [0, 0.3, ['0 of 4 vote yes', 'undecided'], { dashed: 0, decisions: 0 }],
+  [0, 4.5, ['4 of 4 vote yes', 'no decision arrives'], { dashed: 4, decisions: 0 }],
+  [0, 11.8, ['4 of 4 vote yes', 'decision: abort'], { dashed: 0, decisions: 4 }],
+  [1, 2, ['3 of 4 vote yes', 'undecided'], { dashed: 1, decisions: 0 }],
+  [1, 4.5, ['3 of 4 vote yes', 'decision: abort'], { dashed: 1, decisions: 3 }],
+])('two-phase commit’s run %i at %f s says %j, with a lock per blocked agent', (run, time, texts, arrows) => {
+  const { ofKind, metrics } = look('two-phase-commit', time, run);
+  const [scene] = ofKind('plot');
+  expect(readTexts(scene).toSpliced(1, 1)).toEqual(texts);
+  expect(scene.points.filter(({ icon }) => icon === 'lock')).toHaveLength(metrics['protocol.blocked']);
+  expect(scene.lines.filter((line) => line.look === 'dashed')).toHaveLength(arrows.dashed);
+  expect(scene.lines.filter(({ style }) => style.colour === 'green')).toHaveLength(arrows.decisions);
 });
 
 describe('PBFT’s versions', () => {

@@ -2,9 +2,8 @@
 // B from a later term at the same index. If the leader crashes, the rival may win and overwrite A, unless the
 // leader has already replicated a newer entry C. No server reads what is recorded here.
 
-import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
-import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { createOutline } from '../../shared/outline.ts';
 import { entryAt, lastLogIndex, lastLogTerm, NO_OP_ENTRY, termAt } from './log.ts';
 import type { Conflict, State } from './state.ts';
@@ -13,36 +12,35 @@ const MAX_SERVERS = 25;
 /** The picture gives way to the logs once they have grown by more entries than this. */
 const MAX_LATER_ENTRIES = 1;
 
-/** The centres of the columns, the widths of tiles and the height of all rows, as shares of the picture. */
-const X = { server: 0.04, before: 0.175, newer: 0.31, vote: 0.545, after: 0.79, newerAfter: 0.925 };
-const TILE_WIDTH = 0.115;
-const VOTE_WIDTH = 0.25;
-const SERVER_WIDTH = 0.08;
-const OUTLINE_WIDTH = 1.2 * TILE_WIDTH;
-const ROWS_HEIGHT = 0.81;
-/** A mark (a server, an entry or a vote) is less tall than its row. */
-const MARK_SHARE_OF_ROW = 0.76;
-/** The heights of the texts above and below the rows. */
-const Y = { title: 0.955, heading: 0.875, reason: -0.07, bottom: -0.1 };
-/** The left and right edge of each step's tinted panel. */
-const PANELS = { Before: [0.095, 0.385], Election: [0.405, 0.685], After: [0.705, 1] };
-const PANEL_BOTTOM = -0.02;
+/** Lengths are shares of the picture's side. The rival stands at the right, and every other server has a row. */
+const X = { server: 0.06, firstEntry: 0.235, rival: 0.92, reason: 0.76 };
+const Y = { majority: 0.97, rows: 0.92, rival: 0.345, reason: 0.72 };
+const MAX_TILE_SIDE = 0.135;
+const TILE_SHARE_OF_ROW = 0.7;
+/** The distance between the centres of a row's tiles, in tile sides. */
+const TILE_PITCH = 1.25;
+const RIVAL_DIAMETER = 0.15;
+const CURVE_STEPS = 20;
+/** The rest of a curve is level, to leave room for an arrowhead. */
+const BEND_SHARE = 0.8;
 
 const OLD_ENTRY: SceneStyle = { label: 'Old entry', colour: 'blue', glyph: 'A' };
 const RIVAL_ENTRY: SceneStyle = { label: 'Rival entry', colour: 'wrong', glyph: 'B' };
 const NEWER_ENTRY: SceneStyle = { label: 'Newer entry', colour: 'green', glyph: 'C' };
-const NO_OP: SceneStyle = { ...NEWER_ENTRY, label: 'Newer entry, a no-op' };
-const OTHER_ENTRY: SceneStyle = { label: '', colour: 'grey', glyph: 'other' };
-/** An answer has the colour of the entry that decides it. */
-const GRANTED: SceneStyle = { label: '', colour: RIVAL_ENTRY.colour, pale: true };
-const REFUSED: SceneStyle = { label: '', colour: NEWER_ENTRY.colour, pale: true };
+const NO_OP: SceneStyle = { ...NEWER_ENTRY, label: 'Newer no-op' };
+const OTHER_ENTRY: SceneStyle = { label: 'Other entry', colour: 'grey' };
+const RIVAL: SceneStyle = { label: '', colour: RIVAL_ENTRY.colour };
+const WALL: SceneStyle = { label: '', colour: NEWER_ENTRY.colour };
 const SERVER: SceneStyle = { label: '', colour: 'grey', pale: true };
-const MAJORITY: SceneStyle = { label: '', colour: 'ink' };
-const PANEL: SceneStyle = { label: '', colour: 'grey', pale: true };
+const MAJORITY: SceneStyle = { label: '', colour: OLD_ENTRY.colour };
 
-/** What is drawn on one of the three PANELS. */
-type Step = Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>>;
-type Landmark = Step['landmarks'][number];
+type Landmark = NonNullable<PlotScene['landmarks']>[number];
+
+interface Tile {
+  style: SceneStyle;
+  term: number;
+  isErased?: boolean;
+}
 
 /** The term of each server's entry at `index`. It is below 1 if the server has no such entry. */
 const readTerms = ({ servers }: State, index: number): number[] =>
@@ -78,7 +76,6 @@ function findConflict(state: State, { n, log: recorder }: Host): Conflict | null
       lastTerms,
       isNoOp: entryAt(leaderLog, index + 1)?.kind === NO_OP_ENTRY,
       lastIndex,
-      leader,
       rival,
       votes: terms.map(() => null),
       hasWon: false,
@@ -106,182 +103,160 @@ export function recordWinner({ conflict }: State, agent: number): void {
 const hasNewerEntry = ({ lastTerms, rival }: Conflict, agent: number): boolean =>
   lastTerms[agent] > lastTerms[rival];
 
-/** The centre of an agent's row, with agent 0 at the top. The row's edges are at `agent` ± 0.5. */
-const rowY = ({ terms }: Conflict, agent: number): number => ROWS_HEIGHT * (1 - (agent + 0.5) / terms.length);
+const measureRow = ({ terms }: Conflict): number => Y.rows / (terms.length - 1);
 
-const measureMarkHeight = ({ terms }: Conflict): number => (MARK_SHARE_OF_ROW * ROWS_HEIGHT) / terms.length;
+const measureTile = (conflict: Conflict): number =>
+  Math.min(MAX_TILE_SIDE, TILE_SHARE_OF_ROW * measureRow(conflict));
+
+const rowY = (conflict: Conflict, agent: number): number =>
+  Y.rows - ((agent > conflict.rival ? agent - 1 : agent) + 0.5) * measureRow(conflict);
+
+const tileX = (conflict: Conflict, place: number): number =>
+  X.firstEntry + place * TILE_PITCH * measureTile(conflict);
+
+/** A server's contested entry at the crash, followed by its replacement or else by the newer entry. */
+function listTiles({ servers }: State, conflict: Conflict, agent: number): Tile[] {
+  const { index, terms, lastTerms, rival, isNoOp } = conflict;
+  const styles = { [conflict.term]: OLD_ENTRY, [terms[rival]]: RIVAL_ENTRY };
+  const { log } = servers[agent];
+  const before = terms[agent];
+  const now = termAt(log, index);
+  const tiles: Tile[] = [...new Set([before, now])]
+    .filter((term) => term >= 1)
+    .map((term) => ({
+      style: styles[term] ?? OTHER_ENTRY,
+      term,
+      isErased: term !== now && index >= log.baseIndex,
+    }));
+  if (before === now && hasNewerEntry(conflict, agent))
+    tiles.push({ style: isNoOp ? NO_OP : NEWER_ENTRY, term: lastTerms[agent] });
+  return tiles;
+}
 
 function createTile(
   conflict: Conflict,
   agent: number,
-  x: number,
-  style: SceneStyle,
-  term: number,
-  when: string,
+  { style, term, isErased }: Tile,
+  at: PlotPosition,
 ): PlotPoint {
+  const label = `${style.label}, term ${term}`;
   return {
-    name: `Agent ${agent} ${when}: entry ${style.glyph}`,
-    at: [x, rowY(conflict, agent)],
-    style,
-    note: `term ${term}`,
+    name: `Agent ${agent}: ${label}${isErased ? ', overwritten' : ''}`,
+    at,
+    style: isErased ? { ...style, label: '', pale: true } : { ...style, label },
+    icon: isErased ? 'strike' : undefined,
     size: 'tile',
-    room: [TILE_WIDTH, measureMarkHeight(conflict)],
+    room: [measureTile(conflict), measureTile(conflict)],
     agent,
   };
 }
 
-/** The contested entry of each server that has one. */
-function listEntries(conflict: Conflict, terms: readonly number[], x: number, when: string): PlotPoint[] {
-  const styles = { [conflict.term]: OLD_ENTRY, [conflict.terms[conflict.rival]]: RIVAL_ENTRY };
-  return terms.flatMap((term, agent) =>
-    term < 1 ? [] : createTile(conflict, agent, x, styles[term] ?? OTHER_ENTRY, term, when),
-  );
-}
-
-/** An outline around each run of adjacent servers that stored A before the crash. */
-function outlineMajority(conflict: Conflict, x: number): PlotLine[] {
-  const { terms, term } = conflict;
-  const [left, right] = [x - OUTLINE_WIDTH / 2, x + OUTLINE_WIDTH / 2];
-  return terms.flatMap((own, first): PlotLine[] => {
-    if (own !== term || terms[first - 1] === term) return [];
-    // `first` starts a run of holders of A. The appended 0 is no term, so it ends a run that reaches the last server.
-    const end = [...terms, 0].findIndex((other, agent) => agent > first && other !== term);
-    const [top, bottom] = [rowY(conflict, first - 0.5), rowY(conflict, end - 0.5)];
-    return [createOutline({ left, right, top, bottom }, MAJORITY)];
-  });
-}
-
-function createServer(conflict: Conflict, agent: number): PlotPoint {
-  return {
-    name: `Agent ${agent}`,
-    at: [X.server, rowY(conflict, agent)],
-    style: SERVER,
-    text: `S${agent}`,
+/** A server's disc and entries. The rival's entry is under its disc. */
+function drawServer(conflict: Conflict, { alive }: Host, agent: number, tiles: Tile[]): PlotPoint[] {
+  const isRival = agent === conflict.rival;
+  const diameter = isRival ? RIVAL_DIAMETER : 0.8 * measureTile(conflict);
+  const y = rowY(conflict, agent);
+  const disc: PlotPoint = {
+    name: `Agent ${agent}${alive[agent] ? '' : ', crashed'}`,
+    at: isRival ? [X.rival, Y.rival] : [X.server, y],
+    style: isRival && alive[agent] ? RIVAL : SERVER,
+    ...(alive[agent] ? { text: isRival ? 'rival' : `S${agent}` } : { icon: 'cross' }),
     size: 'node',
-    room: [SERVER_WIDTH, measureMarkHeight(conflict)],
+    room: [diameter, diameter],
     agent,
   };
+  if (isRival)
+    return [
+      disc,
+      ...tiles
+        .slice(-1)
+        .map((tile) => createTile(conflict, agent, tile, [X.rival, Y.rival - 1.1 * diameter])),
+    ];
+  return [
+    disc,
+    ...tiles.map((tile, place) => createTile(conflict, agent, tile, [tileX(conflict, place), y])),
+  ];
 }
 
-/** Puts a step on a tinted panel, under its title and a heading that says what happened in it. */
-function frameStep(title: keyof typeof PANELS, heading: string, colour: Hue, step: Step): Step {
-  const [left, right] = PANELS[title];
-  const centre = (left + right) / 2;
-  const panel = createOutline({ left, right, top: 1, bottom: PANEL_BOTTOM }, PANEL);
-  return {
-    lines: [{ ...panel, look: 'area' }, ...step.lines],
-    points: step.points,
-    landmarks: [
-      { at: [centre, Y.title], text: title, isLarge: true },
-      { at: [centre, Y.heading], text: heading, colour, isLarge: true },
-      ...step.landmarks,
-    ],
-  };
-}
-
-/** The servers and their logs, up to the leader's crash. */
-function drawBefore(conflict: Conflict): Step {
-  const { term, terms, lastTerms, isNoOp } = conflict;
-  const agents = [...terms.keys()];
-  const newerEntries = agents
-    .filter((agent) => hasNewerEntry(conflict, agent))
-    .map((agent) =>
-      createTile(conflict, agent, X.newer, isNoOp ? NO_OP : NEWER_ENTRY, lastTerms[agent], 'before'),
-    );
-  const heading = `A is on ${countCopies(terms, term)} of ${terms.length}`;
-  return frameStep('Before', heading, OLD_ENTRY.colour, {
-    lines: outlineMajority(conflict, X.before),
-    points: [
-      ...agents.map((agent) => createServer(conflict, agent)),
-      ...listEntries(conflict, terms, X.before, 'before'),
-      ...newerEntries,
-    ],
-    landmarks: [],
+/** An outline around each run of adjacent rows that stored A before the crash. */
+function outlineMajority(conflict: Conflict): PlotLine[] {
+  const rows = [...conflict.terms.keys()].filter((agent) => agent !== conflict.rival);
+  const holdsOld = (row: number): boolean => conflict.terms[rows[row]] === conflict.term;
+  const reach = (TILE_PITCH * measureTile(conflict)) / 2;
+  return rows.flatMap((agent, first) => {
+    if (!holdsOld(first) || holdsOld(first - 1)) return [];
+    let last = first;
+    while (holdsOld(last + 1)) last += 1;
+    const [top, bottom] = [rowY(conflict, agent) + reach, rowY(conflict, rows[last]) - reach];
+    return createOutline({ left: X.firstEntry - reach, right: X.firstEntry + reach, top, bottom }, MAJORITY);
   });
 }
 
-/** Nothing where the logs at the crash do not explain the answer. */
-function explainVote(conflict: Conflict, agent: number, isGranted: boolean): string | undefined {
-  if (agent === conflict.rival) return 'the candidate';
-  if (hasNewerEntry(conflict, agent)) return isGranted ? undefined : 'C is newer';
-  return isGranted && conflict.terms[agent] === conflict.term ? 'B is newer' : undefined;
+/** A line of a fan: it leaves the hub at an angle, and levels off before it reaches its row. */
+function createCurve([hubX, hubY]: PlotPosition, [x, y]: PlotPosition): PlotPosition[] {
+  const bend = Array.from({ length: CURVE_STEPS + 1 }, (_, step): PlotPosition => {
+    const share = step / CURVE_STEPS;
+    return [hubX + BEND_SHARE * share * (x - hubX), hubY + share * (2 - share) * (y - hubY)];
+  });
+  return [...bend, [x, y]];
 }
 
-function createVote(conflict: Conflict, agent: number, isGranted: boolean): PlotPoint {
-  return {
-    name: `Agent ${agent} ${isGranted ? 'votes for' : 'refuses'} agent ${conflict.rival}`,
-    at: [X.vote, rowY(conflict, agent)],
-    style: isGranted ? GRANTED : REFUSED,
-    text: isGranted ? 'yes' : 'no',
-    note: explainVote(conflict, agent, isGranted),
-    size: 'tile',
-    room: [VOTE_WIDTH, measureMarkHeight(conflict)],
-    agent,
-  };
+const isProtected = (conflict: Conflict, agent: number): boolean =>
+  conflict.votes[agent] === false && hasNewerEntry(conflict, agent);
+
+/** The rival's request to a server that has answered. It is bold if granted, and a newer entry stops it at a wall. */
+function drawRequest(conflict: Conflict, agent: number, tileCount: number): PlotLine[] {
+  const isGranted = conflict.votes[agent];
+  if (isGranted === null || agent === conflict.rival) return [];
+  const y = rowY(conflict, agent);
+  const end = tileX(conflict, tileCount - 0.5);
+  const createArrow = (x: number, style: SceneStyle): PlotLine => ({
+    positions: createCurve([X.rival, Y.rival], [x, y]),
+    style,
+    look: 'thick',
+    isArrow: true,
+  });
+  if (isGranted) return [createArrow(end, RIVAL)];
+  const refused = createArrow(end + 0.03, { ...RIVAL, pale: true });
+  if (!isProtected(conflict, agent)) return [refused];
+  const reach = measureRow(conflict) / 2;
+  const wall = createOutline(
+    { left: end + 0.005, right: end + 0.015, top: y + reach, bottom: y - reach },
+    WALL,
+  );
+  return [refused, { ...wall, look: 'thick' }];
 }
 
 /** How the servers that hold the old entry, and so decide the election, answered. */
 function explainVotes(conflict: Conflict): Landmark[] {
   const { votes, terms, term, hasWon } = conflict;
-  const at = [X.vote, Y.reason] as const;
-  const isRefused = votes.some((vote, agent) => vote === false && hasNewerEntry(conflict, agent));
-  if (isRefused && !hasWon)
-    return [{ at, text: 'A newer entry protects A', colour: REFUSED.colour, isLarge: true }];
+  const note = `rival ${hasWon ? 'wins' : 'gets'} ${votes.filter(Boolean).length} of ${votes.length} votes`;
+  const label = { at: [X.reason, Y.reason], note, isLarge: true } as const;
+  if (!hasWon && votes.some((_, agent) => isProtected(conflict, agent)))
+    return [{ ...label, text: 'C is newer than B', colour: WALL.colour }];
   const isGranted = votes.some((vote, agent) => vote === true && terms[agent] === term);
-  return isGranted
-    ? [{ at, text: 'Holders of A vote for its rival', colour: GRANTED.colour, isLarge: true }]
-    : [];
+  return isGranted ? [{ ...label, text: 'B is newer than A', colour: RIVAL.colour }] : [];
 }
 
-/** The rival's latest election since the leader's crash. */
-function drawElection(conflict: Conflict): Step {
-  const { votes, leader, hasWon } = conflict;
-  const heading = `S${conflict.rival} ${hasWon ? 'wins' : 'gets'} ${votes.filter(Boolean).length} of ${votes.length}`;
-  const absence: Landmark[] =
-    votes[leader] === null ? [{ at: [X.vote, rowY(conflict, leader)], text: 'crashed' }] : [];
-  return frameStep('Election', heading, 'ink', {
-    lines: [],
-    points: votes.flatMap((vote, agent) => (vote === null ? [] : createVote(conflict, agent, vote))),
-    landmarks: [...absence, ...explainVotes(conflict)],
-  });
-}
+const rankByLetter = ({ style }: PlotPoint): number => style.glyph?.charCodeAt(0) ?? 0;
 
-/** The newer entry on each server that had it at the crash and still has. */
-function listKeptNewerEntries(state: State, conflict: Conflict): PlotPoint[] {
-  const style = conflict.isNoOp ? NO_OP : NEWER_ENTRY;
-  return state.servers.flatMap(({ log }, agent) => {
-    if (!hasNewerEntry(conflict, agent)) return [];
-    const term = conflict.lastTerms[agent];
-    for (let index = conflict.index + 1; index <= conflict.lastIndex; index++)
-      if (termAt(log, index) === term) return createTile(conflict, agent, X.newerAfter, style, term, 'now');
-    return [];
-  });
-}
-
-/** The contested entry as each server has it now. */
-function drawAfter(state: State, conflict: Conflict): Step {
-  const terms = readTerms(state, conflict.index);
-  const isLost = 2 * countCopies(terms, conflict.term) <= terms.length;
-  const { colour } = isLost ? RIVAL_ENTRY : OLD_ENTRY;
-  return frameStep('After', isLost ? 'A is lost' : 'A remains', colour, {
-    lines: outlineMajority(conflict, X.after),
-    points: [...listEntries(conflict, terms, X.after, 'now'), ...listKeptNewerEntries(state, conflict)],
-    landmarks: [],
-  });
+function labelMajority({ term, terms }: Conflict, rows: Tile[][]): Landmark {
+  const copies = rows.flat().filter((tile) => tile.term === term && !tile.isErased).length;
+  const text = 2 * copies > terms.length ? `A is on ${copies} of ${terms.length}` : 'A is overwritten';
+  return { at: [X.firstEntry, Y.majority], text, colour: MAJORITY.colour, isLarge: true };
 }
 
 /**
  * Before the leader crashes, only the logs are drawn. The crash records them, and the election and its outcome are
- * then drawn beside that record, until the logs have grown past it.
+ * then drawn over that record, until the logs have grown past it.
  */
 export function conflictScenes(state: State, host: Host): PlotScene[] {
   const isCurrent = ({ lastIndex }: Conflict): boolean =>
     state.servers.every(({ log }) => lastLogIndex(log) <= lastIndex + MAX_LATER_ENTRIES);
-  const atCrash = state.conflict && isCurrent(state.conflict) ? state.conflict : null;
-  const conflict = atCrash ?? findConflict(state, host);
+  const conflict = state.conflict && isCurrent(state.conflict) ? state.conflict : findConflict(state, host);
   if (!conflict) return [];
-  const steps = [drawBefore(conflict)];
-  if (atCrash) steps.push(drawElection(atCrash), drawAfter(state, atCrash));
+  const rows = conflict.terms.map((_, agent) => listTiles(state, conflict, agent));
+  const points = rows.flatMap((tiles, agent) => drawServer(conflict, host, agent, tiles));
   return [
     {
       kind: 'plot',
@@ -289,10 +264,14 @@ export function conflictScenes(state: State, host: Host): PlotScene[] {
       main: true,
       isLabelled: true,
       x: { range: [0, 1] },
-      y: { range: [Y.bottom, 1] },
-      lines: steps.flatMap(({ lines }) => lines),
-      points: steps.flatMap(({ points }) => points),
-      landmarks: steps.flatMap(({ landmarks }) => landmarks),
+      y: { range: [0, 1] },
+      lines: [
+        ...outlineMajority(conflict),
+        ...rows.flatMap(({ length }, agent) => drawRequest(conflict, agent, length)),
+      ],
+      // The legend follows this order.
+      points: points.sort((a, b) => rankByLetter(a) - rankByLetter(b)),
+      landmarks: [labelMajority(conflict, rows), ...explainVotes(conflict)],
     },
   ];
 }

@@ -110,7 +110,6 @@ export interface Conflict {
   isNoOp: boolean;
   /** The end of the leader's log. */
   lastIndex: number;
-  leader: number;
   /** The server with the conflicting entry. */
   rival: number;
   /** By server, its answer in the rival's latest election, if it has given one. */

@@ -60,7 +60,7 @@ import {
   timers,
   type TwoPhase,
 } from './state.ts';
-import { recordOrder, recordTimeline } from './timeline.ts';
+import { recordTimeline } from './timeline.ts';
 import { twoPhaseScaling } from '../scaling.ts';
 
 const MAX_RESUBMIT_BATCH = 64;
@@ -120,7 +120,6 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
       else if (kind === DECISION_REQUEST)
         handleDecisionRequest(twoPhase, from, transaction, payload as ClientRequest);
       else if (kind === CLIENT_REQUEST) beginTransaction(twoPhase, payload as ClientRequest);
-      recordOrder(state, host, from, to, kind);
       recordTimeline(state, host);
     },
 

@@ -2,8 +2,8 @@ import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, latestIndices } from '../../shared/agentRows.ts';
 import { timelineScenes } from '../../shared/replicatedLog/timeline.ts';
+import { phasesScenes } from './phasesScene.ts';
 import { COORDINATOR, nameAgent, type State } from './state.ts';
-import { addOrders } from './timeline.ts';
 
 const SHOWN_TRANSACTIONS = 4;
 
@@ -45,8 +45,7 @@ export function scenes(state: State, host: Host): Scene[] {
         cells: transactions.map((transaction) => describeProgress(state, host, agent, transaction)),
       })),
     },
-    ...timelineScenes(state.timeline, host, describeRule(host), nameAgent).map((scene) =>
-      addOrders(state, scene),
-    ),
+    ...timelineScenes(state.timeline, host, describeRule(host), nameAgent),
+    ...phasesScenes(state, host),
   ];
 }

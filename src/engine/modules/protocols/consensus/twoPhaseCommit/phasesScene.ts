@@ -1,0 +1,147 @@
+// Draws one transaction from left to right: the participants' votes meet at the coordinator, and its decision fans out
+// to the same participants. A message that is awaited from a crashed agent is a dashed arrow.
+
+import type { Host } from '../../../../contract/host.ts';
+import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import { COORDINATOR, nameAgent, type State } from './state.ts';
+
+const MAX_AGENTS = 25;
+/** With more agents, the arrows are thin. */
+const MAX_BOLD_AGENTS = 8;
+
+/** As shares of the picture. The votes end at `inbox`, spread over INBOX_SHARE of the rows' height. */
+const X = {
+  voter: 0.07,
+  votes: 0.2,
+  inbox: 0.41,
+  coordinator: 0.5,
+  decision: 0.75,
+  tip: 0.86,
+  outcome: 0.93,
+};
+const Y = { labels: 0.97, rows: 0.9, coordinator: 0.45, name: 0.2 };
+const INBOX_SHARE = 0.3;
+/** A decision points at the centre of its disc, and stops this share of the way before it. */
+const TIP_SHARE = (X.outcome - X.tip) / (X.outcome - (1 - X.inbox));
+const DISC_WIDTH = 0.12;
+const COORDINATOR_ROOM = [0.16, 0.32] as const;
+
+const IDLE: SceneStyle = { label: '', colour: 'grey', pale: true };
+const DECIDER: SceneStyle = { label: '', colour: 'ink' };
+const YES: SceneStyle = { label: '', colour: 'blue' };
+const MISSING: SceneStyle = { label: '', colour: 'wrong' };
+const BLOCKED: SceneStyle = { label: 'Participant is blocked', colour: 'wrong' };
+const FREE: SceneStyle = { label: 'Participant can go on', colour: 'green' };
+const DECISION: SceneStyle = { label: '', colour: FREE.colour };
+
+const LOOKS = {
+  crashed: { style: IDLE, icon: 'cross' },
+  blocked: { style: BLOCKED, icon: 'lock' },
+  free: { style: FREE, text: 'free' },
+  waiting: { style: IDLE },
+  running: { style: DECIDER },
+  'voted yes': { style: YES, text: 'yes' },
+  'no yes vote': { style: IDLE },
+} satisfies Record<string, Partial<PlotPoint>>;
+type Status = keyof typeof LOOKS;
+
+interface Row {
+  agent: number;
+  y: number;
+  vote: Status;
+  outcome: Status;
+}
+
+/** The oldest transaction for which a running participant waits, or else the latest. */
+function chooseTransaction({ participants, nextTransaction }: State, { alive }: Host): number {
+  let oldest = nextTransaction - 1;
+  for (const [agent, { prepared }] of participants.entries())
+    if (alive[agent]) for (const transaction of prepared.keys()) oldest = Math.min(oldest, transaction);
+  return oldest;
+}
+
+function readOutcome({ participants }: State, { alive }: Host, agent: number, transaction: number): Status {
+  const { prepared, finished } = participants[agent];
+  if (!alive[agent]) return 'crashed';
+  if (!alive[COORDINATOR] && prepared.size > 0) return 'blocked';
+  return finished.has(transaction) ? 'free' : 'waiting';
+}
+
+function readRow(state: State, host: Host, agent: number, transaction: number): Row {
+  const withoutVote = host.alive[agent] ? 'no yes vote' : 'crashed';
+  return {
+    agent,
+    y: Y.rows * (1 - (agent - 0.5) / (host.n - 1)),
+    vote: state.commitVotes.get(transaction)?.has(agent) ? 'voted yes' : withoutVote,
+    outcome: readOutcome(state, host, agent, transaction),
+  };
+}
+
+function createDisc({ n }: Host, agent: number, status: Status, x: number, y: number): PlotPoint {
+  const room = agent === COORDINATOR ? COORDINATOR_ROOM : ([DISC_WIDTH, (0.88 * Y.rows) / (n - 1)] as const);
+  return { name: `${nameAgent(agent)}: ${status}`, at: [x, y], ...LOOKS[status], size: 'node', room, agent };
+}
+
+function drawArrows({ n }: Host, { y, vote, outcome }: Row): PlotLine[] {
+  const sent = { isArrow: true, look: n > MAX_BOLD_AGENTS ? 'thin' : 'thick' } as const;
+  const missing = { isArrow: true, look: 'dashed', style: MISSING } as const;
+  const hubY = Y.coordinator + INBOX_SHARE * (y - Y.coordinator);
+  const inwards = [
+    [X.voter, y],
+    [X.inbox, hubY],
+  ] as const;
+  const outwards = [
+    [1 - X.inbox, hubY],
+    [X.tip, y + TIP_SHARE * (hubY - y)],
+  ] as const;
+  const lines: PlotLine[] = [];
+  if (vote === 'voted yes') lines.push({ ...sent, positions: inwards, style: YES });
+  if (vote === 'crashed') lines.push({ ...missing, positions: inwards });
+  if (outcome === 'blocked') lines.push({ ...missing, positions: outwards });
+  // A participant that votes no is free without a decision.
+  if (outcome === 'free' && vote === 'voted yes')
+    lines.push({ ...sent, positions: outwards, style: DECISION });
+  return lines;
+}
+
+function describeDecision({ participants, outcomes }: State, rows: Row[], transaction: number) {
+  if (rows.some(({ outcome }) => outcome === 'blocked'))
+    return { text: 'no decision arrives', colour: MISSING.colour };
+  return participants[COORDINATOR].finished.has(transaction)
+    ? { text: `decision: ${outcomes.get(transaction)}`, colour: DECISION.colour }
+    : { text: 'undecided' };
+}
+
+export function phasesScenes(state: State, host: Host): PlotScene[] {
+  const { n, alive } = host;
+  if (n < 2 || n > MAX_AGENTS) return [];
+  const transaction = chooseTransaction(state, host);
+  const rows = Array.from({ length: n - 1 }, (_, row) => readRow(state, host, row + 1, transaction));
+  const votes = rows.filter(({ vote }) => vote === 'voted yes').length;
+  return [
+    {
+      kind: 'plot',
+      label: 'Votes and decision',
+      isLabelled: true,
+      x: { range: [0, 1] },
+      y: { range: [0, 1] },
+      lines: rows.flatMap((row) => drawArrows(host, row)),
+      points: [
+        createDisc(
+          host,
+          COORDINATOR,
+          alive[COORDINATOR] ? 'running' : 'crashed',
+          X.coordinator,
+          Y.coordinator,
+        ),
+        ...rows.map(({ agent, vote, y }) => createDisc(host, agent, vote, X.voter, y)),
+        ...rows.map(({ agent, outcome, y }) => createDisc(host, agent, outcome, X.outcome, y)),
+      ],
+      landmarks: [
+        { at: [X.votes, Y.labels], text: `${votes} of ${n - 1} vote yes`, colour: YES.colour, isLarge: true },
+        { at: [X.coordinator, Y.name], text: nameAgent(COORDINATOR), isLarge: true },
+        { at: [X.decision, Y.labels], ...describeDecision(state, rows, transaction), isLarge: true },
+      ],
+    },
+  ];
+}
