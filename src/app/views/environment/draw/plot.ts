@@ -143,7 +143,7 @@ function drawArrowhead(surface: Surface, pixels: number[][], fill: string, lineW
   const size = 5 + 2.5 * lineWidth;
   surface.path({ fill }, (path) => arrow(path, x0, y0, x1, y1, size));
   const headShare = Math.min(1, (size - 1) / Math.hypot(x1 - x0, y1 - y0));
-  return pixels.with(-1, [x1 - headShare * (x1 - x0), y1 - headShare * (y1 - y0)]);
+  return [...pixels.slice(0, -1), [x1 - headShare * (x1 - x0), y1 - headShare * (y1 - y0)]];
 }
 
 function drawLine(
