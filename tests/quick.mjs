@@ -7,6 +7,10 @@ export const slowUnitTests = [
   'tests/node/package/repack.test.ts',
   'tests/node/package/shards.test.ts',
   'tests/node/cli/murmuration.test.ts',
+  'tests/node/cli/input.test.ts',
+  'tests/node/cli/fit.test.ts',
+  'tests/traces/command.test.ts',
+  'tests/traces/workflow/command.test.ts',
   // Earlier releases
   'tests/content/documents/release2.test.ts',
   'tests/content/documents/release3.test.ts',
@@ -19,6 +23,27 @@ export const slowUnitTests = [
   'tests/content/examples/learnerScaling.test.ts',
   'tests/app/session/learningPictures.test.ts',
   'tests/programs/bugs/classicBugs.test.ts',
+  'tests/app/playground/result.test.ts',
+  'tests/app/playground/outcomes.test.ts',
+  'tests/app/views/stage/script.test.ts',
+  'tests/content/examples/learningScenes.test.ts',
+  'tests/content/examples/actions.test.ts',
+  'tests/content/questions/answers.test.ts',
+  'tests/content/lessons/tradeoffs.test.ts',
+  'tests/tweaks/tweaks.test.ts',
+  'tests/tweaks/controls.test.ts',
+  'tests/worker/playground/chooseDemo.test.ts',
+  'tests/tidy/regularExpressions.test.ts',
+  // Fits and studies of many runs
+  'tests/evidence/outcomes.test.ts',
+  'tests/evidence/paper/calibrate.test.ts',
+  'tests/evidence/serving.test.ts',
+  'tests/analysis/studies/scaling.test.ts',
+  'tests/engine/modules/protocols/scaling.test.ts',
+  'tests/engine/modules/learners/shared/rlLearner.test.ts',
+  'tests/traces/workflow/learn.test.ts',
+  'tests/traces/workflow/anyFramework.test.ts',
+  'tests/traces/workflow/sharing.test.ts',
 ];
 
 /** The browser tests of the quick run, at least one for each section: a file, and the start of a title in it. */

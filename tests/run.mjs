@@ -80,7 +80,14 @@ function browser() {
   }
   const file = join(output, 'playwright.json');
   rmSync(file, { force: true });
-  const selection = runsAll ? [] : ['--grep', browserPass.map(([, title]) => title).join('|')];
+  // Naming the files spares loading all the others.
+  const selection = runsAll
+    ? []
+    : [
+        ...browserPass.map(([path]) => `browser/${path}`),
+        '--grep',
+        browserPass.map(([, title]) => title).join('|'),
+      ];
   const options = ['test', '-c', 'tests/browser/playwright.config.ts', ...selection];
   const succeeded = runTool('@playwright/test/cli.js', options, {
     MURMURATION_CHROMIUM: chromium,
