@@ -277,11 +277,12 @@ function RowOverlays({ runs, replays, plan, size }: RowOverlaysProps): ReactNode
     width: width * size.scale,
     height: height * size.scale,
   });
-  return plan.rows.map(({ name, figures, hasGrid, isNarrow }, row) => (
+  return plan.rows.map(({ name, figures, hasGrid, isNameAbove, isNarrow }, row) => (
     <section
       key={row}
       className="stage-row"
       data-grid={hasGrid}
+      data-name-above={isNameAbove}
       data-narrow={isNarrow}
       aria-label={runs[row].name}
     >

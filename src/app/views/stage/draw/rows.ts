@@ -19,13 +19,16 @@ const MAX_GROWTH = 3;
 /** How far a row may shrink, as a share of its preferred height. */
 const MIN_HEIGHT_SHARE = { wide: 0.56, narrow: 0.66 };
 /** From this size of a row, its figures are a grid of all tasks, which takes this share of the width. */
-const GRID = { minWidth: 680, minHeight: 94, share: 0.455 };
+const GRID = { minWidth: 680, minHeight: 94, share: 0.39 };
+/** A low, wide row with a grid leaves all its height to the scene, and its name and note take a column. */
+const LOW_GRID = { maxHeight: 125, minWidth: 880, nameWidth: 136 };
 
 export interface StageRow extends StageRoom {
   /** The name and the figures are above the scene. */
   isStacked: boolean;
-  /** The figures have room for a grid. The name is then above the scene. */
+  /** The figures have room for a grid. */
   hasGrid: boolean;
+  isNameAbove: boolean;
   bounds: Rect;
   name: Rect;
   figures: Rect;
@@ -76,6 +79,7 @@ function layOutStacked(bounds: Rect): StageRow {
     isNarrow: true,
     isStacked: true,
     hasGrid: false,
+    isNameAbove: true,
     area,
     noteArea: area,
     reserved: [],
@@ -86,18 +90,21 @@ function layOutStacked(bounds: Rect): StageRow {
 
 function layOutSideBySide(bounds: Rect, hasGrid: boolean): StageRow {
   const { y, width, height } = bounds;
-  const figuresWidth = hasGrid ? width * GRID.share : clamp(width * 0.29, 150, 280);
-  const sceneLeft = hasGrid ? 1 : NAME_WIDTH;
+  const isNameAbove = hasGrid && (height > LOW_GRID.maxHeight || width < LOW_GRID.minWidth);
+  const figuresWidth = isNameAbove ? width * GRID.share : clamp(width * 0.29, 150, 280);
+  const nameWidth = hasGrid ? LOW_GRID.nameWidth : NAME_WIDTH;
+  const sceneLeft = isNameAbove ? 1 : nameWidth;
   const sceneRight = width - figuresWidth - COLUMN_GAP;
-  const sceneTop = PADDING + (hasGrid ? NARROW_HEADER : 0);
-  const name = hasGrid
+  const sceneTop = PADDING + (isNameAbove ? NARROW_HEADER : 0);
+  const name = isNameAbove
     ? { x: 0, y, width: sceneRight, height: sceneTop }
-    : { x: 0, y, width: NAME_WIDTH - 6, height: NAME_HEIGHT };
+    : { x: 0, y, width: nameWidth - 6, height: hasGrid ? height : NAME_HEIGHT };
   return {
     bounds,
     isNarrow: sceneRight - sceneLeft < MIN_WIDE_SCENE,
     isStacked: false,
     hasGrid,
+    isNameAbove,
     name,
     area: {
       x: sceneLeft,

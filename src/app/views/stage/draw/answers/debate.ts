@@ -39,7 +39,7 @@ export function addDebate(draft: Draft, ends: Ends, cast: Cast, answers: readonl
   );
 
   // A crowd of dots is drawn a second time. Agents in a column each get a second tile instead.
-  const afterX = ends.xAt(cast.isCrowd ? 0.42 : 0.46);
+  const afterX = ends.xAt(cast.isCrowd ? 0.42 : 0.56);
   const crowdAfter = cast.isCrowd
     ? placeAgents(draft, cast.agents, columnBox(draft, afterX, cast.bounds.width), {
         attempts: finalAttempts,

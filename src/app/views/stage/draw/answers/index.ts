@@ -11,14 +11,11 @@ import { addTrays, addWaitingTiles } from '../trays.ts';
 import { addCascade } from './cascade.ts';
 import { addCheck } from './check.ts';
 import { addDebate } from './debate.ts';
-import { addVote } from './vote.ts';
+import { addDirectVote, addVote } from './vote.ts';
 import { addAttempts, addNote, addVoters, BEAT_SECONDS } from './voters.ts';
 
 /** Where the piles of a vote start, as a share of the way from the task to the answer. */
-function pileShare({ replay, isNarrow }: Draft): number {
-  if (replay.rule === 'debate') return 0.59;
-  return isNarrow ? 0.42 : 0.39;
-}
+const pileShare = ({ replay }: Draft): number => (replay.rule === 'debate' ? 0.59 : 0.42);
 
 export function stageAnswers(draft: Draft): void {
   const { replay } = draft;
@@ -37,6 +34,7 @@ export function stageAnswers(draft: Draft): void {
   if (replay.rule === 'check') return addCheck(draft, ends, cast, answers);
 
   const votes = debate ? addDebate(draft, ends, cast, answers) : answers;
+  if (debate && !cast.isCrowd) return addDirectVote(draft, ends, cast, votes);
   const answeredAt = addVote(draft, ends, cast, votes, pileShare(draft));
   if (replay.rule === 'debate' && !debate) {
     const abovePile = { x: ends.xAt(pileShare(draft)), y: draft.axis - 27 };

@@ -110,10 +110,10 @@ function sendToPiles(
 }
 
 /** The agents are linked straight to the rule until the first answer leaves or a debate begins. */
-function addInitialLinks(draft: Draft, cast: Cast, piles: readonly Pile[], pill: Pill): void {
+function addInitialLinks(draft: Draft, cast: Cast, deliveries: readonly Delivery[], pill: Pill): void {
   const { replay, axis, when } = draft;
   const linkedUntil = Math.min(
-    ...piles.map(({ deliveries }) => deliveries[0].from),
+    ...deliveries.map(({ from }) => from),
     ...replay.debates.map(({ from }) => when(from)),
   );
   const ports = cast.isCrowd
@@ -121,6 +121,20 @@ function addInitialLinks(draft: Draft, cast: Cast, piles: readonly Pile[], pill:
     : cast.agents.map((agent) => portOf(cast, agent));
   for (const port of ports)
     addLink(draft, 'solid', curve(port, pill.entry), { from: -Infinity, to: linkedUntil });
+}
+
+const addVotePill = (draft: Draft, { end }: Ends): Pill =>
+  addPill(draft, end.x - (draft.isNarrow ? 10 : 18), end);
+
+/** A few debaters' answers go straight to the rule, since piles would be a third copy of them. */
+export function addDirectVote(draft: Draft, ends: Ends, cast: Cast, answers: readonly Answer[]): void {
+  const { replay, script, when } = draft;
+  const pill = addVotePill(draft, ends);
+  const deliveries = sendSeparately(draft, answers, pill.entry);
+  for (const delivery of deliveries) script.tiles.push({ ...delivery, size: cast.tileSize, step: ONLY_STEP });
+  addInitialLinks(draft, cast, deliveries, pill);
+  const countedAt = Math.max(when(replay.endedAt), ...deliveries.map(({ to }) => to));
+  submitTile(draft, ends.answer, ONLY_STEP, [pill.exit], countedAt + BEAT_SECONDS);
 }
 
 /** The piles start at `pileShare` of the way from the task to the answer. Returns when the winner reaches the answer. */
@@ -132,7 +146,7 @@ export function addVote(
   pileShare: number,
 ): number {
   const { replay, area, when, isNarrow } = draft;
-  const pill = addPill(draft, ends.end.x - (isNarrow ? 10 : 18), ends.end);
+  const pill = addVotePill(draft, ends);
   const tileSize = isNarrow ? 16 : Math.max(cast.tileSize, 20);
   const fittingPiles = Math.floor((area.height - 20) / (tileSize + 5));
   const grouped = groupAnswers(
@@ -153,7 +167,12 @@ export function addVote(
       (cast.isCrowd && piles.some(({ look }) => look.text === MIXED)),
   });
 
-  addInitialLinks(draft, cast, piles, pill);
+  addInitialLinks(
+    draft,
+    cast,
+    piles.map(({ deliveries }) => deliveries[0]),
+    pill,
+  );
   const completedAt = piles.map(({ deliveries }) => max(deliveries, ({ to }) => to) ?? 0);
   for (const [i, edge] of pileEnds.entries())
     addLink(draft, 'solid', curve(edge, pill.entry), since(completedAt[i]));
