@@ -95,7 +95,9 @@ export interface Host {
    * `learned` for `count` agents that are not the origin. Null if the layers or the recorder need one call
    * per agent.
    */
-  readonly learnedMany: ((agents: Int32Array, count: number, slot: number) => void) | null;
+  readonly learnedMany:
+    | ((agents: Int32Array, count: number, slot: number, senders?: Int32Array) => void)
+    | null;
   /** For protocols: reports that `agent` committed `command` at a zero-based log index. */
   committed(agent: number, index: number, command: unknown): void;
   /** For protocols: reports that `agent` answered `command` without committing it. `result` is a read's value. */

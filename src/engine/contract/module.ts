@@ -78,9 +78,17 @@ export interface Hooks<S, V> {
   learned?(state: S, host: Host, values: V, agent: number, slot: number, from: number): void;
   /**
    * An optional optimization of `learned`, if that only changes state and adds notes. `items.reached` already
-   * counts all `count` agents.
+   * counts all `count` agents. In a recorded run, `senders` may say who told each.
    */
-  learnedMany?(state: S, host: Host, values: V, agents: Int32Array, count: number, slot: number): void;
+  learnedMany?(
+    state: S,
+    host: Host,
+    values: V,
+    agents: Int32Array,
+    count: number,
+    slot: number,
+    senders?: Int32Array,
+  ): void;
   /** Called when an item is retired. Remove everything stored for its slot. */
   retired?(state: S, host: Host, values: V, slot: number): void;
   /** Called when an agent commits a command at a log index. */

@@ -355,12 +355,22 @@ export interface PlotDisc {
   label: string;
   area: number;
   /** From the centre outwards. A ring's `area` includes those inside it, and its text is written if it fits. */
-  rings: readonly { area: number; text?: string; seconds?: number }[];
-  /** Makes a single disc a crowd, above a bar of this time. A ring ends at its `seconds`, or else lasts one `step`. */
-  time?: { seconds: number; step?: number };
+  rings: readonly { area: number; text?: string }[];
   /** Written under the disc in place of its label. It colours the rings too. */
   status?: { text: string; colour: Hue };
   agent?: number;
+}
+
+/** Who told whom an update. The arrays have an entry for each agent drawn, in the order in which they were told. */
+export interface PlotCrowd {
+  agents: number;
+  /** How many knew when, in ascending order. The last is the present, or the end of the spread. */
+  milestones: readonly { informed: number; seconds: number }[];
+  /** The index of the agent that told it, or -1. */
+  parents: Int32Array;
+  seconds: Float32Array;
+  /** Its direction from the source, from 0 to 1. */
+  turns: Float32Array;
 }
 
 /** Curves and points in a plane, such as a hill with cars, a loss surface or a space of strategies. */
@@ -384,6 +394,8 @@ export interface PlotScene extends SceneHeading {
   stacks?: readonly PlotStack[];
   /** A remark over the stacks `from` to `to`, inclusive. */
   bracket?: { from: number; to: number; text: string };
+  /** A radial tree, which takes the place of axes, lines and points. */
+  crowd?: PlotCrowd;
   /** A row of discs, which takes the place of axes, lines and points. */
   discs?: readonly PlotDisc[];
   /** A bar above the discs, cut into equal parts. Each flows to one disc, from the first. */

@@ -193,17 +193,24 @@ it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware 
   const run = look('swim', time);
   const [{ lines, points }] = run.ofKind('plot');
   expect(points.filter(({ size }) => size === 'node')).toHaveLength(12);
-  expect(lines).toHaveLength(Math.round((11 * run.metrics['protocol.aware']) / 100));
+  expect(lines.filter(({ look }) => look !== 'area')).toHaveLength(
+    Math.round((11 * run.metrics['protocol.aware']) / 100),
+  );
   expect(lines.filter(({ look }) => look === 'dashed').length).toBeGreaterThan(0);
 });
 
 it('SWIM’s tree says when each member learned of the crash, starting at the detection time', () => {
   const run = look('swim', 50);
-  const [{ points }] = run.ofKind('plot');
+  const [{ points, lines, landmarks }] = run.ofKind('plot');
   const delays = points.flatMap(({ at: [delay], size }) => (size === 'node' && delay > 0 ? delay : []));
   expect(delays).toHaveLength(11);
   expect(Math.min(...delays)).toBeCloseTo(run.metrics['protocol.detection'], 1);
-  expect(points.find(({ text }) => text === 'Nobody knows')?.room?.[0]).toBe(Math.min(...delays));
+  const [first, last] = [Math.min(...delays), Math.max(...delays)];
+  expect(lines.slice(0, 2).map(({ positions }) => positions.at(-1)?.[0])).toEqual([first, last]);
+  expect(landmarks?.slice(0, 2).map(({ text }) => text)).toEqual([
+    `Unnoticed: ${first.toFixed(1)} s`,
+    `Gossip: ${(last - first).toFixed(1)} s`,
+  ]);
   // The crash is at 1 s.
   const awareAfterNineSeconds = look('swim', 10).metrics['protocol.aware'];
   expect((100 * delays.filter((delay) => delay < 9).length) / 11).toBeCloseTo(awareAfterNineSeconds);
@@ -227,31 +234,46 @@ it('flooding draws every link as used, and Plumtree a tree', () => {
 
 it('a crowd has a ring for each tenfold growth, until all know', () => {
   const run = look('large-gossip', 30, 1);
-  const [{ area, rings, time }] = run.ofKind('plot')[0].discs ?? [];
-  expect(rings.map((ring) => ring.area)).toEqual([10, 100, 1000]);
-  expect(time?.seconds).toBeCloseTo(run.metrics['environment.allKnow']);
-  expect([area, rings.at(-1)?.area]).toEqual([1000, 1000]);
-  const { seconds = NaN } = rings[1];
+  const milestones = run.ofKind('plot')[0].crowd?.milestones ?? [];
+  expect(milestones.map(({ informed }) => informed)).toEqual([10, 100, 1000]);
+  expect(milestones[2].seconds).toBeCloseTo(run.metrics['environment.allKnow']);
+  const { seconds } = milestones[1];
   const informedAfter = (delay: number) =>
     look('large-gossip', run.world.items.bornAt[0] + delay, 1).metrics['environment.informed'];
   expect(informedAfter(seconds - 1e-6)).toBeLessThan(100);
   expect(informedAfter(seconds + 1e-6)).toBeGreaterThanOrEqual(100);
 });
 
+it('a crowd is one tree, which is the same if messages are received in bulk', () => {
+  const { scenario } = look('large-gossip', 0, 2).world;
+  const [single, bulk] = [true, false].map((agentHistory) => {
+    const parts = partsOf({ ...scenario, agents: 6000, network: { id: 'constant', meanSeconds: 0.6 } });
+    const recorder = new Recorder(parts, [], Infinity, { agentHistory, maxMessagesInFlight: 1 });
+    atOnce(recorder.describe());
+    recorder.world.advance(30);
+    return (readScenes(recorder.world, 0)[0] as PlotScene).crowd;
+  });
+  expect(bulk).toEqual(single);
+  const { parents, seconds, turns } = single!;
+  expect(parents.length).toBeGreaterThan(2000);
+  expect(parents.length).toBeLessThan(6000);
+  expect(parents.lastIndexOf(-1)).toBe(0);
+  expect(parents.every((parent, node) => node === 0 || seconds[node] - seconds[parent] > 0.599)).toBe(true);
+  expect(turns.every((turn) => turn > 0 && turn < 1)).toBe(true);
+});
+
 it('push-sum’s lines end within the measured error, and its example moves towards the neighbour', () => {
   const run = look('push-sum', 10);
   const [{ lines, points }] = run.ofKind('plot');
-  const ends = lines.slice(1).map(({ positions }) => positions[positions.length - 1][1]);
+  const ends = lines.map(({ positions }) => positions[positions.length - 1][1]);
   const mean = ends[24];
-  // The range's outline runs along its top to the present, and back along its bottom.
-  const outline = lines[0].positions;
-  const [[, top], [, bottom]] = outline.slice(outline.length / 2 - 1);
-  expect(top).toBeCloseTo(Math.max(...ends.slice(0, 24)), 9);
-  expect(bottom).toBeCloseTo(Math.min(...ends.slice(0, 24)), 9);
+  expect(points.flatMap(({ at: [time, estimate] }) => (time === 10 ? estimate : []))).toEqual(
+    ends.slice(0, 24),
+  );
   expect(Math.max(...ends.slice(0, 24).map((end) => Math.abs(end - mean)))).toBeCloseTo(
     run.metrics['protocol.error'],
     9,
   );
-  const [own, neighbour, result] = points.map(({ at }) => at[1]);
+  const [own, neighbour, result] = points.slice(-3).map(({ at }) => at[1]);
   expect((result - own) * (neighbour - result)).toBeGreaterThan(0);
 });

@@ -19,9 +19,9 @@ export function learned(world: WorldContext, agent: number, slot: number, from: 
 export function learnedMany(world: WorldContext): Host['learnedMany'] {
   const layers = world.layersByHook.learned;
   if (world.options.log?.keepsAgentHistory || !world.layersByHook.canLearnInBulk) return null;
-  return (agents, count, slot) => {
+  return (agents, count, slot, senders) => {
     world.items.reached[slot] += count;
     for (const { module, state, host, values } of layers)
-      module.learnedMany?.(state, host, values, agents, count, slot);
+      module.learnedMany?.(state, host, values, agents, count, slot, senders);
   };
 }

@@ -47,7 +47,7 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
     case 'bars':
       return barsPanel(context, scene);
     case 'plot':
-      if (scene.discs?.[0]?.time) return crowdPanel(context, scene, scene.discs[0]);
+      if (scene.crowd) return crowdPanel(context, scene, scene.crowd);
       return scene.discs ? discsPanel(context, scene, scene.discs) : plotPanel(context, scene);
     case 'services':
       return servicesPanel(context, scene);

@@ -1,100 +1,78 @@
 /**
- * A crowd as a disc of dots or cells, which fills from the centre in rings. Under it, a bar of time has a segment
- * for each ring. Compared runs share the scale of time.
+ * A crowd as the tree of who told whom, which grows outwards from the source as time passes. A ring marks each
+ * milestone. Compared runs share the scale of time.
  */
-import { max } from 'd3';
-import type { PlotDisc, PlotScene } from '../../../../engine/contract/scene.ts';
+import { max, pointRadial } from 'd3';
+import { formatNumber } from '../../../../engine/contract/format.ts';
+import type { PlotCrowd, PlotScene } from '../../../../engine/contract/scene.ts';
 import { formatCount, formatReading } from '../../../common/format.ts';
-import { writeWithin } from '../../drawing/draw/labels.ts';
-import { BLUE, mix, type Palette } from '../../drawing/draw/palette.ts';
-import { circle, roundedRect } from '../../drawing/draw/shapes.ts';
-import type { Rect, Surface } from '../../drawing/draw/surface.ts';
-import { textColourOn } from '../../network/draw/encoding.ts';
-import { discLayout } from '../../network/layout/layouts.ts';
+import { BLUE, type Palette } from '../../drawing/draw/palette.ts';
+import { circle, segment } from '../../drawing/draw/shapes.ts';
+import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
-import { counterparts, drawFittedText } from './scenePainter.ts';
+import { counterparts } from './scenePainter.ts';
 
-const BAR_HEIGHT = 26;
-const GAP = 6;
-/** The room for the figure after the bar. */
-const TIME_WIDTH = 44;
-/** More dots are too slow to draw, so a larger crowd is a filled disc that a mesh cuts into cells. */
-const MAX_DOTS = 300;
-/** A dot's radius, in the units of `discLayout`. */
-const DOT_RADIUS = 0.72;
-/** In pixels. A finer mesh could not be seen, so a cell may stand for several agents. */
-const MIN_CELL_SIZE = 3;
-/** A disc's radius grows with this power of its agents. With equal dots, a small crowd could not be seen. */
-const GROWTH = 0.12;
+/** The angle of the wedge above the source that is kept free for the milestones' labels. */
+const WEDGE = 0.95;
+const LABEL_HEIGHT = 15;
+/** Canvas takes more than linear time over one long path. */
+const MARKS_PER_PATH = 32;
+/** The first agents are drawn larger, so that the branching can be followed. */
+const EARLY_AGENTS = 100;
+/** Later agents are only the ends of their lines. */
+const MAX_DOTS = 1000;
 
-const dotPositions = discLayout(MAX_DOTS);
-
-/** Earlier rings are paler. */
-const colourRing = ({ paper, series }: Palette, index: number): string =>
-  mix(paper, series[BLUE], Math.min(1, 0.46 + 0.18 * index));
-
-const listRingEnds = ({ rings, time }: PlotDisc): number[] =>
-  rings.map(
-    ({ seconds }, index) => seconds ?? Math.min(time?.seconds ?? 0, (index + 1) * (time?.step ?? Infinity)),
-  );
-
-function drawAgents(surface: Surface, palette: Palette, { area, rings }: PlotDisc, box: Rect): void {
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-  const unit = box.width / 2 / (Math.sqrt(area) + DOT_RADIUS);
-  const totals = [0, ...rings.map((ring) => ring.area), area];
-  for (let ring = rings.length; ring >= 0; ring--) {
-    const style = { fill: ring === rings.length ? palette.muted : colourRing(palette, ring) };
-    if (area > MAX_DOTS)
-      surface.path(style, (path) => circle(path, x, y, unit * Math.sqrt(totals[ring + 1])));
-    else
-      for (let dot = Math.ceil(totals[ring]); dot < totals[ring + 1]; dot++)
-        surface.path(style, (path) =>
-          circle(
-            path,
-            x + unit * dotPositions[2 * dot],
-            y + unit * dotPositions[2 * dot + 1],
-            DOT_RADIUS * unit,
-          ),
-        );
-  }
-  if (area > MAX_DOTS) drawMesh(surface, palette, box, unit * Math.sqrt(Math.PI));
+interface Dial {
+  centre: Point;
+  pixelsPerSecond: number;
 }
 
-function drawMesh(surface: Surface, { paper }: Palette, { x, y, width }: Rect, cellSize: number): void {
-  // Whole pixels avoid a moiré pattern.
-  for (let at = 0; at < width; at += Math.max(MIN_CELL_SIZE, Math.round(cellSize))) {
-    const style = { fill: paper, opacity: 0.8 };
-    surface.path(style, (path) => path.rect(Math.round(x) + at, y, 1, width));
-    surface.path(style, (path) => path.rect(x, Math.round(y) + at, width, 1));
+function drawTree(surface: Surface, palette: Palette, crowd: PlotCrowd, dial: Dial): void {
+  const { centre, pixelsPerSecond } = dial;
+  const blue = palette.series[BLUE];
+  const dotRadius = clamp(0.38 * pixelsPerSecond, 1, 4);
+  const points = Array.from(crowd.turns, (turn, node): Point => {
+    const angle = WEDGE / 2 + turn * (2 * Math.PI - WEDGE);
+    const [dx, dy] = pointRadial(angle, crowd.seconds[node] * pixelsPerSecond);
+    return { x: centre.x + dx, y: centre.y + dy };
+  });
+  for (let first = 0; first < points.length; first += MARKS_PER_PATH) {
+    const batch = points.slice(first, first + MARKS_PER_PATH);
+    const weight = clamp((EARLY_AGENTS / (first + 1)) ** 0.3, 0.4, 1);
+    surface.path({ stroke: blue, width: weight, opacity: 0.75 }, (path) => {
+      for (const [i, { x, y }] of batch.entries()) {
+        const parent = points[crowd.parents[first + i]];
+        if (parent) segment(path, parent.x, parent.y, x, y);
+      }
+    });
+    if (first >= MAX_DOTS) continue;
+    surface.path({ fill: blue }, (path) => {
+      for (const { x, y } of batch) circle(path, x, y, dotRadius * weight);
+    });
   }
+  surface.path({ fill: palette.ink }, (path) => circle(path, centre.x, centre.y, 4));
 }
 
-function drawTime(
+/** From the outside in. A label that would touch the previous one is left out. */
+function drawMilestones(
   surface: Surface,
   palette: Palette,
-  disc: PlotDisc,
-  box: Rect,
-  longestSeconds: number,
+  { agents, milestones }: PlotCrowd,
+  dial: Dial,
 ): void {
-  const ends = listRingEnds(disc);
-  let { x } = box;
-  for (const [index, seconds] of ends.entries()) {
-    const right = box.x + ((box.width - TIME_WIDTH) * seconds) / longestSeconds;
-    const segment = { ...box, x, width: Math.max(0, right - x - 1.5) };
-    const fill = colourRing(palette, index);
-    surface.path({ fill }, (path) => roundedRect(path, segment, Math.min(3, segment.width / 2)));
-    drawFittedText(surface, disc.rings[index].text ?? '', segment, textColourOn(fill, palette), 13);
-    x = right;
+  const { x, y } = dial.centre;
+  let labelledRadius = Infinity;
+  for (const [index, { informed, seconds }] of milestones.toReversed().entries()) {
+    const radius = seconds * dial.pixelsPerSecond;
+    surface.path({ stroke: palette.muted }, (path) => circle(path, x, y, radius));
+    const isGrowing = index === 0 && informed < agents;
+    if (isGrowing || labelledRadius - radius < LABEL_HEIGHT) continue;
+    labelledRadius = radius;
+    const count = formatNumber(informed);
+    const text = index === 0 ? `All ${count} know` : count;
+    const style = { size: 13, bold: true, fill: palette.ink, anchor: 'middle' } as const;
+    surface.text(text, x, y - radius - LABEL_HEIGHT / 2, style);
   }
-  const style = { size: 14, bold: true, fill: palette.ink };
-  writeWithin(
-    surface,
-    TIME_WIDTH,
-    formatReading(ends.at(-1) ?? 0, 's'),
-    x + GAP / 2,
-    box.y + box.height / 2,
-    style,
-  );
 }
 
 function drawCrowd(
@@ -102,43 +80,36 @@ function drawCrowd(
   rect: Rect,
   context: PanelContext,
   scene: PlotScene,
-  disc: PlotDisc,
+  crowd: PlotCrowd,
 ): DrawnPanel {
   const { palette } = context;
-  const compared = counterparts(context, scene).flatMap(({ discs = [] }) => discs);
-  const room = Math.max(1, rect.height - BAR_HEIGHT - 2 * GAP);
-  const size = Math.min(rect.width, room) * (disc.area / (max(compared, ({ area }) => area) ?? 1)) ** GROWTH;
-  const box = {
-    x: rect.x + (rect.width - size) / 2,
-    y: rect.y + (room - size) / 2,
-    width: size,
-    height: size,
+  const longest = max(counterparts(context, scene), (other) => other.crowd?.milestones.at(-1)?.seconds) || 1;
+  const dial = {
+    centre: { x: rect.x + rect.width / 2, y: rect.y + (rect.height + LABEL_HEIGHT) / 2 },
+    pixelsPerSecond: Math.max(1, Math.min(rect.width, rect.height - LABEL_HEIGHT) / 2 - 2) / longest,
   };
-  drawAgents(surface, palette, disc, box);
-  const bar = { ...rect, y: rect.y + room + GAP, height: BAR_HEIGHT };
-  drawTime(surface, palette, disc, bar, max(compared, ({ time }) => time?.seconds) || 1);
-  const steps = listRingEnds(disc).map(
-    (seconds, index) =>
-      `${formatCount(disc.rings[index].area, 'agent')} after ${formatReading(seconds, 's')}`,
+  drawMilestones(surface, palette, crowd, dial);
+  drawTree(surface, palette, crowd, dial);
+  const steps = crowd.milestones.map(
+    ({ informed, seconds }) => `${formatCount(informed, 'agent')} after ${formatReading(seconds, 's')}`,
   );
   return {
-    areas: [{ rect, describe: () => [disc.label, ...steps] }],
+    areas: [{ rect, describe: () => [scene.label, ...steps] }],
     legend: [
-      { label: 'Uninformed', mark: 'symbol', colour: palette.muted },
-      { label: 'Informed', mark: 'symbol', colour: palette.series[BLUE] },
-      { label: 'Time to reach this many', mark: 'box', colour: palette.series[BLUE] },
+      { label: 'Source', mark: 'symbol', colour: palette.ink },
+      { label: 'Who told whom; further out is later', mark: 'line', colour: palette.series[BLUE] },
     ],
-    description: `${disc.label}: ${steps.join(', ')}.`,
+    description: `${scene.label}: ${steps.join(', ')}.`,
   };
 }
 
-export const crowdPanel = (context: PanelContext, scene: PlotScene, disc: PlotDisc): Panel => ({
+export const crowdPanel = (context: PanelContext, scene: PlotScene, crowd: PlotCrowd): Panel => ({
   title: scene.label,
-  minHeight: 3 * BAR_HEIGHT,
+  minHeight: 80,
   maxHeight: 660,
-  draw: (surface, rect) => drawCrowd(surface, rect, context, scene, disc),
+  draw: (surface, rect) => drawCrowd(surface, rect, context, scene, crowd),
   table: () => ({
     headers: ['Informed agents', 'Time (s)'],
-    rows: listRingEnds(disc).map((seconds, index) => [disc.rings[index].area, seconds]),
+    rows: crowd.milestones.map(({ informed, seconds }) => [informed, seconds]),
   }),
 });

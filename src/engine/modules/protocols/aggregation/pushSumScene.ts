@@ -14,17 +14,14 @@ const MAX_RECEIPTS = 100;
 /** The time axis spans at least this many message latencies. */
 const MIN_LATENCIES_SHOWN = 4;
 /** The space before and after the lines, as shares of their length. The mean's label stands after them. */
-const LEFT_MARGIN = 0.03;
-const RIGHT_MARGIN = 0.22;
+const LEFT_MARGIN = 0.07;
+const RIGHT_MARGIN = 0.27;
 /** The space below and above the initial values, as a share of their range. */
 const VERTICAL_MARGIN = 0.05;
-/** The number of times at which the range of the estimates is measured. */
-const RANGE_SAMPLES = 240;
 
 const ESTIMATE: SceneStyle = { label: 'An agent’s estimate', colour: 'blue', pale: true };
 const RECEIVER: SceneStyle = { label: '', colour: 'blue' };
-const SENDER: SceneStyle = { label: 'Half of a neighbour’s sum and weight', colour: 'ochre' };
-const RANGE: SceneStyle = { label: '', colour: 'blue' };
+const SENDER: SceneStyle = { label: 'Half of a neighbour’s sum and weight', colour: 'pink' };
 const MEAN: SceneStyle = { label: '', colour: 'ink' };
 
 /** The arrival of one message at an agent. An estimate is a sum divided by its weight. */
@@ -68,8 +65,8 @@ export function estimateScenes(state: EstimateHistory, host: Host): PlotScene[] 
     label: host.n > MAX_SHOWN_AGENTS ? `Estimates of ${MAX_SHOWN_AGENTS} agents` : 'Estimates',
     x: { label: 'Time', unit: 's', range: [start - leftMargin, end + rightMargin] },
     y: { label: 'Estimate of the mean', range: padInitialRange(truth) },
-    lines: [drawRange(estimateLines, start, host.now), ...estimateLines, meanLine],
-    points: [],
+    lines: [...estimateLines, meanLine],
+    points: estimateLines.flatMap(drawEnds),
     landmarks: [{ at: [end + rightMargin / 2, truth.mean], text: meanLabel, colour: 'ink', isLarge: true }],
   };
   // The example is an agent's first receipt, so it is shown only while the plot begins at time 0.
@@ -108,30 +105,19 @@ function drawEstimateLine(receipts: readonly Receipt[], currentEstimate: number,
     previousTime = time;
   }
   positions.push([host.now, currentEstimate]);
-  return { positions, style: ESTIMATE, look: 'thin' };
+  return { positions, style: ESTIMATE };
 }
 
-/** The heights of a line at ascending times. */
-function sampleLine({ positions }: PlotLine, times: readonly number[]): number[] {
-  let next = 1;
-  return times.map((time) => {
-    while (next < positions.length - 1 && positions[next][0] < time) next += 1;
-    const [startTime, startValue] = positions[next - 1];
-    const [endTime, endValue] = positions[next];
-    if (endTime === startTime) return endValue;
-    return startValue + ((endValue - startValue) * (time - startTime)) / (endTime - startTime);
-  });
-}
-
-/** The area between the highest and the lowest line, which narrows as the estimates converge. */
-function drawRange(lines: readonly PlotLine[], start: number, end: number): PlotLine {
-  const step = (end - start) / (RANGE_SAMPLES - 1);
-  const times = Array.from({ length: RANGE_SAMPLES }, (_, index) => start + index * step);
-  const samples = lines.map((line) => sampleLine(line, times));
-  const estimatesAt = (index: number): number[] => samples.map((values) => values[index]);
-  const upper = times.map((time, index): PlotPosition => [time, Math.max(...estimatesAt(index))]);
-  const lower = times.map((time, index): PlotPosition => [time, Math.min(...estimatesAt(index))]);
-  return { positions: [...upper, ...lower.toReversed()], style: RANGE, look: 'area' };
+/** An agent as a dot at its first estimate, while the plot begins there, and at its present one. */
+function drawEnds({ positions }: PlotLine, agent: number, lines: readonly PlotLine[]): PlotPoint[] {
+  const now: PlotPoint = {
+    name: `Agent ${agent}`,
+    agent,
+    at: positions[positions.length - 1],
+    style: RECEIVER,
+  };
+  const showsStart = lines.every(({ positions: [[time]] }) => time === 0);
+  return showsStart ? [{ ...now, at: positions[0], style: { ...ESTIMATE, label: '' } }, now] : [now];
 }
 
 /** From the earliest time that all lines cover until now. It is never empty. */
@@ -163,9 +149,9 @@ function chooseExample(receiptsByAgent: readonly Receipt[][]): Receipt | undefin
 /** Adds thick lines from the estimates of the receiver and the sender to the receiver's new estimate. */
 function addExample(scene: PlotScene, { time, before, received, after }: Receipt, host: Host): PlotScene {
   const sentAt = Math.max(0, time - host.expectedLatencySeconds);
-  const own = drawExamplePoint('Own estimate', sentAt, before, RECEIVER);
-  const sender = drawExamplePoint('Neighbour’s estimate', sentAt, received, SENDER);
-  const result = drawExamplePoint('New estimate', time, after, RECEIVER);
+  const own = drawExamplePoint('Own estimate', sentAt, before);
+  const sender = drawExamplePoint('Neighbour’s estimate', sentAt, received);
+  const result = drawExamplePoint('New estimate', time, after);
   return {
     ...scene,
     caption: `${own.text} gets half from a neighbour at ${sender.text}, and moves to ${result.text}`,
@@ -174,13 +160,12 @@ function addExample(scene: PlotScene, { time, before, received, after }: Receipt
       { positions: [own.at, result.at], style: RECEIVER, look: 'thick' },
       { positions: [sender.at, result.at], style: SENDER, look: 'thick' },
     ],
-    points: [own, sender, result],
+    points: [...scene.points, own, sender, result],
   };
 }
 
-function drawExamplePoint(name: string, time: number, estimate: number, style: SceneStyle): PlotPoint {
+function drawExamplePoint(name: string, time: number, estimate: number): PlotPoint {
   const digits = Math.abs(estimate) < 10 ? 1 : 2;
   const text = formatNumber(estimate, digits);
-  // An empty label keeps the point out of the legend.
-  return { name, at: [time, estimate], style: { ...style, label: '' }, text, size: 'large' };
+  return { name, at: [time, estimate], style: RECEIVER, text, size: 'node' };
 }

@@ -1,38 +1,67 @@
-/** A picture of how fast an update has spread through a group that is too large for its links to be drawn. */
-import { formatNumber } from '../../../../contract/format.ts';
+/** A picture of how an update has branched through a group that is too large for its links to be drawn. */
 import type { Host } from '../../../../contract/host.ts';
-import type { Scene } from '../../../../contract/scene.ts';
-import { type ArrivalTimes, readReceivedAt } from './arrivalTimes.ts';
+import type { PlotCrowd, Scene } from '../../../../contract/scene.ts';
+import type { SpreadTree } from './spreadTree.ts';
 
-/**
- * The group sizes that get this picture. A smaller group is clear in the network view, and a larger one is
- * too slow to scan in every frame.
- */
-const MIN_AGENTS = 100;
-const MAX_AGENTS = 100_000;
 /** From this size, the dots of the network view are too small to show how many agents are informed. */
 const CROWD_AGENTS = 2000;
-const RING_FACTOR = 10;
+const MILESTONE_FACTOR = 10;
+/** Of a larger crowd, an even sample of this size is drawn, with the agents through which the update reached it. */
+const SAMPLE_SIZE = 2500;
 
-/**
- * Draws all agents as a disc that fills from the centre. Each ring ends when ten times as many have the update. `slot`
- * is the update's index in `host.items`, or -1.
- */
-export function crowdScenes(state: ArrivalTimes, { n, now, items }: Host, slot: number): Scene[] {
-  if (n < MIN_AGENTS || n > MAX_AGENTS || slot < 0) return [];
-  const times = readReceivedAt(state).toSorted();
-  const informed = times.findLastIndex((time) => time < Infinity) + 1;
-  const bornAt = items.bornAt[slot];
-  const elapsed = Math.min(now, times[n - 1]) - bornAt;
-  const createRing = (total: number, seconds: number) => ({
-    area: total,
-    text: formatNumber(total),
-    seconds,
-  });
-  const rings = [];
-  for (let total = RING_FACTOR; total < informed; total *= RING_FACTOR)
-    rings.push(createRing(total, times[total - 1] - bornAt));
-  rings.push(createRing(informed, elapsed));
+/** By node, its direction as a share of a full turn. Each branch gets a sector in proportion to its leaves. */
+function assignTurns({ count, parents }: SpreadTree): Float32Array {
+  // Entry 0 stands for the parent of all sources, and entry `node + 1` for a node.
+  const leaves = new Uint32Array(count + 1);
+  for (let node = count - 1; node >= 0; node--) {
+    leaves[node + 1] ||= 1;
+    leaves[parents[node] + 1] += leaves[node + 1];
+  }
+  const nextFree = new Uint32Array(count + 1);
+  const turns = new Float32Array(count);
+  for (let node = 0; node < count; node++) {
+    const start = nextFree[parents[node] + 1];
+    nextFree[parents[node] + 1] += leaves[node + 1];
+    nextFree[node + 1] = start;
+    turns[node] = (start + leaves[node + 1] / 2) / leaves[0];
+  }
+  return turns;
+}
+
+/** In ascending order: every `stride`-th node, the last one, and their ancestors. */
+function sampleNodes({ count, parents }: SpreadTree, stride: number): number[] {
+  const isAncestor = new Uint8Array(count);
+  const nodes: number[] = [];
+  for (let node = count - 1; node >= 0; node--) {
+    const isSampled = node % stride === 0 || node === count - 1;
+    if (!isSampled && !isAncestor[node]) continue;
+    nodes.push(node);
+    if (parents[node] >= 0) isAncestor[parents[node]] = 1;
+  }
+  return nodes.reverse();
+}
+
+function describeCrowd(tree: SpreadTree, agents: number, age: number): PlotCrowd {
+  const { count, parents, seconds } = tree;
+  const milestones = [];
+  for (let informed = MILESTONE_FACTOR; informed < count; informed *= MILESTONE_FACTOR)
+    milestones.push({ informed, seconds: seconds[informed - 1] });
+  milestones.push({ informed: count, seconds: count === agents ? seconds[count - 1] : age });
+  const turns = assignTurns(tree);
+  const nodes = sampleNodes(tree, Math.ceil(agents / SAMPLE_SIZE));
+  const indexOf = new Map(nodes.map((node, index) => [node, index]));
+  return {
+    agents,
+    milestones,
+    parents: Int32Array.from(nodes, (node) => indexOf.get(parents[node]) ?? -1),
+    seconds: Float32Array.from(nodes, (node) => seconds[node]),
+    turns: Float32Array.from(nodes, (node) => turns[node]),
+  };
+}
+
+/** `slot` is the update's index in `host.items`, or -1. */
+export function crowdScenes(tree: SpreadTree | null, { n, now, items }: Host, slot: number): Scene[] {
+  if (!tree || slot < 0) return [];
   return [
     {
       kind: 'plot',
@@ -43,14 +72,7 @@ export function crowdScenes(state: ArrivalTimes, { n, now, items }: Host, slot: 
       y: { range: [0, 1] },
       lines: [],
       points: [],
-      discs: [
-        {
-          label: `${formatNumber(informed)} know`,
-          area: n,
-          rings,
-          time: { seconds: elapsed },
-        },
-      ],
+      crowd: describeCrowd(tree, n, now - items.bornAt[slot]),
     },
   ];
 }

@@ -21,6 +21,7 @@ import { hubScenes } from './hubScene.ts';
 import { metrics } from './metrics.ts';
 import { params } from './params.ts';
 import { spreadingScaling } from './scaling.ts';
+import { addToSpreadTree, clearSpreadTree, createSpreadTree } from './spreadTree.ts';
 import type { FactsState } from './state.ts';
 
 type Values = ValuesOf<typeof params>;
@@ -82,13 +83,14 @@ export const facts = defineEnvironment<typeof params, FactsState>({
 
   scenes: (state, host) => [
     ...hubScenes(state, host, state.newestSlot),
-    ...crowdScenes(state, host, state.newestSlot),
+    ...crowdScenes(state.spreadTree, host, state.newestSlot),
   ],
 
   scaling: ({ updates }) => (updates ? spreadingScaling() : { sizes: spreadingScaling().sizes }),
 
   init: (host) => ({
     newestSlot: -1,
+    spreadTree: createSpreadTree(host),
     created: 0,
     completed: 0,
     arrivals: createArrivals(host.n, host.log !== null),
@@ -131,6 +133,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     const { items, now } = host;
     recordArrival(state, agent, slot === state.newestSlot, now);
     const age = now - items.bornAt[slot];
+    if (state.spreadTree && slot === state.newestSlot) addToSpreadTree(state.spreadTree, agent, from, age);
     if (from >= 0) {
       state.delaySum += age;
       state.delayCount += 1;
@@ -140,10 +143,12 @@ export const facts = defineEnvironment<typeof params, FactsState>({
   },
 
   // The same for a batch of agents, none of which is the source.
-  learnedMany(state, host, _values, agents, count, slot) {
+  learnedMany(state, host, _values, agents, count, slot, senders) {
     const { items, now } = host;
     recordArrivals(state, agents.subarray(0, count), slot === state.newestSlot, now);
     const age = now - items.bornAt[slot];
+    if (state.spreadTree && slot === state.newestSlot)
+      for (let i = 0; i < count; i++) addToSpreadTree(state.spreadTree, agents[i], senders?.[i] ?? -1, age);
     // Repeated addition rounds exactly like `count` calls of `learned`; a multiplication would not.
     let sum = state.delaySum;
     for (let i = 0; i < count; i++) sum += age;
@@ -199,6 +204,7 @@ function* createUpdate(state: FactsState, host: Host, values: Values, agent: num
   state.newestSlot = slot;
   state.halfSeconds = -1;
   if (state.created > 1) resetArrivalTimes(state);
+  if (state.spreadTree) clearSpreadTree(state.spreadTree);
   // `witnesses` is the share of agents that are informed from the outset. The source counts as one of them.
   const others = Math.min(host.n - 1, Math.round(values.witnesses * host.n) - 1);
   const place = others < 1 ? `agent ${agent}` : `${others + 1} agents`;

@@ -36,7 +36,7 @@ export function receiveInBulk(
   const canSkipKnown = needsNoReply && setFitsOneInteger;
   const needsSenders = state.informers !== null;
   const onlyMarksReceivers = canSkipKnown && !tracksNewUpdates(values) && !needsSenders;
-  if (onlyMarksReceivers && tryAcceptSoleUpdate(state, host, to, updates, count)) return;
+  if (onlyMarksReceivers && tryAcceptSoleUpdate(state, host, to, from, updates, count)) return;
 
   const { bits } = state.seen;
   const { log } = host;
@@ -59,6 +59,7 @@ function tryAcceptSoleUpdate(
   { seen, informed }: GossipState,
   host: Host,
   to: Int32Array,
+  from: Int32Array,
   updates: number,
   count: number,
 ): boolean {
@@ -75,10 +76,24 @@ function tryAcceptSoleUpdate(
     const newlyInformed = markEachInformed(informed, candidateCount);
     for (let i = 0; i < newlyInformed; i++) bits[receivers[i]] = updates;
     reportEach(host, receivers, newlyInformed, RULES.learn);
-    if (newlyInformed > 0) learnedMany(receivers, newlyInformed, slot);
+    if (newlyInformed > 0)
+      learnedMany(
+        receivers,
+        newlyInformed,
+        slot,
+        log ? findSenders(to, from, first, newlyInformed) : undefined,
+      );
     host.redundant(length - newlyInformed);
   }
   return true;
+}
+
+/** For the views: who told each of the first `count` receivers, which are in the order of the messages from `first` on. */
+function findSenders(to: Int32Array, from: Int32Array, first: number, count: number): Int32Array {
+  const senders = new Int32Array(count);
+  for (let i = first, found = 0; found < count; i++)
+    if (to[i] === receivers[found]) senders[found++] = from[i];
+  return senders;
 }
 
 /** Records, for the views, which of the first `length` receivers already have the update. */

@@ -1,6 +1,7 @@
 // Draws how the news of the latest crash has spread, as a tree over the time since the crash, with a row for
 // each member in it. Those that have not heard of the crash stand to the right of it. Rows run from y = -n up to 0.
 
+import { formatQuantity } from '../../../../contract/format.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { findLatestCrash } from './channels.ts';
@@ -17,18 +18,20 @@ const NODE_WIDTH = 0.1;
 const LABEL_OFFSET = 0.18;
 /** From the crashed member down to its label, as a share of the height of all rows. */
 const LABEL_DROP = 0.1;
-/** The strip of phases above the tree, as the same share. */
-const PHASE_HEIGHT = 0.17;
+/** The strip for the phases' names above the tree, as the same share. */
+const PHASE_HEIGHT = 0.12;
+/** A phase that takes a smaller share of the time axis has no room for its name. */
+const MIN_LABELLED_PHASE = 0.25;
 
 const CRASHED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
 const UNAWARE: SceneStyle = { label: 'Unaware', colour: 'grey' };
-const NOTICED: SceneStyle = { label: 'Noticed by itself', colour: 'ink' };
+const NOTICED: SceneStyle = { label: 'Noticed by itself', colour: 'ink', glyph: '!' };
 const INFORMED: SceneStyle = { label: 'Was told', colour: 'blue' };
 const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong', pale: true };
 const SILENCE: SceneStyle = { label: 'Ping without an answer', colour: 'wrong' };
-const UNNOTICED: SceneStyle = { label: '', colour: 'paleGrey' };
+const UNNOTICED: SceneStyle = { label: '', colour: 'grey' };
 const SPREADING: SceneStyle = { label: '', colour: 'paleBlue' };
-const TOLD: SceneStyle = { label: '', colour: 'blue' };
+const TOLD: SceneStyle = { label: '', colour: 'pink' };
 
 /** A text at a position in the picture. */
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
@@ -44,10 +47,21 @@ interface NewsTree {
   delays: Map<number, number>;
 }
 
+interface Phase {
+  name: string;
+  from: number;
+  to: number;
+  style: SceneStyle;
+  isOver: boolean;
+}
+
+const findHeightRange = (n: number): [number, number] => [-(1 + LABEL_DROP / 4) * n, PHASE_HEIGHT * n];
+
 export function newsScenes(state: SwimState, host: Host): PlotScene[] {
   if (host.n > MAX_MEMBERS) return [];
   const tree = buildTree(state, host);
   const { positions, end } = placeMembers(state, host, tree);
+  const phases = listPhases(tree, end);
   const hasNodes = host.n <= MAX_NODES;
   const points = [...positions].map(
     ([agent, at]): PlotPoint => ({
@@ -55,9 +69,8 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
       agent,
       at,
       style: styleMember(state, tree, agent),
-      text: agent === tree.crashed ? undefined : String(agent),
       size: hasNodes || agent === tree.crashed ? 'node' : 'small',
-      room: hasNodes ? [NODE_WIDTH * end, 1] : undefined,
+      room: hasNodes ? [NODE_WIDTH * end, agent === tree.crashed ? 2 : 1] : undefined,
     }),
   );
   return [
@@ -69,10 +82,13 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
         unit: 's',
         range: [-X_MARGIN * end, (1 + X_MARGIN + NODE_WIDTH / 2) * end],
       },
-      y: { range: [-(1 + LABEL_DROP / 2) * host.n, PHASE_HEIGHT * host.n] },
-      lines: drawEdges(tree, positions, hasNodes),
-      points: [...points, ...drawPhases(tree, end, host)],
-      landmarks: labelMembers(tree, positions, end, host),
+      y: { range: findHeightRange(host.n) },
+      lines: [...phases.map((phase) => shadePhase(phase, host)), ...drawEdges(tree, positions, hasNodes)],
+      points,
+      landmarks: [
+        ...phases.flatMap((phase) => labelPhase(phase, end, host)),
+        ...labelMembers(tree, positions, end, host),
+      ],
     },
   ];
 }
@@ -159,29 +175,45 @@ function drawEdges(
     const to = positions.get(child);
     if (!from || !to) continue;
     if (parent === crashed) lines.push({ positions: [from, to], style: SILENCE, look: 'dashed' });
-    else lines.push({ positions: [from, to], style: TOLD, look: isThick ? undefined : 'thin' });
+    else lines.push({ positions: [from, to], style: TOLD, look: isThick ? 'thick' : 'thin' });
   }
   return lines;
 }
 
 /** The time until the first member noticed the crash, and the time in which the news has spread since. */
-function drawPhases({ crashed, parents, delays }: NewsTree, end: number, { n }: Host): PlotPoint[] {
+function listPhases({ crashed, parents, delays }: NewsTree, end: number): Phase[] {
   if (crashed === NO_AGENT) return [];
   const noticed = Math.min(end, ...[...parents.keys()].map((agent) => delays.get(agent) ?? end));
-  const phases = [
-    { text: 'Nobody knows', from: 0, to: noticed, style: UNNOTICED },
-    { text: 'The news spreads', from: noticed, to: end, style: SPREADING },
-  ];
-  return phases
-    .filter(({ from, to }) => to > from)
-    .map(({ text, from, to, style }) => ({
-      name: text,
-      text,
-      style,
-      at: [(from + to) / 2, 0.6 * PHASE_HEIGHT * n],
-      size: 'tile',
-      room: [to - from, 0.7 * PHASE_HEIGHT * n],
-    }));
+  return [
+    { name: 'Unnoticed', from: 0, to: noticed, style: UNNOTICED, isOver: parents.size > 0 },
+    {
+      name: 'Gossip',
+      from: noticed,
+      to: end,
+      style: SPREADING,
+      isOver: end === Math.max(...delays.values()),
+    },
+  ].filter(({ from, to }) => to > from);
+}
+
+function shadePhase({ from, to, style }: Phase, { n }: Host): PlotLine {
+  const [bottom, top] = findHeightRange(n);
+  return {
+    positions: [
+      [from, bottom],
+      [from, top],
+      [to, top],
+      [to, bottom],
+    ],
+    style,
+    look: 'area',
+  };
+}
+
+function labelPhase({ name, from, to, isOver }: Phase, end: number, { n }: Host): Landmark[] {
+  if (to - from < MIN_LABELLED_PHASE * end) return [];
+  const text = isOver ? `${name}: ${formatQuantity(to - from, 's', 2)}` : name;
+  return [{ at: [(from + to) / 2, (PHASE_HEIGHT * n) / 2], text, colour: 'ink', isLarge: true }];
 }
 
 /** Names the crashed member, and the first unanswered ping if there is room. `end` ends the time axis. */

@@ -1,0 +1,42 @@
+/** Records who told whom the newest update, for the picture of a crowd. No agent or metric reads this. */
+import type { Host } from '../../../../contract/host.ts';
+
+/** A smaller group is clear in the network view, and a larger one is too slow to lay out in every frame. */
+const MIN_AGENTS = 100;
+const MAX_AGENTS = 100_000;
+
+/** Each informed agent is a node. Nodes are numbered in the order of arrival, so a parent precedes its children. */
+export interface SpreadTree {
+  count: number;
+  /** By agent: its node, or -1. */
+  nodeOf: Int32Array;
+  /** By node: the node that told it, or -1 for a source. */
+  parents: Int32Array;
+  /** By node: the update's age when it arrived. */
+  seconds: Float64Array;
+}
+
+/** Null in studies, and at sizes that are not drawn. */
+export function createSpreadTree({ log, n }: Host): SpreadTree | null {
+  if (!log || n < MIN_AGENTS || n > MAX_AGENTS) return null;
+  return {
+    count: 0,
+    nodeOf: new Int32Array(n).fill(-1),
+    parents: new Int32Array(n),
+    seconds: new Float64Array(n),
+  };
+}
+
+export function clearSpreadTree(tree: SpreadTree): void {
+  tree.count = 0;
+  tree.nodeOf.fill(-1);
+}
+
+/** `from` is -1 if no sender is known. */
+export function addToSpreadTree(tree: SpreadTree, agent: number, from: number, age: number): void {
+  if (tree.nodeOf[agent] >= 0) return;
+  const node = tree.count++;
+  tree.parents[node] = from < 0 ? -1 : tree.nodeOf[from];
+  tree.seconds[node] = age;
+  tree.nodeOf[agent] = node;
+}
