@@ -12,7 +12,7 @@ const MIN_AGENTS = 30;
 const MAX_AGENTS = 600;
 const RING_GAP = 2.5;
 /** In a narrower picture, the name would cover much of the graph. */
-const MIN_NAMING_WIDTH = 300;
+const MIN_NAMING_WIDTH = 380;
 
 function listHubs({ data: { graph, n }, projection, sizes }: NetworkFrame): number[] {
   if (!sizes || n < MIN_AGENTS || n > MAX_AGENTS) return [];

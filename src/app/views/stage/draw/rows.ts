@@ -19,7 +19,7 @@ const MAX_GROWTH = 3;
 /** How far a row may shrink, as a share of its preferred height. */
 const MIN_HEIGHT_SHARE = { wide: 0.56, narrow: 0.66 };
 /** From this size of a row, its figures are a grid of all tasks, which takes this share of the width. */
-const GRID = { minWidth: 680, minHeight: 94, share: 0.39 };
+const GRID = { minWidth: 680, minHeight: 94, share: 0.39, minFiguresWidth: 310 };
 /** A low, wide row with a grid leaves all its height to the scene, and its name and note take a column. */
 const LOW_GRID = { maxHeight: 125, minWidth: 880, nameWidth: 136 };
 
@@ -91,7 +91,9 @@ function layOutStacked(bounds: Rect): StageRow {
 function layOutSideBySide(bounds: Rect, hasGrid: boolean): StageRow {
   const { y, width, height } = bounds;
   const isNameAbove = hasGrid && (height > LOW_GRID.maxHeight || width < LOW_GRID.minWidth);
-  const figuresWidth = isNameAbove ? width * GRID.share : clamp(width * 0.29, 150, 280);
+  const figuresWidth = isNameAbove
+    ? Math.max(GRID.minFiguresWidth, width * GRID.share)
+    : clamp(width * 0.29, 150, 280);
   const nameWidth = hasGrid ? LOW_GRID.nameWidth : NAME_WIDTH;
   const sceneLeft = isNameAbove ? 1 : nameWidth;
   const sceneRight = width - figuresWidth - COLUMN_GAP;

@@ -28,7 +28,7 @@ const UNAWARE: SceneStyle = { label: 'Unaware', colour: 'grey' };
 const NOTICED: SceneStyle = { label: 'Noticed by itself', colour: 'ink', glyph: '!' };
 const INFORMED: SceneStyle = { label: 'Was told', colour: 'blue' };
 const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong', pale: true };
-const SILENCE: SceneStyle = { label: 'Ping without an answer', colour: 'wrong' };
+const SILENCE: SceneStyle = { label: 'Failed ping', colour: 'wrong' };
 const UNNOTICED: SceneStyle = { label: '', colour: 'grey' };
 const SPREADING: SceneStyle = { label: '', colour: 'paleBlue' };
 const TOLD: SceneStyle = { label: '', colour: 'pink' };
@@ -55,7 +55,7 @@ interface Phase {
   isOver: boolean;
 }
 
-const findHeightRange = (n: number): [number, number] => [-(1 + LABEL_DROP / 4) * n, PHASE_HEIGHT * n];
+const findHeightRange = (n: number): [number, number] => [-(1 + LABEL_DROP / 2) * n, PHASE_HEIGHT * n];
 
 export function newsScenes(state: SwimState, host: Host): PlotScene[] {
   if (host.n > MAX_MEMBERS) return [];
@@ -175,7 +175,7 @@ function drawEdges(
     const to = positions.get(child);
     if (!from || !to) continue;
     if (parent === crashed) lines.push({ positions: [from, to], style: SILENCE, look: 'dashed' });
-    else lines.push({ positions: [from, to], style: TOLD, look: isThick ? 'thick' : 'thin' });
+    else lines.push({ positions: [from, to], style: TOLD, look: isThick ? undefined : 'thin' });
   }
   return lines;
 }
@@ -183,11 +183,12 @@ function drawEdges(
 /** The time until the first member noticed the crash, and the time in which the news has spread since. */
 function listPhases({ crashed, parents, delays }: NewsTree, end: number): Phase[] {
   if (crashed === NO_AGENT) return [];
+  const wasAnyTold = [...parents.values()].some((parent) => parent !== crashed);
   const noticed = Math.min(end, ...[...parents.keys()].map((agent) => delays.get(agent) ?? end));
   return [
     { name: 'Unnoticed', from: 0, to: noticed, style: UNNOTICED, isOver: parents.size > 0 },
     {
-      name: 'Gossip',
+      name: wasAnyTold ? 'Gossip' : 'More pings',
       from: noticed,
       to: end,
       style: SPREADING,
