@@ -4,7 +4,7 @@ import { Chart } from '../../views/charts/Chart.tsx';
 import { useController } from '../context.ts';
 import { useSnapshot } from '../result/useSnapshot.ts';
 import { isStaged } from '../store/frame.ts';
-import { isBeyondCurve, smallCurveCharts } from './draw/smallCurveCharts.ts';
+import { isAgainstSteps, isBeyondCurve, smallCurveCharts } from './draw/smallCurveCharts.ts';
 import { runPoint } from './runPoint.ts';
 import { hasCurve } from './store/setup.ts';
 import { type Scaling, useScaling } from './useScaling.ts';
@@ -18,11 +18,13 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
   const hasStage = isStaged(catalog, document);
   const { setup, curves: all, isStale, isMeasuring } = useSmallCurves(scaling);
   const isBeyond = isBeyondCurve(setup, document.scenario.agents);
-  const snapshot = useSnapshot(hasStage || isBeyond);
+  const snapshot = useSnapshot(hasStage || isBeyond || isAgainstSteps(setup));
   // A run that is not on the stage has no line beside it.
   const curves = document.view.main === 'stage' ? all.filter(({ variant }) => variant.index === 0) : all;
   const charts = smallCurveCharts({ state, setup, curves, hasStage, snapshot }).slice(0, limit);
-  const settingMeaning = isBeyond ? 'this run alone' : 'the present setting';
+  const settingMeaning = isBeyond
+    ? 'this run alone'
+    : `the present ${isAgainstSteps(setup) ? 'step' : 'setting'}`;
   const dotMeaning = hasStage
     ? 'the runs on the stage so far, with 95% intervals for success'
     : settingMeaning;

@@ -30,6 +30,8 @@ const MIN_COST_SPAN = 4;
 const LOG_RATIO = 30;
 /** On a logarithmic axis, larger sizes serve as ticks only if they are powers of two. */
 const MAX_ODD_TICK = 16;
+/** The path of a learner's step limit, and the id of the metric that counts its steps. */
+const STEPS = 'learner.rounds';
 
 interface ChartInputs {
   state: PlaygroundState;
@@ -73,6 +75,9 @@ interface Horizontal {
 export const isBeyondCurve = ({ axis, measure }: ScalingSetup, agents: number): boolean =>
   axis.path === 'agents' && measure.kind === 'time' && agents > MAX_STUDY_AGENTS;
 
+/** Whether the axis is a limit on a learner's steps. A run without a limit is at the step that it has reached. */
+export const isAgainstSteps = ({ axis }: ScalingSetup): boolean => axis.path === STEPS;
+
 /** The chart of the measure, and then that of a cost if the setup plots one. */
 export function smallCurveCharts(inputs: ChartInputs): ChartSpec[] {
   const { settings, measure, range, axis, variants, plottedCost } = inputs.setup;
@@ -101,7 +106,8 @@ function sweptChartAxis({ axis }: ScalingSetup, isLog: boolean): ChartAxis {
   return sizesAreTicks ? { label, ticks: values } : { label, include: values };
 }
 
-function sweptQuantity({ state, setup }: ChartInputs, isLog: boolean): Quantity {
+function sweptQuantity(inputs: ChartInputs, isLog: boolean): Quantity {
+  const { state, setup } = inputs;
   const { axis, parameter } = setup;
   return {
     axis: sweptChartAxis(setup, isLog),
@@ -111,6 +117,7 @@ function sweptQuantity({ state, setup }: ChartInputs, isLog: boolean): Quantity 
       if (!scenario) return NaN;
       if (axis.path === 'agents') return scenario.agents;
       const value = Number(findParameter(state.catalog, scenario, axis.path)?.value);
+      if (value === 0 && isAgainstSteps(setup)) return readLive(inputs, run, STEPS);
       // A 0 with a label of its own, such as "unlimited", has no place on an axis of positive values.
       return value === 0 && parameter.param.zeroLabel && axis.values[0] > 0 ? NaN : value;
     },
