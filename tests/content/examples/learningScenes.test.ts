@@ -32,6 +32,9 @@ const countAgents = ({ stacks = [] }: PlotScene, label?: string): number[] =>
   stacks.map(({ groups }: PlotStack) =>
     groups.reduce((sum, { style, count }) => sum + (!label || style.label === label ? count : 0), 0),
   );
+const listMarks = ({ points }: PlotScene, label: string) =>
+  points.filter(({ style }) => style.label === label);
+const listLabels = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ text }) => text);
 const total = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
 
 describe('agents on the arms of a bandit', () => {
@@ -75,42 +78,42 @@ it('draws sightings only between hunters that talk, and marks captures in both g
   for (const { arrows = [], places } of talking) for (const { to } of arrows) expect(places).toContain(to);
 });
 
-it('piles up the prisoners by strategy, above what each earns against tit for tat', () => {
+it('draws the prisoners as one crowd, above a match in which tit for tat retaliates if it can', () => {
   const [long, single] = [0, 1].map((run) => watch('prisoners-dilemma', run)(20));
-  expect(total(countAgents(findPlot(long, 'Agents by strategy')))).toBe(300);
-  expect(countAgents(findPlot(single, 'Agents by strategy'))).toEqual([300, 0, 0]);
   expect(findMatrix(long, 'Sample matches').caption).toBe('tit for tat is exploited in 1 of 10 rounds');
   expect(findMatrix(single, 'Sample matches').caption).toBe('tit for tat is exploited in 1 of 1 round');
-  const earnings = [long, single].map((scenes) =>
-    scenes.flatMap((scene) =>
-      scene.kind === 'bars' && scene.label === 'Points per round' ? scene.bars : [],
-    ),
+  const [repeated, once] = [long, single].map((scenes) => findPlot(scenes, 'Agents by strategy'));
+  expect(repeated.points.filter(({ size }) => size === 'node')).toHaveLength(300);
+  expect(once.points.filter(({ name }) => name === 'Defector')).toHaveLength(300);
+  expect(
+    listMarks(repeated, 'Defects')
+      .map(({ text }) => text)
+      .join(''),
+  ).toBe('5111111111');
+  expect([repeated, once].map((scene) => listMarks(scene, 'Retaliates').length)).toEqual([9, 0]);
+  expect(listLabels(repeated)).toEqual(expect.arrayContaining(['Defecting: 1.4', 'Cooperating: 3']));
+  expect(listLabels(once)).toEqual(
+    expect.arrayContaining(['Defector: 300', 'Defecting: 5', 'Cooperating: 3']),
   );
-  expect(earnings.map((bars) => bars.map(({ label, value }) => `${label} ${value}`))).toEqual([
-    ['Defector 1.4', 'Tit for tat 3'],
-    ['Defector 5', 'Tit for tat 3'],
-  ]);
 });
 
-it('marks the estimate that keeps independent learners from the risky game', () => {
-  const { points } = findPlot(watch('value-factorization', 2)(100), 'Choice of game');
-  expect(points.filter(({ style }) => style.isMissing)).toMatchObject([
-    { name: 'Risky', note: expect.stringMatching(/^expects only 4/) },
-  ]);
-  const outcomes = points.filter(({ name }) => name.startsWith('Pays'));
-  expect(outcomes.map(({ name, note }) => `${name} ${note}`)).toEqual([
-    'Pays 7 always',
-    'Pays ≤ 1 if one strays',
-    'Pays 8 together',
-  ]);
-  const places = points.filter(({ agent }) => agent !== undefined).map(({ at }) => at[0]);
-  expect(places).toHaveLength(16);
-  expect(total(places) / 16).toBeCloseTo(outcomes[0].at[0]);
+it('builds the risky estimate from one block for QMIX, a stack for VDN and two bars for IQL', () => {
+  const scenes = [0, 1, 2].map((run) => findPlot(watch('value-factorization', run)(100), 'Choice of game'));
+  const [joint, summed, separate] = scenes.map(({ points }) =>
+    points.filter(({ name, at }) => name.includes('expects') && at[0] > 0.5),
+  );
+  expect(joint).toHaveLength(1);
+  expect(summed[0].at[0]).toBe(summed[1].at[0]);
+  expect(separate[0].at[0]).toBeLessThan(separate[1].at[0]);
+  expect(separate[0].text).toMatch(/^4/);
+  expect(listLabels(scenes[2])).toEqual(['Safe: pays 7', 'Risky: 8 together']);
+  expect(listMarks(scenes[2], 'Undervalued').map(({ at }) => at[0] > 0.5)).toEqual([true, true]);
+  expect(listMarks(scenes[2], 'Pair that settles for less').filter(({ at }) => at[0] < 0.5)).toHaveLength(16);
 });
 
 it('draws as many agents on the best move as the metric counts', () => {
   const { points } = findPlot(watch('value-factorization', 0)(260), 'Choice of game');
-  const { length } = points.filter(({ style }) => style.label === 'Agent on the best move');
+  const { length } = points.filter(({ style }) => style.label === 'Pair on the best move');
   expect(length).toBeGreaterThan(0);
   expect((100 * length) / 16).toBe(
     experiment(findExample('value-factorization'))('environment.optimalPairs', { at: 260 }),
@@ -131,24 +134,27 @@ it('draws a box around quarantined agents, and counts the dishonest ones that st
 
 it('shows the mean of the updates moving to the poison, and their median staying with the honest ones', () => {
   const [median, mean] = [0, 1].map((run) => {
-    const {
-      points,
-      lines,
-      landmarks = [],
-    } = findPlot(watch('model-poisoning', run)(12), 'Pull of the poison');
-    const listPlaces = (colour: string): number[] =>
-      points.filter(({ style }) => style.colour === colour).map(({ at }) => at[0]);
-    const [honest, poisoned, course] = ['blue', 'wrong', 'ink'].map(listPlaces);
-    expect([honest.length, poisoned.length]).toEqual([9, 3]);
-    expect(landmarks.map(({ text }) => text)).toEqual(['Model', '3 poisoned', '9 honest', 'Healthy start']);
-    const healthy = lines.find(({ look }) => look === 'dashed');
-    expect(healthy?.positions[0][0]).toBeCloseTo(0, 1);
-    expect(lines.some(({ look }) => look === 'thick')).toBe(run === 1);
-    return { centre: total([...honest, ...poisoned]) / 12, course, weight: Number(points.at(-1)?.text) };
+    const scene = findPlot(watch('model-poisoning', run)(12), 'Pull of the poison');
+    const count = (kind: string): number =>
+      scene.points.filter(({ name }) => name === `Round 1: ${kind} update`).length;
+    expect(['honest', 'poisoned'].map(count)).toEqual([9, 3]);
+    expect(listLabels(scene)).toEqual(['Model', '3 poisoned', '9 honest']);
+    return scene.lines
+      .filter(({ look }) => look === 'thick')
+      .flatMap(({ positions }) => positions.map(([, weight]) => weight));
   });
-  expect(mean.course.at(-1)).toBeCloseTo(mean.centre, 10);
-  expect(mean.weight).toBeGreaterThan(9);
-  expect(median.weight).toBeLessThan(1);
+  const [start, , afterOneRound] = mean;
+  expect(afterOneRound).toBeCloseTo((9 * start + 3 * 10) / 12, 10);
+  expect(mean.at(-1)).toBeGreaterThan(9);
+  expect(median).toHaveLength(mean.length);
+  expect(Math.max(...median)).toBeLessThan(1);
+});
+
+it('thins out a long history of poisoning evenly', () => {
+  const { lines } = findPlot(watch('model-poisoning', 1)(100), 'Pull of the poison');
+  const rounds = [...new Set(lines[1].positions.map(([round]) => round))];
+  expect(rounds).toHaveLength(65);
+  expect(Math.max(...rounds.slice(1).map((round, index) => round - rounds[index]))).toBeLessThanOrEqual(3);
 });
 
 describe('the learned route', () => {
@@ -198,26 +204,17 @@ describe('the learned route', () => {
   });
 });
 
-it('shows the first sighting of a hunt of about the mean length, and a tile for each step', () => {
+it('shows the trails of a hunt of about the mean length, up to a capture by two', () => {
   const [talking, silent] = [0, 1].map((run) => findGrid(watch('predator-prey', run)(810), 'A typical hunt'));
-  const [short, long] = [talking, silent].map(({ steps, cells, cellKinds, places, width }) => {
-    const prey = cells.indexOf(cellKinds.indexOf('prey'));
-    const isBesidePrey = (cell: number): boolean =>
-      Math.abs((cell % width) - (prey % width)) <= 1 &&
-      Math.abs(Math.floor(cell / width) - Math.floor(prey / width)) <= 1;
-    expect(places.some(isBesidePrey)).toBe(true);
-    expect(steps?.title).toBe(`Hunt: ${steps?.styles.length} steps`);
-    return steps?.styles.length ?? NaN;
+  const [short, long] = [talking, silent].map(({ walks = [], titles, cells, cellKinds, places }) => {
+    expect(walks.map((walk) => walk.cells.at(-1))).toEqual([...places]);
+    expect(places.filter((cell) => cellKinds[cells[cell]] !== 'floor').length).toBeGreaterThanOrEqual(2);
+    const steps = walks[0].cells.length - 1;
+    expect(titles?.[0].text).toBe(`Caught together in ${steps} steps`);
+    return steps;
   });
   expect(long).toBeGreaterThan(2 * short);
-  const { arrows = [], places, agentStyles = [] } = talking;
-  expect(arrows.length).toBeGreaterThan(1);
-  expect(talking.titles?.[0].text).toBe(`A sighting: ${arrows.length} hunters are told`);
-  for (const { from, to } of arrows) expect([...places]).toEqual(expect.arrayContaining([from, to]));
-  expect(agentStyles.map((style) => style?.colour)).toEqual(['blue', 'blue', 'blue', 'blue']);
-  expect(silent.titles?.[0].text).toBe('A sighting: nobody is told');
-  expect(silent.arrows).toEqual([]);
-  expect(silent.agentStyles?.map((style) => style?.colour)).toContain('grey');
+  expect([talking, silent].map(({ walks }) => walks?.some(({ isTold }) => isTold))).toEqual([true, false]);
 });
 
 describe('the classes of federated clients', () => {

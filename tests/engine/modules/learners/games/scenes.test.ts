@@ -130,6 +130,24 @@ it('draws rising QMIX curves through the team values of game B, and its choice o
   expect(agents.map(({ style }) => style.colour)).toEqual(['blue', 'blue']);
 });
 
+it('names and ranks the two games by edited payoffs, even negative ones', () => {
+  const game = {
+    id: 'two-step-game',
+    safe: [
+      [-9, -4],
+      [-4, -9],
+    ],
+    risky: [[-2]],
+  };
+  const world = train(game, { id: 'vdn', alpha: 0.3, epsilon: 1 }, 2, 500);
+  const { points, landmarks } = readScenes(world, 0).find(
+    ({ label }) => label === 'Choice of game',
+  ) as PlotScene;
+  expect(landmarks?.map(({ text }) => text)).toEqual(['Risky: −4 at best', 'Safe: pays −2']);
+  expect(points.filter(({ style, at }) => style.colour === 'blue' && at[0] > 0.5)).toHaveLength(2);
+  expect(points.filter(({ at: [, y] }) => !(y >= 0 && y <= 1))).toEqual([]);
+});
+
 it.each(['vdn', 'qmix'])('does not open one pair’s %s values beside the mean of several', (id) => {
   const labels = mainScenes(train({ id: 'two-step-game' }, { id }, 4, 10)).map(({ label }) => label);
   expect(labels).toEqual(['True payoff', 'Learned']);

@@ -1,15 +1,15 @@
 /**
- * Records finished hunts (episodes) and draws a typical one: the moment of its first sighting, with the hunters that
- * are told, and a tile for each of its steps. Only recorded runs keep hunts.
+ * Records finished hunts (episodes) and draws a typical one: each hunter's trail up to the capture, and
+ * where a report ended its search. Only recorded runs keep hunts.
  */
-import type { GridSteps } from '../../../../contract/gridPaths.ts';
+import type { GridWalk } from '../../../../contract/gridPaths.ts';
 import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
 import { locatePrey } from './knowledge.ts';
-import { canSee, type PursuitRules } from './rules.ts';
+import { isInCaptureRange, type PursuitRules } from './rules.ts';
 import {
   BLIND,
   type Hunt,
-  type HuntStep,
+  type FinishedHunt,
   MAX_HUNTERS_DRAWN,
   type PursuitState,
   SEES,
@@ -20,88 +20,58 @@ import {
 const RECENT_STEPS = 1500;
 /** Only the end of a longer hunt is drawn. */
 const MAX_STEPS_DRAWN = 300;
-const CELL_KINDS = ['floor', 'prey', 'in sight'];
+const CELL_KINDS = ['floor', 'prey', 'within reach'];
 
 export const INFORMED: SceneStyle = { label: 'Informed hunter', colour: 'blue', glyph: '!' };
 export const SEARCHING: SceneStyle = { label: 'Searching hunter', colour: 'grey', glyph: '?' };
-export const SIGHTING: SceneStyle = { label: 'Sighting passed on', colour: 'pink' };
-
-const JOINT_STEP: SceneStyle = { label: 'Step with two or more informed', colour: 'blue' };
-const OTHER_STEP: SceneStyle = { label: 'Other step', colour: 'grey' };
+const CAPTOR: SceneStyle = { ...INFORMED, label: '', glyph: '✓' };
 
 /** Call it before the hunters move. */
 export function recordHuntStep(state: PursuitState, rules: PursuitRules): void {
   const { hunt } = state;
   const cells = [...state.cells.subarray(0, Math.min(state.hunters, MAX_HUNTERS_DRAWN))];
   const known = cells.map((_, hunter) => locatePrey(state, rules, hunter));
-  const seenCell = known.find(({ source }) => source === SEES)?.preyCell ?? -1;
   hunt.length += 1;
-  hunt.steps.push({ cells, knowledge: known.map(({ source }) => source), seenCell });
+  hunt.steps.push({ cells, knowledge: known.map(({ source }) => source) });
   if (hunt.steps.length > MAX_STEPS_DRAWN) hunt.steps.shift();
 }
 
-/** Call it after a capture. */
+/** Call it after a capture, before the hunters are placed anew. */
 export function finishHunt(state: PursuitState): void {
-  const { hunt, hunts } = state;
+  const { hunt, hunts, captureCell: preyCell } = state;
+  const [cells, captors] = [state.cells, state.captors].map((all) => [
+    ...all.subarray(0, Math.min(state.hunters, MAX_HUNTERS_DRAWN)),
+  ]);
   // Frozen, so that checkpoints share it.
-  hunts.push(Object.freeze(hunt));
+  hunts.push(Object.freeze({ ...hunt, preyCell, cells, captors }));
   while (hunts.length > 1 && countSteps(hunts) > RECENT_STEPS) hunts.shift();
   state.hunt = { length: 0, steps: [] };
 }
 
 const countSteps = (hunts: readonly Hunt[]): number => hunts.reduce((sum, { length }) => sum + length, 0);
 
-/** The first step with a sighting, or -1. The last one does not count, because a report takes a step to arrive. */
-const findSighting = ({ steps }: Hunt): number =>
-  steps.slice(0, -1).findIndex(({ seenCell }) => seenCell >= 0);
+/** The last step does not count, because a report takes a step to arrive. */
+const hasSighting = ({ steps }: Hunt): boolean =>
+  steps.slice(0, -1).some(({ knowledge }) => knowledge.includes(SEES));
 
 /** The latest of the hunts whose length is nearest to the mean, among those with a sighting if there are any. */
-function findTypicalHunt(hunts: readonly Hunt[]): Hunt | undefined {
+function findTypicalHunt(hunts: readonly FinishedHunt[]): FinishedHunt | undefined {
   const mean = countSteps(hunts) / hunts.length;
-  const sighted = hunts.filter((hunt) => findSighting(hunt) >= 0);
+  const sighted = hunts.filter(hasSighting);
   const candidates = sighted.length > 0 ? sighted : hunts;
   const gaps = candidates.map(({ length }) => Math.abs(length - mean));
   return candidates.at(gaps.lastIndexOf(Math.min(...gaps)));
 }
 
-function titleSighting(told: number): GridScene['titles'] {
-  if (told === 0) return [{ text: 'A sighting: nobody is told', colour: SEARCHING.colour }];
-  const hunters = told === 1 ? '1 hunter is' : `${told} hunters are`;
-  return [{ text: `A sighting: ${hunters} told`, colour: SIGHTING.colour }];
-}
-
-/** The hunters at a sighting, with an arrow to each that is told of it in this step or the next. */
-function describeSighting(rules: PursuitRules, step: HuntStep, next: HuntStep): Partial<GridScene> {
-  const { cells, knowledge, seenCell } = step;
-  const scoutCell = cells[knowledge.indexOf(SEES)];
-  const isTold = (hunter: number): boolean =>
-    knowledge[hunter] === TOLD || (knowledge[hunter] === BLIND && next.knowledge[hunter] === TOLD);
-  const toldCells = cells.filter((_, hunter) => isTold(hunter));
-  const kindOf = (cell: number): string => {
-    if (cell === seenCell) return 'prey';
-    return canSee(rules, scoutCell, cell) ? 'in sight' : 'floor';
-  };
-  return {
-    titles: titleSighting(toldCells.length),
-    cells: Uint8Array.from({ length: rules.size * rules.size }, (_, cell) =>
-      CELL_KINDS.indexOf(kindOf(cell)),
-    ),
-    places: Int32Array.from(cells),
-    agentStyles: knowledge.map((source, hunter) =>
-      source === SEES || isTold(hunter) ? INFORMED : SEARCHING,
-    ),
-    arrows: toldCells.map((to) => ({ from: scoutCell, to, style: SIGHTING })),
-  };
-}
-
-function describeSteps({ length, steps }: Hunt): GridSteps {
-  const countInformed = ({ knowledge }: HuntStep): number =>
-    knowledge.filter((source) => source !== BLIND).length;
-  return {
-    title: `Hunt: ${length} ${length === 1 ? 'step' : 'steps'}`,
-    styles: steps.map((step) => (countInformed(step) >= 2 ? JOINT_STEP : OTHER_STEP)),
-  };
-}
+const listWalks = ({ steps, cells }: FinishedHunt): GridWalk[] =>
+  cells.map((end, hunter) => {
+    const searchSteps = steps.findLastIndex(({ knowledge }) => knowledge[hunter] === BLIND) + 1;
+    return {
+      cells: [...steps.map((step) => step.cells[hunter]), end],
+      searchSteps,
+      isTold: steps.at(searchSteps)?.knowledge[hunter] === TOLD,
+    };
+  });
 
 export function huntScene({ hunts }: PursuitState, rules: PursuitRules): GridScene {
   const { size } = rules;
@@ -109,18 +79,33 @@ export function huntScene({ hunts }: PursuitState, rules: PursuitRules): GridSce
   const field: GridScene = {
     kind: 'grid',
     label: 'A typical hunt',
-    titles: [{ text: hunt ? 'No sighting in time to report' : 'No capture yet', colour: 'grey' }],
+    titles: [{ text: 'No capture yet', colour: 'grey' }],
     width: size,
     height: size,
     cells: new Uint8Array(size * size),
     cellKinds: CELL_KINDS,
-    styles: { 'in sight': { label: '', colour: 'blue', pale: true } },
+    styles: { 'within reach': { label: 'A capture needs two hunters here', colour: 'ochre', pale: true } },
     places: new Int32Array(),
     agentStyles: [],
     placeable: [],
-    steps: hunt ? describeSteps(hunt) : { title: '', styles: [] },
   };
-  const sighting = hunt ? findSighting(hunt) : -1;
-  if (!hunt || sighting < 0) return field;
-  return { ...field, ...describeSighting(rules, hunt.steps[sighting], hunt.steps[sighting + 1]) };
+  if (!hunt) return field;
+  const { length, preyCell, captors } = hunt;
+  const walks = listWalks(hunt);
+  const kindOf = (cell: number): string => {
+    if (cell === preyCell) return 'prey';
+    return isInCaptureRange(rules, cell, preyCell) ? 'within reach' : 'floor';
+  };
+  const event = rules.captors === 'two' ? 'Caught together' : 'Caught';
+  return {
+    ...field,
+    titles: [{ text: `${event} in ${length} ${length === 1 ? 'step' : 'steps'}`, colour: 'ink' }],
+    cells: field.cells.map((_, cell) => CELL_KINDS.indexOf(kindOf(cell))),
+    places: Int32Array.from(hunt.cells),
+    agentStyles: walks.map(({ searchSteps }, hunter) => {
+      if (captors[hunter]) return CAPTOR;
+      return searchSteps < hunt.steps.length ? INFORMED : SEARCHING;
+    }),
+    walks,
+  };
 }

@@ -26,8 +26,6 @@ export const latestStepIndex = (hunter: number): number => (hunter + 1) * HISTOR
 export interface HuntStep {
   cells: readonly number[];
   knowledge: readonly number[];
-  /** Where the first of them that saw a prey saw it, or -1. */
-  seenCell: number;
 }
 
 /** One episode, which hunts.ts records and draws. */
@@ -35,6 +33,13 @@ export interface Hunt {
   /** Its number of steps, of which `steps` holds the last. */
   length: number;
   steps: HuntStep[];
+}
+
+/** A hunt with its end: the cells of the prey and of the first hunters, and which of those caught it. */
+export interface FinishedHunt extends Hunt {
+  preyCell: number;
+  cells: readonly number[];
+  captors: readonly number[];
 }
 
 export interface PursuitState extends Returns {
@@ -53,7 +58,7 @@ export interface PursuitState extends Returns {
   stepsSinceCapture: number;
   /** For scenes, in recorded runs: the hunt in progress, and the latest finished ones. */
   hunt: Hunt;
-  hunts: Hunt[];
+  hunts: FinishedHunt[];
   /**
    * Numbers of steps, indexed by `BLIND`, `SEES` and `TOLD` and averaged over the hunters in `history`: in this
    * episode, and in completed ones.

@@ -59,16 +59,22 @@ function surveyPairs(host: Host, values: Values): Game[] {
       label,
       payoffs: listPayoffs(values, stage),
       estimates: JOINT_ACTIONS.map(() => 0),
-      players: JOINT_ACTIONS.map(() => []),
+      pairs: JOINT_ACTIONS.map(() => []),
+      ownValues: [0, 1].map(() => Array<number>(ACTIONS).fill(0)),
     }),
   );
   for (let first = 0; first < 2 * pairs; first += 2) {
-    for (const [game, { stage }] of GAMES.entries())
+    for (const [game, { stage }] of GAMES.entries()) {
       host.jointValues(first, first + 1, stage)?.values.forEach((value, joint) => {
         games[game].estimates[joint] += value / pairs;
       });
+      for (const [player, own] of games[game].ownValues.entries())
+        host.actionScores(first + player, stage)?.forEach((value, action) => {
+          own[action] += value / pairs;
+        });
+    }
     const [stage, row, column] = findGreedyOutcome(host, first);
-    games[stage - GAME_A].players[row * ACTIONS + column].push(first, first + 1);
+    games[stage - GAME_A].pairs[row * ACTIONS + column].push(first);
   }
   return games;
 }
@@ -81,8 +87,8 @@ export function payoffScenes(host: Host, values: Values): Scene[] {
   if (!method) return [truth];
   const [gameA, gameB] = surveyPairs(host, values);
   // Pairs may spread over equally good cells of one game, so the game is decided first.
-  const chosen = gameB.players.flat().length > gameA.players.flat().length ? gameB : gameA;
-  const counts = chosen.players.map(({ length }) => length);
+  const chosen = gameB.pairs.flat().length > gameA.pairs.flat().length ? gameB : gameA;
+  const counts = chosen.pairs.map(({ length }) => length);
   const chosenJoint = counts.indexOf(Math.max(...counts));
   const learned = createMatrix('Learned', (stage, joint) => {
     const game = stage === GAME_A ? gameA : gameB;

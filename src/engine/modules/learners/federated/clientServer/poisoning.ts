@@ -1,18 +1,10 @@
 /**
- * A picture of how far poisoned updates pull the global model. The horizontal axis is a model's mean weight.
- * From the top, the rows are the latest poisoned updates, the global model and the latest honest updates.
- * A line marks where the honest updates were before any poison. No learner reads the recorded rounds.
+ * A picture of how poisoned updates pull the global model, round by round. The model's mean weight is a line of steps.
+ * Some rounds have a pile of honest and a pile of poisoned updates. No learner reads the recorded rounds.
  */
 import { formatFixed } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
-import type {
-  PlotAxis,
-  PlotLine,
-  PlotPoint,
-  PlotPosition,
-  PlotScene,
-  SceneStyle,
-} from '../../../../contract/scene.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentModel } from '../shared/models.ts';
 import { isPoisoned } from './explanation.ts';
 import {
@@ -23,55 +15,41 @@ import {
   type UpdateGroup,
 } from './state.ts';
 
-const MAX_ROUNDS_SHOWN = 40;
-/** The size of the picture, in the same units on both axes, and the margin at each end of the weight axis. */
-const WIDTH = 21;
-const HEIGHT = 11.5;
-const INSET = 3.4;
-/** The heights of the global model's row and of the line's label. */
-const MODEL_ROOM = 2.8;
-const LABEL_ROOM = 1.4;
-/** From the model's centre, and from a pile's edge, to the middle of its label. */
-const MODEL_LABEL_OFFSET = 2.4;
-const PILE_LABEL_OFFSET = 2.9;
-/** An arrow ends this far from the model's centre, and its head is this long. */
-const ARROW_GAP = 1.4;
-const ARROW_HEAD = 0.6;
-/** The disc sizes to try, largest first. `pitch` is the distance between the centres of two discs. */
-const DISCS = [
-  { pitch: 1.5, perRow: 3 },
-  { pitch: 1.2, perRow: 5 },
-  { pitch: 0.85, perRow: 7 },
-  { pitch: 0.5, perRow: 13 },
-] as const;
-/** A disc's diameter, as a share of the pitch. */
-const DISC_SHARE = 0.92;
+/** A longer history is thinned out. */
+const MAX_ROUNDS_KEPT = 64;
+/** At most this many rounds have piles. */
+const COLUMNS = 6;
+/** The room for the labels after the last round, in columns. */
+const LABEL_COLUMNS = 1.7;
 /** A pile has at most this many discs. */
-const MAX_PILE = 90;
+const MAX_PILE = 49;
+/** As shares of the span of the weights: the height of a square pile, and that of a label. */
+const PILE_HEIGHT = 0.36;
+const LABEL_HEIGHT = 0.17;
+/** The gap between a pile and its weight, which keeps the model's line in view. */
+const CLEARANCE = 0.04;
 
 const HONEST: SceneStyle = { label: '', colour: 'blue' };
-const HEALTHY: SceneStyle = { label: '', colour: 'green' };
 const POISONED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
 const GLOBAL: SceneStyle = { label: '', colour: 'ink' };
 
-type Discs = (typeof DISCS)[number];
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
-/** The honest or the poisoned updates, from the height `bottom` upwards. */
-interface Pile {
-  group: UpdateGroup;
-  name: 'Honest' | 'Poisoned';
+/** The honest or the poisoned updates. Their piles grow away from each other, so that they never overlap. */
+interface Side {
+  key: 'honest' | 'poisoned';
   style: SceneStyle;
-  bottom: number;
+  /** 1 is upwards. */
+  direction: number;
 }
 
 interface Layout {
-  range: PlotAxis['range'];
-  /** The weight that one unit of the picture's width stands for. */
-  unit: number;
-  discs: Discs;
-  /** The height of the global model. */
-  modelY: number;
+  /** The rounds from one pile to the next. */
+  stride: number;
+  /** From the least to the greatest weight. */
+  span: number;
+  perRow: number;
+  range: PlotPosition;
 }
 
 const average = (numbers: Float64Array | number[]): number => {
@@ -99,142 +77,132 @@ export function recordPoisoning(
     poisoned: summarize(updates.filter(hasPoison)),
     global: average(agentModel(state, SERVER)),
   });
-  // The first round stays, because the others are measured against it.
-  if (state.poisonedRounds.length > MAX_ROUNDS_SHOWN) state.poisonedRounds.splice(1, 1);
+  if (state.poisonedRounds.length > MAX_ROUNDS_KEPT) dropDensest(state.poisonedRounds);
 }
 
-const pileHeight = ({ count }: UpdateGroup, { pitch, perRow }: Discs): number =>
-  Math.ceil(Math.min(count, MAX_PILE) / perRow) * pitch;
-
-/** Fits the axis to `weights`, and chooses the largest discs that fit. */
-function layOut({ honest, poisoned }: PoisonedRound, weights: readonly number[]): Layout {
-  const least = Math.min(...weights);
-  const most = Math.max(...weights);
-  const unit = (most - least || 1) / (WIDTH - 2 * INSET);
-  const spareHeight = (discs: Discs): number =>
-    HEIGHT - MODEL_ROOM - LABEL_ROOM - pileHeight(honest, discs) - pileHeight(poisoned, discs);
-  const discs = DISCS.find((candidate) => spareHeight(candidate) >= 0) ?? DISCS[DISCS.length - 1];
-  const left = least - INSET * unit;
-  const modelY = pileHeight(honest, discs) + (MODEL_ROOM + Math.max(0, spareHeight(discs))) / 2;
-  return { range: [left, left + WIDTH * unit], unit, discs, modelY };
+/** Drops the round whose neighbours are closest together, which is never the first or the last. */
+function dropDensest(rounds: PoisonedRound[]): void {
+  const gaps = rounds.slice(2).map(({ round }, index) => round - rounds[index].round);
+  rounds.splice(1 + gaps.lastIndexOf(Math.min(...gaps)), 1);
 }
+
+/** The distance from a pile's weight to the far edge of so many rows. */
+const measureRows = (rows: number, { span, perRow }: Pick<Layout, 'span' | 'perRow'>): number =>
+  span * (CLEARANCE + (PILE_HEIGHT * rows) / perRow);
 
 /** A disc for each update, in centred rows. */
-function pileUp({ group, name, style, bottom }: Pile, { discs, unit }: Layout): PlotPoint[] {
-  const { pitch, perRow } = discs;
-  const count = Math.min(group.count, MAX_PILE);
+function pileUp(round: PoisonedRound, { key, style, direction }: Side, layout: Layout): PlotPoint[] {
+  const { stride, span, perRow } = layout;
+  const { weight } = round[key];
+  const count = Number.isFinite(weight) ? Math.min(round[key].count, MAX_PILE) : 0;
+  const width = (0.8 * stride) / perRow;
   return Array.from({ length: count }, (_, index) => {
     const row = Math.floor(index / perRow);
-    const discsInRow = Math.min(perRow, count - row * perRow);
-    const across = (index % perRow) - (discsInRow - 1) / 2;
+    const across = (index % perRow) - (Math.min(perRow, count - row * perRow) - 1) / 2;
     return {
-      name: `${name} update`,
-      note: `mean weight ${formatFixed(group.weight, 1)}`,
-      at: [group.weight + across * pitch * unit, bottom + (row + 0.5) * pitch],
+      name: `Round ${round.round}: ${key} update`,
+      note: `mean weight ${formatFixed(weight, 1)}`,
+      at: [
+        round.round - 1 + stride / 2 + across * width,
+        weight + direction * measureRows(row + 0.5, layout),
+      ],
       style,
       size: 'node',
-      room: [DISC_SHARE * pitch * unit, DISC_SHARE * pitch],
+      room: [width, (span * PILE_HEIGHT) / perRow],
     };
   });
 }
 
-/** An arrow from the model's starting weight to its present one, or nothing if they are too close. */
-function arrowLines({ unit, modelY }: Layout, from: number, to: number): PlotLine[] {
-  if (Math.abs(to - from) < (ARROW_GAP + ARROW_HEAD) * unit) return [];
-  const forward = Math.sign(to - from) * unit;
-  const tip: PlotPosition = [to - ARROW_GAP * forward, modelY];
-  const barb = (rise: number): PlotPosition => [tip[0] - ARROW_HEAD * forward, modelY + rise * ARROW_HEAD];
+/** The model's weight as steps, over a tint that shows how far it has moved from `start`. */
+function drawCourse(rounds: readonly PoisonedRound[], start: number): PlotLine[] {
+  const positions: PlotPosition[] = [[rounds[0].round - 1, start]];
+  for (const [index, { round, global }] of rounds.entries())
+    positions.push([round, rounds[index - 1]?.global ?? start], [round, global]);
   return [
-    { positions: [[from, modelY], tip], style: GLOBAL, look: 'thick' },
-    { positions: [barb(1), tip, barb(-1)], style: GLOBAL, look: 'thick' },
+    { positions: [...positions, [rounds[rounds.length - 1].round, start]], style: POISONED, look: 'area' },
+    { positions, style: GLOBAL, look: 'thick' },
   ];
 }
 
-/** 1 if the middle of the axis is to the right of a weight, and otherwise −1. */
-const sideOfMiddle = ({ range: [left, right] }: Layout, weight: number): number =>
-  weight < (left + right) / 2 ? 1 : -1;
-
-/** The label beside a pile, on the side with more room. */
-function labelPile({ group, name, style, bottom }: Pile, layout: Layout): Landmark {
-  const { discs, unit } = layout;
-  const offset = (Math.min(group.count, discs.perRow) * discs.pitch) / 2 + PILE_LABEL_OFFSET;
-  const x = group.weight + sideOfMiddle(layout, group.weight) * offset * unit;
-  return {
-    at: [x, bottom + pileHeight(group, discs) / 2],
-    text: `${group.count} ${name.toLowerCase()}`,
-    colour: style.colour,
-    isLarge: true,
-  };
+function layOut(rounds: readonly PoisonedRound[], sides: readonly Side[], attack: number): Layout {
+  // The mean weight of an empty group is NaN.
+  const weights = rounds
+    .flatMap(({ honest, poisoned, global }) => [honest.weight, poisoned.weight, global])
+    .filter(Number.isFinite);
+  const least = Math.min(attack, ...weights);
+  const span = Math.max(1, Math.max(attack, ...weights) - least);
+  const counts = sides.map(({ key }) =>
+    Math.min(MAX_PILE, Math.max(...rounds.map((round) => round[key].count))),
+  );
+  const perRow = Math.max(3, Math.ceil(Math.sqrt(Math.max(...counts))));
+  const edges = sides.map(({ direction }, side) => {
+    const height = measureRows(Math.ceil(counts[side] / perRow), { span, perRow });
+    const margin = Math.max(span * LABEL_HEIGHT, height) + span * CLEARANCE;
+    return direction > 0 ? least + span + margin : least - margin;
+  });
+  const stride = Math.ceil((rounds[rounds.length - 1].round - rounds[0].round + 1) / COLUMNS);
+  return { stride, span, perRow, range: [Math.min(...edges), Math.max(...edges)] };
 }
 
-/** The label goes ahead of the arrow. If the model has hardly moved, it goes away from the middle. */
-function labelModel(layout: Layout, start: number, global: number): Landmark {
-  const { unit, modelY } = layout;
-  const side = Math.abs(global - start) > unit ? Math.sign(global - start) : -sideOfMiddle(layout, global);
-  return { at: [global + side * MODEL_LABEL_OFFSET * unit, modelY], text: 'Model', colour: GLOBAL.colour };
+/** The labels follow the latest round, on either side of the model's. */
+function labelLatest(latest: PoisonedRound, sides: readonly Side[], { stride, span }: Layout): Landmark[] {
+  const x = latest.round + 0.55 * LABEL_COLUMNS * stride;
+  const labels = sides
+    .filter(({ key }) => Number.isFinite(latest[key].weight))
+    .map(({ key, style, direction }): Landmark => {
+      const { count, weight } = latest[key];
+      const distance = Math.max(
+        span * LABEL_HEIGHT,
+        direction * (weight - latest.global) + (span * LABEL_HEIGHT) / 2,
+      );
+      return {
+        at: [x, latest.global + direction * distance],
+        text: `${count} ${key}`,
+        colour: style.colour,
+        isLarge: true,
+      };
+    });
+  return [{ at: [x, latest.global], text: 'Model', colour: GLOBAL.colour, isLarge: true }, ...labels];
 }
-
-const drawHealthyLine = (weight: number): PlotLine => ({
-  positions: [
-    [weight, 0],
-    [weight, HEIGHT - LABEL_ROOM],
-  ],
-  style: HEALTHY,
-  look: 'dashed',
-});
-
-const labelHealthyLine = (weight: number): Landmark => ({
-  at: [weight, HEIGHT - LABEL_ROOM / 2],
-  text: 'Healthy start',
-  colour: HEALTHY.colour,
-  isLarge: true,
-});
 
 /** `attack` is the value of every weight in a poisoned update. */
 export function poisoningScene({ poisonedRounds }: ClientServerState, attack: number): PlotScene {
   const scene: PlotScene = {
     kind: 'plot',
     label: 'Pull of the poison',
-    caption: 'the latest updates and the global model',
+    caption: 'the updates and the global model',
     isLabelled: true,
-    x: { label: 'Mean weight', range: [0, 1] },
-    y: { range: [0, HEIGHT] },
-    aspect: WIDTH / HEIGHT,
+    x: { label: 'Round', range: [0, COLUMNS + LABEL_COLUMNS], isInteger: true },
+    y: { label: 'Weight', range: [0, 1] },
     lines: [],
     points: [],
   };
   const rounds = poisonedRounds.filter(({ global }) => Number.isFinite(global));
   const latest = rounds.at(-1);
   if (!latest) return scene;
-  const { honest, poisoned, global } = latest;
-  // Only the honest updates of round 1 are sure to come from a model without poison.
-  const [oldest] = rounds;
-  const hasHealthyStart = oldest.round === 1 && Number.isFinite(oldest.honest.weight);
-  const start = hasHealthyStart ? oldest.honest.weight : oldest.global;
-  const weights = [0, attack, honest.weight, poisoned.weight, start, ...rounds.map((round) => round.global)];
-  const layout = layOut(latest, weights.filter(Number.isFinite));
-  const bothPiles: Pile[] = [
-    { group: poisoned, name: 'Poisoned', style: POISONED, bottom: layout.modelY + MODEL_ROOM / 2 },
-    { group: honest, name: 'Honest', style: HONEST, bottom: 0 },
+  const [first] = rounds;
+  const sides: Side[] = [
+    { key: 'poisoned', style: POISONED, direction: attack < 0 ? -1 : 1 },
+    { key: 'honest', style: HONEST, direction: attack < 0 ? 1 : -1 },
   ];
-  // The mean weight of an empty group is NaN.
-  const piles = bothPiles.filter(({ group }) => Number.isFinite(group.weight));
-  const model: PlotPoint = {
-    name: 'Global model',
-    at: [global, layout.modelY],
-    style: GLOBAL,
-    text: formatFixed(global, 1),
-    size: 'node',
-  };
+  const layout = layOut(rounds, sides, attack);
+  const { stride, range } = layout;
+  // A pile begins where its round does, and must end before the next pile and the present.
+  const piled = [first];
+  for (const next of rounds)
+    if (next.round >= piled[piled.length - 1].round + stride && next.round - 1 + stride <= latest.round)
+      piled.push(next);
+  const left = first.round - 1;
+  const width = (COLUMNS + LABEL_COLUMNS) * stride;
   return {
     ...scene,
-    x: { ...scene.x, range: layout.range },
-    lines: [...(hasHealthyStart ? [drawHealthyLine(start)] : []), ...arrowLines(layout, start, global)],
-    points: [...piles.flatMap((pile) => pileUp(pile, layout)), model],
-    landmarks: [
-      labelModel(layout, start, global),
-      ...piles.map((pile) => labelPile(pile, layout)),
-      ...(hasHealthyStart ? [labelHealthyLine(start)] : []),
+    x: { ...scene.x, range: [left, left + width] },
+    y: { ...scene.y, range },
+    lines: drawCourse(rounds, Number.isFinite(first.honest.weight) ? first.honest.weight : first.global),
+    points: [
+      ...piled.flatMap((round) => sides.flatMap((side) => pileUp(round, side, layout))),
+      { name: 'Global model', at: [latest.round, latest.global], style: GLOBAL },
     ],
+    landmarks: labelLatest(latest, sides, layout),
   };
 }

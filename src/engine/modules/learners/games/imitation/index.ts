@@ -15,7 +15,7 @@ import { defineRlLearner } from '../../shared/rlLearner.ts';
 import type { RlState } from '../../shared/state.ts';
 import { imitationMetrics, imitationScaling } from './metrics.ts';
 import { imitationScenes, observeMatch, recordMatches } from './scenes.ts';
-import { createMatchRecord, type ImitationMemory, type MatchRecord } from './state.ts';
+import { createMatchRecord, type ImitationMemory, type MatchRecord, meanPoints } from './state.ts';
 import {
   assignStrategies,
   chooseMove,
@@ -62,8 +62,6 @@ const RULES = {
     action: 'Perhaps copy its strategy: the larger its lead, the likelier.',
   },
 } satisfies RlRules;
-
-const meanPoints = ({ points, rounds }: MatchRecord): number => points / rounds;
 
 /** The recorded moves are left in place, because the next match overwrites them. */
 function clearMatch(match: MatchRecord): void {
@@ -189,7 +187,7 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
   },
   update(memory, context, agent, { action, reward, done }) {
     const match = memory.matches[agent];
-    observeMatch(memory, context, agent)?.moved(match.rounds, action);
+    observeMatch(memory, context, agent)?.moved(match.rounds, action, reward);
     match.rounds += 1;
     match.points += reward;
     memory.hasFinished[agent] = Number(done);

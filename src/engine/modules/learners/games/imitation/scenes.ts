@@ -5,17 +5,11 @@
 import { formatRounded } from '../../../../contract/format.ts';
 import { NO_AGENT } from '../../../../contract/host.ts';
 import type { Play } from '../../../../contract/play.ts';
-import type {
-  BarsScene,
-  MatrixRow,
-  MatrixScene,
-  PlotScene,
-  Scene,
-  SceneStyle,
-} from '../../../../contract/scene.ts';
+import type { MatrixRow, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import type { Context } from '../../shared/algorithm.ts';
 import { defineObserver } from '../../shared/latestUpdate.ts';
 import { numberCell, textCell, workingsScene } from '../../shared/workings.ts';
+import { populationScene } from './populationScene.ts';
 import type { ImitationMemory, MatchRecord } from './state.ts';
 import { COOPERATE, DEFECT, DEFECTOR, STRATEGIES } from './strategies.ts';
 
@@ -31,8 +25,10 @@ const MOVE_STYLES: readonly SceneStyle[] = [
 /** Records the first moves of every agent's current match. */
 export const observeMatch = defineObserver(
   ({ matches }: ImitationMemory, _context: Context<unknown>, agent) => ({
-    moved(round: number, move: number): void {
-      if (round < MAX_ROUNDS_SHOWN) matches[agent].moves[round] = move;
+    moved(round: number, move: number, payoff: number): void {
+      if (round >= MAX_ROUNDS_SHOWN) return;
+      matches[agent].moves[round] = move;
+      matches[agent].payoffs[round] = payoff;
     },
   }),
   // The number of agents to record.
@@ -48,6 +44,7 @@ const pairingKey = (own: number, other: number): number => own * STRATEGIES.leng
 const copyMatch = (match: MatchRecord): MatchRecord => ({
   ...match,
   moves: match.moves.slice(0, match.rounds),
+  payoffs: match.payoffs.slice(0, match.rounds),
 });
 
 /** Copies the last finished match of each pairing of strategies. */
@@ -124,48 +121,6 @@ function describeExploitation({ latestMatches }: ImitationMemory, [own, other]: 
   return `${STRATEGIES[own].label.toLowerCase()} is exploited in ${exploited.length} of ${rounds}`;
 }
 
-/** What a defector and the `featured` strategy earned in their latest matches against that strategy. */
-function earningsScene({ latestMatches }: ImitationMemory, featured: number): BarsScene {
-  const players = featured === DEFECTOR ? [DEFECTOR] : [DEFECTOR, featured];
-  return {
-    kind: 'bars',
-    label: 'Points per round',
-    caption: `against ${STRATEGIES[featured].label.toLowerCase()}`,
-    main: true,
-    isFooter: true,
-    bars: players.map((strategy) => {
-      const { label, colour } = STRATEGIES[strategy];
-      const [match] = latestMatches.get(pairingKey(strategy, featured)) ?? [];
-      return { label, colour, value: match ? match.points / match.rounds : Number.NaN };
-    }),
-  };
-}
-
-/** One stack of agents for each strategy. `used` lists the strategies that some agent began with. */
-function populationScene({ strategy: strategies }: ImitationMemory, used: readonly number[]): PlotScene {
-  const stacks = used.map((strategy) => {
-    const { label, colour } = STRATEGIES[strategy];
-    const count = strategies.filter((own) => own === strategy).length;
-    return {
-      label: `${label}: ${count}`,
-      colour,
-      groups: [{ style: { label: '', colour }, count }],
-    };
-  });
-  return {
-    kind: 'plot',
-    label: 'Agents by strategy',
-    caption: 'they copy higher earners',
-    main: true,
-    isLabelled: true,
-    x: { range: [0, used.length] },
-    y: { range: [0, strategies.length] },
-    lines: [],
-    points: [],
-    stacks,
-  };
-}
-
 function copyingScene({ results }: ImitationMemory, used: readonly number[]): MatrixScene {
   const shown = results.length > 0 ? used.map((strategy) => results[strategy]) : [];
   return workingsScene({
@@ -189,8 +144,11 @@ export function imitationScenes(memory: ImitationMemory): Scene[] {
   const featured = used[used.length - 1];
   const againstDefector = used.filter((own) => own !== DEFECTOR).map((own): Pairing => [own, DEFECTOR]);
   return [
-    populationScene(memory, used),
-    earningsScene(memory, featured),
+    populationScene(memory.strategy, {
+      featured,
+      againstDefector: memory.latestMatches.get(pairingKey(DEFECTOR, featured)),
+      againstItself: memory.latestMatches.get(pairingKey(featured, featured))?.[0],
+    }),
     {
       ...matchesScene(memory, [...againstDefector, [featured, featured]]),
       caption: describeExploitation(memory, [featured, DEFECTOR]),

@@ -4,8 +4,9 @@
  */
 /** One player's part in a match. */
 export interface MatchRecord {
-  /** Its first moves, in recorded runs. Entries from `rounds` on belong to an earlier match. */
+  /** Its first moves and their payoffs, in recorded runs. Entries from `rounds` on belong to an earlier match. */
   moves: number[];
+  payoffs: number[];
   rounds: number;
   points: number;
 }
@@ -40,4 +41,6 @@ export interface ImitationMemory {
   mutualPoints: number;
 }
 
-export const createMatchRecord = (): MatchRecord => ({ moves: [], rounds: 0, points: 0 });
+export const meanPoints = ({ points, rounds }: MatchRecord): number => points / rounds;
+
+export const createMatchRecord = (): MatchRecord => ({ moves: [], payoffs: [], rounds: 0, points: 0 });
