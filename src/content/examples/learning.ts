@@ -245,7 +245,7 @@ export const learningExamples: Example[] = defineExamples([
       faults: [{ id: 'byzantine', liars: 3, who: 'last', behaviour: 'lying' }],
     },
     runNotes: {
-      'Median of the updates': 'The middle value ignores the poison',
+      'Median of the updates': 'The middle value follows the majority',
       'Mean of the updates': 'The poison drags the average along',
     },
     label: 'Median of the updates',

@@ -123,6 +123,21 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
   await expect(playground.title).toHaveText('Lessons');
 });
 
+test('a phone shows the whole legend of compared scenes', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await playground.openExample('fedavg');
+  await expect(page.getByRole('figure', { name: / against / })).toBeVisible();
+  await expect(page.locator('.playground-legend').getByText('Not picked yet')).toBeInViewport(whole);
+});
+
+test('a curve against steps marks the step that the runs have reached', async ({ playground, page }) => {
+  await playground.openExample('bandit-strategies');
+  await playground.seek(1);
+  await expect(
+    page.getByRole('figure', { name: / against Step limit/ }).getByText(/^1,(199|20[01])$/),
+  ).toBeVisible();
+});
+
 test('a phone shows the figures of all runs together with a chart', async ({ playground, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await playground.openExample('bandit-strategies');

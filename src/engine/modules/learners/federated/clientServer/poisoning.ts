@@ -86,6 +86,11 @@ function dropDensest(rounds: PoisonedRound[]): void {
   rounds.splice(1 + gaps.lastIndexOf(Math.min(...gaps)), 1);
 }
 
+const listSides = (poison: number): Side[] => [
+  { key: 'poisoned', style: POISONED, direction: poison < 0 ? -1 : 1 },
+  { key: 'honest', style: HONEST, direction: poison < 0 ? 1 : -1 },
+];
+
 /** The distance from a pile's weight to the far edge of so many rows. */
 const measureRows = (rows: number, { span, perRow }: Pick<Layout, 'span' | 'perRow'>): number =>
   span * (CLEARANCE + (PILE_HEIGHT * rows) / perRow);
@@ -181,10 +186,7 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
   const latest = rounds.at(-1);
   if (!latest) return scene;
   const [first] = rounds;
-  const sides: Side[] = [
-    { key: 'poisoned', style: POISONED, direction: attack < 0 ? -1 : 1 },
-    { key: 'honest', style: HONEST, direction: attack < 0 ? 1 : -1 },
-  ];
+  const sides = listSides(attack);
   const layout = layOut(rounds, sides, attack);
   const { stride, range } = layout;
   // A pile begins where its round does, and must end before the next pile and the present.
@@ -200,7 +202,11 @@ export function poisoningScene({ poisonedRounds }: ClientServerState, attack: nu
     y: { ...scene.y, range },
     lines: drawCourse(rounds, Number.isFinite(first.honest.weight) ? first.honest.weight : first.global),
     points: [
-      ...piled.flatMap((round) => sides.flatMap((side) => pileUp(round, side, layout))),
+      ...piled.flatMap((round) =>
+        listSides(round.poisoned.count > 0 ? round.poisoned.weight : attack).flatMap((side) =>
+          pileUp(round, side, layout),
+        ),
+      ),
       { name: 'Global model', at: [latest.round, latest.global], style: GLOBAL },
     ],
     landmarks: labelLatest(latest, sides, layout),
