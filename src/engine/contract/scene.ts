@@ -264,6 +264,8 @@ export interface Schedule {
   bars: readonly { lane: number; from: number; to: number; style: SceneStyle; text?: string }[];
   /** If given, even if empty, the bars are lower to leave room for the arrows. */
   flights?: readonly ScheduleFlight[];
+  /** The way of one job through the lanes, as its wait before each of its bars. The longest has its text written. */
+  route?: readonly { lane: number; from: number; to: number; text: string }[];
   /** When the schedule was completed. Compared runs also show one another's finish lines. */
   finish?: number;
 }

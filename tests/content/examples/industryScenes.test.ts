@@ -137,8 +137,10 @@ describe('industry scenes', () => {
   });
 
   it('marks the operations that hold up the longest job, which fill its waits', () => {
-    const [{ bars }] = open('manufacturing').sceneAt('schedule', 6000).schedules;
-    const waits = bars.filter(({ text, from, to }) => text === 'waits' && to - from > 30);
+    const [{ bars, route = [] }] = open('manufacturing').sceneAt('schedule', 6000).schedules;
+    const own = bars.filter(({ text }) => text === 'Job 2');
+    expect(route.map(({ lane, to }) => [lane, to])).toEqual(own.map(({ lane, from }) => [lane, from]));
+    const waits = route.filter(({ from, to }) => to - from > 30);
     const ahead = bars.filter(({ style }) => style.label === 'Holds up job 2');
     expect(waits).toHaveLength(2);
     expect(ahead.map(({ lane }) => lane).toSorted()).toEqual([1, 1, 1, 4, 4, 4, 4, 4]);

@@ -2,7 +2,7 @@
  * Draws the Gantt charts of a schedule scene. Each has a lane of bars for each resource, and may have flights:
  * arrows for messages, between two lanes or under one.
  */
-import { max, sort, sum } from 'd3';
+import { greatest, max, pairs, sort, sum } from 'd3';
 import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
@@ -116,6 +116,27 @@ function drawBriefFailures(painter: ScenePainter, lanes: Lanes, schedule: Schedu
   }
 }
 
+/** Joins one job's bars: it steps to the next lane as soon as it is ready, and runs level there while it waits. */
+function drawRoute(surface: Surface, palette: Palette, lanes: Lanes, { route = [] }: Schedule): void {
+  const [colour, waitColour] = [hueColours.blue, hueColours.wrong].map((hue) => resolveColour(palette, hue));
+  const width = clamp(lanes.laneHeight / 12, 1, 3);
+  const stops = route.map(({ lane, from, to, text }) => ({
+    left: lanes.scale(from),
+    right: lanes.scale(to),
+    y: lanes.rows.get(lane) ?? 0,
+    text,
+  }));
+  for (const [before, { left, y }] of pairs(stops))
+    surface.path({ stroke: colour, width }, (path) => segment(path, left, before.y, left, y));
+  for (const { left, right, y } of stops.filter((stop) => stop.right - stop.left >= 1))
+    surface.path({ fill: waitColour }, (path) => path.rect(left, y - 1.5 * width, right - left, 3 * width));
+  const longest = greatest(stops, ({ left, right }) => right - left);
+  const font = { ...FLIGHT_FONT, fill: waitColour, halo: palette.paper, anchor: 'middle' } as const;
+  if (!longest || textWidth(longest.text, font) > longest.right - longest.left) return;
+  const top = longest.y - (BAR_SHARE.plain * lanes.laneHeight) / 2;
+  surface.text(longest.text, (longest.left + longest.right) / 2, top - 0.6 * font.size, font);
+}
+
 function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule: Schedule): void {
   const colour = resolveColour(palette, hueColours.pink);
   const barHeight = measureBarHeight(schedule, lanes);
@@ -227,6 +248,7 @@ function drawSchedules(
     const lanes = { ...range, ...ticks, rect, plot, laneHeight, rows };
     drawLaneNames(surface, palette, lanes, schedule);
     areas.push(drawBars(surface, painter, palette, lanes, schedule));
+    drawRoute(surface, palette, lanes, schedule);
     drawBriefFailures(painter, lanes, schedule);
     if (showsFlights(schedule, lanes)) drawFlights(surface, palette, lanes, schedule);
     const heading = schedules.length > 1 ? schedule.label : '';

@@ -27,7 +27,6 @@ const MAX_BARS = 3000;
 /** Dispatching rules typically finish within this multiple of the longest job's or busiest machine's work. */
 const HORIZON_FACTOR = 1.5;
 const OTHER: SceneStyle = { label: 'Other jobs', colour: 'grey', pale: true };
-const WAITING: SceneStyle = { label: '', colour: 'grey' };
 const TO_DO: SceneStyle = { label: 'Other jobs', colour: 'grey' };
 const DONE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const BREAKDOWN: SceneStyle = { label: 'Breakdown', colour: 'wrong', glyph: '×' };
@@ -47,22 +46,6 @@ function findLongestJob({ shop }: JobShopState): number {
   return work.reduce((longest, amount, job) => (amount > work[longest] ? job : longest), 0);
 }
 
-/** One job's operations in a lane of their own, with the waits between them. An unfinished job waits until `openUntil`. */
-function traceJob(operations: readonly Bar[], lane: number, openUntil: number | undefined): Bar[] {
-  const bars: Bar[] = [];
-  let readyAt = 0;
-  const waitUntil = (to: number): void => {
-    if (to > readyAt) bars.push({ lane, from: readyAt, to, style: WAITING, text: 'waits' });
-  };
-  for (const operation of operations) {
-    waitUntil(operation.from);
-    bars.push({ ...operation, lane, text: undefined });
-    readyAt = operation.to;
-  }
-  if (openUntil !== undefined) waitUntil(openUntil);
-  return bars;
-}
-
 const styleLongest = (job: number): SceneStyle => ({ label: `Job ${job + 1}, the longest`, colour: 'blue' });
 
 /** When a job waited for each machine: before each operation that it has started, and until `now` for the next. */
@@ -74,7 +57,8 @@ function listWaits(state: JobShopState, job: number, started: readonly Operation
     to: from,
   }));
   const next = state.shop.jobs[job].at(state.progress[job]);
-  if (next) waits.push({ machine: next.machine, from: started.at(-1)?.to ?? 0, to: now });
+  if (next && !state.currentJob.includes(job))
+    waits.push({ machine: next.machine, from: started.at(-1)?.to ?? 0, to: now });
   return waits;
 }
 
@@ -137,14 +121,14 @@ function listBreakdownBars(state: JobShopState, host: Host, end: number): Bar[] 
   return bars;
 }
 
-/** A Gantt chart with a lane for each machine, and one more for the longest job. */
+/** A Gantt chart with a lane for each machine, and the longest job's route through them. */
 function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: Values): ScheduleScene {
   const { shop } = state;
   const longestJob = findLongestJob(state);
   const operations = listOperations(state, host.now);
   const ofLongestJob = operations.filter(({ job }) => job === longestJob);
   const waits = listWaits(state, longestJob, ofLongestJob, host.now);
-  const blocking: SceneStyle = { label: `Holds up job ${longestJob + 1}`, colour: 'wrong' };
+  const blocking: SceneStyle = { label: `Holds up job ${longestJob + 1}`, colour: 'wrong', pale: true };
   function toBar(operation: Operation): Bar {
     const { machine: lane, job, from, to } = operation;
     if (job === longestJob) return { lane, from, to, style: styleLongest(job), text: `Job ${job + 1}` };
@@ -154,21 +138,17 @@ function scheduleScene(state: JobShopState, host: Host, { rule, unitSeconds }: V
     name: `Machine ${machine + 1}`,
     agent: machineAgent(host, machine),
   }));
-  const isLongestDone = state.progress[longestJob] === shop.jobs[longestJob].length;
-  const longestJobBars = traceJob(
-    ofLongestJob.map(toBar),
-    lanes.length,
-    isLongestDone ? undefined : host.now,
-  );
   const finish = state.jobsDone === shop.jobs.length ? state.finishedAt : undefined;
   const schedule = {
     label: 'Machines',
-    lanes: [...lanes, { name: `Job ${longestJob + 1}`, isSummary: true }],
-    bars: [
-      ...operations.slice(-MAX_BARS).map(toBar),
-      ...listBreakdownBars(state, host, finish ?? host.now),
-      ...longestJobBars,
-    ],
+    lanes,
+    bars: [...operations.slice(-MAX_BARS).map(toBar), ...listBreakdownBars(state, host, finish ?? host.now)],
+    route: waits.map(({ machine: lane, from, to }) => ({
+      lane,
+      from,
+      to,
+      text: `waits ${formatWork(to - from)}`,
+    })),
     finish,
   };
   return {
