@@ -3,17 +3,18 @@
  * drawn as a bar of its time. Critical means on the critical path, and `waitsAs` is the state in whose style a copy's
  * waiting time is drawn.
  */
-import { rollups } from 'd3';
+import { maxIndex, rollups } from 'd3';
 import {
   type CopyState,
   copyStyles,
+  type PicturedCopy,
   type PicturedNode,
 } from '../../../../../engine/contract/workflowPicture.ts';
 import { formatQuantity } from '../../../../common/format.ts';
 import { writeWithin } from '../../../drawing/draw/labels.ts';
 import type { Palette } from '../../../drawing/draw/palette.ts';
 import { roundedRect } from '../../../drawing/draw/shapes.ts';
-import { clamp, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
+import { clamp, overlaps, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
 import type { ScenePainter } from '../scenePainter.ts';
 import { BOX_PADDING, HEADER_HEIGHT, NOTE_HEIGHT } from './geometry.ts';
 import { fitName, NAME_MARGIN } from './names.ts';
@@ -27,7 +28,13 @@ const MIN_WRAPPED_HEIGHT = 36;
 const WRAPPED_HEADER_HEIGHT = 28;
 const MIN_TEXT_HEIGHT = 9;
 const LOW_NAME_SIZE = 11;
-const WAIT_TEXT_SIZE = 13;
+/** In a cell at least this high, a copy is a disc followed by a slimmer bar. */
+const MIN_LANE_HEIGHT = 18;
+const MIN_LANE_ASPECT = 4.5;
+const LANE_BAR_SHARE = 0.58;
+const LANE_RADIUS_SHARE = 0.44;
+/** A box that is at most this much wider than high can be drawn as a disc. */
+const MAX_DISC_ASPECT = 1.15;
 const WAITING: readonly CopyState[] = ['queued', 'rejected', 'retryWait'];
 
 /** Fills a rectangle with equal cells, column by column. */
@@ -46,6 +53,23 @@ function stack(count: number, rect: Rect): Rect[] {
   }));
 }
 
+const formatSeconds = (seconds: number): string => formatQuantity(Number(seconds.toPrecision(2)), 's');
+
+const styleOf = ({ state, isCritical }: PicturedCopy) => copyStyles[isCritical ? 'critical' : state];
+
+/** Behind a limit, the last copy to end need not be slow. */
+const hasStraggler = (copies: readonly PicturedCopy[]): boolean =>
+  copies.some(({ idleShare }) => idleShare) && !copies.some(({ waitShare }) => waitShare);
+
+const measureLane = ({ width, height }: Rect): number => Math.min(height, width / MIN_LANE_ASPECT);
+
+/** The bar of a lane, to the right of its disc. */
+function trackOf(cell: Rect): Rect {
+  const size = measureLane(cell);
+  const height = Math.min(size, LANE_BAR_SHARE * cell.height);
+  return { x: cell.x + size, y: cell.y + (cell.height - height) / 2, width: cell.width - size, height };
+}
+
 /** Returns the cell of each copy. */
 function drawCopies(
   surface: Surface,
@@ -56,31 +80,63 @@ function drawCopies(
   waitsAs: CopyState,
 ): Rect[] {
   const cells = stack(copies.length, rect);
+  const hasLanes = cells.length > 1 && measureLane(cells[0]) >= MIN_LANE_HEIGHT;
+  const bars = hasLanes ? cells.map(trackOf) : cells;
   surface.path({ stroke: palette.grid }, (path) => {
-    for (const cell of cells) roundedRect(path, cell, Math.min(4, cell.height / 6));
+    for (const bar of bars) roundedRect(path, bar, Math.min(4, bar.height / 6));
   });
-  // Behind a limit, the last copy to end need not be slow.
-  const hasStraggler =
-    copies.some(({ idleShare }) => idleShare) && !copies.some(({ waitShare }) => waitShare);
+  const showsWaits = hasStraggler(copies);
+  const fastest = maxIndex(copies, ({ idleShare }) => idleShare);
   for (const [i, copy] of copies.entries()) {
     const { state, progress = 1, isCritical, waitShare = 0, idleShare = 0, seconds } = copy;
+    const { x, y, width, height } = bars[i];
+    const radius = LANE_RADIUS_SHARE * measureLane(cells[i]);
+    if (hasLanes) painter.drawDisc({ x: rect.x + radius, y: y + height / 2 }, radius, styleOf(copy));
     if (state === 'idle') continue;
-    const { x, width, height } = cells[i];
     const slice = (from: number, share: number): Rect => ({
-      ...cells[i],
+      ...bars[i],
       x: x + from * width,
       width: Math.max(1, share * width),
     });
     // A waiting copy gets a short stub, because a full bar would look finished.
     const end = WAITING.includes(state) ? Math.min(height / width, 0.5) : progress;
     if (waitShare > 0) painter.drawTile(slice(0, waitShare), copyStyles[waitsAs]);
-    if (hasStraggler && idleShare > 0)
-      painter.drawTile(slice(end, idleShare), copyStyles.early, 'waits', WAIT_TEXT_SIZE);
-    const time = isCritical && seconds ? formatQuantity(Number(seconds.toPrecision(2)), 's') : undefined;
-    const text = time && hasStraggler ? `slowest: ${time}` : time;
-    painter.drawTile(slice(waitShare, end - waitShare), copyStyles[isCritical ? 'critical' : state], text);
+    if (showsWaits && idleShare > 0)
+      painter.drawTile(slice(end, idleShare), copyStyles.early, i === fastest ? 'waits' : '');
+    const time = isCritical && seconds ? formatSeconds(seconds) : undefined;
+    const text = time && showsWaits ? `slowest: ${time}` : time;
+    painter.drawTile(slice(waitShare, end - waitShare), styleOf(copy), text);
   }
   return cells;
+}
+
+/** Whether a node is a single plain call in a nearly square box, with free room above it for its name. */
+export function fitsDisc(node: PicturedNode, box: Rect, boxes: readonly Rect[], top: number): boolean {
+  const header = { ...box, y: box.y - HEADER_HEIGHT, height: HEADER_HEIGHT - 1 };
+  const isPlain = node.copies.length === 1 && !node.isAssumed && !node.isInstant;
+  const hasRoom = header.y >= top && !boxes.some((other) => overlaps(header, other));
+  return (
+    isPlain &&
+    hasRoom &&
+    box.width <= MAX_DISC_ASPECT * box.height &&
+    fitName(node.name, box.width, 1) !== undefined
+  );
+}
+
+/** A single call as a disc under its name. Returns its cell. */
+export function drawDiscNode(
+  surface: Surface,
+  palette: Palette,
+  painter: ScenePainter,
+  node: PicturedNode,
+  box: Rect,
+): Rect[] {
+  const [copy] = node.copies;
+  const radius = Math.min(box.width, box.height) / 2;
+  const centre = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  painter.drawDisc(centre, radius, styleOf(copy), copy.seconds ? formatSeconds(copy.seconds) : undefined);
+  drawHeader(surface, palette, node, { ...box, y: centre.y - radius - HEADER_HEIGHT });
+  return [box];
 }
 
 /** The fullest form of the name that fits: with the copies and the pass, with the copies, or alone. */
@@ -127,10 +183,11 @@ export function drawNode(
   const { isAssumed, isInstant } = node;
   // Among parallel copies, the critical path runs through one.
   const isCritical = node.isCritical && node.copies.length === 1;
+  const outline = node.copies.length > 1 && !isAssumed ? palette.grid : palette.soft;
   surface.path(
     {
       fill: palette.paper,
-      stroke: isCritical ? palette.ink : palette.soft,
+      stroke: isCritical ? palette.ink : outline,
       width: isCritical ? CRITICAL_WIDTH : 1,
       dash: isAssumed && !isCritical ? [4, 3] : undefined,
     },

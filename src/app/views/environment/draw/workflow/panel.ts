@@ -13,7 +13,7 @@ import type { DrawnPanel, HitArea, Panel, PanelContext } from '../panel.ts';
 import { ScenePainter } from '../scenePainter.ts';
 import { curve, fullHeight, type Geometry, layeringOf, layOutWorkflow, pointAlong } from './geometry.ts';
 import type { Layering } from './layers.ts';
-import { CRITICAL_WIDTH, describeNode, drawNode } from './node.ts';
+import { CRITICAL_WIDTH, describeNode, drawDiscNode, drawNode, fitsDisc } from './node.ts';
 import { describeProvider, drawProvider, PROVIDER_HEIGHT } from './provider.ts';
 
 /** A hand-off takes no time. Its dot crosses the edge in this share of the visible time range. */
@@ -182,7 +182,9 @@ function drawWorkflow(
   const labels = new LabelPlacer(surface, graph, palette.paper);
 
   const cells = nodes.map((node, row) =>
-    drawNode(surface, palette, painter, node, boxes[row + 1], provider?.waitsAs),
+    !geometry.isDownwards && fitsDisc(node, boxes[row + 1], boxes, graph.y)
+      ? drawDiscNode(surface, palette, painter, node, boxes[row + 1])
+      : drawNode(surface, palette, painter, node, boxes[row + 1], provider?.waitsAs),
   );
   const strands = listStrands(scene, layering, geometry, cells);
   // Critical edges are drawn last, on top of the others.
