@@ -18,7 +18,7 @@ import { settledLimit } from '../views/charts/draw/range.ts';
 import type { TimeSeries } from '../session/series.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../views/charts/draw/types.ts';
 import { BLUE, runColour } from '../views/drawing/draw/palette.ts';
-import { capitalize } from '../common/format.ts';
+import { capitalize, formatReading } from '../common/format.ts';
 import { Chart } from '../views/charts/Chart.tsx';
 import { ChartGoalsContext } from './chartGoals.ts';
 import { useChartRange } from './ChartRange.tsx';
@@ -34,6 +34,9 @@ import {
   useSession,
 } from './context.ts';
 import { type RunCurves, useRunCurves } from './useRunCurves.ts';
+
+/** A line has left its peak once it is below this share of it. */
+const PAST_PEAK_SHARE = 0.9;
 
 /** The chart itself, then the other charts of the same quantity, whose range its y-axis must cover too. */
 function useChartGroup(metric: MetricInfo): string[] {
@@ -90,6 +93,21 @@ function useHubLine({ id }: MetricInfo, series: ChartSeries[], time: number): Ch
         { ...all, x, y, label: 'Hubs', colour: BLUE, dashed: false },
       ]
     : series;
+}
+
+/** A labelled dot on the highest point of each run's line, once the line has left it. */
+function usePeakDots({ peakMetric, unit }: MetricInfo, { shown }: RunCurves): ChartSeries[] {
+  const document = usePlayground('document');
+  // A peak can fall between two samples, so its height comes from a metric of its own.
+  const peaks = useRunCurves(peakMetric && !document.view.smoothing ? [peakMetric] : []).at(0);
+  return (peaks?.shown ?? []).flatMap((curve, run): ChartSeries[] => {
+    const peak = curve?.y.at(-1) ?? NaN;
+    const isPast = (shown[run]?.y.at(-1) ?? NaN) < PAST_PEAK_SHARE * peak;
+    // The mean of several seeds' peaks is not on the line of their means.
+    if (!curve || curve.low || !isPast) return [];
+    const dot = { x: [curve.x[curve.y.indexOf(peak)]], y: [peak], valueLabel: formatReading(peak, unit) };
+    return [{ ...dot, label: 'Peak', colour: runColour(run), decoration: true, live: true }];
+  });
 }
 
 /** The chart's markers. Against a counter, whose samples are `counts`, their times are converted to its values. */
@@ -155,6 +173,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
   const group = useRunCurves(useChartGroup(metric));
   const [own] = group;
   const series = useHubLine(metric, useSeries(own), time);
+  const peakDots = usePeakDots(metric, own);
   // The whole curves, also beyond the playhead, so that the axes hold still.
   const known = group.flatMap((curves) => curves.known);
   const until = range.x ? horizon : chartedTime(time, horizon);
@@ -198,7 +217,7 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
       x={x}
       y={y}
       subtitle={notes.filter(Boolean).join('; ')}
-      series={series}
+      series={[...series, ...peakDots]}
       shadesGap={comparesTwoRuns}
       labels="ends"
       markers={markers}

@@ -82,6 +82,8 @@ export interface MetricInfo {
   sinceStartOnly?: boolean;
   /** For a metric that keeps a window of its own: what charts call it, such as "last 100 tasks". */
   period?: string;
+  /** The full id of the metric that holds its highest value so far, which charts then mark. */
+  peakMetric?: string;
 }
 
 /** An event marked on the timeline. */

@@ -163,6 +163,21 @@ test('9. five architectures run side by side under their names', { tag: '@all' }
   await expect(panes.last()).toContainText('Centralized');
 });
 
+test('the curves of an epidemic are marked at the peaks that its finding states', { tag: '@all' }, async ({
+  playground,
+}) => {
+  await playground.openExample('sir-epidemic');
+  await playground.seek(0.9);
+  const { page } = playground;
+  await expect(async () => {
+    const [full, half] = await page
+      .locator('.viz-plot svg text')
+      .filter({ hasText: /^[\d.]+%$/ })
+      .allTextContents();
+    expect(await page.locator('.playground-result').textContent()).toContain(`${half} instead of ${full}`);
+  }).toPass({ timeout: 10_000 });
+});
+
 test('10. trust in the dishonest agents falls over time', { tag: '@all' }, async ({ playground }) => {
   await playground.openExample('trust');
   await expect(playground.field('Dishonest agents')).toHaveValue('40%');

@@ -126,8 +126,9 @@ export function Chart(props: ChartProps): ReactNode {
   const { box, ...zoomDrag } = useZoomDrag(layout, size, props.onZoom);
   const hovered = cursor ? listHoveredPoints(layout, cursor) : [];
   const cursorPosition = cursor && positionOf(layout, cursor);
+  const namedSeries = props.series.filter(({ decoration }) => !decoration);
   // Until the chart is measured no label fits, and a legend for that one frame would resize its neighbours.
-  const needsSeriesLegend = size.width > 0 && props.series.length > 1 && !layout.hasDirectLabels;
+  const needsSeriesLegend = size.width > 0 && namedSeries.length > 1 && !layout.hasDirectLabels;
 
   useLayoutEffect(() => {
     if (svg.current && size.width > 0)

@@ -72,6 +72,7 @@ const metrics: Metric<EpidemicState, Values>[] = [
     unit: '%',
     help: 'Percentage of agents that are currently infectious (I).',
     primary: true,
+    peakMetric: 'protocol.peak',
     read: infectivePercent,
   },
   {
