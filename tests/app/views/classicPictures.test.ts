@@ -68,42 +68,50 @@ it('Figure 8 has a caption before the majority, and rings the entry that is then
   expect(listServers(1.5, 'Overwritten')).toEqual([0, 1, 2]);
 });
 
-it('each side has a tile for each of its updates, and the single total loses all of one side’s', () => {
+it('the merged stack has a tile for each update, and the single total loses all of one side’s', () => {
   const updatesAt = (time: number, run: number) => look('crdts', time, run).scenes.at(-1) as PlotScene;
-  const listSides = (run: number, label: string): number[] =>
-    updatesAt(12, run).points.flatMap(({ at, style }) =>
-      style.label === label ? Math.abs(Math.round(at[0])) : [],
-    );
+  const merged = [0, 1].map((run) => updatesAt(12, run));
+  const countTiles = (name: RegExp): number[] =>
+    merged.map(({ points }) => points.filter((point) => name.test(point.name)).length);
   const [total] = look('crdts', 12, 1).glyph('number').values;
   expect(total).toBeLessThan(20);
-  expect([0, 1].map((run) => listSides(run, 'Update kept').length)).toEqual([20, total]);
-  expect([0, 1].map((run) => listSides(run, 'Lost in a merge').length)).toEqual([0, 20 - total]);
-  expect([0, 1].map((run) => new Set(listSides(run, 'Update kept')).size)).toEqual([2, 1]);
-  expect([4, 12].map((time) => updatesAt(time, 0).landmarks?.map(({ text }) => text))).toEqual([
-    ['Side 1', 'Side 2'],
-    ['Side 1', 'Side 2'],
+  expect(countTiles(/Update kept/)).toEqual([20, total]);
+  expect(countTiles(/Lost in a merge/)).toEqual([0, 20 - total]);
+  expect(countTiles(/Agent [01]: Update kept/).map(Boolean)).toEqual([true, false]);
+  expect(merged[1].points.flatMap(({ text }) => text ?? [])).toEqual(
+    [0, 1, 2, 3].map((agent) => `+${countTiles(new RegExp(`Agent ${agent}:`))[1]}`),
+  );
+  expect(merged.map(({ lines }) => lines.some(({ style }) => style.colour === 'wrong'))).toEqual([
+    false,
+    true,
   ]);
-  const listValues = (time: number, run: number) =>
-    updatesAt(time, run).points.flatMap(({ text }) => text ?? []);
-  expect(listValues(4, 0)).toEqual([
-    expect.stringMatching(/^Value: \d+$/),
-    expect.stringMatching(/^Value: \d+$/),
-  ]);
-  expect([0, 1].flatMap((run) => listValues(12, run))).toEqual([
-    'Merged value: 20',
-    `Merged value: ${total}`,
-  ]);
+  const listValues = ({ landmarks = [] }: PlotScene) => landmarks.map(({ text }) => text);
+  expect(listValues(updatesAt(4, 0)).join()).toMatch(/^Value: \d+,Value: \d+$/);
+  expect(merged.flatMap(listValues)).toEqual(['Merged value: 20', `Merged value: ${total}`]);
 });
 
 it('a case’s contacts infect in proportion to the susceptible share of the population', () => {
-  const [oneCase, population, contacts] = look('sir-epidemic', 12).scenes;
-  expect(oneCase.kind === 'plot' && oneCase.lines).toHaveLength(3);
-  const cells = (population as MatrixScene).rows.flatMap((row) => row.cells);
-  const susceptible = cells.filter((cell) => cell?.style?.label === 'Susceptible').length;
+  const [population, contacts] = look('sir-epidemic', 12).scenes;
+  const { points } = population as PlotScene;
+  const susceptible = points.filter(({ style }) => style.label === 'Susceptible').length;
   const [all, wasted, infecting] = (contacts as BarsScene).bars.map(({ value }) => value);
-  expect([cells.length, all]).toEqual([400, 3]);
+  expect([points.length, all]).toEqual([400, 3]);
   expect(infecting).toBeCloseTo((3 * susceptible) / 399, 1);
   expect(wasted + infecting).toBeCloseTo(all);
+});
+
+it('every later case of an epidemic is linked to one nearer the centre', () => {
+  const [first, later] = [0.05, 12].map((time) => look('sir-epidemic', time).scene as PlotScene);
+  const listCases = ({ points }: PlotScene) => points.filter(({ style }) => style.label !== 'Susceptible');
+  const cases = listCases(later);
+  expect(later.lines.length).toBeGreaterThan(100);
+  expect(later.lines).toHaveLength(cases.length - listCases(first).length);
+  for (const { positions } of later.lines) {
+    const ends = [positions[0], positions[positions.length - 1]];
+    expect(Math.hypot(...ends[0])).toBeLessThan(Math.hypot(...ends[1]));
+    for (const [x, y] of ends)
+      expect(cases.some(({ at }) => Math.hypot(at[0] - x, at[1] - y) < 1e-9)).toBe(true);
+  }
 });
 
 it('a counter’s value and its overwritten increments account for every increment', () => {

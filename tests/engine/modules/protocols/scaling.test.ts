@@ -70,7 +70,12 @@ describe('the laws and the cause of an example', () => {
     ['raft', ['none'], /^“Heartbeat traffic” makes up 5\d%/, {}],
     ['pbft', ['quadratic'], /^“All-to-all Prepare and Commit”/, { to: 19 }],
     ['quorums', ['formula', 'formula'], /fixed size/, {}],
-    ['crdts', ['linear', 'constant'], /every agent that has written/, { to: 24, seeds: 2 }],
+    [
+      'crdts',
+      ['linear', 'constant'],
+      /every agent that has written/,
+      { measure: 'state-size', against: 'agents', from: 4, to: 24, seeds: 2 },
+    ],
     ['erasure-coding', ['formula', 'formula'], /Parity fragments/, {}],
   ])('%s: %j', async (id, laws, cause, settings) => {
     const curves = await read(documentOf(id, settings));

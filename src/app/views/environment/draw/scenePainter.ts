@@ -10,6 +10,8 @@ import { tileLegendItem } from '../../timeline/activities.ts';
 import type { PanelContext } from './panel.ts';
 
 const MISSING_DASH = [3, 2];
+/** Smaller discs come in hundreds, and their edges would cost more to paint than they do. */
+const MIN_EDGED_RADIUS = 4;
 const MIN_TEXT_SIZE = 9;
 const NOTE_SIZE = 13;
 const MIN_NOTED_HEIGHT = 28;
@@ -111,7 +113,8 @@ export class ScenePainter {
     const { palette } = this;
     // A pale disc needs an edge to stand out from its row. A strong one needs a gap from those that it covers.
     const edge = style?.pale ? resolveColour(palette, hueColours[style.colour]) : palette.paper;
-    const look = item ? { fill: item.colour, stroke: edge, width: 0.75 } : { stroke: palette.muted };
+    const stroke = style?.pale || radius >= MIN_EDGED_RADIUS ? edge : undefined;
+    const look = item ? { fill: item.colour, stroke, width: 0.75 } : { stroke: palette.muted };
     this.surface.path(look, (path) => circle(path, x, y, radius));
     const half = 0.9 * radius;
     const box = { x: x - half, y: y - half, width: 2 * half, height: 2 * half };

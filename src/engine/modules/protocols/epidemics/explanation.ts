@@ -35,7 +35,11 @@ export const REED_FROST_RULES = {
   ...INFECTION_RULES,
 } satisfies Record<string, AlgorithmRule>;
 
-const isTraced = ({ infectionLog }: EpidemicState): boolean => infectionLog !== null;
+/** In a larger network, the lines of transmission would cover the agents. */
+const MAX_GLYPH_AGENTS = 200;
+
+const isTraced = ({ infectionLog, compartment }: EpidemicState): boolean =>
+  infectionLog !== null && compartment.length <= MAX_GLYPH_AGENTS;
 
 export const transmissionGlyph: Glyph<EpidemicState> = {
   kind: 'links',

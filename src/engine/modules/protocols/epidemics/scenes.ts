@@ -1,112 +1,122 @@
-// Three pictures of an outbreak: one case with its contacts, the population as a grid of cells, and bars that show
-// how many of those contacts become new cases.
+// Two pictures of an outbreak: the chains of infection within the population, and bars that show how many of a case's
+// contacts become new cases.
 
 import type { Host } from '../../../contract/host.ts';
 import type {
   BarsScene,
-  MatrixCell,
-  MatrixScene,
+  PlotLine,
   PlotPoint,
   PlotPosition,
   PlotScene,
   Scene,
   SceneStyle,
 } from '../../../contract/scene.ts';
-import {
-  type EpidemicState,
-  INFECTIVE,
-  REMOVED,
-  SUSCEPTIBLE,
-  susceptibleContactShare,
-  susceptiblePercent,
-} from './compartments.ts';
+import { cos, sin } from '../../../math/trigonometry.ts';
+import { type EpidemicState, INFECTIVE, susceptibleContactShare } from './compartments.ts';
+import type { InfectionLog } from './infectionLog.ts';
 
-/** A larger population gets no scenes, because they are rebuilt in every frame. */
-const MAX_AGENTS = 5000;
-/** A larger population is shown as an even sample. */
-const MAX_CELLS = 900;
-/** The grid's columns per row. */
-const ASPECT_RATIO = 25 / 16;
+/** A larger population is shown as an even sample, with the chains that led to it. */
+const MAX_DOTS = 600;
+/** Dots are no larger than in a crowd of this many. */
+const MIN_SIZING_DOTS = 120;
+/** Successive dots at this angle, in turns, cover a disc evenly, as in a sunflower. */
+const GOLDEN_TURN = (3 - Math.sqrt(5)) / 2;
+/** A curved link has this many segments for each full turn. */
+const SEGMENTS_PER_TURN = 100;
 
-/** More contacts than this are drawn as this many. */
-const MAX_CONTACTS = 60;
-/** Positions and sizes in the picture of one case, whose axes run from 0 to 1. */
-const CASE_AT: PlotPosition = [0.15, 0.5];
-const CONTACTS_X = 0.85;
-const DISC_WIDTH = 0.42;
-const DISC_HEIGHT = 0.16;
-const MAX_CONTACT_SPACING = 0.24;
-
-/** By compartment. */
-const STYLES: readonly SceneStyle[] = [
-  { label: 'Susceptible', colour: 'grey', pale: true },
-  { label: 'Infected', colour: 'ochre' },
-  { label: 'Recovered and immune', colour: 'blue', pale: true },
+/** By compartment. A dot's diameter is in units of the crowd's radius / √dots. */
+const LOOKS: readonly { style: SceneStyle; diameter: number }[] = [
+  { style: { label: 'Susceptible', colour: 'grey' }, diameter: 0.9 },
+  { style: { label: 'Infected', colour: 'ochre' }, diameter: 1.7 },
+  { style: { label: 'Immune', colour: 'paleBlue' }, diameter: 1 },
 ];
+const LINK: SceneStyle = { label: 'Infection', colour: 'ochre', pale: true };
 
-/** The infected fill the first columns, so that the width of their block shows their share. */
-const COLUMN_ORDER = [INFECTIVE, REMOVED, SUSCEPTIBLE];
+/** Polar coordinates in the unit disc, with the angle in turns. */
+interface Place {
+  radius: number;
+  turn: number;
+}
 
 const roundToTenth = (value: number): number => Math.round(10 * value) / 10;
 
-function populationScene(state: EpidemicState, host: Host): MatrixScene {
-  const stride = Math.ceil(host.n / MAX_CELLS);
-  const sorted = COLUMN_ORDER.flatMap((wanted) => [...state.compartment.filter((own) => own === wanted)]);
-  const shown = sorted.filter((_, index) => index % stride === 0);
-  const rowCount = Math.ceil(Math.sqrt(shown.length / ASPECT_RATIO));
-  const columns = Array.from({ length: Math.ceil(shown.length / rowCount) }, () => '');
-  const createCell = (index: number): MatrixCell | null =>
-    index < shown.length ? { style: STYLES[shown[index]] } : null;
-  const infected = Math.round((100 * state.infective) / host.n);
-  const shares = `${infected}% are infected now, ${Math.round(susceptiblePercent(state, host))}% still susceptible`;
-  return {
-    kind: 'matrix',
-    label: 'Population',
-    caption: stride > 1 ? `${shares}; 1 in ${stride} shown` : shares,
-    main: true,
-    minWidth: 210,
-    columns,
-    rows: Array.from({ length: rowCount }, (_, row) => ({
-      label: '',
-      cells: columns.map((_name, column) => createCell(column * rowCount + row)),
-    })),
-  };
+const toPosition = ({ radius, turn }: Place): PlotPosition => [
+  radius * cos(2 * Math.PI * turn),
+  radius * sin(2 * Math.PI * turn),
+];
+
+/** The angle of each case, by agent: the middle of a sector that it shares with all the cases that it led to. */
+function spreadCases({ cases, firstInfectedBy }: InfectionLog): Float64Array {
+  const { length } = firstInfectedBy;
+  const sizes = new Float64Array(length).fill(1);
+  for (const agent of cases.toReversed())
+    if (firstInfectedBy[agent] >= 0) sizes[firstInfectedBy[agent]] += sizes[agent];
+  const turns = new Float64Array(length);
+  // Where the unused part of each case's sector begins. First cases, whose source is -1, divide the whole circle.
+  const freeFrom = new Map<number, number>();
+  for (const agent of cases) {
+    const start = freeFrom.get(firstInfectedBy[agent]) ?? 0;
+    freeFrom.set(firstInfectedBy[agent], start + sizes[agent]).set(agent, start + 0.5);
+    turns[agent] = (start + sizes[agent] / 2) / cases.length;
+  }
+  return turns;
 }
 
-/** A column of discs. A fraction of a contact has that share of a disc's area. */
-function drawContacts(contacts: number): PlotPoint[] {
-  const count = Math.min(Math.ceil(contacts), MAX_CONTACTS);
-  const spacing = Math.min(MAX_CONTACT_SPACING, 1 / count);
-  return Array.from({ length: count }, (_, index) => {
-    const share = Math.min(1, roundToTenth(contacts - index));
-    const scale = Math.sqrt(share);
-    return {
-      name: `Contact ${index + 1}`,
-      at: [CONTACTS_X, CASE_AT[1] + spacing * ((count - 1) / 2 - index)],
-      style: { label: 'Contact', colour: 'grey' },
-      text: share < 1 ? String(share) : '',
-      size: 'node',
-      room: [scale * DISC_WIDTH, scale * Math.min(DISC_HEIGHT, spacing)],
-    };
+/** A branch that turns early, and arrives heading outwards. */
+function drawLink(from: Place, to: Place): PlotLine {
+  const segments = 1 + Math.floor(SEGMENTS_PER_TURN * Math.abs(to.turn - from.turn));
+  const positions = Array.from({ length: segments + 1 }, (_, step) => {
+    const t = step / segments;
+    return toPosition({
+      radius: from.radius + (to.radius - from.radius) * t,
+      turn: from.turn + (to.turn - from.turn) * t * (2 - t),
+    });
   });
+  return { positions, style: LINK, look: 'thin' };
 }
 
-/** One case, with a line to each agent that it meets on average. */
-function caseScene(contacts: number): PlotScene {
-  const met = drawContacts(roundToTenth(contacts));
-  const infected = { ...STYLES[INFECTIVE], label: '' };
+/** Cases stand from the centre outwards in the order of infection, so that their area is their share of the crowd. */
+function populationScene({ compartment }: EpidemicState, log: InfectionLog): PlotScene {
+  const { cases, firstInfectedBy, timesInfected } = log;
+  const order = [...cases, ...[...compartment.keys()].filter((agent) => timesInfected[agent] === 0)];
+  const stride = Math.ceil(order.length / MAX_DOTS);
+  const shown = order.filter((_, rank) => rank % stride === 0);
+  const turns = spreadCases(log);
+  const places = new Array<Place>(order.length);
+  for (const [rank, agent] of order.entries())
+    places[agent] = {
+      radius: Math.sqrt((rank + 0.5) / order.length),
+      turn: rank < cases.length ? turns[agent] : (GOLDEN_TURN * rank) / stride,
+    };
+  const linked = new Set<number>();
+  for (const last of shown)
+    for (let agent = last; firstInfectedBy[agent] >= 0 && !linked.has(agent); agent = firstInfectedBy[agent])
+      linked.add(agent);
+  const drawDot = (agent: number): PlotPoint => {
+    const { style, diameter } = LOOKS[compartment[agent]];
+    const size = diameter / Math.sqrt(Math.max(shown.length, MIN_SIZING_DOTS));
+    return {
+      name: `Agent ${agent}`,
+      note: style.label.toLowerCase(),
+      at: toPosition(places[agent]),
+      style,
+      size: 'node',
+      room: [size, size],
+      agent,
+    };
+  };
+  // The infected are drawn over the others.
+  const layerOf = (agent: number): number => Number(compartment[agent] === INFECTIVE);
   return {
     kind: 'plot',
-    label: 'One case',
+    label: 'Population',
+    ...(stride > 1 && { caption: `1 in ${stride} agents shown` }),
+    isLabelled: stride === 1,
     main: true,
-    minWidth: 80,
-    x: { range: [0, 1] },
-    y: { range: [0, 1] },
-    lines: met.map(({ at }) => ({ positions: [CASE_AT, at], style: { label: '', colour: 'ochre' } })),
-    points: [
-      { name: 'A case', at: CASE_AT, style: infected, size: 'node', room: [DISC_WIDTH, DISC_HEIGHT] },
-      ...met,
-    ],
+    x: { range: [-1, 1] },
+    y: { range: [-1, 1] },
+    lines: Array.from(linked, (agent) => drawLink(places[firstInfectedBy[agent]], places[agent])),
+    points: shown.toSorted((a, b) => layerOf(a) - layerOf(b)).map(drawDot),
   };
 }
 
@@ -134,6 +144,6 @@ function contactsScene(state: EpidemicState, host: Host, contacts: number): Bars
 
 /** `contacts` is the mean number that a case makes while it is infectious. */
 export const outbreakScenes = (state: EpidemicState, host: Host, contacts: number): Scene[] =>
-  host.n > MAX_AGENTS
-    ? []
-    : [caseScene(contacts), populationScene(state, host), contactsScene(state, host, contacts)];
+  state.infectionLog
+    ? [populationScene(state, state.infectionLog), contactsScene(state, host, contacts)]
+    : [];

@@ -1,84 +1,133 @@
-// Draws the updates that each side of a network partition made, and what the merge kept of them. Each side
-// has a block of tiles, one per update, with a line down to the value of its replica. Side i is centred on x
-// = i, and y runs upwards from 0 to 1.
+// Draws the replicas on each side of a network partition. Ribbons carry their updates down to a stack of tiles: one for
+// each side during the partition, and otherwise one for all. Both axes run from 0 to 1.
 
 import type { Host } from '../../../../contract/host.ts';
-import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
-import { type CounterVector, countsByAgent, getCount, sumCounts } from './counterVector.ts';
+import { curveBetween } from '../../../../contract/plotLayout.ts';
+import { sum } from '../../../../math/sum.ts';
+import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import { type CounterVector, countsByAgent, getCount } from './counterVector.ts';
 import { dataTypes } from './dataTypes.ts';
 import type { Values } from './params.ts';
 import type { CrdtState, Replica } from './state.ts';
 
 /** If a partition has more sides, the last one drawn holds all remaining agents. */
 const MAX_SIDES = 3;
-/** With more updates on a side, a tile stands for several. */
-const MAX_TILES = 60;
-/** A block has the wide layout if some side has more than MAX_NARROW_TILES tiles. */
-const COLUMNS = { narrow: 5, wide: 10 };
-const MAX_NARROW_TILES = 20;
-const MIN_ROWS = 3;
+/** With more agents, one disc stands for a whole side. */
+const MAX_DISCS = 16;
+/** With more updates, a tile stands for several. */
+const MAX_TILES = 120;
 
-const BLOCK = { bottom: 0.37, height: 0.46, width: 0.8 };
-/** The share of its cell that a tile fills. */
-const TILE_FILL = 0.88;
-const MERGE_LINE_GAP = 0.02;
-const HEADING_Y = 0.98;
-/** The centre and the height of a replica's value, and its width as a share of the picture's. */
-const VALUE_Y = 0.1;
-const VALUE_HEIGHT = 0.22;
-const VALUE_WIDTH = { split: 0.3, merged: 0.5 };
+/** The share of its width that a side's content takes, and of its cell that a tile or a disc fills. */
+const SIDE_FILL = 0.92;
+const CELL_FILL = 0.84;
+const DISC = { y: 0.9, height: 0.22 };
+const STACK = { bottom: 0.09, height: 0.3, minRows: 2 };
+const STACK_TOP = STACK.bottom + STACK.height;
+/** Tiles are square in a picture of this shape. */
+const ASPECT = 1.75;
 
 const KEPT: SceneStyle = { label: 'Update kept', colour: 'blue' };
-const LOST: SceneStyle = { label: 'Lost in a merge', colour: 'wrong', glyph: '×' };
-const NOT_RECEIVED: SceneStyle = { label: 'Not received yet', colour: 'grey', pale: true };
-const INK: SceneStyle = { label: '', colour: 'ink' };
+const LOST: SceneStyle = { label: 'Lost in a merge', colour: 'wrong', glyph: '×', isMissing: true };
+const NOT_RECEIVED: SceneStyle = { label: 'On its way', colour: 'paleBlue' };
+const REPLICA: SceneStyle = { label: '', colour: 'blue' };
 
-/** How many updates a side's agents have made, and how many of those one replica has received and kept. */
+/** How many updates some agents have made, and how many of those one replica has received and kept. */
 interface Tally {
   made: number;
   received: number;
   kept: number;
 }
 
-/** What the picture shows. */
-interface Sides {
-  /**
-   * Whether the network is partitioned now. If not, the sides are those of the last partition, if there was
-   * one.
-   */
-  isSplit: boolean;
-  tallies: Tally[];
-  /** The agents whose values are drawn: the first of each side during a partition, and otherwise agent 0. */
-  observers: number[];
-  updatesPerTile: number;
+/** A part of the x-axis, by its middle. */
+interface Span {
+  x: number;
+  width: number;
 }
 
-/** A text at a position in the picture. */
+/** A disc. */
+type Source = Tally & Span & { name: string; agent?: number };
+
+/** What the replica of `agent` holds of the updates of `sources`. */
+type Stack = Tally & Span & { agent: number; sources: Source[] };
+
+/** The square cells that all stacks share. */
+interface Grid {
+  updatesPerTile: number;
+  rows: number;
+  width: number;
+  height: number;
+}
+
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
-export function sidesScene(state: CrdtState, host: Host, values: Values): PlotScene {
-  const sides = readSides(state, host);
+export function sidesScene(state: CrdtState, host: Host, { kind }: Values): PlotScene {
+  const current = findSides(host);
+  const isSplit = current.length > 1;
+  const sides = isSplit ? current : (state.sides ?? current);
+  const stacks = readStacks(state, sides, isSplit);
+  const grid = fitGrid(stacks);
+  const { updatesPerTile } = grid;
+  const sources = stacks.flatMap((stack) => stack.sources);
+  const nameStack = ({ x, agent, kept }: Stack): Landmark => {
+    const value = dataTypes[kind].toNumber?.(state.replicas[agent].data);
+    const text = value === undefined ? `Updates: ${kept}` : `Value: ${value}`;
+    return {
+      at: [x, 0],
+      text: isSplit ? text : `Merged ${text.toLowerCase()}`,
+      colour: 'ink',
+      isLarge: true,
+    };
+  };
   return {
     kind: 'plot',
     label: 'Updates',
-    isLabelled: true,
-    x: { range: [-0.5, sides.tallies.length - 0.5] },
+    ...(updatesPerTile > 1 && { caption: `a tile stands for ${updatesPerTile}` }),
+    isLabelled: updatesPerTile === 1,
+    x: { range: [0, 1] },
     y: { range: [0, 1] },
-    lines: [...drawBorders(sides), ...drawMergeLines(sides)],
-    points: [...drawTiles(sides), ...drawValues(sides, state, values)],
-    landmarks: createHeadings(sides),
+    lines: [
+      ...drawBorders(placeSides(sides), isSplit),
+      ...stacks.flatMap((stack) => drawRibbons(stack, grid)),
+    ],
+    points: [...sources.map(drawReplica), ...stacks.flatMap((stack) => drawStack(stack, grid))],
+    landmarks: stacks.map(nameStack),
   };
 }
 
-function readSides(state: CrdtState, host: Host): Sides {
-  const current = findSides(host);
-  const isSplit = current.length > 1;
-  const observers = current.map(([first]) => first);
-  const tallies = isSplit
-    ? current.map((agents) => countUpdates(state, agents, state.replicas[agents[0]]))
-    : (state.sides ?? current).map((agents) => countUpdates(state, agents, state.replicas[0]));
-  const updatesPerTile = Math.max(1, ...tallies.map(({ made }) => Math.ceil(made / MAX_TILES)));
-  return { isSplit, tallies, observers, updatesPerTile };
+/** A side is as wide as its agents need, and even a small one has room for its value. */
+function placeSides(sides: readonly number[][]): Span[] {
+  const largest = Math.max(...sides.map(({ length }) => length));
+  const weights = sides.map(({ length }) => Math.max(length, largest / 3));
+  const widths = weights.map((weight) => weight / sum(weights));
+  return widths.map((width, side) => ({ x: sum(widths.slice(0, side)) + width / 2, width }));
+}
+
+/** During a partition, the stacks are those of each side's first agent. Otherwise there is that of agent 0. */
+function readStacks(state: CrdtState, sides: readonly number[][], isSplit: boolean): Stack[] {
+  const { replicas } = state;
+  const spans = placeSides(sides).map(({ x, width }) => ({ x, width: SIDE_FILL * width }));
+  const hasOwnDiscs = replicas.length <= MAX_DISCS;
+  const sourcesBySide = sides.map((agents, side) =>
+    (hasOwnDiscs ? agents.map((agent) => [agent]) : [agents]).map(
+      (group, place, { length }): Source => ({
+        ...countUpdates(state, group, replicas[isSplit ? agents[0] : 0]),
+        ...(group.length === 1
+          ? { name: `Agent ${group[0]}`, agent: group[0] }
+          : { name: `${group.length} agents` }),
+        x: spans[side].x + spans[side].width * ((place + 0.5) / length - 0.5),
+        width: (CELL_FILL * spans[side].width) / length,
+      }),
+    ),
+  );
+  const readStack = (agents: number[], sources: Source[], span: Span): Stack => ({
+    ...countUpdates(state, agents, replicas[agents[0]]),
+    ...span,
+    agent: agents[0],
+    sources,
+  });
+  return isSplit
+    ? sides.map((agents, side) => readStack(agents, sourcesBySide[side], spans[side]))
+    : [readStack(sides.flat(), sourcesBySide.flat(), { x: 0.5, width: SIDE_FILL })];
 }
 
 /** The groups of agents that can reach each other now. `links.touched` is false in a healthy network. */
@@ -107,7 +156,7 @@ export function notePartitionForScene(state: CrdtState, host: Host): void {
 function countUpdates({ replicas, actors }: CrdtState, side: readonly number[], replica: Replica): Tally {
   const sumOverSide = (vector: CounterVector): number => {
     const counts = countsByAgent(vector, replicas.length);
-    return side.reduce((sum, agent) => sum + counts[agent], 0);
+    return sum(side.map((agent) => counts[agent]));
   };
   const received = sumOverSide(replica.versionVector);
   // Each agent's own replica has all of its updates, so the difference is what `replica` has yet to receive.
@@ -116,104 +165,100 @@ function countUpdates({ replicas, actors }: CrdtState, side: readonly number[], 
       getCount(replicas[agent].versionVector, actors[agent]) - getCount(replica.versionVector, actors[agent]),
   );
   return {
-    made: pending.reduce((sum, count) => sum + count, received),
+    made: received + sum(pending),
     received,
     kept: sumOverSide(replica.retained ?? replica.versionVector),
   };
 }
 
-/** A block of tiles for each side: first the kept updates, then the lost ones, then those not received. */
-function drawTiles({ tallies, updatesPerTile }: Sides): PlotPoint[] {
-  const toTiles = (updates: number): number => Math.ceil(updates / updatesPerTile);
-  const mostTiles = toTiles(Math.max(...tallies.map(({ made }) => made)));
-  const columns = mostTiles > MAX_NARROW_TILES ? COLUMNS.wide : COLUMNS.narrow;
-  const width = BLOCK.width / columns;
-  const height = BLOCK.height / Math.max(MIN_ROWS, Math.ceil(mostTiles / columns));
-  const styleTile = ({ kept, received }: Tally, tile: number): SceneStyle => {
-    if (tile < toTiles(kept)) return KEPT;
-    return tile < toTiles(received) ? LOST : NOT_RECEIVED;
-  };
-  return tallies.flatMap((tally, side) =>
-    Array.from({ length: toTiles(tally.made) }, (_, tile): PlotPoint => {
-      const style = styleTile(tally, tile);
-      const column = tile % columns;
-      const row = Math.floor(tile / columns);
-      return {
-        name: `Side ${side + 1}: ${style.label}`,
-        at: [side + (column + 0.5) * width - BLOCK.width / 2, BLOCK.bottom + (row + 0.5) * height],
+const drawReplica = ({ name, agent, made, x, width }: Source): PlotPoint => ({
+  name,
+  note: `updates made: ${made}`,
+  text: `+${made}`,
+  at: [x, DISC.y],
+  style: REPLICA,
+  size: 'node',
+  room: [width, DISC.height],
+  agent,
+});
+
+/** The largest cells in which every stack fits. */
+function fitGrid(stacks: readonly Stack[]): Grid {
+  const mostUpdates = Math.max(1, ...stacks.map(({ made }) => made));
+  const updatesPerTile = Math.ceil(mostUpdates / MAX_TILES);
+  for (let rows = STACK.minRows; ; rows++) {
+    const height = STACK.height / rows;
+    const width = height / ASPECT;
+    const fits = (stack: Stack): boolean =>
+      stack.made <= updatesPerTile * rows * Math.floor(stack.width / width);
+    if (stacks.every(fits)) return { updatesPerTile, rows, width, height };
+  }
+}
+
+const findLeftEdge = ({ x, made }: Stack, { width, rows, updatesPerTile }: Grid): number =>
+  x - (width * Math.ceil(made / updatesPerTile / rows)) / 2;
+
+/** A stack's updates from left to right, by source and then by fate. `before` counts the source's earlier ones. */
+function listBatches({ sources }: Stack) {
+  let end = 0;
+  return sources.flatMap((source) => {
+    const { made, received, kept } = source;
+    const start = end;
+    end += made;
+    return [
+      { style: KEPT, before: 0, count: kept },
+      { style: LOST, before: kept, count: received - kept },
+      { style: NOT_RECEIVED, before: received, count: made - received },
+    ].flatMap((batch) => (batch.count > 0 ? { ...batch, source, first: start + batch.before } : []));
+  });
+}
+
+/** It fills column by column, so that each ribbon ends above its own tiles. */
+function drawStack(stack: Stack, grid: Grid): PlotPoint[] {
+  const { updatesPerTile, rows, width, height } = grid;
+  const left = findLeftEdge(stack, grid);
+  const tiles: PlotPoint[] = [];
+  for (const { source, style, first, count } of listBatches(stack))
+    for (let tile = tiles.length; tile * updatesPerTile < first + count; tile++)
+      tiles.push({
+        name: `${source.name}: ${style.label}`,
+        at: [left + width * (Math.floor(tile / rows) + 0.5), STACK_TOP - height * ((tile % rows) + 0.5)],
         style,
         size: 'tile',
-        room: [TILE_FILL * width, TILE_FILL * height],
-      };
-    }),
-  );
+        room: [CELL_FILL * width, CELL_FILL * height],
+      });
+  return tiles;
 }
 
-const centreX = ({ tallies }: Sides): number => (tallies.length - 1) / 2;
-
-/** During a partition, each side has its own value. Otherwise they share one in the middle. */
-const valuePosition = (sides: Sides, side: number): PlotPosition => [
-  sides.isSplit ? side : centreX(sides),
-  VALUE_Y,
-];
-
-function drawValues(sides: Sides, { replicas }: CrdtState, { kind }: Values): PlotPoint[] {
-  const type = dataTypes[kind];
-  // Only a type whose merge can lose updates counts the retained ones.
-  const rule = type.countRetained ? 'only the newest stays' : 'every update stays';
-  const width = sides.tallies.length * (sides.isSplit ? VALUE_WIDTH.split : VALUE_WIDTH.merged);
-  return sides.observers.map((agent, side) => {
-    const { data, retained, versionVector } = replicas[agent];
-    const kept = sumCounts(retained ?? versionVector);
-    const value = type.toNumber ? `Value: ${type.toNumber(data)}` : `Updates: ${kept}`;
-    return {
-      name: `Agent ${agent} has kept ${kept} updates`,
-      at: valuePosition(sides, side),
-      style: INK,
-      text: sides.isSplit ? value : `Merged ${value.toLowerCase()}`,
-      note: sides.isSplit ? undefined : rule,
-      size: 'tile',
-      room: [width, VALUE_HEIGHT],
-      agent,
-    };
+/** A ribbon widens from its disc to its tiles. One of lost updates is cut off halfway. */
+function drawRibbons(stack: Stack, grid: Grid): PlotLine[] {
+  const left = findLeftEdge(stack, grid);
+  const widthPerUpdate = grid.width / grid.rows / grid.updatesPerTile;
+  const discWidth = DISC.height / ASPECT;
+  return listBatches(stack).flatMap(({ source, style, before, first, count }): PlotLine[] => {
+    if (style === NOT_RECEIVED) return [];
+    const neck = CELL_FILL * Math.min(source.made * widthPerUpdate, source.width, discWidth);
+    const [near, far] = [0, count].map((offset) => {
+      const edge = curveBetween(
+        [source.x + neck * ((before + offset) / source.made - 0.5), DISC.y],
+        [left + widthPerUpdate * (first + offset), STACK_TOP],
+      );
+      return style === LOST ? edge.slice(0, Math.ceil(edge.length / 2)) : edge;
+    });
+    const plain = { label: '', colour: style.colour };
+    const ribbon: PlotLine = { positions: [...near, ...far.toReversed()], style: plain, look: 'area' };
+    const cut: PlotLine = { positions: [...near.slice(-1), ...far.slice(-1)], style: plain, look: 'thick' };
+    return style === LOST ? [ribbon, cut] : [ribbon];
   });
 }
 
-/**
- * A line from just below each block to the value. It is dashed if the merge discarded all of the side's
- * updates.
- */
-function drawMergeLines(sides: Sides): PlotLine[] {
-  return sides.tallies.map(({ received, kept }, side) => {
-    const isLost = received > 0 && kept === 0;
-    return {
-      positions: [[side, BLOCK.bottom - MERGE_LINE_GAP], valuePosition(sides, side)],
-      style: { ...(isLost ? LOST : KEPT), label: '' },
-      look: isLost ? 'dashed' : 'thick',
-    };
-  });
-}
-
-/** The borders between the sides. After healing, they are grey and leave room for the merged value. */
-function drawBorders({ isSplit, tallies }: Sides): PlotLine[] {
-  const bottom = isSplit ? 0 : BLOCK.bottom;
-  const style: SceneStyle = isSplit ? INK : { label: '', colour: 'grey' };
-  return Array.from({ length: tallies.length - 1 }, (_, side) => ({
+/** The borders between the sides. After healing, they are dashed and stand only between the discs. */
+const drawBorders = (sides: readonly Span[], isSplit: boolean): PlotLine[] =>
+  sides.slice(1).map(({ x, width }) => ({
     positions: [
-      [side + 0.5, bottom],
-      [side + 0.5, 1],
+      [x - width / 2, isSplit ? 0 : DISC.y - 0.7 * DISC.height],
+      [x - width / 2, 1],
     ],
-    style,
-    look: 'dashed',
+    style: { label: 'Partition', colour: 'grey' },
+    look: isSplit ? 'thick' : 'dashed',
   }));
-}
-
-function createHeadings({ tallies, updatesPerTile }: Sides): Landmark[] {
-  const scale = updatesPerTile > 1 ? `, ${updatesPerTile} a tile` : '';
-  return tallies.map(({ made }, side) => ({
-    at: [side, HEADING_Y],
-    text: tallies.length > 1 ? `Side ${side + 1}` : 'All agents',
-    note: `made ${made} ${made === 1 ? 'update' : 'updates'}${scale}`,
-    colour: INK.colour,
-  }));
-}
