@@ -12,6 +12,16 @@ export const curveBetween = ([fromX, fromY]: PlotPosition, [toX, toY]: PlotPosit
     return [fromX + (toX - fromX) * t * t * (3 - 2 * t), fromY + (toY - fromY) * t];
   });
 
+/** The outline of a band of constant width along `curveBetween`. */
+export const ribbonBetween = (
+  [fromX, fromY]: PlotPosition,
+  [toX, toY]: PlotPosition,
+  width: number,
+): PlotPosition[] => [
+  ...curveBetween([fromX - width / 2, fromY], [toX - width / 2, toY]),
+  ...curveBetween([toX + width / 2, toY], [fromX + width / 2, fromY]),
+];
+
 /** The disc at `place` in a grid that fills row by row, downwards from the middle of its upper edge. */
 export const placeInGrid = (
   place: number,

@@ -17,4 +17,6 @@ export interface SceneTotals {
   bars: readonly (readonly TotalPart[])[];
   /** The least value that the picture's full width stands for. A longer bar extends the scale. */
   minScale?: number;
+  /** Each bar has room for only one line of text. */
+  isLow?: boolean;
 }

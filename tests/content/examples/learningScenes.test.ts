@@ -120,16 +120,20 @@ it('draws as many agents on the best move as the metric counts', () => {
   );
 });
 
-it('draws a box around quarantined agents, and counts the dishonest ones that still work', () => {
+it('stops the results of quarantined agents at a fence, and lets those of the others into the work', () => {
   const [guarded, open] = [0, 1].map((run) => findPlot(watch('trust', run)(50), 'Trust'));
-  const boxes = guarded.lines.filter(({ style }) => style.label === 'Quarantine');
-  const boxed = guarded.points.filter(({ at: [x, y] }) =>
-    boxes.some(({ positions: [[left], , [right, top]] }) => left < x && x < right && y < top),
+  const fences = guarded.lines.filter(({ look }) => look === 'thick');
+  const isFenced = ([x, y]: readonly number[]): boolean =>
+    fences.some(({ positions: [[left, floor], [right]] }) => left < x && x < right && y > floor - 1e-9);
+  const fenced = guarded.points.filter(({ at }) => isFenced(at));
+  expect(fenced.length).toBeGreaterThan(0);
+  expect(fenced).toHaveLength(experiment(findExample('trust'))('remedies.0.quarantined', { at: 50 }));
+  expect(guarded.lines.filter(({ positions }) => positions.every(isFenced))).toHaveLength(fenced.length);
+  const [few, many] = [guarded, open].map(
+    ({ points }) => points.find(({ name }) => name.endsWith('were wrong'))?.room?.[0] ?? NaN,
   );
-  expect(boxed.length).toBeGreaterThan(0);
-  expect(boxed).toHaveLength(experiment(findExample('trust'))('remedies.0.quarantined', { at: 50 }));
-  expect(open.points).toHaveLength(10);
-  expect(open.landmarks?.map(({ text }) => text)).toEqual(['4 still at work']);
+  expect(many).toBeGreaterThan(2 * few);
+  expect(open.landmarks?.map(({ text }) => text)).toContain('4 still at work');
 });
 
 it('shows the mean of the updates moving to the poison, and their median staying with the honest ones', () => {

@@ -113,7 +113,7 @@ export const trust: BuiltInLesson = {
           answer: 0,
           verdictAt: 180,
           explanation:
-            'One mistake proves nothing, but a record does. Honest agents are mostly right, and their scores climb. The two dishonest ones fall below the dashed line, into quarantine, where they cannot vote.',
+            'One mistake proves nothing, but a record does. Honest agents are mostly right, and their scores climb. The two dishonest ones fall far below the mean and go into quarantine, where they cannot vote.',
         },
         notes:
           'Early bad luck can quarantine an honest agent too. Release resets a score to 0.5, and then the honest agent climbs. Reputation needs feedback on results and identities that last. Ask how an attacker would exploit the lack of either.',
@@ -146,7 +146,7 @@ export const trust: BuiltInLesson = {
               atMost: 7.5,
             },
           ],
-          hint: 'Put the dashed line just above the scores of the dishonest agents.',
+          hint: 'Raise the threshold until the fence holds the dishonest agents, but few honest ones.',
           explanation:
             'A lower threshold lets dishonest agents vote. A higher one quarantines honest agents after a run of bad luck.',
           solution: { set: { 'remedies.0.below': 0.4 } },

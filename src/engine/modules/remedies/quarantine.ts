@@ -204,15 +204,16 @@ export const quarantine = defineRemedy<typeof params, State>({
     },
   ],
 
-  scenes: (state, host, { below, most }) => [
+  scenes: (state, host) => [
     trustScene(
       Array.from({ length: host.n }, (_, agent) => ({
         agent,
         score: trustScore(state, agent),
+        right: state.right[agent],
+        wrong: state.wrong[agent],
         isHonest: isHonest(host, agent),
         isQuarantined: isQuarantined(state, agent),
       })),
-      most * host.n >= 1 ? below : undefined,
     ),
   ],
 

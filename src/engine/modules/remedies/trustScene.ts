@@ -1,19 +1,48 @@
 /**
- * The quarantine mitigation's picture. Each agent has a column, the honest ones first, and stands at the height of its
- * trust score. In quarantine it has a box around it. The columns span x from 0 to 1.
+ * The quarantine mitigation's picture. Agents stand in a row with their trust scores, the honest ones first. Their
+ * recent results flow down into one bar, unless a fence stops them. Both axes run from 0 to 1, with the names of
+ * the rows to the left of 0.
  */
 import { formatFixed, formatShare } from '../../contract/format.ts';
+import { ribbonBetween } from '../../contract/plotLayout.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../contract/scene.ts';
+import type { SceneTotals } from '../../contract/sceneTotals.ts';
+import { sum } from '../../math/sum.ts';
 
 const MAX_AGENTS_SHOWN = 100;
-/** The width of a disc, as a share of its column. */
-const DISC_SHARE = 0.72;
-const DISC_HEIGHT = 0.17;
+
+/** Widths, as shares of a column. */
+const DISC_SHARE = 0.88;
+const RIBBON_SHARE = 0.68;
+/** The middle and the height of each row. */
+const AGENTS = { y: 0.8, height: 0.2 };
+const RESULTS = { y: 0.02, height: 0.13 };
+const FENCE = { bottom: 0.58, top: 0.92 };
+/** A narrower part of the bar is not named. */
+const MIN_WORD_WIDTH = 0.13;
+const NAMES_WIDTH = 0.13;
 /** The middle of a note stays this far from the columns' ends. */
 const NOTE_MARGIN = 0.2;
 
 const HONEST: SceneStyle = { label: 'Honest', colour: 'blue' };
-const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong', glyph: '×' };
+const DISHONEST: SceneStyle = { label: 'Dishonest', colour: 'wrong' };
+const QUARANTINE: SceneStyle = { label: 'Quarantine', colour: 'ink' };
+const VERDICTS = ['right', 'wrong'] as const;
+const VERDICT_STYLES = {
+  right: { label: '', colour: 'blue' },
+  wrong: { label: '', colour: 'wrong', glyph: '×' },
+} satisfies Record<string, SceneStyle>;
+
+const TASKS: SceneTotals = {
+  label: 'Tasks',
+  bars: [
+    [
+      { label: 'Succeeded', colour: 'blue', metric: 'environment.allRight' },
+      { label: 'Failed', colour: 'wrong' },
+    ],
+  ],
+  isLow: true,
+};
 
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
@@ -21,35 +50,65 @@ type Landmark = NonNullable<PlotScene['landmarks']>[number];
 export interface Standing {
   agent: number;
   score: number;
+  /** The discounted counts of results behind the score. */
+  right: number;
+  wrong: number;
   isHonest: boolean;
   isQuarantined: boolean;
 }
 
 type Column = Standing & { x: number };
 
-function describeAgent({ agent, score, isHonest, isQuarantined }: Standing): Omit<PlotPoint, 'at'> {
-  const style = isHonest ? HONEST : DISHONEST;
-  return {
-    name: `Agent ${agent}, ${style.label.toLowerCase()}${isQuarantined ? ', in quarantine' : ''}`,
+const drawAgents = (columns: readonly Column[]): PlotPoint[] =>
+  columns.map(({ agent, score, isHonest, isQuarantined, x }) => ({
+    name: `Agent ${agent}, ${isHonest ? 'honest' : 'dishonest'}${isQuarantined ? ', in quarantine' : ''}`,
     note: `trust score ${formatFixed(score)}`,
-    style,
+    text: formatFixed(score, 1),
+    style: isHonest ? HONEST : DISHONEST,
+    at: [x, AGENTS.y],
+    size: 'node',
+    room: [DISC_SHARE / columns.length, AGENTS.height],
     agent,
-  };
+  }));
+
+/** A ribbon for each agent's right results and one for its wrong ones, and the two parts of the bar that they fill. */
+function drawResults(columns: readonly Column[]): { ribbons: PlotLine[]; bar: PlotPoint[] } {
+  const countResults = ({ right, wrong }: Column): number => right + wrong;
+  const widthPerResult = RIBBON_SHARE / columns.length / Math.max(1, ...columns.map(countResults));
+  const barWidth =
+    widthPerResult * sum(columns.filter(({ isQuarantined }) => !isQuarantined).map(countResults));
+  const ribbons: PlotLine[] = [];
+  const bar: PlotPoint[] = [];
+  let filledTo = (1 - barWidth) / 2;
+  for (const verdict of VERDICTS) {
+    const style = VERDICT_STYLES[verdict];
+    const start = filledTo;
+    for (const column of columns.filter((one) => one[verdict] > 0)) {
+      const width = widthPerResult * column[verdict];
+      const x = column.x + (widthPerResult * (verdict === 'right' ? -column.wrong : column.right)) / 2;
+      const positions = ribbonBetween(
+        [x, AGENTS.y],
+        column.isQuarantined ? [x, FENCE.bottom] : [filledTo + width / 2, RESULTS.y + RESULTS.height / 2],
+        width,
+      );
+      ribbons.push({ positions, style, look: 'area' });
+      if (!column.isQuarantined) filledTo += width;
+    }
+    if (filledTo === start) continue;
+    bar.push({
+      name: `${formatShare((filledTo - start) / barWidth)} of the active agents’ recent results were ${verdict}`,
+      text: filledTo - start < MIN_WORD_WIDTH ? undefined : verdict,
+      style,
+      at: [(start + filledTo) / 2, RESULTS.y],
+      size: 'tile',
+      room: [filledTo - start, RESULTS.height],
+    });
+  }
+  return { ribbons, bar };
 }
 
-const highestScore = (columns: readonly Column[]): number => Math.max(...columns.map(({ score }) => score));
-
-const drawStem = ({ score, isHonest, x }: Column): PlotLine => ({
-  positions: [
-    [x, 0],
-    [x, score],
-  ],
-  style: { label: '', colour: isHonest ? 'paleBlue' : 'paleWrong' },
-  look: 'thick',
-});
-
-/** One box for each stretch of neighbouring columns that are in quarantine. */
-function drawBoxes(columns: readonly Column[]): PlotLine[] {
+/** One fence for each stretch of neighbouring columns that are in quarantine. */
+function drawFences(columns: readonly Column[]): PlotLine[] {
   const stretches: Column[][] = [];
   for (const [i, column] of columns.entries()) {
     if (!column.isQuarantined) continue;
@@ -57,84 +116,56 @@ function drawBoxes(columns: readonly Column[]): PlotLine[] {
     else stretches.push([column]);
   }
   const halfColumn = 0.5 / columns.length;
-  return stretches.map((held) => {
+  return stretches.flatMap((held): PlotLine[] => {
     const [left, right] = [held[0].x - halfColumn, held[held.length - 1].x + halfColumn];
-    const top = Math.min(1, highestScore(held) + 0.6 * DISC_HEIGHT);
-    return {
-      positions: [
-        [left, 0],
-        [left, top],
-        [right, top],
-        [right, 0],
-        [left, 0],
-      ],
-      style: { label: 'Quarantine', colour: 'green' },
-      look: 'thick',
-    };
+    const floor: PlotLine['positions'] = [
+      [left, FENCE.bottom],
+      [right, FENCE.bottom],
+    ];
+    return [
+      { positions: [[left, FENCE.top], ...floor, [right, FENCE.top]], style: QUARANTINE },
+      { positions: floor, style: QUARANTINE, look: 'thick' },
+    ];
   });
 }
 
-const drawThreshold = (score: number): PlotLine => ({
-  positions: [
-    [0, score],
-    [1, score],
-  ],
-  style: { label: 'Trust threshold', colour: 'ink' },
-  look: 'dashed',
-});
-
-/** Says how many dishonest agents are at work, or that none is. It stands above them and above the `threshold`. */
-function noteDishonest(columns: readonly Column[], threshold: number): Landmark[] {
+/** Says above the dishonest agents how many are at work, or else how many agents are in quarantine. */
+function noteDishonest(columns: readonly Column[]): Landmark[] {
   const dishonest = columns.filter(({ isHonest }) => !isHonest);
   if (dishonest.length === 0) return [];
   const atWork = dishonest.filter(({ isQuarantined }) => !isQuarantined).length;
-  const middle = dishonest.reduce((sum, { x }) => sum + x, 0) / dishonest.length;
-  const top = Math.max(highestScore(dishonest) + DISC_HEIGHT, threshold + DISC_HEIGHT / 2);
+  const quarantined = columns.filter(({ isQuarantined }) => isQuarantined).length;
+  const middle = sum(dishonest.map(({ x }) => x)) / dishonest.length;
   return [
     {
-      at: [Math.min(middle, 1 - NOTE_MARGIN), Math.min(1, top)],
-      text: atWork > 0 ? `${atWork} still at work` : `${dishonest.length} in quarantine`,
-      colour: atWork > 0 ? DISHONEST.colour : 'green',
+      at: [Math.min(middle, 1 - NOTE_MARGIN), 0.99],
+      text: atWork > 0 ? `${atWork} still at work` : `${quarantined} in quarantine`,
+      colour: atWork > 0 ? DISHONEST.colour : 'ink',
       isLarge: true,
     },
   ];
 }
 
-/** `thresholdShare` is a share of the mean score outside quarantine. Without it, scores have no consequence. */
-export function trustScene(standings: readonly Standing[], thresholdShare?: number): PlotScene {
+const ROW_NAMES = Object.entries({ Trust: AGENTS, Results: RESULTS }).map(
+  ([text, { y }]): Landmark => ({ at: [-0.68 * NAMES_WIDTH, y], text, colour: 'ink' }),
+);
+
+export function trustScene(standings: readonly Standing[]): PlotScene {
   const columns = standings
     .slice(0, MAX_AGENTS_SHOWN)
     .toSorted((a, b) => Number(b.isHonest) - Number(a.isHonest))
     .map((standing, place, all): Column => ({ ...standing, x: (place + 0.5) / all.length }));
-  const active = columns.filter(({ isQuarantined }) => !isQuarantined);
-  const scores = standings.filter(({ isQuarantined }) => !isQuarantined).map(({ score }) => score);
-  const meanScore = scores.reduce((sum, score) => sum + score, 0) / scores.length;
-  const hasThreshold = thresholdShare !== undefined;
-  const threshold = hasThreshold ? thresholdShare * meanScore : 0;
-  const discs = columns.map(
-    (column): PlotPoint => ({
-      ...describeAgent(column),
-      at: [column.x, column.score],
-      size: 'node',
-      room: [DISC_SHARE / columns.length, DISC_HEIGHT],
-    }),
-  );
+  const { ribbons, bar } = drawResults(columns);
   return {
     kind: 'plot',
     label: 'Trust',
-    ...(hasThreshold && {
-      caption: `the threshold is ${formatShare(thresholdShare)} of the active agents’ mean score`,
-    }),
+    totals: TASKS,
     showsFigure: true,
     isLabelled: true,
-    x: { range: [0, 1] },
-    y: { label: 'Trust score', range: [0, 1] },
-    lines: [
-      ...active.map(drawStem),
-      ...drawBoxes(columns),
-      ...(hasThreshold ? [drawThreshold(threshold)] : []),
-    ],
-    points: discs,
-    landmarks: columns.length < standings.length ? [] : noteDishonest(columns, threshold),
+    x: { range: [-NAMES_WIDTH, 1] },
+    y: { range: [0, 1] },
+    lines: [...ribbons, ...drawFences(columns)],
+    points: [...drawAgents(columns), ...bar],
+    landmarks: [...ROW_NAMES, ...(columns.length < standings.length ? [] : noteDishonest(columns))],
   };
 }

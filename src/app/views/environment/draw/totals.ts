@@ -172,7 +172,7 @@ export function addTotals(context: PanelContext, panel: Panel, totals?: SceneTot
   const isStacked = totals.bars.some((parts) => parts.length > 1);
   const [minTotalsHeight, maxTotalsHeight] = [
     MIN_BAR_HEIGHT,
-    isStacked ? MAX_BAR_HEIGHT : MAX_PLAIN_BAR_HEIGHT,
+    isStacked && !totals.isLow ? MAX_BAR_HEIGHT : MAX_PLAIN_BAR_HEIGHT,
   ].map((bar) => TITLE_HEIGHT + bar * totals.bars.length);
   return {
     ...panel,

@@ -1,8 +1,8 @@
 /**
- * The pictures of a workflow: the current run as a graph, which this file describes, a Gantt chart and a history.
- * A run is simulated in full when it starts, so everything after the `Moment`'s time must be left out. A visit is one execution
- * of a node, with a call for each of its parallel copies. A span is one attempt or wait of a call. The width is the
- * number of agents, and a node's `written` is its definition in the workflow's JSON.
+ * The pictures of a workflow: the current run as a graph, which this file describes, a Gantt chart and a history. A
+ * run is simulated in full when it starts, so everything after the `Moment`'s time must be left out. A visit is one
+ * execution of a node, with a call for each of its parallel copies. A span is one attempt or wait of a call. The
+ * width is the number of agents, and a node's `written` is its definition in the workflow's JSON.
  */
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene, WorkflowScene } from '../../../../contract/scene.ts';
