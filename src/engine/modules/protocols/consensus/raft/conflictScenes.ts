@@ -143,7 +143,7 @@ function createTile(
   return {
     name: `Agent ${agent}: ${label}${isErased ? ', overwritten' : ''}`,
     at,
-    style: isErased ? { ...style, label: '', pale: true } : { ...style, label },
+    style: { ...style, label, pale: isErased },
     icon: isErased ? 'strike' : undefined,
     size: 'tile',
     room: [measureTile(conflict), measureTile(conflict)],

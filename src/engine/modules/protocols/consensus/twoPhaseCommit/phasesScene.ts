@@ -123,6 +123,7 @@ export function phasesScenes(state: State, host: Host): PlotScene[] {
       kind: 'plot',
       label: 'Votes and decision',
       isLabelled: true,
+      showsFigure: true,
       x: { range: [0, 1] },
       y: { range: [0, 1] },
       lines: rows.flatMap((row) => drawArrows(host, row)),
