@@ -128,7 +128,7 @@ export const consensusExamples: Example[] = defineExamples([
     },
     view: {
       main: 'environment',
-      panel: 'Timeline',
+      panel: 'Round trip and timeout',
       charts: ['protocol.committed', 'protocol.ballots'],
       scaling: {
         measure: 'protocol.committed',

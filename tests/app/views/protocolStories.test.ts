@@ -41,16 +41,6 @@ describe('the timeline of servers', () => {
     expect(listBallots(long)).toEqual(['Winning ballot']);
   });
 
-  it('shows replies that come after their ballot has ended, and one in time for the winner', () => {
-    const [short, long] = [0, 1].map((run) => look('paxos-duel', 2, run).ofKind('schedule')[0].schedules[0]);
-    const { bars, flights = [] } = short;
-    const trips = flights.filter(({ toLane }) => toLane === undefined);
-    expect(trips.map(({ text }) => text)).toEqual(['reply after the timeout']);
-    const [{ lane, from, to }] = trips;
-    expect(bars.find((bar) => bar.lane === lane && bar.from === from)?.to).toBeLessThan(to);
-    expect(long.flights?.map(({ text }) => text)).toEqual(['reply in time']);
-  });
-
   it('points from the start of a higher ballot to the end of each that it cancels', () => {
     const [{ bars, flights = [] }] = look('paxos-duel', 2).ofKind('schedule')[0].schedules;
     const ballots = bars.filter(({ style }) => /ballot/.test(style.label));
@@ -101,6 +91,25 @@ describe('the timeline of servers', () => {
 
 const readNotes = ({ landmarks = [] }: PlotScene): string[] => landmarks.flatMap(({ note }) => note ?? []);
 const readTexts = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ text }) => text);
+
+describe('a Paxos ballot’s round trip', () => {
+  it('ends behind the timeout’s wall if that is short, and else wins, with a tile per commit', () => {
+    const runs = [0, 1].map((run) => look('paxos-duel', 2, run));
+    const [short, long] = runs.map((run) => run.ofKind('plot')[0]);
+    const findWall = ({ lines }: PlotScene) => lines.find((line) => line.look === 'thick' && !line.isArrow);
+    expect([short, long].map(({ points }) => points[2].text)).toEqual(['late', 'wins']);
+    expect([short, long].map((scene) => readTexts(scene)[1])).toEqual(['reply at 200 ms', 'reply at 200 ms']);
+    expect(findWall(short)?.positions[0][0]).toBeLessThan(short.points[2].at[0]);
+    expect(findWall(long)).toBeUndefined();
+    expect(
+      [short, long].map(({ points }) => points.filter(({ style }) => style.glyph === '✓').length),
+    ).toEqual(runs.map(({ metrics }) => metrics['protocol.committed']));
+  });
+
+  it('is not drawn before a reply has arrived', () => {
+    expect(readTexts(look('paxos-duel', 0.3).ofKind('plot')[0])).toEqual([expect.stringMatching(/^timeout/)]);
+  });
+});
 
 describe('Figure 8', () => {
   const pictureAt = (time: number, run: number): PlotScene =>

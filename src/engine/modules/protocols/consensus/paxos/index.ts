@@ -32,6 +32,7 @@ import {
   startPhase1,
 } from './proposer.ts';
 import { type Paxos, type Rules, standardRules } from './rules.ts';
+import { recordBallot, recordPromise } from './raceScene.ts';
 import { scenes } from './scenes.ts';
 import { discardVolatileState, resetElectionTimer } from './server.ts';
 import {
@@ -111,6 +112,7 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
 
     receive(state, host, values, to, from, kind, ballot, payload) {
       receive(context(state, host, values), to, from, kind, ballot, payload);
+      if (kind === kinds.PROMISE) recordPromise(state, host, to, from, ballot);
       recordTimeline(state, host);
     },
 
@@ -120,6 +122,7 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
       else if (timer === HEARTBEAT_TIMER) sendHeartbeats(paxos, agent);
       else if (timer === RETRY_TIMER) resubmitPending(paxos, agent);
       else onDiskSynced(paxos, agent);
+      recordBallot(state, host, agent);
       recordTimeline(state, host);
     },
 

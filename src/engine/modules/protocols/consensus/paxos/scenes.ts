@@ -2,6 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, latestIndices } from '../../shared/agentRows.ts';
 import type { Values } from './params.ts';
+import { raceScenes } from './raceScene.ts';
 import { NO_BALLOT, type Server, type State } from './state.ts';
 import { ballotScenes } from './timeline.ts';
 
@@ -41,5 +42,6 @@ export function scenes(state: State, host: Host, values: Values): Scene[] {
       }),
     },
     ...ballotScenes(state, host, values),
+    ...raceScenes(state, host, values),
   ];
 }

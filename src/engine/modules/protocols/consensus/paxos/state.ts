@@ -88,6 +88,17 @@ export interface Undo {
   readonly slotOut: number;
 }
 
+/** A ballot's race against its proposer's timer. Times other than `startedAt` are seconds since then. */
+export interface Race {
+  ballot: number;
+  startedAt: number;
+  timeout: number;
+  /** The agents whose promises have arrived, in time or not. */
+  promised: Set<number>;
+  /** The promise that completed a majority. */
+  reply?: { from: number; sent: number; arrived: number; isLate: boolean };
+}
+
 export interface State {
   servers: Server[];
   /** Agents 0 to acceptors - 1 are acceptors. The rest only learn. */
@@ -106,6 +117,10 @@ export interface State {
   /** When a leader was last in contact with a majority. */
   lastQuorumAt: number;
   timeline: Timeline;
+  /** The latest ballots, and the last one that won or whose promises came too late. Studies record neither. */
+  races: Race[];
+  decidedRace: Race | null;
+  ballotsWon: number;
 
   // For the invariant checks.
   /** Who accepted what in each ballot, by slot. */
@@ -157,6 +172,9 @@ export function createState(host: Host, values: Values): State {
     latencySum: 0,
     lastQuorumAt: 0,
     timeline: createTimeline(host),
+    races: [],
+    decidedRace: null,
+    ballotsWon: 0,
     acceptances: new Map(),
     chosenValues: new Map(),
     pruneThreshold: MIN_PRUNE_THRESHOLD,

@@ -1,7 +1,7 @@
 // Each agent's ballots and commits over time, for the picture.
 
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
-import type { Scene, SceneStyle, Schedule, ScheduleFlight } from '../../../../contract/scene.ts';
+import type { Scene, SceneStyle } from '../../../../contract/scene.ts';
 import {
   type Activity,
   addFlights,
@@ -23,7 +23,6 @@ const OPEN_BALLOT: SceneStyle = { label: 'Open ballot', colour: 'paleBlue' };
 const NO_LEADER: Activity = { ...WAITING, text: '' };
 const CANCELLED: Activity = { style: { label: 'Cancelled ballot', colour: 'wrong', glyph: '×' } };
 const WON: Activity = { style: { label: 'Winning ballot', colour: 'ink' }, text: 'wins' };
-const IN_TIME = 'reply in time';
 
 function readActivity({ servers, acceptors }: State, host: Host, agent: number): Activity {
   if (!host.alive[agent]) return CRASHED;
@@ -63,32 +62,10 @@ function describeRule({ acceptors }: State, host: Host, values: Values): string 
   return `timeout ${[...timeouts].join(' to ')} ms, replies take ${toMilliseconds(roundTrip)} ms`;
 }
 
-/** The round trip of each ballot that won, or that ran for a whole timeout and ended before a reply was due. */
-function listRoundTrips({ bars }: Schedule, start: number, host: Host, values: Values): ScheduleFlight[] {
-  const roundTrip = roundTripSeconds(host, values);
-  return bars.flatMap(({ lane, from, to, style }) => {
-    const isClipped = from <= start;
-    if (isClipped) return [];
-    if (style === WON.style) return { lane, from, to, text: IN_TIME };
-    const replyAt = from + roundTrip;
-    const hasTimedOut = style === CANCELLED.style && to >= from + values.timeoutMin && to < replyAt;
-    return hasTimedOut && replyAt <= host.now
-      ? { lane, from, to: replyAt, text: 'reply after the timeout' }
-      : [];
-  });
-}
-
-/** The timeline. If a timeout can expire before a reply arrives, it also shows who outbid whom, and one round trip. */
+/** The timeline. If a timeout can expire before a reply arrives, it also shows who outbid whom. */
 export function ballotScenes(state: State, host: Host, values: Values): Scene[] {
   const scenes = timelineScenes(state.timeline, host, describeRule(state, host, values));
   if (values.timeoutMin >= roundTripSeconds(host, values)) return scenes;
   const outbids = state.timeline.flatMap(({ arrivals }) => arrivals);
-  return scenes.map((scene) => {
-    const trips = listRoundTrips(scene.schedules[0], scene.start ?? 0, host, values);
-    // The winner's, or else the first in the lowest lane, under which there is most room.
-    const trip =
-      trips.find(({ text }) => text === IN_TIME) ??
-      trips.findLast(({ lane }, i) => lane !== trips[i - 1]?.lane);
-    return addFlights(scene, trip ? [...outbids, trip] : outbids);
-  });
+  return scenes.map((scene) => addFlights(scene, outbids));
 }
