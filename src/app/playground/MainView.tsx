@@ -109,8 +109,9 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
     hasRoom && main === 'environment' && isExplainingFailure && offered.includes('network') && data.n > 1;
   const showsRules = tabOf(main) === 'run' && !panels.enlarged.isOn && panels.rules?.isOn;
   const showsCharts = hasRoom && isPicture(main) && offered.includes('charts');
-  // The state tile and the rules leave room for one chart. The tile shows progress, so that is the scaling curve.
-  const isFull = showsState && showsRules;
+  const showsProgress = showsState || (hasRoom && main === 'network' && panels.isStateInNetwork);
+  // The stored state and the rules leave room for one chart. The state shows progress, so that is the scaling curve.
+  const isFull = showsProgress && showsRules;
   if (!showsState && !showsFailureNetwork && !showsRules && !showsCharts) return null;
   return (
     <section className="playground-side" aria-label="Details">
@@ -127,7 +128,7 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
             props={{
               isComparing: main === 'compare',
               offersCode: offered.includes('code'),
-              isBrief: showsState,
+              isBrief: showsProgress,
             }}
           />
         )}

@@ -20,6 +20,8 @@ export interface Panels {
   state: Switch | null;
   /** That view is under the picture where the rules or an example's two charts fill the right column. */
   isStateBelow: boolean;
+  /** The network draws a short form of that view at its nodes, so the view starts closed. */
+  isStateInNetwork: boolean;
   /** Hides all panels and charts, which enlarges the picture. */
   enlarged: Switch;
 }
@@ -46,9 +48,10 @@ export function usePanels(hasRoom: boolean): Panels {
   const demo = demoFamily && findDemo(catalog, demoFamily, opened.scenario[demoFamily]?.id);
   const subject = subjectOf(usePlayground('document').scenario);
   const rules = useDocumentSwitch(hasRoom && (demo ?? example)?.opensRules === true);
-  const state = useDocumentSwitch(!example || example.showsState === true);
   const enlarged = useDocumentSwitch(false);
   const scenes = data.scenesAt(data.end).filter(({ main }) => main);
+  const isStateInNetwork = scenes.some((scene) => scene.kind === 'matrix' && scene.strips);
+  const state = useDocumentSwitch(!isStateInNetwork && (!example || example.showsState === true));
   const fitsTile =
     data.n <= (example?.showsState ? MAX_STRIPED_AGENTS : MAX_STATE_TILE_AGENTS) ||
     scenes.every(({ kind }) => kind === 'bars');
@@ -57,6 +60,7 @@ export function usePanels(hasRoom: boolean): Panels {
     rules: hasRules ? rules : null,
     state: subject === 'protocol' && scenes.length > 0 && fitsTile ? state : null,
     isStateBelow: (hasRules && rules.isOn) || (hasRoom && example?.showsState === true),
+    isStateInNetwork,
     enlarged,
   };
 }

@@ -146,6 +146,8 @@ export interface MatrixScene extends SceneHeading {
   /** Its cells and caption explain the colours. */
   hidesLegend?: boolean;
   rows: readonly MatrixRow[];
+  /** A short form for the network view: by agent, a few tiles that are attached to its node. Null is an empty slot. */
+  strips?: { tiles: readonly (readonly (SceneStyle | null)[])[]; legend: readonly SceneStyle[] };
   /** What the rows and the columns are, such as "Agent 1's action". */
   rowTitle?: string;
   columnTitle?: string;
@@ -238,10 +240,10 @@ export interface QueuesScene extends SceneHeading {
   serverLabel?: string;
 }
 
-/** A message's flight, drawn as an arrow to `toLane`. A round trip has none, and is drawn under its lane. */
+/** A message's flight, drawn as an arrow to `toLane`. */
 export interface ScheduleFlight {
   lane: number;
-  toLane?: number;
+  toLane: number;
   from: number;
   to: number;
   /** Written beside the first flight that has it. */

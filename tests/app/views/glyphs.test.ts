@@ -4,6 +4,7 @@ import { examples } from '../../../src/content/examples/index.ts';
 import { distanceLayout } from '../../../src/app/views/network/layout/layouts.ts';
 import { BreadthFirst } from '../../../src/engine/math/graphs/breadthFirst.ts';
 import { nodeChannels } from '../../../src/app/views/network/draw/channels.ts';
+import { findStrips } from '../../../src/app/views/network/draw/drawStrips.ts';
 import { ChannelScale, uniformColours } from '../../../src/app/views/network/draw/encoding.ts';
 import { findGlyph, formatGlyphNumber, glyphReading } from '../../../src/app/views/network/draw/glyphs.ts';
 import { drawNetwork } from '../../../src/app/views/network/draw/painter.ts';
@@ -29,7 +30,7 @@ describe('glyphs', () => {
     const { frame, summary } = show(raft, 1);
     const { words } = capture((surface) => drawNetwork(surface, frame));
     const [term] = frame.data.channelAt(1, 1);
-    expect(words.filter((word) => word === `Term ${term}`).length).toBeGreaterThanOrEqual(5);
+    expect(words.filter((word) => word === `Term ${term}`)).toHaveLength(1);
     expect(words.filter((word) => /^Agent \d · leader$/.test(word))).toHaveLength(1);
     expect(words.filter((word) => /^Agent \d$/.test(word))).toHaveLength(4);
     expect(summary.legend.map(({ mark }) => mark)).toContain('arc');
@@ -46,6 +47,25 @@ describe('glyphs', () => {
     expect([alone, contested].map(({ data }) => data.metricAt('protocol.elections', 1))).toEqual([1, 2]);
     expect(capture((surface) => drawNetwork(surface, alone)).words).toContain('timed out first');
     expect(capture((surface) => drawNetwork(surface, contested)).words).toContain('timed out');
+  });
+
+  it('attaches to each Raft server a tick for every command that it has committed', () => {
+    const { frame } = show(exampleScenario('raft'), 0.365);
+    // The first entry is the leader's no-op.
+    const commands = readChannel(exampleScenario('raft'), 'commit', 0.365).map((index) => index - 1);
+    expect(new Set(commands)).toEqual(new Set([1, 2]));
+    expect(findStrips(frame)?.tiles.map((tiles) => tiles.filter((tile) => tile?.glyph).length)).toEqual(
+      commands,
+    );
+    const { words } = capture((surface) => drawNetwork(surface, frame));
+    expect(words.filter((word) => word === '✓')).toHaveLength(commands.reduce((sum, count) => sum + count));
+    expect(findStrips(show({ ...raft, agents: 8 }, 0.365).frame)).toBeUndefined();
+  });
+
+  it('replaces the votes by arrows from the leader once the election is over', () => {
+    const [before, after] = [0.1, 1].map((time) => findGlyph(show(raft, time).frame.glyphs, 'links'));
+    expect([before?.label, after?.label]).toEqual(['Vote received', 'From the leader']);
+    expect(after?.pairs).toHaveLength(2 * 4);
   });
 
   it('empties the shortest arc exactly when the first election starts', () => {

@@ -127,7 +127,12 @@ it('a long legend folds its minor entries, and a chart’s keeps them all', () =
 it('a small network names its types of message in the picture, and a large one under it', () => {
   const labelsOf = (agents: number): string[] =>
     splitLegend(show({ ...raft, agents }, 2).summary.legend).shown.map(({ label }) => label);
-  expect(labelsOf(5).toSorted()).toEqual(['Message', 'Time to election timeout', 'Vote received']);
+  expect(labelsOf(5).toSorted()).toEqual([
+    'Committed log entry',
+    'From the leader',
+    'Message',
+    'Time to election timeout',
+  ]);
   expect(labelsOf(40)).toEqual(expect.arrayContaining(['RequestVote', 'AppendEntries', 'Hollow: reply']));
   const { sentAt, kind } = show(raft, 2).data.recording.messages;
   const { frame } = show(raft, sentAt[kind.indexOf(REQUEST_VOTE)] + 0.002);

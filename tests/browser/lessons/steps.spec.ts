@@ -105,7 +105,7 @@ test('examples and questions fit a slide', async ({ app, page }) => {
   await app.openExample('raft');
   await app.press('Present');
   const slide = page.locator('.present-frame');
-  await expect(slide.getByRole('img', { name: /^Logs by term/ })).toBeInViewport({ ratio: 1 });
+  await expect(slide.getByText('Committed log entry')).toBeInViewport({ ratio: 1 });
   await expect(slide.getByRole('heading', { name: 'Rules' })).toBeVisible();
   for (const { title, link } of sample) {
     await goTo(page, link);

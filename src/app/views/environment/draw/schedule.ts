@@ -1,6 +1,6 @@
 /**
  * Draws the Gantt charts of a schedule scene. Each has a lane of bars for each resource, and may have flights:
- * arrows for messages, between two lanes or under one.
+ * arrows for messages between two lanes.
  */
 import { greatest, max, pairs, sort, sum } from 'd3';
 import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.ts';
@@ -29,8 +29,6 @@ const FLIGHT_FONT = { size: 15, bold: true };
 const BAR_SHARE = { plain: 0.8, withFlights: 0.6 };
 /** Lower lanes have no room for flights. */
 const MIN_FLIGHT_LANE_HEIGHT = 24;
-/** In a narrower gap between lanes, a round trip would cover the bars below it. */
-const MIN_ROUND_TRIP_GAP = 12;
 /** A failure whose bar is narrower than this is widened to it. */
 const FAILURE_MARK_SIZE = 14;
 
@@ -144,20 +142,16 @@ function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule:
   const named = new Set<string>();
   const labels: [text: string, x: number, y: number][] = [];
   for (const { lane, toLane, from, to, text } of schedule.flights ?? []) {
-    if (toLane === undefined && gap < MIN_ROUND_TRIP_GAP) continue;
     const { x, y: top, width } = barOf(lanes, { agent: lane, from, to }, barHeight);
     const middle = top + barHeight / 2;
-    const drop = ((toLane ?? lane) - lane) * lanes.laneHeight;
-    // A message leaves the edge of its sender's bar that faces the receiver. A round trip runs below the bar.
+    const drop = (toLane - lane) * lanes.laneHeight;
+    // A message leaves the edge of its sender's bar that faces the receiver.
     const side = drop < 0 ? -1 : 1;
-    const edge = middle + (side * barHeight) / 2;
-    const beside = edge + side * Math.min(gap / 2, 10);
-    const [tail, tip] = drop === 0 ? [beside, beside] : [edge, middle + drop - (side * barHeight) / 2];
-    surface.path({ fill: colour, stroke: colour, width: drop === 0 ? 3 : 1.75 }, (path) =>
+    const [tail, tip] = [middle + (side * barHeight) / 2, middle + drop - (side * barHeight) / 2];
+    surface.path({ fill: colour, stroke: colour, width: 1.75 }, (path) =>
       arrow(path, x, tail, x + width - 1, tip, 7),
     );
-    if (!named.has(text))
-      labels.push([text, x + width + 6, drop === 0 ? beside : middle + drop - (side * lanes.laneHeight) / 2]);
+    if (!named.has(text)) labels.push([text, x + width + 6, middle + drop - (side * lanes.laneHeight) / 2]);
     named.add(text);
   }
   const style = {
@@ -235,9 +229,7 @@ function drawSchedules(
   drawXAxis(surface, palette, plot, ticks, ticks.title);
 
   const areas: HitArea[][] = [];
-  // An empty header gives its room to a round trip under the last lane.
-  const isRaised = schedules.length === 1 && schedules[0].flights && schedules[0].finish === undefined;
-  let top = rect.y + (isRaised ? HEADER_HEIGHT / 3 : HEADER_HEIGHT);
+  let top = rect.y + HEADER_HEIGHT;
   for (const schedule of schedules) {
     const bottom = top + laneHeight * schedule.lanes.length;
     const rows = new Map<number, number>();

@@ -22,6 +22,7 @@ import { findNumberName } from './drawGlyphs.ts';
 import { isComet, namesMessages } from './drawMarks.ts';
 import { hasCaptions, namesStates } from './drawNames.ts';
 import { judgesSides, listSides, partitionColour } from './drawSides.ts';
+import { stripLegend } from './drawStrips.ts';
 import { hasByzantineCategory } from './encoding.ts';
 import { blockedTest, linkSampling, type NetworkFrame, usesRaster } from './frame.ts';
 import { describeGlyph, findGlyph, glyphLegend, summarizeGlyph } from './glyphs.ts';
@@ -90,7 +91,11 @@ function nodeLegend(frame: NetworkFrame): LegendItem[] {
     const isNamedInNode = label === findNumberName(frame);
     return !isExplainedByCaption && !isExplainedByInset && !isNamedInNode;
   });
-  return [...(namesStates(frame) ? [] : colours.legend), ...glyphLegend(glyphs, palette)];
+  return [
+    ...(namesStates(frame) ? [] : colours.legend),
+    ...glyphLegend(glyphs, palette),
+    ...stripLegend(frame),
+  ];
 }
 
 /** A long legend that has a blue state drops the pale blue one, which reads as its weaker form. */

@@ -25,7 +25,8 @@ interface Node {
   radius: number;
 }
 
-const arcWidth = (radius: number): number => clamp(0.14 * radius, 1.5, 5);
+/** The arcs of large nodes are bolder in proportion. */
+const arcWidth = (radius: number): number => clamp(Math.max(0.14 * radius, 0.35 * radius - 5), 1.5, 9);
 
 /** The distance from a node's centre to the outside of its arc, if the glyphs include one. */
 export function outerRadius(frame: NetworkFrame, agent: number): number {

@@ -10,7 +10,7 @@ import { distinctShortNames, NUMBERED_NAME, shortName, truncateName } from '../.
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { LabelPlacer, listShorterForms } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { layOutBadge, outerRadius } from './drawGlyphs.ts';
+import { findNumberName, layOutBadge, outerRadius } from './drawGlyphs.ts';
 import { judgesSides } from './drawSides.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
 import { findGlyph, glyphReading } from './glyphs.ts';
@@ -136,6 +136,12 @@ function writeCaption(frame: NetworkFrame, label: AgentLabeller, caption: string
   // The empty heading comes last, and leaves the caption to stand alone.
   const headingsOrNone = [...headings, ''];
 
+  // A node that is large enough for "Term 3" holds its own name while it has no number or state to show.
+  if (findNumberName(frame) && !stateName(frame, agent) && label.inside(name)) {
+    if (caption) listShorterForms(caption).some((form) => label.beside('', form));
+    return;
+  }
+
   // First choice: the whole caption, with a line for each clause.
   const clauses = caption.split('; ');
   if (clauses.length > 1) {
@@ -212,10 +218,16 @@ function labelAgent(frame: NetworkFrame, label: AgentLabeller, names: readonly s
 }
 
 /** Labels the agents, those with captions and large nodes first. Returns the areas taken by nodes and names. */
-export function drawNames(surface: Surface, frame: NetworkFrame, agents: number[]): readonly Rect[] {
+export function drawNames(
+  surface: Surface,
+  frame: NetworkFrame,
+  agents: number[],
+  taken: readonly Rect[],
+): readonly Rect[] {
   if (agents.length > MAX_LABELLED_AGENTS) return [];
   const { data, palette, projection } = frame;
   const placer = createPlacer(surface, frame, agents);
+  for (const area of taken) placer.reserve(area);
   // In a small run, labels do not depend on which agents are in view.
   const names = (data.n <= MAX_LABELLED_AGENTS ? range(data.n) : agents).map((agent) =>
     data.agentName(agent),

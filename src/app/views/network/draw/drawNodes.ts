@@ -4,6 +4,7 @@ import { circle, cross, symbol } from '../../drawing/draw/shapes.ts';
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { GlyphPainter } from './drawGlyphs.ts';
 import { drawNames } from './drawNames.ts';
+import { drawStrips } from './drawStrips.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
 
 /**
@@ -41,5 +42,5 @@ export function drawNodes(surface: Surface, frame: NetworkFrame): readonly Rect[
   const agents = range(frame.data.n).filter((agent) => frame.projection.onScreen[agent]);
   const glyphs = new GlyphPainter(surface, frame);
   for (const agent of agents) drawNode(surface, frame, agent, glyphs);
-  return drawNames(surface, frame, agents);
+  return drawNames(surface, frame, agents, drawStrips(surface, frame, agents));
 }

@@ -8,6 +8,7 @@ import { clamp, type Size } from '../../drawing/draw/surface.ts';
 import { LayoutState } from '../layout/layoutState.ts';
 import type { LayoutId } from '../layout/layouts.ts';
 import { hasCaptions, hasOuterLabels } from './drawNames.ts';
+import { findStrips } from './drawStrips.ts';
 import { type ChannelScale, type NodeColours, uniformColours } from './encoding.ts';
 import { type Callout, type NetworkFrame, usesRaster } from './frame.ts';
 import { favoursNodes, glyphsThatFit } from './glyphs.ts';
@@ -94,7 +95,7 @@ export function findLayoutSource(data: RunData, peers: readonly RunData[] = []):
 }
 
 function chooseProjectionOptions(
-  { data, layout, sizeScale, peers = [] }: NetworkInputs,
+  { data, clock, layout, sizeScale, peers = [] }: NetworkInputs,
   layoutSource: RunData,
 ): ProjectionOptions {
   // Compared runs of one size all get large nodes (`roomy`) and a margin for names (`labelled`) if one needs them.
@@ -106,6 +107,7 @@ function chooseProjectionOptions(
     curved: layout === 'ring' && !data.graph.complete && suitsCurves,
     roomy: !keepsSizes && alike.some((one) => favoursNodes(one.glyphs, one)),
     labelled: alike.some(hasOuterLabels),
+    hasStrips: alike.some((one) => findStrips({ data: one, time: clock.time })),
     sized: Boolean(sizeScale),
     mayWrap: (layout === 'topology' || layout === 'grid') && !layoutSource.graph.complete,
   };
@@ -166,8 +168,19 @@ export class NetworkModel {
     const placement = this.layout.current();
     const options = chooseProjectionOptions(inputs, layoutSource);
     const { camera, adjustment, onProjection } = this;
-    const { roomy, sized, labelled } = options;
-    const cacheKey = [placement, size.width, size.height, camera, data, roomy, sized, labelled, adjustment];
+    const { roomy, sized, labelled, hasStrips } = options;
+    const cacheKey = [
+      placement,
+      size.width,
+      size.height,
+      camera,
+      data,
+      roomy,
+      sized,
+      labelled,
+      hasStrips,
+      adjustment,
+    ];
     return this.projection.get(cacheKey, () => {
       const fitted = project(placement, size, camera, options);
       if (onProjection) queueMicrotask(onProjection);

@@ -4,6 +4,7 @@ import { clamp, FONT_SIZE, type Point, type Size, type TextStyle } from '../../d
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { layOutBadge, outerRadius } from './drawGlyphs.ts';
+import { findStrips } from './drawStrips.ts';
 import type { NetworkFrame } from './frame.ts';
 
 const MIN_LINE_HEIGHT = 15;
@@ -86,9 +87,10 @@ function listDirections({ frame, agent, isCaptioned }: LabelledNode): Direction[
   const allowed = DIRECTIONS.filter(
     ({ dx, dy }) => mayFaceInwards || dx * outwards.x + dy * outwards.y > -0.1,
   );
-  // Text is wide, so the sides count double.
+  // Text is wide, so the sides count double, and more if a strip is above or below the node.
+  const sideWeight = findStrips(frame) ? 6 : 2;
   const preference = ({ dx, dy }: Direction): number =>
-    (2 * dx * outwards.x + dy * outwards.y) / Math.hypot(dx, dy);
+    (sideWeight * dx * outwards.x + dy * outwards.y) / Math.hypot(dx, dy);
   // Rounding keeps the order of equal directions the same for every agent.
   return sort(allowed, (direction) => -Math.round(1000 * preference(direction)));
 }

@@ -49,6 +49,8 @@ export interface ProjectionOptions {
   labelled: boolean;
   /** Makes the nodes larger, to hold glyphs. */
   roomy?: boolean;
+  /** Leaves a margin for strips of tiles above and below the nodes. */
+  hasStrips?: boolean;
   /** The nodes differ in size, so that most are smaller than the average. */
   sized?: boolean;
   /** The positions are the topology's own, in which links may wrap around. */
@@ -75,20 +77,27 @@ function roomInsideMargins(n: number, size: Size, options: ProjectionOptions): S
   const sideRoom = options.roomy && width >= MIN_CAPTIONED_WIDTH ? width / 4 : Math.min(50, width / 12);
   // The top and bottom agents of a ring have their captions above and below them.
   const captionRoom = options.roomy && height >= MIN_CAPTIONED_HEIGHT ? 56 : 20;
+  const stripRoom = options.hasStrips ? 1.7 * expectedRadius : 0;
   return {
     width: Math.max(1, width - 2 * margin - (options.labelled ? sideRoom : 0)),
-    height: Math.max(1, height - 2 * margin - (options.labelled ? captionRoom : 0)),
+    height: Math.max(1, height - 2 * margin - Math.max(stripRoom, options.labelled ? captionRoom : 0)),
   };
 }
 
 /** The node radius before zooming. It follows `gap`, the median distance between neighbours. */
-function fitNodeRadius(n: number, gap: number, room: Size, { roomy, sized }: ProjectionOptions): number {
+function fitNodeRadius(
+  n: number,
+  gap: number,
+  room: Size,
+  { roomy, sized, hasStrips }: ProjectionOptions,
+): number {
   // The gap that the nodes would have if they were spread evenly over the room.
   const evenGap = Math.sqrt((room.width * room.height) / n);
   // The radius is a share of either gap. The even gap keeps the nodes of a large run small.
   const plainShare = sized ? 0.19 : 0.15;
   const evenShare = roomy ? 0.26 : plainShare;
-  const ideal = n <= 16 ? 0.36 * gap : Math.min(0.38 * gap, evenShare * evenGap);
+  const smallRunShare = hasStrips ? 0.25 : 0.36;
+  const ideal = n <= 16 ? smallRunShare * gap : Math.min(0.38 * gap, evenShare * evenGap);
   const smallest = Math.min(2.4, 0.25 * evenGap);
   return Math.max(ideal, smallest);
 }

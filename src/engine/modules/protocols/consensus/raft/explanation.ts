@@ -4,7 +4,7 @@ import { type AlgorithmRule, type Glyph, MAX_CAPTIONED_AGENTS } from '../../../.
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { latestConfiguration } from './log.ts';
 import type { Values } from './params.ts';
-import { CANDIDATE, LEADER, PRE_CANDIDATE, type State } from './state.ts';
+import { CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE, type State } from './state.ts';
 
 export const RULES = {
   timeout: { when: 'Election timer expires', action: 'Request votes.' },
@@ -50,17 +50,31 @@ function describeElection(
   return leaderId === NO_AGENT && votedFor !== NO_AGENT ? `voted for agent ${votedFor}` : undefined;
 }
 
+/** Whether the election is over: a follower has heard from the winner. */
+const hasFollowedLeader = ({ servers, currentLeader }: State): boolean =>
+  currentLeader >= 0 && servers.some(({ role, leaderId }) => role === FOLLOWER && leaderId === currentLeader);
+
 export const glyphs: Glyph<State, Values>[] = [
   {
     kind: 'number',
     label: 'Term',
     isNamed: true,
-    read: ({ servers }, _host, _values, agent) => servers[agent].currentTerm,
+    read({ servers }, { alive }, _values, agent) {
+      const { role, currentTerm, leaderId, votedFor } = servers[agent];
+      const followed = leaderId === NO_AGENT ? votedFor : leaderId;
+      // A term is written once, at its leader or candidate.
+      const isShownThere =
+        role === FOLLOWER &&
+        alive[followed] &&
+        servers[followed].role !== FOLLOWER &&
+        servers[followed].currentTerm === currentTerm;
+      return isShownThere || currentTerm === 0 ? undefined : currentTerm;
+    },
   },
   {
     kind: 'arc',
     label: 'Time to election timeout',
-    colour: 'paleBlue',
+    colour: 'purple',
     read({ servers }, host, { electionTimeoutMax }, agent) {
       const { role, electionTimerSetAt, electionTimeout } = servers[agent];
       if (role === LEADER) return undefined;
@@ -83,11 +97,22 @@ export const glyphs: Glyph<State, Values>[] = [
     label: 'Vote received',
     colour: 'blue',
     isDirected: true,
-    applies: (_state, { n }) => n <= MAX_CAPTIONED_AGENTS,
+    applies: (state, { n }) => n <= MAX_CAPTIONED_AGENTS && !hasFollowedLeader(state),
     read({ servers }, _host, _values, agent) {
       const { role, votesGranted } = servers[agent];
       if (role !== CANDIDATE && role !== LEADER) return undefined;
       return [...votesGranted].filter((voter) => voter !== agent);
+    },
+  },
+  {
+    kind: 'links',
+    label: 'From the leader',
+    colour: 'grey',
+    isDirected: true,
+    applies: (state, { n }) => n <= MAX_CAPTIONED_AGENTS && hasFollowedLeader(state),
+    read({ servers }, _host, _values, agent) {
+      const { leaderId } = servers[agent];
+      return leaderId !== agent && servers[leaderId]?.role === LEADER ? [leaderId] : undefined;
     },
   },
   {

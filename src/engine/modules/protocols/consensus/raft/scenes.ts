@@ -3,10 +3,18 @@
 
 import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
-import type { MatrixCell, MatrixRow, Scene, SceneStyle } from '../../../../contract/scene.ts';
+import type { MatrixCell, MatrixRow, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { conflictScenes } from './conflictScenes.ts';
-import { entryAt, lastLogIndex, lastLogTerm, latestConfiguration, NO_OP_ENTRY, termAt } from './log.ts';
+import {
+  entryAt,
+  lastLogIndex,
+  lastLogTerm,
+  latestConfiguration,
+  type Log,
+  NO_OP_ENTRY,
+  termAt,
+} from './log.ts';
 import { standardRules } from './rules.ts';
 import { CANDIDATE, LEADER, type State } from './state.ts';
 
@@ -15,11 +23,16 @@ const MAX_WIDE_ENTRIES = 4;
 const MAX_SHOWN_ENTRIES = 10;
 const MAX_SHOWN_SERVERS = 50;
 const MAX_NAMED_SERVERS = 9;
+/** A larger ring has no room for a strip of entries at each server. */
+const MAX_SERVERS_WITH_STRIPS = 7;
+const STRIP_ENTRIES = 4;
 
 const TERM_HUES: readonly Hue[] = ['blue', 'purple', 'cyan', 'green', 'ochre'];
 const NO_OP: SceneStyle = { label: 'Start of a term', colour: 'grey', pale: true };
 const OVERWRITTEN: SceneStyle = { label: 'Overwritten', colour: 'wrong' };
 const COMPACTED: SceneStyle = { label: 'In a snapshot', colour: 'ink' };
+const STORED: SceneStyle = { label: 'Log entry', colour: 'blue', pale: true };
+const COMMITTED: SceneStyle = { label: 'Committed log entry', colour: 'blue', glyph: '✓' };
 
 /** A crash resets a server's commit index. Until it has caught up, the picture shows what is in fact committed. */
 function isKnownCommitted(
@@ -168,6 +181,23 @@ function describeRole(
 const setLeaderApart = (rows: MatrixRow[], leader: number): MatrixRow[] =>
   rows[leader] ? [{ ...rows[leader], isSummary: true }, ...rows.toSpliced(leader, 1)] : rows;
 
+/** The same few positions of every log, up to the `longest`. Positions with only no-ops are skipped. */
+function createStrips(state: State, longest: number): MatrixScene['strips'] {
+  const { servers } = state;
+  const hasCommand = (log: Log, index: number): boolean =>
+    index <= lastLogIndex(log) && entryAt(log, index)?.kind !== NO_OP_ENTRY;
+  const indices: number[] = [];
+  for (let index = longest; index >= 1 && indices.length < STRIP_ENTRIES; index--)
+    if (servers.some(({ log }) => hasCommand(log, index))) indices.unshift(index);
+  const tiles = servers.map(({ log }, agent) =>
+    Array.from({ length: STRIP_ENTRIES }, (_, slot) => {
+      if (slot >= indices.length || !hasCommand(log, indices[slot])) return null;
+      return isKnownCommitted(state, agent, indices[slot]) ? COMMITTED : STORED;
+    }),
+  );
+  return { tiles, legend: [COMMITTED] };
+}
+
 /** The end of each server's log, with entries coloured by term as in Figures 6 to 8 of the Raft paper. */
 export function scenes(state: State, host: Host): Scene[] {
   const shown = state.servers.slice(0, MAX_SHOWN_SERVERS);
@@ -203,6 +233,7 @@ export function scenes(state: State, host: Host): Scene[] {
       columnTitle: hasWideCells ? 'Nobody votes for a log that ends in an older term' : undefined,
       columns: indices.map((index) => (hasWideCells ? `Entry ${index}` : String(index))),
       rows: rows.length > MAX_NAMED_SERVERS ? setLeaderApart(rows, state.currentLeader) : rows,
+      strips: host.n <= MAX_SERVERS_WITH_STRIPS ? createStrips(state, longest) : undefined,
     },
     ...beforeAndAfter,
   ];
