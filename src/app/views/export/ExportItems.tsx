@@ -66,7 +66,9 @@ export function ExportItems(
           key={table}
           type="button"
           className="menu-item"
-          onClick={() => save(`${name} ${table}`, 'csv', () => tableToCsv(figure.current().tables[table]()))}
+          onClick={() =>
+            save(`${name} ${table}`, 'csv', async () => tableToCsv(await figure.current().tables[table]()))
+          }
         >
           {table} as CSV
         </button>

@@ -13,7 +13,6 @@ import { drawNetwork, NetworkPainter } from './draw/painter.ts';
 import { pick, selectByKey } from './draw/pick.ts';
 import { NetworkRunState } from './draw/runState.ts';
 import type { Selection } from './draw/selection.ts';
-import { agentTable, linkTable } from './draw/tables.ts';
 import type { WeightedEdge } from './draw/traffic.ts';
 import { AgentAnchor } from './AgentAnchor.tsx';
 import { type NetworkSettingsProps, useNetworkSettings } from './useNetworkSettings.tsx';
@@ -162,8 +161,8 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
       draw: (surface) => drawNetwork(surface, frame),
       drawFrame: (surface) => videoPainter.paintImage(surface, frame),
       tables: {
-        Agents: () => agentTable(data, clock.time),
-        Links: () => linkTable(data, clock.time, run.traffic),
+        Agents: async () => (await import('./draw/tables.ts')).agentTable(data, clock.time),
+        Links: async () => (await import('./draw/tables.ts')).linkTable(data, clock.time, run.traffic),
       },
     };
   };

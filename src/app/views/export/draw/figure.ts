@@ -22,7 +22,7 @@ export interface ExportableFigure {
   /** A cheaper drawing for video frames. Default: `draw`. */
   drawFrame?(surface: Surface): void;
   /** The data behind the picture, by the name shown in the menu. */
-  tables: Record<string, () => DataTable>;
+  tables: Record<string, () => DataTable | Promise<DataTable>>;
 }
 
 /** Views in side panels are laid out again at this size or more when exported. */
