@@ -21,7 +21,7 @@ const VERTICAL_MARGIN = 0.05;
 
 const ESTIMATE: SceneStyle = { label: 'An agent’s estimate', colour: 'blue', pale: true };
 const RECEIVER: SceneStyle = { label: '', colour: 'blue' };
-const SENDER: SceneStyle = { label: 'Half of a neighbour’s sum and weight', colour: 'pink' };
+const SENDER: SceneStyle = { label: 'Message with half a sum and weight', colour: 'pink' };
 const MEAN: SceneStyle = { label: '', colour: 'ink' };
 
 /** The arrival of one message at an agent. An estimate is a sum divided by its weight. */

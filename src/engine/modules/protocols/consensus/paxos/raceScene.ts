@@ -22,7 +22,7 @@ const ARROW_SHARE = 0.86;
 
 const AGENT: SceneStyle = { label: '', colour: 'grey' };
 const DEADLINE: SceneStyle = { label: '', colour: 'ink' };
-const MESSAGE: SceneStyle = { label: 'Ballot and reply', colour: 'pink' };
+const MESSAGE: SceneStyle = { label: 'Message', colour: 'pink' };
 const CANCELLED: SceneStyle = { label: 'Cancelled ballot', colour: 'wrong', glyph: '×' };
 const COMMITTED: SceneStyle = { label: 'Committed command', colour: 'blue', glyph: '✓' };
 const LATE: SceneStyle = { label: '', colour: 'wrong' };

@@ -31,7 +31,7 @@ const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong', pale:
 const SILENCE: SceneStyle = { label: 'Failed ping', colour: 'wrong' };
 const UNNOTICED: SceneStyle = { label: '', colour: 'grey' };
 const SPREADING: SceneStyle = { label: '', colour: 'paleBlue' };
-const TOLD: SceneStyle = { label: '', colour: 'pink' };
+const TOLD: SceneStyle = { label: 'Message', colour: 'pink' };
 
 /** A text at a position in the picture. */
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
