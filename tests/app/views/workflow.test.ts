@@ -106,10 +106,9 @@ it('shows the queue, the limits and what is assumed', () => {
   );
 });
 
-it('opens with the graph, and with the latest runs if there is room', () => {
-  const listTitles = (size: Size) =>
-    draw(scenarioOf(patterns.orchestrator, 6), 1, size).panels.map(({ title }) => title);
-  expect([DESKTOP, PHONE].map(listTitles)).toEqual([['Workflow', 'Latest runs'], ['Workflow']]);
+it.each([DESKTOP, PHONE])('opens with the graph alone in %o', (size) => {
+  const { panels } = draw(scenarioOf(patterns.orchestrator, 6), 1, size);
+  expect(panels.map(({ title }) => title)).toEqual(['Workflow']);
 });
 
 describe('parallel copies', () => {
@@ -136,20 +135,7 @@ describe('parallel copies', () => {
     expect(textAt(99, { concurrency: 2 })).not.toContain('slowest');
   });
 
-  it('belong to the marked one of the latest runs, which stand beside their average', () => {
-    const [graph, , history] = scenesAt(scenarioWith({}), 399);
-    const points = history.kind === 'plot' ? history.points : [];
-    const times = points.slice(0, -1).map(({ room }) => room?.[1] ?? NaN);
-    expect(points.slice(0, -1).map(({ style }) => style.colour)).toEqual(['blue', 'blue', 'blue', 'ink']);
-    expect(graph.caption).toBe(`run 4 finished in ${times[3].toFixed(1)} s`);
-    expect(points[4].at[1]).toBeCloseTo(times.reduce((sum, time) => sum + time) / 4);
-  });
-
-  it('stay until the next run is over, or there is a load on the provider', () => {
-    const [{ copies }] = scenesAt(scenarioWith({}), 199)[0].nodes;
-    expect(textAt(99.99 + Math.max(...copies.map(({ seconds = NaN }) => seconds)))).toContain(
-      'run 1 finished',
-    );
+  it('stay until the next run has a result, or a load on the provider', () => {
     expect(textAt(100.01)).toContain('run 1 finished');
     expect(textAt(199)).toContain('run 2 finished');
     expect(textAt(100.01, { concurrency: 2 })).toContain('run 2 at 0.0 s');

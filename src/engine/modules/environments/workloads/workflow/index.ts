@@ -7,7 +7,6 @@ import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { recordLatency } from '../requests/percentiles.ts';
 import { noTime, splitTime, type TimeParts } from './criticalPath.ts';
 import { expectedSeconds } from './expected.ts';
-import { noteEndedRun } from './historyScene.ts';
 import { metrics } from './metrics.ts';
 import { nodeOfCall } from './moment.ts';
 import { params, planOf, type Values } from './params.ts';
@@ -69,7 +68,6 @@ function endRun(state: WorkflowState, host: Host, values: Values): void {
   state.isRunning = false;
   state.ended = { run, serial };
   addToTotals(state, run);
-  noteEndedRun(state);
   noteFailure(state, host);
   if (!isFinished(state, values)) scheduleNextRun(state, host, values);
 }
@@ -138,7 +136,6 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
       startedAt: 0,
       isRunning: true,
       ended: null,
-      history: [],
       runs: 0,
       failed: 0,
       seconds: 0,

@@ -1,8 +1,8 @@
 /**
- * The pictures of a workflow: the current run as a graph, which this file describes, a Gantt chart and a history. A
- * run is simulated in full when it starts, so everything after the `Moment`'s time must be left out. A visit is one
- * execution of a node, with a call for each of its parallel copies. A span is one attempt or wait of a call. The
- * width is the number of agents, and a node's `written` is its definition in the workflow's JSON.
+ * The pictures of a workflow: the current run as a graph, which this file describes, and a Gantt chart. A run is
+ * simulated in full when it starts, so everything after the `Moment`'s time must be left out. A visit is one execution
+ * of a node, with a call for each of its parallel copies. A span is one attempt or wait of a call. The width is the
+ * number of agents, and a node's `written` is its definition in the workflow's JSON.
  */
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene, WorkflowScene } from '../../../../contract/scene.ts';
@@ -14,7 +14,6 @@ import type {
   ProviderLoad,
 } from '../../../../contract/workflowPicture.ts';
 import { ganttScene } from './ganttScene.ts';
-import { historyScene } from './historyScene.ts';
 import { describeMoment, isWaitAtLimit, type Moment, momentOf, nodeOfCall, stateOf } from './moment.ts';
 import type { Settings, Values } from './params.ts';
 import { copiesOf, type Plan, type PlannedBranch, type PlannedNode, usesWidth } from './plan.ts';
@@ -27,25 +26,23 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
   const { n: width, now } = host;
   const current = momentOf(state, now);
   const provider = describeProvider(plan, current, { ...values, width });
-  // A new run has nothing to show until a call ends, and its parallel copies can be compared only once it is over.
-  // Until then the previous run stays, unless there is a provider's load to watch.
-  const isBlank = current.spans.every(({ to }) => to === 0 || to > current.time);
-  const hasCopies = plan.nodes.some((node) => copiesOf(node, width) > 1);
-  const previous = !provider && !current.isOver && (isBlank || hasCopies) ? state.ended : null;
-  const { serial } = previous ?? state;
+  // A new run has nothing to show until a call ends, except a provider's load. Until then the previous run stays.
+  const isBlank =
+    !provider && !current.isOver && current.spans.every(({ to }) => to === 0 || to > current.time);
+  const previous = isBlank ? state.ended : null;
   const moment = previous ? momentOf({ ...state, ...previous, isRunning: false }, now) : current;
   const widthNote = usesWidth(plan) ? '' : '; no node depends on the width';
   const graph: WorkflowScene = {
     kind: 'workflow',
     label: 'Workflow',
-    caption: describeMoment(moment, serial) + widthNote,
+    caption: describeMoment(moment, (previous ?? state).serial) + widthNote,
     main: true,
     nodes: describeNodes(plan, moment, width),
     edges: describeEdges(plan, moment, previous ? Infinity : now - state.startedAt),
     provider,
     source: values.pattern === 'custom' ? values.graph : JSON.stringify(plan.workflow),
   };
-  return [graph, ganttScene(state, host), historyScene(state, now, serial)];
+  return [graph, ganttScene(state, host)];
 }
 
 /** Each node but the start, with the state of its copies the last time that the run visited it. */

@@ -27,6 +27,4 @@ export interface WorkflowState extends Totals {
   isRunning: boolean;
   /** The latest run that has ended. */
   ended: { run: Run; serial: number } | null;
-  /** The latest runs that have ended, for the picture. */
-  history: { serial: number; seconds: number; hasFailed: boolean }[];
 }
