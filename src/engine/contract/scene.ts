@@ -368,7 +368,7 @@ export interface PlotDisc {
 /** Who told whom an update. The arrays have an entry for each agent drawn, in the order in which they were told. */
 export interface PlotCrowd {
   agents: number;
-  /** How many knew when, in ascending order. The last is the present, or the end of the spread. */
+  /** How many knew when, in ascending order. The last is the latest arrival. */
   milestones: readonly { informed: number; seconds: number }[];
   /** The index of the agent that told it, or -1. */
   parents: Int32Array;

@@ -41,12 +41,12 @@ function sampleNodes({ count, parents }: SpreadTree, stride: number): number[] {
   return nodes.reverse();
 }
 
-function describeCrowd(tree: SpreadTree, agents: number, age: number): PlotCrowd {
+function describeCrowd(tree: SpreadTree, agents: number): PlotCrowd {
   const { count, parents, seconds } = tree;
   const milestones = [];
   for (let informed = MILESTONE_FACTOR; informed < count; informed *= MILESTONE_FACTOR)
     milestones.push({ informed, seconds: seconds[informed - 1] });
-  milestones.push({ informed: count, seconds: count === agents ? seconds[count - 1] : age });
+  milestones.push({ informed: count, seconds: count > 0 ? seconds[count - 1] : 0 });
   const turns = assignTurns(tree);
   const nodes = sampleNodes(tree, Math.ceil(agents / SAMPLE_SIZE));
   const indexOf = new Map(nodes.map((node, index) => [node, index]));
@@ -60,7 +60,7 @@ function describeCrowd(tree: SpreadTree, agents: number, age: number): PlotCrowd
 }
 
 /** `slot` is the update's index in `host.items`, or -1. */
-export function crowdScenes(tree: SpreadTree | null, { n, now, items }: Host, slot: number): Scene[] {
+export function crowdScenes(tree: SpreadTree | null, { n }: Host, slot: number): Scene[] {
   if (!tree || slot < 0) return [];
   return [
     {
@@ -72,7 +72,7 @@ export function crowdScenes(tree: SpreadTree | null, { n, now, items }: Host, sl
       y: { range: [0, 1] },
       lines: [],
       points: [],
-      crowd: describeCrowd(tree, n, now - items.bornAt[slot]),
+      crowd: describeCrowd(tree, n),
     },
   ];
 }
