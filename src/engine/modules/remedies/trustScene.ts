@@ -129,17 +129,16 @@ function drawFences(columns: readonly Column[]): PlotLine[] {
   });
 }
 
-/** Says above the dishonest agents how many are at work, or else how many agents are in quarantine. */
+/** Says above the dishonest agents how many are at work, or else that they are in quarantine. */
 function noteDishonest(columns: readonly Column[]): Landmark[] {
   const dishonest = columns.filter(({ isHonest }) => !isHonest);
   if (dishonest.length === 0) return [];
   const atWork = dishonest.filter(({ isQuarantined }) => !isQuarantined).length;
-  const quarantined = columns.filter(({ isQuarantined }) => isQuarantined).length;
   const middle = sum(dishonest.map(({ x }) => x)) / dishonest.length;
   return [
     {
       at: [Math.min(middle, 1 - NOTE_MARGIN), 0.99],
-      text: atWork > 0 ? `${atWork} still at work` : `${quarantined} in quarantine`,
+      text: atWork > 0 ? `${atWork} still at work` : `${dishonest.length} in quarantine`,
       colour: atWork > 0 ? DISHONEST.colour : 'ink',
       isLarge: true,
     },

@@ -105,10 +105,10 @@ function drawArrows({ n }: Host, { y, vote, outcome }: Row): PlotLine[] {
 }
 
 function describeDecision({ participants, outcomes }: State, rows: Row[], transaction: number) {
-  if (rows.some(({ outcome }) => outcome === 'blocked'))
-    return { text: 'no decision arrives', colour: MISSING.colour };
-  return participants[COORDINATOR].finished.has(transaction)
-    ? { text: `decision: ${outcomes.get(transaction)}`, colour: DECISION.colour }
+  if (participants[COORDINATOR].finished.has(transaction))
+    return { text: `decision: ${outcomes.get(transaction)}`, colour: DECISION.colour };
+  return rows.some(({ outcome }) => outcome === 'blocked')
+    ? { text: 'no decision arrives', colour: MISSING.colour }
     : { text: 'undecided' };
 }
 
