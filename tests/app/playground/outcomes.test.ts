@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import {
   type ComparedRun,
-  countTiles,
+  roundShares,
   describeOutcomes,
+  type Reason,
   readOutcomes,
 } from '../../../src/app/playground/stage/outcomes.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
@@ -27,7 +28,7 @@ function compare(...scenarios: Scenario[]) {
   return runs.map(({ score }, run) => {
     const outcomes = readOutcomes(score, runs, run);
     if (!outcomes) throw new Error('The run has no outcomes.');
-    return { ...runs[run], outcomes, ...countTiles(outcomes), labels: describeOutcomes(outcomes) };
+    return { ...runs[run], outcomes, ...roundShares(outcomes), labels: describeOutcomes(outcomes) };
   });
 }
 
@@ -71,9 +72,36 @@ it('blames handoffs only where they lose state', () => {
   expect(lossless.labels).toEqual([`${100 - lossless.solved}% wrong`]);
 });
 
-it('has 100 tiles when every share rounds up', () => {
+const spell = (reason?: Reason) => reason?.pictogram?.flatMap(({ text }) => text ?? []).join(' ');
+
+it.each([
+  [2, 'a ✓'],
+  [9, 'a a a a ✓'],
+])('with %i agents, the pictograms give a checker and a vote the same answers', (agents, answers) => {
+  const [checker, vote] = compare(
+    attempts('checker', agents, { sameAnswers: true }),
+    attempts('vote', agents),
+  );
+  expect(spell(checker.outcomes.saved)).toBe(`${answers} Checker ✓`);
+  expect(spell(vote.outcomes.lost)).toBe(`${answers} Vote a`);
+});
+
+it.each([
+  [68, 'fail, as 32% of parts are wrong', '✓ ✓ ✓ ✓ ✓ ✓ ✓ × × ×'],
+  [97, 'get a part wrong', undefined],
+])('draws %i percent of right parts in tenths, or not at all', (partsRight, label, marks) => {
+  const values: Record<string, number> = {
+    'environment.allRight': 40,
+    'architecture.failedByError': 60,
+    'environment.stepsRight': partsRight,
+  };
+  const lost = readOutcomes('environment.allRight', [{ read: (id) => values[id] ?? NaN }], 0)?.lost;
+  expect([lost?.label, spell(lost)]).toEqual([label, marks]);
+});
+
+it('adds up to 100% when every share rounds up', () => {
   const reason = (percent: number) => ({ label: '', percent });
-  expect(countTiles({ solved: 60.5, lost: reason(39.5), failed: reason(0) })).toEqual({
+  expect(roundShares({ solved: 60.5, lost: reason(39.5), failed: reason(0) })).toEqual({
     solved: 61,
     saved: 0,
     lost: 39,

@@ -76,7 +76,7 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
   'cheap-or-strong': successAndCost,
   'debate-or-vote': (read) => [
     ...read('environment.success'),
-    // Whole percentages, as in the grid of outcomes.
+    // Whole percentages, as in the bar of outcomes.
     ...['architecture.votesCorrected', 'architecture.votesSpoiled'].map((id) => Math.round(read(id)[0])),
   ],
   microservices: (read) => [ratio(read('environment.sojourn')), ratio(read('environment.latency-queueing'))],

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { BarPart, StageFigure } from './figures.ts';
-import { OutcomeGrid } from './OutcomeGrid.tsx';
+import { OutcomeBar } from './OutcomeBar.tsx';
 import { describeOutcomes } from './outcomes.ts';
 
 /** The parts of a cost that are named under the bar, with the least share that has room for it. */
@@ -24,17 +24,17 @@ interface RunFiguresProps {
   name: string;
   /** The score, then the cost. */
   figures: readonly StageFigure[];
-  /** There is room for a grid of outcomes in place of the score's bar. */
-  hasGrid: boolean;
+  /** There is room to explain the score's bar. */
+  hasReasons: boolean;
   onReplayFailure(): void;
 }
 
 /** One run's figures over all its tasks. The picture of its score replays a failed task. */
-export function RunFigures({ name, figures, hasGrid, onReplayFailure }: RunFiguresProps): ReactNode {
+export function RunFigures({ name, figures, hasReasons, onReplayFailure }: RunFiguresProps): ReactNode {
   return figures.map(({ value, noun, margin, isTied, help, isStale, parts, outcomes }, index) => {
     const hasFailures = parts.some(({ kind }) => kind === 'wrong' || kind === 'missing');
     const picture =
-      hasGrid && index === 0 && outcomes ? <OutcomeGrid outcomes={outcomes} /> : <Bar parts={parts} />;
+      hasReasons && index === 0 && outcomes ? <OutcomeBar outcomes={outcomes} /> : <Bar parts={parts} />;
     return (
       <div key={index} className="stage-figure" data-stale={isStale}>
         <p title={margin ? `${help} The 95% interval is ${margin}.` : help}>

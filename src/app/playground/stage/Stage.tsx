@@ -103,9 +103,9 @@ export function Stage({ isCompared, editable, toolbarTarget }: StageProps): Reac
         results[run - 1]?.error ??
         (isStaged ? undefined : 'Only the built-in teams can be shown on the stage'),
       heading: <RunHeading {...{ run, name, agents, design, comparesDesigns, editable }} />,
-      renderFigures: (teams, hasGrid) => (
+      renderFigures: (teams, hasReasons) => (
         <RunFigures
-          {...{ name, hasGrid }}
+          {...{ name, hasReasons }}
           figures={readFigures(teams)}
           onReplayFailure={() => explainEarlierFailure(data, clock, run)}
         />

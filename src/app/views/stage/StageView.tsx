@@ -39,7 +39,7 @@ export interface StageRun {
   problem?: string;
   /** The elements on either side of the scene: the run's name on the left, and its metrics on the right. */
   heading: ReactNode;
-  renderFigures(replays: readonly (TaskReplay | null)[], hasGrid: boolean): ReactNode;
+  renderFigures(replays: readonly (TaskReplay | null)[], hasReasons: boolean): ReactNode;
   /** The figures as text, for an exported picture. */
   listFigures(replays: readonly (TaskReplay | null)[]): string[];
 }
@@ -131,7 +131,7 @@ export function StageView({
   const explainedData = explained && data[explained.row];
   const emptyTitle = replays.length > 0 ? 'No task is finished yet' : 'Starting…';
   const taskTitle = isEmpty ? emptyTitle : `${nameTasks(replays, isNarrow)}, slowed down`;
-  const [{ hasGrid }] = plan.rows;
+  const [{ hasReasons }] = plan.rows;
   const banner = (
     <div className="stage-titles">
       <p role={explained ? 'status' : undefined}>
@@ -145,14 +145,14 @@ export function StageView({
           />
         ) : (
           <>
-            {hasGrid && <b>How it works </b>}
+            {hasReasons && <b>Replay </b>}
             {taskTitle}
           </>
         )}
       </p>
       {!(isNarrow && explained) && (
         <p style={isNarrow ? undefined : { minWidth: plan.rows[0].figures.width * size.scale }}>
-          {hasGrid && <b>Results </b>}
+          {hasReasons && <b>Results </b>}
           {figuresTitle}
         </p>
       )}
@@ -277,18 +277,18 @@ function RowOverlays({ runs, replays, plan, size }: RowOverlaysProps): ReactNode
     width: width * size.scale,
     height: height * size.scale,
   });
-  return plan.rows.map(({ name, figures, hasGrid, isNameAbove, isNarrow }, row) => (
+  return plan.rows.map(({ name, figures, hasReasons, isNameAbove, isNarrow }, row) => (
     <section
       key={row}
       className="stage-row"
-      data-grid={hasGrid}
+      data-reasons={hasReasons}
       data-name-above={isNameAbove}
       data-narrow={isNarrow}
       aria-label={runs[row].name}
     >
       <header style={toBox(name)}>{runs[row].heading}</header>
       <div className="stage-figures" data-room={room} style={toBox(figures)}>
-        {runs[row].renderFigures(replays, hasGrid)}
+        {runs[row].renderFigures(replays, hasReasons)}
       </div>
     </section>
   ));

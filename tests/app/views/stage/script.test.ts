@@ -247,3 +247,15 @@ it('a checker with a stream of its own judges the answers of the plain vote', ()
   expect(answersOf('checker', { sameAnswers: true })).toEqual(answersOf('vote'));
   expect(answersOf('checker')).not.toEqual(answersOf('vote'));
 });
+
+it.each(['vote', 'debate'])('a %s of two names a tie exactly if their last answers differ', (strategy) => {
+  const ties = runTasks(attempts(strategy, 2)).replays.map((replay) => {
+    const [first, second] = new Map(replay.attempts.map(({ agent, result }) => [agent, result])).values();
+    const words = stage(replay).lastWords;
+    // Agents that swap answers take both of a row's notes.
+    if (words.filter((text) => text.startsWith('talked')).length < 2)
+      expect(words.some((text) => text.startsWith('a tie'))).toBe(first !== second);
+    return first !== second;
+  });
+  expect(new Set(ties).size).toBe(2);
+});

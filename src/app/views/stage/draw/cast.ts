@@ -179,11 +179,14 @@ function placeCrowd(draft: Draft, agents: readonly number[], room: Rect, options
   const largest = Math.min(MAX_DOT_PITCH, (radiusByPrice(draft, shown[0]) ?? Infinity) / DOT_SHARE);
   const pitchFor = (columns: number): number =>
     Math.min(largest, box.width / columns, maxHeight / Math.ceil(shown.length / columns));
-  // Of the grids with the largest dots, the narrowest of those with the fewest gaps.
+  // Of the grids whose dots are nearly the largest, one with the fewest gaps.
+  const candidates = range(1, shown.length + 1);
+  const leastPitch = 0.9 * Math.max(...candidates.map(pitchFor));
   const [columns] = sort(
-    range(1, shown.length + 1),
-    (one) => -pitchFor(one),
+    candidates,
+    (one) => pitchFor(one) < leastPitch,
     (one) => Math.ceil(shown.length / one) * one,
+    (one) => -pitchFor(one),
   );
   const pitch = pitchFor(columns);
   const [width, height] = [columns * pitch, Math.ceil(shown.length / columns) * pitch];

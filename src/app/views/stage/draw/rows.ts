@@ -18,16 +18,16 @@ const PADDING = 4;
 const MAX_GROWTH = 3;
 /** How far a row may shrink, as a share of its preferred height. */
 const MIN_HEIGHT_SHARE = { wide: 0.56, narrow: 0.66 };
-/** From this size of a row, its figures are a grid of all tasks, which takes this share of the width. */
-const GRID = { minWidth: 680, minHeight: 94, share: 0.39, minFiguresWidth: 310 };
-/** A low, wide row with a grid leaves all its height to the scene, and its name and note take a column. */
-const LOW_GRID = { maxHeight: 125, minWidth: 880, nameWidth: 136 };
+/** From this mean size of a row, its figures give the reasons for its score, and take this share of the width. */
+const REASONS = { minWidth: 680, minHeight: 94, share: 0.44, minFiguresWidth: 310 };
+/** If such rows are low and wide, the name takes a column, and the row of a lone agent yields some height. */
+const LOW_ROW = { maxHeight: 125, minWidth: 880, share: 0.38, loneAgentShare: 0.8 };
 
 export interface StageRow extends StageRoom {
   /** The name and the figures are above the scene. */
   isStacked: boolean;
-  /** The figures have room for a grid. */
-  hasGrid: boolean;
+  /** The figures have room for the reasons for the score. */
+  hasReasons: boolean;
   isNameAbove: boolean;
   bounds: Rect;
   name: Rect;
@@ -50,19 +50,21 @@ export function minStageHeight(agents: readonly number[], width: number): number
 
 /** `agents` has each run's number of agents. */
 export function layOutRows(agents: readonly number[], { width, height }: Size): StageRow[] {
-  const equalHeight = height / agents.length;
-  if (width >= GRID.minWidth && equalHeight >= GRID.minHeight)
-    return agents.map((_, row) =>
-      layOutSideBySide({ x: 0, y: row * equalHeight, width, height: equalHeight }, true),
-    );
+  const meanHeight = height / agents.length;
+  const hasReasons = width >= REASONS.minWidth && meanHeight >= REASONS.minHeight;
+  const isNameAbove = hasReasons && (meanHeight > LOW_ROW.maxHeight || width < LOW_ROW.minWidth);
   const isStacked = isNarrowStage(width);
   const header = isStacked ? NARROW_HEADER : 0;
-  const growth = Math.min(MAX_GROWTH, (height - header * agents.length) / sum(agents, preferredHeight));
+  const weights = agents.map(
+    hasReasons ? (n) => (n === 1 && !isNameAbove ? LOW_ROW.loneAgentShare : 1) : preferredHeight,
+  );
+  const fullGrowth = (height - header * agents.length) / sum(weights);
+  const growth = hasReasons ? fullGrowth : Math.min(MAX_GROWTH, fullGrowth);
   let y = 0;
-  return agents.map((n) => {
-    const bounds = { x: 0, y, width, height: header + preferredHeight(n) * growth };
+  return weights.map((weight) => {
+    const bounds = { x: 0, y, width, height: header + weight * growth };
     y += bounds.height;
-    return isStacked ? layOutStacked(bounds) : layOutSideBySide(bounds, false);
+    return isStacked ? layOutStacked(bounds) : layOutSideBySide(bounds, hasReasons, isNameAbove);
   });
 }
 
@@ -76,9 +78,10 @@ function layOutStacked(bounds: Rect): StageRow {
   };
   return {
     bounds,
+    isFirst: bounds.y === 0,
     isNarrow: true,
     isStacked: true,
-    hasGrid: false,
+    hasReasons: false,
     isNameAbove: true,
     area,
     noteArea: area,
@@ -88,24 +91,23 @@ function layOutStacked(bounds: Rect): StageRow {
   };
 }
 
-function layOutSideBySide(bounds: Rect, hasGrid: boolean): StageRow {
+function layOutSideBySide(bounds: Rect, hasReasons: boolean, isNameAbove: boolean): StageRow {
   const { y, width, height } = bounds;
-  const isNameAbove = hasGrid && (height > LOW_GRID.maxHeight || width < LOW_GRID.minWidth);
-  const figuresWidth = isNameAbove
-    ? Math.max(GRID.minFiguresWidth, width * GRID.share)
+  const figuresWidth = hasReasons
+    ? Math.max(REASONS.minFiguresWidth, width * (isNameAbove ? REASONS : LOW_ROW).share)
     : clamp(width * 0.29, 150, 280);
-  const nameWidth = hasGrid ? LOW_GRID.nameWidth : NAME_WIDTH;
-  const sceneLeft = isNameAbove ? 1 : nameWidth;
+  const sceneLeft = isNameAbove ? 1 : NAME_WIDTH;
   const sceneRight = width - figuresWidth - COLUMN_GAP;
   const sceneTop = PADDING + (isNameAbove ? NARROW_HEADER : 0);
   const name = isNameAbove
     ? { x: 0, y, width: sceneRight, height: sceneTop }
-    : { x: 0, y, width: nameWidth - 6, height: hasGrid ? height : NAME_HEIGHT };
+    : { x: 0, y, width: NAME_WIDTH - 6, height: hasReasons ? height : NAME_HEIGHT };
   return {
     bounds,
+    isFirst: bounds.y === 0,
     isNarrow: sceneRight - sceneLeft < MIN_WIDE_SCENE,
     isStacked: false,
-    hasGrid,
+    hasReasons,
     isNameAbove,
     name,
     area: {

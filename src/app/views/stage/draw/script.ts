@@ -132,6 +132,8 @@ export interface StageScale {
 
 /** A script under construction, with the task and the area that it is laid out for. */
 export interface Draft extends StageScale {
+  /** The captions of the first row's trays serve the rows below. */
+  namesTrays: boolean;
   replay: TaskReplay;
   area: Rect;
   /** The y of the horizontal line from the task to the answer. */

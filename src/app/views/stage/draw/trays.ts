@@ -83,14 +83,16 @@ export function addTrays(draft: Draft, room?: Size): Ends {
     width: area.width * (isNarrow ? 0.21 : 0.17),
     height: Math.min(0.62 * sharedHeight, sharedHeight - 2 * CAPTION_ROOM),
   };
-  const largest = count === 1 && !isNarrow ? LONE_TILE : MAX_TILE;
+  const largest = count === 1 && !isNarrow && !draft.showsPrices ? LONE_TILE : MAX_TILE;
   const task = layOutTray(count, area.x, axis, size, largest);
   const captionOverhang = Math.max(1, (MIN_CAPTION_WIDTH - task.width) / 2);
   const answer = layOutTray(count, area.x + area.width - task.width - captionOverhang, axis, size, largest);
   script.trays.push(task, answer);
   const fitsLongCaption = task.width > 84 && !isNarrow;
-  addLabel(draft, count > 1 && fitsLongCaption ? `Task in ${count} parts` : 'Task', captionPoint(task));
-  addLabel(draft, 'Answer', captionPoint(answer));
+  if (draft.namesTrays) {
+    addLabel(draft, count > 1 && fitsLongCaption ? `Task in ${count} parts` : 'Task', captionPoint(task));
+    addLabel(draft, 'Answer', captionPoint(answer));
+  }
   const [start, end] = [task.x + task.width, answer.x].map((x) => ({ x, y: axis }));
   return { task, answer, start, end, xAt: (share) => start.x + share * (end.x - start.x) };
 }

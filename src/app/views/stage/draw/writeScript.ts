@@ -21,6 +21,7 @@ export interface StageRoom {
   noteArea: Rect;
   reserved: readonly Rect[];
   isNarrow: boolean;
+  isFirst: boolean;
 }
 
 /** The layout follows from how the team is connected, never from which architecture it is. */
@@ -38,6 +39,7 @@ export function writeScript(replay: TaskReplay, timing: Timing, room: StageRoom,
     replay,
     area,
     isNarrow,
+    namesTrays: room.isFirst,
     // A low row leaves room for the captions under its trays.
     axis: area.y + area.height / 2 - (area.height < 110 ? 6 : 0),
     when: (time) => timing(replay, time),

@@ -14,6 +14,8 @@ import { addDebate } from './debate.ts';
 import { addDirectVote, addVote } from './vote.ts';
 import { addAttempts, addNote, addVoters, BEAT_SECONDS } from './voters.ts';
 
+const MAX_DIRECT_VOTERS = 4;
+
 /** Where the piles of a vote start, as a share of the way from the task to the answer. */
 const pileShare = ({ replay }: Draft): number => (replay.rule === 'debate' ? 0.59 : 0.42);
 
@@ -34,7 +36,8 @@ export function stageAnswers(draft: Draft): void {
   if (replay.rule === 'check') return addCheck(draft, ends, cast, answers);
 
   const votes = debate ? addDebate(draft, ends, cast, answers) : answers;
-  if (debate && !cast.isCrowd) return addDirectVote(draft, ends, cast, votes);
+  const isSmallVote = replay.rule === 'vote' && replay.agents <= MAX_DIRECT_VOTERS;
+  if ((debate || isSmallVote) && !cast.isCrowd) return addDirectVote(draft, ends, cast, votes);
   const answeredAt = addVote(draft, ends, cast, votes, pileShare(draft));
   if (replay.rule === 'debate' && !debate) {
     const abovePile = { x: ends.xAt(pileShare(draft)), y: draft.axis - 27 };

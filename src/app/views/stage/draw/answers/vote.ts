@@ -17,6 +17,8 @@ import { addNote, type Answer, BEAT_SECONDS, deliver, MAX_BAND, portOf } from '.
 const [MIN_PILES, MAX_PILES] = [3, 5];
 /** The answers of more agents pile up as bars. */
 const MAX_AGENTS_WITH_TILES = 12;
+const OUTVOTED = 'right, but outvoted';
+const TIE = 'a tie: the earlier one wins';
 
 /** At most `limit` piles, the winner's first. The rarest answers share the last, but the right one keeps its own. */
 function groupAnswers(answers: readonly Answer[], winner: number, limit: number): Answer[][] {
@@ -52,7 +54,7 @@ function addVoteNotes(
   const { rule, lead = 0 } = draft.replay;
   const margin = winners.length - runnersUp.length;
   const { result } = winners[0].attempt;
-  if (margin === 0 && !isMixed(runnersUp)) note(0, 'a tie: the earlier one wins', 'ink');
+  if (margin === 0 && !isMixed(runnersUp)) note(0, TIE, 'ink');
   else if (rule === 'lead' && margin < lead) note(0, 'all asked: most votes win', 'ink');
   else if (result !== RIGHT && winners.length > 1)
     note(0, `${winners.length} share mistake “${resultLook(draft, ONLY_STEP, result).text}”`, 'wrong');
@@ -61,7 +63,7 @@ function addVoteNotes(
   const rightPile = piles.findIndex(([{ attempt }]) => attempt.result === RIGHT);
   if (rightPile < 0) note(piles.length - 1, 'no right answer given', 'wrong');
   else if (piles[rightPile].length === winners.length) note(rightPile, 'right, but lost the tie', 'right');
-  else note(rightPile, 'right, but outvoted', 'right');
+  else note(rightPile, OUTVOTED, 'right');
 }
 
 /** Each agent of a column sends its answer along a line of its own. */
@@ -126,7 +128,7 @@ function addInitialLinks(draft: Draft, cast: Cast, deliveries: readonly Delivery
 const addVotePill = (draft: Draft, { end }: Ends): Pill =>
   addPill(draft, end.x - (draft.isNarrow ? 10 : 18), end);
 
-/** A few debaters' answers go straight to the rule, since piles would be a third copy of them. */
+/** A few answers go straight to the rule, since one can count them without piles. */
 export function addDirectVote(draft: Draft, ends: Ends, cast: Cast, answers: readonly Answer[]): void {
   const { replay, script, when } = draft;
   const pill = addVotePill(draft, ends);
@@ -134,6 +136,10 @@ export function addDirectVote(draft: Draft, ends: Ends, cast: Cast, answers: rea
   for (const delivery of deliveries) script.tiles.push({ ...delivery, size: cast.tileSize, step: ONLY_STEP });
   addInitialLinks(draft, cast, deliveries, pill);
   const countedAt = Math.max(when(replay.endedAt), ...deliveries.map(({ to }) => to));
+  const [winners, ...losers] = groupAnswers(answers, replay.steps[ONLY_STEP].result, Infinity);
+  const outvoted = losers.flat().find(({ attempt }) => attempt.result === RIGHT);
+  if (losers.some(({ length }) => length === winners.length)) addNote(draft, TIE, 'ink', countedAt, pill);
+  else if (outvoted) addNote(draft, OUTVOTED, 'right', countedAt, outvoted.port);
   submitTile(draft, ends.answer, ONLY_STEP, [pill.exit], countedAt + BEAT_SECONDS);
 }
 
