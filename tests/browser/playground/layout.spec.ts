@@ -123,12 +123,18 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
   await expect(playground.title).toHaveText('Lessons');
 });
 
-test('a phone shows the whole legend of compared scenes', async ({ playground, page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await playground.openExample('fedavg');
-  await expect(page.getByRole('figure', { name: / against / })).toBeVisible();
-  await expect(page.locator('.playground-legend').getByText('Not picked yet')).toBeInViewport(whole);
-});
+for (const id of ['fedavg', 'bandit-strategies', 'large-gossip', 'crdts'])
+  test(`a phone shows the whole legend of ${id} above the chart`, async ({ playground, page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await playground.openExample(id);
+    await expect(page.getByRole('figure', { name: / against / })).toBeVisible();
+    const legend = page.locator('.playground-legend');
+    await expect(legend).toHaveText(/\w/);
+    await expect(legend).toBeInViewport(whole);
+    const bottom = await legend.evaluate((element) => element.getBoundingClientRect().bottom);
+    const chart = await page.locator('.playground-curve').boundingBox();
+    expect(chart?.y).toBeGreaterThanOrEqual(Math.floor(bottom));
+  });
 
 test('a curve against steps marks the step that the runs have reached', async ({ playground, page }) => {
   await playground.openExample('bandit-strategies');
