@@ -316,8 +316,8 @@ export type PlotPosition = readonly [x: number, y: number];
 export interface PlotLine {
   positions: readonly PlotPosition[];
   style: SceneStyle;
-  /** `ground` fills the area below the line, and `area` tints the one that it encloses. Default: a solid line. */
-  look?: 'thin' | 'thick' | 'dashed' | 'ground' | 'area';
+  /** `ground` fills the area below the line, `area` tints what it encloses, and `band` more strongly. Default: a solid line. */
+  look?: 'thin' | 'thick' | 'dashed' | 'ground' | 'area' | 'band';
   /** Ends the line in an arrowhead. */
   isArrow?: boolean;
 }
@@ -392,8 +392,15 @@ export interface PlotScene extends SceneHeading {
   /** A point beyond a range is drawn at its edge. Keep them to a few hundred. */
   points: readonly PlotPoint[];
   intervalLabel?: string;
-  /** Names of places, centred on their positions. One with a colour is bold. A `note` is a second line. */
-  landmarks?: readonly { at: PlotPosition; text: string; note?: string; colour?: Hue; isLarge?: boolean }[];
+  /** Names of places, centred unless they have an `anchor`. One with a colour is bold. A `note` is a second line. */
+  landmarks?: readonly {
+    at: PlotPosition;
+    text: string;
+    note?: string;
+    colour?: Hue;
+    isLarge?: boolean;
+    anchor?: 'start' | 'end';
+  }[];
   /** Columns of equal width, which take the place of axes, lines and points. */
   stacks?: readonly PlotStack[];
   /** A remark over the stacks `from` to `to`, inclusive. */

@@ -40,7 +40,7 @@ const NOTE_OFFSET = 17;
 const LINE_WIDTHS = { thin: 1.25, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
 /** An arrow is no wider than this share of the plot's shorter side. */
 const ARROW_SHARE = 0.015;
-const AREA_OPACITY = 0.2;
+const FILL_OPACITIES = { area: 0.2, band: 0.45 };
 const DASH = [5, 4];
 /** With more points, the description counts them by style. */
 const MAX_DESCRIBED_POINTS = 12;
@@ -166,8 +166,9 @@ function drawLine(
   const maxWidth = isArrow
     ? Math.max(LINE_WIDTHS.solid, ARROW_SHARE * Math.min(plot.width, plot.height))
     : Infinity;
-  const width = look === 'area' ? 0 : Math.min(LINE_WIDTHS[look ?? 'solid'], maxWidth);
-  const paint = look === 'area' ? { fill: colour, opacity: AREA_OPACITY } : { stroke: colour, width, dash };
+  const isFilled = look === 'area' || look === 'band';
+  const width = isFilled ? 0 : Math.min(LINE_WIDTHS[look ?? 'solid'], maxWidth);
+  const paint = isFilled ? { fill: colour, opacity: FILL_OPACITIES[look] } : { stroke: colour, width, dash };
   const shaft = isArrow ? drawArrowhead(surface, pixels, colour, width) : pixels;
   surface.path(paint, (path) => {
     for (const [index, [left, top]] of shaft.entries()) path[index === 0 ? 'moveTo' : 'lineTo'](left, top);
@@ -284,6 +285,7 @@ function drawPoints(
   });
   for (const [index, { icon }] of scene.points.entries())
     if (icon) drawIcon(surface, palette, icon, areas[index].rect);
+  rings.delete('');
   const legend = [...painter.discLegend, ...rings.values()];
   if (scene.intervalLabel)
     legend.push({ label: scene.intervalLabel, mark: 'box', colour: mix(palette.paper, palette.soft, 0.3) });
@@ -299,16 +301,17 @@ function drawLandmarks(
 ): void {
   const size = clamp(Math.floor(plot.width / 32), 11, 13);
   const largeSize = clamp(Math.floor(plot.width / 25), 12, 18);
-  const font = { size, anchor: 'middle', fill: palette.ink, halo: palette.paper } as const;
-  for (const { at, text, note, colour, isLarge } of landmarks) {
+  const font = { size, fill: palette.ink, halo: palette.paper } as const;
+  for (const { at, text, note, colour, isLarge, anchor = 'middle' } of landmarks) {
     const [left, top] = [x.scale(at[0]), y.scale(at[1])];
     const plainSize = note ? size + 2 : size;
     surface.text(text, left, top, {
       ...font,
+      anchor,
       ...(colour && { fill: resolveColour(palette, hueColours[colour]), bold: true }),
       size: isLarge ? largeSize : plainSize,
     });
-    if (note) surface.text(note, left, top + NOTE_OFFSET, font);
+    if (note) surface.text(note, left, top + NOTE_OFFSET, { ...font, anchor });
   }
 }
 
@@ -321,7 +324,7 @@ function describePlot(scene: PlotScene): string {
       .map(({ text, note }) => (note ? `${text}: ${note}` : text)),
     ...(counts ? [counts] : points.map((point) => describePoint(scene, point).join(', '))),
   ];
-  return sentences.map((sentence) => `${sentence}.`).join(' ');
+  return Array.from(new Set(sentences), (sentence) => `${sentence}.`).join(' ');
 }
 
 function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: PlotScene): DrawnPanel {

@@ -3,42 +3,41 @@ import { expect, it } from 'vitest';
 import { examples } from '../../../../../src/content/examples/index.ts';
 import { drive } from '../../../../app/session/helpers.ts';
 
-it('the workers’ discs agree with the Effort metric, and hard work pays only where they work', () => {
-  const { document } = examples.find(({ id }) => id === 'incentives') ?? expect.unreachable();
-  const pays = [document, ...document.pinned].map(({ scenario }) => {
-    const { data, seek } = drive(scenario, []);
-    seek(400);
-    const [reasons] = data.scenesAt(400).filter((scene) => scene.kind === 'bars');
-    const discs = data.scenesAt(400).flatMap((scene) => (scene.kind === 'plot' && scene.discs) || []);
-    expect(discs.map(({ agent }) => agent)).toEqual([1, 2, 3, 4, 5, 6]);
-    for (const { rings, status } of discs)
-      expect(status?.text).toBe(rings[0].area < 0.5 ? 'shirks' : 'works');
-    const shown = mean(discs, ({ area, rings }) => (100 * rings[0].area) / area) ?? NaN;
-    expect(Math.abs(shown - data.metricAt('architecture.effort', 400))).toBeLessThan(5);
-    return reasons.bars[0].value > reasons.bars[1].value;
-  });
-  expect(pays).toEqual([false, true]);
+const { document } = examples.find(({ id }) => id === 'incentives') ?? expect.unreachable();
+const runs = [document, ...document.pinned].map(({ scenario }) => {
+  const { data, seek } = drive(scenario, []);
+  seek(400);
+  const [{ bars }] = data.scenesAt(400).filter((scene) => scene.kind === 'bars');
+  const [plot] = data.scenesAt(400).filter((scene) => scene.kind === 'plot');
+  return { ...plot, bars, effort: data.metricAt('architecture.effort', 400) };
 });
 
-it('splits a shared reward among all seven agents, and leaves an own reward whole', () => {
-  const { document } = examples.find(({ id }) => id === 'incentives') ?? expect.unreachable();
-  const splits = [document, ...document.pinned].flatMap(({ scenario }) => {
-    const { data, seek } = drive(scenario, []);
-    seek(400);
-    return data.scenesAt(400).flatMap((scene) => (scene.kind === 'plot' && scene.split) || []);
+it('fills the workers’ discs as far as the Effort metric', () => {
+  for (const { points, effort } of runs) {
+    const shares = [1, 2, 3, 4, 5, 6].map((worker) => {
+      const [whole, filled] = points
+        .filter(({ agent }) => agent === worker)
+        .map(({ room }) => room?.[0] ?? NaN);
+      return 100 * (filled / whole) ** 2;
+    });
+    expect(Math.abs((mean(shares) ?? NaN) - effort)).toBeLessThan(5);
+  }
+});
+
+it('tips the balance to the cost if the gain is shared, and to the gain if it is kept', () => {
+  const balances = runs.map(({ points, lines, bars, landmarks }) => {
+    const find = (start: string) => points.filter(({ name }) => name.startsWith(start));
+    const [pay, cost] = find('Hard work').map(({ room }) => room?.[1] ?? NaN);
+    expect(pay / cost).toBeCloseTo(bars[0].value / bars[1].value, 10);
+    const [left, right] = find('Pan').map(({ at }) => at[1]);
+    return [
+      landmarks?.[0].text,
+      lines.filter(({ look }) => look === 'area').length,
+      left < right ? 'gain' : 'cost',
+    ];
   });
-  expect(splits).toEqual([
-    {
-      title: 'Worker 1’s gain is split 7 ways',
-      parts: 7,
-      lastRecipient: 'Orchestrator',
-      conclusion: { text: 'Hard work costs more than it pays', colour: 'wrong' },
-    },
-    {
-      title: 'Worker 1 keeps its whole gain',
-      parts: 1,
-      lastRecipient: 'Orchestrator',
-      conclusion: { text: 'Hard work pays more than it costs', colour: 'blue' },
-    },
+  expect(balances).toEqual([
+    ['Keeps 1/7', 6, 'cost'],
+    ['Keeps all', 0, 'gain'],
   ]);
 });

@@ -1,58 +1,153 @@
 /** The pictures of selfish workers: how much effort each makes, and whether effort pays. */
 import type { Host } from '../../../../contract/host.ts';
-import type { BarsScene, PlotScene, Scene } from '../../../../contract/scene.ts';
+import { ribbonBetween } from '../../../../contract/plotLayout.ts';
+import type {
+  BarsScene,
+  PlotLine,
+  PlotPoint,
+  PlotScene,
+  Scene,
+  SceneStyle,
+} from '../../../../contract/scene.ts';
 import { type EffortLearner, hasLearned, weighFullEffort } from './effort.ts';
 import type { Incentive } from './params.ts';
 
-const MAX_DISCS = 6;
+const MAX_DISCS = 12;
 /** A worker shirks if it makes less than this share of the full effort. */
 const SHIRKING_BELOW = 0.5;
-const SHIRKS = { text: 'shirks', colour: 'wrong' } as const;
-const WORKS = { text: 'works', colour: 'blue' } as const;
+/** The picture is a unit square. `tilt` is the most that an end of the beam sinks, and `load` the highest load. */
+const BEAM = { x: 0.56, y: 0.41, arm: 0.21, tilt: 0.085, foot: 0.25 };
+const PAN = { width: 0.22, stem: 0.08, load: 0.44 };
+/** The highest load is at least this many costs, so that equal costs look alike in compared runs. */
+const FULL_LOAD = 4;
+const MIN_LABELLED_LOAD = 0.14;
+const ROW = { left: 0.22, y: 0.09, height: 0.23 };
+/** A gain with more shares is not drawn share by share. */
+const MAX_SHARES = 12;
 
-type Split = NonNullable<PlotScene['split']>;
+const INK: SceneStyle = { label: '', colour: 'ink' };
+const KEPT: SceneStyle = { label: '', colour: 'green' };
+const COST: SceneStyle = { label: '', colour: 'wrong' };
+
+type Marks = Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>>;
 
 function describeBalance(gain: number, cost: number): string {
   if (gain === cost) return 'breaks even';
   return gain > cost ? 'pays off' : 'does not pay off';
 }
 
-/** Where the gain from one worker's effort goes under a reward scheme. `parts` is how many agents get some of it. */
-function describeSplit(incentive: Incentive, worker: string, teamSize: number): Split {
-  if (incentive === 'wage') return { title: `${worker} is paid per step, whatever the gain`, parts: 0 };
-  if (incentive === 'shapley') return { title: `${worker} is paid its Shapley value`, parts: 1 };
-  if (incentive === 'difference' || teamSize === 1)
-    return { title: `${worker} keeps its whole gain`, parts: 1 };
-  return { title: `${worker}’s gain is split ${teamSize} ways`, parts: teamSize };
+function labelPay(incentive: Incentive, shares: number): string {
+  if (incentive === 'wage' || incentive === 'shapley') return 'Extra pay';
+  return shares > 1 ? `Keeps 1/${shares}` : 'Keeps all';
 }
 
-/** A disc per worker, filled as far as its recent effort, under a bar that shows who gets the first worker's gain. */
-function effortDiscs(
+const drawBlock = (
+  name: string,
+  style: SceneStyle,
+  x: number,
+  bottom: number,
+  height: number,
+): PlotPoint => ({
+  name,
+  style,
+  at: [x, bottom + height / 2],
+  size: 'tile',
+  room: [PAN.width, height],
+});
+
+/** The others' shares are only tinted, because they weigh nothing for the worker. */
+function drawLostShares(count: number, x: number, bottom: number, height: number): PlotLine[] {
+  const parts = count > MAX_SHARES ? 1 : count;
+  const pitch = height / parts;
+  return Array.from({ length: parts }, (_, part) => ({
+    positions: ribbonBetween(
+      [x, bottom + part * pitch + (0.15 * height) / count],
+      [x, bottom + (part + 1) * pitch],
+      PAN.width,
+    ),
+    style: KEPT,
+    look: 'area',
+  }));
+}
+
+/** A balance with what hard work pays a worker on the left, under the others' equal shares, and its cost on the right. */
+function drawBalance({ bars }: BarsScene, incentive: Incentive, teamSize: number): Marks {
+  // An estimate that is missing or negative weighs nothing.
+  const [gain, cost] = bars.map(({ value }) => (value > 0 ? value : 0));
+  const shares = incentive === 'team' ? teamSize : 1;
+  // The beam reaches its stop when one load is twice the other.
+  const drop = BEAM.tilt * Math.max(-1, Math.min(1, (2 * (gain - cost)) / (Math.max(gain, cost) || 1)));
+  const ends = [
+    [BEAM.x - BEAM.arm, BEAM.y - drop],
+    [BEAM.x + BEAM.arm, BEAM.y + drop],
+  ] as const;
+  const [[left, leftY], [right, rightY]] = ends.map(([x, y]) => [x, y + PAN.stem]);
+  const lines: PlotLine[] = [
+    {
+      positions: [
+        [BEAM.x - 0.06, BEAM.foot],
+        [BEAM.x, BEAM.y],
+        [BEAM.x + 0.06, BEAM.foot],
+      ],
+      style: INK,
+      look: 'band',
+    },
+    { positions: [[left, leftY], ...ends, [right, rightY]], style: INK, look: 'thick' },
+  ];
+  const drawPan = (x: number, y: number): PlotPoint => ({
+    ...drawBlock('Pan', INK, x, y - 0.016, 0.016),
+    room: [1.1 * PAN.width, 0.016],
+  });
+  const points = [drawPan(left, leftY), drawPan(right, rightY)];
+  if (Number.isNaN(bars[0].value))
+    return { lines, points, landmarks: [{ at: [BEAM.x, 0.7], text: 'Hard work has yet to be tried' }] };
+  const [kept, spent] = [gain, cost].map(
+    (value) => (PAN.load * value) / (Math.max(shares * gain, FULL_LOAD * cost) || 1),
+  );
+  const lost = kept * (shares - 1);
+  lines.push(...drawLostShares(shares - 1, left, leftY + kept, lost));
+  points.push(
+    drawBlock(`Hard work pays ${bars[0].value}`, KEPT, left, leftY, kept),
+    drawBlock(`Hard work costs ${cost}`, COST, right, rightY, spent),
+  );
+  const payLabel = { colour: KEPT.colour, isLarge: true, anchor: 'end' } as const;
+  const labelX = left - 0.62 * PAN.width;
+  return {
+    lines,
+    points,
+    landmarks: [
+      { ...payLabel, at: [labelX, leftY + kept / 2], text: labelPay(incentive, shares) },
+      ...(lost > MIN_LABELLED_LOAD
+        ? [{ ...payLabel, at: [labelX, leftY + kept + 0.6 * lost], text: 'To others' } as const]
+        : []),
+      { at: [right, rightY + spent + 0.07], text: 'Cost of effort', colour: COST.colour, isLarge: true },
+    ],
+  };
+}
+
+/** A disc per worker, whose area is filled as far as its recent effort. */
+function drawWorkers(
   effort: EffortLearner,
   { traits }: Host,
   workers: readonly number[],
-  split: Split,
   nameAgent: (agent: number) => string,
-): PlotScene {
-  return {
-    kind: 'plot',
-    label: 'Each worker’s effort',
-    caption: workers.length > MAX_DISCS ? `the first ${MAX_DISCS} of ${workers.length}` : undefined,
-    main: true,
-    isLabelled: true,
-    // The discs take the place of the axes, lines and points.
-    x: { range: [0, 1] },
-    y: { range: [0, 1] },
-    lines: [],
-    points: [],
-    split,
-    discs: workers.slice(0, MAX_DISCS).map((agent) => {
-      const recentEffort = traits.selfishness[agent] === 0 ? 1 : effort.recent[agent];
-      const disc = { agent, label: nameAgent(agent), area: 1, rings: [{ area: recentEffort }] };
-      // The effort is 0 only until the worker's first task.
-      return recentEffort === 0 ? disc : { ...disc, status: recentEffort < SHIRKING_BELOW ? SHIRKS : WORKS };
-    }),
-  };
+): PlotPoint[] {
+  const pitch = (2 * (BEAM.x - ROW.left)) / workers.length;
+  return workers.flatMap((agent, place): PlotPoint[] => {
+    const share = traits.selfishness[agent] === 0 ? 1 : effort.recent[agent];
+    const disc = {
+      name: nameAgent(agent),
+      note: `${Math.round(100 * share)}% effort`,
+      agent,
+      at: [ROW.left + (place + 0.5) * pitch, ROW.y],
+      size: 'node',
+    } as const;
+    const fit = (area: number) => [0.92 * pitch * Math.sqrt(area), ROW.height * Math.sqrt(area)] as const;
+    return [
+      { ...disc, room: fit(1), style: { label: '', colour: 'grey', pale: true } },
+      { ...disc, room: fit(share), style: { label: '', colour: share < SHIRKING_BELOW ? 'wrong' : 'blue' } },
+    ];
+  });
 }
 
 /** What workers expect hard work to pay and to cost. Until one has learned that, the means are NaN and draw no bar. */
@@ -75,11 +170,6 @@ function payoffBars(effort: EffortLearner, workers: readonly number[]): BarsScen
   };
 }
 
-function conclude({ bars: [{ value: gain }, { value: cost }] }: BarsScene): Split['conclusion'] {
-  if (gain < cost) return { text: 'Hard work costs more than it pays', colour: SHIRKS.colour };
-  return gain > cost ? { text: 'Hard work pays more than it costs', colour: WORKS.colour } : undefined;
-}
-
 /** Empty if nobody is selfish. The workers are the agents from `firstWorker` on. */
 export function effortScenes(
   effort: EffortLearner,
@@ -91,10 +181,21 @@ export function effortScenes(
   if (!host.traits.selfishness.some((weight) => weight > 0)) return [];
   const workers = Array.from({ length: host.n - firstWorker }, (_, i) => firstWorker + i);
   const payoff = payoffBars(effort, workers);
-  const split = {
-    ...describeSplit(incentive, nameAgent(firstWorker), host.n),
-    lastRecipient: firstWorker === 1 && workers.length <= MAX_DISCS ? nameAgent(0) : undefined,
-    conclusion: conclude(payoff),
+  const { lines, points, landmarks } = drawBalance(payoff, incentive, host.n);
+  const balance: PlotScene = {
+    kind: 'plot',
+    label: 'Each worker’s effort',
+    caption: workers.length > MAX_DISCS ? `the first ${MAX_DISCS} of ${workers.length}` : undefined,
+    main: true,
+    isLabelled: true,
+    x: { range: [0, 1] },
+    y: { range: [0, 1] },
+    lines,
+    points: [...points, ...drawWorkers(effort, host, workers.slice(0, MAX_DISCS), nameAgent)],
+    landmarks: [
+      ...landmarks,
+      { at: [ROW.left - 0.02, ROW.y], text: 'Effort', colour: 'ink', isLarge: true, anchor: 'end' },
+    ],
   };
-  return [effortDiscs(effort, host, workers, split, nameAgent), payoff];
+  return [balance, payoff];
 }
