@@ -1,13 +1,11 @@
 /** The parts of a grid scene that tell where agents have gone. */
 import type { Hue } from './frame.ts';
 
-/** The cells that one of several agents visited. */
-export interface GridWalk {
-  cells: readonly number[];
-  /** After this many steps it always knew where its goal was, and its line is bold and blue. */
-  searchSteps: number;
-  /** Whether a message ended its search. */
-  isTold: boolean;
+/** The steps of an episode, drawn beside the grid as a bar with a slice for each. Compared runs share its scale. */
+export interface GridSteps {
+  title: string;
+  /** A label is a legend entry. */
+  styles: readonly { label: string; colour: Hue }[];
 }
 
 export interface GridPaths {
@@ -15,7 +13,7 @@ export interface GridPaths {
   titles?: readonly { text: string; colour: Hue }[];
   /** The cells of a walk, drawn as a loose line so that repeated steps stay apart. */
   trail?: readonly number[];
-  walks?: readonly GridWalk[];
+  steps?: GridSteps;
   /** The falls in each column, which pile up under the grid. */
   falls?: { label: string; byColumn: readonly number[] };
 }

@@ -2,6 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { examples } from '../../../src/content/examples/index.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { GridScene, PlotScene, PlotStack, Scene } from '../../../src/engine/contract/scene.ts';
+import { populationScene } from '../../../src/engine/modules/learners/games/imitation/populationScene.ts';
+import { TIT_FOR_TAT } from '../../../src/engine/modules/learners/games/imitation/strategies.ts';
 import { DEFAULT_WORK_LIMIT } from '../../../src/engine/open.ts';
 import { readScenes } from '../../../src/engine/session/scenes.ts';
 import { findExample } from '../../app/playground/tweaks.ts';
@@ -10,10 +12,13 @@ import { afterChoosing, startRecorder, stateOf } from '../../helpers/demos.ts';
 import { experiment } from './experiment.ts';
 
 /** Returns a function that plays one run of an example up to a time and reads its scenes. */
-function watch(id: string, run: number): (time: number) => Scene[] {
+function watch(id: string, run: number, changes = {}): (time: number) => Scene[] {
   const document = examples.find((example) => example.id === id)?.document;
   if (!document) throw new RangeError(`example: no example is called "${id}"`);
-  const recorder = startRecorder({ ...document, scenario: [document, ...document.pinned][run].scenario });
+  const recorder = startRecorder({
+    ...document,
+    scenario: { ...[document, ...document.pinned][run].scenario, ...changes },
+  });
   return (time) => {
     atOnce(recorder.record(time, DEFAULT_WORK_LIMIT));
     return readScenes(recorder.world, 0);
@@ -32,8 +37,6 @@ const countAgents = ({ stacks = [] }: PlotScene, label?: string): number[] =>
   stacks.map(({ groups }: PlotStack) =>
     groups.reduce((sum, { style, count }) => sum + (!label || style.label === label ? count : 0), 0),
   );
-const listMarks = ({ points }: PlotScene, label: string) =>
-  points.filter(({ style }) => style.label === label);
 const listLabels = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ text }) => text);
 const total = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
 
@@ -78,42 +81,67 @@ it('draws sightings only between hunters that talk, and marks captures in both g
   for (const { arrows = [], places } of talking) for (const { to } of arrows) expect(places).toContain(to);
 });
 
-it('draws the prisoners as one crowd, above a match in which tit for tat retaliates if it can', () => {
+it('stacks the prisoners’ winnings, of which defecting has more only in a single round', () => {
   const [long, single] = [0, 1].map((run) => watch('prisoners-dilemma', run)(20));
   expect(findMatrix(long, 'Sample matches').caption).toBe('tit for tat is exploited in 1 of 10 rounds');
   expect(findMatrix(single, 'Sample matches').caption).toBe('tit for tat is exploited in 1 of 1 round');
   const [repeated, once] = [long, single].map((scenes) => findPlot(scenes, 'Agents by strategy'));
-  expect(repeated.points.filter(({ size }) => size === 'node')).toHaveLength(300);
-  expect(once.points.filter(({ name }) => name === 'Defector')).toHaveLength(300);
-  expect(
-    listMarks(repeated, 'Defects')
-      .map(({ text }) => text)
-      .join(''),
-  ).toBe('5111111111');
-  expect([repeated, once].map((scene) => listMarks(scene, 'Retaliates').length)).toEqual([9, 0]);
-  expect(listLabels(repeated)).toEqual(expect.arrayContaining(['Defecting: 1.4', 'Cooperating: 3']));
-  expect(listLabels(once)).toEqual(
-    expect.arrayContaining(['Defector: 300', 'Defecting: 5', 'Cooperating: 3']),
-  );
+  const measureStacks = ({ points }: PlotScene): number[] =>
+    ['Cooperate,', 'Defect,'].map((row) => {
+      const { at, room = [NaN] } =
+        points.findLast(({ name }) => name.startsWith(row)) ?? expect.unreachable();
+      return at[0] + room[0] / 2;
+    });
+  expect(measureStacks(repeated)).toEqual([expect.closeTo(1, 1), expect.closeTo(14 / 30, 1)]);
+  expect(measureStacks(once)).toEqual([expect.closeTo(3 / 5, 1), expect.closeTo(1, 1)]);
+  expect(repeated.points.map(({ text }) => text).join('')).toBe('33333333335111111111');
+  expect(once.points.filter(({ name }) => name === 'Defector')).toHaveLength(100);
+  const [partner, crowd] = ['points against Tit for tat', 'Agents copy higher earners'];
+  expect(listLabels(repeated)).toEqual(['Cooperate: 30', 'Defect: 14', partner, '← punished', crowd]);
+  expect(listLabels(once)).toEqual(['Cooperate: 3', 'Defect: 5', partner, crowd]);
 });
 
-it('builds the risky estimate from one block for QMIX, a stack for VDN and two bars for IQL', () => {
-  const scenes = [0, 1, 2].map((run) => findPlot(watch('value-factorization', run)(100), 'Choice of game'));
-  const [joint, summed, separate] = scenes.map(({ points }) =>
-    points.filter(({ name, at }) => name.includes('expects') && at[0] > 0.5),
-  );
-  expect(joint).toHaveLength(1);
-  expect(summed[0].at[0]).toBe(summed[1].at[0]);
-  expect(separate[0].at[0]).toBeLessThan(separate[1].at[0]);
-  expect(separate[0].text).toMatch(/^4/);
-  expect(listLabels(scenes[2])).toEqual(['Safe: pays 7', 'Risky: 8 together']);
-  expect(listMarks(scenes[2], 'Undervalued').map(({ at }) => at[0] > 0.5)).toEqual([true, true]);
-  expect(listMarks(scenes[2], 'Pair that settles for less').filter(({ at }) => at[0] < 0.5)).toHaveLength(16);
+it('compares prisoners’ matches of different lengths over the rounds that both have', () => {
+  const play = (moves: number[], payoffs: number[]) => ({
+    moves,
+    payoffs,
+    rounds: moves.length,
+    points: total(payoffs),
+  });
+  const scene = populationScene([TIT_FOR_TAT], {
+    featured: TIT_FOR_TAT,
+    againstDefector: [play([1, 1, 1], [5, 1, 1]), play([0, 1, 1], [0, 1, 1])],
+    againstItself: play([0], [3]),
+  });
+  expect(listLabels(scene).slice(0, -1)).toEqual([
+    'Cooperate: 3',
+    'Defect: 5',
+    'round 1 against Tit for tat',
+  ]);
+});
+
+it('sends most pairs along the risky road only where its signpost beats the safe prize', () => {
+  const maps = [0, 1, 2].map((run) => {
+    const { points, lines } = findPlot(watch('value-factorization', run)(350), 'Choice of game');
+    const [safe, best, other, sign] = points.filter(({ text }) => text);
+    expect([safe.text, best.text, other.text]).toEqual(['Safe: 7', '8', '0 or 1']);
+    const widths = lines.map(({ positions }) => positions[positions.length - 1][0] - positions[0][0]);
+    return [
+      Number(sign.text?.replace('expects', '')) > 7,
+      sign.style.colour,
+      widths.indexOf(Math.max(...widths)),
+    ];
+  });
+  expect(maps).toEqual([
+    [true, 'blue', 1],
+    [false, 'wrong', 0],
+    [false, 'wrong', 0],
+  ]);
 });
 
 it('draws as many agents on the best move as the metric counts', () => {
   const { points } = findPlot(watch('value-factorization', 0)(260), 'Choice of game');
-  const { length } = points.filter(({ style }) => style.label === 'Pair on the best move');
+  const { length } = points.filter(({ agent, style }) => agent !== undefined && style.colour === 'blue');
   expect(length).toBeGreaterThan(0);
   expect((100 * length) / 16).toBe(
     experiment(findExample('value-factorization'))('environment.optimalPairs', { at: 260 }),
@@ -136,28 +164,43 @@ it('stops the results of quarantined agents at a fence, and lets those of the ot
   expect(open.landmarks?.map(({ text }) => text)).toContain('4 still at work');
 });
 
-it('shows the mean of the updates moving to the poison, and their median staying with the honest ones', () => {
-  const [median, mean] = [0, 1].map((run) => {
-    const scene = findPlot(watch('model-poisoning', run)(12), 'Pull of the poison');
-    const count = (kind: string): number =>
-      scene.points.filter(({ name }) => name === `Round 1: ${kind} update`).length;
-    expect(['honest', 'poisoned'].map(count)).toEqual([9, 3]);
-    expect(listLabels(scene)).toEqual(['Model', '3 poisoned', '9 honest']);
-    return scene.lines
-      .filter(({ look }) => look === 'thick')
-      .flatMap(({ positions }) => positions.map(([, weight]) => weight));
+describe('the pull of the poison', () => {
+  const read = (run: number, changes = {}): PlotScene =>
+    findPlot(watch('model-poisoning', run, changes)(12), 'Pull of the poison');
+  const listPlaces = ({ points }: PlotScene, kind: string): number[] =>
+    points.filter(({ name }) => name.startsWith(kind)).map(({ at }) => at[0]);
+  const countTautRopes = ({ lines }: PlotScene): number =>
+    lines.filter(({ look, positions }) => !look && positions.length === 2).length;
+
+  it('drags the mean from near 0 to the poison, and leaves the median at the honest start', () => {
+    const scenes = [read(0), read(1)];
+    const [median, mean] = scenes.map((scene) => {
+      const groups = ['First honest', 'Poisoned'].map((kind) => listPlaces(scene, kind));
+      expect(groups.map(({ length }) => length)).toEqual([9, 3]);
+      // The label is rounded to one decimal, so the start is within 0.05 of 0.
+      expect(listLabels(scene).slice(1)).toEqual(['9 honest began at 0', '3 poisoned at 10']);
+      const [start, poison] = groups.map((places) => total(places) / places.length);
+      return listPlaces(scene, 'Model').map((x) => (x - start) / (poison - start));
+    });
+    expect(mean[0]).toBeCloseTo(3 / 12, 10);
+    expect(mean.at(-1)).toBeGreaterThan(0.9);
+    expect(median).toHaveLength(mean.length);
+    expect(Math.max(...median.map(Math.abs))).toBeLessThan(0.1);
+    expect(scenes.map(countTautRopes)).toEqual([0, 3]);
+    expect(scenes.map((scene) => listLabels(scene)[0])).toEqual(['Model', 'Model dragged off']);
   });
-  const [start, , afterOneRound] = mean;
-  expect(afterOneRound).toBeCloseTo((9 * start + 3 * 10) / 12, 10);
-  expect(mean.at(-1)).toBeGreaterThan(9);
-  expect(median).toHaveLength(mean.length);
-  expect(Math.max(...median)).toBeLessThan(1);
+
+  it('drags the median too if the poison has the majority', () => {
+    const scene = read(0, { faults: [{ id: 'byzantine', liars: 8, who: 'last', behaviour: 'lying' }] });
+    expect(countTautRopes(scene)).toBe(8);
+    expect(listLabels(scene)[0]).toBe('Model dragged off');
+  });
 });
 
 it('thins out a long history of poisoning evenly', () => {
-  const { lines } = findPlot(watch('model-poisoning', 1)(100), 'Pull of the poison');
-  const rounds = [...new Set(lines[1].positions.map(([round]) => round))];
-  expect(rounds).toHaveLength(65);
+  const { points } = findPlot(watch('model-poisoning', 1)(100), 'Pull of the poison');
+  const rounds = points.flatMap(({ name }) => name.match(/\d+$/) ?? []).map(Number);
+  expect(rounds).toHaveLength(64);
   expect(Math.max(...rounds.slice(1).map((round, index) => round - rounds[index]))).toBeLessThanOrEqual(3);
 });
 
@@ -208,17 +251,26 @@ describe('the learned route', () => {
   });
 });
 
-it('shows the trails of a hunt of about the mean length, up to a capture by two', () => {
+it('shows the first sighting of a hunt of about the mean length, and a tile for each step', () => {
   const [talking, silent] = [0, 1].map((run) => findGrid(watch('predator-prey', run)(810), 'A typical hunt'));
-  const [short, long] = [talking, silent].map(({ walks = [], titles, cells, cellKinds, places }) => {
-    expect(walks.map((walk) => walk.cells.at(-1))).toEqual([...places]);
-    expect(places.filter((cell) => cellKinds[cells[cell]] !== 'floor').length).toBeGreaterThanOrEqual(2);
-    const steps = walks[0].cells.length - 1;
-    expect(titles?.[0].text).toBe(`Caught together in ${steps} steps`);
-    return steps;
+  const [short, long] = [talking, silent].map(({ steps, cells, cellKinds, places, width }) => {
+    const prey = cells.indexOf(cellKinds.indexOf('prey'));
+    const isBesidePrey = (cell: number): boolean =>
+      Math.abs((cell % width) - (prey % width)) <= 1 &&
+      Math.abs(Math.floor(cell / width) - Math.floor(prey / width)) <= 1;
+    expect(places.some(isBesidePrey)).toBe(true);
+    expect(steps?.title).toBe(`Hunt: ${steps?.styles.length} steps`);
+    return steps?.styles.length ?? NaN;
   });
   expect(long).toBeGreaterThan(2 * short);
-  expect([talking, silent].map(({ walks }) => walks?.some(({ isTold }) => isTold))).toEqual([true, false]);
+  const { arrows = [], places, agentStyles = [] } = talking;
+  expect(arrows.length).toBeGreaterThan(1);
+  expect(talking.titles?.[0].text).toBe(`A sighting: ${arrows.length} hunters are told`);
+  for (const { from, to } of arrows) expect([...places]).toEqual(expect.arrayContaining([from, to]));
+  expect(agentStyles.map((style) => style?.colour)).toEqual(['blue', 'blue', 'blue', 'blue']);
+  expect(silent.titles?.[0].text).toBe('A sighting: nobody is told');
+  expect(silent.arrows).toEqual([]);
+  expect(silent.agentStyles?.map((style) => style?.colour)).toContain('grey');
 });
 
 describe('the classes of federated clients', () => {

@@ -10,7 +10,15 @@ import { drawCells } from './gridCells.ts';
 import { actionName, describeCell, describeGrid } from './gridDescriptions.ts';
 import { drawArrows } from './gridLines.ts';
 import { drawMarks } from './gridMarks.ts';
-import { drawFalls, drawReports, drawTitles, FALL_ROWS, fitTitles, TITLES_HEIGHT } from './gridPaths.ts';
+import {
+  drawFalls,
+  drawSteps,
+  drawTitles,
+  FALL_ROWS,
+  fitTitles,
+  STEPS_SHARE,
+  TITLES_HEIGHT,
+} from './gridPaths.ts';
 import { drawValueCaption } from './gridValues.ts';
 import type { DrawnPanel, Panel, PanelContext } from './panel.ts';
 import { ScenePainter } from './scenePainter.ts';
@@ -25,6 +33,8 @@ const REQUESTED = { columnWidth: 20, rowHeight: 28, wideRowHeight: 40, maxHeight
 
 /** The picture's height in cells. It includes the piles under the grid that count falls off a cliff, if it has them. */
 const countRows = ({ height, falls }: GridScene): number => height + (falls ? FALL_ROWS : 0);
+/** The picture's width in cells. It includes the bar of an episode's steps beside the grid, if it has one. */
+const countColumns = ({ width, steps }: GridScene): number => width * (steps ? 1 + STEPS_SHARE : 1);
 const measureTitles = ({ titles }: GridScene): number => (titles ? TITLES_HEIGHT : 0);
 /** The height of the texts above and below the grid. */
 const measureTexts = (scene: GridScene): number =>
@@ -32,7 +42,11 @@ const measureTexts = (scene: GridScene): number =>
 
 /** The distance from one cell to the next, including the gap. */
 const measurePitch = (scene: GridScene, { width, height }: Size): number =>
-  Math.min(MAX_CELL_SIZE, width / scene.width, Math.max(1, height - measureTexts(scene)) / countRows(scene));
+  Math.min(
+    MAX_CELL_SIZE,
+    width / countColumns(scene),
+    Math.max(1, height - measureTexts(scene)) / countRows(scene),
+  );
 
 /** The rectangle of the whole grid, centred under its titles, and that of each cell. */
 function layOutGrid(scene: GridScene, rect: Rect): { grid: Rect; boxes: Rect[] } {
@@ -41,7 +55,7 @@ function layOutGrid(scene: GridScene, rect: Rect): { grid: Rect; boxes: Rect[] }
   const gap = pitch < MIN_GAPPED_PITCH ? 0 : clamp(pitch / 20, 1, 3);
   const size = pitch - gap;
   const grid = {
-    x: rect.x + (rect.width - pitch * scene.width) / 2,
+    x: rect.x + (rect.width - pitch * countColumns(scene)) / 2,
     y: rect.y + measureTitles(scene),
     width: pitch * width,
     height: pitch * height,
@@ -62,10 +76,12 @@ function drawGrid(surface: Surface, rect: Rect, context: PanelContext, scene: Gr
   const titleFont = fitTitles(rect);
   const legend = drawCells(surface, context, scene, boxes);
   legend.push(...drawArrows(surface, palette, scene, boxes));
-  legend.push(...drawReports(surface, palette, scene, boxes));
   legend.push(...drawMarks(surface, palette, scene, boxes));
   legend.push(...drawFalls(surface, palette, scene, grid));
-  drawTitles(surface, palette, scene, { ...rect, y: grid.y }, titleFont);
+  legend.push(...drawSteps(surface, context, scene, grid, titleFont));
+  // The titles span the whole panel, unless they must leave room for that of the steps.
+  const titledArea = scene.steps ? grid : { ...rect, y: grid.y };
+  drawTitles(surface, palette, scene, titledArea, titleFont);
   drawValueCaption(surface, palette, scene, grid, titleFont);
   const painter = new ScenePainter(surface, palette);
   const agents = drawAgents(surface, context, scene, boxes, painter);
@@ -98,11 +114,11 @@ export const gridPanel = (context: PanelContext, scene: GridScene): Panel => ({
   title: scene.label,
   isUntitled: scene.titles !== undefined,
   minHeight: measureMinHeight(scene),
-  minWidth: isWide(scene) ? undefined : REQUESTED.columnWidth * scene.width,
+  minWidth: isWide(scene) ? undefined : REQUESTED.columnWidth * countColumns(scene),
   maxHeight: measureTexts(scene) + MAX_CELL_SIZE * countRows(scene),
   fill(room) {
     const pitch = measurePitch(scene, room);
-    return { width: pitch * scene.width, height: measureTexts(scene) + pitch * countRows(scene) };
+    return { width: pitch * countColumns(scene), height: measureTexts(scene) + pitch * countRows(scene) };
   },
   draw: (surface, rect) => drawGrid(surface, rect, context, scene),
   table: () => ({

@@ -13,7 +13,7 @@ import { textColourOn } from '../../network/draw/encoding.ts';
 import { type TileStyle, tileLegendItem } from '../../timeline/activities.ts';
 import { drawRoutes } from './gridLines.ts';
 import { highlight } from './gridMarks.ts';
-import { drawTrails } from './gridPaths.ts';
+import { drawTrail } from './gridPaths.ts';
 import { createValueScale, drawValueTag, hasNumberedRoute } from './gridValues.ts';
 import type { PanelContext } from './panel.ts';
 import { MAX_GLYPH_SIZE, MAX_TEXT_SIZE } from './scenePainter.ts';
@@ -202,7 +202,7 @@ export function drawCells(
     return fill;
   });
 
-  drawTrails(surface, palette, scene, boxes);
+  drawTrail(surface, palette, scene, boxes);
   const onRoute = drawRoutes(surface, palette, scene, boxes);
   const drewGreedyArrow = drawCellContents(surface, palette, scene, {
     boxes,

@@ -25,8 +25,8 @@ export function describeCell(scene: GridScene, cell: number): string[] {
 }
 
 export function describeGrid(scene: GridScene, occupiedCells: number): string {
-  const { width, height, titles = [], policy, routes = [], warning } = scene;
-  const headings = [...titles.map(({ text }) => text), scene.valueCaption];
+  const { width, height, titles = [], steps, policy, routes = [], warning } = scene;
+  const headings = [...titles.map(({ text }) => text), steps?.title, scene.valueCaption];
   const sentences = headings.filter(Boolean).map((heading) => `${heading}.`);
   sentences.push(`${width} by ${height} cells, ${occupiedCells} occupied.`);
   if (policy) sentences.push(`${policy.filter((action) => action >= 0).length} have a greedy action.`);

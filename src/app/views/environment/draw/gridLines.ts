@@ -18,8 +18,8 @@ const BAND_SHARE = 0.34;
 /** A route starts and ends this far along its first and last step, so that "Start" and "Goal" stay legible. */
 const ROUTE_START = 0.45;
 const ROUTE_END = 0.55;
-/** How far an arrow stops before its target's centre, in cells. */
-const ARROW_CLEARANCE = 0.3;
+/** How far an arrow stops before its target's centre, in cells. A grid with titles has large discs there. */
+const ARROW_CLEARANCE = { glyph: 0.3, largeDisc: 0.45 };
 
 /** Each distinct move between two cells, with the share of the routes that make it. */
 function listSteps(routes: NonNullable<GridScene['routes']>): { from: number; to: number; share: number }[] {
@@ -62,7 +62,7 @@ export function drawRoutes(
 export function drawArrows(
   surface: Surface,
   palette: Palette,
-  { arrows = [] }: GridScene,
+  { arrows = [], titles }: GridScene,
   boxes: readonly Rect[],
 ): LegendItem[] {
   const size = boxes[0].width;
@@ -70,7 +70,8 @@ export function drawArrows(
   for (const { from, to, style } of arrows) {
     if (from === to) continue;
     const [[x0, y0], [x1, y1]] = [from, to].map((cell) => findCentre(boxes[cell]));
-    const reach = 1 - (ARROW_CLEARANCE * size) / Math.hypot(x1 - x0, y1 - y0);
+    const clearance = titles ? ARROW_CLEARANCE.largeDisc : ARROW_CLEARANCE.glyph;
+    const reach = 1 - (clearance * size) / Math.hypot(x1 - x0, y1 - y0);
     const colour = resolveColour(palette, hueColours[style.colour]);
     surface.path({ stroke: colour, fill: colour, width: clamp(size / 12, 1, 3) }, (path) =>
       arrow(path, x0, y0, x0 + reach * (x1 - x0), y0 + reach * (y1 - y0), clamp(size / 4, 4, 12)),

@@ -1,14 +1,13 @@
 /**
- * Extras of a grid scene: titles above it, agents' trails on it,
+ * Extras of a grid scene: titles above it, an agent's trail on it, beside it a bar of an episode's steps,
  * and under it a disc for each fall off a cliff. A trail is the list of cells that the agent visited. `grid` is the
  * rectangle of all cells, and `boxes` holds that of each cell.
  */
-import { range, sum } from 'd3';
+import { max, range, sum } from 'd3';
 import type { GridScene } from '../../../../engine/contract/scene.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE, hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
-import { circle } from '../../drawing/draw/shapes.ts';
+import { hueColours, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import {
   clamp,
   type Font,
@@ -18,7 +17,8 @@ import {
   type Surface,
 } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
-import { ScenePainter } from './scenePainter.ts';
+import type { PanelContext } from './panel.ts';
+import { counterparts, ScenePainter } from './scenePainter.ts';
 
 export const TITLES_HEIGHT = 26;
 const TITLE_GAP = 16;
@@ -28,12 +28,16 @@ export const FALL_ROWS = 3;
 const DISC_SHARE = 0.92;
 /** A trail misses a cell's centre by up to this share of the cell, so that repeated visits stay apart. */
 const SCATTER = 0.3;
-/** As a share of a cell. */
-const APPROACH_WIDTH = 0.16;
-const WALK_OPACITY = 0.5;
 const TRAIL_OPACITY = 0.3;
 /** A longer trail has a thinner line. */
 const MAX_BOLD_STEPS = 100;
+/** The widths of the column for the steps and of the bar in it, as shares of the grid's. */
+export const STEPS_SHARE = 0.56;
+const BAR_SHARE = 0.24;
+/** The bar is as high as the grid with this many steps, or with those of the longest compared episode. */
+const MIN_FULL_STEPS = 12;
+/** The tiles of the bar have a gap between them only if each gets this many pixels of height. */
+const MIN_GAPPED_PITCH = 4;
 
 export const fitTitles = ({ width }: Size): Font => ({ size: width < 400 ? 14 : 17, bold: true });
 
@@ -59,10 +63,10 @@ const scatter = (step: number, ratio: number): number => 2 * ((step * ratio) % 1
 
 const halfway = (a: Point, b: Point): Point => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
 
-/** A point near the centre of each visited cell. The first, and those from `lastStep` on, are exactly at the centre. */
-function placeTrail(visited: readonly Rect[], lastStep: number): Point[] {
+/** A point near the centre of each visited cell. The first and the last are exactly at the centre. */
+function placeTrail(visited: readonly Rect[]): Point[] {
   return visited.map(({ x, y, width: size }, step) => {
-    const isEnd = step === 0 || step >= lastStep;
+    const isEnd = step === 0 || step === visited.length - 1;
     const reach = isEnd ? 0 : SCATTER * size;
     // Multiples of two irrational numbers give offsets that look random.
     return {
@@ -72,21 +76,17 @@ function placeTrail(visited: readonly Rect[], lastStep: number): Point[] {
   });
 }
 
-interface Curve {
-  from: Point;
-  via: Point;
-  to: Point;
-}
-
 /** A smooth line through the visited cells, made of one curve per step. */
-function listCurves(
-  trail: readonly number[],
+export function drawTrail(
+  surface: Surface,
+  palette: Palette,
+  { trail = [], cellKinds, cells }: GridScene,
   boxes: readonly Rect[],
-  searchSteps = trail.length - 1,
-): Curve[] {
+): void {
+  if (trail.length === 0) return;
   const size = boxes[0].width;
   const visited = trail.map((cell) => boxes[cell]);
-  const points = placeTrail(visited, searchSteps);
+  const points = placeTrail(visited);
   // Where the curves of two consecutive steps join. At either end and after a jump, the line breaks off.
   const findJoint = (step: number, other: number): Point => {
     if (other < 0 || other >= trail.length) return points[step];
@@ -94,66 +94,42 @@ function listCurves(
     const areAdjacent = distance < 2 * size;
     return areAdjacent ? halfway(points[step], points[other]) : points[step];
   };
-  return points.map((via, step) => ({ from: findJoint(step, step - 1), via, to: findJoint(step, step + 1) }));
-}
-
-export function drawTrails(
-  surface: Surface,
-  palette: Palette,
-  scene: GridScene,
-  boxes: readonly Rect[],
-): void {
-  const { trail = [], walks = [], cellKinds, cells } = scene;
-  const size = boxes[0].width;
-  const longest = Math.max(trail.length, ...walks.map((walk) => walk.cells.length));
-  const width = longest > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
-  const draw = (style: Parameters<Surface['path']>[0], curves: readonly Curve[]): void => {
-    if (curves.length === 0) return;
-    surface.path(style, (path) => {
-      for (const { from, via, to } of curves) {
-        path.moveTo(from.x, from.y);
-        path.quadraticCurveTo(via.x, via.y, to.x, to.y);
-      }
-    });
-  };
-  // A lone trail stops short of a last cell that has a label, such as the goal.
-  const endsOnFloor = cellKinds[cells[trail[trail.length - 1]]] === 'floor';
-  const lone = listCurves(trail, boxes).slice(0, endsOnFloor ? undefined : -1);
-  const [searches, approaches]: Curve[][] = [lone, []];
-  for (const walk of walks) {
-    for (const [step, curve] of listCurves(walk.cells, boxes, walk.searchSteps).entries()) {
-      // Walks pass under the prey, so that its name stays legible.
-      if (cellKinds[cells[walk.cells[step]]] === 'prey') continue;
-      const { from, via, to } = curve;
-      if (step === walk.searchSteps) {
-        searches.push({ from, via, to: via });
-        approaches.push({ from: via, via, to });
-      } else (step < walk.searchSteps ? searches : approaches).push(curve);
+  // The line stops short of a last cell that has a label, such as the goal.
+  const lastCell = trail[trail.length - 1];
+  const drawn = cellKinds[cells[lastCell]] === 'floor' ? points : points.slice(0, -1);
+  const width = trail.length > MAX_BOLD_STEPS ? 1.25 : clamp(size / 11, 1.25, 5);
+  surface.path({ stroke: palette.soft, width, opacity: TRAIL_OPACITY }, (path) => {
+    for (const [step, { x, y }] of drawn.entries()) {
+      const [from, to] = [findJoint(step, step - 1), findJoint(step, step + 1)];
+      path.moveTo(from.x, from.y);
+      path.quadraticCurveTo(x, y, to.x, to.y);
     }
-  }
-  draw({ stroke: palette.soft, width, opacity: walks.length > 0 ? WALK_OPACITY : TRAIL_OPACITY }, searches);
-  draw({ stroke: palette.series[BLUE], width: APPROACH_WIDTH * size }, approaches);
+  });
 }
 
-/** A dot with ripples wherever a message ended a walk's search. */
-export function drawReports(
+/** A bar to the right of the grid, with an episode's steps from the bottom up. Compared runs share its scale. */
+export function drawSteps(
   surface: Surface,
-  palette: Palette,
-  { walks = [], cells, cellKinds }: GridScene,
-  boxes: readonly Rect[],
+  context: PanelContext,
+  scene: GridScene,
+  grid: Rect,
+  font: Font,
 ): LegendItem[] {
-  const colour = resolveColour(palette, hueColours.pink);
-  const places = walks.filter(({ isTold }) => isTold).map((walk) => walk.cells[walk.searchSteps]);
-  for (const cell of new Set(places)) {
-    const { x, y, width: size } = boxes[cell];
-    const draw = (style: Parameters<Surface['path']>[0], share: number): void =>
-      surface.path(style, (path) => circle(path, x + size / 2, y + size / 2, share * size));
-    draw({ stroke: colour, width: size / 24, opacity: 0.6 }, 0.48);
-    if (cellKinds[cells[cell]] === 'prey') continue;
-    draw({ stroke: colour, width: size / 18 }, 0.33);
-    draw({ fill: colour }, 0.19);
-  }
-  return places.length > 0 ? [{ label: 'Told of a sighting', mark: 'symbol', colour }] : [];
+  if (!scene.steps) return [];
+  const { title, styles } = scene.steps;
+  const longest = max(counterparts(context, scene), ({ steps }) => steps?.styles.length) ?? 0;
+  const pitch = grid.height / Math.max(MIN_FULL_STEPS, longest);
+  const height = pitch < MIN_GAPPED_PITCH ? pitch : pitch - 1;
+  const width = BAR_SHARE * grid.width;
+  const centre = grid.x + (1 + STEPS_SHARE / 2) * grid.width;
+  const topAfter = (count: number): number => grid.y + grid.height - count * pitch;
+  const painter = new ScenePainter(surface, context.palette);
+  for (const [step, style] of styles.entries())
+    painter.drawTile({ x: centre - width / 2, y: topAfter(step + 1), width, height }, style);
+  const titleRoom = STEPS_SHARE * grid.width - TITLE_GAP / 2;
+  const titleStyle = { ...font, fill: context.palette.ink, anchor: 'middle' } as const;
+  writeWithin(surface, titleRoom, title, centre, topAfter(styles.length) - TITLES_HEIGHT / 2, titleStyle);
+  return painter.legend;
 }
 
 /** A disc for each fall, hanging from the grid's lower edge. They shrink if a pile would not fit. */

@@ -140,10 +140,12 @@ it('names and ranks the two games by edited payoffs, even negative ones', () => 
     risky: [[-2]],
   };
   const world = train(game, { id: 'vdn', alpha: 0.3, epsilon: 1 }, 2, 500);
-  const { points, landmarks } = readScenes(world, 0).find(
-    ({ label }) => label === 'Choice of game',
-  ) as PlotScene;
-  expect(landmarks?.map(({ text }) => text)).toEqual(['Risky: −4 at best', 'Safe: pays −2']);
+  const { points } = readScenes(world, 0).find(({ label }) => label === 'Choice of game') as PlotScene;
+  expect(points.slice(0, 3).map(({ text, note }) => [text, note])).toEqual([
+    ['−4', 'at best'],
+    ['−9', 'otherwise'],
+    ['Safe: −2', undefined],
+  ]);
   expect(points.filter(({ style, at }) => style.colour === 'blue' && at[0] > 0.5)).toHaveLength(2);
   expect(points.filter(({ at: [, y] }) => !(y >= 0 && y <= 1))).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /** The pictures of pursuit: the grid, what each hunter knew in the latest steps, and a typical hunt. */
 import type { GridArrow, GridMark, GridScene, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
-import { huntScene, INFORMED, SEARCHING } from './hunts.ts';
+import { huntScene, INFORMED, SEARCHING, SIGHTING } from './hunts.ts';
 import { type Knowledge, locatePrey } from './knowledge.ts';
 import { canSee, type PursuitRules } from './rules.ts';
 import {
@@ -15,7 +15,6 @@ import {
   TOLD,
 } from './state.ts';
 
-const SIGHTING: SceneStyle = { label: 'Sighting passed on', colour: 'pink' };
 const HISTORY_STYLES: Readonly<Record<number, SceneStyle>> = {
   [BLIND]: { label: 'Searches blindly', colour: 'grey', pale: true },
   [SEES]: { label: 'Sees the prey', colour: 'blue' },

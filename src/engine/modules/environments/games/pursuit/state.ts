@@ -22,10 +22,12 @@ export const countHistoryHunters = (history: Uint8Array): number => history.leng
 /** The index in `history` of a hunter's latest step. */
 export const latestStepIndex = (hunter: number): number => (hunter + 1) * HISTORY_STEPS - 1;
 
-/** Where each of the first hunters stood before a step, and what it knew. */
+/** Where each hunter stood before a step, and what it knew. */
 export interface HuntStep {
   cells: readonly number[];
   knowledge: readonly number[];
+  /** Where the first of them that saw a prey saw it, or -1. */
+  seenCell: number;
 }
 
 /** One episode, which hunts.ts records and draws. */
@@ -35,11 +37,20 @@ export interface Hunt {
   steps: HuntStep[];
 }
 
-/** A hunt with its end: the cells of the prey and of the first hunters, and which of those caught it. */
-export interface FinishedHunt extends Hunt {
+export interface Sighting {
   preyCell: number;
-  cells: readonly number[];
-  captors: readonly number[];
+  /** How many hunters are told of it, including those that are not drawn. */
+  told: number;
+  /** The hunters that are drawn: the one that saw the prey, then the later captors, then others. */
+  hunters: readonly { cell: number; source: number }[];
+}
+
+/** What the picture needs of a hunt. */
+export interface FinishedHunt {
+  length: number;
+  /** For each of its latest steps, the number of hunters that knew where the prey was. */
+  informed: readonly number[];
+  sighting?: Sighting;
 }
 
 export interface PursuitState extends Returns {

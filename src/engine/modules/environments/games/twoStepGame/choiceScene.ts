@@ -1,184 +1,161 @@
 /**
- * The choice between the two games, in a unit square. Each game is a bar as high as the learner's estimate of it, with
- * an outline up to its best payoff. Pairs stand on the game that they would pick.
+ * The choice between the two games as a road map, in a unit square. From a fork at the bottom, a road leads to each
+ * game's prizes, as wide as the share of the pairs that take it. A signpost gives the learner's estimate of a risky game.
  */
 import { formatRounded } from '../../../../contract/format.ts';
-import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { Hue } from '../../../../contract/frame.ts';
+import { ribbonBetween } from '../../../../contract/plotLayout.ts';
+import type { PlotLine, PlotPoint, PlotPosition, PlotScene } from '../../../../contract/scene.ts';
 
-const BAR_CENTRES = [0.24, 0.76];
-const BAR_WIDTH = 0.48;
-/** The bars stand between the names and the pairs. */
-const FLOOR = 0.06;
-const CEILING = 0.76;
-/** The gap between two agents' parts of a bar. */
-const SEAM = 0.014;
-/** A smaller difference in height is not drawn. */
-const MIN_HEIGHT = 0.012;
-/** Sums of the same values may differ by this much through rounding. */
-const ROUNDING = 1e-5;
+/** The widths of a road that no pair takes, and what all pairs add to it. */
+const ROAD = { empty: 0.025, traffic: 0.2 };
+const FORK_X = 0.42;
+/** Where a risky road divides. */
+const JUNCTION_Y = 0.34;
+const SIGN = { y: 0.29, width: 0.38, height: 0.14, post: 0.12 };
+const PRIZE_Y = 0.58;
+const PRIZE_GAP = 0.025;
+/** A game's best prize and its other one. The widths are relative. */
+const LARGE = { width: 3, height: 0.23 };
+const SMALL = { width: 2.2, height: 0.19 };
+const PAIRS_HEIGHT = 0.21;
 
-const BEST: SceneStyle = { label: 'Pair on the best move', colour: 'blue' };
-const WORSE: SceneStyle = { label: 'Pair that settles for less', colour: 'wrong' };
-const EXPECTED: SceneStyle = { label: '', colour: 'paleBlue' };
-const UNDERVALUED: SceneStyle = { label: 'Undervalued', colour: 'wrong', isMissing: true };
-const TINT: SceneStyle = { label: '', colour: 'wrong', pale: true };
-const INK: SceneStyle = { label: '', colour: 'ink' };
-
-/** The first three arrays are indexed by joint action. */
+/** The arrays are indexed by joint action. */
 export interface Game {
   label: string;
   payoffs: number[];
   estimates: number[];
   /** The first agent of each pair that would play it if it did not explore. */
   pairs: number[][];
-  /** Each player's own value of each of its actions. */
-  ownValues: number[][];
 }
 
-interface Bar {
+interface Prize {
   game: Game;
-  other: Game;
-  x: number;
-  heightOf: (payoff: number) => number;
+  text: string;
+  note?: string;
+  /** No outcome of either game pays more. */
+  isBest: boolean;
+  pairs: number[];
+  width: number;
+  height: number;
 }
+
+type PlacedPrize = Prize & { x: number };
 
 const isCertain = ({ payoffs }: Game): boolean => payoffs.every((payoff) => payoff === payoffs[0]);
 const expectedOf = ({ estimates }: Game): number => Math.max(...estimates);
 const bestOf = ({ payoffs }: Game): number => Math.max(...payoffs);
+const format = (payoff: number): string => formatRounded(payoff, 1);
+const colourPairs = ({ isBest }: Prize): Hue => (isBest ? 'blue' : 'wrong');
 
-/** A game is safe if its payoff does not depend on the moves, while the other's does. */
-function labelGame({ game, other }: Bar): string {
-  const kind = isCertain(game) ? 'Safe' : 'Risky';
-  const name = isCertain(game) === isCertain(other) ? game.label : kind;
-  const best = formatRounded(bestOf(game), 1);
-  if (isCertain(game)) return `${name}: pays ${best}`;
-  const needsBoth = game.payoffs.filter((payoff) => payoff === bestOf(game)).length === 1;
-  return `${name}: ${best} ${needsBoth ? 'together' : 'at best'}`;
-}
-
-const placeBlock = (
-  x: number,
-  bottom: number,
-  top: number,
-  width = BAR_WIDTH,
-): Pick<PlotPoint, 'at' | 'size' | 'room'> => ({
-  at: [x, (bottom + top) / 2],
-  size: 'tile',
-  room: [width, Math.max(0, top - bottom)],
-});
-
-/**
- * The estimate is one block, unless the moves matter and it is made of the players' own values. Those are stacked if
- * it is their sum, and stand side by side if each player goes by its own.
- */
-function drawEstimate({ game, x, heightOf }: Bar): PlotPoint[] {
-  const expected = expectedOf(game);
-  const [first, second] = game.ownValues.map((values) => Math.max(...values));
-  const describe = (name: string, value: number) => ({
-    name: `${name} expects ${formatRounded(value, 1)}`,
-    text: formatRounded(value, 1),
-    style: EXPECTED,
-  });
-  const isMadeOf = (value: number): boolean => !isCertain(game) && Math.abs(expected - value) < ROUNDING;
-  if (isMadeOf(first + second) && first > 0 && second > 0) {
-    const seam = heightOf(first);
-    return [
-      { ...describe('Player 1', first), ...placeBlock(x, FLOOR, seam - SEAM / 2) },
-      { ...describe('Player 2', second), ...placeBlock(x, seam + SEAM / 2, heightOf(expected)) },
-      {
-        name: `Sum: ${formatRounded(expected, 1)}`,
-        text: '+',
-        at: [x, seam],
-        size: 'node',
-        room: [0.12, 0.12],
-        style: INK,
-      },
-    ];
-  }
-  if (isMadeOf(first))
-    return [first, second].map((value, player) => ({
-      ...describe(`Player ${player + 1}`, value),
-      ...placeBlock(
-        x + (player - 0.5) * (BAR_WIDTH / 2 + SEAM),
-        FLOOR,
-        heightOf(value),
-        BAR_WIDTH / 2 - SEAM,
-      ),
-    }));
+/** A game's best payoff, and then its others as one prize. */
+function listPrizes(game: Game, other: Game): Prize[] {
+  const best = bestOf(game);
+  const findPairs = (wins: boolean): number[] =>
+    game.pairs.filter((_, joint) => (game.payoffs[joint] === best) === wins).flat();
+  const first = { ...LARGE, game, isBest: best >= bestOf(other), pairs: findPairs(true) };
+  if (isCertain(game)) return [{ ...first, text: `Safe: ${format(best)}` }];
+  const lesser = game.payoffs.filter((payoff) => payoff < best).sort((a, b) => a - b);
+  const texts = [...new Set(lesser.map(format))];
+  const text = texts.length > 2 ? `${texts[0]} to ${texts.at(-1)}` : texts.join(' or ');
   return [
     {
-      ...describe('The pair', expected),
-      text: `Expects ${formatRounded(expected, 1)}`,
-      ...placeBlock(x, FLOOR, heightOf(expected)),
+      ...first,
+      text: format(best),
+      note: lesser.length === game.payoffs.length - 1 ? 'if both act' : 'at best',
     },
+    { ...SMALL, game, text, note: 'otherwise', isBest: false, pairs: findPairs(false) },
   ];
 }
 
-const topOf = ({ at, room = [0, 0] }: PlotPoint): number => at[1] + room[1] / 2;
-
-/** What the estimate lacks, above each of its columns. It is tinted if it makes the better game look worse. */
-function drawGaps({ game, other, x, heightOf }: Bar, blocks: readonly PlotPoint[]): PlotPoint[] {
-  const top = heightOf(bestOf(game));
-  const halves = blocks.filter(({ at }) => at[0] !== x);
-  const gaps =
-    halves.length > 0
-      ? halves.map((half) => placeBlock(half.at[0], topOf(half), top, half.room?.[0]))
-      : [placeBlock(x, heightOf(expectedOf(game)), top)];
-  const misleads = bestOf(game) > bestOf(other) && expectedOf(game) < expectedOf(other);
-  const styles = misleads ? [TINT, UNDERVALUED] : [UNDERVALUED];
-  const name = `Can pay ${formatRounded(bestOf(game), 1)}`;
-  return gaps
-    .filter(({ room = [0, 0] }) => room[1] >= MIN_HEIGHT)
-    .flatMap((gap) => styles.map((style) => ({ ...gap, name, style })));
+function placePrizes(prizes: readonly Prize[]): PlacedPrize[] {
+  const unit = (1 + PRIZE_GAP) / prizes.reduce((sum, { width }) => sum + width, 0);
+  let left = 0;
+  return prizes.map((prize) => {
+    const width = unit * prize.width - PRIZE_GAP;
+    const x = left + width / 2;
+    left += width + PRIZE_GAP;
+    return { ...prize, x, width };
+  });
 }
 
-function drawBar(bar: Bar): PlotPoint[] {
-  const blocks = drawEstimate(bar);
-  return [...drawGaps(bar, blocks), ...blocks];
-}
+const drawPrize = ({ game, text, note, isBest, x, width, height }: PlacedPrize): PlotPoint => ({
+  name: `${game.label}, ${text}`,
+  text,
+  note,
+  at: [x, PRIZE_Y + height / 2],
+  size: 'tile',
+  room: [width, height],
+  style: { label: '', colour: isBest ? 'green' : 'grey', pale: !isBest },
+});
 
-/** Two linked discs for each pair, in rows from the top of the bar. Either bar has room for all pairs. */
-function drawPairs({ game, other, x, heightOf }: Bar): { discs: PlotPoint[]; link: PlotLine }[] {
-  const side = Math.max(2, Math.ceil(Math.sqrt([...game.pairs, ...other.pairs].flat().length)));
-  const [width, height] = [BAR_WIDTH / side, (1 - CEILING) / side];
-  const ground = heightOf(Math.max(bestOf(game), expectedOf(game)));
-  const best = Math.max(bestOf(game), bestOf(other));
-  const pairs = game.pairs.flatMap((firsts, joint) =>
-    firsts.map((first) => ({ first, style: game.payoffs[joint] === best ? BEST : WORSE })),
-  );
-  return pairs.map(({ first, style }, place) => {
+/** Two touching discs for each pair, in rows on its prize. A large prize has room for all pairs. */
+function drawPairs(prize: PlacedPrize, allPairs: number): PlotPoint[] {
+  const side = Math.max(2, Math.ceil(Math.sqrt(allPairs)));
+  const [width, height] = [prize.width / side, PAIRS_HEIGHT / side];
+  return prize.pairs.flatMap((first, place) => {
     const row = Math.floor(place / side);
-    const pairsInRow = Math.min(side, pairs.length - row * side);
-    const centre = x + width * ((place % side) - (pairsInRow - 1) / 2);
-    const discs = [-1, 1].map(
+    const pairsInRow = Math.min(side, prize.pairs.length - row * side);
+    const centre = prize.x + width * ((place % side) - (pairsInRow - 1) / 2);
+    return [-1, 1].map(
       (direction, player): PlotPoint => ({
         name: `Agent ${first + player}`,
         agent: first + player,
-        at: [centre + 0.19 * direction * width, ground + (row + 0.6) * height],
+        at: [centre + 0.17 * direction * width, PRIZE_Y + prize.height + (row + 0.5) * height],
         size: 'node',
-        room: [0.4 * width, 0.94 * height],
-        style,
+        room: [0.42 * width, 1.1 * height],
+        style: { label: '', colour: colourPairs(prize) },
       }),
     );
+  });
+}
+
+/** Midway between a game's prizes. */
+function findJunction(game: Game, prizes: readonly PlacedPrize[]): number {
+  const own = prizes.filter((prize) => prize.game === game);
+  return own.reduce((sum, { x }) => sum + x, 0) / own.length;
+}
+
+/** A lane to each prize. All lanes begin side by side, and those of one game stay so up to its junction. */
+function drawRoads(prizes: readonly PlacedPrize[], allPairs: number): PlotLine[] {
+  const measure = (lanes: readonly Prize[]): number =>
+    lanes.reduce((sum, { pairs }) => sum + ROAD.empty + (ROAD.traffic * pairs.length) / allPairs, 0);
+  return prizes.map((prize) => {
+    const { game, pairs } = prize;
+    const width = measure([prize]);
+    const offsetAmong = (lanes: readonly Prize[]): number =>
+      measure(lanes.slice(0, lanes.indexOf(prize))) + (width - measure(lanes)) / 2;
+    const start: PlotPosition = [FORK_X + offsetAmong(prizes), 0];
+    const end: PlotPosition = [prize.x, PRIZE_Y];
+    const style = { label: '', colour: pairs.length > 0 ? colourPairs(prize) : 'grey' } as const;
+    if (isCertain(game)) return { positions: ribbonBetween(start, end, width), style, look: 'band' };
+    const own = prizes.filter((other) => other.game === game);
+    const junction: PlotPosition = [findJunction(game, prizes) + offsetAmong(own), JUNCTION_Y];
+    const lower = ribbonBetween(start, junction, width);
+    // An outline goes up one edge and down the other, so the upper part belongs in its middle.
     return {
-      discs,
-      link: { positions: discs.map(({ at }) => at), style: { ...style, label: '' }, look: 'thick' },
+      positions: lower.toSpliced(lower.length / 2, 0, ...ribbonBetween(junction, end, width)),
+      style,
+      look: 'band',
     };
   });
 }
 
+/** It is blue if the game seems better than the other. */
+function drawSignpost(game: Game, other: Game, x: number): PlotPoint[] {
+  const text = `expects ${format(expectedOf(game))}`;
+  const rival = isCertain(other) ? bestOf(other) : expectedOf(other);
+  const style = { label: '', colour: expectedOf(game) > rival ? 'blue' : 'wrong' } as const;
+  const part = { name: `${game.label}: the learner ${text}`, size: 'tile', style } as const;
+  return [
+    { ...part, at: [x, SIGN.y - SIGN.post], room: [0.016, SIGN.post] },
+    { ...part, at: [x, SIGN.y], room: [SIGN.width, SIGN.height], text },
+  ];
+}
+
 export function choiceScene(games: readonly Game[]): PlotScene {
-  // The scale follows the payoffs, so that compared runs share it. A higher estimate is cut off.
-  const lowest = Math.min(0, ...games.flatMap(({ payoffs }) => payoffs));
-  const span = Math.max(0, ...games.map(bestOf)) - lowest || 1;
-  const heightOf = (payoff: number): number =>
-    FLOOR + (CEILING - FLOOR) * Math.max(0, Math.min(1, (payoff - lowest) / span));
-  const bars = games.map(
-    (game, index): Bar => ({ game, other: games[1 - index], x: BAR_CENTRES[index], heightOf }),
-  );
-  const pairs = bars.flatMap(drawPairs);
-  const lesser = bestOf(games[0]) <= bestOf(games[1]) ? games[0] : games[1];
-  const level = heightOf(expectedOf(lesser));
+  const prizes = placePrizes(games.flatMap((game, index) => listPrizes(game, games[1 - index])));
+  const allPairs = prizes.flatMap(({ pairs }) => pairs).length;
   return {
     kind: 'plot',
     label: 'Choice of game',
@@ -187,13 +164,13 @@ export function choiceScene(games: readonly Game[]): PlotScene {
     showsFigure: true,
     x: { range: [0, 1] },
     y: { range: [0, 1] },
-    lines: pairs.map(({ link }) => link),
+    lines: drawRoads(prizes, allPairs),
     points: [
-      ...bars.flatMap(drawBar),
-      // A thin tile, because a line would lie behind the bars.
-      { name: 'The estimate to beat', at: [0.5, level], size: 'tile', room: [1, 0.009], style: INK },
-      ...pairs.flatMap(({ discs }) => discs),
+      ...prizes.map(drawPrize),
+      ...games.flatMap((game, index) =>
+        isCertain(game) ? [] : drawSignpost(game, games[1 - index], findJunction(game, prizes)),
+      ),
+      ...prizes.flatMap((prize) => drawPairs(prize, allPairs)),
     ],
-    landmarks: bars.map((bar) => ({ at: [bar.x, 0], text: labelGame(bar), colour: 'ink', isLarge: true })),
   };
 }

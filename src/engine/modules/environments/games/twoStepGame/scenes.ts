@@ -60,7 +60,6 @@ function surveyPairs(host: Host, values: Values): Game[] {
       payoffs: listPayoffs(values, stage),
       estimates: JOINT_ACTIONS.map(() => 0),
       pairs: JOINT_ACTIONS.map(() => []),
-      ownValues: [0, 1].map(() => Array<number>(ACTIONS).fill(0)),
     }),
   );
   for (let first = 0; first < 2 * pairs; first += 2) {
@@ -68,10 +67,6 @@ function surveyPairs(host: Host, values: Values): Game[] {
       host.jointValues(first, first + 1, stage)?.values.forEach((value, joint) => {
         games[game].estimates[joint] += value / pairs;
       });
-      for (const [player, own] of games[game].ownValues.entries())
-        host.actionScores(first + player, stage)?.forEach((value, action) => {
-          own[action] += value / pairs;
-        });
     }
     const [stage, row, column] = findGreedyOutcome(host, first);
     games[stage - GAME_A].pairs[row * ACTIONS + column].push(first);

@@ -1,9 +1,10 @@
 /**
- * A picture of how poisoned updates pull the global model, round by round. The model's mean weight is a line of steps.
- * Some rounds have a pile of honest and a pile of poisoned updates. No learner reads the recorded rounds.
+ * How poisoned updates pull the global model along a line of mean weights, in a unit square. Above the line are the first
+ * honest updates, and under it the latest poisoned ones, with ropes to the model. No learner reads the recorded rounds.
  */
-import { formatFixed } from '../../../../contract/format.ts';
+import { formatRounded } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
+import { ribbonBetween } from '../../../../contract/plotLayout.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentModel } from '../shared/models.ts';
 import { isPoisoned } from './explanation.ts';
@@ -17,40 +18,30 @@ import {
 
 /** A longer history is thinned out. */
 const MAX_ROUNDS_KEPT = 64;
-/** At most this many rounds have piles. */
-const COLUMNS = 6;
-/** The room for the labels after the last round, in columns. */
-const LABEL_COLUMNS = 1.7;
-/** A pile has at most this many discs. */
-const MAX_PILE = 49;
-/** As shares of the span of the weights: the height of a square pile, and that of a label. */
-const PILE_HEIGHT = 0.36;
-const LABEL_HEIGHT = 0.17;
-/** The gap between a pile and its weight, which keeps the model's line in view. */
-const CLEARANCE = 0.04;
+/** A group has at most this many discs. */
+const MAX_DISCS = 49;
+/** The width of a group, and of the lane around its weight. */
+const LANE_WIDTH = 0.26;
+const LINE_Y = 0.52;
+const LABEL_OFFSET = 0.2;
+const MODEL_SIZE = 0.24;
+/** The line spans at least this difference in weight. */
+const MIN_SPAN = 1;
+/** The model counts as dragged beyond this distance from the honest start, which is the edge of that lane. */
+const DRAGGED = LANE_WIDTH / 2;
+/** Weights that are closer than this differ only by rounding. */
+const ROUNDING = 1e-6;
 
 const HONEST: SceneStyle = { label: '', colour: 'blue' };
-const POISONED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
+const POISONED: SceneStyle = { label: '', colour: 'wrong' };
 const GLOBAL: SceneStyle = { label: '', colour: 'ink' };
+const EARLIER: SceneStyle = { label: '', colour: 'grey', pale: true };
+const GROUPS = {
+  honest: { name: 'First honest update', style: HONEST, y: 0.8, height: 0.24 },
+  poisoned: { name: 'Poisoned update', style: POISONED, y: 0.16, height: 0.2 },
+};
 
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
-
-/** The honest or the poisoned updates. Their piles grow away from each other, so that they never overlap. */
-interface Side {
-  key: 'honest' | 'poisoned';
-  style: SceneStyle;
-  /** 1 is upwards. */
-  direction: number;
-}
-
-interface Layout {
-  /** The rounds from one pile to the next. */
-  stride: number;
-  /** From the least to the greatest weight. */
-  span: number;
-  perRow: number;
-  range: PlotPosition;
-}
 
 const average = (numbers: Float64Array | number[]): number => {
   let sum = 0;
@@ -86,129 +77,169 @@ function dropDensest(rounds: PoisonedRound[]): void {
   rounds.splice(1 + gaps.lastIndexOf(Math.min(...gaps)), 1);
 }
 
-const listSides = (poison: number): Side[] => [
-  { key: 'poisoned', style: POISONED, direction: poison < 0 ? -1 : 1 },
-  { key: 'honest', style: HONEST, direction: poison < 0 ? 1 : -1 },
-];
+const format = (weight: number): string => formatRounded(weight, 1);
 
-/** The distance from a pile's weight to the far edge of so many rows. */
-const measureRows = (rows: number, { span, perRow }: Pick<Layout, 'span' | 'perRow'>): number =>
-  span * (CLEARANCE + (PILE_HEIGHT * rows) / perRow);
-
-/** A disc for each update, in centred rows. */
-function pileUp(round: PoisonedRound, { key, style, direction }: Side, layout: Layout): PlotPoint[] {
-  const { stride, span, perRow } = layout;
-  const { weight } = round[key];
-  const count = Number.isFinite(weight) ? Math.min(round[key].count, MAX_PILE) : 0;
-  const width = (0.8 * stride) / perRow;
+/** A disc for each update, in rows that are centred on `x`. */
+function drawGroup(kind: keyof typeof GROUPS, group: UpdateGroup, x: number): PlotPoint[] {
+  const { name, style, y, height } = GROUPS[kind];
+  const count = Math.min(group.count, MAX_DISCS);
+  const perRow = Math.max(3, Math.ceil(Math.sqrt(2 * count)));
+  const rows = Math.ceil(count / perRow);
+  const room = [(0.94 * LANE_WIDTH) / perRow, height / rows] as const;
   return Array.from({ length: count }, (_, index) => {
     const row = Math.floor(index / perRow);
     const across = (index % perRow) - (Math.min(perRow, count - row * perRow) - 1) / 2;
     return {
-      name: `Round ${round.round}: ${key} update`,
-      note: `mean weight ${formatFixed(weight, 1)}`,
-      at: [
-        round.round - 1 + stride / 2 + across * width,
-        weight + direction * measureRows(row + 0.5, layout),
-      ],
+      name,
+      note: `mean weight ${format(group.weight)}`,
+      text: kind === 'poisoned' ? '×' : undefined,
+      at: [x + across * room[0], y + ((rows - 1) / 2 - row) * room[1]],
       style,
       size: 'node',
-      room: [width, (span * PILE_HEIGHT) / perRow],
+      room,
     };
   });
 }
 
-/** The model's weight as steps, over a tint that shows how far it has moved from `start`. */
-function drawCourse(rounds: readonly PoisonedRound[], start: number): PlotLine[] {
-  const positions: PlotPosition[] = [[rounds[0].round - 1, start]];
-  for (const [index, { round, global }] of rounds.entries())
-    positions.push([round, rounds[index - 1]?.global ?? start], [round, global]);
+const drawLane = (x: number, style: SceneStyle): PlotLine => ({
+  positions: ribbonBetween([x, 0.06], [x, 0.93], LANE_WIDTH),
+  style: { ...style, pale: true },
+  look: 'area',
+});
+
+/** Whether the poison moved the model from the honest updates at least half as far as it would move their mean. */
+function isPulling({ honest, poisoned, global }: PoisonedRound): boolean {
+  const gap = poisoned.weight - honest.weight;
+  if (honest.count === 0 || Math.abs(gap) < ROUNDING) return true;
+  return (global - honest.weight) / gap >= poisoned.count / (poisoned.count + honest.count) / 2;
+}
+
+/** A rope that is cut has two ends that droop. */
+function drawRope(from: PlotPosition, to: PlotPosition, isTaut: boolean): PlotLine[] {
+  if (isTaut) return [{ positions: [from, to], style: POISONED }];
   return [
-    { positions: [...positions, [rounds[rounds.length - 1].round, start]], style: POISONED, look: 'area' },
-    { positions, style: GLOBAL, look: 'thick' },
-  ];
+    [from, to],
+    [to, from],
+  ].map(([[x, y], [otherX, otherY]]) => ({
+    positions: Array.from({ length: 13 }, (_, step): PlotPosition => {
+      const t = step / 12;
+      const along = 0.36 * t * (2 - t);
+      return [x + along * (otherX - x), y + along * (otherY - y) - 0.14 * t * t * t * t];
+    }),
+    style: POISONED,
+  }));
 }
 
-function layOut(rounds: readonly PoisonedRound[], sides: readonly Side[], attack: number): Layout {
-  // The mean weight of an empty group is NaN.
-  const weights = rounds
-    .flatMap(({ honest, poisoned, global }) => [honest.weight, poisoned.weight, global])
-    .filter(Number.isFinite);
-  const least = Math.min(attack, ...weights);
-  const span = Math.max(1, Math.max(attack, ...weights) - least);
-  const counts = sides.map(({ key }) =>
-    Math.min(MAX_PILE, Math.max(...rounds.map((round) => round[key].count))),
-  );
-  const perRow = Math.max(3, Math.ceil(Math.sqrt(Math.max(...counts))));
-  const edges = sides.map(({ direction }, side) => {
-    const height = measureRows(Math.ceil(counts[side] / perRow), { span, perRow });
-    const margin = Math.max(span * LABEL_HEIGHT, height) + span * CLEARANCE;
-    return direction > 0 ? least + span + margin : least - margin;
+/** A label over or under a lane, which extends towards the middle. */
+const labelLane = (x: number, y: number, text: string, { colour }: SceneStyle): Landmark => ({
+  at: [x + (x < 0.5 ? -LANE_WIDTH : LANE_WIDTH) / 2, y],
+  anchor: x < 0.5 ? 'start' : 'end',
+  text,
+  colour,
+  isLarge: true,
+});
+
+/** The model, after its places in earlier rounds, which shrink with age. */
+function drawModel(
+  rounds: readonly PoisonedRound[],
+  xOf: (weight: number) => number,
+  isDragged: boolean,
+): PlotPoint[] {
+  return rounds.map(({ round, global }, index) => {
+    const disc = {
+      name: `Model after round ${round}`,
+      note: `mean weight ${format(global)}`,
+      at: [xOf(global), LINE_Y],
+      size: 'node',
+    } as const;
+    if (index < rounds.length - 1)
+      return { ...disc, style: EARLIER, room: [1, MODEL_SIZE * (0.4 + (0.5 * index) / rounds.length)] };
+    return {
+      ...disc,
+      style: GLOBAL,
+      text: format(global),
+      room: [0.75 * LANE_WIDTH, MODEL_SIZE],
+      ring: isDragged ? POISONED : undefined,
+    };
   });
-  const stride = Math.ceil((rounds[rounds.length - 1].round - rounds[0].round + 1) / COLUMNS);
-  return { stride, span, perRow, range: [Math.min(...edges), Math.max(...edges)] };
 }
 
-/** The labels follow the latest round, on either side of the model's. */
-function labelLatest(latest: PoisonedRound, sides: readonly Side[], { stride, span }: Layout): Landmark[] {
-  const x = latest.round + 0.55 * LABEL_COLUMNS * stride;
-  const labels = sides
-    .filter(({ key }) => Number.isFinite(latest[key].weight))
-    .map(({ key, style, direction }): Landmark => {
-      const { count, weight } = latest[key];
-      const distance = Math.max(
-        span * LABEL_HEIGHT,
-        direction * (weight - latest.global) + (span * LABEL_HEIGHT) / 2,
-      );
-      return {
-        at: [x, latest.global + direction * distance],
-        text: `${count} ${key}`,
-        colour: style.colour,
-        isLarge: true,
-      };
+function drawPull(
+  rounds: readonly PoisonedRound[],
+  attack: number,
+): Pick<PlotScene, 'lines' | 'points' | 'landmarks'> {
+  const [{ honest, global: firstGlobal }, latest] = [rounds[0], rounds[rounds.length - 1]];
+  const { poisoned, global } = latest;
+  // The mean weight of an empty group is NaN.
+  const start = Number.isFinite(honest.weight) ? honest.weight : firstGlobal;
+  const poison = Number.isFinite(poisoned.weight) ? poisoned.weight : attack;
+  const weights = [start, poison, ...rounds.map((round) => round.global)];
+  const least = Math.min(...weights);
+  const span = Math.max(MIN_SPAN, Math.max(...weights) - least);
+  const xOf = (weight: number): number => LANE_WIDTH / 2 + ((1 - LANE_WIDTH) * (weight - least)) / span;
+  const [startX, poisonX, x] = [start, poison, global].map(xOf);
+  const attackers = drawGroup('poisoned', poisoned, poisonX);
+  // Where the poison has about the honest mean weight, this line cannot show its effect.
+  const isApart = Math.abs(poisonX - startX) > LANE_WIDTH;
+  const isDragged = isApart && Math.abs(x - startX) > DRAGGED;
+  const isTaut = isPulling(latest);
+  const lines: PlotLine[] = [
+    drawLane(startX, HONEST),
+    drawLane(poisonX, POISONED),
+    {
+      positions: [
+        [0, LINE_Y],
+        [1, LINE_Y],
+      ],
+      style: { label: '', colour: 'grey' },
+      look: 'thin',
+    },
+    ...(isApart ? attackers.flatMap(({ at }) => drawRope(at, [x, LINE_Y], isTaut)) : []),
+  ];
+  const landmarks: Landmark[] = [];
+  if (isDragged) {
+    lines.push({
+      positions: [
+        [startX, LINE_Y],
+        [x, LINE_Y],
+      ],
+      style: POISONED,
+      look: 'thick',
     });
-  return [{ at: [x, latest.global], text: 'Model', colour: GLOBAL.colour, isLarge: true }, ...labels];
+    landmarks.push({
+      at: [
+        x < startX ? Math.min(x - DRAGGED, 0.3) : Math.max(x + DRAGGED, 0.7),
+        LINE_Y + LABEL_OFFSET + 0.04,
+      ],
+      anchor: x < startX ? 'start' : 'end',
+      text: 'Model dragged off',
+      colour: 'ink',
+      isLarge: true,
+    });
+  } else landmarks.push({ at: [x, LINE_Y - LABEL_OFFSET], text: 'Model', colour: 'ink', isLarge: true });
+  if (honest.count > 0)
+    landmarks.push(labelLane(startX, 1, `${honest.count} honest began at ${format(start)}`, HONEST));
+  if (poisoned.count > 0)
+    landmarks.push(labelLane(poisonX, 0, `${poisoned.count} poisoned at ${format(poison)}`, POISONED));
+  return {
+    lines,
+    points: [...drawGroup('honest', honest, startX), ...attackers, ...drawModel(rounds, xOf, isDragged)],
+    landmarks,
+  };
 }
 
 /** `attack` is the value of every weight in a poisoned update. */
 export function poisoningScene({ poisonedRounds }: ClientServerState, attack: number): PlotScene {
-  const scene: PlotScene = {
+  const rounds = poisonedRounds.filter(({ global }) => Number.isFinite(global));
+  return {
     kind: 'plot',
     label: 'Pull of the poison',
-    caption: 'the updates and the global model',
+    caption: 'mean weights of the updates and the global model',
     isLabelled: true,
-    x: { label: 'Round', range: [0, COLUMNS + LABEL_COLUMNS], isInteger: true },
-    y: { label: 'Weight', range: [0, 1] },
-    lines: [],
-    points: [],
-  };
-  const rounds = poisonedRounds.filter(({ global }) => Number.isFinite(global));
-  const latest = rounds.at(-1);
-  if (!latest) return scene;
-  const [first] = rounds;
-  const sides = listSides(attack);
-  const layout = layOut(rounds, sides, attack);
-  const { stride, range } = layout;
-  // A pile begins where its round does, and must end before the next pile and the present.
-  const piled = [first];
-  for (const next of rounds)
-    if (next.round >= piled[piled.length - 1].round + stride && next.round - 1 + stride <= latest.round)
-      piled.push(next);
-  const left = first.round - 1;
-  const width = (COLUMNS + LABEL_COLUMNS) * stride;
-  return {
-    ...scene,
-    x: { ...scene.x, range: [left, left + width] },
-    y: { ...scene.y, range },
-    lines: drawCourse(rounds, Number.isFinite(first.honest.weight) ? first.honest.weight : first.global),
-    points: [
-      ...piled.flatMap((round) =>
-        listSides(round.poisoned.count > 0 ? round.poisoned.weight : attack).flatMap((side) =>
-          pileUp(round, side, layout),
-        ),
-      ),
-      { name: 'Global model', at: [latest.round, latest.global], style: GLOBAL },
-    ],
-    landmarks: labelLatest(latest, sides, layout),
+    x: { range: [0, 1] },
+    y: { range: [0, 1] },
+    ...(rounds.length > 0
+      ? drawPull(rounds, attack)
+      : { lines: [], points: [], landmarks: [{ at: [0.5, LINE_Y], text: 'No poisoned round yet' }] }),
   };
 }

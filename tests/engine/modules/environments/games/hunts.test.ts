@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import {
+  finishHunt,
+  huntScene,
+  recordHuntStep,
+} from '../../../../../src/engine/modules/environments/games/pursuit/hunts.ts';
+import type { PursuitRules } from '../../../../../src/engine/modules/environments/games/pursuit/rules.ts';
+import type { PursuitState } from '../../../../../src/engine/modules/environments/games/pursuit/state.ts';
+
+it('draws the spotter and the captors among many hunters, and counts all that are told', () => {
+  const rules = { size: 10, depth: 1, senses: 'shared' } as PursuitRules;
+  const known: Partial<PursuitState> = {
+    hunters: 20,
+    // Only the last hunter is beside the prey.
+    cells: Int32Array.of(...Array(19).keys(), 54, 55),
+    captors: new Uint8Array(21).fill(1, 16, 18),
+    reportedCells: new Int32Array(20).fill(-1),
+    hunt: { length: 0, steps: [] },
+    hunts: [],
+  };
+  const state = known as PursuitState;
+  recordHuntStep(state, rules);
+  recordHuntStep(state, rules);
+  finishHunt(state);
+  const { places, titles } = huntScene(state, rules);
+  expect([...places]).toEqual([54, 16, 17, ...Array(9).keys()]);
+  expect(titles?.[0].text).toBe('A sighting: 19 hunters are told');
+});
