@@ -1,5 +1,6 @@
 /** The result sentences of LLM teams, votes and workflows. */
 import {
+  areFarApart,
   compare,
   count,
   endWithTie,
@@ -35,6 +36,10 @@ function compareTokens(team: Reading, single: Reading): string | undefined {
 const explainsGap = (run: Reading, failure: string, gap: number): boolean =>
   gap > 0 && run.has(failure) && run.value(failure) > gap / 2;
 
+/** Scores that are far apart, yet within the noise, show too few tasks and no tie. */
+const isUndecided = (score: string, a: Reading, b: Reading): boolean =>
+  isWithinNoise(score, a, b) && areFarApart(a.value(score), b.value(score));
+
 /** Any number of teams against one agent. */
 export const describeTeams = unlessShort(TASK_SUCCESS, 'tasks', (...runs) => {
   const teams = runs.filter(({ architecture }) => architecture !== 'single');
@@ -46,6 +51,8 @@ export const describeTeams = unlessShort(TASK_SUCCESS, 'tasks', (...runs) => {
   const tokens = compareTokens(team, single);
   const cost = tokens ? `, for ${tokens}` : '';
   const together = team.text(TASK_SUCCESS);
+  if (isUndecided(TASK_SUCCESS, team, single))
+    return `The team solves ${together} and one agent ${alone}${endWithTie(TASK_SUCCESS, team, single)}`;
   if (isWithinNoise(TASK_SUCCESS, team, single))
     return `The team (${together}) ties with one agent (${alone}) within the noise${cost}.`;
   const shortfall = single.value(TASK_SUCCESS) - team.value(TASK_SUCCESS);
@@ -67,18 +74,21 @@ const successAndCost = (run: Reading): string => `${run.text(SUCCESS)} for ${run
 
 /** What two ways to answer solve and cost. `first` begins the sentence. */
 export const describeAttempts = (first: string, second: string): ResultStatement =>
-  unlessShort(SUCCESS, 'tasks', (a, b) =>
-    isWithinNoise(SUCCESS, a, b)
+  unlessShort(SUCCESS, 'tasks', (a, b) => {
+    if (isUndecided(SUCCESS, a, b))
+      return `${first} solves ${a.text(SUCCESS)} and ${second} ${b.text(SUCCESS)}${endWithTie(SUCCESS, a, b)}`;
+    return isWithinNoise(SUCCESS, a, b)
       ? `${first} (${successAndCost(a)} a task) ties with ${second} (${successAndCost(b)}).`
-      : `${first} solves ${successAndCost(a)} a task, and ${second} ${successAndCost(b)}.`,
-  );
+      : `${first} solves ${successAndCost(a)} a task, and ${second} ${successAndCost(b)}.`;
+  });
 
 /** A tie is explained by what the debates changed. */
 export const describeDebate = unlessShort(SUCCESS, 'tasks', (debate, vote) => {
   const [saved, spoiled] = [CORRECTED, SPOILED].map((id) =>
     debate.has(id) ? Math.round(debate.value(id)) : 0,
   );
-  const isExplainedTie = isWithinNoise(SUCCESS, debate, vote) && saved > 0 && spoiled > 0;
+  const isExplainedTie =
+    isWithinNoise(SUCCESS, debate, vote) && !isUndecided(SUCCESS, debate, vote) && saved > 0 && spoiled > 0;
   return isExplainedTie
     ? `Debate (${debate.text(SUCCESS)}) ties with the vote (${vote.text(SUCCESS)}): it saves ${saved}% of tasks, and spoils ${spoiled}%.`
     : describeAttempts('Debate', 'the vote')(debate, vote);

@@ -5,6 +5,7 @@ import { sweepableParameters } from '../../../src/app/playground/scaling/store/v
 import { runLabels } from '../../../src/app/playground/store/runLabels.ts';
 import { followCommands } from '../../../src/app/playground/store/linkedRuns.ts';
 import type { MeasuredData, PlaygroundDocument } from '../../../src/content/documents/document.ts';
+import { describeDebate, describeTeams } from '../../../src/content/examples/llmResults.ts';
 import { endWithTie, isWithinNoise, type Reading } from '../../../src/content/examples/resultPhrases.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { afterChoosing, stateOf } from '../../helpers/demos.ts';
@@ -96,6 +97,24 @@ describe('after a tweak', () => {
     expect(endWithTie('solved', readingOf([69, 69, 71, 67, 70, 68, 73, 65]), vote)).toBe(
       ': a tie within the noise.',
     );
+  });
+
+  it.each([describeDebate, describeTeams])('a wide gap over few tasks is not called a tie', (state) => {
+    const readingOf = (value: number, architecture: string) => {
+      const reading: Partial<Reading> = {
+        architecture,
+        has: () => true,
+        shortage: () => undefined,
+        value: () => value,
+        margin: () => 20,
+        bySeed: () => [value],
+        text: () => `${value}%`,
+      };
+      return reading as Reading;
+    };
+    const single = readingOf(73, 'single');
+    expect(state(readingOf(61, 'chain'), single)).toMatch(/61% and .* 73%, but that gap is within the noise/);
+    expect(state(readingOf(72, 'chain'), single)).toContain('ties with');
   });
 
   it('the number of PBFT’s liars changes its run', () => {
