@@ -93,12 +93,12 @@ it('stacks the prisoners’ winnings, of which defecting has more only in a sing
       return at[0] + room[0] / 2;
     });
   expect(measureStacks(repeated)).toEqual([expect.closeTo(1, 1), expect.closeTo(14 / 30, 1)]);
-  expect(measureStacks(once)).toEqual([expect.closeTo(3 / 5, 1), expect.closeTo(1, 1)]);
+  expect(measureStacks(once)).toEqual([expect.closeTo(3 / 30, 1), expect.closeTo(5 / 30, 1)]);
   expect(repeated.points.map(({ text }) => text).join('')).toBe('33333333335111111111');
   expect(once.points.filter(({ name }) => name === 'Defector')).toHaveLength(100);
   const [partner, crowd] = ['points against Tit for tat', 'Agents copy higher earners'];
   expect(listLabels(repeated)).toEqual(['Cooperate: 30', 'Defect: 14', partner, '← punished', crowd]);
-  expect(listLabels(once)).toEqual(['Cooperate: 3', 'Defect: 5', partner, crowd]);
+  expect(listLabels(once)).toEqual(['Cooperate: 3', 'Defect: 5', partner, '← never punished', crowd]);
 });
 
 it('compares prisoners’ matches of different lengths over the rounds that both have', () => {

@@ -16,6 +16,8 @@ const COOPERATOR_Y = 0.81;
 const DEFECTOR_Y = 0.45;
 /** The width that the word "punished" needs. */
 const NOTE_WIDTH = 0.24;
+/** Shorter matches keep the scale of this many rounds, so that compared runs draw equal payoffs alike. */
+const MIN_SCALE_ROUNDS = 10;
 
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 type Marks = Required<Pick<PlotScene, 'points' | 'landmarks'>>;
@@ -105,7 +107,8 @@ function drawMatches({ featured, againstDefector, againstItself }: Samples): Mar
   // With negative payoffs, lengths count from the lowest, which keeps the order of the totals.
   const lowest = Math.min(0, ...stacks.flatMap(({ payoffs }) => payoffs));
   const excess = (payoffs: number[]): number => sum(payoffs) - lowest * payoffs.length;
-  const longest = Math.max(...stacks.map(({ payoffs }) => excess(payoffs))) || 1;
+  const leastScale = (excess(stacks[0].payoffs) / rounds) * MIN_SCALE_ROUNDS;
+  const longest = Math.max(leastScale, ...stacks.map(({ payoffs }) => excess(payoffs))) || 1;
   const measure = (payoffs: number[]): number => excess(payoffs) / longest;
   const part = rounds === 1 ? 'round 1' : `${rounds} rounds`;
   const text = `${matches.some((match) => match.rounds > rounds) ? part : 'points'} against ${partner}`;
@@ -121,6 +124,10 @@ function drawMatches({ featured, againstDefector, againstItself }: Samples): Mar
         ? { at: [end + 0.015, DEFECTOR_Y], text: '← punished', anchor: 'start' }
         : { at: [end, DEFECTOR_Y + STACK.labelOffset], text: 'punished', anchor: 'end' };
     landmarks.push({ ...place, colour: 'ink', isLarge: true });
+  }
+  if (againstDefector?.[0].rounds === 1 && measure(payoffs) < 1 - 3 * NOTE_WIDTH) {
+    const at = [measure(payoffs) + 0.015, DEFECTOR_Y] as const;
+    landmarks.push({ at, text: '← never punished', anchor: 'start', colour: 'ink', isLarge: true });
   }
   return { points: stacks.flatMap((stack) => drawStack(stack, measure)), landmarks };
 }
