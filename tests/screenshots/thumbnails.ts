@@ -22,6 +22,8 @@ interface Framing {
   isAlone?: boolean;
   /** Shows the example as its Try button leaves it. */
   isTried?: boolean;
+  /** Runs all of the example's seeds, where one has too few samples for a figure in the picture. */
+  keepsSeeds?: boolean;
 }
 
 const framings: Record<string, Framing> = {
@@ -35,6 +37,7 @@ const framings: Record<string, Framing> = {
   specialists: { width: 540, time: 39.1 },
   'rate-limit': { time: 103.8 },
   'sir-epidemic': { time: 9 },
+  trust: { keepsSeeds: true },
   plumtree: { time: 2.2 },
   quorums: { time: 28 },
   'two-phase-commit': { time: 4.5 },
@@ -47,7 +50,7 @@ const framings: Record<string, Framing> = {
 function frameDocument({ document, action = {} }: Example, framing: Framing): PlaygroundDocument {
   const { start = 0, pace = 1, main, compared } = document.view;
   const time = framing.time ?? start + pace * WATCHED_SECONDS;
-  const view = { ...document.view, start: time, seeds: undefined };
+  const view = { ...document.view, start: time, seeds: framing.keepsSeeds ? document.view.seeds : undefined };
   if (main !== 'scaling') delete view.scaling;
   // A single run ignores the panel of a comparison.
   if (main !== 'scaling' && compared === 'environment' && view.panel)
@@ -79,6 +82,7 @@ async function takeThumbnails(example: Example, page: Page, address: string): Pr
     },
     { width: width - 2 * MARGIN, height: height - 2 * MARGIN, margin: MARGIN },
   );
+  await picture.locator('[aria-label*="No result yet"]').waitFor({ state: 'detached' });
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
     await waitUntilIdle(page);

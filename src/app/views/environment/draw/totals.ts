@@ -13,6 +13,7 @@ import { textWidth } from '../../drawing/draw/text.ts';
 import { textColourOn } from '../../network/draw/encoding.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext, RunFigures } from './panel.ts';
 
+const NO_RESULT = 'No result yet';
 const TITLE_HEIGHT = 26;
 const MIN_BAR_HEIGHT = 20;
 const MAX_BAR_HEIGHT = 76;
@@ -118,7 +119,7 @@ function drawBar(
   const legend: DrawnPanel['legend'] = [];
   const shown = parts.filter(({ value }) => value > NEGLIGIBLE_SHARE * totalOf(parts));
   if (shown.length === 0) {
-    const text = parts.length === 1 ? `${parts[0].label} ${parts[0].text}` : 'No result yet';
+    const text = parts.length === 1 ? `${parts[0].label} ${parts[0].text}` : NO_RESULT;
     writeWithin(surface, row.width, text, row.x, row.y + row.height / 2, { size: 14, fill: palette.soft });
   }
   let { x } = row;
@@ -157,10 +158,11 @@ function drawTotals(surface: Surface, rect: Rect, context: PanelContext, totals:
     return drawBar(surface, palette, parts, row, longest);
   });
   const areas = drawn.flatMap((bar) => bar.areas);
+  const isMissing = bars.flat().every(({ value }) => Number.isNaN(value));
   return {
     areas,
     legend: drawn.flatMap((bar) => bar.legend),
-    description: `${title}: ${areas.map((area) => area.describe().join(' ')).join(', ')}.`,
+    description: `${title}: ${isMissing ? NO_RESULT : areas.map((area) => area.describe().join(' ')).join(', ')}.`,
   };
 }
 
