@@ -2,7 +2,7 @@ import { roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, wrapText } from '../../drawing/draw/text.ts';
 import { outerRadius } from './drawGlyphs.ts';
-import type { Callout, NetworkFrame } from './frame.ts';
+import type { NetworkFrame } from './frame.ts';
 
 const FONT = { size: 13, bold: true };
 const MAX_TEXT_WIDTH = 220;
@@ -13,14 +13,10 @@ const PADDING = 8;
 const POINTER_LENGTH = 9;
 const POINTER_HALF_WIDTH = 7;
 
-export function drawCallout(surface: Surface, frame: NetworkFrame): void {
-  if (frame.callout) drawBubble(surface, frame, frame.callout);
-}
-
 /** A speech bubble at an agent, above it if there is room. */
-export function drawBubble(surface: Surface, frame: NetworkFrame, callout: Callout): void {
-  const { projection, palette } = frame;
-  if (!projection.onScreen[callout.agent]) return;
+export function drawCallout(surface: Surface, frame: NetworkFrame): void {
+  const { projection, palette, callout } = frame;
+  if (!callout || !projection.onScreen[callout.agent]) return;
   const [x, y] = [projection.x[callout.agent], projection.y[callout.agent]];
   const room = Math.min(MAX_TEXT_WIDTH, projection.width - 2 * PADDING);
   const lines = wrapText(callout.text, room, FONT).slice(0, MAX_LINES);

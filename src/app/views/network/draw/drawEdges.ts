@@ -3,9 +3,9 @@
  * that a protocol has added, cut and slowed links, and crosses for lost messages. A glyph is a mark that a module
  * adds to the picture, and the `projection` gives each agent's place on the screen.
  */
-import { max } from 'd3';
+import { max, range } from 'd3';
 import { GREEN, mix, OCHRE, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
-import { arrow, cross } from '../../drawing/draw/shapes.ts';
+import { arrow, circle, cross } from '../../drawing/draw/shapes.ts';
 import { clamp, type PathStyle, type Surface } from '../../drawing/draw/surface.ts';
 import { drawSides } from './drawSides.ts';
 import { blockedTest, forEachLink, laneOffset, type NetworkFrame, nodeRadius } from './frame.ts';
@@ -21,6 +21,11 @@ const MAX_SHORTCUTS = 250;
 /** More shortcuts or repair links than this fade, so that the agents stay in front. */
 const MAX_STRONG_LINKS = 20;
 const MAX_ADDED_LINKS = 2000;
+/** Between rings most links cross, so they fade behind those that a module highlights. */
+const IDLE_EMPHASIS = 0.3;
+/** An island reaches this many node radii beyond its links. */
+const ISLAND_REACH = 1.7;
+const ISLAND_TINT = 0.18;
 
 /** Traffic is scaled to at least this weight, so that a single message does not look heavy. */
 const MIN_HEAVIEST = 4;
@@ -182,6 +187,24 @@ export function drawChangedLinks(surface: Surface, frame: NetworkFrame): void {
   }
 }
 
+/** Tints the ground under the running agents and their `links`, so that each component is one shape. */
+function drawIslands(surface: Surface, frame: NetworkFrame, links: readonly Edge[]): void {
+  const { palette, colours, alive, projection } = frame;
+  const reach = ISLAND_REACH * projection.radius;
+  const allLinks = [...links, ...listPairs(frame.addedLinks)];
+  for (const [index, { fill }] of colours.styles.entries()) {
+    const isMember = (agent: number): boolean => alive[agent] === 1 && colours.classes[agent] === index;
+    const isInside = (link: Edge): boolean => link.every(isMember);
+    const tint = mix(palette.paper, fill, ISLAND_TINT);
+    surface.path({ fill: tint }, (path) => {
+      for (const agent of range(frame.data.n).filter(isMember))
+        circle(path, projection.x[agent], projection.y[agent], reach);
+    });
+    strokeEdges(surface, frame, allLinks.filter(isInside), { stroke: tint, width: 2 * reach });
+    strokeEdges(surface, frame, links.filter(isInside), { stroke: fill, width: 1.5 });
+  }
+}
+
 function drawTopology(surface: Surface, frame: NetworkFrame): void {
   const { palette, alive, links } = frame;
   const isBlocked = blockedTest(links, frame.data.n);
@@ -199,8 +222,12 @@ function drawTopology(surface: Surface, frame: NetworkFrame): void {
   });
   const opacity = edgeOpacity(frame, [...open, ...blocked]);
   const crashedOpacity = 0.3 * edgeOpacity(frame, [...open, ...toCrashed, ...blocked]);
-  strokeEdges(surface, frame, toCrashed, { stroke: palette.muted, opacity: crashedOpacity });
-  strokeEdges(surface, frame, open, { stroke: palette.muted, opacity });
+  if (frame.hasIslands) drawIslands(surface, frame, open);
+  else {
+    const emphasis = frame.hasRings && findGlyph(frame.glyphs, 'links') ? IDLE_EMPHASIS : 1;
+    strokeEdges(surface, frame, toCrashed, { stroke: palette.muted, opacity: emphasis * crashedOpacity });
+    strokeEdges(surface, frame, open, { stroke: palette.muted, opacity: emphasis * opacity });
+  }
   strokeEdges(surface, frame, shortcuts, { ...shortcutStyle(frame), opacity: 0.7 * fadeIfMany(shortcuts) });
   strokeEdges(surface, frame, blocked, { ...cutStyle(palette), opacity });
 }

@@ -41,6 +41,10 @@ export interface NetworkFrame {
   links: LinkState;
   /** False while the layout of a large graph is being computed. */
   showsLinks: boolean;
+  /** The agents stand on rings by their number of links. */
+  hasRings?: boolean;
+  /** Agents have crashed, and each component of the survivors is laid out by itself. */
+  hasIslands?: boolean;
   traffic: readonly WeightedEdge[];
   /** The links that have lost messages recently, weighted by how many. */
   losses: readonly WeightedEdge[];

@@ -1,3 +1,5 @@
+import { componentChannel } from '../../../../engine/contract/connectivity.ts';
+import type { Graph } from '../../../../engine/contract/graph.ts';
 import type { GlyphValues } from '../../../../engine/contract/explanation.ts';
 import type { PlaybackClock } from '../../../session/clock.ts';
 import type { Failure } from '../../../session/failures.ts';
@@ -7,6 +9,7 @@ import type { Palette } from '../../drawing/draw/palette.ts';
 import { clamp, type Size } from '../../drawing/draw/surface.ts';
 import { LayoutState } from '../layout/layoutState.ts';
 import type { LayoutId } from '../layout/layouts.ts';
+import { survivingGraph } from '../layout/survivingGraph.ts';
 import { hasCaptions, hasOuterLabels } from './drawNames.ts';
 import { findStrips } from './drawStrips.ts';
 import { type ChannelScale, type NodeColours, uniformColours } from './encoding.ts';
@@ -28,6 +31,8 @@ const MIN_CURVED_AGENTS = 13;
 const MAX_CURVED_AGENTS = 1200;
 /** More links than this are hidden while the layout is being computed. */
 const MAX_PROVISIONAL_LINKS = 1000;
+/** A larger graph takes too long to lay out again after every crash. */
+const MAX_ISLAND_AGENTS = 600;
 
 export interface NetworkInputs {
   /** What the simulation has produced. */
@@ -113,6 +118,12 @@ function chooseProjectionOptions(
   };
 }
 
+const hasIslands = ({ data, clock, layout, colourScale }: NetworkInputs): boolean =>
+  layout === 'force' &&
+  colourScale?.channel.id === componentChannel.id &&
+  data.n <= MAX_ISLAND_AGENTS &&
+  data.aliveAt(clock.time).includes(0);
+
 /** Moves the agents away from where the layout has put them. */
 type Adjustment = (fitted: Projection, data: RunData, camera: Camera) => Projection;
 
@@ -128,6 +139,8 @@ export class NetworkModel {
   private lastPlayedTime = Number.NaN;
   private readonly onChange: () => void;
   private readonly projection = new Memo<Projection>();
+  private readonly survivors = new Memo<Graph>();
+  private islands?: Graph;
   private readonly colours = new Memo<NodeColours>();
   private readonly glyphs = new Memo<readonly GlyphValues[]>();
   private readonly sizes = new Memo<Float32Array | undefined>();
@@ -159,12 +172,27 @@ export class NetworkModel {
     };
   }
 
+  /** A layout that is being computed keeps its graph, or else frequent crashes would never let it finish. */
+  private findIslands({ data, clock }: NetworkInputs): Graph {
+    if (this.layout.pending && this.islands?.n === data.n) return this.islands;
+    const alive = this.stableAlive(data.aliveAt(clock.time));
+    return this.survivors.get([data.graph, alive, data.addedLinks], () =>
+      survivingGraph(data.graph, alive, data.addedLinks),
+    );
+  }
+
   private project(inputs: NetworkInputs, size: Size): Projection {
     const { data, run, layout, peers } = inputs;
     const layoutSource = findLayoutSource(data, peers);
     const { hub, layoutGraph } = layoutSource === data ? run : NetworkRunState.of(layoutSource);
     const centre = layout === 'distance' ? findOriginAgent(layoutSource) : hub;
-    this.layout.choose(layout, layoutGraph, layoutSource.recording.scenario?.topology?.id, centre);
+    this.islands = hasIslands(inputs) ? this.findIslands(inputs) : undefined;
+    this.layout.choose(
+      layout,
+      this.islands ?? layoutGraph,
+      layoutSource.recording.scenario?.topology?.id,
+      centre,
+    );
     const placement = this.layout.current();
     const options = chooseProjectionOptions(inputs, layoutSource);
     const { camera, adjustment, onProjection } = this;
@@ -242,6 +270,8 @@ export class NetworkModel {
       links: data.linksAt(time),
       // `targets` lists each link from both of its ends.
       showsLinks: !this.layout.pending || data.graph.targets.length <= 2 * MAX_PROVISIONAL_LINKS,
+      hasRings: inputs.layout === 'degree' && findLayoutSource(data, inputs.peers) === data,
+      hasIslands: this.islands !== undefined,
       traffic: run.traffic,
       losses: run.losses,
       addedLinks: data.addedLinks,

@@ -14,22 +14,23 @@ export function hasDegreeLayout(graph: Graph): boolean {
   return graph.n <= MAX_AGENTS && range(graph.n).some((agent) => degree(graph, agent) >= hubDegree);
 }
 
+/** 0 for a hub, 1 for another agent with more links than the mean, and 2 for the rest. */
+export function findRing(graph: Graph, agent: number): number {
+  if (degree(graph, agent) >= minHubDegree(graph)) return 0;
+  return degree(graph, agent) > graph.targets.length / graph.n ? 1 : 2;
+}
+
 /** The largest hub is the centre. */
 export function degreeLayout(graph: Graph): Float32Array {
   const { n, offsets, targets } = graph;
   const positions = new Float32Array(2 * n);
-  const hubDegree = minHubDegree(graph);
-  const ringOf = (agent: number): number => {
-    if (degree(graph, agent) >= hubDegree) return 0;
-    return degree(graph, agent) > targets.length / n ? 1 : 2;
-  };
   const directionOfNeighbours = (agent: number): number => {
     const neighbours = targets.subarray(offsets[agent], offsets[agent + 1]);
     const [x, y] = [0, 1].map((axis) => sum(neighbours, (other) => positions[2 * other + axis]));
     return Math.atan2(y, x);
   };
   const [, ...around] = sort(range(n), (agent) => -degree(graph, agent));
-  const rings = groups(around, ringOf);
+  const rings = groups(around, (agent) => findRing(graph, agent));
   for (let sweep = 0; sweep < SWEEPS; sweep++)
     for (const [ring, agents] of rings)
       for (const [place, agent] of sort(agents, directionOfNeighbours).entries()) {

@@ -1,0 +1,27 @@
+import { sum } from 'd3';
+import { expect, it } from 'vitest';
+import { drawHubs } from '../../../src/app/views/network/draw/drawHubs.ts';
+import { survivingGraph } from '../../../src/app/views/network/layout/survivingGraph.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import { splitComponents } from '../../../src/worker/layout/adjacency.ts';
+import { capture } from './helpers.ts';
+import { show } from './showNetwork.ts';
+
+const documentOf = (id: string) => examples.filter((example) => example.id === id)[0].document;
+
+it('counts every agent, and every informed one, on one of three rings', () => {
+  const { frame, data } = show(documentOf('scale-free-gossip').scenario, 8, [], { layout: 'degree' });
+  const sizes = new Float32Array(data.n).fill(1);
+  const { words } = capture((surface) => drawHubs(surface, { ...frame, sizes }));
+  const counts = [...words.join(' ').matchAll(/(\d+) of (\d+) informed/g)];
+  expect(counts).toHaveLength(3);
+  expect(sum(counts, ([, informed]) => Number(informed))).toBe(data.metricAt('environment.informed', 8));
+  expect(sum(counts, ([, , all]) => Number(all))).toBe(data.n);
+});
+
+it.each([0, 1])('the largest island of self-healing’s run %i holds the connected survivors', (run) => {
+  const document = documentOf('self-healing');
+  const { data, frame } = show([document, ...document.pinned][run].scenario, 12);
+  const [largest] = splitComponents(survivingGraph(data.graph, frame.alive, data.addedLinks));
+  expect((100 * largest.n) / sum(frame.alive)).toBeCloseTo(data.metricAt('faults.0.connected', 12));
+});
