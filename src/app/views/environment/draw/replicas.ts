@@ -1,9 +1,9 @@
 /** The service diagram in detail: every replica with its queue and the requests that it serves. */
-import { greatest, interpolateNumber, max, rollup } from 'd3';
+import { greatest, interpolateNumber } from 'd3';
 import type { Replica, ServicesScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE } from '../../drawing/draw/palette.ts';
-import { drawComet, roundedRect, segment } from '../../drawing/draw/shapes.ts';
+import { circle, drawComet, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
@@ -20,11 +20,10 @@ import {
   type ServiceBox,
 } from './replicaLayout.ts';
 
-/** A queue has this many places for requests, each `TILE_PITCH` pixels wide with its gap. */
+/** A queue has room for this many discs in a line, each `DISC_PITCH` pixels wide with its gap. */
 const QUEUE_PLACES = 4;
-const TILE_PITCH = 9;
-const QUEUE_WIDTH = QUEUE_PLACES * TILE_PITCH;
-const MAX_TILE_HEIGHT = 28;
+const DISC_PITCH = 15;
+const QUEUE_WIDTH = QUEUE_PLACES * DISC_PITCH;
 /** A lower box has no room for text. */
 const MIN_TEXT_HEIGHT = 11;
 /** A corner radius of almost half the height gives a box round ends. */
@@ -35,33 +34,40 @@ const HEADING_FONT = { size: 13, bold: true, anchor: 'middle' } as const;
 
 const leftOf = ({ x, y, height }: Rect): Point => ({ x, y: y + height / 2 });
 const rightOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width, y: y + height / 2 });
-/** The back of the queue in front of a process. */
-const entranceOf = (process: Rect): Point => leftOf({ ...process, x: process.x - QUEUE_WIDTH });
+/** Queues shrink with their processes, to leave room for the links. */
+const measureQueue = ({ width }: Rect): number => Math.min(QUEUE_WIDTH, 1.15 * width);
+/** Where the links to a process join, behind its queue. */
+const entranceOf = (process: Rect): Point =>
+  leftOf({ ...process, x: process.x - 0.7 * measureQueue(process) });
 
-/** Requests line up towards the process, in outlined places. A queue that is too long for its places is a bar with its length. */
+/** Requests line up towards the process. A queue that is too long for its places is a bar with its length. */
 function drawQueue(surface: Surface, { palette }: PanelContext, { replica, process }: ReplicaBox): void {
   const { x, y } = leftOf(process);
-  const height = Math.min(MAX_TILE_HEIGHT, process.height);
-  const boxOf = (from: number, places: number): Rect => ({
-    x: x - 1 - (from + places) * TILE_PITCH,
-    y: y - height / 2,
-    width: places * TILE_PITCH - 1.5,
-    height,
-  });
+  const width = measureQueue(process);
+  const pitch = width / QUEUE_PLACES;
+  const height = Math.min(pitch - 1, process.height);
+  const barHeight = Math.min(DISC_PITCH, process.height);
   const isLong = replica.queue > QUEUE_PLACES;
-  surface.path({ fill: palette.paper, stroke: palette.muted }, (path) => {
-    for (let place = replica.queue; place < QUEUE_PLACES; place++) roundedRect(path, boxOf(place, 1), 2);
-  });
+  surface.path({ stroke: palette.muted, opacity: 0.8 }, (path) =>
+    segment(path, entranceOf(process).x, y, x, y),
+  );
   surface.path({ fill: palette.soft }, (path) => {
-    if (isLong) roundedRect(path, boxOf(0, QUEUE_PLACES), 2);
-    else for (let place = 0; place < replica.queue; place++) roundedRect(path, boxOf(place, 1), 2);
+    if (isLong)
+      roundedRect(
+        path,
+        { x: x - 1 - width, y: y - barHeight / 2, width, height: barHeight },
+        ROUND_END * barHeight,
+      );
+    else
+      for (let place = 0; place < replica.queue; place++)
+        circle(path, x - 1 - (place + 0.5) * pitch, y, height / 2);
   });
-  const style = { fill: palette.paper, size: 11, bold: true, anchor: 'middle' } as const;
-  if (isLong && height >= MIN_TEXT_HEIGHT)
-    surface.text(formatNumber(replica.queue), x - 2 - QUEUE_WIDTH / 2, y, style);
+  const style = { fill: palette.paper, size: 12, bold: true, anchor: 'middle' } as const;
+  if (isLong && barHeight >= MIN_TEXT_HEIGHT)
+    surface.text(formatNumber(replica.queue), x - 1 - width / 2, y, style);
 }
 
-/** A replica, with a tile for each of its modules that is blue while the module serves requests. */
+/** A replica, with a blue tile for each of its modules that is serving requests. */
 function drawProcess(
   surface: Surface,
   context: PanelContext,
@@ -69,15 +75,10 @@ function drawProcess(
   isAlive: boolean,
 ): void {
   const { palette } = context;
-  const inset = clamp(process.height / 9, 1, 3);
-  const pitch = (process.width - inset) / replica.serving.length;
+  const pitch = process.width / replica.serving.length;
   const isSelected = replica.agent === context.agent;
-  const outline = {
-    stroke: isSelected ? palette.ink : palette.muted,
-    width: isSelected ? 2.5 : 1,
-    dash: isAlive ? undefined : [3, 3],
-  };
-  surface.path({ ...outline, fill: palette.paper }, (path) =>
+  const look = isAlive ? { fill: palette.grid } : { stroke: palette.muted, dash: [3, 3] };
+  surface.path({ ...look, ...(isSelected && { stroke: palette.ink, width: 4 }) }, (path) =>
     roundedRect(path, process, ROUND_END * process.height),
   );
   const write = (text: string, box: Rect, fill: string): void => {
@@ -86,15 +87,9 @@ function drawProcess(
   };
   if (!isAlive) return write('Crashed', process, palette.soft);
   replica.serving.forEach(({ length: requestCount }, index) => {
-    const tile = {
-      x: process.x + inset + index * pitch,
-      y: process.y + inset,
-      width: pitch - inset,
-      height: process.height - 2 * inset,
-    };
-    surface.path({ fill: requestCount > 0 ? palette.series[BLUE] : palette.grid }, (path) =>
-      roundedRect(path, tile, ROUND_END * tile.height),
-    );
+    if (requestCount === 0) return;
+    const tile = { ...process, x: process.x + index * pitch, width: pitch };
+    surface.path({ fill: palette.series[BLUE] }, (path) => roundedRect(path, tile, ROUND_END * tile.height));
     if (requestCount > 1) write(`×${requestCount}`, tile, palette.paper);
   });
 }
@@ -182,27 +177,12 @@ function drawImbalance(
   const text = `${formatNumber(waiting)} wait here while ${formatCount(free, 'machine')} ${free === 1 ? 'is' : 'are'} free`;
   const style = { fill: palette.ink, bold: true, anchor: 'middle' } as const;
   const half = textWidth(text, style) / 2;
-  const x = queued.process.x - TILE_PITCH / 2 - 2;
+  const x = queued.process.x - measureQueue(queued.process) / QUEUE_PLACES / 2 - 1;
   const bottom = rect.y + rect.height;
   surface.path({ stroke: palette.ink }, (path) =>
-    segment(path, x, queued.process.y + queued.process.height, x, bottom - NOTE_HEIGHT),
+    segment(path, x, leftOf(queued.process).y, x, bottom - NOTE_HEIGHT),
   );
   surface.text(text, clamp(x, rect.x + half, rect.x + rect.width - half), bottom - NOTE_HEIGHT / 2, style);
-}
-
-/** Names the lowest queue of each column. */
-function labelQueues(surface: Surface, { palette }: PanelContext, boxes: ServiceBox[]): void {
-  const processes = boxes.flatMap(({ rows }) => rows.map(({ process }) => process));
-  const bottoms = rollup(
-    processes,
-    (column) => max(column, ({ y, height }) => y + height) ?? 0,
-    ({ x }) => x,
-  );
-  for (const [x, bottom] of bottoms)
-    surface.text('Queue', x - QUEUE_WIDTH / 2, bottom + NOTE_HEIGHT / 2, {
-      ...HEADING_FONT,
-      fill: palette.soft,
-    });
 }
 
 /** Names a service, or each module of a monolith, above its first replica. `right` is the edge of the picture. */
@@ -225,8 +205,8 @@ function drawHeadings(
     return;
   }
   // A single name is centred over the queue and the process. It may fill the column, but must end inside the picture.
-  const left = process.x - QUEUE_WIDTH;
-  const halfWidth = (process.width + QUEUE_WIDTH) / 2;
+  const left = entranceOf(process).x;
+  const halfWidth = (rightOf(process).x - left) / 2;
   const room = Math.min(process.width / PROCESS_SHARE, 2 * (right - left - halfWidth));
   writeWithin(surface, room, names[0], left + halfWidth, y, style);
 }
@@ -266,11 +246,10 @@ export function drawReplicas(
   );
   const imbalance = findImbalance(boxes, alive);
   if (imbalance) drawImbalance(surface, context, rect, imbalance);
-  else labelQueues(surface, context, boxes);
   const legend: LegendItem[] = [
     { label: 'At work', mark: 'box', colour: palette.series[BLUE] },
     { label: 'Free', mark: 'box', colour: palette.grid },
-    { label: 'Waiting request', mark: 'box', colour: palette.soft },
+    { label: 'Waiting request', mark: 'symbol', colour: palette.soft },
   ];
   if (data.recording.messages.count > 0)
     legend.push({ label: 'Message', mark: 'comet', colour: palette.live });
