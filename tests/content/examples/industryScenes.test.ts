@@ -83,9 +83,26 @@ describe('industry scenes', () => {
     const levels = byUrgency.map(({ name }) => Number(/level (\d)/.exec(name)?.[1]));
     expect(new Set(levels).size).toBeGreaterThan(1);
     expect(levels).toEqual(levels.toSorted());
-    expect(byUrgency.map(({ size }) => size)).toEqual(levels.map((level) => 2 ** (5 - level)));
+    expect(byUrgency.map(({ size }) => size)).toEqual(levels.map((level) => 7 - level));
     expect(byArrival.length).toBeGreaterThan(5);
     expect(pairs(byArrival).every(([a, b]) => a.id < b.id)).toBe(true);
+  });
+
+  it('says how many earlier arrivals an emergent case has passed, and none in order of arrival', () => {
+    const [byUrgency, byArrival] = [0, 1].map((run) => {
+      const { sceneAt } = open('healthcare', run);
+      return range(20_000, 120_000, 5000)
+        .map((time) => sceneAt('queues', time).queues[0])
+        .filter(({ overtaking }) => overtaking);
+    });
+    expect(byArrival).toEqual([]);
+    expect(byUrgency.length).toBeGreaterThan(5);
+    for (const { items = [], overtaking } of byUrgency) {
+      const behind = items.slice(items.findIndex(({ id }) => id === overtaking?.id) + 1);
+      expect(overtaking?.text).toBe(
+        `An emergent case passes ${behind.filter(({ id }) => id < overtaking!.id).length}`,
+      );
+    }
   });
 
   it('draws every waiting patient', () => {

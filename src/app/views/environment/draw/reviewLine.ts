@@ -1,5 +1,5 @@
 /** One queue in the order of service, with a disc for each item, and its servers at the front. */
-import { greatest, max, sort, sum } from 'd3';
+import { greatest, interpolateObject, max, sort, sum } from 'd3';
 import type { Queue, QueueItem, QueuesScene } from '../../../../engine/contract/scene.ts';
 import { formatCount, formatNumber, formatQuantity, labelWithUnit } from '../../../common/format.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
@@ -26,6 +26,9 @@ const DOT_RADII = [3, 5] as const;
 const FULL_RADIUS_SHARE = 0.27;
 /** All discs shrink once they would cover more than this share of the lane. */
 const MAX_COVER = 0.36;
+const ARC = { width: 5, head: 18 };
+/** The share of its cell that a desk takes if it is drawn as a capsule. */
+const PAIR_SHARE = 0.84;
 const FONT = { size: 14, bold: true };
 
 interface Scale {
@@ -74,6 +77,48 @@ function drawCallout(
   writeWithin(surface, lane.width, text, x, bottom - HEADER_HEIGHT / 2, { ...FONT, fill, anchor: 'middle' });
 }
 
+/** An arc from the back of the lane, over the queue, to an item that has gone ahead. */
+function drawOvertaking(surface: Surface, palette: Palette, lane: Rect, target: Disc, text: string): void {
+  const colour = resolveColour(palette, hueColours[target.item.style.colour]);
+  const start = { x: lane.x + ARC.width, y: lane.y + 0.35 * lane.height };
+  const reach = Math.SQRT1_2 * (target.radius + 1);
+  const tip = { x: target.x - reach, y: target.y - reach };
+  // With this control point, the quadratic curve's highest point is at `top`.
+  const top = Math.min(lane.y, tip.y - GAP);
+  const control = {
+    x: start.x + 0.15 * (tip.x - start.x),
+    y: top - Math.sqrt((start.y - top) * (tip.y - top)),
+  };
+  const headShare = ARC.head / Math.hypot(tip.x - control.x, tip.y - control.y);
+  const neck = interpolateObject(tip, control)(0.9 * headShare);
+  surface.path({ stroke: colour, width: ARC.width }, (path) => {
+    path.moveTo(start.x, start.y);
+    path.quadraticCurveTo(control.x, control.y, neck.x, neck.y);
+  });
+  surface.path({ fill: colour }, (path) => arrow(path, control.x, control.y, tip.x, tip.y, ARC.head));
+  writeWithin(surface, lane.width, text, lane.x + lane.width / 2, lane.y - HEADER_HEIGHT / 2 - 3, {
+    ...FONT,
+    fill: colour,
+    anchor: 'middle',
+  });
+}
+
+const shrink = ({ x, y, width, height }: Rect, share: number): Rect => ({
+  x: x + ((1 - share) * width) / 2,
+  y: y + ((1 - share) * height) / 2,
+  width: share * width,
+  height: share * height,
+});
+
+/** A capsule around a desk, which holds a server and its item. */
+function drawPair(surface: Surface, palette: Palette, desk: Rect): void {
+  const height = Math.min(desk.height, 0.62 * desk.width) + 2;
+  const box = { x: desk.x - 1, y: desk.y + (desk.height - height) / 2, width: desk.width + 3, height };
+  surface.path({ fill: palette.series[BLUE], opacity: 0.22 }, (path) =>
+    roundedRect(path, box, 0.499 * height),
+  );
+}
+
 /** The servers under their title, each a disc that is hollow while idle. Returns the discs of the items that they hold. */
 function drawServers(
   surface: Surface,
@@ -82,6 +127,7 @@ function drawServers(
   title: string,
   serving: NonNullable<Queue['serving']>,
   { radiusOf }: Scale,
+  showsPairs = false,
 ): Disc[] {
   surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => roundedRect(path, area, 8));
   writeWithin(surface, area.width, title, area.x + area.width / 2, area.y + HEADER_HEIGHT / 2 + 1, {
@@ -95,8 +141,10 @@ function drawServers(
     width: Math.max(1, area.width - 1.5 * GAP),
     height: Math.max(1, area.height - HEADER_HEIGHT - GAP),
   };
-  return listDesks(serving.length, floor).flatMap((desk, server) => {
+  return listDesks(serving.length, floor).flatMap((cell, server) => {
     const item = serving[server];
+    const desk = showsPairs ? shrink(cell, PAIR_SHARE) : cell;
+    if (showsPairs && item) drawPair(surface, palette, desk);
     const { x, y, radius } = placeServer(desk);
     surface.path(item ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) =>
       circle(path, x, y, radius),
@@ -133,7 +181,7 @@ function drawReviewLine(
   size: Measure,
 ): DrawnPanel {
   const { palette } = context;
-  const [{ items = [], serving = [], servers = serving.length, length }] = scene.queues;
+  const [{ items = [], serving = [], servers = serving.length, length, overtaking }] = scene.queues;
   const serversWidth = SERVER_SHARE * rect.width;
   const serverArea = { ...rect, x: rect.x + rect.width - serversWidth, width: serversWidth };
   const lane = {
@@ -152,7 +200,7 @@ function drawReviewLine(
 
   const serversText = formatCount(servers, scene.serverLabel ?? 'server');
   const waitingText = `${formatNumber(length)} waiting`;
-  const held = drawServers(surface, palette, serverArea, serversText, serving, scale);
+  const held = drawServers(surface, palette, serverArea, serversText, serving, scale, scene.showsPairs);
   const waiting = placeWaiting(items, scale.radiusOf, scale.pitch, lane);
   const named = greatest(
     waiting.filter(({ item }) => item.text),
@@ -161,7 +209,9 @@ function drawReviewLine(
   const painter = new ScenePainter(surface, palette);
   for (const disc of sort([...held, ...waiting], ({ radius }) => -radius))
     painter.drawDisc(disc, disc.radius, disc.item.style, disc === named ? '' : textInside(disc));
-  if (named) drawCallout(surface, palette, lane, named, waiting);
+  const ahead = [...held, ...waiting].find(({ item }) => item.id === overtaking?.id);
+  if (overtaking && ahead) drawOvertaking(surface, palette, lane, ahead, overtaking.text);
+  else if (named) drawCallout(surface, palette, lane, named, waiting);
   drawFooter(surface, palette, lane, waitingText);
 
   const shown = countStyles(items.map(({ style }) => style));
@@ -172,7 +222,7 @@ function drawReviewLine(
       ...sort(painter.discLegend, ({ label }) => label),
       { label: `Area: ${size.label.toLowerCase()}`, mark: 'sizes', colour: palette.soft },
     ],
-    description: `${[serversText, waitingText, shown && `Shown: ${shown}`].filter(Boolean).join('. ')}.`,
+    description: `${[serversText, waitingText, overtaking?.text, shown && `Shown: ${shown}`].filter(Boolean).join('. ')}.`,
     note: serving.length < servers ? `Showing ${serving.length} of ${serversText}.` : '',
   };
 }

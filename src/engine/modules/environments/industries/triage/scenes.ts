@@ -29,12 +29,12 @@ const OVERDUE: SceneStyle = { label: 'Patient past target', colour: 'wrong', gly
 const TREATING: SceneStyle = { label: 'Treating a patient', colour: 'blue' };
 const GIVING_OPINION: SceneStyle = { label: 'Giving a second opinion', colour: 'purple' };
 const MAX_CLINICIANS = 32;
-/** A patient's size doubles with each level of urgency. The scale ends above that, to keep the discs small. */
-const LEVEL_SIZES = [16, 8, 4, 2, 1];
-const FULL_SIZE = 48;
+/** A patient's size grows with each level of urgency. The scale ends above that, to keep the discs small. */
+const LEVEL_SIZES = [6, 5, 4, 3, 2];
+const FULL_SIZE = 34;
 
 const HIGH: SceneStyle = { label: 'Emergent or above', colour: 'purple' };
-const LOW: SceneStyle = { label: 'Other patients', colour: 'grey', pale: true };
+const LOW: SceneStyle = { label: 'Other patients', colour: 'grey' };
 /** An index into `ACUITY_NAMES`. */
 const EMERGENT = 1;
 
@@ -72,6 +72,22 @@ function cliniciansScene({ activity, servers }: TriageState, { n }: Host): Matri
   };
 }
 
+const isEmergent = (patient?: Patient): patient is Patient =>
+  patient !== undefined && patient.level <= EMERGENT;
+
+/** The latest emergent case in `line`, which runs from the front, if earlier arrivals wait behind it. */
+function findOvertaking(line: readonly (Patient | undefined)[]): Queue['overtaking'] {
+  const latest = line
+    .filter(isEmergent)
+    .sort((a, b) => b.id - a.id)
+    .at(0);
+  if (!latest) return undefined;
+  const passed = line
+    .slice(line.indexOf(latest))
+    .filter((other) => other && isWaiting(other) && other.id < latest.id);
+  return passed.length > 0 ? { id: latest.id, text: `An emergent case passes ${passed.length}` } : undefined;
+}
+
 function waitingRoomScene(state: TriageState, host: Host, values: Values, waiting: Patient[]): QueuesScene {
   const toItem = (patient: Patient, placeInLine: number): QueueItem => ({
     id: patient.id,
@@ -83,6 +99,9 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
   });
   const inOrder = waiting.toSorted((a, b) => a.rank - b.rank || a.id - b.id);
   const serving = Array.from(state.currentPatient.subarray(0, MAX_SERVERS), (id) => state.patients.get(id));
+  // The latest emergent case takes the first desk, so that the arc to it crosses no other.
+  const recencyOf = (patient?: Patient): number => (isEmergent(patient) ? patient.id : -1);
+  serving.sort((a, b) => recencyOf(b) - recencyOf(a));
   return {
     kind: 'queues',
     label: 'Waiting room',
@@ -91,12 +110,14 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
     isLabelled: true,
     size: { label: 'Urgency', unit: '', max: FULL_SIZE },
     serverLabel: 'clinician',
+    showsPairs: true,
     queues: [
       {
         name: 'Waiting room',
         length: waiting.length,
         items: keepLargest(inOrder.map(toItem)),
         servers: host.n,
+        overtaking: state.usesArchitecture ? undefined : findOvertaking([...serving, ...inOrder]),
         serving: serving.map((patient) => (patient ? toItem(patient, 0) : null)),
       },
     ],
