@@ -181,6 +181,7 @@ export const robustnessExamples: Example[] = defineExamples([
     pinned: { 'Retry budget of 10%': { architecture: { ...retrying, retryBudget: 0.1 } } },
     view: {
       main: 'environment',
+      panel: 'Retry loop',
       charts: ['environment.missed', 'rate:architecture.retried'],
       events: ['spike'],
       controls: [

@@ -66,7 +66,9 @@ describe('totals under a scene', () => {
     const { draw } = open('microservices', 5);
     expect(draw(0, () => ({ value: 0.25, isStale: false })).words).toContain('250 ms');
     expect(draw(0, () => ({ value: 0.25, isStale: true })).words).not.toContain('250 ms');
-    expect(draw(0, () => ({ value: NaN, isStale: false })).words).toContain('No result yet');
+    const missing = draw(0, () => ({ value: NaN, isStale: false }));
+    expect(missing.words).toContain('No result yet');
+    expect(missing.result.description).toContain('No result yet');
     expect(draw(0, null).words).toContain('Where a request’s time goes, since the start');
   });
 });
@@ -90,5 +92,36 @@ describe('the backlog of a retry storm', () => {
     const budget: Command = { time: 24, do: 'set', path: 'architecture.retryBudget', value: 0.1 };
     expect(countParts(25)['Backlog from before your change']).toBe(0);
     expect(countParts(25, [budget])['Backlog from before your change']).toBeGreaterThan(0.8);
+  });
+});
+
+describe('the loop of a retry storm', () => {
+  function readLoop(time: number, run: number, commands: Command[] = []) {
+    const { peers, snapshot } = open('retry-storm', time, commands);
+    const [{ landmarks = [] }] = peers[run].scenesAt(time).filter((scene) => scene.kind === 'plot');
+    const labels = landmarks.map(({ text }) => text);
+    const rateOf = (name: string): number =>
+      parseFloat(labels.find((text) => text.startsWith(name))?.slice(name.length) ?? '0');
+    return { labels, rateOf, missed: snapshot.read(run, 'environment.missed').value };
+  }
+
+  it('carries several retries per request, unless a budget closes it', () => {
+    const [storm, calm] = [0, 1].map((run) => readLoop(40, run));
+    expect(storm.rateOf('client retries')).toBeGreaterThan(2 * storm.rateOf('new'));
+    expect(storm.rateOf('in time')).toBe(0);
+    expect(calm.rateOf('client retries')).toBeLessThan(0.1 * calm.rateOf('new'));
+    expect(calm.rateOf('in time')).toBeGreaterThan(0.8 * calm.rateOf('new'));
+    expect([storm, calm].map(({ labels }) => labels.includes('budget'))).toEqual([false, true]);
+  });
+
+  it('shows late requests from their deadline on, as the large figure does', () => {
+    const { labels, missed } = readLoop(14.5, 0);
+    expect(missed).toBeGreaterThan(20);
+    expect(labels).toContain('failed or late');
+  });
+
+  it('empties once retries are turned off', () => {
+    const stop: Command = { time: 20, do: 'set', path: 'architecture.retries', value: 0 };
+    expect(readLoop(26, 0, [stop]).rateOf('client retries')).toBe(0);
   });
 });

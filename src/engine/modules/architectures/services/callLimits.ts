@@ -32,12 +32,14 @@ function bulkheadIndex({ state, host }: Deployment, { caller, service }: Call): 
 export const usesRetries = ({ values }: Deployment, call: Call): boolean =>
   call.caller !== CLIENT || values.clientRetries;
 
+export const hasRetriesLeft = (deployment: Deployment, call: Call): boolean =>
+  usesRetries(deployment, call) && call.attempt <= deployment.values.retries;
+
 /** Whether the retry limit and the budget allow another attempt. A `retryBudget` of 0 means no budget. */
 export function mayRetry(deployment: Deployment, call: Call): boolean {
   const { state, values } = deployment;
-  const hasRetriesLeft = usesRetries(deployment, call) && call.attempt <= values.retries;
   const isWithinBudget = values.retryBudget === 0 || state.retryTokens[call.service] >= 1;
-  return hasRetriesLeft && isWithinBudget;
+  return hasRetriesLeft(deployment, call) && isWithinBudget;
 }
 
 /** Each new call to a service earns the fraction `retryBudget` of a token, and each retry costs a whole one. */

@@ -20,6 +20,7 @@ import { entrySteps, isOptional, NO_STEPS, nextSteps, serviceOfStep, WHOLE_TASK 
 import {
   clearInFlight,
   earnRetryToken,
+  hasRetriesLeft,
   isBulkheadFull,
   markInFlight,
   mayRetry,
@@ -39,6 +40,7 @@ import {
   unpackCallId,
   unpackFlag,
 } from './messages.ts';
+import { countFlow } from './recentFlows.ts';
 import { addRequest, closeRequest } from './requests.ts';
 import { traceWork } from './requestScene.ts';
 import {
@@ -61,6 +63,7 @@ type Outcome = 'succeeded' | 'failed';
 export function openRequest(deployment: Deployment, task: Task): void {
   const steps = entrySteps(task, deployment.isMonolith);
   addRequest(deployment, task, steps.length);
+  countFlow(deployment, 'arrived');
   for (const step of steps) startCall(deployment, task, step, NO_JOB, CLIENT);
 }
 
@@ -244,7 +247,10 @@ function reportAttempt(deployment: Deployment, call: Call, outcome: Outcome | 't
 /** After a failed attempt, retries if the retry limit and budget allow it, and otherwise fails the call. */
 function retryOrFail(deployment: Deployment, call: Call, result: CallResult | null): void {
   const { values, host } = deployment;
-  if (!mayRetry(deployment, call)) {
+  const isRetried = mayRetry(deployment, call);
+  if (call.caller === CLIENT && hasRetriesLeft(deployment, call))
+    countFlow(deployment, isRetried ? 'retried' : 'refused');
+  if (!isRetried) {
     finishCall(deployment, call, 'failed', result);
     return;
   }

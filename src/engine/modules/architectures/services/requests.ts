@@ -2,6 +2,7 @@
 import type { Answer, Task } from '../../../contract/task.ts';
 import { LATE, RIGHT, WRONG } from '../../../contract/work.ts';
 import { NO_STEPS } from './callGraph.ts';
+import { countFlow } from './recentFlows.ts';
 import { NO_WORK, traceEnd } from './requestScene.ts';
 import { type CallResult, type Deployment, NO_DEPLOY, type OpenRequest } from './state.ts';
 
@@ -57,10 +58,12 @@ export function closeRequest(
   host.answer(answer);
 }
 
-function logOutcome({ state, host }: Deployment, request: OpenRequest): void {
+function logOutcome(deployment: Deployment, request: OpenRequest): void {
+  const { state, host } = deployment;
   if (!host.log) return;
   const timeliness = host.now <= request.task.deadline ? RIGHT : LATE;
   const outcome = request.failed ? WRONG : timeliness;
   host.log.handedIn(request.logId, outcome);
+  countFlow(deployment, outcome === RIGHT ? 'inTime' : 'missed', Math.min(host.now, request.task.deadline));
   traceEnd(state, request, host.now, outcome);
 }

@@ -15,6 +15,7 @@ import { CLIENT_STEP, nextSteps, serviceOfStep } from './callGraph.ts';
 import { lockScene } from './lockScene.ts';
 import { serviceName } from './names.ts';
 import { listRunning, listWork, requestScene } from './requestScene.ts';
+import { retryLoopScene } from './retryLoopScene.ts';
 import { countQueued, type Deployment, type DeploymentState, type Job, type Station } from './state.ts';
 
 /** Longer queues are sampled evenly. */
@@ -200,6 +201,7 @@ export function deploymentScenes(deployment: Deployment): Scene[] {
   }
   if (hasTimeouts) scenes.push(waitingScene(deployment, queues));
   if (canTrace) scenes.push(requestScene(deployment));
+  if (hasTimeouts && values.clientRetries) scenes.push(retryLoopScene(deployment, queues));
   return scenes;
 }
 

@@ -138,6 +138,9 @@ export interface OpenRequest {
   logId: number;
 }
 
+/** What happens to the clients' requests. `refused` are retries beyond the budget, and `missed` failed or were late. */
+export type Flows = Record<'arrived' | 'retried' | 'refused' | 'inTime' | 'missed', number>;
+
 export interface DeploymentState {
   /** One per agent, or a single one in a pooled monolith. */
   stations: Station[];
@@ -200,6 +203,8 @@ export interface DeploymentState {
   changedAt: number;
   /** The requests that ended last, in recorded runs only. */
   endedRequests: RequestTrace[];
+  /** Counts in short periods, in recorded runs only. */
+  recentFlows: (Flows & { from: number })[];
   /** Jobs that started service, how many of them had to queue, and their total queueing delay. */
   served: number;
   queued: number;
@@ -309,6 +314,7 @@ export function createState(host: Host, values: DeploymentValues, isMonolith: bo
     retries: 0,
     changedAt: 0,
     endedRequests: [],
+    recentFlows: [],
     served: 0,
     queued: 0,
     waitSeconds: 0,

@@ -1,0 +1,39 @@
+/** Counts what has lately happened to the clients' requests, for the scenes. Only recorded runs do so. */
+import type { Deployment, Flows } from './state.ts';
+
+const BUCKET_SECONDS = 0.25;
+export const FLOW_WINDOW_SECONDS = 5;
+
+const createFlows = (): Flows => ({ arrived: 0, retried: 0, refused: 0, inTime: 0, missed: 0 });
+
+const findBucket = (time: number): number => BUCKET_SECONDS * Math.floor(time / BUCKET_SECONDS);
+const findWindowStart = (now: number): number => Math.max(0, findBucket(now) - FLOW_WINDOW_SECONDS);
+
+export function countFlow({ state, host }: Deployment, flow: keyof Flows, time = host.now): void {
+  if (!host.log) return;
+  const from = findBucket(time);
+  const bucket = state.recentFlows.findLast((one) => one.from === from);
+  if (bucket) bucket[flow] += 1;
+  else
+    state.recentFlows = [...state.recentFlows, { from, ...createFlows(), [flow]: 1 }].filter(
+      (one) => one.from >= findWindowStart(host.now),
+    );
+}
+
+/** Rates per second over the trailing window. A request is missed at its deadline, even if it is still open. */
+export function measureFlows({ state, host }: Deployment): Flows {
+  const start = findWindowStart(host.now);
+  const overdue = createFlows();
+  for (const { task } of state.requests.values())
+    if (task.deadline >= start && task.deadline < host.now) overdue.missed += 1;
+  const buckets = [overdue, ...state.recentFlows.filter(({ from }) => from >= start)];
+  const rateOf = (flow: keyof Flows): number =>
+    buckets.reduce((count, bucket) => count + bucket[flow], 0) / Math.max(BUCKET_SECONDS, host.now - start);
+  return {
+    arrived: rateOf('arrived'),
+    retried: rateOf('retried'),
+    refused: rateOf('refused'),
+    inTime: rateOf('inTime'),
+    missed: rateOf('missed'),
+  };
+}
