@@ -89,6 +89,7 @@ export class NetworkPainter {
       losses,
       addedLinks,
       showsLinks,
+      frame.hasIslands,
       ratio,
     ];
     this.edgesDrawn.get(edgeInputs, () =>
