@@ -86,7 +86,7 @@ function drawOvertaking(surface: Surface, palette: Palette, lane: Rect, target: 
   // With this control point, the quadratic curve's highest point is at `top`.
   const top = Math.min(lane.y, tip.y - GAP);
   const control = {
-    x: start.x + 0.15 * (tip.x - start.x),
+    x: start.x + (tip.y > start.y ? 0.6 : 0.15) * (tip.x - start.x),
     y: top - Math.sqrt((start.y - top) * (tip.y - top)),
   };
   const headShare = ARC.head / Math.hypot(tip.x - control.x, tip.y - control.y);
