@@ -40,7 +40,7 @@ const NOTE_OFFSET = 17;
 const LINE_WIDTHS = { thin: 1.25, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
 /** An arrow is no wider than this share of the plot's shorter side. */
 const ARROW_SHARE = 0.015;
-const FILL_OPACITIES = { area: 0.2, band: 0.45 };
+const FILL_OPACITIES = { area: 0.2, band: 0.45, filled: 1 };
 const DASH = [5, 4];
 /** With more points, the description counts them by style. */
 const MAX_DESCRIBED_POINTS = 12;
@@ -146,6 +146,15 @@ function drawArrowhead(surface: Surface, pixels: number[][], fill: string, lineW
   return [...pixels.slice(0, -1), [x1 - headShare * (x1 - x0), y1 - headShare * (y1 - y0)]];
 }
 
+function drawCapsule(surface: Surface, corners: number[][], fill: string): void {
+  if (corners.length < 2) return;
+  const [[x, y], [right, bottom]] = corners;
+  const box = { x, y, width: right - x, height: bottom - y };
+  surface.path({ fill, opacity: FILL_OPACITIES.area }, (path) =>
+    roundedRect(path, box, 0.499 * Math.min(box.width, box.height)),
+  );
+}
+
 function drawLine(
   surface: Surface,
   palette: Palette,
@@ -156,6 +165,10 @@ function drawLine(
   const full = resolveColour(palette, hueColours[style.colour]);
   const colour = style.pale ? mix(palette.paper, full, 0.5) : full;
   const pixels = positions.map(([across, up]) => [x.scale(across), y.scale(up)]);
+  if (look === 'capsule') {
+    drawCapsule(surface, pixels, colour);
+    return { label: style.label, mark: 'box', colour };
+  }
   if (look === 'ground')
     surface.path({ fill: palette.grid }, (path) => {
       path.moveTo(plot.x, plot.y + plot.height);
@@ -166,7 +179,7 @@ function drawLine(
   const maxWidth = isArrow
     ? Math.max(LINE_WIDTHS.solid, ARROW_SHARE * Math.min(plot.width, plot.height))
     : Infinity;
-  const isFilled = look === 'area' || look === 'band';
+  const isFilled = look === 'area' || look === 'band' || look === 'filled';
   const width = isFilled ? 0 : Math.min(LINE_WIDTHS[look ?? 'solid'], maxWidth);
   const paint = isFilled ? { fill: colour, opacity: FILL_OPACITIES[look] } : { stroke: colour, width, dash };
   const shaft = isArrow ? drawArrowhead(surface, pixels, colour, width) : pixels;

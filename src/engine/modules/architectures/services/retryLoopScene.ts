@@ -21,10 +21,10 @@ const FLOOR = { top: 0.47, height: 0.34, labelY: 0.06 };
 /** A tile stands for as many calls as there are requests in `tileSeconds`. A longer queue only fills the pile. */
 const PILE = { right: 1.12, rows: 5, columns: 9, tileSeconds: 1 };
 const WORKERS = { left: 1.16, max: 64 };
-const LOOP = { x: 1, radius: 0.31, steps: 16, headAt: 0.6 };
+const LOOP = { x: 1, radius: 0.33, steps: 16, headAt: 0.5 };
 const GATE = { halfWidth: 0.03, height: 0.11 };
 /** The width of the usual request rate, unless a ribbon would then exceed its limit. */
-const WIDTHS = { usual: 0.14, loop: 0.36, entrance: 0.36, exit: 0.2, thread: 0.008 };
+const WIDTHS = { usual: 0.12, loop: 0.32, entrance: 0.36, exit: 0.2, thread: 0.008 };
 const HEAD = { length: 0.1, overhang: 0.03 };
 
 const NEW: SceneStyle = { label: '', colour: 'grey' };
@@ -160,7 +160,7 @@ export function retryLoopScene(deployment: Deployment, queues: readonly Queue[])
   const waiting = sum(queues.map(({ length }) => length));
   const landmarks: Landmark[] = [
     ...labelRate('new', arrived, [0.2, 0.46 + (scale * arrived) / 2], 'ink'),
-    ...labelRate('client retries', retried, [0.33, 0.95], 'wrong'),
+    ...labelRate('client retries', retried, [0.33, 0.99], 'wrong'),
     ...labelRate('in time', inTime, [1.78, 0.46 + (scale * inTime) / 2], 'blue'),
     { at: [LOOP.x, FLOOR.labelY], text: `${formatNumber(waiting)} waiting`, colour: 'ink', isLarge: true },
   ];
@@ -171,7 +171,14 @@ export function retryLoopScene(deployment: Deployment, queues: readonly Queue[])
       colour: 'wrong',
       isLarge: true,
     });
-  if (hasGate) landmarks.push({ at: [1.22, 0.99], text: 'budget', colour: BUDGET.colour, isLarge: true });
+  if (hasGate)
+    landmarks.push({
+      at: [1.06, 0.99],
+      anchor: 'start',
+      text: 'budget',
+      colour: BUDGET.colour,
+      isLarge: true,
+    });
   return {
     kind: 'plot',
     label: 'Retry loop',

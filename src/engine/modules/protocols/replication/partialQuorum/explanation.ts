@@ -8,11 +8,13 @@ import type { QuorumState } from './state.ts';
 const MAX_ROWS = 6;
 const MAX_SHOWN_REPLICAS = 30;
 
-/** As shares of the picture's width: the replicas' columns, and a bar of all reads with the reach of its label. */
+/** As shares of the picture's width: the replicas' columns, and a bar of all reads with the gap before its label. */
 const REPLICAS_WIDTH = 0.56;
-const BAR = { left: 0.6, width: 0.24, labelReach: 0.095 };
+const BAR = { left: 0.6, width: 0.26, labelGap: 0.015 };
 /** As shares of a row. */
 const HEIGHTS = { written: 0.88, read: 0.68, replica: 0.5, bar: 0.44 };
+/** With more columns, the replicas and their capsules become lower too. */
+const FULL_SIZE_COLUMNS = 8;
 /** The room for the headings, as a share of the height of all rows. */
 const HEADING_HEIGHT = 0.05;
 /** Half the width of a heading, as a share of the picture. */
@@ -95,7 +97,7 @@ function drawReplicas({ y, columns, write, read, overlap }: Row): PlotPoint[] {
       at: [(column + 0.5) * pitch, y],
       style: isWritten ? writtenStyle : UNWRITTEN,
       size: 'node',
-      room: [0.7 * pitch, HEIGHTS.replica],
+      room: [0.7 * pitch, HEIGHTS.replica * Math.min(1, FULL_SIZE_COLUMNS / columns)],
     };
   });
 }
@@ -107,6 +109,7 @@ const styleCount = ({ overlap }: Row): SceneStyle => (overlap > 0 ? WRITTEN : ST
 function drawQuorums(row: Row): PlotLine[] {
   const { y, columns, write, read, overlap } = row;
   const pitch = REPLICAS_WIDTH / columns;
+  const scale = Math.min(1, FULL_SIZE_COLUMNS / columns);
   const enclose = (first: number, count: number, height: number, style: SceneStyle): PlotLine => ({
     positions: [
       [first * pitch, y + height / 2],
@@ -116,8 +119,8 @@ function drawQuorums(row: Row): PlotLine[] {
     look: 'capsule',
   });
   return [
-    enclose(0, write, HEIGHTS.written, WRITTEN),
-    enclose(write - overlap, read, HEIGHTS.read, styleRead(row)),
+    enclose(0, write, scale * HEIGHTS.written, WRITTEN),
+    enclose(write - overlap, read, scale * HEIGHTS.read, styleRead(row)),
   ];
 }
 
@@ -147,7 +150,8 @@ function labelRows(rows: readonly Row[], margin: number): PlotScene['landmarks']
       isLarge: true,
     },
     ...rows.map((row) => ({
-      at: [findBarEnd(row) + BAR.labelReach, row.y] as const,
+      at: [findBarEnd(row) + BAR.labelGap, row.y] as const,
+      anchor: 'start' as const,
       text: `${row.count} ${row.overlap > 0 ? 'fresh' : 'stale'}`,
       colour: styleCount(row).colour,
       isLarge: true,
