@@ -10,6 +10,14 @@ export const curveBetween = ([fromX, fromY]: PlotPosition, [toX, toY]: PlotPosit
     return [fromX + (toX - fromX) * t * t * (3 - 2 * t), fromY + (toY - fromY) * t];
   });
 
+/** An arch that is level at its `top`. */
+export const archBetween = (from: PlotPosition, top: PlotPosition, to: PlotPosition): PlotPosition[] =>
+  Array.from({ length: 2 * CURVE_STEPS + 1 }, (_, step) => {
+    const [x, y] = step < CURVE_STEPS ? from : to;
+    const t = Math.abs(step / CURVE_STEPS - 1);
+    return [top[0] + (x - top[0]) * t, top[1] + (y - top[1]) * t * t];
+  });
+
 /** The outline of a band of constant width along `curveBetween`. */
 export const ribbonBetween = (
   [fromX, fromY]: PlotPosition,

@@ -323,8 +323,9 @@ export interface PlotLine {
   /**
    * `ground` fills the area below the line. `area` tints what it encloses, `band` more strongly, and `filled` fully. A
    * `capsule` is a tinted box with round ends, from its top left to its bottom right corner. Default: a solid line.
+   * A `ribbon` widens towards its end, and fits a node that stands there.
    */
-  look?: 'thin' | 'thick' | 'dashed' | 'ground' | 'area' | 'band' | 'filled' | 'capsule';
+  look?: 'thin' | 'thick' | 'dashed' | 'ground' | 'area' | 'band' | 'ribbon' | 'filled' | 'capsule';
   /** Ends the line in an arrowhead. */
   isArrow?: boolean;
 }

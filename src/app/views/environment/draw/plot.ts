@@ -17,6 +17,7 @@ import {
 } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
+import { outlineRibbon } from './plotRibbon.ts';
 import { stacksPanel } from './plotStacks.ts';
 import { countStyles, ScenePainter } from './scenePainter.ts';
 
@@ -40,6 +41,8 @@ const NOTE_OFFSET = 17;
 const LINE_WIDTHS = { thin: 1.25, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
 /** An arrow is no wider than this share of the plot's shorter side. */
 const ARROW_SHARE = 0.015;
+/** A ribbon's width as a share of the radius of the node at its end. */
+const RIBBON_SHARE = 0.4;
 const FILL_OPACITIES = { area: 0.2, band: 0.45, filled: 1 };
 const DASH = [5, 4];
 /** With more points, the description counts them by style. */
@@ -155,15 +158,34 @@ function drawCapsule(surface: Surface, corners: number[][], fill: string): void 
   );
 }
 
+/** A ribbon's outline, fitted to the node at its end, or else to one of the default size. */
+function fitRibbon({ points }: PlotScene, { positions, isArrow }: PlotLine, layout: PlotLayout): number[][] {
+  const end = positions.at(-1);
+  const node = points.find(({ at, size }) => size === 'node' && at[0] === end?.[0] && at[1] === end[1]);
+  const radius = measureRadius(node ?? {}, 'node', layout);
+  const pixels = positions.map(([across, up]) => [layout.x.scale(across), layout.y.scale(up)]);
+  const tipGap = node ? radius : 0;
+  return outlineRibbon(pixels, RIBBON_SHARE * radius, isArrow ? tipGap : undefined);
+}
+
 function drawLine(
   surface: Surface,
   palette: Palette,
+  scene: PlotScene,
   line: PlotLine,
-  { plot, x, y }: PlotLayout,
+  layout: PlotLayout,
 ): LegendItem {
+  const { plot, x, y } = layout;
   const { positions, style, look, isArrow } = line;
   const full = resolveColour(palette, hueColours[style.colour]);
   const colour = style.pale ? mix(palette.paper, full, 0.5) : full;
+  if (look === 'ribbon') {
+    surface.path({ fill: colour }, (path) => {
+      for (const [index, [left, top]] of fitRibbon(scene, line, layout).entries())
+        path[index === 0 ? 'moveTo' : 'lineTo'](left, top);
+    });
+    return { label: style.label, mark: isArrow ? 'arrow' : 'line', colour };
+  }
   const pixels = positions.map(([across, up]) => [x.scale(across), y.scale(up)]);
   if (look === 'capsule') {
     drawCapsule(surface, pixels, colour);
@@ -205,13 +227,17 @@ const toPixelY = ({ plot, y }: PlotLayout, value: number): number =>
   clamp(y.scale(value), plot.y, plot.y + plot.height);
 
 /** The box that a tile fills or a node fits in: the point's `room` in pixels, or else a default square. */
-function measureRoom({ room }: PlotPoint, { plot, x, y }: PlotLayout): Size {
+function measureRoom({ room }: Pick<PlotPoint, 'room'>, { plot, x, y }: PlotLayout): Size {
   if (room) return { width: x.scale(room[0]) - x.scale(0), height: y.scale(0) - y.scale(room[1]) };
   const diameter = 2 * clamp(Math.min(plot.width, plot.height) / 12, ...NODE_RADII);
   return { width: diameter, height: diameter };
 }
 
-function measureRadius(point: PlotPoint, size: keyof typeof RADII | 'node', layout: PlotLayout): number {
+function measureRadius(
+  point: Pick<PlotPoint, 'room'>,
+  size: keyof typeof RADII | 'node',
+  layout: PlotLayout,
+): number {
   if (size === 'node') {
     const { width, height } = measureRoom(point, layout);
     return Math.min(width / 2, height / 2, MAX_NODE_RADIUS);
@@ -349,7 +375,7 @@ function drawPlot(surface: Surface, rect: Rect, context: PanelContext, scene: Pl
   drawAxes(surface, rect, palette, scene, layout);
   surface.clip({ x: plot.x - 2, y: plot.y - 2, width: plot.width + 4, height: plot.height + 4 }, () => {
     for (const line of scene.lines)
-      lineLegend.set(line.style.label, drawLine(surface, palette, line, layout));
+      lineLegend.set(line.style.label, drawLine(surface, palette, scene, line, layout));
   });
   lineLegend.delete('');
   const { areas, legend } = drawPoints(surface, context, scene, layout);
