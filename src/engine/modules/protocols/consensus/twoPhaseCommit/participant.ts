@@ -43,7 +43,7 @@ export function castVote(
   if (participant.prepared.has(transaction)) return agent === COORDINATOR ? null : VOTE_COMMIT;
 
   if (values.refusal > 0 && host.chance.at(agent).uniform() < values.refusal) {
-    state.abortVotes.add(transaction);
+    state.abortVotes.set(transaction, (state.abortVotes.get(transaction) ?? new Set<number>()).add(agent));
     markFinished(participant, transaction);
     recordOutcome(twoPhase, agent, transaction, 'abort');
     return VOTE_ABORT;

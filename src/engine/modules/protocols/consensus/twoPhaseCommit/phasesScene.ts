@@ -1,5 +1,5 @@
 // Draws one transaction from left to right: the participants' votes meet at the coordinator, and its decision fans out
-// to the same participants. A message that is awaited from a crashed agent is a dashed arrow.
+// to the same participants. A message that a crashed agent never sent is a dashed arrow.
 
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
@@ -29,6 +29,7 @@ const COORDINATOR_ROOM = [0.16, 0.32] as const;
 const IDLE: SceneStyle = { label: '', colour: 'grey', pale: true };
 const DECIDER: SceneStyle = { label: '', colour: 'ink' };
 const YES: SceneStyle = { label: '', colour: 'blue' };
+const NO: SceneStyle = { label: '', colour: 'purple' };
 const MISSING: SceneStyle = { label: '', colour: 'wrong' };
 const BLOCKED: SceneStyle = { label: 'Participant is blocked', colour: 'wrong' };
 const FREE: SceneStyle = { label: 'Participant can go on', colour: 'green' };
@@ -41,7 +42,8 @@ const LOOKS = {
   waiting: { style: IDLE },
   running: { style: DECIDER },
   'voted yes': { style: YES, text: 'yes' },
-  'no yes vote': { style: IDLE },
+  'voted no': { style: NO, text: 'no' },
+  'no vote': { style: IDLE },
 } satisfies Record<string, Partial<PlotPoint>>;
 type Status = keyof typeof LOOKS;
 
@@ -67,12 +69,17 @@ function readOutcome({ participants }: State, { alive }: Host, agent: number, tr
   return finished.has(transaction) ? 'free' : 'waiting';
 }
 
+function readVote(state: State, { alive }: Host, agent: number, transaction: number): Status {
+  if (state.commitVotes.get(transaction)?.has(agent)) return 'voted yes';
+  if (state.abortVotes.get(transaction)?.has(agent)) return 'voted no';
+  return alive[agent] ? 'no vote' : 'crashed';
+}
+
 function readRow(state: State, host: Host, agent: number, transaction: number): Row {
-  const withoutVote = host.alive[agent] ? 'no yes vote' : 'crashed';
   return {
     agent,
     y: Y.rows * (1 - (agent - 0.5) / (host.n - 1)),
-    vote: state.commitVotes.get(transaction)?.has(agent) ? 'voted yes' : withoutVote,
+    vote: readVote(state, host, agent, transaction),
     outcome: readOutcome(state, host, agent, transaction),
   };
 }
@@ -82,7 +89,7 @@ function createDisc({ n }: Host, agent: number, status: Status, x: number, y: nu
   return { name: `${nameAgent(agent)}: ${status}`, at: [x, y], ...LOOKS[status], size: 'node', room, agent };
 }
 
-function drawArrows({ n }: Host, { y, vote, outcome }: Row): PlotLine[] {
+function drawArrows({ n }: Host, { y, vote, outcome }: Row, isDecided: boolean): PlotLine[] {
   const sent = { isArrow: true, look: n > MAX_BOLD_AGENTS ? 'thin' : 'thick' } as const;
   const missing = { isArrow: true, look: 'dashed', style: MISSING } as const;
   const hubY = Y.coordinator + INBOX_SHARE * (y - Y.coordinator);
@@ -96,8 +103,9 @@ function drawArrows({ n }: Host, { y, vote, outcome }: Row): PlotLine[] {
   ] as const;
   const lines: PlotLine[] = [];
   if (vote === 'voted yes') lines.push({ ...sent, positions: inwards, style: YES });
+  if (vote === 'voted no') lines.push({ ...sent, positions: inwards, style: NO });
   if (vote === 'crashed') lines.push({ ...missing, positions: inwards });
-  if (outcome === 'blocked') lines.push({ ...missing, positions: outwards });
+  if (outcome === 'blocked' && !isDecided) lines.push({ ...missing, positions: outwards });
   // A participant that votes no is free without a decision.
   if (outcome === 'free' && vote === 'voted yes')
     lines.push({ ...sent, positions: outwards, style: DECISION });
@@ -118,6 +126,8 @@ export function phasesScenes(state: State, host: Host): PlotScene[] {
   const transaction = chooseTransaction(state, host);
   const rows = Array.from({ length: n - 1 }, (_, row) => readRow(state, host, row + 1, transaction));
   const votes = rows.filter(({ vote }) => vote === 'voted yes').length;
+  const isDecided = state.participants[COORDINATOR].finished.has(transaction);
+  const ownStatus = readVote(state, host, COORDINATOR, transaction) === 'voted no' ? 'voted no' : 'running';
   return [
     {
       kind: 'plot',
@@ -126,12 +136,12 @@ export function phasesScenes(state: State, host: Host): PlotScene[] {
       showsFigure: true,
       x: { range: [0, 1] },
       y: { range: [0, 1] },
-      lines: rows.flatMap((row) => drawArrows(host, row)),
+      lines: rows.flatMap((row) => drawArrows(host, row, isDecided)),
       points: [
         createDisc(
           host,
           COORDINATOR,
-          alive[COORDINATOR] ? 'running' : 'crashed',
+          alive[COORDINATOR] ? ownStatus : 'crashed',
           X.coordinator,
           Y.coordinator,
         ),

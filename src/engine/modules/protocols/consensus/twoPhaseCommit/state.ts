@@ -84,7 +84,7 @@ export interface State {
   longestDoubt: number;
   timeline: Timeline;
   /** For the invariant checks: the votes cast, and each transaction's first outcome. */
-  abortVotes: Set<number>;
+  abortVotes: Map<number, Set<number>>;
   commitVotes: Map<number, Set<number>>;
   outcomes: Map<number, Outcome>;
 }
@@ -140,7 +140,7 @@ export const createState = (host: Host): State => ({
   latencySum: 0,
   longestDoubt: 0,
   timeline: createTimeline(host),
-  abortVotes: new Set(),
+  abortVotes: new Map(),
   commitVotes: new Map(),
   outcomes: new Map(),
 });
