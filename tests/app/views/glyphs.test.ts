@@ -62,6 +62,15 @@ describe('glyphs', () => {
     expect(findStrips(show({ ...raft, agents: 8 }, 0.365).frame)).toBeUndefined();
   });
 
+  it.each([240, 320, 600])('explains Raft’s logs in words, and in a short legend at %i px', (width) => {
+    const { summary } = show(exampleScenario('raft'), 0.365, [], {}, { width, height: 330 });
+    expect(summary.legend.length).toBeLessThanOrEqual(5);
+    expect(summary.legend.map(({ label }) => label)).toContain('Log entry, pale until committed');
+    expect(summary.description).toContain(
+      'Latest at Agent 0: 1 × committed entry of term 1, 1 × uncommitted entry of term 1.',
+    );
+  });
+
   it('replaces the votes by arrows from the leader once the election is over', () => {
     const [before, after] = [0.1, 1].map((time) => findGlyph(show(raft, time).frame.glyphs, 'links'));
     expect([before?.label, after?.label]).toEqual(['Vote received', 'From the leader']);

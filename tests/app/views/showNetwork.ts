@@ -15,6 +15,7 @@ export function show(
   time: number,
   commands: Command[] = [],
   overrides: Partial<NetworkInputs> = {},
+  room = size,
 ) {
   const { data, seek } = drive(scenario, commands);
   seek(time);
@@ -31,6 +32,6 @@ export function show(
     run: new NetworkRunState(data),
     ...overrides,
   };
-  const frame = new NetworkModel(() => undefined).frame(inputs, size);
+  const frame = new NetworkModel(() => undefined).frame(inputs, room);
   return { data, frame, summary: summarizeNetwork(frame, inputs) };
 }

@@ -105,7 +105,8 @@ test('examples and questions fit a slide', async ({ app, page }) => {
   await app.openExample('raft');
   await app.press('Present');
   const slide = page.locator('.present-frame');
-  await expect(slide.getByText('Committed log entry')).toBeInViewport({ ratio: 1 });
+  await expect(slide.getByLabel(/Latest at Agent 0: .*Latest at Agent 4: /)).toBeInViewport({ ratio: 1 });
+  await expect(slide.getByText('Log entry, pale until committed')).toBeInViewport({ ratio: 1 });
   await expect(slide.getByRole('heading', { name: 'Rules' })).toBeVisible();
   for (const { title, link } of sample) {
     await goTo(page, link);

@@ -22,7 +22,7 @@ import { findNumberName } from './drawGlyphs.ts';
 import { isComet, namesMessages } from './drawMarks.ts';
 import { hasCaptions, namesStates } from './drawNames.ts';
 import { judgesSides, listSides, partitionColour } from './drawSides.ts';
-import { stripLegend } from './drawStrips.ts';
+import { describeStrips, findStrips, stripLegend } from './drawStrips.ts';
 import { hasByzantineCategory } from './encoding.ts';
 import { blockedTest, linkSampling, type NetworkFrame, usesRaster } from './frame.ts';
 import { describeGlyph, findGlyph, glyphLegend, summarizeGlyph } from './glyphs.ts';
@@ -124,6 +124,16 @@ function dropEvident(
   );
 }
 
+/** Strips need their entry, so in a long legend those of links, pips and numbers give way. */
+function makeRoomForStrips(legend: LegendItem[], frame: NetworkFrame): LegendItem[] {
+  if (legend.length <= MAX_PLAIN_ENTRIES || !findStrips(frame)) return legend;
+  const dropped = (['links', 'pips', 'number'] as const)
+    .flatMap((kind) => findGlyph(frame.glyphs, kind) ?? [])
+    .filter((glyph) => legend.some(({ label }) => label === glyph.label))
+    .slice(0, legend.length - MAX_PLAIN_ENTRIES);
+  return legend.filter(({ label }) => !dropped.some((glyph) => glyph.label === label));
+}
+
 function linkLegend(frame: NetworkFrame, { run, edges }: NetworkInputs): LegendItem[] {
   const { palette, links, data } = frame;
   const items: LegendItem[] = [];
@@ -170,7 +180,7 @@ function listLegend(frame: NetworkFrame, inputs: NetworkInputs, byzantine: numbe
   if ((run.seen.drops && !namesMessages(frame)) || frame.losses.length > 0)
     legend.push({ label: 'Dropped', mark: 'cross', colour: palette.series[ORANGE] });
   legend.push(...linkLegend(frame, inputs));
-  return dropTints(dropEvident(legend, frame, inputs), palette);
+  return dropTints(makeRoomForStrips(dropEvident(legend, frame, inputs), frame), palette);
 }
 
 /** A sentence for each state that some agents are in, such as "Leader: 1 agent." */
@@ -217,7 +227,10 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   ];
   return {
     legend: listLegend(frame, inputs, byzantine),
-    description: describeNetwork(frame, describeStates(frame, inputs, crashed, byzantine)),
+    description: describeNetwork(frame, [
+      ...describeStates(frame, inputs, crashed, byzantine),
+      ...describeStrips(frame),
+    ]),
     note: notes.filter(Boolean).join(' '),
   };
 }

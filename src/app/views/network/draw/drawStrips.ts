@@ -1,4 +1,5 @@
 /** Draws a strip of tiles at each node, such as the end of its log, on the side that faces away from the others. */
+import { rollups } from 'd3';
 import type { MatrixScene, SceneStyle } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, type Palette } from '../../drawing/draw/palette.ts';
@@ -27,6 +28,19 @@ function createItem(style: SceneStyle, palette: Palette): LegendItem & { secondC
 
 export const stripLegend = (frame: NetworkFrame): LegendItem[] =>
   findStrips(frame)?.legend.map((style) => createItem(style, frame.palette)) ?? [];
+
+/** A sentence for each agent that counts its tiles by label. */
+export const describeStrips = (frame: NetworkFrame): string[] =>
+  (findStrips(frame)?.tiles ?? []).map((tiles, agent) => {
+    const labels = tiles.flatMap((tile) => tile?.label.toLowerCase() ?? []);
+    const counts = rollups(
+      labels,
+      ({ length }) => length,
+      (label) => label,
+    );
+    const listed = counts.map(([label, count]) => `${count} × ${label}`).join(', ');
+    return `Latest at ${frame.data.agentName(agent)}: ${listed || 'nothing'}.`;
+  });
 
 function drawTile(surface: Surface, palette: Palette, box: Rect, style: SceneStyle | null): void {
   const item = style && createItem(style, palette);

@@ -110,9 +110,10 @@ export const glyphs: Glyph<State, Values>[] = [
     colour: 'grey',
     isDirected: true,
     applies: (state, { n }) => n <= MAX_CAPTIONED_AGENTS && hasFollowedLeader(state),
-    read({ servers }, _host, _values, agent) {
+    read({ servers }, { links }, _values, agent) {
       const { leaderId } = servers[agent];
-      return leaderId !== agent && servers[leaderId]?.role === LEADER ? [leaderId] : undefined;
+      if (leaderId === agent || servers[leaderId]?.role !== LEADER) return undefined;
+      return !links.touched || links.distance(leaderId, agent) > 0 ? [leaderId] : undefined;
     },
   },
   {

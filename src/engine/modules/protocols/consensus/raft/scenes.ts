@@ -31,8 +31,8 @@ const TERM_HUES: readonly Hue[] = ['blue', 'purple', 'cyan', 'green', 'ochre'];
 const NO_OP: SceneStyle = { label: 'Start of a term', colour: 'grey', pale: true };
 const OVERWRITTEN: SceneStyle = { label: 'Overwritten', colour: 'wrong' };
 const COMPACTED: SceneStyle = { label: 'In a snapshot', colour: 'ink' };
-const STORED: SceneStyle = { label: 'Log entry', colour: 'blue', pale: true };
-const COMMITTED: SceneStyle = { label: 'Committed log entry', colour: 'blue', glyph: '✓' };
+const ENTRY_KEY: SceneStyle = { label: 'Log entry, pale until committed', colour: 'blue', glyph: '✓' };
+const TERM_KEY: SceneStyle = { label: 'Entry’s term, pale until committed', colour: 'blue', glyph: '1' };
 
 /** A crash resets a server's commit index. Until it has caught up, the picture shows what is in fact committed. */
 function isKnownCommitted(
@@ -182,20 +182,30 @@ const setLeaderApart = (rows: MatrixRow[], leader: number): MatrixRow[] =>
   rows[leader] ? [{ ...rows[leader], isSummary: true }, ...rows.toSpliced(leader, 1)] : rows;
 
 /** The same few positions of every log, up to the `longest`. Positions with only no-ops are skipped. */
-function createStrips(state: State, longest: number): MatrixScene['strips'] {
-  const { servers } = state;
-  const hasCommand = (log: Log, index: number): boolean =>
-    index <= lastLogIndex(log) && entryAt(log, index)?.kind !== NO_OP_ENTRY;
+function createStrips(state: State, longest: number, showsTerms: boolean): MatrixScene['strips'] {
+  const { servers, history } = state;
+  const findCommand = (log: Log, index: number) => {
+    const entry = index <= log.baseIndex ? historyAt(history, index - 1) : entryAt(log, index);
+    return entry?.kind === NO_OP_ENTRY ? undefined : entry;
+  };
   const indices: number[] = [];
   for (let index = longest; index >= 1 && indices.length < STRIP_ENTRIES; index--)
-    if (servers.some(({ log }) => hasCommand(log, index))) indices.unshift(index);
+    if (servers.some(({ log }) => findCommand(log, index))) indices.unshift(index);
   const tiles = servers.map(({ log }, agent) =>
-    Array.from({ length: STRIP_ENTRIES }, (_, slot) => {
-      if (slot >= indices.length || !hasCommand(log, indices[slot])) return null;
-      return isKnownCommitted(state, agent, indices[slot]) ? COMMITTED : STORED;
+    Array.from({ length: STRIP_ENTRIES }, (_, slot): SceneStyle | null => {
+      const entry = slot < indices.length && findCommand(log, indices[slot]);
+      if (!entry) return null;
+      const isCommitted = isKnownCommitted(state, agent, indices[slot]);
+      const tick = isCommitted ? ENTRY_KEY.glyph : undefined;
+      return {
+        label: `${isCommitted ? 'Committed' : 'Uncommitted'} entry of term ${entry.term}`,
+        colour: ENTRY_KEY.colour,
+        pale: !isCommitted,
+        glyph: showsTerms ? String(entry.term) : tick,
+      };
     }),
   );
-  return { tiles, legend: [COMMITTED] };
+  return { tiles, legend: [showsTerms ? TERM_KEY : ENTRY_KEY] };
 }
 
 /** The end of each server's log, with entries coloured by term as in Figures 6 to 8 of the Raft paper. */
@@ -233,7 +243,7 @@ export function scenes(state: State, host: Host): Scene[] {
       columnTitle: hasWideCells ? 'Nobody votes for a log that ends in an older term' : undefined,
       columns: indices.map((index) => (hasWideCells ? `Entry ${index}` : String(index))),
       rows: rows.length > MAX_NAMED_SERVERS ? setLeaderApart(rows, state.currentLeader) : rows,
-      strips: host.n <= MAX_SERVERS_WITH_STRIPS ? createStrips(state, longest) : undefined,
+      strips: host.n <= MAX_SERVERS_WITH_STRIPS ? createStrips(state, longest, hasSeveralTerms) : undefined,
     },
     ...beforeAndAfter,
   ];
