@@ -1,6 +1,7 @@
 /** The pictures with which the protocol examples open, against what their runs measure. */
 import { describe, expect, it } from 'vitest';
 import { examples } from '../../../src/content/examples/index.ts';
+import type { Command } from '../../../src/engine/contract/command.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { PlotScene, Scene } from '../../../src/engine/contract/scene.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
@@ -11,10 +12,10 @@ import { readGlyphs } from '../../../src/engine/session/glyphs.ts';
 import { readScenes } from '../../../src/engine/session/scenes.ts';
 
 /** An example's main run (0) or a pinned one (1, …) at a time. */
-function look(id: string, time: number, run = 0, changes: Partial<Scenario> = {}) {
+function look(id: string, time: number, run = 0, changes: Partial<Scenario> = {}, added: Command[] = []) {
   const [{ document }] = examples.filter((example) => example.id === id);
   const { scenario, commands } = [document, ...document.pinned][run];
-  const recorder = new Recorder(partsOf({ ...scenario, ...changes }), commands);
+  const recorder = new Recorder(partsOf({ ...scenario, ...changes }), [...commands, ...added]);
   atOnce(recorder.describe());
   const { world } = recorder;
   world.advance(time);
@@ -92,55 +93,128 @@ describe('the timeline of servers', () => {
 const readNotes = ({ landmarks = [] }: PlotScene): string[] => landmarks.flatMap(({ note }) => note ?? []);
 const readTexts = ({ landmarks = [] }: PlotScene): string[] => landmarks.map(({ text }) => text);
 
+const listAgents = ({ points }: PlotScene, pattern: RegExp) =>
+  points.filter(({ name }) => pattern.test(name)).map(({ agent }) => agent);
+const listRibbons = ({ lines }: PlotScene) => lines.filter((line) => line.look === 'ribbon');
+const crash = (time: number, ...agents: number[]): Command[] =>
+  agents.map((agent) => ({ time, do: 'crash', agent }));
+
 describe('a Paxos ballot’s round trip', () => {
-  it('ends behind the timeout’s wall if that is short, and else wins, with a tile per commit', () => {
-    const runs = [0, 1].map((run) => look('paxos-duel', 2, run));
-    const [short, long] = runs.map((run) => run.ofKind('plot')[0]);
-    const findWall = ({ lines }: PlotScene) => lines.find((line) => line.look === 'thick' && !line.isArrow);
-    expect([short, long].map(({ points }) => points[2].text)).toEqual(['late', 'wins']);
-    expect([short, long].map((scene) => readTexts(scene)[1])).toEqual(['reply at 200 ms', 'reply at 200 ms']);
-    expect(findWall(short)?.positions[0][0]).toBeLessThan(short.points[2].at[0]);
-    expect(findWall(long)).toBeUndefined();
-    expect(
-      [short, long].map(({ points }) => points.filter(({ style }) => style.glyph === '✓').length),
-    ).toEqual(runs.map(({ metrics }) => metrics['protocol.committed']));
+  it('lands after the cross of each short timeout', () => {
+    const [scene] = look('paxos-duel', 1.4).ofKind('plot');
+    const crosses = scene.points.filter(({ style }) => style.label === 'Timed out');
+    expect(readTexts(scene)).toEqual(['reply at 200 ms, after the timeout']);
+    expect(listRibbons(scene).map(({ positions }, i) => positions.at(-1)![0] > crosses[i].at[0])).toEqual([
+      true,
+      true,
+      true,
+    ]);
+  });
+
+  it('lands within a long timeout, with a tile per commit in the leader’s lane', () => {
+    const { ofKind, metrics } = look('paxos-duel', 1.4, 1);
+    const [scene] = ofKind('plot');
+    expect(readTexts(scene)).toEqual(['reply at 200 ms, within the timeout']);
+    expect(listRibbons(scene)).toHaveLength(1);
+    expect(listAgents(scene, /^Agent 2: committed/)).toHaveLength(metrics['protocol.committed']);
+  });
+
+  it.each([
+    [[2], 'no open ballot'],
+    [[0, 1], 'no majority can reply'],
+    [[1, 2], 'no majority can reply'],
+  ])('is no longer shown winning once agents %j have crashed', (agents, text) => {
+    const [scene] = look('paxos-duel', 1.41, 1, {}, crash(1.4, ...agents)).ofKind('plot');
+    expect([readTexts(scene), listRibbons(scene)]).toEqual([[text], []]);
+    expect(new Set(listAgents(scene, /crashed/))).toEqual(new Set(agents));
   });
 
   it('is not drawn before a reply has arrived', () => {
-    expect(readTexts(look('paxos-duel', 0.3).ofKind('plot')[0])).toEqual([expect.stringMatching(/^timeout/)]);
+    const [scene] = look('paxos-duel', 0.3).ofKind('plot');
+    expect([readTexts(scene), listRibbons(scene)]).toEqual([['waiting for replies'], []]);
   });
 });
 
 describe('Figure 8', () => {
   const pictureAt = (time: number, run: number): PlotScene =>
     look('raft-figure-8', time, run).ofKind('plot')[0];
-  const listHolders = ({ points }: PlotScene, ending: string) =>
-    points.filter(({ name }) => name.endsWith(ending)).map(({ agent }) => agent);
-  const countWalls = ({ lines }: PlotScene) => lines.filter(({ style }) => style.colour === 'green').length;
-  const listGrants = ({ lines }: PlotScene) =>
-    lines.flatMap(({ isArrow, style }) => (isArrow ? !style.pale : []));
 
-  it('erases the majority’s entry only if the newer one is on a minority', () => {
+  it('erases the majority’s entry only if the newer one is cut off', () => {
     const pictures = [0, 1].map((run) => pictureAt(1.6, run));
+    const listBoth = (pattern: RegExp) => pictures.map((one) => listAgents(one, pattern));
     expect(pictures.map(readTexts)).toEqual([
-      ['A is overwritten', 'B is newer than A'],
-      ['A is on 3 of 5', 'C is newer than B'],
+      ['1. The entry is on 3 of 5 servers', '2. Leader crashes; rival wins 4 of 5 votes', '3. Overwritten'],
+      ['1. The entry is on 3 of 5 servers', '2. Leader crashes; rival gets 2 of 5 votes', '3. Kept'],
     ]);
-    expect(pictures.flatMap(readNotes)).toEqual(['rival wins 4 of 5 votes', 'rival gets 2 of 5 votes']);
-    expect(pictures.map((one) => listHolders(one, 'term 2, overwritten'))).toEqual([[0, 1, 2], []]);
-    expect(pictures.map((one) => listHolders(one, 'Rival entry, term 3'))).toEqual([[0, 1, 2, 3, 4], [4]]);
-    expect(pictures.map((one) => listHolders(one, 'Newer entry, term 4'))).toEqual([[], [0, 1, 2]]);
-    expect(pictures.map(listGrants)).toEqual([
-      [true, true, true],
-      [false, false, true],
-    ]);
-    expect(pictures.map(countWalls)).toEqual([0, 2]);
+    expect(listBoth(/^Frame 1.*Newer entry, term 4/)).toEqual([[0], [0, 1, 2]]);
+    expect(listBoth(/cut off/).map(({ length }) => length)).toEqual([1, 0]);
+    expect(listBoth(/votes yes/)).toEqual([[1, 2, 3], [3]]);
+    expect(listBoth(/having a newer entry/)).toEqual([[], [1, 2]]);
+    expect(listBoth(/^Frame 3.*Old entry, term 2/)).toEqual([[], [0, 1, 2]]);
+    expect(listBoth(/^Frame 3.*Rival entry, term 3/)).toEqual([[0, 1, 2, 3, 4], [4]]);
   });
 
-  it.each([0.8, 1.1])('shows no arrow, winner or reason at %f s, before the votes', (time) => {
-    expect(readTexts(pictureAt(time, 0))).toEqual(['A is on 3 of 5']);
-    expect(listGrants(pictureAt(time, 0))).toEqual([]);
+  it('adds each frame when it happens, and no outcome for the election that the rival repeats', () => {
+    expect([0.8, 1.1, 1.2, 1.6].map((time) => readTexts(pictureAt(time, 0)).length)).toEqual([1, 2, 2, 3]);
   });
+
+  it('does not call a wiped entry overwritten', () => {
+    const { world } = look('raft-figure-8', 1.6, 1, {}, crash(1.5, 1));
+    world.restart(1, true);
+    expect(readTexts(readScenes(world, 0)[1] as PlotScene)[2]).toBe('3. The entry is on 2 of 5');
+  });
+
+  it('keeps an entry that is in a snapshot', () => {
+    const protocol = { ...look('raft-figure-8', 0).world.scenario.protocol, id: 'raft', snapshotEntries: 1 };
+    const { ofKind } = look('raft-figure-8', 1.6, 1, { protocol });
+    expect(ofKind('matrix')[0].rows[1].cells[1]?.style?.label).toBe('In a snapshot');
+    expect(readTexts(ofKind('plot')[0])[2]).toBe('3. Kept');
+  });
+});
+
+describe('Raft’s ring', () => {
+  it('writes terms in the attached logs once there are several', () => {
+    const [{ strips }] = look('raft-figure-8', 1).ofKind('matrix');
+    expect(strips?.tiles.map((tiles) => tiles.map((tile) => tile?.glyph).join(''))).toEqual([
+      '124',
+      '12',
+      '12',
+      '1',
+      '13',
+    ]);
+    expect(strips?.tiles[0].map((tile) => tile?.pale)).toEqual([false, true, true, undefined]);
+  });
+
+  it('attaches no tile for a no-op in a snapshot', () => {
+    const [whole, compacted] = [0, 1].map(
+      (snapshotEntries) =>
+        look('raft', 0.365, 0, { protocol: { id: 'raft', snapshotEntries } }).ofKind('matrix')[0],
+    );
+    expect(compacted.rows[2].cells[0]?.style?.label).toBe('In a snapshot');
+    expect(compacted.strips?.tiles[2]).toEqual(whole.strips?.tiles[2]);
+  });
+
+  it('has no arrow from the leader across a partition', () => {
+    const { world } = look('raft', 0.51, 0, {}, [{ time: 0.5, do: 'partition', groups: [0, 0, 1, 1, 1] }]);
+    const arrows = readGlyphs(world).find(({ label }) => label === 'From the leader');
+    expect(new Set(arrows?.pairs)).toEqual(new Set([2, 3, 4]));
+  });
+});
+
+it('two-phase commit draws a no vote with its arrow', () => {
+  const protocol = { id: 'two-phase-commit', timeoutSeconds: 2.5, refusal: 0.5 };
+  const [scene] = look('two-phase-commit', 0.9, 0, { protocol, agents: 9, faults: [] }).ofKind('plot');
+  const refusers = listAgents(scene, /^Participant.*voted no/).length;
+  expect(refusers).toBeGreaterThan(0);
+  expect(readTexts(scene)[0]).toBe(`${8 - refusers} of 8 vote yes`);
+  expect(scene.lines.filter(({ style }) => style.colour === 'purple')).toHaveLength(refusers);
+});
+
+it('two-phase commit does not call a decision missing that left before the crash', () => {
+  const [scene] = look('two-phase-commit', 1.4, 0, { faults: [] }, crash(1.3, 0)).ofKind('plot');
+  expect(listAgents(scene, /blocked/)).toHaveLength(4);
+  expect(readTexts(scene)[2]).toBe('decision: commit');
+  expect(scene.lines.filter((line) => line.look === 'dashed')).toEqual([]);
 });
 
 it.each([
@@ -169,7 +243,14 @@ describe('PBFT’s versions', () => {
     const told = scene.points.flatMap(({ name }) => /was told (.)$/.exec(name)?.[1] ?? []).sort();
     expect([told.length, new Set(told).size]).toEqual([3, 2]);
     expect(readTexts(scene).filter((text) => text.startsWith('✓'))).toEqual([`✓ ${told[1]} is agreed`]);
-    expect(readNotes(scene).slice(2).sort()).toEqual(['2 of 4 votes', '3 of 4 votes']);
+    expect(readNotes(scene).slice(3).sort()).toEqual(['2 of 4 votes', '3 of 4 votes']);
+  });
+
+  it('lets the deceived replica wait, and then execute the version that it was not told', () => {
+    const [early, late] = [0.16, 0.31].map((time) => look('pbft', time).ofKind('plot')[0]);
+    expect(listAgents(early, /waits/)).toEqual([2]);
+    expect(listAgents(late, /was told A/)).toEqual([2]);
+    expect(listAgents(late, /executed B/)).toEqual([2, 1, 3]);
   });
 
   it('shows neither version agreed while both lack a quorum', () => {
@@ -208,15 +289,37 @@ it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware 
   expect(lines.filter(({ look }) => look === 'dashed').length).toBeGreaterThan(0);
 });
 
+it('SWIM’s rings end with the last member, however soon it knows', () => {
+  const changes = {
+    network: { id: 'constant', meanSeconds: 0.002 },
+    protocol: { id: 'swim', periodSeconds: 0.1, timeoutSeconds: 0.02 },
+  };
+  const [scene] = look('swim', 3, 0, changes).ofKind('plot');
+  expect(Math.max(...scene.points.map(({ at }) => Math.hypot(...at)))).toBeCloseTo(1);
+  expect(readTexts(scene).at(-1)).toMatch(/^Gossip: \d+ ms$/);
+});
+
+it('SWIM names no way of spreading before a member was told', () => {
+  const network = { id: 'constant', meanSeconds: 0.25 };
+  const cutOff: Command = {
+    time: 5,
+    do: 'partition',
+    groups: Array.from({ length: 12 }, (_, agent) => agent),
+  };
+  const [scene] = look('swim', 12, 0, { network }, [cutOff]).ofKind('plot');
+  expect([listRibbons(scene), readTexts(scene)[1]]).toEqual([[], 'Noticed']);
+});
+
 it('SWIM’s tree says when each member learned of the crash, starting at the detection time', () => {
   const run = look('swim', 50);
-  const [{ points, lines, landmarks }] = run.ofKind('plot');
-  const delays = points.flatMap(({ at: [delay], size }) => (size === 'node' && delay > 0 ? delay : []));
+  const [scene] = run.ofKind('plot');
+  const outwards = scene.points.toSorted((a, b) => Math.hypot(...a.at) - Math.hypot(...b.at));
+  const delays = outwards.flatMap(({ name }) => /after (.+) s/.exec(name)?.[1] ?? []).map(Number);
   expect(delays).toHaveLength(11);
-  expect(Math.min(...delays)).toBeCloseTo(run.metrics['protocol.detection'], 1);
-  const [first, last] = [Math.min(...delays), Math.max(...delays)];
-  expect(lines.slice(0, 2).map(({ positions }) => positions.at(-1)?.[0])).toEqual([first, last]);
-  expect(landmarks?.slice(0, 2).map(({ text }) => text)).toEqual([
+  expect(delays).toEqual(delays.toSorted((a, b) => a - b));
+  const [first, last] = [delays[0], delays[10]];
+  expect(first).toBeCloseTo(run.metrics['protocol.detection'], 1);
+  expect(readTexts(scene)).toEqual([
     `Unnoticed: ${first.toFixed(1)} s`,
     `Gossip: ${(last - first).toFixed(1)} s`,
   ]);

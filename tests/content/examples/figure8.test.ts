@@ -11,6 +11,6 @@ it('Figure 8 shows a no-op protecting the entry, although the later command is c
   const { world } = new Recorder(partsOf({ ...scenario, protocol }), commands);
   world.advance(1.6);
   const [{ points, landmarks }] = readScenes(world, 0).filter((scene) => scene.kind === 'plot');
-  expect(points.filter(({ style }) => style.label.startsWith('Newer no-op'))).toHaveLength(3);
-  expect(landmarks?.map(({ text }) => text)).toEqual(['A is on 3 of 5', 'C is newer than B']);
+  expect(points.filter(({ name }) => /^Frame 1.*Newer no-op/.test(name))).toHaveLength(3);
+  expect(landmarks?.at(-1)?.text).toBe('3. Kept');
 });

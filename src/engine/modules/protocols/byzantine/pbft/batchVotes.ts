@@ -18,6 +18,8 @@ export interface BatchVotes {
   votes: Version[][];
   /** What the honest replicas executed. */
   executed: Version[];
+  /** By agent, what it has executed. `nothing` is the null batch. */
+  outcomes: (Version | 'nothing' | undefined)[];
 }
 
 export function readBatchVotes(state: State, host: Host): BatchVotes {
@@ -34,18 +36,24 @@ export function readBatchVotes(state: State, host: Host): BatchVotes {
     return proposal?.view === view ? toVersions(state, [proposal.digest]) : [];
   });
   const executed = toVersions(state, listExecutedDigests(state, honest, sequence));
-  return { sequence, primary: primaryOfView(host.n, view), votes, executed };
+  const outcomes = state.replicas.map((replica) =>
+    replica.lastExecuted < sequence
+      ? undefined
+      : (toVersions(state, listExecutedDigests(state, [replica], sequence)).at(0) ?? 'nothing'),
+  );
+  return { sequence, primary: primaryOfView(host.n, view), votes, executed, outcomes };
 }
 
 /**
- * The sequence number to draw: that of the latest executed batch. The next one is drawn instead if a checkpoint has
- * removed that batch's votes from a log, or if too few replicas are running to finish the next.
+ * The sequence number to draw: the latest that every running honest replica has executed, so that a deceived one is
+ * seen to catch up, but none whose votes a checkpoint has removed. Without a running quorum, it is the one that is stuck.
  */
 function chooseSequence({ replicas, history }: State, host: Host): number {
-  const latestExecuted = history.length;
-  const isDiscarded = replicas.some(({ stableCheckpoint }) => stableCheckpoint.sequence >= latestExecuted);
-  const running = replicas.filter((_, agent) => host.alive[agent]).length;
-  return isDiscarded || running < byzantineQuorum(host.n) ? latestExecuted + 1 : latestExecuted;
+  const running = [...replicas.keys()].filter((agent) => host.alive[agent]);
+  if (running.length < byzantineQuorum(host.n)) return history.length + 1;
+  const honest = running.filter((agent) => host.byzantine[agent] === HONEST);
+  const executedByAll = Math.min(history.length, ...honest.map((agent) => replicas[agent].lastExecuted));
+  return Math.max(executedByAll, ...replicas.map(({ stableCheckpoint }) => stableCheckpoint.sequence + 1));
 }
 
 /**

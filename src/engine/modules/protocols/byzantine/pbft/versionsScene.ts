@@ -1,28 +1,30 @@
 // Draws how PBFT survives a lying primary. From left to right: the primary, the version of one batch that it
-// told each backup, and a row of votes for each version. Positions and sizes are shares of the picture, with
-// y upwards. `batch.votes[agent]` lists the versions for which a replica has voted. An honest one votes for the first
-// that it is told, so its vote also shows what the primary sent it.
+// told each backup, a row of votes for each version, and what each backup has executed. Positions and sizes are shares
+// of the picture, with y upwards. `batch.votes[agent]` lists the versions for which a replica has voted. An honest one
+// votes for the first that it is told, so its vote also shows what the primary sent it.
 
 import { HONEST, type Host } from '../../../../contract/host.ts';
+import { ribbonBetween } from '../../../../contract/plotLayout.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { isMalicious } from '../shared/adversary.ts';
 import { byzantineQuorum } from '../shared/quorums.ts';
 import { type BatchVotes, readBatchVotes, type Version } from './batchVotes.ts';
 import type { State } from './state.ts';
 
-/** The horizontal positions of the two columns of replicas, of the left edge of the votes, and of the headings. */
-const X = { primary: 0.05, replica: 0.34, votes: 0.57, leftHeading: 0.23, rightHeading: 0.76 };
+/** The horizontal positions of the columns of replicas, of the left edge of the votes, and of the headings. */
+const X = { primary: 0.05, replica: 0.29, votes: 0.48, outcome: 0.94, leftHeading: 0.18, votesHeading: 0.6 };
 const HEADING_Y = 0.98;
 const QUORUM_LINE_Y = { bottom: 0.08, top: 0.75, label: 0.79 };
 const REPLICA_WIDTH = 0.12;
 /** The primary is alone in its column, and the backups divide their height among them. */
 const PRIMARY_HEIGHT = 1;
-const BACKUPS_HEIGHT = 0.88;
+const BACKUPS_HEIGHT = 0.84;
 /** The width of a row of n votes. */
-const VOTES_WIDTH = 0.43;
+const VOTES_WIDTH = 0.35;
 const VOTE_HEIGHT = 0.12;
 /** The share of its space that a backup or a vote fills, which leaves a gap to the next. */
 const FILL = 0.9;
+const MAX_BAND_HEIGHT = 0.1;
 /** How far the text of a row of votes is below the row's centre. */
 const VOTE_LABEL_OFFSET = 0.9 * VOTE_HEIGHT;
 
@@ -45,7 +47,7 @@ type Landmark = NonNullable<PlotScene['landmarks']>[number];
 export function versionsScene(state: State, host: Host): PlotScene {
   const batch = readBatchVotes(state, host);
   const replicas = drawReplicas(batch, host);
-  const quorumX = X.votes + byzantineQuorum(host.n) * voteSpacing(host);
+  const quorumX = findQuorumX(host);
   const quorumLine: PlotLine = {
     positions: [
       [quorumX, QUORUM_LINE_Y.bottom],
@@ -80,25 +82,62 @@ function createHeadings({ primary }: BatchVotes, host: Host): Landmark[] {
   };
   return [
     { at: [X.leftHeading, HEADING_Y], ...aboutPrimary, colour: 'ink' },
-    { at: [X.rightHeading, HEADING_Y], ...aboutVotes, colour: 'ink' },
+    { at: [X.votesHeading, HEADING_Y], ...aboutVotes, colour: 'ink' },
+    { at: [X.outcome, HEADING_Y], text: 'Result', note: 'so far', colour: 'ink' },
   ];
 }
 
-/** The primary and the backups, with a line for each proposal and each vote. */
+const transpose = ([x, y]: PlotPosition): PlotPosition => [y, x];
+
+/** A tinted band from left to right. */
+const drawBand = (from: PlotPosition, to: PlotPosition, height: number, style: SceneStyle): PlotLine => ({
+  positions: ribbonBetween(transpose(from), transpose(to), height).map(transpose),
+  style,
+  look: 'band',
+});
+
+/** What an honest backup has executed, which need not be what it was told. */
+function createOutcome({ outcomes, votes }: BatchVotes, node: PlotPoint, agent: number): PlotPoint {
+  const outcome = outcomes[agent];
+  const disc = { ...node, at: [X.outcome, node.at[1]] } as const;
+  if (node.style === CRASHED) return disc;
+  if (!outcome) return { ...disc, name: `Agent ${agent} waits`, style: HONEST_REPLICA, text: 'waits' };
+  const name = `Agent ${agent} executed ${outcome}`;
+  if (outcome === 'nothing') return { ...disc, name, style: HONEST_REPLICA, text: 'skips' };
+  const [told = outcome] = votes[agent];
+  return {
+    ...disc,
+    name,
+    style: VERSIONS[outcome].style,
+    text: told === outcome ? outcome : `${told} → ${outcome}`,
+  };
+}
+
+/** The primary and the backups, with a band for each proposal, vote and execution. */
 function drawReplicas(batch: BatchVotes, host: Host): { lines: PlotLine[]; points: PlotPoint[] } {
   const backups = sortBackups(batch);
   const rowHeight = BACKUPS_HEIGHT / backups.length;
   const primaryAt: PlotPosition = [X.primary, BACKUPS_HEIGHT / 2];
+  const bandHeight = Math.min(MAX_BAND_HEIGHT, rowHeight / 2);
   const lines: PlotLine[] = [];
   const points = [createNode(host, batch.primary, primaryAt, PRIMARY_HEIGHT)];
   for (const [row, agent] of backups.entries()) {
     const backupAt: PlotPosition = [X.replica, BACKUPS_HEIGHT - (row + 0.5) * rowHeight];
-    points.push(createNode(host, agent, backupAt, FILL * rowHeight, batch.votes[agent].at(0)));
+    const node = createNode(host, agent, backupAt, FILL * rowHeight, batch.votes[agent].at(0));
+    const isHonest = host.byzantine[agent] === HONEST;
+    points.push(node);
     for (const version of batch.votes[agent]) {
       const { style, y } = VERSIONS[version];
-      lines.push({ positions: [backupAt, [X.votes, y]], style });
-      if (host.byzantine[agent] === HONEST) lines.push({ positions: [primaryAt, backupAt], style });
+      lines.push(drawBand(backupAt, [X.votes, y], bandHeight, style));
+      if (isHonest) lines.push(drawBand(primaryAt, backupAt, bandHeight, style));
     }
+    if (!isHonest) continue;
+    const result = createOutcome(batch, node, agent);
+    points.push(result);
+    const outcome = batch.outcomes[agent];
+    if (!outcome || outcome === 'nothing') continue;
+    const { style, y } = VERSIONS[outcome];
+    lines.push(drawBand([findQuorumX(host), y], result.at, bandHeight, style));
   }
   return { lines, points };
 }
@@ -122,6 +161,8 @@ function createNode(host: Host, agent: number, at: PlotPosition, height: number,
 }
 
 const voteSpacing = ({ n }: Host): number => VOTES_WIDTH / n;
+
+const findQuorumX = (host: Host): number => X.votes + byzantineQuorum(host.n) * voteSpacing(host);
 
 const listVoters = ({ votes }: BatchVotes, version: Version): number[] =>
   [...votes.keys()].filter((agent) => votes[agent].includes(version));

@@ -1,34 +1,46 @@
-// Draws one ballot against time: its request goes out to an acceptor, and the promise that completes a majority comes
-// back before or after the proposer's timeout. No server reads what is recorded here.
+// Draws a proposer's latest ballots against time, with a lane per agent and the proposer's at the bottom. A ballot is
+// an arch out to an acceptor and back, over a bar for its timeout. No server reads what is recorded here.
 
 import type { Host } from '../../../../contract/host.ts';
-import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
-import { createOutline } from '../../shared/outline.ts';
+import { archBetween } from '../../../../contract/plotLayout.ts';
+import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import { countReachable } from '../../shared/replicatedLog/timeline.ts';
 import { roundTripSeconds } from './explanation.ts';
 import type { Values } from './params.ts';
 import { standardRules } from './rules.ts';
 import { LEADER, PREPARING, proposerOf, type Race, type State } from './state.ts';
 
 const MAX_RACES = 400;
-const MAX_TILES = 14;
+const MAX_SHOWN_RACES = 3;
+const MAX_LANES = 25;
+const MAX_TILES = 5;
+/** The length of a lane, in mean round trips. */
+const ROUND_TRIPS = 2.9;
 
-/** As shares of the picture. The round trip spans the same width in every run, and sets the scale of time. */
-const X = { start: 0.08, reply: 0.87, verdict: 0.8 };
-const Y = { tiles: 0.05, bar: 0.25, proposer: 0.46, acceptor: 0.89, wall: 0.82, verdict: 0.91 };
-const BAR_HEIGHT = 0.13;
-const DISC_ROOM = [0.12, 0.21] as const;
-/** An arrow stops at this share of its way, at the rim of its disc. */
-const ARROW_SHARE = 0.86;
+/** As shares of the picture. The acceptors divide the height above `acceptors`. Tiles are counted, not timed. */
+const X = { disc: 0.055, start: 0.13, tiles: 0.55, label: 0.53 };
+const Y = { label: 0.02, bar: 0.17, proposer: 0.3, acceptors: 0.44 };
+const BAR_HEIGHT = 0.11;
+const DISC_ROOM = [0.11, 0.19] as const;
+const MARK_ROOM = [0.07, 0.13] as const;
+/** The share of its place that a disc or a tile fills. */
+const FILL = 0.86;
 
 const AGENT: SceneStyle = { label: '', colour: 'grey' };
-const DEADLINE: SceneStyle = { label: '', colour: 'ink' };
-const MESSAGE: SceneStyle = { label: 'Message', colour: 'pink' };
-const CANCELLED: SceneStyle = { label: 'Cancelled ballot', colour: 'wrong', glyph: '×' };
+const LANE: SceneStyle = { ...AGENT, pale: true };
+const PROPOSER: SceneStyle = { label: 'Proposer', colour: 'ink' };
+const MESSAGE: SceneStyle = { label: 'Ballot and reply', colour: 'pink' };
+const OTHER_MESSAGE: SceneStyle = { label: '', colour: 'pink', pale: true };
+const EXPIRED: SceneStyle = { label: 'Timed out', colour: 'wrong', glyph: '×' };
 const COMMITTED: SceneStyle = { label: 'Committed command', colour: 'blue', glyph: '✓' };
-const LATE: SceneStyle = { label: '', colour: 'wrong' };
-const IN_TIME: SceneStyle = { label: '', colour: 'blue' };
 
-type Drawing = Required<Pick<PlotScene, 'lines' | 'points' | 'landmarks'>>;
+type Drawing = Pick<PlotScene, 'lines' | 'points'>;
+
+interface Lane {
+  agent: number;
+  y: number;
+  height: number;
+}
 
 /** Call it after a timer, which may have started a ballot. */
 export function recordBallot({ servers, races }: State, host: Host, agent: number): void {
@@ -38,7 +50,7 @@ export function recordBallot({ servers, races }: State, host: Host, agent: numbe
   const known = races.findLast((race) => race.ballot === ballot);
   // A ballot that is not on disk yet gets more time.
   if (known) known.timeout = host.now - known.startedAt + timeout;
-  else races.push({ ballot, startedAt: host.now, timeout, promised: new Set([agent]) });
+  else races.push({ ballot, startedAt: host.now, timeout, promises: new Map() });
   if (races.length > MAX_RACES) races.shift();
 }
 
@@ -51,17 +63,14 @@ export function recordPromise(
   ballot: number,
 ): void {
   const race = state.races.findLast((one) => one.ballot === ballot);
-  if (!race || race.reply || race.promised.add(from).size < standardRules.majority(state.acceptors)) return;
+  if (!race) return;
+  const arrived = host.now - race.startedAt;
+  if (from !== proposer && !race.promises.has(from))
+    race.promises.set(from, { sent: host.sentAt - race.startedAt, arrived });
+  if (race.reply || race.promises.size + 1 < standardRules.majority(state.acceptors)) return;
   const server = state.servers[proposer];
   const hasWon = server.role === LEADER && server.ballot === ballot;
-  const arrived = host.now - race.startedAt;
-  race.reply = {
-    from,
-    sent: host.sentAt - race.startedAt,
-    arrived,
-    isLate: !hasWon && arrived >= race.timeout,
-  };
-  if (hasWon) state.ballotsWon += 1;
+  race.reply = { from, arrived, isLate: !hasWon && arrived >= race.timeout };
   // The winning ballot stays in view for as long as anyone leads.
   if (hasWon || (race.reply.isLate && state.servers.every(({ role }) => role !== LEADER)))
     state.decidedRace = race;
@@ -69,115 +78,144 @@ export function recordPromise(
 
 const formatTime = (seconds: number): string => `${Math.round(1000 * seconds)} ms`;
 
-const createDisc = (agent: number, text: string, at: PlotPosition, style: SceneStyle): PlotPoint => ({
-  name: `Agent ${agent}: ${text}`,
-  at,
-  style,
-  text,
-  size: 'node',
-  room: DISC_ROOM,
-  agent,
-});
+const hasMajority = ({ acceptors }: State, host: Host, agent: number): boolean =>
+  host.alive[agent] === 1 && countReachable(host, agent, acceptors) >= standardRules.majority(acceptors);
 
-function createArrow([x0, y0]: PlotPosition, [x1, y1]: PlotPosition): PlotLine {
-  const tip = [x0 + ARROW_SHARE * (x1 - x0), y0 + ARROW_SHARE * (y1 - y0)] as const;
-  return { positions: [[x0, y0], tip], style: MESSAGE, look: 'thick', isArrow: true };
-}
-
-/** The timeout as a bar that ends at a wall, or that runs out of the picture. */
-function drawTimeout({ timeout }: Race, end: number): Omit<Drawing, 'points'> {
-  const bottom = Y.bar - BAR_HEIGHT / 2;
-  const right = Math.min(1, end);
-  const bar = createOutline({ left: X.start, right, bottom, top: bottom + BAR_HEIGHT }, AGENT);
-  const overdue = createOutline({ left: end, right: 1, bottom, top: Y.wall }, LATE);
-  const ending: PlotLine[] =
-    end < 1
-      ? [
-          { ...overdue, look: 'area' },
-          {
-            positions: [
-              [end, bottom],
-              [end, Y.wall],
-            ],
-            style: DEADLINE,
-            look: 'thick',
-          },
-        ]
-      : [
-          {
-            positions: [
-              [X.reply, Y.bar],
-              [1, Y.bar],
-            ],
-            style: DEADLINE,
-            isArrow: true,
-          },
-        ];
-  // The label of a short bar stands after its wall.
-  const labelX = end < 0.5 ? end + 0.22 : (X.start + right) / 2;
-  return {
-    lines: [{ ...bar, look: 'area' }, ...ending],
-    landmarks: [
-      { at: [labelX, Y.bar], text: `timeout ${formatTime(timeout)}`, colour: 'ink', isLarge: true },
-    ],
+/** The last ballot that won or timed out, unless its proposer has since lost its majority or its lead. Else an open one. */
+function chooseRace(state: State, host: Host): Race | undefined {
+  const { servers, races, decidedRace } = state;
+  const isHeld = ({ ballot }: Race, role: number): boolean => {
+    const server = servers[proposerOf(ballot, host.n)];
+    return server.role === role && server.ballot === ballot;
   };
+  const isCurrent =
+    decidedRace &&
+    hasMajority(state, host, proposerOf(decidedRace.ballot, host.n)) &&
+    (decidedRace.reply?.isLate || isHeld(decidedRace, LEADER));
+  return isCurrent ? decidedRace : races.findLast((race) => !race.reply && isHeld(race, PREPARING));
 }
 
-function drawRace(race: Race, host: Host, values: Values): Drawing {
-  const { reply, ballot, timeout } = race;
-  const proposer = proposerOf(ballot, host.n);
-  const roundTrip = (reply?.arrived ?? roundTripSeconds(host, values)) || timeout;
-  const toX = (seconds: number): number => X.start + ((X.reply - X.start) * seconds) / roundTrip;
-  const { lines, landmarks } = drawTimeout(race, toX(timeout));
-  const start = [X.start, Y.proposer] as const;
-  const asker = createDisc(proposer, 'asks', start, DEADLINE);
-  if (!reply) return { lines, points: [asker], landmarks };
-  const turn = [toX(reply.sent), Y.acceptor] as const;
-  const end = [toX(reply.arrived), Y.proposer] as const;
-  const style = reply.isLate ? LATE : IN_TIME;
+/** A ballot that timed out follows those of its proposer that did too, as far as they fit in `seconds`. */
+function listShownRaces({ races }: State, { n }: Host, last: Race, seconds: number): Race[] {
+  if (!last.reply?.isLate) return [last];
+  const since = last.startedAt + last.reply.arrived - seconds;
+  const earlier = races.filter(
+    ({ ballot, startedAt, reply }) =>
+      reply?.isLate &&
+      proposerOf(ballot, n) === proposerOf(last.ballot, n) &&
+      startedAt >= since &&
+      startedAt < last.startedAt,
+  );
+  return [...earlier, last].slice(-MAX_SHOWN_RACES);
+}
+
+/** The proposer's lane comes first. A large group keeps its first agents, and those whose promises were decisive. */
+function layOutLanes({ alive }: Host, proposer: number, races: readonly Race[]): Lane[] {
+  const others = [...alive.keys()].filter(
+    (agent) => agent !== proposer && (agent < MAX_LANES || races.some(({ reply }) => reply?.from === agent)),
+  );
+  const pitch = (1 - Y.acceptors) / others.length;
+  const height = Math.min(DISC_ROOM[1], FILL * pitch);
+  return [
+    { agent: proposer, y: Y.proposer, height: DISC_ROOM[1] },
+    ...others.map((agent, row) => ({ agent, y: 1 - (row + 0.4) * pitch, height })),
+  ];
+}
+
+function drawLane({ alive }: Host, { agent, y, height }: Lane, style: SceneStyle): Drawing {
+  const disc = { at: [X.disc, y], size: 'node', room: [DISC_ROOM[0], height], agent } as const;
   return {
-    lines: [...lines, createArrow(start, turn), createArrow(turn, end)],
+    lines: [{ positions: [disc.at, [1, y]], style: LANE }],
     points: [
-      asker,
-      createDisc(reply.from, 'yes', turn, AGENT),
-      createDisc(proposer, reply.isLate ? 'late' : 'wins', end, style),
-    ],
-    landmarks: [
-      ...landmarks,
-      {
-        at: [X.verdict, Y.verdict],
-        text: `reply at ${formatTime(reply.arrived)}`,
-        colour: style.colour,
-        isLarge: true,
-      },
+      alive[agent]
+        ? { ...disc, name: `Agent ${agent}`, style, text: String(agent) }
+        : { ...disc, name: `Agent ${agent}, crashed`, style: LANE, icon: 'cross' },
     ],
   };
 }
 
-/** A tile for each committed command or, until a ballot has won, for each cancelled one. The last counts any others. */
-function listOutcomes({ servers, ballots, committed, ballotsWon }: State): PlotPoint[] {
-  const open = servers.filter(({ role }) => role === PREPARING).length;
-  const [style, count] = committed + ballotsWon > 0 ? [COMMITTED, committed] : [CANCELLED, ballots - open];
-  const pitch = (1 - X.start) / MAX_TILES;
+/** The promise that completed a majority is bold. `toX` places a time since the ballot's start. */
+function drawRace(
+  { ballot, timeout, promises, reply }: Race,
+  lanes: readonly Lane[],
+  toX: (seconds: number) => number,
+): Drawing {
+  const [start, end] = [toX(0), Math.min(1, toX(timeout))];
+  const foot = Y.bar + BAR_HEIGHT / 2;
+  const lines = lanes.flatMap(({ agent, y }): PlotLine[] => {
+    const promise = promises.get(agent);
+    if (!promise) return [];
+    const positions = archBetween([start, foot], [toX(promise.sent), y], [toX(promise.arrived), foot]);
+    return [
+      agent === reply?.from
+        ? { positions, style: MESSAGE, look: 'ribbon', isArrow: true }
+        : { positions, style: OTHER_MESSAGE, look: 'thin' },
+    ];
+  });
+  const bar: PlotPoint = {
+    name: `Timeout of ballot ${ballot}`,
+    at: [(start + end) / 2, Y.bar],
+    style: { label: '', colour: reply?.isLate ? EXPIRED.colour : COMMITTED.colour, pale: true },
+    text: end < 1 ? formatTime(timeout) : `timeout ${formatTime(timeout)} →`,
+    size: 'tile',
+    room: [end - start, BAR_HEIGHT],
+  };
+  const cross: PlotPoint = {
+    name: `Ballot ${ballot} timed out`,
+    at: [end, Y.bar],
+    style: EXPIRED,
+    size: 'node',
+    room: MARK_ROOM,
+  };
+  return { lines, points: reply?.isLate ? [bar, cross] : [bar] };
+}
+
+/** A tile for each command that the agent has applied. The last counts any others. */
+function drawCommits({ servers }: State, { agent, y, height }: Lane): PlotPoint[] {
+  const count = servers[agent].commandsApplied;
+  const pitch = (1 - X.tiles) / MAX_TILES;
   return Array.from({ length: Math.min(count, MAX_TILES) }, (_, tile) => ({
-    name: style.label,
-    at: [X.start + (tile + 0.44) * pitch, Y.tiles],
-    style,
+    name: `Agent ${agent}: committed command`,
+    at: [X.tiles + (tile + 0.5) * pitch, y],
+    style: COMMITTED,
     text: count > MAX_TILES && tile === MAX_TILES - 1 ? `+${count - tile}` : undefined,
     size: 'tile',
-    room: [0.88 * pitch, 2 * Y.tiles],
+    room: [FILL * pitch, Math.min(height, MARK_ROOM[1])],
+    agent,
   }));
 }
 
+function describeRace(
+  state: State,
+  host: Host,
+  race?: Race,
+): { text: string; colour?: SceneStyle['colour'] } {
+  if (race?.reply) {
+    const { arrived, isLate } = race.reply;
+    return {
+      text: `reply at ${formatTime(arrived)}, ${isLate ? 'after' : 'within'} the timeout`,
+      colour: (isLate ? EXPIRED : COMMITTED).colour,
+    };
+  }
+  if (!state.servers.some((_, agent) => hasMajority(state, host, agent)))
+    return { text: 'no majority can reply', colour: EXPIRED.colour };
+  return { text: race ? 'waiting for replies' : 'no open ballot' };
+}
+
 export function raceScenes(state: State, host: Host, values: Values): PlotScene[] {
-  const race = state.decidedRace ?? state.races.findLast(({ reply }) => !reply);
-  const { lines, points, landmarks }: Drawing = race
-    ? drawRace(race, host, values)
-    : {
-        lines: [],
-        points: [],
-        landmarks: [{ at: [0.5, Y.proposer], text: 'No open ballot', isLarge: true }],
-      };
+  const race = chooseRace(state, host);
+  // A slow reply stretches the scale, so that it lands before the tiles.
+  const fitted = ((race?.reply?.arrived ?? 0) * (1 - X.start)) / (X.tiles - X.start);
+  const seconds = Math.max(ROUND_TRIPS * roundTripSeconds(host, values), fitted) || values.timeoutMin;
+  const races = race ? listShownRaces(state, host, race, seconds) : [];
+  const lanes = layOutLanes(host, race ? proposerOf(race.ballot, host.n) : host.n - 1, races);
+  const toX = (time: number): number => X.start + ((1 - X.start) * (time - races[0].startedAt)) / seconds;
+  const parts = [
+    ...lanes.map((lane, index) => drawLane(host, lane, race && index === 0 ? PROPOSER : AGENT)),
+    // Latest first, so that each cross lies over the next bar.
+    ...races.toReversed().map((one) => drawRace(one, lanes, (delay) => toX(one.startedAt + delay))),
+  ];
+  const commits = races.length > 1 ? [] : lanes.flatMap((lane) => drawCommits(state, lane));
   return [
     {
       kind: 'plot',
@@ -186,9 +224,9 @@ export function raceScenes(state: State, host: Host, values: Values): PlotScene[
       showsFigure: true,
       x: { range: [0, 1] },
       y: { range: [0, 1] },
-      lines,
-      points: [...points, ...listOutcomes(state)],
-      landmarks,
+      lines: parts.flatMap(({ lines }) => lines),
+      points: [...parts.flatMap(({ points }) => points), ...commits],
+      landmarks: [{ at: [X.label, Y.label], ...describeRace(state, host, race), isLarge: true }],
     },
   ];
 }

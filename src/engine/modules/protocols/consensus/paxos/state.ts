@@ -93,10 +93,10 @@ export interface Race {
   ballot: number;
   startedAt: number;
   timeout: number;
-  /** The agents whose promises have arrived, in time or not. */
-  promised: Set<number>;
+  /** By sender, the promises of other agents that have arrived, in time or not. */
+  promises: Map<number, { sent: number; arrived: number }>;
   /** The promise that completed a majority. */
-  reply?: { from: number; sent: number; arrived: number; isLate: boolean };
+  reply?: { from: number; arrived: number; isLate: boolean };
 }
 
 export interface State {
@@ -120,7 +120,6 @@ export interface State {
   /** The latest ballots, and the last one that won or whose promises came too late. Studies record neither. */
   races: Race[];
   decidedRace: Race | null;
-  ballotsWon: number;
 
   // For the invariant checks.
   /** Who accepted what in each ballot, by slot. */
@@ -174,7 +173,6 @@ export function createState(host: Host, values: Values): State {
     timeline: createTimeline(host),
     races: [],
     decidedRace: null,
-    ballotsWon: 0,
     acceptances: new Map(),
     chosenValues: new Map(),
     pruneThreshold: MIN_PRUNE_THRESHOLD,

@@ -110,12 +110,17 @@ export interface Conflict {
   isNoOp: boolean;
   /** The end of the leader's log. */
   lastIndex: number;
+  leader: number;
+  /** By server, whether the leader's messages cannot reach it. */
+  isCutOff: boolean[];
   /** The server with the conflicting entry. */
   rival: number;
   /** By server, its answer in the rival's latest election, if it has given one. */
   votes: (boolean | null)[];
   /** Whether the rival has won that election. */
   hasWon: boolean;
+  /** Whether a server with a newer entry has refused the rival in any election. */
+  wasRefused: boolean;
 }
 
 export interface State {

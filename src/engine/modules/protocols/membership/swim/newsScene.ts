@@ -1,37 +1,34 @@
-// Draws how the news of the latest crash has spread, as a tree over the time since the crash, with a row for
-// each member in it. Those that have not heard of the crash stand to the right of it. Rows run from y = -n up to 0.
+// Draws how the news of the latest crash has spread, as a tree around the crashed member. The later a member heard,
+// the further out it stands. Those that have not heard stand on the rim, at radius 1.
 
 import { formatQuantity } from '../../../../contract/format.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
+import { cos, sin } from '../../../../math/trigonometry.ts';
 import { findLatestCrash } from './channels.ts';
 import { ALIVE, type SwimState } from './state.ts';
 
 const MAX_MEMBERS = 128;
-/** Up to this number of members, they are drawn as nodes that fill their rows, joined by thick lines. */
-const MAX_NODES = 24;
-/** The least length of the time axis. */
-const MIN_SECONDS = 1;
-/** As shares of the time axis: the margin on each side of the tree, a node's width, and the distance to its label. */
-const X_MARGIN = 0.09;
-const NODE_WIDTH = 0.1;
-const LABEL_OFFSET = 0.18;
-/** From the crashed member down to its label, as a share of the height of all rows. */
-const LABEL_DROP = 0.1;
-/** The strip for the phases' names above the tree, as the same share. */
-const PHASE_HEIGHT = 0.12;
-/** A phase that takes a smaller share of the time axis has no room for its name. */
-const MIN_LABELLED_PHASE = 0.25;
+/** Half the picture's side, the radius of the crashed member, and the greatest diameter of another. */
+const EXTENT = 1.05;
+const CENTRE_RADIUS = 0.13;
+const MAX_DIAMETER = 0.17;
+/** The share of a turn that stays free at the top, for the phases' names. */
+const LABEL_GAP = 0.12;
+/** A narrower ring has no room for its name. */
+const MIN_LABELLED_WIDTH = 0.15;
+const CIRCLE_STEPS = 96;
+const CURVE_STEPS = 16;
 
-const CRASHED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
+const CRASHED: SceneStyle = { label: '', colour: 'wrong' };
 const UNAWARE: SceneStyle = { label: 'Unaware', colour: 'grey' };
 const NOTICED: SceneStyle = { label: 'Noticed by itself', colour: 'ink', glyph: '!' };
-const INFORMED: SceneStyle = { label: 'Was told', colour: 'blue' };
+const INFORMED: SceneStyle = { label: 'Told; further out is later', colour: 'blue' };
 const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong', pale: true };
 const SILENCE: SceneStyle = { label: 'Failed ping', colour: 'wrong' };
 const UNNOTICED: SceneStyle = { label: '', colour: 'grey' };
 const SPREADING: SceneStyle = { label: '', colour: 'paleBlue' };
-const TOLD: SceneStyle = { label: 'Message', colour: 'pink' };
+const TOLD: SceneStyle = { label: '', colour: 'pink' };
 
 /** A text at a position in the picture. */
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
@@ -43,7 +40,7 @@ interface NewsTree {
    * For each member that has heard of the crash: who told it, or the crashed member if it noticed by itself.
    */
   parents: Map<number, number>;
-  /** For the members in the tree, in the order of their rows: the seconds from the crash until they knew. */
+  /** For the members in the tree, in clockwise order: the seconds from the crash until they knew. */
   delays: Map<number, number>;
 }
 
@@ -55,61 +52,81 @@ interface Phase {
   isOver: boolean;
 }
 
-const findHeightRange = (n: number): [number, number] => [-(1 + LABEL_DROP / 2) * n, PHASE_HEIGHT * n];
+/** `turn` runs clockwise from 0 to 1, starting at the top. */
+interface Place {
+  radius: number;
+  turn: number;
+}
+
+const toPosition = ({ radius, turn }: Place): PlotPosition => [
+  radius * sin(2 * Math.PI * turn),
+  radius * cos(2 * Math.PI * turn),
+];
+
+const toRadius = (seconds: number, end: number): number =>
+  end > 0 ? CENTRE_RADIUS + ((1 - CENTRE_RADIUS) * seconds) / end : 1;
 
 export function newsScenes(state: SwimState, host: Host): PlotScene[] {
   if (host.n > MAX_MEMBERS) return [];
   const tree = buildTree(state, host);
-  const { positions, end } = placeMembers(state, host, tree);
-  const phases = listPhases(tree, end);
-  const hasNodes = host.n <= MAX_NODES;
-  const points = [...positions].map(
-    ([agent, at]): PlotPoint => ({
-      name: `Agent ${agent}`,
+  const { crashed, delays } = tree;
+  const unaware = [...host.alive.keys()].filter((agent) => host.alive[agent] && !delays.has(agent));
+  const elapsed = crashed === NO_AGENT ? 0 : host.now - state.crashedAt[crashed];
+  // The rim is the present, or the time by which every running member had heard.
+  const end = unaware.length > 0 ? elapsed : Math.max(0, ...delays.values());
+  const places = placeMembers(tree, unaware, end);
+  const phases = listPhases(tree, end, unaware.length === 0);
+  const diameter = Math.min(MAX_DIAMETER, 0.6 / Math.sqrt(host.n));
+  const points = [...places].map(([agent, place]): PlotPoint => {
+    const delay = delays.get(agent);
+    return {
+      name: `Agent ${agent} ${delay === undefined ? 'knows of no crash' : `knew after ${formatQuantity(delay, 's', 3)}`}`,
       agent,
-      at,
+      at: toPosition(place),
       style: styleMember(state, tree, agent),
-      size: hasNodes || agent === tree.crashed ? 'node' : 'small',
-      room: hasNodes ? [NODE_WIDTH * end, agent === tree.crashed ? 2 : 1] : undefined,
-    }),
-  );
+      size: 'node',
+      room: [diameter, diameter],
+    };
+  });
+  if (crashed !== NO_AGENT)
+    points.push({
+      name: `Agent ${crashed} crashed`,
+      agent: crashed,
+      at: [0, 0],
+      style: CRASHED,
+      text: 'crash',
+      size: 'node',
+      room: [2 * CENTRE_RADIUS, 2 * CENTRE_RADIUS],
+    });
   return [
     {
       kind: 'plot',
       label: 'How the news spread',
-      x: {
-        label: tree.crashed === NO_AGENT ? undefined : 'Time since the crash',
-        unit: 's',
-        range: [-X_MARGIN * end, (1 + X_MARGIN + NODE_WIDTH / 2) * end],
-      },
-      y: { range: findHeightRange(host.n) },
-      lines: [...phases.map((phase) => shadePhase(phase, host)), ...drawEdges(tree, positions, hasNodes)],
+      x: { range: [-EXTENT, EXTENT] },
+      y: { range: [-EXTENT, EXTENT] },
+      lines: [...phases.map((phase) => shadePhase(phase, end)), ...drawEdges(tree, places)],
       points,
-      landmarks: [
-        ...phases.flatMap((phase) => labelPhase(phase, end, host)),
-        ...labelMembers(tree, positions, end, host),
-      ],
+      landmarks: phases.flatMap((phase) => labelPhase(phase, end)),
     },
   ];
 }
 
-/** Also returns the `end` of the time axis: the present, or the time by which every running member had heard. */
+/** Gives every running member a direction of its own. */
 function placeMembers(
-  { crashedAt }: SwimState,
-  host: Host,
   { crashed, delays }: NewsTree,
-): { positions: Map<number, PlotPosition>; end: number } {
-  const unaware = [...host.alive.keys()].filter((agent) => host.alive[agent] && !delays.has(agent));
-  const elapsed = crashed === NO_AGENT ? 0 : host.now - crashedAt[crashed];
-  const end = Math.max(MIN_SECONDS, unaware.length > 0 ? elapsed : Math.max(...delays.values()));
-  const pastTheEnd = unaware.map((agent): [number, number] => [agent, (1 + X_MARGIN) * end]);
-  return { positions: new Map([...placeInRows([...delays], host), ...placeInRows(pastTheEnd, host)]), end };
-}
-
-/** Spreads members evenly over the picture's height, each at its time. */
-function placeInRows(times: [agent: number, seconds: number][], { n }: Host): [number, PlotPosition][] {
-  const rowHeight = n / times.length;
-  return times.map(([agent, seconds], row) => [agent, [seconds, -(row + 0.5) * rowHeight]]);
+  unaware: readonly number[],
+  end: number,
+): Map<number, Place> {
+  const members = [...delays.keys(), ...unaware].filter((agent) => agent !== crashed);
+  return new Map(
+    members.map((agent, index) => [
+      agent,
+      {
+        radius: toRadius(delays.get(agent) ?? end, end),
+        turn: LABEL_GAP / 2 + ((1 - LABEL_GAP) * (index + 0.5)) / members.length,
+      },
+    ]),
+  );
 }
 
 function buildTree(state: SwimState, host: Host): NewsTree {
@@ -118,7 +135,7 @@ function buildTree(state: SwimState, host: Host): NewsTree {
   const parents = findParents(state, host, crashed);
   const delays = new Map<number, number>();
   const delayOf = (member: number): number => measureDelay(state, crashed, member);
-  /** A member stands between its branches, with the earlier ones further out, so that no lines cross. */
+  /** A member stands between its branches, with the earlier ones further aside, so that no lines cross. */
   function addSubtree(member: number): void {
     const children = [...parents.keys()].filter((child) => parents.get(child) === member);
     children.sort((a, b) => delayOf(a) - delayOf(b));
@@ -157,81 +174,65 @@ function styleMember(
   { crashed, parents }: NewsTree,
   agent: number,
 ): SceneStyle {
-  if (agent === crashed) return CRASHED;
   const accuserCount = suspectedBy[agent] + deadBy[agent];
   if (accuserCount > 0) return ACCUSED;
   if (!parents.has(agent)) return UNAWARE;
   return parents.get(agent) === crashed ? NOTICED : INFORMED;
 }
 
-function drawEdges(
-  { crashed, parents }: NewsTree,
-  positions: ReadonlyMap<number, PlotPosition>,
-  isThick: boolean,
-): PlotLine[] {
-  const lines: PlotLine[] = [];
-  for (const [child, parent] of parents) {
-    const from = positions.get(parent);
-    const to = positions.get(child);
-    if (!from || !to) continue;
-    if (parent === crashed) lines.push({ positions: [from, to], style: SILENCE, look: 'dashed' });
-    else lines.push({ positions: [from, to], style: TOLD, look: isThick ? undefined : 'thin' });
-  }
-  return lines;
+/** A curve around the centre, which turns first and then runs outwards. */
+function createSpiral(from: Place, to: Place): PlotPosition[] {
+  return Array.from({ length: CURVE_STEPS + 1 }, (_, step) => {
+    const left = 1 - step / CURVE_STEPS;
+    return toPosition({
+      radius: to.radius + left * (from.radius - to.radius),
+      turn: to.turn + ((left + left * left) / 2) * (from.turn - to.turn),
+    });
+  });
+}
+
+function drawEdges({ parents }: NewsTree, places: ReadonlyMap<number, Place>): PlotLine[] {
+  return [...parents].flatMap(([child, parent]): PlotLine[] => {
+    const [from, to] = [places.get(parent), places.get(child)];
+    if (!to) return [];
+    if (from) return [{ positions: createSpiral(from, to), style: TOLD, look: 'ribbon', isArrow: true }];
+    const positions = [to, { ...to, radius: CENTRE_RADIUS }].map(toPosition);
+    return [{ positions, style: SILENCE, look: 'dashed', isArrow: true }];
+  });
 }
 
 /** The time until the first member noticed the crash, and the time in which the news has spread since. */
-function listPhases({ crashed, parents, delays }: NewsTree, end: number): Phase[] {
+function listPhases({ crashed, parents, delays }: NewsTree, end: number, doAllKnow: boolean): Phase[] {
   if (crashed === NO_AGENT) return [];
   const wasAnyTold = [...parents.values()].some((parent) => parent !== crashed);
+  // Until all know, gossip may be in flight.
+  const nameIfUntold = doAllKnow ? 'More pings' : 'Noticed';
   const noticed = Math.min(end, ...[...parents.keys()].map((agent) => delays.get(agent) ?? end));
   return [
     { name: 'Unnoticed', from: 0, to: noticed, style: UNNOTICED, isOver: parents.size > 0 },
     {
-      name: wasAnyTold ? 'Gossip' : 'More pings',
+      name: wasAnyTold ? 'Gossip' : nameIfUntold,
       from: noticed,
       to: end,
       style: SPREADING,
-      isOver: end === Math.max(...delays.values()),
+      isOver: doAllKnow,
     },
   ].filter(({ from, to }) => to > from);
 }
 
-function shadePhase({ from, to, style }: Phase, { n }: Host): PlotLine {
-  const [bottom, top] = findHeightRange(n);
-  return {
-    positions: [
-      [from, bottom],
-      [from, top],
-      [to, top],
-      [to, bottom],
-    ],
-    style,
-    look: 'area',
-  };
+/** A ring: its inner circle runs the other way round, which leaves a hole. */
+function shadePhase({ from, to, style }: Phase, end: number): PlotLine {
+  const [inner, outer] = [from, to].map((seconds) =>
+    Array.from({ length: CIRCLE_STEPS + 1 }, (_, step) =>
+      toPosition({ radius: toRadius(seconds, end), turn: step / CIRCLE_STEPS }),
+    ),
+  );
+  return { positions: [...outer, ...inner.toReversed()], style, look: 'area' };
 }
 
-function labelPhase({ name, from, to, isOver }: Phase, end: number, { n }: Host): Landmark[] {
-  if (to - from < MIN_LABELLED_PHASE * end) return [];
+function labelPhase({ name, from, to, isOver }: Phase, end: number): Landmark[] {
+  const [inner, outer] = [toRadius(from, end), toRadius(to, end)];
+  if (outer - inner < MIN_LABELLED_WIDTH) return [];
   const text = isOver ? `${name}: ${formatQuantity(to - from, 's', 2)}` : name;
-  return [{ at: [(from + to) / 2, (PHASE_HEIGHT * n) / 2], text, colour: 'ink', isLarge: true }];
-}
-
-/** Names the crashed member, and the first unanswered ping if there is room. `end` ends the time axis. */
-function labelMembers(
-  { crashed, parents }: NewsTree,
-  positions: ReadonlyMap<number, PlotPosition>,
-  end: number,
-  { n }: Host,
-): Landmark[] {
-  const root = positions.get(crashed);
-  if (!root) return [];
-  const labels: Landmark[] = [{ at: [0, root[1] - LABEL_DROP * n], text: 'Crashed' }];
-  const [, firstNotice] = [...positions].find(([agent]) => parents.get(agent) === crashed) ?? [];
-  if (firstNotice) {
-    const [delay, y] = firstNotice;
-    const x = delay - LABEL_OFFSET * end;
-    if (x >= X_MARGIN * end) labels.push({ at: [x, y + (LABEL_DROP * n) / 3], text: 'No answer' });
-  }
-  return labels.map((label) => ({ ...label, colour: CRASHED.colour, isLarge: true }));
+  return [{ at: [0, (inner + outer) / 2], text, colour: 'ink', isLarge: true }];
 }
