@@ -8,25 +8,23 @@ import type { QuorumState } from './state.ts';
 const MAX_ROWS = 6;
 const MAX_SHOWN_REPLICAS = 30;
 
-/** The widths of the replicas' columns and of the counts beside them, as shares of the picture. */
-const REPLICAS_WIDTH = 0.72;
-const COUNT_WIDTH = 0.22;
-/** The heights of a read's outline and of its count, as shares of their row. */
-const READ_HEIGHT = 0.9;
-const COUNT_HEIGHT = 0.6;
-/** Within an outline, as shares of the row: the replicas' size and place, and the place of the label above them. */
-const REPLICA_HEIGHT = 0.5;
-const REPLICA_Y = -0.12;
-const LABEL_Y = 0.28;
+/** As shares of the picture's width: the replicas' columns, and a bar of all reads with the gap before its label. */
+const REPLICAS_WIDTH = 0.56;
+const BAR = { left: 0.6, width: 0.26, labelGap: 0.015 };
+/** As shares of a row. */
+const HEIGHTS = { written: 0.88, read: 0.68, replica: 0.5, bar: 0.44 };
+/** With more columns, the replicas and their capsules become lower too. */
+const FULL_SIZE_COLUMNS = 8;
 /** The room for the headings, as a share of the height of all rows. */
-const HEADING_HEIGHT = 0.08;
+const HEADING_HEIGHT = 0.05;
 /** Half the width of a heading, as a share of the picture. */
 const HEADING_REACH = 0.07;
 
 const WRITTEN: SceneStyle = { label: '', colour: 'blue' };
-const UNWRITTEN: SceneStyle = { label: '', colour: 'paleGrey' };
+const UNREAD: SceneStyle = { label: '', colour: 'paleBlue' };
+const SHARED: SceneStyle = { label: 'Written and read', colour: 'blue', glyph: '✓' };
+const UNWRITTEN: SceneStyle = { label: '', colour: 'grey', pale: true };
 const READ: SceneStyle = { label: '', colour: 'ink' };
-const COUNT: SceneStyle = { label: '', colour: 'paleGrey' };
 const STALE: SceneStyle = { label: '', colour: 'wrong' };
 
 export const RULES = {
@@ -61,6 +59,8 @@ interface Row {
   overlap: number;
   /** The reads so far that had this overlap. */
   count: number;
+  /** Their share of all reads. */
+  share: number;
 }
 
 /** The overlaps that the quorums' sizes allow, the largest first. Of too many, the most frequent are kept. */
@@ -69,11 +69,20 @@ function listRows({ readsByOverlap }: QuorumState, n: number, values: Values): R
   const [least, most] = [Math.max(0, write + read - n), Math.min(write, read)];
   const columns = Math.min(n, Math.max(MAX_SHOWN_REPLICAS, write + read));
   const countOf = (overlap: number): number => readsByOverlap.get(overlap) ?? 0;
+  const total = [...readsByOverlap.values()].reduce((sum, count) => sum + count, 0);
   return Array.from({ length: most - least + 1 }, (_, index) => least + index)
     .sort((a, b) => countOf(b) - countOf(a))
     .slice(0, MAX_ROWS)
     .sort((a, b) => b - a)
-    .map((overlap, index) => ({ y: -index - 0.5, columns, write, read, overlap, count: countOf(overlap) }));
+    .map((overlap, index) => ({
+      y: -index - 0.5,
+      columns,
+      write,
+      read,
+      overlap,
+      count: countOf(overlap),
+      share: countOf(overlap) / (total || 1),
+    }));
 }
 
 function drawReplicas({ y, columns, write, read, overlap }: Row): PlotPoint[] {
@@ -82,51 +91,70 @@ function drawReplicas({ y, columns, write, read, overlap }: Row): PlotPoint[] {
   return Array.from({ length: columns }, (_, column) => {
     const isWritten = column < write;
     const isRead = column >= firstRead && column < firstRead + read;
+    const writtenStyle = isRead ? SHARED : UNREAD;
     return {
       name: `A replica that is ${isWritten ? '' : 'not '}written and ${isRead ? '' : 'not '}read`,
-      at: [(column + 0.5) * pitch, y + REPLICA_Y],
-      style: isWritten ? WRITTEN : UNWRITTEN,
+      at: [(column + 0.5) * pitch, y],
+      style: isWritten ? writtenStyle : UNWRITTEN,
       size: 'node',
-      room: [0.8 * pitch, REPLICA_HEIGHT],
+      room: [0.7 * pitch, HEIGHTS.replica * Math.min(1, FULL_SIZE_COLUMNS / columns)],
     };
   });
 }
 
-function outlineRead({ y, columns, write, read, overlap }: Row): PlotLine {
+const styleRead = ({ overlap }: Row): SceneStyle => (overlap > 0 ? READ : STALE);
+const styleCount = ({ overlap }: Row): SceneStyle => (overlap > 0 ? WRITTEN : STALE);
+
+/** A capsule around the written replicas, and one around those that are read. */
+function drawQuorums(row: Row): PlotLine[] {
+  const { y, columns, write, read, overlap } = row;
   const pitch = REPLICAS_WIDTH / columns;
-  const left = (write - overlap) * pitch;
-  const edges = { left, right: left + read * pitch, top: y + READ_HEIGHT / 2, bottom: y - READ_HEIGHT / 2 };
-  return createOutline(edges, overlap > 0 ? READ : STALE);
-}
-
-function drawCount({ y, overlap, count }: Row): PlotPoint {
-  const text = `${count} ${overlap > 0 ? 'fresh' : 'stale'}`;
-  return {
-    name: `Overlap of ${overlap}: ${text}`,
-    at: [1 - COUNT_WIDTH / 2, y],
-    style: overlap === 0 && count > 0 ? STALE : COUNT,
-    text,
-    size: 'tile',
-    room: [COUNT_WIDTH, COUNT_HEIGHT],
-  };
-}
-
-/** Names the written columns, the counts, and each read in its outline. */
-function labelRows(rows: readonly Row[], top: number): PlotScene['landmarks'] {
-  const [{ columns, write, read }] = rows;
-  const placeOf = (column: number): number => (column * REPLICAS_WIDTH) / columns;
+  const scale = Math.min(1, FULL_SIZE_COLUMNS / columns);
+  const enclose = (first: number, count: number, height: number, style: SceneStyle): PlotLine => ({
+    positions: [
+      [first * pitch, y + height / 2],
+      [(first + count) * pitch, y - height / 2],
+    ],
+    style,
+    look: 'capsule',
+  });
   return [
+    enclose(0, write, scale * HEIGHTS.written, WRITTEN),
+    enclose(write - overlap, read, scale * HEIGHTS.read, styleRead(row)),
+  ];
+}
+
+const findBarEnd = ({ share }: Row): number => BAR.left + share * BAR.width;
+
+function drawCount(row: Row): PlotLine {
+  const edges = {
+    left: BAR.left,
+    right: findBarEnd(row),
+    top: row.y + HEIGHTS.bar / 2,
+    bottom: row.y - HEIGHTS.bar / 2,
+  };
+  return { ...createOutline(edges, styleCount(row)), look: 'filled' };
+}
+
+/** Names the written set above the first row, the read set below the last, and each count beside its bar. */
+function labelRows(rows: readonly Row[], margin: number): PlotScene['landmarks'] {
+  const last = rows[rows.length - 1];
+  const { columns, write, read, overlap } = last;
+  const placeOf = (column: number): number => Math.max(HEADING_REACH, (column * REPLICAS_WIDTH) / columns);
+  return [
+    { at: [placeOf(write / 2), margin], text: 'Written', colour: WRITTEN.colour, isLarge: true },
     {
-      at: [Math.max(HEADING_REACH, placeOf(write / 2)), top],
-      text: 'Written',
-      colour: WRITTEN.colour,
+      at: [placeOf(write - overlap + read / 2), -rows.length - margin],
+      text: overlap > 0 ? 'Read' : 'Read misses',
+      colour: styleRead(last).colour,
       isLarge: true,
     },
-    { at: [1 - COUNT_WIDTH / 2, top], text: 'Reads', colour: READ.colour, isLarge: true },
-    ...rows.map(({ y, overlap }) => ({
-      at: [placeOf(write - overlap + read / 2), y + LABEL_Y] as const,
-      text: overlap > 0 ? 'Read' : 'Miss',
-      colour: (overlap > 0 ? READ : STALE).colour,
+    ...rows.map((row) => ({
+      at: [findBarEnd(row) + BAR.labelGap, row.y] as const,
+      anchor: 'start' as const,
+      text: `${row.count} ${row.overlap > 0 ? 'fresh' : 'stale'}`,
+      colour: styleCount(row).colour,
+      isLarge: true,
     })),
   ];
 }
@@ -148,10 +176,10 @@ export function scenes(state: QuorumState, { n }: Host, values: Values): Scene[]
       main: true,
       showsFigure: true,
       x: { range: [0, 1] },
-      y: { range: [-rows.length, top] },
+      y: { range: [-rows.length - top, top] },
       landmarks: labelRows(rows, top),
-      lines: rows.map(outlineRead),
-      points: rows.flatMap((row) => [...drawReplicas(row), drawCount(row)]),
+      lines: [...rows.flatMap(drawQuorums), ...rows.map(drawCount)],
+      points: rows.flatMap(drawReplicas),
     },
   ];
 }
