@@ -103,12 +103,12 @@ function drawOvertaking(surface: Surface, palette: Palette, lane: Rect, target: 
   });
 }
 
-const shrink = ({ x, y, width, height }: Rect, share: number): Rect => ({
-  x: x + ((1 - share) * width) / 2,
-  y: y + ((1 - share) * height) / 2,
-  width: share * width,
-  height: share * height,
-});
+/** A desk in the middle of its cell, no wider than two discs. */
+function fitPair(cell: Rect): Rect {
+  const height = PAIR_SHARE * cell.height;
+  const width = Math.min(PAIR_SHARE * cell.width, 2 * height);
+  return { x: cell.x + (cell.width - width) / 2, y: cell.y + (cell.height - height) / 2, width, height };
+}
 
 /** A capsule around a desk, which holds a server and its item. */
 function drawPair(surface: Surface, palette: Palette, desk: Rect): void {
@@ -143,7 +143,7 @@ function drawServers(
   };
   return listDesks(serving.length, floor).flatMap((cell, server) => {
     const item = serving[server];
-    const desk = showsPairs ? shrink(cell, PAIR_SHARE) : cell;
+    const desk = showsPairs ? fitPair(cell) : cell;
     if (showsPairs && item) drawPair(surface, palette, desk);
     const { x, y, radius } = placeServer(desk);
     surface.path(item ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) =>
