@@ -265,15 +265,16 @@ it.each([
   [1, [3, 2, 1]],
 ])('quorums: run %i counts each read in one row, and as stale if nothing overlaps', (run, overlaps) => {
   const { ofKind, metrics } = look('quorums', 29.99, run);
-  const [{ points, lines }] = ofKind('plot');
-  const outlined = lines.map(({ positions: [[left, top], , [right, bottom]] }) =>
+  const [{ points, lines, landmarks = [] }] = ofKind('plot');
+  const readSets = lines.filter(({ look, style }) => look === 'capsule' && style.colour !== 'blue');
+  const outlined = readSets.map(({ positions: [[left, top], [right, bottom]] }) =>
     points.filter(({ at: [x, y] }) => x > left && x < right && y > bottom && y < top),
   );
   expect(outlined.map((read) => read.filter(({ style }) => style.colour === 'blue').length)).toEqual(
     overlaps,
   );
   const countOf = (word: string): number =>
-    points.reduce((sum, { text }) => sum + (text?.includes(word) ? parseInt(text, 10) : 0), 0);
+    landmarks.reduce((sum, { text }) => sum + (text.includes(word) ? parseInt(text, 10) : 0), 0);
   const reads = metrics['protocol.reads'];
   expect(countOf('fresh') + countOf('stale')).toBe(reads);
   expect((100 * countOf('stale')) / reads).toBeCloseTo(metrics['protocol.stale']);
