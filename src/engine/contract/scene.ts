@@ -362,17 +362,6 @@ export interface PlotStack {
   groups: readonly { style: SceneStyle; count: number; isHollow?: boolean }[];
 }
 
-/** A whole that fills from its centre. */
-export interface PlotDisc {
-  label: string;
-  area: number;
-  /** From the centre outwards. A ring's `area` includes those inside it, and its text is written if it fits. */
-  rings: readonly { area: number; text?: string }[];
-  /** Written under the disc in place of its label. It colours the rings too. */
-  status?: { text: string; colour: Hue };
-  agent?: number;
-}
-
 /** Who told whom an update. The arrays have an entry for each agent drawn, in the order in which they were told. */
 export interface PlotCrowd {
   agents: number;
@@ -415,17 +404,6 @@ export interface PlotScene extends SceneHeading {
   bracket?: { from: number; to: number; text: string };
   /** A radial tree, which takes the place of axes, lines and points. */
   crowd?: PlotCrowd;
-  /** A row of discs, which takes the place of axes, lines and points. */
-  discs?: readonly PlotDisc[];
-  /** A bar above the discs, cut into equal parts. Each flows to one disc, from the first. */
-  split?: {
-    title: string;
-    parts: number;
-    /** A member without a disc, who stands last and gets any part that is left. */
-    lastRecipient?: string;
-    /** What follows from the split, written under the discs. */
-    conclusion?: { text: string; colour: Hue };
-  };
 }
 
 /** What one replica of a service holds now. */

@@ -10,7 +10,6 @@ import { outcomesPanel } from './outcomes.ts';
 import type { Panel, PanelContext } from './panel.ts';
 import { plotPanel } from './plot.ts';
 import { crowdPanel } from './plotCrowd.ts';
-import { discsPanel } from './plotDiscs.ts';
 import { queueItemsPanel } from './queueItems.ts';
 import { queuesPanel } from './queues.ts';
 import { replicatedLogPanel } from './replicatedLog.ts';
@@ -48,7 +47,7 @@ function scenePanel(context: PanelContext, scene: Scene): Panel {
       return barsPanel(context, scene);
     case 'plot':
       if (scene.crowd) return crowdPanel(context, scene, scene.crowd);
-      return scene.discs ? discsPanel(context, scene, scene.discs) : plotPanel(context, scene);
+      return plotPanel(context, scene);
     case 'services':
       return servicesPanel(context, scene);
     case 'table':
