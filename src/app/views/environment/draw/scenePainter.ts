@@ -123,7 +123,7 @@ export class ScenePainter {
 
   /** Adds a style to the legend, and returns its colours: `colour` for the shape and `secondColour` for its text. */
   private legendItem(style: SceneStyle) {
-    const key = `${style.label} ${style.colour} ${style.pale} ${style.glyph}`;
+    const key = `${style.label} ${style.colour} ${style.pale} ${style.glyph} ${style.isMissing}`;
     let item = this.items.get(key);
     if (!item) {
       const tile = tileLegendItem({ ...style, colour: hueColours[style.colour] }, this.palette);
