@@ -63,9 +63,18 @@ describe('glyphs', () => {
   });
 
   it.each([240, 320, 600])('explains Raft’s logs in words, and in a short legend at %i px', (width) => {
-    const { summary } = show(exampleScenario('raft'), 0.365, [], {}, { width, height: 330 });
+    const scenario = exampleScenario('raft');
+    // The legend keeps every role that it has seen, so the election is played first.
+    const { data, seek } = drive(scenario);
+    const colourScale = new ChannelScale(nodeChannels(data).filter(({ id }) => id === 'role')[0]);
+    const summaries = [0.1, 0.16, 0.18, 0.2, 0.365].map((time) => {
+      seek(time);
+      return show(scenario, time, [], { colourScale }, { width, height: 330 }).summary;
+    });
+    const summary = summaries[4];
+    expect(summary.legend.some(({ label }) => label === 'Candidate')).toBe(width < 600);
     expect(summary.legend.length).toBeLessThanOrEqual(5);
-    expect(summary.legend.map(({ label }) => label)).toContain('Log entry, pale until committed');
+    expect(summary.legend.map(({ label }) => label)).toContain('Log (pale: uncommitted)');
     expect(summary.description).toContain(
       'Latest at Agent 0: 1 × committed entry of term 1, 1 × uncommitted entry of term 1.',
     );

@@ -129,7 +129,7 @@ it('a small network names its types of message in the picture, and a large one u
     splitLegend(show({ ...raft, agents }, 2).summary.legend).shown.map(({ label }) => label);
   expect(labelsOf(5).toSorted()).toEqual([
     'From the leader',
-    'Log entry, pale until committed',
+    'Log (pale: uncommitted)',
     'Message',
     'Time to election timeout',
   ]);

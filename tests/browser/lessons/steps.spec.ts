@@ -106,7 +106,7 @@ test('examples and questions fit a slide', async ({ app, page }) => {
   await app.press('Present');
   const slide = page.locator('.present-frame');
   await expect(slide.getByLabel(/Latest at Agent 0: .*Latest at Agent 4: /)).toBeInViewport({ ratio: 1 });
-  await expect(slide.getByText('Log entry, pale until committed')).toBeInViewport({ ratio: 1 });
+  await expect(slide.getByText('Log (pale: uncommitted)')).toBeInViewport({ ratio: 1 });
   await expect(slide.getByRole('heading', { name: 'Rules' })).toBeVisible();
   for (const { title, link } of sample) {
     await goTo(page, link);

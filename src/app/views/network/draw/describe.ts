@@ -180,7 +180,7 @@ function listLegend(frame: NetworkFrame, inputs: NetworkInputs, byzantine: numbe
   if ((run.seen.drops && !namesMessages(frame)) || frame.losses.length > 0)
     legend.push({ label: 'Dropped', mark: 'cross', colour: palette.series[ORANGE] });
   legend.push(...linkLegend(frame, inputs));
-  return dropTints(makeRoomForStrips(dropEvident(legend, frame, inputs), frame), palette);
+  return dropTints(dropEvident(makeRoomForStrips(legend, frame), frame, inputs), palette);
 }
 
 /** A sentence for each state that some agents are in, such as "Leader: 1 agent." */
