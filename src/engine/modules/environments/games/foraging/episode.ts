@@ -11,7 +11,7 @@ export const EPISODE_LABEL = 'A recent episode';
 /** More routes than this would hide the grid. */
 const MAX_ROUTES = 4;
 
-const LOADED: SceneStyle = { label: 'Agent that loaded food', colour: 'blue' };
+const LOADED: SceneStyle = { label: 'Loaded food', colour: 'blue' };
 const STEP: SceneStyle = { label: 'Step', colour: 'blue' };
 const UNLOADED: SceneStyle = { label: 'Loaded nothing', colour: 'grey' };
 

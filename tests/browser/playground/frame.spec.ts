@@ -1,0 +1,57 @@
+import { expect, test } from './fixture.ts';
+
+for (const link of ['module=environment.foraging', 'example=raft', 'example=plumtree', 'example=crdts'])
+  test(`the legend of ${link} is short and whole, and never resizes the picture`, async ({ playground }) => {
+    await playground.open(`playground?${link}`);
+    const picture = playground.view.locator('canvas').first();
+    const legend = playground.view.getByRole('list', { name: 'Legend' }).first();
+    const heights = new Set<number>();
+    for (const share of [0.02, 0.1, 0.3, 0.5]) {
+      await playground.seek(share);
+      heights.add(await picture.evaluate((canvas) => canvas.clientHeight));
+      expect(await legend.locator('.viz-swatch').count()).toBeLessThanOrEqual(5);
+      await expect(legend.getByRole('button')).toHaveCount(0);
+    }
+    expect([...heights]).toHaveLength(1);
+  });
+
+for (const id of ['raft', 'microservices', 'manufacturing'])
+  test(`Present shows the pictures of ${id}, larger`, { tag: '@all' }, async ({ playground, page }) => {
+    const pictures = page.locator('figure:not(.viz-chart) canvas[role=img]');
+    const describe = () => pictures.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel));
+    const measure = () => pictures.first().evaluate((canvas) => canvas.clientWidth * canvas.clientHeight);
+    await playground.openExample(id);
+    await expect(pictures.last()).toHaveAccessibleName(/\d/);
+    await expect(page.locator('.viz-chart .x-axis').first()).toBeAttached();
+    const [descriptions, area] = [await describe(), await measure()];
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    await playground.button('Present').click();
+    await expect(playground.button('Exit')).toBeVisible();
+    await expect.poll(describe).toEqual(descriptions);
+    expect(await measure()).toBeGreaterThan(1.5 * area);
+  });
+
+test('after a change, the old curve is dimmed until the new one arrives', async ({ playground, page }) => {
+  await playground.openExample('push-sum');
+  const curve = page.locator('.playground-tile[data-outdated]');
+  await expect(curve).toHaveAttribute('data-outdated', 'false');
+  await Promise.all([
+    page.waitForFunction(() => document.querySelector('.playground-tile[data-outdated=true] .x-axis')),
+    playground.type('Packet loss', '1'),
+  ]);
+  await expect(curve).toHaveAttribute('data-outdated', 'false', { timeout: 30_000 });
+});
+
+test('at 1024×768 the finding is below the tabs, and All parameters fits its button', async ({
+  playground,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  await playground.openExample('healthcare');
+  const finding = page.locator('.playground-result');
+  await expect(finding).toHaveText(/\d/);
+  const tabsBottom = await page.getByRole('tablist').evaluate((tabs) => tabs.getBoundingClientRect().bottom);
+  expect((await finding.boundingBox())?.y).toBeGreaterThanOrEqual(tabsBottom);
+  const button = playground.button('All parameters');
+  expect(await button.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+});
