@@ -107,7 +107,7 @@ export const gossipExamples: Example[] = defineExamples([
       controls: ['agents', 'protocol.fanout', 'network.meanSeconds', 'network.loss'],
       layout: 'distance',
       pace: 5,
-      duration: 30,
+      duration: 40,
     },
   },
   {
