@@ -1,6 +1,6 @@
 import { type ReactNode, use } from 'react';
 import { chartMetric, countedNoun } from './store/curves.ts';
-import { exampleOf } from './store/presentation.ts';
+import { exampleOf, mainFigureOf } from './store/presentation.ts';
 import type { Span } from '../session/trailingWindow.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
 import { formatQuantity, formatReading } from '../common/format.ts';
@@ -11,14 +11,6 @@ import { useSnapshot } from './result/useSnapshot.ts';
 interface LiveNumberProps {
   /** 0 is the current run. */
   run: number;
-}
-
-/** The metric that the example names for its large number. Undefined once the user has changed the charts. */
-function useMainFigure(): string | undefined {
-  const document = usePlayground('document');
-  const example = exampleOf(document);
-  const hasOriginalCharts = String(document.view.charts) === String(example?.document.view.charts);
-  return hasOriginalCharts ? example?.mainFigure : undefined;
 }
 
 /** The period that a figure covers, in the unit of the charts' x-axis. That is time, or a counter such as episodes. */
@@ -38,7 +30,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
   const { minSamples } = use(ChartOverridesContext);
-  const mainFigure = useMainFigure();
+  const mainFigure = mainFigureOf(usePlayground('document'));
   const charts = useCharts();
   const candidates = mainFigure === undefined ? charts : [mainFigure, ...charts];
   const metric = candidates.flatMap((chart) => chartMetric(metrics, chart) ?? []).at(0);

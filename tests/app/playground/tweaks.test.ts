@@ -46,6 +46,11 @@ describe('after a tweak', () => {
     );
   });
 
+  it('the sentence about renamed runs states their large figure', () => {
+    const snapshot = snapshotAt(tweaked('sir-epidemic', 'protocol.recoverySeconds', 1.2), 40);
+    expect(stateResult(catalog, snapshot)).toMatch(/^Peak prevalence: [1-9]/);
+  });
+
   it('a total under a new name says that it includes the time before the change', () => {
     const state = (path: string, value: Value): string | null =>
       stateResult(catalog, snapshotAt(changedLive('sir-epidemic', path, value, 13), 25));

@@ -249,6 +249,13 @@ export function chartsOf(catalog: Catalog, { scenario, view }: PlaygroundDocumen
   return charts.length > 0 ? charts : defaultCharts(catalog, scenario);
 }
 
+/** The metric that the example names for its large number. Undefined once the user has changed the charts. */
+export function mainFigureOf(document: PlaygroundDocument): string | undefined {
+  const example = exampleOf(document);
+  const hasOriginalCharts = String(document.view.charts) === String(example?.document.view.charts);
+  return hasOriginalCharts ? example?.mainFigure : undefined;
+}
+
 const DEFAULT_STEPS_PER_SECOND = 40;
 
 /** Simulated seconds per second at which learning is visible, or undefined where the engine's own pace suits. */

@@ -24,7 +24,7 @@ import { changeTimes, countedNoun } from '../../store/curves.ts';
 import { settingsOf } from '../../store/givenLabels.ts';
 import { runLabels } from '../../store/runLabels.ts';
 import type { Catalog } from '../../store/parameters.ts';
-import { chartsOf, exampleOf, findExampleRuns } from '../../store/presentation.ts';
+import { chartsOf, exampleOf, findExampleRuns, mainFigureOf } from '../../store/presentation.ts';
 import type { Figure } from './figure.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -212,6 +212,7 @@ export function stateResult(
   const leading = chartsOf(catalog, document)
     .flatMap((chart) => snapshot.describe(0, chart) ?? [])
     .at(0);
+  const mainFigure = runs.length > 1 ? snapshot.describe(0, mainFigureOf(document) ?? '') : undefined;
   // A counter, such as episodes, names the moment of a single run only, as several runs reach different counts.
   const counter = runs.length === 1 ? snapshot.describe(0, document.view.xAxis ?? '') : undefined;
   // From the most specific wording to the most general. The first whose figures all have values is used.
@@ -219,6 +220,7 @@ export function stateResult(
     preferred,
     findExampleStatement(catalog, document),
     findEnvironmentStatement(snapshot),
+    mainFigure && createGenericStatement(mainFigure),
     leading && createGenericStatement(leading, counter),
   ];
   for (const statement of statements) {
