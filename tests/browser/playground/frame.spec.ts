@@ -55,3 +55,19 @@ test('at 1024×768 the finding is below the tabs, and All parameters fits its bu
   const button = playground.button('All parameters');
   expect(await button.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 });
+
+test('an embed in a column of text has its controls in one row, and its legend above the chart', async ({
+  playground,
+  page,
+  lab,
+}) => {
+  await page.setViewportSize({ width: 700, height: 640 });
+  await page.goto(`${lab.address}?embed#playground?example=shared-learning`);
+  await expect(page.getByRole('figure', { name: / against / })).toBeVisible();
+  const bottomOf = (element: Element): number => Math.floor(element.getBoundingClientRect().bottom);
+  const legendBottom = await page.locator('.playground-legend').evaluate(bottomOf);
+  expect((await page.locator('.playground-curve').boundingBox())?.y).toBeGreaterThanOrEqual(legendBottom);
+  const sliderBottom = await page.getByRole('slider', { name: 'Agents' }).evaluate(bottomOf);
+  expect((await playground.button('All parameters').boundingBox())?.y).toBeLessThan(sliderBottom);
+  expect(await lab.overflow()).toBe(0);
+});
