@@ -139,7 +139,7 @@ export const robustnessExamples: Example[] = defineExamples([
       controls: ['agents', 'topology.links', 'remedies.0.noticeSeconds'],
       colour: 'component',
       size: 'degree',
-      pace: 0.9,
+      pace: 1.2,
       duration: 20,
       start: 2,
     },
