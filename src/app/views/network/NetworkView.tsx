@@ -1,7 +1,6 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../drawing/draw/surface.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
-import { describeFailure } from '../failure/sentences.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useAsync } from '../../common/useAsync.ts';
@@ -110,6 +109,9 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
   });
 
   const { value: attachGestures } = useAsync('gestures', loadGestures);
+  const { value: sentences } = useAsync(failure ? 'failure' : '', async () =>
+    failure ? import('../failure/sentences.ts') : undefined,
+  );
   useEffect(() => setCanvasElement(canvas.current), []);
   useEffect(() => {
     if (!canvas.current || !attachGestures) return;
@@ -201,7 +203,7 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
       <PlotCanvas
         ref={canvas}
         size={size}
-        description={failure ? describeFailure(data, failure) : summary.description}
+        description={failure && sentences ? sentences.describeFailure(data, failure) : summary.description}
         keyboardHelp={isEditing ? EDITING_KEYS : VIEWING_KEYS}
         clickable={hover !== null}
         onHover={onHover}
