@@ -158,6 +158,12 @@ describe('Figure 8', () => {
     expect([0.8, 1.1, 1.2, 1.6].map((time) => readTexts(pictureAt(time, 0)).length)).toEqual([1, 2, 2, 3]);
   });
 
+  it('does not call the entry kept after one refusal, while the rival can still win', () => {
+    const [scene] = look('raft-figure-8', 1.6, 1, {}, crash(0.88, 2)).ofKind('plot');
+    expect(listAgents(scene, /having a newer entry/)).toEqual([1]);
+    expect(readTexts(scene)[2]).toBe('3. The entry is on 3 of 5');
+  });
+
   it('does not call a wiped entry overwritten', () => {
     const { world } = look('raft-figure-8', 1.6, 1, {}, crash(1.5, 1));
     world.restart(1, true);

@@ -299,7 +299,11 @@ function drawAfter(state: State, { alive }: Host, conflict: Conflict): Frame[] {
     ],
   };
   if (isReplaced && !isOnMajority) return [{ ...frame, heading: 'Overwritten', colour: RIVAL.colour }];
-  return [isOnMajority && !hasWon ? { ...frame, heading: 'Kept', colour: MAJORITY.colour } : frame];
+  // The rival can still win until a majority has a newer last term.
+  const rivalTerm = conflict.terms[conflict.rival];
+  const protectedCopies = terms.filter((now, agent) => now === term && lastTerms[agent] > rivalTerm).length;
+  const isKept = !hasWon && 2 * protectedCopies > terms.length;
+  return [isKept ? { ...frame, heading: 'Kept', colour: MAJORITY.colour } : frame];
 }
 
 /** The leader's crash freezes the first frame. The others follow, until the logs have grown past the conflict. */
