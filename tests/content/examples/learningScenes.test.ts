@@ -139,10 +139,24 @@ it('sends most pairs along the risky road only where its signpost beats the safe
   ]);
 });
 
+it.each([
+  // The best additive fit to the payoffs 0, 1, 1 and 8, and the mean of 1 and 8.
+  ['VDN', 1, 6.5],
+  ['IQL', 2, 4.5],
+])('says that all pairs of %s settle, since they undervalue the risky game', (_, run, expected) => {
+  const { points } = findPlot(watch('value-factorization', run)(350), 'Choice of game');
+  const sign = points.find(({ text }) => text?.startsWith('expects'));
+  expect(Number(sign?.text?.replace('expects', ''))).toBeCloseTo(expected, 0);
+  expect(points.filter(({ agent }) => agent !== undefined).map(({ note }) => note)).toEqual(
+    Array.from({ length: 16 }, () => 'its pair settles for 7'),
+  );
+});
+
 it('draws as many agents on the best move as the metric counts', () => {
   const { points } = findPlot(watch('value-factorization', 0)(260), 'Choice of game');
   const { length } = points.filter(({ agent, style }) => agent !== undefined && style.colour === 'blue');
   expect(length).toBeGreaterThan(0);
+  expect(points.filter(({ note }) => note === 'its pair plays for 8')).toHaveLength(length);
   expect((100 * length) / 16).toBe(
     experiment(findExample('value-factorization'))('environment.optimalPairs', { at: 260 }),
   );
@@ -188,6 +202,17 @@ describe('the pull of the poison', () => {
     expect(Math.max(...median.map(Math.abs))).toBeLessThan(0.1);
     expect(scenes.map(countTautRopes)).toEqual([0, 3]);
     expect(scenes.map((scene) => listLabels(scene)[0])).toEqual(['Model', 'Model dragged off']);
+  });
+
+  it('starts from the initial model, and has no honest lane, if every update is poisoned', () => {
+    const scene = read(0, {
+      agents: 8,
+      faults: [{ id: 'byzantine', liars: 7, who: 'last', behaviour: 'lying' }],
+    });
+    expect(listLabels(scene)).toEqual(['Model dragged off', '7 poisoned at 10']);
+    expect(scene.lines.filter(({ look }) => look === 'area').map(({ style }) => style.colour)).toEqual([
+      'wrong',
+    ]);
   });
 
   it('drags the median too if the poison has the majority', () => {

@@ -93,6 +93,7 @@ const drawPrize = ({ game, text, note, isBest, x, width, height }: PlacedPrize):
 function drawPairs(prize: PlacedPrize, allPairs: number): PlotPoint[] {
   const side = Math.max(2, Math.ceil(Math.sqrt(allPairs)));
   const [width, height] = [prize.width / side, PAIRS_HEIGHT / side];
+  const payoff = isCertain(prize.game) ? format(bestOf(prize.game)) : prize.text;
   return prize.pairs.flatMap((first, place) => {
     const row = Math.floor(place / side);
     const pairsInRow = Math.min(side, prize.pairs.length - row * side);
@@ -100,6 +101,7 @@ function drawPairs(prize: PlacedPrize, allPairs: number): PlotPoint[] {
     return [-1, 1].map(
       (direction, player): PlotPoint => ({
         name: `Agent ${first + player}`,
+        note: `its pair ${prize.isBest ? 'plays' : 'settles'} for ${payoff}`,
         agent: first + player,
         at: [centre + 0.17 * direction * width, PRIZE_Y + prize.height + (row + 0.5) * height],
         size: 'node',

@@ -60,12 +60,14 @@ export function recordPoisoning(
   host: Host,
   attack: number,
   updates: readonly ReceivedUpdate[],
+  modelBefore: Float64Array,
 ): void {
   const hasPoison = ({ from, update }: ReceivedUpdate): boolean => isPoisoned(host, attack, from, update);
   state.poisonedRounds.push({
     round: state.rounds + 1,
     honest: summarize(updates.filter((update) => !hasPoison(update))),
     poisoned: summarize(updates.filter(hasPoison)),
+    globalBefore: average(modelBefore),
     global: average(agentModel(state, SERVER)),
   });
   if (state.poisonedRounds.length > MAX_ROUNDS_KEPT) dropDensest(state.poisonedRounds);
@@ -168,10 +170,10 @@ function drawPull(
   rounds: readonly PoisonedRound[],
   attack: number,
 ): Pick<PlotScene, 'lines' | 'points' | 'landmarks'> {
-  const [{ honest, global: firstGlobal }, latest] = [rounds[0], rounds[rounds.length - 1]];
+  const [{ honest, globalBefore }, latest] = [rounds[0], rounds[rounds.length - 1]];
   const { poisoned, global } = latest;
   // The mean weight of an empty group is NaN.
-  const start = Number.isFinite(honest.weight) ? honest.weight : firstGlobal;
+  const start = Number.isFinite(honest.weight) ? honest.weight : globalBefore;
   const poison = Number.isFinite(poisoned.weight) ? poisoned.weight : attack;
   const weights = [start, poison, ...rounds.map((round) => round.global)];
   const least = Math.min(...weights);
@@ -184,7 +186,7 @@ function drawPull(
   const isDragged = isApart && Math.abs(x - startX) > DRAGGED;
   const isTaut = isPulling(latest);
   const lines: PlotLine[] = [
-    drawLane(startX, HONEST),
+    ...(honest.count > 0 ? [drawLane(startX, HONEST)] : []),
     drawLane(poisonX, POISONED),
     {
       positions: [

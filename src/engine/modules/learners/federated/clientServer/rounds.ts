@@ -55,9 +55,9 @@ function updateGlobalModel(
   const updates = state.received.sort((a, b) => a.from - b.from);
   state.updateSpread = measureSpread(updates);
   // For the scenes only.
-  const [firstWeightBefore] = agentModel(state, SERVER);
+  const modelBefore = host.log && agentModel(state, SERVER).slice();
   aggregate(state, host, values, updates);
-  if (host.log) recordRound(state, host, values, updates, firstWeightBefore);
+  if (modelBefore) recordRound(state, host, values, updates, modelBefore);
   host.log?.followed(SERVER, RULES.aggregate);
   algorithm.afterAggregation?.(updates);
   state.rounds += 1;

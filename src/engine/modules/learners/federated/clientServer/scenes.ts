@@ -40,15 +40,15 @@ export function recordRound(
   host: Host,
   { attack }: ClientValues,
   updates: readonly ReceivedUpdate[],
-  firstWeightBefore: number,
+  modelBefore: Float64Array,
 ): void {
   const { trace, rounds } = state;
   const to = [rounds + 1, agentModel(state, SERVER)[0]] as const;
   for (const { from: agent, update } of updates)
     traceMove(trace, host, { kind: 'merge', agent, from: [rounds + MID_ROUND, update.model[0]], to });
-  traceMove(trace, host, { kind: 'global', agent: SERVER, from: [rounds, firstWeightBefore], to });
+  traceMove(trace, host, { kind: 'global', agent: SERVER, from: [rounds, modelBefore[0]], to });
   for (const { from: agent } of updates) state.roundsTrained[agent] += 1;
-  if (hasAttackers(host)) recordPoisoning(state, host, attack, updates);
+  if (hasAttackers(host)) recordPoisoning(state, host, attack, updates, modelBefore);
 }
 
 export function listScenes(state: ClientServerState, host: Host, values: ClientValues): Scene[] {

@@ -44,7 +44,8 @@ export interface PoisonedRound {
   round: number;
   honest: UpdateGroup;
   poisoned: UpdateGroup;
-  /** The mean weight of the global model after the round. */
+  /** The mean weight of the global model before and after the round. */
+  globalBefore: number;
   global: number;
 }
 
