@@ -105,6 +105,18 @@ describe('industry scenes', () => {
     }
   });
 
+  it('says that nobody passes in order of arrival when a crash puts a patient back in line', () => {
+    const queues = range(8).map(
+      (agent) =>
+        open('healthcare', 1, [{ time: 116_000, do: 'crash', agent }]).sceneAt('queues', 116_001).queues[0],
+    );
+    const requeued = queues.filter(({ serving = [], items = [] }) =>
+      serving.some((patient) => patient?.style?.label === 'Emergent or above' && patient.id > items[0].id),
+    );
+    expect(requeued.length).toBeGreaterThan(0);
+    for (const { overtaking } of requeued) expect(overtaking).toBeUndefined();
+  });
+
   it('draws every waiting patient', () => {
     const { data, sceneAt } = open('healthcare');
     const items = sceneAt('queues', 30_000).queues.flatMap(({ items = [] }) => items);

@@ -102,6 +102,8 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
   // The latest emergent case takes the first desk, so that the arc to it crosses no other.
   const recencyOf = (patient?: Patient): number => (isEmergent(patient) ? patient.id : -1);
   serving.sort((a, b) => recencyOf(b) - recencyOf(a));
+  // In order of arrival, an earlier patient waits only if a crash has interrupted the treatment.
+  const canOvertake = !state.usesArchitecture && values.order !== 'first';
   return {
     kind: 'queues',
     label: 'Waiting room',
@@ -117,7 +119,7 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
         length: waiting.length,
         items: keepLargest(inOrder.map(toItem)),
         servers: host.n,
-        overtaking: state.usesArchitecture ? undefined : findOvertaking([...serving, ...inOrder]),
+        overtaking: canOvertake ? findOvertaking([...serving, ...inOrder]) : undefined,
         serving: serving.map((patient) => (patient ? toItem(patient, 0) : null)),
       },
     ],
