@@ -36,9 +36,12 @@ function describeBalance(gain: number, cost: number): string {
   return gain > cost ? 'pays off' : 'does not pay off';
 }
 
-function labelPay(incentive: Incentive, shares: number): string {
-  if (incentive === 'wage' || incentive === 'shapley') return 'Extra pay';
-  return shares > 1 ? `Keeps 1/${shares}` : 'Keeps all';
+function describeGain(incentive: Incentive, { n, traits }: Host): { label: string; shares: number } {
+  // A partly selfish worker also values the team's result, so its gain is no share of the pay.
+  if (traits.selfishness.some((weight) => weight > 0 && weight < 1)) return { label: 'Gain', shares: 1 };
+  if (incentive === 'wage' || incentive === 'shapley') return { label: 'Extra pay', shares: 1 };
+  const shares = incentive === 'team' ? n : 1;
+  return { label: shares > 1 ? `Keeps 1/${shares}` : 'Keeps all', shares };
 }
 
 const drawBlock = (
@@ -71,10 +74,10 @@ function drawLostShares(count: number, x: number, bottom: number, height: number
 }
 
 /** A balance with what hard work pays a worker on the left, under the others' equal shares, and its cost on the right. */
-function drawBalance({ bars }: BarsScene, incentive: Incentive, teamSize: number): Marks {
+function drawBalance({ bars }: BarsScene, incentive: Incentive, host: Host): Marks {
   // An estimate that is missing or negative weighs nothing.
   const [gain, cost] = bars.map(({ value }) => (value > 0 ? value : 0));
-  const shares = incentive === 'team' ? teamSize : 1;
+  const { label, shares } = describeGain(incentive, host);
   // The beam reaches its stop when one load is twice the other.
   const drop = BEAM.tilt * Math.max(-1, Math.min(1, (2 * (gain - cost)) / (Math.max(gain, cost) || 1)));
   const ends = [
@@ -116,7 +119,7 @@ function drawBalance({ bars }: BarsScene, incentive: Incentive, teamSize: number
     lines,
     points,
     landmarks: [
-      { ...payLabel, at: [labelX, leftY + kept / 2], text: labelPay(incentive, shares) },
+      { ...payLabel, at: [labelX, leftY + kept / 2], text: label },
       ...(lost > MIN_LABELLED_LOAD
         ? [{ ...payLabel, at: [labelX, leftY + kept + 0.6 * lost], text: 'To others' } as const]
         : []),
@@ -137,7 +140,8 @@ function drawWorkers(
     const share = traits.selfishness[agent] === 0 ? 1 : effort.recent[agent];
     const disc = {
       name: nameAgent(agent),
-      note: `${Math.round(100 * share)}% effort`,
+      // Even the lowest level of effort is above 0.
+      note: share > 0 ? `${Math.round(100 * share)}% effort` : 'no task finished yet',
       agent,
       at: [ROW.left + (place + 0.5) * pitch, ROW.y],
       size: 'node',
@@ -181,7 +185,7 @@ export function effortScenes(
   if (!host.traits.selfishness.some((weight) => weight > 0)) return [];
   const workers = Array.from({ length: host.n - firstWorker }, (_, i) => firstWorker + i);
   const payoff = payoffBars(effort, workers);
-  const { lines, points, landmarks } = drawBalance(payoff, incentive, host.n);
+  const { lines, points, landmarks } = drawBalance(payoff, incentive, host);
   const balance: PlotScene = {
     kind: 'plot',
     label: 'Each worker’s effort',
