@@ -100,7 +100,7 @@ export const services: BuiltInLesson = {
             'Long queues cause timeouts, timeouts cause retries, and retries keep the queues long. This retry storm outlives its trigger. With “No retries”, the same system recovers.',
         },
         notes:
-          'Draw the feedback loop on the board and ask where it can be cut. That prepares the challenge.',
+          'Point at the loop of retries in the picture, and ask where it can be cut. That prepares the challenge.',
       },
       {
         title: 'Survive the spike',
@@ -109,7 +109,7 @@ export const services: BuiltInLesson = {
           pinned: {},
           views,
           controls: ['architecture.retries', 'architecture.retryBudget', 'architecture.capacity'],
-          view: { start: 12, pace: 3, charts: ['environment.availability'], window: 0 },
+          view: { panel: 'Queues', start: 12, pace: 3, charts: ['environment.availability'], window: 0 },
         }),
         challenge: {
           seconds: 60,
