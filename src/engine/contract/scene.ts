@@ -342,8 +342,8 @@ export interface PlotPoint {
   size?: 'small' | 'large' | 'node' | 'tile';
   /** The width and height available to a node or a tile, in the units of the axes. */
   room?: PlotPosition;
-  /** Marks the point as crashed, deleted or blocked. Only a `strike` leaves its text legible. */
-  icon?: 'cross' | 'strike' | 'lock';
+  /** Marks the point as crashed or blocked. */
+  icon?: 'cross' | 'lock';
   /** Draws a ring around a point that is not a tile. */
   ring?: SceneStyle;
   /** The ends of a vertical interval, which the scene's `intervalLabel` explains. */

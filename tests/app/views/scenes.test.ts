@@ -342,6 +342,6 @@ it('a plot adds a head to an arrow, even one without length, and an icon to a po
   const [start, end] = plot.lines[0].positions;
   for (const tip of [start, end])
     expect(countAdded({ lines: [{ positions: [start, tip], style: RIGHT, isArrow: true }] })).toBe(1);
-  for (const icon of ['cross', 'strike', 'lock'] as const)
+  for (const icon of ['cross', 'lock'] as const)
     expect(countAdded({ points: [{ ...plot.points[0], icon }] })).toBeGreaterThan(0);
 });

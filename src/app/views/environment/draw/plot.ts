@@ -277,13 +277,6 @@ function drawIcon(surface: Surface, palette: Palette, icon: PlotPoint['icon'], b
   const stroke = resolveColour(palette, hueColours.wrong);
   if (icon === 'cross') {
     surface.path({ stroke, width: 1.5 * width }, (path) => cross(path, x, y, 0.85 * radius));
-  } else if (icon === 'strike') {
-    // A cross without its middle, where the text is.
-    surface.path({ stroke, width }, (path) => {
-      for (const dx of [-radius, radius])
-        for (const dy of [-radius, radius])
-          segment(path, x + 0.35 * dx, y + 0.35 * dy, x + 0.95 * dx, y + 0.95 * dy);
-    });
   } else if (icon === 'lock') {
     const body = { x: x - 0.45 * radius, y: y - 0.15 * radius, width: 0.9 * radius, height: 0.65 * radius };
     surface.path({ stroke: palette.paper, width }, (path) =>
