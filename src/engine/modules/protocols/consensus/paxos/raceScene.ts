@@ -29,8 +29,8 @@ const FILL = 0.86;
 const AGENT: SceneStyle = { label: '', colour: 'grey' };
 const LANE: SceneStyle = { ...AGENT, pale: true };
 const PROPOSER: SceneStyle = { label: 'Proposer', colour: 'ink' };
-const MESSAGE: SceneStyle = { label: 'Ballot and reply', colour: 'pink' };
-const OTHER_MESSAGE: SceneStyle = { label: '', colour: 'pink', pale: true };
+const MESSAGE: SceneStyle = { label: 'Message making a majority', colour: 'pink' };
+const OTHER_MESSAGE: SceneStyle = { label: 'Message', colour: 'pink', pale: true };
 const EXPIRED: SceneStyle = { label: 'Timed out', colour: 'wrong', glyph: '×' };
 const COMMITTED: SceneStyle = { label: 'Committed command', colour: 'blue', glyph: '✓' };
 

@@ -22,13 +22,13 @@ const CURVE_STEPS = 16;
 
 const CRASHED: SceneStyle = { label: '', colour: 'wrong' };
 const UNAWARE: SceneStyle = { label: 'Unaware', colour: 'grey' };
-const NOTICED: SceneStyle = { label: 'Noticed by itself', colour: 'ink', glyph: '!' };
+const NOTICED: SceneStyle = { label: 'Its own ping failed', colour: 'ink', glyph: '!' };
 const INFORMED: SceneStyle = { label: 'Told; further out is later', colour: 'blue' };
 const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong', pale: true };
-const SILENCE: SceneStyle = { label: 'Failed ping', colour: 'wrong' };
+const SILENCE: SceneStyle = { label: '', colour: 'wrong' };
 const UNNOTICED: SceneStyle = { label: '', colour: 'grey' };
 const SPREADING: SceneStyle = { label: '', colour: 'paleBlue' };
-const TOLD: SceneStyle = { label: '', colour: 'pink' };
+const TOLD: SceneStyle = { label: 'Message', colour: 'pink' };
 
 /** A text at a position in the picture. */
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
