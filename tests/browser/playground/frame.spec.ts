@@ -15,6 +15,15 @@ for (const link of ['module=environment.foraging', 'example=raft', 'example=plum
     expect([...heights]).toHaveLength(1);
   });
 
+test('Plumtree’s legend has at most five entries in a small embed', async ({ page, lab }) => {
+  await page.setViewportSize({ width: 640, height: 480 });
+  await page.goto(`${lab.address}?embed#playground?example=plumtree`);
+  const legend = page.locator('.playground-legend');
+  await expect(legend).toContainText('Duplicates');
+  expect(await legend.locator('.viz-swatch').count()).toBeLessThanOrEqual(5);
+  await expect(legend.getByRole('button')).toHaveCount(0);
+});
+
 for (const id of ['raft', 'microservices', 'manufacturing'])
   test(`Present shows the pictures of ${id}, larger`, { tag: '@all' }, async ({ playground, page }) => {
     const pictures = page.locator('figure:not(.viz-chart) canvas[role=img]');

@@ -176,7 +176,9 @@ function listLegend(frame: NetworkFrame, inputs: NetworkInputs, byzantine: numbe
     legend.push({ label: 'Crashed', mark: 'crashed', colour: palette.soft });
   if (byzantine > 0 && !hasByzantineCategory(colours))
     legend.push({ label: 'Byzantine', mark: 'symbol', symbol: 'triangle', colour: palette.series[ORANGE] });
-  legend.push(...messageLegend(frame, legend));
+  // A number that colours the nodes fills the legend that compared runs share, and leaves no room for messages.
+  if (!inputs.peers || !findGlyph(frame.glyphs, 'number')?.colour)
+    legend.push(...messageLegend(frame, legend));
   if ((run.seen.drops && !namesMessages(frame)) || frame.losses.length > 0)
     legend.push({ label: 'Dropped', mark: 'cross', colour: palette.series[ORANGE] });
   legend.push(...linkLegend(frame, inputs));

@@ -5,7 +5,7 @@ import type { Host } from '../../../contract/host.ts';
 import type { CopyCounts } from './copyCounts.ts';
 import { newestSlot } from './seenSet.ts';
 
-export const USED_LINK_LABEL = 'Link that carries updates';
+export const USED_LINK_LABEL = 'Link in use';
 
 /** Copies are worth showing only if an update can reach an agent along more than one path. */
 function mayHaveDuplicates({ copies }: { copies: CopyCounts }, { graph, n }: Host): boolean {
@@ -24,7 +24,7 @@ export const usedLinksGlyph: Glyph<{ copies: CopyCounts }> = {
 
 export const copiesGlyph: Glyph<{ copies: CopyCounts }> = {
   kind: 'number',
-  label: 'Duplicates received',
+  label: 'Duplicates',
   colour: 'paleWrong',
   applies: mayHaveDuplicates,
   read({ copies }, host, _values, agent) {
