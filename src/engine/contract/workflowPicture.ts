@@ -36,6 +36,8 @@ export interface PicturedNode {
   name: string;
   /** Of its latest visit. */
   copies: readonly PicturedCopy[];
+  /** The mean time until its first, second, … copy finishes. If given, `copies` are in finishing order too. */
+  meanSeconds?: readonly number[];
   visits: number;
   isCritical: boolean;
   /** It stands for no work. */

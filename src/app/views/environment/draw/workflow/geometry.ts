@@ -24,6 +24,8 @@ const MIN_BOX_HEIGHT = 18;
 /** The gap between layers, as a share of a box. */
 const GAP_SHARE = 0.36;
 const TERMINAL_SIZE = 12;
+/** Enough for a straight arrow between a terminal and a node. */
+const SHORT_GAP = 22;
 const WAYPOINT_SIZE = 10;
 const SLOT_GAP = 8;
 const LOOP_LANE = 20;
@@ -88,22 +90,39 @@ interface Spacing {
   /** The width of a layer of nodes, and the distance between two layers. */
   thickness: number;
   gap: number;
+  /** The distance from the start to the first layer, and from the last to the end. */
+  endGap: number;
   laneHeight: number;
   /** The height that the lanes leave for the boxes. */
   room: number;
 }
 
-function measureSpacing({ layers, routes }: Layering, rect: Rect, maxThickness: number): Spacing {
+function measureSpacing(
+  { nodes, edges }: WorkflowScene,
+  { layers, routes }: Layering,
+  rect: Rect,
+  maxThickness: number,
+): Spacing {
   const loopCount = routes.filter((route) => route === null).length;
   const laneHeight = Math.min(LOOP_LANE, (MAX_LOOPS_SHARE * rect.height) / Math.max(1, loopCount));
   const nodeLayers = layers.length - 2;
   const thickness = Math.min(thicknessOf(nodeLayers, rect.width), maxThickness);
   const gap = (rect.width - 2 * TERMINAL_SIZE - nodeLayers * thickness) / (nodeLayers + 1);
-  return { thickness, gap, laneHeight, room: rect.height - laneHeight * loopCount };
+  const isParallel = (vertex: number): boolean => nodes[vertex - 1]?.copies.length > 1;
+  const hasPlainEnds = [layers[1], layers[nodeLayers]].every(
+    (layer) => layer.length === 1 && !isParallel(layer[0]),
+  );
+  const canShorten = hasPlainEnds && layers.flat().some(isParallel) && edges.every(({ label }) => !label);
+  const endGap = canShorten ? Math.min(gap, SHORT_GAP) : gap;
+  return { thickness, gap, endGap, laneHeight, room: rect.height - laneHeight * loopCount };
 }
 
 /** The width of each layer of nodes. Parallel copies get what single calls can spare, because their lengths are compared. */
-function shareWidth({ nodes }: WorkflowScene, { layers }: Layering, thickness: number): number[] {
+function shareWidth(
+  { nodes }: WorkflowScene,
+  { layers }: Layering,
+  { thickness, gap, endGap }: Spacing,
+): number[] {
   const members = layers.slice(1, -1).map((layer) => layer.flatMap((vertex) => nodes[vertex - 1] ?? []));
   const isParallel = members.map((layer) => layer.some(({ copies }) => copies.length > 1));
   const parallelCount = isParallel.filter(Boolean).length;
@@ -113,7 +132,8 @@ function shareWidth({ nodes }: WorkflowScene, { layers }: Layering, thickness: n
       parallelCount > 0 && !isParallel[i] && layer.every(({ name }) => fitName(name, narrow, 1));
     return canShrink ? thickness - narrow : 0;
   });
-  return spare.map((given, i) => thickness + (isParallel[i] ? sum(spare) / parallelCount : -given));
+  const freed = sum(spare) + 2 * (gap - endGap);
+  return spare.map((given, i) => thickness + (isParallel[i] ? freed / parallelCount : -given));
 }
 
 /** A box for each vertex. Each layer is a column, centred vertically. `nodeHeights` are the heights that the nodes want. */
@@ -122,9 +142,10 @@ function placeBoxes(
   nodeHeights: readonly number[],
   layerWidths: readonly number[],
   rect: Rect,
-  { gap, room }: Spacing,
+  { gap, endGap, room }: Spacing,
 ): Rect[] {
   const widths = [TERMINAL_SIZE, ...layerWidths, TERMINAL_SIZE];
+  const gaps = [endGap, ...layerWidths.slice(1).map(() => gap), endGap];
   const boxes: Rect[] = [];
   for (const [depth, layer] of layers.entries()) {
     const isTerminal = depth === 0 || depth === layers.length - 1;
@@ -135,7 +156,7 @@ function placeBoxes(
     const heights = shareFairly(wanted, room - leastGap * layer.length);
     const spare = room - sum(heights);
     const boxGap = Math.min(spare / layer.length, 5 * SLOT_GAP);
-    const x = rect.x + sum(widths.slice(0, depth)) + depth * gap;
+    const x = rect.x + sum(widths.slice(0, depth)) + sum(gaps.slice(0, depth));
     let y = rect.y + (spare - boxGap * (layer.length - 1)) / 2;
     for (const [i, vertex] of layer.entries()) {
       boxes[vertex] = { x, y, width: widths[depth], height: heights[i] };
@@ -177,14 +198,8 @@ function arrange(
   maxThickness: number,
   nodeHeights: readonly number[],
 ) {
-  const spacing = measureSpacing(layering, rect, maxThickness);
-  const boxes = placeBoxes(
-    layering.layers,
-    nodeHeights,
-    shareWidth(scene, layering, spacing.thickness),
-    rect,
-    spacing,
-  );
+  const spacing = measureSpacing(scene, layering, rect, maxThickness);
+  const boxes = placeBoxes(layering.layers, nodeHeights, shareWidth(scene, layering, spacing), rect, spacing);
   const lines: Point[][] = [];
   let nextLane = 0;
   for (const [index, route] of layering.routes.entries()) {

@@ -13,9 +13,9 @@ import {
 import { formatQuantity } from '../../../../common/format.ts';
 import { writeWithin } from '../../../drawing/draw/labels.ts';
 import type { Palette } from '../../../drawing/draw/palette.ts';
-import { roundedRect } from '../../../drawing/draw/shapes.ts';
+import { roundedRect, segment } from '../../../drawing/draw/shapes.ts';
 import { clamp, overlaps, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
-import type { ScenePainter } from '../scenePainter.ts';
+import { drawFittedText, type ScenePainter } from '../scenePainter.ts';
 import { BOX_PADDING, HEADER_HEIGHT, NOTE_HEIGHT } from './geometry.ts';
 import { fitName, NAME_MARGIN } from './names.ts';
 
@@ -35,6 +35,8 @@ const LANE_BAR_SHARE = 0.58;
 const LANE_RADIUS_SHARE = 0.44;
 /** A box that is at most this much wider than high can be drawn as a disc. */
 const MAX_DISC_ASPECT = 1.15;
+/** The most that the label under the mean times takes. */
+const BARRIER_LABEL_HEIGHT = 28;
 const WAITING: readonly CopyState[] = ['queued', 'rejected', 'retryWait'];
 
 /** Fills a rectangle with equal cells, column by column. */
@@ -107,6 +109,47 @@ function drawCopies(
     const text = time && showsWaits ? `slowest: ${time}` : time;
     painter.drawTile(slice(waitShare, end - waitShare), styleOf(copy), text);
   }
+  return cells;
+}
+
+/** A disc for each copy of the current run, beside the mean time of its rank and the wait that follows. Returns the cells. */
+function drawMeanTimes(
+  surface: Surface,
+  palette: Palette,
+  painter: ScenePainter,
+  { copies }: PicturedNode,
+  means: readonly number[],
+  rect: Rect,
+): Rect[] {
+  const labelHeight = Math.min(BARRIER_LABEL_HEIGHT, 0.12 * rect.height);
+  const height = rect.height - labelHeight;
+  const cells = stack(copies.length, { ...rect, height });
+  const slowest = means[means.length - 1];
+  for (const [rank, cell] of cells.entries()) {
+    const size = Math.min(cell.height, cell.width / 7);
+    const middle = cell.y + cell.height / 2;
+    const radius = LANE_RADIUS_SHARE * size;
+    painter.drawDisc({ x: cell.x + radius, y: middle }, radius, styleOf(copies[rank]));
+    const track = { x: cell.x + size, y: middle - size / 2, width: cell.width - size, height: size };
+    const width = (track.width * means[rank]) / slowest;
+    if (rank === cells.length - 1) {
+      painter.drawTile(track, { label: '', colour: 'ink' }, `slowest: ${formatSeconds(slowest)}`);
+      continue;
+    }
+    const wait = { ...track, x: track.x + width, width: track.width - width };
+    painter.drawTile(wait, copyStyles.early, rank === 0 ? 'waits' : '');
+    painter.drawTile({ ...track, width }, copyStyles.done);
+  }
+  const [right, bottom] = [rect.x + rect.width, rect.y + height];
+  surface.path({ stroke: palette.ink, width: CRITICAL_WIDTH }, (path) =>
+    segment(path, right, rect.y, right, bottom),
+  );
+  drawFittedText(
+    surface,
+    'All wait for the slowest',
+    { ...rect, y: bottom, height: labelHeight },
+    palette.ink,
+  );
   return cells;
 }
 
@@ -207,6 +250,7 @@ export function drawNode(
     width: box.width - 2 * padding,
     height: Math.max(1, box.height - headerHeight - padding - noteHeight),
   };
+  if (node.meanSeconds) return drawMeanTimes(surface, palette, painter, node, node.meanSeconds, inner);
   if (!isInstant) return drawCopies(surface, palette, painter, node, inner, waitsAs);
   if (inner.height >= MIN_TEXT_HEIGHT)
     writeWithin(surface, room, 'No work', centre, inner.y + inner.height / 2, noteStyle);
@@ -224,6 +268,9 @@ export function describeNode(node: PicturedNode): string[] {
   return [
     copies.length > 1 ? `${name}, ${copies.length} copies` : name,
     states.map(([label, count]) => (copies.length > 1 ? `${label}: ${count}` : label)).join(', '),
+    ...(node.meanSeconds ?? [])
+      .slice(-1)
+      .map((seconds) => `The slowest copy averages ${formatSeconds(seconds)}`),
     ...(isInstant ? ['Stands for no work'] : []),
     ...(visits > 1 ? [`Pass ${visits}`] : []),
     ...(isCritical ? ['On the critical path'] : []),

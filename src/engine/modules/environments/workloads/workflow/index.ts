@@ -7,6 +7,7 @@ import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { recordLatency } from '../requests/percentiles.ts';
 import { noTime, splitTime, type TimeParts } from './criticalPath.ts';
 import { expectedSeconds } from './expected.ts';
+import { recordFinishTimes } from './finishTimes.ts';
 import { metrics } from './metrics.ts';
 import { nodeOfCall } from './moment.ts';
 import { params, planOf, type Values } from './params.ts';
@@ -68,6 +69,7 @@ function endRun(state: WorkflowState, host: Host, values: Values): void {
   state.isRunning = false;
   state.ended = { run, serial };
   addToTotals(state, run);
+  if (state.finishTimes) recordFinishTimes(state.finishTimes, run);
   noteFailure(state, host);
   if (!isFinished(state, values)) scheduleNextRun(state, host, values);
 }
@@ -136,6 +138,7 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
       startedAt: 0,
       isRunning: true,
       ended: null,
+      finishTimes: host.log ? new Map() : null,
       runs: 0,
       failed: 0,
       seconds: 0,

@@ -13,6 +13,7 @@ import type {
   PicturedNode,
   ProviderLoad,
 } from '../../../../contract/workflowPicture.ts';
+import { type FinishTimes, listCallEnds, meanFinishTimes } from './finishTimes.ts';
 import { ganttScene } from './ganttScene.ts';
 import { describeMoment, isWaitAtLimit, type Moment, momentOf, nodeOfCall, stateOf } from './moment.ts';
 import type { Settings, Values } from './params.ts';
@@ -32,12 +33,15 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
   const previous = isBlank ? state.ended : null;
   const moment = previous ? momentOf({ ...state, ...previous, isRunning: false }, now) : current;
   const widthNote = usesWidth(plan) ? '' : '; no node depends on the width';
+  // Behind a limit, the last copy to end need not be slow, and the bars show the current run's queue.
+  const nodes = describeNodes(plan, moment, width, provider ? null : state.finishTimes);
+  const meanNote = nodes.some(({ meanSeconds }) => meanSeconds) ? '; bars: means by finishing order' : '';
   const graph: WorkflowScene = {
     kind: 'workflow',
     label: 'Workflow',
-    caption: describeMoment(moment, (previous ?? state).serial) + widthNote,
+    caption: describeMoment(moment, (previous ?? state).serial) + meanNote + widthNote,
     main: true,
-    nodes: describeNodes(plan, moment, width),
+    nodes,
     edges: describeEdges(plan, moment, previous ? Infinity : now - state.startedAt),
     provider,
     source: values.pattern === 'custom' ? values.graph : JSON.stringify(plan.workflow),
@@ -46,23 +50,31 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
 }
 
 /** Each node but the start, with the state of its copies the last time that the run visited it. */
-function describeNodes({ nodes }: Plan, moment: Moment, width: number): PicturedNode[] {
+function describeNodes(
+  { nodes }: Plan,
+  moment: Moment,
+  width: number,
+  finishTimes: FinishTimes | null,
+): PicturedNode[] {
   const { run, time, isOver, criticalVisits } = moment;
   const histories = readCallHistories(moment);
+  const callEnds = listCallEnds(run);
   const visitsSoFar = run.visits.filter((_, visit) => run.readyAt[visit] <= time);
   const endedCriticalVisits = criticalVisits.filter((visit) => isOver || run.endedAt[visit] <= time);
   const criticalNodes = new Set(endedCriticalVisits.map((visit) => run.visits[visit].node));
   return [...nodes.entries()].slice(1).map(([index, node]) => {
     const visits = visitsSoFar.filter((visit) => visit.node === index);
     const latest = visits.at(-1);
-    const copies = Array.from(
-      { length: copiesOf(node, width) },
-      (_, copy): PicturedCopy =>
-        latest ? describeCall(moment, latest.firstCall + copy, histories) : { state: 'idle' },
+    const meanSeconds = meanFinishTimes(finishTimes, index);
+    const calls = Array.from({ length: copiesOf(node, width) }, (_, copy) => (latest?.firstCall ?? 0) + copy);
+    if (latest && meanSeconds) calls.sort((a, b) => callEnds[a] - callEnds[b] || a - b);
+    const copies = calls.map(
+      (call): PicturedCopy => (latest ? describeCall(moment, call, histories) : { state: 'idle' }),
     );
     return {
       name: node.name,
       copies,
+      ...(meanSeconds && { meanSeconds }),
       visits: visits.length,
       isCritical: criticalNodes.has(index),
       ...(node.written.instant && { isInstant: true }),

@@ -1,5 +1,6 @@
 import type { Histogram } from '../requests/percentiles.ts';
 import type { TimeParts } from './criticalPath.ts';
+import type { FinishTimes } from './finishTimes.ts';
 import type { Plan } from './plan.ts';
 import type { Run } from './simulate.ts';
 
@@ -27,4 +28,6 @@ export interface WorkflowState extends Totals {
   isRunning: boolean;
   /** The latest run that has ended. */
   ended: { run: Run; serial: number } | null;
+  /** Null in studies. */
+  finishTimes: FinishTimes | null;
 }
