@@ -21,6 +21,7 @@ import {
   usePlayground,
   useSession,
 } from './context.ts';
+import { DEGREE_PICTURE, hasDegreePicture } from '../../engine/contract/degreePicture.ts';
 import { sceneEditors } from './editScene/editors.ts';
 
 const loadEnvironment = async () => (await import('./RunEnvironment.tsx')).RunEnvironment;
@@ -38,6 +39,12 @@ export function useHasEnvironment(): boolean {
   if (isPresent && seenIn !== id) setSeenIn(id);
   return isPresent || seenIn === id;
 }
+
+/** Whether the panel needs hubs that the run's graph lacks, and only the network can replace it. */
+export const lacksPanel = (panel: string | undefined, data: RunData): boolean =>
+  panel === DEGREE_PICTURE &&
+  !hasDegreePicture(data.graph) &&
+  !data.scenesAt(data.end).some(({ main, minor }) => main && !minor);
 
 interface RunViewProps {
   picture: Picture;
@@ -107,10 +114,11 @@ export function RunView({
   const keyEvent = useStore(controller.keyEvents.callout);
   const showsWholeRun = isShowingCounterexample(controller);
 
-  if (picture === 'environment') {
+  if (picture === 'environment' && !lacksPanel(panel, session.data)) {
     // A panel that was chosen for a comparison (`view.compared`) is not meant for a single run. The panel of a demo,
-    // which has a `subject`, always applies.
-    const firstPanel = view.subject || !view.compared ? view.panel : undefined;
+    // which has a `subject`, always applies. The degree picture needs a full view.
+    const appliesAlone = view.panel === DEGREE_PICTURE ? !appearance.compact : view.subject || !view.compared;
+    const firstPanel = appliesAlone ? view.panel : undefined;
     const editors = canEditScene ? sceneEditors : undefined;
     return (
       <WholeRunContext key={picture} value={showsWholeRun}>

@@ -3,8 +3,8 @@ import { finderOf } from '../../engine/contract/description.ts';
 import { profileOf } from '../../engine/contract/profile.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
-import { useController, usePlayground } from './context.ts';
-import { useHasEnvironment } from './RunView.tsx';
+import { useController, usePlayground, useSession } from './context.ts';
+import { lacksPanel, useHasEnvironment } from './RunView.tsx';
 import { hasStage } from './store/presentation.ts';
 import { mainView } from './store/views.ts';
 
@@ -26,7 +26,7 @@ export function useViews({ allowed = viewNames, canWriteCode, shortcuts }: Views
   const controller = useController();
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
-  const { hasNetwork } = profileOf(finderOf(catalog), document.scenario, 'environment');
+  const { hasNetwork = true } = profileOf(finderOf(catalog), document.scenario, 'environment');
   const isAvailable: Partial<Record<ViewName, boolean>> = {
     network: hasNetwork,
     sequence: hasNetwork,
@@ -35,7 +35,11 @@ export function useViews({ allowed = viewNames, canWriteCode, shortcuts }: Views
     compare: document.pinned.length > 0,
     code: canWriteCode || programsOf(document.scenario).length > 0,
   };
-  const offered = allowed.filter((name) => name === document.view.main || (isAvailable[name] ?? true));
+  const { data } = useSession();
+  const isReplaced = hasNetwork && allowed.includes('network') && lacksPanel(document.view.panel, data);
+  const offered = allowed
+    .filter((name) => name !== 'environment' || !isReplaced)
+    .filter((name) => name === document.view.main || (isAvailable[name] ?? true));
   const keys = offered.map((main, index) => [index + 1, () => controller.setView({ main })]);
   useShortcuts(shortcuts ? Object.fromEntries(keys) : null);
   return { offered, main: mainView(catalog, document, offered) };

@@ -1,3 +1,4 @@
+import { DEGREE_PICTURE } from '../../engine/contract/degreePicture.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
@@ -30,10 +31,11 @@ export const gossipExamples: Example[] = defineExamples([
       environment: oneRumour,
     },
     view: {
+      main: 'environment',
+      panel: DEGREE_PICTURE,
       charts: ['environment.spread'],
       scaling: { from: 16, to: 256 },
       controls: ['agents', 'protocol.fanout', 'network.meanSeconds', 'network.loss'],
-      layout: 'degree',
       size: 'degree',
       pace: 1,
       duration: 30,

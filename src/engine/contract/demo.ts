@@ -36,7 +36,7 @@ export interface DemoView {
   };
   /** The title of the one panel of the environment view to open, such as "Votes". */
   panel?: string;
-  layout?: 'force' | 'ring' | 'line' | 'grid' | 'layered' | 'distance' | 'degree' | 'topology';
+  layout?: 'force' | 'ring' | 'line' | 'grid' | 'layered' | 'distance' | 'topology';
   /** Channel ids for node colour and size. */
   colour?: string;
   size?: string;

@@ -1,6 +1,8 @@
+import { mean } from 'd3';
 import { expect, it } from 'vitest';
-import type { BarsScene, MatrixScene, PlotScene } from '../../../src/engine/contract/scene.ts';
+import type { BarsScene, MatrixScene, PlotScene, WorkflowScene } from '../../../src/engine/contract/scene.ts';
 import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
+import type { WorkflowState } from '../../../src/engine/modules/environments/workloads/workflow/state.ts';
 import { partsOf } from '../../../src/engine/open.ts';
 import { readGlyphs } from '../../../src/engine/session/glyphs.ts';
 import { readScenes } from '../../../src/engine/session/scenes.ts';
@@ -16,6 +18,7 @@ function look(id: string, time: number, run = 0) {
   const glyphs = readGlyphs(world);
   const scenes = readScenes(world, 0);
   return {
+    world,
     scenes,
     scene: scenes[0],
     glyph: (kind: string) => glyphs.filter((glyph) => glyph.kind === kind)[0],
@@ -122,6 +125,24 @@ it('a counter’s value and its overwritten increments account for every increme
   expect(overwritten.glyph('caption').texts?.[0]).toBe(
     `${20 - overwritten.glyph('number').values[0]} overwritten`,
   );
+});
+
+it('draws a spoke for each end of a link, and the hubs’ share of the headline', () => {
+  const { scenes, world } = look('scale-free-gossip', 8);
+  const [{ bars }, { points, lines, landmarks }] = scenes as [BarsScene, PlotScene];
+  const spokeEnds = lines.filter((line) => line.look === 'thin').flatMap(({ positions }) => positions);
+  expect(new Set(points.map(({ agent }) => agent)).size).toBe(200);
+  expect(spokeEnds).toHaveLength(2 * world.graph.targets.length);
+  expect(landmarks?.[0].text).toBe(`Hubs: ${bars[0].value}% told`);
+  expect(lines.filter(({ isArrow }) => isArrow)).toHaveLength(3);
+});
+
+it.each([400, 402, 404, 406])('the workers’ mean waits are those of the headline at %i s', (time) => {
+  const { scene, world } = look('workflow-patterns', time);
+  const means = (scene as WorkflowScene).nodes[1].meanSeconds ?? [];
+  const state = world.layer('environment')?.state as WorkflowState;
+  expect(means).toEqual(means.toSorted((a, b) => a - b));
+  expect(mean(means, (seconds) => means[5] - seconds)).toBeCloseTo(state.parts.slowest / state.runs, 6);
 });
 
 it('hubs are informed ahead of the others, and a graph without hubs has no such bars', () => {

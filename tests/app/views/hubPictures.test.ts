@@ -9,14 +9,11 @@ import { show } from './showNetwork.ts';
 
 const documentOf = (id: string) => examples.filter((example) => example.id === id)[0].document;
 
-it('counts every agent, and every informed one, on one of three rings', () => {
-  const { frame, data } = show(documentOf('scale-free-gossip').scenario, 8, [], { layout: 'degree' });
+it('names the largest hub', () => {
+  const { frame, data } = show(documentOf('scale-free-gossip').scenario, 8);
   const sizes = new Float32Array(data.n).fill(1);
   const { words } = capture((surface) => drawHubs(surface, { ...frame, sizes }));
-  const counts = [...words.join(' ').matchAll(/(\d+) of (\d+) informed/g)];
-  expect(counts).toHaveLength(3);
-  expect(sum(counts, ([, informed]) => Number(informed))).toBe(data.metricAt('environment.informed', 8));
-  expect(sum(counts, ([, , all]) => Number(all))).toBe(data.n);
+  expect(words).toEqual(['Hub', '51 links']);
 });
 
 it.each([0, 1])('the largest island of self-healing’s run %i holds the connected survivors', (run) => {

@@ -1,7 +1,5 @@
 import { mean, range } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { degreeLayout } from '../../../src/app/views/network/layout/degreeLayout.ts';
-import { degree, minHubDegree } from '../../../src/engine/contract/graph.ts';
 import { chooseLayout, normalizePlacement } from '../../../src/app/views/network/layout/layouts.ts';
 import { graphOfEdges } from '../../../src/app/views/network/draw/traffic.ts';
 import { forceLayout } from '../../../src/worker/layout/force.ts';
@@ -16,20 +14,6 @@ const chain = (n: number, edges: number) =>
   );
 
 describe('layouts', () => {
-  it('puts hubs inside all other agents, and has no rings for a graph without hubs', () => {
-    const graph = graphOf('barabasi-albert', 200);
-    const positions = degreeLayout(graph);
-    const [hubs, others] = [true, false].map((isHub) =>
-      range(200)
-        .filter((agent) => degree(graph, agent) >= minHubDegree(graph) === isHub)
-        .map((agent) => Math.hypot(positions[2 * agent], positions[2 * agent + 1])),
-    );
-    expect(hubs.length).toBeGreaterThan(1);
-    expect(Math.max(...hubs)).toBeLessThan(Math.min(...others));
-    expect(chooseLayout(graph, 'barabasi-albert', 'degree')).toBe('degree');
-    expect(chooseLayout(graphOf('ring', 200), 'ring', 'degree')).toBe('ring');
-  });
-
   it.each([100, 3000])('puts neighbours close without crowding, at %i agents', (n) => {
     const graph = graphOf('watts-strogatz', n);
     const { positions, spacing } = normalizePlacement(forceLayout(graph));

@@ -35,7 +35,7 @@ test('an embed with hidden controls runs inside a page of another origin, and as
     expect(response.headers()['content-security-policy']).toBe(headers['Content-Security-Policy']);
     const frame = course.frameLocator('iframe');
     await expect(frame.getByRole('textbox', { name: 'Agents value' })).toHaveValue('50');
-    await expect(frame.getByRole('tab')).toHaveText(['Network', 'Charts']);
+    await expect(frame.getByRole('tab')).toHaveText(['Network', 'Environment', 'Charts']);
     await expect(frame.getByRole('timer')).toHaveText(/[1-9]/);
     await expect(frame.getByText(/^(Packet loss|Faults|Questions)$/)).toHaveCount(0);
     await course.evaluate(() => addEventListener('message', ({ data }) => (document.title = data)));

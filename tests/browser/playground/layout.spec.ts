@@ -80,6 +80,7 @@ test('All parameters filters, is remembered, and adds what was changed to the sl
 
 test('Search runs the commands of the menus, or opens a menu at a setting', async ({ playground }) => {
   await playground.openExample('scale-free-gossip');
+  await playground.show('Network');
   await search(playground, 'Keep this run');
   await expect(playground.view.getByRole('region')).toHaveCount(2);
   await search(playground, 'Partition the network');

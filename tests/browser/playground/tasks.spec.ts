@@ -14,12 +14,26 @@ test('1. gossip spreads over a scale-free graph of 200 agents with hubs', { tag:
   playground,
 }) => {
   await playground.openExample('scale-free-gossip');
+  await expect(playground.view.getByRole('img', { name: /Hubs: \d+% told/ })).toBeVisible();
+  await playground.show('Network');
   await expect(playground.view.getByRole('img', { name: /200 agents and \d{3} links/ })).toBeVisible();
   await expect(playground.view.getByRole('list', { name: 'Legend' })).toContainText(/Neighbours: \d to \d\d/);
   await playground.seek(0.1);
   expect(await playground.lastValue('Coverage')).toBeLessThan(30);
   await playground.seek(1);
   expect(await playground.lastValue('Coverage')).toBeGreaterThan(90);
+});
+
+test('a graph without hubs is drawn as a network, alone or beside one with hubs', async ({ playground }) => {
+  const network = playground.view.getByRole('img', { name: /200 agents and \d+ links/ });
+  await playground.openExample('scale-free-gossip');
+  await playground.choose('Topology', 'Ring');
+  await expect(network).toBeVisible();
+  await playground.click('Undo');
+  await playground.click('Keep this run');
+  await playground.choose('Topology', 'Ring');
+  await expect(network).toBeVisible();
+  await expect(playground.view.getByRole('img', { name: /Hubs: \d+% told/ })).toBeVisible();
 });
 
 test('2. fanout and packet loss act in the middle of a run', async ({ playground, page }) => {

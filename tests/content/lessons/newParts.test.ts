@@ -21,7 +21,7 @@ it.each(examples)('$id makes a valid step, whose verdict comes within its timeli
 });
 
 it('opens a prediction on the example’s own picture', () => {
-  const pictures = ['rate-limit', 'team-designs', 'scale-free-gossip'].map(
+  const pictures = ['rate-limit', 'team-designs', 'small-world-gossip'].map(
     (id) => newPrediction(stepOf(id), catalog).picture,
   );
   expect(pictures).toEqual(['environment', 'stage', 'network']);

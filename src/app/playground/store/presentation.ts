@@ -4,6 +4,7 @@ import type {
   PlaygroundDocument,
   ViewSettings,
 } from '../../../content/documents/document.ts';
+import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
 import { type Demo, type DemoFamily } from '../../../engine/contract/demo.ts';
 import { finderOf } from '../../../engine/contract/description.ts';
 import { exercisesProtocol, profileOf } from '../../../engine/contract/profile.ts';
@@ -95,9 +96,10 @@ export const hasStage = (catalog: Catalog, scenario: Scenario): boolean =>
 /** What Compare shows: the chosen picture, that which the example opens with, or else the scenario's default. */
 export function comparedPicture(catalog: Catalog, document: PlaygroundDocument): ComparedPicture {
   const { scenario, view } = document;
-  const { main, compared } = exampleOf(document)?.document.view ?? {};
+  const { main, compared, panel } = exampleOf(document)?.document.view ?? {};
   const examplePicture = main === 'environment' || main === 'sequence' ? main : compared;
-  const chosen = view.compared ?? examplePicture;
+  const keepsNetwork = panel === DEGREE_PICTURE && view.panel !== panel;
+  const chosen = view.compared ?? (keepsNetwork ? 'network' : examplePicture);
   return chosen && (chosen !== 'stage' || hasStage(catalog, scenario))
     ? chosen
     : defaultPicture(catalog, scenario);

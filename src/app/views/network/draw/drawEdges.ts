@@ -21,8 +21,6 @@ const MAX_SHORTCUTS = 250;
 /** More shortcuts or repair links than this fade, so that the agents stay in front. */
 const MAX_STRONG_LINKS = 20;
 const MAX_ADDED_LINKS = 2000;
-/** Between rings most links cross, so they fade behind those that a module highlights. */
-const IDLE_EMPHASIS = 0.3;
 /** An island reaches this many node radii beyond its links. */
 const ISLAND_REACH = 1.7;
 const ISLAND_TINT = 0.18;
@@ -224,9 +222,8 @@ function drawTopology(surface: Surface, frame: NetworkFrame): void {
   const crashedOpacity = 0.3 * edgeOpacity(frame, [...open, ...toCrashed, ...blocked]);
   if (frame.hasIslands) drawIslands(surface, frame, open);
   else {
-    const emphasis = frame.hasRings && findGlyph(frame.glyphs, 'links') ? IDLE_EMPHASIS : 1;
-    strokeEdges(surface, frame, toCrashed, { stroke: palette.muted, opacity: emphasis * crashedOpacity });
-    strokeEdges(surface, frame, open, { stroke: palette.muted, opacity: emphasis * opacity });
+    strokeEdges(surface, frame, toCrashed, { stroke: palette.muted, opacity: crashedOpacity });
+    strokeEdges(surface, frame, open, { stroke: palette.muted, opacity });
   }
   strokeEdges(surface, frame, shortcuts, { ...shortcutStyle(frame), opacity: 0.7 * fadeIfMany(shortcuts) });
   strokeEdges(surface, frame, blocked, { ...cutStyle(palette), opacity });

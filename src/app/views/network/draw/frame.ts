@@ -41,8 +41,6 @@ export interface NetworkFrame {
   links: LinkState;
   /** False while the layout of a large graph is being computed. */
   showsLinks: boolean;
-  /** The agents stand on rings by their number of links. */
-  hasRings?: boolean;
   /** Agents have crashed, and each component of the survivors is laid out by itself. */
   hasIslands?: boolean;
   traffic: readonly WeightedEdge[];

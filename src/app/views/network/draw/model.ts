@@ -270,7 +270,6 @@ export class NetworkModel {
       links: data.linksAt(time),
       // `targets` lists each link from both of its ends.
       showsLinks: !this.layout.pending || data.graph.targets.length <= 2 * MAX_PROVISIONAL_LINKS,
-      hasRings: inputs.layout === 'degree' && findLayoutSource(data, inputs.peers) === data,
       hasIslands: this.islands !== undefined,
       traffic: run.traffic,
       losses: run.losses,

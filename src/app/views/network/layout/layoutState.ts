@@ -2,7 +2,6 @@ import { easeCubicOut, interpolateNumberArray } from 'd3';
 import type { Graph } from '../../../../engine/contract/graph.ts';
 import { requestLayout } from '../store/client.ts';
 import { prefersReducedMotion } from '../../../common/store/motion.ts';
-import { degreeLayout } from './degreeLayout.ts';
 import {
   discLayout,
   distanceLayout,
@@ -24,7 +23,6 @@ const STRETCH: Record<LayoutId, number> = {
   grid: 1.3,
   layered: Infinity,
   distance: 1,
-  degree: 1.25,
   topology: 1,
 };
 
@@ -37,7 +35,6 @@ function immediateLayout(
 ): Float32Array | undefined {
   if (id === 'ring') return ringLayout(graph.n, hub);
   if (id === 'distance') return distanceLayout(graph, hub);
-  if (id === 'degree') return degreeLayout(graph);
   if (id === 'line') return lineLayout(graph.n);
   if (id === 'grid')
     return topology === 'grid' || topology === 'torus' ? graph.positions : gridLayout(graph.n);

@@ -3,7 +3,6 @@
  * pairs, one for each agent, in any unit; `normalizePlacement` scales it.
  */
 import type { Graph } from '../../../../engine/contract/graph.ts';
-import { hasDegreeLayout } from './degreeLayout.ts';
 
 export const layoutLabels = {
   force: 'Force',
@@ -12,7 +11,6 @@ export const layoutLabels = {
   grid: 'Grid',
   layered: 'Layered',
   distance: 'Distance',
-  degree: 'Degree',
   topology: 'Topology',
 };
 export type LayoutId = keyof typeof layoutLabels;
@@ -27,7 +25,6 @@ const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 export function availableLayouts(graph: Graph): LayoutId[] {
   const general: LayoutId[] = ['force', 'ring', 'line', 'grid', 'layered'];
   if (graph.complete) return general;
-  if (hasDegreeLayout(graph)) general.push('degree');
   return graph.positions ? [...general, 'distance', 'topology'] : [...general, 'distance'];
 }
 

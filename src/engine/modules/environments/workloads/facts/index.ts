@@ -17,6 +17,7 @@ import {
   resetArrivalTimes,
 } from './arrivalTimes.ts';
 import { crowdScenes } from './crowdScene.ts';
+import { degreeScenes } from './degreeScene.ts';
 import { hubScenes } from './hubScene.ts';
 import { metrics } from './metrics.ts';
 import { params } from './params.ts';
@@ -81,8 +82,9 @@ export const facts = defineEnvironment<typeof params, FactsState>({
   ],
   metrics,
 
-  scenes: (state, host) => [
+  scenes: (state, host, { updates }) => [
     ...hubScenes(state, host, state.newestSlot),
+    ...(updates ? degreeScenes(state, host) : []),
     ...crowdScenes(state.spreadTree, host, state.newestSlot),
   ],
 
