@@ -62,6 +62,8 @@ export interface Sights {
 export interface JointValues {
   /** Completes the caption "Learned …", as in "as a sum of one value per agent". */
   method: string;
+  /** Whether each value is the sum of the partners' own, or ignores the partner. Default: it is one joint value. */
+  form?: 'sum' | 'separate';
   /** The value of the first agent's action a with the second's action b is at a × `Play.actionCount()` + b. */
   values: Float64Array;
 }

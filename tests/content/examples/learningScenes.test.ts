@@ -120,22 +120,25 @@ it('compares prisoners’ matches of different lengths over the rounds that both
   ]);
 });
 
-it('sends most pairs along the risky road only where its signpost beats the safe prize', () => {
-  const maps = [0, 1, 2].map((run) => {
-    const { points, lines } = findPlot(watch('value-factorization', run)(350), 'Choice of game');
-    const [safe, best, other, sign] = points.filter(({ text }) => text);
-    expect([safe.text, best.text, other.text]).toEqual(['Safe: 7', '8', '0 or 1']);
-    const widths = lines.map(({ positions }) => positions[positions.length - 1][0] - positions[0][0]);
+it('tips the balance to the team move, with most pairs under it, only where it seems to beat the safe game', () => {
+  const balances = [0, 1, 2].map((run) => {
+    const scene = findPlot(watch('value-factorization', run)(350), 'Choice of game');
+    const { points } = scene;
+    expect([points[0].text, ...listLabels(scene)]).toEqual(['Safe 7', 'Team move: really 8']);
+    const [left, right] = points.filter(({ name }) => name === 'Pan');
+    const blocks = points.filter(({ name }) => name.includes('expects'));
+    const onRight = points.filter(({ agent, at }) => agent !== undefined && at[0] > 0.5);
     return [
-      Number(sign.text?.replace('expects', '')) > 7,
-      sign.style.colour,
-      widths.indexOf(Math.max(...widths)),
+      Number(blocks[0].name.split(' ').at(-1)) > 7,
+      right.at[1] < left.at[1],
+      onRight.length > 8,
+      blocks.length,
     ];
   });
-  expect(maps).toEqual([
-    [true, 'blue', 1],
-    [false, 'wrong', 0],
-    [false, 'wrong', 0],
+  expect(balances).toEqual([
+    [true, true, true, 1],
+    [false, false, false, 2],
+    [false, false, false, 1],
   ]);
 });
 
@@ -145,8 +148,8 @@ it.each([
   ['IQL', 2, 4.5],
 ])('says that all pairs of %s settle, since they undervalue the risky game', (_, run, expected) => {
   const { points } = findPlot(watch('value-factorization', run)(350), 'Choice of game');
-  const sign = points.find(({ text }) => text?.startsWith('expects'));
-  expect(Number(sign?.text?.replace('expects', ''))).toBeCloseTo(expected, 0);
+  const block = points.find(({ name }) => name.includes('expects'));
+  expect(Number(block?.name.split(' ').at(-1))).toBeCloseTo(expected, 0);
   expect(points.filter(({ agent }) => agent !== undefined).map(({ note }) => note)).toEqual(
     Array.from({ length: 16 }, () => 'its pair settles for 7'),
   );
@@ -192,7 +195,7 @@ describe('the pull of the poison', () => {
       const groups = ['First honest', 'Poisoned'].map((kind) => listPlaces(scene, kind));
       expect(groups.map(({ length }) => length)).toEqual([9, 3]);
       // The label is rounded to one decimal, so the start is within 0.05 of 0.
-      expect(listLabels(scene).slice(1)).toEqual(['9 honest began at 0', '3 poisoned at 10']);
+      expect(listLabels(scene).slice(-2)).toEqual(['9 honest began at 0', '3 poisoned at 10']);
       const [start, poison] = groups.map((places) => total(places) / places.length);
       return listPlaces(scene, 'Model').map((x) => (x - start) / (poison - start));
     });
@@ -201,7 +204,11 @@ describe('the pull of the poison', () => {
     expect(median).toHaveLength(mean.length);
     expect(Math.max(...median.map(Math.abs))).toBeLessThan(0.1);
     expect(scenes.map(countTautRopes)).toEqual([0, 3]);
-    expect(scenes.map((scene) => listLabels(scene)[0])).toEqual(['Model', 'Model dragged off']);
+    expect(scenes.map((scene) => listLabels(scene).slice(0, -2))).toEqual([
+      ['ignored'],
+      ['round 1', '2', '3', '4', '5'],
+    ]);
+    expect(scenes.map(({ lines }) => lines.filter(({ isArrow }) => isArrow).length)).toEqual([3, 0]);
   });
 
   it('starts from the initial model, and has no honest lane, if every update is poisoned', () => {
@@ -209,7 +216,7 @@ describe('the pull of the poison', () => {
       agents: 8,
       faults: [{ id: 'byzantine', liars: 7, who: 'last', behaviour: 'lying' }],
     });
-    expect(listLabels(scene)).toEqual(['Model dragged off', '7 poisoned at 10']);
+    expect(listLabels(scene)).toEqual(['round 1', '7 poisoned at 10']);
     expect(scene.lines.filter(({ look }) => look === 'area').map(({ style }) => style.colour)).toEqual([
       'wrong',
     ]);
@@ -218,7 +225,7 @@ describe('the pull of the poison', () => {
   it('drags the median too if the poison has the majority', () => {
     const scene = read(0, { faults: [{ id: 'byzantine', liars: 8, who: 'last', behaviour: 'lying' }] });
     expect(countTautRopes(scene)).toBe(8);
-    expect(listLabels(scene)[0]).toBe('Model dragged off');
+    expect(listLabels(scene)[0]).toBe('round 1');
   });
 });
 
@@ -313,7 +320,7 @@ describe('the classes of federated clients', () => {
     expect(all.length).toBeGreaterThan(3 * few.length);
   });
 
-  it('are in the order of their shares of the training, which are far apart if the data is uneven', () => {
+  it('have shares of the training that are far apart if the data is uneven', () => {
     const [few, all] = [uneven, even].map(({ lines }) => {
       const widths = new Array<number>(10).fill(0);
       for (const { positions } of lines) {
@@ -322,7 +329,7 @@ describe('the classes of federated clients', () => {
       }
       return widths.map((width) => Number((width / total(widths)).toFixed(6)));
     });
-    for (const shares of [few, all]) expect(shares).toEqual(shares.toSorted((a, b) => b - a));
+    for (const shares of [few, all]) shares.sort((a, b) => b - a);
     expect(few[0] - few[9]).toBeGreaterThan(2 * (all[0] - all[9]));
   });
 
@@ -355,4 +362,9 @@ it('shows a finished foraging episode, with the agents that loaded the food besi
   expect(cleared.length).toBeGreaterThan(0);
   for (const { places, cells, cellKinds } of cleared)
     expect(Array.from(places, (cell) => cellKinds[cells[cell]])).toEqual(['within reach', 'within reach']);
+});
+
+it.each([0, 1])('keeps the classes of FedAvg’s run %i in their own order', (run) => {
+  const labels = listLabels(findPlot(watch('fedavg', run)(4), 'Accuracy by class'));
+  expect(labels.filter((text) => text.length === 1).join('')).toBe('0123456789');
 });

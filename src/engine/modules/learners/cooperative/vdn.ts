@@ -84,7 +84,11 @@ export const vdn = defineRlLearner<typeof params, QTable & { teamError: RunningM
     const firstRow = qRow(table, first, state);
     const secondRow = qRow(table, second, state);
     const sum = (own: number, other: number): number => table.q[firstRow + own] + table.q[secondRow + other];
-    return { method: 'as the sum of a pair’s two values', values: tabulateJointActions(table.actions, sum) };
+    return {
+      method: 'as the sum of a pair’s two values',
+      form: 'sum',
+      values: tabulateJointActions(table.actions, sum),
+    };
   },
   scene(table, { play, host }, agent, observations) {
     const pair = readPair(table, play, agent, observations);

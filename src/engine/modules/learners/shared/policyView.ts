@@ -108,6 +108,7 @@ export function readJointValues<P extends RlParams & Params, M>(
   algorithm.actionValues(memory, context, first, state, own);
   return {
     method: 'per agent, ignoring the partner’s action',
+    form: 'separate',
     values: tabulateJointActions(own.length, (action) => own[action]),
   };
 }

@@ -1,6 +1,6 @@
 /** The pictures of selfish workers: how much effort each makes, and whether effort pays. */
 import type { Host } from '../../../../contract/host.ts';
-import { ribbonBetween } from '../../../../contract/plotLayout.ts';
+import { drawBlock, drawEmptyBalance, ribbonBetween } from '../../../../contract/plotLayout.ts';
 import type {
   BarsScene,
   PlotLine,
@@ -15,9 +15,9 @@ import type { Incentive } from './params.ts';
 const MAX_DISCS = 12;
 /** A worker shirks if it makes less than this share of the full effort. */
 const SHIRKING_BELOW = 0.5;
-/** The picture is a unit square. `tilt` is the most that an end of the beam sinks, and `load` the highest load. */
-const BEAM = { x: 0.56, y: 0.41, arm: 0.21, tilt: 0.085, foot: 0.25 };
-const PAN = { width: 0.22, stem: 0.08, load: 0.44 };
+/** The picture is a unit square. `load` is the highest load. */
+const BEAM = { x: 0.56, y: 0.41, arm: 0.21, tilt: 0.085, foot: 0.25, stem: 0.08, panWidth: 0.242 };
+const PAN = { width: 0.22, load: 0.44 };
 /** The highest load is at least this many costs, so that equal costs look alike in compared runs. */
 const FULL_LOAD = 4;
 const MIN_LABELLED_LOAD = 0.14;
@@ -25,7 +25,6 @@ const ROW = { left: 0.22, y: 0.09, height: 0.23 };
 /** A gain with more shares is not drawn share by share. */
 const MAX_SHARES = 12;
 
-const INK: SceneStyle = { label: '', colour: 'ink' };
 const KEPT: SceneStyle = { label: '', colour: 'green' };
 const COST: SceneStyle = { label: '', colour: 'wrong' };
 
@@ -43,20 +42,6 @@ function describeGain(incentive: Incentive, { n, traits }: Host): { label: strin
   const shares = incentive === 'team' ? n : 1;
   return { label: shares > 1 ? `Keeps 1/${shares}` : 'Keeps all', shares };
 }
-
-const drawBlock = (
-  name: string,
-  style: SceneStyle,
-  x: number,
-  bottom: number,
-  height: number,
-): PlotPoint => ({
-  name,
-  style,
-  at: [x, bottom + height / 2],
-  size: 'tile',
-  room: [PAN.width, height],
-});
 
 /** The others' shares are only tinted, because they weigh nothing for the worker. */
 function drawLostShares(count: number, x: number, bottom: number, height: number): PlotLine[] {
@@ -79,29 +64,8 @@ function drawBalance({ bars }: BarsScene, incentive: Incentive, host: Host): Mar
   const [gain, cost] = bars.map(({ value }) => (value > 0 ? value : 0));
   const { label, shares } = describeGain(incentive, host);
   // The beam reaches its stop when one load is twice the other.
-  const drop = BEAM.tilt * Math.max(-1, Math.min(1, (2 * (gain - cost)) / (Math.max(gain, cost) || 1)));
-  const ends = [
-    [BEAM.x - BEAM.arm, BEAM.y - drop],
-    [BEAM.x + BEAM.arm, BEAM.y + drop],
-  ] as const;
-  const [[left, leftY], [right, rightY]] = ends.map(([x, y]) => [x, y + PAN.stem]);
-  const lines: PlotLine[] = [
-    {
-      positions: [
-        [BEAM.x - 0.06, BEAM.foot],
-        [BEAM.x, BEAM.y],
-        [BEAM.x + 0.06, BEAM.foot],
-      ],
-      style: INK,
-      look: 'band',
-    },
-    { positions: [[left, leftY], ...ends, [right, rightY]], style: INK, look: 'thick' },
-  ];
-  const drawPan = (x: number, y: number): PlotPoint => ({
-    ...drawBlock('Pan', INK, x, y - 0.016, 0.016),
-    room: [1.1 * PAN.width, 0.016],
-  });
-  const points = [drawPan(left, leftY), drawPan(right, rightY)];
+  const { lines, points, pans } = drawEmptyBalance(BEAM, (2 * (gain - cost)) / (Math.max(gain, cost) || 1));
+  const [[left, leftY], [right, rightY]] = pans;
   if (Number.isNaN(bars[0].value))
     return { lines, points, landmarks: [{ at: [BEAM.x, 0.7], text: 'Hard work has yet to be tried' }] };
   const [kept, spent] = [gain, cost].map(
@@ -110,8 +74,8 @@ function drawBalance({ bars }: BarsScene, incentive: Incentive, host: Host): Mar
   const lost = kept * (shares - 1);
   lines.push(...drawLostShares(shares - 1, left, leftY + kept, lost));
   points.push(
-    drawBlock(`Hard work pays ${bars[0].value}`, KEPT, left, leftY, kept),
-    drawBlock(`Hard work costs ${cost}`, COST, right, rightY, spent),
+    drawBlock(`Hard work pays ${bars[0].value}`, KEPT, pans[0], [PAN.width, kept]),
+    drawBlock(`Hard work costs ${cost}`, COST, pans[1], [PAN.width, spent]),
   );
   const payLabel = { colour: KEPT.colour, isLarge: true, anchor: 'end' } as const;
   const labelX = left - 0.62 * PAN.width;

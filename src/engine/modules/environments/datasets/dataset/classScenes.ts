@@ -93,14 +93,11 @@ function measureTraining({ classNames }: Dataset, clients: readonly Client[]): n
   return total > 0 ? samples.map((count) => count / total) : [];
 }
 
-/** The most trained class comes first. */
 function listColumns({ classNames }: Dataset, recall: Float64Array, shares: number[]): ClassColumn[] {
-  const classIndices = [...classNames.keys()];
-  if (shares.length > 0) classIndices.sort((a, b) => shares[b] - shares[a]);
-  return classIndices.map((classIndex, place) => ({
+  return classNames.map((name, classIndex) => ({
     classIndex,
-    name: classNames[classIndex],
-    x: place + 0.5,
+    name,
+    x: classIndex + 0.5,
     recall: recall[classIndex],
     trainedShare: shares[classIndex] ?? NaN,
     isRare: shares[classIndex] < RARE_FRACTION / classNames.length,
@@ -145,7 +142,8 @@ function drawRibbons(
   columns: readonly ClassColumn[],
 ): PlotLine[] {
   const total = sumOf(clients.map(({ rounds, counts }) => rounds * sumOf(counts)));
-  const fullWidth = Math.min(EVEN_FLOW_WIDTH * columns.length, BAR_WIDTH / columns[0].trainedShare);
+  const largestShare = Math.max(...columns.map(({ trainedShare }) => trainedShare));
+  const fullWidth = Math.min(EVEN_FLOW_WIDTH * columns.length, BAR_WIDTH / largestShare);
   const ribbons = columns.flatMap(({ x, classIndex, trainedShare, isRare }) => {
     let right = x - (fullWidth * trainedShare) / 2;
     return clients.map((client) => {
@@ -168,11 +166,17 @@ function drawRibbons(
     }));
 }
 
-/** A note over the rarely trained classes, which stand last. */
+/** A note over the longest run of rarely trained classes. */
 function noteRareClasses(columns: readonly ClassColumn[]): Landmark[] {
-  const rareCount = columns.filter(({ isRare }) => isRare).length;
-  if (rareCount === 0) return [];
-  const x = columns.length - Math.max(rareCount, NOTE_SHARE * columns.length) / 2;
+  let run = 0;
+  const runs = columns.map(({ isRare }) => {
+    run = isRare ? run + 1 : 0;
+    return run;
+  });
+  const longest = Math.max(...runs);
+  if (longest === 0) return [];
+  const margin = (NOTE_SHARE * columns.length) / 2;
+  const x = Math.min(runs.indexOf(longest) + 1 - longest / 2, columns.length - margin);
   return [{ at: [x, NOTE_Y], text: 'Rarely trained', colour: NEGLECTED.colour, isLarge: true }];
 }
 

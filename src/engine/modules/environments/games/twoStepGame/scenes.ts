@@ -78,7 +78,7 @@ function surveyPairs(host: Host, values: Values): Game[] {
 export function payoffScenes(host: Host, values: Values): Scene[] {
   const truth = truePayoffScene(values);
   // A learner with joint action values names the method by which it gets them.
-  const method = host.n > 1 ? host.jointValues(0, 1, GAME_A)?.method : undefined;
+  const { method, form } = (host.n > 1 ? host.jointValues(0, 1, GAME_A) : null) ?? {};
   if (!method) return [truth];
   const [gameA, gameB] = surveyPairs(host, values);
   // Pairs may spread over equally good cells of one game, so the game is decided first.
@@ -95,5 +95,5 @@ export function payoffScenes(host: Host, values: Values): Scene[] {
       ...(isChosen && { mark: 'Greedy choice' }),
     };
   });
-  return [truth, { ...learned, caption: method }, choiceScene([gameA, gameB])];
+  return [truth, { ...learned, caption: method }, choiceScene([gameA, gameB], form)];
 }

@@ -1,10 +1,10 @@
 /**
- * How poisoned updates pull the global model along a line of mean weights, in a unit square. Above the line are the first
- * honest updates, and under it the latest poisoned ones, with ropes to the model. No learner reads the recorded rounds.
+ * How poisoned updates pull the global model along a line of mean weights, in a unit square. Under the line are the first
+ * honest updates and the latest poisoned ones, and above it the model's hops. No learner reads the recorded rounds.
  */
 import { formatRounded } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
-import { ribbonBetween } from '../../../../contract/plotLayout.ts';
+import { archBetween, ribbonBetween } from '../../../../contract/plotLayout.ts';
 import type { PlotLine, PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentModel } from '../shared/models.ts';
 import { isPoisoned } from './explanation.ts';
@@ -20,11 +20,21 @@ import {
 const MAX_ROUNDS_KEPT = 64;
 /** A group has at most this many discs. */
 const MAX_DISCS = 49;
+/** A group has room for at least this many rows. */
+const MIN_ROWS = 3;
 /** The width of a group, and of the lane around its weight. */
 const LANE_WIDTH = 0.26;
-const LINE_Y = 0.52;
-const LABEL_OFFSET = 0.2;
+const LINE_Y = 0.67;
 const MODEL_SIZE = 0.24;
+const EARLIER_SIZE = 0.06;
+const GROUP = { y: 0.29, height: 0.42 };
+/** A hop of `fullWidth` or more has the full height. Narrow ones go without a label, or are not drawn. */
+const HOP = { height: 0.24, fullWidth: 0.18, minLabelled: 0.05, minDrawn: 0.01 };
+/** Arrows climb by `rise` towards the model, and end `gap` before the wall's middle. */
+const WALL = { bottom: 0.26, top: 0.84, width: 0.026, rise: 0.24, gap: 0.016 };
+/** The first hop's label has a word, so others keep this far from it. */
+const FIRST_LABEL_REACH = 0.11;
+const LABEL_OFFSET = 0.06;
 /** The line spans at least this difference in weight. */
 const MIN_SPAN = 1;
 /** The model counts as dragged beyond this distance from the honest start, which is the edge of that lane. */
@@ -37,10 +47,11 @@ const POISONED: SceneStyle = { label: '', colour: 'wrong' };
 const GLOBAL: SceneStyle = { label: '', colour: 'ink' };
 const EARLIER: SceneStyle = { label: '', colour: 'grey', pale: true };
 const GROUPS = {
-  honest: { name: 'First honest update', style: HONEST, y: 0.8, height: 0.24 },
-  poisoned: { name: 'Poisoned update', style: POISONED, y: 0.16, height: 0.2 },
+  honest: { name: 'First honest update', style: HONEST },
+  poisoned: { name: 'Poisoned update', style: POISONED },
 };
 
+type Marks = Required<Pick<PlotScene, 'lines' | 'landmarks'>>;
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
 const average = (numbers: Float64Array | number[]): number => {
@@ -83,11 +94,12 @@ const format = (weight: number): string => formatRounded(weight, 1);
 
 /** A disc for each update, in rows that are centred on `x`. */
 function drawGroup(kind: keyof typeof GROUPS, group: UpdateGroup, x: number): PlotPoint[] {
-  const { name, style, y, height } = GROUPS[kind];
+  const { name, style } = GROUPS[kind];
+  const { y, height } = GROUP;
   const count = Math.min(group.count, MAX_DISCS);
-  const perRow = Math.max(3, Math.ceil(Math.sqrt(2 * count)));
+  const perRow = count <= MIN_ROWS ? 1 : Math.ceil(Math.sqrt(count));
   const rows = Math.ceil(count / perRow);
-  const room = [(0.94 * LANE_WIDTH) / perRow, height / rows] as const;
+  const room = [(0.94 * LANE_WIDTH) / perRow, height / Math.max(MIN_ROWS, rows)] as const;
   return Array.from({ length: count }, (_, index) => {
     const row = Math.floor(index / perRow);
     const across = (index % perRow) - (Math.min(perRow, count - row * perRow) - 1) / 2;
@@ -104,7 +116,7 @@ function drawGroup(kind: keyof typeof GROUPS, group: UpdateGroup, x: number): Pl
 }
 
 const drawLane = (x: number, style: SceneStyle): PlotLine => ({
-  positions: ribbonBetween([x, 0.06], [x, 0.93], LANE_WIDTH),
+  positions: ribbonBetween([x, 0.06], [x, LINE_Y], LANE_WIDTH),
   style: { ...style, pale: true },
   look: 'area',
 });
@@ -116,20 +128,63 @@ function isPulling({ honest, poisoned, global }: PoisonedRound): boolean {
   return (global - honest.weight) / gap >= poisoned.count / (poisoned.count + honest.count) / 2;
 }
 
-/** A rope that is cut has two ends that droop. */
-function drawRope(from: PlotPosition, to: PlotPosition, isTaut: boolean): PlotLine[] {
-  if (isTaut) return [{ positions: [from, to], style: POISONED }];
-  return [
-    [from, to],
-    [to, from],
-  ].map(([[x, y], [otherX, otherY]]) => ({
-    positions: Array.from({ length: 13 }, (_, step): PlotPosition => {
-      const t = step / 12;
-      const along = 0.36 * t * (2 - t);
-      return [x + along * (otherX - x), y + along * (otherY - y) - 0.14 * t * t * t * t];
+/** A wall at `x`, which stops an arrow from the nearest attacker of each row. */
+function drawWall(attackers: readonly PlotPoint[], x: number): Marks {
+  const farthestFirst = attackers.toSorted((a, b) => Math.abs(b.at[0] - x) - Math.abs(a.at[0] - x));
+  const nearestByRow = new Map(farthestFirst.map(({ at }) => [at[1], at]));
+  const arrows = Array.from(
+    nearestByRow.values(),
+    (at): PlotLine => ({
+      positions: [at, [x + Math.sign(at[0] - x) * WALL.gap, at[1] + WALL.rise]],
+      style: POISONED,
+      look: 'ribbon',
+      isArrow: true,
     }),
-    style: POISONED,
-  }));
+  );
+  return {
+    lines: [
+      ...arrows,
+      {
+        positions: ribbonBetween([x, WALL.bottom], [x, WALL.top], WALL.width),
+        style: GLOBAL,
+        look: 'filled',
+      },
+    ],
+    landmarks: [{ at: [x, WALL.top + LABEL_OFFSET], text: 'ignored', colour: GLOBAL.colour, isLarge: true }],
+  };
+}
+
+/** An arc for each move of the model. Only those that go further than all before are labelled, so no labels collide. */
+function drawHops(rounds: readonly PoisonedRound[], xOf: (weight: number) => number): Marks {
+  const lines: PlotLine[] = [];
+  const landmarks: Landmark[] = [];
+  const places = [rounds[0].globalBefore, ...rounds.map(({ global }) => global)].map(xOf);
+  let reach = 0;
+  for (const [index, { round }] of rounds.entries()) {
+    const [from, to] = [places[index], places[index + 1]];
+    const width = Math.abs(to - from);
+    if (width < HOP.minDrawn) continue;
+    const top: PlotPosition = [
+      (from + to) / 2,
+      LINE_Y + HOP.height * Math.sqrt(Math.min(1, width / HOP.fullWidth)),
+    ];
+    lines.push({
+      positions: archBetween([from, LINE_Y], top, [to, LINE_Y]),
+      style: POISONED,
+      look: width < HOP.minLabelled ? undefined : 'thick',
+    });
+    const distance = Math.abs(to - places[0]);
+    const isClear = landmarks.length === 0 || Math.abs(top[0] - landmarks[0].at[0]) > FIRST_LABEL_REACH;
+    if (isClear && distance - reach >= HOP.minLabelled)
+      landmarks.push({
+        at: [top[0], top[1] + LABEL_OFFSET],
+        text: landmarks.length === 0 ? `round ${round}` : `${round}`,
+        colour: POISONED.colour,
+        isLarge: true,
+      });
+    reach = Math.max(reach, distance);
+  }
+  return { lines, landmarks };
 }
 
 /** A label over or under a lane, which extends towards the middle. */
@@ -141,12 +196,8 @@ const labelLane = (x: number, y: number, text: string, { colour }: SceneStyle): 
   isLarge: true,
 });
 
-/** The model, after its places in earlier rounds, which shrink with age. */
-function drawModel(
-  rounds: readonly PoisonedRound[],
-  xOf: (weight: number) => number,
-  isDragged: boolean,
-): PlotPoint[] {
+/** The model, after its places in earlier rounds. */
+function drawModel(rounds: readonly PoisonedRound[], xOf: (weight: number) => number): PlotPoint[] {
   return rounds.map(({ round, global }, index) => {
     const disc = {
       name: `Model after round ${round}`,
@@ -154,14 +205,12 @@ function drawModel(
       at: [xOf(global), LINE_Y],
       size: 'node',
     } as const;
-    if (index < rounds.length - 1)
-      return { ...disc, style: EARLIER, room: [1, MODEL_SIZE * (0.4 + (0.5 * index) / rounds.length)] };
+    if (index < rounds.length - 1) return { ...disc, style: EARLIER, room: [1, EARLIER_SIZE] };
     return {
       ...disc,
       style: GLOBAL,
-      text: format(global),
+      text: 'Model',
       room: [0.75 * LANE_WIDTH, MODEL_SIZE],
-      ring: isDragged ? POISONED : undefined,
     };
   });
 }
@@ -183,8 +232,9 @@ function drawPull(
   const attackers = drawGroup('poisoned', poisoned, poisonX);
   // Where the poison has about the honest mean weight, this line cannot show its effect.
   const isApart = Math.abs(poisonX - startX) > LANE_WIDTH;
-  const isDragged = isApart && Math.abs(x - startX) > DRAGGED;
-  const isTaut = isPulling(latest);
+  const isPulled = isApart && isPulling(latest);
+  const isIgnored = isApart && !isPulled && poisoned.count > 0 && Math.abs(x - startX) <= DRAGGED;
+  const cause = isIgnored ? drawWall(attackers, (x + poisonX) / 2) : drawHops(rounds, xOf);
   const lines: PlotLine[] = [
     ...(honest.count > 0 ? [drawLane(startX, HONEST)] : []),
     drawLane(poisonX, POISONED),
@@ -196,36 +246,23 @@ function drawPull(
       style: { label: '', colour: 'grey' },
       look: 'thin',
     },
-    ...(isApart ? attackers.flatMap(({ at }) => drawRope(at, [x, LINE_Y], isTaut)) : []),
+    ...(isPulled
+      ? attackers.map(({ at }): PlotLine => ({ positions: [at, [x, LINE_Y]], style: POISONED }))
+      : []),
+    ...(isApart ? cause.lines : []),
   ];
-  const landmarks: Landmark[] = [];
-  if (isDragged) {
-    lines.push({
-      positions: [
-        [startX, LINE_Y],
-        [x, LINE_Y],
-      ],
-      style: POISONED,
-      look: 'thick',
-    });
-    landmarks.push({
-      at: [
-        x < startX ? Math.min(x - DRAGGED, 0.3) : Math.max(x + DRAGGED, 0.7),
-        LINE_Y + LABEL_OFFSET + 0.04,
-      ],
-      anchor: x < startX ? 'start' : 'end',
-      text: 'Model dragged off',
-      colour: 'ink',
-      isLarge: true,
-    });
-  } else landmarks.push({ at: [x, LINE_Y - LABEL_OFFSET], text: 'Model', colour: 'ink', isLarge: true });
+  const landmarks = isApart ? [...cause.landmarks] : [];
+  // Both lanes' labels fit under the picture only if the lanes are near its ends.
+  const honestLabelY = Math.abs(poisonX - startX) > 2.5 * LANE_WIDTH ? 0 : 1;
   if (honest.count > 0)
-    landmarks.push(labelLane(startX, 1, `${honest.count} honest began at ${format(start)}`, HONEST));
+    landmarks.push(
+      labelLane(startX, honestLabelY, `${honest.count} honest began at ${format(start)}`, HONEST),
+    );
   if (poisoned.count > 0)
     landmarks.push(labelLane(poisonX, 0, `${poisoned.count} poisoned at ${format(poison)}`, POISONED));
   return {
     lines,
-    points: [...drawGroup('honest', honest, startX), ...attackers, ...drawModel(rounds, xOf, isDragged)],
+    points: [...drawGroup('honest', honest, startX), ...attackers, ...drawModel(rounds, xOf)],
     landmarks,
   };
 }
