@@ -217,8 +217,8 @@ export interface Queue {
   items?: readonly QueueItem[];
   /** What each server holds, or null, in the only queue of a scene with a `size` and no `axis`. */
   serving?: readonly (QueueItem | null)[];
-  /** In such a queue, an item that has gone ahead of others. A labelled arc leads to it from the back. */
-  overtaking?: { id: number; text: string };
+  /** In such a queue, an item that has gone ahead of others. A labelled arc leads to it from behind the place `from`. */
+  overtaking?: { id: number; from: number; text: string };
   /** What the waiting jobs are, from the front, in a scene without `axis` or `size`. The counts add up to `length`. */
   parts?: readonly { style: SceneStyle; count: number }[];
   /** A position on the axis, marked in this row alone as its target. */
@@ -240,8 +240,8 @@ export interface QueuesScene extends SceneHeading {
   size?: { label: string; unit: string; max: number };
   /** What one server is called, such as "reviewer". With an `axis`, it heads a column with each queue's `busy` ones. */
   serverLabel?: string;
-  /** Draws a capsule around each server and the item that it is `serving`. */
-  showsPairs?: boolean;
+  /** Marks each server with a medical cross. */
+  isMedical?: boolean;
 }
 
 /** A message's flight, drawn as an arrow to `toLane`. */
@@ -322,7 +322,7 @@ export interface PlotLine {
   style: SceneStyle;
   /**
    * `ground` fills the area below the line. `area` tints what it encloses, `band` more strongly, and `filled` fully. A
-   * `capsule` is a tinted box with round ends, from its top left to its bottom right corner. Default: a solid line.
+   * `capsule` is an outline with round ends, from its top left to its bottom right corner. Default: a solid line.
    * A `ribbon` widens towards its end, and fits a node that stands there.
    */
   look?: 'thin' | 'thick' | 'dashed' | 'ground' | 'area' | 'band' | 'ribbon' | 'filled' | 'capsule';

@@ -249,6 +249,8 @@ describe('PBFT’s versions', () => {
     const told = scene.points.flatMap(({ name }) => /was told (.)$/.exec(name)?.[1] ?? []).sort();
     expect([told.length, new Set(told).size]).toEqual([3, 2]);
     expect(readTexts(scene).filter((text) => text.startsWith('✓'))).toEqual([`✓ ${told[1]} is agreed`]);
+    const blue = scene.points.filter(({ style }) => style.colour === 'blue');
+    expect(new Set(blue.map(({ style }) => style.glyph))).toEqual(new Set([told[1]]));
     expect(readNotes(scene).slice(3).sort()).toEqual(['2 of 4 votes', '3 of 4 votes']);
   });
 
@@ -272,13 +274,14 @@ it.each([
 ])('quorums: run %i counts each read in one row, and as stale if nothing overlaps', (run, overlaps) => {
   const { ofKind, metrics } = look('quorums', 29.99, run);
   const [{ points, lines, landmarks = [] }] = ofKind('plot');
-  const readSets = lines.filter(({ look, style }) => look === 'capsule' && style.colour !== 'blue');
+  const readSets = lines.filter(({ look }) => look === 'capsule');
   const outlined = readSets.map(({ positions: [[left, top], [right, bottom]] }) =>
     points.filter(({ at: [x, y] }) => x > left && x < right && y > bottom && y < top),
   );
   expect(outlined.map((read) => read.filter(({ style }) => style.colour === 'blue').length)).toEqual(
     overlaps,
   );
+  expect(points.filter(({ style }) => style.glyph === '×')).toEqual(outlined[overlaps.indexOf(0)] ?? []);
   const countOf = (word: string): number =>
     landmarks.reduce((sum, { text }) => sum + (text.includes(word) ? parseInt(text, 10) : 0), 0);
   const reads = metrics['protocol.reads'];
@@ -294,6 +297,17 @@ it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware 
     Math.round((11 * run.metrics['protocol.aware']) / 100),
   );
   expect(lines.filter(({ look }) => look === 'dashed').length).toBeGreaterThan(0);
+});
+
+it('SWIM’s tree leaves at least a member’s radius for each arrow', () => {
+  const [scene] = look('swim', 16).ofKind('plot');
+  const lengths = scene.lines
+    .filter((line) => line.look === 'ribbon')
+    .map(({ positions }) =>
+      Math.hypot(...positions[0].map((start, axis) => start - positions[positions.length - 1][axis])),
+    );
+  expect(lengths.length).toBeGreaterThan(0);
+  expect(Math.min(...lengths)).toBeGreaterThan(1.5 * (scene.points[0].room?.[0] ?? NaN));
 });
 
 it('SWIM’s rings end with the last member, however soon it knows', () => {

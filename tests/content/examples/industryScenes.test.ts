@@ -88,7 +88,7 @@ describe('industry scenes', () => {
     expect(pairs(byArrival).every(([a, b]) => a.id < b.id)).toBe(true);
   });
 
-  it('says how many earlier arrivals an emergent case has passed, and none in order of arrival', () => {
+  it('counts the patients under an emergent case’s arc, and has no arc in order of arrival', () => {
     const [byUrgency, byArrival] = [0, 1].map((run) => {
       const { sceneAt } = open('healthcare', run);
       return range(20_000, 120_000, 5000)
@@ -99,9 +99,9 @@ describe('industry scenes', () => {
     expect(byUrgency.length).toBeGreaterThan(5);
     for (const { items = [], overtaking } of byUrgency) {
       const behind = items.slice(items.findIndex(({ id }) => id === overtaking?.id) + 1);
-      expect(overtaking?.text).toBe(
-        `An emergent case passes ${behind.filter(({ id }) => id < overtaking!.id).length}`,
-      );
+      const spanned = behind.filter(({ at }) => at <= overtaking!.from);
+      expect(overtaking?.text).toBe(`An emergent case goes before ${spanned.length}`);
+      expect(spanned.at(-1)).toBe(behind.findLast(({ id }) => id < overtaking!.id));
     }
   });
 

@@ -149,11 +149,11 @@ function drawArrowhead(surface: Surface, pixels: number[][], fill: string, lineW
   return [...pixels.slice(0, -1), [x1 - headShare * (x1 - x0), y1 - headShare * (y1 - y0)]];
 }
 
-function drawCapsule(surface: Surface, corners: number[][], fill: string): void {
+function drawCapsule(surface: Surface, corners: number[][], stroke: string): void {
   if (corners.length < 2) return;
   const [[x, y], [right, bottom]] = corners;
   const box = { x, y, width: right - x, height: bottom - y };
-  surface.path({ fill, opacity: FILL_OPACITIES.area }, (path) =>
+  surface.path({ stroke, width: clamp(Math.min(box.width, box.height) / 12, 1.5, 4) }, (path) =>
     roundedRect(path, box, 0.499 * Math.min(box.width, box.height)),
   );
 }
@@ -189,7 +189,7 @@ function drawLine(
   const pixels = positions.map(([across, up]) => [x.scale(across), y.scale(up)]);
   if (look === 'capsule') {
     drawCapsule(surface, pixels, colour);
-    return { label: style.label, mark: 'box', colour };
+    return { label: style.label, mark: 'outline', colour };
   }
   if (look === 'ground')
     surface.path({ fill: palette.grid }, (path) => {

@@ -76,14 +76,13 @@ export function listDesks(count: number, area: Rect): Rect[] {
 }
 
 /** A server sits at the right end of its desk. */
-export function placeServer({ x, y, width, height }: Rect): Circle {
-  const radius = Math.min(MAX_SERVER_RADIUS, 0.4 * height, 0.15 * width);
+export function placeServer({ x, y, width, height }: Rect, radiusShare = 0.15): Circle {
+  const radius = Math.min(MAX_SERVER_RADIUS, 0.4 * height, radiusShare * width);
   return { x: x + width - radius - DISC_GAP, y: y + height / 2, radius };
 }
 
 /** The item that a server holds touches it, and fits in the rest of the desk. */
-export function placeHeld(item: QueueItem, radiusOf: RadiusOf, desk: Rect): Disc {
-  const server = placeServer(desk);
+export function placeHeld(item: QueueItem, radiusOf: RadiusOf, desk: Rect, server = placeServer(desk)): Disc {
   const right = server.x - server.radius - DISC_GAP;
   const fittingRadius = Math.min(right - desk.x, desk.height) / 2;
   const radius = clamp(fittingRadius, 0, radiusOf(item));

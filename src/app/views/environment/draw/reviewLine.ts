@@ -8,7 +8,15 @@ import { arrow, circle, roundedRect, segment } from '../../drawing/draw/shapes.t
 import { clamp, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
-import { type Disc, listDesks, placeHeld, placeServer, placeWaiting, type RadiusOf } from './queueLayout.ts';
+import {
+  type Circle,
+  type Disc,
+  listDesks,
+  placeHeld,
+  placeServer,
+  placeWaiting,
+  type RadiusOf,
+} from './queueLayout.ts';
 import { counterparts, countStyles, ScenePainter } from './scenePainter.ts';
 
 type Measure = NonNullable<QueuesScene['size']>;
@@ -27,8 +35,10 @@ const FULL_RADIUS_SHARE = 0.27;
 /** All discs shrink once they would cover more than this share of the lane. */
 const MAX_COVER = 0.36;
 const ARC = { width: 5, head: 18 };
-/** The share of its cell that a desk takes if it is drawn as a capsule. */
-const PAIR_SHARE = 0.84;
+/** A server with a cross is larger: its radius is this share of its desk's width. */
+const MEDICAL_RADIUS_SHARE = 0.2;
+/** The share of its cell that such a desk takes, which sets neighbouring pairs apart. */
+const PAIR_SHARE = 0.88;
 const FONT = { size: 14, bold: true };
 
 interface Scale {
@@ -77,10 +87,17 @@ function drawCallout(
   writeWithin(surface, lane.width, text, x, bottom - HEADER_HEIGHT / 2, { ...FONT, fill, anchor: 'middle' });
 }
 
-/** An arc from the back of the lane, over the queue, to an item that has gone ahead. */
-function drawOvertaking(surface: Surface, palette: Palette, lane: Rect, target: Disc, text: string): void {
+/** An arc from `startX`, over the queue, to an item that has gone ahead. */
+function drawOvertaking(
+  surface: Surface,
+  palette: Palette,
+  lane: Rect,
+  startX: number,
+  target: Disc,
+  text: string,
+): void {
   const colour = resolveColour(palette, hueColours[target.item.style.colour]);
-  const start = { x: lane.x + ARC.width, y: lane.y + 0.35 * lane.height };
+  const start = { x: Math.max(lane.x + ARC.width / 2, startX), y: lane.y + 0.35 * lane.height };
   const reach = Math.SQRT1_2 * (target.radius + 1);
   const tip = { x: target.x - reach, y: target.y - reach };
   // With this control point, the quadratic curve's highest point is at `top`.
@@ -96,7 +113,9 @@ function drawOvertaking(surface: Surface, palette: Palette, lane: Rect, target: 
     path.quadraticCurveTo(control.x, control.y, neck.x, neck.y);
   });
   surface.path({ fill: colour }, (path) => arrow(path, control.x, control.y, tip.x, tip.y, ARC.head));
-  writeWithin(surface, lane.width, text, lane.x + lane.width / 2, lane.y - HEADER_HEIGHT / 2 - 3, {
+  const half = Math.min(lane.width, textWidth(text, FONT)) / 2;
+  const textX = clamp((start.x + tip.x) / 2, lane.x + half, lane.x + lane.width - half);
+  writeWithin(surface, lane.width, text, textX, lane.y - HEADER_HEIGHT / 2 - 3, {
     ...FONT,
     fill: colour,
     anchor: 'middle',
@@ -110,13 +129,12 @@ function fitPair(cell: Rect): Rect {
   return { x: cell.x + (cell.width - width) / 2, y: cell.y + (cell.height - height) / 2, width, height };
 }
 
-/** A capsule around a desk, which holds a server and its item. */
-function drawPair(surface: Surface, palette: Palette, desk: Rect): void {
-  const height = Math.min(desk.height, 0.62 * desk.width) + 2;
-  const box = { x: desk.x - 1, y: desk.y + (desk.height - height) / 2, width: desk.width + 3, height };
-  surface.path({ fill: palette.series[BLUE], opacity: 0.22 }, (path) =>
-    roundedRect(path, box, 0.499 * height),
-  );
+function drawMedicalCross(surface: Surface, { x, y, radius }: Circle, stroke: string): void {
+  const arm = 0.5 * radius;
+  surface.path({ stroke, width: 0.3 * radius }, (path) => {
+    segment(path, x - arm, y, x + arm, y);
+    segment(path, x, y - arm, x, y + arm);
+  });
 }
 
 /** The servers under their title, each a disc that is hollow while idle. Returns the discs of the items that they hold. */
@@ -127,7 +145,7 @@ function drawServers(
   title: string,
   serving: NonNullable<Queue['serving']>,
   { radiusOf }: Scale,
-  showsPairs = false,
+  isMedical = false,
 ): Disc[] {
   surface.path({ fill: palette.grid, opacity: 0.5 }, (path) => roundedRect(path, area, 8));
   writeWithin(surface, area.width, title, area.x + area.width / 2, area.y + HEADER_HEIGHT / 2 + 1, {
@@ -143,13 +161,13 @@ function drawServers(
   };
   return listDesks(serving.length, floor).flatMap((cell, server) => {
     const item = serving[server];
-    const desk = showsPairs ? fitPair(cell) : cell;
-    if (showsPairs && item) drawPair(surface, palette, desk);
-    const { x, y, radius } = placeServer(desk);
+    const desk = isMedical ? fitPair(cell) : cell;
+    const seat = placeServer(desk, isMedical ? MEDICAL_RADIUS_SHARE : undefined);
     surface.path(item ? { fill: palette.series[BLUE] } : { stroke: palette.soft }, (path) =>
-      circle(path, x, y, radius),
+      circle(path, seat.x, seat.y, seat.radius),
     );
-    return item ? placeHeld(item, radiusOf, desk) : [];
+    if (isMedical) drawMedicalCross(surface, seat, item ? palette.paper : palette.soft);
+    return item ? placeHeld(item, radiusOf, desk, seat) : [];
   });
 }
 
@@ -200,7 +218,7 @@ function drawReviewLine(
 
   const serversText = formatCount(servers, scene.serverLabel ?? 'server');
   const waitingText = `${formatNumber(length)} waiting`;
-  const held = drawServers(surface, palette, serverArea, serversText, serving, scale, scene.showsPairs);
+  const held = drawServers(surface, palette, serverArea, serversText, serving, scale, scene.isMedical);
   const waiting = placeWaiting(items, scale.radiusOf, scale.pitch, lane);
   const named = greatest(
     waiting.filter(({ item }) => item.text),
@@ -210,8 +228,10 @@ function drawReviewLine(
   for (const disc of sort([...held, ...waiting], ({ radius }) => -radius))
     painter.drawDisc(disc, disc.radius, disc.item.style, disc === named ? '' : textInside(disc));
   const ahead = [...held, ...waiting].find(({ item }) => item.id === overtaking?.id);
-  if (overtaking && ahead) drawOvertaking(surface, palette, lane, ahead, overtaking.text);
-  else if (named) drawCallout(surface, palette, lane, named, waiting);
+  if (overtaking && ahead) {
+    const startX = lane.x + lane.width - (overtaking.from + 1) * scale.pitch;
+    drawOvertaking(surface, palette, lane, startX, ahead, overtaking.text);
+  } else if (named) drawCallout(surface, palette, lane, named, waiting);
   drawFooter(surface, palette, lane, waitingText);
 
   const shown = countStyles(items.map(({ style }) => style));

@@ -75,17 +75,19 @@ function cliniciansScene({ activity, servers }: TriageState, { n }: Host): Matri
 const isEmergent = (patient?: Patient): patient is Patient =>
   patient !== undefined && patient.level <= EMERGENT;
 
-/** The latest emergent case in `line`, which runs from the front, if earlier arrivals wait behind it. */
-function findOvertaking(line: readonly (Patient | undefined)[]): Queue['overtaking'] {
-  const latest = line
+/** The latest emergent case, if earlier arrivals wait behind it. It counts the line up to the last of those. */
+function findOvertaking(
+  serving: readonly (Patient | undefined)[],
+  line: readonly Patient[],
+): Queue['overtaking'] {
+  const latest = [...serving, ...line]
     .filter(isEmergent)
     .sort((a, b) => b.id - a.id)
     .at(0);
   if (!latest) return undefined;
-  const passed = line
-    .slice(line.indexOf(latest))
-    .filter((other) => other && isWaiting(other) && other.id < latest.id);
-  return passed.length > 0 ? { id: latest.id, text: `An emergent case passes ${passed.length}` } : undefined;
+  const from = line.findLastIndex(({ id }) => id < latest.id);
+  const count = from - line.indexOf(latest);
+  return count > 0 ? { id: latest.id, from, text: `An emergent case goes before ${count}` } : undefined;
 }
 
 function waitingRoomScene(state: TriageState, host: Host, values: Values, waiting: Patient[]): QueuesScene {
@@ -112,14 +114,14 @@ function waitingRoomScene(state: TriageState, host: Host, values: Values, waitin
     isLabelled: true,
     size: { label: 'Urgency', unit: '', max: FULL_SIZE },
     serverLabel: 'clinician',
-    showsPairs: true,
+    isMedical: true,
     queues: [
       {
         name: 'Waiting room',
         length: waiting.length,
         items: keepLargest(inOrder.map(toItem)),
         servers: host.n,
-        overtaking: canOvertake ? findOvertaking([...serving, ...inOrder]) : undefined,
+        overtaking: canOvertake ? findOvertaking(serving, inOrder) : undefined,
         serving: serving.map((patient) => (patient ? toItem(patient, 0) : null)),
       },
     ],

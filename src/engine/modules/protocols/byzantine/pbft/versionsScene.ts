@@ -30,7 +30,7 @@ const VOTE_LABEL_OFFSET = 0.9 * VOTE_HEIGHT;
 
 /** `y` is the centre of the version's row of votes. */
 const VERSIONS: Record<Version, { style: SceneStyle; y: number }> = {
-  A: { style: { label: '', colour: 'blue', glyph: 'A' }, y: 0.66 },
+  A: { style: { label: '', colour: 'cyan', glyph: 'A' }, y: 0.66 },
   B: { style: { label: '', colour: 'purple', glyph: 'B' }, y: 0.22 },
 };
 const VERSION_NAMES: readonly Version[] = ['A', 'B'];
@@ -72,6 +72,13 @@ export function versionsScene(state: State, host: Host): PlotScene {
   };
 }
 
+/** A version turns blue once it is agreed, and the other grey. */
+function styleVersion({ executed }: BatchVotes, version: Version): (typeof VERSIONS)[Version] {
+  const { style, y } = VERSIONS[version];
+  if (executed.length !== 1) return { style, y };
+  return { style: { ...style, colour: executed[0] === version ? 'blue' : 'grey' }, y };
+}
+
 function createHeadings({ primary }: BatchVotes, host: Host): Landmark[] {
   const aboutPrimary = isMalicious(host, primary)
     ? { text: 'The primary lies', note: 'what each replica is told' }
@@ -97,18 +104,18 @@ const drawBand = (from: PlotPosition, to: PlotPosition, height: number, style: S
 });
 
 /** What an honest backup has executed, which need not be what it was told. */
-function createOutcome({ outcomes, votes }: BatchVotes, node: PlotPoint, agent: number): PlotPoint {
-  const outcome = outcomes[agent];
+function createOutcome(batch: BatchVotes, node: PlotPoint, agent: number): PlotPoint {
+  const outcome = batch.outcomes[agent];
   const disc = { ...node, at: [X.outcome, node.at[1]] } as const;
   if (node.style === CRASHED) return disc;
   if (!outcome) return { ...disc, name: `Agent ${agent} waits`, style: HONEST_REPLICA, text: 'waits' };
   const name = `Agent ${agent} executed ${outcome}`;
   if (outcome === 'nothing') return { ...disc, name, style: HONEST_REPLICA, text: 'skips' };
-  const [told = outcome] = votes[agent];
+  const [told = outcome] = batch.votes[agent];
   return {
     ...disc,
     name,
-    style: VERSIONS[outcome].style,
+    style: styleVersion(batch, outcome).style,
     text: told === outcome ? outcome : `${told} → ${outcome}`,
   };
 }
@@ -120,14 +127,14 @@ function drawReplicas(batch: BatchVotes, host: Host): { lines: PlotLine[]; point
   const primaryAt: PlotPosition = [X.primary, BACKUPS_HEIGHT / 2];
   const bandHeight = Math.min(MAX_BAND_HEIGHT, rowHeight / 2);
   const lines: PlotLine[] = [];
-  const points = [createNode(host, batch.primary, primaryAt, PRIMARY_HEIGHT)];
+  const points = [createNode(batch, host, batch.primary, primaryAt, PRIMARY_HEIGHT)];
   for (const [row, agent] of backups.entries()) {
     const backupAt: PlotPosition = [X.replica, BACKUPS_HEIGHT - (row + 0.5) * rowHeight];
-    const node = createNode(host, agent, backupAt, FILL * rowHeight, batch.votes[agent].at(0));
+    const node = createNode(batch, host, agent, backupAt, FILL * rowHeight, batch.votes[agent].at(0));
     const isHonest = host.byzantine[agent] === HONEST;
     points.push(node);
     for (const version of batch.votes[agent]) {
-      const { style, y } = VERSIONS[version];
+      const { style, y } = styleVersion(batch, version);
       lines.push(drawBand(backupAt, [X.votes, y], bandHeight, style));
       if (isHonest) lines.push(drawBand(primaryAt, backupAt, bandHeight, style));
     }
@@ -136,7 +143,7 @@ function drawReplicas(batch: BatchVotes, host: Host): { lines: PlotLine[]; point
     points.push(result);
     const outcome = batch.outcomes[agent];
     if (!outcome || outcome === 'nothing') continue;
-    const { style, y } = VERSIONS[outcome];
+    const { style, y } = styleVersion(batch, outcome);
     lines.push(drawBand([findQuorumX(host), y], result.at, bandHeight, style));
   }
   return { lines, points };
@@ -150,14 +157,21 @@ function sortBackups({ primary, votes }: BatchVotes): number[] {
 }
 
 /** An honest backup takes the look of the version that it was `told`. */
-function createNode(host: Host, agent: number, at: PlotPosition, height: number, told?: Version): PlotPoint {
+function createNode(
+  batch: BatchVotes,
+  host: Host,
+  agent: number,
+  at: PlotPosition,
+  height: number,
+  told?: Version,
+): PlotPoint {
   const isLiar = isMalicious(host, agent);
   const name = `${isLiar ? 'Liar' : 'Agent'} ${agent}`;
   const node = { name, at, size: 'node', room: [REPLICA_WIDTH, height], agent } as const;
   if (!host.alive[agent]) return { ...node, name: `${name}, crashed`, style: CRASHED };
   if (isLiar) return { ...node, style: LIAR, text: 'liar' };
   if (!told) return { ...node, style: HONEST_REPLICA };
-  return { ...node, name: `${name} was told ${told}`, style: VERSIONS[told].style };
+  return { ...node, name: `${name} was told ${told}`, style: styleVersion(batch, told).style };
 }
 
 const voteSpacing = ({ n }: Host): number => VOTES_WIDTH / n;
@@ -169,7 +183,7 @@ const listVoters = ({ votes }: BatchVotes, version: Version): number[] =>
 
 /** A tile for each vote for the version, followed by an empty tile for each that it lacks for a quorum. */
 function drawVotes(batch: BatchVotes, host: Host, version: Version): PlotPoint[] {
-  const { style, y } = VERSIONS[version];
+  const { style, y } = styleVersion(batch, version);
   const spacing = voteSpacing(host);
   const voters = listVoters(batch, version);
   const length = Math.max(byzantineQuorum(host.n), voters.length);
@@ -185,7 +199,7 @@ function drawVotes(batch: BatchVotes, host: Host, version: Version): PlotPoint[]
 
 /** The text below a version's row of votes. */
 function labelVotes(batch: BatchVotes, host: Host, version: Version): Landmark {
-  const { style, y } = VERSIONS[version];
+  const { style, y } = styleVersion(batch, version);
   const quorum = byzantineQuorum(host.n);
   return {
     at: [X.votes + (quorum * voteSpacing(host)) / 2, y - VOTE_LABEL_OFFSET],

@@ -26,7 +26,7 @@ const NOTICED: SceneStyle = { label: 'Its own ping failed', colour: 'ink', glyph
 const INFORMED: SceneStyle = { label: 'Told; further out is later', colour: 'blue' };
 const ACCUSED: SceneStyle = { label: 'Falsely suspected', colour: 'wrong', pale: true };
 const SILENCE: SceneStyle = { label: '', colour: 'wrong' };
-const UNNOTICED: SceneStyle = { label: '', colour: 'grey' };
+const UNNOTICED: SceneStyle = { label: '', colour: 'wrong' };
 const SPREADING: SceneStyle = { label: '', colour: 'paleBlue' };
 const TOLD: SceneStyle = { label: 'Message', colour: 'pink' };
 
@@ -111,20 +111,24 @@ export function newsScenes(state: SwimState, host: Host): PlotScene[] {
   ];
 }
 
-/** Gives every running member a direction of its own. */
+/** Gives every running member a direction of its own. Near the centre, the same distance takes a wider angle. */
 function placeMembers(
   { crashed, delays }: NewsTree,
   unaware: readonly number[],
   end: number,
 ): Map<number, Place> {
   const members = [...delays.keys(), ...unaware].filter((agent) => agent !== crashed);
+  const radii = members.map((agent) => toRadius(delays.get(agent) ?? end, end));
+  let total = 0;
+  const offsets = radii.map((radius, index) => {
+    if (index > 0) total += 1 / Math.min(radii[index - 1], radius);
+    return total;
+  });
+  const margin = (LABEL_GAP + (1 - LABEL_GAP) / members.length) / 2;
   return new Map(
     members.map((agent, index) => [
       agent,
-      {
-        radius: toRadius(delays.get(agent) ?? end, end),
-        turn: LABEL_GAP / 2 + ((1 - LABEL_GAP) * (index + 0.5)) / members.length,
-      },
+      { radius: radii[index], turn: margin + ((1 - 2 * margin) * offsets[index]) / (total || 1) },
     ]),
   );
 }

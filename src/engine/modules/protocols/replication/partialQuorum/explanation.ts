@@ -12,7 +12,7 @@ const MAX_SHOWN_REPLICAS = 30;
 const REPLICAS_WIDTH = 0.56;
 const BAR = { left: 0.6, width: 0.26, labelGap: 0.015 };
 /** As shares of a row. */
-const HEIGHTS = { written: 0.88, read: 0.68, replica: 0.5, bar: 0.44 };
+const HEIGHTS = { read: 0.7, replica: 0.5, bar: 0.44 };
 /** With more columns, the replicas and their capsules become lower too. */
 const FULL_SIZE_COLUMNS = 8;
 /** The room for the headings, as a share of the height of all rows. */
@@ -21,9 +21,9 @@ const HEADING_HEIGHT = 0.05;
 const HEADING_REACH = 0.07;
 
 const WRITTEN: SceneStyle = { label: '', colour: 'blue' };
-const UNREAD: SceneStyle = { label: '', colour: 'paleBlue' };
 const SHARED: SceneStyle = { label: 'Written and read', colour: 'blue', glyph: '✓' };
 const UNWRITTEN: SceneStyle = { label: '', colour: 'grey', pale: true };
+const MISSED: SceneStyle = { label: '', colour: 'wrong', glyph: '×' };
 const READ: SceneStyle = { label: '', colour: 'ink' };
 const STALE: SceneStyle = { label: '', colour: 'wrong' };
 
@@ -91,11 +91,12 @@ function drawReplicas({ y, columns, write, read, overlap }: Row): PlotPoint[] {
   return Array.from({ length: columns }, (_, column) => {
     const isWritten = column < write;
     const isRead = column >= firstRead && column < firstRead + read;
-    const writtenStyle = isRead ? SHARED : UNREAD;
+    const writtenStyle = isRead ? SHARED : WRITTEN;
+    const unwrittenStyle = isRead && overlap === 0 ? MISSED : UNWRITTEN;
     return {
       name: `A replica that is ${isWritten ? '' : 'not '}written and ${isRead ? '' : 'not '}read`,
       at: [(column + 0.5) * pitch, y],
-      style: isWritten ? writtenStyle : UNWRITTEN,
+      style: isWritten ? writtenStyle : unwrittenStyle,
       size: 'node',
       room: [0.7 * pitch, HEIGHTS.replica * Math.min(1, FULL_SIZE_COLUMNS / columns)],
     };
@@ -105,23 +106,20 @@ function drawReplicas({ y, columns, write, read, overlap }: Row): PlotPoint[] {
 const styleRead = ({ overlap }: Row): SceneStyle => (overlap > 0 ? READ : STALE);
 const styleCount = ({ overlap }: Row): SceneStyle => (overlap > 0 ? WRITTEN : STALE);
 
-/** A capsule around the written replicas, and one around those that are read. */
-function drawQuorums(row: Row): PlotLine[] {
+/** A capsule around the replicas that are read. */
+function drawRead(row: Row): PlotLine {
   const { y, columns, write, read, overlap } = row;
   const pitch = REPLICAS_WIDTH / columns;
-  const scale = Math.min(1, FULL_SIZE_COLUMNS / columns);
-  const enclose = (first: number, count: number, height: number, style: SceneStyle): PlotLine => ({
+  const height = HEIGHTS.read * Math.min(1, FULL_SIZE_COLUMNS / columns);
+  const first = write - overlap;
+  return {
     positions: [
       [first * pitch, y + height / 2],
-      [(first + count) * pitch, y - height / 2],
+      [(first + read) * pitch, y - height / 2],
     ],
-    style,
+    style: styleRead(row),
     look: 'capsule',
-  });
-  return [
-    enclose(0, write, scale * HEIGHTS.written, WRITTEN),
-    enclose(write - overlap, read, scale * HEIGHTS.read, styleRead(row)),
-  ];
+  };
 }
 
 const findBarEnd = ({ share }: Row): number => BAR.left + share * BAR.width;
@@ -136,17 +134,21 @@ function drawCount(row: Row): PlotLine {
   return { ...createOutline(edges, styleCount(row)), look: 'filled' };
 }
 
-/** Names the written set above the first row, the read set below the last, and each count beside its bar. */
+/** Names the read set above the first row, the written set below the last, and each count beside its bar. */
 function labelRows(rows: readonly Row[], margin: number): PlotScene['landmarks'] {
-  const last = rows[rows.length - 1];
-  const { columns, write, read, overlap } = last;
+  const { columns, write, read, overlap } = rows[0];
   const placeOf = (column: number): number => Math.max(HEADING_REACH, (column * REPLICAS_WIDTH) / columns);
   return [
-    { at: [placeOf(write / 2), margin], text: 'Written', colour: WRITTEN.colour, isLarge: true },
     {
-      at: [placeOf(write - overlap + read / 2), -rows.length - margin],
-      text: overlap > 0 ? 'Read' : 'Read misses',
-      colour: styleRead(last).colour,
+      at: [placeOf(write / 2), -rows.length - margin],
+      text: 'Written',
+      colour: WRITTEN.colour,
+      isLarge: true,
+    },
+    {
+      at: [placeOf(write - overlap + read / 2), margin],
+      text: 'Read',
+      colour: styleRead(rows[0]).colour,
       isLarge: true,
     },
     ...rows.map((row) => ({
@@ -178,7 +180,7 @@ export function scenes(state: QuorumState, { n }: Host, values: Values): Scene[]
       x: { range: [0, 1] },
       y: { range: [-rows.length - top, top] },
       landmarks: labelRows(rows, top),
-      lines: [...rows.flatMap(drawQuorums), ...rows.map(drawCount)],
+      lines: [...rows.map(drawRead), ...rows.map(drawCount)],
       points: rows.flatMap(drawReplicas),
     },
   ];
