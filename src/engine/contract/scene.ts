@@ -272,6 +272,8 @@ export interface Schedule {
   flights?: readonly ScheduleFlight[];
   /** The way of one job through the lanes, as its wait before each of its bars. The longest has its text written. */
   route?: readonly { lane: number; from: number; to: number; text: string }[];
+  /** A labelled bracket at the time `at`, around `count` lanes from `lane` on. */
+  bracket?: { lane: number; count: number; at: number; text: string };
   /** When the schedule was completed. Compared runs also show one another's finish lines. */
   finish?: number;
 }

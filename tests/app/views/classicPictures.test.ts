@@ -1,6 +1,12 @@
 import { mean } from 'd3';
 import { expect, it } from 'vitest';
-import type { BarsScene, MatrixScene, PlotScene, WorkflowScene } from '../../../src/engine/contract/scene.ts';
+import type {
+  BarsScene,
+  MatrixScene,
+  PlotScene,
+  ScheduleScene,
+  WorkflowScene,
+} from '../../../src/engine/contract/scene.ts';
 import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
 import type { WorkflowState } from '../../../src/engine/modules/environments/workloads/workflow/state.ts';
 import { partsOf } from '../../../src/engine/open.ts';
@@ -143,6 +149,13 @@ it.each([400, 402, 404, 406])('the workers’ mean waits are those of the headli
   const state = world.layer('environment')?.state as WorkflowState;
   expect(means).toEqual(means.toSorted((a, b) => a - b));
   expect(mean(means, (seconds) => means[5] - seconds)).toBeCloseTo(state.parts.slowest / state.runs, 6);
+});
+
+it('brackets the calls that fill a limit, behind which no copy is called slow', () => {
+  const runs = [0, 1, 2].map((run) => look('rate-limit', 100, run).scenes as [WorkflowScene, ScheduleScene]);
+  const bracket = { lane: 1, count: 4, at: 3, text: 'Limit: 4 at a time' };
+  expect(runs.map(([, { schedules }]) => schedules[0].bracket)).toEqual([bracket, bracket, undefined]);
+  expect(runs[0][0].nodes[1].meanSeconds).toBeUndefined();
 });
 
 it('hubs are informed ahead of the others, and a graph without hubs has no such bars', () => {

@@ -135,6 +135,25 @@ function drawRoute(surface: Surface, palette: Palette, lanes: Lanes, { route = [
   surface.text(longest.text, (longest.left + longest.right) / 2, top - 0.6 * font.size, font);
 }
 
+/** Left out if its text does not fit. */
+function drawBracket(surface: Surface, palette: Palette, lanes: Lanes, { bracket }: Schedule): void {
+  if (!bracket) return;
+  const { rect, rows, laneHeight, scale } = lanes;
+  const x = scale(bracket.at) + 8;
+  const top = (rows.get(bracket.lane) ?? 0) - laneHeight / 2 + 1;
+  const bottom = top + bracket.count * laneHeight - 2;
+  const font = [FLIGHT_FONT, BAR_FONT].find(
+    (one) => x + 6 + textWidth(bracket.text, one) <= rect.x + rect.width,
+  );
+  if (!font) return;
+  surface.path({ stroke: palette.ink, width: 2 }, (path) => {
+    segment(path, x - 5, top, x, top);
+    path.lineTo(x, bottom);
+    path.lineTo(x - 5, bottom);
+  });
+  surface.text(bracket.text, x + 6, (top + bottom) / 2, { ...font, fill: palette.ink, halo: palette.paper });
+}
+
 function drawFlights(surface: Surface, palette: Palette, lanes: Lanes, schedule: Schedule): void {
   const colour = resolveColour(palette, hueColours.pink);
   const barHeight = measureBarHeight(schedule, lanes);
@@ -241,6 +260,7 @@ function drawSchedules(
     drawLaneNames(surface, palette, lanes, schedule);
     areas.push(drawBars(surface, painter, palette, lanes, schedule));
     drawRoute(surface, palette, lanes, schedule);
+    drawBracket(surface, palette, lanes, schedule);
     drawBriefFailures(painter, lanes, schedule);
     if (showsFlights(schedule, lanes)) drawFlights(surface, palette, lanes, schedule);
     const heading = schedules.length > 1 ? schedule.label : '';

@@ -16,7 +16,7 @@ type Bar = Schedule['bars'][number];
 const MAX_NAMED_COPIES = 8;
 
 /** The latest complete run, with what held it up. Until a run has ended, the first one so far. */
-export function ganttScene(state: WorkflowState, { now, n: width }: Host): ScheduleScene {
+export function ganttScene(state: WorkflowState, { now, n: width }: Host, slots: number): ScheduleScene {
   const shown = state.ended ? { ...state, ...state.ended, isRunning: false } : state;
   const moment = momentOf(shown, now);
   const { run } = moment;
@@ -27,9 +27,29 @@ export function ganttScene(state: WorkflowState, { now, n: width }: Host): Sched
     label: 'Gantt chart',
     caption: describeMoment(moment, shown.serial),
     isLabelled: true,
-    schedules: [{ label: '', lanes, bars: listBars(moment, laneOf) }],
+    schedules: [
+      { label: '', lanes, bars: listBars(moment, laneOf), bracket: markLimit(moment, slots, laneOf) },
+    ],
     horizon: run.seconds || 1,
   };
+}
+
+/** Brackets the copies that took all of the provider's slots, when the first call had to wait. */
+function markLimit(
+  { spans, time }: Moment,
+  slots: number,
+  laneOf: (call: number) => number,
+): Schedule['bracket'] {
+  const wait = spans.find((span) => isWaitAtLimit(span) && span.to > span.from);
+  if (!wait || slots === 0) return undefined;
+  const running = spans.filter(
+    ({ kind, from, to }) => kind === 'attempt' && from <= wait.from && to > wait.from,
+  );
+  const lanes = running.map(({ call }) => laneOf(call));
+  const lane = Math.min(...lanes);
+  if (lanes.length !== slots || Math.max(...lanes) !== lane + slots - 1) return undefined;
+  const at = Math.min(time, Math.max(...running.map(({ to }) => to)));
+  return { lane, count: slots, at, text: `Limit: ${slots} at a time` };
 }
 
 /** All lanes, and for each node the index of its first one. Node 0 is the start, which has none. */

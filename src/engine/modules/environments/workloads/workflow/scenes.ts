@@ -46,7 +46,7 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
     provider,
     source: values.pattern === 'custom' ? values.graph : JSON.stringify(plan.workflow),
   };
-  return [graph, ganttScene(state, host)];
+  return [graph, ganttScene(state, host, values.concurrency)];
 }
 
 /** Each node but the start, with the state of its copies the last time that the run visited it. */
