@@ -1,12 +1,12 @@
 /** Draws a module's plot scene: coloured regions, axes, lines, points and text labels, in that order. */
 import { max } from 'd3';
-import type { PlotAxis, PlotLine, PlotPoint, PlotScene } from '../../../../engine/contract/scene.ts';
+import type { PlotAxis, PlotPoint, PlotScene } from '../../../../engine/contract/scene.ts';
 import { formatQuantity, labelWithUnit } from '../../../common/format.ts';
 import { layOutTicks, type Ticks } from '../../charts/draw/axis.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
-import { arrow, circle, cross, roundedRect, segment } from '../../drawing/draw/shapes.ts';
+import { circle, cross, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import {
   clamp,
   type Point,
@@ -17,7 +17,8 @@ import {
 } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import type { DrawnPanel, HitArea, Panel, PanelContext } from './panel.ts';
-import { outlineRibbon } from './plotRibbon.ts';
+import { drawLine } from './plotLines.ts';
+import { MARGIN, measureRadius, measureRoom, type PlotLayout } from './plotSizes.ts';
 import { stacksPanel } from './plotStacks.ts';
 import { countStyles, ScenePainter } from './scenePainter.ts';
 
@@ -28,31 +29,10 @@ const TICKS_WIDTH = 38;
 const MIN_PLOT_HEIGHT = 96;
 const MIN_PLOT_WIDTH = 150;
 const MAX_HEIGHT = 640;
-/** Leaves room for a point on the edge. */
-const MARGIN = 12;
-/** As shares of the largest radius of a point. */
-const RADII = { small: 0.35, medium: 0.7, large: 1 };
-/** The least and the greatest radius of a node, in pixels. */
-const NODE_RADII = [11, 26] as const;
-/** The limit for a node whose `room` gives its size in the axes' units. */
-const MAX_NODE_RADIUS = 36;
 const RING_SCALE = 1.3;
 const NOTE_OFFSET = 17;
-const LINE_WIDTHS = { thin: 1.25, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
-/** An arrow is no wider than this share of the plot's shorter side. */
-const ARROW_SHARE = 0.015;
-/** A ribbon's width as a share of the radius of the node at its end. */
-const RIBBON_SHARE = 0.4;
-const FILL_OPACITIES = { area: 0.2, band: 0.45, filled: 1 };
-const DASH = [5, 4];
 /** With more points, the description counts them by style. */
 const MAX_DESCRIBED_POINTS = 12;
-
-interface PlotLayout {
-  plot: Rect;
-  x: Ticks;
-  y: Ticks;
-}
 
 function layOutAxis(axis: PlotAxis, pixels: [number, number], side: 'x' | 'y'): Ticks {
   const { label = '', range: domain, categories, isInteger: integer = false } = axis;
@@ -139,78 +119,6 @@ function drawRegions(surface: Surface, palette: Palette, { regions }: PlotScene,
   });
 }
 
-/** Draws a head at the end of a line, and returns the line up to that head. */
-function drawArrowhead(surface: Surface, pixels: number[][], fill: string, lineWidth: number): number[][] {
-  if (pixels.length < 2) return pixels;
-  const [[x0, y0], [x1, y1]] = pixels.slice(-2);
-  const size = 5 + 2.5 * lineWidth;
-  surface.path({ fill }, (path) => arrow(path, x0, y0, x1, y1, size));
-  const headShare = Math.min(1, (size - 1) / Math.hypot(x1 - x0, y1 - y0));
-  return [...pixels.slice(0, -1), [x1 - headShare * (x1 - x0), y1 - headShare * (y1 - y0)]];
-}
-
-function drawCapsule(surface: Surface, corners: number[][], stroke: string): void {
-  if (corners.length < 2) return;
-  const [[x, y], [right, bottom]] = corners;
-  const box = { x, y, width: right - x, height: bottom - y };
-  surface.path({ stroke, width: clamp(Math.min(box.width, box.height) / 12, 1.5, 4) }, (path) =>
-    roundedRect(path, box, 0.499 * Math.min(box.width, box.height)),
-  );
-}
-
-/** A ribbon's outline, fitted to the node at its end, or else to one of the default size. */
-function fitRibbon({ points }: PlotScene, { positions, isArrow }: PlotLine, layout: PlotLayout): number[][] {
-  const end = positions.at(-1);
-  const node = points.find(({ at, size }) => size === 'node' && at[0] === end?.[0] && at[1] === end[1]);
-  const radius = measureRadius(node ?? {}, 'node', layout);
-  const pixels = positions.map(([across, up]) => [layout.x.scale(across), layout.y.scale(up)]);
-  const tipGap = node ? radius : 0;
-  return outlineRibbon(pixels, RIBBON_SHARE * radius, isArrow ? tipGap : undefined);
-}
-
-function drawLine(
-  surface: Surface,
-  palette: Palette,
-  scene: PlotScene,
-  line: PlotLine,
-  layout: PlotLayout,
-): LegendItem {
-  const { plot, x, y } = layout;
-  const { positions, style, look, isArrow } = line;
-  const full = resolveColour(palette, hueColours[style.colour]);
-  const colour = style.pale ? mix(palette.paper, full, 0.5) : full;
-  if (look === 'ribbon') {
-    surface.path({ fill: colour }, (path) => {
-      for (const [index, [left, top]] of fitRibbon(scene, line, layout).entries())
-        path[index === 0 ? 'moveTo' : 'lineTo'](left, top);
-    });
-    return { label: style.label, mark: isArrow ? 'arrow' : 'line', colour };
-  }
-  const pixels = positions.map(([across, up]) => [x.scale(across), y.scale(up)]);
-  if (look === 'capsule') {
-    drawCapsule(surface, pixels, colour);
-    return { label: style.label, mark: 'outline', colour };
-  }
-  if (look === 'ground')
-    surface.path({ fill: palette.grid }, (path) => {
-      path.moveTo(plot.x, plot.y + plot.height);
-      for (const [left, top] of pixels) path.lineTo(left, top);
-      path.lineTo(plot.x + plot.width, plot.y + plot.height);
-    });
-  const dash = look === 'dashed' ? DASH : undefined;
-  const maxWidth = isArrow
-    ? Math.max(LINE_WIDTHS.solid, ARROW_SHARE * Math.min(plot.width, plot.height))
-    : Infinity;
-  const isFilled = look === 'area' || look === 'band' || look === 'filled';
-  const width = isFilled ? 0 : Math.min(LINE_WIDTHS[look ?? 'solid'], maxWidth);
-  const paint = isFilled ? { fill: colour, opacity: FILL_OPACITIES[look] } : { stroke: colour, width, dash };
-  const shaft = isArrow ? drawArrowhead(surface, pixels, colour, width) : pixels;
-  surface.path(paint, (path) => {
-    for (const [index, [left, top]] of shaft.entries()) path[index === 0 ? 'moveTo' : 'lineTo'](left, top);
-  });
-  return { label: style.label, mark: 'line', colour, dash };
-}
-
 function describePoint(
   { x, y, intervalLabel }: PlotScene,
   { name, note, at, interval }: PlotPoint,
@@ -225,26 +133,6 @@ function describePoint(
 /** The pixel row of a value, kept within the plot. */
 const toPixelY = ({ plot, y }: PlotLayout, value: number): number =>
   clamp(y.scale(value), plot.y, plot.y + plot.height);
-
-/** The box that a tile fills or a node fits in: the point's `room` in pixels, or else a default square. */
-function measureRoom({ room }: Pick<PlotPoint, 'room'>, { plot, x, y }: PlotLayout): Size {
-  if (room) return { width: x.scale(room[0]) - x.scale(0), height: y.scale(0) - y.scale(room[1]) };
-  const diameter = 2 * clamp(Math.min(plot.width, plot.height) / 12, ...NODE_RADII);
-  return { width: diameter, height: diameter };
-}
-
-function measureRadius(
-  point: Pick<PlotPoint, 'room'>,
-  size: keyof typeof RADII | 'node',
-  layout: PlotLayout,
-): number {
-  if (size === 'node') {
-    const { width, height } = measureRoom(point, layout);
-    return Math.min(width / 2, height / 2, MAX_NODE_RADIUS);
-  }
-  const largestRadius = clamp(Math.min(layout.plot.width, layout.plot.height) / 16, 7, MARGIN);
-  return largestRadius * RADII[size];
-}
 
 /** Draws a point as a rectangle, and returns the rectangle. */
 function drawTilePoint(painter: ScenePainter, point: PlotPoint, centre: Point, layout: PlotLayout): Rect {
