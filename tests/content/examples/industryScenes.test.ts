@@ -100,7 +100,7 @@ describe('industry scenes', () => {
     for (const { items = [], overtaking } of byUrgency) {
       const behind = items.slice(items.findIndex(({ id }) => id === overtaking?.id) + 1);
       const spanned = behind.filter(({ at }) => at <= overtaking!.from);
-      expect(overtaking?.text).toBe(`An emergent case goes before ${spanned.length}`);
+      expect(overtaking?.text).toBe(`An emergent case goes ahead of ${spanned.length}`);
       expect(spanned.at(-1)).toBe(behind.findLast(({ id }) => id < overtaking!.id));
     }
   });

@@ -133,7 +133,7 @@ function drawMeanTimes(
     const track = { x: cell.x + size, y: middle - size / 2, width: cell.width - size, height: size };
     const width = (track.width * means[rank]) / slowest;
     if (rank === cells.length - 1) {
-      painter.drawTile(track, { label: '', colour: 'ink' }, `slowest: ${formatSeconds(slowest)}`);
+      painter.drawTile(track, { label: '', colour: 'ink' }, `slowest: mean ${formatSeconds(slowest)}`);
       continue;
     }
     const wait = { ...track, x: track.x + width, width: track.width - width };

@@ -58,12 +58,12 @@ function drawLoad(
       [pan[0], pan[1] + from * height],
       [width, share * height],
     );
-  const text = `seems ${value}`;
+  const text = `learns ${value}`;
   if (form !== 'sum') return [outline, { ...drawPart(0, 1, form ? LOAD.loneWidth : LOAD.width), text }];
   return [
     outline,
-    { ...drawPart(1 - HALF, HALF, LOAD.width), text: 'sum seems' },
-    { ...drawPart(0, HALF, LOAD.width), text: value },
+    { ...drawPart(1 - HALF, HALF, LOAD.width), text },
+    { ...drawPart(0, HALF, LOAD.width), text: 'as a sum' },
   ];
 }
 

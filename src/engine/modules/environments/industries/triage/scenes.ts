@@ -87,7 +87,7 @@ function findOvertaking(
   if (!latest) return undefined;
   const from = line.findLastIndex(({ id }) => id < latest.id);
   const count = from - line.indexOf(latest);
-  return count > 0 ? { id: latest.id, from, text: `An emergent case goes before ${count}` } : undefined;
+  return count > 0 ? { id: latest.id, from, text: `An emergent case goes ahead of ${count}` } : undefined;
 }
 
 function waitingRoomScene(state: TriageState, host: Host, values: Values, waiting: Patient[]): QueuesScene {

@@ -23,7 +23,7 @@ const styles = {
   informed: { label: 'Informed', colour: 'blue' },
   uninformed: { label: 'Uninformed', colour: 'grey' },
   crashed: { label: 'Crashed', colour: 'wrong' },
-  told: { label: 'Just told', colour: 'pink' },
+  told: { label: 'Message that informed', colour: 'pink' },
 } as const;
 
 interface Member {

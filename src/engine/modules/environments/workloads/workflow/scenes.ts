@@ -35,11 +35,16 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
   const widthNote = usesWidth(plan) ? '' : '; no node depends on the width';
   // Behind a limit, the last copy to end need not be slow, and the bars show the current run's queue.
   const nodes = describeNodes(plan, moment, width, provider ? null : state.finishTimes);
-  const meanNote = nodes.some(({ meanSeconds }) => meanSeconds) ? '; bars: means by finishing order' : '';
+  const { serial } = previous ?? state;
+  const ending = moment.run.hasFailed ? ' failed' : ' finished';
+  // One run's total time would seem to contradict the means.
+  const subject = nodes.some(({ meanSeconds }) => meanSeconds)
+    ? `run ${serial + 1}${moment.isOver ? ending : ''}; bars: means by finishing order`
+    : describeMoment(moment, serial);
   const graph: WorkflowScene = {
     kind: 'workflow',
     label: 'Workflow',
-    caption: describeMoment(moment, (previous ?? state).serial) + meanNote + widthNote,
+    caption: subject + widthNote,
     main: true,
     nodes,
     edges: describeEdges(plan, moment, previous ? Infinity : now - state.startedAt),
