@@ -82,7 +82,7 @@ export function placeServer({ x, y, width, height }: Rect, radiusShare = 0.15): 
 }
 
 /** The item that a server holds touches it, and fits in the rest of the desk. */
-export function placeHeld(item: QueueItem, radiusOf: RadiusOf, desk: Rect, server = placeServer(desk)): Disc {
+export function placeHeld(item: QueueItem, radiusOf: RadiusOf, desk: Rect, server: Circle): Disc {
   const right = server.x - server.radius - DISC_GAP;
   const fittingRadius = Math.min(right - desk.x, desk.height) / 2;
   const radius = clamp(fittingRadius, 0, radiusOf(item));
