@@ -21,7 +21,7 @@ import {
   usePlayground,
   useSession,
 } from './context.ts';
-import { DEGREE_PICTURE, hasDegreePicture } from '../../engine/contract/degreePicture.ts';
+import { DEGREE_PICTURE } from '../../engine/contract/degreePicture.ts';
 import { sceneEditors } from './editScene/editors.ts';
 
 const loadEnvironment = async () => (await import('./RunEnvironment.tsx')).RunEnvironment;
@@ -40,11 +40,12 @@ export function useHasEnvironment(): boolean {
   return isPresent || seenIn === id;
 }
 
-/** Whether the panel needs hubs that the run's graph lacks, and only the network can replace it. */
+/** Whether the panel is a degree picture that the run lacks, and only the network can replace it. */
 export const lacksPanel = (panel: string | undefined, data: RunData): boolean =>
   panel === DEGREE_PICTURE &&
-  !hasDegreePicture(data.graph) &&
-  !data.scenesAt(data.end).some(({ main, minor }) => main && !minor);
+  !data
+    .scenesAt(data.end)
+    .some((scene) => !scene.minor && (scene.main || scene.label === panel || 'crowd' in scene));
 
 interface RunViewProps {
   picture: Picture;
@@ -114,7 +115,8 @@ export function RunView({
   const keyEvent = useStore(controller.keyEvents.callout);
   const showsWholeRun = isShowingCounterexample(controller);
 
-  if (picture === 'environment' && !lacksPanel(panel, session.data)) {
+  const wantedPanel = panel ?? (appearance.compact ? undefined : view.panel);
+  if (picture === 'environment' && !lacksPanel(wantedPanel, session.data)) {
     // A panel that was chosen for a comparison (`view.compared`) is not meant for a single run. The panel of a demo,
     // which has a `subject`, always applies. The degree picture needs a full view.
     const appliesAlone = view.panel === DEGREE_PICTURE ? !appearance.compact : view.subject || !view.compared;

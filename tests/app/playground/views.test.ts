@@ -7,6 +7,7 @@ import {
   viewNames,
 } from '../../../src/content/documents/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
+import { DEGREE_PICTURE } from '../../../src/engine/contract/degreePicture.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 
 const single = (view: ViewSettings): PlaygroundDocument => ({ ...blankDocument, view });
@@ -75,3 +76,13 @@ it('the two controls of a phone include one that Try changes', () => {
     ).toBe(true);
   }
 });
+
+it.each(['network', 'environment'] as const)(
+  'a comparison keeps only the degree picture on choosing %s',
+  (choice) => {
+    const panels = [DEGREE_PICTURE, 'Who knows'].map(
+      (panel) => viewForChoice(choice, [], compared({ main: 'compare', panel }), viewNames).panel,
+    );
+    expect(panels).toEqual([DEGREE_PICTURE, undefined]);
+  },
+);

@@ -9,6 +9,7 @@ import {
   type ViewName,
   type ViewSettings,
 } from '../../../content/documents/document.ts';
+import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
 import type { PlaygroundController } from './controller.ts';
 import type { Catalog } from './parameters.ts';
 import { pinRun } from './pinning.ts';
@@ -66,7 +67,8 @@ export function viewForChoice(
   offered: readonly ViewName[],
 ): Partial<ViewSettings> {
   if (choice === 'charts') return { main: choice };
-  const sideBySide: Partial<ViewSettings> = { main: 'compare', compared: choice, panel: undefined };
+  const panel = document.view.panel === DEGREE_PICTURE ? DEGREE_PICTURE : undefined;
+  const sideBySide: Partial<ViewSettings> = { main: 'compare', compared: choice, panel };
   if (choice === 'rows') return sideBySide;
   const staysSingle = isOneRun(mainView(catalog, document, offered)) && offered.includes(choice);
   return canCompare(document, offered) && !staysSingle ? sideBySide : { main: choice };

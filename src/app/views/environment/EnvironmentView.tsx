@@ -222,7 +222,12 @@ export function EnvironmentView(props: EnvironmentViewProps): ReactNode {
         </button>
       )}
       {!failure && titles.length > 1 && (
-        <Picker label="Show" value={choice} options={options} onChange={setChoice} />
+        <Picker
+          label="Show"
+          value={titles.includes(choice) ? choice : OVERVIEW}
+          options={options}
+          onChange={setChoice}
+        />
       )}
       {!failure && !showsMainScenes && timeWindow.controls}
     </>
