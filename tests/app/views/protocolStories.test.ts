@@ -2,11 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
+import { DEGREE_PICTURE } from '../../../src/engine/contract/degreePicture.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { PlotScene, Scene } from '../../../src/engine/contract/scene.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { Recorder } from '../../../src/engine/kernel/recording/recorder.ts';
+import { ALIVE, type SwimState } from '../../../src/engine/modules/protocols/membership/swim/state.ts';
 import { partsOf } from '../../../src/engine/open.ts';
 import { readGlyphs } from '../../../src/engine/session/glyphs.ts';
 import { readScenes } from '../../../src/engine/session/scenes.ts';
@@ -299,7 +301,7 @@ it.each([8, 11, 16, 50])('SWIM’s tree has a line to each member that is aware 
   expect(lines.filter(({ look }) => look === 'dashed').length).toBeGreaterThan(0);
 });
 
-it('SWIM’s tree leaves at least a member’s radius for each arrow', () => {
+it('SWIM’s tree leaves at least a member’s width for each arrow', () => {
   const [scene] = look('swim', 16).ofKind('plot');
   const lengths = scene.lines
     .filter((line) => line.look === 'ribbon')
@@ -307,7 +309,26 @@ it('SWIM’s tree leaves at least a member’s radius for each arrow', () => {
       Math.hypot(...positions[0].map((start, axis) => start - positions[positions.length - 1][axis])),
     );
   expect(lengths.length).toBeGreaterThan(0);
-  expect(Math.min(...lengths)).toBeGreaterThan(1.5 * (scene.points[0].room?.[0] ?? NaN));
+  expect(Math.min(...lengths)).toBeGreaterThan(2 * (scene.points[0].room?.[0] ?? NaN));
+});
+
+it('SWIM credits a failed ping only to members that had one, after two close crashes', () => {
+  const crashes = [3, 7].map((agent, index): Command => ({ time: 20 + index / 10, do: 'crash', agent }));
+  const { world } = look('swim', 20, 0, {}, crashes);
+  const state = world.layer('protocol')?.state as SwimState;
+  const { target, status } = state;
+  const pingers = new Set<number>();
+  for (let time = 20; time < 45; time += 0.05) {
+    world.advance(time);
+    for (const [agent, member] of target.entries())
+      if (member === 7 && status[agent * 12 + 7] === ALIVE) pingers.add(agent);
+  }
+  const [scene] = readScenes(world, 0).filter((each) => each.kind === 'plot');
+  const noticed = scene.points.filter(({ style }) => style.label === 'Its own ping failed');
+  expect(noticed.length).toBeGreaterThan(0);
+  for (const { agent } of noticed) expect(pingers).toContain(agent);
+  expect(scene.lines.filter((line) => line.look === 'dashed')).toHaveLength(noticed.length);
+  expect(scene.points.filter(({ name }) => name.includes('knew after'))).toHaveLength(9);
 });
 
 it('SWIM’s rings end with the last member, however soon it knows', () => {
@@ -409,4 +430,33 @@ it('push-sum’s lines end within the measured error, and its example moves towa
   );
   const [own, neighbour, result] = points.slice(-3).map(({ at }) => at[1]);
   expect((result - own) * (neighbour - result)).toBeGreaterThan(0);
+});
+
+describe('agents by their links', () => {
+  it('are 100% told only once no disc is grey', () => {
+    const { world } = look('scale-free-gossip', 0, 0, { agents: 600 });
+    const greyCounts = [];
+    for (let time = 20; time < 300 && greyCounts.at(-1) !== 0; time++) {
+      world.advance(time);
+      const [scene] = readScenes(world, 0).filter((each) => each.kind === 'plot');
+      const grey = scene.points.filter(({ style }) => style.colour === 'grey').length;
+      expect(scene.landmarks?.every(({ text }) => text.includes('100%'))).toBe(grey === 0);
+      greyCounts.push(grey);
+    }
+    expect(greyCounts).toContain(1);
+  });
+
+  it.each([50, 99])('have arrows, and no picture of a crowd, at %i agents', (agents) => {
+    const plots = look('scale-free-gossip', 8, 0, { agents }).ofKind('plot');
+    expect(plots).toHaveLength(1);
+    expect(plots[0].lines.some(({ isArrow }) => isArrow)).toBe(true);
+  });
+
+  it('are infected in an epidemic', () => {
+    const scene = look('scale-free-gossip', 3, 0, { protocol: { id: 'sir' } })
+      .ofKind('plot')
+      .find(({ label }) => label === DEGREE_PICTURE);
+    expect(JSON.stringify(scene)).toContain('Ever infected');
+    expect(JSON.stringify(scene)).not.toMatch(/told|informed/i);
+  });
 });

@@ -1,4 +1,7 @@
 import { encodeLink } from '../../../src/content/documents/link.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import { lessonLink, packLesson } from '../../../src/content/lessons/links.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { fiveDesigns } from '../../helpers/fiveDesigns.ts';
 import { expect, type PlaygroundDriver, test } from './fixture.ts';
 
@@ -34,6 +37,36 @@ test('a graph without hubs is drawn as a network, alone or beside one with hubs'
   await playground.choose('Topology', 'Ring');
   await expect(network).toBeVisible();
   await expect(playground.view.getByRole('img', { name: /Hubs: \d+% told/ })).toBeVisible();
+});
+
+test.describe('without a picture of hubs', () => {
+  const [{ document }] = examples.filter(({ id }) => id === 'scale-free-gossip');
+  const change = (changes: Partial<Scenario>) => ({
+    ...document,
+    scenario: { ...document.scenario, ...changes },
+  });
+
+  test('a crowd shows who knows', async ({ playground }) => {
+    await playground.open(encodeLink(change({ agents: 2000 })));
+    await expect(playground.view.getByRole('img', { name: /Who knows/ })).toBeVisible();
+  });
+
+  test('a run with no updates shows the network', async ({ playground }) => {
+    await playground.open(encodeLink(change({ environment: { id: 'facts', updates: false } })));
+    await expect(playground.view.getByRole('img', { name: /200 agents and \d+ links/ })).toBeVisible();
+  });
+
+  test('a prediction shows the network', async ({ page, address }) => {
+    const prediction = {
+      prompt: 'Who?',
+      options: ['All', 'Some'],
+      answer: 0,
+      picture: 'environment' as const,
+    };
+    const steps = [{ title: 'Guess', playground: change({ agents: 12 }), prediction }];
+    await page.goto(`${address}#${lessonLink(packLesson({ title: 'Class', steps }))}`);
+    await expect(page.getByRole('img', { name: /12 agents and \d+ links/ })).toBeVisible();
+  });
 });
 
 test('2. fanout and packet loss act in the middle of a run', async ({ playground, page }) => {

@@ -3,8 +3,10 @@ import type { Host } from '../../../../contract/host.ts';
 import type { PlotCrowd, Scene } from '../../../../contract/scene.ts';
 import type { SpreadTree } from './spreadTree.ts';
 
+/** A smaller group is clear in the network view. */
+const MIN_AGENTS = 100;
 /** From this size, the dots of the network view are too small to show how many agents are informed. */
-const CROWD_AGENTS = 2000;
+export const CROWD_AGENTS = 2000;
 const MILESTONE_FACTOR = 10;
 /** Of a larger crowd, an even sample of this size is drawn, with the agents through which the update reached it. */
 const SAMPLE_SIZE = 2500;
@@ -61,7 +63,7 @@ function describeCrowd(tree: SpreadTree, agents: number): PlotCrowd {
 
 /** `slot` is the update's index in `host.items`, or -1. */
 export function crowdScenes(tree: SpreadTree | null, { n }: Host, slot: number): Scene[] {
-  if (!tree || slot < 0) return [];
+  if (!tree || slot < 0 || n < MIN_AGENTS) return [];
   return [
     {
       kind: 'plot',

@@ -5,6 +5,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { PlotLine, PlotPoint, PlotPosition, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { cos, pow, sin } from '../../../../math/index.ts';
 import { readReceivedAt } from './arrivalTimes.ts';
+import { roundPercent } from './hubScene.ts';
 import type { FactsState } from './state.ts';
 
 const WIDTH = 128;
@@ -19,11 +20,19 @@ const MAX_ARROWS = 3;
 const ARROW_SECONDS = 1;
 const ARROW_STEPS = 12;
 
-const styles = {
+const rumourStyles = {
   informed: { label: 'Informed', colour: 'blue' },
   uninformed: { label: 'Uninformed', colour: 'grey' },
   crashed: { label: 'Crashed', colour: 'wrong' },
   told: { label: 'Message that informed', colour: 'pink' },
+} as const;
+
+/** Agents that have recovered keep their colour. */
+const epidemicStyles = {
+  ...rumourStyles,
+  informed: { label: 'Ever infected', colour: 'blue' },
+  uninformed: { label: 'Never infected', colour: 'grey' },
+  told: { label: 'Contact that infected', colour: 'pink' },
 } as const;
 
 interface Member {
@@ -124,19 +133,24 @@ function drawShare(y: number, share: number, colour: SceneStyle['colour']): Plot
 }
 
 /** An arc that bends upwards, and stops at the receiver's disc. */
-function drawArrow({ at: [fromX, fromY] }: Place, { at: [toX, toY], radius }: Place): PlotLine {
+function drawArrow(
+  { at: [fromX, fromY] }: Place,
+  { at: [toX, toY], radius }: Place,
+  style: SceneStyle,
+): PlotLine {
   const [dx, dy] = [toX - fromX, toY - fromY];
   const end = 1 - radius / Math.sqrt(dx * dx + dy * dy);
   const positions = Array.from({ length: ARROW_STEPS + 1 }, (_, step): PlotPosition => {
     const t = (end * step) / ARROW_STEPS;
     return [fromX + t * dx, fromY + t * dy + 0.4 * Math.abs(dx) * t * (1 - t)];
   });
-  return { positions, style: styles.told, isArrow: true };
+  return { positions, style, isArrow: true };
 }
 
 function drawLatestArrivals(
   { spreadTree: tree }: FactsState,
   places: readonly Place[],
+  style: SceneStyle,
   isRecent: (agent: number) => boolean,
 ): PlotLine[] {
   if (!tree) return [];
@@ -145,18 +159,19 @@ function drawLatestArrivals(
     if (node < Math.max(0, tree.count - MAX_ARROWS) || tree.parents[node] < 0 || !isRecent(place.agent))
       return [];
     const sender = places.find(({ agent }) => tree.nodeOf[agent] === tree.parents[node]);
-    return sender ? [drawArrow(sender, place)] : [];
+    return sender ? [drawArrow(sender, place, style)] : [];
   });
 }
 
-export function degreeScenes(state: FactsState, { graph, alive, now }: Host): Scene[] {
+export function degreeScenes(state: FactsState, { graph, alive, now, isEpidemic }: Host): Scene[] {
   if (!hasDegreePicture(graph)) return [];
+  const styles = isEpidemic ? epidemicStyles : rumourStyles;
   const receivedAt = readReceivedAt(state);
   const isInformed = ({ agent }: Place): boolean => receivedAt[agent] < Infinity;
   const styleOf = (place: Place): SceneStyle => (isInformed(place) ? styles.informed : styles.uninformed);
   const bands = layOutBands(graph).map((band) => ({
     ...band,
-    percent: Math.round((100 * band.places.filter(isInformed).length) / band.places.length),
+    percent: roundPercent(band.places.filter(isInformed).length, band.places.length),
   }));
   const places = bands.flatMap((band) => band.places);
   return [
@@ -175,7 +190,7 @@ export function degreeScenes(state: FactsState, { graph, alive, now }: Host): Sc
           .filter(({ percent }) => percent > 0)
           .map(({ headingY, percent }) => drawShare(headingY, percent / 100, 'blue')),
         ...places.map((place) => drawSpokes(place, styleOf(place))),
-        ...drawLatestArrivals(state, places, (agent) => now - receivedAt[agent] < ARROW_SECONDS),
+        ...drawLatestArrivals(state, places, styles.told, (agent) => now - receivedAt[agent] < ARROW_SECONDS),
       ],
       points: places.map(
         (place): PlotPoint => ({
@@ -190,7 +205,7 @@ export function degreeScenes(state: FactsState, { graph, alive, now }: Host): Sc
       ),
       landmarks: bands.map(({ name, headingY, percent }) => ({
         at: [0, headingY],
-        text: `${name}: ${percent}% told`,
+        text: `${name}: ${percent}% ${isEpidemic ? 'reached' : 'told'}`,
         colour: 'ink',
         isLarge: true,
         anchor: 'start',

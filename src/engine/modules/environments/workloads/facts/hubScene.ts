@@ -2,13 +2,17 @@ import { degree, minHubDegree } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene } from '../../../../contract/scene.ts';
 import { type ArrivalTimes, readReceivedAt } from './arrivalTimes.ts';
-
-/** The scene scans all agents in every frame, which is too slow for more than this. */
-const MAX_AGENTS = 2000;
+import { CROWD_AGENTS } from './crowdScene.ts';
 
 interface Tally {
   agents: number;
   informed: number;
+}
+
+/** A whole percentage that is 0 only for none, and 100 only for all. */
+export function roundPercent(count: number, total: number): number {
+  const percent = Math.round((100 * count) / total);
+  return count > 0 && count < total ? Math.min(99, Math.max(1, percent)) : percent;
 }
 
 /**
@@ -16,7 +20,8 @@ interface Tally {
  * update's index in `host.items`, or -1 if there is none.
  */
 export function hubScenes(state: ArrivalTimes, { graph, n }: Host, slot: number): Scene[] {
-  if (graph.complete || n > MAX_AGENTS || slot < 0) return [];
+  // A crowd has its own picture, and is too slow to scan in every frame.
+  if (graph.complete || n >= CROWD_AGENTS || slot < 0) return [];
   const hubDegree = minHubDegree(graph);
   const hubs: Tally = { agents: 0, informed: 0 };
   const others: Tally = { agents: 0, informed: 0 };
@@ -39,7 +44,7 @@ export function hubScenes(state: ArrivalTimes, { graph, n }: Host, slot: number)
       ].map(({ label, tally }) => ({
         label,
         unit: '%',
-        value: Math.round((100 * tally.informed) / tally.agents),
+        value: roundPercent(tally.informed, tally.agents),
       })),
     },
   ];

@@ -1,8 +1,8 @@
-/** Records who told whom the newest update, for the picture of a crowd. No agent or metric reads this. */
+/** Records who told whom the newest update, for the pictures. No agent or metric reads this. */
+import { MIN_DEGREE_AGENTS } from '../../../../contract/degreePicture.ts';
 import type { Host } from '../../../../contract/host.ts';
 
-/** A smaller group is clear in the network view, and a larger one is too slow to lay out in every frame. */
-const MIN_AGENTS = 100;
+/** A larger group is too slow to lay out in every frame. */
 const MAX_AGENTS = 100_000;
 
 /** Each informed agent is a node. Nodes are numbered in the order of arrival, so a parent precedes its children. */
@@ -18,7 +18,7 @@ export interface SpreadTree {
 
 /** Null in studies, and at sizes that are not drawn. */
 export function createSpreadTree({ log, n }: Host): SpreadTree | null {
-  if (!log || n < MIN_AGENTS || n > MAX_AGENTS) return null;
+  if (!log || n < MIN_DEGREE_AGENTS || n > MAX_AGENTS) return null;
   return {
     count: 0,
     nodeOf: new Int32Array(n).fill(-1),

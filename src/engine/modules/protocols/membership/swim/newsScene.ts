@@ -38,6 +38,7 @@ interface NewsTree {
   crashed: number;
   /**
    * For each member that has heard of the crash: who told it, or the crashed member if it noticed by itself.
+   * NO_AGENT if it was told, but its informer is not on record or not in the tree.
    */
   parents: Map<number, number>;
   /** For the members in the tree, in clockwise order: the seconds from the crash until they knew. */
@@ -121,7 +122,7 @@ function placeMembers(
   const radii = members.map((agent) => toRadius(delays.get(agent) ?? end, end));
   let total = 0;
   const offsets = radii.map((radius, index) => {
-    if (index > 0) total += 1 / Math.min(radii[index - 1], radius);
+    if (index > 0) total += 1 / Math.max(radii[index - 1], radius);
     return total;
   });
   const margin = (LABEL_GAP + (1 - LABEL_GAP) / members.length) / 2;
@@ -150,10 +151,15 @@ function buildTree(state: SwimState, host: Host): NewsTree {
     for (const child of below) addSubtree(child);
   }
   addSubtree(crashed);
+  for (const [member, parent] of parents) if (parent === NO_AGENT) addSubtree(member);
   return { crashed, parents, delays };
 }
 
-function findParents({ status, told }: SwimState, { n, alive }: Host, crashed: number): Map<number, number> {
+function findParents(
+  { status, told, noticed }: SwimState,
+  { n, alive }: Host,
+  crashed: number,
+): Map<number, number> {
   // `status[agent * n + member]` is what the agent believes about the member.
   const isAware = (agent: number): boolean => alive[agent] === 1 && status[agent * n + crashed] !== ALIVE;
   const parents = new Map<number, number>();
@@ -161,8 +167,8 @@ function findParents({ status, told }: SwimState, { n, alive }: Host, crashed: n
     if (!isAware(agent)) continue;
     // Who last told this agent of a crash, and of whose.
     const news = told[agent];
-    const wasTold = news?.about === crashed && isAware(news.by);
-    parents.set(agent, wasTold ? news.by : crashed);
+    const informer = news?.about === crashed && isAware(news.by) ? news.by : NO_AGENT;
+    parents.set(agent, noticed[agent * n + crashed] ? crashed : informer);
   }
   return parents;
 }
@@ -198,7 +204,7 @@ function createSpiral(from: Place, to: Place): PlotPosition[] {
 function drawEdges({ parents }: NewsTree, places: ReadonlyMap<number, Place>): PlotLine[] {
   return [...parents].flatMap(([child, parent]): PlotLine[] => {
     const [from, to] = [places.get(parent), places.get(child)];
-    if (!to) return [];
+    if (!to || parent === NO_AGENT) return [];
     if (from) return [{ positions: createSpiral(from, to), style: TOLD, look: 'ribbon', isArrow: true }];
     const positions = [to, { ...to, radius: CENTRE_RADIUS }].map(toPosition);
     return [{ positions, style: SILENCE, look: 'dashed', isArrow: true }];

@@ -13,7 +13,7 @@ import { confirmSuspicion, declareDead, startSuspicion } from './memberList.ts';
 import { ACK, PING, PING_REQ, type Probe } from './messages.ts';
 import type { Values } from './params.ts';
 import { relayAck, relayPing } from './relay.ts';
-import { adjustHealth, DEAD, PERIOD_TIMER, PING_TIMER, SUSPECT, type SwimState } from './state.ts';
+import { adjustHealth, ALIVE, DEAD, PERIOD_TIMER, PING_TIMER, SUSPECT, type SwimState } from './state.ts';
 import { chooseRelays, chooseTarget, maybeChooseDeadMember } from './targets.ts';
 
 /**
@@ -109,7 +109,10 @@ function finishProbe(state: SwimState, host: Host, values: Values, agent: number
   state.counts.failedProbes += 1;
   // Each silent relay is a further sign that the fault lies with this member.
   adjustHealth(state, values, agent, 1 + state.missingNacks[agent].length);
+  const index = agent * host.n + target;
+  const wasListedAlive = state.status[index] === ALIVE;
   suspectTarget(state, host, values, agent, target);
+  if (wasListedAlive) state.noticed[index] = 1;
 }
 
 /** Raises or confirms a suspicion. Without the suspicion mechanism, the target is declared dead at once. */

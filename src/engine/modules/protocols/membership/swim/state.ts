@@ -71,6 +71,8 @@ export interface SwimState {
   relays: number[][];
   /** The agent whose message last told each one of a real crash, and which member had crashed. */
   told: ({ by: number; about: number } | null)[];
+  /** Indexed like `status`: 1 if the agent last stopped listing the member as alive because its own ping failed. */
+  noticed: Uint8Array;
   /** The latest crash that each agent knows of, and when it stopped listing that member as alive. */
   learned: ({ at: number; about: number } | null)[];
   /** The number of running agents that have marked each member as suspect, and as dead. */
@@ -145,6 +147,7 @@ export function* createSwimState(host: Host, values: Values): Resumable<SwimStat
     seen: createSeenSet(host),
     relays: createLists(),
     told: Array.from({ length: n }, () => null),
+    noticed: new Uint8Array(n * n),
     learned: Array.from({ length: n }, () => null),
     suspectedBy: new Int32Array(n),
     deadBy: new Int32Array(n),
@@ -198,6 +201,7 @@ export function setStatus(
   countStatus(state, member, before, -1);
   countStatus(state, member, status, 1);
   // The rest serves the picture and the metrics.
+  if (before === ALIVE) state.noticed[index] = 0;
   const isRealCrash = status !== ALIVE && state.crashedAt[member] !== Infinity;
   if (!isRealCrash) return;
   if (before === ALIVE && !knowsOfLaterCrash(state, agent, member))
