@@ -10,6 +10,7 @@ const WIDTH = 480;
 const ASPECT_RATIO = 8 / 5;
 const QUALITY = 55;
 const MARGIN = 10;
+const STILL_MS = 1500;
 /** By default, a thumbnail shows what a visitor sees after watching for this many seconds. */
 const WATCHED_SECONDS = 8;
 
@@ -61,6 +62,13 @@ function frameDocument({ document, action = {} }: Example, framing: Framing): Pl
   return { ...document, scenario, pinned: showsAllRuns ? document.pinned : [], view };
 }
 
+/** A network's layout comes from a worker, and nothing on the page says that it is pending. */
+async function waitUntilStill(page: Page): Promise<void> {
+  const before = await page.screenshot();
+  await page.waitForTimeout(STILL_MS);
+  if (!before.equals(await page.screenshot())) await waitUntilStill(page);
+}
+
 async function takeThumbnails(example: Example, page: Page, address: string): Promise<void> {
   const framing = framings[example.id] ?? {};
   const { width = WIDTH } = framing;
@@ -83,6 +91,7 @@ async function takeThumbnails(example: Example, page: Page, address: string): Pr
     { width: width - 2 * MARGIN, height: height - 2 * MARGIN, margin: MARGIN },
   );
   await picture.locator('[aria-label*="No result yet"]').waitFor({ state: 'detached' });
+  await waitUntilStill(page);
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
     await waitUntilIdle(page);
