@@ -32,10 +32,13 @@ const renderEditor = (props: EditorProps): ReactNode => <Lazy load={loadEditBar}
 /** Whether the run has an environment view. Once it has, it keeps it through rewinds and restarts. */
 export function useHasEnvironment(): boolean {
   const { data } = useSession();
-  const { id } = usePlayground('document').scenario.environment;
+  const { scenario, view } = usePlayground('document');
+  const { id } = scenario.environment;
   // The id of the environment that was last seen to have a view.
   const [seenIn, setSeenIn] = useState<string | null>(null);
-  const isPresent = useStore(useController().clock.status, ({ time }) => hasEnvironment(data, time));
+  const isPresent = useStore(useController().clock.status, ({ time }) =>
+    hasEnvironment(data, time, view.panel),
+  );
   if (isPresent && seenIn !== id) setSeenIn(id);
   return isPresent || seenIn === id;
 }
@@ -45,7 +48,7 @@ export const lacksPanel = (panel: string | undefined, data: RunData): boolean =>
   panel === DEGREE_PICTURE &&
   !data
     .scenesAt(data.end)
-    .some((scene) => !scene.minor && (scene.main || scene.label === panel || 'crowd' in scene));
+    .some((scene) => scene.label === panel || (!scene.minor && (scene.main || 'crowd' in scene)));
 
 interface RunViewProps {
   picture: Picture;

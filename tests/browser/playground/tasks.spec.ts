@@ -46,6 +46,18 @@ test.describe('without a picture of hubs', () => {
     scenario: { ...document.scenario, ...changes },
   });
 
+  test('an embed that stores the network gains no view', async ({ page, address }) => {
+    const link = encodeLink({
+      scenario: document.scenario,
+      commands: [],
+      pinned: [],
+      view: { main: 'network' },
+    });
+    await page.goto(`${address}?embed&views=network,environment,charts#${link}`);
+    await expect(page.getByRole('img', { name: /200 agents and \d+ links/ })).toBeVisible();
+    await expect(page.getByRole('tab')).toHaveText(['Network', 'Charts']);
+  });
+
   test('a crowd shows who knows', async ({ playground }) => {
     await playground.open(encodeLink(change({ agents: 2000 })));
     await expect(playground.view.getByRole('img', { name: /Who knows/ })).toBeVisible();

@@ -6,9 +6,12 @@ import { findStateChannel } from '../../timeline/states.ts';
 export const activityChannel = ({ recording }: RunData): number =>
   recording.states.count > 0 ? findStateChannel(recording.channels, ['doing', 'choice', 'call']) : -1;
 
-/** Whether the environment view has anything to show. It can become true after the first events. */
-export function hasEnvironment(data: RunData, time: number): boolean {
-  const hasScene = data.scenesAt(time).some(({ minor }) => !minor);
+/**
+ * Whether the environment view has anything to show. It can become true after the first events. A minor scene counts
+ * only as the chosen `panel`.
+ */
+export function hasEnvironment(data: RunData, time: number, panel?: string): boolean {
+  const hasScene = data.scenesAt(time).some(({ minor, label }) => !minor || label === panel);
   return hasScene || data.recording.committed.count > 0 || hasTimeAxis(data);
 }
 

@@ -179,6 +179,7 @@ export function degreeScenes(state: FactsState, { graph, alive, now, isEpidemic 
       kind: 'plot',
       label: DEGREE_PICTURE,
       caption: 'one spoke per link',
+      minor: true,
       isLabelled: true,
       showsFigure: true,
       aspect: WIDTH / HEIGHT,
