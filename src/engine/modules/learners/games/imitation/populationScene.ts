@@ -5,6 +5,7 @@
 import { formatRounded } from '../../../../contract/format.ts';
 import type { Hue } from '../../../../contract/frame.ts';
 import type { PlotPoint, PlotScene } from '../../../../contract/scene.ts';
+import { sum } from '../../../../math/sum.ts';
 import type { MatchRecord } from './state.ts';
 import { DEFECT, DEFECTOR, STRATEGIES } from './strategies.ts';
 
@@ -35,8 +36,6 @@ interface Stack {
   y: number;
   payoffs: number[];
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
 /** The band fills column by column, so that the defectors' width is their share. */
 function drawCrowd(strategies: readonly number[]): PlotPoint[] {
