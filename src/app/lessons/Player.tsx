@@ -197,8 +197,8 @@ export function Player(props: PlayerProps): ReactNode {
   }
   function restart(): void {
     update((current) => {
-      const { steps, restarts } = workOf(lesson, current);
-      return { ...noProgress, work: { steps, restarts: restarts + 1 } };
+      const work = workOf(lesson, current);
+      return { ...noProgress, work: { ...work, restarts: work.restarts + 1 } };
     });
     goTo(0);
   }

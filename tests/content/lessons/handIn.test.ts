@@ -12,7 +12,7 @@ import { type Runners, verifySolution } from '../../../src/app/lessons/results/s
 import { applySolution, attemptOf, checkChallenge } from '../../../src/app/lessons/store/challenge.ts';
 import { applyChanges, type Changes, changesOf } from '../../../src/app/lessons/store/changes.ts';
 import { includesResults } from '../../../src/app/lessons/store/handover.ts';
-import { noProgress } from '../../../src/app/lessons/store/progress.ts';
+import { hashText, noProgress, progressKey } from '../../../src/app/lessons/store/progress.ts';
 import { encodeResultFile, identifyLesson, readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { describeScore } from '../../../src/app/lessons/store/score.ts';
 import { withEvent, type WorkEvent, workOf } from '../../../src/app/lessons/store/work.ts';
@@ -88,6 +88,23 @@ describe('a student’s work', () => {
     expect(steps).toMatchObject([{ answer: 1 }, { isSolved: true, solution }]);
   });
 
+  it('is stored under the same key in every revision of the models', () => {
+    const ids = [2, MODEL_REVISION, MODEL_REVISION + 1].map((models) => packLesson({ ...lesson, models }));
+    expect(new Set(ids.map(progressKey))).toEqual(new Set([hashText(ids[0])]));
+    expect(progressKey(packLesson({ ...lesson, title: 'Other' }))).not.toBe(hashText(ids[0]));
+  });
+
+  it('is handed in with the revision under which it was solved', () => {
+    const { steps } = workAfter(checked(true));
+    const earlier = withEvent(
+      workOf(lesson, { ...noProgress, work: { steps, restarts: 0 } }),
+      0,
+      answered(1),
+    );
+    expect(JSON.parse(encodeResultFile('A', lesson, earlier)).models).toBe(2);
+    expect(resultOf('A', checked(true)).models).toBe(MODEL_REVISION);
+  });
+
   it('leaves out stored answers and attempts that no longer fit the lesson', () => {
     const steps = [{ answer: 5 }, { attempts: [{ number: 1, settings: '', values: [], isSolved: false }] }];
     const work = workOf(lesson, { ...noProgress, work: { steps, restarts: 2 } });
@@ -126,9 +143,16 @@ describe('verifying', () => {
     expect(await verify(solution, MODEL_REVISION, { ...task, controls: [] })).toEqual({ outcome: 'failed' });
   });
 
+  it('credits a solution from earlier models if it passes, and never fails it', async () => {
+    expect(await verify(solution, MODEL_REVISION - 1)).toEqual({ outcome: 'verified' });
+    expect(await verify({ set: {}, actions: [] }, MODEL_REVISION - 1)).toMatchObject({
+      outcome: 'not verified',
+    });
+  });
+
   it('never fails a solution that it could not run', async () => {
     const invalid = { set: { [task.controls[0]]: 'many' }, actions: [] };
-    for (const outcome of [verify(solution, MODEL_REVISION - 1), verify(undefined), verify(invalid)])
+    for (const outcome of [verify(undefined), verify(invalid)])
       expect(await outcome).toEqual({ outcome: 'not verified', reason: expect.any(String) });
   });
 
@@ -183,6 +207,22 @@ describe('a class’s files', () => {
       expect.stringMatching(/^old.json: from another version/),
       expect.stringMatching(/^other.json: from another lesson/),
     ]);
+  });
+
+  it('share a gradebook across a correction, each with its own version of the lesson', () => {
+    const reworded = { ...guess, prediction: { ...guess.prediction, prompt: 'Which one?' } };
+    const reseeded = { ...task, playground: { ...start, scenario: { ...start.scenario, seed: 99 } } };
+    const versions = [
+      lesson,
+      { ...lesson, steps: [reworded, task] },
+      { ...lesson, steps: [guess, reseeded] },
+    ];
+    const files = versions.map((version, index) => ({
+      fileName: `${index}.json`,
+      result: { ...resultOf(`Student ${index}`), models: 2, lesson: identifyLesson(version) },
+    }));
+    expect(buildRoster(files, versions).students.map((student) => student.lesson)).toEqual(versions);
+    expect(new Set(files.map(({ result }) => solutionKey(result, 1))).size).toBe(3);
   });
 
   it('of version 1 still answer their stored lesson', async () => {

@@ -1,6 +1,8 @@
 /** How far a reader has got in a lesson, as it is stored in the browser. */
 import type { RunSpec } from '../../../content/documents/document.ts';
+import { packJson, unpackJson } from '../../../content/documents/packedJson.ts';
 import { originalId, PACKED_PREFIX } from '../../../content/lessons/links.ts';
+import { isObject } from '../../../engine/contract/values.ts';
 import type { CheckedAttempt } from './attempts.ts';
 
 /** The answer of a reader who revealed the result without choosing. */
@@ -32,9 +34,15 @@ export function hashText(text: string): string {
   return `${text.length}-${hash}`;
 }
 
-/** A shared lesson is known by a hash of its content, so an edited one starts afresh. */
+/** The revision of the models that stored keys were hashed with, whatever the present one. */
+const KEY_REVISION = 2;
+
+/** A shared lesson is known by a hash of its content, so an edited one starts afresh. `id` must be valid. */
 export function progressKey(id: string): string {
-  return id.startsWith(PACKED_PREFIX) ? hashText(id) : originalId(id);
+  if (!id.startsWith(PACKED_PREFIX)) return originalId(id);
+  const json = unpackJson(id.slice(PACKED_PREFIX.length));
+  const isLater = isObject(json) && Number(json.models) > KEY_REVISION;
+  return hashText(isLater ? PACKED_PREFIX + packJson({ ...json, models: KEY_REVISION }) : id);
 }
 
 export function withSolution({ solved, solutions }: Progress, step: number, run: RunSpec): Partial<Progress> {

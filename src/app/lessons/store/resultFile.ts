@@ -64,11 +64,11 @@ export function identifyLesson(lesson: Lesson): LessonIdentity {
   return { title: lesson.title, tasks: hashJson(tasks), runs: hashJson(runs) };
 }
 
-export function encodeResultFile(name: string, lesson: Lesson, { restarts, steps }: Work): string {
+export function encodeResultFile(name: string, lesson: Lesson, { restarts, steps, models }: Work): string {
   const result: StudentResult = {
     format: RESULT_FORMAT,
     version: RESULT_VERSION,
-    models: MODEL_REVISION,
+    models: models ?? MODEL_REVISION,
     name: name.trim(),
     lesson: identifyLesson(lesson),
     restarts,

@@ -1,4 +1,5 @@
 /** What a reader did in a lesson, as it is handed in. Unlike the rest of the progress, it survives Start over. */
+import { MODEL_REVISION } from '../../../content/documents/savedFile.ts';
 import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
 import { programsOf } from '../../../engine/contract/program.ts';
 import type { Choice, Scenario } from '../../../engine/contract/scenario.ts';
@@ -27,7 +28,14 @@ export interface Work {
   steps: readonly StepWork[];
   /** How often Start over was pressed. */
   restarts: number;
+  /** The revision of the models when the first task was solved, which may be before an upgrade. */
+  models?: number;
 }
+
+/** Solutions that were stored without a revision are from this one at the latest. */
+const UNRECORDED_REVISION = 2;
+
+const hasSolution = (steps: readonly StepWork[]): boolean => steps.some(({ isSolved }) => isSolved);
 
 export type WorkEvent =
   | { kind: 'answered'; answer: number }
@@ -71,7 +79,8 @@ export function workOf(lesson: Lesson, progress: Progress): Work {
       attempts: step.challenge && readAttempts(work?.attempts, step.challenge),
     };
   });
-  return { steps, restarts: stored?.restarts ?? 0 };
+  const models = hasSolution(steps) ? (stored?.models ?? UNRECORDED_REVISION) : undefined;
+  return { steps, restarts: stored?.restarts ?? 0, models };
 }
 
 function afterEvent(step: StepWork, event: WorkEvent): StepWork {
@@ -94,7 +103,7 @@ function afterEvent(step: StepWork, event: WorkEvent): StepWork {
   }
 }
 
-export const withEvent = (work: Work, index: number, event: WorkEvent): Work => ({
-  ...work,
-  steps: work.steps.with(index, afterEvent(work.steps[index], event)),
-});
+export function withEvent(work: Work, index: number, event: WorkEvent): Work {
+  const steps = work.steps.with(index, afterEvent(work.steps[index], event));
+  return { ...work, steps, models: hasSolution(steps) ? (work.models ?? MODEL_REVISION) : undefined };
+}

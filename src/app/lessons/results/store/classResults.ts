@@ -7,6 +7,7 @@ import type { PlaygroundDocument } from '../../../../content/documents/document.
 import type { Challenge, Lesson } from '../../../../content/lessons/lesson.ts';
 import { builtInLessons } from '../../../../content/lessons/library/index.ts';
 import { packLesson } from '../../../../content/lessons/links.ts';
+import { releasedLessons } from '../../../../content/lessons/released.ts';
 import { PROGRAM_ID, programsOf, sourceOf } from '../../../../engine/contract/program.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
@@ -95,11 +96,13 @@ export function listUnverified(
   for (const [index, step] of roster.lesson?.steps.entries() ?? []) {
     const isWanted = step.challenge ?? (withExercises && step.exercise);
     if (!isWanted) continue;
-    for (const { result } of roster.students) {
+    for (const { result, lesson } of roster.students) {
       const key = solutionKey(result, index);
       const work = result.steps[index];
       if (!work.isSolved || verifications.has(key)) continue;
-      pending.set(key, (cancel) => verifySolution(step, work, result.models, pageRunners, cancel));
+      pending.set(key, (cancel) =>
+        verifySolution(lesson.steps[index], work, result.models, pageRunners, cancel),
+      );
     }
   }
   return pending;
@@ -147,7 +150,8 @@ export async function addResultFiles(dropped: readonly File[]): Promise<void> {
   classStore.setState((before) => {
     const files = [...before.files, ...results];
     const lessons = [...before.lessons, ...added];
-    const roster = buildRoster(files, [...lessons, ...builtInLessons.map(({ lesson }) => lesson), ...drafts]);
+    const builtIn = builtInLessons.map(({ lesson }) => lesson);
+    const roster = buildRoster(files, [...lessons, ...builtIn, ...drafts, ...releasedLessons]);
     const verifications = roster.lesson === before.roster.lesson ? before.verifications : new Map();
     return { files, lessons, unread: [...before.unread, ...problems], roster, verifications };
   });

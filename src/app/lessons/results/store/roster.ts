@@ -1,26 +1,45 @@
 /** Decides which lesson a set of result files answers, and which of them count. */
-import { greatest } from 'd3';
+import { greatest, group } from 'd3';
 import { MODEL_REVISION } from '../../../../content/documents/savedFile.ts';
 import type { Lesson } from '../../../../content/lessons/lesson.ts';
 import { identifyLesson, type LessonIdentity, type StudentResult } from '../../store/resultFile.ts';
 import type { Problem, ResultFile } from './readFiles.ts';
 
+export interface Student extends ResultFile {
+  /** The version of the lesson that the student worked on. */
+  lesson: Lesson;
+}
+
 export interface Roster {
   /** Absent if no file answers a known lesson. */
   lesson?: Lesson;
   /** In the order of their names. */
-  students: ResultFile[];
+  students: Student[];
   problems: Problem[];
 }
 
 /**
- * Whether a result file belongs to a lesson. A file from another model revision has other scenarios, so it is
- * accepted without them, and later not verified. `tasks` and `runs` are hashes of a lesson's tasks and scenarios.
+ * The known lesson that a result file answers. `tasks` and `runs` are hashes of a lesson's tasks and scenarios.
+ * Loading a lesson may migrate its scenarios, so a file from another model revision need not match them.
  */
-const belongsTo = ({ lesson, models }: StudentResult, own: LessonIdentity): boolean =>
-  lesson.title === own.title &&
-  lesson.tasks === own.tasks &&
-  (lesson.runs === own.runs || models !== MODEL_REVISION);
+function findLesson(
+  { lesson: stated, models }: StudentResult,
+  known: readonly (LessonIdentity & { lesson: Lesson })[],
+): Lesson | undefined {
+  const candidates = known.filter(({ title, tasks }) => title === stated.title && tasks === stated.tasks);
+  const exact = candidates.find(({ runs }) => runs === stated.runs);
+  return (exact ?? (models === MODEL_REVISION ? undefined : candidates.at(0)))?.lesson;
+}
+
+/** Versions of a lesson share a gradebook if they have the same columns and correct answers. */
+function gradebookKey({ title, steps }: Lesson): string {
+  const columns = steps.map(({ prediction, challenge, exercise }) => [
+    prediction && [prediction.options.length, prediction.answer],
+    challenge?.goals.map(({ id }) => id),
+    exercise !== undefined,
+  ]);
+  return JSON.stringify([title, columns]);
+}
 
 function describeMismatch(title: string, chosen: Lesson | undefined, known: readonly Lesson[]): string {
   if (title !== chosen?.title && chosen) return `from another lesson, “${title}”`;
@@ -41,29 +60,34 @@ function findMisfit({ steps }: StudentResult, lesson: Lesson): string | undefine
   return index < 0 ? undefined : `step ${index + 1} does not fit the lesson`;
 }
 
-/** The known lesson that most files belong to, with those files. */
+/** The known lesson that most files answer, and the version of it that each of those files answers. */
 function chooseLesson(
   files: readonly ResultFile[],
   known: readonly Lesson[],
-): { lesson?: Lesson; matching: Set<ResultFile> } {
-  const candidates = known.map((lesson) => {
-    const identity = identifyLesson(lesson);
-    return { lesson, matching: new Set(files.filter(({ result }) => belongsTo(result, identity))) };
+): { lesson?: Lesson; versions: Map<ResultFile, Lesson> } {
+  const identities = known.map((lesson) => ({ ...identifyLesson(lesson), lesson }));
+  const answered = files.flatMap((file) => {
+    const lesson = findLesson(file.result, identities);
+    return lesson ? [{ file, lesson }] : [];
   });
-  const best = greatest(candidates, ({ matching }) => matching.size);
-  return best && best.matching.size > 0 ? best : { matching: new Set() };
+  const gradebooks = group(answered, ({ lesson }) => gradebookKey(lesson));
+  const largest = greatest(gradebooks.values(), ({ length }) => length) ?? [];
+  return {
+    lesson: known.find((version) => largest.some(({ lesson }) => lesson === version)),
+    versions: new Map(largest.map(({ file, lesson }) => [file, lesson])),
+  };
 }
 
 /** Lists the students of the lesson that most files belong to. Other files become problems. */
 export function buildRoster(files: readonly ResultFile[], known: readonly Lesson[]): Roster {
-  const { lesson, matching } = chooseLesson(files, known);
-  const students: ResultFile[] = [];
+  const { lesson, versions } = chooseLesson(files, known);
+  const students: Student[] = [];
   const problems: Problem[] = [];
   const fileByContent = new Map<string, string>();
   const fileByStudent = new Map<string, string>();
 
   function findRefusal(file: ResultFile, content: string): string | undefined {
-    if (!lesson || !matching.has(file)) return describeMismatch(file.result.lesson.title, lesson, known);
+    if (!lesson || !versions.has(file)) return describeMismatch(file.result.lesson.title, lesson, known);
     const original = fileByContent.get(content);
     return findMisfit(file.result, lesson) ?? (original && `a duplicate of ${original}`);
   }
@@ -72,7 +96,8 @@ export function buildRoster(files: readonly ResultFile[], known: readonly Lesson
     const { fileName, result } = file;
     const content = JSON.stringify(result);
     const refusal = findRefusal(file, content);
-    if (refusal) {
+    const version = versions.get(file);
+    if (refusal || !version) {
       problems.push({ fileName, text: `${refusal}. It is left out.` });
       continue;
     }
@@ -80,7 +105,7 @@ export function buildRoster(files: readonly ResultFile[], known: readonly Lesson
     if (namesake) problems.push({ fileName, text: `the same name as in ${namesake}. Both are listed.` });
     else fileByStudent.set(result.name.toLowerCase(), fileName);
     fileByContent.set(content, fileName);
-    students.push(file);
+    students.push({ ...file, lesson: version });
   }
   students.sort((a, b) => a.result.name.localeCompare(b.result.name, 'en', { numeric: true }));
   return { lesson, students, problems };

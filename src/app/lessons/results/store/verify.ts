@@ -19,7 +19,10 @@ export interface Runners {
 
 const notVerified = (reason: string): Verification => ({ outcome: 'not verified', reason });
 
-/** Only a run that ends and misses the goals counts against a student. Rejects once `cancel` is aborted. */
+/**
+ * Only a run that ends and misses the goals, on the models that the student had, counts against the student.
+ * Rejects once `cancel` is aborted.
+ */
 export async function verifySolution(
   step: Step,
   { solution, program }: StepWork,
@@ -28,8 +31,6 @@ export async function verifySolution(
   cancel: AbortSignal,
 ): Promise<Verification> {
   const { playground, challenge, exercise } = step;
-  if (modelRevision !== MODEL_REVISION)
-    return notVerified('The file was made with another revision of the models.');
   const signal = AbortSignal.any([cancel, AbortSignal.timeout(1000 * TIME_LIMIT_SECONDS)]);
   try {
     let isSolved: boolean;
@@ -37,7 +38,10 @@ export async function verifySolution(
       isSolved = await meetsGoals(challenge, applyChanges(step, playground, solution), signal);
     else if (playground && exercise && program) isSolved = await passesCheck(playground, program, signal);
     else return notVerified('The file does not hold the solution.');
-    return { outcome: isSolved ? 'verified' : 'failed' };
+    if (isSolved) return { outcome: 'verified' };
+    return modelRevision === MODEL_REVISION
+      ? { outcome: 'failed' }
+      : notVerified('It does not pass here, but was made with another revision of the models.');
   } catch (error) {
     cancel.throwIfAborted();
     return notVerified(
