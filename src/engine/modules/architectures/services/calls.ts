@@ -15,6 +15,7 @@ import type { Task } from '../../../contract/task.ts';
 import { enqueue } from '../../../math/timeQueue.ts';
 import { sampleBackoff } from '../../remedies/shared/backoff.ts';
 import { popDueTimer } from '../../remedies/shared/timers.ts';
+import { afterWork } from '../workTimer.ts';
 import { breakersAllow, updateBreakers } from './breaker.ts';
 import { entrySteps, isOptional, NO_STEPS, nextSteps, serviceOfStep, WHOLE_TASK } from './callGraph.ts';
 import {
@@ -183,7 +184,7 @@ function crashOnJob(deployment: Deployment, job: Job): void {
   const agent = isPooled ? queueOwner(deployment) : job.agent;
   state.jobs.delete(job.id);
   host.crash(agent);
-  host.after(agent, RESTART_TIMER, values.deploySeconds);
+  afterWork(host, agent, RESTART_TIMER, values.deploySeconds);
   onJobLost(deployment, job);
 }
 

@@ -11,6 +11,7 @@
  * has the station with its own index, except in a pooled monolith, where all agents are workers of station 0.
  */
 import { hasCapacity } from '../../remedies/shared/capacity.ts';
+import { afterWork } from '../workTimer.ts';
 import { UPDATE } from './messages.ts';
 import {
   countJobs,
@@ -275,5 +276,5 @@ function scheduleNextCompletion(deployment: Deployment, stationIndex: number, st
   station.timerAt = next;
   const owner = deployment.isPooled ? queueOwner(deployment) : stationIndex;
   if (next === Infinity) host.cancel(owner, SERVICE_TIMER);
-  else host.after(owner, SERVICE_TIMER, Math.max(0, next - host.now));
+  else afterWork(host, owner, SERVICE_TIMER, Math.max(0, next - host.now));
 }

@@ -8,6 +8,7 @@ import type { Host } from '../../../contract/host.ts';
 import { choice, integer, number, type ValuesOf } from '../../../contract/params.ts';
 import type { Answer, Task } from '../../../contract/task.ts';
 import { agentSkill } from '../../tasks/success.ts';
+import { afterWork } from '../workTimer.ts';
 import { createEffortLearner, type EffortLearner } from './incentives/effort.ts';
 import { createDispatches, type Dispatches, poolScenes, recordDispatch, recordFinish } from './poolScenes.ts';
 import { eligibleAgents, liveAgents } from './shared/availableAgents.ts';
@@ -279,5 +280,6 @@ function submitIfFinished(state: PoolState, team: Team<Values>, agent: number): 
 }
 
 function scheduleApproval({ approvalQueue }: PoolState, host: Host, { signOffSeconds }: Values): void {
-  if (approvalQueue.length > 0) host.after(APPROVER, APPROVAL_TIMER, host.dice.exponential(signOffSeconds));
+  if (approvalQueue.length > 0)
+    afterWork(host, APPROVER, APPROVAL_TIMER, host.dice.exponential(signOffSeconds));
 }

@@ -59,13 +59,11 @@ export function createOrchestratedDesign<V extends OrchestratorValues>(
     rules: listRules('read', 'assign', 'attempt', ...(organization.rules ?? []), 'check', 'submit'),
     start: (team, members) => startPlanning(organization, team, members),
     onTurnEnd(team, agent) {
-      const { host, run } = team;
+      const { run } = team;
       const [group] = run.groups;
       if (run.reviewing[agent] >= 0) finishReview(team, group, agent);
       else if (run.currentStep[agent] >= 0) receiveReport(organization, team, group, agent);
-      if (!host.alive[run.orchestrator]) return;
-      startReviews(organization, team, group);
-      assignReadySteps(organization, team, group);
+      dispatchWork(organization, team, group);
     },
     onReportDue(team, agent) {
       const path = pathToOrchestrator(organization, team, agent);
@@ -78,12 +76,24 @@ export function createOrchestratedDesign<V extends OrchestratorValues>(
       const reviewedStep = team.run.reviewing[agent];
       if (reviewedStep >= 0) acceptStep(team, group, reviewedStep);
       team.run.reviewing[agent] = -1;
+      if (step >= 0 || reviewedStep >= 0) dispatchWork(organization, team, group);
     },
     agentName(agent) {
       if (agent === 0) return 'Orchestrator';
       return organization.managersOf ? undefined : `Worker ${agent}`;
     },
   };
+}
+
+/** A running orchestrator starts the reviews and the steps that are waiting. */
+function dispatchWork<V extends OrchestratorValues>(
+  organization: Organization<V>,
+  team: Team<V>,
+  group: Group,
+): void {
+  if (!team.host.alive[team.run.orchestrator]) return;
+  startReviews(organization, team, group);
+  assignReadySteps(organization, team, group);
 }
 
 /** The first member becomes the orchestrator. It and the managers read the task, if any work could follow. */

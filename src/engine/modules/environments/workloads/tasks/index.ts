@@ -104,6 +104,8 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
     if (!task) return;
     state.open.delete(answer.serial);
     scoreAnswer(state, task, answer, host.now);
+    // A task that the user added is not replaced.
+    if (isClosedLoop(values) && state.open.size + state.pendingArrivals >= values.atOnce) return;
     // The next task comes from a timer, so that a team that answers instantly cannot recurse without end.
     state.pendingArrivals += 1;
     // After an instant answer the clock must advance, or the run would never leave this moment.

@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import type { Command } from '../../../../src/engine/contract/command.ts';
+import { plainScenario } from '../../../../src/engine/contract/demo.ts';
+import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
+import { openWorld } from '../../../../src/engine/open.ts';
+import { regular, run } from './services/helpers.ts';
+
+const skewed = { faults: [{ id: 'skew', spread: 0.9 }] };
+
+function runTeam(id: string, commands: Command[], extra = {}) {
+  const scenario = {
+    ...plainScenario,
+    agents: 4,
+    population: { id: 'alike', skill: 1 },
+    architecture: { id, budget: 1000, tests: false },
+    environment: { id: 'tasks', arrivals: 'one', steps: 1, difficulty: 0, spread: 0 },
+    ...extra,
+  };
+  const world = openWorld(scenario, commands);
+  world.advance(60.01);
+  return metricValues(world);
+}
+
+it.each(['centralized', 'hybrid', 'hierarchy'])('a %s team reassigns the step of a crashed worker', (id) => {
+  for (const agent of [1, 2, 3])
+    for (const time of [0.5, 1.5, 2.5, 3.5])
+      expect(runTeam(id, [{ time, do: 'crash', agent }])['architecture.failedByCrash']).toBe(0);
+});
+
+it('a closed loop does not replace an added task', () => {
+  expect(runTeam('centralized', [{ time: 10, do: 'inject', agent: 0 }])['environment.open']).toBe(1);
+});
+
+it('clock skew does not change how long work takes', () => {
+  const served = run(100, 1, { ...regular, rate: 0.1, services: [[1]] }, { id: 'monolith' }, skewed);
+  expect(served['environment.sojourn']).toBeCloseTo(1);
+  const [exact, drifting] = [{}, skewed].map((extra) => runTeam('centralized', [], extra));
+  expect(drifting['architecture.timeWaiting']).toBeCloseTo(exact['architecture.timeWaiting']);
+});
