@@ -3,7 +3,7 @@ import type { Module } from './module.ts';
 import type { Params, ValuesOf } from './params.ts';
 
 /**
- * Injects failures through the host: `crash`, `restart`, `misbehave`, `garble`, `links`, `setNetwork` and
+ * Injects failures through the host: `crash`, `restart`, `misbehave`, `garble`, `partition`, `raiseNetwork` and
  * `skew`.
  *
  * Most faults define only the effect on an agent (`defineAgentFault`, as in `faults/slow.ts`) or on the
@@ -27,6 +27,8 @@ export interface Fault<P extends Params = Params, S = unknown> extends Module<P,
    * It says how the interval between two occurrences is measured.
    */
   timing?: 'start-to-start' | 'end-to-start';
+  /** True while this fault's outage of an agent lasts, so that the end of another one does not restart it. */
+  keepsDown?(state: S, agent: number): boolean;
   /** Return true to enable `letsArrive` and `heard`, which slow down delivery. Read once, before the run. */
   heedsMessages?(values: ValuesOf<P>): boolean;
   /** Called before any module's message arrives. Return false to drop it. */

@@ -53,8 +53,8 @@ export interface Host {
     bytes?: number,
   ): void;
   /**
-   * Like `send`, between any two agents over a shortest path of working links. Latencies add up. Without a
-   * path the message is lost.
+   * Like `send`, between any two agents over a shortest path of working links and running agents. Latencies
+   * add up. Without a path the message is lost.
    */
   route(from: number, to: number, kind: number, value: number, payload?: unknown, bytes?: number): void;
   /** When the message being received was sent, in simulated seconds; only valid within `receive`. */
@@ -177,21 +177,27 @@ export interface Host {
   crash(agent: number): void;
   /** Restarts a crashed agent with its persistent state, or without it if `wiped`. */
   restart(agent: number, wiped?: boolean): void;
+  /** Whether a fault's outage of this agent is still under way: see `Fault.keepsDown`. */
+  isKeptDown(agent: number): boolean;
 
   /** Cuts, slow links and partitions. */
   readonly links: Links;
+  /** Like `links.partition`, but sets or heals only this module's partition. Those of others stay in force. */
+  partition(sides: Int32Array | null, oneWay?: Set<number> | null): void;
   /**
    * Each agent's behaviour: `HONEST` or one of the Byzantine codes below. The kernel implements `SILENT` and
    * `DELAYING`; protocols implement `EQUIVOCATING` and `LYING`.
    */
   readonly byzantine: Uint8Array;
   misbehave(agent: number, behaviour: number): void;
-  /** Sets the bit error rate of messages from an agent. */
+  /** Sets the bit error rate that this module adds to messages from an agent. */
   garble(agent: number, chance: number): void;
   /** Clock skew per agent: its timers last delay × skew. */
   readonly skew: Float64Array;
   /** Changes a parameter of the network while it runs ('loss', 'duplication' …). */
   setNetwork(key: string, value: number): void;
+  /** Keeps a network parameter at `floor` or above, whatever it is set to, until this module passes 0. */
+  raiseNetwork(key: string, floor: number): void;
   /** The current value of a network parameter. */
   network(key: string): number;
 }

@@ -7,7 +7,7 @@ export interface Links {
    * messages from group a to b with oneWay.has(a × 65536 + b) are blocked.
    */
   partition(sides: Int32Array | null, oneWay?: Set<number> | null): void;
-  /** Hops on a shortest path of working links, or 0 if there is none. */
+  /** Hops on a shortest path of working links and running relays, or 0 if there is none. */
   distance(from: number, to: number): number;
   /** Whether two agents can reach each other. Searches are cached by the first argument. */
   joins(one: number, other: number): boolean;

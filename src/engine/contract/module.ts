@@ -7,7 +7,7 @@ import type { Host } from './host.ts';
 import type { Detail } from './inspection.ts';
 import type { Scene } from './scene.ts';
 import type { Metric } from './metric.ts';
-import type { Params, ValuesOf } from './params.ts';
+import type { Params, Value, ValuesOf } from './params.ts';
 import type { Scaling } from './scaling.ts';
 import type { Scenario } from './scenario.ts';
 import type { Resumable } from './resumable.ts';
@@ -67,7 +67,7 @@ export interface Hooks<S, V> {
   wake?(state: S, host: Host, values: V, agent: number, timer: number, value: number): void | Resumable;
   /** Called at (round - 1) × period for round = 1, 2, …, after the messages and timers due at that time. */
   round?(state: S, host: Host, values: V, round: number): void | Resumable;
-  /** Length of a round in seconds; 0 or absent: no rounds. */
+  /** Length of a round in seconds; 0 or absent: no rounds. A live change scales the rest of the current round. */
   roundSeconds?(values: V): number;
   /** Called when an agent crashes. Discard its volatile state. */
   crash?(state: S, host: Host, values: V, agent: number): void;
@@ -100,8 +100,14 @@ export interface Hooks<S, V> {
   flush?(state: S): void;
   /** Handles the `inject` command. */
   inject?(state: S, host: Host, values: V, agent: number): void;
-  /** A live parameter has changed. */
-  changed?(state: S, host: Host, values: V, key: string): void;
+  /** A live parameter has changed from `previous`. Pending timers already follow `timerSeconds`. */
+  changed?(state: S, host: Host, values: V, key: string, previous?: Value): void;
+  /**
+   * By timer name, the period, mean or timeout to which its delays are proportional. When a live change of the module
+   * or the network alters one, the time left on those timers is scaled by the same factor. Infinity cancels them.
+   * Nothing is scaled from 0 or Infinity, so set such timers in `changed`.
+   */
+  timerSeconds?(values: V, host: Host): Record<string, number>;
   /** Called after each of this module's events if checks are on. Call `host.violate` if an invariant fails. */
   check?(state: S, host: Host, values: V): void;
 
@@ -132,6 +138,8 @@ export interface Module<P extends Params = Params, S = unknown>
   messages?: readonly MessageKind[];
   /** Names of timers, by index. */
   timers?: readonly string[];
+  /** The timers that clock skew does not affect, because they measure a physical duration, such as that of work. */
+  physicalTimers?: readonly string[];
   /** Per-agent values for the views. */
   channels?: readonly Channel<NoInfer<S>, ValuesOf<P>>[];
   /** What the user can do to a single agent. */

@@ -120,7 +120,7 @@ export class World implements WorldContext {
     this.n = this.graph.n;
     this.alive = new Uint8Array(this.n).fill(1);
     this.byzantine = new Uint8Array(this.n);
-    this.links = new Links(this.graph);
+    this.links = new Links(this.graph, this.alive);
     this.noise = new Noise(this.seed, this.n);
     this.wire = new Transport(this, network, scenario.network, log !== null);
     for (const spec of layers)
@@ -315,6 +315,7 @@ export class World implements WorldContext {
   crash(agent: number): void {
     if (!this.alive[agent]) return;
     this.alive[agent] = 0;
+    this.links.forgetRoutes();
     this.outages.recordCrash(this.now);
     this.options.log?.aliveChanged(agent, false);
     for (const layer of this.layers) layer.cancelTimers(agent);
@@ -325,6 +326,7 @@ export class World implements WorldContext {
   restart(agent: number, wiped = false): void {
     if (this.alive[agent]) return;
     this.alive[agent] = 1;
+    this.links.forgetRoutes();
     this.outages.recordRestart(this.now);
     this.options.log?.aliveChanged(agent, true);
     for (const { module, state, host, values } of this.layers)
@@ -347,8 +349,24 @@ export class World implements WorldContext {
   set(path: string, value: Value): void {
     const dot = path.lastIndexOf('.');
     const [owner, key] = [path.slice(0, dot), path.slice(dot + 1)];
-    if (owner === 'network') this.wire.set(key, value);
+    const sampleInterval = sampleSeconds(this.layers, this.wire.meanSeconds);
+    if (owner === 'network') this.setNetwork(key, value);
     else this.layer(owner)?.set(key, value);
+    this.hastenSample(sampleInterval);
+  }
+
+  private setNetwork(key: string, value: Value): void {
+    const durations = this.layers.map((layer) => layer.durations());
+    this.wire.set(key, value);
+    for (const layer of this.layers) layer.rescalePending(durations[layer.index]);
+  }
+
+  /** Brings the next metric sample forward if the interval has shrunk. Otherwise the charts would stand still. */
+  private hastenSample(previousInterval: number): void {
+    const interval = sampleSeconds(this.layers, this.wire.meanSeconds);
+    if (interval >= previousInterval) return;
+    for (const { time } of this.queue.cancelAll(SAMPLE))
+      this.queue.schedule(SAMPLE, Math.min(time, this.now + interval));
   }
 
   /** The layer at a path such as "protocol" or "faults.0". */

@@ -18,6 +18,15 @@ import type { AnyModule, LayerSpec } from '../parts.ts';
 const timerEvent = new Message();
 timerEvent.sentAt = 0;
 
+/** The length of a module's round, and its `timerSeconds`. */
+interface Durations {
+  round: number;
+  timers: Record<string, number>;
+}
+
+const isRescalable = (before: number, after: number): boolean =>
+  before > 0 && before < Infinity && after >= 0 && after !== before;
+
 /** A module instance in a simulation: its state, parameter values, timers and random streams. */
 export class Layer {
   private readonly core: CoreState;
@@ -32,6 +41,8 @@ export class Layer {
   state: unknown = null;
   /** The number of timers that each agent has. */
   private readonly timerCount: number;
+  /** By timer: whether it is one of the module's `physicalTimers`. */
+  private readonly isPhysical: readonly boolean[];
   /**
    * For each timer, the `order` (a unique number) of its pending event, or 0 if it has none. A cancelled event
    * stays in the queue, and is ignored because its order differs. See `armedIndex` for the layout. The
@@ -56,6 +67,7 @@ export class Layer {
     this.hooks = eventHooksOf(part);
     this.values = copyValues(part.params, choice);
     this.timerCount = part.timers?.length ?? 0;
+    this.isPhysical = (part.timers ?? []).map((name) => part.physicalTimers?.includes(name) ?? false);
     this.armed = new Float64Array(this.timerCount);
     this.agentStreams = new RandomStreams(core.seed, path, core.n);
     this.moduleStream = new RandomStreams(core.seed, `${path}/dice`);
@@ -97,9 +109,37 @@ export class Layer {
     this.hooks.check?.(this.state, this.host, this.values);
   }
 
+  /** Changes a live parameter. */
   set(key: string, value: Value): void {
+    const previous = this.values[key];
+    const durations = this.durations();
     this.values[key] = canonicalValue(this.module.params, key, value);
-    this.module.changed?.(this.state, this.host, this.values, key);
+    this.rescalePending(durations);
+    this.module.changed?.(this.state, this.host, this.values, key, previous);
+  }
+
+  durations(): Durations {
+    return { round: this.period(), timers: this.module.timerSeconds?.(this.values, this.host) ?? {} };
+  }
+
+  /**
+   * Scales the time left in the round and on each timer by the change of its duration. That keeps the agents'
+   * phases apart, is exact for exponential delays, and draws no random number.
+   */
+  rescalePending(before: Durations): void {
+    const { round, timers } = this.durations();
+    const { queue, now } = this.core;
+    if (round > 0 && isRescalable(before.round, round))
+      for (const { time, value } of queue.cancelAll(ROUND | metaOf(this.index, 0, undefined)))
+        this.scheduleRound(value, now + ((time - now) / before.round) * round);
+    this.module.timers?.forEach((name, timer) => {
+      if (!isRescalable(before.timers[name], timers[name])) return;
+      for (const { to, order, time, value } of queue.findAll(TIMER | metaOf(this.index, timer, undefined))) {
+        if (!this.fires(timer, to, order) || timers[name] === Infinity) continue;
+        const shareLeft = (time - now) / this.skewOf(to, timer) / before.timers[name];
+        this.arm(to, timer, shareLeft * timers[name], value);
+      }
+    });
   }
 
   get chance(): Chance {
@@ -115,8 +155,7 @@ export class Layer {
     const { core } = this;
     if (!(delaySeconds >= 0)) this.rejectDelay(timer, delaySeconds);
     // An agent's skew scales its timers. No skew is allocated while all clocks are exact.
-    const delay =
-      agent >= 0 && core.allocatedSkew !== null ? delaySeconds * core.allocatedSkew[agent] : delaySeconds;
+    const delay = core.allocatedSkew === null ? delaySeconds : delaySeconds * this.skewOf(agent, timer);
     timerEvent.meta = TIMER | metaOf(this.index, timer, undefined);
     timerEvent.time = core.now + delay;
     timerEvent.to = timerEvent.from = agent;
@@ -126,6 +165,11 @@ export class Layer {
     if (at >= this.armed.length)
       this.armed = copyInto(this.armed, new Float64Array((core.n + 1) * this.timerCount));
     this.armed[at] = timerEvent.order;
+  }
+
+  private skewOf(agent: number, timer: number): number {
+    const { allocatedSkew } = this.core;
+    return agent < 0 || allocatedSkew === null || this.isPhysical[timer] ? 1 : allocatedSkew[agent];
   }
 
   private rejectDelay(timer: number, delaySeconds: number): never {

@@ -301,15 +301,24 @@ export class LayerHost implements Host {
   restart(agent: number, wiped?: boolean): void {
     this.world.restart(agent, wiped);
   }
+  isKeptDown(agent: number): boolean {
+    return this.world.layers.some(({ module, state }) => module.keepsDown?.(state, agent));
+  }
+  partition(sides: Int32Array | null, oneWay?: Set<number> | null): void {
+    this.world.links.partition(sides, oneWay, this.layer.index);
+  }
   misbehave(agent: number, behaviour: number): void {
     this.world.wire.setBehaviour(agent, behaviour);
     this.world.options.log?.byzantineChanged(agent, behaviour);
   }
   garble(agent: number, chance: number): void {
-    this.world.noise.set(agent, chance);
+    this.world.noise.set(agent, chance, this.layer.index);
   }
   setNetwork(key: string, value: number): void {
     this.world.wire.set(key, value);
+  }
+  raiseNetwork(key: string, floor: number): void {
+    this.world.wire.raise(key, floor, this.layer.index);
   }
   network(key: string): number {
     return Number(this.world.wire.values[key]);

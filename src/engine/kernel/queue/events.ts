@@ -6,6 +6,7 @@
  *     bits 0–2    type: MESSAGE, TIMER and so on
  *     bits 3–6    layer: the index of the module that owns the event
  *     bits 7–22   kind: the index in that module's list of `messages` or `timers`
+ *     bit 29      set if a message is routed around the blocked link between its sender and receiver
  *     bit 30      set if the event has a payload
  *
  * `order` decides between events at the same time. It is priority × `PRIORITY_UNIT` + sequence number. The priority
@@ -32,6 +33,7 @@ const LAYER_SHIFT = 3;
 const LAYER_MASK = 0xf;
 const KIND_SHIFT = 7;
 const KIND_MASK = 0xffff;
+export const DETOUR = 1 << 29;
 export const PAYLOAD = 1 << 30;
 
 /** The `meta` of a MESSAGE. For another type, add it: `TIMER | metaOf(…)`. */
@@ -43,7 +45,7 @@ export const layerOf = (meta: number): number => (meta >> LAYER_SHIFT) & LAYER_M
 export const kindOf = (meta: number): number => (meta >> KIND_SHIFT) & KIND_MASK;
 
 /** A key that is equal for messages with the same layer, kind and payload bit. It leaves out the event type. */
-export const messageTypeOf = (meta: number): number => meta >> LAYER_SHIFT;
+export const messageTypeOf = (meta: number): number => (meta & ~DETOUR) >> LAYER_SHIFT;
 
 /** Sequence numbers stay below this, so that an `order` fits one exact float64. */
 export const PRIORITY_UNIT = 281_474_976_710_656; // 2⁴⁸

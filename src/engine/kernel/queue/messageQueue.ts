@@ -158,9 +158,28 @@ export class MessageQueue extends EventQueue {
     this.setMeta(slot, this.meta(slot) | LOST);
   }
 
-  /** Removes a message that has this slot to itself. It becomes a timer that was never set, and those are skipped. */
+  /** Removes an event that has this slot to itself. It becomes a timer that was never set, and those are skipped. */
   cancelSlot(slot: number): void {
     this.setMeta(slot, (this.meta(slot) & ~TYPE_MASK) | TIMER);
+  }
+
+  /** The pending timers, rounds or samples with this `meta`, in the order of their creation. */
+  findAll(meta: number): Message[] {
+    return this.slotsOf(meta).map((slot) => this.read(slot, new Message()));
+  }
+
+  /** Removes the pending rounds or samples with this `meta`, and returns them. */
+  cancelAll(meta: number): Message[] {
+    const events = this.findAll(meta);
+    for (const slot of this.slotsOf(meta)) this.cancelSlot(slot);
+    return events;
+  }
+
+  /** Sorted, because loading a snapshot moves events to other slots. */
+  private slotsOf(meta: number): number[] {
+    const slots: number[] = [];
+    for (let slot = 0; slot < this.top; slot++) if (this.meta(slot) === meta) slots.push(slot);
+    return slots.sort((a, b) => this.order(a) - this.order(b));
   }
 
   override save(): SavedMessageQueue {

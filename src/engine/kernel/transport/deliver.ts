@@ -24,7 +24,7 @@ export function deliverMessage(world: WorldContext, message: Message): void {
   world.now = message.time;
   world.handled += 1;
   // A message that the network has lost is still queued, with the type LOST.
-  let fate: Fate = (meta & TYPE_MASK) === MESSAGE && wire.arrives(from, to);
+  let fate: Fate = (meta & TYPE_MASK) === MESSAGE && wire.arrives(from, to, meta);
   if (fate && (isObserved || world.noise.isActive)) fate = applyFaults(world, message, layer);
   if (world.onArrival !== null) reportArrival(world, message, fate === false);
   world.count(message);

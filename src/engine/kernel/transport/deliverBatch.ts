@@ -80,7 +80,7 @@ function deliverInBulk(world: WorldContext, slot: number, count: number): void {
   const isEmpty = queue.consume(slot, count);
 
   if (world.links.touched)
-    for (let i = start; i < end; i++) if (world.links.blocked(batch.from[i], batch.to[i])) markLost(batch, i);
+    for (let i = start; i < end; i++) if (!wire.arrives(batch.from[i], batch.to[i], meta)) markLost(batch, i);
   const alive = world.outages.down > 0 ? world.alive : null;
   const arrived = batch.hasLosses || alive !== null ? removeDropped(batch, alive, start, end) : count;
   wire.delivered += arrived;
@@ -106,7 +106,7 @@ function report(world: WorldContext, slot: number, start: number, end: number): 
     const isWanted = onArrival !== null && isSampled(serial + i, arrivalSampling);
     if (!isWanted && !options.digest) continue;
     const { meta, to, from, value } = queue.readBatched(slot, i, message);
-    if (isWanted) onArrival(message, (meta & LOST) !== 0 || !wire.arrives(from, to));
+    if (isWanted) onArrival(message, (meta & LOST) !== 0 || !wire.arrives(from, to, meta));
     if (options.digest) world.digest.event(world.now, meta, to, from, value);
   }
 }

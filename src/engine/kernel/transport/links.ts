@@ -6,15 +6,25 @@ import { clone } from '../clone.ts';
 /** Entries of the shortest-path cache: 200 MB, enough for all pairs of 10,000 agents. */
 const MAX_CACHED_HOPS = 100_000_000;
 
+/** The owner of a partition that belongs to no layer, such as the user's. */
+const NO_LAYER = -1;
+
+interface Partition {
+  owner: number;
+  /** The group of each agent. */
+  sides: Int32Array;
+  /** The blocked directions, as sending group × 65536 + receiving group. Null blocks all directions. */
+  oneWay: Set<number> | null;
+}
+
 /** The state of the network's links: which are cut or slowed, and how the agents are partitioned. */
 export class Links {
   readonly graph: Graph;
+  private readonly alive: Uint8Array;
   /** Latency factor by from × n + to. 0 means cut. */
   factors = new Map<number, number>();
-  /** The partition group of each agent, or null. */
-  sides: Int32Array | null = null;
-  /** The blocked directions of a partition, as sending group × 65536 + receiving group. Null blocks all directions. */
-  oneWay: Set<number> | null = null;
+  /** At most one for each owner. A message must pass them all. */
+  partitions: Partition[] = [];
   /** Latency factor on all links of an agent. */
   agentFactors = new Map<number, number>();
   /** Agents that are cut off from all others. */
@@ -24,19 +34,28 @@ export class Links {
   onChange: (() => void) | null = null;
   /**
    * Cached hop counts by agent, where 0 means no path. The key `agent` holds the paths from it, and the key
-   * `-1 - agent` those to it. Cleared when a link changes.
+   * `-1 - agent` those to it. Cleared when a link changes, or an agent crashes or restarts.
    */
   private hops = new Map<number, Uint16Array>();
 
-  constructor(graph: Graph) {
+  constructor(graph: Graph, alive: Uint8Array) {
     this.graph = graph;
+    this.alive = alive;
+  }
+
+  /** Each agent's group under all partitions together, or null if there is none. */
+  get sides(): Int32Array | null {
+    return this.partitions.length === 0
+      ? null
+      : this.partitions.map(({ sides }) => sides).reduce(intersectGroups);
   }
 
   blocked(from: number, to: number): boolean {
-    if (this.sides !== null) {
-      const a = this.sides[from];
-      const b = this.sides[to];
-      if (a !== b && (this.oneWay === null || this.oneWay.has(a * 65536 + b))) return true;
+    for (let i = 0; i < this.partitions.length; i++) {
+      const { sides, oneWay } = this.partitions[i];
+      const a = sides[from];
+      const b = sides[to];
+      if (a !== b && (oneWay === null || oneWay.has(a * 65536 + b))) return true;
     }
     if (this.isolated.size > 0 && from !== to && (this.isolated.has(from) || this.isolated.has(to)))
       return true;
@@ -87,25 +106,32 @@ export class Links {
     this.changed();
   }
 
-  partition(sides: Int32Array | null, oneWay: Set<number> | null = null): void {
-    this.sides = sides;
-    this.oneWay = oneWay;
+  partition(sides: Int32Array | null, oneWay: Set<number> | null = null, owner = NO_LAYER): void {
+    this.partitions = this.partitions.filter((partition) => partition.owner !== owner);
+    if (sides !== null) this.partitions.push({ owner, sides, oneWay });
     this.changed();
   }
 
   healAll(): void {
     this.factors.clear();
     this.isolated.clear();
-    this.partition(null);
+    this.partitions = [];
+    this.changed();
+  }
+
+  forgetRoutes(): void {
+    if (this.hops.size > 0) this.hops.clear();
   }
 
   private changed(): void {
-    assignChanged<Links>(this, { touched: this.hasFactors || this.isolated.size > 0 || this.sides !== null });
-    this.hops.clear();
+    assignChanged<Links>(this, {
+      touched: this.hasFactors || this.isolated.size > 0 || this.partitions.length > 0,
+    });
+    this.forgetRoutes();
     this.onChange?.();
   }
 
-  /** Hops on a shortest path of working links, or 0 if there is none. */
+  /** Hops on a shortest path of working links and running relays, or 0 if there is none. */
   distance(from: number, to: number): number {
     if (!this.touched && adjacent(this.graph, from, to)) return 1;
     // In a complete graph, messages are not routed around a blocked link.
@@ -144,16 +170,16 @@ export class Links {
         if (next === from || counts[next] !== 0) continue;
         if (isIncoming ? this.blocked(next, agent) : this.blocked(agent, next)) continue;
         counts[next] = counts[agent] + 1;
-        queue.push(next);
+        if (this.alive[next]) queue.push(next);
       }
     }
     return counts;
   }
 
   save(): SavedLinks {
-    const { factors, agentFactors, isolated, sides, oneWay } = this;
+    const { factors, agentFactors, isolated, partitions } = this;
     const perAgent = agentFactors.size + isolated.size > 0 ? { agentFactors, isolated } : {};
-    return clone({ factors, sides, oneWay, ...perAgent });
+    return clone({ factors, partitions, ...perAgent });
   }
 
   load(saved: SavedLinks): void {
@@ -164,5 +190,16 @@ export class Links {
   }
 }
 
-export type SavedLinks = Pick<Links, 'factors' | 'sides' | 'oneWay'> &
+/** Numbers the groups of agents that are together in both groupings. */
+function intersectGroups(first: Int32Array, second: Int32Array): Int32Array {
+  const groups = new Map<string, number>();
+  return first.map((side, agent) => {
+    const key = `${side} ${second[agent]}`;
+    const group = groups.get(key) ?? groups.size;
+    groups.set(key, group);
+    return group;
+  });
+}
+
+export type SavedLinks = Pick<Links, 'factors' | 'partitions'> &
   Partial<Pick<Links, 'agentFactors' | 'isolated'>>;

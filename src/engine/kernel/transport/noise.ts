@@ -1,5 +1,6 @@
 import { contentBits } from '../../contract/envelope.ts';
 import { assignChanged } from '../assignChanged.ts';
+import { clone } from '../clone.ts';
 import { RandomStreams } from '../host/randomStreams.ts';
 
 /** Messages beyond these limits cannot be corrected and are dropped. */
@@ -10,6 +11,8 @@ const MAX_BITS = 0x7fffffff;
 export class Noise {
   /** Bit error rate by sender. */
   private errorRates = new Map<number, number>();
+  /** What each layer contributes to it, by sender and then by layer. */
+  private sources = new Map<number, Map<number, number>>();
   /** One random stream per sender. */
   private readonly streams: RandomStreams;
   /** True if any sender has bit errors. */
@@ -19,7 +22,11 @@ export class Noise {
     this.streams = new RandomStreams(seed, 'noise', n);
   }
 
-  set(agent: number, errorRate: number): void {
+  set(agent: number, layerRate: number, layer: number): void {
+    const rates = this.sources.get(agent) ?? new Map<number, number>();
+    this.sources.set(agent, rates.set(layer, layerRate));
+    // Channels in series: a bit that is flipped twice is right again.
+    const errorRate = [...rates.values()].reduce((a, b) => a + b - 2 * a * b);
     if (errorRate > 0) this.errorRates.set(agent, errorRate);
     else this.errorRates.delete(agent);
     this.isActive = this.errorRates.size > 0;
@@ -39,11 +46,16 @@ export class Noise {
   }
 
   save(): SavedNoise {
-    return { errorRates: new Map(this.errorRates), streams: this.streams.save() };
+    return {
+      errorRates: new Map(this.errorRates),
+      sources: clone(this.sources),
+      streams: this.streams.save(),
+    };
   }
 
-  load({ errorRates, streams }: SavedNoise): void {
+  load({ errorRates, sources, streams }: SavedNoise): void {
     this.errorRates = new Map(errorRates);
+    this.sources = clone(sources);
     assignChanged<Noise>(this, { isActive: errorRates.size > 0 });
     this.streams.load(streams);
   }
@@ -51,5 +63,6 @@ export class Noise {
 
 export interface SavedNoise {
   errorRates: Map<number, number>;
+  sources: Map<number, Map<number, number>>;
   streams: Int32Array | null;
 }

@@ -5,9 +5,10 @@ import type { Choice } from '../../contract/scenario.ts';
 import type { Chance } from '../../math/chance.ts';
 import { DELAYING, EQUIVOCATING, HONEST, LYING, SILENT } from '../../contract/host.ts';
 import { assignChanged } from '../assignChanged.ts';
+import { clone } from '../clone.ts';
 import { copyValues } from '../host/parameterValues.ts';
 import { RandomStreams } from '../host/randomStreams.ts';
-import { LOST, metaOf } from '../queue/events.ts';
+import { DETOUR, LOST, metaOf } from '../queue/events.ts';
 import { Message } from './message.ts';
 import { nextUniform } from '../../math/sfc32.ts';
 import { Outbox } from './outbox.ts';
@@ -27,6 +28,12 @@ const MIN_CONSTANT_BULK = 9;
 const COUNTERS = 1024;
 const countIndex = (meta: number): number => (meta >> 3) & (COUNTERS - 1);
 
+/** A parameter that faults have raised: the value that it is set to, and each fault's floor by layer. */
+interface RaisedValue {
+  setting: number;
+  floors: Map<number, number>;
+}
+
 /**
  * The network transport: applies latency, loss, duplication and bandwidth, and counts messages. Invariant:
  * sent + duplicated = delivered + dropped + in flight.
@@ -39,6 +46,7 @@ export class Transport {
   private readonly core: CoreState;
   readonly network: Network;
   readonly values: Record<string, Value> & Common;
+  private raised = new Map<string, RaisedValue>();
   sent = 0;
   duplicated = 0;
   delivered = 0;
@@ -113,8 +121,22 @@ export class Transport {
 
   set(key: string, value: Value): void {
     atOnce(this.flush());
-    (this.values as Record<string, Value>)[key] = value;
+    const raised = this.raised.get(key);
+    if (raised) raised.setting = Number(value);
+    (this.values as Record<string, Value>)[key] = raised
+      ? Math.max(raised.setting, ...raised.floors.values())
+      : value;
     this.refresh();
+  }
+
+  raise(key: string, floor: number, layer: number): void {
+    const raised = this.raised.get(key) ?? {
+      setting: Number(this.values[key]),
+      floors: new Map<number, number>(),
+    };
+    raised.floors.set(layer, floor);
+    this.raised.set(key, raised);
+    this.set(key, raised.setting);
   }
 
   setBehaviour(agent: number, behaviour: number): void {
@@ -211,10 +233,12 @@ export class Transport {
     this.sentByKind[countIndex(meta)] += count;
     this.sentBy[from] += count;
     this.countBytes(bytes, count);
-    const isCut = hops === 0 || (core.links.touched && hops === 1 && core.links.blocked(from, to));
+    const isBlocked = core.links.touched && core.links.blocked(from, to);
+    const isCut = hops === 0 || (hops === 1 && isBlocked);
     const departure = values.bandwidth > 0 ? this.reserveUplink(from, bytes, count) : core.now;
     const { sequence } = core.queue;
     const pending = { meta, from, to, value, payload, bytes, hops, count, isCut, departure, sequence };
+    if (isBlocked && !isCut) pending.meta |= DETOUR;
     // A hook cannot be interrupted. Once the work done (`handled`) is over the limit, costly sends wait for `flush`,
     // which can pause.
     const isCheap = count === 1 && hops <= 1;
@@ -310,11 +334,12 @@ export class Transport {
     return this.busyUntil === null ? 0 : Math.max(0, this.busyUntil[agent] - this.core.now);
   }
 
-  /** Whether the receiver is running and the link is not blocked. */
-  arrives(from: number, to: number): boolean {
+  /** Whether the receiver is running and the link, or a detour that the message takes, is open. */
+  arrives(from: number, to: number, meta: number): boolean {
     const { alive, outages, links } = this.core;
     if (outages.down > 0 && alive[to] === 0) return false;
-    return !links.touched || !links.blocked(from, to);
+    if (!links.touched || !links.blocked(from, to)) return true;
+    return (meta & DETOUR) !== 0 && links.distance(from, to) > 0;
   }
 
   save(): SavedTransport {
@@ -324,6 +349,7 @@ export class Transport {
       sentBy: this.sentBy.slice(),
       sentByKind: this.sentByKind.slice(),
       values: { ...values },
+      raised: clone(this.raised),
       bank: this.senderStreams.save(),
       busyUntil: this.busyUntil?.slice() ?? null,
     };
@@ -335,6 +361,7 @@ export class Transport {
     this.sentBy.set(saved.sentBy);
     this.sentByKind.set(saved.sentByKind);
     assignChanged(this.values, saved.values);
+    this.raised = clone(saved.raised);
     this.senderStreams.load(saved.bank);
     this.busyUntil = saved.busyUntil?.slice() ?? null;
     this.hasByzantine = anyByzantine(this.core.byzantine);
@@ -350,6 +377,7 @@ export interface SavedTransport {
   sentBy: Uint32Array;
   sentByKind: Float64Array;
   values: Record<string, Value>;
+  raised: Map<string, RaisedValue>;
   /** The state of `senderStreams`, or null while unused. */
   bank: Int32Array | null;
   busyUntil: Float64Array | null;
