@@ -55,6 +55,12 @@ describe('the schedule', () => {
     expect(scheduleOf(documentOf([split(1), split(2)])).items.map(({ end }) => end)).toEqual([2, Infinity]);
   });
 
+  const set = (time: number, key: string, value: number | boolean): Command => ({
+    time,
+    do: 'set',
+    path: `faults.0.${key}`,
+    value,
+  });
   const regular = { law: 'regular', atSeconds: 1, betweenSeconds: 2, lastsSeconds: 0.5 };
   it.each<[Choice, Command[]]>([
     [{ id: 'crash', ...once }, []],
@@ -62,10 +68,15 @@ describe('the schedule', () => {
     [{ id: 'crash', ...regular, each: true, betweenSeconds: 20 }, []],
     [{ id: 'partition', ...regular }, []],
     [{ id: 'partition', ...regular }, [{ time: 4, do: 'set', path: 'faults.0.betweenSeconds', value: 3 }]],
+    [{ id: 'crash', ...once }, [set(2.5, 'lastsSeconds', 4)]],
+    [{ id: 'crash', ...once, lastsSeconds: 6 }, [set(5, 'lastsSeconds', 1)]],
+    [{ id: 'crash', ...once, lastsSeconds: 6 }, [set(3, 'enabled', false), set(4, 'enabled', true)]],
+    [{ id: 'crash', ...regular }, [set(1.25, 'untilSeconds', 1), set(5.5, 'untilSeconds', 0)]],
+    [{ id: 'partition', ...regular, enabled: false }, [set(3.75, 'enabled', true)]],
   ])('predicts when a fault starts and ends: %j', (fault, commands) => {
     const document = documentOf(commands, [fault]);
     const predicted = scheduleOf(document).items.flatMap((item) => (item.fault ? [item.time, item.end] : []));
-    const notes = record({ ...gossip, agents: 5, faults: [fault] }, commands, 10.5).notes;
+    const notes = record({ ...gossip, agents: 5, faults: [fault] }, commands, 10.25).notes;
     const happened = notes.filter(({ kind }) => ['crash', 'restart', 'partition', 'heal'].includes(kind));
     expect(predicted).toEqual(happened.map(({ time }) => time));
   });

@@ -40,13 +40,12 @@ export const defineBurstFault = (
     betweenSeconds: 10,
     lastsSeconds: 5,
     inject(host, { share }) {
-      const previous = host.network(key);
-      host.setNetwork(key, Math.max(previous, share));
+      host.raiseNetwork(key, share);
       host.note(key, startNote, undefined, 'bad');
-      return previous;
     },
-    recover(host, previous) {
-      host.setNetwork(key, previous);
+    update: (host, { share }) => host.raiseNetwork(key, share),
+    recover(host) {
+      host.raiseNetwork(key, 0);
       host.note(key, endNote, undefined, 'good');
     },
   });

@@ -43,6 +43,7 @@ export const cascade = defineFault<typeof params, { initialLoads: Float64Array }
   profile: { needs: ['sparseTopology'] },
   params,
   timers: ['shift'],
+  timerSeconds: ({ shiftSeconds }) => ({ shift: shiftSeconds }),
   // In a complete graph no shortest path has an intermediate agent, so there is no load.
   *init({ graph, alive }) {
     return { initialLoads: graph.complete ? new Float64Array(0) : yield* shortestPathLoads(graph, alive) };

@@ -50,8 +50,10 @@ export const crash = defineAgentFault({
       read: (_state, host) => connectedPercent(host),
     },
   ],
+  isOutage: true,
   inject: (host, _values, agent) => host.crash(agent),
   recover(host, { wiped: diskLossProbability }, agent) {
+    if (host.isKeptDown(agent)) return;
     const losesDisk = diskLossProbability > 0 && host.chance.at(agent).uniform() < diskLossProbability;
     host.restart(agent, losesDisk);
   },

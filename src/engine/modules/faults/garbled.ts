@@ -1,5 +1,4 @@
 import { number } from '../../contract/params.ts';
-import type { Host } from '../../contract/host.ts';
 import { defineAgentFault } from './schedule/agents.ts';
 
 const params = {
@@ -13,8 +12,6 @@ const params = {
     scale: 'log',
   }),
 };
-
-const stopCorruption = (host: Host, _values: unknown, agent: number): void => host.garble(agent, 0);
 
 /**
  * A binary symmetric channel on an agent's outgoing messages. Messages are objects, not bit strings, so only
@@ -34,6 +31,5 @@ export const garbled = defineAgentFault({
     host.garble(agent, bitErrors);
     host.note('garbled', `Messages from agent ${agent} are being corrupted.`, agent, 'bad');
   },
-  recover: stopCorruption,
-  onRestart: stopCorruption,
+  recover: (host, _values, agent) => host.garble(agent, 0),
 });

@@ -20,9 +20,10 @@ export const hang = defineAgentFault({
   /** The stuck work would never finish, so recovery is a restart. */
   recover(host, _values, agent) {
     host.crash(agent);
+    host.traits.speed[agent] *= SLOWDOWN;
     host.restart(agent);
   },
-  onRestart(host, _values, agent) {
+  onCrash(host, _values, agent) {
     host.traits.speed[agent] *= SLOWDOWN;
   },
 });

@@ -2,13 +2,8 @@ import { defineFault, type Fault } from '../../contract/fault.ts';
 import { toggle, type ValuesOf } from '../../contract/params.ts';
 import { Chance } from '../../math/chance.ts';
 import { defineBurstFault } from './burst.ts';
-import {
-  sampleFirstDelay,
-  hasScheduleEnded,
-  sampleFaultDuration,
-  sampleInterval,
-  type Timing,
-} from './schedule/timing.ts';
+import { advanceCycle, createCycle, type Cycle, retimeCycle } from './schedule/cycle.ts';
+import { sampleFirstDelay, type Timing } from './schedule/timing.ts';
 
 /** Bursts that affect all links at once. `loss` wraps this fault, and adds the option of bursts per link. */
 const networkWide = defineBurstFault('loss', {
@@ -33,8 +28,8 @@ const params = {
 
 /** The Gilbert–Elliott state of one directed link, with the state of its own random generator. */
 interface LinkState {
-  /** Whether the link is in the bad state, in which it drops messages. */
-  isInBurst: boolean;
+  /** During an occurrence the link is in the bad state, in which it drops messages. */
+  cycle: Cycle;
   nextChangeAt: number;
   generatorState: Int32Array;
 }
@@ -68,6 +63,17 @@ export const loss = defineFault<typeof params, LossState>({
   },
   wake: (state, host, values, agent, timer, value) =>
     networkWide.wake?.(state.networkWide, host, values, agent, timer, value),
+  changed(state, host, values, key, previous) {
+    if (!values.eachLink) return networkWide.changed?.(state.networkWide, host, values, key, previous);
+    const lossValues = values as unknown as Values;
+    const previousValues = { ...lossValues, [key]: previous };
+    for (const link of state.links.values()) {
+      advanceLink(link, previousValues, host.now);
+      const clock = { dice: resumeGenerator(link.generatorState), now: host.now };
+      const seconds = retimeCycle(link.cycle, clock, lossValues, key);
+      if (seconds !== null) link.nextChangeAt = host.now + seconds;
+    }
+  },
 
   // If `heedsMessages` is true, the kernel asks `letsArrive` whether to deliver each message.
   heedsMessages: ({ eachLink }) => eachLink,
@@ -75,7 +81,8 @@ export const loss = defineFault<typeof params, LossState>({
     const lossValues = values as unknown as Values;
     const link = linkState(state, lossValues, from * host.n + to);
     if (link.nextChangeAt <= host.now) advanceLink(link, lossValues, host.now);
-    const isDropped = link.isInBurst && host.dice.flip(lossValues.share);
+    const isDropped =
+      lossValues.enabled && link.cycle.occurrence !== null && host.dice.flip(lossValues.share);
     return !isDropped;
   },
 }) as unknown as Fault;
@@ -89,7 +96,7 @@ function linkState({ links, seed }: LossState, values: Values, key: number): Lin
   if (known) return known;
   const generator = new Chance(seed, String(key));
   const nextChangeAt = sampleFirstDelay({ dice: generator, now: 0 }, values);
-  const link = { isInBurst: false, nextChangeAt, generatorState: generator.words };
+  const link = { cycle: createCycle(), nextChangeAt, generatorState: generator.words };
   links.set(key, link);
   return link;
 }
@@ -100,11 +107,7 @@ function advanceLink(link: LinkState, values: Values, now: number): void {
   while (link.nextChangeAt <= now) {
     // The schedule's functions read a time and a generator, which are usually the host's.
     const atChange = { dice: generator, now: link.nextChangeAt };
-    const startsBurst = !link.isInBurst && !hasScheduleEnded(atChange, values);
-    link.isInBurst = startsBurst;
-    link.nextChangeAt += startsBurst
-      ? sampleFaultDuration(atChange, values)
-      : sampleInterval(atChange, values);
+    link.nextChangeAt += advanceCycle(link.cycle, atChange, values);
   }
 }
 

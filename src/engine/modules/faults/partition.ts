@@ -52,17 +52,25 @@ export const partition = defineNetworkFault({
   scaling: partitionScaling,
 
   inject(host, { how: partitionType, named, oneWay }) {
-    const blockedPairs = oneWay ? new Set([host.dice.flip(0.5) ? BLOCK_0_TO_1 : BLOCK_1_TO_0]) : null;
-    host.links.partition(assignSides(host, partitionType, named), blockedPairs);
+    const blockedPairs = drawBlockedPairs(host, oneWay);
+    const sides = assignSides(host, partitionType, named);
+    host.partition(sides, blockedPairs);
     host.note('partition', `Network partitioned${oneWay ? ' in one direction' : ''}.`, undefined, 'bad');
-    // There is no earlier setting for `recover` to restore.
-    return 0;
+    return sides;
+  },
+  update(host, { how: partitionType, named, oneWay }, previousSides, key) {
+    const sides = key === 'how' ? assignSides(host, partitionType, named) : previousSides;
+    host.partition(sides, drawBlockedPairs(host, oneWay));
+    return sides;
   },
   recover(host) {
-    host.links.partition(null);
+    host.partition(null);
     host.note('heal', 'Partition healed.', undefined, 'good');
   },
 });
+
+const drawBlockedPairs = ({ dice }: Host, oneWay: boolean): Set<number> | null =>
+  oneWay ? new Set([dice.flip(0.5) ? BLOCK_0_TO_1 : BLOCK_1_TO_0]) : null;
 
 /** Each agent's side of the partition. */
 function assignSides(host: Host, partitionType: string, named: string): Int32Array {

@@ -1,5 +1,4 @@
 import { number } from '../../contract/params.ts';
-import type { Host } from '../../contract/host.ts';
 import { defineAgentFault } from './schedule/agents.ts';
 
 const params = {
@@ -11,10 +10,6 @@ const params = {
     max: 1000,
     scale: 'log',
   }),
-};
-
-const restoreSpeed = ({ traits }: Host, { times: slowdown }: { times: number }, agent: number): void => {
-  traits.speed[agent] *= slowdown;
 };
 
 /** Fail-slow faults: the agent's speed is divided by the slowdown factor until it recovers. */
@@ -31,6 +26,7 @@ export const slow = defineAgentFault({
     host.traits.speed[agent] /= slowdown;
     host.note('slow', `Agent ${agent} slows down.`, agent, 'bad');
   },
-  recover: restoreSpeed,
-  onRestart: restoreSpeed,
+  recover({ traits }, { times: slowdown }, agent) {
+    traits.speed[agent] *= slowdown;
+  },
 });

@@ -1,4 +1,5 @@
 import type { RunSpec } from '../../../../content/documents/document.ts';
+import { defaultsOf } from '../../../../engine/contract/params.ts';
 import { type ScenarioModule, ownerOf } from '../../store/parameters.ts';
 
 /** A denser schedule is no longer legible on a timeline. */
@@ -10,14 +11,50 @@ export interface Period {
   end: number;
 }
 
-/** Reads a fault's parameter at a time, with the live changes made before it. */
-function createReader({ path, choice, description }: ScenarioModule, { commands }: RunSpec) {
-  const changes = commands.filter((command) => ownerOf(command.path ?? '') === path);
-  return (key: string, time = 0): unknown => {
-    const latest = changes.findLast((command) => command.path === `${path}.${key}` && command.time < time);
-    return latest?.value ?? choice[key] ?? description.params[key]?.default;
-  };
+/** A period in which a fault's parameters do not change. */
+interface Setting extends Period {
+  values: Record<string, unknown>;
 }
+
+function listSettings({ path, choice, description }: ScenarioModule, { commands }: RunSpec): Setting[] {
+  const settings: Setting[] = [
+    { time: 0, end: Infinity, values: { ...defaultsOf(description.params), ...choice } },
+  ];
+  for (const { time, path: changed = '', value } of commands) {
+    if (ownerOf(changed) !== path) continue;
+    const last = settings[settings.length - 1];
+    last.end = time;
+    settings.push({
+      time,
+      end: Infinity,
+      values: { ...last.values, [changed.slice(path.length + 1)]: value },
+    });
+  }
+  return settings;
+}
+
+/** When a timer that is set at `from` fires, if each setting moves it to `dueAt`. */
+function firingTime(settings: Setting[], from: number, dueAt: (setting: Setting) => number): number {
+  const setting = settings.find((one) => from < one.end && dueAt(one) <= one.end);
+  return setting ? Math.max(from, setting.time, dueAt(setting)) : Infinity;
+}
+
+/** The parts of a period in which the fault is enabled. */
+function enabledParts(settings: Setting[], period: Period): Period[] {
+  const parts: Period[] = [];
+  for (const setting of settings) {
+    const time = Math.max(period.time, setting.time);
+    const end = Math.min(period.end, setting.end);
+    if (setting.values.enabled === false || time >= end) continue;
+    const last = parts.at(-1);
+    if (last?.end === time) last.end = end;
+    else parts.push({ time, end });
+  }
+  return parts;
+}
+
+/** For `untilSeconds` and `lastsSeconds`, 0 means no limit. */
+const limitOf = (seconds: unknown): number => Number(seconds) || Infinity;
 
 /**
  * When a fault will occur: its first occurrence, and later ones up to `until`. Returns null if its times are
@@ -26,24 +63,28 @@ function createReader({ path, choice, description }: ScenarioModule, { commands 
 export function listFaultPeriods(fault: ScenarioModule, run: RunSpec, until: number): Period[] | null {
   const { timing } = fault.description;
   if (!timing) return [];
-  const read = createReader(fault, run);
-  const schedule = read('law');
-  const hasRandomStart = schedule === 'once' && Number(read('withinSeconds')) > 0;
+  const settings = listSettings(fault, run);
+  const { law: schedule, withinSeconds, atSeconds, each } = settings[0].values;
+  const hasRandomStart = schedule === 'once' && Number(withinSeconds) > 0;
   if (schedule === 'random' || hasRandomStart) return null;
+  // With `each`, the interval holds for each agent, so the whole system has faults more often.
+  const rate = each ? run.scenario.agents : 1;
+  const nextStart = (from: number, intervals: number): number =>
+    firingTime(settings, from, ({ time, values }) => {
+      const due = Math.max(time, from + (intervals * Number(values.betweenSeconds)) / rate);
+      return due < limitOf(values.untilSeconds) ? due : Infinity;
+    });
+  const endOf = (start: number): number =>
+    firingTime(settings, start, ({ values }) =>
+      Math.min(limitOf(values.untilSeconds), start + limitOf(values.lastsSeconds)),
+    );
   const periods: Period[] = [];
-  let time = Number(read('atSeconds'));
+  let time = nextStart(Number(atSeconds), 0);
   do {
-    // For `untilSeconds` and `lastsSeconds`, 0 means no limit.
-    const stopTime = Number(read('untilSeconds', time)) || Infinity;
-    if (time >= stopTime) break;
-    const duration = Number(read('lastsSeconds', time)) || Infinity;
-    const end = Math.min(stopTime, time + duration);
+    const end = endOf(time);
     periods.push({ time, end });
     if (schedule === 'once') break;
-    const from = timing === 'start-to-start' ? time : end;
-    const interval = Number(read('betweenSeconds', from));
-    // With `each`, the interval holds for each agent, so the whole system has faults more often.
-    time = from + (read('each') ? interval / run.scenario.agents : interval);
+    time = nextStart(timing === 'start-to-start' ? time : end, 1);
   } while (time <= until && periods.length < MAX_OCCURRENCES);
-  return periods;
+  return periods.flatMap((period) => enabledParts(settings, period));
 }

@@ -2,13 +2,8 @@ import type { Entry } from '../../../contract/entry.ts';
 import { defineFault, type Fault } from '../../../contract/fault.ts';
 import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Params, ValuesOf } from '../../../contract/params.ts';
-import {
-  sampleFirstDelay,
-  hasScheduleEnded,
-  sampleFaultDuration,
-  sampleInterval,
-  timingParams,
-} from './timing.ts';
+import { advanceCycle, createCycle, type Cycle, retimeCycle } from './cycle.ts';
+import { hasScheduleEnded, sampleFirstDelay, setTimer, timingParams } from './timing.ts';
 
 const INJECT_TIMER = 0;
 const RECOVER_TIMER = 1;
@@ -17,38 +12,59 @@ const INTERVAL_HELP =
   'Time from the end of one fault to the start of the next (the mean, on a random schedule).';
 
 /** The catalog entry and effect of a network fault. The schedule parameters are added to its `params`. */
-interface NetworkFaultSpec<P extends Params> extends Entry<P>, Pick<Fault, 'scaling'> {
+interface NetworkFaultSpec<P extends Params, E> extends Entry<P>, Pick<Fault, 'scaling'> {
   /** Defaults for the mean interval between faults and for their mean duration. */
   betweenSeconds: number;
   lastsSeconds: number;
-  /** Starts the fault. The returned value, such as the previous loss rate, is passed to `recover`. */
-  inject(host: Host, values: ValuesOf<P>): number;
-  recover(host: Host, previous: number): void;
+  /** Starts the fault. It returns what `update` needs, such as the sides of a partition. */
+  inject(host: Host, values: ValuesOf<P>): E;
+  /** Applies a live change of one of `params` to the active fault. */
+  update(host: Host, values: ValuesOf<P>, effect: E, key: string): E;
+  recover(host: Host): void;
 }
 
-/** Defines a fault of the whole network. Faulty and healthy periods alternate, so faults never overlap. */
-export function defineNetworkFault<P extends Params>(spec: NetworkFaultSpec<P>): Fault {
-  const { inject, recover, params, betweenSeconds, lastsSeconds, ...entry } = spec;
+/** Defines a fault of the whole network. Faulty and healthy periods alternate, so its occurrences never overlap. */
+export function defineNetworkFault<P extends Params, E>(spec: NetworkFaultSpec<P, E>): Fault {
+  const { inject, update, recover, params, betweenSeconds, lastsSeconds, ...entry } = spec;
   const scheduleParams = timingParams(betweenSeconds, lastsSeconds, INTERVAL_HELP);
-  const fault = defineFault<typeof scheduleParams, { previous: number }>({
+  type State = Cycle & { active: { effect: E } | null };
+
+  function setActive(state: State, host: Host, values: unknown, isActive: boolean): void {
+    if (isActive) state.active ??= { effect: inject(host, values as ValuesOf<P>) };
+    else if (state.active) {
+      state.active = null;
+      recover(host);
+    }
+  }
+
+  const fault = defineFault<typeof scheduleParams, State>({
     ...entry,
     params: { ...params, ...scheduleParams },
     timing: 'end-to-start',
     timers: ['strike', 'pass'],
-    init: () => ({ previous: 0 }),
+    init: () => ({ ...createCycle(), active: null }),
     begin: (_state, host, values) => host.after(NO_AGENT, INJECT_TIMER, sampleFirstDelay(host, values)),
     wake(state, host, values, _agent, timer) {
-      if (timer === RECOVER_TIMER) {
-        recover(host, state.previous);
-        const interval = sampleInterval(host, values);
-        if (interval < Infinity) host.after(NO_AGENT, INJECT_TIMER, interval);
-        return;
-      }
-      if (hasScheduleEnded(host, values)) return;
-      state.previous = inject(host, values as unknown as ValuesOf<P>);
-      const seconds = sampleFaultDuration(host, values);
-      if (seconds < Infinity) host.after(NO_AGENT, RECOVER_TIMER, seconds);
+      setActive(
+        state,
+        host,
+        values,
+        timer === INJECT_TIMER && values.enabled && !hasScheduleEnded(host, values),
+      );
+      scheduleChange(state, host, advanceCycle(state, host, values));
+    },
+    changed(state, host, values, key, previous) {
+      const faultValues = values as unknown as ValuesOf<P>;
+      if (faultValues[key] === previous) return;
+      if (state.active && key in params)
+        state.active.effect = update(host, faultValues, state.active.effect, key);
+      setActive(state, host, values, values.enabled && state.occurrence !== null);
+      const seconds = retimeCycle(state, host, values, key);
+      if (seconds !== null) scheduleChange(state, host, seconds);
     },
   });
   return fault as unknown as Fault;
 }
+
+const scheduleChange = ({ occurrence }: Cycle, host: Host, seconds: number): void =>
+  setTimer(host, NO_AGENT, occurrence ? RECOVER_TIMER : INJECT_TIMER, seconds);

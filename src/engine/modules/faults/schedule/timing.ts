@@ -1,11 +1,17 @@
 import type { Host } from '../../../contract/host.ts';
-import { choice, number, type ValuesOf } from '../../../contract/params.ts';
+import { choice, number, toggle, type ValuesOf } from '../../../contract/params.ts';
 
 /**
  * The schedule parameters that all faults share. Schedules use the fault's own random stream, and the number
  * of draws does not depend on the simulation's state, so one seed gives every design the same faults.
  */
 export const timingParams = (betweenSeconds: number, lastsSeconds: number, intervalHelp: string) => ({
+  enabled: toggle({
+    label: 'Enabled',
+    help: 'While this is off, the schedule runs on but the fault has no effect.',
+    default: true,
+    live: true,
+  }),
   law: choice({
     label: 'Schedule',
     help: 'When the fault occurs.',
@@ -93,15 +99,48 @@ export function sampleInterval(host: Clock, { law: schedule, betweenSeconds }: T
   return schedule === 'random' ? host.dice.exponential(mean) : mean;
 }
 
-/** In seconds; Infinity means permanent. */
-export function sampleFaultDuration(
-  host: Clock,
-  { law: schedule, lastsSeconds, untilSeconds }: Timing,
-): number {
-  const remaining = untilSeconds > 0 ? Math.max(0, untilSeconds - host.now) : Infinity;
-  const isPermanent = lastsSeconds === 0;
-  if (isPermanent) return remaining;
-  return Math.min(remaining, schedule === 'random' ? host.dice.exponential(lastsSeconds) : lastsSeconds);
+/**
+ * Seconds to the next fault after a live change, or Infinity. The current interval began at `since`, which is null
+ * before the first fault. An exponential interval has no memory, so it is drawn again.
+ */
+export function resampleInterval(host: Clock, values: Timing, since: number | null, targets = 1): number {
+  const untilStart = Math.max(0, values.atSeconds - host.now);
+  if (values.law === 'random') return untilStart + sampleInterval(host, values, targets);
+  return since === null ? untilStart : Math.max(0, since + sampleInterval(host, values, targets) - host.now);
+}
+
+/** Whether a change of `key` moves the next fault. `isStopped` means that the end time has prevented one. */
+export const movesNextFault = ({ law }: Timing, key: string, isStopped: boolean): boolean =>
+  isStopped ? key === 'untilSeconds' : key === 'betweenSeconds' && law !== 'once';
+
+export const movesFaultEnd = (key: string): boolean => key === 'lastsSeconds' || key === 'untilSeconds';
+
+/** One occurrence of a fault. */
+export interface Occurrence {
+  readonly start: number;
+  /** Its duration unless the end time comes first. Infinity means permanent. */
+  readonly seconds: number;
+}
+
+/** An occurrence that starts now, or one that has been under way since `start` with the current duration. */
+export function sampleOccurrence(host: Clock, { law, lastsSeconds }: Timing, start = host.now): Occurrence {
+  const isRandom = law === 'random' && lastsSeconds > 0;
+  const seconds = isRandom
+    ? host.now - start + host.dice.exponential(lastsSeconds)
+    : lastsSeconds || Infinity;
+  return Object.freeze({ start, seconds });
+}
+
+export const secondsLeft = (
+  { now }: Clock,
+  { untilSeconds }: Timing,
+  { start, seconds }: Occurrence,
+): number => Math.max(0, Math.min(seconds - (now - start), (untilSeconds || Infinity) - now));
+
+/** Sets a timer, or cancels it if the delay is infinite. */
+export function setTimer(host: Host, agent: number, timer: number, seconds: number): void {
+  if (seconds < Infinity) host.after(agent, timer, seconds);
+  else host.cancel(agent, timer);
 }
 
 export const hasScheduleEnded = ({ now }: Clock, { untilSeconds }: Timing): boolean =>

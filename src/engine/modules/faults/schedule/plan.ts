@@ -1,0 +1,126 @@
+// Decides which agents a fault is scheduled on, and until when. The plan does not depend on which agents are alive
+// or on whether the fault is enabled, so that every design gets the same faults.
+import type { Host } from '../../../contract/host.ts';
+import { integer, number, toggle, type ValuesOf } from '../../../contract/params.ts';
+import { type TimeQueue, earliestTime, createTimeQueue, enqueue, dequeue } from '../../../math/timeQueue.ts';
+import { selectTargets, targetParams } from './targets.ts';
+import { type Occurrence, sampleOccurrence, secondsLeft, timingParams } from './timing.ts';
+
+export const scheduleParams = {
+  ...timingParams(20, 5, 'Time between faults across all agents (the mean, on a random schedule).'),
+  ...targetParams,
+  many: number({
+    label: 'Agents per fault',
+    shareLabel: 'Affected agents',
+    help: 'Number of agents affected by each fault. A value below 1 is a fraction of all agents.',
+    default: 1,
+    min: 0,
+    max: 1e6,
+    live: true,
+    when: { key: 'who', is: ['random', 'first', 'last', 'connected', 'region'] },
+  }),
+  each: toggle({
+    label: 'Interval is per agent',
+    help: 'Applies the interval to each agent separately, so the total fault rate grows with the number of agents.',
+    words: 'churn, session length, mean time to failure, MTTF, MTBF',
+    default: false,
+  }),
+  atMost: integer({
+    label: 'Max concurrent faults',
+    zeroLabel: 'No limit',
+    help: 'Maximum number of agents affected at once. 0 means unlimited.',
+    default: 0,
+    min: 0,
+    max: 1e6,
+    live: true,
+  }),
+};
+
+export type ScheduleValues = ValuesOf<typeof scheduleParams>;
+
+export interface Plan {
+  /** The agents whose scheduled fault has not ended, oldest first. */
+  scheduled: Map<number, Occurrence>;
+  /** When each of those faults ends. */
+  ends: TimeQueue;
+  /** The latest occurrence, even if it found no target. Null if a live change finds it over. */
+  latest: Occurrence | null;
+}
+
+export const createPlan = (): Plan => ({ scheduled: new Map(), ends: createTimeQueue(), latest: null });
+
+/** Chooses the targets and the duration of an occurrence that starts now, and returns the targets. */
+export function planOccurrence(plan: Plan, host: Host, values: ScheduleValues): number[] {
+  removeEnded(plan, host);
+  const targets = selectNewTargets(plan, host, values);
+  if (targets.length === 0 && values.law === 'random') return targets;
+  plan.latest = sampleOccurrence(host, values);
+  for (const target of targets) {
+    plan.scheduled.set(target, plan.latest);
+    enqueue(plan.ends, host.now + secondsLeft(host, values, plan.latest), target);
+  }
+  return targets;
+}
+
+/** Applies a live change to the occurrences that are under way. */
+export function revisePlan(plan: Plan, host: Host, values: ScheduleValues, before: ScheduleValues): void {
+  removeEnded(plan, host);
+  if (plan.latest && secondsLeft(host, before, plan.latest) === 0) plan.latest = null;
+  if (values.lastsSeconds !== before.lastsSeconds) resampleDurations(plan, host, values);
+  // A role, such as leader, may have passed to another agent while the fault was off.
+  if (values.who === 'named' && values.enabled && !before.enabled) {
+    for (const agent of latestTargets(plan)) plan.scheduled.delete(agent);
+    resizeLatest(plan, host, values);
+  }
+  if (values.many !== before.many || values.atMost !== before.atMost) resizeLatest(plan, host, values);
+  plan.ends = createTimeQueue();
+  for (const [agent, occurrence] of plan.scheduled)
+    enqueue(plan.ends, host.now + secondsLeft(host, values, occurrence), agent);
+  removeEnded(plan, host);
+}
+
+function removeEnded({ scheduled, ends }: Plan, { now }: Host): void {
+  while (earliestTime(ends) <= now) scheduled.delete(dequeue(ends));
+}
+
+/** The targets of one occurrence still recover together. */
+function resampleDurations(plan: Plan, host: Host, values: ScheduleValues): void {
+  const byStart = new Map<number, Occurrence>();
+  const resample = ({ start }: Occurrence): Occurrence => {
+    const occurrence = byStart.get(start) ?? sampleOccurrence(host, values, start);
+    byStart.set(start, occurrence);
+    return occurrence;
+  };
+  for (const [agent, occurrence] of plan.scheduled) plan.scheduled.set(agent, resample(occurrence));
+  plan.latest &&= resample(plan.latest);
+}
+
+const latestTargets = ({ scheduled, latest }: Plan): number[] =>
+  [...scheduled].filter(([, { start }]) => start === latest?.start).map(([agent]) => agent);
+
+/** Gives the latest occurrence its number of targets, and ends the newest faults beyond the concurrent limit. */
+function resizeLatest(plan: Plan, host: Host, values: ScheduleValues): void {
+  const { scheduled, latest } = plan;
+  // Another draw would add a second failure domain.
+  if (latest && values.who !== 'domain') {
+    const targets = [...latestTargets(plan), ...selectNewTargets(plan, host, values)];
+    const count = values.who === 'named' ? targets.length : targetCount(host, values);
+    for (const agent of targets.slice(0, count)) scheduled.set(agent, latest);
+    for (const agent of targets.slice(count)) scheduled.delete(agent);
+  }
+  if (values.atMost > 0)
+    for (const agent of [...scheduled.keys()].slice(values.atMost)) scheduled.delete(agent);
+}
+
+function targetCount({ n }: Host, { many: agentsPerFault }: ScheduleValues): number {
+  const isShare = agentsPerFault < 1;
+  return Math.min(n, Math.round(isShare ? agentsPerFault * n : agentsPerFault));
+}
+
+/** The next targets, without agents whose fault is still scheduled, up to the limit on concurrent faults. */
+function selectNewTargets({ scheduled }: Plan, host: Host, values: ScheduleValues): number[] {
+  const { atMost: maxConcurrent } = values;
+  const selected = selectTargets(host, values, targetCount(host, values));
+  const candidates = Array.from(selected).filter((agent) => !scheduled.has(agent));
+  return maxConcurrent > 0 ? candidates.slice(0, Math.max(0, maxConcurrent - scheduled.size)) : candidates;
+}
