@@ -45,16 +45,6 @@ function documentWith({ state }: PlaygroundController, { scenario, commands }: A
   return { ...reviseDocument(state.catalog, state.document, scenario), commands };
 }
 
-/** The run with the learner's latest changes, including those that are still being applied. */
-function currentRun(controller: PlaygroundController): RunSpec {
-  const { draft, document: running, pendingCommands } = controller.state;
-  // Pressing Check commits a typed value, which the session has not confirmed yet.
-  const pending = pendingCommands
-    .filter(({ path }) => path !== undefined)
-    .map((command) => ({ ...command, time: controller.clock.time }));
-  return draft ?? { scenario: running.scenario, commands: [...running.commands, ...pending] };
-}
-
 /** With actions, the playhead stays until the challenge is solved, so that the learner can add more actions. */
 const involvesActions = (challenge: Challenge, attempt: Attempt): boolean =>
   attempt.actions.length > 0 || challenge.goals.some(({ kind }) => kind === 'action');
@@ -134,8 +124,12 @@ export function useChallenge(
 
   /** Whatever the learner changed by other routes than the step's controls is put back. */
   function check(challenge: Challenge): void {
-    const changes = changesOf(step, start, attemptOf(start, currentRun(controller)));
-    void evaluate(challenge, applyChanges(step, start, changes), changes);
+    // Pressing Check commits a typed value, which the worker has yet to accept.
+    controller.afterEdits(() => {
+      if (!controller.state.session) return;
+      const changes = changesOf(step, start, attemptOf(start, controller.state.document));
+      void evaluate(challenge, applyChanges(step, start, changes), changes);
+    });
   }
 
   function showSolution(challenge: Challenge): void {

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 're
 import { useStore } from 'zustand';
 import { announcePlayground } from './store/announcements.ts';
 import type { PlaygroundController } from './store/controller.ts';
+import { isReplacingRun } from './store/state.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { useSearchableAgents } from './useSearchableAgents.ts';
 import { Lazy } from '../common/Lazy.tsx';
@@ -38,7 +39,7 @@ export function Playground({
   ...options
 }: PlaygroundProps): ReactNode {
   const session = useStore(controller.store, (state) => (isStarting ? null : state.session));
-  const isBusy = useStore(controller.store, ({ draft, loading }) => isStarting || draft !== null || loading);
+  const isBusy = useStore(controller.store, (state) => isStarting || isReplacingRun(state));
   const box = useRef<HTMLDivElement>(null);
   const [layout, setLayout] = useState(chooseLayout(innerWidth));
   const isNarrow = layout !== 'wide';

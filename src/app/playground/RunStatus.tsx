@@ -12,6 +12,7 @@ import { Menu } from '../common/Menu.tsx';
 import { showError } from '../common/store/errors.ts';
 import { Caveat } from '../evidence/Caveat.tsx';
 import { useController, usePlayground, useRunLabels, useRunSuffix, useSession } from './context.ts';
+import { isReplacingRun } from './store/state.ts';
 import { withAgentNames } from '../session/agentNames.ts';
 import type { LiveSession } from '../session/liveSession.ts';
 
@@ -96,7 +97,7 @@ function useProgressText(hasCharts: boolean): string {
   const session = useSession();
   const { time, playing, achievedSpeed, speed } = useStore(clock.status);
   const { remaining } = useStore(background.store);
-  const isBusy = useStore(store, ({ draft, loading }) => draft !== null || loading);
+  const isBusy = useStore(store, isReplacingRun);
   const showsRun = useStore(store, ({ document }) => document.view.main !== 'scaling');
   if (isBusy) return 'Starting…';
   if (!playing && session.readyUntil < time) return 'Simulating up to this time…';
@@ -110,8 +111,8 @@ function useIsOutdated(): boolean {
   const { clock } = useController();
   const { data, error } = useSession();
   const { time, playing } = useStore(clock.status);
-  const pendingCommands = usePlayground('pendingCommands');
-  return pendingCommands.length > 0 || (!playing && !error && data.time > time);
+  const edits = usePlayground('edits');
+  return edits.length > 0 || (!playing && !error && data.time > time);
 }
 
 /** `suffix` names the run, if it is compared with others. */

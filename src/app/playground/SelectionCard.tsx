@@ -9,7 +9,6 @@ import type { Selection } from '../views/network/draw/selection.ts';
 import { ActionsContext, FixedScenarioContext, useController, usePlayground, useSession } from './context.ts';
 import { modulesOf, withValue } from './store/parameters.ts';
 import { subjectOf } from './store/presentation.ts';
-import { currentSettings } from './store/state.ts';
 
 /** The state, last rule and actions of the selected agent, link or message. */
 export function SelectionCard({
@@ -28,9 +27,7 @@ export function SelectionCard({
   );
   const send = (command: LiveCommand): Promise<void> => controller.send(command).catch(showError);
   const restartWith = (path: string, value: Value): Promise<void> =>
-    controller
-      .restart(withValue(currentSettings(controller.state), path, value), { time: 0 })
-      .catch(showError);
+    controller.restart((settings) => withValue(settings, path, value), { time: 0 }).catch(showError);
   return (
     <InspectorCard selection={selection} isBeside={isBeside}>
       <RunInspector

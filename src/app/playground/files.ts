@@ -1,7 +1,6 @@
 /** The Playground's Save and Open commands. */
 import { encodeFile } from '../../content/documents/savedFile.ts';
 import type { PlaygroundController } from './store/controller.ts';
-import { isEditUnderWay } from './store/state.ts';
 import { showError } from '../common/store/errors.ts';
 import { showNotice } from '../common/store/notices.ts';
 import { editors } from './code/store/editors.ts';
@@ -17,11 +16,10 @@ function downloadDocument({ state }: PlaygroundController): void {
 
 /** A change that is under way and edits in the Code tab are applied first, so that the file contains them. */
 export function saveDocument(controller: PlaygroundController): void {
-  if (isEditUnderWay(controller.state)) {
-    // An edit that replaces this one ends it just before it begins itself, so the check is repeated after both.
-    controller.waitWhile(isEditUnderWay, () => queueMicrotask(() => saveDocument(controller)));
-    return;
-  }
+  controller.afterEdits(() => saveWithProgram(controller));
+}
+
+function saveWithProgram(controller: PlaygroundController): void {
   const editor = editors.get(controller);
   const source = editor?.unrunSource ?? null;
   if (!editor || source === null) return downloadDocument(controller);

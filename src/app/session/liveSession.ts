@@ -33,9 +33,8 @@ interface Target {
   focus: number;
 }
 
-/** A command, with the clock's time and its number of jumps when the command was given. */
-interface GivenCommand {
-  command: LiveCommand;
+/** The clock's time and its number of jumps when a command was given. */
+export interface Moment {
   time: number;
   jumps: number;
 }
@@ -70,8 +69,6 @@ export class LiveSession implements RunSource {
   private seeking: Promise<void> | null = null;
   /** By parameter path: the wall-clock time at which a `set` command was last sent. */
   private readonly lastSetAt = new Map<string, number>();
-  /** By parameter path: the latest `set` command that has not been sent yet. A newer one replaces it. */
-  private readonly waitingSets = new Map<string, { given: GivenCommand; sent: Promise<void> }>();
 
   static async open(
     connection: Connection,
@@ -155,19 +152,20 @@ export class LiveSession implements RunSource {
     });
   }
 
-  /** Applies a command at the clock's time. Rejects if it is invalid, and the run continues unchanged. */
-  async command(command: LiveCommand): Promise<void> {
-    const given = { command, time: this.target.time, jumps: this.jumps };
-    if (command.do !== 'set') {
-      await this.enqueue(() => this.send(given));
-      return;
+  get moment(): Moment {
+    return { time: this.target.time, jumps: this.jumps };
+  }
+
+  /** Applies commands in order, at one instant. Rejects at the first invalid one, and the run continues without it. */
+  async command(commands: LiveCommand | readonly LiveCommand[], given = this.moment): Promise<void> {
+    const list = [commands].flat();
+    const { path } = list[0];
+    if (path !== undefined) {
+      const wait = (this.lastSetAt.get(path) ?? -Infinity) + SET_INTERVAL_MS - performance.now();
+      if (wait > 0) await delay(wait);
+      this.lastSetAt.set(path, performance.now());
     }
-    // A slider's commands are throttled: each joins the send that is scheduled for its path, and replaces its value.
-    const path = command.path ?? '';
-    const waiting = this.waitingSets.get(path) ?? { given, sent: this.sendLatestSet(path) };
-    waiting.given = given;
-    this.waitingSets.set(path, waiting);
-    return waiting.sent;
+    await this.enqueue(() => this.send(list, given));
   }
 
   /** Chooses the agent whose values and policy the scenes show. */
@@ -280,24 +278,14 @@ export class LiveSession implements RunSource {
    * Brings the run to a command's time and applies it. If the clock has only played on since it was given, that is the
    * clock's present time, which spares a rewind. If the user has jumped meanwhile, it is the time when it was given.
    */
-  private async send({ command, time, jumps }: GivenCommand): Promise<void> {
+  private async send(commands: readonly LiveCommand[], { time, jumps }: Moment): Promise<void> {
     const playedTime = this.target.time;
     const goal = (): number => (jumps === this.jumps ? playedTime : time);
     while (!this.isAt(goal())) await this.moveTowards({ ...this.target, time: goal() });
     // After a jump, the run has left the clock's time for the command's. This queues its return.
     if (jumps !== this.jumps) this.seeking ??= this.followTarget();
-    this.apply(await this.connection.call((service) => service.command(this.id, command)));
-  }
-
-  private async sendLatestSet(path: string): Promise<void> {
-    const wait = (this.lastSetAt.get(path) ?? -Infinity) + SET_INTERVAL_MS - performance.now();
-    if (wait > 0) await delay(wait);
-    await this.enqueue(async () => {
-      const waiting = this.waitingSets.get(path);
-      this.waitingSets.delete(path);
-      this.lastSetAt.set(path, performance.now());
-      if (waiting) await this.send(waiting.given);
-    });
+    for (const command of commands)
+      this.apply(await this.connection.call((service) => service.command(this.id, command)));
   }
 
   private apply(update: SessionUpdate): void {

@@ -1,14 +1,37 @@
+import { setImmediate } from 'node:timers/promises';
 import { expose } from 'comlink';
+import { randomLcg } from 'd3';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
 import { blankDocument } from '../../../src/app/playground/store/presentation.ts';
+import { addCommands, applyEdit, moveItems } from '../../../src/app/playground/schedule/store/edits.ts';
+import { readSchedule } from '../../../src/app/playground/schedule/store/items.ts';
+import { chooseModule } from '../../../src/app/playground/store/choosing.ts';
+import { editPin } from '../../../src/app/playground/store/pinning.ts';
+import { currentSettings } from '../../../src/app/playground/store/state.ts';
+import { keepRun } from '../../../src/app/playground/store/views.ts';
+import { editor } from '../../../src/worker/playground/editor.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
 import { gossip, raft } from '../session/helpers.ts';
 
-/** Stands in for `new Worker`, with the real service in this thread. */
-function serveSessions(): MessagePort {
+/** The turns of the event loop for which the worker holds back its next answer. */
+let drawDelay = (): number => 0;
+
+async function passTurns(count: number): Promise<void> {
+  for (let turn = 0; turn < count; turn++) await setImmediate();
+}
+
+/** Stands in for `new Worker`, with the real services in this thread. Answers are late, but in order. */
+function serveSessions(_script: URL, { name }: WorkerOptions): MessagePort {
   const { port1, port2 } = new MessageChannel();
-  expose(new SessionService(), port1);
+  const post = port1.postMessage.bind(port1);
+  let answered = Promise.resolve();
+  port1.postMessage = (message: unknown) => {
+    const copy = structuredClone(message);
+    answered = answered.then(() => passTurns(drawDelay())).then(() => post(copy));
+  };
+  // The series of the charts are not needed, so their worker never answers.
+  if (name !== 'series') expose(name === 'editor' ? editor : new SessionService(), port1);
   return port2;
 }
 
@@ -21,6 +44,9 @@ beforeAll(() => {
 afterAll(() => vi.unstubAllGlobals());
 
 const crash = { do: 'crash', agent: 4 } as const;
+
+const settle = (controller: PlaygroundController): Promise<void> =>
+  new Promise((resolve) => controller.afterEdits(resolve));
 
 /** Raft beside a linked run with another seed, paused at 2 s. */
 async function openRaft(): Promise<PlaygroundController> {
@@ -47,17 +73,25 @@ describe('an action that the worker has yet to accept', () => {
     expect(controller.state.document.commands).toEqual([]);
   });
 
-  it('is carried once, like an accepted action of the same edit', async () => {
+  it('is in a kept run, and stays when a pinned run takes over', async () => {
     const controller = await openRaft();
-    const sent = controller.sendAll([crash, { ...crash, agent: 3 }]);
-    await new Promise<void>((resolve) =>
-      controller.waitWhile(
-        ({ document }) => document.commands.length === 0,
-        () => setImmediate(resolve),
-      ),
-    );
-    await Promise.all([sent, controller.setParameter('agents', 7)]);
-    expect(controller.state.document.commands).toMatchObject([{ agent: 4 }, { agent: 3 }]);
+    void controller.send(crash);
+    keepRun(controller);
+    await editPin(controller, 0);
+    expect(controller.state.document.pinned).toMatchObject([{ commands: [crash] }, { commands: [crash] }]);
+  });
+
+  it('stays when another action is moved on the timeline', async () => {
+    const controller = await openRaft();
+    await applyEdit(controller, addCommands([{ do: 'crash', agent: 1, time: 3 }]));
+    void controller.send(crash);
+    for (const time of [3, 4]) {
+      const shown = { scenario: raft, commands: [{ do: 'crash', agent: 1, time } as const] };
+      const { items } = readSchedule(controller.state.catalog, shown, 10, String);
+      void applyEdit(controller, moveItems(items, 1), items[0].key);
+    }
+    await settle(controller);
+    expect(controller.state.document.commands).toMatchObject([crash, { agent: 1, time: 5 }]);
   });
 
   it('gets a notice if it no longer applies', async () => {
@@ -103,3 +137,151 @@ describe('an action during a restart', () => {
     expect(controller.state.document.commands).toEqual([]);
   });
 });
+
+describe('several values and an action', () => {
+  const set = { 'network.loss': 0.1, 'network.meanSeconds': 0.03 };
+  const change = { set, actions: [{ do: 'act', action: 'time-out', agent: 0 }] } as const;
+  const network = { loss: 0.1, meanSeconds: 0.03 };
+
+  it('show at once, and are one undo step at one instant', async () => {
+    const controller = await openRaft();
+    const applied = controller.apply(change);
+    expect(currentSettings(controller.state)).toMatchObject({ network });
+    await applied;
+    expect(controller.state.document.commands.map(({ time }) => time)).toEqual([2, 2, 2]);
+    controller.moveInHistory('undo');
+    await settle(controller);
+    expect(controller.state).toMatchObject({ document: { commands: [] }, canUndo: false });
+  });
+
+  it.each<[string, (controller: PlaygroundController) => Promise<void>]>([
+    ['Agents', (controller) => controller.setParameter('agents', 7)],
+    ['another topology', (controller) => chooseModule(controller, 'topology', 'ring')],
+    ['Reset', (controller) => controller.reset()],
+  ])('leave their values, but not the action, after %s', async (_, restart) => {
+    const controller = await openRaft();
+    await Promise.all([controller.apply(change), restart(controller)]);
+    expect(controller.state).toMatchObject({
+      document: { scenario: { network }, commands: [] },
+      report: null,
+    });
+  });
+});
+
+describe('the queue', () => {
+  it('skips the values of a drag that a later one has overtaken', async () => {
+    const controller = await openRaft();
+    await Promise.all([0.1, 0.2, 0.3].map((loss) => controller.setParameter('network.loss', loss)));
+    expect(controller.state.document.commands.map(({ value }) => value)).toEqual([0.1, 0.3]);
+  });
+
+  it('keeps Redo after a refused edit, but not after a new one', async () => {
+    const controller = await openRaft();
+    void controller.send(crash);
+    controller.moveInHistory('undo');
+    await expect(controller.send({ ...crash, agent: 99 })).rejects.toThrow('99');
+    expect(controller.state.canRedo).toBe(true);
+    void controller.send({ ...crash, agent: 1 });
+    controller.moveInHistory('redo');
+    await settle(controller);
+    expect(controller.state).toMatchObject({ document: { commands: [{ agent: 1 }] }, canRedo: false });
+  });
+
+  it('gives up an edit that never ends when another document opens', async () => {
+    const controller = await openRaft();
+    void controller.edit(() => new Promise(() => undefined));
+    await controller.open({ ...blankDocument, scenario: gossip });
+    expect(controller.state.document.scenario).toBe(gossip);
+  });
+});
+
+/** What the random edits change. Each action is a slowdown, which its unique factor identifies. */
+interface Model {
+  agents: number;
+  loss: unknown;
+  topology: string;
+  actions: number[];
+  keptActions: number[][];
+}
+
+function readModel({ state }: PlaygroundController): Model {
+  const { agents, network, topology } = currentSettings(state);
+  const [actions, ...keptActions] = [state.document, ...state.document.pinned].map(({ commands }) =>
+    commands
+      .filter((command) => command.do === 'slow')
+      .map(({ value }) => Number(value))
+      .sort((a, b) => a - b),
+  );
+  return { agents, loss: network.loss, topology: topology.id, actions, keptActions };
+}
+
+/** Each makes an edit without waiting for it, and returns what it should change. */
+const randomEdits: ((controller: PlaygroundController, model: Model, step: number) => Partial<Model>)[] = [
+  (controller, { actions }, step) => {
+    void controller.send({ do: 'slow', agent: 1, value: step });
+    return { actions: [...actions, step] };
+  },
+  (controller, { actions }, step) => {
+    void applyEdit(controller, addCommands([{ do: 'slow', agent: 2, value: step, time: 3 }]));
+    return { actions: [...actions, step] };
+  },
+  (controller, _, step) => {
+    // A drag, whose two values are one step.
+    for (const agents of [4, 5 + step]) void controller.apply({ set: { agents } }, `drag ${step}`);
+    return { agents: 5 + step };
+  },
+  (controller, _, step) => {
+    void controller.apply({ set: { 'network.loss': step / 100 } });
+    return { loss: step / 100 };
+  },
+  (controller, model) => {
+    const topology = model.topology === 'ring' ? 'star' : 'ring';
+    void chooseModule(controller, 'topology', topology);
+    return { topology };
+  },
+  (controller, model, step) => {
+    if (model.keptActions.length === 2) return randomEdits[0](controller, model, step);
+    keepRun(controller);
+    return { keptActions: [...model.keptActions, model.actions] };
+  },
+];
+
+it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12])(
+  'loses none of a random sequence of edits, Undo and Redo (seed %d)',
+  async (seed) => {
+    const [random, workerRandom] = [randomLcg(seed / 13), randomLcg(seed / 17)];
+    const draw = (count: number): number => Math.floor(random() * count);
+    const controller = new PlaygroundController();
+    onTestFinished(() => controller.close());
+    // Every restart begins at 1 s, so that later values are still live changes.
+    await controller.open({ ...blankDocument, scenario: { ...gossip, agents: 5 }, view: { start: 1 } });
+    drawDelay = () => workerRandom() * 20;
+
+    let history = [readModel(controller)];
+    let position = 0;
+    for (let step = 2; step < 22; step++) {
+      const edit = randomEdits.at(draw(randomEdits.length + 3));
+      if (edit) {
+        const model = history[position++];
+        history = [...history.slice(0, position), { ...model, ...edit(controller, model, step) }];
+      } else if (draw(5) < 3) {
+        controller.moveInHistory('undo');
+        position = Math.max(0, position - 1);
+      } else {
+        controller.moveInHistory('redo');
+        position = Math.min(history.length - 1, position + 1);
+      }
+      await passTurns(draw(2) * draw(40));
+    }
+
+    for (; position >= 0; position--) {
+      await settle(controller);
+      expect(readModel(controller)).toEqual(history[position]);
+      expect(controller.state).toMatchObject({
+        canUndo: position > 0,
+        canRedo: position < history.length - 1,
+      });
+      controller.moveInHistory('undo');
+    }
+  },
+);

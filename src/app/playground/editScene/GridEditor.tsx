@@ -110,7 +110,7 @@ export function GridEditor({ scene, cells, bar, onClose }: EditorProps<GridScene
   function apply(edit: GridEdit): void {
     cancel();
     report(edit.message);
-    controller.sendAll(edit.commands).catch(showError);
+    controller.apply({ actions: edit.commands }).catch(showError);
   }
 
   /** A start or goal is picked up with any tool but the eraser, since painting over it is seldom meant. */

@@ -3,7 +3,7 @@ import { createPortal } from 'react-dom';
 import type { CellField, MatrixScene } from '../../../engine/contract/scene.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { readField, setField } from '../store/sceneEdits.ts';
-import { currentSettings } from '../store/state.ts';
+import { acceptedSettings } from '../store/state.ts';
 import { announce } from '../../common/store/announce.ts';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { useController } from '../context.ts';
@@ -23,9 +23,14 @@ export function MatrixEditor({ scene, cells, bar }: EditorProps<MatrixScene>): R
   const [error, setError] = useState('');
 
   async function commit(field: CellField, name: string, text: string): Promise<void> {
-    const { state } = controller;
     try {
-      await controller.sendAll(setField(state.catalog, currentSettings(state), scene, field, text));
+      await controller.edit((turn) => {
+        const { state } = controller;
+        // An earlier edit may have changed another cell of the same table.
+        const latest = state.session?.data.scenesAt(controller.clock.time).find(({ label }) => label === scene.label);
+        const matrix = latest?.kind === 'matrix' ? latest : scene;
+        return turn.apply({ actions: setField(state.catalog, acceptedSettings(state), matrix, field, text) });
+      });
       setError('');
       announce(`${name} set to ${text}.`);
     } catch (problem) {

@@ -9,7 +9,7 @@ import type { NodeEditorProps } from '../../views/environment/editorProps.ts';
 import { useController } from '../context.ts';
 import { cautionAt, listNodeChoices, type NodeChoice } from '../store/nodeChoices.ts';
 import { listNodeFields, type NodeField } from '../store/nodeEdits.ts';
-import { currentSettings } from '../store/state.ts';
+import { acceptedSettings, currentSettings } from '../store/state.ts';
 import '../../views/environment/editors.css';
 
 function Choice({ choice, onChoose }: { choice: NodeChoice; onChoose(option: string): void }): ReactNode {
@@ -83,15 +83,16 @@ export function NodeEditor({ scene, cells, bar, row, onSelect }: NodeEditorProps
   const outline = cells.find((cell) => cell.row === selected.value)?.rect;
 
   async function commit(edit: (latest: Workflow) => Workflow, label: string, value: string): Promise<void> {
-    const settings = currentSettings(controller.state);
-    const { pattern, graph } = settings.environment;
-    // An edit that is still restarting the run is in the settings, but not yet in the scene.
-    const latest: Workflow = pattern === 'custom' && graph ? JSON.parse(String(graph)) : workflow;
     try {
-      const edited = edit(latest);
-      const environment = { ...settings.environment, pattern: 'custom', graph: JSON.stringify(edited) };
-      await controller.restart({ ...settings, environment });
-      if (edited.nodes[name].copies === 'width') showWidthSlider();
+      await controller.edit(async (turn) => {
+        const settings = acceptedSettings(controller.state);
+        const { pattern, graph } = settings.environment;
+        // An earlier edit is in the settings, but may not have been in the scene.
+        const edited = edit(pattern === 'custom' && graph ? JSON.parse(String(graph)) : workflow);
+        const environment = { ...settings.environment, pattern: 'custom', graph: JSON.stringify(edited) };
+        await turn.restart({ ...settings, environment });
+        if (edited.nodes[name].copies === 'width') showWidthSlider();
+      });
       setError({ node: name, text: '' });
       announce(`${name}: ${label} set to ${value}.`);
     } catch (problem) {

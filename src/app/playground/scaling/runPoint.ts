@@ -2,7 +2,7 @@ import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { PlaygroundController } from '../store/controller.ts';
 import { showError } from '../../common/store/errors.ts';
 import { type Catalog, findParameter, withValue } from '../store/parameters.ts';
-import { currentSettings } from '../store/state.ts';
+import { acceptedSettings } from '../store/state.ts';
 import type { ByPath } from '../../../analysis/studies/study.ts';
 
 /** A scenario with those of the values that it has a parameter for. */
@@ -23,18 +23,23 @@ function agreeOn(catalog: Catalog, a: Scenario, b: Scenario, paths: readonly str
  * for the current run. If it is a pinned run, that gets the values too.
  */
 export function runPoint(controller: PlaygroundController, run: number, values: ByPath): void {
-  const { catalog, document } = controller.state;
-  const settings = currentSettings(controller.state);
-  const pinned = run > 0 ? document.pinned.at(run - 1) : undefined;
-  // A linked run follows the restart by itself, in the settings that it shares with the current one.
-  const followsRestart = pinned?.linked && agreeOn(catalog, pinned.scenario, settings, Object.keys(values));
-  if (pinned && !followsRestart)
-    controller.editPinned(({ pinned: runs }) =>
-      runs.map((other, index) =>
-        index === run - 1
-          ? { ...other, scenario: withValues(catalog, other.scenario, values), commands: [] }
-          : other,
-      ),
-    );
-  controller.restart(withValues(catalog, settings, values)).catch(showError);
+  controller
+    .edit((turn) => {
+      const { catalog, document } = controller.state;
+      const settings = acceptedSettings(controller.state);
+      const pinned = run > 0 ? document.pinned.at(run - 1) : undefined;
+      // A linked run follows the restart by itself, in the settings that it shares with the current one.
+      const followsRestart =
+        pinned?.linked && agreeOn(catalog, pinned.scenario, settings, Object.keys(values));
+      if (pinned && !followsRestart)
+        turn.setPinned(
+          document.pinned.with(run - 1, {
+            ...pinned,
+            scenario: withValues(catalog, pinned.scenario, values),
+            commands: [],
+          }),
+        );
+      return turn.restart(withValues(catalog, settings, values));
+    })
+    .catch(showError);
 }

@@ -2,11 +2,16 @@ import { useMemo } from 'react';
 import { readSchedule, type Schedule } from './store/items.ts';
 import { usePlayground, useSession } from '../context.ts';
 
-/** Includes an edit that is still being opened, so that a moved marker does not jump back meanwhile. */
+/** Includes the edits in the queue, so that a moved marker does not jump back meanwhile. */
 export function useSchedule(): Schedule {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
-  const { scenario, commands } = usePlayground('draft') ?? document;
+  const draft = usePlayground('draft');
+  const waiting = usePlayground('edits').slice(1);
+  const { scenario, commands } = waiting.reduce(
+    (shown, { reschedule }) => reschedule?.(catalog, shown) ?? shown,
+    draft ?? document,
+  );
   const horizon = usePlayground('horizon');
   const { data } = useSession();
   return useMemo(

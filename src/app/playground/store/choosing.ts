@@ -1,9 +1,10 @@
 /** Chooses, adds and removes modules. */
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { type DemoFamily, demoFamilies } from '../../../engine/contract/demo.ts';
-import type { PlaygroundController } from './controller.ts';
+import type { Scenario } from '../../../engine/contract/scenario.ts';
+import type { PlaygroundController, Turn } from './controller.ts';
 import { prepareDemo } from './demos.ts';
-import { awaitLatest } from './editing.ts';
+import { counterpart } from './differences.ts';
 import { callEditor } from './editorClient.ts';
 import {
   type Catalog,
@@ -16,7 +17,7 @@ import {
 } from './parameters.ts';
 import { chartsOf, controlsOf, findDemo, offersDesign } from './presentation.ts';
 import { describeAdjustments } from './revise.ts';
-import { currentSettings } from './state.ts';
+import { acceptedSettings } from './state.ts';
 
 /** More charts than this do not fit in one row under a comparison. */
 const MAX_CHARTS = 3;
@@ -33,68 +34,71 @@ function addMitigationChart(catalog: Catalog, document: PlaygroundDocument): str
   return [...new Set([...charts, `${mitigation.path}.${metric.id}`])];
 }
 
-async function applyChoice(controller: PlaygroundController, family: Family, id: string): Promise<void> {
+async function applyChoice(
+  controller: PlaygroundController,
+  turn: Turn,
+  family: Family,
+  id: string,
+): Promise<void> {
   const { catalog, horizon } = controller.state;
-  const before = currentSettings(controller.state);
-  const after = await awaitLatest(
-    controller,
-    callEditor((editor) => editor.chooseModule(before, family, id, horizon)),
-  );
-  // A later request has cancelled this one.
-  if (!after) return;
+  const before = acceptedSettings(controller.state);
+  const after = await callEditor((editor) => editor.chooseModule(before, family, id, horizon));
   const adjustments = describeAdjustments(catalog, before, after, family);
-  await controller.restart(after, { report: adjustments ? { lines: [adjustments] } : null });
+  await turn.restart(after, { report: adjustments ? { lines: [adjustments] } : null });
   if (family === 'remedies')
     controller.setView({ charts: addMitigationChart(catalog, controller.state.document) });
 }
 
 /** Chooses a module within the current scenario, adds a fault or mitigation, or with an empty id removes a module. */
 export function chooseModule(controller: PlaygroundController, family: Family, id: string): Promise<void> {
-  return controller.queueChoice(() => applyChoice(controller, family, id));
+  return controller.edit((turn) => applyChoice(controller, turn, family, id), { isLoading: true });
 }
 
-async function openDemo(controller: PlaygroundController, family: DemoFamily, id: string): Promise<void> {
+async function openDemo(
+  controller: PlaygroundController,
+  turn: Turn,
+  family: DemoFamily,
+  id: string,
+): Promise<void> {
   const { state } = controller;
-  const work = prepareDemo(state, family, id, {
+  const opening = await prepareDemo(state, family, id, {
     chooseDemo: (request) => callEditor((editor) => editor.chooseDemo(request)),
     trialRun: (...args) => callEditor((editor) => editor.trialRun(...args)),
   });
-  const opening = await awaitLatest(controller, work);
-  if (!opening) return;
-  // A run pinned or an action taken during the trial would be lost. A draft exists only in the earlier state.
-  if (!state.draft && controller.state.document !== state.document) return openDemo(controller, family, id);
-  await controller.open(opening.document, opening.options);
+  // A change of the view during the trial would be lost.
+  if (controller.state.document !== state.document) return openDemo(controller, turn, family, id);
+  await turn.open(opening.document, opening.options);
 }
 
 /** Puts another architecture into the example, with the present values of the parameters that it shares. */
-function swapDesign(controller: PlaygroundController, id: string): Promise<void> {
-  const settings = currentSettings(controller.state);
+function swapDesign(catalog: Catalog, settings: Scenario, id: string): Scenario {
   const swapped = { ...settings, architecture: { id } };
   const shared = Object.entries(settings.architecture ?? {}).filter(([key]) =>
-    findParameter(controller.state.catalog, swapped, `architecture.${key}`),
+    findParameter(catalog, swapped, `architecture.${key}`),
   );
-  return controller.restart({ ...swapped, architecture: { ...Object.fromEntries(shared), id } });
+  return { ...swapped, architecture: { ...Object.fromEntries(shared), id } };
 }
 
 /** Chooses a module, and opens its demo if it has one. */
 export function showModule(controller: PlaygroundController, family: Family, id: string): Promise<void> {
   if (family === 'architecture' && offersDesign(controller.state.document, id))
-    return controller.queueChoice(() => swapDesign(controller, id));
+    return controller.restart((settings) => swapDesign(controller.state.catalog, settings, id));
   const subject = demoFamilies.find((name) => name === family);
   const demo = subject && findDemo(controller.state.catalog, subject, id);
   if (!demo) return chooseModule(controller, family, id);
-  return controller.queueChoice(() => openDemo(controller, subject, id));
+  return controller.edit((turn) => openDemo(controller, turn, subject, id), { isLoading: true });
 }
 
-export function removeModule(
-  controller: PlaygroundController,
-  { family, path }: ScenarioModule,
-): Promise<void> {
+export function removeModule(controller: PlaygroundController, module: ScenarioModule): Promise<void> {
+  const { family } = module;
   if (!isListFamily(family)) return chooseModule(controller, family, '');
-  const settings = currentSettings(controller.state);
-  return controller.restart({
-    ...settings,
-    [family]: settings[family]?.filter((_, index) => `${family}.${index}` !== path),
+  return controller.edit(async (turn) => {
+    const settings = acceptedSettings(controller.state);
+    // An earlier edit may have moved or removed it.
+    const present = counterpart(module, modulesOf(controller.state.catalog, settings));
+    if (!present) return;
+    const others = settings[family]?.filter((_, index) => `${family}.${index}` !== present.path);
+    await turn.restart({ ...settings, [family]: others });
   });
 }
 
@@ -105,7 +109,7 @@ async function revealParameter(
   module: ScenarioModule,
   key: string,
 ): Promise<void> {
-  const settings = currentSettings(controller.state);
+  const settings = acceptedSettings(controller.state);
   const parameter = findParameter(catalog, settings, `${module.path}.${key}`);
   if (!parameter)
     throw new RangeError(
@@ -115,7 +119,7 @@ async function revealParameter(
   const { when } = parameter.param;
   const condition = when && findParameter(catalog, settings, `${module.path}.${when.key}`);
   if (condition && !when.is.some((value) => value === condition.value))
-    await controller.restart(withValue(settings, condition.path, when.is[0]), {
+    await controller.restart((latest) => withValue(latest, condition.path, when.is[0]), {
       report: controller.state.report,
     });
   const paths = condition ? [condition.path, parameter.path] : [parameter.path];
@@ -138,7 +142,7 @@ export async function revealModule(
   );
   if (!section) throw new RangeError(`module: "${name}"; expected a module such as "protocol.raft"`);
   const findInScenario = (): ScenarioModule | undefined =>
-    modulesOf(catalog, currentSettings(controller.state)).find(
+    modulesOf(catalog, acceptedSettings(controller.state)).find(
       ({ family, choice }) => family === familyName && choice.id === id,
     );
 

@@ -7,27 +7,42 @@ import type { LiveCommand } from '../../../engine/contract/session.ts';
 import { followAgent } from '../../session/agentNames.ts';
 import { openSession } from '../../session/client.ts';
 import { type ClockStatus, PlaybackClock } from '../../session/clock.ts';
-import type { LiveSession } from '../../session/liveSession.ts';
+import type { LiveSession, Moment } from '../../session/liveSession.ts';
 import { announce } from '../../common/store/announce.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
 import { BackgroundRuns } from './backgroundRuns.ts';
 import { carryCommands, describeLostActions } from './carriedCommands.ts';
 import { commandsWithout } from './differences.ts';
 import { clearError, showError } from '../../common/store/errors.ts';
+import { EditQueue } from './editQueue.ts';
 import { UndoHistory } from './history.ts';
 import { KeyEvents } from './keyEvents.ts';
 import { followCommands } from './linkedRuns.ts';
-import { findParameter, isSameValue, withLiveValues, withValue } from './parameters.ts';
+import { findParameter, isSameValue, withLiveValues } from './parameters.ts';
 import { initialHorizon, learningPace } from './presentation.ts';
 import { keepAsPrevious } from './previousRun.ts';
 import { completeCatalog } from './programCatalog.ts';
 import { reviseDocument } from './revise.ts';
-import { currentSettings, initialState, type PlaygroundState, type Report } from './state.ts';
+import {
+  acceptedSettings,
+  currentSettings,
+  initialState,
+  type PendingEdit,
+  type PlaygroundState,
+  type Report,
+} from './state.ts';
 
 /** What a document started from: itself before any change, and which settings of a demo the user had chosen. */
 type Origin = Pick<PlaygroundState, 'opened' | 'chosen'>;
 
-const hasPendingCommands = ({ pendingCommands }: PlaygroundState): boolean => pendingCommands.length > 0;
+interface UndoStep {
+  document: PlaygroundDocument;
+  time: number;
+  origin: Origin;
+}
+
+/** Another document waits this long for the edits of the present one, so that a very slow run can be left. */
+const MAX_WAIT_MS = 2000;
 
 export interface OpenOptions {
   /** Default: play, unless the document names a time or the user prefers reduced motion. */
@@ -44,27 +59,67 @@ export interface OpenOptions {
   carriedFrom?: readonly Command[];
 }
 
+/** Parameter values by path, and actions that follow them at the same instant. */
+export interface Change {
+  set?: PendingEdit['values'];
+  actions?: readonly LiveCommand[];
+}
+
+/** What an edit can do in its turn. Once it has been cancelled, the asynchronous methods reject. */
+export interface Turn {
+  /** Runs a document. Rejects if it is invalid, and the current run then continues. */
+  open: (document: PlaygroundDocument, options?: OpenOptions) => Promise<void>;
+  /** Starts again with another scenario. Actions stay on the timeline if they are still valid. */
+  restart: (scenario: Scenario, options?: OpenOptions) => Promise<void>;
+  apply: (change: Change, control?: string) => Promise<void>;
+  setPinned: (pinned: PlaygroundDocument['pinned']) => void;
+}
+
+/** How things stood when the user made an edit, which may be long before its turn. */
+interface Gesture {
+  state: PlaygroundState;
+  moment: Moment | undefined;
+  /** Wall-clock milliseconds. */
+  at: number;
+  signal: AbortSignal;
+}
+
+/** Whether a change would now act on something other than what the user saw. */
+function isOutdated(
+  { set = {}, actions = [] }: Change,
+  seen: PlaygroundState,
+  now: PlaygroundState,
+): boolean {
+  if (now.session === seen.session) return false;
+  const { scenario } = now.document;
+  const hasLostParameter = Object.keys(set).some(
+    (path) =>
+      path !== 'agents' &&
+      findParameter(seen.catalog, currentSettings(seen), path)?.param.label !==
+        findParameter(now.catalog, scenario, path)?.param.label,
+  );
+  // A demo takes over the user's actions within one environment. Any other document takes none.
+  const isOtherSystem =
+    scenario.environment.id !== seen.document.scenario.environment.id ||
+    (now.opened !== seen.opened && !now.chosen);
+  return hasLostParameter || actions.some((action) => isOtherSystem || namesMessage(action));
+}
+
 /**
  * One Playground: its document, the session that runs it, the clock and the undo history. It never touches the URL.
- * While a document is being opened it is the state's `draft`, and further edits build on that.
+ * Every change of a run goes through `edit`. Only view settings, which need no worker, apply at once.
  */
 export class PlaygroundController {
   readonly store = createStore<PlaygroundState>(() => initialState);
   readonly clock = new PlaybackClock();
   readonly background = new BackgroundRuns();
   readonly keyEvents = new KeyEvents(this.clock, () => this.state.session?.data.recording.notes ?? []);
-  private readonly history = new UndoHistory<{
-    document: PlaygroundDocument;
-    time: number;
-    origin: Origin;
-  }>();
-  /** Settles when the last choice in the queue has finished. Null while the queue is empty. */
-  private moduleChoice: Promise<unknown> | null = null;
+  private readonly history = new UndoHistory<UndoStep>();
+  private readonly queue = new EditQueue(this.store);
   /** The commands that were given to the running simulation, as opposed to scheduled or opened with it. */
   private liveCommands: Command[] = [];
-  /** The actions that the session has yet to accept, each with the time at which it was given. */
-  private readonly unacceptedActions = new Set<Command>();
-  private request = new AbortController();
+  /** The actions that came with a change of values. A run that starts with those values does not need them. */
+  private accompanyingActions: Command[] = [];
   private releaseSession: (() => void) | null = null;
 
   constructor() {
@@ -80,158 +135,95 @@ export class PlaygroundController {
     return this.store.getState();
   }
 
-  /** Cancels whatever is being loaded or opened, since the user has asked for something else. */
-  beginRequest(): AbortSignal {
-    this.request.abort();
-    this.request = new AbortController();
-    this.store.setState({ draft: null, loading: false });
-    return this.request.signal;
-  }
-
-  /** Runs module choices in order. Later edits wait for them, because they build on the result. */
-  queueChoice(choose: () => Promise<void>): Promise<void> {
-    const result = this.moduleChoice?.then(choose) ?? choose();
-    const settled = Promise.allSettled([result]).then(() => {
-      if (this.moduleChoice === settled) this.moduleChoice = null;
+  /**
+   * Queues an edit. `make` is called once the state has all earlier edits, and builds on that state. It must act
+   * through its `turn`: waiting for another queued edit would never end.
+   */
+  edit(make: (turn: Turn) => Promise<void> | void, pending: PendingEdit = {}): Promise<void> {
+    const seen = { state: this.state, moment: this.state.session?.moment, at: Date.now() };
+    return this.queue.add(pending, (signal) => {
+      const gesture = { ...seen, signal };
+      return make({
+        open: (document, options = {}) => this.openNow(gesture, document, options),
+        restart: (scenario, options = {}) => this.restartNow(gesture, scenario, options),
+        apply: (change, control) => this.applyNow(gesture, change, control),
+        setPinned: (pinned) => {
+          this.recordUndoStep(gesture, this.undoStep);
+          this.amend((document) => ({ ...document, pinned }));
+        },
+      });
     });
-    this.moduleChoice = settled;
-    return result;
   }
 
-  /** Runs a document. Rejects if it is invalid, and the current run then continues. */
-  async open(document: PlaygroundDocument, options: OpenOptions = {}): Promise<void> {
-    const signal = this.beginRequest();
-    const { scenario, commands } = document;
-    const { carriedFrom } = options;
-    this.store.setState({ draft: document });
-    try {
-      const [catalog, session] = await Promise.all([
-        completeCatalog(this.state.catalog, [document, ...document.pinned]),
-        openSession({ scenario, commands }, { signal, skipsInvalidCommands: carriedFrom !== undefined }),
-      ]);
-      if (signal.aborted) return session.close();
-      this.store.setState({ catalog });
-      // The view or the pinned runs of the draft may have been edited while the session opened.
-      const opened = this.state.draft ?? document;
-      if (!carriedFrom) return this.adopt(session, opened, options);
-      // The session has dropped the commands that the new scenario does not allow.
-      const valid = session.data.commands;
-      const lines = [...(options.report?.lines ?? []), ...describeLostActions(carriedFrom, valid)];
-      const pinned = followCommands(catalog, opened, valid);
-      const report = lines.length > 0 ? { lines } : null;
-      this.adopt(session, { ...opened, commands: valid, pinned }, { ...options, report });
-    } catch (error) {
-      if (signal.aborted) return;
-      this.store.setState({ draft: null });
-      throw error;
-    }
+  /** Queues an edit that opens a whole document. It replaces one that is still loading. */
+  load(make: (turn: Turn) => Promise<void>): Promise<void> {
+    const earlier = this.state.edits;
+    const timer = setTimeout(() => this.queue.cancel(earlier), MAX_WAIT_MS);
+    return this.edit(make, { key: 'document', isLoading: true }).finally(() => clearTimeout(timer));
   }
 
-  /** Starts again with another scenario. Actions stay on the timeline if they are still valid. */
-  restart(scenario: Scenario, options: OpenOptions = {}): Promise<void> {
-    const { catalog, draft, document, appliedCommands } = this.state;
-    const unaccepted = [...this.unacceptedActions];
-    this.liveCommands.push(...unaccepted);
-    const given = [...document.commands, ...unaccepted];
-    const source = draft ?? {
-      ...document,
-      commands: given,
-      pinned: unaccepted.length > 0 ? followCommands(catalog, document, given) : document.pinned,
-    };
-    const commands = carryCommands(source, scenario, draft ? 0 : appliedCommands).sort(
-      (a, b) => a.time - b.time,
-    );
-    const revised = reviseDocument(catalog, source, scenario, commands);
-    return this.open(revised, { isRevision: true, ...options, carriedFrom: given });
+  /** Calls `act` once the document has every edit, which may be now. */
+  afterEdits(act: () => void): void {
+    this.queue.whenIdle(act);
+  }
+
+  cancelEdits(): void {
+    this.queue.cancel(this.state.edits);
+  }
+
+  /** Runs a document that does not build on the present one. Rejects if it is invalid. */
+  open(document: PlaygroundDocument, options?: OpenOptions): Promise<void> {
+    return this.load((turn) => turn.open(document, options));
+  }
+
+  /** Starts again with revised settings. */
+  restart(revise: (settings: Scenario) => Scenario, options?: OpenOptions): Promise<void> {
+    return this.edit((turn) => turn.restart(revise(acceptedSettings(this.state)), options));
   }
 
   /** Goes back to time 0 and takes back the live actions. Scheduled ones, the sliders' values and grid edits stay. */
   reset(): Promise<void> {
-    const { catalog, draft, document, appliedCommands, pendingCommands } = this.state;
-    const source = draft ?? document;
-    const scheduled = commandsWithout(source.commands, this.liveCommands);
-    // The playhead belongs to the outgoing run, so none of a draft's commands has been applied.
-    const elapsed = source.commands.slice(0, draft ? 0 : appliedCommands);
-    const appliedLive = commandsWithout(elapsed, scheduled);
-    const scenario = withLiveValues(source.scenario, [...appliedLive, ...pendingCommands]);
-    const revised = reviseDocument(catalog, source, scenario, scheduled);
-    const gridEdits = appliedLive.filter((one) => one.do === 'place').map((one) => ({ ...one, time: 0 }));
-    const commands = [...scheduled, ...gridEdits].sort((a, b) => a.time - b.time);
-    const pinned = followCommands(catalog, revised, commands);
-    return this.open({ ...revised, commands, pinned }, { isRevision: true, time: 0 });
+    return this.edit((turn) => {
+      const { catalog, document, appliedCommands } = this.state;
+      const scheduled = commandsWithout(document.commands, this.liveCommands);
+      const appliedLive = commandsWithout(document.commands.slice(0, appliedCommands), scheduled);
+      const revised = reviseDocument(
+        catalog,
+        document,
+        withLiveValues(document.scenario, appliedLive),
+        scheduled,
+      );
+      const gridEdits = appliedLive.filter((one) => one.do === 'place').map((one) => ({ ...one, time: 0 }));
+      const commands = [...scheduled, ...gridEdits].sort((a, b) => a.time - b.time);
+      const pinned = followCommands(catalog, revised, commands);
+      return turn.open({ ...revised, commands, pinned }, { isRevision: true, time: 0 });
+    });
   }
 
-  /** Changes a live parameter in the running simulation. Any other change, or one at the start or end, restarts it. */
-  async setParameter(path: string, value: Value): Promise<void> {
-    if (this.moduleChoice) await this.moduleChoice;
-    const { catalog, draft } = this.state;
-    const settings = currentSettings(this.state);
-    const isLive = findParameter(catalog, settings, path)?.param.live;
-    const isUnderWay = !draft && this.clock.time > 0 && !this.isAtEnd;
-    if (isLive && isUnderWay) return this.send({ do: 'set', path, value });
-    return this.restart(withValue(settings, path, value), { undo: path });
+  /**
+   * Applies a change at the playhead, as one undo step. A value that is not live, or one at the start or end, restarts
+   * the run instead, without the actions. Quick changes of the same `control` share a step.
+   */
+  apply(change: Change, control?: string): Promise<void> {
+    const { set, actions } = change;
+    // After a jump of the playhead, a value belongs to another time and does not replace the one before it.
+    const key =
+      set &&
+      control &&
+      JSON.stringify([control, Object.keys(set), actions, this.state.session?.moment.jumps]);
+    return this.edit((turn) => turn.apply(change, control), { key, values: set });
   }
 
-  /** Applies a command at the clock's time. */
+  setParameter(path: string, value: Value): Promise<void> {
+    return this.apply({ set: { [path]: value } }, path);
+  }
+
   send(command: LiveCommand): Promise<void> {
-    return this.sendAll([command], command.path);
-  }
-
-  /**
-   * Applies commands in order, as one undo step. Quick changes of the same `control` share a step. During a restart,
-   * they wait for the new run.
-   */
-  async sendAll(commands: readonly LiveCommand[], control?: string): Promise<void> {
-    if (commands.length === 0) return;
-    const before = this.state;
-    while (this.state.draft)
-      await new Promise<void>((resolve) => this.waitWhile(({ draft }) => draft !== null, resolve));
-    const { session, opened, pendingCommands } = this.state;
-    if (!session) return;
-    if (session !== before.session && (opened !== before.opened || commands.some(namesMessage)))
-      throw new Error('The action was not applied, because the run has changed.');
-    const wasAtEnd = this.isAtEnd;
-    this.recordUndoStep(control);
-    this.store.setState({ pendingCommands: [...pendingCommands, ...commands] });
-    try {
-      await Promise.all(commands.map((command) => this.deliver(session, command)));
-      if (wasAtEnd && !session.data.finished && !prefersReducedMotion()) this.clock.play();
-    } finally {
-      this.store.setState((state) => ({
-        pendingCommands: state.pendingCommands.filter((other) => !commands.includes(other)),
-      }));
-    }
-  }
-
-  /**
-   * Calls `act` once, from within the next change of the state after which `isBusy` is false. Returns a function that
-   * cancels the wait.
-   */
-  waitWhile(isBusy: (state: PlaygroundState) => boolean, act: () => void): () => void {
-    const unsubscribe = this.store.subscribe((state) => {
-      if (isBusy(state)) return;
-      unsubscribe();
-      act();
-    });
-    return unsubscribe;
-  }
-
-  /** Calls `act` once the document has the commands that are under way, unless the run is closed first. */
-  afterCommands(act: () => void): void {
-    if (!hasPendingCommands(this.state)) return act();
-    this.waitWhile(hasPendingCommands, () => {
-      // Whatever changed the store finishes first.
-      if (this.state.session) queueMicrotask(act);
-    });
+    return this.apply({ actions: [command] }, command.path);
   }
 
   setView(patch: Partial<ViewSettings>): void {
     this.amend((document) => ({ ...document, view: { ...document.view, ...patch } }));
-  }
-
-  editPinned(edit: (document: PlaygroundDocument) => PlaygroundDocument['pinned']): void {
-    this.recordUndoStep();
-    this.amend((document) => ({ ...document, pinned: edit(document) }));
   }
 
   readonly select = (selection: PlaygroundState['selection']): void => {
@@ -240,31 +232,29 @@ export class PlaygroundController {
   };
 
   moveInHistory(direction: 'undo' | 'redo'): void {
-    if (hasPendingCommands(this.state)) return this.afterCommands(() => this.moveInHistory(direction));
-    const { document, draft } = this.state;
-    const current = { document: draft ?? document, time: this.clock.time, origin: this.origin };
-    const entry = this.history.move(direction, current);
-    if (!entry) return;
-    announce(direction === 'undo' ? 'Undone.' : 'Redone.');
-    this.store.setState(this.history.status);
-    const isSameRun =
-      entry.document.scenario === document.scenario && entry.document.commands === document.commands;
-    // Only the pinned runs differ, so the simulation can continue.
-    if (!draft && isSameRun) return this.amend(() => ({ ...entry.document, view: document.view }));
-    const { playing } = this.clock.status.getState();
-    const { time, origin } = entry;
-    this.open(entry.document, { undo: false, isRevision: true, play: playing, time, origin }).catch(
-      showError,
-    );
+    this.edit(async (turn) => {
+      const { document } = this.state;
+      const entry = this.history.move(direction, this.undoStep);
+      if (!entry) return;
+      announce(direction === 'undo' ? 'Undone.' : 'Redone.');
+      this.store.setState(this.history.status);
+      const isSameRun =
+        entry.document.scenario === document.scenario && entry.document.commands === document.commands;
+      // Only the pinned runs differ, so the simulation can continue.
+      if (isSameRun) return this.amend(() => ({ ...entry.document, view: document.view }));
+      const { playing } = this.clock.status.getState();
+      const { time, origin } = entry;
+      await turn.open(entry.document, { undo: false, isRevision: true, play: playing, time, origin });
+    }).catch(showError);
   }
 
   /** Stops the simulation and frees its memory. `open` can be called again. */
   close(): void {
-    this.beginRequest();
     this.releaseSession?.();
     this.releaseSession = null;
     this.clock.pause();
     this.store.setState({ session: null });
+    this.cancelEdits();
   }
 
   private get origin(): Origin {
@@ -275,11 +265,92 @@ export class PlaygroundController {
     return this.state.reachedDuration || this.clock.status.getState().ended;
   }
 
-  private deliver(session: LiveSession, command: LiveCommand): Promise<void> {
-    const given = { ...command, time: this.clock.time };
-    // A slider's value reaches a restart through `currentSettings`.
-    if (command.do !== 'set') this.unacceptedActions.add(given);
-    return session.command(command).finally(() => this.unacceptedActions.delete(given));
+  private get undoStep(): UndoStep {
+    return { document: this.state.document, time: this.clock.time, origin: this.origin };
+  }
+
+  private async openNow(gesture: Gesture, document: PlaygroundDocument, options: OpenOptions): Promise<void> {
+    const { signal } = gesture;
+    const { scenario, commands } = document;
+    const { carriedFrom, undo } = options;
+    signal.throwIfAborted();
+    this.store.setState({ draft: document });
+    const [catalog, session] = await Promise.all([
+      completeCatalog(this.state.catalog, [document, ...document.pinned]),
+      openSession({ scenario, commands }, { signal, skipsInvalidCommands: carriedFrom !== undefined }),
+    ]);
+    if (signal.aborted) session.close();
+    signal.throwIfAborted();
+    this.store.setState({ catalog });
+    if (undo !== false) this.recordUndoStep(gesture, this.undoStep, undo);
+    // The draft's view may have changed while the session opened.
+    const opened = this.state.draft ?? document;
+    if (!carriedFrom) return this.adopt(session, opened, options);
+    // The session has dropped the commands that the new scenario does not allow.
+    const valid = session.data.commands;
+    const lines = [...(options.report?.lines ?? []), ...describeLostActions(carriedFrom, valid)];
+    const pinned = followCommands(catalog, opened, valid);
+    const report = lines.length > 0 ? { lines } : null;
+    this.adopt(session, { ...opened, commands: valid, pinned }, { ...options, report });
+  }
+
+  private restartNow(gesture: Gesture, scenario: Scenario, options: OpenOptions): Promise<void> {
+    const { catalog, document, appliedCommands } = this.state;
+    const elapsed = commandsWithout(document.commands.slice(0, appliedCommands), this.accompanyingActions);
+    const carriedFrom = [...elapsed, ...document.commands.slice(appliedCommands)];
+    const commands = carryCommands({ ...document, commands: carriedFrom }, scenario, elapsed.length);
+    const revised = reviseDocument(
+      catalog,
+      document,
+      scenario,
+      commands.sort((a, b) => a.time - b.time),
+    );
+    return this.openNow(gesture, revised, { isRevision: true, ...options, carriedFrom });
+  }
+
+  private async applyNow(gesture: Gesture, change: Change, control?: string): Promise<void> {
+    gesture.signal.throwIfAborted();
+    if (isOutdated(change, gesture.state, this.state))
+      throw new Error('The change was not applied, because the run has changed.');
+    const { set = {}, actions = [] } = change;
+    const settings = acceptedSettings(this.state);
+    const values = Object.entries(set).map(([path, value]) => ({ do: 'set' as const, path, value }));
+    const isUnderWay = this.timeOf(gesture) > 0 && !this.isAtEnd;
+    const isLive = values.every(
+      ({ path }) => isUnderWay && findParameter(this.state.catalog, settings, path)?.param.live,
+    );
+    if (!isLive) return this.restartNow(gesture, withLiveValues(settings, values), { undo: control });
+    const before = this.state.document.commands;
+    await this.sendNow(gesture, [...values, ...actions], control);
+    if (values.length === 0 || actions.length === 0) return;
+    const added = commandsWithout(this.state.document.commands, before);
+    this.accompanyingActions.push(...added.filter((command) => command.do === 'act'));
+  }
+
+  /** Where the playhead stood for an edit, unless the run has been replaced since. */
+  private momentOf({ state, moment }: Gesture): Moment | undefined {
+    return state.session === this.state.session ? moment : undefined;
+  }
+
+  private timeOf(gesture: Gesture): number {
+    return this.momentOf(gesture)?.time ?? this.clock.time;
+  }
+
+  private async sendNow(gesture: Gesture, commands: readonly LiveCommand[], control?: string): Promise<void> {
+    const { session } = this.state;
+    if (!session || commands.length === 0) return;
+    const before = { ...this.undoStep, time: this.timeOf(gesture) };
+    const wasAtEnd = this.isAtEnd;
+    try {
+      await session.command(commands, this.momentOf(gesture));
+    } finally {
+      // A refused command leaves no step, but those before it do.
+      const hasChanged =
+        session === this.state.session && this.state.document.commands !== before.document.commands;
+      if (hasChanged) this.recordUndoStep(gesture, before, control);
+    }
+    gesture.signal.throwIfAborted();
+    if (wasAtEnd && !session.data.finished && !prefersReducedMotion()) this.clock.play();
   }
 
   /** Applies a change that needs no restart. */
@@ -290,13 +361,13 @@ export class PlaygroundController {
     }));
   }
 
-  private recordUndoStep(control?: string): void {
+  private recordUndoStep({ at }: Gesture, step: UndoStep, control?: string): void {
     if (!this.state.session) return;
-    this.history.push({ document: this.state.document, time: this.clock.time, origin: this.origin }, control);
+    this.history.push(step, control, at);
     this.store.setState(this.history.status);
   }
 
-  /** Replaces the running session with a newly opened one, and sets the clock, the selection and the undo history. */
+  /** Replaces the running session with a newly opened one, and sets the clock and the selection. */
   private adopt(session: LiveSession, document: PlaygroundDocument, options: OpenOptions): void {
     const { clock } = this;
     const { view } = document;
@@ -306,11 +377,9 @@ export class PlaygroundController {
     const pace = this.choosePace(session, document);
     const agent = this.chooseAgent(session, view, options);
     const shouldPlay = options.play ?? this.playsByDefault(view, options);
-    if (options.undo !== false) this.recordUndoStep(options.undo);
     const previousRun = isRevision ? this.keepOutgoingRun(document) : null;
 
     clearError();
-    this.unacceptedActions.clear();
     this.releaseSession?.();
     clock.pause();
     void clock.seek(0);
@@ -318,6 +387,7 @@ export class PlaygroundController {
     if (!isRevision) {
       clock.setSpeed(view.speed ?? 1);
       this.liveCommands = [];
+      this.accompanyingActions = [];
     }
 
     const defaultOrigin = isRevision ? this.origin : { opened: document, chosen: null };
@@ -328,7 +398,6 @@ export class PlaygroundController {
       previousRun,
       ...(options.origin ?? defaultOrigin),
       draft: null,
-      pendingCommands: [],
       reachedDuration: false,
       horizon: initialHorizon(view, pace),
       report: options.report ?? null,

@@ -37,7 +37,7 @@ import {
   subjectOf,
 } from './presentation.ts';
 import { reviseDocument } from './revise.ts';
-import { currentSettings, type PlaygroundState } from './state.ts';
+import { acceptedSettings, type PlaygroundState } from './state.ts';
 import { singlePicture } from './views.ts';
 
 const MAX_CONTROLS = 5;
@@ -79,9 +79,9 @@ function presetsOf({
 }
 
 /** As with settings, the charts of a link or a file are the user's. */
-function hasUsersCharts({ document, draft, opened, chosen }: PlaygroundState): boolean {
+function hasUsersCharts({ document, opened, chosen }: PlaygroundState): boolean {
   const isPreset = chosen !== null || exampleOf(opened) !== undefined;
-  return !isPreset || !isSameValue((draft ?? document).view.charts, opened.view.charts);
+  return !isPreset || !isSameValue(document.view.charts, opened.view.charts);
 }
 
 /** Drops the range of a parameter or cost metric that has gone with a replaced module. */
@@ -172,7 +172,7 @@ function planTimeline(
   demo: Demo,
   { scenario, isInPlace }: DemoChoice,
 ): Record<'scripted' | 'actions' | 'commands', readonly Command[]> {
-  const current = state.draft ?? state.document;
+  const current = state.document;
   const presetCommands = presetsOf(state).flatMap(({ commands }) => commands);
   const actions = isInPlace ? current.commands : commandsWithout(current.commands, presetCommands);
   // `carryCommands` drops the parameter changes among the first so many commands. A demo keeps none of them.
@@ -189,11 +189,11 @@ function viewInPlace(
   family: DemoFamily,
   demo: Demo,
 ): ViewSettings {
-  const current = state.draft ?? state.document;
+  const current = state.document;
   const view = withOwnSliders(state.catalog, revised, family, demo.view);
   if (current.view.main === 'compare' && revised.pinned.length === 0)
     view.main = singlePicture(state.catalog, current);
-  const addsFamily = !currentSettings(state)[family];
+  const addsFamily = !acceptedSettings(state)[family];
   return addsFamily ? { ...view, ...timingOf(current.view, demo.view) } : view;
 }
 
@@ -204,7 +204,7 @@ function viewOfDemo(
   scenario: Scenario,
   demo: Demo,
 ): ViewSettings {
-  const current = state.draft ?? state.document;
+  const current = state.document;
   const view = fitView(state.catalog, scenario, demo.view);
   if (current.view.main === 'scaling') view.main = 'scaling';
   if (revised.view.measured) view.measured = revised.view.measured;
@@ -218,11 +218,11 @@ export async function prepareDemo(
   id: string,
   service: DemoService,
 ): Promise<{ document: PlaygroundDocument; options: OpenOptions }> {
-  const { catalog, opened, draft } = state;
+  const { catalog, opened } = state;
   const demo = findDemo(catalog, family, id);
   if (!demo) throw new RangeError(`${family}: "${id}" has no demo; expected a built-in module`);
-  const current = draft ?? state.document;
-  const before = currentSettings(state);
+  const current = state.document;
+  const before = acceptedSettings(state);
   // Whether the user has kept a run. The linked runs that come with an example do not count.
   const isComparing = current.pinned.some(({ linked }) => !linked || opened.example === undefined);
   const choice = await service.chooseDemo({

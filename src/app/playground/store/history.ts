@@ -12,9 +12,8 @@ export class UndoHistory<T> {
     return { canUndo: this.past.length > 0, canRedo: this.future.length > 0 };
   }
 
-  /** Records the state before a change. */
-  push(entry: T, control?: string): void {
-    const at = Date.now();
+  /** Records the state before a change that the user made `at` a time in milliseconds. */
+  push(entry: T, control?: string, at = Date.now()): void {
     const continues =
       control !== undefined && control === this.latest.control && at - this.latest.at < MERGE_MS;
     if (!continues) this.past = [...this.past, entry].slice(-MAX_ENTRIES);

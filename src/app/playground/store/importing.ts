@@ -6,14 +6,14 @@ import { type ImportReport, summarizeReport } from '../../../input/report.ts';
 import { isProgramFile } from '../../../programs/file.ts';
 import type { ImportPreview } from '../../../worker/playground/previewFile.ts';
 import { filesToAskAbout, offerToSections } from '../../common/store/handover.ts';
-import type { PlaygroundController } from './controller.ts';
-import { awaitLatest, openLoaded } from './editing.ts';
+import type { PlaygroundController, Turn } from './controller.ts';
+import { openLoaded } from './editing.ts';
 import { callEditor } from './editorClient.ts';
 import { showError } from '../../common/store/errors.ts';
 import { withValue } from './parameters.ts';
 import { defaultPicture } from './presentation.ts';
 import { reviseDocument } from './revise.ts';
-import { currentSettings, type ImportRequest, type Report } from './state.ts';
+import { acceptedSettings, type ImportRequest, type Report } from './state.ts';
 
 const describeImport = (title: string, report: ImportReport): Report => ({
   title,
@@ -35,18 +35,22 @@ function withImportedScenario(controller: PlaygroundController, scenario: Scenar
 }
 
 /** Opens a saved file, or puts a graph, data table, job shop, task list or workflow into a scenario that uses it. */
-export async function openDataFile(controller: PlaygroundController, request: ImportRequest): Promise<void> {
+export function openDataFile(controller: PlaygroundController, request: ImportRequest): Promise<void> {
+  return controller.edit((turn) => readDataFile(controller, turn, request), { isLoading: true });
+}
+
+async function readDataFile(
+  controller: PlaygroundController,
+  turn: Turn,
+  request: ImportRequest,
+): Promise<void> {
   const { file, options, path } = request;
-  const settings = currentSettings(controller.state);
-  const opened = await awaitLatest(
-    controller,
-    callEditor(async (editor) => await editor.openFile(file, settings, path, options)),
-  );
-  if (!opened) return;
+  const settings = acceptedSettings(controller.state);
+  const opened = await callEditor(async (editor) => await editor.openFile(file, settings, path, options));
   const title = `Opened ${file.name}.`;
-  if ('document' in opened) return openLoaded(controller, opened, title);
+  if ('document' in opened) return openLoaded(turn, opened, title);
   const document = withImportedScenario(controller, opened.scenario);
-  await controller.open(
+  await turn.open(
     { ...document, view: opened.view ?? document.view },
     { report: { ...describeImport(title, opened.report), request } },
   );
@@ -80,18 +84,27 @@ export async function openFile(controller: PlaygroundController, file: File, pat
 }
 
 /** Sets a text parameter, and reports what was understood if it holds data. */
-export async function setText(controller: PlaygroundController, path: string, text: string): Promise<void> {
-  const { environment } = currentSettings(controller.state);
+export function setText(controller: PlaygroundController, path: string, text: string): Promise<void> {
+  return controller.edit((turn) => readText(controller, turn, path, text));
+}
+
+async function readText(
+  controller: PlaygroundController,
+  turn: Turn,
+  path: string,
+  text: string,
+): Promise<void> {
+  const { environment } = acceptedSettings(controller.state);
   const read = await callEditor(async (editor) => await editor.readPastedText(path, text, environment));
   // A graph sets the number of agents, and a new table resets the choice of columns. Both restart the run.
   const agents = read?.report.counts.nodes;
   if (agents || read?.resetsColumns) {
     const values = { [path]: text, ...(agents ? { agents } : AUTOMATIC_COLUMNS) };
-    let scenario = currentSettings(controller.state);
+    let scenario = acceptedSettings(controller.state);
     for (const [key, value] of Object.entries(values)) scenario = withValue(scenario, key, value);
-    await controller.restart(scenario);
+    await turn.restart(scenario);
   } else {
-    await controller.setParameter(path, read?.converted ?? text);
+    await turn.apply({ set: { [path]: read?.converted ?? text } }, path);
   }
   if (read) controller.store.setState({ report: describeImport('Read the pasted text.', read.report) });
 }

@@ -1,26 +1,31 @@
-/** Adds, changes and removes pinned runs, which are kept for comparison with the current one. */
-import { MAX_PINNED_RUNS, type PinnedRun } from '../../../content/documents/document.ts';
-import type { PlaygroundController } from './controller.ts';
-import { showError } from '../../common/store/errors.ts';
+/** Changes and removes pinned runs, which are kept for comparison with the current one. */
+import type { PinnedRun } from '../../../content/documents/document.ts';
+import type { PlaygroundController, Turn } from './controller.ts';
 import { reviseDocument } from './revise.ts';
 
-export function pinRun(controller: PlaygroundController): void {
-  if (controller.state.document.pinned.length >= MAX_PINNED_RUNS)
-    return showError(`At most ${MAX_PINNED_RUNS} runs can be pinned. Remove one first.`);
-  controller.editPinned(({ pinned, scenario, commands }) => [...pinned, { scenario, commands }]);
-}
-
 export function updatePin(controller: PlaygroundController, index: number, patch: Partial<PinnedRun>): void {
-  controller.editPinned(({ pinned }) => pinned.map((run, at) => (at === index ? { ...run, ...patch } : run)));
+  void controller.edit((turn) =>
+    turn.setPinned(
+      controller.state.document.pinned.map((run, at) => (at === index ? { ...run, ...patch } : run)),
+    ),
+  );
 }
 
 export function removePin(controller: PlaygroundController, index: number): void {
-  controller.editPinned(({ pinned }) => pinned.toSpliced(index, 1));
+  // The run stays on the screen until its turn, so the key keeps a second click from removing the next one too.
+  void controller.edit((turn) => turn.setPinned(controller.state.document.pinned.toSpliced(index, 1)), {
+    key: `unpin ${index}`,
+  });
 }
 
 /** Makes a pinned run the current one, so that the controls edit it, and pins the current run in its place. */
 export function editPin(controller: PlaygroundController, index: number): Promise<void> {
+  return controller.edit((turn) => swapWithPin(controller, turn, index));
+}
+
+function swapWithPin(controller: PlaygroundController, turn: Turn, index: number): Promise<void> {
   const { catalog, document } = controller.state;
+  if (index >= document.pinned.length) throw new RangeError('That run has been removed.');
   const { scenario, commands, label, linked } = document.pinned[index];
   const pinned = document.pinned.with(index, {
     scenario: document.scenario,
@@ -33,7 +38,7 @@ export function editPin(controller: PlaygroundController, index: number): Promis
   if (linked) revised.example = document.example;
   const { playing, time } = controller.clock.status.getState();
   const isComparable = scenario.environment.id === document.scenario.environment.id;
-  return controller.open(
+  return turn.open(
     { ...revised, commands, label, pinned },
     { isRevision: true, play: playing, time: isComparable ? time : 0 },
   );

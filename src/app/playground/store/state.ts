@@ -3,9 +3,9 @@ import type { InspectTarget } from '../../../engine/contract/inspection.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { TableKind } from '../../common/store/handover.ts';
 import type { ImportOptions } from '../../../input/kinds.ts';
-import type { LiveCommand } from '../../../engine/contract/session.ts';
+import type { Value } from '../../../engine/contract/params.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
-import { type Catalog, withLiveValues } from './parameters.ts';
+import { type Catalog, findParameter, ownerOf, withLiveValues, withValue } from './parameters.ts';
 import { blankDocument } from './presentation.ts';
 import type { PreviousRun } from './previousRun.ts';
 
@@ -27,6 +27,18 @@ export interface Report {
   request?: ImportRequest;
 }
 
+/** An edit that the worker has yet to accept, and what the page shows of it meanwhile. */
+export interface PendingEdit {
+  /** The edit replaces the one just before it if that has the same key, as in a slider's drag. */
+  key?: string;
+  /** The parameter values that it sets, by path. */
+  values?: Readonly<Record<string, Value>>;
+  /** Its effect on the timeline. */
+  reschedule?: (catalog: Catalog, document: PlaygroundDocument) => PlaygroundDocument;
+  /** It works out a link, file or module choice, which takes long enough to say so. */
+  isLoading?: boolean;
+}
+
 export interface PlaygroundState {
   catalog: Catalog;
   /** What is running, with all commands so far. */
@@ -38,14 +50,12 @@ export interface PlaygroundState {
   previousRun: PreviousRun | null;
   /** Null until the first document has opened. */
   session: LiveSession | null;
-  /** A document that is being opened. It replaces `document` only if it is valid. */
+  /** The queue of edits. The first is being applied. */
+  edits: readonly PendingEdit[];
+  /** The document that the first edit is opening, for display. It replaces `document` only if it is valid. */
   draft: PlaygroundDocument | null;
-  /** True while a link, file or module choice is being worked out. */
-  loading: boolean;
   /** Number of commands at or before the clock's time. */
   appliedCommands: number;
-  /** Actions and slider changes that the session has not confirmed yet. */
-  pendingCommands: readonly LiveCommand[];
   /** Simulated seconds on the timeline and the charts. It grows in steps as the run goes on. */
   horizon: number;
   /** True while playback rests at `view.duration`. */
@@ -70,9 +80,8 @@ export const initialState: PlaygroundState = {
   previousRun: null,
   session: null,
   draft: null,
-  loading: false,
+  edits: [],
   appliedCommands: 0,
-  pendingCommands: [],
   horizon: 1,
   reachedDuration: false,
   selection: null,
@@ -84,19 +93,20 @@ export const initialState: PlaygroundState = {
   canRedo: false,
 };
 
-/** Whether an edit waits for the worker. It reaches `document` only once it has been accepted. */
-export const isEditUnderWay = ({ draft, pendingCommands }: PlaygroundState): boolean =>
-  draft !== null || pendingCommands.length > 0;
+/** Whether another run is about to replace the one on the screen. */
+export const isReplacingRun = ({ draft, edits }: PlaygroundState): boolean =>
+  draft !== null || edits.some(({ isLoading }) => isLoading);
 
-/** The settings that the controls show: the scenario with the live changes made up to the clock's time. */
-export function currentSettings({
-  draft,
-  document,
-  appliedCommands,
-  pendingCommands,
-}: PlaygroundState): Scenario {
-  return (
-    draft?.scenario ??
-    withLiveValues(document.scenario, [...document.commands.slice(0, appliedCommands), ...pendingCommands])
-  );
+/** What an edit builds on: the scenario with the live changes made up to the clock's time. */
+export const acceptedSettings = ({ document, appliedCommands }: PlaygroundState): Scenario =>
+  withLiveValues(document.scenario, document.commands.slice(0, appliedCommands));
+
+/** The settings that the controls show, which include those of the edits in the queue. */
+export function currentSettings(state: PlaygroundState): Scenario {
+  let settings = state.draft?.scenario ?? acceptedSettings(state);
+  // An earlier edit may have removed the parameter's module.
+  for (const [path, value] of state.edits.flatMap(({ values = {} }) => Object.entries(values)))
+    if (!ownerOf(path) || findParameter(state.catalog, settings, path))
+      settings = withValue(settings, path, value);
+  return settings;
 }

@@ -2,30 +2,33 @@
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import type { TryAction } from '../../../content/examples/example.ts';
 import { computeSeries } from '../../session/client.ts';
+import { showError } from '../../common/store/errors.ts';
 import { prefersReducedMotion } from '../../common/store/motion.ts';
-import type { PlaygroundController } from './controller.ts';
+import type { PlaygroundController, Turn } from './controller.ts';
 import { scenarioDifferences } from './differences.ts';
 import { findParameter, isSameValue } from './parameters.ts';
 import { applySettings, exampleOf } from './presentation.ts';
-import { currentSettings, type PlaygroundState } from './state.ts';
+import { acceptedSettings, currentSettings, type PlaygroundState } from './state.ts';
 
 /** Restarts with the change. The run before it is completed in the background, however little of it was watched. */
-async function restartWith(controller: PlaygroundController, action: TryAction): Promise<void> {
+async function restartWith(controller: PlaygroundController, turn: Turn, action: TryAction): Promise<void> {
   const { store, clock, background, keyEvents } = controller;
-  const { document, horizon, session: replaced } = controller.state;
+  const { document, horizon } = controller.state;
   const { scenario, commands } = document;
   const until = clock.time;
   // The seeds of the current run that the background has simulated. They become the "before" curve.
   const knownSeeds = background.store.getState().runs.at(0)?.seeds ?? [];
-  const changed = applySettings(currentSettings(controller.state), action);
-  await controller.restart(changed, { play: !prefersReducedMotion(), time: action.from });
+  const changed = applySettings(acceptedSettings(controller.state), action);
+  await turn.restart(changed, { play: !prefersReducedMotion(), time: action.from });
   const { session } = controller.state;
-  // The session stays the same if the restart did not take place.
-  if (session === replaced) return;
   if (action.pauseAt) keyEvents.pauseAtNext(action.pauseAt);
-  const seeds = knownSeeds.length > 1 ? knownSeeds : [await computeSeries(document, horizon)];
-  if (controller.state.session === session)
-    store.setState({ previousRun: { scenario, commands, seeds, until } });
+  async function showPreviousRun(): Promise<void> {
+    const seeds = knownSeeds.length > 1 ? knownSeeds : [await computeSeries(document, horizon)];
+    if (controller.state.session === session)
+      store.setState({ previousRun: { scenario, commands, seeds, until } });
+  }
+  // Later edits do not wait for this.
+  showPreviousRun().catch(showError);
 }
 
 async function crashAgents(
@@ -33,6 +36,8 @@ async function crashAgents(
   { crash = [], from = 0, pauseAt }: TryAction,
 ): Promise<void> {
   const { clock } = controller;
+  // The playhead and the agents must be those of the run that earlier edits lead to.
+  await new Promise<void>((resolve) => controller.afterEdits(resolve));
   if (clock.time < from) await clock.seek(from);
   const data = controller.state.session?.data;
   if (!data) return;
@@ -43,7 +48,7 @@ async function crashAgents(
   const running = agents.filter((agent) => agent !== undefined && data.aliveAt(clock.time)[agent]);
   if (running.length === 0)
     throw new Error('There is no such agent to crash now. Play on or reset, then try again.');
-  for (const agent of running) await controller.send({ do: 'crash', agent });
+  await controller.apply({ actions: running.map((agent) => ({ do: 'crash', agent })) });
   if (pauseAt) controller.keyEvents.pauseAtNext(pauseAt);
   if (!prefersReducedMotion()) clock.play();
 }
@@ -100,5 +105,7 @@ export function tryAction(controller: PlaygroundController, action: TryAction): 
     return Promise.reject(
       new Error('This suggestion needs the example’s own network. Undo your edits to try it.'),
     );
-  return action.crash ? crashAgents(controller, action) : restartWith(controller, action);
+  return action.crash
+    ? crashAgents(controller, action)
+    : controller.edit((turn) => restartWith(controller, turn, action));
 }

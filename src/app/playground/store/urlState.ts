@@ -9,7 +9,6 @@ import { replaceHash, sectionOf } from '../../common/store/route.ts';
 import type { OpenOptions, PlaygroundController } from './controller.ts';
 import { openLink } from './editing.ts';
 import { showError } from '../../common/store/errors.ts';
-import { isEditUnderWay } from './state.ts';
 import { storeDocument } from './storedDocuments.ts';
 
 /** Safari refuses more than 100 history updates in 30 seconds. */
@@ -73,8 +72,6 @@ export class UrlState {
   /** Aborted by the next read, and when the user leaves the Playground. */
   private latestRead = new AbortController();
   private isWatching = false;
-  /** Set while the user has left and the run stays open for an edit. */
-  private cancelLeaving: (() => void) | null = null;
 
   /** `download` saves the document as a file. It is offered where a link cannot hold the document. */
   constructor(controller: PlaygroundController, download: () => void) {
@@ -86,8 +83,8 @@ export class UrlState {
   async read(hash: string): Promise<void> {
     const { query } = splitFragment(hash);
     const module = query?.get('module');
-    // `beginRequest` cancels whatever is opening. That is wanted for an earlier address, but not for an edit.
-    if (this.isReading) this.controller.beginRequest();
+    // An earlier address is cancelled, but edits alone are not.
+    if (this.isReading) this.controller.cancelEdits();
     this.latestRead.abort();
     this.latestRead = new AbortController();
     const { signal } = this.latestRead;
@@ -133,7 +130,6 @@ export class UrlState {
 
   /** Writes every change to the address bar until the returned function is called, which also closes the run. */
   watch(): () => void {
-    this.stopWaitingForEdits();
     this.isWatching = true;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let lastWriteAt = 0;
@@ -158,26 +154,16 @@ export class UrlState {
 
   /** An edit reaches the document only when the worker has accepted it, so the run stays open until then. */
   private leaveAfterEdits(): void {
-    if (!isEditUnderWay(this.controller.state)) return this.leave();
-    this.cancelLeaving = this.controller.waitWhile(isEditUnderWay, () =>
-      // The controller first finishes the edit, by setting its clock, or begins the next one.
-      queueMicrotask(() => {
-        if (this.cancelLeaving) this.leaveAfterEdits();
-      }),
-    );
+    this.controller.afterEdits(() => {
+      if (!this.isWatching) this.leave();
+    });
   }
 
   private leave(): void {
-    this.stopWaitingForEdits();
     void this.write();
     if (this.controller.state.session) this.savedPlayback = savePlayback(this.controller);
     this.latestRead.abort();
     this.controller.close();
-  }
-
-  private stopWaitingForEdits(): void {
-    this.cancelLeaving?.();
-    this.cancelLeaving = null;
   }
 
   private setHash(hash: string): void {

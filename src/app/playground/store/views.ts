@@ -5,6 +5,7 @@
  */
 import {
   type ComparedPicture,
+  MAX_PINNED_RUNS,
   type PlaygroundDocument,
   type ViewName,
   type ViewSettings,
@@ -12,7 +13,7 @@ import {
 import { DEGREE_PICTURE } from '../../../engine/contract/degreePicture.ts';
 import type { PlaygroundController } from './controller.ts';
 import type { Catalog } from './parameters.ts';
-import { pinRun } from './pinning.ts';
+import { showError } from '../../common/store/errors.ts';
 import { comparedPicture, defaultPicture, hasStage } from './presentation.ts';
 
 export type Tab = 'run' | 'scaling' | 'code';
@@ -98,8 +99,10 @@ export function showAlone(controller: PlaygroundController): void {
 
 /** Keeps the current run, and shows it beside whatever the user changes it to. */
 export function keepRun(controller: PlaygroundController): void {
-  controller.afterCommands(() => {
-    pinRun(controller);
+  void controller.edit((turn) => {
+    const { pinned, scenario, commands } = controller.state.document;
+    if (pinned.length < MAX_PINNED_RUNS) turn.setPinned([...pinned, { scenario, commands }]);
+    else showError(`At most ${MAX_PINNED_RUNS} runs can be pinned. Remove one first.`);
     if (isOneRun(controller.state.document.view.main ?? 'network')) showSideBySide(controller);
   });
 }

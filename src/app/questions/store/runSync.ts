@@ -109,7 +109,7 @@ export class RunSync {
     this.request.abort();
     this.request = new AbortController();
     const { signal } = this.request;
-    playground.beginRequest();
+    playground.cancelEdits();
     this.isOpening = true;
     try {
       const document = await runDocument(state, designs);

@@ -5,7 +5,7 @@ import { errorText } from '../../../../engine/contract/values.ts';
 import type { Starter } from '../../../../programs/starters.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { addProgram } from '../../store/programCatalog.ts';
-import { currentSettings } from '../../store/state.ts';
+import { acceptedSettings } from '../../store/state.ts';
 import { prefersReducedMotion } from '../../../common/store/motion.ts';
 import { CodeChecker } from './codeChecker.ts';
 import type { CodeState, ExerciseContext } from './codeState.ts';
@@ -147,16 +147,18 @@ export class CodeEditor {
     const program = { family, source };
     const previousKey = this.runningKey;
     try {
-      const catalog = await addProgram(controller.state.catalog, program);
-      controller.store.setState({ catalog });
-      const document = starter
-        ? starterDocument(catalog, starter, program)
-        : reviseProgram(catalog, controller.state.document, currentSettings(controller.state), program);
-      // A counterexample's timeline ends just after its violation, before a fix could show its effect.
-      if (this.isReplaying) document.view = { ...document.view, duration: undefined };
-      this.keepTextFor(program);
-      await controller.open(document, { isRevision: !starter, play: !prefersReducedMotion() });
-      this.text.rebaseDraft(source);
+      await controller.edit(async (turn) => {
+        const catalog = await addProgram(controller.state.catalog, program);
+        controller.store.setState({ catalog });
+        const document = starter
+          ? starterDocument(catalog, starter, program)
+          : reviseProgram(catalog, controller.state.document, acceptedSettings(controller.state), program);
+        // A counterexample's timeline ends just after its violation, before a fix could show its effect.
+        if (this.isReplaying) document.view = { ...document.view, duration: undefined };
+        this.keepTextFor(program);
+        await turn.open(document, { isRevision: !starter, play: !prefersReducedMotion() });
+        this.text.rebaseDraft(source);
+      });
       this.store.setState({ error: null });
       return true;
     } catch (error) {

@@ -12,7 +12,7 @@ import {
 } from '../store/drawnGraph.ts';
 import { editDocument } from '../store/editDocument.ts';
 import { findExcess, findFixedNetwork } from '../store/editLimits.ts';
-import type { PlaygroundController } from '../../store/controller.ts';
+import type { PlaygroundController, Turn } from '../../store/controller.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { announce } from '../../../common/store/announce.ts';
 import type { Point } from '../../../views/drawing/draw/surface.ts';
@@ -195,10 +195,10 @@ export class NetworkEditor {
       this.store.setState({ pending, marked: [], ...(edit.kind === 'clear' && { tool: 'draw' }) });
       if (edit.kind === 'add') this.host.select({ kind: 'agent', agent: before.agents.length });
       if (['remove', 'unlink', 'clear'].includes(edit.kind)) this.host.select(null);
-      void this.controller.queueChoice(async () => {
+      void this.controller.edit(async (turn) => {
         // Restarting renders the whole page, so the edit is shown first.
         await afterNextPaint();
-        if (generation === this.generation) await this.restart(change, pending);
+        if (generation === this.generation) await this.restart(turn, change, pending);
       });
     } catch (error) {
       this.report(errorText(error), { isError: true });
@@ -272,10 +272,10 @@ export class NetworkEditor {
   }
 
   /** Restarts the run with the edited graph. A failure cancels the queued edits. */
-  private async restart(change: GraphChange, drawing: Drawing): Promise<void> {
+  private async restart(turn: Turn, change: GraphChange, drawing: Drawing): Promise<void> {
     const { controller, drawings } = this;
-    const { catalog, draft, document: current, session } = controller.state;
-    if (draft || current.scenario !== this.expectedScenario) {
+    const { catalog, document: current, session } = controller.state;
+    if (current.scenario !== this.expectedScenario) {
       this.report('The edit was not applied, because the scenario has changed meanwhile.', { isError: true });
       return this.cancelEdits();
     }
@@ -288,7 +288,7 @@ export class NetworkEditor {
     if (drawings.size > MAX_DRAWINGS) drawings.delete(drawings.keys().next().value);
     this.isOpening = true;
     try {
-      await controller.open(document, { isRevision: true });
+      await turn.open(document, { isRevision: true });
     } catch (error) {
       this.report(`The edit was not applied. ${errorText(error)}`, { isError: true });
     }

@@ -7,10 +7,10 @@ import type { PlaygroundDocument } from '../../../../content/documents/document.
 import type { Command } from '../../../../engine/contract/command.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { roundNoise } from '../../../common/store/quantity.ts';
-import type { PlaygroundController } from '../../store/controller.ts';
+import type { PlaygroundController, Turn } from '../../store/controller.ts';
 import { commandsWithout } from '../../store/differences.ts';
 import { followCommands } from '../../store/linkedRuns.ts';
-import { type Catalog, findParameter, withValue } from '../../store/parameters.ts';
+import { type Catalog, findParameter, isSameValue, withValue } from '../../store/parameters.ts';
 import { reviseDocument } from '../../store/revise.ts';
 import { closingCommand, isMovable, type ScheduledItem } from './items.ts';
 
@@ -34,7 +34,16 @@ function replaceCommands(
     );
     return { ...run, commands: sortByTime([...commandsWithout(run.commands, replaced), ...added]) };
   });
-  const commands = sortByTime(document.commands.flatMap((command) => replacements.get(command) ?? command));
+  // An earlier edit may have copied the commands, so they are matched by value, each once.
+  const unmatched = [...replaced];
+  const commands = sortByTime(
+    document.commands.flatMap((command) => {
+      const index = unmatched.findIndex(
+        (other) => other.time === command.time && isSameValue(other, command),
+      );
+      return index < 0 ? command : (replacements.get(unmatched.splice(index, 1)[0]) ?? []);
+    }),
+  );
   return { ...document, commands, pinned };
 }
 
@@ -122,18 +131,26 @@ export const removeItems =
   };
 
 /** Runs the edited document up to the playhead, as one undo step. Edits in a row with one `undoKey` share a step. */
-export async function applyEdit(
+export function applyEdit(
   controller: PlaygroundController,
   edit: ScheduleEdit,
   undoKey?: string,
 ): Promise<void> {
   const { clock, store } = controller;
-  const { catalog, draft, document, horizon: previousHorizon } = controller.state;
-  const edited = edit(catalog, draft ?? document);
-  const { playing } = clock.status.getState();
-  await controller.open(edited, { isRevision: true, time: clock.time, play: playing, undo: undoKey });
-  // The timeline doubles until it includes the last command.
-  const latest = edited.commands.at(-1)?.time ?? 0;
-  const doublings = Math.max(0, Math.ceil(Math.log2(latest / previousHorizon)));
-  store.setState(({ horizon }) => ({ horizon: Math.max(horizon, previousHorizon * 2 ** doublings) }));
+  // While an arrow key is held, each move replaces the one before it and includes its effect.
+  const last = controller.state.edits.at(-1);
+  const earlier = undoKey !== undefined && last?.key === undoKey ? last.reschedule : undefined;
+  const reschedule: ScheduleEdit = (catalog, document) =>
+    edit(catalog, earlier?.(catalog, document) ?? document);
+  async function apply(turn: Turn): Promise<void> {
+    const { catalog, document, horizon: previousHorizon } = controller.state;
+    const edited = reschedule(catalog, document);
+    const { playing } = clock.status.getState();
+    await turn.open(edited, { isRevision: true, time: clock.time, play: playing, undo: undoKey });
+    // The timeline doubles until it includes the last command.
+    const latest = edited.commands.at(-1)?.time ?? 0;
+    const doublings = Math.max(0, Math.ceil(Math.log2(latest / previousHorizon)));
+    store.setState(({ horizon }) => ({ horizon: Math.max(horizon, previousHorizon * 2 ** doublings) }));
+  }
+  return controller.edit(apply, { key: undoKey, reschedule });
 }

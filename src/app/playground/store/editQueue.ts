@@ -1,0 +1,75 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { PendingEdit, PlaygroundState } from './state.ts';
+
+interface Entry {
+  edit: PendingEdit;
+  start: () => Promise<void>;
+  abort: () => void;
+}
+
+/** Applies edits one at a time, in the order in which they were made, and lists them in the state's `edits`. */
+export class EditQueue {
+  private readonly store: StoreApi<PlaygroundState>;
+  /** The first one is being applied. */
+  private entries: readonly Entry[] = [];
+  private readonly idleListeners: (() => void)[] = [];
+
+  constructor(store: StoreApi<PlaygroundState>) {
+    this.store = store;
+  }
+
+  /** Starts at once if the queue is empty. Rejects if `apply` fails, and resolves if the edit is cancelled. */
+  add(edit: PendingEdit, apply: (signal: AbortSignal) => Promise<void> | void): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const request = new AbortController();
+      const entry: Entry = {
+        edit,
+        start: async () => {
+          try {
+            resolve(await apply(request.signal));
+          } catch (error) {
+            reject(error);
+          }
+          if (!request.signal.aborted) this.update(this.entries.slice(1));
+        },
+        abort() {
+          request.abort();
+          resolve();
+        },
+      };
+      const replaced = this.findReplaced(edit);
+      replaced?.abort();
+      this.update([...this.entries.filter((other) => other !== replaced), entry]);
+    });
+  }
+
+  /** Cancels those of the edits that are still in the queue. */
+  cancel(edits: readonly PendingEdit[]): void {
+    const cancelled = this.entries.filter(({ edit }) => edits.includes(edit));
+    for (const entry of cancelled) entry.abort();
+    if (cancelled.length > 0) this.update(this.entries.filter((entry) => !cancelled.includes(entry)));
+  }
+
+  /** Calls `act` as soon as the queue is empty, which may be now. */
+  whenIdle(act: () => void): void {
+    if (this.entries.length === 0) act();
+    else this.idleListeners.push(act);
+  }
+
+  /** The last entry, if the edit makes it needless. Commands that have gone to the worker cannot be taken back. */
+  private findReplaced({ key }: PendingEdit): Entry | undefined {
+    const last = this.entries.at(-1);
+    if (key === undefined || last?.edit.key !== key) return undefined;
+    const isWaiting = this.entries.length > 1;
+    return isWaiting || last.edit.isLoading || this.store.getState().draft ? last : undefined;
+  }
+
+  private update(entries: readonly Entry[]): void {
+    const first = entries.at(0);
+    const hasAdvanced = first !== this.entries.at(0);
+    this.entries = entries;
+    this.store.setState({ edits: entries.map(({ edit }) => edit), ...(hasAdvanced && { draft: null }) });
+    if (hasAdvanced) void first?.start();
+    while (this.entries.length === 0 && this.idleListeners.length > 0) this.idleListeners.shift()?.();
+  }
+}
