@@ -33,6 +33,8 @@ export interface ActionInfo {
 export interface AgentAction<S = unknown, V = unknown> extends ActionInfo {
   /** Return false if the action would have no effect anywhere in this scenario. */
   applies?(state: S, host: Host, values: V, scenario: Scenario): boolean;
+  /** It acts on the whole system, even through a crashed agent, and adds its own note to the timeline. */
+  isGlobal?: boolean;
   /** The action applies only if a module of the run has this hook. */
   needsHook?: 'share' | 'agree';
   /** Return false if the action would have no effect on this agent now. Crashed agents take no actions. */

@@ -14,6 +14,9 @@ export interface Envelope {
   readonly sentAt: number;
 }
 
+export const isEnvelope = (value: unknown): value is Envelope =>
+  typeof value === 'object' && value !== null && 'layer' in value && 'routed' in value;
+
 /** Every message holds at least one number. */
 const MIN_BYTES = 8;
 

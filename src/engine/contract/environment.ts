@@ -99,6 +99,8 @@ export interface TrainingHooks<S, V> {
   /** The agent's number of samples. */
   weight?(state: S, host: Host, values: V, agent: number): number;
   accuracy?(state: S, host: Host, values: V, model: Float64Array): number;
+  /** What liars want the others to believe. By default, they make all weights equal. */
+  falseModel?(state: S, host: Host, values: V): Float64Array;
   /** For classification: all three or none. They must not change state. */
   classNames?(state: S, host: Host, values: V): readonly string[];
   countClasses?(state: S, host: Host, values: V, agent: number): ArrayLike<number>;

@@ -21,8 +21,9 @@ export const MAX_CAPTIONED_AGENTS = 12;
  * - `pips`: `[filled, total]`, as a row of dots.
  * - `caption`: a few words on what the agent waits for, under its name. Only small runs have room for it.
  * - `links`: a list of other agents, to each of which a thick line is drawn, such as the edges of a tree.
+ * - `pixels`: a small picture that takes the place of the node, laid out as pixels.ts describes.
  */
-export type GlyphKind = 'number' | 'badge' | 'arc' | 'fill' | 'pie' | 'pips' | 'caption' | 'links';
+export type GlyphKind = 'number' | 'badge' | 'arc' | 'fill' | 'pie' | 'pips' | 'caption' | 'links' | 'pixels';
 
 export interface GlyphInfo {
   kind: GlyphKind;
@@ -48,6 +49,8 @@ export interface GlyphInfo {
 export interface Glyph<S = unknown, V = unknown> extends GlyphInfo {
   /** The names of a pie's parts. */
   parts?(state: S, host: Host, values: V): readonly string[];
+  /** For pixels: the picture that the agents should find. */
+  target?(state: S, host: Host, values: V): Float64Array;
   /** Return false to leave the glyph out of the picture and the legend. */
   applies?(state: S, host: Host, values: V): boolean;
   /** Undefined draws nothing for this agent. Called every frame: it must not change state or draw random numbers. */
@@ -61,6 +64,8 @@ export interface GlyphValues extends GlyphInfo {
   values: Float64Array;
   /** For links: pairs of agents: a, b, a, b, … An arrow points from a to b. */
   pairs?: Int32Array;
+  /** For pixels: the picture that the agents should find. */
+  target?: Float64Array;
   /** For a caption: each agent's text, or an empty one. */
   texts?: readonly string[];
 }

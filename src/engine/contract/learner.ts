@@ -41,6 +41,8 @@ export interface Learner<P extends Params = Params, S = unknown> extends Module<
     second: number,
     at: number,
   ): JointValues | null;
+  /** With training data: an agent's model, or what a liar sends instead. Read-only like `policy`. */
+  claimedModel?(state: S, host: Host, values: ValuesOf<P>, agent: number): Float64Array;
   /** Handles the `freeze`, `exploit` and `forget` commands. `on` is false to undo one. */
   hand?(state: S, host: Host, values: ValuesOf<P>, command: LearnerCommand, agent: number, on: boolean): void;
 }

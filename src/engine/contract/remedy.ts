@@ -36,6 +36,8 @@ import type { Answer, Task } from './task.ts';
 export interface Remedy<P extends Params = Params, S = unknown> extends Module<P, S> {
   /** Called when a module above sends a message. */
   carry?(state: S, host: Host, values: ValuesOf<P>, envelope: Envelope): void;
+  /** While this returns false, new messages bypass `carry`, as if the mitigation were absent. */
+  isCarrying?(values: ValuesOf<P>): boolean;
   /**
    * Called when one of this mitigation's messages arrives with bit errors at the unordered positions
    * `flipped`. The payload is passed unchanged. Without this hook, such messages are dropped.

@@ -36,6 +36,12 @@ export interface Training {
    * form. Agents before `firstAgent`, such as a server, are left out.
    */
   optimum(evenly: boolean, firstAgent?: number): Resumable<Float64Array | null>;
+  /** The weights that liars multiply by their strength, or null if they make all weights equal. Read-only. */
+  falseModel(): Float64Array | null;
+  /** For the environment: an agent's model, or what a liar sends instead. Null if the learner shows none. Read-only. */
+  claimedModel(agent: number): Float64Array | null;
+  /** For the environment: makes every agent forget what it has learned. */
+  resetModels(): void;
   /** For glyphs: the names of the classes. Empty unless the task is classification. */
   classNames(): readonly string[];
   /** For glyphs: the number of an agent's samples in each class. */

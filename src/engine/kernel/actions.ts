@@ -55,7 +55,7 @@ function applicableActions(world: WorldContext): BoundAction[] {
 
 function isAvailable(world: WorldContext, { layer, action }: BoundAction, agent: number): boolean {
   // An action that `sets` a parameter restarts the run, so it also works on a crashed agent.
-  if (!world.alive[agent] && action.sets === undefined) return false;
+  if (!world.alive[agent] && action.sets === undefined && !action.isGlobal) return false;
   if (action.needsTimer !== undefined && !layer.isPending(agent, action.needsTimer)) return false;
   return action.isAvailable?.(layer.state, layer.host, layer.values, agent) !== false;
 }
@@ -129,7 +129,7 @@ export function applyAction(world: WorldContext, { action: id, agent = 0, value 
   }
   const { layer, action } = bound;
   const suffix = value === undefined ? '' : ` ${value}`;
-  world.note('act', `Agent ${agent} ${action.event}${suffix}.`, agent, 'command');
+  if (!action.isGlobal) world.note('act', `Agent ${agent} ${action.event}${suffix}.`, agent, 'command');
   finishHook(
     world,
     layer,

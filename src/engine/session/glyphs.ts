@@ -1,5 +1,6 @@
 /** Reads the glyphs, the small marks that modules draw on each agent, into flat arrays for the page. */
 import { type Glyph, type GlyphValues, MAX_GLYPH_AGENTS } from '../contract/explanation.ts';
+import { PIXEL_GLYPH_WIDTH } from '../contract/pixels.ts';
 import type { Layer } from '../kernel/host/layer.ts';
 import type { World } from '../kernel/world.ts';
 
@@ -29,6 +30,7 @@ function readLinks({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
 /** A pie has a number for each part, and pips have two: how many are filled, and how many there are. */
 function numbersPerAgent(kind: Glyph['kind'], partCount: number): number {
   if (kind === 'pie') return partCount;
+  if (kind === 'pixels') return PIXEL_GLYPH_WIDTH;
   return kind === 'pips' ? 2 : 1;
 }
 
@@ -45,7 +47,8 @@ function readGlyph({ state, host, values }: Layer, glyph: Glyph): GlyphValues {
     else if (typeof reading === 'string') texts?.fill(reading, agent, agent + 1);
     else if (reading) for (let i = 0; i < width; i++) numbers[agent * width + i] = reading[i] ?? 0;
   }
-  return { kind, label, colour, colours, isCounted, isNamed, parts, values: numbers, texts };
+  const target = glyph.target?.(state, host, values);
+  return { kind, label, colour, colours, isCounted, isNamed, parts, values: numbers, texts, target };
 }
 
 /** The current glyphs of all modules: at most one of each kind, and not both a pie and a fill. */

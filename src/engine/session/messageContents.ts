@@ -1,5 +1,5 @@
 import type { Detail } from '../contract/inspection.ts';
-import type { Envelope } from '../contract/envelope.ts';
+import { isEnvelope } from '../contract/envelope.ts';
 import { kindOf, layerOf } from '../kernel/queue/events.ts';
 import type { Message } from '../kernel/transport/message.ts';
 import type { World } from '../kernel/world.ts';
@@ -98,6 +98,3 @@ export class MessageContents {
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
-
-const isEnvelope = (value: unknown): value is Envelope =>
-  isRecord(value) && 'layer' in value && 'routed' in value;

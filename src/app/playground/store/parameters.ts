@@ -44,7 +44,7 @@ const LOCAL_LEARNING_LIMIT = 10_000;
 export function agentLimit(find: FindModule, scenario: Scenario): number {
   const { topology, learner } = scenario;
   const { maxAgents = Infinity, maxAgentsIfComplete = Infinity } = profileOf(find, scenario, 'protocol');
-  const isComplete = topology.id === 'complete';
+  const isComplete = topology.id === 'complete' || topology.links === 'all';
   const isLocalLearning = learner && !isComplete && (learner.shares ?? 'nothing') === 'nothing';
   return Math.min(
     profileOf(find, scenario, 'environment').maxAgents ??

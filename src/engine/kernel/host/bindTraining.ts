@@ -11,6 +11,7 @@ export function bindTraining(layers: readonly Layer[]): Training | null {
   const layer = layers.find(({ module }) => module.gradient !== undefined);
   if (!layer) return null;
   const { module, host, values } = layer;
+  const learner = layers.find(({ path }) => path === 'learner');
   // The resumable form of `gradient`. `layer.state` is read on each call, because loading a snapshot replaces it.
   const findingGradient: Training['findingGradient'] = (agent, model, into) =>
     module.gradient?.(layer.state, host, values, agent, model, into);
@@ -25,6 +26,13 @@ export function bindTraining(layers: readonly Layer[]): Training | null {
     foretellsNumbers: () => module.foretellsNumbers?.(layer.state, host, values) ?? false,
     optimum: (evenly, firstAgent) =>
       resultOf(module.optimum?.(layer.state, host, values, evenly, firstAgent) ?? null),
+    falseModel: () => module.falseModel?.(layer.state, host, values) ?? null,
+    claimedModel: (agent) =>
+      learner?.module.claimedModel?.(learner.state, learner.host, learner.values, agent) ?? null,
+    resetModels() {
+      for (let agent = 0; agent < host.n; agent++)
+        learner?.module.hand?.(learner.state, learner.host, learner.values, 'forget', agent, true);
+    },
     classNames: () => module.classNames?.(layer.state, host, values) ?? [],
     countClasses: (agent) => module.countClasses?.(layer.state, host, values, agent) ?? [],
     countPredictions: (model) => module.countPredictions?.(layer.state, host, values, model) ?? [],

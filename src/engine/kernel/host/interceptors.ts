@@ -24,8 +24,8 @@ export function answerHandlers(layers: readonly Layer[], layer: Layer): readonly
   return previous ? [previous] : layers.filter((one) => !isInterceptor(one));
 }
 
-/** The next mitigation that carries a layer's messages, or undefined for the network. */
-export function nextCarrier(layers: readonly Layer[], layer: Layer): Layer | undefined {
+/** The mitigations that can carry a layer's messages on to the network, in order. */
+export function laterCarriers(layers: readonly Layer[], layer: Layer): Layer[] {
   const carriers = layers.filter(({ module }) => module.carry !== undefined);
-  return nextInChain(carriers, layer);
+  return carriers.slice(carriers.indexOf(layer) + 1);
 }

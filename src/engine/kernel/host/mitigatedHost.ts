@@ -1,5 +1,5 @@
 import type { Envelope } from '../../contract/envelope.ts';
-import { nextCarrier } from './interceptors.ts';
+import { laterCarriers } from './interceptors.ts';
 import type { Layer } from './layer.ts';
 import { LayerHost } from './layerHost.ts';
 import type { Parts } from '../parts.ts';
@@ -9,14 +9,16 @@ import type { WorldContext } from '../worldContext.ts';
 export const createHost = (world: WorldContext, { layers }: Parts, layer: Layer): LayerHost =>
   layers.some(({ part }) => part.carry) ? new MitigatedHost(world, layer) : new LayerHost(world, layer);
 
+const isCarrying = ({ module, values }: Layer): boolean => module.isCarrying?.(values) ?? true;
+
 /** A host that passes messages through the mitigations before they reach the network. */
 class MitigatedHost extends LayerHost {
   protected override readonly isDirect = false;
   /**
-   * The mitigation that gets this module's messages, or null if they go to the network. It is undefined until the
+   * The mitigations between this module and the network, in order. The list is undefined until the
    * first message, because the layers (the run's modules) do not all exist when a host is created.
    */
-  private carrier: Layer | null | undefined;
+  private carriers: readonly Layer[] | undefined;
 
   override send(from: number, to: number, kind: number, value: number, payload?: unknown, bytes = 0): void {
     if (!this.passToCarrier(from, to, kind, value, payload, bytes, false))
@@ -46,9 +48,10 @@ class MitigatedHost extends LayerHost {
     routed: boolean,
   ): boolean {
     const { world, layer } = this;
-    if (this.carrier === undefined) this.carrier = nextCarrier(world.layers, layer) ?? null;
-    if (this.carrier === null) return false;
-    const { module, state, host, values } = this.carrier;
+    this.carriers ??= laterCarriers(world.layers, layer);
+    const carrier = this.carriers.find(isCarrying);
+    if (!carrier) return false;
+    const { module, state, host, values } = carrier;
     const envelope = { layer: layer.index, from, to, kind, value, payload, bytes, routed, sentAt: world.now };
     module.carry?.(state, host, values, Object.freeze(envelope));
     return true;

@@ -1,4 +1,5 @@
 import { Table } from '../../contract/columns.ts';
+import { type Envelope, isEnvelope } from '../../contract/envelope.ts';
 import type { SentMessage } from '../../contract/explanation.ts';
 import type { MessageKind } from '../../contract/frame.ts';
 import { EQUIVOCATING, LYING } from '../../contract/host.ts';
@@ -23,6 +24,10 @@ const toSentMessage = ({ meta, from, to, value, payload }: Message): SentMessage
   value,
   payload,
 });
+
+/** The original message inside the envelopes of one or more mitigations. */
+const unwrap = (payload: unknown): Envelope | undefined =>
+  isEnvelope(payload) ? (unwrap(payload.payload) ?? payload) : undefined;
 
 export interface SavedMessageLog {
   peak: number;
@@ -138,9 +143,12 @@ export class MessageLog {
   /** Whether a message carries false content: as its module says, or else because its sender is dishonest. */
   private isWrong(message: Message): boolean {
     const { wire, byzantine, layers } = this.world;
-    const { module, state, host, values } = layers[layerOf(message.meta)];
+    const sender = layers[layerOf(message.meta)];
+    const original = sender.module.carry && unwrap(message.payload);
+    const { module, state, host, values } = original ? layers[original.layer] : sender;
     const { from } = message;
-    if (module.isWrongMessage) return module.isWrongMessage(state, host, values, toSentMessage(message));
+    if (module.isWrongMessage)
+      return module.isWrongMessage(state, host, values, original ?? toSentMessage(message));
     // The flag spares a cache miss for every recorded message.
     return wire.hasByzantine && (byzantine[from] === LYING || byzantine[from] === EQUIVOCATING);
   }

@@ -6,6 +6,7 @@ import { bandit } from './rl/bandit/index.ts';
 import { dataset } from './datasets/dataset/index.ts';
 import { facts } from './workloads/facts/index.ts';
 import { fraudReview } from './industries/fraudReview/index.ts';
+import { hiddenPicture } from './datasets/hiddenPicture/index.ts';
 import { moderation } from './industries/moderation/index.ts';
 import { jobShop } from './industries/jobShop/index.ts';
 import { corridor } from './rl/corridor.ts';
@@ -45,6 +46,7 @@ export const environments = family<Environment>('environment', [
   workflow,
   quadratics,
   dataset,
+  hiddenPicture,
   jobShop,
   triage,
   analysts,

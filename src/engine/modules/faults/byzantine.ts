@@ -1,11 +1,17 @@
-import { choice, integer, number, toggle } from '../../contract/params.ts';
-import { DELAYING, EQUIVOCATING, HONEST, LYING, SILENT } from '../../contract/host.ts';
+import { choice, integer, number, toggle, type ValuesOf } from '../../contract/params.ts';
+import { DELAYING, EQUIVOCATING, HONEST, type Host, LYING, SILENT } from '../../contract/host.ts';
 import { defineFault } from '../../contract/fault.ts';
 import { selectTargets, targetParams } from './schedule/targets.ts';
 
 const BEHAVIOURS = { silent: SILENT, equivocating: EQUIVOCATING, delaying: DELAYING, lying: LYING };
 
 const params = {
+  enabled: toggle({
+    label: 'Enabled',
+    help: 'Switching this off makes its agents honest again, including those that were compromised.',
+    default: true,
+    live: true,
+  }),
   liars: integer({
     label: 'Byzantine agents',
     help: 'Number of Byzantine agents f. Byzantine agreement requires n ≥ 3f + 1.',
@@ -50,11 +56,20 @@ const params = {
   }),
 };
 
+type Values = ValuesOf<typeof params>;
+
+interface State {
+  /** Chosen once, so that the same agents turn whenever the fault is switched on. */
+  targets: number[];
+  /** The agents that this fault has turned, with the behaviour that it gave them and their collusion before. */
+  turned: Map<number, { behaviour: number; collusion: number }>;
+}
+
 /**
- * Makes some agents Byzantine from the start. Optionally, an honest agent that reads a Byzantine agent's
+ * Makes some agents Byzantine while enabled. Optionally, an honest agent that reads a Byzantine agent's
  * message is compromised and adopts the same behaviour.
  */
-export const byzantine = defineFault<typeof params, null>({
+export const byzantine = defineFault<typeof params, State>({
   id: 'byzantine',
   label: 'Byzantine agents',
   summary: 'Some agents deviate from the protocol by staying silent, delaying, lying or equivocating.',
@@ -66,21 +81,47 @@ export const byzantine = defineFault<typeof params, null>({
   params,
   /** Runs before any module starts, so that even an agent's first message is Byzantine. */
   init(host, values) {
-    const targets = selectTargets(host, values, Math.min(values.liars, host.n));
-    for (let i = 0; i < targets.length; i++) {
-      host.misbehave(targets[i], BEHAVIOURS[values.behaviour]);
-      if (values.conspiring) host.traits.collusion[targets[i]] = 1;
-    }
-    return null;
+    const targets = Array.from(selectTargets(host, values, Math.min(values.liars, host.n)));
+    const state: State = { targets, turned: new Map() };
+    applySwitch(state, host, values);
+    return state;
   },
+  changed: applySwitch,
 
   heedsMessages: ({ turning: compromiseProbability }) => compromiseProbability > 0,
-  heard(_state, host, { turning: compromiseProbability, conspiring }, agent, from) {
-    const { byzantine, traits, dice } = host;
+  heard(state, host, values, agent, from) {
+    const { byzantine, dice } = host;
+    const { enabled, turning: compromiseProbability } = values;
+    if (!enabled) return;
     if (byzantine[from] === HONEST || byzantine[agent] !== HONEST || !dice.flip(compromiseProbability))
       return;
-    host.misbehave(agent, byzantine[from]);
-    if (conspiring) traits.collusion[agent] = 1;
+    turnAgent(state, host, values, agent, byzantine[from]);
     host.note('turned', `Agent ${agent} is compromised by a message from agent ${from}.`, agent, 'bad');
   },
 });
+
+function applySwitch(state: State, host: Host, values: Values): void {
+  if (values.enabled) {
+    for (const agent of state.targets) turnAgent(state, host, values, agent, BEHAVIOURS[values.behaviour]);
+    return;
+  }
+  for (const [agent, { behaviour, collusion }] of state.turned) {
+    // The user or another fault has changed it since.
+    if (host.byzantine[agent] !== behaviour) continue;
+    host.misbehave(agent, HONEST);
+    if (values.conspiring) host.traits.collusion[agent] = collusion;
+  }
+  state.turned.clear();
+}
+
+function turnAgent(
+  { turned }: State,
+  host: Host,
+  { conspiring }: Values,
+  agent: number,
+  behaviour: number,
+): void {
+  turned.set(agent, { behaviour, collusion: turned.get(agent)?.collusion ?? host.traits.collusion[agent] });
+  host.misbehave(agent, behaviour);
+  if (conspiring) host.traits.collusion[agent] = 1;
+}

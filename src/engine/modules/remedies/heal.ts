@@ -2,7 +2,7 @@ import { degree, neighbour } from '../../contract/graph.ts';
 import type { Host } from '../../contract/host.ts';
 import type { Envelope } from '../../contract/envelope.ts';
 import type { FullName } from '../../contract/metric.ts';
-import { number } from '../../contract/params.ts';
+import { number, toggle, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import type { Scaling } from '../../contract/scaling.ts';
 import type { Scenario } from '../../contract/scenario.ts';
@@ -19,6 +19,12 @@ const RULES = {
 };
 
 const params = {
+  enabled: toggle({
+    label: 'Enabled',
+    help: 'While this is off, only the links of the topology are used.',
+    default: true,
+    live: true,
+  }),
   noticeSeconds: number({
     label: 'Repair delay',
     help: 'Time from a crash until its neighbours detect it and reconnect.',
@@ -28,7 +34,15 @@ const params = {
     unit: 's',
     live: true,
   }),
+  spreads: toggle({
+    label: 'Replace every lost link',
+    help: 'An agent that has lost several neighbours links to as many agents along the ring, in both directions, and not only to the next one.',
+    default: false,
+    live: true,
+  }),
 };
+
+type Values = ValuesOf<typeof params>;
 
 interface State {
   /** When each agent crashed, or Infinity if it is alive. */
@@ -58,7 +72,7 @@ export const heal = defineRemedy<typeof params, State>({
   params,
   messages: [{ id: 'envelope', label: 'Message', glyph: 'payload' }],
   rules: RULES,
-  addedLinks: (state, host, { noticeSeconds: repairDelay }) => listRepairLinks(state, host, repairDelay),
+  addedLinks: (state, host, values) => (values.enabled ? listRepairLinks(state, host, values) : []),
   metrics: [
     {
       id: 'led',
@@ -88,14 +102,15 @@ export const heal = defineRemedy<typeof params, State>({
     sent: 0,
     rerouted: 0,
   }),
+  isCarrying: ({ enabled }) => enabled,
   // Every message of the other modules passes through this hook, wrapped in an envelope.
-  carry(state, host, { noticeSeconds: repairDelay }, envelope) {
+  carry(state, host, { noticeSeconds: repairDelay, spreads }, envelope) {
     const { from, routed, bytes } = envelope;
     state.sent += 1;
     // A routed message already takes a path around crashed agents.
     if (routed) return host.route(from, envelope.to, ENVELOPE, 0, envelope, bytes);
     const isCrashNoticed = !host.graph.complete && host.now >= state.crashedAt[envelope.to] + repairDelay;
-    const to = isCrashNoticed ? successor(repairRing(state, host, envelope.to), from) : envelope.to;
+    const to = isCrashNoticed ? findSubstitute(state.rings, host, spreads, from, envelope.to) : envelope.to;
     if (to === envelope.to) {
       host.log?.followed(from, RULES.send);
       return host.send(from, to, ENVELOPE, 0, envelope, bytes);
@@ -146,7 +161,7 @@ function findCrashedGroup({ graph, alive }: Host, agent: number): { group: Set<n
   return { group, ring: [...liveNeighbours].toSorted((a, b) => a - b) };
 }
 
-function repairRing({ rings }: State, host: Host, agent: number): readonly number[] {
+function repairRing(rings: State['rings'], host: Host, agent: number): readonly number[] {
   const cached = rings.get(agent);
   if (cached !== undefined) return cached;
   const { group, ring } = findCrashedGroup(host, agent);
@@ -154,30 +169,49 @@ function repairRing({ rings }: State, host: Host, agent: number): readonly numbe
   return ring;
 }
 
-/**
- * The links to draw, as a flat list of pairs. An agent links to its successor in a ring once it has noticed
- * the crash of a neighbour inside that ring.
- */
-function listRepairLinks({ crashedAt }: State, host: Host, repairDelay: number): number[] {
+/** The links to draw, as a flat list of pairs: from each agent to the substitutes for its crashed neighbours. */
+function listRepairLinks({ crashedAt }: State, host: Host, { noticeSeconds, spreads }: Values): number[] {
   const { graph, alive, now } = host;
   if (graph.complete || host.down === 0) return [];
   const links: number[] = [];
-  const isVisited = new Uint8Array(host.n);
+  // Drawing must not change the state's cache.
+  const rings: State['rings'] = new Map();
   for (let agent = 0; agent < host.n; agent++) {
-    if (alive[agent] || isVisited[agent]) continue;
-    const { group, ring } = findCrashedGroup(host, agent);
-    const noticing = new Set<number>();
-    for (const crashed of group) {
-      isVisited[crashed] = 1;
-      if (now < crashedAt[crashed] + repairDelay) continue;
-      for (let k = 0; k < degree(graph, crashed); k++) noticing.add(neighbour(graph, crashed, k));
+    if (!alive[agent]) continue;
+    const substitutes = new Set<number>();
+    for (let k = 0; k < degree(graph, agent); k++) {
+      const other = neighbour(graph, agent, k);
+      if (now >= crashedAt[other] + noticeSeconds)
+        substitutes.add(findSubstitute(rings, host, spreads, agent, other));
     }
-    for (const [index, from] of ring.entries())
-      if (ring.length > 1 && noticing.has(from)) links.push(from, ring[(index + 1) % ring.length]);
+    for (const substitute of substitutes) if (substitute !== agent) links.push(agent, substitute);
   }
   return links;
 }
 
-/** The next agent in the ring, or `agent` itself if there is no other. */
-const successor = (ring: readonly number[], agent: number): number =>
-  ring[(ring.indexOf(agent) + 1) % ring.length] ?? agent;
+/**
+ * Who gets an agent's messages to a crashed one: the next in the ring, or the agent itself if there is no other. With
+ * `spreads`, its crashed neighbours are replaced by those 1, −1, 2, −2, … places along the ring.
+ */
+function findSubstitute(
+  rings: State['rings'],
+  host: Host,
+  spreads: boolean,
+  agent: number,
+  crashed: number,
+): number {
+  const ring = repairRing(rings, host, crashed);
+  const turn = spreads && ring.length > 1 ? countCrashedBefore(host, agent, crashed) % (ring.length - 1) : 0;
+  const places = turn % 2 === 0 ? turn / 2 + 1 : -(turn + 1) / 2;
+  return ring.at((ring.indexOf(agent) + places) % ring.length) ?? agent;
+}
+
+/** How many of an agent's crashed neighbours have a lower index than `crashed`. */
+function countCrashedBefore({ graph, alive }: Host, agent: number, crashed: number): number {
+  let count = 0;
+  for (let k = 0; k < degree(graph, agent); k++) {
+    const other = neighbour(graph, agent, k);
+    if (other < crashed && !alive[other]) count += 1;
+  }
+  return count;
+}

@@ -23,7 +23,7 @@ import {
   type ModelState,
   runLocalSgd,
 } from './shared/models.ts';
-import { computeSeconds, reportedModel, sampleDropout } from './shared/unreliableAgents.ts';
+import { claimedModel, computeSeconds, reportedModel, sampleDropout } from './shared/unreliableAgents.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from './shared/params.ts';
 import { federatedScaling } from './shared/scaling.ts';
 import { modelScenes, withTrace } from './shared/scenes.ts';
@@ -113,6 +113,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
   channels: trainingChannels,
   rules: RULES,
   actions: trainingActions(),
+  claimedModel,
   glyphs: trainingGlyphs(),
   scenes: (state, host) =>
     host.training

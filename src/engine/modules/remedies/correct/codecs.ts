@@ -52,6 +52,8 @@ export function createReedSolomonCodec(k: number, parityBytes: number): Codec {
   return {
     encodedBytes: (dataBytes) => dataBytes + Math.ceil(dataBytes / k) * parityBytes,
     decode(dataBytes, flipped) {
+      // So few errors are within the correction bound even if they all hit one codeword.
+      if (2 * flipped.length <= parityBytes) return 'corrected';
       const codewords = corruptReedSolomonCodewords(dataBytes, k, parityBytes, flipped);
       return worstOutcome(codewords.values(), (codeword) => {
         // Errors within the correction bound skip the decoder, which is slow on large messages.

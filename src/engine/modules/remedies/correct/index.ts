@@ -1,5 +1,5 @@
 import { contentBytes, type Envelope } from '../../../contract/envelope.ts';
-import { choice, integer, type ValuesOf } from '../../../contract/params.ts';
+import { choice, integer, toggle, type ValuesOf } from '../../../contract/params.ts';
 import { defineRemedy } from '../../../contract/remedy.ts';
 import { corruptionWarnings } from '../shared/corruption.ts';
 import { type Codec, createHammingCodec, createReedSolomonCodec } from './codecs.ts';
@@ -8,6 +8,12 @@ import { type Codec, createHammingCodec, createReedSolomonCodec } from './codecs
 const CODED = 0;
 
 const params = {
+  enabled: toggle({
+    label: 'Enabled',
+    help: 'While this is off, messages are sent without a code.',
+    default: true,
+    live: true,
+  }),
   code: choice<'hamming' | 'extended' | 'reed-solomon'>({
     label: 'Code',
     help: 'The error-correcting code applied to messages.',
@@ -111,6 +117,7 @@ export const correct = defineRemedy<typeof params, State>({
   ],
 
   init: () => ({ sent: 0, overheadBytes: 0, corrected: 0, detected: 0, miscorrected: 0 }),
+  isCarrying: ({ enabled }) => enabled,
   // Every message of the other modules passes through this hook, wrapped in an envelope.
   carry(state, host, values, envelope) {
     const bytes = selectCodec(values).encodedBytes(contentBytes(envelope.bytes));
@@ -128,7 +135,8 @@ export const correct = defineRemedy<typeof params, State>({
     if (outcome === 'corrected') return host.deliver(envelope);
   },
 
-  warnings: (_host, _values, scenario, modules) => corruptionWarnings('correct', scenario, modules),
+  warnings: (_host, { enabled }, scenario, modules) =>
+    enabled ? corruptionWarnings('correct', scenario, modules) : [],
 });
 
 function selectCodec({ code, dataBytes, checkBytes }: ValuesOf<typeof params>): Codec {

@@ -41,13 +41,17 @@ export function* buildLattice(
   neighbourhood: string,
   { isPeriodic }: { isPeriodic: boolean },
 ): Resumable<Graph> {
-  const offsets = neighbourhood === 'moore' ? [...STRAIGHT_OFFSETS, ...DIAGONAL_OFFSETS] : STRAIGHT_OFFSETS;
+  const offsets =
+    neighbourhood === 'von-neumann' ? STRAIGHT_OFFSETS : [...STRAIGHT_OFFSETS, ...DIAGONAL_OFFSETS];
   const rows = Math.ceil(n / columns);
   const edges = new EdgeList(n * offsets.length);
   for (let i = 0; i < n; i++) {
     const x = i % columns;
     const y = (i - x) / columns;
+    // Odd rows of a hexagonal lattice are shifted to the right, which puts one diagonal out of reach.
+    const farSide = y % 2 === 0 ? 1 : -1;
     for (const [dx, dy] of offsets) {
+      if (neighbourhood === 'hexagonal' && dy === 1 && dx === farSide) continue;
       const toX = isPeriodic ? (x + dx + columns) % columns : x + dx;
       const toY = isPeriodic ? (y + dy) % rows : y + dy;
       const target = toY * columns + toX;

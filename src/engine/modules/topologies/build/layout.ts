@@ -35,6 +35,17 @@ export function gridLayout(n: number, columns: number): Float32Array {
   return positions;
 }
 
+/** Like `gridLayout`, with odd rows shifted to the right by half a cell. */
+export function shiftedRowLayout(n: number, columns: number): Float32Array {
+  const positions = new Float32Array(2 * n);
+  for (let i = 0; i < n; i++) {
+    const row = Math.floor(i / columns);
+    positions[2 * i] = (i % columns) + (row % 2) / 2;
+    positions[2 * i + 1] = row;
+  }
+  return fitUnitSquare(positions);
+}
+
 /** Arranges each group as a disc (a sunflower spiral) in its own grid cell. Groups are numbered from 0. */
 export function clusterLayout(groups: Int32Array, count: number): Float32Array {
   const n = groups.length;

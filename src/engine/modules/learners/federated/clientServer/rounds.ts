@@ -10,7 +10,7 @@ import { trainingActions } from '../shared/actions.ts';
 import { noiseSource } from '../shared/encodeUpdate.ts';
 import { trainingGlyphs } from '../shared/glyphs.ts';
 import { agentModel, aggregateModels, applyCommand, checkModelDivergence } from '../shared/models.ts';
-import { computeSeconds, sampleDropout } from '../shared/unreliableAgents.ts';
+import { claimedModel, computeSeconds, sampleDropout } from '../shared/unreliableAgents.ts';
 import { addGaussianNoise } from '../shared/privacy.ts';
 import { isWrongMessage, RULES } from './explanation.ts';
 import { measureSpread } from './metrics.ts';
@@ -215,6 +215,7 @@ export function clientServerHooks<S extends ClientServerState, V extends Pick<Cl
     timers: ['trained'],
     rules: RULES,
     actions: trainingActions(SERVER),
+    claimedModel,
     glyphs: trainingGlyphs(SERVER),
     scenes: (state: S, host: Host, values: V) => listScenes(state, host, toClientValues(values)),
     isWrongMessage,

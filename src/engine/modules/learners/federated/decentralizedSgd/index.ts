@@ -1,3 +1,5 @@
+import type { Host } from '../../../../contract/host.ts';
+import type { Detail } from '../../../../contract/inspection.ts';
 import { defineLearner } from '../../../../contract/learner.ts';
 import { trainingActions } from '../shared/actions.ts';
 import { trainingChannels } from '../shared/channels.ts';
@@ -10,8 +12,21 @@ import { createChocoState } from './choco.ts';
 import { federatedScaling } from '../shared/scaling.ts';
 import { modelScenes, withTrace } from '../shared/scenes.ts';
 import type { TraceNames } from '../shared/trace.ts';
-import { params } from './params.ts';
-import { DELTA, MODEL, receive, RULES, runRound, type State } from './rounds.ts';
+import { claimedModel, isLiar } from '../shared/unreliableAgents.ts';
+import { params, type Values } from './params.ts';
+import {
+  abandonRound,
+  DELTA,
+  listBusyAgents,
+  MODEL,
+  receive,
+  retimeSteps,
+  RULES,
+  runRound,
+  type State,
+} from './rounds.ts';
+
+const MAX_NAMED_AGENTS = 6;
 
 const TRACE_NAMES: TraceNames = {
   label: 'Models in each round',
@@ -80,6 +95,9 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   rules: RULES,
   actions: trainingActions(),
   glyphs: trainingGlyphs(),
+  claimedModel,
+  inspect,
+  isWrongMessage: (_state, host, _values, { from }) => isLiar(host, from),
   scenes: (state, host) => withTrace(modelScenes(state, host), state, host, TRACE_NAMES),
   metrics: trainingMetrics(),
   scaling: federatedScaling,
@@ -87,6 +105,9 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   init: (host) => ({
     ...createModelState(host),
     inbox: Array.from({ length: host.n }, () => new Map<number, Float64Array>()),
+    stepStartedAt: new Float64Array(host.n),
+    resetAt: new Float64Array(host.n).fill(-Infinity),
+    senders: Array.from({ length: host.n }, () => ({ averaged: 0, dropped: [] })),
     ...createChocoState(host.n),
   }),
   roundSeconds: ({ periodSeconds }) => periodSeconds,
@@ -95,7 +116,28 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   restart(state, host, _values, agent, wiped) {
     if (wiped) applyCommand(state, host, 'forget', agent, true);
   },
-  hand: (state, host, _values, command, agent, on) => applyCommand(state, host, command, agent, on),
+  hand(state, host, _values, command, agent, on) {
+    applyCommand(state, host, command, agent, on);
+    if (command === 'forget') abandonRound(state, host, agent);
+  },
+  changed(state, host, values, key) {
+    if (key === 'stepSeconds') retimeSteps(state, host, values);
+  },
 
   warnings: (host) => missingDataWarnings(host, 'Decentralized SGD'),
 });
+
+function inspect(state: State, host: Host, { screens, waits }: Values, agent: number): Detail[] {
+  if (!host.alive[agent]) return [];
+  const { averaged, dropped } = state.senders[agent];
+  const details: Detail[] = [{ label: 'Models averaged in', value: averaged }];
+  if (screens) details.push({ label: 'Dropped as outliers', value: nameAgents(dropped) });
+  if (waits) details.push({ label: 'The round waits for', value: nameAgents(listBusyAgents(state, host)) });
+  return details;
+}
+
+function nameAgents(agents: readonly number[]): string {
+  if (agents.length === 0) return 'nobody';
+  if (agents.length > MAX_NAMED_AGENTS) return `${agents.length} agents`;
+  return `${agents.length === 1 ? 'agent' : 'agents'} ${agents.join(', ')}`;
+}

@@ -1,4 +1,4 @@
-import { number, type ValuesOf } from '../../../../contract/params.ts';
+import { number, toggle, type ValuesOf } from '../../../../contract/params.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from '../shared/params.ts';
 
 // There is always one gradient step per round.
@@ -7,6 +7,26 @@ const { localSteps: _unused, ...sgdParams } = trainingParams;
 export const params = {
   ...sgdParams,
   ...stragglerParams,
+  waits: toggle({
+    label: 'Wait for the slowest',
+    help: 'A round starts only when every running agent has finished computing and sending. The barrier itself costs no messages.',
+    words: 'synchronous, asynchronous, barrier',
+    default: false,
+    live: true,
+  }),
+  skipsBacklog: toggle({
+    label: 'Skip while sending',
+    help: 'An agent that is still sending an earlier model sends none in this round, so its queue stays short.',
+    default: false,
+    live: true,
+  }),
+  screens: toggle({
+    label: 'Drop outliers',
+    help: 'Ignores received models that are over twice as far from the agent’s own as the median one. This heuristic can miss a subtle lie, and fails where most neighbours lie.',
+    words: 'robust aggregation, screening',
+    default: false,
+    live: true,
+  }),
   ...compressionParams,
   mixing: number({
     label: 'Consensus step size γ',

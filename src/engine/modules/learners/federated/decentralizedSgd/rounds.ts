@@ -8,7 +8,14 @@ import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
 import { clipAndAddNoise, updateBytes } from '../shared/encodeUpdate.ts';
-import { agentModel, agentVector, aggregateModels, checkModelDivergence } from '../shared/models.ts';
+import {
+  agentModel,
+  agentVector,
+  aggregateModels,
+  checkModelDivergence,
+  squaredDistance,
+  toNumbers,
+} from '../shared/models.ts';
 import { computeSeconds, reportedModel, sampleDropout } from '../shared/unreliableAgents.ts';
 import { acceptDelta, type ChocoState, publicCopy, publishDelta } from './choco.ts';
 import { observeRound } from '../shared/trace.ts';
@@ -20,6 +27,9 @@ export const DELTA = 1;
 const RESYNC_REQUEST = 2;
 const FULL_COPY = 3;
 
+/** An outlier is more than this many times as far from an agent's model as the median received one. */
+const OUTLIER_FACTOR = 2;
+
 export const RULES = {
   send: { when: 'In each round', action: 'Send your model to your neighbours.' },
   collect: { when: 'A model arrives', action: 'Keep the latest one from each neighbour.' },
@@ -30,10 +40,20 @@ export const RULES = {
 export interface State extends ChocoState {
   /** The models that each agent has received in this round, by sender. */
   inbox: Map<number, Float64Array>[];
+  /** When each agent began its latest gradient step. */
+  stepStartedAt: Float64Array;
+  /** When each agent was last reset, or −Infinity. It ignores the models that were under way then. */
+  resetAt: Float64Array;
+  /** For the inspector: how many models each agent averaged in its latest round, and whose it dropped. */
+  senders: Readonly<{ averaged: number; dropped: readonly number[] }>[];
 }
 
 export function* runRound(state: State, host: Host, values: Values, round: number): Resumable {
   if (!host.training) return;
+  if (values.waits) {
+    retimeSteps(state, host, values);
+    if (listBusyAgents(state, host).length > 0) return;
+  }
   // Models received in one round are averaged at the start of the next, so the first round only sends.
   if (round > 1) {
     yield* averageAndDescend(state, host, values);
@@ -41,9 +61,31 @@ export function* runRound(state: State, host: Host, values: Values, round: numbe
   }
   for (let agent = 0; agent < host.n; agent++) {
     if (!host.alive[agent] || sampleDropout(host, values, agent)) continue;
+    if (values.skipsBacklog && host.backlogSeconds(agent) > 0) continue;
     sendModel(state, host, values, agent, round);
     yield;
   }
+}
+
+/** Applies the present speeds and compute time to the steps in progress. */
+export function retimeSteps({ busyUntil, stepStartedAt }: State, host: Host, values: Values): void {
+  for (let agent = 0; agent < host.n; agent++)
+    if (host.now < busyUntil[agent])
+      busyUntil[agent] = stepStartedAt[agent] + computeSeconds(host, values, agent, 1);
+}
+
+/** The running agents that are still computing or sending. */
+export const listBusyAgents = ({ busyUntil }: State, host: Host): number[] =>
+  [...host.alive.keys()].filter(
+    (agent) => host.alive[agent] && (host.now < busyUntil[agent] || host.backlogSeconds(agent) > 0),
+  );
+
+/** After an agent's model has been reset, discards everything that would bring the old one back. */
+export function abandonRound(state: State, host: Host, agent: number): void {
+  state.inbox[agent].clear();
+  state.busyUntil[agent] = 0;
+  state.resetAt[agent] = host.now;
+  if (state.publicCopies.length > 0) publicCopy(state, agent).set(agentModel(state, agent));
 }
 
 // A delta's payload is the resulting public copy, which a receiver with all earlier deltas could compute.
@@ -66,6 +108,7 @@ export function receive(
     if (outcome === 'gap') host.send(to, from, RESYNC_REQUEST, version);
     if (outcome !== 'applied') return;
   } else if (kind === FULL_COPY) state.receivedVersions[to].set(from, version);
+  if (host.sentAt <= state.resetAt[to]) return;
   host.log?.followed(to, RULES.collect);
   state.inbox[to].set(from, Float64Array.from(payload as readonly number[]));
 }
@@ -74,7 +117,7 @@ export function receive(
 function sendModel(state: State, host: Host, values: Values, agent: number, round: number): void {
   const isCompressed = values.compression !== 'none';
   const current = isCompressed ? publishDelta(state, host, values, agent) : agentModel(state, agent);
-  const model = Object.freeze(Array.from(reportedModel(host, values, agent, current)));
+  const model = Object.freeze(toNumbers(reportedModel(host, values, agent, current)));
   const bytes = updateBytes(state, values);
   state.bytes += degree(host.graph, agent) * bytes;
   host.log?.followed(agent, RULES.send);
@@ -85,7 +128,7 @@ function sendModel(state: State, host: Host, values: Values, agent: number, roun
 
 /** Sends an agent's whole public copy to a neighbour that has missed a delta. */
 function sendFullCopy(state: State, host: Host, values: Values, agent: number, neighbour: number): void {
-  const copy = Object.freeze(Array.from(reportedModel(host, values, agent, publicCopy(state, agent))));
+  const copy = Object.freeze(toNumbers(reportedModel(host, values, agent, publicCopy(state, agent))));
   const bytes = state.dimension * BYTES_PER_NUMBER;
   state.bytes += bytes;
   host.send(agent, neighbour, FULL_COPY, state.publishedVersion[agent], copy, bytes);
@@ -100,10 +143,13 @@ function* averageAndDescend(state: State, host: Host, values: Values): Resumable
   const next = models.slice();
   for (let agent = 0; agent < host.n; agent++) {
     if (!host.alive[agent]) continue;
-    const inbox = emptyInbox(state, agent);
+    const received = emptyInbox(state, agent);
     if (state.frozen[agent]) continue;
     host.log?.followed(agent, RULES.average);
     const own = agentModel(state, agent);
+    const dropped = values.screens ? findOutliers(own, received) : [];
+    const inbox = received.filter(({ from }) => !dropped.includes(from));
+    state.senders[agent] = Object.freeze({ averaged: inbox.length, dropped });
     const into = agentVector(next, dimension, agent);
     if (values.merging === 'mean') mixWithNeighbours(state, host, values, agent, inbox, into);
     else aggregateModels(values, [own, ...inbox.map(({ model }) => model)], into);
@@ -121,6 +167,13 @@ function* averageAndDescend(state: State, host: Host, values: Values): Resumable
 interface ReceivedModel {
   from: number;
   model: Float64Array;
+}
+
+/** The senders of outliers. Of two middle distances the smaller counts, so that one liar of two is found. */
+function findOutliers(own: Float64Array, received: readonly ReceivedModel[]): number[] {
+  const distances = received.map(({ model }) => Math.sqrt(squaredDistance(own, model)));
+  const median = distances.toSorted((a, b) => a - b)[Math.floor((distances.length - 1) / 2)];
+  return received.filter((_, i) => distances[i] > OUTLIER_FACTOR * median).map(({ from }) => from);
 }
 
 /** Returns the models by sender, so that the floating-point result does not depend on the order of arrival. */
@@ -163,6 +216,7 @@ function* addGradientStep(
   host.log?.followed(agent, RULES.descend);
   const gradient = new Float64Array(own.length);
   yield* host.training?.findingGradient(agent, own, gradient) ?? [];
+  state.stepStartedAt[agent] = host.now;
   state.busyUntil[agent] = host.now + computeSeconds(host, values, agent, 1);
   const learningRate = values.rate * host.traits.stepSize[agent];
   if (values.privacy === 'none') {

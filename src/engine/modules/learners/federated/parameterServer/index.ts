@@ -25,6 +25,7 @@ import {
 import { modelsScene, observeWorker, timelineScene } from './timeline.ts';
 import { sendPull, trainAndPush } from './worker.ts';
 import { abortComputeTime, parameterServerScaling, timeMetrics } from './timeUse.ts';
+import { claimedModel } from '../shared/unreliableAgents.ts';
 import { modelScenes } from '../shared/scenes.ts';
 
 /** Indices into the categories of the role channel. */
@@ -81,6 +82,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
   },
   rules: RULES,
   actions: trainingActions(SERVER),
+  claimedModel,
   glyphs: [
     ...trainingGlyphs(SERVER),
     {

@@ -22,7 +22,7 @@ export const trainingChannels: readonly Channel<ModelState>[] = [
     id: 'apart',
     label: 'Distance from mean model',
     read(state, host) {
-      const mean = meanModel(state, host.n);
+      const mean = meanModel(state, host);
       return perAgent(host, (agent) => Math.sqrt(squaredDistance(agentModel(state, agent), mean)));
     },
   },

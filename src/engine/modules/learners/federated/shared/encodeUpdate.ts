@@ -3,7 +3,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { CompressionValues } from '../compression/compressor.ts';
 import { selectCompressor } from '../compression/index.ts';
 import { agentVector, type ModelState } from './models.ts';
-import { isLying } from './unreliableAgents.ts';
+import { isLying, poisonedModel } from './unreliableAgents.ts';
 import { addGaussianNoise, clipNorm, type PrivacyValues } from './privacy.ts';
 
 /** `merging` is the id of the aggregation rule, and `attack` the value of every weight of a poisoned model. */
@@ -37,7 +37,7 @@ export function encodeUpdate(
   const { clip: maxNorm = 1 } = values;
   if (noiseAddedBy !== 'none') state.releases[agent] += 1;
   if (isLying(host, agent)) {
-    const poisoned = new Float64Array(model.length).fill(values.attack);
+    const poisoned = poisonedModel(host, values.attack, model.length);
     return noiseAddedBy === 'server' ? clipAround(poisoned, base, maxNorm) : poisoned;
   }
   const compressor = selectCompressor(values);

@@ -10,9 +10,11 @@ import { isAlwaysLying } from './unreliableAgents.ts';
 /** With more classes, the slices are too thin to tell apart. */
 const MAX_PIE_CLASSES = 24;
 
+/** False if the environment has its own lie, because the pictures of poisoning assume equal weights. */
 export const hasAttackers = (host: Host): boolean =>
-  host.byzantine.some((_, agent) => isAlwaysLying(host, agent)) ||
-  host.traits.honesty.some((honesty) => honesty < 1);
+  !host.training?.falseModel() &&
+  (host.byzantine.some((_, agent) => isAlwaysLying(host, agent)) ||
+    host.traits.honesty.some((honesty) => honesty < 1));
 
 const isPoisoningServer = (host: Host, server: number, attack: number): boolean =>
   server !== NO_AGENT && attack !== 0 && hasAttackers(host);

@@ -3,14 +3,24 @@
  */
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
-import { agentModel, globalModel, meanModel, type ModelState, squaredDistance } from './models.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
+import {
+  agentModel,
+  globalModel,
+  meanModel,
+  type ModelState,
+  runningAgents,
+  squaredDistance,
+} from './models.ts';
 import { privacyLoss, type PrivacyValues } from './privacy.ts';
 
 /** With more agents than this, per-agent averages use an evenly spaced sample. */
 const MAX_EVALUATED_AGENTS = 200;
 
-/** The step between the ids of the agents in that sample. */
-const sampleStride = (n: number): number => Math.max(1, Math.ceil(n / MAX_EVALUATED_AGENTS));
+function sampleEvenly(agents: readonly number[]): number[] {
+  const stride = Math.ceil(agents.length / MAX_EVALUATED_AGENTS);
+  return agents.filter((_, i) => i % stride === 0);
+}
 
 /**
  * `server` is the agent that holds the global model, if there is one. The learner minimizes the mean loss of the
@@ -25,32 +35,36 @@ export const trainingMetrics = <V extends object>(
     id: 'loss',
     label: 'Training loss',
     unit: '',
-    help: 'Loss of each agent’s model on its local data, averaged over agents.',
+    help: 'Loss of each agent’s model on its local data, averaged over the running agents that have data.',
     better: 'less',
     primary: true,
+    intermittent: true,
     *read(state, host, values) {
-      const stride = sampleStride(host.n);
+      const first = firstTrainer(host, values);
+      const trainers = sampleEvenly(
+        runningAgents(host).filter((agent) => agent >= first && host.training?.weight(agent) !== 0),
+      );
       let loss = 0;
-      let count = 0;
-      for (let agent = firstTrainer(host, values); agent < host.n; agent += stride) {
+      for (const agent of trainers) {
         loss += host.training?.loss(agent, agentModel(state, agent)) ?? 0;
-        count += 1;
         yield;
       }
-      return loss / count;
+      return ratio(loss, trainers.length);
     },
   },
   {
     id: 'consensus',
     label: 'Consensus distance',
     unit: '',
-    help: 'Root mean square distance of the agents’ models from their mean.',
+    help: 'Root mean square distance of the running agents’ models from their mean.',
     better: 'less',
-    read(state, { n }) {
-      const mean = meanModel(state, n);
+    intermittent: true,
+    read(state, host) {
+      const mean = meanModel(state, host);
+      const agents = runningAgents(host);
       let squares = 0;
-      for (let agent = 0; agent < n; agent++) squares += squaredDistance(agentModel(state, agent), mean);
-      return Math.sqrt(squares / n);
+      for (const agent of agents) squares += squaredDistance(agentModel(state, agent), mean);
+      return Math.sqrt(ratio(squares, agents.length));
     },
   },
   {
@@ -61,7 +75,7 @@ export const trainingMetrics = <V extends object>(
     better: 'more',
     help: 'Accuracy of the global model on the test set (for regression R², which can be negative). Missing without a test set.',
     primary: true,
-    read: (state, { n, training }) => 100 * (training?.accuracy(globalModel(state, n, server)) ?? Number.NaN),
+    read: (state, host) => 100 * (host.training?.accuracy(globalModel(state, host, server)) ?? Number.NaN),
   },
   {
     id: 'rounds',
@@ -77,17 +91,16 @@ export const trainingMetrics = <V extends object>(
     regressionLabel: 'Local model R²',
     unit: '%',
     better: 'more',
-    help: 'Test accuracy of each agent’s own model, averaged over agents.',
-    *read(state, { n, training }) {
-      const stride = sampleStride(n);
+    help: 'Test accuracy of each agent’s own model, averaged over running agents.',
+    intermittent: true,
+    *read(state, host) {
+      const agents = sampleEvenly(runningAgents(host));
       let accuracy = 0;
-      let count = 0;
-      for (let agent = 0; agent < n; agent += stride) {
-        accuracy += training?.accuracy(agentModel(state, agent)) ?? Number.NaN;
-        count += 1;
+      for (const agent of agents) {
+        accuracy += host.training?.accuracy(agentModel(state, agent)) ?? Number.NaN;
         yield;
       }
-      return (100 * accuracy) / count;
+      return percent(accuracy, agents.length);
     },
   },
   {
@@ -105,11 +118,11 @@ export const trainingMetrics = <V extends object>(
     help: 'Distance from the global model to the minimizer of the mean loss. Missing if that has no closed form.',
     better: 'less',
     *read(state, host, values) {
-      const { n, training } = host;
+      const { training } = host;
       if (training === null) return Number.NaN;
       const optimum = yield* training.optimum(hasUniformWeights(values), firstTrainer(host, values));
       if (optimum === null) return Number.NaN;
-      return Math.sqrt(squaredDistance(globalModel(state, n, server), optimum));
+      return Math.sqrt(squaredDistance(globalModel(state, host, server), optimum));
     },
   },
   {

@@ -134,10 +134,14 @@ export function checkModelDivergence(host: Host, learner: string, state: ModelSt
   }
 }
 
-export function meanModel({ models, dimension }: ModelState, n: number): Float64Array {
+export const runningAgents = ({ alive }: Host): number[] => [...alive.keys()].filter((agent) => alive[agent]);
+
+/** The mean model of the running agents. If all have crashed, pictures still get the mean of their last models. */
+export function meanModel({ models, dimension }: ModelState, host: Host): Float64Array {
+  const agents = host.down < host.n ? runningAgents(host) : [...host.alive.keys()];
   const mean = new Float64Array(dimension);
-  for (let agent = 0; agent < n; agent++)
-    for (let d = 0; d < dimension; d++) mean[d] += models[agent * dimension + d] / n;
+  for (const agent of agents)
+    for (let d = 0; d < dimension; d++) mean[d] += models[agent * dimension + d] / agents.length;
   return mean;
 }
 
@@ -148,5 +152,5 @@ export function squaredDistance(a: Float64Array, b: Float64Array): number {
 }
 
 /** The server's model, or the mean model if there is no server. */
-export const globalModel = (state: ModelState, n: number, server: number): Float64Array =>
-  server < 0 ? meanModel(state, n) : agentModel(state, server).slice();
+export const globalModel = (state: ModelState, host: Host, server: number): Float64Array =>
+  server < 0 ? meanModel(state, host) : agentModel(state, server).slice();

@@ -51,7 +51,7 @@ export const trainingParams = {
   }),
   attack: number({
     label: 'Poisoned weight value',
-    help: 'Attackers send a model with every weight set to this value. Softmax regression is barely affected, as all class scores shift equally; use the neural network to see damage.',
+    help: 'Attackers send a model with every weight set to this value. Softmax regression is barely affected, as all class scores shift equally; use the neural network to see damage. With a hidden picture they send a false one times this value, so above 1 they exaggerate.',
     words: 'model poisoning, attack',
     default: 100,
     min: -1e6,

@@ -43,7 +43,8 @@ export interface Attackers {
 
 export function findAttackers({ faults = [] }: Scenario): Attackers | null {
   const index = faults.findIndex(
-    ({ id, behaviour }) => id === 'byzantine' && (behaviour === 'lying' || behaviour === 'equivocating'),
+    ({ id, behaviour, enabled }) =>
+      id === 'byzantine' && enabled !== false && (behaviour === 'lying' || behaviour === 'equivocating'),
   );
   if (index < 0) return null;
   return { faultIndex: index, path: `faults.${index}.liars`, count: Number(faults[index].liars) };

@@ -16,7 +16,7 @@ export const modelScenes = (
   roundsTrained?: Int32Array,
 ): Scene[] =>
   host.training?.scenes({
-    global: globalModel(state, host.n, server),
+    global: globalModel(state, host, server),
     globalLabel: server === NO_AGENT ? 'Mean of the models' : 'Global model',
     firstTrainer,
     roundsTrained,

@@ -1,0 +1,68 @@
+import type { Metric } from '../../../../contract/metric.ts';
+import type { Scaling } from '../../../../contract/scaling.ts';
+import { percent } from '../../../../math/ratio.ts';
+import { RIGHT_PERCENT, tallyGuesses } from './guesses.ts';
+import type { State } from './state.ts';
+
+const SCALING_SECONDS = 30;
+
+export const metrics: readonly Metric<State>[] = [
+  {
+    id: 'match',
+    label: 'Match with the picture',
+    unit: '%',
+    help: 'Mean over running honest agents of 1 minus the mean squared error of their pixels. A blank guess, or a worse one, counts as 0.',
+    better: 'more',
+    primary: true,
+    intermittent: true,
+    read(state, host) {
+      const { match, honest } = tallyGuesses(state, host);
+      return percent(match, honest);
+    },
+  },
+  {
+    id: 'have',
+    label: 'Agents that have the picture',
+    short: 'Have the picture',
+    unit: '',
+    help: `Running honest agents whose match is at least ${RIGHT_PERCENT}%.`,
+    better: 'more',
+    primary: true,
+    read: (state, host) => tallyGuesses(state, host).right,
+  },
+  {
+    id: 'deceived',
+    label: 'Deceived agents',
+    unit: '',
+    help: 'Running honest agents whose guess is clearly nearer to the liars’ picture than to the true one.',
+    better: 'less',
+    read: (state, host) => tallyGuesses(state, host).deceived,
+  },
+  {
+    id: 'honest',
+    label: 'Running honest agents',
+    unit: '',
+    help: 'Agents that have not crashed and are not liars.',
+    read: (state, host) => tallyGuesses(state, host).honest,
+  },
+];
+
+export const scaling = (): Scaling => ({
+  isExclusive: true,
+  sizes: [1, 128],
+  work: { path: 'environment.clues', isPerAgent: true },
+  measures: [
+    {
+      id: 'match',
+      label: 'Match with the picture',
+      unit: '%',
+      help: `Mean match of the running honest agents after ${SCALING_SECONDS} s with one picture.`,
+      kind: 'score',
+      metric: 'environment.match',
+      set: { 'environment.holdSeconds': 0 },
+      until: SCALING_SECONDS,
+      laws: [],
+      axes: 'log-x',
+    },
+  ],
+});
