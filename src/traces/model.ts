@@ -41,6 +41,12 @@ export const CALLING_TOOL = '\0calling tool';
 /** As an `agentSource`: no attribute names the agent, so its span's name was taken. */
 export const SPAN_NAME_SOURCE = 'agent span names';
 
+/** The id of the agent to which the user of a coding agent talks. */
+export const MAIN_AGENT = 'main';
+
+/** In `awaits`: the log does not say for whom, so it is every agent that has worked until then. */
+export const ALL_AGENTS = '\0all agents';
+
 /** An attribute with a short value. */
 export type Label = readonly [key: string, value: string];
 
@@ -53,6 +59,10 @@ export interface Usage {
   /** The parts of `input` and `output` that are audio, which has its own prices. */
   audioInput?: number;
   audioOutput?: number;
+  /** The part of `cacheWrite` that is kept for an hour, which costs more. */
+  cacheWriteHour?: number;
+  /** The service tier, such as "priority", unless it is the standard one. */
+  tier?: string;
 }
 
 /** One task of a LangGraph run. The spans inside the node's own span carry it too. */
@@ -121,6 +131,20 @@ export interface SpanRecord extends SpanContent {
   scope?: string;
   /** A wait for a human that ended without a message. */
   silent?: boolean;
+  /** The id of the model call that asked for this tool. */
+  requestedBy?: string;
+  /** A tool that runs beside other such tools of its reply. */
+  isConcurrent?: boolean;
+  /** The span only waits, for the agents or background tasks with these ids. */
+  awaits?: string[];
+  /** The tool's span includes any wait for a person's approval. */
+  mayNeedApproval?: boolean;
+  /** How long the tool ran, where the log states it. */
+  workSeconds?: number;
+  /** The name of the tool whose running command this one polls. */
+  continues?: string;
+  /** An operation such as retrieval, which takes time without being a call. */
+  isWork?: boolean;
 }
 
 /** What a reader returns for one trace. */
@@ -136,6 +160,8 @@ export interface TraceRecord {
   cost?: number;
   /** The log says that the run broke off. */
   failed?: boolean;
+  /** Each agent is one conversation, and the spans record who launched and awaited whom. */
+  hasLinks?: boolean;
   /** Set if the times are step numbers. */
   untimed?: boolean;
   /** The length of a run whose steps have no times, where the log states it. */
@@ -180,14 +206,23 @@ export interface Handoff {
   span: number;
 }
 
-/** A period in which a participant did one thing itself. */
+/** A period in which a participant did one thing itself, or waited for a person (`human`) or for other work. */
 export interface Step {
   span: number;
-  kind: 'llm' | 'tool' | 'human' | 'other';
+  kind: 'llm' | 'tool' | 'human' | 'waiting' | 'other';
   start: number;
   end: number;
-  /** The steps that it followed, inferred from nesting and timing. All come earlier in `Trace.steps`. */
+  /**
+   * The steps that it followed, which all come earlier in `Trace.steps`. Work needs them to start, and a wait to end.
+   * One that was still running then is needed only as far as it had got.
+   */
   needs: readonly number[];
+  /** The tool whose work this is, if not that of its span. */
+  name?: string;
+  /** The log cannot separate this work from a wait, as for an approval. */
+  mayIncludeWait?: boolean;
+  /** The run ended without waiting for it. */
+  isDetached?: boolean;
 }
 
 export interface Trace {
@@ -212,6 +247,8 @@ export interface Trace {
   participants: Participant[];
   handoffs: Handoff[];
   steps: Step[];
+  /** The steps' dependencies were read from the log, not inferred from nesting and timing. */
+  hasLinks?: boolean;
   /** The result as the file states it. */
   outcome: string | null;
   /** The run as a whole ended in an error. */

@@ -44,6 +44,11 @@ export function withAudio(usage: Usage, input: unknown, output: unknown): Usage 
   return usage;
 }
 
+/** Notes the service tier in `usage`, unless it is the standard one. */
+export function setTier(usage: Usage, tier: unknown): void {
+  if (typeof tier === 'string' && /^(?:priority|fast|flex|batch|scale)$/.test(tier)) usage.tier = tier;
+}
+
 export const cachedTokens = ({ cacheRead, cacheWrite }: Usage): number =>
   (cacheRead ?? 0) + (cacheWrite ?? 0);
 
@@ -84,6 +89,9 @@ export function readProviderUsage(value: unknown): Usage | undefined {
   if (!usage) return undefined;
   const outputDetails = asObject(counts.completion_tokens_details ?? counts.output_token_details);
   withAudio(usage, details.audio_tokens ?? details.audio, outputDetails.audio_tokens ?? outputDetails.audio);
+  const writtenForHour = asNumber(asObject(counts.cache_creation ?? details).ephemeral_1h_input_tokens);
+  if (writtenForHour) usage.cacheWriteHour = writtenForHour;
+  setTier(usage, counts.speed === 'fast' ? counts.speed : counts.service_tier);
   const total = asNumber(counts.total_tokens);
   // Other producers borrow Anthropic's names, but their total shows that the cache is inside the input.
   const isAnthropic =

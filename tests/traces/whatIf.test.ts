@@ -50,7 +50,10 @@ it('keeps the gaps, and queues model calls in any order of arrival', () => {
   expect(seconds(fan, { concurrency: 3 })).toEqual({ value: 4, low: 4, high: 4 });
   expect(seconds(fan, { concurrency: 2 })).toMatchObject({ low: 4, high: 5 });
   expect(seconds(fan, { concurrency: 1 }).value).toBe(6);
-  expect(replayTrace(fan).warnings).toEqual([expect.stringContaining('shared server')]);
+  expect(replayTrace(fan).warnings).toEqual([
+    'Nothing in the trace accounts for 1 s.',
+    expect.stringContaining('shared server'),
+  ]);
 });
 
 describe('steps that are marked as independent', () => {

@@ -4,9 +4,9 @@ import { rejectValue } from '../../input/json.ts';
 import { listSome } from '../../input/report.ts';
 import type { Trace } from '../../traces/model.ts';
 import { withoutSerial } from '../../traces/values.ts';
+import { listCaveats } from '../../traces/whatIf/caveats.ts';
 import { IGNORES_SHARING, UNKNOWN_WAITS } from '../../traces/whatIf/describe.ts';
 import { type Changes, canReplay, Replayer, type Saving } from '../../traces/whatIf/replayer.ts';
-import type { Target } from '../../traces/whatIf/targets.ts';
 
 const MIN_SPEED = 0.01;
 const MAX_SPEED = 1000;
@@ -30,15 +30,19 @@ export interface ReplayReport {
   warnings: string[];
 }
 
-function findNamed(targets: readonly Target[], name: string): number[] {
+function findNamed({ trace, targets: { list: targets } }: Replayer, name: string): number[] {
+  // A subagent with a name also goes by its id.
+  const alias = trace.participants.find(({ id }) => name === `Subagent ${id.slice(0, 8)}`)?.name;
   const normalize = (text: string): string => withoutSerial(text).toLowerCase();
-  const found = [...targets.keys()].filter((target) => normalize(targets[target].name) === normalize(name));
+  const found = [...targets.keys()].filter(
+    (target) => normalize(targets[target].name) === normalize(alias ?? name),
+  );
   if (found.length > 0) return found;
   const names = [...new Set(targets.map((target) => target.name))];
   throw new RangeError(`${show(name)} is no agent or tool of this trace; expected ${listSome(names, 12)}`);
 }
 
-function resolveChanges(targets: readonly Target[], changes: ReplayChanges): Changes {
+function resolveChanges(replayer: Replayer, changes: ReplayChanges): Changes {
   const { speed = {}, concurrency = 0, parallel = [], ...others } = changes;
   const [unknown] = Object.keys(others);
   if (unknown) throw new RangeError(`${show(unknown)} is no change; expected speed, concurrency or parallel`);
@@ -50,10 +54,10 @@ function resolveChanges(targets: readonly Target[], changes: ReplayChanges): Cha
   const speeds = Object.entries(speed).flatMap(([name, factor]) => {
     if (typeof factor !== 'number' || !(factor >= MIN_SPEED && factor <= MAX_SPEED))
       rejectValue(`${name}.speed`, factor, `a factor from ${MIN_SPEED} to ${MAX_SPEED}`);
-    return findNamed(targets, name).map((target) => [target, factor] as const);
+    return findNamed(replayer, name).map((target) => [target, factor] as const);
   });
   const groups = parallel.map((names: readonly string[]) =>
-    names.flatMap((name) => findNamed(targets, name)),
+    names.flatMap((name) => findNamed(replayer, name)),
   );
   return { speeds: new Map(speeds), concurrency, parallel: groups };
 }
@@ -67,13 +71,14 @@ export function replayTrace(trace: Trace, changes: ReplayChanges = {}): ReplayRe
   if (!canReplay(trace))
     throw new RangeError('the trace does not record how long its calls took, so it cannot be replayed');
   const replayer = new Replayer(trace);
-  const { seconds, isAmbiguous, peak } = replayer.replay(resolveChanges(replayer.targets.list, changes));
-  const recordedPeak = replayer.replay(resolveChanges([], {})).peak;
+  const { seconds, isAmbiguous, peak } = replayer.replay(resolveChanges(replayer, changes));
+  const recordedPeak = replayer.replay(resolveChanges(replayer, {})).peak;
   return {
     recordedSeconds: trace.length,
     prediction: { medianSeconds: seconds },
     savings: replayer.rank().map(({ target: _target, ...saving }) => saving),
     warnings: [
+      ...listCaveats(replayer),
       ...(isAmbiguous ? [`${UNKNOWN_WAITS} The range covers both cases.`] : []),
       ...(Math.max(peak, recordedPeak) > 1 ? [IGNORES_SHARING] : []),
     ],

@@ -13,6 +13,7 @@ export type Price = Record<(typeof PRICE_KEYS)[number], number>;
 export interface ListPrice extends Price {
   audioInput?: number;
   audioOutput?: number;
+  cacheWriteHour?: number;
 }
 
 export const PRICE_KEYS = ['input', 'output', 'cacheRead', 'cacheWrite'] as const;
@@ -30,6 +31,7 @@ export interface PriceQuery extends Pick<Span, 'provider' | 'server' | 'calledAt
   model: string;
   /** The input of each call, rounded up, or 0 if it is short. */
   promptTokens?: number;
+  tier?: string;
 }
 
 /** The tokens of calls that have the same price. */
@@ -70,18 +72,20 @@ export function createBill(spans: readonly Span[]): Bill {
     const input = span.kind === 'llm' ? (usage.input ?? 0) : 0;
     const promptTokens = input > MIN_TIERED_PROMPT ? PROMPT_STEP * Math.ceil(input / PROMPT_STEP) : 0;
     const calledAt = span.calledAt && span.calledAt - (span.calledAt % PRICE_PERIOD_SECONDS);
-    const charge = getOrCreate(charges, `${promptTokens} ${calledAt} ${provider} ${server} ${model}`, () => ({
+    const key = `${promptTokens} ${calledAt} ${usage.tier} ${provider} ${server} ${model}`;
+    const charge = getOrCreate(charges, key, () => ({
       model,
       requestedModel,
       promptTokens,
       provider,
       server,
       calledAt,
+      tier: usage.tier,
       ...emptyUsage(),
     }));
     addUsage(charge, usage);
-    if (usage.audioInput) charge.audioInput = (charge.audioInput ?? 0) + usage.audioInput;
-    if (usage.audioOutput) charge.audioOutput = (charge.audioOutput ?? 0) + usage.audioOutput;
+    for (const part of ['audioInput', 'audioOutput', 'cacheWriteHour'] as const)
+      if (usage[part]) charge[part] = (charge[part] ?? 0) + usage[part];
   }
   return { recordedDollars, charges: [...charges.values()] };
 }
@@ -90,6 +94,7 @@ export function createBill(spans: readonly Span[]): Bill {
 function priceUsage(usage: Usage, price: Partial<ListPrice>): number | null {
   const read = usage.cacheRead ?? 0;
   const written = usage.cacheWrite ?? 0;
+  const writtenForHour = Math.min(written, usage.cacheWriteHour ?? 0);
   const uncached = Math.max(0, (usage.input ?? 0) - read - written);
   const audioInput = Math.min(uncached, usage.audioInput ?? 0);
   const audioOutput = Math.min(usage.output ?? 0, usage.audioOutput ?? 0);
@@ -97,7 +102,8 @@ function priceUsage(usage: Usage, price: Partial<ListPrice>): number | null {
     [uncached - audioInput, price.input],
     [audioInput, price.audioInput ?? price.input],
     [read, price.cacheRead ?? price.input],
-    [written, price.cacheWrite ?? price.input],
+    [writtenForHour, price.cacheWriteHour ?? price.cacheWrite ?? price.input],
+    [written - writtenForHour, price.cacheWrite ?? price.input],
     [(usage.output ?? 0) - audioOutput, price.output],
     [audioOutput, price.audioOutput ?? price.output],
   ] as const;
@@ -117,10 +123,11 @@ export function computeOutputCost({ recordedDollars, charges }: Bill, pricing: P
   return computeCost({ recordedDollars, charges: outputs }, pricing).dollars;
 }
 
-/** The user's price for input or output covers its audio too. */
+/** The user's price for input or output covers its audio too, and that for cache writes covers all of them. */
 const overridePrice = (list: ListPrice | undefined, own: Partial<Price>): Partial<ListPrice> => ({
   ...list,
   ...own,
+  cacheWriteHour: own.cacheWrite ?? list?.cacheWriteHour,
   audioInput: own.input ?? list?.audioInput,
   audioOutput: own.output ?? list?.audioOutput,
 });

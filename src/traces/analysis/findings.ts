@@ -4,6 +4,7 @@
  * did one thing itself, and its `span` is an index into `Trace.spans`.
  */
 
+import { isWait } from '../build/sequence.ts';
 import { formatDuration, formatInteger, formatShare, UNKNOWN } from '../display.ts';
 import { totalLength, union } from '../intervals.ts';
 import { RETRY_SPAN_NAME, type Span, type Step, type Trace } from '../model.ts';
@@ -27,6 +28,7 @@ type Result = Omit<Finding, 'id' | 'label'>;
 
 /** Longer tool arguments are compared as written. */
 const MAX_NORMALIZED_LENGTH = 2000;
+const MIN_UNACCOUNTED_SHARE = 0.01;
 
 const absent = (text: string, detail = ''): Result => ({ value: null, text, detail, spans: [] });
 const spansOf = (steps: readonly Step[]): number[] => steps.map(({ span }) => span);
@@ -34,7 +36,7 @@ const spansOf = (steps: readonly Step[]): number[] => steps.map(({ span }) => sp
 /** The mean number of calls in progress while any is. `totalLength` adds lengths, so overlaps count repeatedly. */
 function parallelism({ steps }: Trace, { active }: Timing): Result {
   if (totalLength(active) === 0) return absent(UNKNOWN, 'No call has a duration.');
-  const work = steps.filter(({ kind }) => kind !== 'human').toSorted((a, b) => a.start - b.start);
+  const work = steps.filter((step) => !isWait(step)).toSorted((a, b) => a.start - b.start);
   let latestEnd = 0;
   const overlapping = work.filter(({ start, end }, index) => {
     const overlaps = start < latestEnd || (work[index + 1]?.start ?? Infinity) < end;
@@ -46,7 +48,7 @@ function parallelism({ steps }: Trace, { active }: Timing): Result {
   return { value, text: `${value.toFixed(2)}×`, detail, spans: spansOf(overlapping) };
 }
 
-function criticalPath({ spans }: Trace, { criticalPath: path }: Timing): Result {
+function criticalPath({ spans, hasLinks }: Trace, { criticalPath: path, unaccounted }: Timing): Result {
   const value = totalLength(union(path));
   if (value === 0) return absent(UNKNOWN, 'No call has a duration.');
   const shareOf = (steps: readonly Step[]): string => formatShare(totalLength(steps) / totalLength(path));
@@ -55,10 +57,15 @@ function criticalPath({ spans }: Trace, { criticalPath: path }: Timing): Result 
     kind === 'llm' ? spans[span].error : spans[span].name === RETRY_SPAN_NAME,
   );
   const failures = failed.length > 0 ? `, ${shareOf(failed)} in failed requests and retries` : '';
+  const source = hasLinks ? 'From the links in the log.' : 'Inferred from nesting and timing.';
+  const rest =
+    unaccounted > MIN_UNACCOUNTED_SHARE * value
+      ? ` Nothing accounts for another ${formatDuration(unaccounted)}.`
+      : '';
   return {
     value,
     text: formatDuration(value),
-    detail: `${shareOf(calls)} in model calls${failures}. Inferred from nesting and timing.`,
+    detail: `${shareOf(calls)} in model calls${failures}. ${source}${rest}`,
     spans: spansOf(path),
   };
 }

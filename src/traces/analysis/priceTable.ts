@@ -89,17 +89,18 @@ function matchModel(query: PriceQuery): PriceCalculation | 'local' | null {
 }
 
 function findPrices(query: PriceQuery): ModelPrice | undefined {
-  const { model, provider, server, calledAt } = query;
+  const { model, provider, server, calledAt, tier } = query;
   const match = getOrCreate(matches, `${provider} ${server} ${model}`, () => matchModel(query));
   if (match === 'local') return FREE;
   if (!match) return undefined;
   const dependsOnTime = Array.isArray(match.model.prices);
-  if (!dependsOnTime) return match.model_price;
+  if (!dependsOnTime && !tier) return match.model_price;
   // A call without a time gets a fixed one, so that a trace costs the same whenever it is opened.
   const timestamp = new Date(calledAt ? 1000 * calledAt : `${PRICE_TABLE.date}T12:00:00Z`);
   // Evaluate the matched model's dated prices through a provider that holds only that model.
   const only = { ...match.provider, models: [{ ...match.model, match: { equals: match.model.id } }] };
-  return calcPrice({}, match.model.id, { provider: only, timestamp })?.model_price;
+  const priceContext = tier ? { [tier === 'batch' ? 'processing' : 'service_tier']: tier } : undefined;
+  return calcPrice({}, match.model.id, { provider: only, timestamp, priceContext })?.model_price;
 }
 
 export function listPrice(query: PriceQuery): ListPrice | undefined {
@@ -118,6 +119,7 @@ export function listPrice(query: PriceQuery): ListPrice | undefined {
     output: rate('output_mtok') ?? 0,
     cacheRead: rate('cache_read_mtok') ?? input,
     cacheWrite: rate('cache_write_mtok') ?? input,
+    cacheWriteHour: rate('cache_write_1h_mtok'),
     audioInput: rate('input_audio_mtok'),
     audioOutput: rate('output_audio_mtok'),
   };

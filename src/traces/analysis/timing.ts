@@ -2,10 +2,11 @@
  * Works out where the time of a trace went: who worked, who waited for whom, and the critical path. A step is a
  * period of work or of waiting for a human, and `needs` lists the steps that it followed.
  */
+import { isWait } from '../build/sequence.ts';
 import { type Interval, subtract, totalLength, union } from '../intervals.ts';
 import type { Step, Trace } from '../model.ts';
 
-/** A period in which an agent did nothing itself while the agent at `span` worked for it. */
+/** A period in which an agent did nothing itself while the agent at `span` worked for it, or in which `span` waited. */
 export interface Wait extends Interval {
   span: number;
 }
@@ -18,15 +19,19 @@ export interface Timing {
   active: Interval[];
   /** The time in which only a human was awaited. */
   humanWait: number;
+  /** The time in which only a timer, or work that the trace lacks, was awaited. */
+  otherWait: number;
+  /** The time without any work or wait. */
+  unaccounted: number;
   criticalPath: Step[];
 }
 
-const isWork = ({ kind }: Step): boolean => kind !== 'human';
+const isWork = (step: Step): boolean => !isWait(step);
 
 /** Walks back from the step that ends last, always to the prerequisite that ended last. */
 function findCriticalPath(steps: readonly Step[]): Step[] {
   const path: Step[] = [];
-  let candidates = steps;
+  let candidates = steps.filter(({ isDetached }) => !isDetached);
   while (candidates.length > 0) {
     const latest = candidates.reduce((a, b) => (b.end >= a.end ? b : a));
     path.push(latest);
@@ -35,26 +40,36 @@ function findCriticalPath(steps: readonly Step[]): Step[] {
   return path.toReversed();
 }
 
+function clipOverlaps(waits: readonly Wait[]): Wait[] {
+  const clipped: Wait[] = [];
+  for (const { start, end, span } of waits.toSorted((a, b) => a.start - b.start)) {
+    const from = Math.max(start, clipped.at(-1)?.end ?? 0);
+    if (from < end) clipped.push({ start: from, end, span });
+  }
+  return clipped;
+}
+
 export function analyzeTiming(trace: Trace): Timing {
   const { spans, participants } = trace;
   const steps = participants.map((): Step[] => []);
-  for (const step of trace.steps) steps[spans[step.span].participant].push(step);
-  // For each agent, the periods in which others worked for it. Each is clipped so that none overlap.
-  const delegated = participants.map((): Wait[] => []);
-  for (const { kind, from, span } of trace.handoffs) {
-    if (kind !== 'delegation') continue;
-    const start = Math.max(spans[span].start, delegated[from].at(-1)?.end ?? 0);
-    if (start < spans[span].end) delegated[from].push({ start, end: spans[span].end, span });
-  }
+  const awaited = participants.map((): Wait[] => []);
+  for (const { kind, from, span } of trace.handoffs)
+    if (kind === 'delegation') awaited[from].push({ start: spans[span].start, end: spans[span].end, span });
+  for (const step of trace.steps)
+    (step.kind === 'waiting' ? awaited : steps)[spans[step.span].participant].push(step);
   const active = union(trace.steps.filter(isWork));
-  const awaitingHuman = union(trace.steps.filter((step) => !isWork(step)));
+  const awaitingHuman = union(trace.steps.filter(({ kind }) => kind === 'human'));
+  const humanWait = totalLength(subtract(awaitingHuman, active));
+  const accounted = totalLength(union(trace.steps));
   return {
     steps,
-    waits: delegated.map((periods, index) =>
-      periods.length > 0 ? subtract(periods, union(steps[index])) : [],
+    waits: awaited.map((periods, index) =>
+      periods.length > 0 ? subtract(clipOverlaps(periods), union(steps[index])) : [],
     ),
     active,
-    humanWait: totalLength(subtract(awaitingHuman, active)),
+    humanWait,
+    otherWait: Math.max(0, accounted - totalLength(active) - humanWait),
+    unaccounted: Math.max(0, trace.length - accounted),
     criticalPath: findCriticalPath(trace.steps).filter(isWork),
   };
 }

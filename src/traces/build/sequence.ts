@@ -1,9 +1,15 @@
 import type { Interval } from '../intervals.ts';
+import type { Step } from '../model.ts';
 
 /** Seconds by which consecutive spans may overlap, because many clocks round to milliseconds. */
 export const CLOCK_TOLERANCE = 0.002;
 /** Bounds the links between two consecutive groups of parallel items. */
 export const MAX_SHARED_PREDECESSORS = 16;
+
+export const isWait = ({ kind }: Pick<Step, 'kind'>): boolean => kind === 'human' || kind === 'waiting';
+
+/** The time by which a step's needs were met. */
+export const dueTime = (step: Omit<Step, 'needs'>): number => (isWait(step) ? step.end : step.start);
 
 /**
  * For items in order of their start, finds those that each one follows: the items that ended since the previous

@@ -11,6 +11,7 @@ import { markUnrecordedTools, mergeTwinCalls, unwrapNestedCalls, unwrapNestedToo
 import { findHandoffs } from './handoffs.ts';
 import { findInvocations } from './invocations.ts';
 import { collectLabels } from './labels.ts';
+import { findLinkedSteps } from './linkedSteps.ts';
 import { findAgents } from './owners.ts';
 import { assignParticipants } from './participants.ts';
 import { findSteps } from './steps.ts';
@@ -50,6 +51,9 @@ export function buildTrace(
   mergeTwinCalls(tree, byStart, agents.owners, warnings);
   dropRepeatedUsage(spans, warnings);
   resolveCosts(spans, record.cost);
+  for (const { usage } of spans)
+    if (usage?.tier)
+      warnings.count(`Calls in the ${usage.tier} tier (standard prices apply where the table lacks it)`);
   if (origin !== null && !record.untimed) for (const span of spans) span.calledAt = origin + span.start;
   markUnrecordedTools(tree, warnings);
   // Find who did what, and how the work passed between them.
@@ -57,6 +61,7 @@ export function buildTrace(
   const length = spans.reduce((latest, { end }) => Math.max(latest, end), 0);
   const toolStarts = trimStreams(tree, byStart, warnings);
   const invocations = findInvocations(tree, byStart);
+  const hasLinks = record.hasLinks && origin !== null && !record.untimed && agentKey === undefined;
   return {
     id: record.id,
     name: asLabel(record.name || spans[byStart[0]].name),
@@ -70,7 +75,8 @@ export function buildTrace(
     spans,
     participants,
     handoffs: findHandoffs(tree, participants, invocations),
-    steps: findSteps(spans, invocations, toolStarts),
+    steps: hasLinks ? findLinkedSteps(tree, participants) : findSteps(tree, invocations, toolStarts),
+    hasLinks,
     outcome: record.outcome ? asLabel(record.outcome) : null,
     failed: record.failed ?? endsInError(spans),
     outputIsLowerBound: record.outputIsLowerBound ?? false,

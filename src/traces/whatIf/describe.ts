@@ -1,8 +1,7 @@
 /** The wording of a replay, which the page and the command line share. */
 import { formatDuration } from '../display.ts';
 
-export const ONE_RUN =
-  'The replay describes this one run: the same calls, with dependencies inferred from timing.';
+export const ONE_RUN = 'The replay describes this one run: the same calls, with the same results.';
 export const IGNORES_SHARING = 'A replay ignores that calls on a shared server slow each other.';
 export const UNKNOWN_WAITS = 'The trace does not show whether a step waited for all that ended before it.';
 

@@ -1,6 +1,6 @@
 /**
  * Predicts what one recorded run would have taken after a change, with the same calls and the same results. A
- * target is an agent or a tool that can be changed. A trace does not show which earlier steps a step really waited
+ * target is an agent or a tool that can be changed. Most traces do not show which earlier steps a step waited
  * for, so every change is played twice: with the strict dependencies and with the loose ones.
  */
 import { max, min, range } from 'd3';
@@ -55,9 +55,9 @@ export interface Outcome {
 
 /** The seconds that a target would save if it were twice as fast. */
 export interface Saving extends Target {
-  /** If each step waited for all that ended just before it. */
+  /** If each step waited for all that ended just before it, and all time that may be a wait is one. */
   seconds: number;
-  /** If it waited only for the last of them and its copies. */
+  /** If it waited only for the last of them and its copies, and that time is work. */
   atMost: number;
 }
 
@@ -68,9 +68,10 @@ export const canReplay = ({ startedAt, steps }: Trace): boolean =>
 const middleOf = (sorted: readonly Schedule[]): Schedule => sorted[Math.floor(sorted.length / 2)];
 
 /** The steps that determine when a schedule ends, from the last backwards. A step's blocker is what it waited for. */
-function listCriticalPath({ ends, blockers }: Schedule): number[] {
+function listCriticalPath({ steps }: Trace, { ends, blockers }: Schedule): number[] {
+  const awaited = ends.map((end, step) => (steps[step].isDetached ? 0 : end));
   const path: number[] = [];
-  for (let step = ends.lastIndexOf(max(ends) ?? 0); step >= 0; step = blockers[step]) path.push(step);
+  for (let step = awaited.lastIndexOf(max(awaited) ?? 0); step >= 0; step = blockers[step]) path.push(step);
   return path;
 }
 
@@ -87,7 +88,7 @@ export class Replayer {
     this.trace = trace;
     this.targets = findTargets(trace);
     this.strictNeeds = trace.steps.map(({ needs }) => needs);
-    this.looseNeeds = loosenNeeds(trace, this.targets.ofStep);
+    this.looseNeeds = trace.hasLinks ? this.strictNeeds : loosenNeeds(trace, this.targets.ofStep);
   }
 
   /** The timing of the recording, which is analyzed on first use. */
@@ -102,15 +103,26 @@ export class Replayer {
     return countPeak(calls, CLOCK_TOLERANCE);
   }
 
+  /** The speed of each step. With `onlyKnownWork`, one that may be a wait keeps its time. */
+  private toStepSpeeds(speeds: Changes['speeds'], onlyKnownWork: boolean): Conditions['speedOf'] {
+    const { trace, targets } = this;
+    return (step) =>
+      onlyKnownWork && trace.steps[step].mayIncludeWait ? 1 : (speeds.get(targets.ofStep[step]) ?? 1);
+  }
+
   /** The possible schedules, the quickest first. There are several only if calls have to queue for the limit. */
-  private play(recorded: Needs, { speeds, concurrency, parallel }: Changes): Schedule[] {
+  private play(
+    recorded: Needs,
+    { speeds, concurrency, parallel }: Changes,
+    onlyKnownWork = false,
+  ): Schedule[] {
     const { trace, targets } = this;
     const needs = parallel.reduce(
       (all, group) => runInParallel(all, findRuns(trace, targets, group)),
       recorded,
     );
     const schedule = createScheduler(trace, needs);
-    const speedOf = (step: number): number => speeds.get(targets.ofStep[step]) ?? 1;
+    const speedOf = this.toStepSpeeds(speeds, onlyKnownWork);
     const unlimited = schedule({ speedOf });
     if (concurrency === 0 || this.peakOf(unlimited) <= concurrency) return [unlimited];
     const limit = { calls: concurrency, chance: new Chance(1, 'order of arrival') };
@@ -125,7 +137,9 @@ export class Replayer {
     const looseSchedules = this.play(this.looseNeeds, changes);
     const schedule = middleOf(strictSchedules);
     const loose = middleOf(looseSchedules);
-    const times = [...strictSchedules, ...looseSchedules].map(({ seconds }) => seconds);
+    const hasDoubts = this.trace.steps.some(({ mayIncludeWait }) => mayIncludeWait);
+    const cautious = hasDoubts ? this.play(this.strictNeeds, changes, true) : [];
+    const times = [...strictSchedules, ...looseSchedules, ...cautious].map(({ seconds }) => seconds);
     const { seconds: value } = schedule;
     return {
       seconds: { value, low: min(times) ?? value, high: max(times) ?? value },
@@ -147,8 +161,12 @@ export class Replayer {
   }
 
   /** The seconds by which the run is shorter if one target is `RANKED_SPEED` times as fast. */
-  private measureSaving(schedule: (conditions: Conditions) => Schedule, target: number): number {
-    const speedOf = (step: number): number => (this.targets.ofStep[step] === target ? RANKED_SPEED : 1);
+  private measureSaving(
+    schedule: (conditions: Conditions) => Schedule,
+    target: number,
+    onlyKnownWork: boolean,
+  ): number {
+    const speedOf = this.toStepSpeeds(new Map([[target, RANKED_SPEED]]), onlyKnownWork);
     return Number(Math.max(0, this.trace.length - schedule({ speedOf }).seconds).toFixed(3));
   }
 
@@ -158,7 +176,7 @@ export class Replayer {
     const scheduleStrictly = createScheduler(trace, this.strictNeeds);
     const scheduleLoosely = createScheduler(trace, this.looseNeeds);
     const total = this.sumByTarget(trace.steps.keys());
-    const critical = this.sumByTarget(listCriticalPath(scheduleStrictly({ speedOf: () => 1 })));
+    const critical = this.sumByTarget(listCriticalPath(trace, scheduleStrictly({ speedOf: () => 1 })));
     const negligible = NEGLIGIBLE_SHARE * (max(total) ?? 0);
     return [...targets.list.keys()]
       .filter((target) => total[target] > negligible)
@@ -166,8 +184,8 @@ export class Replayer {
       .slice(0, MAX_RANKED)
       .map((target) => {
         const isCritical = critical[target] > 0;
-        const seconds = isCritical ? this.measureSaving(scheduleStrictly, target) : 0;
-        const atMost = isCritical ? this.measureSaving(scheduleLoosely, target) : 0;
+        const seconds = isCritical ? this.measureSaving(scheduleStrictly, target, true) : 0;
+        const atMost = isCritical ? this.measureSaving(scheduleLoosely, target, false) : 0;
         return { ...targets.list[target], target, seconds, atMost };
       })
       .toSorted((a, b) => b.seconds - a.seconds || b.atMost - a.atMost);

@@ -1,10 +1,12 @@
 /**
  * Computes when the steps of a trace would run after a change. A step's needs are the steps that it waits for. It
- * starts when they have ended, plus the gap that it had in the recording.
+ * starts when they have ended, plus the gap that it had in the recording. A wait ends then instead, so it shrinks
+ * with the work that it waits for.
  */
-import { greatest } from 'd3';
+import { greatest, max } from 'd3';
 import type { Chance } from '../../engine/contract/chance.ts';
 import { createTimeQueue, dequeue, earliestTime, enqueue } from '../../engine/math/timeQueue.ts';
+import { dueTime, isWait } from '../build/sequence.ts';
 import type { Trace } from '../model.ts';
 
 /** Under a limit, calls that start within this many seconds queue in random order, since spans do not show theirs. */
@@ -30,7 +32,7 @@ export interface Conditions {
 }
 
 /** The need that ended last in the recording, or NO_STEP. */
-export const lastNeed = ({ steps }: Trace, step: number): number =>
+const lastNeed = ({ steps }: Trace, step: number): number =>
   greatest(steps[step].needs, (need) => steps[need].end) ?? NO_STEP;
 
 /**
@@ -77,23 +79,11 @@ export function createScheduler(trace: Trace, needs: Needs): (conditions: Condit
   const { steps } = trace;
   const dependents = needs.map((): number[] => []);
   for (const [step, own] of needs.entries()) for (const need of own) dependents[need].push(step);
-  const lastNeeds = steps.map((_, step) => lastNeed(trace, step));
-  const recordedEnd = steps.reduce((latest, { end }) => Math.max(latest, end), 0);
+  const recordedReadyAt = steps.map((step) =>
+    Math.min(dueTime(step), max(step.needs, (need) => steps[need].end) ?? 0),
+  );
+  const recordedEnd = max(steps, ({ end, isDetached }) => (isDetached ? 0 : end)) ?? 0;
   const isJoin = (step: number): boolean => step >= steps.length;
-
-  /**
-   * A step's start if its needs end at `readyAt`. It shifts the recorded start, so an unchanged step keeps
-   * its exact time.
-   */
-  function shiftStart(step: number, readyAt: number, speedOf: Conditions['speedOf']): number {
-    const need = lastNeeds[step];
-    const recordedReadyAt = need === NO_STEP ? 0 : steps[need].end;
-    // A tool may start while the call that requested it still streams, and that overlap follows the call's speed.
-    const overlap = recordedReadyAt - steps[step].start;
-    const lostOverlap = overlap > 0 ? savedSeconds(overlap, speedOf(need)) : 0;
-    const shift = readyAt - recordedReadyAt + lostOverlap;
-    return Math.max(0, steps[step].start + shift);
-  }
 
   return ({ speedOf, limit }) => {
     const starts = new Float64Array(needs.length);
@@ -104,11 +94,33 @@ export function createScheduler(trace: Trace, needs: Needs): (conditions: Condit
     const readySteps = createTimeQueue();
     /** The model calls that count against the limit, by their end. */
     const runningCalls = createTimeQueue();
-    const endOf = (step: number): number => (step === NO_STEP ? 0 : ends[step]);
+    const readyAt = new Float64Array(needs.length);
+
+    /** When `need` has got as far as `step` needs it. A tool, for example, may start while its reply still streams. */
+    function releaseTime(need: number, step: number): number {
+      if (isJoin(need) || isJoin(step)) return ends[need];
+      const due = dueTime(steps[step]);
+      const { start, end } = steps[need];
+      if (end <= due || !steps[step].needs.includes(need)) return ends[need];
+      if (isWait(steps[need])) return due + (ends[need] - end);
+      return due + (starts[need] - start) - savedSeconds(due - start, speedOf(need));
+    }
+
+    /** A wait begins as much earlier as the steps before it end. */
+    function playWait(step: number): void {
+      const { start } = steps[step];
+      const before = needs[step].filter((need) => !isJoin(need) && steps[need].end <= start);
+      const last = greatest(before, (need) => steps[need].end);
+      ends[step] = starts[step];
+      const shift = last === undefined ? ends[step] - steps[step].end : ends[last] - steps[last].end;
+      starts[step] = Math.max(0, Math.min(ends[step], start + shift));
+    }
 
     function markReady(step: number): void {
-      const readyAt = endOf(blockers[step]);
-      starts[step] = isJoin(step) ? readyAt : shiftStart(step, readyAt, speedOf);
+      // The recorded time is shifted, so that an unchanged step keeps it exactly.
+      starts[step] = isJoin(step)
+        ? readyAt[step]
+        : dueTime(steps[step]) + (readyAt[step] - recordedReadyAt[step]);
       enqueue(readySteps, starts[step] + (limit ? ORDER_JITTER * limit.chance.uniform() : 0), step);
     }
 
@@ -133,11 +145,16 @@ export function createScheduler(trace: Trace, needs: Needs): (conditions: Condit
     let latest = 0;
     for (let step = dequeue(readySteps); step >= 0; step = dequeue(readySteps)) {
       if (isJoin(step)) ends[step] = starts[step];
+      else if (isWait(steps[step])) playWait(step);
       else play(step);
-      latest = Math.max(latest, ends[step]);
+      if (!isJoin(step) && !steps[step].isDetached) latest = Math.max(latest, ends[step]);
       for (const next of dependents[step]) {
-        // A join is no step of the trace, so it passes on its own blocker.
-        if (ends[step] >= endOf(blockers[next])) blockers[next] = isJoin(step) ? blockers[step] : step;
+        const released = releaseTime(step, next);
+        if (released >= readyAt[next]) {
+          readyAt[next] = released;
+          // A join is no step of the trace, so it passes on its own blocker.
+          blockers[next] = isJoin(step) ? blockers[step] : step;
+        }
         if (--openNeeds[next] === 0) markReady(next);
       }
     }

@@ -3,7 +3,7 @@
  * count as one.
  */
 import { group } from 'd3';
-import type { Step, Trace } from '../model.ts';
+import { RETRY_SPAN_NAME, type Step, type Trace } from '../model.ts';
 import { getOrCreate, withoutSerial } from '../values.ts';
 
 const NONE = -1;
@@ -16,14 +16,15 @@ export interface Target {
 
 export interface Targets {
   list: Target[];
-  /** By step: an index into `list`, or NONE for a wait or a message. */
+  /** By step: an index into `list`, or NONE for a wait or a retry. */
   ofStep: Int32Array;
 }
 
 export function findTargets({ steps, spans, participants }: Trace): Targets {
-  const targetOf = ({ kind, span }: Step): Target | undefined => {
-    if (kind === 'tool') return { kind, name: spans[span].name };
-    return kind === 'llm' ? { kind: 'agent', name: participants[spans[span].participant].name } : undefined;
+  const targetOf = ({ kind, span, start, end, name = spans[span].name }: Step): Target | undefined => {
+    if (kind === 'tool') return { kind, name };
+    const isAgentWork = kind === 'llm' || (kind === 'other' && end > start && name !== RETRY_SPAN_NAME);
+    return isAgentWork ? { kind: 'agent', name: participants[spans[span].participant].name } : undefined;
   };
   const members = steps.flatMap((step, index) => {
     const target = targetOf(step);

@@ -5,6 +5,7 @@ import type { Bounded } from '../../analysis/statistics/regression.ts';
 import { totalLength } from '../intervals.ts';
 import type { Trace } from '../model.ts';
 import { createReplay, type Replay } from '../replay/replay.ts';
+import { listCaveats } from './caveats.ts';
 import type { Changes, Replayer, Saving } from './replayer.ts';
 import type { Schedule } from './schedule.ts';
 import type { Target } from './targets.ts';
@@ -18,6 +19,7 @@ export interface WhatIfOptions {
   savings: (Saving & { target: number })[];
   /** The time in which only a human was awaited. */
   humanSeconds: number;
+  caveats: string[];
 }
 
 export interface WhatIfResult {
@@ -32,11 +34,19 @@ export function listOptions(replayer: Replayer): WhatIfOptions {
   const targetOfSpan = new Int32Array(trace.spans.length).fill(-1);
   const targetOfAgent = new Int32Array(trace.participants.length).fill(-1);
   for (const [step, { span, kind }] of trace.steps.entries()) {
+    if (targets.ofStep[step] < 0) continue;
     targetOfSpan[span] = targets.ofStep[step];
-    if (kind === 'llm') targetOfAgent[trace.spans[span].participant] = targets.ofStep[step];
+    if (kind !== 'tool') targetOfAgent[trace.spans[span].participant] = targets.ofStep[step];
   }
   const humanSeconds = replayer.timing.humanWait;
-  return { targets: targets.list, targetOfSpan, targetOfAgent, savings: replayer.rank(), humanSeconds };
+  return {
+    targets: targets.list,
+    targetOfSpan,
+    targetOfAgent,
+    savings: replayer.rank(),
+    humanSeconds,
+    caveats: listCaveats(replayer),
+  };
 }
 
 /** The trace with the times of a schedule. A span covers the steps within it. */
@@ -66,7 +76,13 @@ function retime(trace: Trace, { starts, ends, blockers, seconds }: Schedule): Tr
       time: spans[handoff.span][handoff.kind === 'result' ? 'end' : 'start'],
     }))
     .toSorted((a, b) => a.time - b.time);
-  return { ...trace, spans, steps, handoffs, length: seconds };
+  return {
+    ...trace,
+    spans,
+    steps,
+    handoffs,
+    length: ends.reduce((latest, end) => Math.max(latest, end), seconds),
+  };
 }
 
 export function drawReplay(replayer: Replayer, changes: Changes): WhatIfResult {

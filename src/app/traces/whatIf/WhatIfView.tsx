@@ -30,7 +30,7 @@ function targetOf({ options }: WhatIf, selection: TraceTarget | null): number {
 export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfViewProps): ReactNode {
   const { replay, run } = trace;
   const result = whatIf?.result;
-  const { targets = [], humanSeconds = 0 } = whatIf?.options ?? {};
+  const { targets = [], humanSeconds = 0, caveats = [] } = whatIf?.options ?? {};
   const recordedSeconds = replay.totals.durationSeconds ?? 0;
   const secondsWithoutHuman = recordedSeconds - humanSeconds;
   const saved = result ? recordedSeconds - result.seconds.value : 0;
@@ -56,6 +56,7 @@ export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfView
       <p className="what-if-result" role="status" aria-label="Result of the replay">
         {result && describeResult(result, targets, recordedSeconds, secondsWithoutHuman)}
       </p>
+      {caveats.length > 0 && <p className="what-if-note">{caveats.join(' ')}</p>}
       <TraceTimeline
         {...shared}
         replay={replay}

@@ -18,7 +18,8 @@ import { SCORE_DIRECTIONS, type ScoreDirection } from '../../../traces/groups/ru
 import { parseScoreTable, type ScoreTable } from '../../../traces/groups/scores.ts';
 import type { Trace, TraceSet } from '../../../traces/model.ts';
 import { asLabel, asNumber } from '../../../traces/values.ts';
-import { canReplay } from '../../../traces/whatIf/replayer.ts';
+import { listCaveats } from '../../../traces/whatIf/caveats.ts';
+import { canReplay, Replayer } from '../../../traces/whatIf/replayer.ts';
 import { hasWorkflow } from '../../../traces/workflow/trees.ts';
 import { parseList, parseNumber } from '../arguments.ts';
 import { watchInterrupt } from '../interrupt.ts';
@@ -203,6 +204,7 @@ async function summarize(
 function printSummary({ traces }: TraceSet, summary: TraceSummary, { json }: TraceOptions): void {
   const only = findOnlyRun(traces);
   const savings = only && canReplay(only) ? replayTrace(only).savings : undefined;
+  if (only && savings) for (const caveat of listCaveats(new Replayer(only))) printWarning(caveat);
   if (json) return console.log(JSON.stringify({ ...summary, savings }, null, 2));
   const text = formatTraceSummary(summary);
   if (hasWorkflow(traces)) console.log(`${text}\n${PREDICT_HINT}`);

@@ -5,7 +5,14 @@
  * may come from "gen_ai.request.model", and `attributes.source('model')` is then that name.
  */
 import { SPAN_NAME_SOURCE, type SpanKind, type SpanRecord } from '../../model.ts';
-import { addKnown, createUsage, readUsageBuckets, reportsCacheBeside, withAudio } from '../../usage.ts';
+import {
+  addKnown,
+  createUsage,
+  readUsageBuckets,
+  reportsCacheBeside,
+  setTier,
+  withAudio,
+} from '../../usage.ts';
 import { asNumber, asObject, asString, parseEmbedded, shorten } from '../../values.ts';
 import { kindNamed, type SpanAttributes } from './collect.ts';
 import { langGraphAgent, readGraphTask } from './langGraph.ts';
@@ -16,6 +23,7 @@ import {
   CREWAI_TASK,
   TOOL_BOOKKEEPING,
   TRANSFER_TOOL,
+  WORK_KIND,
 } from './names.ts';
 
 export type SpanHeader = Pick<
@@ -71,6 +79,7 @@ function readUsage(span: SpanRecord, attributes: SpanAttributes): void {
   );
   if (!usage) return;
   span.usage = withAudio(usage, attributes.get('audioInput'), attributes.get('audioOutput'));
+  setTier(usage, attributes.get('tier'));
   const total = asNumber(attributes.get('totalTokens'));
   // Whether the input count leaves out the cached tokens, as Claude Code's always does.
   span.cacheBeside = span.name.startsWith(CLAUDE_CODE_PREFIX) || reportsCacheBeside(usage, total);
@@ -206,6 +215,8 @@ export function interpretSpan(
       attributes.text('vercelOperation') ?? attributes.text('exportedOperation') ?? header.name,
     ),
     isEmbedding: kind === 'other' && isEmbedding(header.name, attributes),
+    isWork:
+      kind === 'other' && WORK_KIND.test(attributes.text('kind') ?? attributes.text('vercelOperation') ?? ''),
     isMcp: method !== undefined,
     graphTask: readGraphTask(attributes),
     requestsTool: false,

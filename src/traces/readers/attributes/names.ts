@@ -19,6 +19,9 @@ export const KINDS = new Map<string, SpanKind>([
   ['agent', 'agent'],
 ]);
 
+/** Values of the `kind` field for work that takes time without being a call. */
+export const WORK_KIND = /retriev|embed|rerank|memory|guardrail/i;
+
 /** Claude Code states the kind in the name of a span or event. Its other spans are neither calls nor agents. */
 export const CLAUDE_CODE_PREFIX = 'claude_code.';
 export const CLAUDE_CODE_KINDS = new Map<string, SpanKind>([
@@ -201,6 +204,11 @@ export const CALL_FIELDS = {
     'gen_ai.usage.audio.output_tokens',
     'gen_ai.usage.details.output_audio_tokens',
     'llm.token_count.completion_details.audio',
+  ],
+  tier: [
+    'openai.response.service_tier',
+    'gen_ai.openai.response.service_tier',
+    'openai.request.service_tier',
   ],
   usageBuckets: ['langfuse.observation.usage_details'],
   cost: [

@@ -7,7 +7,7 @@
  *   {"type": "user", "message": {"content": [{"type": "tool_result", "tool_use_id": "t1", "content": "…"}]}}
  */
 
-import { RETRY_SPAN_NAME, type SpanRecord, type TraceRecord } from '../../model.ts';
+import { MAIN_AGENT as MAIN, RETRY_SPAN_NAME, type SpanRecord, type TraceRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
 import {
   asNumber,
@@ -21,11 +21,9 @@ import {
   shorten,
 } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
-import { MISSING_SUBAGENTS } from './threads.ts';
+import { ClaudeLinks, COMPACTION, findSenders } from './claudeLinks.ts';
+import { IDLE_SPAN_NAME, MISSING_SUBAGENTS, WAIT_SPAN_NAME } from './threads.ts';
 
-const MAIN = 'main';
-/** Starts the message that tells the main thread that a background task has ended. Captures the task's id. */
-const TASK_NOTIFICATION = /^<task-notification>\s*<task-id>([^<]*)/;
 /** A notification that arrives this many seconds late was held up at the prompt. */
 const MAX_NOTIFICATION_DELAY = 30;
 const SIDE_CALLS = new Map<unknown, string>([
@@ -42,6 +40,8 @@ interface Thread {
   input?: string;
   /** When the pending request was last sent again after an API error. */
   retriedAt?: number;
+  /** Between turns, the time of the latest line of any type. The next model call starts no earlier. */
+  idleUntil?: number;
 }
 
 export class Session {
@@ -55,9 +55,7 @@ export class Session {
   private readonly stopped = new Set<SpanRecord>();
   /** By the id of the tool use: its span, and the model call that requested it. */
   private readonly tools = new Map<unknown, { tool: SpanRecord; call: SpanRecord }>();
-  /** The tool call that started each subagent, by the subagent's id and by its prompt. */
-  private readonly launchByAgent = new Map<string, SpanRecord>();
-  private readonly launchByPrompt = new Map<unknown, SpanRecord>();
+  private readonly links = new ClaudeLinks();
   private readonly firstCallLength: number;
   private title?: string;
 
@@ -69,14 +67,20 @@ export class Session {
   add(line: JsonObject): void {
     const id = this.threadId(line);
     const isMessage = line.type === 'user' || line.type === 'assistant';
-    if (!isMessage && line.subtype !== 'api_error') return;
     const time = asTime(line.timestamp);
+    this.links.addLine(line, time);
+    if (!isMessage && line.subtype !== 'api_error') {
+      const known = this.threads.get(id);
+      if (known && (known.idleUntil || line.subtype === 'turn_duration')) known.idleUntil = time;
+      return;
+    }
     const thread = getOrCreate(this.threads, id, () => this.startThread(id, time - this.firstCallLength));
     if (line.type === 'user') this.addUserLine(thread, line, time);
     else if (isMessage && !line.isApiErrorMessage) this.addAssistantLine(thread, line, time);
     else this.addApiError(thread, line, time);
     if (!isMessage) return;
     thread.retriedAt = undefined;
+    thread.idleUntil = asObject(line.message).stop_reason === 'end_turn' ? time : undefined;
     if (time > thread.span.end) thread.span.end = time;
   }
 
@@ -117,7 +121,7 @@ export class Session {
 
   /** Gives failed attempts and their backoff a span of their own. Returns the start of the attempt that succeeded. */
   private separateRetries(thread: Thread, callId: string, repliedAt: number): number {
-    const start = Math.min(repliedAt, thread.span.end);
+    const start = Math.min(repliedAt, thread.idleUntil || thread.span.end);
     if (!thread.retriedAt || thread.retriedAt <= start) return start;
     const end = Math.min(repliedAt, thread.retriedAt);
     this.addSpan(thread, { id: `retries ${callId}`, name: RETRY_SPAN_NAME, kind: 'message', start, end });
@@ -165,9 +169,10 @@ export class Session {
         start: time,
         end: Number.NaN,
         input,
+        requestedBy: call.id,
       });
       this.tools.set(toolId, { tool, call });
-      if (name === 'Task' || name === 'Agent') this.launchByPrompt.set(asObject(input).prompt, tool);
+      this.links.addRequest(tool);
     }
   }
 
@@ -197,8 +202,7 @@ export class Session {
       tool.end = time;
       tool.output = thread.input;
       if (result.is_error) tool.error = thread.input || 'Error';
-      const agentId = asString(asObject(line.toolUseResult).agentId);
-      if (agentId && !this.launchByAgent.has(agentId)) this.launchByAgent.set(agentId, tool);
+      this.links.addResult(tool, asObject(line.toolUseResult));
     }
   }
 
@@ -207,20 +211,41 @@ export class Session {
     const text = contentText(asObject(line.message).content);
     thread.input = text;
     thread.span.input ??= text;
-    if (thread.id !== MAIN || line.isCompactSummary) return;
-    const taskId = TASK_NOTIFICATION.exec(text)?.[1];
     const idleSince = Math.min(time, thread.span.end);
-    if (taskId) {
+    const senders = findSenders(text);
+    if (line.isCompactSummary) {
+      if (thread.id === MAIN && thread.idleUntil) return this.addWaitForUser(thread, line, idleSince, time);
+      return this.addWait(thread, line, idleSince, time, [COMPACTION]);
+    }
+    if (thread.id !== MAIN) {
+      if (time > idleSince && (senders || thread.idleUntil || !line.isMeta))
+        this.addWait(thread, line, idleSince, time, senders ?? [MAIN]);
+      return;
+    }
+    if (senders) {
       // While the task ran, the session was waiting for it and not for the user.
-      const dueAt = Math.max(idleSince, this.threads.get(taskId)?.span.end ?? time);
-      if (time - dueAt < MAX_NOTIFICATION_DELAY) return;
-      return this.addWaitForUser(thread, line, dueAt, time);
+      const dueAt = Math.max(idleSince, ...senders.map((id) => this.threads.get(id)?.span.end ?? time));
+      const isHeldUp = time - dueAt >= MAX_NOTIFICATION_DELAY;
+      this.addWait(thread, line, idleSince, isHeldUp ? dueAt : time, senders);
+      if (isHeldUp) this.addWaitForUser(thread, line, dueAt, time);
+      return;
     }
     // `isMeta` marks text that the user did not write.
     if (line.isMeta) return this.addWaitForUser(thread, line, idleSince, time);
     // Slash commands and their output are logged in tags such as <command-name>, and would make a poor title.
     if (!text.startsWith('<')) this.title ??= shorten(text, 60);
     this.addWaitForUser(thread, line, idleSince, time, text);
+  }
+
+  private addWait(thread: Thread, line: JsonObject, start: number, end: number, awaits: string[]): void {
+    this.addSpan(thread, {
+      id: `wait ${String(line.uuid)}`,
+      name: WAIT_SPAN_NAME,
+      kind: 'other',
+      start,
+      end,
+      awaits,
+    });
   }
 
   /** `message` is what the user wrote, if that is what ended the wait. */
@@ -234,7 +259,7 @@ export class Session {
     const silent = message === undefined;
     this.addSpan(thread, {
       id: String(line.uuid),
-      name: silent ? 'Idle at the prompt' : 'User message',
+      name: silent ? IDLE_SPAN_NAME : 'User message',
       kind: 'human',
       agent: 'User',
       start,
@@ -244,18 +269,12 @@ export class Session {
     });
   }
 
-  /** The tool call that started a subagent. */
-  private findLaunch({ id, span }: Thread): SpanRecord | undefined {
-    // Streamed output has no agent ids, so `claudeStream.ts` gives a subagent the id of that tool call.
-    return this.launchByAgent.get(id) ?? this.tools.get(id)?.tool ?? this.launchByPrompt.get(span.input);
-  }
-
   /** Puts each subagent's thread below the tool call that started it, and returns the trace. */
   finish(id: string, warnings: Warnings): TraceRecord {
     for (const thread of this.threads.values()) {
       const { id: agentId, span } = thread;
       if (agentId === MAIN) continue;
-      const launch = this.findLaunch(thread);
+      const launch = this.links.addSubagent(agentId, span);
       span.kind = 'agent';
       span.parentId = launch?.id;
       const unnamed = agentId.startsWith('aside_question')
@@ -265,13 +284,13 @@ export class Session {
       span.agent = agentId;
       span.agentName = span.name;
     }
-    const missing = [...this.launchByAgent.keys()].filter((agentId) => !this.threads.has(agentId));
-    warnings.count(MISSING_SUBAGENTS, missing.length);
+    for (const span of this.spans) span.awaits &&= this.links.resolve(span.awaits);
+    warnings.count(MISSING_SUBAGENTS, this.links.countMissing());
     const unstopped = this.calls.size - this.stopped.size;
     warnings.count(
       'Model calls logged before their stream ended (output tokens are a lower bound)',
       unstopped,
     );
-    return { id, name: this.title, spans: this.spans, outputIsLowerBound: unstopped > 0 };
+    return { id, name: this.title, spans: this.spans, hasLinks: true, outputIsLowerBound: unstopped > 0 };
   }
 }

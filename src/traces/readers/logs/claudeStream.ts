@@ -55,6 +55,7 @@ function readSession(id: string, lines: readonly JsonObject[], warnings: Warning
   const untimed = messages.some(({ type, timestamp }) => type === 'assistant' && !timestamp);
   // Without times, each line takes one step. They count from 2, so that the first call starts at step 1.
   const session = new Session(untimed ? 1 : 0);
+  session.add({ permissionMode: lines.find((line) => line.permissionMode)?.permissionMode });
   let timestamp = messages.find((line) => line.timestamp)?.timestamp;
   for (const [index, line] of messages.entries()) {
     timestamp = untimed ? index + 2 : (line.timestamp ?? timestamp);

@@ -6,8 +6,9 @@
  *   {"type": "response_item", "payload": {"type": "function_call", "call_id": "c1", "name": "shell", …}}
  *   {"type": "event_msg", "payload": {"type": "token_count", "info": {"total_token_usage": {"input_tokens": 90, …}}}}
  */
-import type { SpanRecord } from '../../model.ts';
-import { readProviderUsage } from '../../usage.ts';
+import { group } from 'd3';
+import { ALL_AGENTS, MAIN_AGENT as AGENT, type SpanRecord } from '../../model.ts';
+import { readProviderUsage, setTier } from '../../usage.ts';
 import {
   asNumber,
   asObject,
@@ -20,9 +21,17 @@ import {
 } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
 import { matchingObjects, type Reader } from '../reader.ts';
+import { describeRequest, describeResult } from './codexTools.ts';
 import { Conversation } from './conversation.ts';
 import { isToolCallItem, isToolResultItem, toolCallOf } from './messageShapes.ts';
-import { joinThreads, MISSING_SUBAGENTS, type Thread } from './threads.ts';
+import {
+  agentIdOf,
+  IDLE_SPAN_NAME,
+  joinThreads,
+  MISSING_SUBAGENTS,
+  type Thread,
+  WAIT_SPAN_NAME,
+} from './threads.ts';
 
 interface Log {
   id: string;
@@ -31,13 +40,13 @@ interface Log {
   lines: JsonObject[];
 }
 
-const AGENT = 'main';
 const LINE_TYPES = new Set<unknown>([
   'session_meta',
   'turn_context',
   'response_item',
   'event_msg',
   'compacted',
+  'inter_agent_communication',
 ]);
 /** Codex sends its own instructions as user messages too. They start with a tag or the heading of AGENTS.md. */
 const INJECTED_MESSAGE = /^(?:<[a-z_ ]+>|# AGENTS\.md)/;
@@ -97,6 +106,15 @@ class Rollout {
   /** The model call whose items are being written. */
   private call?: SpanRecord;
   private previousTotal: JsonObject = {};
+  private tier: unknown;
+  private approvalPolicy: unknown;
+  /** A turn that has begun without a user's message so far, and the agents whose messages it answers. */
+  private turn?: { start: number; senders: string[] };
+  private readonly tools = new Map<unknown, SpanRecord>();
+  /** The latest tool since the model last began a reply. */
+  private lastTool?: SpanRecord;
+  /** The spans that wait for agents. They name them by path or by thread id. */
+  readonly waits: SpanRecord[] = [];
 
   /** The first `inherited` lines repeat the history of another thread. */
   constructor({ id, meta, lines }: Log, inherited: number) {
@@ -106,16 +124,59 @@ class Rollout {
     this.provider = asString(meta.model_provider);
     for (const [index, line] of lines.entries()) {
       const payload = asObject(line.payload);
-      if (line.type === 'turn_context') this.model = asString(payload.model);
+      const time = asTime(line.timestamp);
+      if (line.type === 'turn_context') {
+        this.model = asString(payload.model);
+        this.approvalPolicy = payload.approval_policy;
+        if ('service_tier' in payload) this.tier = payload.service_tier;
+      } else if (payload.type === 'thread_settings_applied')
+        this.tier = asObject(payload.thread_settings).service_tier;
       else if (index < inherited) {
         if (hasUsage(line)) this.previousTotal = totalUsage(line);
       } else if (hasUsage(line)) this.addUsage(line, asObject(payload.info));
-      else if (line.type === 'response_item') this.addItem(payload, asTime(line.timestamp));
+      else if (line.type === 'event_msg') this.addEvent(payload, time);
+      else if (typeof payload.author === 'string') this.addAgentMessage(payload.author, time);
+      else if (line.type === 'response_item') this.addItem(payload, time);
     }
+  }
+
+  private addEvent(event: JsonObject, time: number): void {
+    if (event.type === 'task_started' || event.type === 'turn_started') {
+      this.call = undefined;
+      this.turn = { start: time, senders: [] };
+    }
+    const item = event.type === 'item_completed' ? asObject(event.item) : event;
+    if (item.status !== 'failed' && item.status !== 'declined') return;
+    // A command that a script runs has an id of its own.
+    const tool = this.tools.get(item.call_id ?? item.id) ?? this.lastTool;
+    if (tool) tool.error ??= asString(item.aggregated_output) || `The call's status is ${item.status}`;
+  }
+
+  /** Another agent's message begins a turn, or shows who ended a wait that names nobody. */
+  private addAgentMessage(author: string, time: number): void {
+    const { turn, lastTool } = this;
+    if (turn) this.turn = { start: time, senders: [...turn.senders, author] };
+    else if (lastTool?.awaits)
+      lastTool.awaits = [...lastTool.awaits.filter((id) => id !== ALL_AGENTS), author];
+  }
+
+  /** Accounts for the time before a turn that no user's message began. */
+  private beginTurn(): void {
+    const { conversation, turn } = this;
+    if (!turn) return;
+    this.turn = undefined;
+    conversation.advance(turn.start);
+    if (turn.senders.length > 0)
+      this.waits.push(
+        conversation.add({ kind: 'other', name: WAIT_SPAN_NAME, agent: AGENT, awaits: turn.senders }),
+      );
+    else conversation.add({ kind: 'human', name: IDLE_SPAN_NAME, agent: 'User', silent: true });
   }
 
   /** The model call in progress, or else a new one. */
   private openCall(time: number): SpanRecord {
+    this.beginTurn();
+    if (!this.call) this.lastTool = undefined;
     this.conversation.advance(time);
     this.call ??= this.conversation.add({
       kind: 'llm',
@@ -140,6 +201,7 @@ class Rollout {
     this.previousTotal = total;
     const usage = readProviderUsage(info.last_token_usage ?? Object.fromEntries(increase));
     if (!usage) return;
+    setTier(usage, this.tier);
     // Usage separates two calls: it starts the next one if it comes first, and otherwise ends the current one.
     if (this.usageComesFirst) this.call = undefined;
     // A compaction is a call without items.
@@ -159,16 +221,23 @@ class Rollout {
         output,
         FAILED_OUTPUT.test(output.slice(0, OUTPUT_HEADER_LENGTH)),
       );
+      const tool = this.tools.get(toolCallOf(item).id);
+      if (tool) describeResult(tool, output);
       // Without usage, only a tool's result shows that a call has ended.
       if (!this.recordsUsage) this.call = undefined;
     } else if (isToolCallItem(item)) {
       const { id, name, input } = toolCallOf(item);
       this.openCall(time);
-      conversation.startTool(id, AGENT, name, input);
+      const tool = conversation.startTool(id, AGENT, name, input);
+      describeRequest(tool, this.approvalPolicy);
+      this.tools.set(id, tool);
+      this.lastTool = tool;
+      if (tool.awaits) this.waits.push(tool);
     } else if (item.type === 'reasoning') this.openCall(time);
     else if (item.role === 'assistant') this.openCall(time).output = text;
     else if (item.role === 'user' && !INJECTED_MESSAGE.test(text)) {
       this.call = undefined;
+      this.turn = undefined;
       conversation.advance(time);
       conversation.add({ kind: 'human', name: 'User message', agent: 'User', output: text });
     }
@@ -217,12 +286,29 @@ function collectLogs(files: Parameters<Reader['read']>[0]): Map<unknown, Log> {
   return logs;
 }
 
-/** Links a subagent's thread to its parent, and to the tool call that started it. */
-function linkToParent(thread: Thread, parent: Thread): void {
+/** The task name by which other agents of the session address a subagent, such as "/root/tests". */
+const agentPath = ({ agent_path, source }: JsonObject): unknown =>
+  agent_path ?? asObject(asObject(asObject(source).subagent).thread_spawn).agent_path;
+
+/** Links a subagent's thread to its parent, and to the tool call that returned its id or its task name. */
+function linkToParent(thread: Thread, parent: Thread, path: unknown): void {
   const launch = parent.conversation
     .toolCalls()
-    .find(({ name, output }) => name === 'spawn_agent' && String(output).includes(thread.id));
+    .filter(startsAgent)
+    .find(
+      ({ output }) =>
+        String(output).includes(thread.id) || (path && asObject(parseEmbedded(output)).task_name === path),
+    );
   thread.parent = { thread: parent, launch };
+}
+
+/** Replaces the paths in waits by agent ids. Those of other sessions match no agent of its trace. */
+function resolveWaits(waits: readonly SpanRecord[], threadsByPath: ReadonlyMap<unknown, Thread[]>): void {
+  for (const wait of waits)
+    wait.awaits = wait.awaits?.flatMap((name) => {
+      const isRootPath = name.lastIndexOf('/') === 0;
+      return isRootPath ? AGENT : (threadsByPath.get(name)?.map(agentIdOf) ?? name);
+    });
 }
 
 export const codex: Reader = {
@@ -231,16 +317,23 @@ export const codex: Reader = {
   read(files, warnings) {
     const logs = collectLogs(files);
     const threads = new Map<unknown, Thread>();
+    const waitsByThread: SpanRecord[][] = [];
     for (const log of logs.values()) {
       const { id, file, meta } = log;
-      const { conversation } = new Rollout(log, countInherited(log, logs, warnings));
+      const { conversation, waits } = new Rollout(log, countInherited(log, logs, warnings));
+      waitsByThread.push(waits);
       threads.set(id, { id, file, conversation, name: asString(meta.agent_nickname ?? meta.agent_role) });
     }
     const all = [...threads.values()];
+    const metaOf = ({ id }: Thread): JsonObject => logs.get(id)?.meta ?? {};
     for (const thread of all) {
-      const parent = threads.get(parentThreadId(logs.get(thread.id)?.meta ?? {}));
-      if (parent) linkToParent(thread, parent);
+      const parent = threads.get(parentThreadId(metaOf(thread)));
+      if (parent) linkToParent(thread, parent, agentPath(metaOf(thread)));
     }
+    resolveWaits(
+      waitsByThread.flat(),
+      group(all, (thread) => agentPath(metaOf(thread))),
+    );
     const spawned = all.flatMap(({ conversation }) => conversation.toolCalls().filter(startsAgent));
     warnings.count(MISSING_SUBAGENTS, spawned.length - all.filter(({ parent }) => parent).length);
     return joinThreads(all);

@@ -14,6 +14,7 @@ export class Conversation {
   private now = Number.NaN;
   /** Stands in for the input of the next model call, which logs do not repeat. */
   private lastOutput: unknown;
+  private lastReply?: string;
   private readonly idPrefix: string;
 
   /** `idPrefix` keeps span ids distinct where several conversations form one trace. */
@@ -31,7 +32,10 @@ export class Conversation {
   add(turn: Omit<SpanRecord, 'id' | 'start' | 'end'>): SpanRecord {
     const start = turn.kind !== 'tool' && this.previous < this.now ? this.previous : this.now;
     const span: SpanRecord = { id: this.idPrefix + this.spans.length, start, end: this.now, ...turn };
-    if (turn.kind === 'llm') span.input ??= this.lastOutput;
+    if (turn.kind === 'llm') {
+      span.input ??= this.lastOutput;
+      this.lastReply = span.id;
+    }
     this.lastOutput = turn.output;
     checkSpanCount(this.spans.push(span));
     return span;
@@ -39,7 +43,14 @@ export class Conversation {
 
   startTool(callId: unknown, agent: string, name: string | undefined, input: unknown): SpanRecord {
     const to = transferRecipient(name ?? '', input);
-    const tool = this.add({ kind: 'tool', name: name ?? 'tool', agent, input, to });
+    const tool = this.add({
+      kind: 'tool',
+      name: name ?? 'tool',
+      agent,
+      input,
+      to,
+      requestedBy: this.lastReply,
+    });
     this.openTools.set(callId ?? name, tool);
     return tool;
   }

@@ -52,6 +52,12 @@ function addMessage(conversation: Conversation, message: JsonObject): [unknown, 
   conversation.add({ kind: 'llm', name: model ?? 'Model call', agent: AGENT, model, usage, output });
   const calls = asObjects(message.toolCalls);
   const tools = calls.map(({ id, name, args }) => conversation.startTool(id, AGENT, asString(name), args));
+  for (const [index, tool] of tools.entries()) {
+    const agentId = asString(calls[index].agentId);
+    tool.mayNeedApproval = true;
+    tool.isConcurrent = true;
+    if (agentId) tool.awaits = [agentId];
+  }
   for (const { id, timestamp, result, status } of calls) {
     conversation.advance(asTime(timestamp ?? message.timestamp));
     conversation.finishTool(id, result ? JSON.stringify(result) : '', status === 'error');

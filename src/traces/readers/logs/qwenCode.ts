@@ -41,7 +41,10 @@ export const qwenCode: Reader = {
       const id = [line.sessionId, line.agentId].flatMap((part) => asString(part) ?? []).join(' ');
       getOrCreate(sessions, id, () => ({ id, file: path, messages: [] })).messages.push(toChatMessage(line));
     }
-    for (const { id, file, messages } of sessions.values())
-      yield { ...readMessages(messages).finish(id), file };
+    for (const { id, file, messages } of sessions.values()) {
+      const conversation = readMessages(messages);
+      for (const tool of conversation.toolCalls()) tool.mayNeedApproval = true;
+      yield { ...conversation.finish(id), file };
+    }
   },
 };

@@ -1,5 +1,5 @@
 /** Joins the logs of a coding agent's session and of its subagents into one trace. */
-import type { SpanRecord, TraceRecord } from '../../model.ts';
+import { MAIN_AGENT, type SpanRecord, type TraceRecord } from '../../model.ts';
 import { asLabel, getOrCreate } from '../../values.ts';
 import type { Conversation } from './conversation.ts';
 
@@ -15,7 +15,12 @@ export interface Thread {
 
 export const MISSING_SUBAGENTS =
   'Subagents not counted because their logs are missing (add the session’s folder)';
+export const WAIT_SPAN_NAME = 'Waiting for other work';
+export const IDLE_SPAN_NAME = 'Idle at the prompt';
 const TITLE_LENGTH = 60;
+
+/** The id of a thread's agent in the joined trace. */
+export const agentIdOf = (thread?: Thread): string => (thread?.parent ? thread.id : MAIN_AGENT);
 
 function findRoot(thread: Thread): Thread {
   // A damaged log can make the parents a cycle.
@@ -62,7 +67,12 @@ export function joinThreads(threads: readonly Thread[]): TraceRecord[] {
   const traces = new Map<Thread, TraceRecord>();
   for (const thread of threads) {
     const root = findRoot(thread);
-    const trace = getOrCreate(traces, root, () => ({ id: root.id, file: root.file, spans: [] }));
+    const trace = getOrCreate(traces, root, () => ({
+      id: root.id,
+      file: root.file,
+      spans: [],
+      hasLinks: true,
+    }));
     const { id, conversation } = thread;
     const { spans, untimed } = conversation.finish(id);
     if (spans.length === 0) continue;
@@ -75,8 +85,13 @@ export function joinThreads(threads: readonly Thread[]): TraceRecord[] {
     }
     trace.spans.push(createSubagentSpan(thread, spans, prompt));
     // A subagent's "user" is the agent that started it.
-    for (const span of spans)
-      if (span.kind !== 'human') trace.spans.push({ ...span, parentId: id, agent: undefined });
+    const awaits = [agentIdOf(thread.parent?.thread)];
+    for (const span of spans) {
+      const own = { ...span, parentId: id, agent: undefined };
+      if (span.kind !== 'human') trace.spans.push(own);
+      else if (!untimed && span.end > span.start)
+        trace.spans.push({ ...own, kind: 'other', name: WAIT_SPAN_NAME, awaits });
+    }
   }
   for (const { untimed, spans } of traces.values()) if (untimed) numberSteps(spans);
   return [...traces.values()];

@@ -38,7 +38,10 @@ export const resourceSpans = (request: JsonObject): unknown =>
   request.resourceSpans ??
   request.resource_spans ??
   request.batches ??
-  asObject(request.trace ?? request.result).resourceSpans;
+  // A back end or a logger may wrap the request in an envelope.
+  Object.values(request)
+    .map(asObject)
+    .find((inner) => inner.resourceSpans)?.resourceSpans;
 
 export const scopeSpans = (resource: JsonObject): unknown =>
   resource.scopeSpans ?? resource.scope_spans ?? resource.instrumentationLibrarySpans;
