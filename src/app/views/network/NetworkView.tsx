@@ -7,6 +7,7 @@ import { useAsync } from '../../common/useAsync.ts';
 import { describeSelection, summarizeNetwork } from './draw/describe.ts';
 import type { Callout, NetworkFrame } from './draw/frame.ts';
 import type { Gestures } from './draw/gestures.ts';
+import { isTiled } from './draw/glyphs.ts';
 import { type NetworkInputs, NetworkModel } from './draw/model.ts';
 import { drawNetwork, NetworkPainter } from './draw/painter.ts';
 import { pick, selectByKey } from './draw/pick.ts';
@@ -173,7 +174,7 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
   return (
     <FigureFrame
       {...props}
-      className={compact ? 'viz-network compact' : 'viz-network'}
+      className={['viz-network', compact && 'compact', isTiled(data) && 'tiled'].filter(Boolean).join(' ')}
       name={title}
       heading={props.title}
       controls={
@@ -194,7 +195,7 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
       }
       legend={summary.legend}
       note={summary.note}
-      noteInLegend={compact}
+      noteInLegend={compact || isTiled(data)}
       announcement={announcement}
       plotRef={plotRef}
       getFigure={getFigure}

@@ -4,6 +4,7 @@ import type { RunViewProps } from '../drawing/useRunCanvas.ts';
 import { availableLayouts, chooseLayout, layoutLabels } from './layout/layouts.ts';
 import { colourChannel, NO_CHANNEL, nodeChannels, sizeChannel } from './draw/channels.ts';
 import { ChannelScale } from './draw/encoding.ts';
+import { isTiled } from './draw/glyphs.ts';
 import { findLayoutSource } from './draw/model.ts';
 
 /**
@@ -35,10 +36,12 @@ export function useNetworkSettings(props: RunViewProps & NetworkSettingsProps) {
     const channel = colourChannel(channels, data.recording, settings.colour);
     return channel && new ChannelScale(channel, scaleGroup);
   }, [channels, data, settings.colour, scaleGroup]);
+  // Tiles keep one size unless the user asks, so that every picture is legible.
+  const size = settings.size ?? (isTiled(data) ? NO_CHANNEL : undefined);
   const sizeScale = useMemo(() => {
-    const channel = sizeChannel(channels, data.graph, settings.size);
+    const channel = sizeChannel(channels, data.graph, size);
     return channel && new ChannelScale(channel, scaleGroup);
-  }, [channels, data, settings.size, scaleGroup]);
+  }, [channels, data, size, scaleGroup]);
   const { graph, recording } = findLayoutSource(data, props.peers);
   const { scenario } = recording;
   const layout = chooseLayout(graph, scenario?.topology?.id, settings.layout, scenario?.architecture?.id);

@@ -20,6 +20,7 @@ function contextOf(canvas: HTMLCanvasElement): CanvasRenderingContext2D {
 
 export class CanvasSurface implements Surface {
   readonly ctx: CanvasRenderingContext2D;
+  readonly ratio: number;
   private font = '';
 
   /** Sizes and clears the canvas. `ratio` is the number of device pixels per drawing unit. */
@@ -28,6 +29,7 @@ export class CanvasSurface implements Surface {
     const height = Math.max(1, Math.round(size.height * ratio));
     if (canvas.width !== width) canvas.width = width;
     if (canvas.height !== height) canvas.height = height;
+    this.ratio = ratio;
     this.ctx = contextOf(canvas);
     this.ctx.resetTransform();
     this.ctx.clearRect(0, 0, width, height);

@@ -1,10 +1,12 @@
 import type { GlyphKind } from '../../../../engine/contract/explanation.ts';
 import { mix } from './palette.ts';
+import { drawPixels } from './pixels.ts';
 import {
   type ArrowHead,
   arcFromTop,
   arrow,
   circle,
+  clockFace,
   cross,
   discBelow,
   drawComet,
@@ -24,6 +26,7 @@ export interface LegendItem {
     | 'symbol'
     | 'outline'
     | 'crashed'
+    | 'clock'
     | 'arrow'
     | 'comet'
     | 'cross'
@@ -39,6 +42,8 @@ export interface LegendItem {
   head?: ArrowHead;
   /** A character shown on a box or a symbol. */
   glyph?: string;
+  /** The picture of the mark `pixels`. */
+  weights?: readonly number[];
   /** The picture can be read without it, so a long legend keeps it behind a button. */
   minor?: boolean;
 }
@@ -81,6 +86,10 @@ export function drawSwatch(surface: Surface, item: LegendItem, x: number, y: num
         circle(path, centre, y, 5.5);
         cross(path, centre, y, 2.4);
       });
+    case 'clock':
+      return surface.path({ stroke: colour, width: 1.5 }, (path) => clockFace(path, centre, y, 5.5));
+    case 'pixels':
+      return drawPixels(surface, item.weights ?? [], { x: centre, y }, width, colour);
     case 'arrow':
       return surface.path({ fill: secondColour, stroke: colour, width: 1.4 }, (path) =>
         arrow(path, x + 1, y, x + width - 2, y, 7.5, item.head),

@@ -174,3 +174,9 @@ export function slice(
   path.arc(x, y, radius, angleFromTop(from), angleFromTop(to));
   path.closePath();
 }
+
+export function clockFace(path: PathBuilder, x: number, y: number, radius: number): void {
+  circle(path, x, y, radius);
+  segment(path, x, y - 0.6 * radius, x, y + 0.1 * radius);
+  segment(path, x, y, x + 0.5 * radius, y + 0.2 * radius);
+}

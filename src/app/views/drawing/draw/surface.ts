@@ -54,6 +54,8 @@ export const TICK_PADDING = 7;
 
 /** What views draw on. The same drawing code serves the screen, SVG files, PNG files and video. */
 export interface Surface {
+  /** Device pixels per drawing unit, on a canvas. */
+  readonly ratio?: number;
   path(style: PathStyle, build: (path: PathBuilder) => void): void;
   /** Draws one line of text, vertically centred on `y`. */
   text(text: string, x: number, y: number, style: TextStyle): void;

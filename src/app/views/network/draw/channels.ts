@@ -14,7 +14,7 @@ export interface NodeChannel extends ChannelInfo {
 
 export const NO_CHANNEL = 'none';
 /** The best default colours, best first. These are the ids that modules give to their `channels`. */
-const PREFERRED_COLOURS = ['choice', 'doing', 'part', 'state', 'queue', 'walk', 'value'];
+const PREFERRED_COLOURS = ['guess', 'choice', 'doing', 'part', 'state', 'queue', 'walk', 'value'];
 /** Channels that are the same for all agents if the environment creates no updates. */
 const UPDATE_CHANNELS = ['news', 'learned'];
 /** Nodes are sized by degree when the largest degree is this many times the mean. */

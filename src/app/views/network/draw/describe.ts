@@ -14,6 +14,7 @@ import {
   cutStyle,
   INDIRECT_DASH,
   listShortcuts,
+  meshSampling,
   shortcutStyle,
   repairStyle,
   slowStyle,
@@ -29,6 +30,7 @@ import { describeGlyph, findGlyph, glyphLegend, summarizeGlyph } from './glyphs.
 import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './messageStyles.ts';
 import type { NetworkInputs } from './model.ts';
 import type { Selection } from './selection.ts';
+import { tileLegend } from './tiles/legend.ts';
 
 /** A longer legend loses the entries that the picture can do without. */
 const MAX_PLAIN_ENTRIES = 5;
@@ -167,6 +169,18 @@ function linkLegend(frame: NetworkFrame, { run, edges }: NetworkInputs): LegendI
   return items;
 }
 
+/** Under tiles, the legend lists only what is on screen. Messages stay listed between rounds. */
+function listTileLegend(frame: NetworkFrame, inputs: NetworkInputs): LegendItem[] {
+  const { data, palette, marks } = frame;
+  const legend = tileLegend(frame);
+  if (inputs.sizeScale) legend.push({ label: inputs.sizeScale.label, mark: 'sizes', colour: palette.muted });
+  if (data.recording.messages.count > 0)
+    legend.push({ label: 'Message', mark: 'comet', colour: palette.live });
+  if (marks.some(({ state }) => state === 'dropped'))
+    legend.push({ label: 'Lost message', mark: 'cross', colour: palette.series[ORANGE] });
+  return [...legend, ...linkLegend(frame, inputs)];
+}
+
 function listLegend(frame: NetworkFrame, inputs: NetworkInputs, byzantine: number): LegendItem[] {
   const { palette, colours } = frame;
   const { run, sizeScale } = inputs;
@@ -203,10 +217,14 @@ function describeStates(
   return [...new Set(sentences)];
 }
 
-function describeNetwork({ data, traffic, alive, callout }: NetworkFrame, states: readonly string[]): string {
-  const links = data.graph.complete
-    ? `${formatCount(traffic.length, 'link')} in use`
-    : formatCount(edgeCount(data.graph), 'link');
+function describeNetwork(
+  { data, traffic, alive, callout, isMesh }: NetworkFrame,
+  states: readonly string[],
+): string {
+  const links =
+    data.graph.complete && !isMesh
+      ? `${formatCount(traffic.length, 'link')} in use`
+      : formatCount(edgeCount(data.graph), 'link');
   const sentences = [`Network of ${formatCount(data.n, 'agent')} and ${links}.`, ...states];
   sentences.push(...data.glyphs.flatMap((glyph) => summarizeGlyph(glyph, alive)));
   const types = messageStyles(data).used.map(({ label }) => label);
@@ -223,12 +241,14 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
   const byzantine = data.n - countEqual(frame.byzantine, 0);
   run.seen.crashes ||= crashed > 0;
   const notes = [
-    frame.showsLinks ? samplingNote(linkSampling(frame), 'links') : 'Computing the layout…',
+    frame.showsLinks
+      ? samplingNote((frame.isMesh ? meshSampling : linkSampling)(frame), 'links')
+      : 'Computing the layout…',
     samplingNote(run.sampling * data.messageSampling, 'messages'),
     run.seen.crashes && data.n > MAX_COUNTABLE_AGENTS ? `Crashed agents: ${formatNumber(crashed)}.` : '',
   ];
   return {
-    legend: listLegend(frame, inputs, byzantine),
+    legend: frame.pixels ? listTileLegend(frame, inputs) : listLegend(frame, inputs, byzantine),
     description: describeNetwork(frame, [
       ...describeStates(frame, inputs, crashed, byzantine),
       ...describeStrips(frame),

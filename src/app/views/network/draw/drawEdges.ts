@@ -10,7 +10,7 @@ import { clamp, type PathStyle, type Surface } from '../../drawing/draw/surface.
 import { drawSides } from './drawSides.ts';
 import { blockedTest, forEachLink, laneOffset, type NetworkFrame, nodeRadius } from './frame.ts';
 import { favoursNodes, findGlyph } from './glyphs.ts';
-import { DROP_PROGRESS } from './messageMarks.ts';
+import { DROP_PROGRESS, isSampled } from './messageMarks.ts';
 import { edgeLength, pointOnEdge, traceEdge } from './projection.ts';
 import { listPairs } from './traffic.ts';
 
@@ -21,6 +21,7 @@ const MAX_SHORTCUTS = 250;
 /** More shortcuts or repair links than this fade, so that the agents stay in front. */
 const MAX_STRONG_LINKS = 20;
 const MAX_ADDED_LINKS = 2000;
+const MAX_MESH_LINKS = 1200;
 /** An island reaches this many node radii beyond its links. */
 const ISLAND_REACH = 1.7;
 const ISLAND_TINT = 0.18;
@@ -222,18 +223,45 @@ function drawTopology(surface: Surface, frame: NetworkFrame): void {
   const crashedOpacity = 0.3 * edgeOpacity(frame, [...open, ...toCrashed, ...blocked]);
   if (frame.hasIslands) drawIslands(surface, frame, open);
   else {
-    strokeEdges(surface, frame, toCrashed, { stroke: palette.muted, opacity: crashedOpacity });
+    if (!frame.pixels)
+      strokeEdges(surface, frame, toCrashed, { stroke: palette.muted, opacity: crashedOpacity });
     strokeEdges(surface, frame, open, { stroke: palette.muted, opacity });
+  }
+  if (frame.pixels) {
+    const fromLiars = open.filter((link) => link.some((agent) => frame.byzantine[agent]));
+    strokeEdges(surface, frame, fromLiars, { stroke: palette.series[ORANGE], width: 1.4, opacity });
   }
   strokeEdges(surface, frame, shortcuts, { ...shortcutStyle(frame), opacity: 0.7 * fadeIfMany(shortcuts) });
   strokeEdges(surface, frame, blocked, { ...cutStyle(palette), opacity });
+}
+
+/** One link of a mesh in this many is drawn. */
+export const meshSampling = ({ data: { n } }: NetworkFrame): number =>
+  Math.ceil((n * (n - 1)) / 2 / MAX_MESH_LINKS);
+
+/** The links between all running agents, in the colour of the messages that crowd them. */
+function drawMesh(surface: Surface, frame: NetworkFrame): void {
+  const { n } = frame.data;
+  const isBlocked = blockedTest(frame.links, n);
+  const sampling = meshSampling(frame);
+  const running = range(n).filter((agent) => frame.alive[agent]);
+  const links = running.flatMap((a) =>
+    running
+      .filter((b) => a < b && isSampled(a * n + b, sampling) && !isBlocked(a, b))
+      .map((b): Edge => [a, b]),
+  );
+  strokeEdges(surface, frame, links, {
+    stroke: frame.palette.live,
+    opacity: 0.4 * edgeOpacity(frame, links),
+  });
 }
 
 /** Everything under the nodes. It changes rarely, so the screen caches it. */
 export function drawEdges(surface: Surface, frame: NetworkFrame): void {
   drawSides(surface, frame);
   drawTopology(surface, frame);
-  drawTraffic(surface, frame);
+  if (frame.isMesh) drawMesh(surface, frame);
+  else drawTraffic(surface, frame);
   drawAddedLinks(surface, frame);
   drawChangedLinks(surface, frame);
   drawLosses(surface, frame);

@@ -12,6 +12,7 @@ import type { MessageMark } from './messageMarks.ts';
 import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './messageStyles.ts';
 import { findGlyph, glyphColour } from './glyphs.ts';
 import { edgeLength, pointOnEdge } from './projection.ts';
+import { traceTile } from './tiles/drawTiles.ts';
 import { listPairs } from './traffic.ts';
 
 /** With more messages in view, their names would cover them. */
@@ -32,12 +33,12 @@ const LABEL_PLACES = [
 ] as const;
 
 /** Whether the types of message are named in the picture. Otherwise their heads and the legend tell them apart. */
-export const namesMessages = ({ data, projection }: NetworkFrame): boolean =>
-  projection.radius >= MIN_NAMING_RADIUS && data.n <= MAX_NAMING_AGENTS;
+export const namesMessages = ({ data, projection, pixels }: NetworkFrame): boolean =>
+  !pixels && projection.radius >= MIN_NAMING_RADIUS && data.n <= MAX_NAMING_AGENTS;
 
 /** Whether a message is drawn as a dot with a fading tail. Otherwise it is an arrow, whose head shows its type. */
 export const isComet = (frame: NetworkFrame, { networkHead, hollow }: MessageStyle): boolean =>
-  namesMessages(frame) || (networkHead === 'solid' && !hollow);
+  frame.pixels !== undefined || namesMessages(frame) || (networkHead === 'solid' && !hollow);
 
 /** The letter that tells which of its conflicting values a Byzantine agent has sent, if the message kind has `versions`. */
 function versionOf({ data, byzantine }: NetworkFrame, row: number): string | undefined {
@@ -134,7 +135,25 @@ function drawMessage(surface: Surface, frame: NetworkFrame, mark: MessageMark): 
   }
 }
 
+/** Between tiles every message is a small comet, and a lost one a cross in the middle of its link. */
+function drawTileMessage(surface: Surface, frame: NetworkFrame, mark: MessageMark): void {
+  const { data, palette, projection } = frame;
+  const radius = clamp(1 + 0.085 * projection.radius, 2, 5);
+  if (mark.state === 'dropped') {
+    const { from, to } = data.recording.messages;
+    const { x, y } = pointOnEdge(projection, from[mark.row], to[mark.row], 0.5);
+    const style = { stroke: palette.series[ORANGE], width: 0.65 * radius };
+    return surface.path(style, (path) => cross(path, x, y, 1.3 * radius));
+  }
+  const colour = networkColour(messageStyles(data).of(mark.row), palette);
+  drawComet(surface, colour, ...markSegment(frame, mark), radius, mark.state === 'arrived' ? 0.35 : 1);
+}
+
 export function drawMessages(surface: Surface, frame: NetworkFrame): void {
+  if (frame.pixels) {
+    for (const mark of frame.marks) drawTileMessage(surface, frame, mark);
+    return;
+  }
   drawLinkGlyph(surface, frame);
   const { from, to } = frame.data.recording.messages;
   const { n } = frame.data;
@@ -153,7 +172,9 @@ export function drawHighlights(surface: Surface, frame: NetworkFrame): void {
   const { palette, projection, data } = frame;
   const ring = (agent: number, gap: number, style: PathStyle): void =>
     surface.path(style, (path) =>
-      circle(path, projection.x[agent], projection.y[agent], outerRadius(frame, agent) + gap),
+      frame.pixels
+        ? traceTile(path, frame, agent, gap)
+        : circle(path, projection.x[agent], projection.y[agent], outerRadius(frame, agent) + gap),
     );
   // The factor multiplies the latency of the agent's links, and 0 means that they are cut.
   for (const { agent, factor } of frame.links.agents)

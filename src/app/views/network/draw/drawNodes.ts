@@ -6,6 +6,7 @@ import { GlyphPainter } from './drawGlyphs.ts';
 import { drawNames } from './drawNames.ts';
 import { drawStrips } from './drawStrips.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
+import { drawTiles } from './tiles/drawTiles.ts';
 
 /**
  * A running agent is a symbol in the style of its colour class, under any glyphs (marks that its modules add). A crashed
@@ -40,6 +41,10 @@ function drawNode(surface: Surface, frame: NetworkFrame, agent: number, glyphs: 
 /** Nodes with their glyphs and names. Returns the areas that other labels must avoid. */
 export function drawNodes(surface: Surface, frame: NetworkFrame): readonly Rect[] {
   const agents = range(frame.data.n).filter((agent) => frame.projection.onScreen[agent]);
+  if (frame.pixels) {
+    drawTiles(surface, frame, agents);
+    return [];
+  }
   const glyphs = new GlyphPainter(surface, frame);
   for (const agent of agents) drawNode(surface, frame, agent, glyphs);
   return drawNames(surface, frame, agents, drawStrips(surface, frame, agents));

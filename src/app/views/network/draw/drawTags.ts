@@ -3,6 +3,7 @@ import { roundedRect } from '../../drawing/draw/shapes.ts';
 import { clamp, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { type NetworkFrame, nodeRadius } from './frame.ts';
+import { isLiar } from './tiles/drawTiles.ts';
 
 const FONT = { size: 11, bold: true };
 const HEIGHT = 16;
@@ -14,7 +15,8 @@ const OVERLAP = 3;
 export function drawTags(surface: Surface, frame: NetworkFrame): void {
   const { projection, palette } = frame;
   for (const { agent, text, harmful } of frame.data.tags) {
-    if (!projection.onScreen[agent]) continue;
+    const isLabelled = harmful && isLiar(frame, agent);
+    if (!projection.onScreen[agent] || isLabelled) continue;
     const width = textWidth(text, FONT) + 2 * PADDING;
     const x = clamp(projection.x[agent] - width / 2, 0, projection.width - width);
     const y = Math.max(0, projection.y[agent] - nodeRadius(frame, agent) - HEIGHT + OVERLAP);

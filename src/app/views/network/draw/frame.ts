@@ -33,6 +33,10 @@ export interface NetworkFrame {
   colours: NodeColours;
   /** The glyphs that the nodes have room for. */
   glyphs: readonly GlyphValues[];
+  /** The glyph that makes each agent a tile with a picture, if there is one. */
+  pixels?: GlyphValues;
+  /** Tiles exchange messages between so many pairs that all links are drawn, in place of `traffic`. */
+  isMesh?: boolean;
   /** Factors on the node radius. */
   sizes?: Float32Array;
   alive: Uint8Array;
@@ -63,8 +67,8 @@ export const nodeRadius = ({ projection, sizes }: NetworkFrame, agent: number): 
   Math.min(Math.max(30, projection.radius), projection.radius * (sizes?.[agent] ?? 1));
 
 /** The distance of each direction's lane from the centre line, or 0 if edges are drawn undirected. */
-export function laneOffset({ data, traffic, projection }: NetworkFrame): number {
-  const hasRoomForLanes = traffic.length <= MAX_DIRECTED_EDGES && projection.radius >= 8;
+export function laneOffset({ data, traffic, projection, pixels }: NetworkFrame): number {
+  const hasRoomForLanes = !pixels && traffic.length <= MAX_DIRECTED_EDGES && projection.radius >= 8;
   return data.graph.complete && hasRoomForLanes ? Math.min(9, 0.36 * projection.radius) : 0;
 }
 
@@ -115,6 +119,13 @@ export function arrowCourse(
 ): Record<'start' | 'travel' | 'body', number> {
   const { projection } = frame;
   const length = edgeLength(projection, from, to);
+  if (frame.pixels) {
+    // The links between tiles are short, so a message slides out from under one and into the next.
+    const { x, y, radius } = projection;
+    const rim = Math.min(0.4, radius / Math.max(Math.abs(x[to] - x[from]), Math.abs(y[to] - y[from])));
+    const body = clamp(0.6 * radius, 8, 26) / length;
+    return { start: rim - 0.8 * body, travel: 1 - 2 * rim, body };
+  }
   const start = Math.min(0.35, (nodeRadius(frame, from) + 1) / length);
   const end = 1 - Math.min(0.35, (nodeRadius(frame, to) + 2) / length);
   const body = Math.min(0.45 * (end - start), clamp(2.4 * projection.radius, 8, 30) / length);

@@ -4,6 +4,12 @@
  */
 import type { GlyphKind, GlyphValues } from '../../../../engine/contract/explanation.ts';
 import type { Hue } from '../../../../engine/contract/frame.ts';
+import {
+  PIXEL_GLYPH_WIDTH,
+  PIXEL_IS_SLOW,
+  PIXEL_MATCH,
+  PIXEL_STATUS,
+} from '../../../../engine/contract/pixels.ts';
 import type { RunData } from '../../../session/runData.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
@@ -13,6 +19,7 @@ import { formatNumber } from '../../../common/format.ts';
 /** The node radius from which each kind of glyph is legible. */
 const MIN_RADIUS: Record<GlyphKind, number> = {
   links: 0,
+  pixels: 0,
   fill: 3.5,
   pie: 3.5,
   arc: 4,
@@ -23,13 +30,23 @@ const MIN_RADIUS: Record<GlyphKind, number> = {
 };
 /** Neighbouring slices differ in lightness or on the blue-yellow axis. Further parts get tints of these. */
 const PIE_HUES: Hue[] = ['blue', 'ochre', 'cyan', 'green', 'purple', 'ink'];
+/** Pips have a count and a target. A pie has one weight for each part, and other glyphs have one number. */
+const NUMBERS_PER_AGENT: Partial<Record<GlyphKind, number>> = { pips: 2, pixels: PIXEL_GLYPH_WIDTH };
 const MAX_LISTED_PARTS = 12;
 /** More parts of a pie are named only in tooltips. */
 const MAX_PARTS_IN_LEGEND = 4;
 
-export const glyphsThatFit = (glyphs: readonly GlyphValues[], radius: number): readonly GlyphValues[] =>
+export function glyphsThatFit(glyphs: readonly GlyphValues[], radius: number): readonly GlyphValues[] {
+  const pixels = findGlyph(glyphs, 'pixels');
+  if (pixels) return [pixels];
   // A number's colour shows on nodes that are too small for its digits.
-  glyphs.filter(({ kind, colour }) => radius >= MIN_RADIUS[kind === 'number' && colour ? 'fill' : kind]);
+  return glyphs.filter(
+    ({ kind, colour }) => radius >= MIN_RADIUS[kind === 'number' && colour ? 'fill' : kind],
+  );
+}
+
+/** Whether each agent is a tile, which a picture fills and which has room for no other glyph. */
+export const isTiled = ({ glyphs }: RunData): boolean => glyphs.some(({ kind }) => kind === 'pixels');
 
 /**
  * Whether the picture should emphasize nodes over links, as it does when the nodes carry glyphs. Captions on the
@@ -44,9 +61,10 @@ export const findGlyph = (glyphs: readonly GlyphValues[], kind: GlyphKind): Glyp
 /** One agent's numbers, or undefined if it has none. */
 export function glyphReading(glyph: GlyphValues | undefined, agent: number): Float64Array | undefined {
   if (!glyph) return undefined;
-  // Pips have a count and a target, a pie has one weight for each part, and other glyphs have one number.
-  const width = glyph.kind === 'pips' ? 2 : (glyph.parts?.length ?? 1);
+  const width = NUMBERS_PER_AGENT[glyph.kind] ?? glyph.parts?.length ?? 1;
   const reading = glyph.values.subarray(agent * width, (agent + 1) * width);
+  // A picture is read often, and keeps its status even if its weights have diverged.
+  if (glyph.kind === 'pixels') return reading[PIXEL_STATUS] >= 0 ? reading : undefined;
   return reading.length > 0 && reading.every(Number.isFinite) ? reading : undefined;
 }
 
@@ -97,6 +115,8 @@ const formatShare = (share: number): string => `${Math.round(100 * clamp(share, 
 export function describeGlyph(glyph: GlyphValues, agent: number): string | undefined {
   const reading = glyphReading(glyph, agent);
   if (!reading) return glyph.texts?.[agent] || undefined;
+  if (glyph.kind === 'pixels')
+    return `${formatShare(reading[PIXEL_MATCH])} match${reading[PIXEL_IS_SLOW] ? ' (straggler)' : ''}`;
   if (glyph.kind === 'pips') return `${reading[0]} of ${reading[1]}`;
   if (glyph.kind === 'arc' || glyph.kind === 'fill') return formatShare(reading[0]);
   if (glyph.kind !== 'pie') return formatNumber(reading[0]);
@@ -124,7 +144,8 @@ export function summarizeGlyph(glyph: GlyphValues, alive: Uint8Array): string[] 
     const range = describeRange(Math.min(...counts), Math.max(...counts));
     return [`${glyph.label}: ${range} of ${glyph.parts?.length} per agent.`];
   }
-  readings.sort((a, b) => a.reading[0] - b.reading[0]);
+  const key = glyph.kind === 'pixels' ? PIXEL_MATCH : 0;
+  readings.sort((a, b) => a.reading[key] - b.reading[key]);
   const lowest = describeGlyph(glyph, readings[0].agent);
   const highest = describeGlyph(glyph, readings[readings.length - 1].agent);
   return [`${glyph.label}: ${describeRange(lowest, highest)}.`];

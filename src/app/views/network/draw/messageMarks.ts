@@ -24,6 +24,8 @@ export interface MarkOptions {
   selectedSerial?: number;
   /** 1 for each agent inside the view. */
   onScreen: Uint8Array;
+  /** 1 for each agent to which messages are drawn. Default: all. */
+  recipients?: Uint8Array;
 }
 
 /** Whether a message belongs to a one-in-`sampling` sample. The answer is the same on every frame. */
@@ -49,6 +51,7 @@ export function collectMarks(data: RunData, options: MarkOptions): { marks: Mess
     if (age > duration + lingers) return;
     const joinsTwoAgents = from[row] !== to[row] && from[row] >= 0 && to[row] >= 0;
     if (!joinsTwoAgents || !(onScreen[from[row]] || onScreen[to[row]])) return;
+    if (options.recipients?.[to[row]] === 0) return;
     total++;
     if (!isSampled(serial[row], sampling) && serial[row] !== selectedSerial) return;
     const flight = exact ? latency : duration;

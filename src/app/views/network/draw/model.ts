@@ -14,7 +14,7 @@ import { hasCaptions, hasOuterLabels } from './drawNames.ts';
 import { findStrips } from './drawStrips.ts';
 import { type ChannelScale, type NodeColours, uniformColours } from './encoding.ts';
 import { type Callout, type NetworkFrame, usesRaster } from './frame.ts';
-import { favoursNodes, glyphsThatFit } from './glyphs.ts';
+import { favoursNodes, findGlyph, glyphsThatFit, isTiled } from './glyphs.ts';
 import { type Camera, FITTED, type Projection, type ProjectionOptions, project } from './projection.ts';
 import { NetworkRunState } from './runState.ts';
 import type { Selection } from './selection.ts';
@@ -23,7 +23,7 @@ import type { WeightedEdge } from './traffic.ts';
 /** Real seconds that a message takes at least to cross its link. */
 const MIN_FLIGHT_SECONDS = 0.4;
 /** In square drawing units. Large graphs are drawn as a raster, in which a message is only a few pixels. */
-const AREA_PER_MESSAGE = { raster: 400, vector: 2000 };
+const AREA_PER_MESSAGE = { raster: 400, vector: 2000, tiles: 5000 };
 /** In a smaller picture of a large graph, arrows would cover its agents. */
 const FULL_DETAIL_AREA = 250_000;
 /** On smaller and larger rings, links are drawn straight. */
@@ -55,8 +55,9 @@ export interface NetworkInputs {
 }
 
 /** The number of messages that a picture can show before they merge. */
-function messageBudget(projection: Projection): number {
+function messageBudget(projection: Projection, data: RunData): number {
   const area = projection.width * projection.height;
+  if (isTiled(data)) return clamp(area / AREA_PER_MESSAGE.tiles, 36, 90);
   if (usesRaster(projection)) return (area / AREA_PER_MESSAGE.raster) * Math.min(1, area / FULL_DETAIL_AREA);
   const limitByAgents = 60 + 3 * projection.onScreenCount;
   return clamp(Math.min(area / AREA_PER_MESSAGE.vector, limitByAgents), 40, 400);
@@ -111,6 +112,7 @@ function chooseProjectionOptions(
   return {
     curved: layout === 'ring' && !data.graph.complete && suitsCurves,
     roomy: !keepsSizes && alike.some((one) => favoursNodes(one.glyphs, one)),
+    tiled: isTiled(data),
     labelled: alike.some(hasOuterLabels),
     hasStrips: alike.some((one) => findStrips({ data: one, time: clock.time })),
     sized: Boolean(sizeScale),
@@ -196,7 +198,7 @@ export class NetworkModel {
     const placement = this.layout.current();
     const options = chooseProjectionOptions(inputs, layoutSource);
     const { camera, adjustment, onProjection } = this;
-    const { roomy, sized, labelled, hasStrips } = options;
+    const { roomy, tiled, sized, labelled, hasStrips } = options;
     const cacheKey = [
       placement,
       size.width,
@@ -204,6 +206,7 @@ export class NetworkModel {
       camera,
       data,
       roomy,
+      tiled,
       sized,
       labelled,
       hasStrips,
@@ -256,6 +259,7 @@ export class NetworkModel {
       exact: time !== this.lastPlayedTime,
       selectedSerial: selection?.kind === 'message' ? selection.serial : undefined,
       onScreen: projection.onScreen,
+      recipients: isTiled(data) ? data.aliveAt(time) : undefined,
     };
     const frame: NetworkFrame = {
       data,
@@ -263,6 +267,8 @@ export class NetworkModel {
       palette,
       projection,
       glyphs,
+      pixels: findGlyph(glyphs, 'pixels'),
+      isMesh: run.isMesh,
       colours: this.nodeColours(inputs, glyphs, projection),
       sizes: this.nodeSizes(inputs),
       alive: this.stableAlive(data.aliveAt(time)),
@@ -274,7 +280,7 @@ export class NetworkModel {
       traffic: run.traffic,
       losses: run.losses,
       addedLinks: data.addedLinks,
-      marks: inputs.failure ? [] : run.sampleMarks(markOptions, messageBudget(projection), playing),
+      marks: inputs.failure ? [] : run.sampleMarks(markOptions, messageBudget(projection, data), playing),
       highlights: [selection, inputs.hovered].filter((target) => exists(target, data.n)),
       callout: inputs.callout,
       failure: inputs.failure,

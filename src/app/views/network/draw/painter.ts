@@ -25,7 +25,7 @@ function drawLabels(surface: Surface, frame: NetworkFrame, taken: readonly Rect[
   for (const area of taken) placer.reserve(area);
   drawHubs(surface, frame);
   drawSideLabels(placer, frame);
-  drawEnlarged(surface, placer, frame);
+  if (!frame.pixels) drawEnlarged(surface, placer, frame);
   drawMessageNames(placer, frame);
 }
 
@@ -90,6 +90,7 @@ export class NetworkPainter {
       addedLinks,
       showsLinks,
       frame.hasIslands,
+      frame.byzantine,
       ratio,
     ];
     this.edgesDrawn.get(edgeInputs, () =>

@@ -14,8 +14,10 @@ export function agentAt(frame: NetworkFrame, point: Point, tolerance: number): n
   let nearest = -1;
   let shortest = tolerance;
   for (let agent = 0; agent < x.length; agent++) {
+    const [dx, dy] = [Math.abs(x[agent] - point.x), Math.abs(y[agent] - point.y)];
+    // Tiles are squares.
     const distance =
-      Math.sqrt((x[agent] - point.x) ** 2 + (y[agent] - point.y) ** 2) - nodeRadius(frame, agent);
+      (frame.pixels ? Math.max(dx, dy) : Math.sqrt(dx * dx + dy * dy)) - nodeRadius(frame, agent);
     if (distance <= shortest) [nearest, shortest] = [agent, distance];
   }
   return nearest;

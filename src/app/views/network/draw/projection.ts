@@ -1,6 +1,7 @@
 /** Converts a layout's normalized positions to positions in the view, and gives the geometry of the links between them. */
 import { clamp, type PathBuilder, type Point, type Size } from '../../drawing/draw/surface.ts';
 import type { Placement } from '../layout/layouts.ts';
+import { fitTiles } from './tiles/fit.ts';
 
 /** Zoom factor `k`, and the offset of the picture as a share of the view's size. */
 export interface Camera extends Point {
@@ -49,6 +50,8 @@ export interface ProjectionOptions {
   labelled: boolean;
   /** Makes the nodes larger, to hold glyphs. */
   roomy?: boolean;
+  /** The nodes are square tiles, as large as fit. */
+  tiled?: boolean;
   /** Leaves a margin for strips of tiles above and below the nodes. */
   hasStrips?: boolean;
   /** The nodes differ in size, so that most are smaller than the average. */
@@ -103,7 +106,13 @@ function fitNodeRadius(
 }
 
 /** The view's coordinates of each node, and which nodes are in the view or just outside it. */
-function placeNodes(positions: Float32Array, centre: Point, extent: Size, { width, height }: Size) {
+function placeNodes(
+  positions: Float32Array,
+  centre: Point,
+  extent: Size,
+  { width, height }: Size,
+  reach = OVERSCAN,
+) {
   const n = positions.length / 2;
   const x = new Float32Array(n);
   const y = new Float32Array(n);
@@ -112,8 +121,7 @@ function placeNodes(positions: Float32Array, centre: Point, extent: Size, { widt
   for (let i = 0; i < n; i++) {
     x[i] = centre.x + positions[2 * i] * extent.width;
     y[i] = centre.y + positions[2 * i + 1] * extent.height;
-    onScreen[i] =
-      x[i] > -OVERSCAN && x[i] < width + OVERSCAN && y[i] > -OVERSCAN && y[i] < height + OVERSCAN ? 1 : 0;
+    onScreen[i] = x[i] > -reach && x[i] < width + reach && y[i] > -reach && y[i] < height + reach ? 1 : 0;
     onScreenCount += onScreen[i];
   }
   return { x, y, onScreen, onScreenCount };
@@ -129,6 +137,14 @@ export function project(
   const { positions, stretch, spacing } = placement;
   const { width, height } = size;
   const n = positions.length / 2;
+  const centre = { x: width * (camera.x + camera.k / 2), y: height * (camera.y + camera.k / 2) };
+  if (options.tiled) {
+    const fit = fitTiles(placement, size);
+    const extent = { width: fit.width * camera.k, height: fit.height * camera.k };
+    const radius = fit.radius * camera.k;
+    const nodes = placeNodes(positions, centre, extent, size, radius);
+    return { width, height, ...nodes, radius, extent, centre, curved: options.curved, wrapBulge: 0 };
+  }
   const room = roomInsideMargins(n, size, options);
 
   // The layout takes the room's shape as far as `stretch` allows, and is then made as large as fits.
@@ -138,7 +154,6 @@ export function project(
   const stripWidth = room.width - (options.labelled ? STRIP_CAPTION_ROOM : 0);
   const widening = isStrip ? clamp(stripWidth / fittedWidth, 1, STRIP_STRETCH) : 1;
   const extent = { width: fittedWidth * widening * camera.k, height: (fittedWidth / aspect) * camera.k };
-  const centre = { x: width * (camera.x + camera.k / 2), y: height * (camera.y + camera.k / 2) };
 
   // The median distance between nearest nodes, which `spacing` gives as a share of the layout's longer side.
   const gap =

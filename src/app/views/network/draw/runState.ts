@@ -1,6 +1,7 @@
 import type { Graph } from '../../../../engine/contract/graph.ts';
 import type { RunData } from '../../../session/runData.ts';
-import { treeLayout } from '../layout/layouts.ts';
+import { isLattice, treeLayout } from '../layout/layouts.ts';
+import { isTiled } from './glyphs.ts';
 import { MarkSpacing } from './markSpacing.ts';
 import { collectMarks, type MarkOptions, type MessageMark } from './messageMarks.ts';
 import {
@@ -17,6 +18,8 @@ const TRAFFIC_WINDOW = 12;
 const TRAFFIC_INTERVAL_MS = 250;
 const MAX_TRAFFIC_AGENTS = 1200;
 const MAX_TRAFFIC_LAYOUT_AGENTS = 64;
+/** Directed pairs per agent. A server and its clients have two. */
+const MIN_MESH_TRAFFIC = 3;
 const MAX_REPAIR_LAYOUT_AGENTS = 600;
 /** The factor on `peakMessages` in each frame. The sample grows back slowly after a burst, so that messages do not flicker. */
 const PEAK_DECAY = 0.995;
@@ -38,6 +41,8 @@ export class NetworkRunState {
   traffic: readonly WeightedEdge[] = [];
   /** The links that have lost messages recently. */
   losses: readonly WeightedEdge[] = [];
+  /** The tiles of a complete graph talk to so many others that their traffic is no longer followed. */
+  isMesh = false;
   /** The agent at the centre of a ring, or -1. */
   hub = -1;
   /** The topology or, for a small complete graph, the pairs that exchange messages. */
@@ -83,18 +88,20 @@ export class NetworkRunState {
     if (staysEmpty) return;
     this.traffic = traffic;
     this.seen.traffic = true;
-    const hasOwnLayout = this.hasTree || !this.data.graph.complete;
+    const { graph, n, recording } = this.data;
+    this.isMesh = graph.complete && isTiled(this.data) && traffic.length > MIN_MESH_TRAFFIC * n;
+    const hasOwnLayout = this.hasTree || !graph.complete || isLattice(recording.scenario?.topology?.id);
     if (!hasOwnLayout && (fixedEdges || this.hasOutgrownLayout())) this.layOutByTraffic();
   }
 
   private isTrafficDue(playing: boolean): boolean {
     const isFresh = playing && performance.now() - this.trafficAt < TRAFFIC_INTERVAL_MS;
-    return !isFresh && this.data.n <= MAX_TRAFFIC_AGENTS;
+    return !isFresh && !(playing && this.isMesh) && this.data.n <= MAX_TRAFFIC_AGENTS;
   }
 
   private updateLosses(time: number, window: number): void {
     const { data } = this;
-    if (data.graph.complete || data.n > MAX_TRAFFIC_LAYOUT_AGENTS) return;
+    if (data.graph.complete || isTiled(data) || data.n > MAX_TRAFFIC_LAYOUT_AGENTS) return;
     const losses = recentLosses(data, time, window);
     // An empty list is not replaced by another, because cached layers compare by identity.
     if (losses.length + this.losses.length > 0) this.losses = losses;
@@ -145,7 +152,11 @@ export class NetworkRunState {
     // The previous frame's sampling usually still holds. If the total shows otherwise, the marks are collected again.
     const sample = collectMarks(this.data, { ...options, sampling: this.sampling });
     this.peakMessages = Math.max(sample.total, playing ? this.peakMessages * PEAK_DECAY : 0);
-    const sampling = Math.max(1, Math.ceil(this.peakMessages / budget));
+    const needed = Math.max(1, Math.ceil(this.peakMessages / budget));
+    // Under tiles the rate is stated in the legend, which should not change with every round.
+    const isCloseEnough =
+      playing && isTiled(this.data) && needed < this.sampling && needed > this.sampling / 2;
+    const sampling = isCloseEnough ? this.sampling : needed;
     const { marks } = sampling === this.sampling ? sample : collectMarks(this.data, { ...options, sampling });
     this.sampling = sampling;
     this.seen.drops ||= marks.some(({ state }) => state === 'dropped');

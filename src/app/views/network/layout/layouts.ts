@@ -21,6 +21,9 @@ const MAX_SAMPLED_NODES = 40;
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
+/** A lattice places its agents, whichever of them are linked. */
+export const isLattice = (topology?: string): boolean => topology === 'grid' || topology === 'torus';
+
 /** 'topology' uses the coordinates that came with the graph. */
 export function availableLayouts(graph: Graph): LayoutId[] {
   const general: LayoutId[] = ['force', 'ring', 'line', 'grid', 'layered'];
@@ -40,6 +43,7 @@ export function chooseLayout(
 ): LayoutId {
   const chosen = availableLayouts(graph).find((id) => id === requested);
   if (chosen) return chosen;
+  if (graph.complete && isLattice(topology)) return 'grid';
   if (graph.complete && architecture === 'chain') return graph.n <= MAX_LINE_AGENTS ? 'line' : 'grid';
   if (graph.complete && architecture === 'hierarchy') return 'layered';
   if (graph.complete) return graph.n <= MAX_RING_AGENTS ? 'ring' : 'force';

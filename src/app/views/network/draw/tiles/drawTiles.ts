@@ -1,0 +1,109 @@
+/** Draws the agents of a run with a `pixels` glyph. Each is a tile that shows its own picture, in one colour. */
+import { lab } from 'd3';
+import { GUESS, PIXEL_COUNT, PIXEL_IS_SLOW, PIXEL_STATUS } from '../../../../../engine/contract/pixels.ts';
+import { NUMBERED_NAME } from '../../../drawing/draw/names.ts';
+import { mix, OCHRE, ORANGE, type Palette } from '../../../drawing/draw/palette.ts';
+import { drawPixels } from '../../../drawing/draw/pixels.ts';
+import { circle, clockFace, cross, roundedRect, symbol } from '../../../drawing/draw/shapes.ts';
+import { clamp, type PathBuilder, type Surface } from '../../../drawing/draw/surface.ts';
+import { textWidth } from '../../../drawing/draw/text.ts';
+import { type NetworkFrame, nodeRadius } from '../frame.ts';
+import { glyphReading } from '../glyphs.ts';
+
+/** In radii of a tile: the side of its picture, and the radius of a liar's disc. */
+const PICTURE_SIDE = 1.6;
+const LIAR_RADIUS = 1.14;
+/** More labels, or labels on smaller tiles, would hide the pictures. */
+const MAX_LABELS = 12;
+const MIN_LABELLED_RADIUS = 8;
+
+export const isLiar = ({ pixels }: NetworkFrame, agent: number): boolean =>
+  glyphReading(pixels, agent)?.[PIXEL_STATUS] === GUESS.lie;
+
+export const isStraggler = ({ pixels }: NetworkFrame, agent: number): boolean =>
+  glyphReading(pixels, agent)?.[PIXEL_IS_SLOW] === 1;
+
+/** The grey of idle nodes is too pale for a picture's shades. */
+export const inkOf = (fill: string, { muted, grid, soft }: Palette): string =>
+  fill === muted || fill === grid ? mix(muted, soft, 0.7) : fill;
+
+/** An agent's outline, `gap` outside its tile or disc. */
+export function traceTile(path: PathBuilder, frame: NetworkFrame, agent: number, gap = 0): void {
+  const [x, y] = [Math.round(frame.projection.x[agent]), Math.round(frame.projection.y[agent])];
+  const radius = nodeRadius(frame, agent);
+  if (isLiar(frame, agent)) return circle(path, x, y, LIAR_RADIUS * radius + gap);
+  const half = Math.floor(radius + gap) + 0.5;
+  roundedRect(path, { x: x - half, y: y - half, width: 2 * half, height: 2 * half }, 0.3 * radius + gap);
+}
+
+function drawTile(surface: Surface, frame: NetworkFrame, agent: number, ground: string): void {
+  const { palette, projection, colours } = frame;
+  const centre = { x: Math.round(projection.x[agent]), y: Math.round(projection.y[agent]) };
+  const radius = nodeRadius(frame, agent);
+  if (!frame.alive[agent]) {
+    const size = clamp(0.32 * radius, 4, 16);
+    return surface.path({ fill: palette.paper, stroke: inkOf(palette.muted, palette) }, (path) => {
+      circle(path, centre.x, centre.y, size);
+      cross(path, centre.x, centre.y, 0.42 * size);
+    });
+  }
+  const weights = glyphReading(frame.pixels, agent)?.subarray(0, PIXEL_COUNT) ?? [];
+  const outline = (path: PathBuilder): void => traceTile(path, frame, agent);
+  if (isLiar(frame, agent)) {
+    surface.path({ fill: palette.series[ORANGE] }, outline);
+    return drawPixels(surface, weights, centre, 0.85 * PICTURE_SIDE * radius, ground);
+  }
+  const ink = inkOf(colours.styles[colours.classes[agent]].fill, palette);
+  const border = isStraggler(frame, agent)
+    ? { stroke: palette.series[OCHRE], width: clamp(radius / 9, 1.5, 3) }
+    : { stroke: mix(ground, ink, 0.34) };
+  surface.path({ fill: ground, ...border }, outline);
+  drawPixels(surface, weights, centre, PICTURE_SIDE * radius, ink);
+}
+
+/** A clock marks a straggler, and a triangle a Byzantine agent that sends no false picture. */
+function drawBadges(surface: Surface, frame: NetworkFrame, agent: number): void {
+  const { palette, projection } = frame;
+  const offset = 0.88 * nodeRadius(frame, agent);
+  const size = clamp(0.36 * offset, 5, 12);
+  const [x, y] = [projection.x[agent], projection.y[agent] - offset];
+  if (isStraggler(frame, agent))
+    surface.path({ fill: palette.paper, stroke: palette.series[OCHRE], width: size / 4.5 }, (path) =>
+      clockFace(path, x + offset, y, size),
+    );
+  if (frame.byzantine[agent] && !isLiar(frame, agent))
+    surface.path({ fill: palette.series[ORANGE] }, (path) => symbol(path, 'triangle', x - offset, y, size));
+}
+
+/** What sets an agent apart, such as "Liar" or the name "Server". */
+function labelOf(frame: NetworkFrame, agent: number): string | undefined {
+  if (isLiar(frame, agent)) return 'Liar';
+  const name = frame.data.agentName(agent);
+  if (!NUMBERED_NAME.test(name)) return name;
+  return isStraggler(frame, agent) ? 'Slow' : undefined;
+}
+
+function drawLabel(surface: Surface, frame: NetworkFrame, agent: number, text: string): void {
+  const { palette, projection } = frame;
+  const radius = nodeRadius(frame, agent);
+  const font = { size: Math.round(clamp(0.46 * radius, 10, 14)), bold: true };
+  const height = 2 * font.size - 7;
+  const width = textWidth(text, font) + 0.8 * height;
+  const x = clamp(projection.x[agent] - width / 2, 0, projection.width - width);
+  const y = Math.min(projection.y[agent] + 0.88 * radius, projection.height - height);
+  surface.path({ fill: palette.ink }, (path) => roundedRect(path, { x, y, width, height }, height / 2));
+  surface.text(text, x + width / 2, y + height / 2, { ...font, fill: palette.paper, anchor: 'middle' });
+}
+
+export function drawTiles(surface: Surface, frame: NetworkFrame, agents: readonly number[]): void {
+  const ground = lab(frame.palette.paper).brighter(0.25).formatHex();
+  for (const agent of agents) drawTile(surface, frame, agent, ground);
+  for (const agent of agents) if (frame.alive[agent]) drawBadges(surface, frame, agent);
+  const labels = agents.flatMap((agent) => {
+    const text = labelOf(frame, agent);
+    return text ? [{ agent, text }] : [];
+  });
+  if (frame.projection.radius < MIN_LABELLED_RADIUS) return;
+  const shown = labels.length > MAX_LABELS ? labels.filter(({ agent }) => isLiar(frame, agent)) : labels;
+  if (shown.length <= MAX_LABELS) for (const { agent, text } of shown) drawLabel(surface, frame, agent, text);
+}

@@ -1,0 +1,41 @@
+import { range } from 'd3';
+import { GUESS, PIXEL_COUNT, PIXEL_STATUS } from '../../../../../engine/contract/pixels.ts';
+import { capitalize } from '../../../../common/format.ts';
+import type { LegendItem } from '../../../drawing/draw/legend.ts';
+import { OCHRE, ORANGE } from '../../../drawing/draw/palette.ts';
+import type { NetworkFrame } from '../frame.ts';
+import { glyphReading } from '../glyphs.ts';
+import { inkOf, isLiar, isStraggler } from './drawTiles.ts';
+
+/** Stands for any picture but the true one. */
+const SPECKLES = range(PIXEL_COUNT).map((pixel) => ((pixel * pixel) % 11) / 7 - 0.2);
+
+/** The colours that the tiles of these agents have. */
+function listColours({ colours, palette, pixels }: NetworkFrame, agents: readonly number[]): LegendItem[] {
+  if (!colours.categories) return colours.legend;
+  const isRight = (agent: number): boolean => glyphReading(pixels, agent)?.[PIXEL_STATUS] === GUESS.right;
+  return colours.categories.flatMap((name, index): LegendItem[] => {
+    const members = agents.filter((agent) => colours.classes[agent] === index);
+    if (members.length === 0) return [];
+    const colour = inkOf(colours.styles[index].fill, palette);
+    const weights = members.every(isRight) && pixels?.target ? Array.from(pixels.target) : SPECKLES;
+    return [{ label: capitalize(name), mark: 'pixels', colour, weights }];
+  });
+}
+
+/** The kinds of tile that are on screen now. */
+export function tileLegend(frame: NetworkFrame): LegendItem[] {
+  const { palette, alive, byzantine, data } = frame;
+  const running = range(data.n).filter((agent) => alive[agent]);
+  const tiled = running.filter((agent) => !isLiar(frame, agent));
+  const items = listColours(frame, tiled);
+  const wrong = palette.series[ORANGE];
+  if (tiled.length < running.length)
+    items.push({ label: 'What a liar sends', mark: 'symbol', colour: wrong });
+  if (tiled.some((agent) => byzantine[agent]))
+    items.push({ label: 'Byzantine', mark: 'symbol', symbol: 'triangle', colour: wrong });
+  if (running.some((agent) => isStraggler(frame, agent)))
+    items.push({ label: 'Straggler', mark: 'clock', colour: palette.series[OCHRE] });
+  if (running.length < data.n) items.push({ label: 'Crashed', mark: 'crashed', colour: palette.soft });
+  return items;
+}
