@@ -15,6 +15,7 @@ export const slowUnitTests = [
   'tests/content/documents/release2.test.ts',
   'tests/content/documents/release3.test.ts',
   'tests/content/documents/release4.test.ts',
+  'tests/content/documents/release5.test.ts',
   'tests/content/documents/scripts.test.ts',
   'tests/engine/oldLinks.test.ts',
   // Tours of every lesson, example, demo and planted bug

@@ -4,22 +4,12 @@ import { loadLink } from '../../../src/content/documents/load.ts';
 import { catalog } from '../../../src/engine/catalog.ts';
 import * as library from '../../../src/node/package/index.ts';
 import * as testing from '../../../src/node/package/testing.ts';
-import { flagsOf, murmuration } from '../../helpers/command.ts';
+import { flagsOf } from '../../helpers/command.ts';
 import { read } from '../../helpers/source.ts';
-import { BUILD_TIMEOUT_MS, expectModules, listKeys, openRelease } from './releases.ts';
+import { BUILD_TIMEOUT_MS, expectModules, expectNear, listKeys, openRelease, runJson } from './releases.ts';
 
 const { file, pathTo, readText, readJson, importProtocol } = openRelease('0.4');
 const [names, keys, links] = ['names', 'keys', 'links'].map(readJson);
-
-async function runJson(command: string, name: string, options = '') {
-  const flags = options.split(' ').filter(Boolean);
-  const { out, error } = await murmuration(command, name, ...flags, '--json');
-  expect(out, error).not.toBe('');
-  return JSON.parse(out);
-}
-
-const expectNear = (found: number, expected: number, share: number): void =>
-  expect(Math.abs(found / expected - 1), `${found}, against ${expected}`).toBeLessThanOrEqual(share);
 
 describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
   it('all modules keep their parameters and metrics', () => expectModules(readJson('parts')));

@@ -5,6 +5,7 @@ import { expect, onTestFinished } from 'vitest';
 import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
 import { catalog } from '../../../src/engine/catalog.ts';
 import * as library from '../../../src/node/package/index.ts';
+import { murmuration } from '../../helpers/command.ts';
 import { createTempFolder } from '../../helpers/folder.ts';
 
 /** The first call of the command line builds it. */
@@ -18,15 +19,25 @@ export function openRelease(version: string) {
   const readJson = (name: string) => JSON.parse(readText(`${name}.json`));
 
   /** Imports a custom protocol, whose file and export have the same name. */
-  async function importProtocol(name: string) {
+  async function importProtocol(name: string, extension = 'mjs') {
     const entry = fileURLToPath(new URL('../../../src/node/package/index.ts', import.meta.url));
     const source = readText(`${name}.txt`).replace("'murmuration'", JSON.stringify(entry));
     // Test files share one catalog.
     onTestFinished(() => void (catalog.protocol as Map<string, unknown>).delete(name));
-    return (await import(file(`${name}.mjs`, source)))[name];
+    return (await import(file(`${name}.${extension}`, source)))[name];
   }
   return { file, pathTo, readText, readJson, importProtocol };
 }
+
+export async function runJson(command: string, name: string, options = '') {
+  const flags = options.split(' ').filter(Boolean);
+  const { out, error } = await murmuration(command, name, ...flags, '--json');
+  expect(out, error).not.toBe('');
+  return JSON.parse(out);
+}
+
+export const expectNear = (found: number, expected: number, share: number): void =>
+  expect(Math.abs(found / expected - 1), `${found}, against ${expected}`).toBeLessThanOrEqual(share);
 
 export function expectModules(released: Record<string, { params: string[]; measures: string[] }>): void {
   const current = new Map(library.describe().map((module) => [`${module.family}.${module.id}`, module]));

@@ -143,8 +143,15 @@ export const quiet = define.protocol({
 `,
   );
   file('tarball/released.mts', read('tests/content/documents/corpus/release-0.4/typed.txt'));
+  file('tarball/pictured.mts', read('tests/content/documents/corpus/release-0.5/pictured.txt'));
   const flags = ['--strict', '--declaration', '--module', 'nodenext', '--target', 'es2023', '--types', ''];
-  run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), ...flags, 'own.ts', 'released.mts']);
+  run(process.execPath, [
+    join(root, 'node_modules/typescript/bin/tsc'),
+    ...flags,
+    'own.ts',
+    'released.mts',
+    'pictured.mts',
+  ]);
   expect(readFileSync(file('tarball/own.d.ts'), 'utf8')).toContain('import("murmuration").Protocol');
   const types = file(
     'tarball/node_modules/murmuration/dist-cli/package/types/node/package/studyOptions.d.ts',
