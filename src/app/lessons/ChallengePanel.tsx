@@ -3,13 +3,16 @@ import type { RunSpec } from '../../content/documents/document.ts';
 import type { Challenge } from '../../content/lessons/lesson.ts';
 import { formatQuantity } from '../common/format.ts';
 import { GoalList } from './GoalList.tsx';
+import { HintButton } from './HintButton.tsx';
 import { bringIntoView, Passage } from './Passage.tsx';
+import type { WorkEvent } from './store/work.ts';
 import type { ChallengeState } from './useChallenge.ts';
 
 interface ChallengePanelProps extends ChallengeState {
   challenge: Challenge;
   wasSolved: boolean;
   ownSolution?: RunSpec;
+  onWork(event: WorkEvent): void;
 }
 
 /** A lesson challenge's goals and latest result, with the buttons for Check, the hint and the solutions. */
@@ -54,14 +57,7 @@ export function ChallengePanel(props: ChallengePanelProps): ReactNode {
           </button>
         )}
         {needsHelp && challenge.hint && (
-          <button
-            type="button"
-            className="button"
-            aria-expanded={showsHint}
-            onClick={() => setShowsHint(!showsHint)}
-          >
-            Hint
-          </button>
+          <HintButton isOpen={showsHint} onToggle={setShowsHint} onWork={props.onWork} />
         )}
         {needsHelp && hasTried && challenge.solution && (
           <button type="button" className="button" onClick={() => props.showSolution(challenge)}>

@@ -8,6 +8,7 @@ import { useCode, useCodeEditor } from '../playground/code/useCodeEditor.ts';
 import { useController } from '../playground/context.ts';
 import { showError } from '../common/store/errors.ts';
 import { useAsync } from '../common/useAsync.ts';
+import { HintButton } from './HintButton.tsx';
 import { bringIntoView, Passage } from './Passage.tsx';
 import { skipToTime } from './store/verdict.ts';
 import { programOf, type WorkEvent } from './store/work.ts';
@@ -114,14 +115,7 @@ export function ExercisePanel({
       </div>
       <div className="share-row">
         {exercise.hint && !result?.passed && (
-          <button
-            type="button"
-            className="button"
-            aria-expanded={showsHint}
-            onClick={() => setShowsHint(!showsHint)}
-          >
-            Hint
-          </button>
+          <HintButton isOpen={showsHint} onToggle={setShowsHint} onWork={onWork} />
         )}
         {source !== starter && replaceButton('Start again', starter)}
         {hasTried &&

@@ -10,6 +10,7 @@ import { noProgress, type Progress, progressKey, SKIPPED, withSolution } from '.
 import { progressStore, updateProgress } from './store/storedProgress.ts';
 import { withEvent, type WorkEvent, workOf } from './store/work.ts';
 import { PlaygroundController } from '../playground/store/controller.ts';
+import { isEmbedded } from '../common/store/embed.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { showNotice } from '../common/store/notices.ts';
 import { navigate, replaceHash } from '../common/store/route.ts';
@@ -87,6 +88,8 @@ interface LessonBarProps {
   index: number;
   isPresenting: boolean;
   nextLabel: string;
+  /** The step's prediction has no answer yet. */
+  isConcealed: boolean;
   onBack: () => void;
   onNext: () => void;
   onGoTo: (index: number) => void;
@@ -129,7 +132,9 @@ function LessonBar(props: LessonBarProps): ReactNode {
       </select>
       <button
         type="button"
-        className={nextLabel === 'Next' ? 'button lesson-next primary' : 'button lesson-next'}
+        className={
+          nextLabel === 'Next' && !props.isConcealed ? 'button lesson-next primary' : 'button lesson-next'
+        }
         disabled={isSummary}
         onClick={onNext}
       >
@@ -186,11 +191,13 @@ export function Player(props: PlayerProps): ReactNode {
     update(({ attempts }) => ({ attempts: { ...attempts, [index]: checked } }));
   const markSolved = (run: RunSpec): void => update((current) => withSolution(current, index, run));
 
-  // Next first reveals whatever the step still hides. Beyond the lesson's ends, an embedding slide deck moves on.
+  // Revealing a prediction forfeits its mark, so Next does that only on a slide, and otherwise leaves it open.
+  const revealsOnNext = isConcealed && (isPresenting || isEmbedded());
+  // Next first skips to the result that the step waits for. Beyond the lesson's ends, an embedding slide deck moves on.
   const skip = (): void => (pendingGuess ? pendingGuess.reveal() : verdict.skip());
   const back = (): void => (index > 0 ? goTo(index - 1) : turnSlide('prev'));
   function next(): void {
-    if (isConcealed) setAnswer(SKIPPED);
+    if (revealsOnNext) setAnswer(SKIPPED);
     else if (pendingGuess || isWaiting) skip();
     else if (step) goTo(index + 1);
     else turnSlide('next');
@@ -206,7 +213,7 @@ export function Player(props: PlayerProps): ReactNode {
   usePageTitle(`${step?.title ?? 'Summary'} · ${lesson.title}`);
 
   let nextLabel = isWaiting ? 'Skip ahead' : 'Next';
-  if (isConcealed || pendingGuess) nextLabel = 'Reveal';
+  if (revealsOnNext || pendingGuess) nextLabel = 'Reveal';
   let waitingText = isWaiting ? verdict.waitingText : undefined;
   if (pendingGuess) waitingText = 'The answer follows your guess.';
   // A new key restarts a challenge or question when a presentation begins. Other steps keep their sliders.
@@ -217,6 +224,7 @@ export function Player(props: PlayerProps): ReactNode {
       goal={index === 0 ? lesson.goal : undefined}
       answer={answer}
       waitingText={waitingText}
+      offersReveal={!revealsOnNext}
       onAnswer={setAnswer}
       onSkip={skip}
     />
@@ -224,7 +232,7 @@ export function Player(props: PlayerProps): ReactNode {
   return (
     <div className="lesson-player">
       <LessonBar
-        {...{ id, lesson, index, isPresenting, nextLabel }}
+        {...{ id, lesson, index, isPresenting, isConcealed, nextLabel }}
         onBack={back}
         onNext={next}
         onGoTo={goTo}

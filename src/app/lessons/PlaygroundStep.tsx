@@ -119,6 +119,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
           challenge={step.challenge}
           wasSolved={wasSolved}
           ownSolution={props.ownSolution}
+          onWork={onWork}
         />
       )}
       {step.exercise && !isLocked && isOpen && (

@@ -13,6 +13,8 @@ interface StepTextProps {
   answer: number | undefined;
   /** What to watch until the verdict is due. Absent once it is. */
   waitingText?: string;
+  /** Offers the answer without a choice, where Next does not. */
+  offersReveal?: boolean;
   onAnswer(answer: number | undefined): void;
   onSkip(): void;
 }
@@ -67,6 +69,7 @@ export function StepText({
   goal,
   answer,
   waitingText,
+  offersReveal,
   onAnswer,
   onSkip,
 }: StepTextProps): ReactNode {
@@ -100,6 +103,14 @@ export function StepText({
                 <strong aria-hidden>{letterOf(index)}</strong> {option}
               </button>
             ))
+          )}
+          {!isAnswered && offersReveal && (
+            <p className="muted">
+              <button type="button" className="link" onClick={() => onAnswer(SKIPPED)}>
+                Reveal without answering
+              </button>{' '}
+              (earns no mark)
+            </p>
           )}
         </div>
       )}

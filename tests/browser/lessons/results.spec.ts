@@ -43,3 +43,27 @@ test('a student hands in a file, and the lecturer verifies it', async ({ app, la
   await expect(page.getByRole('main')).not.toContainText('Student 1');
   await expect(page.getByRole('list', { name: 'First answers' }).first()).toBeVisible();
 });
+
+test('Next forfeits no prediction, and neither a hint nor a Check that was left is lost', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await lab.open('lessons/student.gossip/1');
+  await app.press('Next');
+  await expect(page).toHaveURL(/\/2$/);
+  await app.press('Reveal without answering');
+  await lab.open('lessons/student.gossip/5');
+  await app.press('Hint');
+  // In one task, so that the check cannot finish in between.
+  await app.button('Check').evaluate((check: HTMLElement) => {
+    check.click();
+    document.querySelector<HTMLElement>('.lesson-next')?.click();
+  });
+  await app.input('Your name').fill('Student 1');
+  await expect(async () => {
+    const { steps } = JSON.parse(readFileSync(await app.save('Download result file'), 'utf8'));
+    expect(steps.slice(0, 2)).toEqual([{}, { answer: -1 }]);
+    expect(steps[4]).toMatchObject({ sawHint: true, attempts: [{ number: 1 }] });
+  }).toPass();
+});

@@ -49,7 +49,7 @@ async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<vo
       page.locator('.viz-chart:visible, .playground-number:visible, .transport:visible'),
       title,
     ).toHaveCount(0);
-    await page.keyboard.press('PageDown');
+    await page.getByRole('button', { name: /^Reveal( without answering)?$/ }).press('Enter');
     if (playground && playground.view.main !== 'scaling') await app.press('Skip to the result');
     await waitForText(page, `Answer: ${prediction.options[prediction.answer]}`);
     await inspect();

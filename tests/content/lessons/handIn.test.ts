@@ -2,6 +2,7 @@ import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   gradeTask,
+  listCredibleAttempts,
   scoreOf,
   solutionKey,
   toGradebook,
@@ -75,8 +76,8 @@ describe('a student’s work', () => {
     );
   });
 
-  it('tells a solution that was shown before solving from one shown afterwards', () => {
-    const saw: WorkEvent = { kind: 'sawSolution' };
+  it.each(['sawSolution', 'sawHint'] as const)('is unaided only if %s comes after solving', (kind) => {
+    const saw: WorkEvent = { kind };
     const results = [resultOf('A', saw, checked(true)), resultOf('B', checked(true), saw)];
     const verified = new Map([[solutionKey(results[0], 1), { outcome: 'verified' as const }]]);
     expect(results.map((result) => scoreOf(lesson, result, verified).solved)).toEqual([0, 1]);
@@ -162,6 +163,24 @@ describe('verifying', () => {
     expect(await verify(solution)).toEqual({ outcome: 'not verified', reason: 'It ran for more than 60 s.' });
   });
 
+  it('plots an attempt inside the goals only for a verified solution', () => {
+    const challenge = {
+      seconds: 1,
+      goals: [{ label: 'Agents', kind: 'parameter' as const, id: 'agents', atMost: 5 }],
+    };
+    const attempts = [9, 4, 3].map((value, at) => ({
+      number: at + 1,
+      settings: '',
+      values: [value],
+      isSolved: value === 3,
+    }));
+    const result = { ...resultOf('A'), steps: [{}, { attempts, isSolved: true, solution }] };
+    const plotted = (outcome: 'verified' | 'failed') =>
+      listCredibleAttempts(challenge, result, 1, new Map([[solutionKey(result, 1), { outcome }]]));
+    expect(plotted('failed')).toEqual([attempts[0]]);
+    expect(plotted('verified')).toEqual(attempts);
+  });
+
   it('counts a claim as solved only once it is verified', () => {
     expect(gradeTask(resultOf('A', checked(true)), 1, new Map()).label).toBe('Not verified');
   });
@@ -235,7 +254,7 @@ describe('a class’s files', () => {
     expect([...problems, ...roster.problems]).toEqual([]);
     const verified = new Map([[solutionKey(results[0].result, 1), { outcome: 'verified' as const }]]);
     expect(encodeCsv(toGradebook(stored, roster.students, verified)).split('\n')[1]).toBe(
-      'Student 1,1,1,1,B,1,Solved,after solving,2,result-v1.json',
+      'Student 1,1,1,1,B,1,Solved,after solving,2,result-v1.json,0',
     );
   });
 
@@ -260,8 +279,8 @@ describe('a class’s files', () => {
     const result = resultOf('=1+1, é', answered(1), checked(false));
     expect(encodeCsv(toGradebook(lesson, [{ fileName: 'a.json', result }], new Map())).split('\n')).toEqual([
       '\uFEFFName,Correct predictions (of 1),Solved unaided (of 1),Times started over,Step 1 answer,Step 1 correct,' +
-        'Step 2 result,Step 2 saw the solution,Step 2 attempts,File',
-      `"'=1+1, é",1,0,0,B,1,Not solved,,1,a.json`,
+        'Step 2 result,Step 2 saw the solution,Step 2 attempts,File,Hints used',
+      `"'=1+1, é",1,0,0,B,1,Not solved,,1,a.json,0`,
       '',
     ]);
   });

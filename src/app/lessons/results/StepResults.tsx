@@ -7,7 +7,7 @@ import { formatCount } from '../../common/format.ts';
 import { AttemptPlot } from '../AttemptPlot.tsx';
 import { SKIPPED } from '../store/progress.ts';
 import type { StudentResult } from '../store/resultFile.ts';
-import { gradeTask, hasTask, type Verifications } from './store/grades.ts';
+import { gradeTask, hasTask, listCredibleAttempts, type Verifications } from './store/grades.ts';
 
 interface HistogramProps {
   prediction: Prediction;
@@ -62,7 +62,9 @@ export function StepResults(props: StepResultsProps): ReactNode {
   const { step, index, results, verifications, showsNames } = props;
   const { title, prediction, challenge } = step;
   if (!prediction && !hasTask(step)) return null;
-  const attempts = results.flatMap(({ steps }) => steps[index].attempts ?? []);
+  const attempts = challenge
+    ? results.flatMap((result) => listCredibleAttempts(challenge, result, index, verifications))
+    : [];
   return (
     <section className="lesson-card" aria-label={`Step ${index + 1}`}>
       <h2>

@@ -25,6 +25,7 @@ function StepCell({ step, index, result, verifications }: StepCellProps): ReactN
   const attempts = countAttempts(work);
   const details = [
     attempts > 0 && formatCount(attempts, 'attempt'),
+    work.sawHint && 'used the hint',
     work.sawSolution && `saw the solution ${work.isSolved ? work.sawSolution : ''}`,
     grade?.reason,
   ];

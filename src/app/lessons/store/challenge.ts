@@ -60,6 +60,9 @@ export function applySolution(start: RunSpec, { set = {}, commands = [] }: Solut
   };
 }
 
+export const meetsGoal = ({ atLeast = -Infinity, atMost = Infinity }: Goal, value: number): boolean =>
+  value >= atLeast && value <= atMost;
+
 /** Where goals count actions, no other kind of action is allowed. */
 function findForbiddenAction({ goals }: Challenge, { actions }: Attempt): string | undefined {
   const allowed = goals.filter(({ kind }) => kind === 'action').map(({ id }) => id);
@@ -95,7 +98,7 @@ export async function checkChallenge(
 
   const goals = challenge.goals.map((goal) => {
     const value = measure(goal);
-    return { value, isMet: value >= (goal.atLeast ?? -Infinity) && value <= (goal.atMost ?? Infinity) };
+    return { value, isMet: meetsGoal(goal, value) };
   });
   const problem = findForbiddenAction(challenge, attempt);
   const isSolved = problem === undefined && goals.every(({ isMet }) => isMet);

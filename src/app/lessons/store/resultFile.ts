@@ -97,6 +97,7 @@ function checkStep(json: unknown, path: string): void {
       accepts: (value) => isObject(value) && text.accepts(value.source),
       expected: 'an object with a source',
     }),
+    sawHint: flag,
     sawSolution: optional(oneOf(['before solving', 'after solving'])),
   });
   for (const [index, attempt] of optionalList(attempts, `${path}.attempts`, MAX_ATTEMPTS).entries())

@@ -19,6 +19,8 @@ export interface StepWork {
   solution?: Changes;
   /** The program that first solved the exercise, with its sliders, or else the latest one. */
   program?: Choice;
+  /** Whether the hint was opened before solving. */
+  sawHint?: boolean;
   /** When Show a solution was first pressed. */
   sawSolution?: 'before solving' | 'after solving';
 }
@@ -41,6 +43,7 @@ export type WorkEvent =
   | { kind: 'answered'; answer: number }
   | { kind: 'checked'; settings: string; result: ChallengeResult; changes: Changes }
   | { kind: 'passed'; program?: Choice }
+  | { kind: 'sawHint' }
   | { kind: 'sawSolution' };
 
 /** An exercise's program with the values of its sliders. */
@@ -95,6 +98,8 @@ function afterEvent(step: StepWork, event: WorkEvent): StepWork {
     }
     case 'passed':
       return step.isSolved ? step : { ...step, isSolved: true, program: event.program };
+    case 'sawHint':
+      return step.isSolved ? step : { ...step, sawHint: true };
     case 'sawSolution':
       return {
         ...step,

@@ -8,7 +8,7 @@ import { chromiumFlags, chromiumOrInstall } from '../../../chromium.mjs';
 const DWELL_MS = 150;
 
 /**
- * Runs in the page. Presses Page Down and waits for the frame after the main figure has drawn something.
+ * Runs in the page. Reveals the prediction or presses Page Down, and waits for the frame after the main figure has drawn something.
  * @returns {Promise<number | 'text' | 'end'>} Milliseconds, or what came up in place of a picture.
  */
 async function advance() {
@@ -27,8 +27,10 @@ async function advance() {
   }
   // Skipping to a verdict keeps the picture that is already there.
   const skips = document.querySelector('.lesson-next')?.textContent.includes('Skip');
+  const reveal = document.querySelector('.lesson-prediction > p > button');
   const start = performance.now();
-  document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
+  if (reveal instanceof HTMLElement) reveal.click();
+  else document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', bubbles: true }));
   await frame();
   if (document.querySelector('.lesson-summary')) return 'end';
   if (skips || document.querySelector('.lesson-slide')) return 'text';

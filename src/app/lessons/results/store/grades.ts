@@ -1,6 +1,8 @@
 /** Scores from result files, for the table of students and the gradebook. */
-import { type Lesson, letterOf, type Step } from '../../../../content/lessons/lesson.ts';
+import { type Challenge, type Lesson, letterOf, type Step } from '../../../../content/lessons/lesson.ts';
 import type { CsvCell } from '../../../../input/csv.ts';
+import type { CheckedAttempt } from '../../store/attempts.ts';
+import { meetsGoal } from '../../store/challenge.ts';
 import { SKIPPED } from '../../store/progress.ts';
 import type { StudentResult } from '../../store/resultFile.ts';
 import type { StepWork } from '../../store/work.ts';
@@ -44,9 +46,24 @@ export function gradeTask(result: StudentResult, index: number, verifications: V
   return { label: outcomeLabels[outcome], isVerified: outcome === 'verified', reason };
 }
 
+/** The attempts for the class's chart. One that claims to meet the goals needs a verified solution. */
+export function listCredibleAttempts(
+  { goals }: Challenge,
+  result: StudentResult,
+  index: number,
+  verifications: Verifications,
+): readonly CheckedAttempt[] {
+  const { attempts = [] } = result.steps[index];
+  if (gradeTask(result, index, verifications).isVerified) return attempts;
+  return attempts.filter(
+    ({ isSolved, values }) =>
+      !isSolved && !goals.every((goal, at) => meetsGoal(goal, values[at] ?? Number.NaN)),
+  );
+}
+
 export interface Score {
   correct: number;
-  /** Verified solutions, without those that followed Show a solution. */
+  /** Verified solutions, without those that followed Hint or Show a solution. */
   solved: number;
 }
 
@@ -56,6 +73,7 @@ export function scoreOf({ steps }: Lesson, result: StudentResult, verifications:
   const isSolved = (step: Step, index: number): boolean =>
     hasTask(step) &&
     gradeTask(result, index, verifications).isVerified &&
+    !result.steps[index].sawHint &&
     result.steps[index].sawSolution !== 'before solving';
   return { correct: steps.filter(isCorrect).length, solved: steps.filter(isSolved).length };
 }
@@ -106,7 +124,11 @@ export function toGradebook(
     ...steps.flatMap((step, index) => stepColumns(step, index, verifications)),
   ];
   return [
-    [...columns.map(([header]) => header), 'File'],
-    ...students.map(({ result, fileName }) => [...columns.map(([, read]) => read(result)), fileName]),
+    [...columns.map(([header]) => header), 'File', 'Hints used'],
+    ...students.map(({ result, fileName }) => [
+      ...columns.map(([, read]) => read(result)),
+      fileName,
+      result.steps.filter(({ sawHint }) => sawHint).length,
+    ]),
   ];
 }
