@@ -36,6 +36,7 @@ function describeModule(entry: Entry): PartDescription {
     words,
     params: Object.fromEntries(plain),
     metrics,
+    hooks: Object.entries(entry).flatMap(([name, member]) => (typeof member === 'function' ? name : [])),
     ...(profile && { profile }),
     ...(demo && { demo }),
     ...(listing && { listing }),

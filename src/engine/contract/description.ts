@@ -18,6 +18,8 @@ export interface PartDescription {
   /** Without the `check` functions of text parameters, which cannot be sent between threads. */
   params: Readonly<Record<string, Param>>;
   profile?: Profile;
+  /** The names of the hooks that it implements. */
+  hooks?: readonly string[];
   demo?: Demo;
   listing?: Listing;
   metrics: readonly MetricInfo[];

@@ -5,6 +5,9 @@ import type { Resumable } from './resumable.ts';
  * link, the file, the command line, validation and the documentation.
  */
 
+/** Holds while a parameter of the module has one of the values in `is`, or any value but `not`. */
+export type Condition = { key: string; is: readonly Value[] } | { key: string; not: Value };
+
 interface Common {
   /** The control's label, in sentence case without a full stop. */
   label: string;
@@ -25,6 +28,10 @@ interface Common {
   refersToAgents?: boolean;
   /** Shown only while another parameter of the same entry has one of the listed values. */
   when?: { key: string; is: readonly (string | number | boolean)[] };
+  /** What the scenario must have for it to matter. Otherwise the page says that it has no effect. */
+  needs?: 'timedWork' | 'skilledWork' | 'team' | 'learner';
+  /** A sentence that the page shows under the control while all the conditions hold. */
+  caveat?: { text: string; when: readonly Condition[] };
 }
 
 export interface NumberParam extends Common {

@@ -1,13 +1,10 @@
-import type { Params, Value } from './params.ts';
+import type { Condition, Params } from './params.ts';
 import type { Scenario, SeveralFamily, SingleFamily } from './scenario.ts';
-
-/** Holds while a parameter of the module has one of the values in `is`, or any value but `not`. */
-export type Condition = { key: string; is: readonly Value[] } | { key: string; not: Value };
 
 /** A yes or no that may depend on the module's parameters. A list means yes while any of its conditions holds. */
 export type Fact = boolean | readonly Condition[];
 
-/** What a fault or mitigation can need in order to have any effect. scenario/prerequisites.ts tests each one. */
+/** What a fault, mitigation or parameter can need to have any effect. scenario/prerequisites.ts tests each one. */
 export type Need =
   | 'messages'
   | 'neighbourMessages'
@@ -16,6 +13,8 @@ export type Need =
   | 'timers'
   | 'timeouts'
   | 'timedWork'
+  | 'skilledWork'
+  | 'learner'
   | 'sparseTopology'
   | 'architecture'
   | 'team'
@@ -38,7 +37,10 @@ export interface Profile {
    * true for a protocol, and false for a learner.
    */
   sendsToNeighbours?: boolean;
-  /** Whether agents set their own timers. The default is true for a protocol, and false for an environment. */
+  /**
+   * Whether agents set their own timers. The default is true for a protocol, false for an environment, and for a
+   * learner whether its work takes time.
+   */
   hasTimers?: Fact;
   /** The maximum of the Agents slider, for a protocol or environment whose state or traffic grows quadratically. */
   maxAgents?: number;
@@ -108,6 +110,9 @@ export interface Profile {
 export interface Profiled {
   params: Params;
   profile?: Profile;
+  metrics?: readonly { id: string }[];
+  /** In a description, which has no functions: the names of those that the module has. */
+  hooks?: readonly string[];
 }
 
 /** Looks up a module. Programs and unknown ids give undefined, and so have the default profile. */

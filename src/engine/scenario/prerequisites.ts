@@ -1,5 +1,5 @@
 import { type FindModule, type Need, type Profile, profileOf } from '../contract/profile.ts';
-import type { Value } from '../contract/params.ts';
+import type { Condition, Value } from '../contract/params.ts';
 import type { Choice, Scenario, SeveralFamily, SingleFamily } from '../contract/scenario.ts';
 
 /*
@@ -29,11 +29,11 @@ interface System {
 /** A profile can state a fact outright, or as conditions on parameters of which at least one must hold. */
 function evaluateFact(fact: Profile['sendsMessages'], value: Chosen['value']): boolean | undefined {
   if (typeof fact !== 'object') return fact;
-  return fact.some((condition) => {
-    const actual = value(condition.key);
-    return 'is' in condition ? condition.is.some((option) => option === actual) : actual !== condition.not;
-  });
+  return fact.some((condition) => holds(condition, value(condition.key)));
 }
+
+export const holds = (condition: Condition, actual: Value | undefined): boolean =>
+  'is' in condition ? condition.is.some((option) => option === actual) : actual !== condition.not;
 
 function systemOf(find: FindModule, scenario: Scenario): System {
   const evaluate = (family: SingleFamily, choice: Choice): Chosen => {
@@ -110,7 +110,9 @@ const needs: Record<Need, { isMet: (system: System) => boolean; reason: string }
   },
   timers: {
     isMet: (system) =>
-      (system.protocol.hasTimers ?? true) || system.environment.hasTimers === true || hasTimedWork(system),
+      (system.protocol.hasTimers ?? true) ||
+      system.environment.hasTimers === true ||
+      (system.learner?.hasTimers ?? hasTimedWork(system)),
     reason: 'needs agents with their own timers',
   },
   timeouts: {
@@ -119,6 +121,11 @@ const needs: Record<Need, { isMet: (system: System) => boolean; reason: string }
     reason: 'needs heartbeats or service calls with a timeout',
   },
   timedWork: { isMet: hasTimedWork, reason: 'needs work that takes time' },
+  skilledWork: {
+    isMet: ({ learner, architecture }) => !learner && !architecture?.isDeployment,
+    reason: 'needs tasks that take skill',
+  },
+  learner: { isMet: ({ learner }) => learner !== undefined, reason: 'needs a learner' },
   sparseTopology: { isMet: ({ isComplete }) => !isComplete, reason: 'needs a sparse topology' },
   architecture: { isMet: ({ architecture }) => architecture !== undefined, reason: 'needs an architecture' },
   team: { isMet: hasTeam, reason: 'needs a team that works on tasks' },
@@ -133,6 +140,10 @@ export function metNeeds(find: FindModule, scenario: Scenario): Need[] {
   const system = systemOf(find, scenario);
   return (Object.keys(needs) as Need[]).filter((need) => needs[need].isMet(system));
 }
+
+/** The reason to show if a scenario does not meet a need, or null. */
+export const unmetNeed = (find: FindModule, scenario: Scenario, need: Need): string | null =>
+  needs[need].isMet(systemOf(find, scenario)) ? null : needs[need].reason;
 
 /** The Byzantine behaviours that the scenario's modules react to. */
 export function effectiveBehaviours(find: FindModule, scenario: Scenario): string[] {

@@ -11,6 +11,7 @@ const params = {
     min: 0,
     max: 1,
     step: 0.01,
+    needs: 'skilledWork',
   }),
   ...commonTraitParams,
 };

@@ -18,6 +18,7 @@ const params = {
     min: 0,
     max: 1,
     step: 0.01,
+    needs: 'skilledWork',
   }),
   noviceSkill: number({
     label: 'Novice skill',
@@ -26,6 +27,7 @@ const params = {
     min: 0,
     max: 1,
     step: 0.01,
+    needs: 'skilledWork',
   }),
   law: { ...skillDistributionParam, default: 'constant' as const },
   deviation: number({
@@ -36,6 +38,7 @@ const params = {
     max: 0.5,
     step: 0.01,
     when: { key: 'law', is: ['normal', 'uniform', 'lognormal', 'exponential'] },
+    needs: 'skilledWork',
   }),
   expertSpeed: number({
     label: 'Expert speed',
@@ -44,6 +47,7 @@ const params = {
     min: 0.1,
     max: 10,
     scale: 'log',
+    needs: 'timedWork',
   }),
   kinds: integer({
     label: 'Skill types',

@@ -12,6 +12,7 @@ export const commonTraitParams = {
     min: 1,
     max: 1000,
     scale: 'log',
+    needs: 'team',
   }),
   selfish: number({
     label: 'Selfish agents',
@@ -81,6 +82,7 @@ export const commonTraitParams = {
     min: 0,
     max: 2,
     step: 0.05,
+    needs: 'learner',
   }),
 };
 

@@ -8,6 +8,7 @@ export const skillDistributionParam = choice<Distribution>({
   label: 'Skill distribution',
   help: 'Shape of the distribution for the given mean and standard deviation, clamped to the range 0 to 1.',
   default: 'normal',
+  needs: 'skilledWork',
   options: [
     { value: 'normal', label: 'Normal', help: 'Most are near the mean.' },
     { value: 'uniform', label: 'Uniform', help: 'Equally likely across a range.' },

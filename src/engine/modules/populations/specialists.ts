@@ -19,6 +19,7 @@ const params = {
     min: 0,
     max: 1,
     step: 0.01,
+    needs: 'skilledWork',
   }),
   foreign: number({
     label: 'Skill outside specialty',
@@ -27,6 +28,7 @@ const params = {
     min: 0,
     max: 1,
     step: 0.01,
+    needs: 'skilledWork',
   }),
   generalists: number({
     label: 'Generalists',
@@ -36,6 +38,7 @@ const params = {
     max: 1,
     percent: true,
     step: 0.05,
+    needs: 'skilledWork',
   }),
   ...commonTraitParams,
 };

@@ -11,6 +11,7 @@ const params = {
     min: 0,
     max: 1,
     step: 0.01,
+    needs: 'skilledWork',
   }),
   deviation: number({
     label: 'Skill spread',
@@ -19,6 +20,7 @@ const params = {
     min: 0,
     max: 0.5,
     step: 0.01,
+    needs: 'skilledWork',
   }),
   law: skillDistributionParam,
   kinds: integer({
@@ -43,6 +45,7 @@ const params = {
     min: 0,
     max: 1,
     step: 0.05,
+    needs: 'timedWork',
   }),
   ...commonTraitParams,
 };

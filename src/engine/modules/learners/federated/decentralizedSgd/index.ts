@@ -47,7 +47,7 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   words: 'D-SGD, D-PSGD, DGD, CHOCO-SGD, decentralized learning, stochastic gradient descent',
   source:
     'Lian et al., Can decentralized algorithms outperform centralized algorithms?, NeurIPS 2017 (D-PSGD); Metropolis weights of Xiao & Boyd 2004; compressed as in CHOCO-SGD, Koloskova, Stich & Jaggi, ICML 2019.',
-  profile: { sendsToNeighbours: true },
+  profile: { sendsToNeighbours: true, hasTimers: false },
   demo: {
     topic: 'training',
     tagline: 'Average with neighbours, then take a gradient step',

@@ -40,6 +40,13 @@ export const trainingParams = {
     default: 'mean',
     options: aggregationRules.map(({ id, label, help }) => ({ value: id, label, help })),
     live: true,
+    caveat: {
+      text: 'This rule discards nothing while “Assumed attackers f” is 0.',
+      when: [
+        { key: 'merging', is: ['trimmed-mean', 'multi-krum'] },
+        { key: 'liars', is: [0] },
+      ],
+    },
   }),
   liars: integer({
     label: 'Assumed attackers f',
@@ -48,6 +55,10 @@ export const trainingParams = {
     min: 0,
     max: 1000,
     live: true,
+    caveat: {
+      text: 'No effect with this aggregation rule.',
+      when: [{ key: 'merging', is: ['mean', 'median', 'geometric-median', 'norm-clipping'] }],
+    },
   }),
   attack: number({
     label: 'Poisoned weight value',
