@@ -100,6 +100,8 @@ export interface Host {
     | null;
   /** For protocols: reports that `agent` committed `command` at a zero-based log index. */
   committed(agent: number, index: number, command: unknown): void;
+  /** For protocols: reports that `agent` has discarded its commits, and will commit again from index 0. */
+  rolledBack(agent: number): void;
   /** For protocols: reports that `agent` answered `command` without committing it. `result` is a read's value. */
   replied(agent: number, command: unknown, result: number): void;
 

@@ -93,6 +93,8 @@ export interface Hooks<S, V> {
   retired?(state: S, host: Host, values: V, slot: number): void;
   /** Called when an agent commits a command at a log index. */
   committed?(state: S, host: Host, values: V, agent: number, index: number, command: unknown): void;
+  /** Called when an agent discards all that it has committed. */
+  rolledBack?(state: S, host: Host, values: V, agent: number): void;
   /** Called when an agent answers a client's command without committing it. */
   replied?(state: S, host: Host, values: V, agent: number, command: unknown, result: number): void;
 

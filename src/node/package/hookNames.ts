@@ -24,6 +24,7 @@ const HOOKS: Record<HookName, true> = {
   retired: true,
   committed: true,
   replied: true,
+  rolledBack: true,
   flush: true,
   inject: true,
   changed: true,

@@ -151,6 +151,10 @@ export class LayerHost implements Host {
     for (const { module, state, host, values } of this.world.layers)
       module.committed?.(state, host, values, agent, index, command);
   }
+  rolledBack(agent: number): void {
+    for (const { module, state, host, values } of this.world.layers)
+      module.rolledBack?.(state, host, values, agent);
+  }
   replied(agent: number, command: unknown, result: number): void {
     for (const { module, state, host, values } of this.world.layers)
       module.replied?.(state, host, values, agent, command, result);

@@ -17,7 +17,7 @@ import {
   TIMEOUT_TIMER,
 } from './clients.ts';
 import { checkOrder, countFullyReplicated } from './order.ts';
-import { params } from './params.ts';
+import { params, type Values } from './params.ts';
 import { countDivergent, createState, latencyQuantile, type State } from './state.ts';
 import { replicationScaling } from './scaling.ts';
 import { scenes } from './scenes.ts';
@@ -107,7 +107,7 @@ export const records = defineEnvironment<typeof params, State>({
       read({ applied }, { alive }) {
         const running = applied.filter((_, agent) => alive[agent] === 1);
         const total = running.reduce((sum, count) => sum + count, 0);
-        return maxApplied(applied) - ratio(total, running.length);
+        return maxApplied(running) - ratio(total, running.length);
       },
     },
     {
@@ -167,17 +167,15 @@ export const records = defineEnvironment<typeof params, State>({
     if (isRecordCommand(command)) applyCommand(state, host, values, agent, index, command);
   },
 
+  rolledBack: (state, _host, values, agent) => clearReplica(state, values, agent),
+
   replied(state, host, _values, _agent, command, result) {
     if (isRecordCommand(command)) acceptReply(state, host, command, result);
   },
 
   restart(state, _host, values, agent, wiped) {
     // `wiped` means that the agent restarts with an empty disk.
-    if (!wiped) return;
-    state.registers.fill(0, agent * values.keys, (agent + 1) * values.keys);
-    state.applied[agent] = 0;
-    state.lastIndex[agent] = -1;
-    state.recent[agent] = [];
+    if (wiped) clearReplica(state, values, agent);
   },
 
   verdict(state, host, values) {
@@ -202,6 +200,13 @@ export const records = defineEnvironment<typeof params, State>({
         };
   },
 });
+
+function clearReplica(state: State, values: Values, agent: number): void {
+  state.registers.fill(0, agent * values.keys, (agent + 1) * values.keys);
+  state.applied[agent] = 0;
+  state.lastIndex[agent] = -1;
+  state.recent[agent] = [];
+}
 
 const maxApplied = (applied: State['applied']): number =>
   applied.reduce((highest, count) => Math.max(highest, count), 0);

@@ -24,6 +24,7 @@ import {
   applyWrites,
   becomePrimary,
   broadcastStatus,
+  discardLostWrites,
   handleRequest,
   resetFailoverTimer,
   successionRank,
@@ -65,6 +66,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
   inspect,
   describeMessage,
   timers: ['beat', 'watch'],
+  timerSeconds: (values) => ({ beat: values.beatSeconds }),
   actions: [timeOutAction(FAILOVER_TIMER, 'It gives up on the primary and takes over.')],
   channels: [
     {
@@ -175,6 +177,13 @@ export const primaryBackup = defineProtocol<typeof params, State>({
     }
   },
 
+  changed(state, host, values, key) {
+    if (key !== 'timeoutSeconds') return;
+    for (let agent = 0; agent < host.n; agent++)
+      if (host.alive[agent] && state.replicas[agent].primary === null)
+        resetFailoverTimer(state, host, values, agent);
+  },
+
   crash(state, host, _values, agent) {
     const wasPrimary = state.replicas[agent].primary !== null;
     state.replicas[agent].primary = null;
@@ -216,6 +225,7 @@ function followPrimary(
   { view, lastAcknowledged }: PrimaryStatus,
 ): void {
   const replica = state.replicas[agent];
+  if (view > replica.view) discardLostWrites(state, host, agent, lastWrite);
   // An update includes all earlier writes, and a new primary's state replaces the backup's.
   if (view > replica.view || lastWrite > replica.lastStored) replica.lastStored = lastWrite;
   replica.view = view;

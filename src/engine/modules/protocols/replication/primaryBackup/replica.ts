@@ -160,6 +160,15 @@ export function applyWrites(state: State, host: Host, agent: number, upTo: numbe
   return writes;
 }
 
+/** A replica that has applied writes which its new primary lacks starts again from the primary's log. */
+export function discardLostWrites(state: State, host: Host, agent: number, primaryLastWrite: number): void {
+  const replica = state.replicas[agent];
+  if (missingWrites(state.history, primaryLastWrite, replica.lastAcknowledged).length === 0) return;
+  replica.lastAcknowledged = NO_WRITE;
+  replica.sessions = new Map();
+  host.rolledBack(agent);
+}
+
 /** Sends an update or a heartbeat to all other agents. Both carry the primary's view and latest write ids. */
 export function* broadcastStatus(
   { replicas }: State,
