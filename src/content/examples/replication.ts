@@ -37,7 +37,7 @@ export const replicationExamples: Example[] = defineExamples([
       main: 'environment',
       panel: 'Quorums',
       charts: ['protocol.stale'],
-      controls: ['agents', 'protocol.write', 'protocol.read', 'network.loss'],
+      controls: ['agents', 'protocol.write', 'protocol.read', 'network.loss', 'protocol.ask'],
       pace: 0.7,
       duration: 60,
       start: 20,

@@ -39,7 +39,7 @@ export const partialQuorumDemo: Demo = {
   view: {
     main: 'environment',
     charts: ['protocol.stale', 'protocol.overlap'],
-    controls: ['protocol.write', 'protocol.read', 'agents', 'network.loss'],
+    controls: ['protocol.write', 'protocol.read', 'protocol.ask', 'agents', 'network.loss'],
     pace: 0.7,
     start: 2.5,
     duration: 25,

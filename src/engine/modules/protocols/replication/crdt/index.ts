@@ -63,6 +63,7 @@ export const crdt = defineProtocol<typeof params, CrdtState>({
   scenes,
   rules: RULES,
   timers: ['clock'],
+  timerSeconds: (values) => ({ clock: values.periodSeconds }),
   channels,
   metrics,
   paceSeconds: (values) => values.periodSeconds,

@@ -28,11 +28,11 @@ const READ: SceneStyle = { label: '', colour: 'ink' };
 const STALE: SceneStyle = { label: '', colour: 'wrong' };
 
 export const RULES = {
-  write: { when: 'A client writes', action: 'Send the new version to W random replicas.' },
+  write: { when: 'A client writes', action: 'Send the new version to W random replicas, or all.' },
   store: { when: 'Write arrives', action: 'Keep the newer version, and acknowledge.' },
-  read: { when: 'All W have acknowledged', action: 'The write is done. Send Read to R random replicas.' },
+  read: { when: 'W have acknowledged', action: 'The write is done. Send Read to R random replicas, or all.' },
   reply: { when: 'Read arrives', action: 'Reply with your version.' },
-  answer: { when: 'All R have replied', action: 'Return the newest version among the replies.' },
+  answer: { when: 'R have replied', action: 'Return the newest version among the replies.' },
 } satisfies Record<string, AlgorithmRule>;
 
 export const glyphs: Glyph<QuorumState, Values>[] = [
@@ -161,20 +161,29 @@ function labelRows(rows: readonly Row[], margin: number): PlotScene['landmarks']
   ];
 }
 
-/** One row for each overlap of the two quorums, with the number of reads that had it. */
-export function scenes(state: QuorumState, { n }: Host, values: Values): Scene[] {
-  const { write, read } = values;
+function describeQuorums({ n, down }: Host, { write, read, ask }: Values): string {
+  if (down > 0) {
+    if (n - down < Math.max(write, read)) return `${down} of ${n} down, so too few are left for a quorum`;
+    return ask === 'all'
+      ? `${down} down, but all are asked and enough reply`
+      : `${down} down, so some quorums time out: ask all replicas`;
+  }
   const sum = `${write} written + ${read} read`;
-  const rows = listRows(state, n, values);
+  if (write + read > n) return `${sum} > ${n} replicas, so they always overlap`;
+  return ask === 'all'
+    ? 'all are written, so a read misses only a late or lost write'
+    : `${sum} ≤ ${n} replicas, so a read can miss`;
+}
+
+/** One row for each overlap of the two quorums, with the number of reads that had it. */
+export function scenes(state: QuorumState, host: Host, values: Values): Scene[] {
+  const rows = listRows(state, host.n, values);
   const top = HEADING_HEIGHT * rows.length;
   return [
     {
       kind: 'plot',
       label: 'Quorums',
-      caption:
-        write + read > n
-          ? `${sum} > ${n} replicas, so they always overlap`
-          : `${sum} ≤ ${n} replicas, so a read can miss`,
+      caption: describeQuorums(host, values),
       main: true,
       showsFigure: true,
       x: { range: [0, 1] },

@@ -3,7 +3,7 @@ import { defineProtocol } from '../../../../contract/protocol.ts';
 import { fields } from '../../shared/details.ts';
 import { partialQuorumDemo } from '../demos.ts';
 import { glyphs, RULES, scenes } from './explanation.ts';
-import { channels, metrics, recordQuorum, recordRead } from './metrics.ts';
+import { channels, metrics, recordQuorum, recordRead, recordReply } from './metrics.ts';
 import { params, type Values } from './params.ts';
 import { createQuorumState, type QuorumState } from './state.ts';
 import { scaling } from './scaling.ts';
@@ -23,7 +23,8 @@ const MESSAGE_BYTES = 24;
  * newest version. The read is stale if the two sets do not intersect, which R + W > n rules out.
  *
  * This is the paper's model of non-expanding quorums: a write never reaches the other replicas later, because
- * there is no anti-entropy or read repair.
+ * there is no anti-entropy or read repair. With `ask` set to all, every replica is asked and the first W or R replies
+ * count, so an operation survives n − W or n − R crashes.
  */
 export const partialQuorum = defineProtocol<typeof params, QuorumState>({
   id: 'partial-quorum',
@@ -46,10 +47,10 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
     { id: 'read', label: 'Read', glyph: 'request', colour: 'purple' },
     { id: 'value', label: 'Read reply', glyph: 'reply', replyTo: 'read' },
   ],
-  inspect: ({ version, acknowledged, coordinator, pending }, _host, _values, agent) =>
+  inspect: ({ version, acknowledged, coordinator, missingReplies }, _host, _values, agent) =>
     fields({
       'Versions behind': Math.max(0, acknowledged - version[agent]),
-      'Replies pending': agent === coordinator ? pending.length : undefined,
+      'Replies pending': agent === coordinator ? missingReplies : undefined,
     }),
   describeMessage: (kind, version, operation) =>
     fields({ Operation: operation as number, Version: kind === READ ? undefined : version }),
@@ -58,6 +59,7 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
   rules: RULES,
   scaling,
   timers: ['client'],
+  timerSeconds: (values) => ({ client: values.periodSeconds }),
   channels,
   metrics,
   paceSeconds: (values) => values.periodSeconds / 4,
@@ -77,12 +79,14 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
   // The client abandons an unfinished operation, and starts the next.
   wake(state, host, values) {
     host.after(NO_AGENT, CLIENT_TIMER, values.periodSeconds);
-    if (state.pending.length > 0) state.timeouts += 1;
-    state.pending = [];
-    const coordinator = host.dice.below(host.n);
-    if (host.alive[coordinator] === 0) return;
+    if (state.missingReplies > 0) state.timeouts += 1;
+    state.missingReplies = 0;
+    if (host.down === host.n) {
+      state.timeouts += 1;
+      return;
+    }
     state.operation += 1;
-    state.coordinator = coordinator;
+    state.coordinator = chooseCoordinator(host);
     state.isReading = false;
     sendToQuorum(state, host, values);
   },
@@ -120,33 +124,45 @@ export const partialQuorum = defineProtocol<typeof params, QuorumState>({
   },
 });
 
-/** Sends the current write or read to a random quorum. If the coordinator is a member, it replies locally. */
+/** A crashed replica refuses the connection, so the client tries another. At least one must be running. */
+function chooseCoordinator({ n, alive, dice }: Host): number {
+  let coordinator = dice.below(n);
+  while (!alive[coordinator]) coordinator = dice.below(n);
+  return coordinator;
+}
+
+/** Sends the current write or read to a random quorum or to all. If that includes the coordinator, it replies locally. */
 function sendToQuorum(state: QuorumState, host: Host, values: Values): void {
   const { coordinator, operation, isReading } = state;
   const kind = isReading ? READ : WRITE;
-  const quorumSize = isReading ? values.read : values.write;
-  const quorum = host.dice.sample(host.n, Math.min(quorumSize, host.n));
+  const asksAll = values.ask === 'all';
+  state.missingReplies = Math.min(isReading ? values.read : values.write, host.n);
+  const asked = asksAll ? host.dice.permutation(host.n) : host.dice.sample(host.n, state.missingReplies);
   host.log?.followed(coordinator, isReading ? RULES.read : RULES.write);
-  recordQuorum(state, quorum);
-  state.pending = Array.from(quorum);
+  recordQuorum(state, asksAll ? [] : asked);
+  state.pending = Array.from(asked);
   state.newestReply = 0;
   // Operation number k writes version k, so it is both the message's value and its payload.
-  for (const replica of quorum)
+  for (const replica of asked)
     if (replica !== coordinator) host.route(coordinator, replica, kind, operation, operation, MESSAGE_BYTES);
-  if (!quorum.includes(coordinator)) return;
+  if (!asked.includes(coordinator)) return;
   if (kind === WRITE) state.version[coordinator] = operation;
   countReply(state, host, values, coordinator, state.version[coordinator]);
 }
 
 /** Counts each replica once. The last acknowledgement starts the read, and the last read reply completes it. */
 function countReply(state: QuorumState, host: Host, values: Values, replica: number, value: number): void {
-  if (!state.pending.includes(replica)) return;
+  if (state.missingReplies === 0 || !state.pending.includes(replica)) return;
+  recordReply(state, replica, value);
+  state.missingReplies -= 1;
   state.pending = state.pending.filter((other) => other !== replica);
   state.newestReply = Math.max(state.newestReply, value);
-  if (state.pending.length > 0) return;
+  if (state.missingReplies > 0) return;
   if (!state.isReading) {
     state.acknowledged = state.operation;
     state.isReading = true;
+    // The write's coordinator would be the first to reply to its own read, which could then never be stale.
+    if (values.ask === 'all') state.coordinator = chooseCoordinator(host);
     sendToQuorum(state, host, values);
     return;
   }

@@ -15,8 +15,9 @@ const NEVER_WRITTEN = 0;
 const STALE = 1;
 const UP_TO_DATE = 2;
 
-/** Records the replicas to which the current write or read is being sent. */
+/** Records the members of the current quorum that are known before any reply. */
 export function recordQuorum(state: QuorumState, quorum: Iterable<number>): void {
+  state.freshReplies = 0;
   if (state.isReading) state.readQuorum = [...quorum];
   else {
     state.writeQuorum = [...quorum];
@@ -24,10 +25,17 @@ export function recordQuorum(state: QuorumState, quorum: Iterable<number>): void
   }
 }
 
+export function recordReply(state: QuorumState, replica: number, version: number): void {
+  const quorum = state.isReading ? state.readQuorum : state.writeQuorum;
+  if (!quorum.includes(replica)) quorum.push(replica);
+  if (version >= state.acknowledged) state.freshReplies += 1;
+}
+
 /** Counts a completed read. If R + W > n, a stale one is a violation of quorum intersection. */
 export function recordRead(state: QuorumState, { n }: Host, values: Values): void {
-  const { readQuorum, writeQuorum, readsByOverlap, newestReply, acknowledged } = state;
-  const overlap = readQuorum.filter((member) => writeQuorum.includes(member)).length;
+  const { freshReplies, writeQuorum, readsByOverlap, newestReply, acknowledged } = state;
+  // A write that was sent to all can have reached more replicas than it waited for.
+  const overlap = Math.min(freshReplies, writeQuorum.length);
   state.reads += 1;
   state.overlap += overlap;
   readsByOverlap.set(overlap, (readsByOverlap.get(overlap) ?? 0) + 1);

@@ -1,9 +1,9 @@
-import { integer, number, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, integer, number, type ValuesOf } from '../../../../contract/params.ts';
 
 export const params = {
   write: integer({
     label: 'Write quorum W',
-    help: 'Number of replicas that receive and must acknowledge a write.',
+    help: 'Number of replicas that must acknowledge a write.',
     default: 1,
     min: 1,
     max: 100,
@@ -12,11 +12,29 @@ export const params = {
   }),
   read: integer({
     label: 'Read quorum R',
-    help: 'Number of replicas queried by a read, which returns the newest version.',
+    help: 'Number of replicas that must answer a read, which returns the newest version.',
     default: 1,
     min: 1,
     max: 100,
     scale: 'log',
+    live: true,
+  }),
+  ask: choice({
+    label: 'Ask',
+    help: 'Which replicas get each write and read. The coordinator waits for W or R replies either way.',
+    default: 'quorum',
+    options: [
+      {
+        value: 'quorum',
+        label: 'A quorum',
+        help: 'Exactly W or R random replicas, so one that is down blocks the operation.',
+      },
+      {
+        value: 'all',
+        label: 'All replicas',
+        help: 'As in Dynamo: the first to reply are the quorum, and writes reach the others too.',
+      },
+    ],
     live: true,
   }),
   periodSeconds: number({

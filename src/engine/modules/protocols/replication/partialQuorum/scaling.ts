@@ -37,7 +37,11 @@ export const scaling = (values: Values): Scaling => ({
       ],
     },
   ],
-  formulas: {
-    'stale-reads': { label: 'C(n − W, R) / C(n, R)', at: (n) => 100 * missProbability(n, values) },
-  },
+  // The formula assumes that a write reaches only its quorum.
+  formulas:
+    values.ask === 'all'
+      ? {}
+      : {
+          'stale-reads': { label: 'C(n − W, R) / C(n, R)', at: (n) => 100 * missProbability(n, values) },
+        },
 });

@@ -6,8 +6,9 @@ export interface QuorumState {
   /** The number of the current write and its read. It is also the version being written. */
   operation: number;
   coordinator: number;
-  /** The members of the current quorum that have not replied. */
+  /** The replicas that were asked and have not replied, and how many more replies make a quorum. */
   pending: number[];
+  missingReplies: number;
   /** The newest version among the replies so far. */
   newestReply: number;
   /** False during the write, true during the read that follows it. */
@@ -20,9 +21,11 @@ export interface QuorumState {
   writeQuorum: number[];
   /** Empty until the write is acknowledged. */
   readQuorum: number[];
+  /** The replies to the current read that have the latest version. */
+  freshReplies: number;
   reads: number;
   staleReads: number;
-  /** Over all completed reads: the replicas that were also in the write quorum. */
+  /** Over all completed reads: the replicas that had the latest write, up to W. */
   overlap: number;
   /** The reads since the last change of parameters, by how many such replicas they had. */
   readsByOverlap: Map<number, number>;
@@ -38,11 +41,13 @@ export const createQuorumState = (host: Host): QuorumState => ({
   operation: 0,
   coordinator: -1,
   pending: [],
+  missingReplies: 0,
   newestReply: 0,
   isReading: false,
   acknowledged: 0,
   writeQuorum: [],
   readQuorum: [],
+  freshReplies: 0,
   reads: 0,
   staleReads: 0,
   overlap: 0,
