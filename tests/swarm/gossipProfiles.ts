@@ -37,7 +37,7 @@ export const gossipProfiles: readonly Profile[] = [
   { ...defaults, protocol: 'linear-consensus' },
   // Invariant: honest agents deliver the same value, with up to a third Byzantine.
   { ...defaults, protocol: 'bracha', agents: [4, 5, 7], maxByzantine: underThird, maxCrashed: underThird },
-  // Invariant: on a reliable network, no agent is declared dead unless it has crashed.
+  // Invariant: no agent is declared dead unless it has missed a probe.
   { ...defaults, protocol: 'swim', environment: { id: 'facts' }, unitSeconds: 2 },
   // Invariant: a read sees the latest write if the read and write quorums overlap.
   { ...defaults, protocol: 'partial-quorum' },

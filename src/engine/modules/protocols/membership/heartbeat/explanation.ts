@@ -91,5 +91,5 @@ function measureNextTimeout(
     // `host.patience` returns the timeout, which a mitigation may have adapted.
     longest = Math.max(longest, silence / host.patience(agent, peer, timeoutSeconds));
   }
-  return longest;
+  return longest / host.skew[agent];
 }

@@ -94,6 +94,7 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
   describeMessage: describePiggyback,
   inspect: (state, host, _values, agent) => inspectPeers(state, host, agent),
   timers: ['beat', 'expire'],
+  timerSeconds: (values) => ({ beat: values.periodSeconds }),
   actions: [
     suspectAction<HeartbeatState>((_state, host, agent) =>
       listPeers(host, agent).map((peer) => ({ peer, link: linkIndex(host, agent, peer) })),
@@ -160,7 +161,7 @@ export const heartbeat = defineProtocol<typeof params, HeartbeatState>({
   receive(state, host, values, to, from, _kind, _value, payload) {
     const index = linkIndex(host, to, from);
     // Lets an adaptive-timeout mitigation observe the interval. `true` says that the wait ended with a message.
-    host.waited(to, from, host.now - state.lastHeartbeatAt[index], true);
+    host.waited(to, from, (host.now - state.lastHeartbeatAt[index]) / host.skew[to], true);
     state.lastHeartbeatAt[index] = host.now;
     host.log?.followed(to, state.suspects[index] ? RULES.withdraw : RULES.reset);
     if (state.suspects[index]) {
@@ -214,17 +215,18 @@ function* sendHeartbeats(state: HeartbeatState, host: Host, periodSeconds: numbe
 
 /** Suspects every peer whose timeout has expired, and sets the timer for the next deadline. */
 function checkTimeouts(state: HeartbeatState, host: Host, timeoutSeconds: number, agent: number): void {
+  const skew = host.skew[agent];
   let nextDeadline = Infinity;
   for (let peer = 0; peer < host.n; peer++) {
     const index = linkIndex(host, agent, peer);
     if (peer === agent || state.suspects[index]) continue;
     // `host.patience` returns the timeout, which a mitigation may have adapted.
-    const deadline = state.lastHeartbeatAt[index] + host.patience(agent, peer, timeoutSeconds);
+    const deadline = state.lastHeartbeatAt[index] + host.patience(agent, peer, timeoutSeconds) * skew;
     if (deadline <= host.now + ROUNDING_SECONDS) {
       host.log?.followed(agent, RULES.suspect);
       state.suspects[index] = 1;
       beginSuspicion(state, host, agent, peer);
     } else nextDeadline = Math.min(nextDeadline, deadline);
   }
-  if (nextDeadline < Infinity) host.after(agent, TIMEOUT_TIMER, nextDeadline - host.now);
+  if (nextDeadline < Infinity) host.after(agent, TIMEOUT_TIMER, (nextDeadline - host.now) / skew);
 }

@@ -133,7 +133,7 @@ export function sendKeepAlives(state: HyParViewState, host: Host, values: Values
   // Both lists are copied, because `dropActive` removes entries from them.
   const lastMessageAt = state.lastMessageAt[agent].slice();
   state.active[agent].slice().forEach((member, k) => {
-    if (host.now - lastMessageAt[k] <= values.timeoutSeconds) {
+    if (host.now - lastMessageAt[k] <= values.timeoutSeconds * host.skew[agent]) {
       host.route(agent, member, KEEP_ALIVE, 0, undefined, MESSAGE_BYTES);
       return;
     }

@@ -70,6 +70,11 @@ export const hyparview = defineProtocol<typeof params, HyParViewState>({
   messages,
   // Keep-alive, shuffle, and the timeout of a request.
   timers: ['keep', 'mix', 'answer'],
+  timerSeconds: (values) => ({
+    keep: values.periodSeconds,
+    mix: values.shuffleSeconds,
+    answer: values.timeoutSeconds,
+  }),
   channels,
   glyphs,
   scenes,

@@ -23,7 +23,7 @@ import {
   withdrawSuspicion,
 } from '../detectorStats.ts';
 import { suspectAction } from '../suspectAction.ts';
-import { clearWindow, recordInterval } from './arrivalWindow.ts';
+import { clearWindow } from './arrivalWindow.ts';
 import { glyphs, listNeighbours, phiChannel } from './glyphs.ts';
 import {
   checkThresholds,
@@ -32,8 +32,10 @@ import {
   findLink,
   HEARTBEAT_TIMER,
   type PhiAccrualState,
+  recordHeartbeat,
   RULES,
   setThresholdTimer,
+  startMonitoring,
   THRESHOLD_TIMER,
   thresholdCrossingTime,
 } from './monitors.ts';
@@ -84,6 +86,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     ]);
   },
   timers: ['beat', 'expire'],
+  timerSeconds: (values) => ({ beat: values.periodSeconds + values.deviationSeconds }),
   actions: [
     suspectAction<PhiAccrualState>(({ firstLink }, { graph }, agent) =>
       Array.from({ length: degree(graph, agent) }, (_, k) => ({
@@ -102,7 +105,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
       id: 'mistakes',
       label: 'False positive rate',
       unit: '%',
-      help: 'Percentage of heartbeat intervals in which φ crossed the threshold before the heartbeat arrived.',
+      help: 'Percentage of a running agent’s heartbeat intervals in which φ crossed the threshold before the heartbeat arrived.',
       better: 'less',
       count: ({ intervals }) => intervals,
       read: ({ intervals, mistakes }) => percent(mistakes, intervals),
@@ -114,8 +117,10 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
 
   init: createPhiAccrualState,
 
-  start: (_state, host, values, agent) =>
-    host.after(agent, HEARTBEAT_TIMER, values.periodSeconds * host.chance.at(agent).uniform()),
+  start(state, host, values, agent) {
+    host.after(agent, HEARTBEAT_TIMER, values.periodSeconds * host.chance.at(agent).uniform());
+    startMonitoring(state, host, values, agent);
+  },
 
   ...piggybackHooks,
 
@@ -130,29 +135,21 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     const piggyback = createPiggyback(state.seen, agent);
     const bytes = bytesWithPiggyback(host, piggyback, 0);
     // The second argument is a neighbour to skip.
-    host.sendAround(agent, NO_AGENT, HEARTBEAT, 0, piggyback, bytes);
+    host.sendAround(agent, NO_AGENT, HEARTBEAT, state.incarnation[agent], piggyback, bytes);
   },
 
-  receive(state, host, values, to, from, _kind, _value, payload) {
+  receive(state, host, values, to, from, _kind, incarnation, payload) {
     acceptPiggyback(state.seen, host, to, from, payload as SetPayload);
     // A link is the index under which `to` keeps its records of one neighbour.
     const link = findLink(state, host, to, from);
-    // The time is -Infinity until a heartbeat arrives, and again after the receiver has crashed.
-    const isFirstHeartbeat = state.lastHeartbeatAt[link] === Number.NEGATIVE_INFINITY;
-    const interval = host.now - state.lastHeartbeatAt[link];
-    state.lastHeartbeatAt[link] = host.now;
+    recordHeartbeat(state, host, values, link, incarnation);
     host.log?.followed(to, state.suspects[link] ? RULES.withdraw : RULES.reset);
     if (state.suspects[link]) {
       state.suspects[link] = 0;
-      state.mistakes += 1;
       withdrawSuspicion(state, from);
     }
-    if (!isFirstHeartbeat) {
-      state.intervals += 1;
-      if (values.estimate === 'window') recordInterval(state.windows, link, interval);
-    }
     // The timer is only ever moved earlier. If it fires before any crossing, `checkThresholds` sets it again.
-    const crossingTime = thresholdCrossingTime(state, values, link);
+    const crossingTime = thresholdCrossingTime(state, values, to, link);
     if (crossingTime < state.timerDueAt[to]) setThresholdTimer(state, host, to, crossingTime);
   },
 
@@ -176,10 +173,12 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     state.timerDueAt[agent] = Infinity;
   },
 
-  restart(state, host, _values, agent, wiped) {
+  restart(state, host, values, agent, wiped) {
     recordRestart(state, agent);
     if (wiped) clearAgent(state.seen, host, agent);
+    state.incarnation[agent] += 1;
     host.after(agent, HEARTBEAT_TIMER, 0);
+    startMonitoring(state, host, values, agent);
   },
 
   verdict: detectorVerdict,

@@ -11,6 +11,7 @@ import {
   createArrivalWindows,
   estimateFromWindow,
   type IntervalEstimate,
+  recordInterval,
 } from './arrivalWindow.ts';
 import type { Values } from './params.ts';
 import { deviationsAt, phi } from './phi.ts';
@@ -20,6 +21,11 @@ export const THRESHOLD_TIMER = 1;
 
 /** Keeps the deviation positive when heartbeats are perfectly regular. */
 const MIN_KNOWN_DEVIATION_SECONDS = 1e-9;
+
+/** Until two intervals are known, the deviation is at least this share of the configured interval, as in Akka. */
+const INITIAL_DEVIATION_SHARE = 0.25;
+/** A suspected silence of this many configured intervals, with their jitter, is an outage and not a delay. */
+const OUTAGE_INTERVALS = 4;
 
 export const RULES = {
   beat: { when: 'A heartbeat is due', action: 'Send it to all neighbours.' },
@@ -37,6 +43,11 @@ export interface PhiAccrualState extends DetectorStats {
   firstLink: Int32Array;
   /** By link: when the last heartbeat arrived, or -Infinity before the first. */
   lastHeartbeatAt: Float64Array;
+  /** One latency after each agent last started. From then it times the neighbours that it has not heard yet. */
+  startedAt: Float64Array;
+  /** How often each agent has restarted, which its heartbeats say, and by link the number last heard. */
+  incarnation: Int32Array;
+  heardIncarnation: Int32Array;
   /** By link: 1 while the neighbour is suspected. */
   suspects: Uint8Array;
   windows: ArrivalWindows;
@@ -69,6 +80,9 @@ export function createPhiAccrualState(host: Host, values: Values): PhiAccrualSta
     ...createDetectorStats(host),
     firstLink,
     lastHeartbeatAt: new Float64Array(links).fill(Number.NEGATIVE_INFINITY),
+    startedAt: new Float64Array(host.n),
+    incarnation: new Int32Array(host.n),
+    heardIncarnation: new Int32Array(links),
     suspects: new Uint8Array(links),
     windows: createArrivalWindows(links, windowSize),
     thresholdDeviations: deviationsAt(values.threshold),
@@ -79,18 +93,18 @@ export function createPhiAccrualState(host: Host, values: Values): PhiAccrualSta
   };
 }
 
-/** The current φ of `peer` as computed by `agent`. It is 0 until enough heartbeats have arrived. */
+/** The current φ of `peer` as computed by `agent`. */
 export function currentPhi(
   state: PhiAccrualState,
-  host: Pick<Host, 'graph' | 'now'>,
+  host: Pick<Host, 'graph' | 'now' | 'alive'>,
   values: Values,
   agent: number,
   peer: number,
 ): number {
+  if (!host.alive[agent]) return 0;
   const link = findLink(state, host, agent, peer);
-  if (!hasIntervalEstimate(state, values, link)) return 0;
   const { mean, deviation } = estimateInterval(state, values, link);
-  return phi(host.now - state.lastHeartbeatAt[link], mean, deviation);
+  return phi(host.now - silentSince(state, values, agent, link), mean, deviation);
 }
 
 /** The link on which `agent` monitors `peer`, found by binary search in its sorted neighbours. */
@@ -112,14 +126,36 @@ export function findLink(
   return low;
 }
 
-/** Whether enough heartbeats have arrived to compute φ. */
-export const hasIntervalEstimate = (
-  { lastHeartbeatAt, windows }: PhiAccrualState,
+/** When a link's last heartbeat arrived or, before the first, when that one is due. */
+export function silentSince(state: PhiAccrualState, values: Values, agent: number, link: number): number {
+  const heardAt = state.lastHeartbeatAt[link];
+  return heardAt > Number.NEGATIVE_INFINITY ? heardAt : state.startedAt[agent] + values.periodSeconds;
+}
+
+/**
+ * Records a heartbeat's arrival. An outage stays out of the window, where it would hide the next crash. Akka leaves
+ * out every suspected interval, but a detector that does so never adapts to loss or to a slower sender.
+ */
+export function recordHeartbeat(
+  state: PhiAccrualState,
+  host: Host,
   values: Values,
   link: number,
-): boolean =>
-  lastHeartbeatAt[link] > Number.NEGATIVE_INFINITY &&
-  (values.estimate === 'known' || windows.count[link] >= 2);
+  incarnation: number,
+): void {
+  const interval = host.now - state.lastHeartbeatAt[link];
+  const hasRestarted = incarnation !== state.heardIncarnation[link];
+  state.lastHeartbeatAt[link] = host.now;
+  state.heardIncarnation[link] = incarnation;
+  const isFirst = interval === Infinity;
+  if (isFirst || hasRestarted) return;
+  state.intervals += 1;
+  if (state.suspects[link]) {
+    state.mistakes += 1;
+    if (interval > OUTAGE_INTERVALS * (values.periodSeconds + values.deviationSeconds)) return;
+  }
+  if (values.estimate === 'window') recordInterval(state.windows, link, interval);
+}
 
 export function estimateInterval(state: PhiAccrualState, values: Values, link: number): IntervalEstimate {
   const { leastDeviationSeconds: minDeviation } = values;
@@ -128,15 +164,29 @@ export function estimateInterval(state: PhiAccrualState, values: Values, link: n
       mean: values.periodSeconds,
       deviation: Math.max(values.deviationSeconds, MIN_KNOWN_DEVIATION_SECONDS),
     };
+  if (state.windows.count[link] < 2)
+    return {
+      mean: values.periodSeconds,
+      deviation: Math.max(
+        minDeviation,
+        values.deviationSeconds,
+        INITIAL_DEVIATION_SHARE * values.periodSeconds,
+      ),
+    };
   const { mean, deviation } = estimateFromWindow(state.windows, link);
   return { mean, deviation: Math.max(minDeviation, deviation) };
 }
 
-/** When φ will reach the threshold on a link. Infinity if it already has, or if φ cannot be computed yet. */
-export function thresholdCrossingTime(state: PhiAccrualState, values: Values, link: number): number {
-  if (state.suspects[link] || !hasIntervalEstimate(state, values, link)) return Infinity;
+/** When φ will reach the threshold on a link. Infinity if it already has. */
+export function thresholdCrossingTime(
+  state: PhiAccrualState,
+  values: Values,
+  agent: number,
+  link: number,
+): number {
+  if (state.suspects[link]) return Infinity;
   const { mean, deviation } = estimateInterval(state, values, link);
-  return state.lastHeartbeatAt[link] + Math.max(0, mean + deviation * state.thresholdDeviations);
+  return silentSince(state, values, agent, link) + Math.max(0, mean + deviation * state.thresholdDeviations);
 }
 
 export function setThresholdTimer(state: PhiAccrualState, host: Host, agent: number, time: number): void {
@@ -150,7 +200,7 @@ export function checkThresholds(state: PhiAccrualState, host: Host, values: Valu
   let nextCrossing = Infinity;
   for (let k = 0; k < degree(host.graph, agent); k++) {
     const link = state.firstLink[agent] + k;
-    const crossingTime = thresholdCrossingTime(state, values, link);
+    const crossingTime = thresholdCrossingTime(state, values, agent, link);
     if (crossingTime <= host.now) {
       host.log?.followed(agent, RULES.suspect);
       state.suspects[link] = 1;
@@ -159,4 +209,9 @@ export function checkThresholds(state: PhiAccrualState, host: Host, values: Valu
   }
   state.timerDueAt[agent] = Infinity;
   if (nextCrossing < Infinity) setThresholdTimer(state, host, agent, nextCrossing);
+}
+
+export function startMonitoring(state: PhiAccrualState, host: Host, values: Values, agent: number): void {
+  state.startedAt[agent] = host.now + host.expectedLatencySeconds;
+  checkThresholds(state, host, values, agent);
 }

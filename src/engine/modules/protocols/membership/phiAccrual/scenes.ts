@@ -12,7 +12,7 @@ import type {
 } from '../../../../contract/scene.ts';
 import type { IntervalEstimate } from './arrivalWindow.ts';
 import { listNeighbours } from './glyphs.ts';
-import { estimateInterval, findLink, hasIntervalEstimate, type PhiAccrualState } from './monitors.ts';
+import { estimateInterval, findLink, type PhiAccrualState, silentSince } from './monitors.ts';
 import type { Values } from './params.ts';
 import { deviationsAt, phi } from './phi.ts';
 
@@ -48,7 +48,7 @@ interface Neighbour extends IntervalEstimate {
 export function scenes(state: PhiAccrualState, host: Host, values: Values, agent: number): Scene[] {
   const { threshold, periodSeconds } = values;
   const maxPhi = HEADROOM * threshold;
-  const neighbours = readNeighbours(state, host, values, agent, maxPhi);
+  const neighbours = host.alive[agent] ? readNeighbours(state, host, values, agent, maxPhi) : [];
   // Whole periods, so that the axis seldom changes.
   const periods = Math.max(2, ...neighbours.map(({ curveEnd }) => Math.ceil(curveEnd / periodSeconds)));
   const maxSilence = periods * periodSeconds;
@@ -85,9 +85,9 @@ function readNeighbours(
   const neighbours: Neighbour[] = [];
   for (const peer of listNeighbours(host, agent).slice(0, MAX_SHOWN_PEERS)) {
     const link = findLink(state, host, agent, peer);
-    if (!hasIntervalEstimate(state, values, link)) continue;
     const { mean, deviation } = estimateInterval(state, values, link);
-    const silence = host.now - state.lastHeartbeatAt[link];
+    const silence = host.now - silentSince(state, values, agent, link);
+    if (silence < 0) continue;
     neighbours.push({
       peer,
       mean,

@@ -45,8 +45,6 @@ export function send(
   kind: number,
   { origin, sequence, target }: Probe,
 ): void {
-  // For the check of accuracy, which applies only while no message can have been lost.
-  state.mayHaveLostMessages ||= host.network('loss') > 0 || host.links.touched;
   const memberUpdates = selectUpdates(state, host, values, from, to);
   const itemSlots = selectItems(state, host, values, from);
   let bytes = HEADER_BYTES + UPDATE_BYTES * memberUpdates.length;

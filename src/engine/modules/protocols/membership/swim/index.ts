@@ -6,8 +6,8 @@ import { channels } from './channels.ts';
 import { acceptItem, announceAlive, retireItem } from './dissemination.ts';
 import { glyphs, recordTeller, RULES } from './explanation.ts';
 import { describeMessage, inspect } from './inspect.ts';
-import { applyUpdate, expireSuspicions } from './memberList.ts';
-import { messages, PING, type ProbePayload } from './messages.ts';
+import { applyUpdate, expireSuspicions, rescheduleSuspicions } from './memberList.ts';
+import { ACK, messages, PING, type ProbePayload } from './messages.ts';
 import { metrics, verdict } from './metrics.ts';
 import { params } from './params.ts';
 import { beginPeriod, probeIndirectly, receiveProbe } from './probe.ts';
@@ -54,6 +54,7 @@ export const swim = defineProtocol<typeof params, SwimState>({
   params,
   messages,
   timers: ['period', 'timeout', 'suspicion', 'relay'],
+  timerSeconds: (values) => ({ period: values.periodSeconds, timeout: values.timeoutSeconds }),
   actions: [timeOut],
   channels,
   glyphs,
@@ -100,15 +101,21 @@ export const swim = defineProtocol<typeof params, SwimState>({
     // Without a payload, this is a direct Ping from the origin or a direct Ack from the target.
     const origin = payload?.origin ?? (kind === PING ? from : to);
     const target = payload?.target ?? (kind === PING ? to : from);
+    if (kind === ACK && origin === to && sequence === state.sequence[to])
+      state.answeredSequence[to] = sequence;
     receiveProbe(state, host, values, to, from, kind, { origin, sequence, target });
   },
 
   wake(state, host, values, agent, timer) {
-    if (timer === PERIOD_TIMER) beginPeriod(state, host, values, agent);
-    else if (timer === PING_TIMER) probeIndirectly(state, host, values, agent);
-    else if (timer === SUSPICION_TIMER) expireSuspicions(state, host, values, agent);
+    if (timer === PERIOD_TIMER) {
+      recordMissedProbe(state, agent);
+      beginPeriod(state, host, values, agent);
+    } else if (timer === PING_TIMER) probeIndirectly(state, host, values, agent);
+    else if (timer === SUSPICION_TIMER) expireSuspicions(state, host, agent);
     else sendNacks(state, host, values, agent);
   },
+
+  changed: rescheduleSuspicions,
 
   // The member list and the seen set are persistent. Probes, suspicion timers and buffers are lost.
   crash(state, host, _values, agent) {
@@ -125,7 +132,6 @@ export const swim = defineProtocol<typeof params, SwimState>({
     state.pingedAt[agent] = Infinity;
     state.detectedAt[agent] = Infinity;
     state.disseminatedAt[agent] = Infinity;
-    state.hasCrashed[agent] = 1;
   },
 
   restart(state, host, values, agent, wiped) {
@@ -157,3 +163,11 @@ export const swim = defineProtocol<typeof params, SwimState>({
 
   verdict,
 });
+
+/** For the check of accuracy, which goes by what the network delivered and so holds under any fault. */
+function recordMissedProbe(
+  { target, sequence, answeredSequence, hasMissedProbe }: SwimState,
+  agent: number,
+): void {
+  if (target[agent] >= 0 && answeredSequence[agent] !== sequence[agent]) hasMissedProbe[target[agent]] = 1;
+}

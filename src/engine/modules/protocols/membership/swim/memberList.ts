@@ -2,7 +2,7 @@
 // death. `status` and `incarnation` hold what an agent believes about a member, at agent × n + member. Only a member
 // itself raises its incarnation, which lets its news override older claims. Lifeguard is a set of extensions to SWIM.
 
-import { HONEST, type Host } from '../../../../contract/host.ts';
+import type { Host } from '../../../../contract/host.ts';
 import { ROUNDING_SECONDS } from '../../../../math/timerRounding.ts';
 import { announceAlive, enqueueUpdate } from './dissemination.ts';
 import { RULES } from './explanation.ts';
@@ -16,6 +16,7 @@ import {
   setStatus,
   SUSPECT,
   SUSPICION_TIMER,
+  type Suspicion,
   type SwimState,
 } from './state.ts';
 
@@ -96,7 +97,7 @@ export function startSuspicion(
     member,
     incarnation,
     since: host.now,
-    deadline: host.now + suspicionSeconds(values, host.n, 0),
+    deadline: host.now + suspicionSeconds(values, host.n, 0) * host.skew[agent],
     suspectors: [update.from],
   });
   updateSuspicionTimer(state, host, agent);
@@ -116,9 +117,22 @@ export function confirmSuspicion(
   if (!suspicion || suspicion.suspectors.length > CONFIRMATIONS || suspicion.suspectors.includes(update.from))
     return;
   suspicion.suspectors.push(update.from);
-  suspicion.deadline = suspicion.since + suspicionSeconds(values, host.n, suspicion.suspectors.length - 1);
+  updateDeadline(suspicion, host, values, agent);
   enqueueUpdate(state, agent, update);
   updateSuspicionTimer(state, host, agent);
+}
+
+function updateDeadline(suspicion: Suspicion, host: Host, values: Values, agent: number): void {
+  const confirmations = suspicion.suspectors.length - 1;
+  suspicion.deadline = suspicion.since + suspicionSeconds(values, host.n, confirmations) * host.skew[agent];
+}
+
+/** Applies changed parameters to the suspicions that are under way. */
+export function rescheduleSuspicions(state: SwimState, host: Host, values: Values): void {
+  state.suspicions.forEach((suspicions, agent) => {
+    for (const suspicion of suspicions) updateDeadline(suspicion, host, values, agent);
+    updateSuspicionTimer(state, host, agent);
+  });
 }
 
 function markDead(state: SwimState, host: Host, agent: number, update: MemberUpdate): void {
@@ -131,7 +145,6 @@ function markDead(state: SwimState, host: Host, agent: number, update: MemberUpd
 export function declareDead(
   state: SwimState,
   host: Host,
-  values: Values,
   agent: number,
   member: number,
   incarnation: number,
@@ -141,22 +154,10 @@ export function declareDead(
   if (host.alive[member]) {
     counts.falseDeaths += 1;
     host.note('false death', `Agent ${agent} falsely declares agent ${member} dead.`, member, 'bad');
-    if (isAccuracyGuaranteed(state, host, values) && state.hasCrashed[member] === 0)
-      state.violation = `agent ${agent} declared agent ${member} dead although it was always running and reachable`;
+    if (!state.hasMissedProbe[member])
+      state.violation = `agent ${agent} declared agent ${member} dead although it answered every probe in time`;
   }
   markDead(state, host, agent, Object.freeze({ member, status: DEAD, incarnation, from: agent }));
-}
-
-/**
- * Whether every Ack must have arrived in time: latency is bounded below the timeout, and there were no
- * faults.
- */
-function isAccuracyGuaranteed(state: SwimState, host: Host, values: Values): boolean {
-  // `maxHops` bounds the graph's diameter, and is 0 if the graph is disconnected.
-  const maxRoundTrip = 2 * state.maxHops * host.longestLatencySeconds;
-  if (state.mayHaveLostMessages || state.maxHops === 0 || maxRoundTrip > values.timeoutSeconds) return false;
-  if (values.timeoutSeconds >= values.periodSeconds || host.links.touched) return false;
-  return host.byzantine.every((behaviour) => behaviour === HONEST) && host.skew.every((skew) => skew === 1);
 }
 
 function cancelSuspicion(state: SwimState, host: Host, agent: number, member: number): void {
@@ -170,8 +171,8 @@ const updateSuspicionTimer = (state: SwimState, host: Host, agent: number): void
   setEarliestTimer(host, agent, SUSPICION_TIMER, state.suspicions[agent]);
 
 /** Declares dead every suspect whose timeout has expired. */
-export function expireSuspicions(state: SwimState, host: Host, values: Values, agent: number): void {
+export function expireSuspicions(state: SwimState, host: Host, agent: number): void {
   const due = state.suspicions[agent].filter(({ deadline }) => deadline <= host.now + ROUNDING_SECONDS);
-  for (const { member, incarnation } of due) declareDead(state, host, values, agent, member, incarnation);
+  for (const { member, incarnation } of due) declareDead(state, host, agent, member, incarnation);
   updateSuspicionTimer(state, host, agent);
 }

@@ -122,7 +122,7 @@ function suspectTarget(state: SwimState, host: Host, values: Values, agent: numb
   if (localStatus === DEAD) return;
   const incarnation = state.incarnation[index];
   if (!values.suspicion) {
-    declareDead(state, host, values, agent, target, incarnation);
+    declareDead(state, host, agent, target, incarnation);
     return;
   }
   const update = Object.freeze({ member: target, status: SUSPECT, incarnation, from: agent });

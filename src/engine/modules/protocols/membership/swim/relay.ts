@@ -14,7 +14,7 @@ const NACK_TIMEOUT_FRACTION = 0.8;
 export function relayPing(state: SwimState, host: Host, values: Values, relay: number, probe: Probe): void {
   const { origin, sequence, target } = probe;
   if (values.health) {
-    const deadline = host.now + NACK_TIMEOUT_FRACTION * values.timeoutSeconds;
+    const deadline = host.now + NACK_TIMEOUT_FRACTION * values.timeoutSeconds * host.skew[relay];
     state.relayedPings[relay].push({ origin, sequence, target, deadline });
     updateNackTimer(state, host, relay);
   }

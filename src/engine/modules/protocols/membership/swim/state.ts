@@ -1,7 +1,6 @@
 import { formatQuantity } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { isPauseDue, type Resumable } from '../../../../contract/resumable.ts';
-import { BreadthFirst } from '../../../../math/graphs/breadthFirst.ts';
 import { createSeenSet, type SeenSet } from '../../shared/seenSet.ts';
 import { addDelay, createMeanDelay, type MeanDelay } from '../meanDelay.ts';
 import type { MemberUpdate } from './messages.ts';
@@ -22,7 +21,7 @@ export const NACK_TIMER = 3;
 const MAX_MEMBERS = 3000;
 
 /** A suspicion that lasts until it is refuted or its deadline passes. */
-interface Suspicion {
+export interface Suspicion {
   member: number;
   incarnation: number;
   since: number;
@@ -87,12 +86,10 @@ export interface SwimState {
   pingedAt: Float64Array;
   detectedAt: Float64Array;
   disseminatedAt: Float64Array;
-  /** 1 if a member has ever crashed, so that declaring it dead may be merely out of date. */
-  hasCrashed: Uint8Array;
-  /** Set once a message could have been lost. From then on, a false positive is no violation. */
-  mayHaveLostMessages: boolean;
-  /** An upper bound on the graph's diameter, or 0 if it is disconnected. */
-  maxHops: number;
+  /** The sequence number of each agent's latest probe for which the network delivered an Ack. */
+  answeredSequence: Float64Array;
+  /** 1 once a probe of the member has gone unanswered. Declaring any other member dead violates accuracy. */
+  hasMissedProbe: Uint8Array;
   counts: SwimCounts;
   /** An accuracy violation for `check` to report, or an empty string. */
   violation: string;
@@ -155,9 +152,8 @@ export function* createSwimState(host: Host, values: Values): Resumable<SwimStat
     pingedAt: new Float64Array(n).fill(Infinity),
     detectedAt: new Float64Array(n).fill(Infinity),
     disseminatedAt: new Float64Array(n).fill(Infinity),
-    hasCrashed: new Uint8Array(n),
-    mayHaveLostMessages: false,
-    maxHops: diameterBound(host),
+    answeredSequence: new Float64Array(n),
+    hasMissedProbe: new Uint8Array(n),
     counts: {
       probes: 0,
       failedProbes: 0,
@@ -172,14 +168,6 @@ export function* createSwimState(host: Host, values: Values): Resumable<SwimStat
     },
     violation: '',
   };
-}
-
-/** Twice the eccentricity of agent 0, which bounds the diameter. 0 if the graph is disconnected. */
-function diameterBound({ graph, n }: Host): number {
-  if (graph.complete || n === 1) return 1;
-  const search = new BreadthFirst(graph);
-  search.from(0);
-  return search.reached < n ? 0 : 2 * search.farthest;
 }
 
 /** Changes a member's entry in an agent's list, and updates the counts that depend on it. */
@@ -266,7 +254,7 @@ export function setEarliestTimer(
 ): void {
   let earliest = Infinity;
   for (const { deadline } of entries) earliest = Math.min(earliest, deadline);
-  // A timer lasts its delay times the agent's clock skew, which the division undoes.
+  // The deadlines include the agent's clock skew, which `host.after` would apply again.
   if (earliest === Infinity) host.cancel(agent, timer);
   else host.after(agent, timer, Math.max(0, earliest - host.now) / host.skew[agent]);
 }
