@@ -56,6 +56,7 @@ export function createBenOr(overrides: Partial<Rules> = {}): Protocol<typeof par
     params,
     actions: byzantineActions,
     timers: ['repeat'],
+    timerSeconds: (values, host) => ({ repeat: values.repeatDelays * host.expectedLatencySeconds }),
     scaling: agreementScaling,
     messages: [
       { id: 'report', label: 'Report (step 1)', glyph: 'vote', colour: 'green' },

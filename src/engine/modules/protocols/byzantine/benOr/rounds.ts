@@ -3,7 +3,7 @@
 // `byzantine` selects the thresholds of the paper's protocol B (Byzantine faults) instead of A (crashes). A vote is
 // 0, 1 or NO_PROPOSAL (2), and a tally's `counts` are indexed by it. A message's kind is its step.
 
-import { EQUIVOCATING, LYING } from '../../../../contract/host.ts';
+import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
 import { fixedSplit, randomSplit } from '../shared/adversary.ts';
 import { addAgent } from '../shared/agentSet.ts';
 import { COIN_RULE, decide, flipCoin, hasDecided, recordRoundEnd } from '../shared/binaryAgreement.ts';
@@ -52,16 +52,16 @@ export function broadcastStep(benOr: BenOr, agent: number, step: number, value: 
   let vote = value;
   if (host.byzantine[agent] === EQUIVOCATING)
     voteByReceiver = host.chance.at(agent).flip(0.5) ? fixedSplit(host) : randomSplit(host, agent);
-  else if (host.byzantine[agent] === LYING) {
-    const bit = value === NO_PROPOSAL ? host.chance.at(agent).below(2) : value;
-    vote = 1 - bit;
-  }
+  else if (host.byzantine[agent] === LYING) vote = invertVote(host, agent, value);
   for (let to = 0; to < n; to++) {
     const packed = packVote(self.round, voteByReceiver?.[to] ?? vote);
     if (to !== agent) host.route(agent, to, step, packed, undefined, MESSAGE_BYTES);
   }
   handleVote(benOr, agent, agent, step, packVote(self.round, value));
 }
+
+const invertVote = (host: Host, agent: number, vote: number): number =>
+  1 - (vote === NO_PROPOSAL ? host.chance.at(agent).below(2) : vote);
 
 /** Counts a vote for the current round or a later one. */
 export function handleVote(benOr: BenOr, agent: number, from: number, step: number, packed: number): void {
@@ -139,7 +139,7 @@ export function requestResend({ state, host, n }: BenOr, agent: number): void {
 
 /**
  * Resends this agent's votes from the requested round on. An equivocating agent sends 0 to even-numbered agents and
- * 1 to the others.
+ * 1 to the others, and a lying agent inverts them.
  */
 export function handleResendRequest(
   { state, host, n }: BenOr,
@@ -151,7 +151,9 @@ export function handleResendRequest(
   const first = stepIndexOf(roundOf(packed), REPORT);
   for (let i = Math.max(0, first); i < Math.min(sentValues.length, first + MAX_RESENT_STEPS); i++) {
     if (sentValues[i] === undefined) continue;
-    const vote = host.byzantine[agent] === EQUIVOCATING ? to % 2 : sentValues[i];
+    let vote = sentValues[i];
+    if (host.byzantine[agent] === EQUIVOCATING) vote = to % 2;
+    else if (host.byzantine[agent] === LYING) vote = invertVote(host, agent, vote);
     state.sent += 1;
     if (n > 1)
       host.route(agent, to, stepOfIndex(i), packVote(roundOfIndex(i), vote), undefined, MESSAGE_BYTES);

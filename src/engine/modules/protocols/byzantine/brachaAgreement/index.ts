@@ -60,6 +60,7 @@ export const brachaAgreement: Protocol<typeof params, State> = defineProtocol<ty
   params,
   actions: byzantineActions,
   timers: ['repeat'],
+  timerSeconds: (values, host) => ({ repeat: values.repeatDelays * host.expectedLatencySeconds }),
   scaling: agreementScaling,
   messages: [
     { id: 'initial', label: 'Initial', glyph: 'payload' },

@@ -38,7 +38,8 @@ const blockBytes = ({ batch }: messages.Block): number =>
  */
 export function multicastProposal(hotstuff: HotStuff, agent: number, block: messages.Block): messages.Block {
   const { host } = hotstuff;
-  if (!isMalicious(host, agent)) {
+  // A lone replica has nobody to deceive, and would certify its own inventions without end.
+  if (!isMalicious(host, agent) || host.n === 1) {
     const bytes = blockBytes(block);
     multicast(hotstuff, agent, messages.PROPOSAL, block, bytes);
     rememberForResend(hotstuff, agent, {

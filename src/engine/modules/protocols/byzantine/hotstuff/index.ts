@@ -71,6 +71,11 @@ export function createHotStuff(
     demo: chained ? chainedHotstuffDemo : basicHotstuffDemo,
     params: createParams(chained),
     timers,
+    timerSeconds: (values, host) => ({
+      view: values.timeoutDelays * host.expectedLatencySeconds,
+      retry: values.retryDelays * host.expectedLatencySeconds,
+      resend: values.resendDelays * host.expectedLatencySeconds,
+    }),
     scaling: hotstuffScaling,
     messages: kinds.messages,
     actions: [

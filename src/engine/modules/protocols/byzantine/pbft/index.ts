@@ -60,6 +60,11 @@ export function createPbft(overrides: Partial<Rules> = {}): Protocol<typeof para
     demo: pbftDemo,
     params,
     timers,
+    timerSeconds: (values, host) => ({
+      patience: values.timeoutDelays * host.expectedLatencySeconds,
+      retry: values.retryDelays * host.expectedLatencySeconds,
+      status: values.statusDelays * host.expectedLatencySeconds,
+    }),
     messages: kinds.messages,
     actions: [
       forcedTimeOutAction(VIEW_CHANGE_TIMER, 'It gives up on the primary and asks for the next view.'),

@@ -17,6 +17,9 @@ const FALSE_RESULT_SPREAD = 100;
 export const isMalicious = ({ byzantine }: Host, agent: number): boolean =>
   byzantine[agent] === EQUIVOCATING || byzantine[agent] === LYING;
 
+/** The id of the adversary's client, which no real client has. */
+export const adversaryClient = ({ n }: Host): number => -1 - n;
+
 /**
  * A batch that no real client submitted. It is either signed by the adversary's own client (`authentic`) or
  * forged.
@@ -24,8 +27,7 @@ export const isMalicious = ({ byzantine }: Host, agent: number): boolean =>
 export function createFakeBatch(host: Host, serial: number, agent: number, authentic: boolean): Batch {
   return createBatch([
     Object.freeze({
-      // The id of the adversary's client, which no real client has.
-      client: -1 - host.n,
+      client: adversaryClient(host),
       sequence: serial,
       command: `invented by agent ${agent}`,
       via: agent,

@@ -134,7 +134,8 @@ function createMetrics<S, V>(adapter: ProtocolAdapter<S, V>): Metric<S>[] {
       id: 'ones',
       label: 'Fraction preferring 1',
       unit: '',
-      help: 'Fraction of honest agents that prefer or have decided 1.',
+      intermittent: true,
+      help: 'Fraction of honest running agents that prefer or have decided 1.',
       read(state, host) {
         const decisions = adapter.getDecisions(state);
         return shareOfOnes(host, (agent) =>
@@ -147,7 +148,8 @@ function createMetrics<S, V>(adapter: ProtocolAdapter<S, V>): Metric<S>[] {
       label: 'Honest agents that agree',
       short: 'Agreement',
       unit: '%',
-      help: 'Percentage of honest agents that ended their latest round with the more common value.',
+      intermittent: true,
+      help: 'Percentage of honest running agents that ended their latest round with the more common value.',
       better: 'more',
       read: (state, host) => measureAgreementPercent(adapter.getDecisions(state), host),
     },
@@ -171,9 +173,9 @@ function createMetrics<S, V>(adapter: ProtocolAdapter<S, V>): Metric<S>[] {
 const listHonestAgents = ({ n, byzantine }: Host): number[] =>
   Array.from({ length: n }, (_, agent) => agent).filter((agent) => byzantine[agent] === HONEST);
 
-/** The fraction of honest agents for which `readValue` gives 1. */
+/** The fraction of honest running agents for which `readValue` gives 1. */
 function shareOfOnes(host: Host, readValue: (agent: number) => number): number {
-  const agents = listHonestAgents(host);
+  const agents = listHonestAgents(host).filter((agent) => host.alive[agent]);
   return ratio(agents.filter((agent) => readValue(agent) === 1).length, agents.length);
 }
 

@@ -5,18 +5,24 @@ import type { Metric } from '../../../../contract/metric.ts';
 import { components } from '../../../../math/graphs/components.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import type { History } from '../../shared/replicatedLog/history.ts';
+import { countApplied, type Sessions } from '../../shared/replicatedLog/sessions.ts';
+import { adversaryClient } from './adversary.ts';
 import type { Clients } from './clients.ts';
 import { countCommands, type Executed } from './executed.ts';
 import { byzantineQuorum, maxFaulty } from './quorums.ts';
 
 interface ReplicatedState {
   history: History<Executed>;
+  executedRequests: Sessions;
   clients: Clients;
   /** Message counts by kind. */
   sent: ArrayLike<number>;
   /** When an honest replica last executed something new. */
   lastProgressAt: number;
 }
+
+const countRealCommands = ({ history, executedRequests }: ReplicatedState, host: Host): number =>
+  countCommands(history) - countApplied(executedRequests, adversaryClient(host));
 
 /** `messagesHelpSuffix` is appended to the help text of "Messages per command". */
 export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<ReplicatedState>[] => [
@@ -25,10 +31,10 @@ export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<Rep
     label: 'Committed commands',
     cumulative: true,
     unit: '',
-    help: 'Commands executed in order by an honest replica.',
+    help: 'Commands executed in order by an honest replica, without those that Byzantine replicas invent.',
     better: 'more',
     primary: true,
-    read: ({ history }) => countCommands(history),
+    read: countRealCommands,
   },
   {
     id: 'latency',
@@ -46,10 +52,10 @@ export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<Rep
     unit: '',
     better: 'less',
     help: `Protocol and client messages divided by commands executed${messagesHelpSuffix}.`,
-    count: ({ history }) => countCommands(history),
-    read(state) {
+    count: countRealCommands,
+    read(state, host) {
       const messages = Array.from(state.sent).reduce((sum, count) => sum + count, 0);
-      return ratio(messages, countCommands(state.history));
+      return ratio(messages, countRealCommands(state, host));
     },
   },
 ];

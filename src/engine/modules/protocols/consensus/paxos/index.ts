@@ -41,6 +41,7 @@ import {
   createState,
   ELECTION_TIMER,
   HEARTBEAT_TIMER,
+  LEADER,
   RETRY_TIMER,
   type State,
   timers,
@@ -72,6 +73,12 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
     demo: paxosDemo,
     params,
     timers,
+    physicalTimers: ['disk'],
+    timerSeconds: (values) => ({
+      heartbeat: values.heartbeatSeconds,
+      retry: values.timeoutMax,
+      disk: values.diskSeconds,
+    }),
     scaling: paxosScaling,
     messages: kinds.messages,
     actions: [
@@ -128,6 +135,13 @@ export function createPaxos(overrides: Partial<Rules> = {}): Protocol<typeof par
 
     agree: (state, host, values, agent, command) =>
       submitCommand(context(state, host, values), agent, command),
+
+    changed(state, host, values, key) {
+      if (key !== 'timeoutMin' && key !== 'timeoutMax') return;
+      for (let agent = 0; agent < state.acceptors; agent++)
+        if (host.alive[agent] && state.servers[agent].role !== LEADER)
+          resetElectionTimer(context(state, host, values), agent);
+    },
 
     crash(state, host, values, agent) {
       discardVolatileState(context(state, host, values), agent);

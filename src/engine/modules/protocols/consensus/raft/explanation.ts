@@ -113,7 +113,7 @@ export const glyphs: Glyph<State, Values>[] = [
     read({ servers }, { links }, _values, agent) {
       const { leaderId } = servers[agent];
       if (leaderId === agent || servers[leaderId]?.role !== LEADER) return undefined;
-      return !links.touched || links.distance(leaderId, agent) > 0 ? [leaderId] : undefined;
+      return links.distance(leaderId, agent) > 0 ? [leaderId] : undefined;
     },
   },
   {

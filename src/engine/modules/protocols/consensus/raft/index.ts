@@ -88,6 +88,12 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
     demo: raftDemo,
     params,
     timers,
+    physicalTimers: ['disk'],
+    timerSeconds: (values) => ({
+      heartbeat: values.heartbeatSeconds,
+      retry: values.electionTimeoutMax,
+      disk: values.diskSeconds,
+    }),
     messages: messages.messages,
     actions: [timeOutAction(ELECTION_TIMER, 'Expires its election timer, so that it stands for election.')],
     channels,
@@ -160,6 +166,10 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
     },
 
     changed(state, host, values, key) {
+      if (key === 'electionTimeoutMin' || key === 'electionTimeoutMax')
+        for (let agent = 0; agent < host.n; agent++)
+          if (host.alive[agent] && state.servers[agent].role !== LEADER)
+            resetElectionTimer(context(state, host, values), agent);
       // The user has changed the number of voting servers, which starts a membership change.
       if (key !== 'servers') return;
       const raft = context(state, host, values);

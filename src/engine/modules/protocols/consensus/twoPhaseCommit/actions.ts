@@ -10,7 +10,7 @@ export const timeOut: AgentAction<State> = {
     agent === COORDINATOR ? undecided.size > 0 : participants[agent].prepared.size > 0,
   apply({ active: undecided }, host, _values, agent) {
     if (agent !== COORDINATOR) return host.after(agent, IN_DOUBT_TIMER, 0);
-    for (const transaction of undecided.values()) transaction.deadline = host.now;
+    for (const transaction of undecided.values()) transaction.startedAt = -Infinity;
     host.after(agent, COORDINATOR_TIMER, 0);
   },
 };

@@ -2,13 +2,21 @@
 // `state.active` has the undecided transactions, and `activeRequests` their client requests, so that a retry starts no
 // second one. A decision's `commitIndex` is its position in the order of commits, or ABORTED.
 
+import { appendToHistory } from '../../shared/replicatedLog/history.ts';
 import { type ClientRequest, requestKey, wasApplied } from '../../shared/replicatedLog/sessions.ts';
 import { ROUNDING_SECONDS } from '../../../../math/timerRounding.ts';
 import { RULES } from './explanation.ts';
 import { ABORT, COMMIT, HEADER_BYTES, PREPARE, VOTE_COMMIT } from './messages.ts';
 import { recheckSeconds } from './params.ts';
 import { applyDecision, castVote } from './participant.ts';
-import { ABORTED, COORDINATOR, COORDINATOR_TIMER, type Decision, type TwoPhase } from './state.ts';
+import {
+  ABORTED,
+  COORDINATOR,
+  COORDINATOR_TIMER,
+  DEADLINE_TIMER,
+  type Decision,
+  type TwoPhase,
+} from './state.ts';
 
 /** Phase 1: ask every participant to prepare. */
 export function beginTransaction(twoPhase: TwoPhase, request: ClientRequest): void {
@@ -22,7 +30,7 @@ export function beginTransaction(twoPhase: TwoPhase, request: ClientRequest): vo
   host.log?.followed(COORDINATOR, RULES.begin);
   const transaction = state.nextTransaction++;
   if (state.active.size === 0) host.after(COORDINATOR, COORDINATOR_TIMER, values.timeoutSeconds);
-  state.active.set(transaction, { request, prepared: new Set(), deadline: host.now + values.timeoutSeconds });
+  state.active.set(transaction, { request, prepared: new Set(), startedAt: host.now });
   state.activeRequests.add(key);
   for (let agent = 0; agent < host.n; agent++)
     if (agent !== COORDINATOR)
@@ -59,7 +67,7 @@ export function handleVoteCommit(twoPhase: TwoPhase, from: number, transaction: 
       'Commit validity',
       `the coordinator commits transaction ${transaction} although not every participant voted to commit.`,
     );
-  decideTransaction(twoPhase, transaction, { commitIndex: state.nextCommitIndex++, request: active.request });
+  decideTransaction(twoPhase, transaction, { commitIndex: state.archive.length, request: active.request });
 }
 
 export function abortTransaction(twoPhase: TwoPhase, transaction: number): void {
@@ -85,6 +93,7 @@ function decideTransaction(
   for (let agent = 0; agent < host.n; agent++) if (agent !== COORDINATOR) others.add(agent);
   if (commitIndex === ABORTED) state.aborted += 1;
   else {
+    appendToHistory(state.archive, request);
     state.commitLog.set(transaction, decision);
     state.unacknowledged.set(transaction, others);
   }
@@ -131,17 +140,27 @@ export function handleDecisionRequest(
   );
 }
 
+/** Aborts the overdue transactions, and sets a timer if another is due before the coordinator's next timeout. */
+export function abortOverdue(twoPhase: TwoPhase): void {
+  const { state, host, values } = twoPhase;
+  // The oldest comes first.
+  for (const [transaction, { startedAt }] of state.active) {
+    const remaining = values.timeoutSeconds - (host.now - startedAt) / host.skew[COORDINATOR];
+    if (remaining > ROUNDING_SECONDS) {
+      if (remaining < recheckSeconds(values)) host.after(COORDINATOR, DEADLINE_TIMER, remaining);
+      return;
+    }
+    abortTransaction(twoPhase, transaction);
+  }
+}
+
 /** Aborts transactions whose votes are overdue, and retransmits unacknowledged commits. */
 export function onCoordinatorTimeout(twoPhase: TwoPhase): void {
   const { state, host, values } = twoPhase;
-  const overdue: number[] = [];
-  for (const [transaction, { deadline }] of state.active)
-    if (deadline <= host.now + ROUNDING_SECONDS) overdue.push(transaction);
-  for (const transaction of overdue) abortTransaction(twoPhase, transaction);
+  abortOverdue(twoPhase);
   for (const [transaction, unacknowledged] of state.unacknowledged) {
     const decision = state.commitLog.get(transaction);
-    if (decision && !overdue.includes(transaction))
-      for (const agent of unacknowledged) sendDecision(twoPhase, agent, transaction, decision);
+    if (decision) for (const agent of unacknowledged) sendDecision(twoPhase, agent, transaction, decision);
   }
   if (state.active.size > 0 || state.unacknowledged.size > 0)
     host.after(COORDINATOR, COORDINATOR_TIMER, recheckSeconds(values));

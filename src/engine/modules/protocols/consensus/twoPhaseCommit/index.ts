@@ -7,6 +7,9 @@
 //
 // Aborts are not logged (presumed abort). The coordinator also numbers its commits, so that participants
 // apply them in one order and the protocol can stand in for consensus.
+//
+// The protocol assumes stable storage. Here an agent that loses its disk gets the committed data back from an
+// archive, at no cost, but not its votes or decisions. A wiped coordinator can therefore break atomicity.
 
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
@@ -19,6 +22,7 @@ import {
 import { twoPhaseCommitDemo } from '../demos.ts';
 import { timeOut } from './actions.ts';
 import {
+  abortOverdue,
   abortTransaction,
   beginTransaction,
   handleAck,
@@ -42,7 +46,7 @@ import {
 } from './messages.ts';
 import { channels, metrics, verdict, warnings } from './metrics.ts';
 import { params, recheckSeconds, resubmitSeconds, type Values } from './params.ts';
-import { applyDecision, handleDecision, requestDecisions } from './participant.ts';
+import { applyDecision, handleDecision, requestDecisions, restoreFromArchive } from './participant.ts';
 import { scenes } from './scenes.ts';
 import {
   ABORTED,
@@ -50,9 +54,11 @@ import {
   COORDINATOR_TIMER,
   createParticipant,
   createState,
+  DEADLINE_TIMER,
   type Decision,
   IN_DOUBT_TIMER,
   nameAgent,
+  RESTORE_TIMER,
   RETRY_TIMER,
   type Rules,
   standardRules,
@@ -87,6 +93,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
     demo: twoPhaseCommitDemo,
     params,
     timers,
+    timerSeconds: (values) => ({ doubt: values.timeoutSeconds, retry: values.timeoutSeconds }),
     scaling: twoPhaseScaling,
     messages,
     inspect,
@@ -127,7 +134,15 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
       const twoPhase = context(state, host, values);
       if (timer === COORDINATOR_TIMER) onCoordinatorTimeout(twoPhase);
       else if (timer === IN_DOUBT_TIMER) requestDecisions(twoPhase, agent);
+      else if (timer === DEADLINE_TIMER) abortOverdue(twoPhase);
+      else if (timer === RESTORE_TIMER) restoreFromArchive(twoPhase, agent);
       else resubmitPending(twoPhase, agent);
+      recordTimeline(state, host);
+    },
+
+    changed(state, host, values, key) {
+      if (key !== 'timeoutSeconds' || !host.alive[COORDINATOR]) return;
+      onCoordinatorTimeout(context(state, host, values));
       recordTimeline(state, host);
     },
 
@@ -143,6 +158,7 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
     },
 
     restart(state, host, values, agent, wiped) {
+      if (agent === COORDINATOR) state.aborted += state.participants[agent].prepared.size;
       if (wiped) wipeDisk(state, agent);
       recover(context(state, host, values), agent);
       recordTimeline(state, host);
@@ -180,7 +196,9 @@ function resubmitPending(twoPhase: TwoPhase, agent: number): void {
 /** After a restart, resolves the transactions that the agent had prepared. */
 function recover(twoPhase: TwoPhase, agent: number): void {
   const { state, host, values } = twoPhase;
-  const { prepared } = state.participants[agent];
+  const { prepared, needsRestore } = state.participants[agent];
+  // The timer lets the workload see the empty disk first.
+  if (needsRestore) host.after(agent, RESTORE_TIMER, 0);
   if (agent !== COORDINATOR) {
     if (prepared.size > 0) host.after(agent, IN_DOUBT_TIMER, values.timeoutSeconds);
     return;
@@ -192,7 +210,7 @@ function recover(twoPhase: TwoPhase, agent: number): void {
 }
 
 function wipeDisk(state: State, agent: number): void {
-  state.participants[agent] = createParticipant();
+  state.participants[agent] = { ...createParticipant(), needsRestore: true };
   if (agent === COORDINATOR) forgetDecisions(state);
 }
 

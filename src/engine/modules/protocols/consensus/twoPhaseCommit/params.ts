@@ -29,5 +29,5 @@ export type Values = ValuesOf<typeof params>;
 /** How long a client waits before it resubmits its pending commands. */
 export const resubmitSeconds = ({ timeoutSeconds }: Values): number => 2 * timeoutSeconds;
 
-/** The time between the coordinator's checks for overdue votes and unacknowledged decisions. */
+/** The time between the coordinator's retransmissions of unacknowledged decisions. */
 export const recheckSeconds = ({ timeoutSeconds }: Values): number => timeoutSeconds / 2;

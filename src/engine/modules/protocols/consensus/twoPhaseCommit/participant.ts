@@ -7,6 +7,7 @@
 // - `participant.distinctCommands`: the same, without the repeats of a retried request.
 // - `state.committedAnywhere`: all that any participant has applied, for the metrics.
 
+import { historyAt } from '../../shared/replicatedLog/history.ts';
 import { type ClientRequest, markApplied, requestKey } from '../../shared/replicatedLog/sessions.ts';
 import { RULES } from './explanation.ts';
 import { ACK, DECISION_REQUEST, HEADER_BYTES, VOTE_ABORT, VOTE_COMMIT } from './messages.ts';
@@ -120,6 +121,18 @@ function applyBufferedCommits(twoPhase: TwoPhase, agent: number): void {
     participant.outOfOrderCommits.delete(participant.applied);
     applyCommit(twoPhase, agent, participant.applied++, next);
   }
+}
+
+/** Applies all earlier commits again after the loss of a disk, because later ones must follow them. */
+export function restoreFromArchive(twoPhase: TwoPhase, agent: number): void {
+  const { archive, participants } = twoPhase.state;
+  const participant = participants[agent];
+  participant.needsRestore = false;
+  for (let index = participant.applied; index < archive.length; index++) {
+    const request = historyAt(archive, index);
+    if (request) participant.outOfOrderCommits.set(index, request);
+  }
+  applyBufferedCommits(twoPhase, agent);
 }
 
 /** Messages arrive only for recent transactions, so the oldest half is dropped when the set is full. */

@@ -1,4 +1,5 @@
 import type { Host } from '../../../../contract/host.ts';
+import { createHistory, type History } from '../../shared/replicatedLog/history.ts';
 import type { ClientRequest, Sessions } from '../../shared/replicatedLog/sessions.ts';
 import { createTimeline, type Timeline } from '../../shared/replicatedLog/timeline.ts';
 import type { Values } from './params.ts';
@@ -13,14 +14,16 @@ export const nameAgent = (agent: number): string =>
 export const COORDINATOR_TIMER = 0;
 export const IN_DOUBT_TIMER = 1;
 export const RETRY_TIMER = 2;
-export const timers = ['votes', 'doubt', 'retry'] as const;
+export const DEADLINE_TIMER = 3;
+export const RESTORE_TIMER = 4;
+export const timers = ['votes', 'doubt', 'retry', 'deadline', 'restore'] as const;
 
 /** A transaction for which the coordinator is collecting votes. */
 export interface Transaction {
   request: ClientRequest;
   /** The participants that have voted to commit. */
   prepared: Set<number>;
-  deadline: number;
+  startedAt: number;
 }
 
 /** The `commitIndex` of an abort. */
@@ -54,6 +57,8 @@ export interface Participant {
   aborted: number;
   /** Whether the latest decision that it applied was an abort. */
   hasJustAborted: boolean;
+  /** True from the loss of its disk until it has replayed the archive. */
+  needsRestore: boolean;
   /** Requests submitted at this agent and not yet applied here. */
   pendingRequests: Map<number, ClientRequest>;
 }
@@ -71,7 +76,8 @@ export interface State {
   commitLog: Map<number, Decision>;
   unacknowledged: Map<number, Set<number>>;
   nextTransaction: number;
-  nextCommitIndex: number;
+  /** The committed requests in order. It outlasts any disk, and is read only to restore one. */
+  archive: History<ClientRequest>;
   /** The next sequence number of each agent's default client session. */
   nextSequence: Float64Array;
 
@@ -123,6 +129,7 @@ export const createParticipant = (): Participant => ({
   distinctCommands: 0,
   aborted: 0,
   hasJustAborted: false,
+  needsRestore: false,
   pendingRequests: new Map(),
 });
 
@@ -133,7 +140,7 @@ export const createState = (host: Host): State => ({
   commitLog: new Map(),
   unacknowledged: new Map(),
   nextTransaction: 0,
-  nextCommitIndex: 0,
+  archive: createHistory(),
   nextSequence: new Float64Array(host.n),
   committedAnywhere: 0,
   aborted: 0,

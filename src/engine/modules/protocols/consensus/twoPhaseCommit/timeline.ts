@@ -22,8 +22,7 @@ function readActivity({ participants, active }: State, host: Host, agent: number
   const { prepared, hasJustAborted } = participants[agent];
   if (!alive[agent]) return agent === COORDINATOR ? SILENT : CRASHED;
   if (!alive[COORDINATOR] && prepared.size > 0) return BLOCKED;
-  // `links.touched` is false in a healthy network.
-  const mayBeCutOff = links.touched && alive[COORDINATOR] && agent !== COORDINATOR;
+  const mayBeCutOff = (links.touched || host.down > 0) && alive[COORDINATOR] && agent !== COORDINATOR;
   if (mayBeCutOff && !links.joins(COORDINATOR, agent)) return CUT_OFF;
   if (prepared.size === 0) return hasJustAborted ? RELEASED : WAITING;
   const isCollectingVotes = active.size > 0;

@@ -62,6 +62,11 @@ export function wasApplied(
   );
 }
 
+export function countApplied(sessions: Sessions, client: number): number {
+  const session = sessions.get(client);
+  return session ? session.appliedBelow + session.appliedOutOfOrder.length : 0;
+}
+
 /** Records a command as applied. Returns false for a duplicate. */
 export function markApplied(sessions: Sessions, client: number, sequence: number): boolean {
   let session = sessions.get(client);

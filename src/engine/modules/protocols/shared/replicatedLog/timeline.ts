@@ -58,11 +58,11 @@ const isSame = (one: Activity, other: Activity): boolean =>
   one.style.label === other.style.label && one.text === other.text && one.ballot === other.ballot;
 
 /** The running agents that `agent` can reach among the first `count`, including itself. */
-export function countReachable({ alive, links }: Host, agent: number, count: number): number {
+export function countReachable({ alive, down, links }: Host, agent: number, count: number): number {
+  const isHealthy = down === 0 && !links.touched;
   let reachable = 0;
   for (let other = 0; other < count; other++)
-    // `links.touched` is false in a healthy network.
-    if (alive[other] && (other === agent || !links.touched || links.joins(agent, other))) reachable += 1;
+    if (alive[other] && (other === agent || isHealthy || links.joins(agent, other))) reachable += 1;
   return reachable;
 }
 
