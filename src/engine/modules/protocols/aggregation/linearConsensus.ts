@@ -78,6 +78,8 @@ export interface LinearConsensusState extends RoundState {
    * a change of parameters until then.
    */
   expectedSum: number;
+  /** Set once a constant weight or a duplicate has made a self-weight negative. Values can then grow without bound. */
+  hasOvershot: boolean;
 }
 
 /**
@@ -130,6 +132,7 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
       truth,
       maxDegree: maximumDegree(host.graph),
       expectedSum: truth.sum,
+      hasOvershot: false,
     };
   },
 
@@ -138,6 +141,7 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
   },
 
   *round(state, host, values, round) {
+    for (const weight of state.totalWeight) if (weight > 1) state.hasOvershot = true;
     yield* advanceRound(state, host, round, {
       stubborn: values.stubborn,
       description: RULES.update,
@@ -158,13 +162,13 @@ export const linearConsensus = defineProtocol<typeof params, LinearConsensusStat
     state.expectedSum = Number.NaN;
   },
 
-  check(state, host, values) {
+  check(state, host) {
     // Values change only at the start of a round, so check once, before its first message arrives.
     if (state.received > 0 || host.now !== state.roundStartedAt) return;
-    if (Number.isNaN(state.expectedSum)) return;
+    // The rounding errors of diverging values swamp their sum.
+    if (Number.isNaN(state.expectedSum) || state.hasOvershot) return;
     checkSum(state, host);
-    // Only a fixed weight can make a self-weight negative. Otherwise means stay within the initial range.
-    if (values.weights !== 'fixed') checkRange(state, host);
+    checkRange(state, host);
   },
 
   verdict: (state, host) => averagingVerdict(state.x, state.truth, host),
@@ -192,7 +196,7 @@ function checkSum({ x, truth, expectedSum }: LinearConsensusState, host: Host): 
 }
 
 function checkRange({ x, low, high }: LinearConsensusState, host: Host): void {
-  const slack = SUM_TOLERANCE * (high - low);
+  const slack = SUM_TOLERANCE * Math.max(high - low, Math.abs(high));
   for (let agent = 0; agent < host.n; agent++)
     if (x[agent] < low - slack || x[agent] > high + slack)
       host.violate(

@@ -59,9 +59,10 @@ type Values = ValuesOf<typeof params>;
 
 /**
  * A message's value is s, and its payload is w. If another module has updates to spread, the payload also
- * carries those (see shared/piggyback.ts).
+ * carries those (see shared/piggyback.ts). On a network that duplicates, a serial number lets the metrics
+ * recognize a second copy. Agents ignore it, and add every copy.
  */
-type PushPayload = number | { readonly w: number; readonly piggyback: SetPayload };
+type PushPayload = number | { readonly w: number; readonly piggyback: SetPayload; readonly serial?: number };
 
 interface Mass {
   s: number;
@@ -77,8 +78,12 @@ export interface PushSumState extends EstimateHistory {
   seen: SeenSet;
   /** Mass that was sent but not received, because it is in flight or lost. */
   undelivered: Mass;
-  /** The net mass added by resetting agents with wiped disks to their initial values. */
-  addedByWipes: Mass;
+  /** The net mass added by duplicates, and by resetting agents with wiped disks to their initial values. */
+  added: Mass;
+  /** The serial numbers of which no copy has arrived. */
+  undeliveredSerials: Set<number>;
+  /** Whether the network duplicated messages when the latest push began. */
+  mayDuplicate: boolean;
   /** Messages sent and received so far, which determine when the invariant is checked. */
   events: number;
 }
@@ -108,6 +113,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
   describeMessage: (_kind, sum, payload) =>
     fields({ 'Sum s': sum, 'Weight w': readWeight(payload as PushPayload) }),
   timers: ['clock'],
+  timerSeconds: (values) => ({ clock: values.periodSeconds }),
   channels: [
     { id: 'value', label: 'Estimate of the mean', read: computeEstimates },
     { id: 'weight', label: 'Weight w', read: ({ w }) => w },
@@ -139,7 +145,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
       id: 'potential',
       label: 'Potential',
       unit: 'log₁₀',
-      help: 'log₁₀ of Σ (s − w·mean)², relative to its initial value.',
+      help: 'log₁₀ of Σ (s − w·mean)² over running agents, relative to its initial value.',
       read: measurePotential,
     },
     {
@@ -147,7 +153,8 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
       label: 'Mass in flight or lost',
       unit: '%',
       help: 'Percentage of the total weight that no agent currently holds.',
-      read: ({ undelivered }, { n }) => (100 * undelivered.w) / n,
+      // A message that the user duplicates has no serial number, and is subtracted twice.
+      read: ({ undelivered, added }, { n }) => (100 * Math.max(0, undelivered.w)) / (n + added.w),
     },
     spectralGap,
   ],
@@ -166,7 +173,9 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
       truth: computeGroundTruth(initial),
       seen: createSeenSet(host),
       undelivered: { s: 0, w: 0 },
-      addedByWipes: { s: 0, w: 0 },
+      added: { s: 0, w: 0 },
+      undeliveredSerials: new Set(),
+      mayDuplicate: false,
       events: 0,
     };
   },
@@ -178,8 +187,8 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
 
   restart(state, host, values, agent, wiped) {
     if (wiped) {
-      state.addedByWipes.s += state.initial[agent] - state.s[agent];
-      state.addedByWipes.w += 1 - state.w[agent];
+      state.added.s += state.initial[agent] - state.s[agent];
+      state.added.w += 1 - state.w[agent];
       state.s[agent] = state.initial[agent];
       state.w[agent] = 1;
       clearAgent(state.seen, host, agent);
@@ -188,10 +197,12 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
   },
 
   *round(state, host, values) {
+    state.mayDuplicate = host.network('duplication') > 0;
     yield* forEachAlive(host, (agent) => pushHalf(state, host, values, agent));
   },
 
   wake(state, host, values, agent) {
+    state.mayDuplicate = host.network('duplication') > 0;
     pushHalf(state, host, values, agent);
     schedulePoissonTick(host, values, agent, CLOCK_TIMER);
   },
@@ -204,8 +215,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
     state.s[to] += s;
     state.w[to] += w;
     host.log?.followed(to, RULES.estimate);
-    state.undelivered.s -= s;
-    state.undelivered.w -= w;
+    recordDelivery(state, s, w, typeof payload === 'number' ? undefined : payload.serial);
     state.events += 1;
     if (typeof payload !== 'number') acceptPiggyback(state.seen, host, to, from, payload.piggyback);
   },
@@ -216,6 +226,21 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
 });
 
 const readWeight = (payload: PushPayload): number => (typeof payload === 'number' ? payload : payload.w);
+
+function recordDelivery(
+  { undelivered, added, undeliveredSerials }: PushSumState,
+  s: number,
+  w: number,
+  serial?: number,
+): void {
+  if (serial === undefined || undeliveredSerials.delete(serial)) {
+    undelivered.s -= s;
+    undelivered.w -= w;
+  } else {
+    added.s += s;
+    added.w += w;
+  }
+}
 
 function computeEstimates({ s, w }: PushSumState): Float64Array {
   const x = new Float64Array(s.length);
@@ -238,7 +263,11 @@ function pushHalf(state: PushSumState, host: Host, values: Values, agent: number
   undelivered.w += w[agent];
   state.events += 1;
   const piggyback = createPiggyback(seen, agent);
-  const payload: PushPayload = piggyback === undefined ? w[agent] : Object.freeze({ w: w[agent], piggyback });
+  let payload: PushPayload = w[agent];
+  if (state.mayDuplicate) {
+    state.undeliveredSerials.add(state.events);
+    payload = Object.freeze({ w: w[agent], piggyback, serial: state.events });
+  } else if (piggyback !== undefined) payload = Object.freeze({ w: w[agent], piggyback });
   // A Byzantine agent scales its sum so that the ratio to its weight is the estimate that it wants to report.
   const reportedSum =
     host.byzantine[agent] === HONEST
@@ -249,9 +278,10 @@ function pushHalf(state: PushSumState, host: Host, values: Values, agent: number
 }
 
 /** The paper's potential Σ (s − w · mean)², as log₁₀ of its ratio to the initial value, `truth.disagreement`. */
-function measurePotential({ s, w, truth }: PushSumState): number {
+function measurePotential({ s, w, truth }: PushSumState, { alive }: Host): number {
   let potential = 0;
   for (let agent = 0; agent < s.length; agent++) {
+    if (!alive[agent]) continue;
     const error = s[agent] - w[agent] * truth.mean;
     potential += error * error;
   }
@@ -262,19 +292,21 @@ function measurePotential({ s, w, truth }: PushSumState): number {
 function checkMassConservation(state: PushSumState, host: Host): void {
   // The sums cost O(n), so they are checked only once per n events. False reports do change the total.
   if (state.events % host.n !== 0 || hasFalseReports(host)) return;
-  const { s, w, undelivered, addedByWipes, truth } = state;
-  let sumError = undelivered.s - addedByWipes.s - truth.sum;
-  let weightError = undelivered.w - addedByWipes.w - host.n;
+  const { s, w, undelivered, added, truth } = state;
+  let sumError = undelivered.s - added.s - truth.sum;
+  let weightError = undelivered.w - added.w - host.n;
   for (let agent = 0; agent < host.n; agent++) {
     sumError += s[agent];
     weightError += w[agent];
   }
-  if (Math.abs(sumError) > MASS_TOLERANCE * truth.magnitude)
+  // Duplicates make the totals grow exponentially, and the rounding errors with them.
+  const tolerance = MASS_TOLERANCE * Math.max(1, added.w);
+  if (Math.abs(sumError) > tolerance * truth.magnitude)
     host.violate(
       'Mass conservation',
       `the total sum, including messages, changed by ${formatNumber(sumError, 5)} from ${formatNumber(truth.sum, 5)}`,
     );
-  if (Math.abs(weightError) > MASS_TOLERANCE * host.n)
+  if (Math.abs(weightError) > tolerance * host.n)
     host.violate(
       'Mass conservation',
       `the total weight, including messages, changed by ${formatNumber(weightError, 5)} from ${host.n}`,

@@ -78,6 +78,7 @@ export const createExchangeHooks = <S extends ExchangeState, V extends TimingVal
   contact: (state: S, host: Host, values: V, agent: number) => void,
 ) => ({
   timers: ['clock'],
+  timerSeconds: (values: TimingValues) => ({ clock: values.periodSeconds }),
   channels: [roleChannel],
   glyphs: [missingGlyph],
   inspect: ({ seen }: S, host: Host, values: V, agent: number) => inspectUpdates(seen, host, values, agent),

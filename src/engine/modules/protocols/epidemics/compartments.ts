@@ -3,6 +3,7 @@
 import { degree, neighbour } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import {
+  clearAgent,
   createSeenSet,
   hasSeen,
   HEADER_BYTES,
@@ -91,6 +92,13 @@ export function recover(state: EpidemicState, agent: number, nextCompartment: nu
   if (nextCompartment === REMOVED) state.removed += 1;
 }
 
+/** An agent that restarts with an empty disk is a new, susceptible one. Its crash has ended any infection. */
+export function loseImmunity(state: EpidemicState, host: Host, agent: number): void {
+  clearAgent(state.seen, host, agent);
+  if (state.compartment[agent] === REMOVED) state.removed -= 1;
+  state.compartment[agent] = SUSCEPTIBLE;
+}
+
 export const transmit = (host: Host, from: number, to: number, slot: number): void =>
   host.send(from, to, INFECTION, slot, undefined, HEADER_BYTES);
 
@@ -127,16 +135,17 @@ export const susceptiblePercent = ({ infective, removed }: EpidemicState, { n }:
 /** The probability that an infective agent's contact is susceptible, averaged over them. 0 if there are none. */
 export function susceptibleContactShare(
   { compartment, infective, removed }: EpidemicState,
-  { graph, n }: Host,
+  { graph, n, alive, down }: Host,
 ): number {
   if (infective === 0 || n === 1) return 0;
-  if (graph.complete) return (n - infective - removed) / (n - 1);
+  if (graph.complete && down === 0) return (n - infective - removed) / (n - 1);
+  const canCatch = (agent: number): boolean => compartment[agent] === SUSCEPTIBLE && alive[agent] === 1;
+  if (graph.complete) return compartment.filter((_, agent) => canCatch(agent)).length / (n - 1);
   let sum = 0;
   for (let agent = 0; agent < n; agent++) {
     if (compartment[agent] !== INFECTIVE) continue;
     const count = degree(graph, agent);
-    for (let k = 0; k < count; k++)
-      if (compartment[neighbour(graph, agent, k)] === SUSCEPTIBLE) sum += 1 / count;
+    for (let k = 0; k < count; k++) if (canCatch(neighbour(graph, agent, k))) sum += 1 / count;
   }
   return sum / infective;
 }

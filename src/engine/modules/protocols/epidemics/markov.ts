@@ -6,7 +6,7 @@ import { defineProtocol, type Protocol } from '../../../contract/protocol.ts';
 import { percent } from '../../../math/ratio.ts';
 import { randomNeighbour } from '../shared/gossipTiming.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
-import { clearAgent, clearSlot } from '../shared/seenSet.ts';
+import { clearSlot } from '../shared/seenSet.ts';
 import { epidemicActions } from './actions.ts';
 import {
   compartmentChannel,
@@ -14,8 +14,9 @@ import {
   type EpidemicState,
   epidemicVerdict,
   infect,
+  INFECTIVE,
   infectivePercent,
-  NO_SLOT,
+  loseImmunity,
   receiveInfection,
   recover,
   REMOVED,
@@ -195,12 +196,17 @@ export function createMarkovEpidemic(variant: Variant): Protocol<typeof params, 
       scheduleContact(host, values, agent);
     },
 
-    // A crash cancels the timers, so an infective agent makes no contacts until it restarts.
-    restart(state, host, values, agent, wiped) {
-      if (wiped) {
-        clearAgent(state.seen, host, agent);
-        recover(state, agent, SUSCEPTIBLE);
-      } else if (state.carriedSlot[agent] !== NO_SLOT) startInfectiousPeriod(host, values, agent);
+    // Both waits are memoryless, so drawing them again is exact.
+    changed(state, host, values) {
+      for (let agent = 0; agent < host.n; agent++)
+        if (state.compartment[agent] === INFECTIVE) startInfectiousPeriod(host, values, agent);
+    },
+
+    // A crashed case infects nobody, so its infectious period is over.
+    crash: (state, _host, _values, agent) => recover(state, agent, nextCompartment),
+
+    restart(state, host, _values, agent, wiped) {
+      if (wiped) loseImmunity(state, host, agent);
     },
 
     retired(state, host, _values, slot) {
@@ -220,4 +226,5 @@ function startInfectiousPeriod(host: Host, values: Values, agent: number): void 
 
 function scheduleContact(host: Host, { contactRate }: Values, agent: number): void {
   if (contactRate > 0) host.after(agent, CONTACT_TIMER, host.chance.at(agent).exponential(1 / contactRate));
+  else host.cancel(agent, CONTACT_TIMER);
 }

@@ -4,7 +4,7 @@ import { number } from '../../../contract/params.ts';
 import { defineProtocol } from '../../../contract/protocol.ts';
 import { periodSeconds } from '../shared/gossipTiming.ts';
 import { describeUpdate, inspectUpdates } from '../shared/inspectUpdates.ts';
-import { clearAgent, clearSlot } from '../shared/seenSet.ts';
+import { clearSlot } from '../shared/seenSet.ts';
 import { epidemicActions } from './actions.ts';
 import {
   ARRIVAL_LATENCIES,
@@ -15,11 +15,11 @@ import {
   infect,
   INFECTIVE,
   infectivePercent,
+  loseImmunity,
   receiveInfection,
   recover,
   REMOVED,
   removedPercent,
-  SUSCEPTIBLE,
   susceptiblePercent,
   transmit,
 } from './compartments.ts';
@@ -136,10 +136,10 @@ export const reedFrost = defineProtocol<typeof params, ReedFrostState>({
     host.log?.followed(to, isInfected ? REED_FROST_RULES.infect : REED_FROST_RULES.ignore);
   },
 
+  crash: (state, _host, _values, agent) => recover(state, agent, REMOVED),
+
   restart(state, host, _values, agent, wiped) {
-    if (!wiped) return;
-    clearAgent(state.seen, host, agent);
-    recover(state, agent, SUSCEPTIBLE);
+    if (wiped) loseImmunity(state, host, agent);
   },
 
   retired(state, host, _values, slot) {

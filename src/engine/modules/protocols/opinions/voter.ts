@@ -50,6 +50,7 @@ export const voter = defineProtocol<typeof params, PollState>({
   scaling: voterScaling,
   messages: pollMessages,
   timers: ['clock'],
+  timerSeconds: (values) => ({ clock: values.periodSeconds }),
   channels: [opinionChannel],
   glyphs: [switchGlyph],
   rules: VOTER_RULES,

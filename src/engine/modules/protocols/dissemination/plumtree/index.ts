@@ -18,6 +18,7 @@ import {
   receiveGraft,
   receiveIHave,
   receivePrune,
+  rescaleGrafts,
   sendDueGrafts,
   sendIHave,
 } from './push.ts';
@@ -61,6 +62,7 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
   glyphs,
   rules: RULES,
   timers: ['announce', 'missing'],
+  timerSeconds: (values, host) => ({ announce: values.announceDelays * host.expectedLatencySeconds }),
   channels: [
     {
       id: 'role',
@@ -110,6 +112,10 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
     else if (kind === IHAVE) receiveIHave(state, host, values, to, from, value, payload as SetPayload);
     else if (kind === GRAFT) receiveGraft(state, host, to, from, value);
     else receivePrune(state, host, to, from);
+  },
+
+  changed(state, host, values, key, previous) {
+    if (key === 'graftDelays') rescaleGrafts(state, host, values.graftDelays / Number(previous));
   },
 
   wake(state, host, values, agent, timer) {

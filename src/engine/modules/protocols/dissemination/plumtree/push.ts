@@ -129,7 +129,7 @@ export function receiveIHave(
     const entry = state.missing.get(missingKey(host, agent, slot));
     if (entry) entry.announcers.push(from);
     else {
-      const dueAt = host.now + values.graftDelays * host.expectedLatencySeconds;
+      const dueAt = host.now + values.graftDelays * host.expectedLatencySeconds * host.skew[agent];
       state.missing.set(missingKey(host, agent, slot), { dueAt, announcers: [from] });
     }
   }
@@ -143,10 +143,16 @@ function scheduleGraft(state: PlumtreeState, host: Host, agent: number): void {
     const entry = state.missing.get(missingKey(host, agent, slot));
     if (entry && entry.dueAt < earliest) earliest = entry.dueAt;
   }
-  // A timer lasts its delay times the agent's clock skew, which the division undoes.
+  // The deadlines include the agent's clock skew, which `host.after` would apply again.
   if (earliest < Infinity)
     host.after(agent, MISSING_TIMER, Math.max(0, earliest - host.now) / host.skew[agent]);
   else host.cancel(agent, MISSING_TIMER);
+}
+
+/** Scales the time until each pending Graft. */
+export function rescaleGrafts(state: PlumtreeState, host: Host, factor: number): void {
+  for (const entry of state.missing.values()) entry.dueAt = host.now + (entry.dueAt - host.now) * factor;
+  for (let agent = 0; agent < host.n; agent++) if (host.alive[agent]) scheduleGraft(state, host, agent);
 }
 
 /** Requests each overdue update from its next announcer, and adds that link to the tree. */
@@ -161,7 +167,7 @@ export function sendDueGrafts(state: PlumtreeState, host: Host, values: Values, 
       continue;
     }
     // If this Graft goes unanswered, the next announcer is asked after half the first wait.
-    entry.dueAt = host.now + (values.graftDelays / 2) * host.expectedLatencySeconds;
+    entry.dueAt = host.now + (values.graftDelays / 2) * host.expectedLatencySeconds * host.skew[agent];
     host.log?.followed(agent, RULES.missing);
     setEager(state, agent, announcer, true);
     state.grafts += 1;

@@ -63,6 +63,7 @@ export const rumour = defineProtocol<typeof params, RumourState>({
   inspect: ({ seen }, host, values, agent) => inspectUpdates(seen, host, values, agent),
   describeMessage,
   timers: ['clock'],
+  timerSeconds: (values) => ({ clock: values.periodSeconds }),
   channels,
   glyphs,
   rules: RULES,

@@ -2,6 +2,7 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { edgeCount } from '../../../../contract/graph.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
+import { percent } from '../../../../math/ratio.ts';
 import { fields, formatAgent } from '../../shared/details.ts';
 import { inspectUpdates } from '../../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot, hasSeen, isCurrent } from '../../shared/seenSet.ts';
@@ -73,6 +74,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
   ],
   describeMessage,
   timers: ['wave', 'silence'],
+  timerSeconds: (values) => ({ wave: values.helloSeconds, silence: values.patience * values.helloSeconds }),
   actions: [timeOutAction(ROOT_TIMEOUT_TIMER, 'It gives up on the root and becomes a root itself.')],
   channels: [
     {
@@ -97,11 +99,15 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
       id: 'joined',
       label: 'Agents in a tree',
       unit: '%',
-      help: 'Percentage of agents that have a parent or are a root.',
+      intermittent: true,
+      help: 'Percentage of running agents that have a parent or are a root.',
       better: 'more',
       primary: true,
       read: ({ root, parent }, host) =>
-        (100 * countRunning(host, (agent) => root[agent] === agent || parent[agent] !== NO_AGENT)) / host.n,
+        percent(
+          countRunning(host, (agent) => root[agent] === agent || parent[agent] !== NO_AGENT),
+          host.n - host.down,
+        ),
     },
     {
       id: 'roots',

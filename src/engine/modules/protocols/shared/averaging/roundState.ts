@@ -39,6 +39,8 @@ export interface RoundState {
   mayDuplicate: boolean;
   /** If so, the links that have already delivered a value, as to × n + from. */
   deliveredLinks: Set<number>;
+  /** The hashes of this round's messages, sent minus received, so that a duplicate cannot pass for a lost one. */
+  checksum: number;
   /** The largest change of a value in the last round. Infinity before the first update. */
   maxChange: number;
   /** Whether every message of the last round arrived in time and all agents were honest. */
@@ -63,6 +65,7 @@ export function createRoundState(host: Host, x: Float64Array): RoundState {
     late: 0,
     mayDuplicate: false,
     deliveredLinks: new Set(),
+    checksum: 0,
     maxChange: Infinity,
     wasComplete: true,
     updates: host.log && host.n <= MAX_EXPLAINED_AGENTS ? new Map() : null,

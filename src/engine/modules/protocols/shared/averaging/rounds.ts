@@ -67,7 +67,9 @@ export function* advanceRound(state: RoundState, host: Host, round: number, rule
   if (round > 1) updateValues(state, host, rule);
   // A round is complete if every value arrived in time and none can have been false.
   state.wasComplete =
-    state.received === state.sent && host.byzantine.every((behaviour) => behaviour === HONEST);
+    state.received === state.sent &&
+    state.checksum === 0 &&
+    host.byzantine.every((behaviour) => behaviour === HONEST);
   resetForRound(state, host, round);
   for (let agent = 0; agent < host.n; agent++) {
     if (host.alive[agent]) sendToNeighbours(state, host, agent);
@@ -99,8 +101,14 @@ function resetForRound(state: RoundState, host: Host, round: number): void {
   state.totalWeight.fill(0);
   state.sent = 0;
   state.received = 0;
+  state.checksum = 0;
   state.mayDuplicate = host.network('duplication') > 0;
   state.deliveredLinks.clear();
+}
+
+function hashLink(from: number, to: number): number {
+  const mixed = Math.imul(Math.imul(from + 1, 0x85ebca6b) ^ to, 0xc2b2ae35);
+  return mixed ^ (mixed >>> 15);
 }
 
 function sendToNeighbours(state: RoundState, host: Host, agent: number): void {
@@ -115,6 +123,7 @@ function sendToNeighbours(state: RoundState, host: Host, agent: number): void {
     const to = neighbour(host.graph, agent, k);
     // A Byzantine agent may report a false value.
     const value = reportedValue(host, agent, to, state.x[agent], state.low, state.high);
+    state.checksum = (state.checksum + hashLink(agent, to)) | 0;
     host.send(agent, to, VALUE, value, piggyback, bytes);
   }
 }
@@ -141,6 +150,7 @@ export function receiveValue(
   }
   host.log?.followed(to, ROUND_RULES.collect);
   state.received += 1;
+  state.checksum = (state.checksum - hashLink(from, to)) | 0;
   state.weightedSum[to] += linkWeight * value;
   state.totalWeight[to] += linkWeight;
 }
@@ -159,6 +169,8 @@ export const roundHooks = {
   },
 
   restart(state: RoundState, host: Host, _values: unknown, agent: number, wiped: boolean): void {
+    // It will receive values in this round without having sent its own.
+    state.sent = -1;
     if (!wiped) return;
     state.x[agent] = state.initial[agent];
     clearAgent(state.seen, host, agent);

@@ -29,7 +29,16 @@ const SUM_TOLERANCE = 1e-9;
 type PairwiseHooks = Required<
   Pick<
     Protocol<typeof pairwiseParams, PairwiseState>,
-    'start' | 'begin' | 'wake' | 'receive' | 'crash' | 'restart' | 'share' | 'retired' | 'check'
+    | 'timerSeconds'
+    | 'start'
+    | 'begin'
+    | 'wake'
+    | 'receive'
+    | 'crash'
+    | 'restart'
+    | 'share'
+    | 'retired'
+    | 'check'
   >
 >;
 
@@ -43,6 +52,8 @@ type PairwiseHooks = Required<
 export function createPairwiseHooks(rule: ExchangeRule): PairwiseHooks {
   return {
     ...piggybackHooks,
+
+    timerSeconds: (values) => ({ clock: values.periodSeconds, patience: values.patienceSeconds }),
 
     start: (_state, host, values, agent) => scheduleAgentClock(host, values, agent),
 
