@@ -10,7 +10,9 @@ import { usePageTitle } from '../common/usePageTitle.ts';
 import { BrowseExamples } from '../gallery/BrowseExamples.tsx';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { useController, usePlayground } from './context.ts';
-import { scenarioDifferences } from './store/differences.ts';
+import { SwitchSuggestion } from './controls/Switches.tsx';
+import { TargetPicture } from './drawing/TargetPicture.tsx';
+import { changesBeyondControls, scenarioDifferences } from './store/differences.ts';
 import { exampleOf, headingOf } from './store/presentation.ts';
 import { isApplied, tryAction, wordSuggestion } from './store/tryAction.ts';
 
@@ -55,8 +57,12 @@ export function Heading(): ReactNode {
 
   const isPresenting = useStore(presentingStore);
   const { title, question = title, description } = headingOf(catalog, document);
-  const original = exampleOf(document)?.document ?? document;
-  const changes = scenarioDifferences(catalog, document.scenario, original.scenario).map(({ text }) => text);
+  const example = exampleOf(document);
+  // An example with switches is there to be changed by them.
+  const differences = example?.obstacles
+    ? changesBeyondControls(catalog, example, document.scenario)
+    : scenarioDifferences(catalog, document.scenario, (example?.document ?? document).scenario);
+  const changes = differences.map(({ text }) => text);
   // Splits "Question · setting" at its first separator.
   const [subject, setting] = question.split(/ · (.*)/);
   usePageTitle(title);
@@ -73,14 +79,17 @@ export function Heading(): ReactNode {
           </small>
         )}
       </h1>
-      <p className="muted">
-        <WithTerms text={description} />{' '}
-        {changes.length > 0 && (
-          <Tooltip term text={changes.join('; ')}>
-            Modified.
-          </Tooltip>
-        )}
-      </p>
+      <div className="playground-about">
+        <p className="muted">
+          <WithTerms text={description} />{' '}
+          {changes.length > 0 && (
+            <Tooltip term text={changes.join('; ')}>
+              Modified.
+            </Tooltip>
+          )}
+        </p>
+        {example?.drawing && <TargetPicture path={example.drawing} />}
+      </div>
     </div>
   );
 }
@@ -94,6 +103,8 @@ export function Suggestion(): ReactNode {
     controller.store,
     (state) => suggestion && action && wordSuggestion(state, suggestion, action),
   );
+  const example = exampleOf(usePlayground('document'));
+  if (example?.obstacles) return <SwitchSuggestion example={example} />;
   if (!suggestion) return null;
   if (!action) return <p className="playground-try muted">Try: {suggestion}</p>;
   // It stays a button, so that it keeps the focus.

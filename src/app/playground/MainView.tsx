@@ -4,14 +4,16 @@ import { Lazy } from '../common/Lazy.tsx';
 import { afterFirstPicture } from '../views/drawing/firstPicture.ts';
 import { useFailure } from '../views/drawing/useFailure.ts';
 import { ChartList } from './ChartList.tsx';
-import { CompareView, StageFrame } from './compare/CompareView.tsx';
 import { usePlayground, useSession } from './context.ts';
 import { FrameCharts } from './FrameCharts.tsx';
+import { Tally } from './result/Tally.tsx';
 import { RunView } from './RunView.tsx';
 import { isPicture, tabOf } from './store/views.ts';
 import type { Panels } from './usePanels.ts';
 import type { Views } from './useViews.ts';
 
+export const loadCompare = async () => (await import('./compare/CompareView.tsx')).CompareView;
+const loadStageFrame = async () => (await import('./compare/CompareView.tsx')).StageFrame;
 const loadScaling = async () => (await import('./scaling/ScalingView.tsx')).ScalingView;
 const loadCode = async () => (await import('./code/CodeView.tsx')).CodeView;
 const loadCodeSide = async () => (await import('./code/CodeSide.tsx')).CodeSide;
@@ -59,9 +61,9 @@ export function MainView(props: LayoutProps & { isEditor: boolean; toolbar: HTML
   // Panes keep their old run until a changed one has caught up, but not that of another example.
   const key = document.example;
   return main === 'stage' ? (
-    <StageFrame key={key} {...frame} isCompared={false} />
+    <Lazy key={key} load={loadStageFrame} props={{ ...frame, isCompared: false }} />
   ) : (
-    <CompareView key={key} {...frame} isNarrow={isNarrow} />
+    <Lazy key={key} load={loadCompare} props={{ ...frame, isNarrow }} />
   );
 }
 
@@ -85,11 +87,13 @@ interface SidePanelsProps extends LayoutProps {
   /** False if a lesson or embed leaves the environment out. */
   allowsScenes: boolean;
   maxCharts?: number;
+  /** The card about the selection, which takes the place of the charts. */
+  card?: ReactNode;
 }
 
 /** The right column: one run's charts, and the panels that are open. */
 export function SidePanels(props: SidePanelsProps): ReactNode {
-  const { views, panels, isNarrow, allowsScenes, maxCharts } = props;
+  const { views, panels, isNarrow, allowsScenes, maxCharts, card } = props;
   const { offered, main } = views;
   const { data } = useSession();
   const isExplainingFailure = useFailure(data) !== undefined;
@@ -132,7 +136,9 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
             }}
           />
         )}
-        {showsCharts && (
+        {showsCharts && <Tally />}
+        {card}
+        {showsCharts && !card && (
           <FrameCharts offered={offered} limit={isFull ? 1 : maxCharts} prefersCurve={isFull} />
         )}
       </div>

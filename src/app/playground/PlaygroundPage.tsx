@@ -4,7 +4,7 @@ import { splitFragment } from '../../content/documents/fragment.ts';
 import { defaultExample } from '../../content/examples/index.ts';
 import { PlaygroundController } from './store/controller.ts';
 import { showError } from '../common/store/errors.ts';
-import { headingOf } from './store/presentation.ts';
+import { exampleOf, headingOf } from './store/presentation.ts';
 import { UrlState } from './store/urlState.ts';
 import { pendingFileStore } from '../common/store/handover.ts';
 import type { Route } from '../common/store/route.ts';
@@ -17,8 +17,6 @@ import { Playground } from './Playground.tsx';
 import { Heading, Suggestion } from './Heading.tsx';
 import { DocumentItems } from './menus/DocumentItems.tsx';
 
-const REPLAY_DELAY_MS = 4000;
-
 // These outlive the component, so that the document and its undo history survive a visit to another section.
 const controller = new PlaygroundController();
 const urlState = new UrlState(controller, () => saveDocument(controller));
@@ -29,21 +27,16 @@ function capture(): Capture {
   return { title: headingOf(catalog, playground).title, stage: { playground }, time: controller.clock.time };
 }
 
-/** The untouched start page replays, so that it is never found standing still. */
-function useStartPageReplay(): void {
-  const isDue = useStore(
-    controller.store,
-    ({ reachedDuration, document, selection }) =>
-      reachedDuration && document === defaultExample.document && !selection,
-  );
+/** An endless example is never found standing still: untouched, it replays, and otherwise it plays on. */
+function useEndlessPlayback(): void {
+  const hasEnded = useStore(controller.store, ({ reachedDuration }) => reachedDuration);
   useEffect(() => {
-    if (!isDue || prefersReducedMotion()) return;
-    const timer = setTimeout(() => {
-      void controller.clock.seek(defaultExample.document.view.start ?? 0);
-      controller.clock.play();
-    }, REPLAY_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, [isDue]);
+    const { document, selection } = controller.state;
+    const example = exampleOf(document);
+    if (!hasEnded || !example?.isEndless || prefersReducedMotion()) return;
+    if (document === example.document && !selection) void controller.clock.seek(document.view.start ?? 0);
+    controller.clock.play();
+  }, [hasEnded]);
 }
 
 /** Opens a dropped file once the page's own scenario has loaded, which would otherwise replace it. */
@@ -65,7 +58,7 @@ export function PlaygroundPage({ hash, visit }: Route): ReactNode {
   const [isStarting, setStarting] = useState(() => splitFragment(hash).query?.has('module'));
   // oxlint-disable-next-line react/exhaustive-effect-dependencies -- following the same link again must reopen it
   useEffect(() => void urlState.read(hash).finally(() => setStarting(false)), [hash, visit]);
-  useStartPageReplay();
+  useEndlessPlayback();
   useDroppedFile();
   useCapture(capture);
   useShortcuts({

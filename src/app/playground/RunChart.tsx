@@ -7,6 +7,7 @@ import {
   chartMetric,
   countedNoun,
   curveUntil,
+  recentTimes,
   timeAxis,
 } from './store/curves.ts';
 import { readHubShares } from './store/hubLine.ts';
@@ -182,7 +183,8 @@ export function RunChart({ metric, actions }: { metric: MetricInfo; actions?: Re
 
   // The x-axis is time, or else a counter such as episodes.
   const counter = data.recording.metrics.find(({ id }) => id === view.xAxis);
-  const x = counter ? counterAxis(counter, lines, range.x) : timeAxis(time, horizon, range.x);
+  const recent = exampleOf(document)?.isEndless ? recentTimes(time, view.duration) : undefined;
+  const x = counter ? counterAxis(counter, lines, range.x) : timeAxis(time, horizon, range.x ?? recent);
   const markers = useMarkers(time, counter && data.series(counter.id));
   const wantsLog = range.log ?? view.logScale;
   const y = valueAxis(metric, {

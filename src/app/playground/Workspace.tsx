@@ -16,8 +16,9 @@ import { ViewMenu } from './menus/ViewMenu.tsx';
 import { PlaybackBar } from './PlaybackBar.tsx';
 import { FindingRow } from './result/FindingRow.tsx';
 import { ResultSentence } from './result/ResultSentence.tsx';
+import { Tally } from './result/Tally.tsx';
 import { EditReport, RunStatus } from './RunStatus.tsx';
-import { comparedPicture } from './store/presentation.ts';
+import { comparedPicture, exampleOf } from './store/presentation.ts';
 import { firstRunView, isPicture, keepRun, tabOf } from './store/views.ts';
 import { type Panels, usePanels } from './usePanels.ts';
 import { useViews, type Views } from './useViews.ts';
@@ -101,14 +102,16 @@ interface Layout {
   hasChartBelow: boolean;
   /** The status line is in the tab row where charts under the picture leave no row for it. */
   isStatusInBar: boolean;
-  /** The card about the selection is beside the picture, and not in the left column. */
-  isCardBeside: boolean;
+  /** The example has a large figure that counts its agents. */
+  hasTally: boolean;
+  /** Where the card about the selection is: in the left column, beside its node, or in place of the charts. */
+  cardPlace: 'column' | 'node' | 'side';
 }
 
 function useLayout(
   { controls, heading, sidebar, isNarrow }: WorkspaceProps,
   { offered, main }: Views,
-  { rules }: Panels,
+  { rules, enlarged }: Panels,
   isSheetOpen: boolean,
 ): Layout {
   const catalog = usePlayground('catalog');
@@ -122,13 +125,17 @@ function useLayout(
   const hasControls = controls === undefined || controls.some((path) => path !== 'seed');
   const wantsChart = offered.includes('charts') && (isPicture(picture) || isStage);
   const isSpaceBelowTaken = isSheetOpen || selection !== null || showsRules;
+  const hasTally = exampleOf(document)?.tally !== undefined && main === 'network' && wantsChart;
+  // A card among the nodes would hide agents that the tally counts.
+  const placeInNetwork = hasTally && !enlarged.isOn ? 'side' : 'node';
   return {
+    hasTally,
     hasColumn: isNarrow || sidebar !== undefined || hasControls,
     hasResult: heading !== undefined && tabOf(main) === 'run',
     hasPicture: isPicture(picture),
     hasChartBelow: isNarrow && wantsChart && !isSpaceBelowTaken,
     isStatusInBar: !isNarrow && (main === 'compare' || isStage),
-    isCardBeside: !isNarrow && picture === 'network',
+    cardPlace: !isNarrow && picture === 'network' ? placeInNetwork : 'column',
   };
 }
 
@@ -166,11 +173,12 @@ export function Workspace(props: WorkspaceProps): ReactNode {
   const allowsScenes = props.views?.includes('environment') ?? true;
   const text = heading ?? sidebar;
   const card = selection && tab !== 'scaling' && (
-    <Lazy load={loadCard} props={{ selection, isBeside: layout.isCardBeside }} />
+    <Lazy load={loadCard} props={{ selection, isBeside: layout.cardPlace === 'node' }} />
   );
   const chart = layout.hasChartBelow && (
     <div className="playground-curve">
-      <FrameCharts offered={offered} limit={1} prefersCurve />
+      {layout.hasTally && <Tally />}
+      <FrameCharts offered={offered} limit={1} prefersCurve={!layout.hasTally} />
     </div>
   );
   return (
@@ -188,7 +196,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
             {!isNarrow && text}
           </ControlColumn>
         )}
-        {!layout.isCardBeside && card}
+        {layout.cardPlace === 'column' && card}
       </div>
       <div className="playground-bar">
         {!layout.hasColumn && text}
@@ -209,11 +217,15 @@ export function Workspace(props: WorkspaceProps): ReactNode {
           {layout.hasPicture && <HealButton />}
         </div>
         {allowsScenes && panels.isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
-        {layout.isCardBeside && card}
+        {layout.cardPlace === 'node' && card}
         {!isLow && chart}
         <RunStatus hasCharts={offered.includes('charts')} lineTarget={statusSlot} />
       </div>
-      <SidePanels {...{ views, panels, isNarrow }} allowsScenes={allowsScenes} />
+      <SidePanels
+        {...{ views, panels, isNarrow }}
+        allowsScenes={allowsScenes}
+        card={layout.cardPlace === 'side' && card}
+      />
       {tab !== 'scaling' && (
         <PlaybackBar shortcuts={shortcuts} showsSeed={controls?.includes('seed') ?? false} />
       )}

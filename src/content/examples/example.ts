@@ -1,6 +1,7 @@
 import type { PlaygroundDocument } from '../documents/document.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { Scenario, SingleFamily } from '../../engine/contract/scenario.ts';
+import type { LiveCommand } from '../../engine/contract/session.ts';
 
 /** What an example's Try button does. */
 export interface TryAction {
@@ -14,6 +15,32 @@ export interface TryAction {
   from?: number;
   /** The kind of event at which playback then pauses with a callout. */
   pauseAt?: string;
+}
+
+/** A live on-or-off parameter under a plain name. */
+export interface ExampleSwitch {
+  label: string;
+  path: string;
+  /** The parameter's value while the switch is on. Default: true. */
+  on?: boolean;
+  /** The tooltip. */
+  help: string;
+  /** What happens while it is on, in one sentence. */
+  effect: string;
+  /** Applied whenever it is switched on during a run. */
+  action?: LiveCommand;
+}
+
+export interface Obstacle extends ExampleSwitch {
+  remedy: ExampleSwitch;
+}
+
+/** A parameter whose few options are shown side by side, and get a scaling curve each. */
+export interface Alternatives {
+  label: string;
+  path: string;
+  /** The labels, by value. */
+  options: Readonly<Record<string, string>>;
 }
 
 /** A run's present value of a parameter, by its path. Undefined if the run has no such parameter. */
@@ -53,6 +80,17 @@ export interface Example {
   conditionalControls?: readonly string[];
   /** By path, the ends of a main slider within which the example makes sense. A typed value may go beyond them. */
   sliderRanges?: Readonly<Record<string, readonly [min: number, max: number]>>;
+  alternatives?: Alternatives;
+  /** Pairs of switches under the sliders. Try then leads through them. */
+  obstacles?: readonly Obstacle[];
+  /** The path of the live text parameter that holds a picture which the user can draw. */
+  drawing?: string;
+  /** A large figure beside the picture, "41 of 46 …", from the full ids of two metrics. */
+  tally?: { count: string; of: string; text: string };
+  /** In the Playground it never stops: at its duration it replays if it is untouched, and otherwise plays on. */
+  isEndless?: boolean;
+  /** The simulated second at which it opens with reduced motion. */
+  stillAt?: number;
   /** Offers to import the user's own evaluation. */
   offersEvaluation?: boolean;
   /** Its picture already shows the run over time, so only a scaling curve accompanies it. */

@@ -4,6 +4,7 @@ import { consensusExamples } from './consensus.ts';
 import type { Example } from './example.ts';
 import { gossipExamples } from './gossip.ts';
 import { heterogeneityExamples } from './heterogeneity.ts';
+import { hiddenPicture } from './hiddenPicture.ts';
 import { industryExamples } from './industries.ts';
 import { learningExamples } from './learning.ts';
 import { classicLearningExamples } from './learningClassics.ts';
@@ -20,6 +21,7 @@ export const examples: readonly Example[] = [
   ...gossipExamples,
   ...consensusExamples,
   ...replicationExamples,
+  hiddenPicture,
   ...learningExamples,
   ...classicLearningExamples,
   ...heterogeneityExamples,
@@ -28,4 +30,4 @@ export const examples: readonly Example[] = [
 ];
 
 /** The start page. */
-export const defaultExample: Example = learningExamples[0];
+export const defaultExample: Example = hiddenPicture;

@@ -8,6 +8,8 @@ export interface Reading {
   /** The moment, with its unit. */
   time: string;
   setting: ReadSetting;
+  /** Whether a setting differs from the example's, apart from its own controls and the seed. */
+  hasOtherSettings?: boolean;
   /** The id of the run's architecture, if it has one. */
   architecture?: string;
   /** The pictures of a live run, which can show what no metric measures. */

@@ -7,6 +7,7 @@
  * - `ratioOf` gives it a phrase such as "2.4 times as" or "about as", and `inverseRatioOf` swaps the runs first.
  * - `unlessShort` reports a shortage of samples in place of another statement.
  */
+import { describeHiddenPicture } from './hiddenPictureResult.ts';
 import {
   describeAttempts,
   describeChecker,
@@ -308,6 +309,7 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   ),
   crdts: (counter, lastWriter) =>
     `The G-Counter has lost ${count(counter, 'protocol.lost', 'update')}, and the single total has lost ${bareCount(lastWriter, 'protocol.lost')}.`,
+  'hidden-picture': describeHiddenPicture,
   'shared-learning': ratioOf(
     'environment.optimal',
     (timesAs) => `Agents that share are right ${timesAs} often`,

@@ -14,7 +14,9 @@ import {
 } from '../store/parameters.ts';
 import { controlsOf, exampleOf, fewControls, shownFamily, triedPath } from '../store/presentation.ts';
 import { currentSettings, type PlaygroundState } from '../store/state.ts';
+import { switchPaths } from '../store/switches.ts';
 import { ParameterField } from './ParameterField.tsx';
+import { AlternativePicker, ObstacleTable } from './Switches.tsx';
 
 const loadPicker = async () => (await import('./ModuleControls.tsx')).ModulePicker;
 const loadListed = async () => (await import('./ModuleControls.tsx')).ListedModule;
@@ -38,8 +40,10 @@ export function NamedControl({ path }: { path: string }): ReactNode {
   const section = state.catalog.find(({ family }) => family === path);
   if (!section) {
     const parameter = findParameter(state.catalog, scenario, path);
-    const range = exampleOf(state.draft ?? state.document)?.sliderRanges?.[path];
-    return parameter && <ParameterField {...parameter} range={range} />;
+    const { sliderRanges, alternatives } = exampleOf(state.draft ?? state.document) ?? {};
+    if (parameter && alternatives?.path === path)
+      return <AlternativePicker {...alternatives} value={parameter.value} />;
+    return parameter && <ParameterField {...parameter} range={sliderRanges?.[path]} />;
   }
   const listed = modulesOf(state.catalog, scenario).filter(
     ({ family }) => family === path && isListFamily(family),
@@ -66,16 +70,19 @@ interface NamedControlsProps {
 }
 
 export function NamedControls({ paths, suggestion }: NamedControlsProps): ReactNode {
+  const example = useStore(useController().store, ({ document }) => exampleOf(document));
+  const fields = paths.filter((path) => !switchPaths(example).includes(path));
   // The control that the example's suggested experiment changes, if it is among these.
-  const tried = useStore(useController().store, ({ document }) => triedPath(document, paths));
+  const tried = useStore(useController().store, ({ document }) => triedPath(document, fields));
   return (
     <div className="playground-panel">
-      {paths.map((path) => (
+      {fields.map((path) => (
         <Fragment key={path}>
           <NamedControl path={path} />
           {path === tried && suggestion}
         </Fragment>
       ))}
+      {example?.obstacles && <ObstacleTable obstacles={example.obstacles} paths={paths} />}
       {tried === undefined && suggestion}
     </div>
   );
@@ -117,13 +124,11 @@ export function MainControls({
   const document = state.draft ?? state.document;
   const paths = controlsOf(catalog, document);
   const scenario = currentSettings(state);
+  const switches = switchPaths(exampleOf(document));
   if (isBrief) {
     const sliders = paths.filter((path) => findParameter(catalog, scenario, path)?.param.kind === 'number');
-    return (
-      <NamedControls
-        paths={fewControls(document, sliders.length < PHONE_CONTROLS ? paths : sliders, PHONE_CONTROLS)}
-      />
-    );
+    const few = fewControls(document, sliders.length < PHONE_CONTROLS ? paths : sliders, PHONE_CONTROLS);
+    return <NamedControls paths={[...few, ...switches]} />;
   }
   const example = exampleOf(state.opened);
   // The family whose module picker comes first, if any.
@@ -131,7 +136,7 @@ export function MainControls({
   const conditional = conditionalPaths(state).filter((path) => !paths.includes(path));
   // The sliders of added modules are grouped under their names, below the others.
   const added = addedModules(state);
-  const own = [...paths, ...conditional].filter(
+  const own = [...paths, ...conditional, ...switches].filter(
     (path) => !added.some((module) => module.path === ownerOf(path)),
   );
   return (

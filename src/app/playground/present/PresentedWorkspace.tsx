@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import type { ViewName } from '../../../content/documents/document.ts';
-import { comparedPicture, controlsOf, fewControls } from '../store/presentation.ts';
+import { comparedPicture, controlsOf, exampleOf, fewControls } from '../store/presentation.ts';
+import { switchPaths } from '../store/switches.ts';
 import { capitalize } from '../../common/format.ts';
 import { ChartList } from '../ChartList.tsx';
 import { CompareView, StageFrame } from '../compare/CompareView.tsx';
@@ -95,8 +96,10 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
   useEffect(() => controller.select(null), [controller]);
 
   const show = (name: ViewName): void => controller.setView({ main: name });
-  const controls =
-    props.controls ?? fewControls(document, controlsOf(catalog, document), MAX_DEFAULT_CONTROLS);
+  const controls = props.controls ?? [
+    ...fewControls(document, controlsOf(catalog, document), MAX_DEFAULT_CONTROLS),
+    ...switchPaths(exampleOf(document)),
+  ];
   const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
   const isChart = picture === 'charts' || picture === 'scaling' || picture === 'rows';
   // The inspector takes the place of the side column.

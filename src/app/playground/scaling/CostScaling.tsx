@@ -74,7 +74,7 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
             intervalInLegend={false}
             caption={method}
             onSelect={({ series, index }) =>
-              runPoint(controller, curves[series].variant.index, { agents: curves[series].points[index].n })
+              runPoint(controller, curves[series].variant, { agents: curves[series].points[index].n })
             }
           />
         )}

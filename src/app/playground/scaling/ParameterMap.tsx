@@ -37,7 +37,7 @@ export function ParameterMap({ scaling, rows, parameter }: ParameterMapProps): R
       better: settings.better ?? betterOf(measure),
       margin: measure.unit === '%' ? PERCENT_MARGIN : undefined,
     },
-    designs: variants.map(({ label, index }) => ({ id: String(index), label, colour: index })),
+    designs: variants.map(({ label, design, index }) => ({ id: design, label, colour: index })),
   };
   const rowValues = rowAxis.values.map((value) => ({ [rowAxis.path]: value }));
   const measuring = useMeasurements(
@@ -53,11 +53,11 @@ export function ParameterMap({ scaling, rows, parameter }: ParameterMapProps): R
     );
   });
   // The cell and design that were clicked. If the map no longer has them, it falls back to ones that it has.
-  // A design's id is the index of its run, and "0" is the current one.
-  const [picked, setPicked] = useState({ row: 0, at: axis.values[0], design: '0' });
+  const [picked, setPicked] = useState({ row: 0, at: axis.values[0], design: variants[0].design });
   const row = Math.min(picked.row, rowValues.length - 1);
   const column = comparisons[row].columns.find(({ at }) => at === picked.at) ?? comparisons[row].columns[0];
-  const design = sweep.designs.some(({ id }) => id === picked.design) ? picked.design : '0';
+  const variant = variants.find((one) => one.design === picked.design) ?? variants[0];
+  const { design } = variant;
   const selected = { row, at: column.at, design };
 
   function runSelected(): void {
@@ -66,7 +66,7 @@ export function ParameterMap({ scaling, rows, parameter }: ParameterMapProps): R
     controller.setView({
       scaling: { ...settings, against: axis.path, from: range.from, to: range.to, spacing },
     });
-    runPoint(controller, Number(design), { ...rowValues[row], [axis.path]: column.at });
+    runPoint(controller, variant, { ...rowValues[row], [axis.path]: column.at });
   }
 
   return (

@@ -25,7 +25,7 @@ interface Test {
 export function usePredictionTest(scaling: Scaling, variant: PlannedVariant): Test {
   const { beyond } = scaling;
   const allStudies = beyond === undefined ? [] : scalingStudies(scaling, [beyond]);
-  const studies = allStudies.filter(({ designs }) => variant.index in designs);
+  const studies = allStudies.filter(({ designs }) => variant.design in designs);
   // A request holds only for the studies that it was made for.
   const [requestedKey, setRequestedKey] = useState('');
   const isRequested = requestedKey === cacheKey(studies);

@@ -64,22 +64,25 @@ function SimulatedAnswer(props: SimulatedAnswerProps): ReactNode {
   );
 }
 
-/** Leaves the Scaling tab for the picture of a run (0 is the current one), whose swept parameter is at `value`. */
+/** Leaves the Scaling tab for the picture of a run whose swept parameter is at `value`. */
 function WatchRunButton({
   scaling,
-  run,
+  variant,
   value,
 }: {
   scaling: Scaling;
-  run: number;
+  variant: PlannedVariant;
   value: number;
 }): ReactNode {
   const controller = useController();
   const { scenario } = usePlayground('document');
   // A 0 with a label of its own, such as "unlimited", would read wrongly as a number.
   const isSpecialZero = value === 0 && scaling.parameter.param.zeroLabel;
-  const watch = (): void =>
-    controller.setView({ main: run > 0 ? 'compare' : defaultPicture(controller.state.catalog, scenario) });
+  function watch(): void {
+    const isPinned = variant.index > 0 && !variant.choice;
+    controller.setView({ main: isPinned ? 'compare' : defaultPicture(controller.state.catalog, scenario) });
+    if (variant.choice) runPoint(controller, variant, {});
+  }
   return (
     <button type="button" className="link" title="Click a point to run it" onClick={watch}>
       {isSpecialZero ? 'Watch the run' : `Watch the run with ${subjectOf(scaling).formatSize(value)}`}
@@ -134,7 +137,8 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
     // The run also gets the values that the study derives from x, such as a load that grows with the agents.
     const study = scalingStudies(scaling, [x])[scaling.variants.indexOf(variant)];
     const point = { [axis.path]: x };
-    runPoint(controller, variant.index, { ...point, ...scaledValues(study, point) });
+    if (variant.choice) chooseRun(0);
+    runPoint(controller, variant, { ...point, ...scaledValues(study, point) });
   }
 
   return (
@@ -167,7 +171,7 @@ export function SimulatedScaling(props: { scaling: Scaling; measured?: MeasuredD
         {chosen.prediction && (
           <PredictionTest prediction={chosen.prediction} subject={subjectOf(scaling)} test={test} />
         )}
-        <WatchRunButton scaling={scaling} run={chosen.variant.index} value={currentX} />
+        <WatchRunButton scaling={scaling} variant={chosen.variant} value={currentX} />
       </div>
       <SweepStatus measuring={measuring}>
         {method} {curves.length > 1 && !isPresenting && 'Click a design’s name to explain it.'}

@@ -45,7 +45,7 @@ function Curves({ scaling, limit }: { scaling: Scaling; limit: number }): ReactN
           )
         }
         onSelect={({ series, index }) =>
-          runPoint(controller, curves[series].variant.index, {
+          runPoint(controller, curves[series].variant, {
             [setup.axis.path]: curves[series].points[index].n,
           })
         }
@@ -64,7 +64,7 @@ interface SmallCurvesProps {
 
 /** The Scaling tab's measure, and a cost, along its axis. The runs on screen are points on the lines. */
 export function SmallCurves({ limit, placeholder, fallback }: SmallCurvesProps): ReactNode {
-  const { scaling, error } = useScaling();
+  const { scaling, error } = useScaling({ ignoresSwitches: true });
   if (!scaling) return error ? fallback : placeholder;
   return hasCurve(scaling) && !scaling.settings.mapBy ? <Curves scaling={scaling} limit={limit} /> : fallback;
 }

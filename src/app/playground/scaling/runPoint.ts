@@ -4,6 +4,7 @@ import { showError } from '../../common/store/errors.ts';
 import { type Catalog, findParameter, withValue } from '../store/parameters.ts';
 import { acceptedSettings } from '../store/state.ts';
 import type { ByPath } from '../../../analysis/studies/study.ts';
+import type { PlannedVariant } from './store/setup.ts';
 
 /** A scenario with those of the values that it has a parameter for. */
 function withValues(catalog: Catalog, scenario: Scenario, values: ByPath): Scenario {
@@ -19,10 +20,11 @@ function agreeOn(catalog: Catalog, a: Scenario, b: Scenario, paths: readonly str
 }
 
 /**
- * Restarts the current run with the parameter values of a point that was clicked on a scaling chart. `run` is 0
- * for the current run. If it is a pinned run, that gets the values too.
+ * Restarts the current run with the parameter values of a point that was clicked on a scaling chart. A pinned
+ * run whose point it is gets the values too, and an alternative becomes the current run.
  */
-export function runPoint(controller: PlaygroundController, run: number, values: ByPath): void {
+export function runPoint(controller: PlaygroundController, { index: run, choice }: Pick<PlannedVariant, 'index' | 'choice'>, point: ByPath): void {
+  const values = { ...point, ...choice };
   controller
     .edit((turn) => {
       const { catalog, document } = controller.state;

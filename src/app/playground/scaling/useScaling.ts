@@ -6,8 +6,9 @@ import { provideSamples } from '../../views/sweep/store/measurements.ts';
 import { scalingService } from '../../views/sweep/store/workers.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { usePlayground } from '../context.ts';
-import type { Catalog } from '../store/parameters.ts';
+import { type Catalog, isSameValue } from '../store/parameters.ts';
 import { exampleOf } from '../store/presentation.ts';
+import { withoutSwitches } from '../store/switches.ts';
 import {
   costChartOf,
   furtherStudies,
@@ -38,7 +39,8 @@ async function prepare(
   const loading = path in shippedFiles ? shippedFiles[path]().catch(() => undefined) : undefined;
   // An unchanged example is planned in the session's worker. With its precomputed curves, it then needs no other.
   const original = exampleOf(document)?.document;
-  const isUnchanged = document.scenario === original?.scenario && document.pinned === original.pinned;
+  const isUnchanged =
+    document.pinned === original?.pinned && isSameValue(document.scenario, original.scenario);
   const service: ScalingService = {
     ...scalingService,
     ...(isUnchanged && sessionPlanner),
@@ -55,9 +57,10 @@ async function prepare(
 }
 
 /** What to measure for the Playground's document. Undefined until the worker has answered. */
-export function useScaling(): { scaling?: Scaling; error?: string } {
+export function useScaling({ ignoresSwitches = false } = {}): { scaling?: Scaling; error?: string } {
   const catalog = usePlayground('catalog');
-  const document = usePlayground('document');
+  const running = usePlayground('document');
+  const document = ignoresSwitches ? withoutSwitches(exampleOf(running), running) : running;
   // The timeline grows during playback, which must not restart the studies.
   const [horizon] = useState(usePlayground('horizon'));
   const { view, ...runs } = document;

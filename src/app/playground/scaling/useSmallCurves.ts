@@ -49,7 +49,7 @@ export function useSmallCurves(scaling: Scaling): SmallCurves {
   const setup = { ...shown.scaling, axis: { ...axis, values } };
   const results = shown.results.map((result, i) => ({
     ...result,
-    samples: [...result.samples, ...added.filter(({ design }) => design === String(setup.variants[i].index))],
+    samples: [...result.samples, ...added.filter(({ design }) => design === setup.variants[i].design)],
   }));
   const hasWholeLines = isDrawn || isFinal || lastFinal !== undefined;
   return {

@@ -5,7 +5,8 @@ import type { PlaygroundController } from './controller.ts';
 import { scenarioDifferences } from './differences.ts';
 import { describeCommand, timelineNotes } from './markers.ts';
 import { isSameValue } from './parameters.ts';
-import { headingOf } from './presentation.ts';
+import { exampleOf, headingOf } from './presentation.ts';
+import { describeSwitching, followsSwitch } from './switches.ts';
 import type { PlaygroundState } from './state.ts';
 
 const POLL_MS = 250;
@@ -27,9 +28,15 @@ function describeChange(state: PlaygroundState, previous: PlaygroundState): stri
     return ['Run restarted', ...changes.slice(0, MAX_LISTED_CHANGES).map(({ text }) => text)].join('. ');
   }
   if (document.commands !== before.commands) {
-    const added = document.commands.findLast((one) => !before.commands.some((old) => isSameValue(one, old)));
+    const example = exampleOf(document);
+    const added = document.commands
+      .filter((one, i, all) => !followsSwitch(example, one, all[i - 1]))
+      .findLast((one) => !before.commands.some((old) => isSameValue(one, old)));
     if (added)
-      return describeCommand(catalog, document.scenario, added, (agent) => session.data.agentName(agent));
+      return (
+        describeSwitching(example, added) ??
+        describeCommand(catalog, document.scenario, added, (agent) => session.data.agentName(agent))
+      );
   }
   const pins = document.pinned.length - before.pinned.length;
   if (pins !== 0) return pins > 0 ? 'Run pinned.' : 'Pinned run removed.';

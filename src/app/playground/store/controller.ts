@@ -19,7 +19,7 @@ import { UndoHistory } from './history.ts';
 import { KeyEvents } from './keyEvents.ts';
 import { followCommands } from './linkedRuns.ts';
 import { findParameter, isSameValue, withLiveValues } from './parameters.ts';
-import { initialHorizon, learningPace } from './presentation.ts';
+import { exampleOf, initialHorizon, learningPace } from './presentation.ts';
 import { keepAsPrevious } from './previousRun.ts';
 import { completeCatalog } from './programCatalog.ts';
 import { reviseDocument } from './revise.ts';
@@ -405,7 +405,8 @@ export class PlaygroundController {
     });
     this.connect(session);
     this.select(agent !== undefined && agent < session.data.n ? { kind: 'agent', agent } : null);
-    void clock.seek(options.time ?? view.time ?? view.start ?? 0);
+    const stillAt = prefersReducedMotion() && !shouldPlay ? exampleOf(document)?.stillAt : undefined;
+    void clock.seek(options.time ?? view.time ?? view.start ?? stillAt ?? 0);
     this.keyEvents.pauseAtNext(view.pauseAt);
     if (shouldPlay) clock.play();
   }

@@ -1,5 +1,6 @@
 /** Lists how two scenarios or runs differ, each difference with a short text such as "Fanout = 3". */
 import type { RunSpec } from '../../../content/documents/document.ts';
+import type { Example } from '../../../content/examples/example.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { formatCount } from '../../common/format.ts';
@@ -16,6 +17,7 @@ import {
   parametersOf,
   type ScenarioModule,
 } from './parameters.ts';
+import { switchPaths } from './switches.ts';
 
 export interface Difference {
   /** A module path, a parameter path, "agents", "seed" or "commands". */
@@ -78,6 +80,18 @@ export function scenarioDifferences(catalog: Catalog, scenario: Scenario, base: 
   }
   if (scenario.seed !== base.seed) values.push({ path: 'seed', text: `seed ${scenario.seed}` });
   return [...modules, ...values];
+}
+
+/** How a scenario differs from its example, apart from the seed and what the example's own controls set. */
+export function changesBeyondControls(
+  catalog: Catalog,
+  example: Example | undefined,
+  scenario: Scenario,
+): Difference[] {
+  if (!example) return [];
+  const { view, scenario: original } = example.document;
+  const own = ['seed', example.drawing, ...(view.controls ?? []), ...switchPaths(example)];
+  return scenarioDifferences(catalog, scenario, original).filter(({ path }) => !own.includes(path));
 }
 
 /** The commands that `others` does not contain. */

@@ -1,12 +1,14 @@
 /** The labelled markers on the timeline and the charts, for the user's commands and for the events of a run. */
 import { groups as groupBy } from 'd3';
 import type { RunSpec } from '../../../content/documents/document.ts';
+import type { Example } from '../../../content/examples/example.ts';
 import type { ActionInfo } from '../../../engine/contract/action.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Note } from '../../../engine/contract/frame.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { formatParamValue } from '../../common/store/quantity.ts';
 import { type Catalog, findParameter, modulesOf } from './parameters.ts';
+import { describeSwitching, followsSwitch } from './switches.ts';
 
 export interface Marker {
   time: number;
@@ -79,10 +81,12 @@ export function markersOf(
   { scenario, commands }: RunSpec,
   gap: number,
   name?: AgentName,
+  example?: Example,
 ): Marker[] {
-  return mergeDrags(commands, gap).map((command) => ({
+  const marked = commands.filter((command, i) => !followsSwitch(example, command, commands[i - 1]));
+  return mergeDrags(marked, gap).map((command) => ({
     time: command.time,
-    label: describeCommand(catalog, scenario, command, name),
+    label: describeSwitching(example, command) ?? describeCommand(catalog, scenario, command, name),
   }));
 }
 

@@ -23,7 +23,8 @@ import { defaultWindow } from '../../../session/trailingWindow.ts';
 import { changeTimes, countedNoun } from '../../store/curves.ts';
 import { settingsOf } from '../../store/givenLabels.ts';
 import { runLabels } from '../../store/runLabels.ts';
-import type { Catalog } from '../../store/parameters.ts';
+import { changesBeyondControls } from '../../store/differences.ts';
+import { type Catalog, withLiveValues } from '../../store/parameters.ts';
 import { chartsOf, exampleOf, findExampleRuns, mainFigureOf } from '../../store/presentation.ts';
 import type { Figure } from './figure.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -113,10 +114,15 @@ function createReadings(
     const moment = noun
       ? formatCount(Math.floor(quote(run, counter.id)), noun)
       : formatTime(time, horizon, 2);
+    const commands = spec.commands.filter((one) => one.time <= time);
     return {
       label: labels[run],
       time: keepTogether(moment),
-      setting: settingsOf(catalog, { ...spec, commands: spec.commands.filter((one) => one.time <= time) }),
+      setting: settingsOf(catalog, { ...spec, commands }),
+      get hasOtherSettings() {
+        const scenario = withLiveValues(spec.scenario, commands);
+        return changesBeyondControls(catalog, exampleOf(document), scenario).length > 0;
+      },
       architecture: spec.scenario.architecture?.id,
       scenes: snapshot.runs[run].scenes ?? [],
       has: (chart) => Number.isFinite(consult(run, chart).value),

@@ -12,6 +12,7 @@ import { formatQuantity, formatReading } from '../../../common/format.ts';
 import type { ChartAxis, ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
 import type { Snapshot } from '../../result/store/snapshot.ts';
 import { findParameter } from '../../store/parameters.ts';
+import { exampleOf } from '../../store/presentation.ts';
 import { currentSettings, type PlaygroundState } from '../../store/state.ts';
 import { isLogX, isLogY, presentationFor } from '../store/axis.ts';
 import { type SimulatedCurve, subjectOf } from '../store/reading.ts';
@@ -207,7 +208,7 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     const isShown = (_: number, i: number): boolean => !(xs[i] > cutOff);
     return {
       label: curve.label,
-      colour: curve.colour,
+      colour: curve.variant.choice ? 'muted' : curve.colour,
       x: xs.filter(isShown),
       y: y.ofCurve(curve).filter(isShown),
     };
@@ -295,6 +296,7 @@ function subtitleOf({ state, setup, hasStage }: ChartInputs, { isLowerBetter }: 
   const isBeyond = isBeyondCurve(setup, state.document.scenario.agents);
   // This explains why a point can differ from the live figure.
   if (!hasStage && setup.seeds > 1) remarks.push(`mean of ${setup.seeds} runs`);
+  if (exampleOf(state.document)?.obstacles) remarks.push('no obstacles');
   if (isBeyond) remarks.push('last point: one run');
   if (isLowerBetter) remarks.push('lower is better');
   return remarks.join('; ');

@@ -18,13 +18,18 @@ import type { ByPath, Study } from '../../../../analysis/studies/study.ts';
 import type { SweepMetric } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { ScenarioService } from '../../../../worker/studies/scenarioService.ts';
 import { formatQuantity } from '../../../common/format.ts';
-import { runLabels } from '../../store/runLabels.ts';
 import { hasSettledMeans } from '../../store/frame.ts';
 import { chartsOf, exampleOf, hasStage } from '../../store/presentation.ts';
 import type { Catalog } from '../../store/parameters.ts';
 import type { ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
 import { furtherValues, type SweptAxis, sweptAxis } from './axis.ts';
-import { applicableValues, finalValues, sweepableParameters, type Variant } from './variants.ts';
+import {
+  applicableValues,
+  finalValues,
+  listVariants,
+  sweepableParameters,
+  type Variant,
+} from './variants.ts';
 
 /**
  * The default seeds for a curve against the number of agents, and for anything else. A Map, which adds a second
@@ -41,7 +46,7 @@ export type ScalingService = {
 
 /** A run of the document, with what its modules declare about scaling. */
 export interface PlannedVariant extends Variant {
-  /** 0 for the current run, then the pinned runs in order. */
+  /** 0 for the current run, then the pinned runs or alternatives in order. */
   index: number;
   plan: ScalingPlan;
   /** The chosen measure as this run's modules declare it. */
@@ -118,9 +123,8 @@ function planRuns(
   catalog: Catalog,
   document: PlaygroundDocument,
 ): Promise<PlannedRun[]> {
-  const labels = runLabels(catalog, document);
-  const runs = [document, ...document.pinned]
-    .map(({ scenario, commands }, index) => ({ label: labels[index], scenario, commands, index }))
+  const runs = listVariants(catalog, document)
+    .map((variant, index) => ({ ...variant, index }))
     .filter(({ scenario }) => scenario.environment.id === document.scenario.environment.id);
   return Promise.all(
     runs.map(async (run) => ({ ...run, plan: await service.scalingPlan(run.scenario, finalValues(run)) })),
@@ -207,7 +211,7 @@ export function scalingStudies(
   const isPerAgent =
     settings.work === undefined || axis.path !== 'agents' ? undefined : settings.work === 'per-agent';
   return variants.map((variant) => {
-    const { plan, measure, along, isSwept, index } = variant;
+    const { plan, measure, along, isSwept, design } = variant;
     const { scenario, fixed } = along;
     const waitsForEvent = measure.until !== undefined && typeof measure.until !== 'number';
     // The costs that may be plotted: in the second chart, on the x-axis, and in the Run tab.
@@ -216,7 +220,7 @@ export function scalingStudies(
       measure.cost,
       plan.metrics.find(({ id }) => id === plottedCost?.id)?.id,
     ].filter((id) => id !== undefined);
-    return scalingStudy(String(index), {
+    return scalingStudy(design, {
       scenario: { ...scenario, seed: current.seed },
       values: applicableValues(catalog, variant, row),
       vary: isSwept ? { [axis.path]: values } : {},

@@ -2,20 +2,51 @@
  * Which parameters of the current and pinned runs (the variants) the Scaling tab can sweep, and the values they
  * start from.
  */
-import type { RunSpec } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../../content/documents/document.ts';
 import { type FamilyDescription, finderOf } from '../../../../engine/contract/description.ts';
 import { integer, type NumberParam } from '../../../../engine/contract/params.ts';
 import { profileOf } from '../../../../engine/contract/profile.ts';
 import { MAX_STUDY_AGENTS } from '../../../../engine/contract/session.ts';
 import type { ByPath } from '../../../../analysis/studies/study.ts';
 import { isNumeric, listParameters, type ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
-import { withLiveValues } from '../../store/parameters.ts';
+import { findParameter, withLiveValues, withValue } from '../../store/parameters.ts';
+import { exampleOf } from '../../store/presentation.ts';
+import { runLabels } from '../../store/runLabels.ts';
 
 type Catalog = readonly FamilyDescription[];
 
 /** One of the scenarios that a sweep compares. */
 export interface Variant extends RunSpec {
   label: string;
+  /** Its name in studies. */
+  design: string;
+  /** For an alternative that is not running: the values that turn the current run into it. */
+  choice?: ByPath;
+}
+
+/** The current run, and then the pinned runs or, without any, the other alternatives that the example declares. */
+export function listVariants(catalog: Catalog, document: PlaygroundDocument): Variant[] {
+  const alternatives = exampleOf(document)?.alternatives;
+  if (!alternatives || document.pinned.length > 0) {
+    const labels = runLabels(catalog, document);
+    return [document, ...document.pinned].map(({ scenario, commands }, index) => ({
+      label: labels[index],
+      design: String(index),
+      scenario,
+      commands,
+    }));
+  }
+  const { path, options } = alternatives;
+  const current = findParameter(catalog, document.scenario, path)?.value;
+  // Named by its value, an alternative has the same studies whichever one is running.
+  const variants = Object.entries(options).map(([value, label]) => ({
+    label,
+    design: value,
+    scenario: withValue(document.scenario, path, value),
+    commands: document.commands,
+    choice: value === current ? undefined : { [path]: value },
+  }));
+  return [...variants.filter(({ choice }) => !choice), ...variants.filter(({ choice }) => choice)];
 }
 
 const agents = integer({

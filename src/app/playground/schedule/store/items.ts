@@ -1,8 +1,10 @@
 /** What the timeline shows in advance: a run's commands, and its faults with fixed times. */
 import type { RunSpec } from '../../../../content/documents/document.ts';
+import type { Example } from '../../../../content/examples/example.ts';
 import { type Command, namesMessage } from '../../../../engine/contract/command.ts';
 import { describeCommand } from '../../store/markers.ts';
-import { type Catalog, modulesOf, type ScenarioModule } from '../../store/parameters.ts';
+import { type Catalog, modulesOf, ownerOf, type ScenarioModule } from '../../store/parameters.ts';
+import { describeSwitching, followsSwitch, switchPaths } from '../../store/switches.ts';
 import { listFaultPeriods } from './faultTimes.ts';
 
 /** The commands of one drag, over a slider or a grid, are less than this share of the timeline apart. */
@@ -88,14 +90,15 @@ function continuesDrag({ commands }: Group, command: Command, gap: number): bool
 }
 
 /** Merges the commands of a drag, and pairs each lasting command with the one that ends it. */
-function groupCommands(commands: readonly Command[], gap: number): Group[] {
+function groupCommands(commands: readonly Command[], gap: number, example?: Example): Group[] {
   const groups: Group[] = [];
   const open: OpenEffects = new Map();
   for (const command of commands) {
     const isClosing = endEffects(open, command);
     if (isClosing) continue;
     const latest = groups.at(-1);
-    if (latest && continuesDrag(latest, command, gap)) latest.commands.push(command);
+    const isPartOfSwitch = followsSwitch(example, command, latest?.commands.at(-1));
+    if (latest && (isPartOfSwitch || continuesDrag(latest, command, gap))) latest.commands.push(command);
     else groups.push(startGroup(open, command));
   }
   return groups;
@@ -114,19 +117,25 @@ export function readSchedule(
   run: RunSpec,
   horizon: number,
   name: (agent: number) => string,
+  example?: Example,
 ): Schedule {
   const sorted = run.commands.toSorted((a, b) => a.time - b.time);
-  const items: Omit<ScheduledItem, 'key'>[] = groupCommands(sorted, DRAG_GAP * horizon).map((group) => {
-    const command = group.commands[group.commands.length - 1];
-    return {
-      ...group,
-      time: command.time,
-      label: describeCommand(catalog, run.scenario, command, name, 'present'),
-      pastLabel: describeCommand(catalog, run.scenario, command, name),
-    };
-  });
+  const items: Omit<ScheduledItem, 'key'>[] = groupCommands(sorted, DRAG_GAP * horizon, example).map(
+    (group) => {
+      const command = group.commands[group.commands.length - 1];
+      const switching = describeSwitching(example, group.commands.findLast(({ path }) => path) ?? command);
+      return {
+        ...group,
+        time: command.time,
+        label: switching ?? describeCommand(catalog, run.scenario, command, name, 'present'),
+        pastLabel: switching ?? describeCommand(catalog, run.scenario, command, name),
+      };
+    },
+  );
   const randomFaults: string[] = [];
   for (const fault of modulesOf(catalog, run.scenario)) {
+    // A fault behind a switch is marked by the commands that switch it.
+    if (switchPaths(example).some((path) => ownerOf(path) === fault.path)) continue;
     const { label } = fault.description;
     // Null if the times are random, and empty for a module that is not a scheduled fault.
     const periods = listFaultPeriods(fault, run, horizon);

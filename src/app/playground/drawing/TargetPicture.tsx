@@ -1,0 +1,39 @@
+import { Pencil } from 'lucide-react';
+import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
+import { PIXEL_SIDE } from '../../../engine/contract/pixels.ts';
+import { Lazy } from '../../common/Lazy.tsx';
+import { Menu } from '../../common/Menu.tsx';
+import { useSession } from '../context.ts';
+import './drawing.css';
+
+const loadEditor = async () => (await import('./PixelEditor.tsx')).PixelEditor;
+
+/** An SVG path with a unit square for each pixel of ink. */
+const outline = (pixels: ArrayLike<number> = []): string =>
+  Array.from(pixels, (value, i) =>
+    value > 0 ? `M${i % PIXEL_SIDE} ${Math.floor(i / PIXEL_SIDE)}h1v1h-1z` : '',
+  ).join('');
+
+/** The picture that the agents are to learn. It opens an editor for the drawing, the parameter at `path`. */
+export function TargetPicture({ path }: { path: string }): ReactNode {
+  const session = useSession();
+  const subscribe = useCallback((listener: () => void) => session.subscribe(listener), [session]);
+  const shape = useSyncExternalStore(subscribe, () =>
+    outline(session.data.glyphs.find(({ target }) => target)?.target),
+  );
+  const label = (
+    <>
+      <svg className="target-pixels" viewBox={`0 0 ${PIXEL_SIDE} ${PIXEL_SIDE}`} aria-hidden>
+        <path d={shape} />
+      </svg>
+      <span>
+        <Pencil /> Draw
+      </span>
+    </>
+  );
+  return (
+    <Menu label={label} name="Draw the hidden picture" className="target-picture">
+      <Lazy load={loadEditor} props={{ path }} />
+    </Menu>
+  );
+}

@@ -1,0 +1,94 @@
+import type { LiveCommand } from '../../engine/contract/session.ts';
+import { defineExamples } from './define.ts';
+import { hiddenPictureScenario } from './hiddenPictureScenario.ts';
+
+/** Only liars harm a picture that is already learned, so the other obstacles start a new one. */
+const newPicture: LiveCommand = { do: 'act', action: 'new-picture', agent: 0 };
+
+export const [hiddenPicture] = defineExamples([
+  {
+    id: 'hidden-picture',
+    title: 'The hidden picture',
+    question: 'Can they find the hidden picture?',
+    description: 'Each agent sees a few of these 49 pixels, and shows its guess at the whole.',
+    summary: 'A group learns a picture that no member could. Break it in four ways, and repair it.',
+    suggestion: 'switch on Liars.',
+    action: { set: { 'faults.1.enabled': true } },
+    keywords:
+      'start page, decentralized SGD, distributed learning, Byzantine, stragglers, draw, whole system',
+    sliderRanges: { agents: [1, 128] },
+    drawing: 'environment.drawing',
+    tally: { count: 'environment.have', of: 'environment.honest', text: 'have the picture' },
+    alternatives: {
+      label: 'Each shares with',
+      path: 'topology.links',
+      options: { none: 'Nobody', neighbours: 'Neighbours', all: 'Everyone' },
+    },
+    obstacles: [
+      {
+        label: 'Stragglers',
+        path: 'faults.0.enabled',
+        action: newPicture,
+        help: 'A few agents become much slower. The group starts again.',
+        effect: 'Every round waits for the slowest agent, so a few stragglers hold up everyone.',
+        remedy: {
+          label: 'Don’t wait',
+          path: 'learner.waits',
+          on: false,
+          help: 'PRICE0',
+          effect: 'Nobody waits for the stragglers, so the others keep their pace.',
+        },
+      },
+      {
+        label: 'Liars',
+        path: 'faults.1.enabled',
+        help: 'Byzantine agents send a false picture. They exaggerate: it has twice the true contrast.',
+        effect: 'Sharing spreads lies too: the liars’ neighbours pass the false picture on.',
+        remedy: {
+          label: 'Drop outliers',
+          path: 'learner.screens',
+          help: 'PRICE1',
+          effect: 'The liars keep sending, but agents drop guesses that are far from the rest.',
+        },
+      },
+      {
+        label: 'Bit errors',
+        path: 'faults.2.enabled',
+        action: newPicture,
+        help: 'The network flips bits, and a damaged message is dropped. The group starts again.',
+        effect: 'Bit errors destroy nearly every message, which leaves each agent on its own.',
+        remedy: {
+          label: 'Correct bits',
+          path: 'remedies.1.enabled',
+          help: 'PRICE2',
+          effect: 'Messages carry check bytes, from which the receiver repairs the flipped bits.',
+        },
+      },
+      {
+        label: 'Crashes',
+        path: 'faults.3.enabled',
+        action: newPicture,
+        help: 'Half of the agents stop. The rest start again.',
+        effect: 'Crashed agents take their clues with them, and leave gaps in the network.',
+        remedy: {
+          label: 'Reconnect',
+          path: 'remedies.0.enabled',
+          help: 'PRICE3',
+          effect: 'The survivors link up across the gaps, and pool the clues that are left.',
+        },
+      },
+    ],
+    isEndless: true,
+    stillAt: 19,
+    scenario: hiddenPictureScenario,
+    view: {
+      main: 'network',
+      charts: ['environment.match'],
+      controls: ['agents', 'topology.links'],
+      scaling: { measure: 'match' },
+      colour: 'guess',
+      pace: 2.5,
+      duration: 140,
+    },
+  },
+]);
