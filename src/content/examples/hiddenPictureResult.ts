@@ -26,7 +26,8 @@ export function describeHiddenPicture(run: Reading): string | undefined {
   const links = run.setting('topology.links');
   if (agents === 1 || links === 'none') return 'Alone, an agent has too few clues to find the picture.';
   const seen = agents * Number(run.setting('environment.clues'));
-  if (seen < PIXEL_COUNT) return `Between them, ${agents} agents see only ${seen} of the ${PIXEL_COUNT} pixels.`;
+  if (seen < PIXEL_COUNT)
+    return `Between them, ${agents} agents see only ${seen} of the ${PIXEL_COUNT} pixels.`;
   const obstacles = describeObstacles(run);
   if (obstacles) return obstacles;
   return links === 'all' && agents >= CROWDED_AGENTS

@@ -27,7 +27,9 @@ export function MatrixEditor({ scene, cells, bar }: EditorProps<MatrixScene>): R
       await controller.edit((turn) => {
         const { state } = controller;
         // An earlier edit may have changed another cell of the same table.
-        const latest = state.session?.data.scenesAt(controller.clock.time).find(({ label }) => label === scene.label);
+        const latest = state.session?.data
+          .scenesAt(controller.clock.time)
+          .find(({ label }) => label === scene.label);
         const matrix = latest?.kind === 'matrix' ? latest : scene;
         return turn.apply({ actions: setField(state.catalog, acceptedSettings(state), matrix, field, text) });
       });

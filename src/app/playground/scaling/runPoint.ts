@@ -23,7 +23,11 @@ function agreeOn(catalog: Catalog, a: Scenario, b: Scenario, paths: readonly str
  * Restarts the current run with the parameter values of a point that was clicked on a scaling chart. A pinned
  * run whose point it is gets the values too, and an alternative becomes the current run.
  */
-export function runPoint(controller: PlaygroundController, { index: run, choice }: Pick<PlannedVariant, 'index' | 'choice'>, point: ByPath): void {
+export function runPoint(
+  controller: PlaygroundController,
+  { index: run, choice }: Pick<PlannedVariant, 'index' | 'choice'>,
+  point: ByPath,
+): void {
   const values = { ...point, ...choice };
   controller
     .edit((turn) => {
