@@ -198,8 +198,10 @@ function mixWithNeighbours(
   const isCompressed = values.compression !== 'none';
   const stepSize = isCompressed ? values.mixing : 1;
   const own = isCompressed ? publicCopy(state, agent) : agentModel(state, agent);
+  // Repaired links can bring more models than the topology has links, and the weights must still sum to less than 1.
+  const ownDegree = Math.max(degree(graph, agent), received.length);
   for (const { from, model } of received) {
-    const weight = stepSize / (1 + Math.max(degree(graph, agent), degree(graph, from)));
+    const weight = stepSize / (1 + Math.max(ownDegree, degree(graph, from)));
     for (let d = 0; d < into.length; d++) into[d] += weight * (model[d] - own[d]);
   }
 }
