@@ -114,7 +114,9 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   round: runRound,
   receive,
   restart(state, host, _values, agent, wiped) {
-    if (wiped) applyCommand(state, host, 'forget', agent, true);
+    if (!wiped) return;
+    applyCommand(state, host, 'forget', agent, true);
+    abandonRound(state, host, agent);
   },
   hand(state, host, _values, command, agent, on) {
     applyCommand(state, host, command, agent, on);
