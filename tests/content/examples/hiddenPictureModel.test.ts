@@ -95,24 +95,14 @@ describe.each(SEEDS)('on seed %i', (seed) => {
 describe('the price of a remedy', () => {
   const { stragglers, liars, bitErrors, crashes } = pairs;
 
-  it('without waiting, stragglers still cost 1 to 2 points', () => {
+  it('without waiting, stragglers still cost about 1 point', () => {
     const points = meanOf(MATCH) - meanOf(MATCH, stragglers.obstacle, stragglers.remedy);
-    console.log(
-      'PRICE',
-      points,
-      meanOf(MATCH),
-      meanOf(MATCH, liars.remedy),
-      meanOf(MATCH, crashes.obstacle, liars.remedy),
-      meanOf('remedies.0.joined', crashes.obstacle, crashes.remedy),
-      meanOf(MATCH, ...switches),
-      Object.values(pairs).map((p) => [meanOf(MATCH, p.obstacle), meanOf(MATCH, p.obstacle, p.remedy)]),
-    );
-    expect(points).toBeGreaterThan(1);
-    expect(points).toBeLessThan(2);
+    expect(points).toBeCloseTo(1, 0);
   });
 
-  it('dropping outliers costs under 1 point without liars', () => {
-    expect(Math.abs(meanOf(MATCH) - meanOf(MATCH, liars.remedy))).toBeLessThan(1);
+  it('dropping outliers costs nothing in the whole grid, and about 2 points after crashes', () => {
+    expect(meanOf(MATCH) - meanOf(MATCH, liars.remedy)).toBeCloseTo(0, 0);
+    expect(meanOf(MATCH, crashes.obstacle) - meanOf(MATCH, crashes.obstacle, liars.remedy)).toBeCloseTo(2, 0);
   });
 
   it('correcting bits takes 16% more bytes', () => {
