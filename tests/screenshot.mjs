@@ -7,13 +7,14 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright';
 import { serve } from '../src/node/server/serve.mjs';
 import { chromiumFlags, chromiumOrInstall } from './chromium.mjs';
+import { animationShot } from './screenshots/animation.ts';
 import { manualShots } from './screenshots/manual.ts';
 import { contactSheet } from './screenshots/modules.ts';
 import { thumbnailShots } from './screenshots/thumbnails.ts';
 
 const args = process.argv.slice(2);
 const isSheet = args[0] === 'modules';
-const all = isSheet ? [contactSheet(args.slice(1))] : [...thumbnailShots, ...manualShots];
+const all = isSheet ? [contactSheet(args.slice(1))] : [...thumbnailShots, ...manualShots, animationShot];
 const names = isSheet ? [] : args;
 const unknown = names.find((wanted) => !all.some(({ name, group }) => wanted === name || wanted === group));
 if (unknown !== undefined) {

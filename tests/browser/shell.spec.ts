@@ -122,7 +122,7 @@ test('the start page runs at most 250 kB of gzipped script before its first pict
   });
   await page.coverage.startJSCoverage();
   await lab.open();
-  await expect(page.getByRole('slider', { name: 'Packet loss' })).toBeVisible();
+  await expect(page.getByRole('switch', { name: 'Liars' })).toBeVisible();
   // The scaling curve and the gestures load after the first picture, so all that came before it has run by now.
   await expect(page.getByRole('button', { name: 'Why?' })).toBeVisible();
   const requested = await page.evaluate(() => {

@@ -39,9 +39,14 @@ export async function waitUntilIdle(page: Page): Promise<void> {
   }
 }
 
-/** `path` is relative to the repository. Playwright's own screenshots have no WebP. */
-export async function saveWebp(page: Page, path: string, clip: Clip, quality: number): Promise<void> {
+/** Playwright's own screenshots have no WebP. */
+export async function captureWebp(page: Page, clip: Clip, quality: number): Promise<Buffer> {
   const session = await page.context().newCDPSession(page);
   const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality, clip });
-  await writeFile(new URL(`../../${path}`, import.meta.url), Buffer.from(data, 'base64'));
+  return Buffer.from(data, 'base64');
+}
+
+/** `path` is relative to the repository. */
+export async function saveWebp(page: Page, path: string, clip: Clip, quality: number): Promise<void> {
+  await writeFile(new URL(`../../${path}`, import.meta.url), await captureWebp(page, clip, quality));
 }

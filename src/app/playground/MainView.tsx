@@ -87,7 +87,7 @@ interface SidePanelsProps extends LayoutProps {
   /** False if a lesson or embed leaves the environment out. */
   allowsScenes: boolean;
   maxCharts?: number;
-  /** The card about the selection, which takes the place of the charts. */
+  /** The card about the selection, which takes the place of all charts but the first. */
   card?: ReactNode;
 }
 
@@ -138,8 +138,8 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
         )}
         {showsCharts && <Tally />}
         {card}
-        {showsCharts && !card && (
-          <FrameCharts offered={offered} limit={isFull ? 1 : maxCharts} prefersCurve={isFull} />
+        {showsCharts && (
+          <FrameCharts offered={offered} limit={isFull || card ? 1 : maxCharts} prefersCurve={isFull} />
         )}
       </div>
     </section>

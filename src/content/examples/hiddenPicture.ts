@@ -35,7 +35,7 @@ export const [hiddenPicture] = defineExamples([
           label: 'Don’t wait',
           path: 'learner.waits',
           on: false,
-          help: 'PRICE0',
+          help: 'Asynchronous training. Stragglers use their clues less often, which costs a group of 48 about 1 point of match.',
           effect: 'Nobody waits for the stragglers, so the others keep their pace.',
         },
       },
@@ -47,7 +47,7 @@ export const [hiddenPicture] = defineExamples([
         remedy: {
           label: 'Drop outliers',
           path: 'learner.screens',
-          help: 'PRICE1',
+          help: 'Robust aggregation, here a heuristic: ignore guesses over twice as far away as the median one. Honest ones get dropped too, which costs a group of 48 about 2 points of match after crashes.',
           effect: 'The liars keep sending, but agents drop guesses that are far from the rest.',
         },
       },
@@ -60,7 +60,7 @@ export const [hiddenPicture] = defineExamples([
         remedy: {
           label: 'Correct bits',
           path: 'remedies.1.enabled',
-          help: 'PRICE2',
+          help: 'Forward error correction with a Reed–Solomon code. It sends 16% more bytes.',
           effect: 'Messages carry check bytes, from which the receiver repairs the flipped bits.',
         },
       },
@@ -73,7 +73,7 @@ export const [hiddenPicture] = defineExamples([
         remedy: {
           label: 'Reconnect',
           path: 'remedies.0.enabled',
-          help: 'PRICE3',
+          help: 'Overlay repair. The 24 survivors of 48 need about 40 new links, and lost clues stay lost.',
           effect: 'The survivors link up across the gaps, and pool the clues that are left.',
         },
       },
@@ -86,7 +86,10 @@ export const [hiddenPicture] = defineExamples([
       charts: ['environment.match'],
       controls: ['agents', 'topology.links'],
       scaling: { measure: 'match' },
+      events: ['picture'],
       colour: 'guess',
+      // The match rises once a round, which would show as stairs.
+      smoothing: 3,
       pace: 2.5,
       duration: 140,
     },

@@ -5,7 +5,7 @@ import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
 test('a rate shows the present up to the playhead, or the mean since the start', async ({ playground }) => {
-  await playground.open();
+  await playground.openExample('shared-learning');
   await playground.seek(0.5);
   const chart = playground.chart('Optimal action rate');
   await expect(chart).toContainText('last 5 s');

@@ -29,16 +29,16 @@ test('the start page has few controls, a large picture and a readable curve', as
   await playground.open();
   await playground.seek(0.2);
   await expect(playground.button('Why?')).toBeVisible();
-  expect(await page.evaluate(countControls)).toBeLessThanOrEqual(40);
+  expect(await page.evaluate(countControls)).toBeLessThanOrEqual(44);
   const area = await playground.view
     .locator('canvas')
     .evaluateAll((all) => all.reduce((sum, canvas) => sum + canvas.clientWidth * canvas.clientHeight, 0));
   expect(area / (1280 * 720)).toBeGreaterThanOrEqual(0.3);
-  const ticks = playground.chart('Optimal action rate').locator('.y-axis .tick');
+  const ticks = playground.chart('Match with the picture').locator('.y-axis .tick');
   const [bottom, top] = await Promise.all([ticks.first().boundingBox(), ticks.last().boundingBox()]);
   expect((bottom?.y ?? 0) - (top?.y ?? 0)).toBeGreaterThanOrEqual(120);
 
-  const exportButton = playground.button('Export Optimal action rate');
+  const exportButton = playground.button('Export Match with the picture');
   await expect(exportButton).toHaveCSS('opacity', '0');
   await exportButton.focus();
   await expect(exportButton).toHaveCSS('opacity', '1');
@@ -100,7 +100,7 @@ test('a phone shows the picture, its curve and two sliders, with the rest in a s
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ colorScheme: 'dark' });
-  await playground.open();
+  await playground.openExample('shared-learning');
   const curve = page.getByRole('figure', { name: /against Agents$/ });
   await expect(curve).toBeInViewport(whole);
   await expect(playground.view.getByText('Optimal action rate').first()).toBeVisible();

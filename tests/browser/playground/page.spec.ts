@@ -5,14 +5,14 @@ test('the start page plays by itself, obeys the keyboard and passes axe', async 
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await playground.open();
   await expect(page.getByText('Murmuration simulates multi-agent systems live')).toBeInViewport();
-  await expect(page.getByText('No communication').first()).toBeVisible();
+  await expect(page.getByText('have the picture').first()).toBeVisible();
   await expect(playground.clock).not.toHaveText(/^0\.0/);
   await page.keyboard.press('Space');
   await expect(playground.button('Play')).toBeVisible();
   await page.keyboard.press('p');
-  await expect(playground.view.getByRole('region')).toHaveCount(3);
-  await page.keyboard.press('Control+z');
   await expect(playground.view.getByRole('region')).toHaveCount(2);
+  await page.keyboard.press('Control+z');
+  await expect(playground.view.getByRole('region')).toHaveCount(0);
   await playground.inspect(3);
   expect(await findings(page)).toEqual([]);
 });

@@ -97,7 +97,7 @@ test('agent names stay text in SVG and CSV', async ({ playground, page }) => {
 });
 
 test('a run is recorded as a video that plays', { tag: '@all' }, async ({ playground, page, context }) => {
-  await playground.open();
+  await playground.openExample('shared-learning');
   await playground.showAlone();
   await playground.click('Export Network');
   await playground.click('Record video');

@@ -1,3 +1,4 @@
+import { CROWDED_AGENTS } from '../../../src/content/examples/hiddenPictureResult.ts';
 import { expect } from 'vitest';
 import type { ReadMetric, Variation } from './experiment.ts';
 
@@ -18,6 +19,15 @@ function meanBetween(
 
 /** What the classic learning examples claim, and what their suggestions lead to. */
 export const learningEffects: Record<string, (read: ReadMetric) => void> = {
+  'hidden-picture'(read) {
+    const have = (set = {}) => read('environment.have', { at: 30, set });
+    expect(have()).toBeGreaterThan(44);
+    expect(have({ 'topology.links': 'none' })).toBe(0);
+    expect(have({ 'faults.1.enabled': true })).toBeLessThan(30);
+    const match = (links: string) =>
+      read('environment.match', { at: 30, set: { agents: CROWDED_AGENTS, 'topology.links': links } });
+    expect(match('all')).toBeLessThan(match('neighbours') - 10);
+  },
   cliff(read) {
     const pinned = 'Q-learning: assumes best moves';
     const meanReturn = (variation: Variation) =>

@@ -86,14 +86,14 @@ function printTimes(work, times, target) {
 
 await withBrowser(async (bench) => {
   const page = await newPage(bench);
-  await page.goto(bench.address);
+  await page.goto(`${bench.address}#playground?example=shared-learning`);
   await page.locator('.playground-tile').getByRole('button', { name: 'Why?' }).waitFor();
   await page.getByRole('slider', { name: 'Packet loss' }).press('PageUp');
   await page.locator('.playground-tile[data-outdated="true"]').waitFor();
   await page.waitForTimeout(REST_MS);
   const frames = await framesPerSecond(page, NETWORK_CANVAS, 1000);
   printRow(
-    'Page: the start page while its scaling curve is recomputed',
+    'Page: shared-learning while its scaling curve is recomputed',
     `${frames.toFixed(0)} frames/s`,
     '≥ 50',
   );

@@ -222,7 +222,9 @@ function buildChart(inputs: ChartInputs, horizontal: Horizontal, y: Plotted): Ch
     })
     .filter((dot) => Number.isFinite(dot.y[0]));
   const setting = swept.ofRun(0);
+  const comparesAlternatives = curves.some(({ variant }) => variant.choice) && setup.axis.path === 'agents';
   return {
+    title: comparesAlternatives ? 'Do more agents help?' : undefined,
     x: { ...x.axis, log: isLog },
     y: isBeyondCurve(setup, setting) ? { ...y.axis, include: dots.map((dot) => dot.y[0]) } : y.axis,
     subtitle: subtitleOf(inputs, y),
