@@ -108,7 +108,7 @@ export default defineConfig({
             // The Playground's sentence and figures always load together.
             {
               name: 'result',
-              test: /src\/(app\/playground\/result\/store\/|content\/examples\/(results|llmResults|resultPhrases)\.ts$)/,
+              test: /src\/(app\/playground\/result\/store\/|content\/examples\/(results|hiddenPictureResult|llmResults|resultPhrases)\.ts$)/,
               includeDependenciesRecursively: false,
             },
             // Confidence intervals, with the t distribution and the functions that it needs.

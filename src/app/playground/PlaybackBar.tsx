@@ -47,7 +47,8 @@ export function PlaybackBar({ shortcuts, showsSeed, children }: PlaybackBarProps
   const canEdit = use(EditableContext) && canAct;
   // The key of the item at which the schedule dialog is open.
   const [chosenKey, choose] = useState<string | null>(null);
-  const hasSchedule = document.commands.length > 0 || Boolean(document.scenario.faults?.length);
+  const hasFaults = document.scenario.faults?.some(({ enabled }) => enabled !== false);
+  const hasSchedule = document.commands.length > 0 || hasFaults;
   const suffix = useRunSuffix();
   const shownNotes = useMemo(() => {
     const kept = timelineNotes(notes, document.commands);

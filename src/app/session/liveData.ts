@@ -44,9 +44,10 @@ const reuseIfEqual = <T extends Float32Array | Int32Array | Uint8Array>(old: T |
 const haveSameGlyphs = (a: readonly GlyphValues[], b: readonly GlyphValues[]): boolean =>
   a.length === b.length &&
   a.every(
-    ({ label, values, texts, pairs }, i) =>
+    ({ label, values, texts, pairs, target }, i) =>
       label === b[i].label &&
       haveSameBytes(values, b[i].values) &&
+      target?.join() === b[i].target?.join() &&
       texts?.join() === b[i].texts?.join() &&
       pairs?.join() === b[i].pairs?.join(),
   );

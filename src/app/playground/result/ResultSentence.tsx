@@ -1,9 +1,8 @@
 import { type CSSProperties, type ReactNode, useEffect, useState } from 'react';
-import { useAsync } from '../../common/useAsync.ts';
 import { useController, usePlayground } from '../context.ts';
 import { shownResults } from '../store/announcements.ts';
 import { useLevelling } from './useLevelling.ts';
-import { useSnapshot } from './useSnapshot.ts';
+import { useResultCode, useSnapshot } from './useSnapshot.ts';
 
 /** The result of the runs at the playhead. It is empty while there is nothing sound to say, and dimmed while stale. */
 export function ResultSentence({ className = '' }: { className?: string }): ReactNode {
@@ -11,7 +10,7 @@ export function ResultSentence({ className = '' }: { className?: string }): Reac
   const catalog = usePlayground('catalog');
   const session = usePlayground('session');
   const snapshot = useSnapshot();
-  const { value: sentenceModule } = useAsync('sentence', () => import('./store/sentence.ts'));
+  const sentenceModule = useResultCode(() => import('./store/sentence.ts'));
   // The sentence of `votes-level-off` states the limit of ever larger votes, which is computed asynchronously.
   const levelling = useLevelling(snapshot);
   const stated =

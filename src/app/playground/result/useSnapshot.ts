@@ -1,14 +1,24 @@
 import { useSyncExternalStore } from 'react';
 import { useAsync } from '../../common/useAsync.ts';
+import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { useController } from '../context.ts';
 import type { Snapshot } from './store/snapshot.ts';
 
 const noFeed = { subscribe: () => () => {}, getSnapshot: () => undefined };
 
+/** Loads code that states results. A network on its own has none to state at first, so it is drawn before. */
+export function useResultCode<Module>(load: () => Promise<Module>): Module | undefined {
+  const controller = useController();
+  return useAsync('code', async () => {
+    if (controller.state.document.view.main === 'network') await afterFirstPicture();
+    return load();
+  }).value;
+}
+
 /** The figures of all compared runs at the one instant that the screen shows. Undefined until its code has loaded, or unless it is needed. */
 export function useSnapshot(isNeeded = true): Snapshot | undefined {
   const controller = useController();
-  const { value: module } = useAsync('snapshot', () => import('./store/snapshotFeed.ts'));
+  const module = useResultCode(() => import('./store/snapshotFeed.ts'));
   const { subscribe, getSnapshot } = module && isNeeded ? module.feedOf(controller) : noFeed;
   return useSyncExternalStore(subscribe, getSnapshot);
 }
