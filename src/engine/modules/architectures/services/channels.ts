@@ -8,6 +8,7 @@ import type { Host } from '../../../contract/host.ts';
 import { SERVICE_COLOURS, serviceLegend } from './names.ts';
 import type { DeploymentValues } from './params.ts';
 import { countQueued, type DeploymentState, jobsOnInstance } from './state.ts';
+import { countMissingWrites } from './updates.ts';
 
 type DeploymentChannel = Channel<DeploymentState, DeploymentValues>;
 
@@ -46,13 +47,30 @@ const lockChannel: DeploymentChannel = {
     const waiting = new Set(lockQueue);
     const stateOf = (jobId?: number): number => {
       if (jobId === undefined) return IDLE;
-      if (jobId === lockedBy) return HOLDING;
+      if (lockedBy.includes(jobId)) return HOLDING;
       return waiting.has(jobId) ? WAITING : WORKING;
     };
     return perAgent(host, (agent) =>
       stateOf(layout === 'pooled' ? stations[0].running[agent] : stations[agent].running[0]),
     );
   },
+};
+
+/** Locks are numbered from 1, and 0 means none. */
+const neededLockChannel: DeploymentChannel = {
+  id: 'neededLock',
+  label: 'Number of the lock needed',
+  read: ({ stations, jobs }, host, { layout }) =>
+    perAgent(host, (agent) => {
+      const job = jobs.get(layout === 'pooled' ? stations[0].running[agent] : stations[agent].running[0]);
+      return job?.isInCriticalSection ? job.lock + 1 : 0;
+    }),
+};
+
+const missingWritesChannel: DeploymentChannel = {
+  id: 'missingWrites',
+  label: 'Writes not yet heard of',
+  read: ({ copies }, host) => perAgent(host, (agent) => countMissingWrites(copies, host.n, agent)),
 };
 
 /** How much of the agent's running job is done, from 0 to 1. It is 0 for an idle agent. */
@@ -105,5 +123,5 @@ export const deploymentChannels = (isMonolith: boolean): DeploymentChannel[] => 
     colours: ['blue', 'grey', 'paleBlue', 'ochre', 'wrong'],
     read: ({ status }, host) => perAgent(host, (agent) => (host.alive[agent] ? status[agent] : DOWN)),
   },
-  ...(isMonolith ? [lockChannel, progressChannel] : []),
+  ...(isMonolith ? [lockChannel, progressChannel, neededLockChannel, missingWritesChannel] : []),
 ];

@@ -12,7 +12,7 @@ import { deploymentRules, glyphs } from './explanation.ts';
 import { inspectReplica, replicaName } from './inspect.ts';
 import { findOverloadedService, offeredLoad } from './load.ts';
 import { describeMessage, messages, REQUEST, type RequestPayload, UPDATE } from './messages.ts';
-import { deploymentMetrics } from './metrics.ts';
+import { deploymentMetrics, staleness } from './metrics.ts';
 import { deploymentScaling, machineTimeMetrics } from './scaling.ts';
 import { deploymentScenes } from './scenes.ts';
 import type { DeploymentParams, DeploymentValues } from './params.ts';
@@ -59,7 +59,11 @@ export function defineDeployment<P extends Params>(
     channels: deploymentChannels(isMonolith),
     glyphs,
     rules: deploymentRules(isMonolith),
-    metrics: [...deploymentMetrics(toDeployment), ...machineTimeMetrics(toDeployment)],
+    metrics: [
+      ...deploymentMetrics(toDeployment),
+      ...machineTimeMetrics(toDeployment),
+      ...(isMonolith ? [staleness] : []),
+    ],
     scaling: deploymentScaling,
     agentName: (state, host, values, agent) => replicaName(toDeployment(state, host, values), agent),
     inspect: (state, host, values, agent) => inspectReplica(toDeployment(state, host, values), agent),

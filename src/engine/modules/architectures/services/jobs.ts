@@ -23,6 +23,7 @@ export function createJob(
     serviceSeconds: 0,
     queueSeconds: 0,
     isInCriticalSection: false,
+    lock: 0,
     lockRequestedAt: 0,
     pendingCalls: 0,
     failed: false,

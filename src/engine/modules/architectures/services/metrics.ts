@@ -160,3 +160,13 @@ export const deploymentMetrics = (
     read: ({ completedInDeploy, failedInDeploy }) => percent(failedInDeploy, completedInDeploy),
   },
 ];
+
+export const staleness: Metric<DeploymentState, DeploymentValues> = {
+  id: 'staleness',
+  label: 'Staleness',
+  unit: 's',
+  help: 'Mean time from a write until it is passed to another agent. It is 0 if the lock holder updates everyone.',
+  better: 'less',
+  count: ({ copies }) => copies.deliveries,
+  read: ({ copies }) => ratio(copies.delaySeconds, copies.deliveries),
+};

@@ -98,7 +98,8 @@ function lockFormula(values: DeploymentValues, scenario: Scenario): Formula | un
   const isPooled =
     architecture?.id === 'monolith' && layout === 'pooled' && discipline !== 'sharing' && workers > 0;
   const isClosed = environment.arrivals === 'closed' && environment.distribution === 'exponential';
-  if (!isPooled || !isClosed || faults.length > 0) return undefined;
+  const isPlainLock = values.locks === 1 && values.peers === 0;
+  if (!isPooled || !isClosed || !isPlainLock || faults.length > 0) return undefined;
   // The environment's `services` parameter lists the mean seconds of work at each service.
   const work = (environment.services as number[][]).flat().reduce((sum, seconds) => sum + seconds, 0);
   return {
@@ -125,11 +126,12 @@ const slowerLock: Mechanism = {
 
 export function deploymentScaling(values: DeploymentValues, scenario: Scenario): Scaling {
   const throughput = lockFormula(values, scenario);
+  const paysForEachAgent = values.coherency > 0 && (values.peers === 0 || values.entryShare > 0);
   return {
     // Each service then has equally many replicas.
     sizeForm:
       scenario.architecture?.id === 'microservices' ? { step: values.services, offset: 0 } : undefined,
-    refine: values.coherency > 0 ? { throughput: { mechanisms: [slowerLock] } } : undefined,
+    refine: paysForEachAgent ? { throughput: { mechanisms: [slowerLock] } } : undefined,
     formulas: throughput && { throughput },
     breakdowns: [
       {

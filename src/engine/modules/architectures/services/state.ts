@@ -77,6 +77,8 @@ export interface Job {
   serviceSeconds: number;
   queueSeconds: number;
   isInCriticalSection: boolean;
+  /** The index of the lock that its critical section needs. */
+  lock: number;
   lockRequestedAt: number;
   /** Downstream calls that have not ended. */
   pendingCalls: number;
@@ -141,6 +143,22 @@ export interface OpenRequest {
 /** What happens to the clients' requests. `refused` are retries beyond the budget, and `missed` failed or were late. */
 export type Flows = Record<'arrived' | 'retried' | 'refused' | 'inTime' | 'missed', number>;
 
+/** What an agent has heard, by writer: the number of writes (a version vector), and the sum of their times. */
+export interface Copy {
+  counts: Float64Array;
+  timeSums: Float64Array;
+}
+
+/** The agents' copies of a monolith's data. */
+export interface Copies {
+  /** These two are kept only if updates are bundled. */
+  byAgent: Map<number, Copy>;
+  writes: number;
+  /** How often a write has reached another agent, and the sum of its ages then. */
+  deliveries: number;
+  delaySeconds: number;
+}
+
 export interface DeploymentState {
   /** One per agent, or a single one in a pooled monolith. */
   stations: Station[];
@@ -149,9 +167,11 @@ export interface DeploymentState {
   /** By service: the GB that one copy needs, and the workers that fit on one agent. */
   memoryPerCopy: number[];
   workersPerReplica: number[];
-  /** The id of the job that holds the monolith's lock, or NO_JOB, and the ids of the jobs that wait for it. */
-  lockedBy: number;
+  /** For each of the monolith's locks, the id of the job that holds it, or NO_JOB. */
+  lockedBy: number[];
+  /** The ids of the jobs that wait for any lock, oldest first. */
   lockQueue: number[];
+  copies: Copies;
   /** Worker-seconds spent waiting for the lock, and updating other agents while holding it. */
   lockWaitSeconds: number;
   coherencySeconds: number;
@@ -279,8 +299,9 @@ export function createState(host: Host, values: DeploymentValues, isMonolith: bo
         : Array.from(serviceOf, (service) => createStation(workersPerReplica[service] ?? 0)),
     memoryPerCopy: memory,
     workersPerReplica,
-    lockedBy: NO_JOB,
+    lockedBy: new Array<number>(isMonolith ? values.locks : 1).fill(NO_JOB),
     lockQueue: [],
+    copies: { byAgent: new Map(), writes: 0, deliveries: 0, delaySeconds: 0 },
     lockWaitSeconds: 0,
     coherencySeconds: 0,
     serviceCount,

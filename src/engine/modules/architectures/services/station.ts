@@ -1,7 +1,7 @@
 /**
  * A station is one queue with its workers. It serves jobs first come first served, last come first served, or
  * by processor sharing. One timer per station fires at its next completion. In a monolith, the last part of
- * each job can be a critical section under a global lock, whose holder may also have to update the others.
+ * each job can be a critical section under a shared lock, whose holder may also have to update the others.
  *
  * Under processor sharing, all jobs run at once and progress equally fast. The station therefore keeps one
  * clock of attained service, and a job ends when that clock has advanced by the job's service time.
@@ -12,7 +12,6 @@
  */
 import { hasCapacity } from '../../remedies/shared/capacity.ts';
 import { afterWork } from '../workTimer.ts';
-import { UPDATE } from './messages.ts';
 import {
   countJobs,
   type Deployment,
@@ -23,6 +22,7 @@ import {
   SERVICE_TIMER,
   type Station,
 } from './state.ts';
+import { sendUpdates } from './updates.ts';
 
 /** A queue is compacted once it starts with more emptied entries than this, and they are over half of it. */
 const MAX_EMPTY_ENTRIES = 1024;
@@ -79,7 +79,7 @@ export function completeJob(deployment: Deployment, stationIndex: number): Job |
   // The rest of the job's stay counts as queueing, including waits for the lock and slowdown from sharing.
   job.serviceSeconds = Math.min(job.serviceSeconds, host.now - job.arrivedAt);
   job.queueSeconds = host.now - job.arrivedAt - job.serviceSeconds;
-  if (state.lockedBy === job.id) releaseLock(deployment, station);
+  if (state.lockedBy[job.lock] === job.id) releaseLock(deployment, station, job.lock);
   if (values.discipline === 'sharing') {
     state.served += 1;
     const queued = host.now - job.arrivedAt - job.work;
@@ -192,12 +192,18 @@ const serviceSeconds = ({ host }: Deployment, { work, agent }: Job): number =>
 const hasLock = ({ isMonolith, values }: Deployment): boolean =>
   isMonolith && values.discipline !== 'sharing' && values.lockShare + values.coherency > 0;
 
-/** The running job at `index` takes the lock or, if it is held, waits for it without giving up its worker. */
+/** The lock of the item that a request needs. The popular item is under the first. */
+function drawLock({ host, values: { locks, hotShare } }: Deployment): number {
+  return locks === 1 || host.dice.flip(hotShare) ? 0 : host.dice.below(locks);
+}
+
+/** The running job at `index` takes its lock or, if it is held, waits for it without giving up its worker. */
 function requestLock(deployment: Deployment, station: Station, index: number, job: Job): void {
   const { state, host } = deployment;
   job.isInCriticalSection = true;
   job.lockRequestedAt = host.now;
-  if (state.lockedBy === NO_JOB) acquireLock(deployment, job);
+  job.lock = drawLock(deployment);
+  if (state.lockedBy[job.lock] === NO_JOB) acquireLock(deployment, job);
   else {
     state.lockQueue.push(job.id);
     // Its end is unknown until it gets the lock.
@@ -209,41 +215,35 @@ function requestLock(deployment: Deployment, station: Station, index: number, jo
 function acquireLock(deployment: Deployment, job: Job): Station {
   const { state, host, values } = deployment;
   const station = state.stations[job.agent];
-  state.lockedBy = job.id;
+  state.lockedBy[job.lock] = job.id;
   state.lockWaitSeconds += host.now - job.lockRequestedAt;
   const seconds = serviceSeconds(deployment, job);
-  const otherLiveAgents = host.n - host.down - 1;
-  // The holder does the serial share of its work, and then spends the share `coherency` on each other agent.
-  const updateSeconds = seconds * values.coherency * otherLiveAgents;
+  // The holder does the serial share of its work, and then spends the share `coherency` on each update.
   const updatesFrom = host.now + seconds * values.lockShare;
+  const updateSeconds = sendUpdates(deployment, job.agent, updatesFrom, seconds * values.coherency);
   state.coherencySeconds += updateSeconds;
   station.endsAt[station.running.indexOf(job.id)] = updatesFrom + updateSeconds;
-  if (updateSeconds > 0) logUpdates(deployment, job.agent, updatesFrom, updateSeconds);
   return station;
 }
 
-/** Records the lock holder's update of every other replica. The workers of a pool are not told apart. */
-function logUpdates({ host, isPooled }: Deployment, holder: number, from: number, seconds: number): void {
-  if (!host.log || isPooled) return;
-  for (let agent = 0; agent < host.n; agent++)
-    if (agent !== holder && host.alive[agent]) host.log.told(holder, agent, from, from + seconds, UPDATE);
-}
-
 /** Hands the lock to the next job. The caller sets the timer of `current`, the station that released it. */
-function releaseLock(deployment: Deployment, current: Station): void {
-  const { state } = deployment;
-  state.lockedBy = NO_JOB;
-  const next = state.jobs.get(state.lockQueue.shift() ?? NO_JOB);
-  if (next === undefined) return;
+function releaseLock(deployment: Deployment, current: Station, lock: number): void {
+  const { lockedBy, lockQueue, jobs } = deployment.state;
+  lockedBy[lock] = NO_JOB;
+  const position = lockQueue.findIndex((id) => jobs.get(id)?.lock === lock);
+  if (position < 0) return;
+  const next = jobs.get(lockQueue[position]) as Job;
+  lockQueue.splice(position, 1);
   const station = acquireLock(deployment, next);
   if (station !== current) scheduleNextCompletion(deployment, next.agent, station);
 }
 
-/** Removes aborted jobs from the lock and its queue. */
+/** Removes aborted jobs from the locks and their queue. */
 function leaveLock(deployment: Deployment, station: Station, jobIds: readonly number[]): void {
   const { state } = deployment;
   state.lockQueue = state.lockQueue.filter((id) => !jobIds.includes(id));
-  if (jobIds.includes(state.lockedBy)) releaseLock(deployment, station);
+  for (const [lock, holder] of state.lockedBy.entries())
+    if (jobIds.includes(holder)) releaseLock(deployment, station, lock);
 }
 
 /** Shifts in place, because `splice` allocates its result. */

@@ -56,6 +56,10 @@ export function deploymentWarnings(
     );
   if (isMonolith && values.discipline === 'sharing' && values.lockShare > 0)
     warnings.push('The lock has no effect under processor sharing.');
+  if (values.locks > 1 && values.lockShare + values.coherency === 0)
+    warnings.push('Locks have no effect without a serial fraction or a coherency cost.');
+  if (values.peers > 0 && values.coherency === 0)
+    warnings.push('Without a coherency cost, there are no updates to bundle.');
   if (values.autoscale && values.layout === 'pooled') warnings.push('A pooled monolith does not autoscale.');
   else if (values.autoscale && hasUnlimitedWorkers(values))
     warnings.push('With unlimited workers, autoscaling has no utilization to measure.');

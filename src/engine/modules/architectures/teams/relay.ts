@@ -4,7 +4,7 @@
  */
 import type { Metric } from '../../../contract/metric.ts';
 import { choice, number, type Value, type ValuesOf } from '../../../contract/params.ts';
-import type { Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
+import type { Mechanism, Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 import { percent } from '../../../math/ratio.ts';
 import { MAX_STEPS } from '../../tasks/shapes.ts';
@@ -93,6 +93,15 @@ const intactMeasure: ScalingMeasure = {
   laws: [],
 };
 
+const lossyRewrites: Mechanism = {
+  text: 'Every rewrite is another chance to lose an item',
+  explains: 'falls',
+  shows: 'rises',
+  label: 'Handoffs per item',
+  unit: '',
+  metric: 'architecture.handoffs',
+};
+
 /** Whether rewrites are the only source of loss, and nothing repairs it. */
 function hasOnlyRewriteLoss(values: Record<string, Value>, scenario: Scenario): boolean {
   const { environment, population, faults = [], remedies = [] } = scenario;
@@ -109,7 +118,8 @@ function hasOnlyRewriteLoss(values: Record<string, Value>, scenario: Scenario): 
  * share that the chosen real LLM kept.
  */
 export function relayScaling(values: Record<string, Value> & RelayValues, scenario: Scenario): Scaling {
-  const scaling: Scaling = { measures: [intactMeasure], isExclusive: true };
+  const mechanisms = lossOf(values).loss > 0 ? [lossyRewrites] : [];
+  const scaling: Scaling = { measures: [{ ...intactMeasure, mechanisms }], isExclusive: true };
   if (!hasOnlyRewriteLoss(values, scenario)) return scaling;
   const formula = {
     label: 'the formula for a relay',

@@ -3,14 +3,15 @@
  * decided one after another. The first running agent collects the answers. All agents form one `group`, which holds
  * the votes. A turn is an attempt, a debate or the wait for the last answer, and `proceed` runs when none is left.
  */
-import { OPEN } from '../../../../contract/work.ts';
+import { LISTENING, OPEN, RIGHT, WRONG } from '../../../../contract/work.ts';
 import { clearVotes, mostCommon, mostVoted, topCounts } from '../../../remedies/shared/vote.ts';
 import { defineTeam } from '../shared/defineTeam.ts';
 import { samplingDemo } from '../shared/demos.ts';
 import { recordMessage, RESULT } from '../shared/messages.ts';
+import { oddsOf } from '../shared/modelAttempts.ts';
 import { listRules, RULES } from '../shared/rules.ts';
 import { acceptStep, addGroup, type Group, resultIndex, type Team } from '../shared/state.ts';
-import { finishAttempt, scheduleTurnEnd, startAttempt } from '../shared/turn.ts';
+import { finishAttempt, logActivity, scheduleTurnEnd, startAttempt } from '../shared/turn.ts';
 import { finishDebate, startDebate } from './debate.ts';
 import { countOverruled, countSharedMistake, metrics } from './metrics.ts';
 import { params, toTeamValues, type Values } from './params.ts';
@@ -61,11 +62,27 @@ function finishStrongAttempt(team: Team, group: Group, step: number): void {
   countOverruled(team, voted, mostCommon(group.votes, step));
 }
 
+/** A check that has a cost is an activity of its own, whose result is its verdict. It takes no time. */
+function finishCheckedAttempt(team: Team<Values>, group: Group, agent: number, step: number): void {
+  const { host, run } = team;
+  const { checkCost } = team.designValues;
+  // The pending tokens cover every execution that a mitigation may make, but only one answer is checked.
+  const tokens = (checkCost * run.pendingTokens[agent]) / host.timesAtMost;
+  const hasPassed = finishAttempt(team, group, agent);
+  if (checkCost === 0) return;
+  group.spent += tokens;
+  run.usage.inputTokens += tokens;
+  const { models } = run.task.steps[step];
+  if (models && run.modelAttempts) run.modelAttempts.cost += checkCost * oddsOf(team, models, agent).price;
+  logActivity(team, agent, LISTENING, step, host.now, host.now, tokens, hasPassed ? RIGHT : WRONG);
+}
+
 /** Finishes an agent's attempt and sends its answer to the collector. */
 function handIn(team: Team<Values>, group: Group, agent: number): void {
   const { host, values, run } = team;
   const step = run.currentStep[agent];
   if (agent === run.strongAgent) finishStrongAttempt(team, group, step);
+  else if (values.hasTests) finishCheckedAttempt(team, group, agent, step);
   else finishAttempt(team, group, agent);
   const collector = group.members.find((member) => host.alive[member]) ?? agent;
   const seconds = values.messageTurns * values.turnSeconds;

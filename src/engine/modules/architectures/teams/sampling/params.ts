@@ -61,6 +61,17 @@ export const params = {
     default: 0,
     ...forChecker,
   }),
+  checkCost: number({
+    label: 'Cost of a check',
+    help: 'The price and tokens of checking one answer, as a percentage of those of the attempt.',
+    default: 0,
+    min: 0,
+    max: 2,
+    step: 0.05,
+    percent: true,
+    live: true,
+    ...forChecker,
+  }),
   sameAnswers: toggle({
     label: 'Same answers as a vote',
     words: 'common random numbers, paired comparison',
