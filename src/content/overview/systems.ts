@@ -1,7 +1,8 @@
 import { plainScenario } from '../../engine/contract/demo.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 import type { PlaygroundDocument, ViewSettings } from '../documents/document.ts';
-import { teamNetwork } from '../examples/teamSettings.ts';
+import { relayScenario, teamNetwork } from '../examples/teamSettings.ts';
+import { type OverviewRemedy, remedies } from './remedies.ts';
 
 export const MAX_AGENTS = 48;
 export const DEFAULT_AGENTS = 16;
@@ -43,13 +44,14 @@ export interface OverviewSystem {
   caveat?: { label: string; text: string };
   scenario: Partial<Scenario> & Pick<Scenario, 'environment'>;
   measure: Measure;
-  picture: 'lanes' | 'lock' | 'updates' | 'sharing' | 'votes' | 'relay';
+  picture: 'lanes' | 'lock' | 'updates' | 'sharing' | 'votes' | 'relay' | OverviewRemedy['picture'];
   /** The picture plays from `start` at `pace`, and so does the Playground. */
   view: ViewSettings & { start: number; pace: number };
   /** Replaces `start` for the picture, which needs a shorter warm-up than the Playground's chart. */
   pictureStart?: number;
   /** Seconds of playback after which the picture starts again. */
   replaySeconds: number;
+  remedy?: OverviewRemedy;
 }
 
 /** The three server systems differ only in what the servers share. */
@@ -123,6 +125,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
   },
   {
     id: 'resource',
+    remedy: remedies.resource,
     trend: 'levels',
     cause: 'all need the same resource',
     describe: ({ plateau }) => `Beyond ${plateau} servers, each new one only waits for the lock.`,
@@ -131,6 +134,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
   },
   {
     id: 'mistakes',
+    remedy: remedies.mistakes,
     trend: 'levels',
     cause: 'all make the same mistakes',
     describe: () => 'A vote of LLMs removes only independent errors.',
@@ -145,7 +149,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
       environment: { id: 'attempts', preset: 'gpqa' },
       architecture: { id: 'sampling' },
     },
-    measure: { metric: 'environment.success', label: 'Correct votes', unit: '%', tasks: 1000 },
+    measure: { metric: 'environment.success', label: 'Correct answers', unit: '%', tasks: 1000 },
     view: {
       subject: 'architecture',
       main: 'environment',
@@ -161,14 +165,16 @@ export const overviewSystems: readonly OverviewSystem[] = [
   },
   {
     id: 'talk',
+    remedy: remedies.talk,
     trend: 'worsens',
     cause: 'everyone talks to everyone',
-    describe: ({ peak }) => `Beyond ${peak} servers, their updates crowd out work.`,
+    describe: ({ peak }) => `Beyond ${peak} servers, updates under a lock crowd out work.`,
     picture: 'updates',
     ...servers('Servers that update one another', { coherency: 0.01 }, { pictureStart: 0.6, pace: 0.025 }),
   },
   {
     id: 'handoffs',
+    remedy: remedies.handoffs,
     trend: 'worsens',
     cause: 'work is rewritten unchecked',
     describe: () => 'A relay of LLMs loses content, fastest at the start.',
@@ -181,17 +187,7 @@ export const overviewSystems: readonly OverviewSystem[] = [
       title: 'LLMs that rewrite one another’s work',
       // At the default size, it opens on a typical picture: half of the items arrive. Curves use all seeds.
       seed: 3,
-      network: teamNetwork,
-      population: { id: 'alike', skill: 1, memory: 1000 },
-      environment: { id: 'tasks', arrivals: 'one', shape: 'relay', difficulty: 0, spread: 0, tools: 1 },
-      architecture: {
-        id: 'chain',
-        handoffModel: 'gpt-5-chat',
-        budget: 100_000,
-        tests: false,
-        stateLoss: 0,
-        firstTurn: 0,
-      },
+      ...relayScenario,
     },
     measure: {
       metric: 'architecture.intact',
@@ -228,3 +224,37 @@ export const documentAt = (system: OverviewSystem, agents: number): PlaygroundDo
   pinned: [],
   view: system.view,
 });
+
+function applyRemedy(system: OverviewSystem, remedy: OverviewRemedy): OverviewSystem {
+  const { scenario } = system;
+  const architecture = scenario.architecture && { ...scenario.architecture, ...remedy.settings };
+  return {
+    ...system,
+    id: `${system.id}-remedied`,
+    caveat: remedy.assumption,
+    scenario: { ...scenario, title: remedy.question, architecture },
+    picture: remedy.picture,
+    pictureStart: remedy.pictureStart ?? system.pictureStart,
+  };
+}
+
+/** Each system that has a remedy, and the same system with it applied. */
+export const remediedSystems: ReadonlyMap<OverviewSystem, OverviewSystem> = new Map(
+  overviewSystems.flatMap((system) => (system.remedy ? [[system, applyRemedy(system, system.remedy)]] : [])),
+);
+
+/** Everything that has a curve and a picture. */
+export const simulatedSystems: readonly OverviewSystem[] = [...overviewSystems, ...remediedSystems.values()];
+
+/** A system with its remedy, beside the same without. One that has no remedy opens alone. */
+export function comparisonAt(system: OverviewSystem, agents: number): PlaygroundDocument {
+  const remedied = remediedSystems.get(system);
+  if (!remedied || !system.remedy) return documentAt(system, agents);
+  const { before, after } = system.remedy.runLabels;
+  return {
+    ...documentAt(remedied, agents),
+    view: { ...system.view, ...system.remedy.view, main: 'compare' },
+    label: after,
+    pinned: [{ label: before, linked: true, scenario: scenarioAt(system, agents), commands: [] }],
+  };
+}

@@ -1,0 +1,119 @@
+/** What helps against each of the Overview's four limits, and at what price. */
+import type { Choice } from '../../engine/contract/scenario.ts';
+import type { ViewSettings } from '../documents/document.ts';
+import { handoffReview } from '../examples/teamSettings.ts';
+
+export interface OverviewRemedy {
+  /** An imperative, without a full stop. */
+  action: string;
+  /** Its price or limit. */
+  drawback: string;
+  /** Marks a result that rests on assumed rates. */
+  assumption?: { label: string; text: string };
+  /** What changes in the system's architecture. */
+  settings: Omit<Choice, 'id'>;
+  picture: 'locks' | 'bundles' | 'checkedVotes' | 'reviewedRelay';
+  /** Replaces the system's, if the picture takes longer to fill. */
+  pictureStart?: number;
+  /** The heading in the Playground. */
+  question: string;
+  runLabels: { before: string; after: string };
+  /** What changes in the Playground's view. The control after Agents can make the remedy fail. */
+  view: ViewSettings;
+}
+
+export type RemedyId = 'resource' | 'talk' | 'mistakes' | 'handoffs';
+
+/** By the id of the system. */
+export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
+  resource: {
+    action: 'Split the lock into eight',
+    drawback: 'One popular item brings the limit back, because its requests all need the same lock.',
+    settings: { locks: 8 },
+    picture: 'locks',
+    question: 'Does splitting the lock help?',
+    runLabels: { before: 'One lock', after: 'Split lock' },
+    view: {
+      compared: 'environment',
+      panel: 'Workers',
+      controls: ['agents', 'architecture.hotShare', 'architecture.locks', 'architecture.lockShare'],
+      pace: 0.5,
+      duration: 20,
+    },
+  },
+  talk: {
+    action: 'Bundle the news, and tell two',
+    drawback: 'Copies are stale. The gain comes from bundling, not from telling fewer.',
+    settings: { peers: 2 },
+    picture: 'bundles',
+    question: 'Does bundling the news help?',
+    runLabels: { before: 'Tell everyone', after: 'Bundled news' },
+    view: {
+      compared: 'environment',
+      panel: 'Workers',
+      charts: ['environment.throughput', 'architecture.staleness'],
+      controls: ['agents', 'architecture.entryShare', 'architecture.peers', 'architecture.coherency'],
+      pace: 0.5,
+      duration: 20,
+    },
+  },
+  mistakes: {
+    action: 'Check the answers',
+    drawback: 'The checker is assumed and costs money. A weak one gains little or nothing.',
+    assumption: {
+      label: 'assumed',
+      text: 'The checker is assumed to reject 80% of wrong answers and 5% of correct ones, and to add 50% to the cost. The circles are recorded votes of gpt-oss-20b, without a checker.',
+    },
+    settings: { strategy: 'checker', sameAnswers: true, testCatches: 0.8, testAlarms: 0.05, checkCost: 0.5 },
+    picture: 'checkedVotes',
+    question: 'Does an assumed checker beat a vote?',
+    runLabels: { before: 'Vote', after: 'Checker' },
+    view: {
+      compared: 'stage',
+      charts: ['environment.success', 'environment.cost'],
+      controls: ['agents', 'architecture.testCatches', 'architecture.testAlarms', 'architecture.checkCost'],
+      start: 300,
+      pace: 3,
+      duration: 1000,
+    },
+  },
+  handoffs: {
+    action: 'Review each handoff',
+    drawback: 'It only slows the loss. The rates are assumed: we know of no real measurement.',
+    assumption: {
+      label: 'assumed',
+      text: 'The next agent is assumed to reject 80% of wrong rewrites and 5% of correct ones, which are redone once. This costs tokens and time. The circles are recorded edits by GPT 5 Chat, without review.',
+    },
+    settings: handoffReview,
+    picture: 'reviewedRelay',
+    pictureStart: 900,
+    question: 'Does an assumed review save the content?',
+    runLabels: { before: 'Unchecked', after: 'Reviewed' },
+    view: {
+      compared: 'stage',
+      charts: ['architecture.intact', 'environment.tokens'],
+      controls: ['agents', 'architecture.catches', 'architecture.falseAlarms', 'architecture.handoffModel'],
+      start: 3000,
+    },
+  },
+};
+
+/** The cause of a scaling curve: a declared mechanism or parts of a breakdown, by the metrics that show it. */
+export interface NamedCause {
+  kind: 'mechanism' | 'part';
+  metrics: readonly string[];
+}
+
+/** The remedy for a cause, unless the architecture has it already. */
+export function findRemedy({ kind, metrics }: NamedCause, architecture: Choice): RemedyId | undefined {
+  const { lockShare = 0, locks = 1, peers = 0, strategy = 'vote', checks = 'never', tests } = architecture;
+  if (metrics.includes('architecture.time-locked') || metrics.includes('architecture.time-updating')) {
+    const isFromUpdates =
+      kind === 'mechanism' || lockShare === 0 || metrics.includes('architecture.time-updating');
+    if (isFromUpdates) return peers === 0 ? 'talk' : undefined;
+    return locks === 1 ? 'resource' : undefined;
+  }
+  if (metrics.includes('environment.notChosen') && strategy !== 'checker' && !tests) return 'mistakes';
+  if (metrics.includes('architecture.handoffs') && checks !== 'handover' && !tests) return 'handoffs';
+  return undefined;
+}
