@@ -3,7 +3,7 @@ import type { Command } from '../../../../src/engine/contract/command.ts';
 import { plainScenario } from '../../../../src/engine/contract/demo.ts';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../../src/engine/open.ts';
-import { regular, run } from './services/helpers.ts';
+import { regular, run, scenario as services } from './services/helpers.ts';
 
 const skewed = { faults: [{ id: 'skew', spread: 0.9 }] };
 
@@ -36,4 +36,41 @@ it('clock skew does not change how long work takes', () => {
   expect(served['environment.sojourn']).toBeCloseTo(1);
   const [exact, drifting] = [{}, skewed].map((extra) => runTeam('centralized', [], extra));
   expect(drifting['architecture.timeWaiting']).toBeCloseTo(exact['architecture.timeWaiting']);
+});
+
+const set = (time: number, key: string, value: number): Command => ({
+  time,
+  do: 'set',
+  path: `architecture.${key}`,
+  value,
+});
+
+it.each(['centralized', 'decentralized', 'chain', 'pool'])(
+  'a %s team follows its turn duration at once',
+  (id) => {
+    const steady = runTeam(id, []);
+    const changed = runTeam(id, [set(10.05, 'turnSeconds', 1000), set(13, 'turnSeconds', 1)]);
+    expect(changed['environment.answered-tasks']).toBeGreaterThan(0.8 * steady['environment.answered-tasks']);
+    expect(Math.abs(changed['architecture.timeWaiting'] - steady['architecture.timeWaiting'])).toBeLessThan(
+      5,
+    );
+  },
+);
+
+it.each([
+  { key: 'timeoutSeconds', settings: { timeoutSeconds: 0 }, metric: 'timeouts' },
+  { key: 'timeoutSeconds', settings: { timeoutSeconds: 1000 }, metric: 'timeouts' },
+  {
+    key: 'backoffSeconds',
+    settings: { timeoutSeconds: 1, retries: 1, backoffSeconds: 1000 },
+    metric: 'retried',
+  },
+  { key: 'deploySeconds', settings: { deployEverySeconds: 15, deploySeconds: 1000 }, metric: 'replicas' },
+])('a service follows $key at once, from $settings', ({ key, settings, metric }) => {
+  const oneCall = { ...regular, arrivals: 'closed', users: 1, thinkSeconds: 1, services: [[100]] };
+  const world = openWorld(services(1, oneCall, { id: 'monolith', ...settings }), [set(20, key, 0.1)]);
+  world.advance(19);
+  expect(metricValues(world)[`architecture.${metric}`]).toBe(0);
+  world.advance(20.5);
+  expect(metricValues(world)[`architecture.${metric}`]).toBeGreaterThan(0);
 });

@@ -1,6 +1,5 @@
 /** The autoscaler, which starts spare agents as replicas of busy services and drains those of idle ones. */
 import { type Host, NO_AGENT } from '../../../contract/host.ts';
-import { afterWork } from '../workTimer.ts';
 import {
   AUTOSCALE_TIMER,
   type Deployment,
@@ -98,7 +97,7 @@ function scaleUp(deployment: Deployment, service: number, wanted: number): void 
     state.stations[agent].workers = state.workersPerReplica[service];
     state.replicasStarted += 1;
     changeBilledReplicas(state, host, 1);
-    afterWork(host, agent, STARTUP_TIMER, values.startSeconds);
+    host.after(agent, STARTUP_TIMER, values.startSeconds);
   }
   if (missing < wanted)
     host.note('scaling', `${state.serviceNames[service]} scales up by ${wanted - missing}.`);

@@ -12,10 +12,9 @@
  */
 import { NO_AGENT } from '../../../contract/host.ts';
 import type { Task } from '../../../contract/task.ts';
-import { enqueue } from '../../../math/timeQueue.ts';
+import { createTimeQueue, enqueue } from '../../../math/timeQueue.ts';
 import { sampleBackoff } from '../../remedies/shared/backoff.ts';
 import { popDueTimer } from '../../remedies/shared/timers.ts';
-import { afterWork } from '../workTimer.ts';
 import { breakersAllow, updateBreakers } from './breaker.ts';
 import { entrySteps, isOptional, NO_STEPS, nextSteps, serviceOfStep, WHOLE_TASK } from './callGraph.ts';
 import {
@@ -124,11 +123,7 @@ function sendToReplica(deployment: Deployment, call: Call, callee: number): void
 
   markInFlight(deployment, call);
   call.callee = callee;
-  if (values.timeoutSeconds > 0 && usesRetries(deployment, call)) {
-    // Mitigations may adapt the timeout.
-    const timeoutSeconds = host.patience(caller, callee, values.timeoutSeconds);
-    setCallTimer(deployment, call, timeoutSeconds, 'timeout');
-  }
+  startTimeout(deployment, call);
 
   if (caller === CLIENT || caller === callee) onRequest(deployment, callee, caller, call.id, call);
   else {
@@ -184,7 +179,7 @@ function crashOnJob(deployment: Deployment, job: Job): void {
   const agent = isPooled ? queueOwner(deployment) : job.agent;
   state.jobs.delete(job.id);
   host.crash(agent);
-  afterWork(host, agent, RESTART_TIMER, values.deploySeconds);
+  host.after(agent, RESTART_TIMER, values.deploySeconds);
   onJobLost(deployment, job);
 }
 
@@ -308,6 +303,28 @@ function setCallTimer(
   const key = pack(call.id, call.attempt, kind === 'backoff');
   const isEarliest = enqueue(state.callTimers, host.now + seconds, key);
   if (isEarliest) host.after(NO_AGENT, CALL_TIMER, seconds);
+}
+
+/** The timeout counts from when the attempt was sent. Mitigations may adapt it. */
+function startTimeout(deployment: Deployment, call: Call): void {
+  const { host, values } = deployment;
+  if (values.timeoutSeconds === 0 || !usesRetries(deployment, call)) return;
+  const seconds = host.patience(call.caller, call.callee, values.timeoutSeconds);
+  setCallTimer(deployment, call, Math.max(0, seconds - (host.now - call.sentAt)), 'timeout');
+}
+
+/** After a live change, gives every attempt in flight the present timeout, and scales what is left of each backoff. */
+export function resetCallTimers(deployment: Deployment, backoffFactor: number): void {
+  const { state, host } = deployment;
+  const { keys, times } = state.callTimers;
+  state.callTimers = createTimeQueue();
+  host.cancel(NO_AGENT, CALL_TIMER);
+  for (const [index, key] of keys.entries()) {
+    const call = state.calls.get(unpackCallId(key));
+    if (call && unpackFlag(key) && call.attempt === unpackAttempt(key))
+      setCallTimer(deployment, call, Math.max(0, times[index] - host.now) * backoffFactor, 'backoff');
+  }
+  for (const call of state.calls.values()) if (call.isInFlight) startTimeout(deployment, call);
 }
 
 /** Handles the earliest timer: either a backoff has elapsed or an attempt has timed out. */

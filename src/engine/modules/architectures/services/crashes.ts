@@ -1,5 +1,4 @@
 /** What happens to jobs, calls and costs when a machine crashes or restarts. */
-import { afterWork } from '../workTimer.ts';
 import { changeBilledReplicas } from './autoscaler.ts';
 import { clearInFlight } from './callLimits.ts';
 import { onJobLost } from './calls.ts';
@@ -28,7 +27,7 @@ export function onRestart(deployment: Deployment, agent: number): void {
   if (state.status[agent] !== SPARE) changeBilledReplicas(state, host, 1);
   updateLiveReplicas(deployment);
   // A crash cancels the startup timer, so the startup begins again.
-  if (state.status[agent] === STARTING) afterWork(host, agent, STARTUP_TIMER, values.startSeconds);
+  if (state.status[agent] === STARTING) host.after(agent, STARTUP_TIMER, values.startSeconds);
   if (!isPooled || state.isPropagating) return;
   state.isPropagating = true;
   for (let other = 0; other < host.n; other++) host.restart(other);

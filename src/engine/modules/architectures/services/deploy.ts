@@ -28,12 +28,20 @@ export function advanceDeploy(deployment: Deployment): void {
   else if (deployment.isPooled && host.n > 1) replaceNextInstance(deployment);
   else replaceNextReplica(deployment);
   if (state.deploying !== NO_DEPLOY) {
-    host.after(NO_AGENT, DEPLOY_TIMER, values.deploySeconds);
+    state.deployStepAt = host.now;
+    scheduleDeployStep(deployment);
     return;
   }
   state.deploys += 1;
   host.note('deploy', 'Deploy finished.', undefined, 'good');
   if (values.deployEverySeconds > 0) host.after(NO_AGENT, DEPLOY_TIMER, values.deployEverySeconds);
+}
+
+/** Sets the timer for the end of a deploy's current step, if there is one. */
+export function scheduleDeployStep({ state, host, values }: Deployment): void {
+  if (state.deploying === NO_DEPLOY) return;
+  const elapsed = host.now - state.deployStepAt;
+  host.after(NO_AGENT, DEPLOY_TIMER, Math.max(0, values.deploySeconds - elapsed));
 }
 
 /** The first call stops every replica in scope, and the second restarts them. */

@@ -4,10 +4,10 @@ import { formatFixed } from '../../../contract/format.ts';
 import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Params } from '../../../contract/params.ts';
 import { autoscale, onReplicaStarted } from './autoscaler.ts';
-import { onCallTimer, onReply, onRequest, onWorkDone, openRequest } from './calls.ts';
+import { onCallTimer, onReply, onRequest, onWorkDone, openRequest, resetCallTimers } from './calls.ts';
 import { deploymentChannels } from './channels.ts';
 import { onCrash, onRestart } from './crashes.ts';
-import { advanceDeploy } from './deploy.ts';
+import { advanceDeploy, scheduleDeployStep } from './deploy.ts';
 import { deploymentRules, glyphs } from './explanation.ts';
 import { inspectReplica, replicaName } from './inspect.ts';
 import { findOverloadedService, offeredLoad } from './load.ts';
@@ -56,6 +56,8 @@ export function defineDeployment<P extends Params>(
     ...(entry as unknown as Entry<DeploymentParams>),
     messages: isMonolith ? [...messages, UPDATE] : messages,
     timers,
+    physicalTimers: ['service', 'started', 'restart'],
+    timerSeconds: (values) => ({ started: values.startSeconds, restart: values.deploySeconds }),
     channels: deploymentChannels(isMonolith),
     glyphs,
     rules: deploymentRules(isMonolith),
@@ -82,8 +84,13 @@ export function defineDeployment<P extends Params>(
       if (kind === REQUEST) onRequest(deployment, to, from, value, payload as RequestPayload);
       else onReply(deployment, value, payload as CallResult);
     },
-    changed(state, host) {
+    changed(state, host, values, key, previous) {
+      const deployment = toDeployment(state, host, values);
       state.changedAt = host.now;
+      if (key === 'deploySeconds') scheduleDeployStep(deployment);
+      else if (key === 'timeoutSeconds' || key === 'clientRetries') resetCallTimers(deployment, 1);
+      else if (key === 'backoffSeconds' && previous)
+        resetCallTimers(deployment, values.backoffSeconds / Number(previous));
     },
     crash: (state, host, values, agent) => onCrash(toDeployment(state, host, values), agent),
     restart: (state, host, values, agent) => onRestart(toDeployment(state, host, values), agent),

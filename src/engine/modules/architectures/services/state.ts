@@ -209,6 +209,8 @@ export interface DeploymentState {
   callsInFlight: Int32Array;
   /** NO_DEPLOY, or the agent that a rolling deploy has stopped, or 0 during an all-at-once deploy. */
   deploying: number;
+  /** When the deploy's current step began. */
+  deployStepAt: number;
   /** The number of finished deploys, which selects the service of the next. */
   deploys: number;
   /** True while a crash or restart spreads through a pooled monolith. */
@@ -327,6 +329,7 @@ export function createState(host: Host, values: DeploymentValues, isMonolith: bo
     circuits: Array.from({ length: serviceCount }, createCircuit),
     callsInFlight: new Int32Array((host.n + 1) * serviceCount),
     deploying: NO_DEPLOY,
+    deployStepAt: 0,
     deploys: 0,
     isPropagating: false,
     offeredSeconds: new Float64Array(serviceCount),

@@ -11,7 +11,6 @@
  * has the station with its own index, except in a pooled monolith, where all agents are workers of station 0.
  */
 import { hasCapacity } from '../../remedies/shared/capacity.ts';
-import { afterWork } from '../workTimer.ts';
 import {
   countJobs,
   type Deployment,
@@ -276,5 +275,5 @@ function scheduleNextCompletion(deployment: Deployment, stationIndex: number, st
   station.timerAt = next;
   const owner = deployment.isPooled ? queueOwner(deployment) : stationIndex;
   if (next === Infinity) host.cancel(owner, SERVICE_TIMER);
-  else afterWork(host, owner, SERVICE_TIMER, Math.max(0, next - host.now));
+  else host.after(owner, SERVICE_TIMER, Math.max(0, next - host.now));
 }

@@ -8,7 +8,6 @@ import type { Host } from '../../../contract/host.ts';
 import { choice, integer, number, type ValuesOf } from '../../../contract/params.ts';
 import type { Answer, Task } from '../../../contract/task.ts';
 import { agentSkill } from '../../tasks/success.ts';
-import { afterWork } from '../workTimer.ts';
 import { createEffortLearner, type EffortLearner } from './incentives/effort.ts';
 import { createDispatches, type Dispatches, poolScenes, recordDispatch, recordFinish } from './poolScenes.ts';
 import { eligibleAgents, liveAgents } from './shared/availableAgents.ts';
@@ -25,6 +24,7 @@ import { type AgentState, createAgentState, createTaskRun, type TaskRun, type Te
 import { submitAnswer } from './shared/submit.ts';
 import { createTotals, type Totals } from './shared/totals.ts';
 import { abortAttempt, trimLoggedTime } from './shared/turn.ts';
+import { rescaleTurns } from './shared/turnDuration.ts';
 
 /** The `dispatch` policy with a queue per agent, and the one that knows every skill. */
 const OWN_QUEUES = 'lines';
@@ -104,6 +104,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
   demo: poolDemo,
   params,
   timers: ['turn', 'sign'],
+  physicalTimers: ['turn', 'sign'],
   channels: [
     {
       id: 'doing',
@@ -130,7 +131,9 @@ export const pool = defineArchitecture<typeof params, PoolState>({
     effort: createEffortLearner(host),
     common: copyCommonValues(values),
   }),
-  changed(state, _host, values) {
+  timerSeconds: ({ turnSeconds }) => ({ turn: turnSeconds }),
+  changed(state, host, values) {
+    for (const run of state.runs) rescaleTurns(run, host.now, values.turnSeconds / state.common.turnSeconds);
     state.common = copyCommonValues(values);
   },
   offered(state, host, values, task) {
@@ -280,6 +283,5 @@ function submitIfFinished(state: PoolState, team: Team<Values>, agent: number): 
 }
 
 function scheduleApproval({ approvalQueue }: PoolState, host: Host, { signOffSeconds }: Values): void {
-  if (approvalQueue.length > 0)
-    afterWork(host, APPROVER, APPROVAL_TIMER, host.dice.exponential(signOffSeconds));
+  if (approvalQueue.length > 0) host.after(APPROVER, APPROVAL_TIMER, host.dice.exponential(signOffSeconds));
 }

@@ -4,7 +4,6 @@
  * further attempt at a step, preferably by another worker, which is put to a vote with the earlier ones.
  */
 import { LISTENING, OPEN } from '../../../../contract/work.ts';
-import { afterWork } from '../../workTimer.ts';
 import { biddingTokens, chooseWorker, collectBids, findStageWorker, isAnyIdle } from './allocation.ts';
 import { attemptTokens, turnsToSeconds } from './context.ts';
 import { canAfford, canAffordExtra } from './limits.ts';
@@ -98,7 +97,7 @@ function assignStep<V extends OrchestratorValues>(
   host.log?.followed(run.orchestrator, RULES.assign);
   if (isPeerCheck) host.log?.followed(worker, RULES.peerCheck);
   // The report leaves when the work is done, and the worker stays busy until it has arrived.
-  afterWork(host, worker, REPORT_TIMER, workSeconds);
+  host.after(worker, REPORT_TIMER, workSeconds);
   scheduleTurnEnd(team, worker, workSeconds + messageSeconds);
 }
 

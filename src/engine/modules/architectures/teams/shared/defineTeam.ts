@@ -38,6 +38,7 @@ import {
 import { submitAnswer } from './submit.ts';
 import { createTotals, type Totals } from './totals.ts';
 import { abortAttempt, finishAttempt, REPORT_TIMER, trimLoggedTime } from './turn.ts';
+import { rescaleTurns } from './turnDuration.ts';
 import { teamViewHooks } from './views.ts';
 
 export interface TeamState {
@@ -84,6 +85,7 @@ export function defineTeam<P extends Params>(
     profile: { ...description.profile, hasStage: true },
     // In the order of TURN_TIMER and REPORT_TIMER.
     timers: ['turn', 'report'],
+    physicalTimers: ['turn', 'report'],
     messages: design.messages ?? [],
     rules: design.rules,
     actions: teamActions,
@@ -100,7 +102,9 @@ export function defineTeam<P extends Params>(
       common: commonValuesOf(design, values),
       history: createHistory(),
     }),
-    changed(state: TeamState, _host: Host, values: V) {
+    timerSeconds: ({ turnSeconds }: V) => ({ turn: turnSeconds, report: turnSeconds }),
+    changed(state: TeamState, host: Host, values: V) {
+      rescaleTurns(state.run, host.now, values.turnSeconds / state.common.turnSeconds);
       state.common = commonValuesOf(design, values);
     },
     offered(state: TeamState, host: Host, values: V, task: Task) {

@@ -12,7 +12,6 @@ import { STATE_LOST } from '../../../../contract/results.ts';
 import { LISTENING, OPEN, RIGHT, UNDERSTANDING, WORKING } from '../../../../contract/work.ts';
 import { castVote, mostCommon } from '../../../remedies/shared/vote.ts';
 import { chooseEffortLevel } from '../incentives/effort.ts';
-import { afterWork } from '../../workTimer.ts';
 import { drawResult, reportedResult, resultCode } from './attempt.ts';
 import { addToContext, attemptTokens, attemptTurns, turnsToSeconds, turnTokens } from './context.ts';
 import { repeatHandoff, takeOverStep } from './handoff.ts';
@@ -37,7 +36,7 @@ export const NO_STEP = -1;
 export function scheduleTurnEnd({ host, run }: Team, agent: number, seconds: number): void {
   run.activeTurns += 1;
   if (agent >= 0) run.busy[agent] = 1;
-  afterWork(host, agent, TURN_TIMER, seconds);
+  host.after(agent, TURN_TIMER, seconds);
 }
 
 /** The cost of reading the task, or 0 if the agent has already read it. */
