@@ -33,6 +33,27 @@ test('the Overview follows its slider, fits a slide, and opens a system at that 
   await expect(page.locator(systemsWith(48))).toHaveCount(6);
 });
 
+test('the Overview shows what helps, and opens a remedy beside its system', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open('overview?agents=48');
+  const helps = page.getByRole('switch', { name: 'Show what helps' });
+  await expect(helps).not.toBeChecked();
+  await helps.press('Space');
+  await expect(page).toHaveURL(/#overview\?agents=48&remedies=on$/);
+  await expect(page.locator(systemsWith(48))).toHaveCount(6);
+  await expect(page.getByRole('img', { name: /With the remedy/ })).toHaveCount(4);
+  for (const caption of [/^\d of 48 waiting$/, /lag by [1-9]/, /\d\d answers thrown out$/, /\d repairs$/])
+    await expect(page.getByText(caption)).toBeVisible();
+  expect(await page.locator('main').evaluate((main) => main.scrollHeight - main.clientHeight)).toBe(0);
+  expect(await findings(page)).toEqual([]);
+
+  await page.getByRole('link', { name: 'all need the same resource' }).press('Enter');
+  await expect(page.getByRole('slider', { name: 'Requests for one popular item' })).toBeVisible();
+  await page.goBack();
+  await expect(helps).toBeChecked();
+});
+
 test('the Overview keeps its slider in reach on a phone', { tag: '@all' }, async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ colorScheme: 'dark' });

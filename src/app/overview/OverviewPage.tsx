@@ -31,10 +31,31 @@ const trendShapes: Record<Trend, string> = {
   worsens: 'M1 14C3 4 6 0 10 3S17 11 21 14',
 };
 
-/** The size in "#overview?agents=24". One that is out of range is moved to the nearest end. */
-function readAgents(hash: string): number {
-  const agents = Number.parseInt(splitFragment(hash).query?.get('agents') ?? '', 10);
-  return Number.isNaN(agents) ? DEFAULT_AGENTS : Math.max(1, Math.min(MAX_AGENTS, agents));
+interface Settings {
+  agents: number;
+  showsRemedies: boolean;
+  /** The id of a system to point out, until a control is used. */
+  target?: string;
+}
+
+/** Reads "#overview?agents=24&remedies=on&system=talk". A size that is out of range is moved to the nearest end. */
+function readSettings(hash: string): Settings {
+  const { query } = splitFragment(hash);
+  const agents = Number.parseInt(query?.get('agents') ?? '', 10);
+  return {
+    agents: Number.isNaN(agents) ? DEFAULT_AGENTS : Math.max(1, Math.min(MAX_AGENTS, agents)),
+    showsRemedies: query?.get('remedies') === 'on',
+    target: query?.get('system') ?? undefined,
+  };
+}
+
+function writeSettings({ agents, showsRemedies, target }: Settings): string {
+  const query = new URLSearchParams({
+    ...(agents !== DEFAULT_AGENTS && { agents: String(agents) }),
+    ...(showsRemedies && { remedies: 'on' }),
+    ...(target && { system: target }),
+  }).toString();
+  return query ? `overview?${query}` : 'overview';
 }
 
 function Footer(): ReactNode {
@@ -62,21 +83,23 @@ function Footer(): ReactNode {
   );
 }
 
-function Overview({ firstAgents }: { firstAgents: number }): ReactNode {
-  const [agents, setAgents] = useState(firstAgents);
+function Overview({ initial }: { initial: Settings }): ReactNode {
+  const [settings, setSettings] = useState(initial);
+  const { agents, showsRemedies, target } = settings;
   const [isPlaying, setPlaying] = useState(() => !prefersReducedMotion());
   const toggle = (): void => setPlaying(!isPlaying);
-  const resize = (size: number): void => {
-    setAgents(size);
-    announce(overviewSystems.map((system) => describeFigure(system, size)).join(' '));
+  const change = (next: Settings): void => {
+    setSettings(next);
+    announce(
+      overviewSystems.map((system) => describeFigure(system, next.agents, next.showsRemedies)).join(' '),
+    );
   };
   usePageTitle('Overview');
   useShortcuts({ ' ': toggle });
   useEffect(() => {
-    const hash = agents === DEFAULT_AGENTS ? 'overview' : `overview?agents=${agents}`;
-    const timer = setTimeout(() => replaceHash(hash), ADDRESS_DELAY_MS);
+    const timer = setTimeout(() => replaceHash(writeSettings(settings)), ADDRESS_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [agents]);
+  }, [settings]);
   return (
     <div className="overview">
       <HeaderAction label="Present" onSelect={startPresenting} />
@@ -97,8 +120,18 @@ function Overview({ firstAgents }: { firstAgents: number }): ReactNode {
           min={1}
           max={MAX_AGENTS}
           integer
-          onChange={resize}
+          onChange={(size) => change({ agents: size, showsRemedies })}
         />
+        <label className="overview-switch">
+          Show what helps
+          <input
+            type="checkbox"
+            role="switch"
+            checked={showsRemedies}
+            aria-checked={showsRemedies}
+            onChange={(event) => change({ agents, showsRemedies: event.target.checked })}
+          />
+        </label>
       </div>
       {trends.map(({ id, heading }) => (
         <section key={id} className="overview-trend">
@@ -111,7 +144,14 @@ function Overview({ firstAgents }: { firstAgents: number }): ReactNode {
           {overviewSystems
             .filter(({ trend }) => trend === id)
             .map((system) => (
-              <SystemCard key={system.id} system={system} agents={agents} isPlaying={isPlaying} />
+              <SystemCard
+                key={system.id}
+                system={system}
+                agents={agents}
+                isPlaying={isPlaying}
+                showsRemedy={showsRemedies}
+                isTarget={system.id === target}
+              />
             ))}
         </section>
       ))}
@@ -120,7 +160,7 @@ function Overview({ firstAgents }: { firstAgents: number }): ReactNode {
   );
 }
 
-/** When more agents help, level off and hurt, as six live systems under one slider. */
+/** When more agents help, level off and hurt, as six live systems under one slider, and what helps. */
 export function OverviewPage({ hash, visit }: Route): ReactNode {
-  return <Overview key={visit} firstAgents={readAgents(hash)} />;
+  return <Overview key={visit} initial={readSettings(hash)} />;
 }

@@ -1,4 +1,5 @@
 import { area, curveMonotoneX, line, max, scaleLinear } from 'd3';
+import { ArrowRight } from 'lucide-react';
 import type { CSSProperties, ReactNode } from 'react';
 import {
   type CurvePoint,
@@ -29,15 +30,18 @@ function chooseLabelSide(agents: number, isRising: boolean): 'right' | 'above' |
 interface SizeCurveProps {
   measure: Measure;
   curve: readonly CurvePoint[];
+  /** The same system with its remedy, at the same sizes. It is drawn over `curve`. */
+  remedied?: { curve: readonly CurvePoint[]; isAssumed: boolean };
   /** Measurements of a real system, drawn as dots. */
   recorded: RecordedCurve | null;
   agents: number;
 }
 
 /** A measure against the number of agents, with a dot at the current number. Positions are percentages of the plot. */
-export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps): ReactNode {
+export function SizeCurve({ measure, curve, remedied, recorded, agents }: SizeCurveProps): ReactNode {
   const x = scaleLinear([1, MAX_AGENTS], [0, 100]);
-  const highest = measure.unit === '%' ? 100 : (max(curve, ({ value }) => value) ?? 1);
+  const allPoints = [...curve, ...(remedied?.curve ?? [])];
+  const highest = measure.unit === '%' ? 100 : (max(allPoints, ({ value }) => value) ?? 1);
   const y = scaleLinear([0, HEADROOM * highest], [BOTTOM, 0]);
   const toXY = (point: CurvePoint): [number, number] => [x(point.agents), y(point.value)];
   const points = curve.map(toXY);
@@ -51,6 +55,10 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
     .y0(BOTTOM)
     .y1(([, top]) => top)
     .curve(curveMonotoneX);
+  const areaGained = area()
+    .y0((_, i) => points[i][1])
+    .y1(([, top]) => top)
+    .curve(curveMonotoneX);
   // In a chain, each agent after the first rewrites the work, so n agents are labelled as n − 1 rewrites.
   const countAt = (size: number): number => (measure.countsRewrites ? size - 1 : size);
   const formatSize = (size: number): string =>
@@ -62,19 +70,43 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
   const value = valueAt(curve, agents);
   const isRising = agents < findLandmarks(curve).plateau;
   const side = chooseLabelSide(agents, isRising);
-  const readings = [...new Set([1, agents, MAX_AGENTS])].map(
-    (size) => `${formatValue(valueAt(curve, size), measure)} with ${formatSize(size)}`,
-  );
+  const remediedValue = valueAt(remedied?.curve ?? curve, agents);
+  const describe = (name: string, values: readonly CurvePoint[]): string => {
+    const readings = [...new Set([1, agents, MAX_AGENTS])].map(
+      (size) => `${formatValue(valueAt(values, size), measure)} with ${formatSize(size)}`,
+    );
+    return `${name}: ${readings.join(', ')}.`;
+  };
+  const descriptions = [describe(measure.label, curve)];
+  if (remedied) descriptions.push(describe('With the remedy', remedied.curve));
   return (
-    <div className="overview-curve" role="img" aria-label={`${measure.label}: ${readings.join(', ')}.`}>
-      <span>{measure.label}</span>
+    <div className="overview-curve" role="img" aria-label={descriptions.join(' ')}>
+      <div className="overview-measure">
+        {measure.label}
+        {/* Two labels at the dots would overlap wherever the curves are close. */}
+        {remedied && (
+          <strong>
+            {formatValue(value, measure)} <ArrowRight />
+            <span className="overview-remedy">{formatValue(remediedValue, measure)}</span>
+          </strong>
+        )}
+      </div>
       <div className="overview-plot">
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
           <path className="overview-area" d={areaUnder(points) ?? ''} />
-          <path className="overview-guide" d={`M${x(agents)},${y(value)}V${BOTTOM}`} />
+          <path className="overview-guide" d={`M${x(agents)},${y(remediedValue)}V${BOTTOM}`} />
           <path className="overview-line" d={pathOf(solid)} />
           {dashed.length > 1 && <path className="overview-line extrapolated" d={pathOf(dashed)} />}
         </svg>
+        {remedied && (
+          <svg className="overview-gain" viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+            <path className="overview-area" d={areaGained(remedied.curve.map(toXY)) ?? ''} />
+            <path
+              className={remedied.isAssumed ? 'overview-line assumed' : 'overview-line'}
+              d={pathOf(remedied.curve)}
+            />
+          </svg>
+        )}
         {measure.unit === '%' && (
           <span className="overview-ceiling" style={{ top: `${y(100)}%` }}>
             100%
@@ -89,9 +121,13 @@ export function SizeCurve({ measure, curve, recorded, agents }: SizeCurveProps):
           </span>
         )}
         <i className="overview-dot" style={place({ agents, value })} />
-        <strong className={side} style={place({ agents, value })}>
-          {formatValue(value, measure)}
-        </strong>
+        {remedied ? (
+          <i className="overview-dot overview-remedy" style={place({ agents, value: remediedValue })} />
+        ) : (
+          <strong className={side} style={place({ agents, value })}>
+            {formatValue(value, measure)}
+          </strong>
+        )}
       </div>
       <div className="overview-axis">
         <span>{countAt(1)}</span>

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { encodeLink } from '../../content/documents/link.ts';
 import {
+  type CurvePoint,
   curveOf,
   findLandmarks,
   formatValue,
@@ -10,7 +11,12 @@ import {
   valueAt,
 } from '../../content/overview/curves.ts';
 import shippedSamples from '../../content/overview/samples.json';
-import { documentAt, type OverviewSystem } from '../../content/overview/systems.ts';
+import {
+  comparisonAt,
+  documentAt,
+  type OverviewSystem,
+  remediedSystems,
+} from '../../content/overview/systems.ts';
 import { Tooltip } from '../common/Tooltip.tsx';
 import { miniatures } from '../views/miniature/draw/miniatures.ts';
 import { MiniatureView } from '../views/miniature/MiniatureView.tsx';
@@ -19,32 +25,51 @@ import { SystemPlayer } from './store/systemPlayer.ts';
 
 const samples: OverviewSamples = shippedSamples;
 
-/** The figure that a system's card shows at a size, for screen readers. */
-export function describeFigure(system: OverviewSystem, agents: number): string {
-  const value = valueAt(curveOf(system, samples[system.id]), agents);
-  return `When ${system.cause}. ${system.measure.label}: ${formatValue(value, system.measure)}.`;
+const shippedCurve = (system: OverviewSystem): CurvePoint[] => curveOf(system, samples[system.id]);
+
+/** The figures that a system's card shows at a size, for screen readers. */
+export function describeFigure(system: OverviewSystem, agents: number, showsRemedy: boolean): string {
+  const read = (one: OverviewSystem): string => formatValue(valueAt(shippedCurve(one), agents), one.measure);
+  const figure = `When ${system.cause}. ${system.measure.label}: ${read(system)}.`;
+  const remedied = remediedSystems.get(system);
+  return showsRemedy && remedied ? `${figure} ${system.remedy?.action}: ${read(remedied)}.` : figure;
 }
 
 interface SystemCardProps {
   system: OverviewSystem;
   agents: number;
   isPlaying: boolean;
+  showsRemedy: boolean;
+  /** Whether the address points to this card, which is then outlined and scrolled to. */
+  isTarget: boolean;
+}
+
+function reveal(card: HTMLElement | null): void {
+  card?.scrollIntoView({ block: 'center' });
 }
 
 /** One cause, with its live picture and its curve. The whole card links to the Playground. */
-export function SystemCard({ system, agents, isPlaying }: SystemCardProps): ReactNode {
-  const [player] = useState(() => new SystemPlayer(system));
+export function SystemCard({ system, agents, isPlaying, showsRemedy, isTarget }: SystemCardProps): ReactNode {
+  const remedy = showsRemedy ? system.remedy : undefined;
+  const played = (remedy && remediedSystems.get(system)) ?? system;
+  const [player] = useState(() => new SystemPlayer());
   const run = useStore(player.shown);
   useEffect(() => player.setPlaying(isPlaying), [player, isPlaying]);
-  useEffect(() => player.setAgents(agents), [player, agents]);
+  useEffect(() => player.setRun(played, agents), [player, played, agents]);
   useEffect(() => () => player.close(), [player]);
-  const { cause, caveat, measure, picture } = system;
-  const curve = curveOf(system, samples[system.id]);
+  const { cause, caveat, measure } = played;
+  const curve = shippedCurve(system);
+  const opened = remedy ? comparisonAt(system, agents) : documentAt(system, agents);
   return (
-    <article className="overview-system" data-agents={run?.session.data.n}>
+    <article
+      ref={isTarget ? reveal : undefined}
+      className="overview-system"
+      aria-current={isTarget || undefined}
+      data-agents={run?.system === played ? run.agents : undefined}
+    >
       <div className="overview-cause">
         <h3>
-          <a href={`#${encodeLink(documentAt(system, agents))}`}>{cause}</a>
+          <a href={`#${encodeLink(opened)}`}>{cause}</a>
         </h3>
         {caveat && (
           <Tooltip term className="overview-caveat" text={caveat.text}>
@@ -52,10 +77,25 @@ export function SystemCard({ system, agents, isPlaying }: SystemCardProps): Reac
           </Tooltip>
         )}
       </div>
-      <p className="muted">{system.describe(findLandmarks(curve))}</p>
+      <p className="muted">
+        {remedy && <strong className="overview-remedy">{remedy.action}. </strong>}
+        {remedy ? remedy.drawback : system.describe(findLandmarks(curve))}
+      </p>
       <div className="overview-figures">
-        {run && <MiniatureView miniature={miniatures[picture]} data={run.session.data} clock={run.clock} />}
-        <SizeCurve measure={measure} curve={curve} recorded={recordedCurve(system)} agents={agents} />
+        {run && (
+          <MiniatureView
+            miniature={miniatures[run.system.picture]}
+            data={run.session.data}
+            clock={run.clock}
+          />
+        )}
+        <SizeCurve
+          measure={measure}
+          curve={curve}
+          remedied={remedy && { curve: shippedCurve(played), isAssumed: remedy.assumption !== undefined }}
+          recorded={recordedCurve(system)}
+          agents={agents}
+        />
       </div>
     </article>
   );

@@ -12,7 +12,8 @@ export interface OverviewRemedy {
   assumption?: { label: string; text: string };
   /** What changes in the system's architecture. */
   settings: Omit<Choice, 'id'>;
-  picture: 'locks' | 'bundles' | 'checkedVotes' | 'reviewedRelay';
+  /** Absent if the system's own picture draws the remedy. */
+  picture?: 'bundles';
   /** Replaces the system's, if the picture takes longer to fill. */
   pictureStart?: number;
   /** The heading in the Playground. */
@@ -30,7 +31,6 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
     action: 'Split the lock into eight',
     drawback: 'One popular item brings the limit back, because its requests all need the same lock.',
     settings: { locks: 8 },
-    picture: 'locks',
     question: 'Does splitting the lock help?',
     runLabels: { before: 'One lock', after: 'Split lock' },
     view: {
@@ -61,11 +61,10 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
     action: 'Check the answers',
     drawback: 'The checker is assumed and costs money. A weak one gains little or nothing.',
     assumption: {
-      label: 'assumed',
+      label: 'assumed rates',
       text: 'The checker is assumed to reject 80% of wrong answers and 5% of correct ones, and to add 50% to the cost. The circles are recorded votes of gpt-oss-20b, without a checker.',
     },
     settings: { strategy: 'checker', sameAnswers: true, testCatches: 0.8, testAlarms: 0.05, checkCost: 0.5 },
-    picture: 'checkedVotes',
     question: 'Does an assumed checker beat a vote?',
     runLabels: { before: 'Vote', after: 'Checker' },
     view: {
@@ -81,11 +80,10 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
     action: 'Review each handoff',
     drawback: 'It only slows the loss. The rates are assumed: we know of no real measurement.',
     assumption: {
-      label: 'assumed',
+      label: 'assumed rates',
       text: 'The next agent is assumed to reject 80% of wrong rewrites and 5% of correct ones, which are redone once. This costs tokens and time. The circles are recorded edits by GPT 5 Chat, without review.',
     },
     settings: handoffReview,
-    picture: 'reviewedRelay',
     pictureStart: 900,
     question: 'Does an assumed review save the content?',
     runLabels: { before: 'Unchecked', after: 'Reviewed' },
@@ -98,22 +96,21 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
   },
 };
 
-/** The cause of a scaling curve: a declared mechanism or parts of a breakdown, by the metrics that show it. */
-export interface NamedCause {
-  kind: 'mechanism' | 'part';
-  metrics: readonly string[];
-}
-
-/** The remedy for a cause, unless the architecture has it already. */
-export function findRemedy({ kind, metrics }: NamedCause, architecture: Choice): RemedyId | undefined {
-  const { lockShare = 0, locks = 1, peers = 0, strategy = 'vote', checks = 'never', tests } = architecture;
-  if (metrics.includes('architecture.time-locked') || metrics.includes('architecture.time-updating')) {
-    const isFromUpdates =
-      kind === 'mechanism' || lockShare === 0 || metrics.includes('architecture.time-updating');
-    if (isFromUpdates) return peers === 0 ? 'talk' : undefined;
+/**
+ * The remedy for a scaling curve's cause, unless the architecture has it already. `metric` shows the cause, as the
+ * evidence of a declared mechanism or as a part of a breakdown.
+ */
+export function remedyFor(
+  metric: string,
+  kind: 'mechanism' | 'part',
+  architecture: Choice,
+): RemedyId | undefined {
+  const { lockShare = 0, locks = 1, peers = 0, strategy, checks, tests } = architecture;
+  if (metric === 'architecture.time-locked' && kind === 'part' && lockShare !== 0)
     return locks === 1 ? 'resource' : undefined;
-  }
-  if (metrics.includes('environment.notChosen') && strategy !== 'checker' && !tests) return 'mistakes';
-  if (metrics.includes('architecture.handoffs') && checks !== 'handover' && !tests) return 'handoffs';
-  return undefined;
+  if (metric === 'architecture.time-locked' || metric === 'architecture.time-updating')
+    return peers === 0 ? 'talk' : undefined;
+  if (tests) return undefined;
+  if (metric === 'environment.notChosen' && strategy !== 'checker') return 'mistakes';
+  return metric === 'architecture.handoffs' && checks !== 'handover' ? 'handoffs' : undefined;
 }

@@ -44,7 +44,7 @@ export interface OverviewSystem {
   caveat?: { label: string; text: string };
   scenario: Partial<Scenario> & Pick<Scenario, 'environment'>;
   measure: Measure;
-  picture: 'lanes' | 'lock' | 'updates' | 'sharing' | 'votes' | 'relay' | OverviewRemedy['picture'];
+  picture: 'lanes' | 'lock' | 'updates' | 'sharing' | 'votes' | 'relay' | 'bundles';
   /** The picture plays from `start` at `pace`, and so does the Playground. */
   view: ViewSettings & { start: number; pace: number };
   /** Replaces `start` for the picture, which needs a shorter warm-up than the Playground's chart. */
@@ -233,7 +233,7 @@ function applyRemedy(system: OverviewSystem, remedy: OverviewRemedy): OverviewSy
     id: `${system.id}-remedied`,
     caveat: remedy.assumption,
     scenario: { ...scenario, title: remedy.question, architecture },
-    picture: remedy.picture,
+    picture: remedy.picture ?? system.picture,
     pictureStart: remedy.pictureStart ?? system.pictureStart,
   };
 }

@@ -11,9 +11,12 @@ import {
 } from '../../../src/content/overview/curves.ts';
 import shipped from '../../../src/content/overview/samples.json';
 import {
+  comparisonAt,
   documentAt,
   MAX_AGENTS,
   overviewSystems,
+  remediedSystems,
+  simulatedSystems,
   type Trend,
 } from '../../../src/content/overview/systems.ts';
 import { loadLink } from '../../../src/content/documents/load.ts';
@@ -33,22 +36,25 @@ const follows: Record<Trend, (one: number, some: number, many: number) => boolea
 const relayWorsens = (one: number, some: number, many: number): boolean =>
   many < some && many < (2 / 3) * one;
 
-describe.each(overviewSystems)('$cause', (system) => {
-  const outcomesAt = (agents: number) => samples[system.id].find(({ at }) => at === agents)?.outcomes ?? [];
+const outcomesAt = ({ id }: { id: string }, agents: number) =>
+  samples[id].find(({ at }) => at === agents)?.outcomes ?? [];
 
+describe.each(simulatedSystems)('the curve of $id', (system) => {
   it('matches the engine (if not, run `npm run answers -- overview`)', () => {
     const study = overviewStudy(system);
     expect(samples[system.id].map(({ at }) => at)).toEqual(study.vary.agents);
     const sizes = process.env.MURMURATION_SAMPLE === 'all' ? study.vary.agents : [3, 16];
     const computed = computeSamples({ ...study, vary: { agents: sizes }, seeds: 1 }, 1);
     expect(computed.map(({ outcomes }) => outcomes[0])).toEqual(
-      sizes.map((agents) => outcomesAt(Number(agents))[0]),
+      sizes.map((agents) => outcomesAt(system, Number(agents))[0]),
     );
   });
+});
 
+describe.each(overviewSystems)('$cause', (system) => {
   it('follows its trend on 18 of 20 seeds', () => {
     const [one, some, many] = [1, 16, MAX_AGENTS].map((agents) =>
-      outcomesAt(agents).map((value) => Number(value) ** (system.measure.unit === '×' ? -1 : 1)),
+      outcomesAt(system, agents).map((value) => Number(value) ** (system.measure.unit === '×' ? -1 : 1)),
     );
     expect(one).toHaveLength(OVERVIEW_SEEDS);
     const holds = system.measure.countsRewrites ? relayWorsens : follows[system.trend];
@@ -63,6 +69,38 @@ describe.each(overviewSystems)('$cause', (system) => {
     expect(notices).toEqual([]);
   });
 });
+
+describe.each([...remediedSystems].map(([system, remedied]) => ({ system, remedied })))(
+  'the remedy for $system.id',
+  ({ system, remedied }) => {
+    it.each([16, MAX_AGENTS])('helps %d agents on 18 of 20 seeds', (agents) => {
+      const before = outcomesAt(system, agents);
+      const helped = outcomesAt(remedied, agents).filter(
+        (after, seed) => Number(after) > Number(before[seed]),
+      );
+      expect(helped.length).toBeGreaterThanOrEqual(18);
+    });
+
+    it('opens beside the system without it', () => {
+      const { document, notices } = loadLink(encodeLink(comparisonAt(system, 23)));
+      expect(document.scenario).toMatchObject({ ...remedied.scenario, agents: 23 });
+      expect(document.pinned).toMatchObject([{ linked: true, scenario: { ...system.scenario, agents: 23 } }]);
+      expect(notices).toEqual([]);
+    });
+
+    it('loses most of its gain at one end of its slider', () => {
+      const [, path] = comparisonAt(system, 16).view.controls ?? [];
+      const study = overviewStudy(remedied);
+      const worst = { ...study.designs[remedied.id], [path]: remedied.remedy?.assumption ? 0 : 1 };
+      const [{ outcomes }] = computeSamples(
+        { ...study, designs: { worst }, vary: { agents: [16] }, seeds: 1 },
+        1,
+      );
+      const [before, after] = [system, remedied].map((one) => Number(outcomesAt(one, 16)[0]));
+      expect(Number(outcomes[0]) - before).toBeLessThan((after - before) / 4);
+    });
+  },
+);
 
 it('stays within two points of the recorded votes', () => {
   const [system] = overviewSystems.filter(({ id }) => id === 'mistakes');

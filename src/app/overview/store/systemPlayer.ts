@@ -9,7 +9,12 @@ import { miniatures } from '../../views/miniature/draw/miniatures.ts';
 const SKIP_SECONDS = 1.25;
 const MAX_SKIPS = 40;
 
-interface ShownRun {
+interface WantedRun {
+  system: OverviewSystem;
+  agents: number;
+}
+
+interface ShownRun extends WantedRun {
   session: LiveSession;
   clock: PlaybackClock;
   close(): void;
@@ -34,24 +39,19 @@ export async function seekMechanism(
 /** The Overview's players. All pause while any opens a run, because drawing would take processor time from that. */
 const players = new Set<SystemPlayer>();
 
-/** Plays one system in a loop. The last run stays on screen until that of a new size is ready. */
+/** Plays one system in a loop. The last run stays on screen until the next is ready. */
 export class SystemPlayer {
   readonly shown = createStore<ShownRun | null>(() => null);
-  private readonly system: OverviewSystem;
-  /** The wanted size, or null once closed. */
-  private agents: number | null = null;
+  /** Null once closed. */
+  private wanted: WantedRun | null = null;
   private isPlaying = false;
   private isOpening = false;
 
-  constructor(system: OverviewSystem) {
-    this.system = system;
-  }
-
   /** Sizes that a dragged slider passes while a run opens are skipped. */
-  setAgents(agents: number): void {
-    this.agents = agents;
+  setRun(system: OverviewSystem, agents: number): void {
+    this.wanted = { system, agents };
     players.add(this);
-    if (!this.isOpening) this.followAgents().catch(showError);
+    if (!this.isOpening) this.followWanted().catch(showError);
   }
 
   setPlaying(isPlaying: boolean): void {
@@ -60,7 +60,7 @@ export class SystemPlayer {
   }
 
   close(): void {
-    this.agents = null;
+    this.wanted = null;
     players.delete(this);
     this.show(null);
   }
@@ -75,14 +75,14 @@ export class SystemPlayer {
     }
   }
 
-  /** Opens runs until the one on screen has the wanted size, which may change meanwhile. */
-  private async followAgents(): Promise<void> {
+  /** Opens runs until the one on screen is the wanted one, which may change meanwhile. */
+  private async followWanted(): Promise<void> {
     this.isOpening = true;
     SystemPlayer.updateClocks();
     try {
-      while (this.agents !== null && this.agents !== this.shown.getState()?.session.data.n) {
-        const run = await this.open(this.agents);
-        if (this.agents === null) run.close();
+      while (this.wanted !== null && !this.isShown(this.wanted)) {
+        const run = await this.open(this.wanted);
+        if (this.wanted === null) run.close();
         else this.show(run);
       }
     } finally {
@@ -91,16 +91,21 @@ export class SystemPlayer {
     }
   }
 
+  private isShown({ system, agents }: WantedRun): boolean {
+    const shown = this.shown.getState();
+    return shown?.system === system && shown.agents === agents;
+  }
+
   private show(run: ShownRun | null): void {
     this.shown.getState()?.close();
     this.shown.setState(run, true);
   }
 
-  private async open(agents: number): Promise<ShownRun> {
-    const { view, replaySeconds } = this.system;
-    const spec = { scenario: scenarioAt(this.system, agents), commands: [] };
+  private async open({ system, agents }: WantedRun): Promise<ShownRun> {
+    const { view, replaySeconds } = system;
+    const spec = { scenario: scenarioAt(system, agents), commands: [] };
     const session = await openSession(spec, { isMinimal: true });
-    const start = await seekMechanism(this.system, session);
+    const start = await seekMechanism(system, session);
     const clock = new PlaybackClock();
     clock.setPace(view.pace);
     await clock.seek(start);
@@ -113,6 +118,6 @@ export class SystemPlayer {
       detach();
       session.close();
     };
-    return { session, clock, close };
+    return { system, agents, session, clock, close };
   }
 }

@@ -61,6 +61,10 @@ export function readChannel(data: RunData, id: string, time: number): Float32Arr
   );
 }
 
+/** A parameter of the run's architecture. */
+export const readSetting = ({ recording }: RunData, key: string): unknown =>
+  recording.scenario?.architecture?.[key];
+
 export const centreOf = ({ width, height }: Size): Point => ({ x: width / 2, y: height / 2 });
 
 /** Clockwise from the top. A single agent is in the centre. */
@@ -120,6 +124,7 @@ export function drawMessages(
   context: MiniatureContext,
   placement: Placement,
   isShown: (from: number, to: number) => boolean = () => true,
+  radius = clamp(0.45 * placement.radius, 1.7, 3),
 ): void {
   const { data, time, palette, minFlight } = context;
   const frame = createFrame(context, placement);
@@ -134,6 +139,5 @@ export function drawMessages(
   const marks = collectMarks(data, options).marks.filter(({ row }) => isShown(from[row], to[row]));
   const links = marks.map(({ row }): [number, number] => [from[row], to[row]]);
   strokeEdges(surface, frame, links, { stroke: palette.live, width: 0.8, opacity: 0.45 });
-  const radius = clamp(0.45 * placement.radius, 1.7, 3);
   for (const mark of marks) drawComet(surface, palette.live, ...markSegment(frame, mark), radius);
 }

@@ -1,14 +1,15 @@
 /**
  * A relay of LLM agents, above a lane for each of the latest items that shows how far it got. Each agent
- * rewrites the item as the one before left it, and one wrong rewrite loses it.
+ * rewrites the item as the one before left it, and one wrong rewrite loses it, unless a review has it redone.
  */
-import { bisectRight, range } from 'd3';
+import { bisectRight, range, sum } from 'd3';
 import { OPEN, RIGHT, WORKING } from '../../../../engine/contract/work.ts';
 import type { RunData } from '../../../session/runData.ts';
-import { BLUE, mix, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
+import { formatCount } from '../../../common/format.ts';
+import { BLUE, GREEN, mix, ORANGE, type Palette } from '../../drawing/draw/palette.ts';
 import { arrow, circle, cross, drawComet, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Size, type Surface } from '../../drawing/draw/surface.ts';
-import { drawAgents, MAX_RADIUS, type Miniature, PRODUCTIVE, WAITING } from './miniature.ts';
+import { drawAgents, MAX_RADIUS, type Miniature, PRODUCTIVE, readSetting, WAITING } from './miniature.ts';
 
 /** Ten finished items, and one in progress. */
 const SHOWN_ITEMS = 11;
@@ -22,6 +23,8 @@ interface Item {
   lane: number;
   /** The agent whose rewrite lost it, or null. */
   lostAt: number | null;
+  /** The agents that lost it, and got it back in the redo that a review asked for. */
+  repairedAt: number[];
 }
 
 /** The latest finished items, oldest first, and the one in progress with its position among the agents. */
@@ -29,7 +32,9 @@ function readItems(data: RunData, time: number): { finished: Item[]; current: It
   const { tasks, activities } = data.recording;
   const latest = Math.max(0, bisectRight(tasks.at, time) - 1);
   const first = Math.max(0, latest - SHOWN_ITEMS + 1);
-  const items = range(first, latest + 1).map((task): Item => ({ lane: task % SHOWN_ITEMS, lostAt: null }));
+  const items = range(first, latest + 1).map(
+    (task): Item => ({ lane: task % SHOWN_ITEMS, lostAt: null, repairedAt: [] }),
+  );
   // The last agent to have finished with the current item, or -1, and when it did.
   let [holder, finishedAt] = [-1, tasks.at[latest]];
   data.forEachActivity(tasks.at[first], time, (row) => {
@@ -41,9 +46,13 @@ function readItems(data: RunData, time: number): { finished: Item[]; current: It
     const item = items[task - first];
     if (!item || activities.to[row] > time) return;
     if (activities.result[row] !== RIGHT) item.lostAt = Math.min(item.lostAt ?? agent, agent);
+    else if (item.lostAt === agent) {
+      item.lostAt = null;
+      item.repairedAt.push(agent);
+    }
     if (task === latest && agent > holder) [holder, finishedAt] = [agent, activities.to[row]];
   });
-  // Every item takes equally long, so the one before gives the speed between two agents.
+  // Every item takes about equally long, so the one before gives the speed between two agents.
   const stepSeconds = latest > 0 ? (tasks.at[latest] - tasks.at[latest - 1]) / data.n : Infinity;
   const position = clamp(holder + Math.min(1, (time - finishedAt) / stepSeconds), 0, data.n - 1);
   return { finished: items.slice(0, -1), current: items[items.length - 1], position };
@@ -83,7 +92,10 @@ function drawAgentRow(surface: Surface, palette: Palette, layout: RelayLayout, h
   ]);
 }
 
-/** An item's lane ends in a cross where it was lost, a dot if it arrived, or a comet if it is still `movingAt` a position. */
+/**
+ * An item's lane has a ring at each repair. It ends in a cross where the item was lost, a dot if it arrived, or a
+ * comet if it is still `movingAt` a position.
+ */
 function drawLane(
   surface: Surface,
   palette: Palette,
@@ -103,17 +115,27 @@ function drawLane(
   surface.path({ stroke: mix(palette.paper, blue, 0.45), width: markSize }, (path) =>
     segment(path, start, y, end, y),
   );
+  for (const agent of item.repairedAt)
+    surface.path({ fill: palette.paper, stroke: palette.series[GREEN], width: 2 }, (path) =>
+      circle(path, layout.xOf(agent), y, markSize),
+    );
   if (item.lostAt !== null)
     surface.path({ stroke: palette.series[ORANGE], width: 2 }, (path) => cross(path, end, y, markSize));
   else if (movingAt === undefined) surface.path({ fill: blue }, (path) => circle(path, end, y, markSize));
   else drawComet(surface, palette.live, { x: Math.max(start, end - 14), y }, { x: end, y }, markSize);
 }
 
+const hasReviews = (data: RunData): boolean => readSetting(data, 'checks') === 'handover';
+const countRepairs = (items: readonly Item[]): number => sum(items, ({ repairedAt }) => repairedAt.length);
+
 export const relay: Miniature = {
   showsMechanism(data, time) {
     const { finished } = readItems(data, time);
     const lost = finished.filter(({ lostAt }) => lostAt !== null).length;
-    return finished.length === SHOWN_ITEMS - 1 && (data.n === 1 || (lost > 0 && lost < finished.length));
+    // A review only slows the loss, so a long relay must not open on a lucky stretch.
+    if (hasReviews(data) && lost < Math.min(3, Math.floor(data.n / 5))) return false;
+    const events = hasReviews(data) ? countRepairs(finished) : lost;
+    return finished.length === SHOWN_ITEMS - 1 && (data.n === 1 || (events > 0 && lost < finished.length));
   },
   draw(surface, { data, time, palette, size }) {
     const { finished, current, position } = readItems(data, time);
@@ -122,6 +144,9 @@ export const relay: Miniature = {
     for (const item of finished) drawLane(surface, palette, layout, item);
     // A single agent has no one to pass the item to, so it is shown as arrived.
     drawLane(surface, palette, layout, current, data.n === 1 ? undefined : position);
-    return `${finished.filter(({ lostAt }) => lostAt === null).length} of ${finished.length} items arrived`;
+    const arrived = `${finished.filter(({ lostAt }) => lostAt === null).length} of ${finished.length}`;
+    return hasReviews(data)
+      ? `${arrived} arrived, ${formatCount(countRepairs(finished), 'repair')}`
+      : `${arrived} items arrived`;
   },
 };

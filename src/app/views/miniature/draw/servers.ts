@@ -1,11 +1,11 @@
 /**
- * Miniatures (small animated pictures of a run) of replicated servers: working independently, queueing for a
- * shared lock, and updating one another.
+ * Miniatures (small animated pictures of a run) of replicated servers: working independently, queueing for
+ * shared locks, and updating one another.
  */
-import { cross as product, range } from 'd3';
+import { cross as product, mean, range } from 'd3';
 import type { RunData } from '../../../session/runData.ts';
 import { formatCount } from '../../../common/format.ts';
-import { BLUE, type Palette } from '../../drawing/draw/palette.ts';
+import { BLUE, GREEN, mix } from '../../drawing/draw/palette.ts';
 import { circle, drawComet, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { strokeEdges } from '../../network/draw/drawEdges.ts';
@@ -20,12 +20,18 @@ import {
   placeOnRing,
   PRODUCTIVE,
   readChannel,
+  readSetting,
   WAITING,
 } from './miniature.ts';
 
 /** The values of "lock", a channel (per-agent value) that the run records. */
 const [WORKS, HOLDS_LOCK, WAITS_FOR_LOCK] = [1, 2, 3];
 const LOCK_RADIUS = 15;
+/** Several locks form a ring of this radius, as a share of the picture's shorter side. */
+const LOCK_RING = 0.21;
+const BUNDLE_RADIUS = 3.5;
+/** Simulated seconds after sending at which the Overview draws a bundle clear of both servers. */
+const BUNDLE_AGES = { min: 0.003, max: 0.014 };
 const MAX_ROW_HEIGHT = 24;
 const COLUMN_GAP = 8;
 /** The lanes take one more column beyond each of these numbers of servers. */
@@ -73,47 +79,75 @@ export const lanes: Miniature = {
   },
 };
 
-function drawLock(surface: Surface, { ink, paper }: Palette, { x, y }: Point): void {
-  surface.path({ fill: ink }, (path) => circle(path, x, y, LOCK_RADIUS));
+function drawLock(surface: Surface, { x, y }: Point, radius: number, fill: string, paper: string): void {
+  const unit = radius / LOCK_RADIUS;
+  surface.path({ fill }, (path) => circle(path, x, y, radius));
   surface.path({ fill: paper }, (path) =>
-    roundedRect(path, { x: x - 6, y: y - 2, width: 12, height: 9.5 }, 2),
+    roundedRect(path, { x: x - 6 * unit, y: y - 2 * unit, width: 12 * unit, height: 9.5 * unit }, 2 * unit),
   );
-  surface.path({ stroke: paper, width: 1.8 }, (path) => {
-    path.moveTo(x - 3.5, y);
-    path.arc(x, y - 4, 3.5, Math.PI, 0);
-    path.lineTo(x + 3.5, y);
+  surface.path({ stroke: paper, width: 1.8 * unit }, (path) => {
+    path.moveTo(x - 3.5 * unit, y);
+    path.arc(x, y - 4 * unit, 3.5 * unit, Math.PI, 0);
+    path.lineTo(x + 3.5 * unit, y);
   });
 }
 
-/** The servers surround the lock. One is connected to it, and the requests of those that wait stop short of it. */
+const countLocks = (data: RunData): number => Number(readSetting(data, 'locks') ?? 1);
+
+function placeLocks(count: number, size: Size): Placement {
+  const { x, y } = centreOf(size);
+  if (count === 1) return { points: [{ x, y }], radius: LOCK_RADIUS };
+  const distance = LOCK_RING * Math.min(size.width, size.height);
+  const angle = (2 * Math.PI) / count;
+  return {
+    points: range(count).map((i) => ({
+      x: x + distance * Math.sin(i * angle),
+      y: y - distance * Math.cos(i * angle),
+    })),
+    radius: Math.min(LOCK_RADIUS, 0.44 * distance * angle),
+  };
+}
+
+/** The servers surround the locks. A holder is connected to its lock, and the requests that wait stop short of it. */
 export const lock: Miniature = {
-  showsMechanism: isLocked,
+  showsMechanism(data, time) {
+    const holders = readLock(data, time).filter((state) => state === HOLDS_LOCK).length;
+    return holders >= (countLocks(data) > 1 && data.n > countLocks(data) ? 2 : 1);
+  },
   draw(surface, { data, time, palette, size }) {
     const { points, radius } = placeOnRing(Math.max(2, data.n), size);
     const placement = { points: points.slice(0, data.n), radius };
-    const centre = centreOf(size);
-    const locks = readLock(data, time);
-    const queueRadius = LOCK_RADIUS + clamp(0.35 * data.n, 6, 16);
+    const locks = placeLocks(countLocks(data), size);
+    const isSplit = locks.points.length > 1;
+    const states = readLock(data, time);
+    // Locks are numbered from 1, and 0 means none.
+    const needed = readChannel(data, 'neededLock', time);
+    const queueRadius = locks.radius + (isSplit ? 4 : clamp(0.35 * data.n, 6, 16));
     for (const [agent, { x, y }] of placement.points.entries()) {
-      const share = queueRadius / Math.hypot(x - centre.x, y - centre.y);
-      const stop = { x: centre.x + share * (x - centre.x), y: centre.y + share * (y - centre.y) };
-      if (locks[agent] === HOLDS_LOCK)
-        surface.path({ stroke: palette.series[BLUE], width: 3 }, (path) =>
-          segment(path, x, y, centre.x, centre.y),
+      const target = locks.points[Math.max(0, needed[agent] - 1)];
+      const share = queueRadius / Math.hypot(x - target.x, y - target.y);
+      const stop = { x: target.x + share * (x - target.x), y: target.y + share * (y - target.y) };
+      if (states[agent] === HOLDS_LOCK)
+        surface.path({ stroke: palette.series[BLUE], width: isSplit ? 2 : 3 }, (path) =>
+          segment(path, x, y, target.x, target.y),
         );
-      else if (locks[agent] === WAITS_FOR_LOCK) {
+      else if (states[agent] === WAITS_FOR_LOCK) {
         surface.path({ stroke: palette.muted }, (path) => segment(path, x, y, stop.x, stop.y));
         surface.path({ fill: palette.live }, (path) =>
           circle(path, stop.x, stop.y, clamp(0.5 * radius, 1.7, 3)),
         );
-      } else
+      } else if (!isSplit)
         surface.path({ stroke: palette.muted, opacity: 0.4 }, (path) =>
-          segment(path, x, y, centre.x, centre.y),
+          segment(path, x, y, target.x, target.y),
         );
     }
-    drawLock(surface, palette, centre);
-    drawAgents(surface, palette, placement, locks.map(toState));
-    return `${countWaiting(locks)} of ${data.n} waiting`;
+    for (const [index, point] of locks.points.entries()) {
+      const strength = needed.includes(index + 1) ? 1 : 0.45;
+      const fill = isSplit ? mix(palette.paper, palette.series[GREEN], strength) : palette.ink;
+      drawLock(surface, point, locks.radius, fill, palette.paper);
+    }
+    drawAgents(surface, palette, placement, states.map(toState));
+    return `${countWaiting(states)} of ${data.n} waiting`;
   },
 };
 
@@ -133,5 +167,20 @@ export const updates: Miniature = {
     drawMessages(surface, context, placement);
     drawAgents(surface, palette, placement, readLock(data, time).map(toState));
     return `${formatCount(data.n - 1, 'update')} per request`;
+  },
+};
+
+/** A server sends its news to a few others, in one large message each. */
+export const bundles: Miniature = {
+  showsMechanism: (data, time) =>
+    data.n === 1 ||
+    data.recording.messages.sentAt.some((at) => time - at > BUNDLE_AGES.min && time - at < BUNDLE_AGES.max),
+  draw(surface, context) {
+    const { data, time, palette, size } = context;
+    const placement = placeOnRing(data.n, size);
+    drawMessages(surface, context, placement, undefined, BUNDLE_RADIUS);
+    drawAgents(surface, palette, placement, readLock(data, time).map(toState));
+    const missing = mean(readChannel(data, 'missingWrites', time)) ?? 0;
+    return `Copies lag by ${formatCount(Math.round(missing), 'write')}`;
   },
 };

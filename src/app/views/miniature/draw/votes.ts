@@ -1,13 +1,13 @@
 /** A miniature (a small animated picture of a run) of LLM agents that vote on the same tasks. */
-import { bisectRight, range } from 'd3';
-import type { MatrixScene, SceneStyle } from '../../../../engine/contract/scene.ts';
-import { OPEN, RIGHT, WORKING } from '../../../../engine/contract/work.ts';
+import { bisectRight, range, sum } from 'd3';
+import type { MatrixCell, MatrixScene, SceneStyle } from '../../../../engine/contract/scene.ts';
+import { LISTENING, OPEN, RIGHT, WORKING, WRONG } from '../../../../engine/contract/work.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { formatCount } from '../../../common/format.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import { matrixPanel } from '../../environment/draw/matrix.ts';
 import { ScenePainter } from '../../environment/draw/scenePainter.ts';
-import type { Miniature } from './miniature.ts';
+import { type Miniature, readSetting } from './miniature.ts';
 
 const SHOWN_TASKS = 10;
 const VOTE_ROW_HEIGHT = 17;
@@ -20,6 +20,8 @@ const WRONG_ANSWER: SceneStyle = { label: '', colour: 'wrong' };
 interface Ballot {
   /** By agent. */
   answers: number[];
+  /** The agents whose answers a checker rejected. */
+  rejected: Set<number>;
   vote: number;
 }
 
@@ -32,7 +34,11 @@ function latestBallots(data: RunData, time: number): Ballot[] {
   const ballots = new Map(
     rows.map((row) => [
       submissions.piece[row],
-      { answers: new Array<number>(data.n).fill(OPEN), vote: submissions.result[row] },
+      {
+        answers: new Array<number>(data.n).fill(OPEN),
+        rejected: new Set<number>(),
+        vote: submissions.result[row],
+      },
     ]),
   );
   const firstTaskArrivedAt = stepArrivals[submissions.piece[rows[0]]] ?? time;
@@ -40,8 +46,22 @@ function latestBallots(data: RunData, time: number): Ballot[] {
     const ballot = ballots.get(activities.piece[row]);
     if (ballot && activities.account[row] === WORKING)
       ballot.answers[activities.agent[row]] = activities.result[row];
+    else if (activities.account[row] === LISTENING && activities.result[row] === WRONG)
+      ballot?.rejected.add(activities.agent[row]);
   });
   return [...ballots.values()];
+}
+
+const hasChecker = (data: RunData): boolean => readSetting(data, 'strategy') === 'checker';
+
+/** Whether the correct answer won although most were wrong. */
+const isRescued = ({ answers, vote }: Ballot): boolean =>
+  vote === RIGHT && 2 * answers.filter((answer) => answer === RIGHT).length < answers.length;
+
+/** A rejected answer leaves a gap. */
+function toCell({ answers, rejected }: Ballot, agent: number): MatrixCell | null {
+  if (rejected.has(agent)) return null;
+  return { style: answers[agent] === RIGHT ? RIGHT_ANSWER : WRONG_ANSWER };
 }
 
 const toAnswerMatrix = (ballots: readonly Ballot[], agentCount: number): MatrixScene => ({
@@ -50,7 +70,7 @@ const toAnswerMatrix = (ballots: readonly Ballot[], agentCount: number): MatrixS
   columns: ballots.map(() => ''),
   rows: range(agentCount).map((agent) => ({
     label: '',
-    cells: ballots.map(({ answers }) => ({ style: answers[agent] === RIGHT ? RIGHT_ANSWER : WRONG_ANSWER })),
+    cells: ballots.map((ballot) => toCell(ballot, agent)),
   })),
 });
 
@@ -58,6 +78,7 @@ const toAnswerMatrix = (ballots: readonly Ballot[], agentCount: number): MatrixS
 export const votes: Miniature = {
   showsMechanism(data, time) {
     const ballots = latestBallots(data, time);
+    if (hasChecker(data) && data.n > 2 && !ballots.some(isRescued)) return false;
     return ballots.length === SHOWN_TASKS && ballots.some(({ vote }) => vote !== RIGHT);
   },
   draw(surface, { data, time, palette, size }) {
@@ -75,6 +96,8 @@ export const votes: Miniature = {
       const centre = { x: (column + 0.5) * columnWidth, y: bottom + 9 };
       painter.drawDisc(centre, 6, vote === RIGHT ? RIGHT_VOTE : WRONG_ANSWER, vote === RIGHT ? '' : '×');
     }
+    const rejections = sum(ballots, ({ rejected }) => rejected.size);
+    if (hasChecker(data)) return `${formatCount(rejections, 'answer')} thrown out`;
     return `${formatCount(data.n, 'voter')}, ${ballots.length} questions`;
   },
 };
