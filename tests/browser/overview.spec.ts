@@ -49,7 +49,7 @@ test('the Overview shows what helps, and opens a remedy beside its system', asyn
   expect(await findings(page)).toEqual([]);
 
   await page.getByRole('link', { name: 'all need the same resource' }).press('Enter');
-  await expect(page.getByRole('slider', { name: 'Requests for one popular item' })).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Popular item’s share' })).toBeVisible();
   await page.goBack();
   await expect(helps).toBeChecked();
 });

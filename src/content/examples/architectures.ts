@@ -1,5 +1,6 @@
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { handoffReview, relayScenario } from './teamSettings.ts';
 
 const network = { id: 'constant', meanSeconds: 0.2 };
 const population = { id: 'alike', skill: 0.9 };
@@ -78,6 +79,32 @@ export const architectureExamples: Example[] = defineExamples([
     label: 'Team',
     pinned: { 'Single agent': singleAgent },
     view: { ...teamView, colour: 'lastResult', controls: [...teamControls, 'architecture.stateLoss'] },
+  },
+  {
+    id: 'llm-relay',
+    title: 'A relay that loses content',
+    question: 'How much survives a chain of rewrites?',
+    description:
+      'Each LLM rewrites the last one’s work. The loss is fitted to real edits; the review’s rates are assumed.',
+    summary:
+      'Every rewrite loses content. An assumed review of each handoff slows the loss, and costs tokens.',
+    suggestion: 'lower Review detection rate to 10%.',
+    action: { set: { 'architecture.catches': 0.1 } },
+    sliderRanges: { agents: [2, 48] },
+    keywords: 'telephone game, document edits, DELEGATE-52',
+    scenario: {
+      ...relayScenario,
+      agents: 6,
+      architecture: { ...relayScenario.architecture, ...handoffReview },
+    },
+    label: 'Reviewed',
+    pinned: { Unchecked: { architecture: relayScenario.architecture } },
+    view: {
+      ...teamView,
+      charts: ['architecture.intact', 'environment.tokens'],
+      scaling: { from: 1, to: 21, steps: 6 },
+      controls: ['agents', 'architecture.catches', 'architecture.falseAlarms', 'architecture.handoffModel'],
+    },
   },
   {
     id: 'microservices',

@@ -234,6 +234,11 @@ export const resultStatements: Readonly<Partial<Record<string, ResultStatement>>
   'finding-and-choosing': describeChecker,
   'cheap-or-strong': describeAttempts('The vote', 'the strong model'),
   'debate-or-vote': describeDebate,
+  'llm-relay': valuesOf(
+    'architecture.intact',
+    ([reviewed, unchecked]) =>
+      `With reviews, ${reviewed} of the content stays intact, and without them ${unchecked}`,
+  ),
   'workflow-patterns': describeWorkflow,
   'rate-limit': describeRateLimit,
   microservices: describeMicroservices,

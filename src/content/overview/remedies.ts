@@ -29,7 +29,7 @@ export type RemedyId = 'resource' | 'talk' | 'mistakes' | 'handoffs';
 export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
   resource: {
     action: 'Split the lock into eight',
-    drawback: 'One popular item brings the limit back, because its requests all need the same lock.',
+    drawback: 'One popular item brings the limit back: all wait for its lock.',
     settings: { locks: 8 },
     question: 'Does splitting the lock help?',
     runLabels: { before: 'One lock', after: 'Split lock' },
@@ -37,8 +37,9 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
       compared: 'environment',
       panel: 'Workers',
       controls: ['agents', 'architecture.hotShare', 'architecture.locks', 'architecture.lockShare'],
-      pace: 0.5,
-      duration: 20,
+      window: 1,
+      pace: 0.2,
+      duration: 12,
     },
   },
   talk: {
@@ -53,15 +54,16 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
       panel: 'Workers',
       charts: ['environment.throughput', 'architecture.staleness'],
       controls: ['agents', 'architecture.entryShare', 'architecture.peers', 'architecture.coherency'],
-      pace: 0.5,
-      duration: 20,
+      window: 1,
+      pace: 0.2,
+      duration: 12,
     },
   },
   mistakes: {
     action: 'Check the answers',
     drawback: 'The checker is assumed and costs money. A weak one gains little or nothing.',
     assumption: {
-      label: 'assumed rates',
+      label: 'assumed',
       text: 'The checker is assumed to reject 80% of wrong answers and 5% of correct ones, and to add 50% to the cost. The circles are recorded votes of gpt-oss-20b, without a checker.',
     },
     settings: { strategy: 'checker', sameAnswers: true, testCatches: 0.8, testAlarms: 0.05, checkCost: 0.5 },
@@ -78,9 +80,9 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
   },
   handoffs: {
     action: 'Review each handoff',
-    drawback: 'It only slows the loss. The rates are assumed: we know of no real measurement.',
+    drawback: 'It only slows the loss. Its rates are assumed; we know of no measured ones.',
     assumption: {
-      label: 'assumed rates',
+      label: 'assumed',
       text: 'The next agent is assumed to reject 80% of wrong rewrites and 5% of correct ones, which are redone once. This costs tokens and time. The circles are recorded edits by GPT 5 Chat, without review.',
     },
     settings: handoffReview,

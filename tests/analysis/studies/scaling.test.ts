@@ -5,6 +5,8 @@ import { examples } from '../../../src/content/examples/index.ts';
 import { fitScaling } from '../../../src/analysis/statistics/scaling/fit.ts';
 import { cacheKey } from '../../../src/content/documents/longTexts.ts';
 import { explainCurve, simulatedCurves, withLaw } from '../../../src/app/playground/scaling/store/reading.ts';
+import { findRemedy } from '../../../src/app/playground/scaling/store/remedy.ts';
+import { documentAt, remediedSystems, simulatedSystems } from '../../../src/content/overview/systems.ts';
 import { scalingStudies, setUpScaling } from '../../../src/app/playground/scaling/store/setup.ts';
 import { MAX_STUDY_AGENTS } from '../../../src/engine/contract/session.ts';
 import { plan } from '../../../src/analysis/studies/plan.ts';
@@ -183,8 +185,18 @@ describe('declarations', () => {
       progress: 1,
     }));
     const curve = withLaw(setup, simulatedCurves(setup, results)[0]);
-    return { ...curve, cause: explainCurve(setup, curve).cause };
+    const { cause, found } = explainCurve(setup, curve);
+    return { ...curve, cause, remedy: found && findRemedy(setup, curve.variant, found) };
   }
+
+  it.each(simulatedSystems.filter(({ remedy }) => remedy))(
+    '$id links to a remedy only if it lacks it',
+    async (system) => {
+      const view = { scaling: { from: 1, to: 24, steps: 5, seeds: 3 } };
+      const { remedy } = await firstCurve({ ...documentAt(system, 8), view });
+      expect(remedy).toBe(remediedSystems.has(system) ? system.id : undefined);
+    },
+  );
 
   it('a lock with updates follows the machine-repair formula, which predicts 26/s with 96 servers', async () => {
     const { formula, fit, prediction, cause } = await firstCurve(example('how-far'));

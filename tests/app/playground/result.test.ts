@@ -69,6 +69,7 @@ const expectedNumbers: Record<string, (read: ReadRuns, time: number) => number[]
     ...read('environment.allRight').toReversed(),
     read('architecture.failedByStateLost')[0],
   ],
+  'llm-relay': (read) => read('architecture.intact'),
   'workflow-patterns': (read) => ['seconds', 'time-slowest'].flatMap((id) => read(`environment.${id}`)),
   'rate-limit': (read) => read('environment.seconds').slice(0, 2),
   'votes-level-off': successAndCost,

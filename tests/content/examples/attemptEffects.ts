@@ -5,7 +5,7 @@ import type { ReadMetric } from './experiment.ts';
 const SUCCESS = 'environment.success';
 const COST = 'environment.cost';
 
-/** What the examples of repeated attempts claim, and what their suggestions lead to. */
+/** What the examples of repeated attempts and rewrites claim, and what their suggestions lead to. */
 export const attemptEffects: Record<string, (read: ReadMetric) => void> = {
   'votes-level-off'(read) {
     for (const { cheap, sizes } of [presets.gpqa, presets.aime])
@@ -23,6 +23,14 @@ export const attemptEffects: Record<string, (read: ReadMetric) => void> = {
     expect(gain()).toBeGreaterThan(15);
     expect(gain({ agents: 32 })).toBeGreaterThan(gain() + 4);
     expect(gain({ 'architecture.testCatches': 0.5 })).toBeLessThan(gain() / 2);
+  },
+  'llm-relay'(read) {
+    const unchecked = { pinned: 'Unchecked' };
+    const intact = (set = {}) => read('architecture.intact', { set });
+    expect(intact()).toBeGreaterThan(read('architecture.intact', unchecked) + 5);
+    expect(intact({ agents: 2 })).toBeGreaterThan(intact() + 5);
+    expect(intact({ 'architecture.catches': 0.1 })).toBeLessThan(intact() - 5);
+    expect(read('environment.tokens')).toBeGreaterThan(read('environment.tokens', unchecked));
   },
   'cheap-or-strong'(read) {
     const [strong, cascade] = [{ pinned: 'Strong model' }, { pinned: 'Cascade' }];

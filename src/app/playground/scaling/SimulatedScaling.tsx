@@ -24,6 +24,7 @@ import {
   subjectOf,
   withLaw,
 } from './store/reading.ts';
+import { findRemedy } from './store/remedy.ts';
 import { type PlannedVariant, scalingStudies } from './store/setup.ts';
 import type { Scaling } from './useScaling.ts';
 import { useSimulatedCurves } from './useSimulatedCurves.ts';
@@ -50,11 +51,13 @@ function SimulatedAnswer(props: SimulatedAnswerProps): ReactNode {
   const curve =
     curves.length > 0 ? withLaw(scaling, curveOfRun(curves, run), { predicts: false }) : undefined;
   const named = curves.length > 1 || isBesideForecast;
+  const explanation = curve && showsCause(scaling) ? explainCurve(scaling, curve, curves) : undefined;
   return (
     <Answer
       curve={curve}
       subject={subjectOf(scaling)}
-      cause={curve && showsCause(scaling) ? explainCurve(scaling, curve, curves).cause : undefined}
+      cause={explanation?.cause}
+      remedy={curve && explanation?.found && findRemedy(scaling, curve.variant, explanation.found)}
       shortfalls={curve && describeMissing(scaling, curve, named)}
       named={named}
       show={presentationFor(settings, measure, range).show}

@@ -132,8 +132,6 @@ export const relay: Miniature = {
   showsMechanism(data, time) {
     const { finished } = readItems(data, time);
     const lost = finished.filter(({ lostAt }) => lostAt !== null).length;
-    // A review only slows the loss, so a long relay must not open on a lucky stretch.
-    if (hasReviews(data) && lost < Math.min(3, Math.floor(data.n / 5))) return false;
     const events = hasReviews(data) ? countRepairs(finished) : lost;
     return finished.length === SHOWN_ITEMS - 1 && (data.n === 1 || (events > 0 && lost < finished.length));
   },

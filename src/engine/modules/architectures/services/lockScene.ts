@@ -101,8 +101,8 @@ export function lockScene(deployment: Deployment, busy: number, workers: number)
   // Updates go to agents, so they are drawn only where each worker is one.
   if (values.coherency > 0 && workers === host.n - host.down)
     for (const holder of points.filter(({ style }) => style === HOLDING)) {
-      const others = points.filter((point) => point !== holder);
-      for (const { at } of pickEvenly(others, values.peers || Infinity))
+      const ring = [holder, ...points.filter((point) => point !== holder)];
+      for (const { at } of pickEvenly(ring, 1 + (values.peers || Infinity)).slice(1))
         lines.push({ positions: [holder.at, at], style: UPDATE, look: 'thin' });
     }
   const awaited = locks.length === 1 ? 'the lock' : 'a lock';

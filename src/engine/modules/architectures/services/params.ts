@@ -299,8 +299,8 @@ export const monolithParams = {
     max: 64,
   }),
   hotShare: number({
-    label: 'Requests for one popular item',
-    help: 'Percentage of requests that all need the same lock. It matters only with several locks.',
+    label: 'Popular item’s share',
+    help: 'Percentage of requests for one popular item, which all need the same lock. It matters only with several locks.',
     words: 'hot key, hot spot',
     default: 0,
     min: 0,
