@@ -36,7 +36,7 @@ export function ChallengePanel(props: ChallengePanelProps): ReactNode {
         )}
         {!result && (
           <p className="muted">
-            {wasSolved
+            {wasSolved && !isChecking
               ? 'You solved this earlier.'
               : `Check runs your settings from 0 to ${formatQuantity(challenge.seconds, 's')}.`}
           </p>

@@ -74,7 +74,14 @@ export function useChallenge(
   const [isChecking, setChecking] = useState(false);
   const request = useRef<AbortController>(null);
   const document = useStore(controller.store, (state) => state.document);
-  useEffect(() => () => request.current?.abort(), []);
+  // A check outlives its step, so that the attempt is recorded, but must then leave the screen alone.
+  const isOnScreen = useRef(false);
+  useEffect(() => {
+    isOnScreen.current = true;
+    return () => {
+      isOnScreen.current = false;
+    };
+  }, []);
 
   /** Cancels the check in progress, if any, and returns the signal for the next. */
   function replaceRequest(): AbortSignal {
@@ -90,21 +97,26 @@ export function useChallenge(
     const shown = documentWith(controller, attempt);
     const holdsPlayhead = involvesActions(challenge, attempt);
     const time = holdsPlayhead ? controller.clock.time : challenge.seconds;
+    async function checkAndRecord(): Promise<ChallengeResult> {
+      const result = await runCheck(challenge, attempt, catalog, signal);
+      notifyListeners(attempt, describeAttempt(catalog, attempt, start), result, ownChanges);
+      return result;
+    }
     setChecking(true);
     try {
       const [result] = await Promise.all([
-        runCheck(challenge, attempt, catalog, signal),
-        controller.open(shown, { time, play: false, isRevision: true }),
+        checkAndRecord(),
+        isOnScreen.current && controller.open(shown, { time, play: false, isRevision: true }),
       ]);
       signal.throwIfAborted();
+      if (!isOnScreen.current) return;
       markIfAtEnd(controller, shown);
       setChecked({ run: attempt, result });
-      notifyListeners(attempt, describeAttempt(catalog, attempt, start), result, ownChanges);
       // The check can finish before the run on screen, which must catch up so that it agrees with the result.
       if (result.isSolved && holdsPlayhead) await skipToTime(controller, challenge.seconds);
       else await waitForRunToReachPlayhead(controller);
     } catch (error) {
-      if (!signal.aborted) showError(error);
+      if (!signal.aborted && isOnScreen.current) showError(error);
     }
     // After a cancellation, `isChecking` belongs to the newer check.
     if (!signal.aborted) setChecking(false);
@@ -124,10 +136,11 @@ export function useChallenge(
 
   /** Whatever the learner changed by other routes than the step's controls is put back. */
   function check(challenge: Challenge): void {
+    const whenPressed = controller.state.draft ?? controller.state.document;
     // Pressing Check commits a typed value, which the worker has yet to accept.
     controller.afterEdits(() => {
-      if (!controller.state.session) return;
-      const changes = changesOf(step, start, attemptOf(start, controller.state.document));
+      const run = isOnScreen.current ? controller.state.document : whenPressed;
+      const changes = changesOf(step, start, attemptOf(start, run));
       void evaluate(challenge, applyChanges(step, start, changes), changes);
     });
   }
