@@ -20,7 +20,7 @@ import {
   runJson,
 } from './releases.ts';
 
-const { pathTo, readJson, importProtocol } = openRelease('0.5');
+const { pathTo, readJson, writeProtocol } = openRelease('0.5');
 const [names, links] = ['names', 'links'].map(readJson);
 
 const scenarioWith = (changes: Partial<library.Scenario>): library.Scenario => ({
@@ -53,7 +53,7 @@ describe('names', { timeout: BUILD_TIMEOUT_MS }, () => {
   });
 
   it('a module with the new fields of scenes runs', async () => {
-    await library.register(await importProtocol('pictured', 'mts'));
+    await library.register(writeProtocol('pictured', 'mts'));
     const { measures } = library.run(scenarioWith({ protocol: { id: 'pictured' } }), { seconds: 1 });
     expect(measures['protocol.seven']).toBe(7);
   });

@@ -18,15 +18,16 @@ export function openRelease(version: string) {
   const readText = (name: string): string => readFileSync(pathTo(name), 'utf8');
   const readJson = (name: string) => JSON.parse(readText(`${name}.json`));
 
-  /** Imports a custom protocol, whose file and export have the same name. */
-  async function importProtocol(name: string, extension = 'mjs') {
+  /** Returns the path of a custom protocol, whose file and export have the same name. */
+  function writeProtocol(name: string, extension = 'mjs'): string {
     const entry = fileURLToPath(new URL('../../../src/node/package/index.ts', import.meta.url));
     const source = readText(`${name}.txt`).replace("'murmuration'", JSON.stringify(entry));
     // Test files share one catalog.
     onTestFinished(() => void (catalog.protocol as Map<string, unknown>).delete(name));
-    return (await import(file(`${name}.${extension}`, source)))[name];
+    return file(`${name}.${extension}`, source);
   }
-  return { file, pathTo, readText, readJson, importProtocol };
+  const importProtocol = async (name: string) => (await import(writeProtocol(name)))[name];
+  return { file, pathTo, readText, readJson, writeProtocol, importProtocol };
 }
 
 export async function runJson(command: string, name: string, options = '') {

@@ -7,6 +7,9 @@ import { ChannelScale } from './draw/encoding.ts';
 import { isTiled } from './draw/glyphs.ts';
 import { findLayoutSource } from './draw/model.ts';
 
+/** More tiles on a ring would be too small to read. */
+const MAX_TILES_ON_RING = 20;
+
 /**
  * The ids of the layout, and of the channels (per-agent values) that colour and size the nodes.
  * A missing or unknown id gets a default that suits the run.
@@ -44,7 +47,10 @@ export function useNetworkSettings(props: RunViewProps & NetworkSettingsProps) {
   }, [channels, data, size, scaleGroup]);
   const { graph, recording } = findLayoutSource(data, props.peers);
   const { scenario } = recording;
-  const layout = chooseLayout(graph, scenario?.topology?.id, settings.layout, scenario?.architecture?.id);
+  const topology = scenario?.topology?.id;
+  const isRound = graph.complete || topology === 'star' || topology === 'ring';
+  const roomiest = isTiled(data) && isRound && data.n > MAX_TILES_ON_RING ? 'grid' : undefined;
+  const layout = chooseLayout(graph, topology, settings.layout ?? roomiest, scenario?.architecture?.id);
   const options = [{ id: NO_CHANNEL, label: 'Uniform' }, ...channels];
   const layouts = availableLayouts(graph).map((id) => ({ id, label: layoutLabels[id] }));
   const pickers = (

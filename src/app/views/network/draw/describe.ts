@@ -27,6 +27,7 @@ import { describeStrips, findStrips, stripLegend } from './drawStrips.ts';
 import { hasByzantineCategory } from './encoding.ts';
 import { blockedTest, linkSampling, type NetworkFrame, usesRaster } from './frame.ts';
 import { describeGlyph, findGlyph, glyphLegend, summarizeGlyph } from './glyphs.ts';
+import { hasRareLies } from './messageMarks.ts';
 import { type MessageStyle, messageStyles, networkColour, UNTYPED } from './messageStyles.ts';
 import type { NetworkInputs } from './model.ts';
 import type { Selection } from './selection.ts';
@@ -176,7 +177,7 @@ function listTileLegend(frame: NetworkFrame, inputs: NetworkInputs): LegendItem[
   if (inputs.sizeScale) legend.push({ label: inputs.sizeScale.label, mark: 'sizes', colour: palette.muted });
   if (data.recording.messages.count > 0)
     legend.push({ label: 'Message', mark: 'comet', colour: palette.live });
-  if (marks.some(({ state }) => state === 'dropped'))
+  if (frame.losses.length > 0 || marks.some(({ state }) => state === 'dropped'))
     legend.push({ label: 'Lost message', mark: 'cross', colour: palette.series[ORANGE] });
   return [...legend, ...linkLegend(frame, inputs)];
 }
@@ -244,7 +245,10 @@ export function summarizeNetwork(frame: NetworkFrame, inputs: NetworkInputs): Pi
     frame.showsLinks
       ? samplingNote((frame.isMesh ? meshSampling : linkSampling)(frame), 'links')
       : 'Computing the layout…',
-    samplingNote(run.sampling * data.messageSampling, 'messages'),
+    samplingNote(
+      run.sampling * data.messageSampling,
+      hasRareLies(data, frame.time) ? 'honest messages' : 'messages',
+    ),
     run.seen.crashes && data.n > MAX_COUNTABLE_AGENTS ? `Crashed agents: ${formatNumber(crashed)}.` : '',
   ];
   return {

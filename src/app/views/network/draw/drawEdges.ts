@@ -158,7 +158,11 @@ export function listShortcuts(frame: NetworkFrame): Edge[] {
 export function drawAddedLinks(surface: Surface, frame: NetworkFrame): void {
   const links = listPairs(frame.addedLinks.subarray(0, 2 * MAX_ADDED_LINKS));
   const opacity = Math.min(fadeIfMany(links), 1.6 * edgeOpacity(frame, links));
-  strokeEdges(surface, frame, links, { ...repairStyle(frame.palette), opacity });
+  strokeEdges(surface, frame, links, {
+    ...repairStyle(frame.palette),
+    ...(frame.pixels && { width: 1.3 }),
+    opacity,
+  });
 }
 
 /**
@@ -176,6 +180,18 @@ function drawLosses(surface: Surface, { losses, projection, palette, data }: Net
     const style = { fill: palette.series[ORANGE], halo: palette.paper, size: 11, anchor: 'middle' } as const;
     if (!areFragments && weight > 1) surface.text(`${weight}`, x + 13 * towardsRecipient, y - 5, style);
   }
+}
+
+/** Between tiles, the cross of a lost message is small and in the middle of its link. */
+export function drawTileLoss(
+  surface: Surface,
+  { projection, palette }: NetworkFrame,
+  from: number,
+  to: number,
+): void {
+  const { x, y } = pointOnEdge(projection, from, to, 0.5);
+  const size = clamp(0.14 * projection.radius, 2, 7);
+  surface.path({ stroke: palette.series[ORANGE], width: size / 2 }, (path) => cross(path, x, y, size));
 }
 
 /** Links that were cut (a latency factor of 0) or slowed one by one. */
@@ -264,5 +280,6 @@ export function drawEdges(surface: Surface, frame: NetworkFrame): void {
   else drawTraffic(surface, frame);
   drawAddedLinks(surface, frame);
   drawChangedLinks(surface, frame);
-  drawLosses(surface, frame);
+  if (frame.pixels) for (const { from, to } of frame.losses) drawTileLoss(surface, frame, from, to);
+  else drawLosses(surface, frame);
 }

@@ -5,7 +5,7 @@ import { arrow, circle, cross, drawComet, roundedRect } from '../../drawing/draw
 import { clamp, type PathStyle, type Point, type Surface } from '../../drawing/draw/surface.ts';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import { outerRadius } from './drawGlyphs.ts';
-import { cutStyle, slowStyle, strokeEdges } from './drawEdges.ts';
+import { cutStyle, drawTileLoss, slowStyle, strokeEdges } from './drawEdges.ts';
 import { blockedTest, markSegment, type NetworkFrame } from './frame.ts';
 import { textColourOn } from './encoding.ts';
 import type { MessageMark } from './messageMarks.ts';
@@ -135,16 +135,12 @@ function drawMessage(surface: Surface, frame: NetworkFrame, mark: MessageMark): 
   }
 }
 
-/** Between tiles every message is a small comet, and a lost one a cross in the middle of its link. */
+/** Between tiles every message is a small comet, whatever its type. */
 function drawTileMessage(surface: Surface, frame: NetworkFrame, mark: MessageMark): void {
   const { data, palette, projection } = frame;
   const radius = clamp(1 + 0.085 * projection.radius, 2, 5);
-  if (mark.state === 'dropped') {
-    const { from, to } = data.recording.messages;
-    const { x, y } = pointOnEdge(projection, from[mark.row], to[mark.row], 0.5);
-    const style = { stroke: palette.series[ORANGE], width: 0.65 * radius };
-    return surface.path(style, (path) => cross(path, x, y, 1.3 * radius));
-  }
+  const { from, to } = data.recording.messages;
+  if (mark.state === 'dropped') return drawTileLoss(surface, frame, from[mark.row], to[mark.row]);
   const colour = networkColour(messageStyles(data).of(mark.row), palette);
   drawComet(surface, colour, ...markSegment(frame, mark), radius, mark.state === 'arrived' ? 0.35 : 1);
 }

@@ -1,5 +1,9 @@
 /** Works out which messages the network view draws at a given time, and how far each has travelled. */
 import type { RunData } from '../../../session/runData.ts';
+import { isTiled } from './glyphs.ts';
+
+/** The messages of more liars are frequent enough in a sample. */
+const MAX_UNSAMPLED_LIARS = 4;
 
 /** How far along its link a dropped message gets. */
 export const DROP_PROGRESS = 0.6;
@@ -22,6 +26,8 @@ export interface MarkOptions {
   sampling: number;
   /** A message that is drawn whatever the sampling. */
   selectedSerial?: number;
+  /** Draws every wrong message, whatever the sampling. */
+  showsAllLies?: boolean;
   /** 1 for each agent inside the view. */
   onScreen: Uint8Array;
   /** 1 for each agent to which messages are drawn. Default: all. */
@@ -36,10 +42,17 @@ export function isSampled(serial: number, sampling: number): boolean {
   return (Math.imul(mixed ^ (mixed >>> 16), 0x85ebca6b) >>> 0) * sampling < 2 ** 32;
 }
 
+/** Whether tiles have a few liars, with few links, whose messages a sample would mostly miss. */
+export function hasRareLies(data: RunData, time: number): boolean {
+  if (!isTiled(data) || data.graph.complete || data.messageSampling > 1) return false;
+  const liars = data.byzantineAt(time).filter(Boolean).length;
+  return liars > 0 && liars <= MAX_UNSAMPLED_LIARS;
+}
+
 /** The messages to draw, and how many there were before sampling. */
 export function collectMarks(data: RunData, options: MarkOptions): { marks: MessageMark[]; total: number } {
   const { time, minDuration, exact, sampling, onScreen, selectedSerial } = options;
-  const { from, to, sentAt, endedAt, lost, serial } = data.recording.messages;
+  const { from, to, sentAt, endedAt, lost, wrong, serial } = data.recording.messages;
   const marks: MessageMark[] = [];
   let total = 0;
   data.forEachMessage(time - 2 * minDuration, time, (row) => {
@@ -53,7 +66,8 @@ export function collectMarks(data: RunData, options: MarkOptions): { marks: Mess
     if (!joinsTwoAgents || !(onScreen[from[row]] || onScreen[to[row]])) return;
     if (options.recipients?.[to[row]] === 0) return;
     total++;
-    if (!isSampled(serial[row], sampling) && serial[row] !== selectedSerial) return;
+    const isKept = serial[row] === selectedSerial || (options.showsAllLies && wrong[row]);
+    if (!isKept && !isSampled(serial[row], sampling)) return;
     const flight = exact ? latency : duration;
     const progress = age < flight ? age / flight : 1;
     if (lost[row] && progress >= DROP_PROGRESS)

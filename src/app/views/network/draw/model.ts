@@ -15,6 +15,7 @@ import { findStrips } from './drawStrips.ts';
 import { type ChannelScale, type NodeColours, uniformColours } from './encoding.ts';
 import { type Callout, type NetworkFrame, usesRaster } from './frame.ts';
 import { favoursNodes, findGlyph, glyphsThatFit, isTiled } from './glyphs.ts';
+import { hasRareLies } from './messageMarks.ts';
 import { type Camera, FITTED, type Projection, type ProjectionOptions, project } from './projection.ts';
 import { NetworkRunState } from './runState.ts';
 import type { Selection } from './selection.ts';
@@ -259,6 +260,7 @@ export class NetworkModel {
       exact: time !== this.lastPlayedTime,
       selectedSerial: selection?.kind === 'message' ? selection.serial : undefined,
       onScreen: projection.onScreen,
+      showsAllLies: hasRareLies(data, time),
       recipients: isTiled(data) ? data.aliveAt(time) : undefined,
     };
     const frame: NetworkFrame = {

@@ -5,6 +5,7 @@ import { isTiled } from './glyphs.ts';
 import { MarkSpacing } from './markSpacing.ts';
 import { collectMarks, type MarkOptions, type MessageMark } from './messageMarks.ts';
 import {
+  failingLinks,
   findHub,
   graphOfEdges,
   listRepairedEdges,
@@ -83,6 +84,8 @@ export class NetworkRunState {
     this.trafficAt = performance.now();
     const window = TRAFFIC_WINDOW * pace;
     this.updateLosses(time, window);
+    // Tiles leave no room for traffic beside their links.
+    if (isTiled(this.data) && !this.data.graph.complete) return;
     const traffic = fixedEdges ?? recentTraffic(this.data, time, window);
     const staysEmpty = traffic.length === 0 && this.traffic.length === 0;
     if (staysEmpty) return;
@@ -101,8 +104,8 @@ export class NetworkRunState {
 
   private updateLosses(time: number, window: number): void {
     const { data } = this;
-    if (data.graph.complete || isTiled(data) || data.n > MAX_TRAFFIC_LAYOUT_AGENTS) return;
-    const losses = recentLosses(data, time, window);
+    if (data.graph.complete || (data.n > MAX_TRAFFIC_LAYOUT_AGENTS && !isTiled(data))) return;
+    const losses = (isTiled(data) ? failingLinks : recentLosses)(data, time, window);
     // An empty list is not replaced by another, because cached layers compare by identity.
     if (losses.length + this.losses.length > 0) this.losses = losses;
   }

@@ -73,6 +73,21 @@ export function recentLosses(data: RunData, time: number, window: number): Weigh
   return toEdges(counts, n);
 }
 
+/** The links between running agents on which the latest message of the last `window` seconds was lost. */
+export function failingLinks(data: RunData, time: number, window: number): WeightedEdge[] {
+  const { from, to, lost, endedAt } = data.recording.messages;
+  const alive = data.aliveAt(time);
+  const latestRows = new Map<number, number>();
+  data.forEachMessage(time - window, time, (row) => {
+    if (endedAt[row] > time || !alive[from[row]] || !alive[to[row]]) return;
+    const link = Math.min(from[row], to[row]) * data.n + Math.max(from[row], to[row]);
+    if (endedAt[row] >= endedAt[latestRows.get(link) ?? row]) latestRows.set(link, row);
+  });
+  return [...latestRows.values()]
+    .filter((row) => lost[row])
+    .map((row) => ({ from: from[row], to: to[row], weight: 1 }));
+}
+
 /** The agent at one end of every edge, such as an orchestrator or a parameter server, or -1. */
 export function findHub(edges: readonly WeightedEdge[]): number {
   const agents = new Set(edges.flatMap(({ from, to }) => [from, to]));

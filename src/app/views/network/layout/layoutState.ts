@@ -37,7 +37,8 @@ function immediateLayout(
   if (id === 'ring') return ringLayout(graph.n, hub);
   if (id === 'distance') return distanceLayout(graph, hub);
   if (id === 'line') return lineLayout(graph.n);
-  if (id === 'grid') return isLattice(topology) ? graph.positions : gridLayout(graph.n);
+  if (id === 'grid')
+    return isLattice(topology) ? graph.positions : gridLayout(graph.n, topology === 'star' ? 0 : hub);
   if (id === 'topology' || (id === 'layered' && topology === 'tree')) return graph.positions;
   // On a complete topology, only an architecture's tree of managers is sparse and comes with positions.
   if (id === 'layered' && topology === 'complete' && !graph.complete && graph.positions)

@@ -77,10 +77,13 @@ export function ringLayout(n: number, hub = -1): Float32Array {
 /** Left to right in agent order. */
 export const lineLayout = (n: number): Float32Array => positionsFrom(n, (node) => [node, 0]);
 
-/** Rows alternate in direction, so that consecutive agents stay adjacent. */
-export function gridLayout(n: number): Float32Array {
+/** Rows alternate in direction, so that consecutive agents stay adjacent. A hub swaps places with the middle. */
+export function gridLayout(n: number, hub = -1): Float32Array {
   const columns = Math.ceil(Math.sqrt(n));
-  return positionsFrom(n, (node) => {
+  const middle = Math.floor((Math.ceil(n / columns) - 1) / 2) * columns + Math.floor(columns / 2);
+  return positionsFrom(n, (agent) => {
+    const isSwapped = hub >= 0 && (agent === hub || agent === middle);
+    const node = isSwapped ? hub + middle - agent : agent;
     const row = Math.floor(node / columns);
     return [row % 2 === 0 ? node % columns : columns - 1 - (node % columns), row];
   });

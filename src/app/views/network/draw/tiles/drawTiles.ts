@@ -2,7 +2,14 @@
 import { lab } from 'd3';
 import { GUESS, PIXEL_COUNT, PIXEL_IS_SLOW, PIXEL_STATUS } from '../../../../../engine/contract/pixels.ts';
 import { NUMBERED_NAME } from '../../../drawing/draw/names.ts';
-import { mix, OCHRE, ORANGE, type Palette } from '../../../drawing/draw/palette.ts';
+import {
+  hueColours,
+  mix,
+  OCHRE,
+  ORANGE,
+  type Palette,
+  resolveColour,
+} from '../../../drawing/draw/palette.ts';
 import { drawPixels } from '../../../drawing/draw/pixels.ts';
 import { circle, clockFace, cross, roundedRect, symbol } from '../../../drawing/draw/shapes.ts';
 import { clamp, type PathBuilder, type Surface } from '../../../drawing/draw/surface.ts';
@@ -23,9 +30,24 @@ export const isLiar = ({ pixels }: NetworkFrame, agent: number): boolean =>
 export const isStraggler = ({ pixels }: NetworkFrame, agent: number): boolean =>
   glyphReading(pixels, agent)?.[PIXEL_IS_SLOW] === 1;
 
-/** The grey of idle nodes is too pale for a picture's shades. */
-export const inkOf = (fill: string, { muted, grid, soft }: Palette): string =>
-  fill === muted || fill === grid ? mix(muted, soft, 0.7) : fill;
+/** The grey of idle nodes, and the tint of deceived ones, are too pale for a picture's shades. */
+export function inkOf(fill: string, palette: Palette): string {
+  const { muted, grid, soft, series } = palette;
+  if (fill === muted || fill === grid) return mix(muted, soft, 0.7);
+  return fill === resolveColour(palette, hueColours.paleWrong) ? series[ORANGE] : fill;
+}
+
+/** Mixing colours is slow, so it is done once for all tiles. */
+function mixColours({ palette, colours }: NetworkFrame) {
+  const ground = lab(palette.paper).brighter(0.25).formatHex();
+  const inks = colours.styles.map(({ fill }) => inkOf(fill, palette));
+  return {
+    ground,
+    inks,
+    borders: inks.map((ink) => mix(ground, ink, 0.34)),
+    crashed: inkOf(palette.muted, palette),
+  };
+}
 
 /** An agent's outline, `gap` outside its tile or disc. */
 export function traceTile(path: PathBuilder, frame: NetworkFrame, agent: number, gap = 0): void {
@@ -36,13 +58,18 @@ export function traceTile(path: PathBuilder, frame: NetworkFrame, agent: number,
   roundedRect(path, { x: x - half, y: y - half, width: 2 * half, height: 2 * half }, 0.3 * radius + gap);
 }
 
-function drawTile(surface: Surface, frame: NetworkFrame, agent: number, ground: string): void {
+function drawTile(
+  surface: Surface,
+  frame: NetworkFrame,
+  agent: number,
+  { ground, inks, borders, crashed }: ReturnType<typeof mixColours>,
+): void {
   const { palette, projection, colours } = frame;
   const centre = { x: Math.round(projection.x[agent]), y: Math.round(projection.y[agent]) };
   const radius = nodeRadius(frame, agent);
   if (!frame.alive[agent]) {
     const size = clamp(0.32 * radius, 4, 16);
-    return surface.path({ fill: palette.paper, stroke: inkOf(palette.muted, palette) }, (path) => {
+    return surface.path({ fill: palette.paper, stroke: crashed }, (path) => {
       circle(path, centre.x, centre.y, size);
       cross(path, centre.x, centre.y, 0.42 * size);
     });
@@ -53,12 +80,11 @@ function drawTile(surface: Surface, frame: NetworkFrame, agent: number, ground: 
     surface.path({ fill: palette.series[ORANGE] }, outline);
     return drawPixels(surface, weights, centre, 0.85 * PICTURE_SIDE * radius, ground);
   }
-  const ink = inkOf(colours.styles[colours.classes[agent]].fill, palette);
   const border = isStraggler(frame, agent)
     ? { stroke: palette.series[OCHRE], width: clamp(radius / 9, 1.5, 3) }
-    : { stroke: mix(ground, ink, 0.34) };
+    : { stroke: borders[colours.classes[agent]] };
   surface.path({ fill: ground, ...border }, outline);
-  drawPixels(surface, weights, centre, PICTURE_SIDE * radius, ink);
+  drawPixels(surface, weights, centre, PICTURE_SIDE * radius, inks[colours.classes[agent]]);
 }
 
 /** A clock marks a straggler, and a triangle a Byzantine agent that sends no false picture. */
@@ -96,8 +122,8 @@ function drawLabel(surface: Surface, frame: NetworkFrame, agent: number, text: s
 }
 
 export function drawTiles(surface: Surface, frame: NetworkFrame, agents: readonly number[]): void {
-  const ground = lab(frame.palette.paper).brighter(0.25).formatHex();
-  for (const agent of agents) drawTile(surface, frame, agent, ground);
+  const mixed = mixColours(frame);
+  for (const agent of agents) drawTile(surface, frame, agent, mixed);
   for (const agent of agents) if (frame.alive[agent]) drawBadges(surface, frame, agent);
   const labels = agents.flatMap((agent) => {
     const text = labelOf(frame, agent);

@@ -3,12 +3,12 @@ import { clamp, type Size } from '../../../drawing/draw/surface.ts';
 import type { Placement } from '../../layout/layouts.ts';
 
 /** The factor by which a layout's aspect ratio may change to fill the view. */
-const MAX_STRETCH = 1.7;
+const MAX_STRETCH = 1.55;
 const MAX_RADIUS = 72;
 /** Room for the selection's outline, and under the last row for a label. */
 const PADDING = { width: 6, height: 11 };
 const SAMPLED_TILES = 24;
-const FITTING_PASSES = 4;
+const FITTING_PASSES = 6;
 
 /** The median distance between nearest tiles. They are squares, so it is measured along the axes. */
 function measurePitch(positions: Float32Array, { width, height }: Size): number {
@@ -27,9 +27,9 @@ function measurePitch(positions: Float32Array, { width, height }: Size): number 
 export function fitTiles({ positions, aspect, stretch }: Placement, size: Size): Size & { radius: number } {
   const maxRadius = Math.min(MAX_RADIUS, size.width / 4, size.height / 4);
   const freedom = Math.max(stretch, MAX_STRETCH);
-  let fit = { width: 1, height: 1, radius: maxRadius };
+  let fit = { width: 1, height: 1, radius: maxRadius / Math.sqrt(positions.length / 2 || 1) };
   if (positions.length <= 2) return fit;
-  // The margin depends on the tiles' size, which depends on the margin.
+  // The margin depends on the tiles' size, which depends on the margin. Half steps make that converge.
   for (let pass = 0; pass < FITTING_PASSES; pass++) {
     const across = Math.max(1, size.width - 2 * (fit.radius + PADDING.width));
     const down = Math.max(1, size.height - 2 * (fit.radius + PADDING.height));
@@ -39,7 +39,11 @@ export function fitTiles({ positions, aspect, stretch }: Placement, size: Size):
     // Small tiles leave less of the pitch to the links, and the largest ones move together.
     const wanted = pitch * clamp(0.42 - pitch / 900, 0.33, 0.4);
     const shrink = Math.min(1, (1.15 * maxRadius) / wanted);
-    fit = { width: width * shrink, height: height * shrink, radius: clamp(wanted, 4, maxRadius) };
+    fit = {
+      width: width * shrink,
+      height: height * shrink,
+      radius: (fit.radius + clamp(wanted, 4, maxRadius)) / 2,
+    };
   }
   return fit;
 }

@@ -7,18 +7,24 @@ import type { NetworkFrame } from '../frame.ts';
 import { glyphReading } from '../glyphs.ts';
 import { inkOf, isLiar, isStraggler } from './drawTiles.ts';
 
-/** Stands for any picture but the true one. */
+/** Stands for a picture that is neither the true one nor a liar's. */
 const SPECKLES = range(PIXEL_COUNT).map((pixel) => ((pixel * pixel) % 11) / 7 - 0.2);
 
 /** The colours that the tiles of these agents have. */
-function listColours({ colours, palette, pixels }: NetworkFrame, agents: readonly number[]): LegendItem[] {
+function listColours(frame: NetworkFrame, agents: readonly number[]): LegendItem[] {
+  const { colours, palette, pixels } = frame;
   if (!colours.categories) return colours.legend;
-  const isRight = (agent: number): boolean => glyphReading(pixels, agent)?.[PIXEL_STATUS] === GUESS.right;
+  const liar = range(frame.data.n).find((agent) => isLiar(frame, agent));
+  const lie = liar === undefined ? undefined : glyphReading(pixels, liar);
   return colours.categories.flatMap((name, index): LegendItem[] => {
     const members = agents.filter((agent) => colours.classes[agent] === index);
     if (members.length === 0) return [];
     const colour = inkOf(colours.styles[index].fill, palette);
-    const weights = members.every(isRight) && pixels?.target ? Array.from(pixels.target) : SPECKLES;
+    const allAre = (status: number): boolean =>
+      members.every((agent) => glyphReading(pixels, agent)?.[PIXEL_STATUS] === status);
+    let weights = SPECKLES;
+    if (allAre(GUESS.right) && pixels?.target) weights = Array.from(pixels.target);
+    else if (allAre(GUESS.wrong) && lie) weights = Array.from(lie.subarray(0, PIXEL_COUNT));
     return [{ label: capitalize(name), mark: 'pixels', colour, weights }];
   });
 }
