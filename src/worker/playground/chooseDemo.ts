@@ -16,7 +16,6 @@ import { findInCatalog } from '../../engine/catalog.ts';
 import { missingPrerequisite } from './availability.ts';
 import {
   chooseModule,
-  fits,
   MAX_CONSENSUS_LATENCY,
   MIN_GROUP,
   removeUnusedModules,
@@ -25,7 +24,7 @@ import {
   trafficLimit,
   workloadDefaults,
 } from './chooseModule.ts';
-import { moduleOf, moduleProfile, spreadsUpdates, workloadOf } from './compatibility.ts';
+import { fits, moduleOf, moduleProfile, spreadsUpdates, workloadOf } from './compatibility.ts';
 import { findUserSettings } from './userSettings.ts';
 
 /** How far a size or latency that was chosen for another kind of system may be from a demo's own. */

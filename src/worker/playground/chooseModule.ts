@@ -1,5 +1,5 @@
 /**
- * Puts a module into a scenario and adjusts the others to suit it. `chooseModule` is the entry point. The helpers
+ * Puts a module into a scenario: `chooseModule` adjusts the others to suit it, and `swapModule` does not. The helpers
  * change their `draft` in place. A workload is what the environment asks of the agents, such as spreading `updates`
  * or agreeing on `commands`. A `Choice` is a module's id with its parameter values.
  */
@@ -10,17 +10,8 @@ import { effectiveBehaviours } from '../../engine/scenario/prerequisites.ts';
 import { openWorld } from '../../engine/open.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
 import { type Family, isListFamily, missingPrerequisite, unavailableReason } from './availability.ts';
-import {
-  architectureFits,
-  learnerFits,
-  moduleOf,
-  moduleProfile,
-  protocolFits,
-  spreadsUpdates,
-  usualScenario,
-  type Workload,
-  workloadOf,
-} from './compatibility.ts';
+import { fits, moduleOf, moduleProfile, spreadsUpdates, usualScenario, workloadOf } from './compatibility.ts';
+import type { Workload } from './fit.ts';
 
 /** For each workload: the most agents that are kept, the number used otherwise, and a latency that suits default timeouts. */
 export const workloadDefaults: Record<Workload, { maxAgents: number; agents: number; latency: number }> = {
@@ -85,25 +76,18 @@ function switchEnvironment(draft: Scenario, id: string): void {
   if (usual && workload === 'actions') resize(draft, usual.agents);
   draft.environment = usual?.environment ?? { id };
 
-  if (!draft.learner || !learnerFits(draft.learner.id, id)) {
+  if (!draft.learner || !fits(draft, 'learner', draft.learner.id)) {
     if (usual?.learner) draft.learner = usual.learner;
     else delete draft.learner;
   }
   // Only an environment that needs a team names a usual architecture.
   if (!usualArchitecture) delete draft.architecture;
-  else if (!draft.architecture || !architectureFits(draft.architecture.id, id))
+  else if (!draft.architecture || !fits(draft, 'architecture', draft.architecture.id))
     draft.architecture = { id: usualArchitecture };
 
   if (workload === 'commands') {
-    if (!protocolFits(draft.protocol.id, draft)) draft.protocol = { id: 'raft' };
+    if (!fits(draft, 'protocol', draft.protocol.id)) draft.protocol = { id: 'raft' };
   } else draft.protocol = { id: workload === 'updates' ? 'gossip' : 'broadcast' };
-}
-
-/** Whether a module can work in the scenario's environment. */
-export function fits(scenario: Scenario, family: SingleFamily, id: string): boolean {
-  if (family === 'protocol') return protocolFits(id, scenario);
-  if (family === 'learner') return learnerFits(id, scenario.environment.id);
-  return family !== 'architecture' || architectureFits(id, scenario.environment.id);
 }
 
 /** A limit on the number of agents if the protocol sends to every other agent, and otherwise Infinity. */
@@ -236,6 +220,25 @@ export function chooseModule(scenario: Scenario, family: Family, id: string, dur
   else if (id === '') delete draft[family];
   else replaceModule(draft, family, id);
   if (!isListFamily(family)) removeUnusedModules(draft);
+  shrinkUntilValid(draft);
+  return draft;
+}
+
+/** The scenario with one module exchanged. The number of agents changes only if the module cannot take it. */
+export function swapModule(scenario: Scenario, family: SingleFamily, id: string): Scenario {
+  const draft = { ...scenario };
+  if (id === '') {
+    delete draft[family];
+    return draft;
+  }
+  // Environments share no values, and their defaults need not make a problem worth watching.
+  if (family === 'environment') draft.environment = usualScenario(family, id)?.environment ?? { id };
+  else draft[family] = replaceChoice(family, id, draft[family]);
+  if (family === 'architecture') fitBudget(draft, id);
+  const { maxAgents = Infinity, maxAgentsWhenChosen = maxAgents } = moduleProfile(family, id);
+  const addsTraffic = family === 'protocol' || family === 'topology';
+  const limit = Math.min(maxAgentsWhenChosen, addsTraffic ? trafficLimit(draft) : Infinity);
+  if (draft.agents > limit) resize(draft, limit);
   shrinkUntilValid(draft);
   return draft;
 }

@@ -1,7 +1,7 @@
 import { loadJson, loadLink } from '../../content/documents/load.ts';
 import { loadLessonFile, loadPackedLesson } from '../../content/lessons/load.ts';
 import { chooseDemo } from './chooseDemo.ts';
-import { chooseModule } from './chooseModule.ts';
+import { chooseModule, swapModule } from './chooseModule.ts';
 import { withCurrentNames } from './currentNames.ts';
 import { openFile, readPastedText } from './openFile.ts';
 import { previewFile } from './previewFile.ts';
@@ -21,6 +21,7 @@ export const editor = {
   openFile,
   previewFile,
   readPastedText,
+  swapModule,
   trialRun,
 };
 

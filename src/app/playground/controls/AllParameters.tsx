@@ -14,8 +14,9 @@ import {
 } from '../store/parameters.ts';
 import { controlsOf, shownFamily } from '../store/presentation.ts';
 import { currentSettings } from '../store/state.ts';
+import { IdleNote } from './IdleNote.tsx';
 import { NamedControl } from './MainControls.tsx';
-import { ModulePicker, RemoveModule } from './ModuleControls.tsx';
+import { ModulePicker, RemoveModule, useScrollIfAdded } from './ModuleControls.tsx';
 import { ParameterField } from './ParameterField.tsx';
 import './allParameters.css';
 
@@ -51,7 +52,7 @@ function useGroups(): Group[] {
       path: section.family,
       name: section.label,
       choice: module?.description.label ?? 'None',
-      picker: <ModulePicker section={section} scenario={scenario} />,
+      picker: <ModulePicker section={section} scenario={scenario} combines />,
       parameters: module ? parametersOf(module) : [],
     };
   });
@@ -85,7 +86,8 @@ interface ParametersProps {
 
 function Parameters({ parameters, featured, showsAll }: ParametersProps): ReactNode {
   const [isExpanded, setExpanded] = useState(false);
-  const first = parameters.filter(({ path }) => featured.includes(path));
+  // Sharing is what connects a learner to the protocol and the network.
+  const first = parameters.filter(({ path }) => featured.includes(path) || path === 'learner.shares');
   const leadingCount = Math.max(first.length, LEADING_PARAMETERS);
   const foldedCount = parameters.length - leadingCount;
   const canFold = foldedCount > 1 && !showsAll;
@@ -141,8 +143,15 @@ function FoldingGroup({
   children,
 }: FoldingGroupProps): ReactNode {
   const { path, name, choice, picker } = group;
+  const element = useScrollIfAdded(path);
   return (
-    <div className="all-parameters-group" role="group" aria-label={`${name} settings`} data-path={path}>
+    <div
+      ref={element}
+      className="all-parameters-group"
+      role="group"
+      aria-label={`${name} settings`}
+      data-path={path}
+    >
       <button type="button" aria-expanded={isOpen} disabled={!canToggle} onClick={onToggle}>
         <strong>{name}</strong> <span className="muted">{!isOpen && choice}</span>
         {isOpen ? <ChevronDown /> : <ChevronRight />}
@@ -150,6 +159,7 @@ function FoldingGroup({
       {isOpen && (
         <div className="playground-panel" onFocus={onFocusInside}>
           {picker}
+          <IdleNote path={path} />
           {children}
         </div>
       )}

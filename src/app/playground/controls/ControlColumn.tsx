@@ -1,5 +1,5 @@
 import { SlidersHorizontal } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { useCommand } from '../../common/commands.ts';
 import { Lazy } from '../../common/Lazy.tsx';
@@ -24,7 +24,11 @@ export function useAllParameters(isNarrow: boolean, isEditor: boolean): Switch {
   const isPreferred = useStore(openPanels.store, (panels) => panels.has(PREFERENCE));
   const { example, view } = usePlayground('opened');
   const hasOwnSliders = example !== undefined || view.subject !== undefined;
-  const { isOn, set } = useDocumentSwitch(remembers && (isPreferred || !hasOwnSliders));
+  // A demo that is chosen while the panel is open leaves it open, for the next part of the system.
+  const [wasOn, setWasOn] = useState(false);
+  const staysOpen = usePlayground('chosen') !== null && wasOn;
+  const { isOn, set } = useDocumentSwitch(staysOpen || (remembers && (isPreferred || !hasOwnSliders)));
+  if (isOn !== wasOn) setWasOn(isOn);
   const isRequestedBySearch = usePlayground('revealed') !== null;
   if (isRequestedBySearch && !isOn) set(true);
   return {

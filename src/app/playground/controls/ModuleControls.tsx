@@ -3,13 +3,14 @@
  * scenario has a list of faults and of mitigations, and at most one module of any other family.
  */
 import { X } from 'lucide-react';
-import { type ReactNode, use, useEffect, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, use, useEffect, useRef, useState } from 'react';
 import { type FamilyDescription, findDescription, finderOf } from '../../../engine/contract/description.ts';
 import { PROGRAM_ID } from '../../../engine/contract/program.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
-import { chooseModule, removeModule, showModule } from '../store/choosing.ts';
+import { whyProtocolIsFutile } from '../../../worker/playground/noEffect.ts';
+import { chooseModule, combineModule, isBlank, removeModule, showModule } from '../store/choosing.ts';
 import { showError } from '../../common/store/errors.ts';
-import { groupModules, listingOf } from '../store/moduleMenu.ts';
+import { groupModules, listingOf, separateReplacing } from '../store/moduleMenu.ts';
 import {
   type Catalog,
   type Family,
@@ -24,8 +25,8 @@ import './moduleOptions.css';
 const addLabels = { faults: 'Add fault', remedies: 'Add mitigation' };
 
 /**
- * The family whose picker was last used. Choosing a module can open its demo scenario, which closes All parameters
- * and so removes that picker. The family's picker among the main controls then takes the keyboard focus.
+ * The family whose picker was last used. Choosing a module can open its demo scenario, which rebuilds the controls
+ * and so removes that picker. The family's new picker then takes the keyboard focus.
  */
 let lastChosen: Family | null = null;
 
@@ -40,12 +41,19 @@ interface ModuleOptionsProps {
   scenario: Scenario;
   /** The id of the module that the closed menu shows. */
   current: string;
+  /** The user has a system, which a choice either joins or replaces. */
+  hasSystem: boolean;
 }
 
 /** A family's modules by topic, each with a line that describes it or says why it cannot be chosen. */
-function ModuleOptions({ catalog, section, scenario, current }: ModuleOptionsProps): ReactNode {
+function ModuleOptions({ catalog, section, scenario, current, hasSystem }: ModuleOptionsProps): ReactNode {
+  const find = finderOf(catalog);
+  function whyDisabled(id: string): string | null {
+    const futile = hasSystem && section.family === 'protocol' && whyProtocolIsFutile(find, scenario, id);
+    return futile ? `no effect: ${futile}` : unavailableReason(find, scenario, section.family, id);
+  }
   function option(id: string, label: string, tagline?: string): ReactNode {
-    const reason = id === current ? null : unavailableReason(finderOf(catalog), scenario, section.family, id);
+    const reason = id === current ? null : whyDisabled(id);
     const note = reason ?? tagline;
     return (
       <option key={id} value={id} data-note={note} disabled={reason !== null}>
@@ -53,10 +61,14 @@ function ModuleOptions({ catalog, section, scenario, current }: ModuleOptionsPro
       </option>
     );
   }
-  const groups = groupModules(catalog, section, scenario).map(({ label, modules }) => {
-    const options = modules.map((module) => option(module.id, module.label, listingOf(module).tagline));
+  const listGroups = hasSystem ? separateReplacing : groupModules;
+  const groups = listGroups(catalog, section, scenario).map(({ label, modules, replacesSystem }) => {
+    const warning = replacesSystem ? 'Replaces this system. ' : '';
+    const options = modules.map((module) =>
+      option(module.id, module.label, warning + listingOf(module).tagline),
+    );
     return label ? (
-      <optgroup key={label} label={label}>
+      <optgroup key={warning + label} label={label}>
         {options}
       </optgroup>
     ) : (
@@ -69,15 +81,18 @@ function ModuleOptions({ catalog, section, scenario, current }: ModuleOptionsPro
 interface PickerProps {
   section: FamilyDescription;
   scenario: Scenario;
+  /** A module that fits changes nothing else, instead of opening its demo. */
+  combines?: boolean;
 }
 
 /** Chooses a family's module, or adds a fault or mitigation. */
-export function ModulePicker({ section, scenario }: PickerProps): ReactNode {
+export function ModulePicker({ section, scenario, combines = false }: PickerProps): ReactNode {
   const { family, label } = section;
   const controller = useController();
   const catalog = usePlayground('catalog');
-  // `showModule` can open the module's demo. A lesson or an embed keeps the rest of its author's scenario.
-  const apply = use(EditableContext) ? showModule : chooseModule;
+  // The editor can open the module's demo. A lesson or an embed keeps the rest of its author's scenario.
+  const applyInEditor = combines ? combineModule : showModule;
+  const apply = use(EditableContext) ? applyInEditor : chooseModule;
   // The id that was chosen, until its module has loaded.
   const [pending, setPending] = useState<string | null>(null);
   const isList = isListFamily(family);
@@ -109,7 +124,11 @@ export function ModulePicker({ section, scenario }: PickerProps): ReactNode {
     >
       {isList && <option value="">{addLabels[family]}</option>}
       {program && <option value={PROGRAM_ID}>{program.label}</option>}
-      <ModuleOptions {...{ catalog, section, scenario }} current={pending ?? current} />
+      <ModuleOptions
+        {...{ catalog, section, scenario }}
+        current={pending ?? current}
+        hasSystem={combines && !isBlank(controller.state)}
+      />
     </select>
   );
 }
@@ -137,11 +156,30 @@ export function RemoveModule({
   );
 }
 
+/** A ref for the controls of the module at a path, which scrolls to them if the user has just added it. */
+export function useScrollIfAdded(path: string): RefObject<HTMLDivElement | null> {
+  const { store } = useController();
+  const element = useRef<HTMLDivElement>(null);
+  const isAdded = usePlayground('added') === path;
+  useEffect(() => {
+    if (!isAdded) return;
+    element.current?.scrollIntoView({ block: 'nearest' });
+    store.setState({ added: null });
+  }, [isAdded, store]);
+  return element;
+}
+
 /** A fault or mitigation above its controls. */
 export function ListedModule({ module, children }: ListedModuleProps): ReactNode {
   const { label, summary } = module.description;
+  const element = useScrollIfAdded(module.path);
   return (
-    <div className="playground-group playground-listed" role="group" aria-label={`${label} settings`}>
+    <div
+      ref={element}
+      className="playground-group playground-listed"
+      role="group"
+      aria-label={`${label} settings`}
+    >
       <div className="playground-row">
         <Tooltip className="playground-label" text={summary}>
           {label}

@@ -10,6 +10,7 @@ import type { PlaygroundController } from '../store/controller.ts';
 import { controlsOf } from '../store/presentation.ts';
 
 const loadAgentField = async () => (await import('../editNetwork/AgentField.tsx')).AgentField;
+const loadIdleNote = async () => (await import('./IdleNote.tsx')).IdleNote;
 
 /** Text parameters that hold data, such as a graph, and can be loaded from a file. */
 const fileParameters = new Set([
@@ -71,6 +72,7 @@ export const ParameterField = memo(function ParameterField({
         commitOnRelease={!param.live}
         onChange={change}
       />
+      {(param.needs ?? param.caveat) && <Lazy load={loadIdleNote} props={{ path }} />}
       {takesFile && (
         <button type="button" className="button" onClick={() => pickFile(controller, path)}>
           Load from file

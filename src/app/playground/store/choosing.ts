@@ -2,6 +2,8 @@
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
 import { type DemoFamily, demoFamilies } from '../../../engine/contract/demo.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
+import { finderOf } from '../../../engine/contract/description.ts';
+import { fitsSystem } from '../../../worker/playground/fit.ts';
 import type { PlaygroundController, Turn } from './controller.ts';
 import { prepareDemo } from './demos.ts';
 import { counterpart } from './differences.ts';
@@ -11,13 +13,14 @@ import {
   type Family,
   findParameter,
   isListFamily,
+  isSameValue,
   modulesOf,
   type ScenarioModule,
   withValue,
 } from './parameters.ts';
-import { chartsOf, controlsOf, findDemo, offersDesign } from './presentation.ts';
+import { blankDocument, chartsOf, controlsOf, findDemo, offersDesign } from './presentation.ts';
 import { describeAdjustments } from './revise.ts';
-import { acceptedSettings } from './state.ts';
+import { acceptedSettings, type PlaygroundState } from './state.ts';
 
 /** More charts than this do not fit in one row under a comparison. */
 const MAX_CHARTS = 3;
@@ -45,6 +48,8 @@ async function applyChoice(
   const after = await callEditor((editor) => editor.chooseModule(before, family, id, horizon));
   const adjustments = describeAdjustments(catalog, before, after, family);
   await turn.restart(after, { report: adjustments ? { lines: [adjustments] } : null });
+  if (isListFamily(family))
+    controller.store.setState({ added: `${family}.${(after[family]?.length ?? 0) - 1}` });
   if (family === 'remedies')
     controller.setView({ charts: addMitigationChart(catalog, controller.state.document) });
 }
@@ -87,6 +92,32 @@ export function showModule(controller: PlaygroundController, family: Family, id:
   const demo = subject && findDemo(controller.state.catalog, subject, id);
   if (!demo) return chooseModule(controller, family, id);
   return controller.edit((turn) => openDemo(controller, turn, subject, id), { isLoading: true });
+}
+
+/** Whether this is a new scenario in which no protocol, learner, architecture or environment has been chosen yet. */
+export const isBlank = ({ opened, chosen, document }: PlaygroundState): boolean =>
+  chosen === null &&
+  isSameValue(opened.scenario, blankDocument.scenario) &&
+  demoFamilies.every((family) => document.scenario[family]?.id === opened.scenario[family]?.id);
+
+/** Changes only that module if it fits. Any other, or the first in a new scenario, opens its demo. */
+export function combineModule(controller: PlaygroundController, family: Family, id: string): Promise<void> {
+  if (isListFamily(family)) return chooseModule(controller, family, id);
+  return controller.edit(
+    async (turn) => {
+      const { state } = controller;
+      const { catalog } = state;
+      const before = acceptedSettings(state);
+      const fits = fitsSystem(finderOf(catalog), before, family, id);
+      const subject = demoFamilies.find((name) => name === family && findDemo(catalog, name, id));
+      if (subject && (!fits || isBlank(state))) return openDemo(controller, turn, subject, id);
+      if (!fits) return applyChoice(controller, turn, family, id);
+      const after = await callEditor((editor) => editor.swapModule(before, family, id));
+      const adjustments = describeAdjustments(catalog, before, after, family);
+      return turn.restart(after, { report: adjustments ? { lines: [adjustments] } : null });
+    },
+    { isLoading: true },
+  );
 }
 
 export function removeModule(controller: PlaygroundController, module: ScenarioModule): Promise<void> {

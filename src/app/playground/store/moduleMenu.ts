@@ -10,6 +10,7 @@ import {
 import type { Demo } from '../../../engine/contract/demo.ts';
 import { type Listing, type ModuleTopic, moduleTopics } from '../../../engine/contract/listing.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
+import { fitsSystem } from '../../../worker/playground/fit.ts';
 import { type Catalog, type Family, isListFamily, sortedModules, unavailableReason } from './parameters.ts';
 import { findDemo, subjectOf } from './presentation.ts';
 
@@ -17,6 +18,7 @@ export interface MenuGroup {
   /** Absent for modules without a topic. */
   label?: string;
   modules: PartDescription[];
+  replacesSystem?: boolean;
 }
 
 /** A module's topic, and what a menu says under its name. By default, that is the first clause of its summary. */
@@ -77,4 +79,26 @@ export function groupModules(catalog: Catalog, section: FamilyDescription, scena
     }))
     .filter(({ modules }) => modules.length > 0)
     .sort((a, b) => bestFit(b) - bestFit(a) || offeredShare(b) - offeredShare(a));
+}
+
+/** The same groups, with the modules that would replace the system moved to groups of their own, which come last. */
+export function separateReplacing(
+  catalog: Catalog,
+  section: FamilyDescription,
+  scenario: Scenario,
+): MenuGroup[] {
+  const { family } = section;
+  const fits = ({ id }: PartDescription): boolean =>
+    isListFamily(family) ||
+    id === scenario[family]?.id ||
+    fitsSystem(finderOf(catalog), scenario, family, id);
+  const groups = groupModules(catalog, section, scenario);
+  return [
+    ...groups.map(({ label, modules }) => ({ label, modules: modules.filter(fits) })),
+    ...groups.map(({ label, modules }) => ({
+      label,
+      modules: modules.filter((one) => !fits(one)),
+      replacesSystem: true,
+    })),
+  ].filter(({ modules }) => modules.length > 0);
 }

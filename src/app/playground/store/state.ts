@@ -63,6 +63,8 @@ export interface PlaygroundState {
   selection: InspectTarget | { kind: 'edge'; from: number; to: number } | null;
   /** A module or parameter whose control should be scrolled to and focused. */
   revealed: string | null;
+  /** A fault or mitigation that has just been added, until its controls have been scrolled to. */
+  added: string | null;
   report: Report | null;
   /** The import that the scenario came from. It outlasts the report, so that it can still be corrected. */
   lastImport: ImportRequest | null;
@@ -86,6 +88,7 @@ export const initialState: PlaygroundState = {
   reachedDuration: false,
   selection: null,
   revealed: null,
+  added: null,
   report: null,
   lastImport: null,
   importRequest: null,

@@ -1,5 +1,5 @@
 /** The axes of the Scaling view: which parameter is swept, over which values, and on what scales. */
-import type { ScalingSettings } from '../../../../content/documents/document.ts';
+import type { PlaygroundDocument, ScalingSettings } from '../../../../content/documents/document.ts';
 import type { NumberParam } from '../../../../engine/contract/params.ts';
 import type { ScalingMeasure } from '../../../../engine/contract/scaling.ts';
 import { type Presentation, presentationsOf } from '../../../../analysis/studies/scaling/presentation.ts';
@@ -12,6 +12,7 @@ import {
   type ScenarioParameter,
   type SweepRange,
 } from '../../../views/sweep/store/parameters.ts';
+import { exampleOf } from '../../store/presentation.ts';
 
 const STEPS = { min: 6, max: 8 };
 /** Closed forms are evaluated at this many values. */
@@ -78,6 +79,20 @@ function sizeRange(
   const to = Math.max(sizes[1], Math.min(Number(value), param.max / 2));
   const steps = Math.min(STEPS.max, Math.max(STEPS.min, Math.round(Math.log2(to / from)) + 1));
   return { path, from, to, steps, log: true };
+}
+
+/**
+ * The document's settings. In the Scaling tab, a range of sizes that came with an example or demo is extended to the
+ * user's own size. The Run tab reaches that size with `furtherValues`, and so keeps the shipped curves.
+ */
+export function scalingSettingsOf(document: PlaygroundDocument): ScalingSettings {
+  const { scaling = {}, main } = document.view;
+  const { agents } = document.scenario;
+  const isOwnSize = agents !== exampleOf(document)?.document.scenario.agents;
+  // A range that the user has set names its parameter.
+  if (main !== 'scaling' || scaling.against !== undefined || !isOwnSize) return scaling;
+  const { from = agents, to = agents } = scaling;
+  return { ...scaling, ...(agents < from && { from: agents }), ...(agents > to && { to: agents }) };
 }
 
 /** The range that the measure declares for this parameter, or else the default one. */

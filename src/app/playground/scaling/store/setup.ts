@@ -22,7 +22,7 @@ import { hasSettledMeans } from '../../store/frame.ts';
 import { chartsOf, exampleOf, hasStage } from '../../store/presentation.ts';
 import type { Catalog } from '../../store/parameters.ts';
 import type { ScenarioParameter } from '../../../views/sweep/store/parameters.ts';
-import { furtherValues, type SweptAxis, sweptAxis } from './axis.ts';
+import { furtherValues, scalingSettingsOf, type SweptAxis, sweptAxis } from './axis.ts';
 import {
   applicableValues,
   finalValues,
@@ -158,7 +158,7 @@ export async function setUpScaling(
   document: PlaygroundDocument,
   duration: number,
 ): Promise<ScalingSetup> {
-  const { scaling: settings = {} } = document.view;
+  const settings = scalingSettingsOf(document);
   const runs = await planRuns(service, catalog, document);
   const [current] = runs;
   const measure = findMeasure(current.plan, settings.measure ?? '') ?? current.plan.measures[0];

@@ -1,0 +1,56 @@
+import { expect, type PlaygroundDriver, test } from './fixture.ts';
+
+const group = ({ page }: PlaygroundDriver, name: string) =>
+  page.getByRole('group', { name: `${name} settings`, exact: true });
+
+/** Unlike the driver's own methods, this neither opens All parameters nor searches it. */
+async function unfold(playground: PlaygroundDriver, family: string): Promise<void> {
+  const heading = group(playground, family).getByRole('button').first();
+  if ((await heading.getAttribute('aria-expanded')) === 'false') await heading.click();
+}
+
+async function pick(playground: PlaygroundDriver, family: string, id: string): Promise<void> {
+  await unfold(playground, family);
+  await playground.picker(family).selectOption(id);
+  await playground.settle();
+}
+
+test.beforeEach(async ({ playground }) => {
+  await playground.openExample('raft');
+  await playground.click('New scenario');
+});
+
+test('a sharing learner gets gossip, a fault and a mitigation', async ({ playground }) => {
+  await pick(playground, 'Learner', 'q-learning');
+  await pick(playground, 'Protocol', 'gossip');
+  await expect(playground.picker('Learner')).toHaveValue('q-learning');
+  await expect(playground.picker('Protocol').locator('[value=raft]')).toHaveAttribute(
+    'data-note',
+    /^Replaces this system/,
+  );
+  const note = group(playground, 'Protocol').getByRole('note');
+  await expect(note).toContainText('set “Sharing” under Learner');
+  await playground.picker('Sharing').selectOption('policy');
+  await playground.type('Agents', '6');
+  await expect(note).toBeHidden();
+  await playground.add('fault', 'Packet loss bursts');
+  await expect(group(playground, 'Packet loss bursts')).toBeInViewport({ ratio: 0.9 });
+  await playground.add('mitigation', 'Retransmission (ARQ)');
+  await expect(group(playground, 'Retransmission (ARQ)')).toBeInViewport({ ratio: 0.9 });
+  await playground.seek(0.5);
+  expect(JSON.parse(await playground.download('Save')).scenario).toMatchObject({
+    agents: 6,
+    learner: { id: 'q-learning', shares: 'policy' },
+    protocol: { id: 'gossip' },
+    faults: [{ id: 'loss' }],
+    remedies: [{ id: 'repeat' }],
+  });
+});
+
+test('a team says that it uses neither protocol nor network', async ({ playground }) => {
+  await pick(playground, 'Architecture', 'centralized');
+  await unfold(playground, 'Protocol');
+  await expect(playground.picker('Protocol').locator('[value=gossip]')).toBeDisabled();
+  await unfold(playground, 'Network');
+  await expect(group(playground, 'Network').getByRole('note')).toContainText('do not cross the network');
+});
