@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { findParameter } from '../../../src/app/playground/store/parameters.ts';
 import type { PlaygroundDocument } from '../../../src/content/documents/document.ts';
 import { findQuestion } from '../../../src/content/documents/questionLookup.ts';
+import { examples } from '../../../src/content/examples/index.ts';
 import type { Step } from '../../../src/content/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
 import { questionControls } from '../../../src/content/lessons/questionControls.ts';
@@ -14,7 +15,11 @@ function playgroundLabels(document: PlaygroundDocument, controls: readonly strin
   const params = controls.flatMap((path) => findParameter(catalog, document.scenario, path)?.param ?? []);
   const options = params.flatMap((param) => (param.kind === 'choice' ? param.options : []));
   const runs = document.pinned.length > 0 ? [document, ...document.pinned] : [];
-  return [...params, ...options, ...runs].flatMap(({ label }) => label ?? []);
+  const { obstacles = [] } = examples.find(({ title }) => title === document.scenario.title) ?? {};
+  const switches = obstacles
+    .flatMap((one) => [one, one.remedy])
+    .filter(({ path }) => controls.includes(path));
+  return [...params, ...options, ...switches, ...runs].flatMap(({ label }) => label ?? []);
 }
 
 function questionLabels(link: string, controls: readonly string[]): string[] {

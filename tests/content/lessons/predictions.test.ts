@@ -12,6 +12,7 @@ type Read = (metric: string, pinned?: string) => number;
 const success = 'environment.allRight';
 const correct = 'environment.stepsRight';
 const solved = 'environment.success';
+const have = 'environment.have';
 const coverage = 'environment.spread';
 
 /** Whether the runs show a prediction's answer at some moment, by the step's title. */
@@ -49,6 +50,10 @@ const showsAnswer: Record<string, (read: Read) => boolean> = {
   'Error correction': (read) =>
     read('environment.facts') > 10 && read('environment.complete', 'No error correction') < 2,
   Adaptation: (read) => read('faults.0.connected', 'No healing') < 75,
+  'Three slow agents': (read) => read('world.seconds') >= 30 && read(have) === 0,
+  'Two liars': (read) => read('environment.deceived') > 12,
+  'One bit in 500': (read) => read('learner.rounds') > 10 && read('environment.match') < 20,
+  'A server or peers': (read) => read(have) === 47 && read(have, 'Central server') < 5,
 };
 
 /** A few tasks show no rate, whatever their results. Scenarios without tasks have no such count. */

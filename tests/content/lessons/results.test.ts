@@ -3,7 +3,7 @@ import { builtInLessons } from '../../../src/content/lessons/library/index.ts';
 import { benchmarks } from '../../../src/content/questions/architecture/paper.ts';
 import { sampled } from '../../helpers/sample.ts';
 import { expectOnMostSeeds } from '../../helpers/seeds.ts';
-import { check, crash, type Probe, probe, withSeed } from './helpers.ts';
+import { challengeOf, check, crash, type Probe, probe, withSeed } from './helpers.ts';
 
 const success = 'environment.allRight';
 const correct = 'environment.stepsRight';
@@ -14,6 +14,8 @@ const coverage = 'environment.spread';
 const committed = 'protocol.committed';
 const solved = 'environment.success';
 const cents = 'environment.cost';
+const match = 'environment.match';
+const have = 'environment.have';
 const single = { pinned: 'Single agent' };
 const manyAttempts = (set = {}) => ({ at: 750, set: { agents: 64, ...set } });
 
@@ -330,6 +332,47 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     above(stopped({ agents: 2, 'environment.order': 'loss' }), stopped());
     expect(await meets({})).toEqual([false, false]);
     expect(await meets({ agents: 2, 'environment.order': 'chance' })).toEqual([false, true]);
+  },
+
+  'What nobody knows alone'({ read }) {
+    const sharing = (links: string) => ({ at: 8, set: { 'topology.links': links } });
+    expect(read(have, { at: 30 })).toBe(48);
+    expect(read(match, sharing('none'))).toBeCloseTo(14, 0);
+    expect(read('learner.rounds', sharing('all'))).toBe(2);
+    below(read(match, sharing('all')), read(match, { at: 8 }));
+  },
+  'Three slow agents'({ read }) {
+    expect(read(have, { at: 30 })).toBe(0);
+    above(read(have, { at: 30, set: { 'learner.waits': false } }), 45);
+  },
+  'Two liars'({ read }) {
+    const mostNeighbours = 12;
+    below(read(have, { at: 60 }), 46 - mostNeighbours);
+    above(read(have, { at: 60, set: { 'learner.screens': true } }), 42);
+  },
+  'One bit in 500'({ read }) {
+    const [plain, coded] = [false, true].map((isOn) => ({ at: 20, set: { 'remedies.1.enabled': isOn } }));
+    expect(read('world.bytes', plain) / read('world.sent', plain)).toBe(392);
+    below(read(match, plain), 17);
+    above(read(match, coded), 75);
+    expect(read('world.bytes', coded) / read('world.bytes', plain)).toBeCloseTo(1.16, 2);
+  },
+  'Half of them crash'({ read }) {
+    below(read(match, { at: 30 }), 75);
+    above(read(match, { at: 60, set: { 'remedies.0.enabled': true } }), 90);
+  },
+  'A server or peers'({ read }) {
+    const server = { pinned: 'Central server' };
+    const lateCrash = { at: 19, set: { 'faults.0.atSeconds': 20 } };
+    expect(read(have, { at: 30 })).toBe(47);
+    below(read(have, server), 5);
+    expect(read(have, { ...server, ...lateCrash })).toBe(48);
+    below(read(have, lateCrash), 48);
+    below(read('world.sent', { ...server, ...lateCrash }), read('world.sent', lateCrash) / 4);
+  },
+  'Everything at once'({ read }) {
+    const set = { ...challengeOf('whole-system').challenge?.solution?.set, 'remedies.1.checkBytes': 4 };
+    below(read(match, { set }), 75);
   },
 };
 

@@ -10,6 +10,7 @@ import { scaling } from './scaling.ts';
 import { services } from './services.ts';
 import { teams } from './teams.ts';
 import { trust } from './trust.ts';
+import { wholeSystem } from './wholeSystem.ts';
 
 /** In teaching order. `tests/content/lessons/results.test.ts` checks every result that they state. */
 export const builtInLessons: readonly BuiltInLesson[] = [
@@ -22,6 +23,7 @@ export const builtInLessons: readonly BuiltInLesson[] = [
   learning,
   trust,
   robustness,
+  wholeSystem,
   industries,
   programming,
 ];

@@ -1,0 +1,171 @@
+import type { Command } from '../../../engine/contract/command.ts';
+import type { Choice } from '../../../engine/contract/scenario.ts';
+import { hiddenPictureScenario } from '../../examples/hiddenPictureScenario.ts';
+import type { BuiltInLesson, Stage } from '../lesson.ts';
+import { fromExample } from './fromExample.ts';
+
+const { faults = [] } = hiddenPictureScenario;
+const onePicture = { environment: { holdSeconds: 0 } };
+const views = ['network', 'charts'] as const;
+
+const enableFaults = (...ids: string[]): Choice[] =>
+  faults.map((fault) => ({ ...fault, enabled: ids.includes(fault.id) }));
+
+/** One obstacle from the start, with the switch of its remedy. */
+const withObstacle = (fault: string, remedyPath: string): Stage =>
+  fromExample('hidden-picture', {
+    changes: { ...onePicture, faults: enableFaults(fault) },
+    views,
+    controls: [remedyPath],
+    view: { time: 1.5 },
+  });
+
+const liarsAppear: Command = { time: 30, do: 'set', path: 'faults.1.enabled', value: true };
+const firstAgentCrashes = { id: 'crash', who: 'first', law: 'once', atSeconds: 4, lastsSeconds: 0 };
+
+export const wholeSystem: BuiltInLesson = {
+  id: 'whole-system',
+  keywords:
+    'hidden picture, decentralized SGD, stragglers, liars, Byzantine, bit errors, crashes, central server, peers',
+  lesson: {
+    title: 'One system, four obstacles',
+    goal: 'Break a learning group in four ways, and match each obstacle with its remedy.',
+    minutes: 10,
+    notes:
+      'No background in machine learning is needed. Keep a table on the board, with a row for each obstacle and columns for its symptom, its remedy and the price.',
+    steps: [
+      {
+        title: 'What nobody knows alone',
+        text: 'Each agent sees 7 of a picture’s 49 pixels, and shows its guess at the whole. In each round it averages its guess with its neighbours’, and corrects the pixels that it sees.\n\nWatch the picture emerge. Then try “Nobody” and “Everyone”. Why is telling everyone slower?',
+        ...fromExample('hidden-picture', { changes: onePicture, views, controls: ['topology.links'] }),
+        notes:
+          'This is decentralized SGD. Alone, an agent stays at a match of 14%. Bandwidth is limited, so sending 47 messages makes a round four times as long.',
+      },
+      {
+        title: 'Three slow agents',
+        text: 'Three of the 48 agents, marked with a clock, now compute ten times more slowly. A round ends when everyone is done.',
+        ...withObstacle('slow', 'learner.waits'),
+        prediction: {
+          prompt: 'All had the picture after 30 s. How many will now?',
+          options: ['All but the three', 'About half', 'None'],
+          answer: 2,
+          verdictAt: 30,
+          explanation:
+            'The slowest agent sets the pace of every round. Switch on “Don’t wait”: the others go ahead, and the slow agents add their clues when they can.',
+        },
+        notes:
+          'Ask what is lost by not waiting. The clues of slow agents count less, which matters if nobody else has them.',
+      },
+      {
+        title: 'Two liars',
+        text: 'Everyone has the picture. At 30 s, two agents start to send a cross instead, exaggerated to twice the contrast.',
+        ...fromExample('hidden-picture', {
+          changes: onePicture,
+          commands: [liarsAppear],
+          views,
+          controls: ['learner.screens'],
+          view: { time: 29 },
+        }),
+        prediction: {
+          prompt: 'Who loses the picture?',
+          options: ['Nobody: 46 outweigh 2', 'Only the liars’ neighbours', 'Agents further away too'],
+          answer: 2,
+          verdictAt: 60,
+          explanation:
+            'Honest agents compromise and liars never do, so their neighbours pass the lie on. Switch on “Drop outliers”, a heuristic that ignores unusually distant guesses.',
+        },
+        notes: 'Ask when the remedy must fail. An agent that hears mostly from liars takes them for normal.',
+      },
+      {
+        title: 'One bit in 500',
+        text: 'The network now flips one bit in 500. A guess takes 392 bytes, and a damaged message is dropped.',
+        ...withObstacle('garbled', 'remedies.1.enabled'),
+        prediction: {
+          prompt: 'How well does the group learn?',
+          options: ['Almost as before', 'Half as fast', 'Hardly better than alone'],
+          answer: 2,
+          verdictAt: 20,
+          explanation:
+            'A message has 3,136 bits, so almost none arrives intact. Switch on “Correct bits”: for 16% more bytes, a Reed–Solomon code lets the receiver repair them.',
+        },
+        notes:
+          'Let students compute 0.998 to the power of 3,136, which is about 0.002. Would sending twice help?',
+      },
+      {
+        title: 'Half of them crash',
+        text: 'Half of the agents are down. Together, the survivors still see nearly every pixel, but few paths join them, so they learn slowly.\n\nSwitch on “Reconnect”, which links the survivors across the gaps.',
+        ...withObstacle('crash', 'remedies.0.enabled'),
+        notes:
+          'A crash removes both data and paths. Repair restores only the paths: a pixel that no survivor sees stays unknown.',
+      },
+      {
+        title: 'A server or peers',
+        text: 'In “Central server”, agent 0 merges everyone’s updates. Here it learns faster than “Peers”, with far fewer messages. At 4 s, agent 0 crashes in both.',
+        ...fromExample('hidden-picture', {
+          changes: { ...onePicture, faults: [firstAgentCrashes], remedies: [] },
+          label: 'Peers',
+          pinned: {
+            'Central server': {
+              topology: { id: 'star' },
+              learner: { id: 'parameter-server', rate: 0.05, localSteps: 1, stepSeconds: 0.75 },
+            },
+          },
+          views: ['compare', 'charts'],
+          controls: ['faults.0.atSeconds'],
+          view: { time: 1.5, duration: 40, compared: 'network' },
+        }),
+        prediction: {
+          prompt: 'Which group finds the picture?',
+          options: ['Both', 'Only the peers', 'Neither'],
+          answer: 1,
+          verdictAt: 30,
+          picture: 'compare',
+          explanation:
+            'The server is a single point of failure, while peers lose only one agent’s clues. Set “Start time” to 20 s, and the server finishes first.',
+        },
+        notes:
+          'Neither design is always better: with more agents, the server’s bandwidth becomes the limit. Ask how a server could survive a crash, which leads to replication and consensus.',
+      },
+      {
+        title: 'Everything at once',
+        text: 'All four obstacles are on. Find the picture within 50 s, with a code that adds few bytes to each message.',
+        ...fromExample('hidden-picture', {
+          changes: { ...onePicture, faults: enableFaults('slow', 'byzantine', 'garbled', 'crash') },
+          views,
+          controls: [
+            'learner.waits',
+            'learner.screens',
+            'remedies.1.enabled',
+            'remedies.0.enabled',
+            'remedies.1.checkBytes',
+          ],
+          view: { duration: 50 },
+        }),
+        challenge: {
+          seconds: 50,
+          goals: [
+            { label: 'Match', kind: 'metric', id: 'environment.match', unit: '%', atLeast: 75 },
+            { label: 'Parity bytes', kind: 'parameter', id: 'remedies.1.checkBytes', unit: 'B', atMost: 14 },
+          ],
+          hint: 'A codeword has three or four errors on average, and each takes two parity bytes to repair.',
+          explanation:
+            'Each remedy removes one obstacle. Averaging tolerates some lost messages, so the code need not repair them all.',
+          solution: {
+            set: {
+              'learner.waits': false,
+              'learner.screens': true,
+              'remedies.0.enabled': true,
+              'remedies.1.enabled': true,
+              'remedies.1.checkBytes': 14,
+            },
+          },
+        },
+        notes:
+          'Four parity bytes are too few. The remedies depend on each other: an agent that receives only a liar’s guess cannot see that it is an outlier.',
+      },
+    ],
+    takeaway:
+      'Sharing lets a group learn what no member could, and also spreads delays and lies. Each obstacle needs its own remedy, at a price. A central server is efficient until it fails, and peers carry on without any one member.',
+    sources: ['Lian et al., Can decentralized algorithms outperform centralized algorithms?, NeurIPS 2017.'],
+  },
+};
