@@ -40,7 +40,7 @@ export const channels: readonly Channel<State>[] = [
     id: 'guess',
     label: 'Guess',
     categories: Object.keys(GUESS),
-    colours: ['grey', 'blue', 'paleWrong', 'wrong'],
+    colours: ['grey', 'blue', 'wrong', 'wrong'],
     read: (state, host) => perAgent(host, (agent) => readGuess(state, host, agent).status),
   },
 ];

@@ -1,7 +1,7 @@
 /** Scores the agents' guesses. The metrics and the nodes both use this, so they always agree. */
 import type { Host } from '../../../../contract/host.ts';
+import { isLiar } from '../../../../contract/liars.ts';
 import { GUESS, PIXEL_COUNT } from '../../../../contract/pixels.ts';
-import { isLiar } from '../../../learners/federated/shared/unreliableAgents.ts';
 import type { Pictures } from './pictures.ts';
 
 /** From this match on, an agent has the picture. */

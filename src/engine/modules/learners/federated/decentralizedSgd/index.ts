@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Detail } from '../../../../contract/inspection.ts';
 import { defineLearner } from '../../../../contract/learner.ts';
+import { isLiar } from '../../../../contract/liars.ts';
 import { trainingActions } from '../shared/actions.ts';
 import { trainingChannels } from '../shared/channels.ts';
 import { SPREAD_OPTIMA } from '../shared/demos.ts';
@@ -12,7 +13,7 @@ import { createChocoState } from './choco.ts';
 import { federatedScaling } from '../shared/scaling.ts';
 import { modelScenes, withTrace } from '../shared/scenes.ts';
 import type { TraceNames } from '../shared/trace.ts';
-import { claimedModel, isLiar } from '../shared/unreliableAgents.ts';
+import { claimedModel } from '../shared/unreliableAgents.ts';
 import { params, type Values } from './params.ts';
 import {
   abandonRound,

@@ -1,5 +1,6 @@
 /** How an agent in distributed training lies, drops out or is slow. */
 import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
+import { isLiar } from '../../../../contract/liars.ts';
 import { agentModel, type ModelState } from './models.ts';
 import type { StragglerValues, TrainingValues } from './params.ts';
 
@@ -8,10 +9,6 @@ const MIN_SPEED = 1e-6;
 
 export const isAlwaysLying = ({ byzantine }: Host, agent: number): boolean =>
   byzantine[agent] === LYING || byzantine[agent] === EQUIVOCATING;
-
-/** Whether every message of the agent is poisoned, by a fault or because it has no honesty. */
-export const isLiar = (host: Host, agent: number): boolean =>
-  isAlwaysLying(host, agent) || host.traits.honesty[agent] === 0;
 
 /**
  * Whether the agent poisons its next message: always if it is a Byzantine agent, otherwise with probability 1
