@@ -91,7 +91,7 @@ export const topics: readonly Topic[] = [
     finding:
       'Clients can train one model without pooling their data, but it learns more slowly if their data differ, one slow client holds up a synchronous round, and a few malicious ones ruin a plain average.',
     examples: [
-      ['hidden-picture', 'poisoned', 'learning'],
+      ['hidden-picture', 'poisoned', 'whole-system'],
       ['fedavg', 'data', 'learning'],
       ['model-poisoning', 'poisoned', 'learning'],
       ['training-stragglers', 'stragglers', 'learning'],

@@ -15,7 +15,7 @@ function playgroundLabels(document: PlaygroundDocument, controls: readonly strin
   const params = controls.flatMap((path) => findParameter(catalog, document.scenario, path)?.param ?? []);
   const options = params.flatMap((param) => (param.kind === 'choice' ? param.options : []));
   const runs = document.pinned.length > 0 ? [document, ...document.pinned] : [];
-  const { obstacles = [] } = examples.find(({ title }) => title === document.scenario.title) ?? {};
+  const { obstacles = [] } = examples.find(({ id }) => id === document.example) ?? {};
   const switches = obstacles
     .flatMap((one) => [one, one.remedy])
     .filter(({ path }) => controls.includes(path));

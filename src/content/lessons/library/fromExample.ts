@@ -2,6 +2,7 @@ import type { PinnedRun, ViewName, ViewSettings } from '../../documents/document
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
 import { type Scenario, type SingleFamily, single } from '../../../engine/contract/scenario.ts';
+import type { Example } from '../../examples/example.ts';
 import { examples } from '../../examples/index.ts';
 import type { Stage } from '../lesson.ts';
 
@@ -39,6 +40,10 @@ const toPinnedRuns = (base: Scenario, changesByLabel: Variation['pinned'] = {}):
     commands: [],
   }));
 
+/** Whether the example has its own control for a parameter, which only a document that names the example gets. */
+const declaresControl = ({ alternatives, obstacles = [] }: Example, path: string): boolean =>
+  path === alternatives?.path || obstacles.some((one) => path === one.path || path === one.remedy.path);
+
 /** What a step of a built-in lesson runs and shows, as a variation of a Playground example. */
 export function fromExample(id: string, variation: Variation): Stage {
   const example = examples.find((candidate) => candidate.id === id);
@@ -54,5 +59,6 @@ export function fromExample(id: string, variation: Variation): Stage {
   // Without a comparison, the example's panel is shown for the one run.
   const compared = views.includes('compare') ? inherited.compared : undefined;
   const view = { ...inherited, compared, main: views[0], controls, ...variation.view };
-  return { playground: { label, scenario, commands, pinned, view }, views, controls, actions };
+  const origin = controls.some((path) => declaresControl(example, path)) && { example: id };
+  return { playground: { ...origin, label, scenario, commands, pinned, view }, views, controls, actions };
 }

@@ -1,23 +1,25 @@
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Choice } from '../../../engine/contract/scenario.ts';
+import type { ViewSettings } from '../../documents/document.ts';
 import { hiddenPictureScenario } from '../../examples/hiddenPictureScenario.ts';
 import type { BuiltInLesson, Stage } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
 const { faults = [] } = hiddenPictureScenario;
 const onePicture = { environment: { holdSeconds: 0 } };
+const afterFirstStep = { time: 1.5 };
 const views = ['network', 'charts'] as const;
 
 const enableFaults = (...ids: string[]): Choice[] =>
   faults.map((fault) => ({ ...fault, enabled: ids.includes(fault.id) }));
 
 /** One obstacle from the start, with the switch of its remedy. */
-const withObstacle = (fault: string, remedyPath: string): Stage =>
+const withObstacle = (fault: string, remedyPath: string, view: ViewSettings = {}): Stage =>
   fromExample('hidden-picture', {
     changes: { ...onePicture, faults: enableFaults(fault) },
     views,
     controls: [remedyPath],
-    view: { time: 1.5 },
+    view,
   });
 
 const liarsAppear: Command = { time: 30, do: 'set', path: 'faults.1.enabled', value: true };
@@ -44,7 +46,7 @@ export const wholeSystem: BuiltInLesson = {
       {
         title: 'Three slow agents',
         text: 'Three of the 48 agents, marked with a clock, now compute ten times more slowly. A round ends when everyone is done.',
-        ...withObstacle('slow', 'learner.waits'),
+        ...withObstacle('slow', 'learner.waits', afterFirstStep),
         prediction: {
           prompt: 'All had the picture after 30 s. How many will now?',
           options: ['All but the three', 'About half', 'None'],
@@ -79,7 +81,7 @@ export const wholeSystem: BuiltInLesson = {
       {
         title: 'One bit in 500',
         text: 'The network now flips one bit in 500. A guess takes 392 bytes, and a damaged message is dropped.',
-        ...withObstacle('garbled', 'remedies.1.enabled'),
+        ...withObstacle('garbled', 'remedies.1.enabled', afterFirstStep),
         prediction: {
           prompt: 'How well does the group learn?',
           options: ['Almost as before', 'Half as fast', 'Hardly better than alone'],
@@ -100,7 +102,7 @@ export const wholeSystem: BuiltInLesson = {
       },
       {
         title: 'A server or peers',
-        text: 'In “Central server”, agent 0 merges everyone’s updates. Here it learns faster than “Peers”, with far fewer messages. At 4 s, agent 0 crashes in both.',
+        text: 'In “Central server”, agent 0 merges everyone’s updates. It needs far fewer messages than “Peers”. At 4 s, agent 0 crashes in both.',
         ...fromExample('hidden-picture', {
           changes: { ...onePicture, faults: [firstAgentCrashes], remedies: [] },
           label: 'Peers',
@@ -112,10 +114,10 @@ export const wholeSystem: BuiltInLesson = {
           },
           views: ['compare', 'charts'],
           controls: ['faults.0.atSeconds'],
-          view: { time: 1.5, duration: 40, compared: 'network' },
+          view: { ...afterFirstStep, duration: 40, compared: 'network' },
         }),
         prediction: {
-          prompt: 'Which group finds the picture?',
+          prompt: 'Which group keeps learning?',
           options: ['Both', 'Only the peers', 'Neither'],
           answer: 1,
           verdictAt: 30,
