@@ -70,3 +70,12 @@ function copyEntry({ times, orders, keys }: TimeQueue, from: number, to: number)
   orders[to] = orders[from];
   keys[to] = keys[from];
 }
+
+/** Gives every entry a new time, and removes those that get Infinity. */
+export function retime(queue: TimeQueue, timeOf: (time: number, key: number) => number): void {
+  const [times, keys, orders] = [queue.times.splice(0), queue.keys.splice(0), queue.orders.splice(0)];
+  for (const [i, key] of keys.entries()) {
+    const time = timeOf(times[i], key);
+    if (time < Infinity) enqueue(queue, time, key, orders[i]);
+  }
+}

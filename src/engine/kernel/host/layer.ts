@@ -134,10 +134,10 @@ export class Layer {
         this.scheduleRound(value, now + ((time - now) / before.round) * round);
     this.module.timers?.forEach((name, timer) => {
       if (!isRescalable(before.timers[name], timers[name])) return;
-      for (const { to, order, time, value } of queue.findAll(TIMER | metaOf(this.index, timer, undefined))) {
-        if (!this.fires(timer, to, order) || timers[name] === Infinity) continue;
+      for (const { to, time, value } of this.pendingEvents(timer)) {
         const shareLeft = (time - now) / this.skewOf(to, timer) / before.timers[name];
-        this.arm(to, timer, shareLeft * timers[name], value);
+        if (timers[name] === Infinity) this.cancel(to, timer);
+        else this.arm(to, timer, shareLeft * timers[name], value);
       }
     });
   }
@@ -189,6 +189,12 @@ export class Layer {
 
   isPending(agent: number, timer: number): boolean {
     return (this.armed[this.armedIndex(agent, timer)] ?? 0) !== 0;
+  }
+
+  /** A timer's events for all agents. This searches the whole queue. */
+  pendingEvents(timer: number): Message[] {
+    const events = this.core.queue.findAll(TIMER | metaOf(this.index, timer, undefined));
+    return events.filter(({ to, order }) => this.armed[this.armedIndex(to, timer)] === order);
   }
 
   /** Clears a timer and returns true, unless this event was cancelled or replaced. */

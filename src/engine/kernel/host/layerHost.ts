@@ -233,8 +233,15 @@ export class LayerHost implements Host {
   }
   /** False if a mitigation refuses the call. `endCall` tells the same mitigations how a call ended. */
   beginCall(call: number, service: number, name: string): boolean {
-    for (const { module, state, host, values } of this.world.layersByHook.beginCall)
-      if (!module.beginCall?.(state, host, values, call, service, name)) return false;
+    const guards = this.world.layersByHook.beginCall;
+    for (let i = 0; i < guards.length; i++) {
+      const guard = guards[i];
+      if (guard.module.beginCall?.(guard.state, guard.host, guard.values, call, service, name)) continue;
+      // For those that have allowed it, the call has failed.
+      for (const { module, state, host, values } of guards.slice(0, i))
+        module.endCall?.(state, host, values, call, false);
+      return false;
+    }
     return true;
   }
   endCall(call: number, ok: boolean): void {

@@ -3,7 +3,7 @@ import { number, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import type { Task } from '../../contract/task.ts';
 import { type TimeQueue, createTimeQueue, enqueue } from '../../math/timeQueue.ts';
-import { popDueTimer } from './shared/timers.ts';
+import { moveDeadlines, popDueTimer } from './shared/timers.ts';
 
 const FAILOVER_TIMER = 0;
 
@@ -51,6 +51,8 @@ interface TaskProgress {
   /** The total number of crashes when the task was last submitted. */
   crashesAtSubmission: number;
   arrivedAt: number;
+  /** The most agents that have worked on it at once. */
+  workers: number;
   /** The work time of each completed step. */
   stepSeconds: number[];
   /** The checkpointed work time of each unfinished step. */
@@ -85,7 +87,7 @@ interface State {
   useful: number;
   saving: number;
   lost: number;
-  /** Totals over completed tasks: seconds of useful work, and seconds from arrival to completion. */
+  /** Totals over completed tasks: seconds of useful work, and worker-seconds from arrival to completion. */
   done: number;
   elapsed: number;
   /** The useful work of the latest completed task. */
@@ -112,7 +114,7 @@ export const checkpoints = defineRemedy<typeof params, State>({
       label: 'Efficiency',
       unit: '%',
       better: 'more',
-      help: 'Useful work as a percentage of the time from a task’s arrival to its completion.',
+      help: 'Useful work per parallel worker, as a percentage of the time from a task’s arrival to its completion.',
       sinceStartOnly: true,
       read: ({ done, elapsed }) => (100 * done) / elapsed,
     },
@@ -173,6 +175,10 @@ export const checkpoints = defineRemedy<typeof params, State>({
     for (const serial of [...state.awaitingFailover]) resumeTask(state, host, serial);
   },
   wake: (state, host) => resumeTask(state, host, popDueTimer(state.timers, host, FAILOVER_TIMER)),
+  changed({ timers }, host, { spareSeconds }, key, previous) {
+    if (key === 'spareSeconds')
+      moveDeadlines(timers, host, FAILOVER_TIMER, (time) => time - Number(previous) + spareSeconds);
+  },
 
   // Tasks pass through `offered` on their way to the architecture, and answers through `answered` on the way back.
   offered(state, host, _values, task) {
@@ -183,6 +189,7 @@ export const checkpoints = defineRemedy<typeof params, State>({
       tokens: 0,
       turns: 0,
       arrivedAt: host.now,
+      workers: 1,
       stepSeconds: perStep(0),
       savedSeconds: perStep(0),
       results: perStep(NO_RESULT),
@@ -202,7 +209,7 @@ export const checkpoints = defineRemedy<typeof params, State>({
     state.tasks.delete(answer.serial);
     state.lastTaskSeconds = progress.stepSeconds.reduce((sum, seconds) => sum + seconds, 0);
     state.done += state.lastTaskSeconds;
-    state.elapsed += host.now - progress.arrivedAt;
+    state.elapsed += progress.workers * (host.now - progress.arrivedAt);
     host.answer({ ...answer, tokens: progress.tokens, turns: progress.turns });
   },
 
@@ -214,6 +221,8 @@ export const checkpoints = defineRemedy<typeof params, State>({
     const isRestored = progress.restoredResults[step] !== NO_RESULT;
     const resumedFrom = isRestored ? seconds : Math.min(seconds, progress.savedSeconds[step]);
     state.activeSteps.set(agent, { serial, step, since, seconds, resumedFrom });
+    const working = [...state.activeSteps.values()].filter((active) => active.serial === serial);
+    progress.workers = Math.max(progress.workers, working.length);
     const remaining = seconds - resumedFrom;
     // No checkpoint is saved at the very end of a step.
     const checkpointCount = Math.max(0, Math.ceil(remaining / values.everySeconds - EPSILON) - 1);

@@ -25,17 +25,19 @@ type Values = ValuesOf<typeof params>;
 
 /** A task and its copies. Each copy is forwarded under a serial number of its own. */
 interface Request {
+  id: number;
   task: Task;
   copiesSent: number;
   /** Copies that have not been answered. */
   inFlight: number;
   tokens: number;
-  isAnswered: boolean;
 }
 
 interface State {
+  /** Unanswered requests, by id. */
+  open: Map<number, Request>;
   /** Unanswered copies, by their serial number. */
-  copies: Map<number, { request: Request; copyNumber: number; sentAt: number }>;
+  copies: Map<number, { requestId: number; copyNumber: number; sentAt: number }>;
   /** When to hedge, by the serial number of the copy that will then be overdue. */
   timers: TimeQueue;
   rtt: RttEstimate;
@@ -94,6 +96,7 @@ export const hedge = defineRemedy<typeof params, State>({
   ],
 
   init: () => ({
+    open: new Map(),
     copies: new Map(),
     timers: createTimeQueue(),
     rtt: createRttEstimate(),
@@ -106,20 +109,32 @@ export const hedge = defineRemedy<typeof params, State>({
   // Tasks pass through `offered` on their way to the architecture, and answers through `answered` on the way back.
   offered(state, host, values, task) {
     state.requests += 1;
-    sendCopy(state, host, values, { task, copiesSent: 0, inFlight: 0, tokens: 0, isAnswered: false });
+    const request = { id: state.requests, task, copiesSent: 0, inFlight: 0, tokens: 0 };
+    state.open.set(request.id, request);
+    sendCopy(state, host, values, request);
   },
   wake(state, host, values) {
     const copy = state.copies.get(popDueTimer(state.timers, host, HEDGE_TIMER));
-    if (copy === undefined || copy.request.isAnswered) return;
-    sendHedge(state, host, values, copy.request);
+    const request = copy && state.open.get(copy.requestId);
+    if (request) sendHedge(state, host, values, request);
+  },
+  changed(state, host, values) {
+    state.timers = createTimeQueue();
+    host.cancel(NO_AGENT, HEDGE_TIMER);
+    for (const [serial, { requestId, copyNumber, sentAt }] of state.copies) {
+      const request = state.open.get(requestId);
+      if (request?.copiesSent === copyNumber && hasHedgesLeft(request, values))
+        scheduleHedge(state, host, values, serial, host.now - sentAt);
+    }
   },
   answered(state, host, values, answer) {
     const copy = state.copies.get(answer.serial);
     if (copy === undefined) return;
-    const { request, copyNumber, sentAt } = copy;
+    const { requestId, copyNumber, sentAt } = copy;
+    const request = state.open.get(requestId);
     state.copies.delete(answer.serial);
     addRttSample(state.rtt, host.now - sentAt);
-    if (request.isAnswered) {
+    if (request === undefined) {
       state.wastedTokens += answer.tokens;
       host.redundant();
       return;
@@ -130,7 +145,7 @@ export const hedge = defineRemedy<typeof params, State>({
     if (answer.cut !== undefined && request.inFlight > 0) return;
     const isRetryable = answer.cut === 'crash' || answer.cut === 'error';
     if (isRetryable && hasHedgesLeft(request, values)) return sendHedge(state, host, values, request);
-    request.isAnswered = true;
+    state.open.delete(requestId);
     if (copyNumber > 1) state.hedgeWins += 1;
     host.answer({ ...answer, serial: request.task.serial, tokens: request.tokens });
   },
@@ -149,12 +164,21 @@ function sendCopy(state: State, host: Host, values: Values, request: Request): v
   const serial = state.nextSerial++;
   request.copiesSent += 1;
   request.inFlight += 1;
-  state.copies.set(serial, { request, copyNumber: request.copiesSent, sentAt: host.now });
-  // An adaptive timeout needs a first response, so there is no hedging until then.
-  const seconds = hasHedgesLeft(request, values) ? currentTimeout(values, state.rtt, Infinity) : Infinity;
-  if (seconds < Infinity) {
-    const isEarliest = enqueue(state.timers, host.now + seconds, serial);
-    if (isEarliest) host.after(NO_AGENT, HEDGE_TIMER, seconds);
-  }
+  state.copies.set(serial, { requestId: request.id, copyNumber: request.copiesSent, sentAt: host.now });
+  if (hasHedgesLeft(request, values)) scheduleHedge(state, host, values, serial, 0);
   host.offer(Object.freeze({ ...request.task, serial }));
+}
+
+function scheduleHedge(
+  state: State,
+  host: Host,
+  values: Values,
+  serial: number,
+  waitedSeconds: number,
+): void {
+  // An adaptive timeout needs a first response, so there is no hedging until then.
+  const seconds = Math.max(0, currentTimeout(values, state.rtt, Infinity) - waitedSeconds);
+  if (seconds === Infinity) return;
+  const isEarliest = enqueue(state.timers, host.now + seconds, serial);
+  if (isEarliest) host.after(NO_AGENT, HEDGE_TIMER, seconds);
 }

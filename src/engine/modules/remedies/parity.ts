@@ -5,7 +5,7 @@ import { defineRemedy } from '../../contract/remedy.ts';
 import type { Mechanism } from '../../contract/scaling.ts';
 import { type TimeQueue, createTimeQueue, enqueue } from '../../math/timeQueue.ts';
 import { decodeLt, robustSoliton } from '../../math/codes/lt.ts';
-import { popDueTimer } from './shared/timers.ts';
+import { moveDeadlines, popDueTimer } from './shared/timers.ts';
 import { createGlyphs, createLatestFragments, type LatestFragments, recordFragment } from './parityGlyphs.ts';
 
 /** Bounds the receive state. The fragments of older messages are forgotten. */
@@ -195,6 +195,16 @@ export const parity = defineRemedy<typeof params, State>({
   // Every message of the other modules passes through `carry`, wrapped in an envelope.
   carry: encodeAndSend,
   wake: sendNextSpacedFragment,
+  changed({ timers, spacedSends }, host, { gapSeconds }, key) {
+    if (key !== 'gapSeconds') return;
+    moveDeadlines(timers, host, FRAGMENT_TIMER, (time, sendKey) => {
+      const send = spacedSends.get(sendKey) as SpacedSend;
+      const nextAt = Math.max(host.now, time - send.gapSeconds + gapSeconds);
+      send.gapSeconds = gapSeconds;
+      send.startedAt = nextAt - send.next * gapSeconds;
+      return nextAt;
+    });
+  },
   receive(state, host, { code }, to, _from, _kind, index, payload) {
     const { messageId, needed, envelope } = payload as EncodedMessage;
     const fragments = state.received.get(messageId)?.fragments ?? [];

@@ -18,7 +18,7 @@ describe('the circuit breaker state machine', () => {
     const circuit = createCircuit();
     const allows = (now: number) => allowRequest(circuit, now, 5);
     const record = (startedAt: number, now: number, ok: boolean) =>
-      recordOutcome(circuit, startedAt, now, ok, 0.5, 5);
+      recordOutcome(circuit, startedAt, now, ok, 0.5);
     // The failure rate 1 − 0.95ⁿ first exceeds one half at n = 14.
     for (let i = 1; i < 14; i++) expect([allows(0), record(0, 0, false)]).toEqual([true, null]);
     expect(record(0, 0, false)).toBe('opened');

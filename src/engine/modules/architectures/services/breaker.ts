@@ -23,6 +23,10 @@ export function breakersAllow(deployment: Deployment, { id, attempt, service }: 
   return host.beginCall(attemptKey(id, attempt), service, state.serviceNames[service]);
 }
 
+/** Frees the attempt's place in a mitigation's bulkhead after its caller has crashed. */
+export const abandonAttempt = ({ host }: Deployment, { id, attempt }: Call): void =>
+  host.endCall(attemptKey(id, attempt), false);
+
 /** Records the outcome of an attempt that the breakers allowed. */
 export function updateBreakers(
   deployment: Deployment,
@@ -32,8 +36,7 @@ export function updateBreakers(
   const { state, host, values } = deployment;
   host.endCall(attemptKey(id, attempt), ok);
   if (!hasBuiltInBreaker(deployment)) return;
-  const { breakerShare: threshold, breakerSeconds: openSeconds } = values;
-  const transition = recordOutcome(state.circuits[service], sentAt, host.now, ok, threshold, openSeconds);
+  const transition = recordOutcome(state.circuits[service], sentAt, host.now, ok, values.breakerShare);
   const name = state.serviceNames[service];
   if (transition === 'closed') host.note('breaker', `Circuit breaker for ${name} closed.`, undefined, 'good');
   if (transition === 'opened')

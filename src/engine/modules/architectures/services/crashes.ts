@@ -1,5 +1,6 @@
 /** What happens to jobs, calls and costs when a machine crashes or restarts. */
 import { changeBilledReplicas } from './autoscaler.ts';
+import { abandonAttempt } from './breaker.ts';
 import { clearInFlight } from './callLimits.ts';
 import { onJobLost } from './calls.ts';
 import { updateLiveReplicas } from './load.ts';
@@ -46,7 +47,10 @@ export function failJobs(deployment: Deployment, agent: number, jobs: readonly J
     .sort((a, b) => a.id - b.id);
   for (const call of [...state.calls.values()])
     if (call.caller === agent) {
-      if (call.isInFlight) clearInFlight(deployment, call);
+      if (call.isInFlight) {
+        clearInFlight(deployment, call);
+        abandonAttempt(deployment, call);
+      }
       state.calls.delete(call.id);
     }
   const affected = [...jobs, ...awaitingCalls];

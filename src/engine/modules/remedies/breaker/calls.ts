@@ -29,22 +29,30 @@ export function beginCall(
   }
   guard.inFlight += 1;
   state.allowed += 1;
-  state.calls.set(call, { service, startedAt: host.now });
+  state.calls.set(call, { service, startedAt: host.now, isCounted: false });
   const isEarliest = enqueue(state.slowCallTimers, host.now + values.slowCallSeconds, call);
   if (isEarliest) host.after(NO_AGENT, SLOW_CALL_TIMER, values.slowCallSeconds);
   return true;
 }
 
-/** Records the outcome of a call when it ends or becomes slow, whichever comes first. */
+/** Frees the call's place in the bulkhead. */
 export function endCall(state: State, host: Host, values: Values, call: number, ok: boolean): void {
   const pending = state.calls.get(call);
-  if (pending === undefined) return;
-  const guard = state.services.get(pending.service);
+  const guard = pending && state.services.get(pending.service);
   if (guard === undefined) return;
+  countCall(state, host, values, call, ok);
   state.calls.delete(call);
   guard.inFlight -= 1;
-  const { opensAt: threshold, openSeconds } = values;
-  const transition = recordOutcome(guard.circuit, pending.startedAt, host.now, ok, threshold, openSeconds);
+}
+
+/** Records the outcome of a call when it ends or becomes slow, whichever comes first. */
+export function countCall(state: State, host: Host, values: Values, call: number, ok: boolean): void {
+  const pending = state.calls.get(call);
+  if (pending === undefined || pending.isCounted) return;
+  const guard = state.services.get(pending.service);
+  if (guard === undefined) return;
+  pending.isCounted = true;
+  const transition = recordOutcome(guard.circuit, pending.startedAt, host.now, ok, values.opensAt);
   if (transition === 'closed')
     host.note('breaker', `Circuit breaker for ${guard.name} closed.`, undefined, 'good');
   if (transition !== 'opened') return;

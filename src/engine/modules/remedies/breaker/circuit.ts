@@ -5,25 +5,28 @@
 export interface Circuit {
   /** An exponentially weighted moving average of failures, from 0 to 1. */
   failureRate: number;
-  /** When an open breaker allows its next probe, or 0 if it is closed. */
-  openUntil: number;
+  /** When an open breaker began to wait for its next probe, or `CLOSED`. */
+  pausedAt: number;
   /** When it last opened or closed. Calls that started earlier say nothing about the new state. */
   changedAt: number;
 }
 
 /** The weight of the latest call in the failure rate, which gives a memory of about 20 calls. */
 const SMOOTHING = 0.05;
+/** A moving average never reaches 100%, so this counts as such. It takes 90 failures in a row. */
+const MAX_THRESHOLD = 0.99;
+const CLOSED = -1;
 
-export const createCircuit = (): Circuit => ({ failureRate: 0, openUntil: 0, changedAt: -Infinity });
+export const createCircuit = (): Circuit => ({ failureRate: 0, pausedAt: CLOSED, changedAt: -Infinity });
 
 /**
  * Whether a call may start now. A half-open breaker allows one probe per `openSeconds`, so a probe whose
  * outcome is never recorded cannot block it for ever.
  */
 export function allowRequest(circuit: Circuit, now: number, openSeconds: number): boolean {
-  if (circuit.openUntil === 0) return true;
-  if (now < circuit.openUntil) return false;
-  circuit.openUntil = now + openSeconds;
+  if (circuit.pausedAt === CLOSED) return true;
+  if (now < circuit.pausedAt + openSeconds) return false;
+  circuit.pausedAt = now;
   return true;
 }
 
@@ -34,21 +37,20 @@ export function recordOutcome(
   now: number,
   ok: boolean,
   threshold: number,
-  openSeconds: number,
 ): 'opened' | 'closed' | null {
-  const isOpen = circuit.openUntil > 0;
+  const isOpen = circuit.pausedAt !== CLOSED;
   // A call that started at the very moment of a change was allowed before an opening, but after a closing.
   const predatesChange = isOpen ? startedAt <= circuit.changedAt : startedAt < circuit.changedAt;
   if (predatesChange) return null;
   if (isOpen && ok) {
-    circuit.openUntil = 0;
+    circuit.pausedAt = CLOSED;
     circuit.failureRate = 0;
     circuit.changedAt = now;
     return 'closed';
   }
   circuit.failureRate += SMOOTHING * ((ok ? 0 : 1) - circuit.failureRate);
-  if (!isOpen && circuit.failureRate < threshold) return null;
-  circuit.openUntil = now + openSeconds;
+  if (!isOpen && circuit.failureRate < Math.min(threshold, MAX_THRESHOLD)) return null;
+  circuit.pausedAt = now;
   circuit.changedAt = now;
   return isOpen ? null : 'opened';
 }

@@ -1,8 +1,18 @@
 import type { Envelope } from '../../../contract/envelope.ts';
 import { defineRemedy } from '../../../contract/remedy.ts';
-import { popDueTimer } from '../shared/timers.ts';
-import { beginCall, endCall, SLOW_CALL_TIMER } from './calls.ts';
-import { ACK, ACK_TIMER, acknowledge, onAckOrTimeout, resetLinks, sendData, sendGuarded } from './links.ts';
+import { moveDeadlines, popDueTimer } from '../shared/timers.ts';
+import { beginCall, countCall, endCall, SLOW_CALL_TIMER } from './calls.ts';
+import {
+  ACK,
+  ACK_TIMER,
+  acknowledge,
+  onAckOrTimeout,
+  onLateAck,
+  ackDeadline,
+  resetLinks,
+  sendData,
+  sendGuarded,
+} from './links.ts';
 import { params } from './params.ts';
 import { createState, type State } from './state.ts';
 
@@ -59,7 +69,9 @@ export const breaker = defineRemedy<typeof params, State>({
     if (guardsCalls) sendData(host, envelope);
     else sendGuarded(state, host, values, envelope);
   },
-  receive(state, host, values, _to, _from, kind, serial, payload) {
+  receive(state, host, values, to, from, kind, serial, payload) {
+    if (kind === ACK && !state.unacked.has(serial))
+      return onLateAck(state, host, to * host.n + from, payload as number);
     if (kind === ACK) return onAckOrTimeout(state, host, values, serial, true);
     acknowledge(host, values, payload as Envelope, serial);
     return host.deliver(payload as Envelope);
@@ -68,8 +80,21 @@ export const breaker = defineRemedy<typeof params, State>({
     // Either timer means a failure: a call has become slow, or an Ack is overdue.
     const ok = false;
     if (timer === SLOW_CALL_TIMER)
-      endCall(state, host, values, popDueTimer(state.slowCallTimers, host, timer), ok);
+      countCall(state, host, values, popDueTimer(state.slowCallTimers, host, timer), ok);
     else onAckOrTimeout(state, host, values, popDueTimer(state.ackTimers, host, ACK_TIMER), ok);
+  },
+  changed(state, host, values, key, previous) {
+    if (key === 'slowCallSeconds')
+      moveDeadlines(
+        state.slowCallTimers,
+        host,
+        SLOW_CALL_TIMER,
+        (time) => time - Number(previous) + values.slowCallSeconds,
+      );
+    if (key === 'patience' || key === 'waitSeconds')
+      moveDeadlines(state.ackTimers, host, ACK_TIMER, (_time, serial) =>
+        ackDeadline(state, host, values, serial),
+      );
   },
   crash: (state, host, _values, agent) => resetLinks(state, host, agent),
 

@@ -46,6 +46,7 @@ export function sendData(host: Host, envelope: Envelope, serial = UNTRACKED, hea
   else host.send(from, to, DATA, serial, envelope, bytes + headerBytes);
 }
 
+/** The Ack echoes the time at which the message was sent. */
 export function acknowledge(
   host: Host,
   values: Values,
@@ -53,8 +54,8 @@ export function acknowledge(
   serial: number,
 ): void {
   if (serial === UNTRACKED) return;
-  if (routed) host.route(to, from, ACK, serial, undefined, values.headerBytes);
-  else host.send(to, from, ACK, serial, undefined, values.headerBytes);
+  if (routed) host.route(to, from, ACK, serial, host.sentAt, values.headerBytes);
+  else host.send(to, from, ACK, serial, host.sentAt, values.headerBytes);
 }
 
 /** Records the outcome of a message, unless it has already been acknowledged or timed out. */
@@ -66,9 +67,21 @@ export function onAckOrTimeout(state: State, host: Host, values: Values, serial:
   state.unacked.delete(serial);
   link.inFlight -= 1;
   if (ok) addRttSample(link.rtt, host.now - message.sentAt);
-  const { opensAt: threshold, openSeconds } = values;
-  if (recordOutcome(link.circuit, message.startedAt, host.now, ok, threshold, openSeconds) === 'opened')
+  if (recordOutcome(link.circuit, message.startedAt, host.now, ok, values.opensAt) === 'opened')
     state.opened += 1;
+}
+
+/** An Ack after the timeout still gives a sample. Otherwise a timeout that is too short would stay so. */
+export function onLateAck({ links }: State, { now }: Host, key: number, sentAt: number): void {
+  const link = links.get(key);
+  if (link) addRttSample(link.rtt, now - sentAt);
+}
+
+/** When a message times out under the current settings, or Infinity if it no longer waits. */
+export function ackDeadline({ unacked, links }: State, host: Host, values: Values, serial: number): number {
+  const message = unacked.get(serial);
+  const link = message && links.get(message.key);
+  return link ? message.sentAt + currentTimeout(values, link.rtt, initialTimeout(host)) : Infinity;
 }
 
 /** Discards the breakers of a crashed agent. */

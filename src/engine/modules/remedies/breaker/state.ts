@@ -14,7 +14,7 @@ export interface Link {
 export interface Service {
   name: string;
   circuit: Circuit;
-  /** The number of calls that have neither ended nor become slow. */
+  /** The number of calls that have not ended. */
   inFlight: number;
 }
 
@@ -26,8 +26,8 @@ export interface State {
   ackTimers: TimeQueue;
   /** Empty unless the architecture makes service calls. */
   services: Map<number, Service>;
-  /** Calls whose outcome has not been recorded, by id. */
-  calls: Map<number, { service: number; startedAt: number }>;
+  /** Calls that have not ended, by id. A slow one has already counted as a failure. */
+  calls: Map<number, { service: number; startedAt: number; isCounted: boolean }>;
   slowCallTimers: TimeQueue;
   /** Messages or calls that were allowed and blocked, and the number of times that a breaker opened. */
   allowed: number;

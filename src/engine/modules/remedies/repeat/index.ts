@@ -1,7 +1,7 @@
 import { defineRemedy } from '../../../contract/remedy.ts';
 import { params } from './params.ts';
 import { ACK, onPacket } from './receiving.ts';
-import { onAck, queueMessage, onRetransmitTimeout } from './sending.ts';
+import { applyChange, onAck, queueMessage, onRetransmitTimeout } from './sending.ts';
 import { createState, type Packet, type Ack, type State } from './state.ts';
 
 /**
@@ -62,6 +62,7 @@ export const repeat = defineRemedy<typeof params, State>({
   ],
 
   init: createState,
+  changed: applyChange,
   carry: queueMessage,
   receive(state, host, values, to, from, kind, _value, payload) {
     if (kind === ACK) onAck(state, host, values, to * host.n + from, payload as Ack);

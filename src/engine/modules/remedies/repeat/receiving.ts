@@ -18,7 +18,7 @@ export function onPacket(
   kind: number,
   packet: Packet,
 ): void | Resumable {
-  const { session, seq, base, envelope } = packet;
+  const { session, seq, base, timestamp, envelope } = packet;
   const receiver = findReceiver(state, envelope.from * host.n + envelope.to, packet);
   // The packet is left over from a session that the sender has given up.
   if (receiver.session > session) return;
@@ -33,7 +33,7 @@ export function onPacket(
   // Without in-order delivery, a message is ready on arrival. With it, it is ready when the window passes it.
   const ready: Envelope[] = isAccepted && !values.inOrder ? [envelope] : [];
   advanceWindow(receiver, base, values.inOrder ? ready : null);
-  const ack: Ack = Object.freeze({ session, seq, nextExpected: receiver.nextExpected });
+  const ack: Ack = Object.freeze({ session, seq, nextExpected: receiver.nextExpected, timestamp });
   sendAck(state, host, values, envelope, ack);
   // A single message is the common case, and avoids the cost of a generator.
   if (ready.length > 0) return ready.length === 1 ? host.deliver(ready[0]) : deliverAll(host, ready);

@@ -5,7 +5,7 @@
  */
 import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import type { Envelope } from '../../../contract/envelope.ts';
-import { earliestTime, enqueue } from '../../../math/timeQueue.ts';
+import { createTimeQueue, earliestTime, enqueue } from '../../../math/timeQueue.ts';
 import { popDueTimer } from '../shared/timers.ts';
 import { sampleBackoff } from '../shared/backoff.ts';
 import { addRttSample, createRttEstimate } from '../shared/roundTrip.ts';
@@ -31,6 +31,7 @@ export function queueMessage(state: State, host: Host, values: Values, envelope:
   sender.pending.push({
     envelope,
     sentAt: 0,
+    timestamp: 0,
     timeoutAt: Infinity,
     transmissions: 0,
     timeouts: 0,
@@ -59,15 +60,37 @@ function transmit(
   const { envelope } = message;
   const { from, to, bytes, routed } = envelope;
   const { session, base } = sender;
-  const packet: Packet = Object.freeze({ session, seq: base + index, base, envelope });
+  const packet: Packet = Object.freeze({ session, seq: base + index, base, timestamp: host.now, envelope });
   const kind = message.transmissions === 0 ? DATA : RETRANSMISSION;
   if (routed) host.route(from, to, kind, packet.seq, packet, bytes + values.headerBytes);
   else host.send(from, to, kind, packet.seq, packet, bytes + values.headerBytes);
   // The timeout starts when the packet leaves the sender, so time in its own network queue does not count.
   message.sentAt = host.now + host.backlogSeconds(from);
-  message.timeoutAt = message.sentAt + retransmitTimeout(host, values, sender, message);
+  message.timestamp = host.now;
   message.transmissions += 1;
   if (kind === RETRANSMISSION) state.retransmissions += 1;
+  scheduleTimeout(state, host, key, message, retransmitTimeout(host, values, sender, message));
+}
+
+/** Applies a live change to the messages that wait for an Ack or for room in the window. */
+export function applyChange(state: State, host: Host, values: Values): void {
+  state.timers = createTimeQueue();
+  host.cancel(NO_AGENT, RETRANSMIT_TIMER);
+  for (const [key, sender] of state.senders) {
+    for (const message of sender.pending.slice(0, sender.sent))
+      scheduleTimeout(state, host, key, message, retransmitTimeout(host, values, sender, message));
+    fillWindow(state, host, values, key, sender);
+  }
+}
+
+function scheduleTimeout(
+  state: State,
+  host: Host,
+  key: number,
+  message: PendingMessage,
+  seconds: number,
+): void {
+  message.timeoutAt = Math.max(host.now, message.sentAt + seconds);
   const isEarliest = enqueue(state.timers, message.timeoutAt, key);
   if (isEarliest) host.after(NO_AGENT, RETRANSMIT_TIMER, message.timeoutAt - host.now);
 }
@@ -152,9 +175,11 @@ export function onAck(state: State, host: Host, values: Values, key: number, ack
   if (sender === undefined || sender.session !== ack.session) return;
   const { pending, base } = sender;
   const acked = pending[ack.seq - base];
-  // Karn's algorithm: the Ack of a retransmitted message is ambiguous, so it gives no round-trip sample (Karn
-  // & Partridge 1987).
-  if (acked?.transmissions === 1 && !acked.isAcked) addRttSample(sender.rtt, host.now - acked.sentAt);
+  if (acked !== undefined && !acked.isAcked) {
+    if (acked.transmissions === 1) addRttSample(sender.rtt, host.now - acked.sentAt);
+    // The Ack is for an earlier copy, so the timeout was too short. Without this sample it would stay so.
+    else if (ack.timestamp < acked.timestamp) addRttSample(sender.rtt, host.now - ack.timestamp);
+  }
   if (acked !== undefined && values.scheme === 'selective') acked.isAcked = true;
   // An Ack is also cumulative: it covers everything before the number that the receiver expects next.
   for (let index = 0; index < Math.min(ack.nextExpected - base, pending.length); index++)

@@ -7,6 +7,8 @@ export interface PendingMessage {
   envelope: Envelope;
   /** When it last left the sender's network queue. */
   sentAt: number;
+  /** That of its latest packet. */
+  timestamp: number;
   timeoutAt: number;
   transmissions: number;
   /** How often it has timed out, which determines its backoff. */
@@ -40,6 +42,8 @@ export interface Packet {
   readonly session: number;
   readonly seq: number;
   readonly base: number;
+  /** When this copy was handed to the network. The Ack echoes it. */
+  readonly timestamp: number;
   readonly envelope: Envelope;
 }
 
@@ -48,6 +52,7 @@ export interface Ack {
   readonly session: number;
   readonly seq: number;
   readonly nextExpected: number;
+  readonly timestamp: number;
 }
 
 export interface State {
