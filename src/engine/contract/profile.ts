@@ -39,7 +39,7 @@ export interface Profile {
   sendsToNeighbours?: boolean;
   /**
    * Whether agents set their own timers. The default is true for a protocol, false for an environment, and for a
-   * learner whether its work takes time.
+   * learner or architecture whether its work takes time.
    */
   hasTimers?: Fact;
   /** The maximum of the Agents slider, for a protocol or environment whose state or traffic grows quadratically. */

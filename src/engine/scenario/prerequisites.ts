@@ -112,7 +112,7 @@ const needs: Record<Need, { isMet: (system: System) => boolean; reason: string }
     isMet: (system) =>
       (system.protocol.hasTimers ?? true) ||
       system.environment.hasTimers === true ||
-      (system.learner?.hasTimers ?? hasTimedWork(system)),
+      (system.learner?.hasTimers ?? system.architecture?.hasTimers ?? hasTimedWork(system)),
     reason: 'needs agents with their own timers',
   },
   timeouts: {

@@ -17,7 +17,7 @@ export const microservices = defineDeployment(
     words: 'service-oriented architecture, SOA, service mesh, RPC, deployment, cloud, Kubernetes, servers',
     source:
       'Newman, Building Microservices, 2nd edition, 2021; Nygard, Release It!, 2nd edition, 2018, chapters 4 and 5.',
-    profile: { isDeployment: true, sendsMessages: [{ key: 'services', not: 1 }] },
+    profile: { isDeployment: true, hasTimers: false, sendsMessages: [{ key: 'services', not: 1 }] },
     demo: microservicesDemo,
     params: microservicesParams,
   },

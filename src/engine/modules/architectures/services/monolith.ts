@@ -16,7 +16,7 @@ export const monolith = defineDeployment(
     words: 'monolithic architecture, single service, deployment, server',
     source:
       'Newman, Building Microservices, 2nd edition, 2021, chapter 1; the pooled layout is an M/G/c queue.',
-    profile: { isDeployment: true, worksAlone: true },
+    profile: { isDeployment: true, hasTimers: false, worksAlone: true },
     demo: monolithDemo,
     params: monolithParams,
   },

@@ -100,7 +100,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
   summary: 'Each task goes to one simulated LLM agent, from a shared queue or through a load balancer.',
   source:
     'Multi-server queues (Kendall 1953); d choices: Azar, Broder, Karlin & Upfal 1994; machine repair: M/M/1//N.',
-  profile: { hasStage: true },
+  profile: { hasStage: true, hasTimers: false },
   demo: poolDemo,
   params,
   timers: ['turn', 'sign'],

@@ -63,9 +63,9 @@ function voteMargin({ weightedSum }: AnalystsState, host: Host): number {
 }
 
 /** The latest forecast of a sequence: 1 for good, −1 for bad, and 0 if there is none. */
-function lastForecast({ sequence, turn, forecast }: AnalystsState): number {
-  const agent = sequence[Math.min(turn, sequence.length) - 1];
-  if (agent === undefined || forecast[agent] === SILENT) return 0;
+function lastForecast({ sequence, forecast }: AnalystsState): number {
+  const agent = sequence.findLast((speaker) => forecast[speaker] !== SILENT);
+  if (agent === undefined) return 0;
   return forecast[agent] === GOOD ? 1 : -1;
 }
 

@@ -21,22 +21,20 @@ function probabilityOfGood(logOdds: number, signal: number, tieRule: Values['tie
   return tieRule === 'coin' ? 0.5 : Number(signal > 0);
 }
 
-/** Returns the analyst's Bayesian forecast (+1 or −1), and updates the public belief with what it reveals. */
+/** The analyst's Bayesian forecast: +1 or −1. */
 export function forecastBinary(state: AnalystsState, host: Host, values: Values, agent: number): number {
   const strength = signalLogOdds(values);
   const signal = state.signal[agent] > 0 ? 1 : -1;
   const probability = probabilityOfGood(state.publicLogOdds + signal * strength, signal, values.tie);
   const saysGood = probability === 0.5 ? host.chance.at(agent).flip(0.5) : probability > 0.5;
-  const forecast = saysGood ? 1 : -1;
-  updatePublicBelief(state, values, forecast);
-  return forecast;
+  return saysGood ? 1 : -1;
 }
 
 /**
  * Bayes' rule as the other analysts apply it to a forecast. If either private signal would have led to the same
  * forecast, it reveals nothing, and a cascade has started.
  */
-function updatePublicBelief(state: AnalystsState, values: Values, forecast: 1 | -1): void {
+export function updatePublicBelief(state: AnalystsState, values: Values, forecast: number): void {
   const strength = signalLogOdds(values);
   const { precision: accuracy, tie } = values;
   // How likely a "good" forecast was under each private signal, and so under each truth.

@@ -22,6 +22,7 @@ import {
   ROUND_TIMER,
   startRound,
   TIMEOUT_TIMER,
+  timeoutSeconds,
 } from './round.ts';
 import { RULES } from './rules.ts';
 import { analystsScaling } from './scaling.ts';
@@ -47,7 +48,6 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
     'finance, herding, information cascade, social learning, wisdom of crowds, Condorcet, bank, trading, market, investors',
   source:
     'Bikhchandani, Hirshleifer & Welch, Journal of Political Economy 100(5), 1992; Bates & Granger, OR Quarterly 20, 1969; Condorcet 1785.',
-  profile: { hasTimers: true },
   demo: {
     topic: 'industries',
     tagline: 'Analysts forecast in turn and may follow the herd',
@@ -70,6 +70,12 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
     { id: 'report', label: 'Report', glyph: 'vote' },
   ],
   timers: ['ask', 'think', 'watch'],
+  physicalTimers: ['think'],
+  timerSeconds: (values, host) => ({
+    ask: values.pauseSeconds,
+    think: values.thinkSeconds,
+    watch: timeoutSeconds(host, values),
+  }),
   actions: honestyActions({ help: 'From now on it reports the opposite of what it believes.' }),
   channels: [
     {
@@ -185,6 +191,9 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
   changed(state, host, values, key) {
     // The grid would show decisions of the old order under the caption of the new one.
     if (key === 'order') state.pastDecisions = [];
+    // A round that began under other rules cannot be scored under these.
+    if ((key === 'order' || key === 'evidence') && state.isOpen && !state.usesArchitecture)
+      startRound(state, host, values);
     if (key === 'limit' && !state.isOpen && hasRoundsLeft(state, values))
       host.after(NO_AGENT, ROUND_TIMER, 0);
   },

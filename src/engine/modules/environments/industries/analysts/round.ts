@@ -6,9 +6,9 @@
  * and adds its own. A cascade begins when analysts copy those and ignore their signals: `cascadeStart` is that turn, or
  * -1. An analyst's forecast is SILENT until it has spoken.
  */
-import { type Host, NO_AGENT } from '../../../../contract/host.ts';
+import { type Host, NO_AGENT, SILENT as SENDS_NOTHING } from '../../../../contract/host.ts';
 import { addReport, forecastGaussian, groupForecast } from './aggregation.ts';
-import { endsInCascade, forecastBinary } from './cascade.ts';
+import { endsInCascade, forecastBinary, updatePublicBelief } from './cascade.ts';
 import type { Values } from './params.ts';
 import { RULES } from './rules.ts';
 import { rememberDecision } from './scenes.ts';
@@ -23,16 +23,16 @@ export const TIMEOUT_TIMER = 2;
 export const EARLIER_FORECASTS = 0;
 const REPORT = 1;
 
-/** The agent that combines independent reports. While it is down, reports are lost. */
-const AGGREGATOR = 0;
+/** An analyst that has not spoken after this many retransmissions is skipped. */
+const MAX_RETRANSMISSIONS = 5;
 const MESSAGE_BYTES = 64;
 /** The timeout is this many mean analysis times plus this many mean network latencies. */
 const TIMEOUT_ANALYSES = 20;
 const TIMEOUT_LATENCIES = 40;
 const MIN_LATENCY_SECONDS = 0.001;
 
-export const hasRoundsLeft = ({ round }: AnalystsState, { limit }: Values): boolean =>
-  limit === 0 || round + 1 < limit;
+export const hasRoundsLeft = ({ decisions }: AnalystsState, { limit }: Values): boolean =>
+  limit === 0 || decisions < limit;
 
 export function startRound(state: AnalystsState, host: Host, values: Values): void {
   state.round += 1;
@@ -43,12 +43,9 @@ export function startRound(state: AnalystsState, host: Host, values: Values): vo
   clearForecasts(state);
   // The running analysts in random order.
   state.sequence = Array.from(host.dice.sample(host.n, host.n)).filter((agent) => host.alive[agent]);
-  if (state.sequence.length === 0) {
-    finishRound(state, host, values);
-    return;
-  }
-  if (values.order === 'sequence') startAnalysis(host, values, state.sequence[0]);
-  else for (const agent of state.sequence) startAnalysis(host, values, agent);
+  state.aggregator = host.alive.indexOf(1);
+  const first = values.order === 'sequence' ? state.sequence.slice(0, 1) : state.sequence;
+  for (const agent of first) startAnalysis(host, values, agent);
   resetTimeout(host, values);
 }
 
@@ -58,6 +55,7 @@ function clearForecasts(state: AnalystsState): void {
   state.publicLogOdds = 0;
   state.cascadeStart = -1;
   state.turn = 0;
+  state.timeouts = 0;
   state.weightedSum = 0;
   state.totalWeight = 0;
   state.reports = [];
@@ -70,15 +68,20 @@ function startAnalysis(host: Host, values: Values, agent: number): void {
   host.after(agent, ANALYSIS_TIMER, host.chance.at(agent).exponential(values.thinkSeconds));
 }
 
-function resetTimeout(host: Host, values: Values): void {
+export function timeoutSeconds(host: Host, values: Values): number {
   const latency = Math.max(MIN_LATENCY_SECONDS, host.expectedLatencySeconds);
-  host.after(NO_AGENT, TIMEOUT_TIMER, TIMEOUT_ANALYSES * values.thinkSeconds + TIMEOUT_LATENCIES * latency);
+  return TIMEOUT_ANALYSES * values.thinkSeconds + TIMEOUT_LATENCIES * latency;
+}
+
+function resetTimeout(host: Host, values: Values): void {
+  host.after(NO_AGENT, TIMEOUT_TIMER, timeoutSeconds(host, values));
 }
 
 export function onAnalysisDone(state: AnalystsState, host: Host, values: Values, agent: number): void {
   if (!state.isOpen || state.forecast[agent] !== SILENT) return;
   if (values.order === 'at-once') reportSignal(state, host, values, agent);
-  else if (state.sequence[state.turn] === agent) forecastInTurn(state, host, values, agent);
+  else if (state.sequence[state.turn] === agent && host.byzantine[agent] !== SENDS_NOTHING)
+    forecastInTurn(state, host, values, agent);
 }
 
 /** The analyst sends its private signal to the aggregator. */
@@ -86,17 +89,21 @@ function reportSignal(state: AnalystsState, host: Host, values: Values, agent: n
   const report = decidesToLie(host, agent) ? -state.signal[agent] : state.signal[agent];
   recordForecast(state, agent, report);
   host.log?.followed(agent, RULES.report);
-  if (agent === AGGREGATOR) onReport(state, host, values, agent, report);
-  else host.route(agent, AGGREGATOR, REPORT, report, state.round, MESSAGE_BYTES);
+  if (agent === state.aggregator) onReport(state, host, values, agent, report);
+  else host.route(agent, state.aggregator, REPORT, report, state.round, MESSAGE_BYTES);
 }
 
 /** The analyst weighs its signal against the earlier forecasts, and passes the turn on. */
 function forecastInTurn(state: AnalystsState, host: Host, values: Values, agent: number): void {
-  const forecast =
+  const belief =
     values.evidence === 'binary'
       ? forecastBinary(state, host, values, agent)
       : forecastGaussian(state, host, values, agent);
-  recordForecast(state, agent, decidesToLie(host, agent) ? -forecast : forecast);
+  const forecast = decidesToLie(host, agent) ? -belief : belief;
+  // The others hear what it says, not what it believes.
+  if (values.evidence === 'binary') updatePublicBelief(state, values, forecast);
+  else state.weightedSum = forecast;
+  recordForecast(state, agent, forecast);
   const isInCascade = state.cascadeStart >= 0;
   host.log?.followed(agent, isInCascade ? RULES.copy : RULES.weigh);
   passTurn(state, host, values);
@@ -119,7 +126,7 @@ function recordForecast(state: AnalystsState, agent: number, value: number): voi
 /** Sends the forecasts so far to the next running analyst, or finishes the round after the last one. */
 function passTurn(state: AnalystsState, host: Host, values: Values): void {
   const { sequence } = state;
-  const from = sequence[state.turn];
+  state.timeouts = 0;
   do state.turn += 1;
   while (state.turn < sequence.length && !host.alive[sequence[state.turn]]);
   if (state.turn >= sequence.length) {
@@ -127,18 +134,17 @@ function passTurn(state: AnalystsState, host: Host, values: Values): void {
     return;
   }
   // One byte for each earlier turn.
-  sendEarlierForecasts(state, host, values, from, MESSAGE_BYTES + state.turn);
+  sendEarlierForecasts(state, host, values, MESSAGE_BYTES + state.turn);
 }
 
 /** Tells the analyst whose turn it is to start. The message carries only the round, because the forecasts are in `state`. */
-function sendEarlierForecasts(
-  state: AnalystsState,
-  host: Host,
-  values: Values,
-  from: number,
-  bytes: number,
-): void {
-  host.route(from, state.sequence[state.turn], EARLIER_FORECASTS, state.round, undefined, bytes);
+function sendEarlierForecasts(state: AnalystsState, host: Host, values: Values, bytes: number): void {
+  const { sequence, turn, forecast } = state;
+  // The latest speaker that is still running sends them. Without one, the analyst starts unasked.
+  let last = turn - 1;
+  while (last >= 0 && (forecast[sequence[last]] === SILENT || !host.alive[sequence[last]])) last -= 1;
+  if (last < 0) startAnalysis(host, values, sequence[turn]);
+  else host.route(sequence[last], sequence[turn], EARLIER_FORECASTS, state.round, undefined, bytes);
   resetTimeout(host, values);
 }
 
@@ -172,22 +178,29 @@ export function onReport(
 
 /**
  * Independent reports are aggregated without the missing ones. In a sequence, the earlier forecasts are
- * retransmitted, or the analyst is skipped if it has crashed. A timeout in the first turn, which has no earlier
- * speaker to retransmit, ends the round.
+ * retransmitted, or the analyst is skipped if it has crashed or does not answer.
  */
 export function onTimeout(state: AnalystsState, host: Host, values: Values): void {
   if (!state.isOpen) return;
-  if (values.order === 'at-once' || state.turn === 0) {
+  if (values.order === 'at-once') {
     finishRound(state, host, values);
     return;
   }
   const agent = state.sequence[state.turn];
-  if (host.alive[agent])
-    sendEarlierForecasts(state, host, values, state.sequence[state.turn - 1], MESSAGE_BYTES);
+  state.timeouts += 1;
+  if (host.alive[agent] && state.timeouts <= MAX_RETRANSMISSIONS)
+    sendEarlierForecasts(state, host, values, MESSAGE_BYTES);
   else passTurn(state, host, values);
 }
 
 function finishRound(state: AnalystsState, host: Host, values: Values): void {
+  const signalsUsed = countSignalsUsed(state, values);
+  const hasForecast =
+    values.order === 'sequence'
+      ? state.forecast.some((one) => one !== SILENT)
+      : signalsUsed > 0 && host.alive[state.aggregator] === 1;
+  // There is nothing to score, so the analysts turn to another stock.
+  if (!hasForecast) return startRound(state, host, values);
   const estimate = groupForecast(state, host, values);
   const stockIsGood = state.truth > 0;
   // An estimate of 0 is undecided, and counts as wrong.
@@ -197,7 +210,7 @@ function finishRound(state: AnalystsState, host: Host, values: Values): void {
     state.cascades += 1;
     state.wrongCascades += isCorrect ? 0 : 1;
   }
-  state.signalsUsed += countSignalsUsed(state, values);
+  state.signalsUsed += signalsUsed;
   host.log?.followed(NO_AGENT, RULES.decide);
   rememberDecision(state, estimate);
   host.cancel(NO_AGENT, TIMEOUT_TIMER);
@@ -206,10 +219,13 @@ function finishRound(state: AnalystsState, host: Host, values: Values): void {
 
 /** In a sequence, the signals of the analysts in a cascade have no effect on the decision. */
 function countSignalsUsed(
-  { reports, cascadeStart, turn }: AnalystsState,
+  { reports, cascadeStart, turn, sequence, forecast }: AnalystsState,
   { order, combine }: Values,
 ): number {
-  if (order === 'sequence') return cascadeStart < 0 ? turn : cascadeStart;
+  if (order === 'sequence')
+    return sequence
+      .slice(0, cascadeStart < 0 ? turn : cascadeStart)
+      .filter((agent) => forecast[agent] !== SILENT).length;
   return combine === 'best' ? Math.min(1, reports.length) : reports.length;
 }
 

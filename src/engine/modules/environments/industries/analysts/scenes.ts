@@ -56,7 +56,7 @@ function reportStyle(forecast: number, truth: number, isOverruled: boolean): Sce
 }
 
 const describeDecision = (state: AnalystsState, groupForecast: number): PastDecision => ({
-  round: state.round,
+  round: state.decisions,
   cascadeStart: state.cascadeStart,
   truth: toForecast(state.truth),
   group: groupForecast,

@@ -20,7 +20,7 @@ export interface PastDecision {
 export interface AnalystsState {
   /** True if a team architecture makes the decisions instead of the analysts. */
   usesArchitecture: boolean;
-  /** Index of the current decision, or -1 before the first. */
+  /** Index of the current round, or -1 before the first. A round without a forecast is no decision. */
   round: number;
   isOpen: boolean;
   startedAt: number;
@@ -35,6 +35,10 @@ export interface AnalystsState {
   /** The agents that take part in this round, in random order, and the index of the one whose turn it is. */
   sequence: number[];
   turn: number;
+  /** Timeouts in the current turn. */
+  timeouts: number;
+  /** The agent that combines independent reports: the first that was running when the round began. */
+  aggregator: number;
   /** Log-odds that the stock is good, given the public forecasts so far. */
   publicLogOdds: number;
   /** The first turn at which a forecast did not depend on the private signal, or -1. */
@@ -80,6 +84,8 @@ export const createState = (n: number): AnalystsState => ({
   overruledSignal: new Uint8Array(n),
   sequence: [],
   turn: 0,
+  timeouts: 0,
+  aggregator: 0,
   publicLogOdds: 0,
   cascadeStart: -1,
   weightedSum: 0,

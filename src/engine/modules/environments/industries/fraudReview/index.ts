@@ -40,7 +40,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
   words: 'finance, fraud detection, bank, credit card, alert triage, human in the loop',
   source:
     'Elkan, The foundations of cost-sensitive learning, IJCAI 2001; base rate: Dal Pozzolo et al., IEEE CIDM 2015; reneging: Barrer 1957.',
-  profile: { sendsMessages: false, hasTimers: true, hasOwnPicture: true },
+  profile: { sendsMessages: false, hasOwnPicture: true },
   demo: {
     topic: 'industries',
     tagline: 'Reviewers check suspicious payments before they settle',
@@ -58,6 +58,8 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
   params,
   // In the order of the timer numbers in alerts.ts.
   timers: ['payment', 'clock', 'review'],
+  physicalTimers: ['review'],
+  timerSeconds: ({ reviewSeconds }) => ({ review: reviewSeconds }),
   channels: [
     {
       id: 'doing',

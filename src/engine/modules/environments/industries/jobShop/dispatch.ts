@@ -189,7 +189,8 @@ function sendJob(state: JobShopState, host: Host, job: number, from: number): vo
   if (next === undefined) return;
   // The message includes the job's progress, so that duplicates of earlier transfers can be recognized.
   const transferId = job + state.shop.jobs.length * state.progress[job];
-  host.route(from, machineAgent(host, next.machine), JOB_TRANSFER, transferId, undefined, TRANSFER_BYTES);
+  if (host.alive[from])
+    host.route(from, machineAgent(host, next.machine), JOB_TRANSFER, transferId, undefined, TRANSFER_BYTES);
   addEvent(state, host, retransmitTime(host), RESEND_JOB, job);
 }
 
@@ -220,7 +221,7 @@ export function enqueueAtNextMachine(state: JobShopState, host: Host, values: Va
 
 /** Under the WINQ rule, a machine reports its queued work to all others whenever it changes. */
 function broadcastQueueStatus(state: JobShopState, host: Host, { rule }: Values, machine: number): void {
-  if (rule !== 'least-next') return;
+  if (rule !== 'least-next' || !host.alive[machineAgent(host, machine)]) return;
   const { machines } = state.shop;
   const work = queuedWork(state, machine);
   const sender = machineAgent(host, machine);
@@ -250,7 +251,7 @@ export function sendSchedule(state: JobShopState, host: Host, { transport }: Val
   const to = machineAgent(host, machine);
   const bytes = BYTES_PER_SCHEDULED_JOB * state.plannedOrders[machine].length;
   if (to === SCHEDULER || transport === 'at-once') onSchedule(state, host, machine);
-  else host.route(SCHEDULER, to, SCHEDULE, machine, undefined, bytes);
+  else if (host.alive[SCHEDULER]) host.route(SCHEDULER, to, SCHEDULE, machine, undefined, bytes);
   if (!state.hasSchedule[machine]) addEvent(state, host, retransmitTime(host), RESEND_SCHEDULE, machine);
 }
 

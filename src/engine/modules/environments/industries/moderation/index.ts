@@ -41,7 +41,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
   words: 'entertainment, social media, recommender system, feed ranking, spam',
   source:
     'Clicks: Craswell et al., WSDM 2008; feed: Kveton et al. (CascadeUCB1), ICML 2015; metric: the violative view rate of platforms’ transparency reports.',
-  profile: { sendsMessages: false, hasTimers: true, hasOwnPicture: true },
+  profile: { sendsMessages: false, hasOwnPicture: true },
   demo: {
     topic: 'industries',
     tagline: 'Moderators remove harmful posts before they spread',
@@ -67,6 +67,8 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
   params,
   // In the order of the timer numbers in reviews.ts.
   timers: ['visit', 'upload', 'look', 'review'],
+  physicalTimers: ['review'],
+  timerSeconds: ({ reviewSeconds }) => ({ review: reviewSeconds }),
   channels: [
     {
       id: 'doing',

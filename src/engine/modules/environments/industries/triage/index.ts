@@ -39,7 +39,7 @@ export const triage = defineEnvironment<typeof params, TriageState>({
     'healthcare, health care, triage, hospital, doctors, nurses, clinic, medicine, medical diagnosis, priority queue',
   source:
     'Priority queue: Cobham 1954; levels: Beveridge et al. (CTAS) 1999; readers: Green & Swets, Signal Detection Theory, 1966.',
-  profile: { sendsMessages: [{ key: 'readers', not: 1 }], hasTimers: true, hasOwnPicture: true },
+  profile: { sendsMessages: [{ key: 'readers', not: 1 }], hasOwnPicture: true },
   demo: {
     topic: 'industries',
     tagline: 'Clinicians see emergency patients by urgency',
@@ -61,6 +61,7 @@ export const triage = defineEnvironment<typeof params, TriageState>({
     { id: 'opinion', label: 'Second opinion', glyph: 'vote' },
   ],
   timers: ['arrival', 'clock', 'done'],
+  physicalTimers: ['done'],
   channels: [
     {
       id: 'doing',
@@ -152,8 +153,10 @@ export const triage = defineEnvironment<typeof params, TriageState>({
     };
   },
 
-  warnings(host, values) {
-    const load = offeredLoad(values) / host.n;
+  warnings(host, values, scenario) {
+    // A team divides the treatment among its readers, and so has no consults.
+    const consults = scenario?.architecture ? 0 : Math.min(values.readers, host.n) - 1;
+    const load = (offeredLoad(values) + (values.perHour * consults * values.readMinutes) / 60) / host.n;
     if (load < 1) return [];
     return [
       `Demand is ${formatFixed(load)} times the capacity of ${host.n} clinicians, so the queue grows and low-priority patients may never be seen.`,

@@ -56,6 +56,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
   demo: factsDemo,
   params,
   timers: ['arrival'],
+  timerSeconds: ({ meanSeconds }) => ({ arrival: meanSeconds }),
   actions: rumourActions,
   slots: (values) => values.memory,
   channels: [
@@ -95,6 +96,7 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     spreadTree: createSpreadTree(host),
     created: 0,
     completed: 0,
+    completedSerials: new Map(),
     arrivals: createArrivals(host.n, host.log !== null),
     informed: new Uint8Array(host.n),
     informedBelow: 0,
@@ -126,6 +128,11 @@ export const facts = defineEnvironment<typeof params, FactsState>({
     const agent = values.skew > 0 ? host.dice.zipf(host.n, values.skew) - 1 : host.dice.below(host.n);
     if (host.alive[agent]) yield* createUpdate(state, host, values, agent);
     scheduleUpdate(host, values);
+  },
+
+  changed(state, host, values, key, previous) {
+    if (key !== 'limit' || !values.updates || isCreationFinished(state, values)) return;
+    if (isCreationFinished(state, { ...values, limit: Number(previous) })) scheduleUpdate(host, values);
   },
 
   inject: (state, host, values, agent) => atOnce(createUpdate(state, host, values, agent)),
@@ -193,10 +200,13 @@ function recordHalfCoverage(state: FactsState, { items, now, n }: Host, slot: nu
 }
 
 function recordFullCoverage(state: FactsState, host: Host, lastAgent: number, slot: number): void {
+  const serial = host.items.serial[slot];
+  if (state.completedSerials.get(slot) === serial) return;
+  state.completedSerials.set(slot, serial);
   const age = host.now - host.items.bornAt[slot];
   state.completed += 1;
   state.lastCompletionSeconds = age;
-  const text = `${nameItem(host, host.items.serial[slot] + 1)} reached all agents after ${formatQuantity(age, 's')}.`;
+  const text = `${nameItem(host, serial + 1)} reached all agents after ${formatQuantity(age, 's')}.`;
   host.note('known to all', text, lastAgent, host.isEpidemic ? 'neutral' : 'good');
 }
 

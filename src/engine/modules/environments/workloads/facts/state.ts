@@ -8,6 +8,8 @@ export interface FactsState extends ArrivalTimes {
   created: number;
   /** Updates that have reached every agent. */
   completed: number;
+  /** By slot, the serial number of the latest of them. An agent with a wiped disk can receive it again. */
+  completedSerials: Map<number, number>;
   /** The sum and number of delivery times, over all updates that an agent received from another agent. */
   delaySum: number;
   delayCount: number;

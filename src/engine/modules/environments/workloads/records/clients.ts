@@ -10,7 +10,7 @@ import { ROUNDING_SECONDS } from '../../../../math/timerRounding.ts';
 import type { Values } from './params.ts';
 import { type Operation, type RecordCommand, SHOWN_COMMANDS, type State } from './state.ts';
 
-export const ARRIVAL_TIMER = 0;
+const ARRIVAL_TIMER = 0;
 export const TIMEOUT_TIMER = 1;
 
 /** A command's id packs its client and its sequence number, which is below this, into one number. */
@@ -20,6 +20,9 @@ const commandId = (client: number, sequence: number): number => client * SEQUENC
 
 export const isPending = ({ pending }: State, { client, sequence }: RecordCommand): boolean =>
   pending.has(commandId(client, sequence));
+
+export const scheduleArrival = (host: Host, { rate }: Values): void =>
+  host.after(NO_AGENT, ARRIVAL_TIMER, host.dice.exponential(1 / rate));
 
 /** A client arrives at an agent and submits a random command. */
 export function submit(state: State, host: Host, values: Values, agent: number): void {
@@ -89,8 +92,6 @@ export function retryTimedOut(state: State, host: Host, values: Values): void {
   if (state.isUnsupported) return;
   const timedOut: Operation[] = [];
   for (const { operation, deadline } of state.pending.values()) {
-    // If the timeout parameter was lowered, deadlines are out of order, and a later one waits for those
-    // ahead.
     if (deadline > host.now + ROUNDING_SECONDS) break;
     timedOut.push(operation);
   }
@@ -100,6 +101,16 @@ export function retryTimedOut(state: State, host: Host, values: Values): void {
     state.retried += 1;
     sendAttempt(state, host, values, operation, drawOtherAgent(host, operation.agent));
   }
+  scheduleTimeout(state, host);
+}
+
+/** Applies a change of the timeout by `seconds` to the clients that are waiting. */
+export function moveTimeouts(state: State, host: Host, seconds: number): void {
+  for (const waiting of state.pending.values()) waiting.deadline += seconds;
+  scheduleTimeout(state, host);
+}
+
+function scheduleTimeout(state: State, host: Host): void {
   const [first] = state.pending.values();
   if (first) host.after(NO_AGENT, TIMEOUT_TIMER, Math.max(0, first.deadline - host.now));
 }

@@ -4,15 +4,15 @@
 // The calls and replies are recorded, so that tests can check them for linearizability.
 
 import { defineEnvironment } from '../../../../contract/environment.ts';
-import { NO_AGENT } from '../../../../contract/host.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { recordsDemo } from '../demos.ts';
 import {
   acceptReply,
   applyCommand,
-  ARRIVAL_TIMER,
   isRecordCommand,
+  moveTimeouts,
   retryTimedOut,
+  scheduleArrival,
   submit,
   TIMEOUT_TIMER,
 } from './clients.ts';
@@ -33,6 +33,7 @@ export const records = defineEnvironment<typeof params, State>({
   demo: recordsDemo,
   params,
   timers: ['arrival', 'patience'],
+  timerSeconds: ({ rate }) => ({ arrival: 1 / rate }),
   channels: [
     { id: 'applied', label: 'Commands applied', read: ({ applied }) => applied },
     {
@@ -135,8 +136,7 @@ export const records = defineEnvironment<typeof params, State>({
 
   init: createState,
 
-  begin: (_state, host, values) =>
-    host.after(NO_AGENT, ARRIVAL_TIMER, host.dice.exponential(1 / values.rate)),
+  begin: (_state, host, values) => scheduleArrival(host, values),
 
   wake(state, host, values, _agent, timer) {
     if (timer === TIMEOUT_TIMER) {
@@ -147,7 +147,12 @@ export const records = defineEnvironment<typeof params, State>({
     const agent =
       values.originSkew > 0 ? host.dice.zipf(host.n, values.originSkew) - 1 : host.dice.below(host.n);
     submit(state, host, values, agent);
-    host.after(NO_AGENT, ARRIVAL_TIMER, host.dice.exponential(1 / values.rate));
+    scheduleArrival(host, values);
+  },
+
+  changed(state, host, values, key, previous) {
+    if (key === 'limit') scheduleArrival(host, values);
+    if (key === 'timeoutSeconds') moveTimeouts(state, host, values.timeoutSeconds - Number(previous));
   },
 
   actions: [

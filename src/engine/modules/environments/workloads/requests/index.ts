@@ -2,7 +2,7 @@ import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Answer, Step, Task } from '../../../../contract/task.ts';
 import { isPauseDue } from '../../../../contract/resumable.ts';
-import { earliestTime, createTimeQueue, enqueue, dequeue } from '../../../../math/timeQueue.ts';
+import { earliestTime, createTimeQueue, enqueue, dequeue, retime } from '../../../../math/timeQueue.ts';
 import { requestsDemo } from '../demos.ts';
 import { requestMetrics, type RequestState, windowSeconds } from './metrics.ts';
 import { params, totalArrivalRate, type Values } from './params.ts';
@@ -71,7 +71,7 @@ export const requests = defineEnvironment<typeof params, RequestState>({
   },
 
   wake(state, host, values, _agent, timer, value) {
-    if (timer === SPIKE_TIMER) return handleSpikeTimer(host, values, value);
+    if (timer === SPIKE_TIMER) return handleSpikeTimer(state, host, values, value);
     // `limit` is the total number of requests in the run, or 0 for no limit.
     if (values.limit > 0 && state.offered >= values.limit) return;
     if (timer === ARRIVAL_TIMER) scheduleArrival(host, values);
@@ -94,7 +94,8 @@ export const requests = defineEnvironment<typeof params, RequestState>({
   ],
   inject: (state, host, values) => submitRequest(state, host, values),
   /** Resamples the next arrival at the new rate, which is exact for memoryless Poisson arrivals. */
-  changed(state, host, values, key) {
+  changed(state, host, values, key, previous) {
+    if (key === 'thinkSeconds') scaleThinking(state, host, values.thinkSeconds / Number(previous));
     if (key !== 'rate' && key !== 'limit') return;
     if (values.arrivals === 'closed') scheduleNextUser(state, host);
     else scheduleArrival(host, values);
@@ -106,7 +107,9 @@ export const requests = defineEnvironment<typeof params, RequestState>({
     updateOccupancy(state, host);
     state.open.delete(answer.serial);
     recordAnswer(state, host, values, task, answer);
-    if (values.arrivals === 'closed') startThinking(state, host, values);
+    // An added request brings no further user into a closed loop.
+    if (values.arrivals === 'closed' && state.open.size + state.thinking.keys.length < values.users)
+      startThinking(state, host, values);
   },
 
   verdict(state, _host, values) {
@@ -156,7 +159,13 @@ function scheduleNextUser({ thinking }: RequestState, host: Host): void {
   if (time < Infinity) host.after(NO_AGENT, THINK_TIMER, Math.max(0, time - host.now));
 }
 
-function handleSpikeTimer(host: Host, values: Values, timerValue: number): void {
+/** Multiplies the time that each user has left to think, which is exact for exponential times. */
+function scaleThinking(state: RequestState, host: Host, factor: number): void {
+  retime(state.thinking, (time) => host.now + (time - host.now) * factor);
+  scheduleNextUser(state, host);
+}
+
+function handleSpikeTimer(state: RequestState, host: Host, values: Values, timerValue: number): void {
   if (timerValue === SPIKE_END) host.note('spike', 'Traffic spike ended.');
   else {
     host.after(NO_AGENT, SPIKE_TIMER, values.spikeSeconds, SPIKE_END);
@@ -164,6 +173,7 @@ function handleSpikeTimer(host: Host, values: Values, timerValue: number): void 
   }
   // The rate has changed, so the pending arrival is drawn again.
   if (values.arrivals !== 'closed') scheduleArrival(host, values);
+  else scaleThinking(state, host, timerValue === SPIKE_END ? values.spikeFactor : 1 / values.spikeFactor);
 }
 
 /** Updates the counters behind the metrics. A request is good if it succeeds before its deadline. */
@@ -208,15 +218,20 @@ function updateOccupancy(state: RequestState, host: Host): void {
   state.occupancyUpdatedAt = host.now;
 }
 
+const currentSpikeFactor = (
+  { now }: Host,
+  { spikeStartSeconds, spikeSeconds, spikeFactor }: Values,
+): number => (now >= spikeStartSeconds && now < spikeStartSeconds + spikeSeconds ? spikeFactor : 1);
+
 function sampleInterarrivalTime(host: Host, values: Values): number {
-  const { now } = host;
-  const inSpike = now >= values.spikeStartSeconds && now < values.spikeStartSeconds + values.spikeSeconds;
-  const mean = 1 / (totalArrivalRate(values, host.n) * (inSpike ? values.spikeFactor : 1));
+  const mean = 1 / (totalArrivalRate(values, host.n) * currentSpikeFactor(host, values));
   return values.arrivals === 'regular' ? mean : host.dice.exponential(mean);
 }
 
 function startThinking(state: RequestState, host: Host, values: Values): void {
-  const seconds = host.dice.exponential(values.thinkSeconds);
+  // The start of a spike at time 0 is still to come, and will scale the first think times.
+  const speedUp = host.now > 0 ? currentSpikeFactor(host, values) : 1;
+  const seconds = host.dice.exponential(values.thinkSeconds / speedUp);
   // Users are alike, so they all have the key 0.
   const isEarliest = enqueue(state.thinking, host.now + seconds, 0);
   if (isEarliest) host.after(NO_AGENT, THINK_TIMER, seconds);

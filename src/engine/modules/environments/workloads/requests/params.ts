@@ -123,7 +123,7 @@ export const params = {
   }),
   spikeFactor: number({
     label: 'Spike multiplier',
-    help: 'Multiplies the request rate during the spike. 1 means no spike.',
+    help: 'Multiplies the request rate during the spike, or divides the think time in a closed loop. 1 means no spike.',
     words: 'traffic surge, flash crowd',
     default: 1,
     min: 0.01,

@@ -38,6 +38,7 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
   demo: tasksDemo,
   params,
   timers: ['arrival'],
+  timerSeconds: ({ meanSeconds, burst }) => ({ arrival: meanSeconds * burst }),
   metrics,
   scaling: taskScaling,
 
@@ -87,7 +88,14 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
     arrive(state, host, values);
     return scheduleNextArrival(state, host, values);
   },
-  changed: clearComplexityCache,
+  changed(state, host, values, key, previous) {
+    clearComplexityCache(state);
+    const hadReachedLimit = key === 'limit' && previous !== 0 && state.offered >= Number(previous);
+    if (!hadReachedLimit) return;
+    if (!isClosedLoop(values)) return scheduleNextArrival(state, host, values);
+    state.pendingArrivals = Math.max(0, values.atOnce - state.open.size);
+    host.after(NO_AGENT, ARRIVAL_TIMER, 0);
+  },
   actions: [
     {
       id: 'inject',
