@@ -94,13 +94,16 @@ export const architectureExamples: Example[] = defineExamples([
     keywords: 'telephone game, document edits, DELEGATE-52',
     scenario: {
       ...relayScenario,
-      agents: 6,
+      agents: 11,
       architecture: { ...relayScenario.architecture, ...handoffReview },
     },
     label: 'Reviewed',
     pinned: { Unchecked: { architecture: relayScenario.architecture } },
     view: {
       ...teamView,
+      main: 'environment',
+      panel: 'Items',
+      start: 800,
       charts: ['architecture.intact', 'environment.tokens'],
       scaling: { from: 1, to: 21, steps: 6 },
       controls: ['agents', 'architecture.catches', 'architecture.falseAlarms', 'architecture.handoffModel'],

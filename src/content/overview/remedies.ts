@@ -74,8 +74,9 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
       charts: ['environment.success', 'environment.cost'],
       controls: ['agents', 'architecture.testCatches', 'architecture.testAlarms', 'architecture.checkCost'],
       start: 300,
-      pace: 3,
-      duration: 1000,
+      pace: 15,
+      duration: 1500,
+      scaling: { tile: false },
     },
   },
   handoffs: {
@@ -90,10 +91,13 @@ export const remedies: Readonly<Record<RemedyId, OverviewRemedy>> = {
     question: 'Does an assumed review save the content?',
     runLabels: { before: 'Unchecked', after: 'Reviewed' },
     view: {
-      compared: 'stage',
+      compared: 'environment',
+      panel: 'Items',
       charts: ['architecture.intact', 'environment.tokens'],
       controls: ['agents', 'architecture.catches', 'architecture.falseAlarms', 'architecture.handoffModel'],
-      start: 3000,
+      start: 1500,
+      pace: 40,
+      seeds: 6,
     },
   },
 };

@@ -185,8 +185,8 @@ export const overviewSystems: readonly OverviewSystem[] = [
     picture: 'relay',
     scenario: {
       title: 'LLMs that rewrite one another’s work',
-      // At the default size, it opens on a typical picture: half of the items arrive. Curves use all seeds.
-      seed: 3,
+      // At the default size, it opens on typical pictures: 5 of 10 items arrive, and 7 with reviews.
+      seed: 32,
       ...relayScenario,
     },
     measure: {

@@ -6,6 +6,7 @@ import { OPEN } from '../../../contract/work.ts';
 import { mostCommon } from '../../remedies/shared/vote.ts';
 import { incentiveParams } from './incentives/params.ts';
 import { contentIntact, drawHandoffLoss, lossOf, relayParams, relayScaling } from './relay.ts';
+import { relayScenes, rememberItem } from './relayScene.ts';
 import { eligibleAgents } from './shared/availableAgents.ts';
 import { turnsToSeconds } from './shared/context.ts';
 import { planSubtasks } from './shared/coverage.ts';
@@ -45,6 +46,7 @@ const pipeline = defineTeam<typeof params>(
     messages: [RESULT, REVIEW],
     rules: listRules('read', 'attempt', 'retry', 'stageReview', 'handoff', 'submit'),
     toTeamValues: (values) => ({ ...values, handoffLoss: lossOf(values).loss }),
+    remember: rememberItem,
     start(team, [first]) {
       const { budget, deadline } = passLimits(team);
       // The group's only member is the agent whose stage is running.
@@ -67,10 +69,14 @@ const pipeline = defineTeam<typeof params>(
   },
 );
 
-/** The pipeline, with the metric and the scaling study of a relay added (see relay.ts). */
+/** The pipeline, with the metric, the scene and the scaling study of a relay added (see relay.ts). */
 export const chain: typeof pipeline = {
   ...pipeline,
   metrics: [...teamMetrics, contentIntact],
+  scenes: (state, ...rest) => [
+    ...(pipeline.scenes?.(state, ...rest) ?? []),
+    ...relayScenes(state.history, state.run),
+  ],
   scaling: (values, scenario) =>
     scenario.environment.shape === 'relay' ? relayScaling(values, scenario) : teamScaling(values, scenario),
 };

@@ -141,6 +141,7 @@ function advance<V extends TeamValues>(design: Design<V>, state: TeamState, host
     // The next task takes over this one's per-agent arrays.
     state.agents = run;
     addToHistory(state.history, team);
+    design.remember?.(state.history, team);
     host.answer(submitAnswer(team, design));
   }
 }

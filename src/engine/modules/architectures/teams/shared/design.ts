@@ -2,6 +2,7 @@ import type { AlgorithmRule, MessageKind } from '../../../../contract/frame.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import type { TeamStructure } from '../../../../contract/replay.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
+import type { History } from './history.ts';
 import type { TeamValues } from './params.ts';
 import type { Team } from './state.ts';
 import type { PeerCheckTest } from './stepGlyphs.ts';
@@ -34,4 +35,6 @@ export interface Design<V extends TeamValues = TeamValues> {
   metrics?: readonly Metric<{ totals: Totals }>[];
   messages?: readonly MessageKind[];
   rules: Readonly<Record<string, AlgorithmRule>>;
+  /** Keeps what the design's own scenes show of a task that is being submitted. */
+  remember?(history: History, team: Team): void;
 }

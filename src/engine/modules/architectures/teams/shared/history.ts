@@ -2,6 +2,7 @@
  * The team's latest votes, which a scene shows as a grid of agents by steps. They are kept only in runs that
  * are recorded for display.
  */
+import type { MatrixRow } from '../../../../contract/scene.ts';
 import type { StepModels } from '../../../../contract/task.ts';
 import { mostCommon, topCounts } from '../../../remedies/shared/vote.ts';
 import { combineVotes } from './aggregation.ts';
@@ -27,9 +28,11 @@ export interface Ballot {
 
 export interface History {
   ballots: Ballot[];
+  /** A relay's latest items, by their row in its scene. */
+  items: Map<number, MatrixRow>;
 }
 
-export const createHistory = (): History => ({ ballots: [] });
+export const createHistory = (): History => ({ ballots: [], items: new Map() });
 
 function describeModel(
   team: Team,

@@ -1,0 +1,51 @@
+/** A relay's latest items as rows, which show how far each got and where a redo repaired it. */
+import type { MatrixRow, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
+import { RIGHT } from '../../../contract/work.ts';
+import { MAX_STEPS } from '../../tasks/shapes.ts';
+import type { History } from './shared/history.ts';
+import type { TaskRun, Team } from './shared/state.ts';
+
+/** Items keep their row, and the next one replaces the oldest. */
+const SHOWN_ITEMS = 10;
+
+const INTACT: SceneStyle = { label: 'Intact', colour: 'blue', pale: true };
+const REPAIRED: SceneStyle = { label: 'Repaired after a check', colour: 'green', glyph: '✓' };
+const LOST: SceneStyle = { label: 'Lost', colour: 'wrong', glyph: '×' };
+
+/** Whether each agent has one step, which continues the one before. */
+const isRelay = ({ task: { steps }, agentCount }: TaskRun): boolean =>
+  steps.length === Math.min(agentCount, MAX_STEPS) &&
+  steps.every(({ needs }, step) => step === 0 || needs.includes(step - 1));
+
+function createRow({ task, trail }: TaskRun): MatrixRow {
+  const styles = new Array<SceneStyle | null>(task.steps.length).fill(null);
+  for (const { step, result, cause } of trail?.attempts ?? []) {
+    if (result === RIGHT) styles[step] = styles[step] === LOST ? REPAIRED : INTACT;
+    else styles[step] = cause === 'passedOn' ? null : LOST;
+  }
+  return { label: `Item ${task.serial + 1}`, cells: styles.map((style) => style && { style }) };
+}
+
+export function rememberItem({ items }: History, { run }: Team): void {
+  // Frozen rows are shared by snapshots.
+  if (run.trail && isRelay(run)) items.set(run.task.serial % SHOWN_ITEMS, Object.freeze(createRow(run)));
+}
+
+/** Empty unless the pipeline is a relay. */
+export function relayScenes({ items }: History, run: TaskRun | null): MatrixScene[] {
+  const shown = new Map(items);
+  if (run && isRelay(run)) shown.set(run.task.serial % SHOWN_ITEMS, createRow(run));
+  if (shown.size === 0) return [];
+  const [{ cells }] = shown.values();
+  const emptyRow = { label: '', cells: cells.map(() => null) };
+  return [
+    {
+      kind: 'matrix',
+      label: 'Items',
+      columnTitle: 'Rewrites, from first to last',
+      columns: cells.map((_, rewrites) => String(rewrites)),
+      isDense: true,
+      rows: Array.from({ length: SHOWN_ITEMS }, (_, row) => shown.get(row) ?? emptyRow),
+    },
+  ];
+}
