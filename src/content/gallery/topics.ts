@@ -22,7 +22,7 @@ export const topics: readonly Topic[] = [
     examples: [
       ['team-designs', 'architecture', 'more-agents'],
       ['sequential-task', 'how-many', 'more-agents'],
-      ['llm-relay', 'how-many', 'more-agents'],
+      ['llm-relay', 'check', 'more-agents'],
       ['workflow-patterns', 'how-many', 'scaling'],
       ['rate-limit', 'how-many', 'scaling'],
       ['votes-level-off', 'redundancy', 'attempts'],

@@ -113,7 +113,7 @@ function sendAttempt(deployment: Deployment, call: Call): void {
 }
 
 function sendToReplica(deployment: Deployment, call: Call, callee: number): void {
-  const { state, host, values } = deployment;
+  const { state, host } = deployment;
   const { caller } = call;
   host.log?.followed(caller, RULES.route);
   state.attempts += 1;

@@ -10,6 +10,7 @@ const SHOWN_ITEMS = 10;
 
 const INTACT: SceneStyle = { label: 'Intact', colour: 'blue', pale: true };
 const REPAIRED: SceneStyle = { label: 'Repaired after a check', colour: 'green', glyph: '✓' };
+const MOVING: SceneStyle = { label: 'On its way', colour: 'pink', glyph: '›' };
 const LOST: SceneStyle = { label: 'Lost', colour: 'wrong', glyph: '×' };
 
 /** Whether each agent has one step, which continues the one before. */
@@ -17,12 +18,14 @@ const isRelay = ({ task: { steps }, agentCount }: TaskRun): boolean =>
   steps.length === Math.min(agentCount, MAX_STEPS) &&
   steps.every(({ needs }, step) => step === 0 || needs.includes(step - 1));
 
-function createRow({ task, trail }: TaskRun): MatrixRow {
+function createRow({ task, trail, activeTurns }: TaskRun): MatrixRow {
   const styles = new Array<SceneStyle | null>(task.steps.length).fill(null);
   for (const { step, result, cause } of trail?.attempts ?? []) {
     if (result === RIGHT) styles[step] = styles[step] === LOST ? REPAIRED : INTACT;
     else styles[step] = cause === 'passedOn' ? null : LOST;
   }
+  const next = styles.indexOf(null);
+  if (activeTurns > 0 && next >= 0 && !styles.includes(LOST)) styles[next] = MOVING;
   return { label: `Item ${task.serial + 1}`, cells: styles.map((style) => style && { style }) };
 }
 
