@@ -35,7 +35,9 @@ test('a sharing learner gets gossip, a fault and a mitigation', async ({ playgro
   await expect(note).toBeHidden();
   await playground.add('fault', 'Packet loss bursts');
   await expect(group(playground, 'Packet loss bursts')).toBeInViewport({ ratio: 0.9 });
-  await playground.add('mitigation', 'Retransmission (ARQ)');
+  await expect(playground.picker('Add mitigation')).toBeInViewport();
+  await playground.picker('Add mitigation').selectOption('repeat');
+  await playground.settle();
   await expect(group(playground, 'Retransmission (ARQ)')).toBeInViewport({ ratio: 0.9 });
   await playground.seek(0.5);
   expect(JSON.parse(await playground.download('Save')).scenario).toMatchObject({

@@ -158,8 +158,8 @@ function FoldingGroup({
       </button>
       {isOpen && (
         <div className="playground-panel" onFocus={onFocusInside}>
-          {picker}
           <IdleNote path={path} />
+          {picker}
           {children}
         </div>
       )}
@@ -210,13 +210,17 @@ export function AllParameters(): ReactNode {
     store.setState({ revealed: null });
   }, [revealed, store]);
 
+  // The filter would hide a new fault or mitigation.
+  if (state.added !== null && query !== '') setQuery('');
+
   const words = query.toLowerCase().split(/\s+/).filter(Boolean);
   const matches = (text: string): boolean => words.every((word) => text.toLowerCase().includes(word));
   const isFiltering = words.length > 0;
   const filtered = filterGroups(groups, matches);
   const showsAgents = matches('Agents');
   const showsSeed = matches('Seed');
-  const isEmpty = filtered.length === 0 && !showsAgents && !showsSeed;
+  const addable = state.catalog.filter(({ family, label }) => isListFamily(family) && matches(`Add ${label}`));
+  const isEmpty = filtered.length === 0 && addable.length === 0 && !showsAgents && !showsSeed;
   const setOpen = (path: string, isOpen: boolean): void => setToggled({ ...toggled, [path]: isOpen });
   return (
     <div ref={panel} className="all-parameters">
@@ -252,6 +256,11 @@ export function AllParameters(): ReactNode {
           </FoldingGroup>
         );
       })}
+      {addable.length > 0 && (
+        <div className="all-parameters-add">
+          {addable.map((section) => <ModulePicker key={section.family} section={section} scenario={scenario} />)}
+        </div>
+      )}
       {showsSeed && (
         <SeedField
           seed={scenario.seed}

@@ -398,6 +398,7 @@ export class PlaygroundController {
       previousRun,
       ...(options.origin ?? defaultOrigin),
       draft: null,
+      added: null,
       reachedDuration: false,
       horizon: initialHorizon(view, pace),
       report: options.report ?? null,
