@@ -10,6 +10,10 @@ import { chooseModule } from '../../../src/app/playground/store/choosing.ts';
 import { editPin } from '../../../src/app/playground/store/pinning.ts';
 import { currentSettings } from '../../../src/app/playground/store/state.ts';
 import { keepRun } from '../../../src/app/playground/store/views.ts';
+import { openLink } from '../../../src/app/playground/store/editing.ts';
+import { isSwitchedOn, switchesOf, switchValue } from '../../../src/app/playground/store/switches.ts';
+import { encodeLink } from '../../../src/content/documents/link.ts';
+import { defaultExample } from '../../../src/content/examples/index.ts';
 import { editor } from '../../../src/worker/playground/editor.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
 import { gossip, raft } from '../session/helpers.ts';
@@ -166,6 +170,18 @@ describe('several values and an action', () => {
       report: null,
     });
   });
+});
+
+it('keeps on Reset a switch that came in a link', async () => {
+  const controller = await openRaft();
+  const [one] = switchesOf(defaultExample);
+  const commands = [{ time: 0.1, do: 'set', path: one.path, value: switchValue(one, true) } as const];
+  await openLink(controller, encodeLink({ ...defaultExample.document, commands }));
+  await controller.clock.seek(0.2);
+  await controller.reset();
+  const { catalog, document } = controller.state;
+  expect(isSwitchedOn(catalog, document.scenario, one)).toBe(true);
+  expect(document.commands).toEqual([]);
 });
 
 describe('the queue', () => {

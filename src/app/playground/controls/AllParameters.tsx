@@ -219,7 +219,9 @@ export function AllParameters(): ReactNode {
   const filtered = filterGroups(groups, matches);
   const showsAgents = matches('Agents');
   const showsSeed = matches('Seed');
-  const addable = state.catalog.filter(({ family, label }) => isListFamily(family) && matches(`Add ${label}`));
+  const addable = state.catalog.filter(
+    ({ family, label }) => isListFamily(family) && matches(`Add ${label}`),
+  );
   const isEmpty = filtered.length === 0 && addable.length === 0 && !showsAgents && !showsSeed;
   const setOpen = (path: string, isOpen: boolean): void => setToggled({ ...toggled, [path]: isOpen });
   return (
@@ -258,7 +260,9 @@ export function AllParameters(): ReactNode {
       })}
       {addable.length > 0 && (
         <div className="all-parameters-add">
-          {addable.map((section) => <ModulePicker key={section.family} section={section} scenario={scenario} />)}
+          {addable.map((section) => (
+            <ModulePicker key={section.family} section={section} scenario={scenario} />
+          ))}
         </div>
       )}
       {showsSeed && (

@@ -31,6 +31,7 @@ import {
   type PlaygroundState,
   type Report,
 } from './state.ts';
+import { switchCommands } from './switches.ts';
 
 /** What a document started from: itself before any change, and which settings of a demo the user had chosen. */
 type Origin = Pick<PlaygroundState, 'opened' | 'chosen'>;
@@ -57,6 +58,8 @@ export interface OpenOptions {
   report?: Report | null;
   /** The commands before a restart. With it, invalid commands are left out, and a notice counts the losses. */
   carriedFrom?: readonly Command[];
+  /** The document is a user's own work, so Reset keeps its switches and drawing as if they had just been set. */
+  isOwnWork?: boolean;
 }
 
 /** Parameter values by path, and actions that follow them at the same instant. */
@@ -386,8 +389,8 @@ export class PlaygroundController {
     clock.setPace(pace);
     if (!isRevision) {
       clock.setSpeed(view.speed ?? 1);
-      this.liveCommands = [];
-      this.accompanyingActions = [];
+      this.liveCommands = options.isOwnWork ? switchCommands(exampleOf(document), document.commands) : [];
+      this.accompanyingActions = this.liveCommands.filter((command) => command.do === 'act');
     }
 
     const defaultOrigin = isRevision ? this.origin : { opened: document, chosen: null };

@@ -23,7 +23,7 @@ export function openLoaded(
     for (const text of question.texts) textReference(text);
     report.link = { label: 'Open as a question', hash: question.link };
   }
-  return turn.open(document, { report: title || lines.length > 0 ? report : null });
+  return turn.open(document, { isOwnWork: true, report: title || lines.length > 0 ? report : null });
 }
 
 /** Opens an example, a link of any release, or a document stored in this browser. */

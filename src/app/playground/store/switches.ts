@@ -34,6 +34,15 @@ export function followsSwitch(example: Example | undefined, command: Command, pr
   );
 }
 
+/** The commands that the example's switches and its drawing gave. */
+export function switchCommands(example: Example | undefined, commands: readonly Command[]): Command[] {
+  return commands.filter(
+    (command, index) =>
+      describeSwitching(example, command) !== undefined ||
+      followsSwitch(example, command, commands[index - 1]),
+  );
+}
+
 /** The document with every switch off and no drawing. Its other live changes become starting values. */
 export function withoutSwitches(
   example: Example | undefined,

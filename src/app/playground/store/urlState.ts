@@ -46,7 +46,10 @@ async function resume(controller: PlaygroundController, saved: SavedPlayback | n
   if (session) return;
   // The catalog is empty until the first document has been opened.
   const isFirstVisit = catalog.length === 0;
-  await controller.open(isFirstVisit ? defaultExample.document : document, saved?.options);
+  await controller.open(isFirstVisit ? defaultExample.document : document, {
+    ...saved?.options,
+    isOwnWork: true,
+  });
   if (saved && controller.state.document === document) controller.clock.setSpeed(saved.speed);
 }
 
