@@ -109,7 +109,7 @@ export function StepText({
               <button type="button" className="link" onClick={() => onAnswer(SKIPPED)}>
                 Reveal without answering
               </button>{' '}
-              (earns no mark)
+              <small>(earns no mark)</small>
             </p>
           )}
         </div>
