@@ -24,7 +24,7 @@ import type { WeightedEdge } from './traffic.ts';
 /** Real seconds that a message takes at least to cross its link. */
 const MIN_FLIGHT_SECONDS = 0.4;
 /** In square drawing units. Large graphs are drawn as a raster, in which a message is only a few pixels. */
-const AREA_PER_MESSAGE = { raster: 400, vector: 2000, tiles: 5000 };
+const AREA_PER_MESSAGE = { raster: 400, vector: 2000, tiles: 7000 };
 /** In a smaller picture of a large graph, arrows would cover its agents. */
 const FULL_DETAIL_AREA = 250_000;
 /** On smaller and larger rings, links are drawn straight. */
