@@ -55,4 +55,12 @@ await withBrowser(async (bench) => {
     await page.waitForTimeout(400);
   }
   printRow('Overview: slider to all six pictures', describe(latencies), '≤ 100 ms');
+  await page.close();
+
+  const remedied = await newPage(bench);
+  await remedied.goto(`${bench.address}#overview?agents=48&remedies=on`);
+  await remedied.evaluate(timePictures, null);
+  await remedied.waitForTimeout(1000);
+  const remediedFrames = await framesPerSecond(remedied, '.miniature canvas');
+  printRow('Overview: 48 agents with the remedies', `${remediedFrames.toFixed(0)} frames/s`, '≥ 50 frames/s');
 });
