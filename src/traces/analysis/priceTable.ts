@@ -96,7 +96,10 @@ function findPrices(query: PriceQuery): ModelPrice | undefined {
   const dependsOnTime = Array.isArray(match.model.prices);
   if (!dependsOnTime && !tier) return match.model_price;
   // A call without a time gets a fixed one, so that a trace costs the same whenever it is opened.
-  const timestamp = new Date(calledAt ? 1000 * calledAt : `${PRICE_TABLE.date}T12:00:00Z`);
+  const tableTime = Date.parse(`${PRICE_TABLE.date}T12:00:00Z`);
+  const time = calledAt ? 1000 * calledAt : tableTime;
+  // The table has no history of the tiers' prices.
+  const timestamp = new Date(tier ? Math.max(time, tableTime) : time);
   // Evaluate the matched model's dated prices through a provider that holds only that model.
   const only = { ...match.provider, models: [{ ...match.model, match: { equals: match.model.id } }] };
   const priceContext = tier ? { [tier === 'batch' ? 'processing' : 'service_tier']: tier } : undefined;

@@ -3,13 +3,31 @@ import { group } from 'd3';
 import { listSome } from '../../input/report.ts';
 import { formatDuration } from '../display.ts';
 import { subtract, totalLength, union } from '../intervals.ts';
-import type { Replayer } from './replayer.ts';
+import { MAIN_AGENT } from '../model.ts';
+import { RANKED_SPEED, type Replayer } from './replayer.ts';
 
 /** Less than this share of the working time is not worth a sentence. */
 const MIN_SHARE = 0.05;
 
-export function listCaveats({ trace: { steps, spans, hasLinks }, targets, timing }: Replayer): string[] {
-  const caveats: string[] = [];
+/** Subagents that run side by side each save little alone, so the ranking would hide what they save together. */
+function describeSubagents(replayer: Replayer): string[] {
+  const { trace, targets } = replayer;
+  const subagents = [...targets.list.entries()].filter(
+    ([, { kind, name }]) => kind === 'agent' && name !== MAIN_AGENT,
+  );
+  if (!trace.hasLinks || subagents.length < 2) return [];
+  const speeds = new Map(subagents.map(([target]) => [target, RANKED_SPEED]));
+  const saved = trace.length - replayer.replay({ speeds, concurrency: 0, parallel: [] }).seconds.high;
+  const isBest = saved > (1 + MIN_SHARE) * replayer.rank()[0].seconds;
+  return isBest
+    ? [`Making all subagents twice as fast saves ${formatDuration(saved)}, more than any one change.`]
+    : [];
+}
+
+export function listCaveats(replayer: Replayer): string[] {
+  const { trace, targets, timing } = replayer;
+  const { steps, spans, hasLinks } = trace;
+  const caveats = describeSubagents(replayer);
   const mention = (seconds: number, describe: (time: string) => string): void => {
     if (seconds > MIN_SHARE * totalLength(timing.active)) caveats.push(describe(formatDuration(seconds)));
   };
@@ -30,6 +48,13 @@ export function listCaveats({ trace: { steps, spans, hasLinks }, targets, timing
   mention(
     totalLength(union(steps.filter(({ isDetached }) => isDetached))),
     (time) => `The run did not wait for ${time} of work that outlasted it.`,
+  );
+  // A step has a name of its own if it polls a command, which also ran during the reply that asked for the poll.
+  const beforePolls = steps.flatMap(({ name, needs }) => (name ? needs.map((need) => steps[need]) : []));
+  mention(
+    totalLength(union(beforePolls.filter(({ kind }) => kind === 'llm'))),
+    (time) =>
+      `A command may have kept running during ${time} of model calls, so a faster model may save less.`,
   );
   const prompts = union(steps.filter(({ span }) => hasLinks && spans[span].kind === 'human'));
   mention(

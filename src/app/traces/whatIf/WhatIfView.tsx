@@ -56,7 +56,7 @@ export function WhatIfView({ trace, whatIf, clock, focus, onSelect }: WhatIfView
       <p className="what-if-result" role="status" aria-label="Result of the replay">
         {result && describeResult(result, targets, recordedSeconds, secondsWithoutHuman)}
       </p>
-      {caveats.length > 0 && <p className="what-if-note">{caveats.join(' ')}</p>}
+      {caveats.length > 0 && <p className="what-if-caveats">{caveats.join(' ')}</p>}
       <TraceTimeline
         {...shared}
         replay={replay}
