@@ -6,9 +6,9 @@ import { normalizeGraph } from './graph/normalize.ts';
 import { normalizeJobShop } from './jobShop.ts';
 import {
   activatingValues,
-  type ColumnChoice,
   DATA_SLOTS,
   type DataKind,
+  type ImportOptions,
   KIND_NOUNS,
   pathOfKind,
 } from './kinds.ts';
@@ -25,7 +25,7 @@ export interface ImportedData {
   values: Record<string, Value>;
 }
 
-const NORMALIZERS: Record<DataKind, (text: string, report: ImportReport, choice: ColumnChoice) => string> = {
+const NORMALIZERS: Record<DataKind, (text: string, report: ImportReport, choice: ImportOptions) => string> = {
   graph: normalizeGraph,
   dataset: normalizeDataset,
   patients: normalizePatients,
@@ -79,7 +79,7 @@ function derivedValues(kind: DataKind, { counts, target = '' }: ImportReport): R
 export function importData(
   contents: string,
   kind: DataKind,
-  choice: ColumnChoice = {},
+  choice: ImportOptions = {},
   report = createReport(),
 ): ImportedData {
   const { maxLength } = parameterOfKind(kind);
@@ -91,6 +91,8 @@ export function importData(
     throw new RangeError(`target: ${quote(choice.target)} for ${KIND_NOUNS[kind]}; expected a dataset`);
   if (choice.columns && kind !== 'dataset' && kind !== 'graph')
     throw new RangeError(`columns: given for ${KIND_NOUNS[kind]}; expected a dataset or an edge list`);
+  if (choice.nodes && kind !== 'workflow')
+    throw new RangeError(`nodes: given for ${KIND_NOUNS[kind]}; expected a workflow`);
   const text = NORMALIZERS[kind](normalizeText(contents), report, choice);
   return {
     kind,

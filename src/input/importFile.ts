@@ -81,8 +81,9 @@ export function importFile(
 ): ImportedFile | null {
   if (options.kind !== undefined && !DATA_KINDS.includes(options.kind))
     rejectValue('kind', options.kind, `one of ${DATA_KINDS.join(', ')}`);
-  // Only a dataset has a target.
-  const chosen = options.kind ?? (options.target === undefined ? undefined : 'dataset');
+  // Only a dataset has a target, and only a workflow has kinds of node.
+  const chosen =
+    options.kind ?? (options.nodes && 'workflow') ?? (options.target === undefined ? undefined : 'dataset');
   const guess: KindGuess | null = chosen ? { kind: chosen } : guessKind(text, fileName);
   if (!guess) {
     if (isDocument(text)) return null;

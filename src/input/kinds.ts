@@ -12,6 +12,8 @@ export interface ColumnChoice {
 /** Corrections to what is inferred from a data file. */
 export interface ImportOptions extends ColumnChoice {
   kind?: DataKind;
+  /** What a workflow's nodes do, by name or "*" for the rest: "model", "tool", "none", or "keep" for the guess. */
+  nodes?: Readonly<Record<string, string>>;
 }
 
 /** Leaves the choice of a dataset's columns to the import, as is right for a new table. */

@@ -1,5 +1,6 @@
 import { type ReactNode, use } from 'react';
 import { chartMetric, countedNoun } from './store/curves.ts';
+import { hasAssumedKinds } from './store/customWorkflow.ts';
 import { exampleOf, mainFigureOf } from './store/presentation.ts';
 import type { Span } from '../session/trailingWindow.ts';
 import { describeSpan } from '../views/charts/draw/span.ts';
@@ -30,7 +31,9 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
   const { metrics } = useSession().data.recording;
   const snapshot = useSnapshot();
   const { minSamples } = use(ChartOverridesContext);
-  const mainFigure = mainFigureOf(usePlayground('document'));
+  const document = usePlayground('document');
+  const { scenario } = document.pinned[run - 1] ?? document;
+  const mainFigure = mainFigureOf(document);
   const charts = useCharts();
   const candidates = mainFigure === undefined ? charts : [mainFigure, ...charts];
   const metric = candidates.flatMap((chart) => chartMetric(metrics, chart) ?? []).at(0);
@@ -51,6 +54,7 @@ export function LiveNumber({ run }: LiveNumberProps): ReactNode {
       <span>
         {metric.short ?? metric.label}
         {figure?.spansChange && ', since start'}
+        {hasAssumedKinds(scenario) && ', assumed'}
       </span>
     </p>
   );

@@ -27,6 +27,11 @@ const listLine = (text: string, items: readonly string[]): string[] =>
 /** Whether a field of the node was guessed. */
 const isMarked = ({ assumed = [] }: WorkflowNode, key: AssumableField): boolean => assumed.includes(key);
 
+const isGuessed =
+  (kind: NodeKind) =>
+  (reading: Reading, node: WorkflowNode): boolean =>
+    reading.kind === kind && isMarked(node, 'kind');
+
 function describeArrows(nodes: Workflow['nodes'], flow: Flow, reachable: readonly Reading[]): string[] {
   // An optional arrow is one that may only carry data. Each is listed once, under the first text that fits, so
   // `take` removes those that it lists.
@@ -117,10 +122,10 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
     ),
     ...describeArrows(nodes, flow, reachable),
     ...listNodes('Assumed to wait for the paths that meet there', (_, { join }) => join),
-    ...listNodes('Assumed to be model calls', ({ kind }) => kind === 'modelCall'),
-    ...listNodes('Assumed to be tools or people, without tokens', ({ kind }) => kind === 'tool'),
-    ...listNodes('Assumed to be data, tests or terminals, without work', ({ kind }) => kind === 'noWork'),
-    ...listNodes('Assumed to be stores or notes, without work', ({ kind }) => kind === 'store'),
+    ...listNodes('Assumed to be model calls', isGuessed('modelCall')),
+    ...listNodes('Assumed to be tools or people, without tokens', isGuessed('tool')),
+    ...listNodes('Assumed to be data, tests or terminals, without work', isGuessed('noWork')),
+    ...listNodes('Assumed to be stores or notes, without work', isGuessed('store')),
     ...listNodes('Assumed to run as many copies as the width', (_, { copies }) => copies),
     ...listLine(
       'Assumed to make no copies, although the label may ask for one per item',

@@ -18,6 +18,7 @@ import { type Flow, findFlow } from './flow.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
 import { listGuesses, type Reading } from './guesses.ts';
 import { ASSUMED_TIME, ASSUMED_TOKENS, guessKinds, isWork, type NodeKind } from './kinds.ts';
+import { withNodeKinds } from './nodeKinds.ts';
 import { guessRouting } from './routing.ts';
 import { goesBack, linksFrom, reachableAlong } from './shape.ts';
 import { LOOP_LIMIT, REPEAT_LIMIT, toWords } from './vocabulary.ts';
@@ -131,7 +132,11 @@ function listOptionalEntries(nodes: Workflow['nodes'], { hasStart }: Flow): stri
   return listEntryCandidates(nodes).filter((name) => !reached.has(name) || guessedFirst.includes(name));
 }
 
-export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
+export function createSkeleton(
+  chart: Chart,
+  warnings: string[],
+  chosenKinds: Readonly<Record<string, string>> = {},
+): Workflow {
   const kinds = guessKinds(chart);
   const flow = findFlow(chart, kinds);
   if (!flow.links.some(({ source, target }) => source === START && target !== END))
@@ -157,6 +162,7 @@ export function createSkeleton(chart: Chart, warnings: string[]): Workflow {
     const joined = { ...withStatedBounds(chart, name, node), join: joins.get(name) };
     return markAssumed(joined, { join: joins.has(name), entry: entries.includes(name) });
   });
-  warnings.unshift(...listGuesses(nodes, flow, readings));
-  return { schedule: 'steps', joins: 'inclusive', nodes };
+  const workflow = withNodeKinds({ schedule: 'steps', joins: 'inclusive', nodes }, chosenKinds);
+  warnings.unshift(...listGuesses(workflow.nodes, flow, readings));
+  return workflow;
 }

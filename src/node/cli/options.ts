@@ -1,5 +1,5 @@
 /** Arguments and options that several commands share. */
-import { Argument, type Command, Option } from 'commander';
+import { Argument, type Command, InvalidArgumentError, Option } from 'commander';
 import { splitColumnNames } from '../../input/delimited.ts';
 import { DATA_KINDS, type ImportOptions } from '../../input/kinds.ts';
 import type { DataSource } from '../package/source.ts';
@@ -14,6 +14,16 @@ export const setOption = (): Option =>
     'override a parameter; @FILE reads the value from a file (repeatable)',
   ).argParser(parseAssignment);
 
+/** A node's name may contain commas and equals signs, so a choice ends only at a kind. */
+function parseNodeKinds(text: string, previous: ImportOptions['nodes']): ImportOptions['nodes'] {
+  const choices = text.split(/(?<==(?:model|tool|none|keep)),/).map((choice): [string, string] => {
+    const at = choice.lastIndexOf('=');
+    if (at < 1) throw new InvalidArgumentError('Expected a form such as "*=model,Search=tool".');
+    return [choice.slice(0, at).trim(), choice.slice(at + 1).trim()];
+  });
+  return { ...previous, ...Object.fromEntries(choices) };
+}
+
 /** Adds the options that correct how a data file is read. */
 export const addImportOptions = (command: Command): Command =>
   command
@@ -23,14 +33,22 @@ export const addImportOptions = (command: Command): Command =>
       '--columns <names>',
       'the features of a dataset, or the two endpoints of an edge list',
       splitColumnNames,
+    )
+    .option(
+      '--nodes <name=kind>',
+      "what a flowchart's nodes do: model, tool, none or keep; * is the rest",
+      parseNodeKinds,
     );
 
 /** Attaches the import options, if there are any, to the scenario argument. Returns the other options. */
 export function splitImportOptions<Options extends ImportOptions>(
   file: string,
-  { kind, target, columns, ...others }: Options,
+  { kind, target, columns, nodes, ...others }: Options,
 ): [source: string | DataSource, others: Omit<Options, keyof ImportOptions>] {
-  return [(kind ?? target ?? columns) === undefined ? file : { file, kind, target, columns }, others];
+  return [
+    (kind ?? target ?? columns ?? nodes) === undefined ? file : { file, kind, target, columns, nodes },
+    others,
+  ];
 }
 
 export const secondsOption = (): Option =>

@@ -102,5 +102,7 @@ function loadFile({ file, ...corrections }: DataSource): LoadedDocument {
   const offer = mayBeWorkflow
     ? ['It was read as a network of agents; --kind workflow reads it as a workflow.']
     : [];
+  if (imported.kind === 'workflow' && imported.notices.length > 0 && !corrections.nodes)
+    offer.push('--nodes "*=keep,NAME=tool" confirms or changes what the nodes do: model, tool or none.');
   return { document, notices: [summarizeReport(imported.report), ...imported.notices, ...offer] };
 }

@@ -39,3 +39,21 @@ test('a flowchart’s guesses change with one click each', async ({ playground, 
   await expect(picture).toHaveAccessibleName(/Triage, 4 copies/);
   await expect(page.getByRole('slider', { name: 'Width' })).toBeVisible();
 });
+
+test('a flowchart’s totals are assumed until its nodes are confirmed', { tag: '@all' }, async ({
+  playground,
+  page,
+}) => {
+  const radio = (name: string) => page.getByRole('radio', { name, exact: true });
+  const warning = page.getByRole('button', { name: /The totals are assumed/ });
+  await playground.open();
+  await dropFile(page, 'flow.mmd', 'flowchart LR\nPlanner --> app-tester --> Reviewer');
+  await expect(warning).toBeVisible();
+  await radio('Planner: Model call (assumed)').click();
+  await expect(radio('Planner: Model call')).toBeChecked();
+  await radio('All nodes: Model call').click();
+  await expect(radio('app-tester: Model call')).toBeChecked();
+  await expect(warning).toBeHidden();
+  await playground.click('Undo');
+  await expect(radio('app-tester: Tool (assumed)')).toBeChecked();
+});

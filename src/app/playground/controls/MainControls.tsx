@@ -2,6 +2,7 @@ import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { formatCount } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
+import { customWorkflowOf } from '../store/customWorkflow.ts';
 import { askForEvaluation } from '../../common/store/dialogs.ts';
 import { useController, useSession } from '../context.ts';
 import {
@@ -17,6 +18,8 @@ import { currentSettings, type PlaygroundState } from '../store/state.ts';
 import { switchPaths } from '../store/switches.ts';
 import { ParameterField } from './ParameterField.tsx';
 import { AlternativePicker, ObstacleTable } from './Switches.tsx';
+
+const loadNodeKinds = async () => (await import('../editScene/NodeKinds.tsx')).NodeKinds;
 
 const loadPicker = async () => (await import('./ModuleControls.tsx')).ModulePicker;
 const loadListed = async () => (await import('./ModuleControls.tsx')).ListedModule;
@@ -125,10 +128,17 @@ export function MainControls({
   const paths = controlsOf(catalog, document);
   const scenario = currentSettings(state);
   const switches = switchPaths(exampleOf(document));
+  const source = customWorkflowOf(state.document.scenario);
+  const nodeKinds = source && <Lazy load={loadNodeKinds} props={{ source, isBrief }} />;
   if (isBrief) {
     const sliders = paths.filter((path) => findParameter(catalog, scenario, path)?.param.kind === 'number');
     const few = fewControls(document, sliders.length < PHONE_CONTROLS ? paths : sliders, PHONE_CONTROLS);
-    return <NamedControls paths={[...few, ...switches]} />;
+    return (
+      <>
+        {nodeKinds}
+        <NamedControls paths={[...few, ...switches]} />
+      </>
+    );
   }
   const example = exampleOf(state.opened);
   // The family whose module picker comes first, if any.
@@ -141,6 +151,7 @@ export function MainControls({
   );
   return (
     <>
+      {nodeKinds}
       <NamedControls paths={menu ? [menu, ...own] : own} suggestion={suggestion} />
       {example?.offersEvaluation && (
         <button type="button" className="link" onClick={askForEvaluation}>

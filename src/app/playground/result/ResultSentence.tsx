@@ -1,6 +1,7 @@
 import { type CSSProperties, type ReactNode, useEffect, useState } from 'react';
 import { useController, usePlayground } from '../context.ts';
 import { shownResults } from '../store/announcements.ts';
+import { hasAssumedKinds } from '../store/customWorkflow.ts';
 import { useLevelling } from './useLevelling.ts';
 import { useResultCode, useSnapshot } from './useSnapshot.ts';
 
@@ -13,8 +14,10 @@ export function ResultSentence({ className = '' }: { className?: string }): Reac
   const sentenceModule = useResultCode(() => import('./store/sentence.ts'));
   // The sentence of `votes-level-off` states the limit of ever larger votes, which is computed asynchronously.
   const levelling = useLevelling(snapshot);
-  const stated =
+  const sentence =
     snapshot && sentenceModule ? sentenceModule.stateResult(catalog, snapshot, levelling.value) : '';
+  const isAssumed = snapshot && hasAssumedKinds(snapshot.document.scenario);
+  const stated = sentence && isAssumed ? sentence.replace(/\.$/, ' (assumed).') : sentence;
   // An empty text means that there is nothing to say. Null means that the figures or that limit are being computed
   // again after a change; the last sentence of this session is then shown, dimmed.
   const text = levelling.isCurrent ? stated : null;

@@ -8,11 +8,9 @@ import {
   type Workflow,
   type WorkflowNode,
 } from '../../../engine/contract/workflow.ts';
-import { ASSUMED_TIME, ASSUMED_TOKENS } from '../../../input/workflow/kinds.ts';
+import { WORK_KINDS, WORK_LABELS, withWorkKind, workKindOf } from '../../../input/workflow/nodeKinds.ts';
 import { findReached, runsOut } from '../../../input/workflow/wiring.ts';
 import { type ChoiceSpec, listFlowChoices, withNode } from './flowChoices.ts';
-
-const WORK_FIELDS: readonly AssumableField[] = ['seconds', 'input', 'output', 'failure', 'copies'];
 
 interface NodeOption {
   label: string;
@@ -27,45 +25,16 @@ export interface NodeChoice {
   options: NodeOption[];
 }
 
-/** The node without its kind. Numbers that it lacks are taken from `defaults`, and are marked as assumed. */
-function replaceKind(
-  { instant: _instant, tool: _tool, ...node }: WorkflowNode,
-  defaults: WorkflowNode,
-): WorkflowNode {
-  const added = (['seconds', 'input', 'output'] as const).filter((key) => key in defaults && !(key in node));
-  return { ...defaults, ...node, assumed: [...(node.assumed ?? []), ...added] };
-}
-
-const asModelCall = (node: WorkflowNode): WorkflowNode =>
-  replaceKind(node, { ...ASSUMED_TIME, ...ASSUMED_TOKENS });
-
-/** A tool takes time but no tokens. */
-function asTool(node: WorkflowNode): WorkflowNode {
-  const { input: _input, output: _output, ...timed } = replaceKind(node, ASSUMED_TIME);
-  return {
-    ...timed,
-    tool: true,
-    assumed: timed.assumed?.filter((key) => key !== 'input' && key !== 'output'),
-  };
-}
-
 function kindChoice(workflow: Workflow, name: string): ChoiceSpec {
   const node = workflow.nodes[name];
-  const { instant = false, tool = false, join, next, optional, assumed = [] } = node;
-  const assumedFlowFields = assumed.filter((key) => !WORK_FIELDS.includes(key));
-  const become = (changed: WorkflowNode) => (): Workflow => withNode(workflow, name, changed);
   return {
     key: 'kind',
     label: 'Kind',
-    options: [
-      { label: 'Model call', isChosen: !instant && !tool, apply: become(asModelCall(node)) },
-      { label: 'Tool', isChosen: !instant && tool, apply: become(asTool(node)) },
-      {
-        label: 'No work',
-        isChosen: instant,
-        apply: become({ instant: true, join, next, optional, assumed: assumedFlowFields }),
-      },
-    ],
+    options: WORK_KINDS.map((kind) => ({
+      label: WORK_LABELS[kind],
+      isChosen: kind === workKindOf(node),
+      apply: () => withNode(workflow, name, withWorkKind(node, kind)),
+    })),
   };
 }
 

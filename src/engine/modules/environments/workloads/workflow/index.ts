@@ -165,7 +165,10 @@ export const workflow = defineEnvironment<typeof params, WorkflowState>({
       : null,
   warnings(host, values, scenario) {
     const { faults = [], remedies = [], architecture } = scenario ?? {};
-    const warnings = warnOfExtrapolation(planOf(values), { ...values, width: host.n });
+    const plan = planOf(values);
+    const warnings = warnOfExtrapolation(plan, { ...values, width: host.n });
+    if (plan.nodes.some(({ written }) => written.assumed?.includes('kind')))
+      warnings.push('The totals are assumed until you confirm what each node does.');
     if (architecture || faults.length + remedies.length > 0)
       warnings.push(
         'Architectures, faults and mitigations do not affect a workflow. Its calls fail by their failure rate.',
