@@ -24,6 +24,8 @@ export interface ImportReport {
   columns: string[];
   /** The column that a model learns to predict. */
   target?: string;
+  /** Only its position or contents suggested the target. */
+  isTargetUnnamed?: boolean;
   fields?: FieldReport[];
   /** All columns of an edge list, and the two that hold the endpoints. Without a header, their positions. */
   endpoints?: { names: string[]; used: string[] };

@@ -64,3 +64,18 @@ test('a table can be read as another kind', { tag: '@all' }, async ({ lab, page 
   await lab.button('Import options…').first().click();
   await expect(dialog).toContainText('3 measurements');
 });
+
+test('a table of unclear kind asks for its columns, one per attempt', { tag: '@all' }, async ({
+  lab,
+  page,
+}) => {
+  const rows = Array.from({ length: 30 }, (_, i) => [`Q${i}`, 7 * i, 7 * i, 7 * i + (i % 2)]);
+  await lab.open('evidence');
+  await dropFile(page, 'quiz.csv', formatCsv([['Item ref', 'Wanted', 'First go', 'Second go'], ...rows]));
+  const dialog = page.getByRole('dialog', { name: 'Attempts: quiz.csv' });
+  await expect(dialog).toContainText('do not say what this table holds');
+  await dialog.getByRole('combobox', { name: 'Answer', exact: true }).selectOption('Several columns…');
+  for (const name of ['First go', 'Second go']) await dialog.getByRole('checkbox', { name }).check();
+  await dialog.getByRole('combobox', { name: 'Right answer' }).selectOption('Wanted');
+  await expect(dialog).toContainText('One attempt solves 75.0%');
+});

@@ -72,7 +72,11 @@ function describeOutlook(report: ModelReport, kind: Curve, recorded: readonly Cu
   const lastRecorded = points.findLast(({ n }) => n <= recorded.length && n < last.n) ?? points[0];
   const keepsGaining = enough === last;
   const before = keepsGaining ? lastRecorded : enough;
-  const baseline = `${resultOf(before)} with ${before.n}`;
+  // The recorded value may differ from its own forecast, and would then hide the gain up to `before`.
+  const bridges = !isRecorded && lastRecorded.n > 1 && before.n > lastRecorded.n;
+  const baseline = (bridges ? [before, lastRecorded] : [before])
+    .map((point) => `${resultOf(point)} with ${point.n}`)
+    .join(' and ');
   const advice = keepsGaining ? 'More keep helping' : `Going beyond ${enough.n} gains little`;
   return `${advice}: ${outlook}, against ${isRecorded ? '' : 'a forecast of '}${baseline}.`;
 }

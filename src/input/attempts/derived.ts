@@ -1,6 +1,6 @@
 /**
  * Adds what a table of attempts only implies: whether an attempt was correct (its mark) from counts of passed tests,
- * or the right answer (the key) from the position of a multiple-choice option.
+ * the right answer (the key) from the position of a multiple-choice option, or its tokens from their parts.
  */
 
 import { columnKey } from '../delimited.ts';
@@ -9,7 +9,7 @@ import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
 import { hasBinaryMark } from './expansion.ts';
 import { parseList } from './listCells.ts';
 import { canCompare } from './answers.ts';
-import { type AttemptColumns, findCandidates } from './names.ts';
+import { type AttemptColumns, findCandidates, leafOf } from './names.ts';
 
 const LETTERS = 'ABCDEFGHIJ'.split('');
 const OPTION_LIST = /^(?:choices|options)$/i;
@@ -78,6 +78,30 @@ export function withOptionKeys(table: CellTable, chosen: AttemptColumns): CellTa
     warnings: [
       ...table.warnings,
       `${quote(names[key])} was read as the position of the right option, so that ${quote(keys[0])} is ${quote(spelled[0])} in the first row.`,
+    ],
+  };
+}
+
+/** Adds the column "total tokens" to a table that counts input and output tokens only separately. */
+export function withTotalTokens(table: CellTable): CellTable {
+  const { names, rows, warnings } = table;
+  const keyOf = (name = ''): string => columnKey(leafOf(name));
+  const [output] = findCandidates(names, 'tokens');
+  const input = names.findIndex((name) => /^(?:total|num)?(?:input|prompt)tokens$/.test(keyOf(name)));
+  if (input < 0 || !/output|completion|generated/.test(keyOf(names[output]))) return table;
+  const countIn = (cell = ''): number => Number(cell.replace(/[.,\s'](?=\d{3}(?!\d))/g, '') || Number.NaN);
+  const totals = rows.map(({ cells }) => countIn(cells[input]) + countIn(cells[output]));
+  if (totals.every(Number.isNaN)) return table;
+  return {
+    ...table,
+    names: [...names, 'total tokens'],
+    rows: rows.map(({ line, cells }, row) => ({
+      line,
+      cells: [...names.map((_, column) => cells[column] ?? ''), String(totals[row] || '')],
+    })),
+    warnings: [
+      ...warnings,
+      `"total tokens" is the sum of ${quote(names[input])} and ${quote(names[output])}.`,
     ],
   };
 }

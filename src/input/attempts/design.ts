@@ -6,7 +6,9 @@
  * `finder.doubt(role, reason, alternatives)` tells the user of a guess, and offers other columns for that role.
  */
 
+import { extent, mean, rollups } from 'd3';
 import { cellsOf } from '../tables/cells.ts';
+import { gradesOf } from './columns.ts';
 import { ABSENT, type ColumnFinder, findRepeatColumns } from './finder.ts';
 import { combine, countRows, variesWithin, isBalanced, type Levels } from './levels.ts';
 import { profileMarks } from './marks.ts';
@@ -36,6 +38,8 @@ const MAX_SETTING_LEVELS = 100;
 /** A column under an unknown name is a setting if each of its values was tried on this share of the tasks. */
 const MIN_CROSSED_SHARE = 0.9;
 const MIN_CROSSED_TASKS = 3;
+/** The error of a share that is rounded to whole percent. */
+const MAX_ROUNDING = 0.005;
 const UUID = /^[\da-f]{8}-[\da-f-]{27}$/i;
 
 /** Whether a column without a model's usual name holds the names of the models under test. */
@@ -212,6 +216,30 @@ function separateNamedSettings(draft: Draft): void {
     if (splitsPools(draft, column) && isSetting(draft, column)) separate(draft, 'group', column);
 }
 
+/** Whether each value of a column is the share, percentage or number of correct attempts in a run that has it. */
+function holdsRunTotals({ finder, task, taken: [mark] }: Draft, column: number): boolean {
+  const cells = cellsOf(finder.table, column);
+  const scales = [1, 100, finder.countDistinct(...task)];
+  const shares = rollups(
+    gradesOf(finder.table, mark),
+    (grades) => mean(grades) ?? Number.NaN,
+    (_, row) => cells[row],
+  );
+  return (
+    shares.some(([, share]) => share > 0 && share < 1) &&
+    scales.some((scale) =>
+      shares.every(([cell, share]) => Math.abs(Number.parseFloat(cell) / scale - share) <= MAX_ROUNDING),
+    )
+  );
+}
+
+/** Whether a column counts up without gaps, from any number. */
+function isCounter(finder: ColumnFinder, column: number): boolean {
+  const numbers = [...new Set(cellsOf(finder.table, column))].map(Number);
+  const [low = 0, high = 0] = extent(numbers);
+  return numbers.length > 2 && numbers.every(Number.isInteger) && high - low + 1 === numbers.length;
+}
+
 /** A column whose values were all tried on the same tasks is a setting, or else it numbers the attempts. */
 function assignCrossedColumns(draft: Draft): void {
   const { finder, task, group, repeat } = draft;
@@ -220,13 +248,13 @@ function assignCrossedColumns(draft: Draft): void {
     if (isOutcomeName(names[column]) || !splitsPools(draft, column) || !hasFewLevels(finder, column))
       continue;
     const values = finder.levels(column);
-    if (!isCrossed(values, finder.levels(...task))) continue;
+    if (!isCrossed(values, finder.levels(...task)) || holdsRunTotals(draft, column)) continue;
     const isFlag = values.count === 2 && profileMarks(cellsOf(finder.table, column)).isBinary;
     const tellsRepeatsApart = combine(draft.pools, values).count === rows.length;
     const isRunNumber = identifiesRuns(finder, column);
     // A run number that leaves some repeats alike is only believed if another column numbers the attempts too.
     if (isRunNumber && tellsRepeatsApart) repeat.push(column);
-    else if (isRunNumber && !isFlag && repeat.length > 0) {
+    else if (isRunNumber ? !isFlag && repeat.length > 0 : tellsRepeatsApart && isCounter(finder, column)) {
       finder.doubt('group', `Attempts that differ in ${finder.quoted(column)} were pooled.`, [
         [...group, column],
       ]);

@@ -8,13 +8,13 @@ import { createReport } from '../report.ts';
 import { cellsOf, type CellTable } from '../tables/cells.ts';
 import { chooseAnswer } from './answerColumn.ts';
 import { chooseMarking, type Marking } from './columns.ts';
-import { withOptionKeys, withTestMarks } from './derived.ts';
+import { withOptionKeys, withTestMarks, withTotalTokens } from './derived.ts';
 import { type Design, findDesign } from './design.ts';
 import { ABSENT, ColumnFinder, type Doubt } from './finder.ts';
 import { isBalanced } from './levels.ts';
 import { createGrader, profileMarks } from './marks.ts';
 import { isRepeatName } from './columnKinds.ts';
-import { ADDED, ATTEMPT_ROLES, type AttemptColumns, findCandidates, TASK_NAMES } from './names.ts';
+import { ADDED, ATTEMPT_ROLES, type AttemptColumns, findCandidates, NO_COLUMN, TASK_NAMES } from './names.ts';
 import { doubtPooling, numberTasks } from './pooled.ts';
 import { dropLaterRounds } from './repeats.ts';
 import { expandAttempts } from './reshape.ts';
@@ -35,12 +35,23 @@ export interface AttemptLayout {
   isGuessed: boolean;
 }
 
+/** Stacking listed columns moves the others, so a position given beside such a list is replaced by its name. */
+function namePositions({ names }: CellTable, given: AttemptColumns): AttemptColumns {
+  if (![given.correct, given.answer].some((value) => value?.includes(','))) return given;
+  const chosen = { ...given };
+  for (const role of ATTEMPT_ROLES)
+    if (!names.includes(given[role] ?? NO_COLUMN))
+      chosen[role] = names[Number(given[role]) - 1] || given[role];
+  return chosen;
+}
+
 /**
  * Reshapes a table to one row per attempt and gives its columns their roles. Throws a RangeError if a chosen column
  * does not exist.
  */
-export function findLayout(written: CellTable, chosen: AttemptColumns = {}): AttemptLayout {
-  const byAttempt = expandAttempts(written, chosen);
+export function findLayout(written: CellTable, given: AttemptColumns = {}): AttemptLayout {
+  const chosen = namePositions(written, given);
+  const byAttempt = withTotalTokens(expandAttempts(written, chosen));
   // Marks may follow from counts of passed tests, and keys from the positions of multiple-choice options.
   const expanded = withOptionKeys(withTestMarks(byAttempt, chosen), chosen);
   const report = createReport();

@@ -14,8 +14,8 @@ export type AttemptRole = (typeof ATTEMPT_ROLES)[number];
 
 /**
  * A column's name or position from 1 for each role. "none" leaves a role unused. `group` separates models and
- * settings. It and `task` may list several columns with commas. `key` is the right answer, for a table without
- * marks.
+ * settings. It and `task` may list several columns with commas, and `correct` and `answer` one per attempt.
+ * `key` is the right answer, for a table without marks.
  */
 export type AttemptColumns = Partial<Record<AttemptRole, string>>;
 

@@ -14,7 +14,7 @@ import { findLists } from './listCells.ts';
 import { profileMarks } from './marks.ts';
 import { isResultName } from './columnKinds.ts';
 import { ADDED, type AttemptColumns, findCandidates, suitsRole } from './names.ts';
-import { findWideColumns } from './wideColumns.ts';
+import { findWideColumns, stackChosenColumns } from './wideColumns.ts';
 
 /** Column names, in the form of `columnKey`, for how many attempts a task had and how many were correct. */
 const TOTAL_NAME =
@@ -28,12 +28,13 @@ export const MAX_ATTEMPTS = 1_000_000;
 export function expandAttempts(written: CellTable, chosen: AttemptColumns = {}): CellTable {
   // Each search that succeeds gives the new `columns`, where `values[row]` has a cell for each attempt of that row.
   const expansion =
+    stackChosenColumns(written, chosen) ??
     findLists(written, chosen) ??
     findWideColumns(written, chosen, 'run') ??
     findCounts(written, chosen) ??
     (hasBinaryMark(written) ? null : findWideColumns(written, chosen, 'model')) ??
     findWideColumns(written, chosen, 'system');
-  return expansion ? applyExpansion(written, expansion) : written;
+  return expansion ? applyExpansion(written, expansion, chosen) : written;
 }
 
 /** Marks of 1 and 0, with the correct ones spread evenly, so that the first few of a task are a fair sample. */
@@ -82,22 +83,24 @@ function isSummary(name: string, { columns }: Expansion): boolean {
   return isResultName(name);
 }
 
-function applyExpansion(written: CellTable, expansion: Expansion): CellTable {
+function applyExpansion(written: CellTable, expansion: Expansion, chosen: AttemptColumns): CellTable {
   const { columns, replaced, note } = expansion;
   const attemptsPerRow = columns[0].values.map(({ length }) => Math.max(1, length));
   checkRowCount(sum(attemptsPerRow), MAX_ATTEMPTS);
   const isTaskMark = (column: number): boolean =>
     suitsRole(written.names[column], 'correct') && profileMarks(cellsOf(written, column)).isMarks;
+  const isKey = (column: number): boolean => written.names[column] === chosen.key;
   const kept = [...written.names.keys()].filter(
     (column) =>
-      !replaced.includes(column) && !isSummary(written.names[column], expansion) && !isTaskMark(column),
+      !replaced.includes(column) &&
+      (isKey(column) || !(isSummary(written.names[column], expansion) || isTaskMark(column))),
   );
   const origins = attemptsPerRow.flatMap((length, row) =>
     Array.from({ length }, (_, attempt) => ({ row, attempt })),
   );
   // The name "task answer" marks it as the key, so that it is not taken for an attempt's answer.
   const keptName = (column: number): string =>
-    columnKey(written.names[column]) === 'answer' ? 'task answer' : written.names[column];
+    columnKey(written.names[column]) === 'answer' && !isKey(column) ? 'task answer' : written.names[column];
   const table = {
     ...written,
     names: [...kept.map(keptName), ...columns.map(({ name }) => name)],

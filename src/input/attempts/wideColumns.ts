@@ -4,12 +4,13 @@
  * "task,gpt-4o,claude" two models, and "task,cot_answer,cot_correct,direct_answer,direct_correct" two systems.
  */
 
-import { listSome, quote } from '../report.ts';
+import { findColumn, splitColumnNames } from '../delimited.ts';
+import { countOf, listSome, quote } from '../report.ts';
 import { cellsOf, type CellTable } from '../tables/cells.ts';
 import type { Expansion } from './expansion.ts';
 import { profileMarks } from './marks.ts';
 import { isResultName, namesModels, REPEAT_WORDS } from './columnKinds.ts';
-import { type AttemptColumns, findCandidates, suitsRole, wordsOf } from './names.ts';
+import { type AttemptColumns, findCandidates, NO_COLUMN, suitsRole, wordsOf } from './names.ts';
 
 /** "pass@4" or "pass_at_4", whose number is not that of a run. */
 const PASS_AT_K = /[@^]|pass.?(?:at.?)?\d/i;
@@ -103,7 +104,8 @@ export function findWideColumns(
   // A user who chose one of these columns wants that one read, not all of them stacked.
   if (owners.length < 2 || isOneChosen) return null;
 
-  const keyColumn = findCandidates(table.names, 'key').at(0);
+  const chosenKey = table.names.indexOf(chosen.key ?? NO_COLUMN);
+  const keyColumn = chosenKey >= 0 ? chosenKey : findCandidates(table.names, 'key').at(0);
   const keys = keyColumn === undefined ? [] : cellsOf(table, keyColumn);
   const columns = stackByStem(table, members, owners, keys);
   const holds = (role: 'correct' | 'answer'): boolean => columns.some(({ name }) => suitsRole(name, role));
@@ -118,5 +120,30 @@ export function findWideColumns(
     columns,
     replaced: members.map(({ column }) => column),
     note: `The columns ${listSome(quoted, 3)} were read as ${meaning}.`,
+  };
+}
+
+/** Stacks the columns that the user listed, one per attempt. Each new column is named by its list. */
+export function stackChosenColumns({ names, rows }: CellTable, chosen: AttemptColumns): Expansion | null {
+  const lists = (['correct', 'answer'] as const).flatMap((role) => {
+    const name = chosen[role] ?? NO_COLUMN;
+    return name === NO_COLUMN
+      ? []
+      : { role, name, members: names.includes(name) ? [name] : splitColumnNames(name) };
+  });
+  if (lists.every(({ members }) => members.length < 2)) return null;
+  const [first, second = first] = lists.map(({ members }) => members);
+  if (first.length !== second.length)
+    throw new RangeError(
+      `answer: ${countOf(second.length, 'columns')}; expected ${first.length}, one for each column of marks`,
+    );
+  const sources = lists.map(({ role, members }) => members.map((name) => findColumn(names, name, role)));
+  return {
+    columns: lists.map(({ name }, list) => ({
+      name,
+      values: rows.map(({ cells }) => sources[list].map((column) => cells[column] ?? '')),
+    })),
+    replaced: sources.flat(),
+    note: `The columns ${listSome(first.map(quote), 3)} were read as repeated attempts.`,
   };
 }

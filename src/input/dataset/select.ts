@@ -5,7 +5,7 @@ import type { ColumnChoice } from '../kinds.ts';
 import { type ImportReport, listSome, quote } from '../report.ts';
 import type { DataTable } from '../table.ts';
 import { type Column, describeColumns } from './columns.ts';
-import { guessTarget } from './target.ts';
+import { guessTarget, isTargetName } from './target.ts';
 
 export interface Selection {
   target: Column;
@@ -77,6 +77,7 @@ export function selectColumns(table: DataTable, choice: ColumnChoice, report: Im
     examples: listExamples(table, column),
   }));
 
+  if (reason && table.hasHeader && !isTargetName(target.name)) report.isTargetUnnamed = true;
   if (reason)
     report.warnings.push(
       `The target ${quote(target.name)} is a guess, based on ${reason}. If it is wrong, choose the target column.`,

@@ -34,6 +34,8 @@ export interface Choice {
 
 /** A value that changes by less than this factor over the sizes has no clear direction. */
 const CLEAR_CHANGE = 1.2;
+/** Sizes differ by more than this share, unlike the numbers of consecutive jobs. */
+const MIN_SIZE_CHANGE = 0.1;
 /** A guess must not leave every curve with fewer sizes than a law needs. */
 const MIN_GROUP_SIZES = 3;
 
@@ -85,6 +87,9 @@ function scoreAsSize(table: MeasurementTable, name: string): number {
   const { unit = '', kind } = detailOf(table, name);
   if (distinct < 2 || kind) return SIZE_SCORE.impossible;
   const isWhole = numbers.every((value) => Number.isInteger(value) && value >= 0);
+  const isRunningNumber =
+    isWhole && numbers.every((value) => Math.abs(value / numbers[0] - 1) < MIN_SIZE_CHANGE);
+  if (isRunningNumber) return SIZE_SCORE.auxiliary;
   const isPercentOrTime = /^(?:%|[mun]?s)$/.test(unit);
   const nameScore = isPercentOrTime ? 0 : Math.max(sizeNameScore(name), sizeNameScore(unit));
   // "user" and "cpu" are times unless they are whole numbers, but an average concurrency need not be whole.
@@ -92,7 +97,8 @@ function scoreAsSize(table: MeasurementTable, name: string): number {
     return distinct < 3 ? SIZE_SCORE.named : SIZE_SCORE.named + nameScore;
   if (isAuxiliary(name)) return SIZE_SCORE.auxiliary;
   if (kindOf(table, name)) return SIZE_SCORE.measured;
-  return isWhole ? SIZE_SCORE.whole : SIZE_SCORE.fractional;
+  const hasTooFewValues = distinct < Math.min(MIN_GROUP_SIZES, numbers.length);
+  return isWhole && !hasTooFewValues ? SIZE_SCORE.whole : SIZE_SCORE.fractional;
 }
 
 function isProportional(pairs: readonly [number, number][]): boolean {

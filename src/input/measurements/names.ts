@@ -15,8 +15,8 @@ const CONCURRENCY = 'conc|concurrency|parallelism|np|gomaxprocs|(?:team|group|po
 const AGENTS_NAME = new RegExp(`^(?:${CONCURRENCY}|(?:${COUNT_PREFIX})?(?:${COUNTED})e?s?(?:count|n)?)$`);
 const GENERIC_SIZE_NAME = /^(?:[npjcx]|size|load|scale|argument)$/;
 
-/** The lookbehind keeps "hops", "loops" and "drops" from counting as "ops". */
-const RATE_NAME = /throughput|thrpt|tput|goodput|speedup|rate|[rqtf]ps|(?<!h|lo|dr)ops|bandwidth/;
+/** The lookbehinds keep "output" from counting as "tput", and "hops", "loops" and "drops" as "ops". */
+const RATE_NAME = /throughput|thrpt|(?<!ou)tput|goodput|speedup|rate|[rqtf]ps|(?<!h|lo|dr)ops|bandwidth/;
 const LATENCY_NAME = /latenc|^lat(?:[mun]?s)?$|response|wait|delay|sojourn|^p\d\d|^rtt|^ttft/;
 const TIME_NAME = /time|duration|elapsed|makespan|second|minute|^wall|^real$/;
 const COST_NAME =

@@ -17,6 +17,8 @@ import { compareNames } from '../../traces/values.ts';
 /** It has either a report or an error. The columns are known even after most errors, so that the user can correct them. */
 export interface AttemptsResult {
   preview?: TablePreview;
+  /** The columns of the file, before it was reshaped to one row per attempt. */
+  written?: string[];
   /** The column of each role that has one. */
   found?: AttemptColumns;
   /** The report's warnings leave these out, since they name options of the command line. */
@@ -61,9 +63,11 @@ function analyzeTable(
   columns: AttemptColumns,
   options: AnalysisOptions,
 ): AttemptsResult {
-  const layout = findLayout(table, columns);
-  const known = { preview: previewTable(layout.table), found: layout.columns };
+  const known: AttemptsResult = { written: table.names, preview: previewTable(table) };
   try {
+    const layout = findLayout(table, columns);
+    known.preview = previewTable(layout.table);
+    known.found = layout.columns;
     return { ...known, ...analyze(readLayout(layout), options) };
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;

@@ -12,6 +12,8 @@ export interface AttemptsRequest {
   name: string;
   /** Absent: the dialog asks for a file. */
   source?: readonly File[] | AttemptSet;
+  /** The file may hold something other than attempts. */
+  isKindUnclear?: boolean;
 }
 
 /** The dialog that is open over every section. */

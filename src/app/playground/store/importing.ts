@@ -5,6 +5,7 @@ import { AUTOMATIC_COLUMNS, type ImportOptions, kindOfPath } from '../../../inpu
 import { type ImportReport, summarizeReport } from '../../../input/report.ts';
 import { isProgramFile } from '../../../programs/file.ts';
 import type { ImportPreview } from '../../../worker/playground/previewFile.ts';
+import { openAttempts } from '../../common/store/dialogs.ts';
 import { filesToAskAbout, offerToSections } from '../../common/store/handover.ts';
 import type { PlaygroundController, Turn } from './controller.ts';
 import { openLoaded } from './editing.ts';
@@ -22,6 +23,16 @@ const describeImport = (title: string, report: ImportReport): Report => ({
 
 export const previewDataFile = (file: File, options: ImportOptions): Promise<ImportPreview> =>
   callEditor((editor) => editor.previewFile(file, options));
+
+/** Whether a table is of no known kind, or would be a dataset although no column is named as its target. */
+async function isUnclearTable(file: File): Promise<boolean> {
+  if (!/\.[ct]sv$/i.test(file.name)) return false;
+  // Opening the file reports any error.
+  const preview = await previewDataFile(file, {}).catch(() => undefined);
+  if (!preview) return false;
+  const { kind, lines, report } = preview;
+  return kind ? report?.isTargetUnnamed === true : lines.length > 2 && /^[^#]{0,200}[,;\t]/.test(lines[0]);
+}
 
 /** The open document with another scenario, and without the example and view settings of the previous one. */
 function withImportedScenario(controller: PlaygroundController, scenario: Scenario): PlaygroundDocument {
@@ -72,6 +83,8 @@ export async function openFile(controller: PlaygroundController, file: File, pat
     if (await offerToSections([file])) return;
     const { isMeasurementFile, openMeasurements } = await import('./measurements.ts');
     if (await isMeasurementFile(controller, file)) return openMeasurements(controller, file);
+    if (await isUnclearTable(file))
+      return openAttempts({ name: file.name, source: [file], isKindUnclear: true });
   }
   const kind = kindOfPath(path ?? '') ?? undefined;
   const request: ImportRequest = { file, path, options: { kind } };

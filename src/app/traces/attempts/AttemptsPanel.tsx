@@ -56,19 +56,19 @@ function EvaluationPrompt(): ReactNode {
   );
 }
 
-function OtherKindButton({ file }: { file: File }): ReactNode {
+function OtherKindButton({ file, isKindUnclear }: { file: File; isKindUnclear?: boolean }): ReactNode {
   const reopen = (): void => {
     closeDialog();
-    askForKind(file, 'evaluation');
+    askForKind(file, isKindUnclear ? undefined : 'evaluation');
   };
   return (
     <button type="button" className="link attempts-other-kind" onClick={reopen}>
-      Read as another kind…
+      {isKindUnclear ? 'Read as training data or another kind…' : 'Read as another kind…'}
     </button>
   );
 }
 
-function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNode {
+function Results({ source, isKindUnclear }: Omit<Required<AttemptsRequest>, 'name'>): ReactNode {
   const [columns, setColumns] = useState<AttemptColumns>({});
   const [options, setOptions] = useState<AnalysisOptions>({});
   const [chosenModel, setChosenModel] = useState('');
@@ -77,7 +77,8 @@ function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNo
   );
   const { doubts = [], report } = value ?? {};
   // `error` is a failure of the worker, and `value.error` a table that it could not analyse.
-  const problem = error ?? value?.error;
+  const asksForKind = isKindUnclear && value && Object.keys(columns).length === 0;
+  const problem = error ?? (asksForKind ? undefined : value?.error);
   const models = report?.models ?? [];
   const shown = models.find(({ model }) => model === chosenModel) ?? models.at(0);
   // The source is either files or attempts that were already read from traces.
@@ -89,6 +90,12 @@ function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNo
   ];
   return (
     <div className="report-stack attempts" aria-busy={!isCurrent}>
+      {asksForKind && (
+        <p>
+          The headers do not say what this table holds. If it has attempts at tasks, choose the columns that
+          mark them correct, or those with the answers and the right answer.
+        </p>
+      )}
       {verdict && <output className="report-answer">{verdict}</output>}
       {models.length > 1 && shown && (
         <Picker
@@ -119,7 +126,7 @@ function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNo
           onChange={setColumns}
         />
       )}
-      {onlyFile && <OtherKindButton file={onlyFile} />}
+      {onlyFile && <OtherKindButton file={onlyFile} isKindUnclear={isKindUnclear} />}
       {shown && (
         <ModelResults
           report={shown}
@@ -132,5 +139,5 @@ function Results({ source }: Pick<Required<AttemptsRequest>, 'source'>): ReactNo
 }
 
 /** What voting and the best of several attempts achieve on the user's own evaluation. */
-export const AttemptsPanel = ({ source }: AttemptsRequest): ReactNode =>
-  source ? <Results source={source} /> : <EvaluationPrompt />;
+export const AttemptsPanel = ({ source, isKindUnclear = false }: AttemptsRequest): ReactNode =>
+  source ? <Results source={source} isKindUnclear={isKindUnclear} /> : <EvaluationPrompt />;

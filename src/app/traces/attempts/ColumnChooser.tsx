@@ -3,7 +3,8 @@
  * reader has `found` columns itself, and reports `doubts` where it was unsure. Columns that the user has `chosen`
  * take precedence. A role that spans several columns has their names joined by commas.
  */
-import type { ReactNode } from 'react';
+import { csvFormatRow } from 'd3-dsv';
+import { type ReactNode, useState } from 'react';
 import type { Doubt } from '../../../input/attempts/finder.ts';
 import {
   ATTEMPT_ROLES,
@@ -11,12 +12,16 @@ import {
   type AttemptRole,
   NO_COLUMN,
 } from '../../../input/attempts/names.ts';
+import { splitColumnNames } from '../../../input/delimited.ts';
 import { listSome } from '../../../input/report.ts';
 import type { AttemptsResult } from '../../../worker/traces/attempts.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
 import { TablePreview } from '../../common/TablePreview.tsx';
 
 const MAX_LISTED_ALTERNATIVES = 4;
+/** The roles that can have one column per attempt, and the entry of their menus that offers it. */
+const REPEATED_ROLES: readonly AttemptRole[] = ['correct', 'answer'];
+const SEVERAL = 'Several columns…';
 
 const ROLE_LABELS: Record<AttemptRole, string> = {
   task: 'Task',
@@ -43,6 +48,31 @@ function withChoice(chosen: AttemptColumns, role: AttemptRole, value: string): A
   return replacesGrading ? { ...others, [role]: value } : { ...others, correct, key, [role]: value };
 }
 
+interface ColumnListProps {
+  label: string;
+  names: readonly string[];
+  value?: string;
+  onChange(value: string): void;
+}
+
+function ColumnList({ label, names, value = '', onChange }: ColumnListProps): ReactNode {
+  const checked = names.includes(value) ? [value] : splitColumnNames(value);
+  function toggle(toggled: string): void {
+    const next = names.filter((name) => checked.includes(name) !== (name === toggled));
+    onChange(next.length > 1 ? csvFormatRow(next) : (next[0] ?? NO_COLUMN));
+  }
+  return (
+    <fieldset className="report-row attempts-columns">
+      <legend>{label}: one column per attempt</legend>
+      {names.map((name) => (
+        <label key={name}>
+          <input type="checkbox" checked={checked.includes(name)} onChange={() => toggle(name)} /> {name}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
 interface ColumnChooserProps {
   result: AttemptsResult;
   chosen: AttemptColumns;
@@ -53,29 +83,50 @@ interface ColumnChooserProps {
 
 /** The role of each column of an evaluation, and its first rows. */
 export function ColumnChooser({ result, chosen, showsRows, onChange }: ColumnChooserProps): ReactNode {
-  const { preview, found = {}, doubts = [] } = result;
+  const { preview, found = {}, doubts = [], written = [] } = result;
+  const [listedRoles, setListedRoles] = useState<readonly AttemptRole[]>([]);
   if (!preview) return null;
+  function choose(role: AttemptRole, value: string): void {
+    setListedRoles(
+      REPEATED_ROLES.filter((other) => (other === role ? value === SEVERAL : listedRoles.includes(other))),
+    );
+    if (value !== SEVERAL) onChange(withChoice(chosen, role, value));
+  }
   const roleByColumn = new Map(
-    ATTEMPT_ROLES.flatMap((role) => (found[role]?.split(',') ?? []).map((name) => [name, ROLE_LABELS[role]])),
+    ATTEMPT_ROLES.flatMap((role) =>
+      (found[role]?.split(',').concat(found[role]) ?? []).map((name) => [name, ROLE_LABELS[role]]),
+    ),
   );
   return (
     <>
       <fieldset className="report-row attempts-columns" aria-label="Columns">
         {ATTEMPT_ROLES.map((role) => {
-          const value = chosen[role] ?? found[role] ?? NO_COLUMN;
+          const value = listedRoles.includes(role) ? SEVERAL : (chosen[role] ?? found[role] ?? NO_COLUMN);
           const offered = doubts.flatMap((doubt) => (doubt.role === role ? doubt.alternatives : []));
-          const values = new Set([NO_COLUMN, ...preview.names.filter(Boolean), value, ...offered]);
+          const several = REPEATED_ROLES.includes(role) ? [SEVERAL] : [];
+          // Reshaping drops the columns that seem to sum up a task's attempts, but one of them may be its key.
+          const names = [...preview.names, ...(role === 'key' ? written : [])].filter(Boolean);
+          const values = new Set([NO_COLUMN, ...several, ...names, value, ...offered]);
           return (
             <Picker
               key={role}
               label={ROLE_LABELS[role]}
               value={value}
               options={[...values].map((one) => ({ value: one, label: labelColumns(one) }))}
-              onChange={(name) => onChange(withChoice(chosen, role, name))}
+              onChange={(name) => choose(role, name)}
             />
           );
         })}
       </fieldset>
+      {listedRoles.map((role) => (
+        <ColumnList
+          key={role}
+          label={ROLE_LABELS[role]}
+          names={[...new Set(written)].filter(Boolean)}
+          value={chosen[role]}
+          onChange={(value) => onChange(withChoice(chosen, role, value))}
+        />
+      ))}
       <details open={showsRows}>
         <summary>First rows</summary>
         <TablePreview preview={preview} roles={roleByColumn} />
