@@ -82,7 +82,7 @@ export function defineTeam<P extends Params>(
   type V = ValuesOf<P> & TeamValues;
   const module = {
     ...description,
-    profile: { ...description.profile, hasStage: true },
+    profile: { ...description.profile, hasStage: true, hasTimers: false },
     // In the order of TURN_TIMER and REPORT_TIMER.
     timers: ['turn', 'report'],
     physicalTimers: ['turn', 'report'],
