@@ -50,6 +50,8 @@ test('a sharing learner gets gossip, a fault and a mitigation', async ({ playgro
 });
 
 test('a team says that it uses neither protocol nor network', async ({ playground }) => {
+  await playground.page.setViewportSize({ width: 1024, height: 768 });
+  await expect(playground.button('Done')).toBeInViewport({ ratio: 1 });
   await pick(playground, 'Architecture', 'centralized');
   await unfold(playground, 'Protocol');
   await expect(playground.picker('Protocol').locator('[value=gossip]')).toBeDisabled();
