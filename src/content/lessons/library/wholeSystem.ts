@@ -130,7 +130,7 @@ export const wholeSystem: BuiltInLesson = {
       },
       {
         title: 'Everything at once',
-        text: 'All four obstacles are on. Find the picture within 50 s, with a code that adds few bytes to each message.',
+        text: 'All four obstacles are on. Find the picture within 50 s, without wasting parity bytes.',
         ...fromExample('hidden-picture', {
           changes: { ...onePicture, faults: enableFaults('slow', 'byzantine', 'garbled', 'crash') },
           views,
@@ -147,9 +147,15 @@ export const wholeSystem: BuiltInLesson = {
           seconds: 50,
           goals: [
             { label: 'Match', kind: 'metric', id: 'environment.match', unit: '%', atLeast: 75 },
-            { label: 'Parity bytes', kind: 'parameter', id: 'remedies.1.checkBytes', unit: 'B', atMost: 14 },
+            {
+              label: 'Overhead per message',
+              kind: 'metric',
+              id: 'remedies.1.more-bytes',
+              unit: 'B',
+              atMost: 28,
+            },
           ],
-          hint: 'A codeword has three or four errors on average, and each takes two parity bytes to repair.',
+          hint: 'A message has two codewords, each with about three errors. An error takes two parity bytes to repair.',
           explanation:
             'Each remedy removes one obstacle. Averaging tolerates some lost messages, so the code need not repair them all.',
           solution: {
@@ -163,7 +169,7 @@ export const wholeSystem: BuiltInLesson = {
           },
         },
         notes:
-          'Four parity bytes are too few. The remedies depend on each other: an agent that receives only a liar’s guess cannot see that it is an outlier.',
+          'Four parity bytes are too few, and the goal allows up to 14. The remedies depend on each other: an agent that receives only a liar’s guess cannot see that it is an outlier.',
       },
     ],
     takeaway:
