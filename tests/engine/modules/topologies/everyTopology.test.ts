@@ -71,8 +71,9 @@ describe.each([...topologies.keys()])('%s', (id) => {
         expect(graph.n).toBe(entry.size ? entry.size(n, values) : n);
         expectSimple(graph);
         expectValidMetadata(graph);
-        const isDisconnected = components(graph).count > 1;
-        expect((graph.warnings ?? []).some((warning) => warning.includes('components'))).toBe(isDisconnected);
+        // A user who links each agent to nobody needs no warning.
+        const needsWarning = components(graph).count > 1 && values.links !== 'none';
+        expect((graph.warnings ?? []).some((warning) => warning.includes('components'))).toBe(needsWarning);
       }),
       { numRuns: 60 },
     );

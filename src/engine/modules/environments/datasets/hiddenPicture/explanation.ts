@@ -20,7 +20,7 @@ const STRAGGLER_SPEED = 0.5;
 export const glyphs: readonly Glyph<State>[] = [
   {
     kind: 'pixels',
-    label: 'Each agent’s guess',
+    label: 'Picture',
     target: ({ truth }) => truth.slice(),
     read(state, host, _values, agent) {
       if (!host.alive[agent]) return undefined;
@@ -49,6 +49,7 @@ export function inspect(state: State, host: Host, _values: unknown, agent: numbe
   const { weights, match, status } = readGuess(state, host, agent);
   return [
     { label: 'Match with the picture', value: 100 * match, unit: '%' },
+    { label: 'Pixels that it sees', value: state.clues[agent].length },
     {
       label: 'Its clues (1 is ink, −1 is paper)',
       columns: ['Row', 'Column', 'Sees', status === GUESS.lie ? 'Claims' : 'Guesses'],

@@ -45,6 +45,13 @@ export const metrics: readonly Metric<State>[] = [
     help: 'Agents that have not crashed and are not liars.',
     read: (state, host) => tallyGuesses(state, host).honest,
   },
+  {
+    id: 'pictures',
+    label: 'Pictures started',
+    unit: '',
+    help: 'How often the agents have started from blank guesses.',
+    read: ({ index }) => index + 1,
+  },
 ];
 
 export const scaling = (): Scaling => ({
