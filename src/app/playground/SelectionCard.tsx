@@ -7,8 +7,8 @@ import { LastRule } from '../views/inspector/RuleList.tsx';
 import { RunInspector } from '../views/inspector/RunInspector.tsx';
 import type { Selection } from '../views/network/draw/selection.ts';
 import { ActionsContext, FixedScenarioContext, useController, usePlayground, useSession } from './context.ts';
-import { modulesOf, withValue } from './store/parameters.ts';
-import { subjectOf } from './store/presentation.ts';
+import { modulesOf, ownerOf, withValue } from './store/parameters.ts';
+import { exampleOf, subjectOf } from './store/presentation.ts';
 
 /** The state, last rule and actions of the selected agent, link or message. */
 export function SelectionCard({
@@ -21,10 +21,12 @@ export function SelectionCard({
   const controller = useController();
   const { clock } = controller;
   const session = useSession();
-  const { scenario } = usePlayground('document');
-  const subject = modulesOf(usePlayground('catalog'), scenario).find(
-    ({ path }) => path === subjectOf(scenario),
-  );
+  const document = usePlayground('document');
+  const { scenario } = document;
+  // Where an example counts agents, the card first shows why this one counts or not.
+  const tally = exampleOf(document)?.tally;
+  const subjectPath = tally ? ownerOf(tally.count) : subjectOf(scenario);
+  const subject = modulesOf(usePlayground('catalog'), scenario).find(({ path }) => path === subjectPath);
   const send = (command: LiveCommand): Promise<void> => controller.send(command).catch(showError);
   const restartWith = (path: string, value: Value): Promise<void> =>
     controller.restart((settings) => withValue(settings, path, value), { time: 0 }).catch(showError);
