@@ -130,7 +130,7 @@ export const wholeSystem: BuiltInLesson = {
       },
       {
         title: 'Everything at once',
-        text: 'All four obstacles are on. Find the picture within 50 s, without wasting parity bytes.',
+        text: 'All four obstacles are on. Find the picture within 50 s, with little overhead in each message.',
         ...fromExample('hidden-picture', {
           changes: { ...onePicture, faults: enableFaults('slow', 'byzantine', 'garbled', 'crash') },
           views,
@@ -148,7 +148,7 @@ export const wholeSystem: BuiltInLesson = {
           goals: [
             { label: 'Match', kind: 'metric', id: 'environment.match', unit: '%', atLeast: 75 },
             {
-              label: 'Overhead per message',
+              label: 'Overhead',
               kind: 'metric',
               id: 'remedies.1.more-bytes',
               unit: 'B',

@@ -48,7 +48,7 @@ export const channels: readonly Channel<State>[] = [
 export function inspect(state: State, host: Host, _values: unknown, agent: number): Detail[] {
   const { weights, match, status } = readGuess(state, host, agent);
   return [
-    { label: 'Match with the picture', value: 100 * match, unit: '%' },
+    { label: 'Match', value: 100 * match, unit: '%' },
     { label: 'Pixels that it sees', value: state.clues[agent].length },
     {
       label: 'Its clues (1 is ink, −1 is paper)',
