@@ -9,9 +9,10 @@ describe('a monolith and microservices', () => {
     const workload = { rate: 30, services: [[0.1]] };
     const extra = { faults: [{ id: 'crash', betweenSeconds: 5, lastsSeconds: 2 }] };
     const shared = { routing, retries: 1, failing: 0.05, deployEverySeconds: 20 };
-    expect(run(60, 6, workload, { id: 'monolith', ...shared }, extra)).toEqual(
-      run(60, 6, workload, { id: 'microservices', services: 1, ...shared }, extra),
-    );
+    expect(run(60, 6, workload, { id: 'monolith', ...shared }, extra)).toEqual({
+      ...run(60, 6, workload, { id: 'microservices', services: 1, ...shared }, extra),
+      'architecture.staleness': NaN,
+    });
   });
 
   it.each(designs)('lose one machine in a crash (%s)', (id) => {
