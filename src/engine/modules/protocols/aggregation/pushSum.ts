@@ -146,6 +146,7 @@ export const pushSum = defineProtocol<typeof params, PushSumState>({
       label: 'Potential',
       unit: 'log₁₀',
       help: 'log₁₀ of Σ (s − w·mean)² over running agents, relative to its initial value.',
+      intermittent: true,
       read: measurePotential,
     },
     {
@@ -278,7 +279,8 @@ function pushHalf(state: PushSumState, host: Host, values: Values, agent: number
 }
 
 /** The paper's potential Σ (s − w · mean)², as log₁₀ of its ratio to the initial value, `truth.disagreement`. */
-function measurePotential({ s, w, truth }: PushSumState, { alive }: Host): number {
+function measurePotential({ s, w, truth }: PushSumState, { alive, down, n }: Host): number {
+  if (down === n) return Number.NaN;
   let potential = 0;
   for (let agent = 0; agent < s.length; agent++) {
     if (!alive[agent]) continue;
