@@ -158,22 +158,12 @@ export function recordHeartbeat(
 }
 
 export function estimateInterval(state: PhiAccrualState, values: Values, link: number): IntervalEstimate {
-  const { leastDeviationSeconds: minDeviation } = values;
-  if (values.estimate === 'known')
-    return {
-      mean: values.periodSeconds,
-      deviation: Math.max(values.deviationSeconds, MIN_KNOWN_DEVIATION_SECONDS),
-    };
-  if (state.windows.count[link] < 2)
-    return {
-      mean: values.periodSeconds,
-      deviation: Math.max(
-        minDeviation,
-        values.deviationSeconds,
-        INITIAL_DEVIATION_SHARE * values.periodSeconds,
-      ),
-    };
-  const { mean, deviation } = estimateFromWindow(state.windows, link);
+  let { periodSeconds: mean, deviationSeconds: deviation } = values;
+  let minDeviation = values.leastDeviationSeconds;
+  // With a known distribution, the windows stay empty.
+  if (state.windows.count[link] >= 2) ({ mean, deviation } = estimateFromWindow(state.windows, link));
+  else if (values.estimate === 'known') minDeviation = MIN_KNOWN_DEVIATION_SECONDS;
+  else deviation = Math.max(deviation, INITIAL_DEVIATION_SHARE * mean);
   return { mean, deviation: Math.max(minDeviation, deviation) };
 }
 
@@ -209,6 +199,7 @@ export function checkThresholds(state: PhiAccrualState, host: Host, values: Valu
   }
   state.timerDueAt[agent] = Infinity;
   if (nextCrossing < Infinity) setThresholdTimer(state, host, agent, nextCrossing);
+  else host.cancel(agent, THRESHOLD_TIMER);
 }
 
 export function startMonitoring(state: PhiAccrualState, host: Host, values: Values, agent: number): void {
