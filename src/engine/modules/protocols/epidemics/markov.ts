@@ -21,7 +21,7 @@ import {
   recover,
   REMOVED,
   removedPercent,
-  SUSCEPTIBLE,
+  type SUSCEPTIBLE,
   susceptibleContactShare,
   susceptiblePercent,
   transmit,

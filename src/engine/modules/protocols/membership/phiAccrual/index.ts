@@ -38,6 +38,7 @@ import {
   startMonitoring,
   THRESHOLD_TIMER,
   thresholdCrossingTime,
+  updateCrossings,
 } from './monitors.ts';
 import { params } from './params.ts';
 import { deviationsAt } from './phi.ts';
@@ -126,7 +127,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
 
   wake(state, host, values, agent, timer) {
     if (timer === THRESHOLD_TIMER) {
-      checkThresholds(state, host, values, agent);
+      checkThresholds(state, host, agent);
       return;
     }
     host.log?.followed(agent, RULES.beat);
@@ -150,6 +151,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     }
     // The timer is only ever moved earlier. If it fires before any crossing, `checkThresholds` sets it again.
     const crossingTime = thresholdCrossingTime(state, values, to, link);
+    state.crossingAt[link] = crossingTime;
     if (crossingTime < state.timerDueAt[to]) setThresholdTimer(state, host, to, crossingTime);
   },
 
@@ -157,7 +159,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
     // A parameter was changed during the run, which can move the time at which each φ crosses the threshold.
     state.thresholdDeviations = deviationsAt(values.threshold);
     for (let agent = 0; agent < host.n; agent++)
-      if (host.alive[agent]) checkThresholds(state, host, values, agent);
+      if (host.alive[agent]) updateCrossings(state, host, values, agent);
   },
 
   crash(state, host, _values, agent) {

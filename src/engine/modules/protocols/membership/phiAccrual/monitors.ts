@@ -50,6 +50,8 @@ export interface PhiAccrualState extends DetectorStats {
   heardIncarnation: Int32Array;
   /** By link: 1 while the neighbour is suspected. */
   suspects: Uint8Array;
+  /** By link: when φ reaches the threshold unless a heartbeat arrives. */
+  crossingAt: Float64Array;
   windows: ArrivalWindows;
   /** How many standard deviations a heartbeat is overdue when φ reaches the threshold. */
   thresholdDeviations: number;
@@ -83,6 +85,7 @@ export function createPhiAccrualState(host: Host, values: Values): PhiAccrualSta
     startedAt: new Float64Array(host.n),
     incarnation: new Int32Array(host.n),
     heardIncarnation: new Int32Array(links),
+    crossingAt: new Float64Array(links),
     suspects: new Uint8Array(links),
     windows: createArrivalWindows(links, windowSize),
     thresholdDeviations: deviationsAt(values.threshold),
@@ -167,14 +170,13 @@ export function estimateInterval(state: PhiAccrualState, values: Values, link: n
   return { mean, deviation: Math.max(minDeviation, deviation) };
 }
 
-/** When φ will reach the threshold on a link. Infinity if it already has. */
+/** When φ will reach the threshold on a link. */
 export function thresholdCrossingTime(
   state: PhiAccrualState,
   values: Values,
   agent: number,
   link: number,
 ): number {
-  if (state.suspects[link]) return Infinity;
   const { mean, deviation } = estimateInterval(state, values, link);
   return silentSince(state, values, agent, link) + Math.max(0, mean + deviation * state.thresholdDeviations);
 }
@@ -186,11 +188,12 @@ export function setThresholdTimer(state: PhiAccrualState, host: Host, agent: num
 }
 
 /** Suspects every neighbour whose φ has reached the threshold, and sets the timer for the next crossing. */
-export function checkThresholds(state: PhiAccrualState, host: Host, values: Values, agent: number): void {
+export function checkThresholds(state: PhiAccrualState, host: Host, agent: number): void {
   let nextCrossing = Infinity;
   for (let k = 0; k < degree(host.graph, agent); k++) {
     const link = state.firstLink[agent] + k;
-    const crossingTime = thresholdCrossingTime(state, values, agent, link);
+    if (state.suspects[link]) continue;
+    const crossingTime = state.crossingAt[link];
     if (crossingTime <= host.now) {
       host.log?.followed(agent, RULES.suspect);
       state.suspects[link] = 1;
@@ -204,5 +207,11 @@ export function checkThresholds(state: PhiAccrualState, host: Host, values: Valu
 
 export function startMonitoring(state: PhiAccrualState, host: Host, values: Values, agent: number): void {
   state.startedAt[agent] = host.now + host.expectedLatencySeconds;
-  checkThresholds(state, host, values, agent);
+  updateCrossings(state, host, values, agent);
+}
+
+export function updateCrossings(state: PhiAccrualState, host: Host, values: Values, agent: number): void {
+  for (let link = state.firstLink[agent]; link < state.firstLink[agent + 1]; link++)
+    state.crossingAt[link] = thresholdCrossingTime(state, values, agent, link);
+  checkThresholds(state, host, agent);
 }
