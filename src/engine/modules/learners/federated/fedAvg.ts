@@ -12,13 +12,7 @@ import {
 } from './clientServer/state.ts';
 import { encodeUpdate } from './shared/encodeUpdate.ts';
 import { describeRoundMessage } from './shared/inspect.ts';
-import {
-  agentModel,
-  applyCommand,
-  createModelState,
-  missingDataWarnings,
-  runLocalSgd,
-} from './shared/models.ts';
+import { agentModel, createModelState, missingDataWarnings, runLocalSgd } from './shared/models.ts';
 import { centralPrivacyParams } from './shared/params.ts';
 import { clientScaling } from './clientServer/scaling.ts';
 
@@ -119,8 +113,6 @@ export const fedAvg = defineLearner<typeof params, ClientServerState>({
   init: (host) => createClientServerState(host, createModelState(host)),
 
   ...clientServerHooks(createAlgorithm, (values) => values),
-  hand: (state, host, _values, command, agent, on) => applyCommand(state, host, command, agent, on),
-
   warnings: (host, values, scenario) => [
     ...missingDataWarnings(host, 'Federated averaging'),
     ...clientWarnings(values, scenario),

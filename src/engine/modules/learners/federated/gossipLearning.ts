@@ -22,6 +22,7 @@ import {
   missingDataWarnings,
   type ModelState,
   runLocalSgd,
+  agentVector,
 } from './shared/models.ts';
 import { claimedModel, computeSeconds, reportedModel, sampleDropout } from './shared/unreliableAgents.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from './shared/params.ts';
@@ -62,6 +63,8 @@ interface State extends ModelState, Journeys {
   /** Models that have reached each agent since its last step. */
   inbox: ReceivedModel[][];
   sendWindow: SendWindow;
+  /** The round in which each agent was last reset, or -1. */
+  resetRound: Int32Array;
 }
 
 /**
@@ -127,6 +130,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
     roundAt: 0,
     journeys: [],
     sendWindow: createSendWindow(host),
+    resetRound: new Int32Array(host.n).fill(-1),
     inbox: Array.from({ length: host.n }, () => []),
   }),
   roundSeconds: ({ periodSeconds }) => periodSeconds,
@@ -162,6 +166,8 @@ export const gossipLearning = defineLearner<typeof params, State>({
     observeArrivals(state, host, periodSeconds, agent)?.arrived(origin, round, from);
     // The protocol also delivers a model to the agent that shared it.
     if (origin === agent) return;
+    // A model in transit must not bring back what both agents have since forgotten.
+    if (round <= Math.min(state.resetRound[origin], state.resetRound[agent])) return;
     host.log?.followed(agent, RULES.collect);
     state.inbox[agent].push({
       model: body.model,
@@ -170,13 +176,24 @@ export const gossipLearning = defineLearner<typeof params, State>({
       round,
     });
   },
-  restart(state, host, _values, agent, wiped) {
-    if (wiped) applyCommand(state, host, 'forget', agent, true);
+  crash(state, _host, _values, agent) {
+    state.inbox[agent] = [];
   },
-  hand: (state, host, _values, command, agent, on) => applyCommand(state, host, command, agent, on),
-
+  restart(state, host, _values, agent, wiped) {
+    if (wiped) forget(state, host, agent);
+  },
+  hand(state, host, _values, command, agent, on) {
+    if (command === 'forget') forget(state, host, agent);
+    else applyCommand(state, host, command, agent, on);
+  },
   warnings: (host) => missingDataWarnings(host, 'Gossip learning'),
 });
+
+function forget(state: State, host: Host, agent: number): void {
+  applyCommand(state, host, 'forget', agent, true);
+  state.inbox[agent] = [];
+  state.resetRound[agent] = state.rounds;
+}
 
 function* mergeAndTrain(state: State, host: Host, values: Values, agent: number): Resumable {
   const own = agentModel(state, agent);
@@ -217,17 +234,31 @@ function shareModel(state: State, host: Host, values: Values, agent: number): vo
   sendItem(state.sendWindow, host, agent, body, bytes);
 }
 
-/** Top-k sends the coordinates that have moved furthest from the initial model. */
+/**
+ * Top-k with error feedback: the coordinates that have changed most since the agent last sent them. Here `residuals`
+ * holds the values last sent, relative to the initial model.
+ */
+function selectCoordinates(
+  state: State,
+  host: Host,
+  agent: number,
+  model: Float64Array,
+  count: number,
+): Int32Array {
+  if (state.residuals.length === 0) state.residuals = new Float64Array(state.models.length);
+  const sent = agentVector(state.residuals, state.dimension, agent);
+  const initial = new Float64Array(model.length);
+  host.training?.begin(initial);
+  const unsent = model.map((weight, d) => weight - initial[d] - sent[d]);
+  const indices = topKIndices(unsent, count);
+  for (const d of indices) sent[d] += unsent[d];
+  return indices;
+}
+
 function encodeModel(state: State, host: Host, values: Values, agent: number): Readonly<SharedModel> {
   const model = reportedModel(host, values, agent, agentModel(state, agent));
   if (values.compression === 'top-k') {
-    const initial = new Float64Array(model.length);
-    // Writes the initial model into `initial`.
-    host.training?.begin(initial);
-    const indices = topKIndices(
-      model.map((weight, d) => weight - initial[d]),
-      keptCount(model.length, values.kept),
-    );
+    const indices = selectCoordinates(state, host, agent, model, keptCount(model.length, values.kept));
     return Object.freeze({
       model: Object.freeze(Array.from(indices, (d) => model[d])),
       indices: Object.freeze(Array.from(indices)),

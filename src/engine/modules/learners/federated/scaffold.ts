@@ -18,7 +18,6 @@ import { describeRoundMessage } from './shared/inspect.ts';
 import {
   agentModel,
   agentVector,
-  applyCommand,
   createModelState,
   missingDataWarnings,
   runLocalSgd,
@@ -56,54 +55,64 @@ interface State extends ClientServerState {
   serverControl: Float64Array;
   /** Each client's control variate cᵢ, laid out like `models`. */
   clientControls: Float64Array;
-  /**
-   * The cᵢ⁺ from each client's latest reply. It replaces cᵢ once the client learns that the reply was
-   * accepted.
-   */
-  pendingControls: Float64Array;
-  /** The latest round in which each client's update was aggregated, or -1. */
-  acceptedRound: Int32Array;
-  /** The round of each client's pending control variate, or -1. */
-  pendingRound: Int32Array;
 }
 
 /**
- * Each request names the client's last accepted round. A client whose reply was lost or late therefore keeps
- * its old cᵢ, and c stays the mean of the cᵢ.
+ * A client's cᵢ changes only when the server accepts its reply, which a real client would learn from the next request.
+ * So c stays the mean of the cᵢ, even if messages are lost, late, duplicated or reordered.
  */
 function createAlgorithm(state: State, host: Host, values: Values): ClientAlgorithm {
   return {
     name: 'SCAFFOLD',
     trainingRule: rules.train,
     extraVectors: 1,
-    // A request carries the client's last accepted round, followed by c.
-    requestExtra: (client) => Object.freeze([state.acceptedRound[client], ...state.serverControl]),
+    requestExtra: () => Object.freeze([...state.serverControl]),
     train: (client, request) => train(state, host, values, client, request),
     afterAggregation(updates) {
-      const { serverControl } = state;
-      const clientCount = host.n - firstClient(host, values);
-      // c ← c + Σ Δcᵢ / N, where N counts all clients, sampled or not. A reply's `extra` is its Δcᵢ.
-      for (const { from, update } of updates) {
-        state.acceptedRound[from] = state.rounds;
-        if (update.extra)
-          for (let d = 0; d < serverControl.length; d++) serverControl[d] += update.extra[d] / clientCount;
+      const clientCount = countClients(host, values);
+      // A reply's `extra` is its Δcᵢ.
+      for (const { from, update } of updates)
+        if (update.extra) shiftControl(state, from, update.extra, clientCount);
+    },
+    forget(agent) {
+      if (agent === SERVER) {
+        state.serverControl.fill(0);
+        state.clientControls.fill(0);
+      } else {
+        const delta = controlOf(state, agent).map((entry) => -entry);
+        shiftControl(state, agent, delta, countClients(host, values));
       }
     },
   };
 }
 
-const isPendingAccepted = ({ pendingRound }: State, client: number, acceptedRound: number): boolean =>
-  pendingRound[client] >= 0 && pendingRound[client] === acceptedRound;
+const controlOf = ({ clientControls, dimension }: State, client: number): Float64Array =>
+  agentVector(clientControls, dimension, client);
+
+/** N: the clients that have data, whether or not they are sampled. At least 1. */
+function countClients(host: Host, values: Values): number {
+  let count = 0;
+  for (let client = firstClient(host, values); client < host.n; client++)
+    if (host.training?.weight(client) !== 0) count += 1;
+  return Math.max(1, count);
+}
+
+/** cᵢ ← cᵢ + Δcᵢ and c ← c + Δcᵢ / N. */
+function shiftControl(state: State, client: number, delta: Float64Array, clientCount: number): void {
+  const clientControl = controlOf(state, client);
+  for (let d = 0; d < delta.length; d++) {
+    clientControl[d] += delta[d];
+    state.serverControl[d] += delta[d] / clientCount;
+  }
+}
 
 /**
  * Local steps y ← y − η (∇fᵢ(y) − cᵢ + c), then option II: cᵢ⁺ = cᵢ − c + (x − y) / (K η) (algorithm 1, lines
  * 10 to 16). Here x is the global model, y the client's, K the number of steps and η the learning rate.
  */
 function* train(state: State, host: Host, values: Values, client: number, request: TrainingRequest) {
-  const [acceptedRound = -1, ...serverControl] = request.extra ?? [];
-  const clientControl = agentVector(state.clientControls, state.dimension, client);
-  const pendingControl = agentVector(state.pendingControls, state.dimension, client);
-  if (isPendingAccepted(state, client, acceptedRound)) clientControl.set(pendingControl);
+  const serverControl = request.extra ?? [];
+  const clientControl = controlOf(state, client);
   const globalModel = request.model;
   // The server's own vector holds the global model, so a server that also trains uses a copy.
   const model = client === SERVER ? globalModel.slice() : agentModel(state, client);
@@ -120,8 +129,7 @@ function* train(state: State, host: Host, values: Values, client: number, reques
   const sentDelta = isQuantized
     ? compressWithFeedback(state, host, values, client, controlDelta)
     : controlDelta;
-  for (let d = 0; d < model.length; d++) pendingControl[d] = clientControl[d] + sentDelta[d];
-  state.pendingRound[client] = request.round;
+
   // The size of Δcᵢ. `encodeUpdate` adds that of the model.
   state.bytes += isQuantized ? updateBytes(state, values) : state.dimension * BYTES_PER_NUMBER;
   const sentModel = encodeUpdate(state, host, values, client, globalModel, model);
@@ -130,12 +138,6 @@ function* train(state: State, host: Host, values: Values, client: number, reques
     model: sentModel.map((weight, d) => globalModel[d] + values.globalRate * (weight - globalModel[d])),
     extra: sentDelta,
   };
-}
-
-/** The cᵢ that a client will train with next. An accepted cᵢ⁺ is already part of the server's c. */
-function currentControl(state: State, client: number): Float64Array {
-  const isAccepted = isPendingAccepted(state, client, state.acceptedRound[client]);
-  return agentVector(isAccepted ? state.pendingControls : state.clientControls, state.dimension, client);
 }
 
 const withUniformWeights = (values: Values): ClientValues => ({ ...values, weights: 'uniform' });
@@ -199,24 +201,13 @@ export const scaffold = defineLearner<typeof params, State>({
       ...createClientServerState(host, models),
       serverControl: new Float64Array(models.dimension),
       clientControls: new Float64Array(models.models.length),
-      pendingControls: new Float64Array(models.models.length),
-      acceptedRound: new Int32Array(host.n).fill(-1),
-      pendingRound: new Int32Array(host.n).fill(-1),
     };
   },
 
   ...hooks,
   scenes: (state, host, values) =>
-    listScenes(state, host, withUniformWeights(values), (client) => currentControl(state, client)),
+    listScenes(state, host, withUniformWeights(values), (client) => controlOf(state, client)),
   rules,
-  hand(state, host, _values, command, agent, on) {
-    applyCommand(state, host, command, agent, on);
-    if (command !== 'forget') return;
-    for (const controls of [state.clientControls, state.pendingControls])
-      agentVector(controls, state.dimension, agent).fill(0);
-    if (agent === SERVER) state.serverControl.fill(0);
-  },
-
   warnings: (host, values, scenario) => [
     ...missingDataWarnings(host, 'SCAFFOLD'),
     ...clientWarnings(withUniformWeights(values), scenario),

@@ -78,7 +78,8 @@ export function clientWarnings(
     );
   if (privacy !== undefined && privacy !== 'none' && compression === 'top-k')
     warnings.push('With privacy noise, top-k compression selects mostly noise.');
-  if (localSteps * stepSeconds > periodSeconds)
+  const trainingSeconds = localSteps * stepSeconds;
+  if (trainingSeconds > periodSeconds)
     warnings.push(
       'Local training at speed 1 takes longer than a round, so most updates will arrive too late.',
     );
@@ -87,6 +88,10 @@ export function clientWarnings(
   if (roundTripSeconds > periodSeconds)
     warnings.push(
       'A message to a client and back takes longer than a round, so most updates will arrive too late. Raise the round duration.',
+    );
+  else if (trainingSeconds <= periodSeconds && trainingSeconds + roundTripSeconds > periodSeconds)
+    warnings.push(
+      'Local training plus a message to a client and back takes longer than a round, so most updates will arrive too late. Raise the round duration.',
     );
   return warnings;
 }

@@ -3,6 +3,7 @@
  * trains it and replies, and the next round begins by aggregating the replies that have arrived. What a client
  * computes is up to the `ClientAlgorithm`. `clientServerHooks`, at the end, connects all this to the simulator.
  */
+import type { LearnerCommand } from '../../../../contract/command.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
@@ -54,6 +55,10 @@ function updateGlobalModel(
   // Sorting makes the floating-point result independent of the order of arrival.
   const updates = state.received.sort((a, b) => a.from - b.from);
   state.updateSpread = measureSpread(updates);
+  if (state.frozen[SERVER]) {
+    state.rounds += 1;
+    return;
+  }
   // For the scenes only.
   const modelBefore = host.log && agentModel(state, SERVER).slice();
   aggregate(state, host, values, updates);
@@ -115,7 +120,7 @@ function* onRequest(
   client: number,
   request: TrainingRequest,
 ): Resumable {
-  if (sampleDropout(host, values, client)) return;
+  if (request.attempt < state.resetAttempt || sampleDropout(host, values, client)) return;
   host.log?.followed(client, algorithm.trainingRule ?? RULES.train);
   const seconds = computeSeconds(host, values, client, values.localSteps);
   if (seconds > 0) {
@@ -203,6 +208,24 @@ function addServerNoise(host: Host, values: ClientValues, largestShare: number, 
     addGaussianNoise(model, (values.noise ?? 0) * (values.clip ?? 1) * largestShare, host.dice);
 }
 
+/** Discards the updates that the server has collected. Those still on their way will count as late. */
+function abandonRound(state: ClientServerState): void {
+  state.received = [];
+  state.sampledCount = 0;
+  state.lastReplyRound.fill(-1);
+  state.attempt += 1;
+}
+
+/** Resets an agent. A reset of the server also cancels the round, whose replies would bring the old model back. */
+function forget(state: ClientServerState, host: Host, algorithm: ClientAlgorithm, agent: number): void {
+  applyCommand(state, host, 'forget', agent, true);
+  algorithm.forget?.(agent);
+  if (agent !== SERVER) return;
+  abandonRound(state);
+  state.resetAttempt = state.attempt;
+  state.activeRequests.fill(null);
+}
+
 /**
  * The module hooks for synchronous federated rounds. Agent 0 is the server. `toClientValues` supplies any
  * common parameters that the learner does not declare.
@@ -249,9 +272,14 @@ export function clientServerHooks<S extends ClientServerState, V extends Pick<Cl
     },
     crash(state: S, _host: Host, _values: V, agent: number) {
       state.activeRequests[agent] = null;
+      if (agent === SERVER) abandonRound(state);
     },
-    restart(state: S, host: Host, _values: V, agent: number, wiped: boolean) {
-      if (wiped) applyCommand(state, host, 'forget', agent, true);
+    restart(state: S, host: Host, values: V, agent: number, wiped: boolean) {
+      if (wiped) forget(state, host, createAlgorithm(state, host, values), agent);
+    },
+    hand(state: S, host: Host, values: V, command: LearnerCommand, agent: number, on: boolean) {
+      if (command === 'forget') forget(state, host, createAlgorithm(state, host, values), agent);
+      else applyCommand(state, host, command, agent, on);
     },
   };
 }

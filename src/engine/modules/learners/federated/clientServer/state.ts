@@ -52,6 +52,8 @@ export interface PoisonedRound {
 export interface ClientServerState extends ModelState {
   /** How often the server has sent requests. A round is repeated if no update arrives in time. */
   attempt: number;
+  /** The value of `attempt` after the global model was last reset. Earlier requests are void. */
+  resetAttempt: number;
   /** The updates that have arrived for the current round. */
   received: ReceivedUpdate[];
   /** The latest round for which each client's update arrived, or -1. Used to drop duplicates. */
@@ -73,6 +75,7 @@ export interface ClientServerState extends ModelState {
 export const createClientServerState = (host: Host, models: ModelState): ClientServerState => ({
   ...models,
   attempt: 0,
+  resetAttempt: 0,
   received: [],
   lastReplyRound: new Int32Array(host.n).fill(-1),
   sampledCount: 0,
@@ -95,4 +98,6 @@ export interface ClientAlgorithm {
   train(client: number, request: TrainingRequest): Resumable<ClientUpdate>;
   /** Runs on the server after aggregation, with the updates sorted by client. */
   afterAggregation?(updates: readonly ReceivedUpdate[]): void;
+  /** Erases what the agent has learned besides its model. */
+  forget?(agent: number): void;
 }

@@ -42,7 +42,7 @@ export function onModel(
   if (!state.waiting[agent]) return;
   baseModel(state, agent).set(model);
   // The server is also a worker, but its vector holds the global model and must not be overwritten.
-  if (agent !== SERVER) agentModel(state, agent).set(model);
+  if (agent !== SERVER && version >= state.resetVersion) agentModel(state, agent).set(model);
   state.baseVersion[agent] = version;
   host.cancel(agent, PULL_TIMER);
   startCompute(state, host, values, agent);

@@ -10,7 +10,7 @@ import { applyCommand, createModelState, missingDataWarnings } from '../shared/m
 import { onModel, startCompute } from './compute.ts';
 import { params } from './params.ts';
 import { RULES } from './rules.ts';
-import { onBarrierTimeout, onPull, onPush, releaseWorkers, restartBarrierTimer } from './server.ts';
+import { forget, onBarrierTimeout, onPull, onPush, proceed, readmit, restartBarrierTimer } from './server.ts';
 import {
   COMPUTE_TIMER,
   createParameterServerState,
@@ -186,18 +186,22 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     observeWorker(state, host, values, agent)?.crashed();
     abortComputeTime(state, host, agent);
     // Workers that were blocked by the crashed one can continue.
-    if (host.alive[SERVER]) releaseWorkers(state, host, values);
+    proceed(state, host, values);
   },
+  changed: proceed,
   restart(state, host, values, agent, wiped) {
     if (!host.training) return;
-    if (wiped) applyCommand(state, host, 'forget', agent, true);
+    if (wiped) forget(state, host, values, agent);
+    readmit(state, host, values, agent);
     if (agent === SERVER) {
       startCompute(state, host, values, SERVER);
       restartBarrierTimer(host, values);
     } else sendPull(state, host, values, agent);
   },
-  hand: (state, host, _values, command, agent, on) => applyCommand(state, host, command, agent, on),
-
+  hand(state, host, values, command, agent, on) {
+    if (command === 'forget') forget(state, host, values, agent);
+    else applyCommand(state, host, command, agent, on);
+  },
   paceSeconds: ({ stepSeconds, localSteps }) => Math.max(0.5, 2 * stepSeconds * localSteps),
   // Unless the workers are synchronous ('together'), the server aggregates `buffer` updates at a time.
   warnings: (host, { pace, buffer, merging }) => [

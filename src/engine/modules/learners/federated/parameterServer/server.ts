@@ -6,7 +6,13 @@
 import type { Host } from '../../../../contract/host.ts';
 import { BYTES_PER_NUMBER } from '../compression/compressor.ts';
 import { addTo } from '../shared/encodeUpdate.ts';
-import { agentModel, aggregateModels, checkModelDivergence, toNumbers } from '../shared/models.ts';
+import {
+  agentModel,
+  aggregateModels,
+  checkModelDivergence,
+  toNumbers,
+  applyCommand,
+} from '../shared/models.ts';
 import { onModel } from './compute.ts';
 import type { ServerValues } from './params.ts';
 import { RULES } from './rules.ts';
@@ -23,14 +29,28 @@ export function onPush(
   host: Host,
   values: ServerValues,
   from: number,
-  { baseVersion, clock, delta }: Push,
+  push: Push,
 ): void {
+  const { baseVersion, clock } = push;
   if (!host.alive[SERVER] || clock <= state.receivedClock[from]) return;
   state.receivedClock[from] = clock;
   if (isSynchronous(values) && baseVersion !== state.version) {
     reply(state, host, values, from);
     return;
   }
+  // The worker gets no new model until `reply` releases it.
+  state.blocked[from] = 1;
+  if (baseVersion >= state.resetVersion) bufferUpdate(state, host, values, from, push);
+  proceed(state, host, values);
+}
+
+function bufferUpdate(
+  state: ParameterServerState,
+  host: Host,
+  values: ServerValues,
+  from: number,
+  { baseVersion, delta }: Push,
+): void {
   const staleness = state.version - baseVersion;
   state.stalenessSum += staleness;
   state.acceptedPushes += 1;
@@ -38,12 +58,26 @@ export function onPush(
   const weighted = new Float64Array(delta.length);
   for (let d = 0; d < delta.length; d++) weighted[d] = weight * delta[d];
   state.buffered.push({ from, delta: weighted });
-  // The worker gets no new model until `reply` releases it.
-  state.blocked[from] = 1;
   host.log?.followed(SERVER, RULES.buffer);
-  const required = isSynchronous(values) ? countAlive(host) : Math.min(values.buffer, countAlive(host));
-  if (state.buffered.length >= required) aggregate(state, host, values);
+}
+
+/** Aggregates and replies as far as it can. Call it when a push, a crash or a setting may have ended a wait. */
+export function proceed(state: ParameterServerState, host: Host, values: ServerValues): void {
+  if (!host.alive[SERVER]) return;
+  if (isBufferFull(state, host, values)) aggregate(state, host, values);
   releaseWorkers(state, host, values);
+}
+
+function isBufferFull(
+  { buffered, blocked }: ParameterServerState,
+  host: Host,
+  values: ServerValues,
+): boolean {
+  if (!isSynchronous(values)) return buffered.length >= Math.min(values.buffer, countAlive(host));
+  // The update of a worker that has since crashed does not stand in for that of a running one.
+  return (
+    buffered.length >= countAlive(host) && host.alive.every((isAlive, agent) => !isAlive || blocked[agent])
+  );
 }
 
 const isSynchronous = ({ pace }: ServerValues): boolean => pace === 'together';
@@ -60,7 +94,7 @@ function aggregate(state: ParameterServerState, host: Host, values: ServerValues
   const observer = observeServer(state, host);
   // Aggregation rules combine models, so each delta is first added to the global model.
   const proposals = sorted.map(({ delta }) => addTo(delta, model));
-  aggregateModels(values, proposals, model);
+  if (!state.frozen[SERVER]) aggregateModels(values, proposals, model);
   observer?.aggregated(sorted);
   host.log?.followed(SERVER, RULES.aggregate);
   state.version += 1;
@@ -75,14 +109,41 @@ function aggregate(state: ParameterServerState, host: Host, values: ServerValues
  * Replies to the blocked workers that are within the staleness bound. Crashed workers do not count as
  * slowest: the server is assumed to detect crashes.
  */
-export function releaseWorkers(state: ParameterServerState, host: Host, values: ServerValues): void {
+function releaseWorkers(state: ParameterServerState, host: Host, values: ServerValues): void {
   if (isSynchronous(values)) return;
-  let slowest = Infinity;
-  for (let agent = 0; agent < host.n; agent++)
-    if (host.alive[agent]) slowest = Math.min(slowest, state.receivedClock[agent]);
-  const maxClock = values.pace === 'bounded' ? slowest + values.bound : Infinity;
+  const maxClock = values.pace === 'bounded' ? slowestClock(state, host) + values.bound : Infinity;
   for (let agent = 0; agent < host.n; agent++)
     if (state.blocked[agent] && state.receivedClock[agent] <= maxClock) reply(state, host, values, agent);
+}
+
+/** The lowest clock of the running workers other than `except`, or Infinity if there are none. */
+function slowestClock({ receivedClock }: ParameterServerState, host: Host, except = -1): number {
+  let slowest = Infinity;
+  for (let agent = 0; agent < host.n; agent++)
+    if (host.alive[agent] && agent !== except) slowest = Math.min(slowest, receivedClock[agent]);
+  return slowest;
+}
+
+/** A recovered worker joins at the slowest clock. Otherwise all would wait until it had made up for its outage. */
+export function readmit(state: ParameterServerState, host: Host, values: ServerValues, agent: number): void {
+  const slowest = slowestClock(state, host, agent);
+  if (values.pace !== 'bounded' || slowest === Infinity || slowest <= state.clock[agent]) return;
+  state.clock[agent] = slowest;
+  state.receivedClock[agent] = slowest;
+}
+
+/** Resets an agent. A reset of the server makes a new version, and discards the updates to earlier ones. */
+export function forget(state: ParameterServerState, host: Host, values: ServerValues, agent: number): void {
+  applyCommand(state, host, 'forget', agent, true);
+  if (agent !== SERVER) return;
+  state.version += 1;
+  state.resetVersion = state.version;
+  const discarded = state.buffered.splice(0);
+  if (!isSynchronous(values)) return;
+  for (const { from } of discarded) {
+    if (host.alive[SERVER]) reply(state, host, values, from);
+    else state.blocked[from] = 0;
+  }
 }
 
 /** A worker asks for the model again. A blocked one gets it only when it is released. */

@@ -38,7 +38,9 @@ export interface ComputeSpan {
 export interface ParameterServerState extends ModelState {
   /** The version of the global model. */
   version: number;
-  /** Each worker's number of pushes. */
+  /** The version that the latest reset of the global model made. Work on earlier versions is void. */
+  resetVersion: number;
+  /** Each worker's number of pushes, plus those that it skipped to rejoin after a crash. */
   clock: Int32Array;
   /** The latest clock that the server has received from each worker. */
   receivedClock: Int32Array;
@@ -69,6 +71,7 @@ export interface ParameterServerState extends ModelState {
 export const createParameterServerState = (host: Host, models: ModelState): ParameterServerState => ({
   ...models,
   version: 0,
+  resetVersion: 0,
   clock: new Int32Array(host.n),
   receivedClock: new Int32Array(host.n),
   baseVersion: new Int32Array(host.n),

@@ -18,6 +18,10 @@ export function* trainAndPush(
   values: ServerValues,
   agent: number,
 ): Resumable {
+  if (state.baseVersion[agent] < state.resetVersion) {
+    sendPull(state, host, values, agent);
+    return;
+  }
   state.waiting[agent] = 1;
   // If no model arrives in time, even because the worker drops out below, it pulls one.
   host.after(agent, PULL_TIMER, values.patienceSeconds);
