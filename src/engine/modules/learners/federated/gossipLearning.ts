@@ -23,6 +23,7 @@ import {
   type ModelState,
   runLocalSgd,
   agentVector,
+  rescaleBusyTime,
 } from './shared/models.ts';
 import { claimedModel, computeSeconds, reportedModel, sampleDropout } from './shared/unreliableAgents.ts';
 import { compressionParams, localPrivacyParams, stragglerParams, trainingParams } from './shared/params.ts';
@@ -78,7 +79,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
   words: 'decentralized federated learning, peer-to-peer learning, model averaging',
   source:
     'Ormándi, Hegedűs & Jelasity, Gossip learning with linear models, Concurrency and Computation 25(4), 2013; model subsampling as in Hegedűs, Danner & Jelasity, Decentralized learning works, JPDC 148, 2021.',
-  profile: { sharesThroughProtocol: true },
+  profile: { sharesThroughProtocol: true, hasTimers: false },
   demo: {
     topic: 'training',
     tagline: 'Merge the models that gossip brings, with no server',
@@ -176,6 +177,7 @@ export const gossipLearning = defineLearner<typeof params, State>({
       round,
     });
   },
+  changed: rescaleBusyTime,
   crash(state, _host, _values, agent) {
     state.inbox[agent] = [];
   },

@@ -236,6 +236,11 @@ export function clientServerHooks<S extends ClientServerState, V extends Pick<Cl
 ) {
   return {
     timers: ['trained'],
+    physicalTimers: ['trained'],
+    timerSeconds(values: V) {
+      const { localSteps, stepSeconds } = toClientValues(values);
+      return { trained: localSteps * stepSeconds };
+    },
     rules: RULES,
     actions: trainingActions(SERVER),
     claimedModel,

@@ -8,7 +8,7 @@ import { describeWeights } from '../shared/inspect.ts';
 import { trainingMetrics } from '../shared/metrics.ts';
 import { applyCommand, createModelState, missingDataWarnings } from '../shared/models.ts';
 import { onModel, startCompute } from './compute.ts';
-import { params } from './params.ts';
+import { params, serverWarnings } from './params.ts';
 import { RULES } from './rules.ts';
 import { forget, onBarrierTimeout, onPull, onPush, proceed, readmit, restartBarrierTimer } from './server.ts';
 import {
@@ -24,7 +24,7 @@ import {
 } from './state.ts';
 import { modelsScene, observeWorker, timelineScene } from './timeline.ts';
 import { sendPull, trainAndPush } from './worker.ts';
-import { abortComputeTime, parameterServerScaling, timeMetrics } from './timeUse.ts';
+import { abortComputeTime, parameterServerScaling, scaleComputeTime, timeMetrics } from './timeUse.ts';
 import { claimedModel } from '../shared/unreliableAgents.ts';
 import { modelScenes } from '../shared/scenes.ts';
 
@@ -95,6 +95,12 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
   ],
   // In the order of COMPUTE_TIMER, PULL_TIMER and BARRIER_TIMER.
   timers: ['done', 'waited', 'deadline'],
+  physicalTimers: ['done'],
+  timerSeconds: ({ localSteps, stepSeconds, patienceSeconds }) => ({
+    done: localSteps * stepSeconds,
+    waited: patienceSeconds,
+    deadline: patienceSeconds,
+  }),
   agentName: (_state, _host, _values, agent) => (agent === SERVER ? 'Server' : `Worker ${agent}`),
   channels: [
     {
@@ -188,7 +194,11 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     // Workers that were blocked by the crashed one can continue.
     proceed(state, host, values);
   },
-  changed: proceed,
+  changed(state, host, values, key, previous) {
+    if (key === 'localSteps' || key === 'stepSeconds')
+      scaleComputeTime(state, host, values[key] / Number(previous));
+    proceed(state, host, values);
+  },
   restart(state, host, values, agent, wiped) {
     if (!host.training) return;
     if (wiped) forget(state, host, values, agent);
@@ -203,11 +213,8 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
     else applyCommand(state, host, command, agent, on);
   },
   paceSeconds: ({ stepSeconds, localSteps }) => Math.max(0.5, 2 * stepSeconds * localSteps),
-  // Unless the workers are synchronous ('together'), the server aggregates `buffer` updates at a time.
-  warnings: (host, { pace, buffer, merging }) => [
+  warnings: (host, values) => [
     ...missingDataWarnings(host, 'The parameter server'),
-    ...(pace !== 'together' && merging !== 'mean' && buffer < 3
-      ? ['Robust aggregation needs several updates at once: set the buffer size to at least 3.']
-      : []),
+    ...serverWarnings(host.n, values),
   ],
 });

@@ -86,3 +86,21 @@ export const params = {
 };
 
 export type ServerValues = ValuesOf<typeof params>;
+
+/** On a loss of curvature 1, a gradient step of this size or more ends no nearer to the optimum. */
+const UNSTABLE_STEP = 2;
+
+export function serverWarnings(workers: number, values: ServerValues): string[] {
+  const { pace, buffer, merging, byStaleness, rate, localSteps } = values;
+  if (pace === 'together') return [];
+  const warnings: string[] = [];
+  if (merging !== 'mean' && buffer < 3)
+    warnings.push('Robust aggregation needs several updates at once: set the buffer size to at least 3.');
+  // The server averages `buffer` updates at a time, and adds up those averages.
+  const concurrent = workers / buffer;
+  if (byStaleness !== 'inverse' && concurrent > 2 && concurrent * rate * localSteps >= UNSTABLE_STEP)
+    warnings.push(
+      'learner.rate: the workers’ stale updates add up, and at this rate they can overshoot the optimum. Lower it, or raise the buffer size.',
+    );
+  return warnings;
+}

@@ -18,16 +18,26 @@ export function countComputeTime(
   agent: number,
   seconds: number,
 ): void {
-  // Clock skew stretches the timer that ends the computation.
-  const duration = seconds * host.skew[agent];
-  state.computeEndsAt[agent] = host.now + duration;
+  state.computeEndsAt[agent] = host.now + seconds;
   state.computeSpeed[agent] = Math.min(1, host.traits.speed[agent]);
-  state.computeSeconds += duration;
-  state.usefulSeconds += duration * state.computeSpeed[agent];
+  state.computeSeconds += seconds;
+  state.usefulSeconds += seconds * state.computeSpeed[agent];
 }
 
 const remainingSeconds = (state: ParameterServerState, { now }: Host, agent: number): number =>
   Math.max(0, state.computeEndsAt[agent] - now);
+
+/** Follows the kernel, which scales the time left on the running computations after a live change. */
+export function scaleComputeTime(state: ParameterServerState, host: Host, factor: number): void {
+  for (let agent = 0; agent < host.n; agent++) {
+    const extra = (factor - 1) * remainingSeconds(state, host, agent);
+    state.computeEndsAt[agent] += extra;
+    state.computeSeconds += extra;
+    state.usefulSeconds += extra * state.computeSpeed[agent];
+    const span = state.computeSpans.at(agent)?.at(-1);
+    if (span) span.to += extra;
+  }
+}
 
 export function abortComputeTime(state: ParameterServerState, host: Host, agent: number): void {
   const remaining = remainingSeconds(state, host, agent);

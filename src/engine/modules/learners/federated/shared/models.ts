@@ -1,6 +1,7 @@
 /** The agents' models in distributed training, and the operations on them. */
 import type { LearnerCommand } from '../../../../contract/command.ts';
 import type { Host } from '../../../../contract/host.ts';
+import type { Value } from '../../../../contract/params.ts';
 import type { Resumable } from '../../../../contract/resumable.ts';
 import { aggregationRules } from '../aggregation/index.ts';
 import type { TrainingValues } from './params.ts';
@@ -83,6 +84,19 @@ export function applyCommand(
     host.training?.begin(agentModel(state, agent));
     if (state.residuals.length > 0) agentVector(state.residuals, state.dimension, agent).fill(0);
   }
+}
+
+/** The `changed` hook of a learner that keeps `busyUntil`: running computations follow their new duration. */
+export function rescaleBusyTime(
+  { busyUntil }: ModelState,
+  { now }: Host,
+  values: { localSteps: number; stepSeconds: number },
+  key: string,
+  previous?: Value,
+): void {
+  if (key !== 'localSteps' && key !== 'stepSeconds') return;
+  for (const [agent, until] of busyUntil.entries())
+    if (until > now) busyUntil[agent] = now + ((until - now) * values[key]) / Number(previous);
 }
 
 /**
