@@ -7,6 +7,7 @@ import { number } from '../../../contract/params.ts';
 import { defineEnvironment } from '../../../contract/environment.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { GridScene, PlotPoint, PlotPosition, PlotScene } from '../../../contract/scene.ts';
+import { listSurvivors } from '../../../contract/survivors.ts';
 import { EPISODE_LENGTH, recordStep, returnMetrics, type Returns, createReturns } from './episodeReturns.ts';
 
 const NON_TERMINAL_STATES = 3;
@@ -76,7 +77,7 @@ export const corridor = defineEnvironment<typeof params, State>({
       unit: '%',
       help: 'Probability that the policy chooses right, averaged over the first agents. The best policy has 59%.',
       read(_state, host) {
-        const chances = readChances(host);
+        const chances = readChances(host, listSurvivors(host, MAX_AGENTS_READ));
         return (100 * chances.reduce((sum, chance) => sum + chance, 0)) / chances.length;
       },
     },
@@ -132,11 +133,9 @@ const corridorScene = (position: Int32Array): GridScene => ({
  */
 const expectedSteps = (p: number): number => (2 * (2 - p)) / (p * (1 - p));
 
-/** The first agents' probabilities of choosing right. Empty if the learner has no action probabilities. */
-const readChances = (host: Host): number[] =>
-  Array.from({ length: Math.min(host.n, MAX_AGENTS_READ) }, (_, agent) =>
-    host.policy(agent, Int32Array.of(0)),
-  ).flatMap((view) => view?.chances?.[ACTION_RIGHT] ?? []);
+/** The agents' probabilities of choosing right. Empty if the learner has no action probabilities. */
+const readChances = (host: Host, agents: readonly number[]): number[] =>
+  agents.flatMap((agent) => host.policy(agent, Int32Array.of(0))?.chances?.[ACTION_RIGHT] ?? []);
 
 /** The p that minimizes `expectedSteps`: about 59%. */
 const BEST_CHANCE = 2 - Math.SQRT2;
@@ -150,8 +149,9 @@ const locate = (p: number): PlotPosition => [100 * p, expectedSteps(Math.min(0.9
 /** Places each agent on the curve of expected episode lengths, if the learner has action probabilities. */
 function policyScenes(host: Host): PlotScene[] {
   const style = { label: 'Agent', colour: 'pink' } as const;
-  const points = readChances(host).map(
-    (chance, agent): PlotPoint => ({ name: `Agent ${agent}`, at: locate(chance), style, agent }),
+  const agents = listSurvivors(host, MAX_AGENTS_READ);
+  const points = readChances(host, agents).map(
+    (chance, i): PlotPoint => ({ name: `Agent ${agents[i]}`, at: locate(chance), style, agent: agents[i] }),
   );
   if (points.length === 0) return [];
   const [bestPercent, fewestSteps] = locate(BEST_CHANCE);

@@ -3,6 +3,7 @@
  * an episode's rewards.
  */
 import type { Host } from '../../../contract/host.ts';
+import { isScored } from '../../../contract/survivors.ts';
 import { sum } from '../../../math/sum.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import type { ScalingMeasure } from '../../../contract/scaling.ts';
@@ -56,21 +57,17 @@ const MIN_FINISHED_SHARE = 0.9;
  * The mean of the agents' last episodes, or NaN while too few have completed one. A running agent that is still in
  * its first episode counts with what it has so far.
  */
-function meanOfLastEpisodes(
-  returns: Returns,
-  { alive }: Host,
-  last: Float64Array,
-  current: Float64Array,
-): number {
+function meanOfLastEpisodes(returns: Returns, host: Host, last: Float64Array, current: Float64Array): number {
   const { episodes, steps } = returns;
   let finished = 0;
   let unfinished = 0;
   let total = 0;
   for (let agent = 0; agent < episodes.length; agent++) {
+    if (!isScored(host, agent)) continue;
     if (episodes[agent] > 0) {
       finished += 1;
       total += last[agent];
-    } else if (alive[agent] && steps[agent] > 0) {
+    } else if (host.alive[agent] && steps[agent] > 0) {
       unfinished += 1;
       total += current[agent];
     }
@@ -106,17 +103,19 @@ export const returnMetrics: readonly Metric<Returns>[] = [
     id: 'return',
     label: 'Episode return',
     unit: '',
-    help: 'Total reward of each agent’s last completed episode, averaged over agents once nine in ten have completed one.',
+    help: 'Total reward of each agent’s last completed episode, averaged over running agents once nine in ten have completed one.',
     better: 'more',
     primary: true,
+    intermittent: true,
     read: (returns, host) => meanOfLastEpisodes(returns, host, returns.lastReturn, returns.currentReturn),
   },
   {
     id: 'steps',
     label: 'Episode length',
     unit: 'steps',
-    help: 'Steps in each agent’s last completed episode, averaged over agents once nine in ten have completed one.',
+    help: 'Steps in each agent’s last completed episode, averaged over running agents once nine in ten have completed one.',
     primary: true,
+    intermittent: true,
     read: (returns, host) => meanOfLastEpisodes(returns, host, returns.lastSteps, returns.steps),
   },
   episodeCount,

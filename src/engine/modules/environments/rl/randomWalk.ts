@@ -7,6 +7,7 @@ import { integer } from '../../../contract/params.ts';
 import { defineEnvironment } from '../../../contract/environment.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { GridScene, PlotScene } from '../../../contract/scene.ts';
+import { listSurvivors } from '../../../contract/survivors.ts';
 import { meanReturn, recordStep, returnMetrics, type Returns, createReturns } from './episodeReturns.ts';
 
 /** The error is averaged over this many agents at most, because it is read at every sample. */
@@ -130,14 +131,14 @@ function readValues(host: Host, states: number, agent: number): number[] {
 }
 
 function measureError(host: Host, states: number): number {
-  const agents = Math.min(host.n, MAX_AGENTS_MEASURED);
+  const agents = listSurvivors(host, MAX_AGENTS_MEASURED);
   let squares = 0;
-  for (let agent = 0; agent < agents; agent++)
+  for (const agent of agents)
     for (const [state, value] of readValues(host, states, agent).entries()) {
       const error = value - trueValue(state, states);
       squares += error * error;
     }
-  return Math.sqrt(squares / (agents * states));
+  return Math.sqrt(squares / (agents.length * states));
 }
 
 /** The chain, with a cell for each end. */

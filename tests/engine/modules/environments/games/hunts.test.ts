@@ -19,8 +19,9 @@ it('draws the spotter and the captors among many hunters, and counts all that ar
     hunts: [],
   };
   const state = known as PursuitState;
-  recordHuntStep(state, rules);
-  recordHuntStep(state, rules);
+  const alive = new Uint8Array(state.cells.length).fill(1);
+  recordHuntStep(state, rules, alive);
+  recordHuntStep(state, rules, alive);
   finishHunt(state);
   const { places, titles } = huntScene(state, rules);
   expect([...places]).toEqual([54, 16, 17, ...Array(9).keys()]);

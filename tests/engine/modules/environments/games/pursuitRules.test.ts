@@ -19,6 +19,7 @@ const rules: PursuitRules = {
   borders: 'walls',
   order: 'in turn',
 };
+const alive = new Uint8Array(4).fill(1);
 const at = (x: number, y: number): number => y * 20 + x;
 
 describe('a hunter’s observation of several prey', () => {
@@ -28,8 +29,8 @@ describe('a hunter’s observation of several prey', () => {
 
   it('is the nearest visible prey, even if an invisible one is closer', () => {
     expect(nearestVisiblePrey(rules, Int32Array.of(at(0, 0), ahead, corner), 1, 0)).toBe(corner);
-    const withBothPrey = observe(rules, Int32Array.of(at(0, 0), ahead, corner), 1, 0);
-    const withVisiblePreyOnly = observe(rules, Int32Array.of(at(0, 0), corner), 1, 0);
+    const withBothPrey = observe(rules, Int32Array.of(at(0, 0), ahead, corner), 1, 0, alive);
+    const withVisiblePreyOnly = observe(rules, Int32Array.of(at(0, 0), corner), 1, 0, alive);
     expect(withBothPrey).toBe(withVisiblePreyOnly);
     expect(withBothPrey).not.toBe(0);
     expect(nearestVisiblePrey(rules, Int32Array.of(at(0, 0), ahead, at(9, 9)), 1, 0)).toBe(-1);
@@ -40,8 +41,8 @@ describe('a hunter’s observation of several prey', () => {
     // Hunter 0 sees nothing. Hunter 1 sees the distant prey, and neither sees the closer one.
     const far = at(14, 10);
     const cells = Int32Array.of(at(0, 0), at(12, 10), ahead, far);
-    const observation = observe(shared, cells, 2, 0);
-    expect(observation).toBe(observe(shared, Int32Array.of(at(0, 0), at(12, 10), far), 2, 0));
+    const observation = observe(shared, cells, 2, 0, alive);
+    expect(observation).toBe(observe(shared, Int32Array.of(at(0, 0), at(12, 10), far), 2, 0, alive));
     expect(observation).not.toBe(0);
   });
 });

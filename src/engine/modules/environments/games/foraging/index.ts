@@ -136,7 +136,7 @@ export const foraging = defineEnvironment<typeof params, ForagingState>({
   actionCount: () => LOAD + 1,
   actionNames: () => [...DIRECTION_NAMES, 'Stay', 'Load'],
   stateCount: (_state, _host, values) => countStates(values),
-  sense: ({ field }, _host, values, agent) => observe(field, values, agent, field.cell[agent]),
+  sense: ({ field }, host, values, agent) => observe(field, values, agent, host.alive),
   truncatedState: ({ truncatedAt }, _host, _values, agent) => truncatedAt[agent],
   featureCount: (_state, _host, values) => countFeatures(values),
   // One active feature per part of the observation, which with 'fellow' includes the nearest other agent.
@@ -202,7 +202,7 @@ function finishEpisode(state: ForagingState, host: Host, values: Values): void {
   const { field } = state;
   const remaining = countRemainingFood(field);
   for (let agent = 0; agent < host.n; agent++)
-    state.truncatedAt[agent] = remaining === 0 ? -1 : observe(field, values, agent, field.cell[agent]);
+    state.truncatedAt[agent] = remaining === 0 ? -1 : observe(field, values, agent, host.alive);
   state.finished += 1;
   state.collected += state.collectedThisEpisode;
   // Counted from the field, because an item that found no free cell was never placed.

@@ -36,14 +36,15 @@ export function writeFeatures({ sight, senses }: Values, state: number, out: Int
   return 3;
 }
 
-/** The observation of an agent in the cell `position`. */
-export function observe(field: Field, values: Values, agent: number, position: number): number {
+/** An agent's observation. A crashed teammate is still visible, but does not count as help with a load. */
+export function observe(field: Field, values: Values, agent: number, alive: Uint8Array): number {
+  const position = field.cell[agent];
   const { size, sight, senses } = values;
   const item = findNearest(field.food, values, position);
   let state = NOT_VISIBLE;
   if (item >= 0) {
     const offset = offsetIndex(size, sight, position, field.food[item]);
-    state = offset * LOAD_STATES + loadState(field, size, agent, item);
+    state = offset * LOAD_STATES + loadState(field, size, agent, item, alive);
   }
   return seesTeammate(senses) ? state * BEARINGS + teammateDirection(field, values, agent, position) : state;
 }
@@ -81,12 +82,13 @@ function loadState(
   size: number,
   agent: number,
   item: number,
+  alive: Uint8Array,
 ): number {
   if (level[agent] >= foodLevel[item]) return CAN_LOAD_ALONE;
   // The agent counts itself wherever it is, and the others if they are next to the item.
   let sum = level[agent];
   for (let other = 0; other < cell.length; other++)
-    if (other !== agent && distance(size, cell[other], food[item]) === 1) sum += level[other];
+    if (other !== agent && alive[other] && distance(size, cell[other], food[item]) === 1) sum += level[other];
   return sum >= foodLevel[item] ? CAN_LOAD_TOGETHER : TOO_HEAVY;
 }
 

@@ -1,5 +1,6 @@
 /** Metrics of a matrix game. Throughout, i is the row player's action and j the column player's. */
 import type { Metric } from '../../../../contract/metric.ts';
+import { listSurvivingPairs } from '../../../../contract/survivors.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import { lookUpPayoff, type MatrixGameState } from './state.ts';
 import type { Values } from './params.ts';
@@ -92,7 +93,7 @@ export const metrics: readonly Metric<MatrixGameState, Values>[] = [
     help: 'Payoff that the two players would gain if each switched alone to a best response, averaged over the first fixed pairs. It is 0 at a Nash equilibrium.',
     better: 'less',
     read(state, host, values) {
-      const pairs = readPairs(host, values);
+      const pairs = readPairs(host, values, listSurvivingPairs(host));
       return pairs.reduce((sum, pair) => sum + sumDeviationGains(state, pair), 0) / pairs.length;
     },
   },
@@ -103,7 +104,7 @@ export const metrics: readonly Metric<MatrixGameState, Values>[] = [
     unit: '%',
     help: 'The share of the first action, such as Heads or Rock, in the strategy of agent 0, if pairs are fixed.',
     read(_state, host, values) {
-      const rowStrategy = readPairs(host, values, 1).at(0)?.[0];
+      const rowStrategy = readPairs(host, values, [0]).at(0)?.[0];
       return 100 * (rowStrategy?.[0] ?? NaN);
     },
   },

@@ -50,14 +50,18 @@ const hasSteadyPairs = ({ n }: Host, { pairs, remembers }: Values): boolean =>
   n > 1 && pairs === 'fixed' && !remembers;
 
 /** The strategies of the first pairs. Empty if the learner has no action probabilities. */
-export function readPairs(host: Host, values: Values, limit = MAX_PAIRS): PairStrategies[] {
-  const count = hasSteadyPairs(host, values) ? Math.min(limit, Math.floor(host.n / 2)) : 0;
+export function readPairs(
+  host: Host,
+  values: Values,
+  firstAgents = Array.from({ length: Math.min(MAX_PAIRS, Math.floor(host.n / 2)) }, (_, pair) => 2 * pair),
+): PairStrategies[] {
+  if (host.n < 2 || !hasSteadyPairs(host, values)) return [];
   const readStrategy = (agent: number): number[] => {
     const view = readPolicy(host, agent);
     // A learner may keep a mixed strategy of its own. Otherwise its current action probabilities stand in.
     return [...(view?.strategy?.shares ?? view?.chances ?? [])];
   };
-  const pairs = Array.from({ length: count }, (_, pair) => [2 * pair, 2 * pair + 1].map(readStrategy));
+  const pairs = firstAgents.slice(0, MAX_PAIRS).map((first) => [first, first + 1].map(readStrategy));
   return pairs.filter(([first]) => first.length > 0);
 }
 
@@ -67,7 +71,7 @@ export function readPairs(host: Host, values: Values, limit = MAX_PAIRS): PairSt
  */
 export function recordStrategies({ trail, actionCount }: MatrixGameState, host: Host, values: Values): void {
   if (actionCount > 3) return;
-  const now = readPairs(host, values, 1).at(0);
+  const now = readPairs(host, values, [0]).at(0);
   if (!now) return;
   const last = trail.at(-1)?.flat();
   const isNearLast = last && now.flat().every((share, i) => Math.abs(share - last[i]) < TRAIL_STEP);

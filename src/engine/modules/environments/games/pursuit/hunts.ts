@@ -30,10 +30,10 @@ const JOINT_STEP: SceneStyle = { label: 'Step with two or more informed', colour
 const OTHER_STEP: SceneStyle = { label: 'Other step', colour: 'grey' };
 
 /** Call it before the hunters move. */
-export function recordHuntStep(state: PursuitState, rules: PursuitRules): void {
+export function recordHuntStep(state: PursuitState, rules: PursuitRules, alive: Uint8Array): void {
   const { hunt } = state;
   const cells = [...state.cells.subarray(0, state.hunters)];
-  const known = cells.map((_, hunter) => locatePrey(state, rules, hunter));
+  const known = cells.map((_, hunter) => locatePrey(state, rules, hunter, alive));
   const seenCell = known.find(({ source }) => source === SEES)?.preyCell ?? -1;
   hunt.length += 1;
   hunt.steps.push({ cells, knowledge: known.map(({ source }) => source), seenCell });

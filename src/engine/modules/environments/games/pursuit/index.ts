@@ -114,7 +114,7 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   },
 
   agentName: ({ hunters }, _host, _values, agent) => `${agent < hunters ? 'Hunter' : 'Prey'} ${agent}`,
-  scenes: (state, _host, values) => pursuitScenes(state, values),
+  scenes: (state, host, values) => pursuitScenes(state, values, host.alive),
 
   scaling: pursuitScaling,
 
@@ -142,17 +142,17 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
   actionCount: () => DIRECTIONS.length,
   stateCount: (_state, _host, values) => countStates(values),
   // The observation of a hunter, as a state index. Prey have none.
-  sense: ({ cells, hunters }, _host, values, agent) =>
-    agent < hunters ? observe(values, cells, hunters, agent) : -1,
+  sense: ({ cells, hunters }, host, values, agent) =>
+    agent < hunters ? observe(values, cells, hunters, agent, host.alive) : -1,
   // The next three hooks let hunters share observations. A hunter reports the grid cell of the nearest prey that
   // it sees (`sighting`), so there is one possible report per cell (`sightCount`).
   sightCount: (_state, _host, values) => values.size * values.size,
   sighting: ({ cells, hunters }, _host, values, agent) => nearestVisiblePrey(values, cells, hunters, agent),
   // The observation of a hunter that has received another hunter's report.
-  senseWith({ cells, hunters, reportedCells }, _host, values, agent, reportedCell) {
+  senseWith({ cells, hunters, reportedCells }, host, values, agent, reportedCell) {
     if (agent >= hunters) return -1;
     // Only hunters that rely on being told where the prey is use the report.
-    if (values.senses !== 'told') return observe(values, cells, hunters, agent);
+    if (values.senses !== 'told') return observe(values, cells, hunters, agent, host.alive);
     reportedCells[agent] = reportedCell;
     return observeWithReport(values, cells, hunters, agent, reportedCell);
   },
@@ -162,24 +162,24 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
     const { cells, hunters, captors } = state;
     const capturesBeforePreyMove = values.order === 'in turn';
     const repositionsAll = values.anew === 'all';
-    recordKnowledge(state, values);
-    if (host.log) recordHuntStep(state, values);
+    recordKnowledge(state, values, host.alive);
+    if (host.log) recordHuntStep(state, values, host.alive);
     for (let agent = 0; agent < hunters; agent++)
       if (actions[agent] >= 0) cells[agent] = nextCell(values, cells[agent], actions[agent]);
     // `markCaptors` sets `captors` to 1 for each hunter that takes part in a capture, and returns whether any does.
-    let caught = capturesBeforePreyMove && markCaptors(values, cells, hunters, captors);
+    let caught = capturesBeforePreyMove && markCaptors(values, cells, hunters, captors, host.alive);
     if (!caught) {
       for (let agent = hunters; agent < host.n; agent++)
         if (host.alive[agent])
           cells[agent] = nextCell(values, cells[agent], host.chance.at(agent).below(DIRECTIONS.length));
-      caught = markCaptors(values, cells, hunters, captors);
+      caught = markCaptors(values, cells, hunters, captors, host.alive);
     }
     for (let agent = 0; agent < hunters; agent++) {
       rewards[agent] = caught && captors[agent] ? values.catchReward : values.stepReward;
       done[agent] = caught && (repositionsAll || captors[agent]) ? 1 : 0;
       recordStep(state, agent, rewards[agent], caught);
     }
-    countKnowledge(state, caught);
+    countKnowledge(state, caught, host.alive);
     if (!caught) return;
     recordCapture(state, values);
     if (host.log) finishHunt(state);

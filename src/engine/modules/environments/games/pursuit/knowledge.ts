@@ -30,7 +30,13 @@ export interface Knowledge {
   preyCell: number;
 }
 
-export function locatePrey(state: PursuitState, rules: PursuitRules, hunter: number): Knowledge {
+export function locatePrey(
+  state: PursuitState,
+  rules: PursuitRules,
+  hunter: number,
+  alive: Uint8Array,
+): Knowledge {
+  if (!alive[hunter]) return { source: BLIND, preyCell: -1 };
   const { cells, hunters, reportedCells } = state;
   const seen = nearestVisiblePrey(rules, cells, hunters, hunter);
   if (seen >= 0) return { source: SEES, preyCell: seen };
@@ -38,18 +44,18 @@ export function locatePrey(state: PursuitState, rules: PursuitRules, hunter: num
   // With shared vision, whatever another hunter sees counts as a report.
   if (rules.senses === 'shared')
     for (let scout = 0; scout < hunters && reported < 0; scout++)
-      reported = nearestVisiblePrey(rules, cells, hunters, scout);
+      if (alive[scout]) reported = nearestVisiblePrey(rules, cells, hunters, scout);
   return { source: reported < 0 ? BLIND : TOLD, preyCell: reported };
 }
 
 /** Adds what each hunter knows to its history. Call it before the hunters move. */
-export function recordKnowledge(state: PursuitState, rules: PursuitRules): void {
+export function recordKnowledge(state: PursuitState, rules: PursuitRules, alive: Uint8Array): void {
   const { history } = state;
   state.stepsSinceCapture += 1;
   // Shifts all rows left by one step at once. The loop then overwrites the last entry of each row.
   history.copyWithin(0, 1);
   for (let hunter = 0; hunter < countHistoryHunters(history); hunter++)
-    history[latestStepIndex(hunter)] = locatePrey(state, rules, hunter).source;
+    history[latestStepIndex(hunter)] = locatePrey(state, rules, hunter, alive).source;
 }
 
 /**
@@ -69,14 +75,17 @@ export function recordCapture(state: PursuitState, rules: PursuitRules): void {
 }
 
 /**
- * Adds the latest step to the episode's counts, as a mean over the hunters in `history`. Call it before
+ * Adds the latest step to the episode's counts, as a mean over the running hunters in `history`. Call it before
  * `recordCapture` overwrites that step.
  */
-export function countKnowledge(state: PursuitState, endsEpisode: boolean): void {
+export function countKnowledge(state: PursuitState, endsEpisode: boolean, alive: Uint8Array): void {
   const { history, episodeKnowledge, totalKnowledge } = state;
   const hunters = countHistoryHunters(history);
+  let running = 0;
+  for (let hunter = 0; hunter < hunters; hunter++) running += alive[hunter];
+  if (running === 0) episodeKnowledge[BLIND] += 1;
   for (let hunter = 0; hunter < hunters; hunter++)
-    episodeKnowledge[history[latestStepIndex(hunter)]] += 1 / hunters;
+    if (alive[hunter]) episodeKnowledge[history[latestStepIndex(hunter)]] += 1 / running;
   if (!endsEpisode) return;
   for (const { source } of PHASES) totalKnowledge[source] += episodeKnowledge[source];
   episodeKnowledge.fill(0);

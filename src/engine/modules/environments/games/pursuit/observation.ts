@@ -33,23 +33,42 @@ export function countStates(rules: PursuitRules): number {
 }
 
 /** A hunter's observation when it has received no report. */
-export function observe(rules: PursuitRules, cells: Int32Array, hunters: number, agent: number): number {
-  if (rules.senses === 'shared') return observeShared(rules, cells, hunters, agent);
+export function observe(
+  rules: PursuitRules,
+  cells: Int32Array,
+  hunters: number,
+  agent: number,
+  alive: Uint8Array,
+): number {
+  if (rules.senses === 'shared') return observeShared(rules, cells, hunters, agent, alive);
   if (rules.senses === 'told') return observeWithReport(rules, cells, hunters, agent, NO_REPORT);
   const preyCell = nearestVisiblePrey(rules, cells, hunters, agent);
   const preyOffset = preyCell < 0 ? NOT_VISIBLE : encodeLocalOffset(rules, cells[agent], preyCell);
   if (rules.senses === 'prey') return preyOffset;
   // With 'both', the observation also has the offset to the nearest other hunter.
-  const partner = findNearest(rules, cells, cells[agent], 0, hunters, (other) => other !== agent);
+  const partner = findNearest(
+    rules,
+    cells,
+    cells[agent],
+    0,
+    hunters,
+    (other) => other !== agent && alive[other] === 1,
+  );
   const partnerOffset = partner < 0 ? NOT_VISIBLE : encodeLocalOffset(rules, cells[agent], cells[partner]);
   return preyOffset * countOffsets(rules.depth) + partnerOffset;
 }
 
-/** The offset from this hunter to the nearest prey that any hunter can see. */
-function observeShared(rules: PursuitRules, cells: Int32Array, hunters: number, agent: number): number {
+/** The offset from this hunter to the nearest prey that any running hunter can see. */
+function observeShared(
+  rules: PursuitRules,
+  cells: Int32Array,
+  hunters: number,
+  agent: number,
+  alive: Uint8Array,
+): number {
   const isVisible = (prey: number): boolean => {
     for (let scout = 0; scout < hunters; scout++)
-      if (encodeLocalOffset(rules, cells[scout], cells[prey]) !== NOT_VISIBLE) return true;
+      if (alive[scout] && encodeLocalOffset(rules, cells[scout], cells[prey]) !== NOT_VISIBLE) return true;
     return false;
   };
   const prey = findNearest(rules, cells, cells[agent], hunters, cells.length, isVisible);

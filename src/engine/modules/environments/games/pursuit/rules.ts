@@ -55,24 +55,25 @@ export const canSee = (rules: PursuitRules, from: number, to: number): boolean =
   displacement(rules, from, to).every((offset) => Math.abs(offset) <= rules.depth);
 
 /**
- * Sets `captors` to 1 for each hunter that takes part in a capture. Returns whether any prey was captured.
+ * Sets `captors` to 1 for each running hunter that takes part in a capture. Returns whether any prey was captured.
  */
 export function markCaptors(
   rules: PursuitRules,
   cells: Int32Array,
   hunters: number,
   captors: Uint8Array,
+  alive: Uint8Array,
 ): boolean {
   captors.fill(0);
   let isCaptured = false;
   for (let prey = hunters; prey < cells.length; prey++) {
     let inRange = 0;
     for (let hunter = 0; hunter < hunters; hunter++)
-      if (isInCaptureRange(rules, cells[hunter], cells[prey])) inRange += 1;
+      if (alive[hunter] && isInCaptureRange(rules, cells[hunter], cells[prey])) inRange += 1;
     if (inRange < (rules.captors === 'one' ? 1 : 2)) continue;
     isCaptured = true;
     for (let hunter = 0; hunter < hunters; hunter++)
-      if (isInCaptureRange(rules, cells[hunter], cells[prey])) captors[hunter] = 1;
+      if (alive[hunter] && isInCaptureRange(rules, cells[hunter], cells[prey])) captors[hunter] = 1;
   }
   return isCaptured;
 }

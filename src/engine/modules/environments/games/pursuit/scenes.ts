@@ -29,15 +29,18 @@ const CELL_KINDS = ['floor', 'prey', 'in sight'];
 export const pursuitScenes = (
   state: PursuitState,
   rules: PursuitRules,
+  alive: Uint8Array,
 ): [GridScene, MatrixScene, GridScene] => [
-  fieldScene(state, rules),
+  fieldScene(state, rules, alive),
   historyScene(state),
   huntScene(state, rules),
 ];
 
-function fieldScene(state: PursuitState, rules: PursuitRules): GridScene {
+function fieldScene(state: PursuitState, rules: PursuitRules, alive: Uint8Array): GridScene {
   const { size, captors } = rules;
-  const knowledge = Array.from({ length: state.hunters }, (_, hunter) => locatePrey(state, rules, hunter));
+  const knowledge = Array.from({ length: state.hunters }, (_, hunter) =>
+    locatePrey(state, rules, hunter, alive),
+  );
   const informed = knowledge.filter(({ source }) => source !== BLIND).length;
   return {
     kind: 'grid',

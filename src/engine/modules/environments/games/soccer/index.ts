@@ -166,7 +166,15 @@ export const soccer = defineEnvironment<typeof params, SoccerState>({
       },
     ],
   }),
-  warnings: ({ n }) => (n % 2 === 1 ? ['agents: the number is odd, so one agent has no opponent.'] : []),
+  warnings({ n }, _values, scenario) {
+    const warnings = n % 2 === 1 ? ['agents: the number is odd, so one agent has no opponent.'] : [];
+    const shares = scenario?.learner?.shares ?? 'nothing';
+    if (scenario?.learner?.tables === 'common' || (shares !== 'nothing' && shares !== 'sensation'))
+      warnings.push(
+        'The players attack opposite goals and do not observe their side, so a shared table, policy or experience misleads them.',
+      );
+    return warnings;
+  },
 
   scenes({ games, won, lost }, host, _values, agent) {
     const pair = pairOf(agent);

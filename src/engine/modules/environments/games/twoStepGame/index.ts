@@ -6,6 +6,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Host } from '../../../../contract/host.ts';
+import { listSurvivingPairs } from '../../../../contract/survivors.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
 import {
@@ -129,7 +130,10 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
   actionNames: () => ['1', '2'],
   stateCount: () => STAGES,
   stateName: (_state, _host, _values, stage) => STAGE_NAMES[stage],
-  sense: (state, host, _values, agent) => (findPartner(agent, host.n) < 0 ? -1 : state.stage[agent]),
+  sense({ stage }, { n, alive }, _values, agent) {
+    const partner = findPartner(agent, n);
+    return partner >= 0 && alive[partner] ? stage[agent] : -1;
+  },
   partner: (_state, host, _values, agent) => findPartner(agent, host.n),
 
   perform(state, host, values, actions, rewards, done) {
@@ -169,8 +173,8 @@ function findPartner(agent: number, n: number): number {
 
 /** What each pair earns without exploring. Empty if there is no policy to evaluate. */
 function listGreedyPayoffs(host: Host, values: Values): number[] {
-  const length = host.actionScores(0, FIRST_STEP) ? Math.floor(host.n / 2) : 0;
-  return Array.from({ length }, (_, pair) => payoff(values, ...findGreedyOutcome(host, 2 * pair)));
+  if (!host.actionScores(0, FIRST_STEP)) return [];
+  return listSurvivingPairs(host).map((first) => payoff(values, ...findGreedyOutcome(host, first)));
 }
 
 function greedyReturn(host: Host, values: Values): number {
@@ -191,10 +195,11 @@ function percentOptimalPairs(host: Host, values: Values): number {
 function coordinationValue(host: Host, values: Values): number {
   const payoffs = listPayoffs(values, GAME_B);
   const bestJointAction = payoffs.indexOf(Math.max(...payoffs));
+  const pairs = listSurvivingPairs(host);
   let total = 0;
-  for (let first = 0; first + 1 < host.n; first += 2)
+  for (const first of pairs)
     total += host.jointValues(first, first + 1, GAME_B)?.values[bestJointAction] ?? Number.NaN;
-  return total / Math.floor(host.n / 2);
+  return total / pairs.length;
 }
 
 /** `safe` and `risky` are the payoff matrices of games A and B. */

@@ -5,6 +5,7 @@
  */
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { meanOverSurvivors } from '../../../../contract/survivors.ts';
 import { percent } from '../../../../math/ratio.ts';
 import {
   applyNonStationarity,
@@ -37,8 +38,8 @@ export interface BanditState extends Crowd {
   regret: Float64Array;
   /** Per agent and arm: 1 once it has been pulled. */
   hasPulled: Uint8Array;
-  /** The regret of all agents' first pull of each arm. */
-  firstPullRegret: number;
+  /** Per agent: the regret of its first pull of each arm. */
+  firstPullRegret: Float64Array;
   /** Per agent and arm: the expected reward of always pulling that arm. Empty with several contexts. */
   fixedArmReward: Float64Array;
   /** Per agent: the sum of the means of the arms it pulled. */
@@ -87,10 +88,10 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       id: 'regret',
       label: 'Cumulative regret',
       unit: '',
-      help: 'Sum over steps of the best arm’s mean minus the pulled arm’s mean, averaged over agents (pseudo-regret).',
+      help: 'Sum over steps of the best arm’s mean minus the pulled arm’s mean, averaged over running agents (pseudo-regret).',
       better: 'less',
       primary: true,
-      read: (state, { n }) => totalRegret(state) / n,
+      read: ({ regret }, host) => meanOverSurvivors(host, (agent) => regret[agent]),
     },
     {
       id: 'regretBound',
@@ -114,8 +115,8 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       id: 'weakRegret',
       label: 'Weak regret',
       unit: '',
-      help: 'Regret against the best fixed arm in hindsight, averaged over agents. Defined for a single context.',
-      read: (state, { n }) => weakRegret(state, n),
+      help: 'Regret against the best fixed arm in hindsight, averaged over running agents. Defined for a single context.',
+      read: weakRegret,
     },
     {
       id: 'firstRegret',
@@ -123,7 +124,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       unit: '',
       help: 'The part of the regret that comes from each agent’s first pull of each arm.',
       better: 'less',
-      read: ({ firstPullRegret }, { n }) => firstPullRegret / n,
+      read: ({ firstPullRegret }, host) => meanOverSurvivors(host, (agent) => firstPullRegret[agent]),
     },
     {
       id: 'laterRegret',
@@ -132,7 +133,8 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       unit: '',
       help: 'The part of the regret that comes from arms that the agent had pulled before.',
       better: 'less',
-      read: (state, { n }) => Math.max(0, totalRegret(state) - state.firstPullRegret) / n,
+      read: ({ regret, firstPullRegret }, host) =>
+        meanOverSurvivors(host, (agent) => regret[agent] - firstPullRegret[agent]),
     },
   ],
   warnings: (_host, values) =>
@@ -172,7 +174,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       isExploring: new Uint8Array(host.n),
       regret: new Float64Array(host.n),
       hasPulled: new Uint8Array(host.n * arms.armCount),
-      firstPullRegret: 0,
+      firstPullRegret: new Float64Array(host.n),
       fixedArmReward: new Float64Array(arms.contextCount === 1 ? host.n * arms.armCount : 0),
       expectedReward: new Float64Array(host.n),
     };
@@ -245,7 +247,7 @@ function scorePull(state: BanditState, agent: number, arm: number): number {
   }
   const mean = arm === blocked ? 0 : means[first + arm];
   regret[agent] += bestMean - mean;
-  if (!hasPulled[agent * armCount + arm]) state.firstPullRegret += bestMean - mean;
+  if (!hasPulled[agent * armCount + arm]) state.firstPullRegret[agent] += bestMean - mean;
   hasPulled[agent * armCount + arm] = 1;
   expectedReward[agent] += mean;
   state.pulls += 1;
@@ -253,8 +255,6 @@ function scorePull(state: BanditState, agent: number, arm: number): number {
   state.optimalPulls += state.choseBest[agent];
   return mean;
 }
-
-const totalRegret = ({ regret }: BanditState): number => regret.reduce((sum, one) => sum + one, 0);
 
 /** Names the mean rewards, if they are fixed and the same for all agents. */
 function describeChoices({ arms, change, spread, contexts, reward }: Values): string[] {
@@ -273,14 +273,12 @@ function sampleReward(host: Host, values: Values, agent: number, mean: number): 
   return values.reward === 'bernoulli' ? Number(rng.flip(mean)) : rng.normal(mean, values.deviation);
 }
 
-/** Regret against each agent's best fixed arm in hindsight, averaged over agents. */
-function weakRegret({ fixedArmReward, expectedReward, armCount }: BanditState, n: number): number {
+/** Regret against each agent's best fixed arm in hindsight, averaged over running agents. */
+function weakRegret({ fixedArmReward, expectedReward, armCount }: BanditState, host: Host): number {
   if (fixedArmReward.length === 0) return 0;
-  let sum = 0;
-  for (let agent = 0; agent < n; agent++) {
+  return meanOverSurvivors(host, (agent) => {
     let best = -Infinity;
     for (let i = 0; i < armCount; i++) best = Math.max(best, fixedArmReward[agent * armCount + i]);
-    sum += best - expectedReward[agent];
-  }
-  return sum / n;
+    return best - expectedReward[agent];
+  });
 }

@@ -1,5 +1,7 @@
 /** Detects when each agent has learned a near-optimal route, and measures how long that took. */
+import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
+import { meanOverSurvivors } from '../../../../contract/survivors.ts';
 import { GOAL, type GridMap, transition, DIRECTIONS } from '../gridMap.ts';
 import type { Returns } from '../episodeReturns.ts';
 
@@ -53,16 +55,14 @@ export function updateConvergence(convergence: Convergence, agent: number, retur
 
 /** The mean over agents of a count at the time they converged, or of the count so far if they have not. */
 function meanUntilConverged(
+  host: Host,
   { stepsToConverge }: Convergence,
   atConvergence: Float64Array,
   soFar: (agent: number) => number,
 ): number {
-  let sum = 0;
-  for (let agent = 0; agent < stepsToConverge.length; agent++) {
-    const hasConverged = stepsToConverge[agent] >= 0;
-    sum += hasConverged ? atConvergence[agent] : soFar(agent);
-  }
-  return sum / stepsToConverge.length;
+  return meanOverSurvivors(host, (agent) =>
+    stepsToConverge[agent] >= 0 ? atConvergence[agent] : soFar(agent),
+  );
 }
 
 export const convergenceMetrics: readonly Metric<Returns & { convergence: Convergence }>[] = [
@@ -72,8 +72,9 @@ export const convergenceMetrics: readonly Metric<Returns & { convergence: Conver
     unit: 'steps',
     help: 'Mean steps per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their steps so far.',
     better: 'less',
-    read: ({ convergence, totalSteps, steps }) =>
+    read: ({ convergence, totalSteps, steps }, host) =>
       meanUntilConverged(
+        host,
         convergence,
         convergence.stepsToConverge,
         (agent) => totalSteps[agent] + steps[agent],
@@ -85,7 +86,7 @@ export const convergenceMetrics: readonly Metric<Returns & { convergence: Conver
     unit: '',
     help: 'Mean episodes per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their episodes so far.',
     better: 'less',
-    read: ({ convergence, episodes }) =>
-      meanUntilConverged(convergence, convergence.episodesToConverge, (agent) => episodes[agent]),
+    read: ({ convergence, episodes }, host) =>
+      meanUntilConverged(host, convergence, convergence.episodesToConverge, (agent) => episodes[agent]),
   },
 ];

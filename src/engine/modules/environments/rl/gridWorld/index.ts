@@ -5,6 +5,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Host } from '../../../../contract/host.ts';
+import { isScored, listSurvivors } from '../../../../contract/survivors.ts';
 import {
   boards,
   CLIFF,
@@ -120,7 +121,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       better: 'less',
       intermittent: true,
       read({ map }, host) {
-        const cells = followGreedyPolicy(map, host, 0);
+        const cells = followGreedyPolicy(map, host, listSurvivors(host, 1)[0]);
         return cells ? cells.length - 1 : NaN;
       },
     },
@@ -214,8 +215,9 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   place: (state, host, _values, index, kind) => paintCell(state, host, index, kind),
 
   // `stepsToConverge` is negative for an agent that has not converged.
-  verdict: ({ convergence }, _host, { ends }) =>
-    ends === 'known' && convergence.stepsToConverge.every((steps) => steps >= 0)
+  verdict: ({ convergence }, host, { ends }) =>
+    ends === 'known' &&
+    convergence.stepsToConverge.every((steps, agent) => steps >= 0 || !isScored(host, agent))
       ? { state: 'done', text: 'Every agent has learned a near-optimal path.' }
       : null,
 });

@@ -4,6 +4,7 @@
  */
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
+import { listSurvivors } from '../../../../contract/survivors.ts';
 import { DIRECTIONS, GOAL, type GridMap, transition } from '../gridMap.ts';
 import { isBlocked } from './board.ts';
 
@@ -89,11 +90,11 @@ export function followGreedyPolicy(map: GridMap, host: Host, agent: number): num
 export function percentWithRoute(map: GridMap, host: Host): number {
   const countRouted = (movesAt: (cell: number) => readonly number[]): number =>
     measureDistances(map, movesAt).filter((distance) => distance > 0 && distance < Infinity).length;
-  const agents = Math.min(host.n, map.cells.length > MAX_CELLS ? 1 : MAX_AGENTS_MEASURED);
+  const agents = listSurvivors(host, map.cells.length > MAX_CELLS ? 1 : MAX_AGENTS_MEASURED);
   let routed = 0;
-  for (let agent = 0; agent < agents; agent++) routed += countRouted(readGreedyMoves(map, host, agent));
+  for (const agent of agents) routed += countRouted(readGreedyMoves(map, host, agent));
   const reachable = countRouted(() => ALL_MOVES);
-  return (100 * routed) / (agents * Math.max(1, reachable));
+  return (100 * routed) / (agents.length * Math.max(1, reachable));
 }
 
 /** The route of each of the first agents, or null if it has learned none. */

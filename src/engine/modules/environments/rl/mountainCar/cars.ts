@@ -1,4 +1,6 @@
 /** The constants, state and energy of the mountain car (Sutton & Barto 2018, example 10.1). */
+import type { Host } from '../../../../contract/host.ts';
+import { listSurvivors } from '../../../../contract/survivors.ts';
 import { cos } from '../../../../math/index.ts';
 
 export const MIN_POSITION = -1.2;
@@ -24,6 +26,8 @@ const energy = (position: number, velocity: number): number =>
   (velocity * velocity) / 2 + (GRAVITY / 3) * (heightAt(position) + 1);
 
 /** The cars' mean energy, as a percentage of that of a car at rest at the goal. */
-export const percentOfGoalEnergy = ({ position, velocity }: Cars): number =>
-  (100 * position.reduce((sum, at, agent) => sum + energy(at, velocity[agent]), 0)) /
-  (position.length * energy(GOAL_POSITION, 0));
+export function percentOfGoalEnergy({ position, velocity }: Cars, host: Host): number {
+  const agents = listSurvivors(host);
+  const total = agents.reduce((sum, agent) => sum + energy(position[agent], velocity[agent]), 0);
+  return (100 * total) / (agents.length * energy(GOAL_POSITION, 0));
+}
