@@ -1,8 +1,7 @@
-import { degree } from '../../../contract/graph.ts';
+import { degree, neighbour } from '../../../contract/graph.ts';
 import { type Host, NO_AGENT } from '../../../contract/host.ts';
 import { number } from '../../../contract/params.ts';
 import { isPauseDue } from '../../../contract/resumable.ts';
-import { components } from '../../../math/graphs/components.ts';
 import { log } from '../../../math/index.ts';
 import { argmax } from '../shared/actionSelection.ts';
 import type { Context, RlRules } from '../shared/algorithm.ts';
@@ -83,8 +82,10 @@ export interface CoopUcbMemory extends ObservedAveraging {
   receivedMessages: Float64Array;
   /** The agent's own pulls, by agent and state. */
   stateVisits: Float64Array;
-  /** M for each agent: the size of its connected component at the start. */
+  /** M for each agent: how many agents pool their estimates with it, including itself. */
   groupSize: Int32Array;
+  /** Whether crashes or κ = 0 had reduced the groups in the latest step. */
+  wasReduced: boolean;
   /** Scratch space for one agent's upper bounds or mean rewards. */
   scores: Float64Array;
 }
@@ -108,6 +109,27 @@ const maxDegree = ({ n, graph }: Pick<Host, 'n' | 'graph'>): number => {
   for (let agent = 0; agent < n; agent++) max = Math.max(max, degree(graph, agent));
   return max;
 };
+
+/** The size of each agent's connected component among the running agents, or 1 if it ignores its neighbours. */
+function measureGroups({ n, graph, alive, down }: Host, { mixing }: Values): Int32Array {
+  const sizes = new Int32Array(n).fill(1);
+  if (mixing === 0) return sizes;
+  if (graph.complete) return sizes.fill(Math.max(1, n - down));
+  const isUnvisited = alive.slice();
+  for (let root = 0; root < n; root++) {
+    if (!isUnvisited[root]) continue;
+    isUnvisited[root] = 0;
+    const group = [root];
+    for (const member of group)
+      for (let k = 0; k < degree(graph, member); k++) {
+        const peer = neighbour(graph, member, k);
+        if (isUnvisited[peer]) group.push(peer);
+        isUnvisited[peer] = 0;
+      }
+    for (const member of group) sizes[member] = group.length;
+  }
+  return sizes;
+}
 
 /**
  * Bonus of coop-UCB2: σ √((2γ/G) · (n̂ + √ln t)/(M n̂) · ln t / n̂) with G = 1 − η²/16 (Landgren et al., CDC
@@ -214,11 +236,10 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
   rules: RULES,
   messages: [{ id: 'estimates', label: 'Reward estimates', glyph: 'payload', colour: 'pink' }],
   describeMessage: (_kind, _value, payload) => describeEstimates(payload as Estimates),
-  init({ play, host }) {
+  init({ play, host, values }) {
     const states = play.stateCount();
     const actions = play.actionCount();
     const size = host.n * states * actions;
-    const groups = components(host.graph);
     return {
       states,
       actions,
@@ -228,15 +249,19 @@ export const coopUcb = defineRlLearner<typeof params, CoopUcbMemory>({
       receivedSum: new Float64Array(size),
       receivedMessages: new Float64Array(host.n),
       stateVisits: new Float64Array(host.n * states),
-      groupSize: groups.of.map((component) => groups.sizes[component]),
+      groupSize: measureGroups(host, values),
+      wasReduced: values.mixing === 0,
       scores: new Float64Array(actions),
       ...createAveragingLog(),
     };
   },
-  *beforeStep(memory, { host, values }) {
+  *beforeStep(memory, { host, values, frozen }) {
+    const isReduced = host.down > 0 || values.mixing === 0;
+    if (isReduced || memory.wasReduced) memory.groupSize = measureGroups(host, values);
+    memory.wasReduced = isReduced;
     const weight = values.mixing / maxDegree(host);
     for (let agent = 0; agent < host.n; agent++) {
-      if (memory.receivedMessages[agent] > 0) {
+      if (memory.receivedMessages[agent] > 0 && host.alive[agent] && !frozen[agent]) {
         applyConsensusStep(memory, host, agent, weight);
         host.log?.followed(agent, RULES.average);
       }

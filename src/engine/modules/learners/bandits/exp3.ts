@@ -1,6 +1,4 @@
 import { number } from '../../../contract/params.ts';
-import type { Choice } from '../../../contract/scenario.ts';
-import { type GameId, games } from '../../../math/matrixGames.ts';
 import {
   argmaxRandomTies,
   epsilonGreedyProbabilities,
@@ -13,6 +11,7 @@ import { defineRlLearner } from '../shared/rlLearner.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 import { showBandit } from './demos.ts';
 import { createCreditLog, createExp3Pictures, observeCredit, type ObservedCredits } from './exp3Scenes.ts';
+import { hasRewardsOutsideUnitInterval } from './rewardRange.ts';
 
 const params = {
   gamma: number({
@@ -135,16 +134,4 @@ function exp3Probabilities(
   const { actions, logWeights } = memory;
   softmax(logWeights, rowIndex(memory, agent, state), actions, 1, into);
   for (let i = 0; i < actions; i++) into[i] = (1 - gamma) * into[i] + gamma / actions;
-}
-
-/** False if the environment's reward range is unknown. */
-function hasRewardsOutsideUnitInterval(environment: Choice | undefined): boolean {
-  if (environment?.id === 'bandit') return environment.reward !== 'bernoulli';
-  if (environment?.id !== 'matrix-game') return false;
-  const preset = environment.game === 'own' ? undefined : games[environment.game as GameId].payoffs;
-  const rows = preset ? [...preset.row, ...preset.column] : (environment.payoffs as number[][]);
-  const isOutside = rows.flat().some((payoff) => payoff < 0 || payoff > 1);
-  // In a custom zero-sum game, the column player earns the negated payoffs.
-  const isNegated = environment.game === 'own' && environment.column === 'opposite';
-  return isOutside || isNegated;
 }

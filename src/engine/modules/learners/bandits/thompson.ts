@@ -13,6 +13,7 @@ import {
 } from '../shared/sampleAverages.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
 import { showBandit } from './demos.ts';
+import { hasRewardsOutsideUnitInterval } from './rewardRange.ts';
 import {
   createSampleLog,
   createThompsonPictures,
@@ -160,4 +161,10 @@ export const thompson = defineRlLearner<typeof params, ThompsonMemory>({
     const width = memory.states * memory.actions;
     memory.successes.fill(0, agent * width, (agent + 1) * width);
   },
+  warnings: (_host, { belief }, scenario) =>
+    belief === 'beta' && hasRewardsOutsideUnitInterval(scenario?.environment)
+      ? [
+          'The Beta prior assumes rewards from 0 to 1, and clips this environment’s rewards to that range. Choose the normal prior.',
+        ]
+      : [],
 });

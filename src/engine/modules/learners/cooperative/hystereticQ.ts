@@ -1,5 +1,6 @@
-import { number } from '../../../contract/params.ts';
+import { number, type ValuesOf } from '../../../contract/params.ts';
 import { showCoordination } from '../games/demos.ts';
+import type { Context } from '../shared/algorithm.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import { rlParams, sharingParam } from '../shared/params.ts';
@@ -14,7 +15,7 @@ const params = {
   ...qTableParams,
   beta: number({
     label: 'Downward learning rate β',
-    help: 'Learning rate for negative TD errors. Setting it below α tolerates teammates’ exploration.',
+    help: 'Learning rate for negative TD errors. Setting it below α tolerates teammates’ exploration. It decays in proportion to α.',
     default: 0.01,
     min: 0,
     max: 1,
@@ -79,9 +80,7 @@ export const hystereticQ = defineRlLearner<typeof params, Memory>({
     const before = table.q[index];
     const tdError = target - before;
     const learningRate =
-      tdError >= 0
-        ? learningRateAt(table, values, index, agent)
-        : agentLearningRate(context, agent, values.beta);
+      tdError >= 0 ? learningRateAt(table, values, index, agent) : downwardRate(table, context, index, agent);
     table.q[index] += learningRate * tdError;
     addSample(table.optimism, -tdError);
     observeValues(table, context, agent)?.updated(index, target, before);
@@ -89,3 +88,15 @@ export const hystereticQ = defineRlLearner<typeof params, Memory>({
   },
   ...hystereticPictures,
 });
+
+/** β follows the schedule of α. Otherwise α would fall below it, and the optimist would turn into a pessimist. */
+function downwardRate(
+  table: Memory,
+  context: Context<ValuesOf<typeof params>>,
+  index: number,
+  agent: number,
+): number {
+  const { values } = context;
+  if (values.stepSize === 'constant') return agentLearningRate(context, agent, values.beta);
+  return Math.min(1, (learningRateAt(table, values, index, agent) * values.beta) / values.alpha);
+}

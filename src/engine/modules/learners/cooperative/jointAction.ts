@@ -3,7 +3,7 @@ import { filled } from '../../../contract/resumable.ts';
 import type { MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import { showCoordination } from '../games/demos.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
-import type { Context } from '../shared/algorithm.ts';
+import { type Context, readPartnerAction } from '../shared/algorithm.ts';
 import {
   actionProbabilities,
   agentExploration,
@@ -137,6 +137,7 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
     const { values } = context;
     const row = rowIndex(memory, agent, state);
     const partnerAction = readPartnerAction(context, agent);
+    if (partnerAction < 0) return 0;
     let futureValue = 0;
     if (!terminal) {
       expectedValues(memory, agent, next, memory.expected);
@@ -167,12 +168,6 @@ export const jointAction = defineRlLearner<typeof params, JointActionMemory>({
       ? ['This environment has no partners, so the partner’s action is always treated as action 1.']
       : [],
 });
-
-/** The partner's action in this step. It counts as 0 if there is no partner or it did not act. */
-function readPartnerAction({ play, actions: latestActions }: Context<unknown>, agent: number): number {
-  const partner = play.partner?.(agent) ?? -1;
-  return partner < 0 ? 0 : Math.max(0, latestActions[partner]);
-}
 
 /** In pixels. */
 const ROW_LABEL_WIDTH = 60;

@@ -7,10 +7,10 @@ import { initialStrategyParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { agentLearningRate } from '../shared/traits.ts';
 import { actionNames, MAX_ACTIONS_SHOWN, numberCell, workingsScene } from '../shared/workings.ts';
+import { chooseEquilibrium } from './bimatrix.ts';
 import { changeCell } from './cells.ts';
 import { showStrategies } from './demos.ts';
 import { initialStrategy, projectOntoSimplex } from './mixedStrategies.ts';
-import { solveZeroSum } from './zeroSum.ts';
 
 const params = {
   step: number({
@@ -35,7 +35,7 @@ const params = {
       {
         value: 'wolf',
         label: 'Win or learn fast (WoLF)',
-        help: 'Learns four times faster while doing worse than its safe strategy would (Bowling & Veloso 2002).',
+        help: 'Learns four times faster while doing worse than its equilibrium strategy would (Bowling & Veloso 2002).',
       },
     ],
     live: true,
@@ -62,7 +62,8 @@ const strategyOf = ({ strategies, actions }: GradientPlayMemory, agent: number):
 /**
  * Gradient ascent in matrix games (IGA and WoLF-IGA). Each agent knows the payoff matrix and its opponent's
  * mixed strategy, and moves its own strategy along the gradient of its expected payoff. WoLF compares against
- * the maximin strategy to decide whether the agent is losing, where the paper uses an equilibrium strategy.
+ * an equilibrium strategy to decide whether the agent is losing. In a game with more than two actions and no pure
+ * equilibrium, the maximin strategy stands in for it.
  */
 export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
   id: 'gradient-play',
@@ -126,10 +127,10 @@ export const gradientPlay = defineRlLearner<typeof params, GradientPlayMemory>({
     const previous = { ...memory, strategies: memory.strategies.slice() };
     for (let agent = 0; agent < host.n; agent++) {
       const partner = play.partner?.(agent) ?? -1;
-      if (partner < 0 || frozen[agent]) continue;
+      if (partner < 0 || frozen[agent] || !host.alive[agent] || !host.alive[partner]) continue;
       const own = strategyOf(previous, agent);
       const actionPayoffs = expectedPayoffs(play, agent, strategyOf(previous, partner));
-      const learnsFast = values.pace === 'wolf' && isLosing(play, agent, own, actionPayoffs);
+      const learnsFast = values.pace === 'wolf' && isLosing(play, agent, partner, own, actionPayoffs);
       const rate = agentLearningRate(context, agent, values.step) * (learnsFast ? LOSING_RATE_FACTOR : 1);
       strategyOf(memory, agent).set(ascendGradient(own, actionPayoffs, rate));
     }
@@ -160,16 +161,24 @@ function expectedPayoffs(play: Play, agent: number, opponent: Float64Array): Flo
 
 const dot = (x: Float64Array, y: Float64Array): number => x.reduce((sum, value, i) => sum + value * y[i], 0);
 
-/** Whether the strategy earns less against the opponent than the maximin strategy would. */
-function isLosing(play: Play, agent: number, own: Float64Array, actionPayoffs: Float64Array): boolean {
+/** Whether the strategy earns less against the opponent than an equilibrium strategy would. */
+function isLosing(
+  play: Play,
+  agent: number,
+  partner: number,
+  own: Float64Array,
+  actionPayoffs: Float64Array,
+): boolean {
   const { length } = own;
-  const payoffs = Float64Array.from(
-    { length: length * length },
-    (_, index) => play.payoff?.(agent, Math.floor(index / length), index % length) ?? 0,
-  );
-  // Treating the agent's own payoffs as a zero-sum game gives the strategy that is safest against any opponent.
-  const maximin = solveZeroSum(payoffs, length, length).row;
-  return dot(own, actionPayoffs) < dot(maximin, actionPayoffs);
+  const ownPayoffs = new Float64Array(length * length);
+  const partnerPayoffs = new Float64Array(length * length);
+  for (let action = 0; action < length; action++)
+    for (let reply = 0; reply < length; reply++) {
+      ownPayoffs[action * length + reply] = play.payoff?.(agent, action, reply) ?? 0;
+      partnerPayoffs[action * length + reply] = play.payoff?.(partner, reply, action) ?? 0;
+    }
+  const equilibrium = chooseEquilibrium(ownPayoffs, partnerPayoffs, length, length, 'first').row;
+  return dot(own, actionPayoffs) < dot(equilibrium, actionPayoffs);
 }
 
 /**

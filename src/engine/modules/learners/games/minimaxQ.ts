@@ -1,7 +1,7 @@
 import { number, type ValuesOf } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
 import { sampleIndex } from '../shared/actionSelection.ts';
-import { type Context, stepsSinceReset } from '../shared/algorithm.ts';
+import { type Context, readPartnerAction, stepsSinceReset } from '../shared/algorithm.ts';
 import { timeBasedStepSize, updateLearningRates } from '../shared/learningRate.ts';
 import { rlParams } from '../shared/params.ts';
 import { qTableParams } from '../shared/qTable.ts';
@@ -11,7 +11,7 @@ import { rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { BIASED_PENNIES, showStrategies } from './demos.ts';
 import { worstCaseScene } from './worstCase.ts';
-import { solveZeroSum } from './zeroSum.ts';
+import { solveZeroSum, type ZeroSumSolution } from './zeroSum.ts';
 
 const { alpha, gamma, firstValue, stepDecay, stepSpan, leastStep } = qTableParams;
 const params = {
@@ -35,6 +35,9 @@ const params = {
   ...rlParams,
 };
 
+/** Allows for rounding in the value of a game. */
+const TIE_TOLERANCE = 1e-14;
+
 export interface MinimaxQMemory {
   states: number;
   actions: number;
@@ -57,10 +60,20 @@ function payoffMatrix(memory: MinimaxQMemory, agent: number, state: number): Flo
   return memory.q.subarray(start, start + memory.actions * memory.opponentActions);
 }
 
-/** The opponent's action in this step. It counts as 0 if there is no opponent or it did not act. */
-function opponentAction({ play, actions }: Context<unknown>, agent: number): number {
-  const opponent = play.partner?.(agent) ?? -1;
-  return opponent < 0 ? 0 : Math.max(0, actions[opponent]);
+/**
+ * If several actions each guarantee the game's value, plays them equally often. The simplex method returns the first,
+ * which an agent that has seen no reward yet would take in every state.
+ */
+function mixSafeActions(payoffs: Float64Array, columns: number, { row, value }: ZeroSumSolution): void {
+  const floor = value - TIE_TOLERANCE * Math.max(1, Math.abs(value));
+  const isSafe = (action: number): boolean => {
+    for (let reply = 0; reply < columns; reply++) if (payoffs[action * columns + reply] < floor) return false;
+    return true;
+  };
+  let ties = 0;
+  for (let action = 0; action < row.length; action++) if (isSafe(action)) ties += 1;
+  if (ties > 1)
+    for (let action = 0; action < row.length; action++) row[action] = isSafe(action) ? 1 / ties : 0;
 }
 
 const agentEpsilon = (context: Context<ValuesOf<typeof params>>, agent: number): number => {
@@ -146,14 +159,17 @@ export const minimaxQ = defineRlLearner<typeof params, MinimaxQMemory>({
   },
   update(memory, context, agent, { state, action, reward, next, terminal }) {
     const { states, actions, opponentActions, policy, value } = memory;
+    const reply = readPartnerAction(context, agent);
+    if (reply < 0) return 0;
     const payoffs = payoffMatrix(memory, agent, state);
-    const index = action * opponentActions + opponentAction(context, agent);
+    const index = action * opponentActions + reply;
     const discount = agentDiscount(context, agent, context.values.gamma);
     const futureValue = terminal ? 0 : discount * value[agent * states + next];
     payoffs[index] += memory.learningRates[agent] * (reward + futureValue - payoffs[index]);
     // A diverged game cannot be solved. The caller reports it.
     if (!Number.isFinite(payoffs[index])) return payoffs[index];
     const solution = solveZeroSum(payoffs, actions, opponentActions);
+    mixSafeActions(payoffs, opponentActions, solution);
     policy.set(solution.row, rowIndex(memory, agent, state));
     value[agent * states + state] = solution.value;
     return payoffs[index];

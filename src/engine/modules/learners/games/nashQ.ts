@@ -112,6 +112,36 @@ function stageEquilibrium(
 }
 
 /**
+ * The agent's part of the equilibrium, shared equally among actions that have the same payoffs for both players. It is
+ * still an equilibrium, and keeps an agent that has seen no reward yet from always taking its first action.
+ */
+function equilibriumStrategy(
+  memory: Memory,
+  context: Context<Values>,
+  agent: number,
+  state: number,
+): Float64Array {
+  const { actions } = memory;
+  const { own, other } = stageGame(memory, agent, state);
+  const areAlike = (a: number, b: number): boolean => {
+    for (let i = a * actions, j = b * actions; i < (a + 1) * actions; i++, j++)
+      if (own[i] !== own[j] || other[i] !== other[j]) return false;
+    return true;
+  };
+  const { row } = stageEquilibrium(memory, context, agent, state);
+  return row.map((_, action) => {
+    let total = 0;
+    let count = 0;
+    for (let twin = 0; twin < actions; twin++) {
+      if (!areAlike(action, twin)) continue;
+      total += row[twin];
+      count += 1;
+    }
+    return total / count;
+  });
+}
+
+/**
  * Nash-Q. An agent observes both players’ actions and rewards, and learns a joint-action Q-table for each.
  * The two tables define a stage game in every state. The agent plays its part of a Nash equilibrium of that
  * game, and bootstraps from the equilibrium payoffs of the next state.
@@ -210,7 +240,7 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
     const chance = context.host.chance.at(agent);
     if (chance.flip(agentExploration(memory.explorationRate, withEpsilonGreedy(context), agent)))
       return chance.below(memory.actions);
-    memory.probabilities.set(stageEquilibrium(memory, context, agent, state).row);
+    memory.probabilities.set(equilibriumStrategy(memory, context, agent, state));
     return sampleIndex(memory.probabilities, memory.actions, chance);
   },
   updateJoint(memory, context, joint, checkValue) {
@@ -237,7 +267,7 @@ export const nashQ = defineRlLearner<typeof params, Memory>({
     }
   },
   policy(memory, context, agent, state, into) {
-    const { row: strategy } = stageEquilibrium(memory, context, agent, state);
+    const strategy = equilibriumStrategy(memory, context, agent, state);
     const epsilon = agentExploration(memory.explorationRate, withEpsilonGreedy(context), agent);
     for (let i = 0; i < memory.actions; i++) into[i] = (1 - epsilon) * strategy[i] + epsilon / memory.actions;
   },

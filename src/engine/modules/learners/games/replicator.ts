@@ -11,6 +11,8 @@ import { changeCell } from './cells.ts';
 import { showStrategies } from './demos.ts';
 import { initialStrategy } from './mixedStrategies.ts';
 
+const MAX_SUBSTEPS = 1000;
+
 const params = {
   population: choice({
     label: 'Populations',
@@ -24,10 +26,10 @@ const params = {
   start: initialStrategyParam,
   substeps: integer({
     label: 'Integration substeps',
-    help: 'Runge–Kutta steps per environment step. One simulated second is one time unit of the dynamics.',
+    help: 'Runge–Kutta steps per environment step, or more if large payoffs need them. One simulated second is one time unit of the dynamics.',
     default: 10,
     min: 1,
-    max: 1000,
+    max: MAX_SUBSTEPS,
     scale: 'log',
   }),
   ...rlParams,
@@ -118,12 +120,17 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
   *beforeStep(memory, context) {
     const { play, host, values, time, frozen } = context;
     if (time === 0) return;
-    const step = values.roundSeconds / values.substeps;
+    const stableStep = longestStableStep(play, host.n);
+    const substeps = Math.min(
+      MAX_SUBSTEPS,
+      Math.max(values.substeps, Math.ceil(values.roundSeconds / stableStep)),
+    );
+    const step = Math.min(stableStep, values.roundSeconds / substeps);
     for (let agent = 0; agent < host.n; agent++) {
       const partner = findOpponent(context, agent);
       // A pair is integrated together, when its lower id comes up. This also skips an agent without an opponent (-1).
-      if (partner >= agent)
-        for (let substep = 0; substep < values.substeps; substep++) {
+      if (partner >= agent && host.alive[agent] && host.alive[partner])
+        for (let substep = 0; substep < substeps; substep++) {
           rungeKuttaStep(memory, play, agent, partner, step, frozen);
           yield;
         }
@@ -141,11 +148,33 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
     const [from, to] = [agent * memory.actions, (agent + 1) * memory.actions];
     memory.strategies.set(memory.initial.subarray(from, to), from);
   },
+  warnings: ({ play, n }, { roundSeconds }) =>
+    play && roundSeconds > MAX_SUBSTEPS * longestStableStep(play, n)
+      ? [
+          'These payoffs are too large to integrate at this step duration, so the dynamics run slower than simulated time.',
+        ]
+      : [],
   startWarnings: ({ payoff }) =>
     payoff === null
       ? ['This environment has no payoff matrix, so strategy frequencies will not change.']
       : [],
 });
+
+/**
+ * A frequency changes at a relative rate of up to the largest gap between two payoffs. A step much longer than the
+ * inverse of that overshoots 0, which makes an action extinct.
+ */
+function longestStableStep(play: Play, n: number): number {
+  // Any pair has both roles of the game.
+  let first = 0;
+  while (first < n - 1 && play.partner?.(first) === -1) first += 1;
+  const payoffs: number[] = [];
+  for (const player of [first, Math.max(0, play.partner?.(first) ?? 0)])
+    for (let action = 0; action < play.actionCount(); action++)
+      for (let reply = 0; reply < play.actionCount(); reply++)
+        payoffs.push(play.payoff?.(player, action, reply) ?? 0);
+  return 1 / (Math.max(...payoffs) - Math.min(...payoffs));
+}
 
 interface Fitness {
   /** The payoff of each action, and their mean over the population. */

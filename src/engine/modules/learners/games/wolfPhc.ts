@@ -1,6 +1,6 @@
 import { number } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
-import { argmax, maxValue, sampleIndex } from '../shared/actionSelection.ts';
+import { maxValue, sampleIndex } from '../shared/actionSelection.ts';
 import { discountParam, rlParams } from '../shared/params.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { rowIndex } from '../shared/tableLayout.ts';
@@ -188,16 +188,20 @@ function expectedValue({ q, actions }: WolfPhcMemory, policy: Float64Array, row:
   return sum;
 }
 
-/** Moves up to delta/(|A| − 1) of probability from every other action to the greedy one. */
+/** Moves up to delta/(|A| − 1) of probability from every other action to the greedy ones, which share it equally. */
 function updatePolicy({ policy, q, actions }: WolfPhcMemory, row: number, delta: number): void {
   if (actions < 2) return;
-  const best = argmax(q, row, actions);
+  const best = maxValue(q, row, actions);
+  let ties = 0;
   let moved = 0;
   for (let i = 0; i < actions; i++) {
-    if (i === best) continue;
+    if (q[row + i] === best) {
+      ties += 1;
+      continue;
+    }
     const step = Math.min(policy[row + i], delta / (actions - 1));
     policy[row + i] -= step;
     moved += step;
   }
-  policy[row + best] += moved;
+  for (let i = 0; i < actions; i++) if (q[row + i] === best) policy[row + i] += moved / ties;
 }

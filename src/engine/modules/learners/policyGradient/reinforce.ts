@@ -85,6 +85,8 @@ export interface ReinforceMemory extends ObservedEpisodes {
   features: number;
   /** θ by agent, feature and action. An action's preference is the sum over the state's active features. */
   theta: Float64Array;
+  /** Added to the last action's preference once, however many features are active. */
+  lastActionBias: number;
   /** Weights of the baseline by agent and feature. */
   baseline: Float64Array;
   /** Each agent's current episode, flattened as state, action, reward, state, … */
@@ -106,6 +108,7 @@ function computePreferences(
   readFeatures(play, state, active);
   for (let i = 0; i < actions; i++)
     preference[i] = sumWeights(theta, agent * features * actions, actions, i, active);
+  preference[actions - 1] += memory.lastActionBias;
   return preference;
 }
 
@@ -117,12 +120,6 @@ function computePolicy(preference: Float64Array, into: Float64Array): void {
 /** The baseline v̂ of the state whose features are in `active`. Its weights are a table of one column. */
 const baselineValue = ({ baseline, features, active }: ReinforceMemory, agent: number): number =>
   sumWeights(baseline, agent * features, 1, 0, active);
-
-/** Sets the last action's weight for every feature. */
-function setInitialBias(memory: ReinforceMemory, bias: number, agent: number): void {
-  const { theta, actions, features } = memory;
-  for (let f = 0; f < features; f++) theta[(agent * features + f) * actions + actions - 1] = bias;
-}
 
 /** The score function of a softmax policy: ∂ ln π(action)/∂θ(other) = [action = other] − π(other). */
 export const softmaxScore = (probabilities: Float64Array, action: number, other: number): number =>
@@ -176,10 +173,11 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
       action: 'Shift each action’s probability in proportion to its return, less any baseline.',
     },
   },
-  *init({ play, host, values }) {
+  init({ play, host, values }) {
     const actions = play.actionCount();
     const features = featureCount(play);
-    const memory: ReinforceMemory = {
+    return {
+      lastActionBias: values.lean,
       actions,
       features,
       theta: new Float64Array(host.n * features * actions),
@@ -190,11 +188,6 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
       preference: new Float64Array(actions),
       probabilities: new Float64Array(actions),
     };
-    for (let agent = 0; agent < host.n; agent++) {
-      setInitialBias(memory, values.lean, agent);
-      yield;
-    }
-    return memory;
   },
   selectAction(memory, context, agent, state) {
     const { host, exploiting } = context;
@@ -222,12 +215,11 @@ export const reinforce = defineRlLearner<typeof params, ReinforceMemory>({
   interrupt(memory, agent) {
     memory.episode[agent] = [];
   },
-  reset(memory, { values }, agent) {
+  reset(memory, _context, agent) {
     const { theta, baseline, actions, features } = memory;
     theta.fill(0, agent * features * actions, (agent + 1) * features * actions);
     baseline.fill(0, agent * features, (agent + 1) * features);
     memory.episode[agent] = [];
-    setInitialBias(memory, values.lean, agent);
   },
 });
 

@@ -70,6 +70,13 @@ export const stepsSinceReset = (
   agent: number,
 ): number => time - resetAt[agent];
 
+/** The action of the agent's partner in this step: -1 if it took none, and 0 in an environment without partners. */
+export function readPartnerAction({ play, actions }: Context<unknown>, agent: number): number {
+  if (play.partner === null) return 0;
+  const partner = play.partner(agent);
+  return partner < 0 ? -1 : actions[partner];
+}
+
 /** A metric of one algorithm. The functions are those of `Metric`, given the algorithm's memory. */
 export interface AlgorithmMetric<M, C> extends MetricInfo {
   read: (memory: M, context: C) => number;
@@ -159,6 +166,8 @@ export interface RlAlgorithm<P extends RlParams & Params, M, C = Context<ValuesO
   agentName?(context: C, agent: number): string;
   /** Erases everything that the agent has learned. */
   reset(memory: M, context: C, agent: number): void;
+  /** Erases what belongs to no single agent, such as a centralized critic, once all have been reset. */
+  resetCentral?(memory: M, context: C): void;
   /** Drops multi-step state, such as traces, after a crash or freeze has broken the agent's trajectory. */
   interrupt?(memory: M, agent: number): void;
   /** Warnings about the scenario, shown before the run starts. */

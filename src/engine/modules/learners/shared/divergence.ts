@@ -24,17 +24,6 @@ export function checkDivergence(
   );
 }
 
-/** The entry furthest from 0, or NaN if any entry is NaN. */
-export function largestMagnitude(numbers: ArrayLike<number>): number {
-  let largest = 0;
-  for (let i = 0; i < numbers.length; i++) {
-    const x = numbers[i];
-    if (Number.isNaN(x)) return x;
-    if (Math.abs(x) > Math.abs(largest)) largest = x;
-  }
-  return largest;
-}
-
 /** Checks the value that an update wrote for a state and action. */
 export function checkUpdate(
   { label, quantityName }: { label: string; quantityName: string },

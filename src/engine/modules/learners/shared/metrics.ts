@@ -75,13 +75,10 @@ function meanEntropy(state: RlState<unknown>, n: number, readPolicy: PolicyReade
   return ratio(entropy, acted);
 }
 
-function readActionFrequencies(
-  { actionCounts, stepCounts }: RlState<unknown>,
-  agent: number,
-  into: Float64Array,
-): void {
-  for (let action = 0; action < into.length; action++)
-    into[action] = actionCounts[agent * into.length + action] / stepCounts[agent];
+function readActionFrequencies({ actionCounts }: RlState<unknown>, agent: number, into: Float64Array): void {
+  const counts = actionCounts.subarray(agent * into.length, (agent + 1) * into.length);
+  const total = sum(counts);
+  for (let action = 0; action < into.length; action++) into[action] = counts[action] / total;
 }
 
 /** Entries that are not positive, including NaN, count as 0. */

@@ -115,14 +115,27 @@ export function updateQ(
   return table.q[index];
 }
 
-/** The agent's learning rate for one entry. Counts the visit if the rate depends on visit counts. */
-export function learningRateAt(table: QTable, values: QTableValues, index: number, agent: number): number {
+/** The agent's learning rate for one entry. Counts the visit in `counter` if the rate depends on visit counts. */
+export function learningRateAt(
+  table: QTable,
+  values: QTableValues,
+  index: number,
+  agent: number,
+  counter: Pick<QTable, 'visits'> = table,
+): number {
   const rate = table.learningRates[agent];
   if (!usesVisitCounts(values)) return rate;
   // The schedule was selected during the run, so counting starts now.
-  if (table.visits.length === 0) table.visits = new Float64Array(table.q.length);
-  table.visits[index] += 1;
-  return Math.min(1, rate * visitLearningRate(values, table.visits[index]));
+  if (counter.visits.length === 0) counter.visits = new Float64Array(table.q.length);
+  counter.visits[index] += 1;
+  return Math.min(1, rate * visitLearningRate(values, counter.visits[index]));
+}
+
+/** The same rate, without counting a visit. */
+export function peekLearningRate(table: QTable, values: QTableValues, index: number, agent: number): number {
+  const rate = table.learningRates[agent];
+  if (!usesVisitCounts(values)) return rate;
+  return Math.min(1, rate * visitLearningRate(values, Math.max(1, table.visits[index])));
 }
 
 /** Default hooks for algorithms with a Q-table, which then only need to add an update rule. */

@@ -8,6 +8,7 @@ import type { Context, RlAlgorithm } from './algorithm.ts';
 import { rlChannels } from './channels.ts';
 import { createRlGlyphs } from './explanation.ts';
 import { createRlMetrics, type PolicyReader } from './metrics.ts';
+import { pairingWarnings } from './pairingWarnings.ts';
 import { commonValues, type RlParams } from './params.ts';
 import { countPeerUpdates } from './peerCounts.ts';
 import { markPeerLessons } from './peerLessons.ts';
@@ -18,6 +19,7 @@ import { reinforcementScaling } from './scaling.ts';
 import type { SharedItem } from './sharedItems.ts';
 import { applySharedItem, clearOutbox, sharingSlots } from './sharing.ts';
 import { createRlState, type RlState } from './state.ts';
+import { clearAgentRows } from './tableLayout.ts';
 
 const STEPS_PER_PLAYBACK_SECOND = 4;
 
@@ -27,6 +29,17 @@ function createContext<V>(state: RlState<unknown>, host: Host, values: V): Conte
   if (play === null) return null;
   const { time, actions, frozen, exploiting, resetAt } = state;
   return { play, host, values, time, actions, frozen, exploiting, resetAt };
+}
+
+/** Whether both agents were reset after one sent a message to the other, which must not undo that. */
+function isForgotten(
+  { resetAt, values }: Context<unknown>,
+  from: number,
+  to: number,
+  sentAt: number,
+): boolean {
+  const resetStep = Math.min(resetAt[from], resetAt[to]);
+  return resetStep > 0 && Math.round(sentAt / commonValues(values).roundSeconds) < resetStep;
 }
 
 const missingEnvironmentWarning = (label: string): string =>
@@ -69,6 +82,7 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     algorithm.reset(memory, context, agent);
     state.resetAt[agent] = state.time;
     clearOutbox(state, agent);
+    clearAgentRows(agent, context.play.actionCount(), state.actionCounts);
   }
 
   /** Erases what the agent has learned. If all agents use one table, that resets every agent. */
@@ -76,7 +90,13 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     if (commonValues(context.values).tables === 'common') {
       state.memory = atOnce(algorithm.init(context));
       state.resetAt.fill(state.time);
-    } else resetAgent(state, memory, context, agent);
+      state.actionCounts.fill(0);
+      return;
+    }
+    resetAgent(state, memory, context, agent);
+    // Agents are reset in ascending order, so a search from the end stops at once.
+    const areAllReset = state.time > 0 && state.resetAt.findLastIndex((step) => step < state.time) < 0;
+    if (areAllReset) algorithm.resetCentral?.(memory, context);
   }
 
   return defineLearner<P, RlState<M>>({
@@ -130,7 +150,10 @@ export function defineRlLearner<P extends RlParams & Params, M>(
     warnings: (host, values, scenario) =>
       host.play === null
         ? [missingEnvironmentWarning(algorithm.label)]
-        : (algorithm.warnings?.(host, values, scenario) ?? []),
+        : [
+            ...(algorithm.warnings?.(host, values, scenario) ?? []),
+            ...(scenario ? pairingWarnings(algorithm, scenario) : []),
+          ],
 
     begin(_state, host, values) {
       if (host.play === null) {
@@ -160,14 +183,17 @@ export function defineRlLearner<P extends RlParams & Params, M>(
       const { memory } = state;
       const item = host.items.bodies[slot] as SharedItem | null;
       if (from < 0 || memory === null || context === null || item === null) return;
+      const origin = host.items.origin[slot];
+      if (isForgotten(context, origin, agent, host.items.bornAt[slot])) return;
       if (host.alive[agent] && !state.frozen[agent])
-        applySharedItem({ algorithm, state, memory }, context, agent, host.items.origin[slot], item);
+        applySharedItem({ algorithm, state, memory }, context, agent, origin, item);
     },
 
     // One of the algorithm's own messages has arrived.
     receive(state, host, values, to, from, _kind, _value, payload) {
       const context = createContext(state, host, values);
       if (context === null || state.memory === null || !algorithm.receive || state.frozen[to]) return;
+      if (isForgotten(context, from, to, host.sentAt)) return;
       algorithm.receive(state.memory, context, to, from, payload);
       state.peerUpdates[to] += 1;
       countPeerUpdates(state.peerCounts, to, from, 1);

@@ -29,6 +29,7 @@ export function* runStep<P extends RlParams & Params, M>(
     selectActions(learner, context, first);
   }
   play.perform(state.actions, state.rewards, state.done);
+  if (play.payoff && play.partner) cancelUnplayedGames(learner, context);
 
   // An agent that cares about others learns from a blend of their rewards and its own. The metrics use its own.
   const learningRewards = prosocialRewards(host.traits, play, state.actions, state.rewards);
@@ -67,6 +68,20 @@ function selectActions<P extends RlParams & Params, M>(
   }
 }
 
+/** A matrix game takes two. An agent whose partner is missing has not played, so it neither scores nor learns. */
+function cancelUnplayedGames<P extends RlParams & Params, M>(
+  { algorithm, state: { actions, done }, memory }: RunningLearner<P, M>,
+  { host, play }: Context<ValuesOf<P>>,
+): void {
+  if (host.down === 0 && host.n % 2 === 0) return;
+  for (let agent = 0; agent < host.n; agent++) {
+    const partner = play.partner?.(agent) ?? NONE;
+    if (actions[agent] < 0 || (partner >= 0 && actions[partner] >= 0)) continue;
+    actions[agent] = NONE;
+    if (done[agent]) algorithm.interrupt?.(memory, agent);
+  }
+}
+
 /**
  * The chunk of agents that begins at `first` learn from their transitions. Also writes their next states into
  * `nextStates`, unless that is null.
@@ -81,7 +96,9 @@ function updateAgents<P extends RlParams & Params, M>(
   const { host, values, play, time } = context;
   const { actions, rewards, done, observations, frozen, peerSightings } = state;
   const { totalReward, stepCounts, actionCounts } = state;
-  const { shares } = commonValues(values);
+  const { shares, tables } = commonValues(values);
+  // A table that all agents use has already learned from each transition.
+  const isSharing = shares !== 'nothing' && tables !== 'common';
   const { log } = host;
   const { update: updateRule, finalUpdate: terminalRule = updateRule } = algorithm.rules;
   const actionCount = play.actionCount();
@@ -113,7 +130,7 @@ function updateAgents<P extends RlParams & Params, M>(
         checkUpdate(algorithm, context, agent, step, newValue);
       }
     }
-    if (shares !== 'nothing') queueTransition(state, shares, agent, step);
+    if (isSharing) queueTransition(state, shares, agent, step);
   }
 }
 

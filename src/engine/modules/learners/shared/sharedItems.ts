@@ -2,7 +2,6 @@
 import type { Host } from '../../../contract/host.ts';
 import { createTransition, type Transition } from './algorithm.ts';
 import { SHARING_RULES } from './rules.ts';
-import { largestMagnitude } from './divergence.ts';
 import { negate, shouldLie } from './lies.ts';
 import type { Sighting } from './observationSharing.ts';
 import { sendItem, type SendWindow } from './sendWindow.ts';
@@ -15,8 +14,8 @@ const BYTES_PER_NUMBER = 8;
 /** Longer episodes are shared in parts of this many transitions. */
 const MAX_EPISODE_TRANSITIONS = 1000;
 
-/** One agent's table and the step at which it was sent. Receivers check its `largest` entry for divergence. */
-export type SharedTable = Readonly<{ table: Readonly<Float64Array>; step: number; largest: number }>;
+/** One agent's table, the step at which it was sent, and the range of its entries, which is NaN if one of them is. */
+export type SharedTable = Readonly<{ table: Readonly<Float64Array>; step: number; min: number; max: number }>;
 
 /** What agents share through the protocol. All receivers get the same object, so it must not be modified. */
 export type SharedItem =
@@ -68,8 +67,14 @@ export function shareTable(
   const width = tables.length / host.n;
   const own = tables.slice(agent * width, (agent + 1) * width);
   const table = shouldLie(host, agent) ? own.map(negate) : own;
+  let min = Infinity;
+  let max = -Infinity;
+  for (let i = 0; i < width; i++) {
+    min = Math.min(min, table[i]);
+    max = Math.max(max, table[i]);
+  }
   host.log?.followed(agent, SHARING_RULES.sendPolicy);
-  sendItem(window, host, agent, { table, step, largest: largestMagnitude(table) }, width * BYTES_PER_NUMBER);
+  sendItem(window, host, agent, { table, step, min, max }, width * BYTES_PER_NUMBER);
 }
 
 /** Shares the output of an algorithm's `encodePolicy`, unless it is empty. */

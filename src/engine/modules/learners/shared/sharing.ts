@@ -172,17 +172,11 @@ function applyTable<P extends RlParams & Params, M>(
   const tables = algorithm.sharedTable?.(memory);
   if (!tables || state.tableAveraging === null) return;
   const reportMerge = observeMerge(state.peerLessons, context, agent, tables);
-  mergeTable(state.tableAveraging, tables, agent, state.resetAt[agent], item);
+  mergeTable(state.tableAveraging, tables, agent, state.resetAt[agent], time, item);
   reportMerge?.();
-  if (!isBounded(item.largest))
-    checkDivergence(
-      host,
-      algorithm.label,
-      agent,
-      time,
-      `the table received from agent ${origin}`,
-      item.largest,
-    );
+  const largest = -item.min > item.max ? item.min : item.max;
+  if (!isBounded(largest))
+    checkDivergence(host, algorithm.label, agent, time, `the table received from agent ${origin}`, largest);
   countApplied(state, host, agent, origin, SHARING_RULES.mergePolicy);
 }
 

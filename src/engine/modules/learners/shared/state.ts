@@ -24,7 +24,7 @@ export interface RlState<M> {
   observations: Int32Array;
   totalReward: Float64Array;
   stepCounts: Float64Array;
-  /** Indexed by agent × actions + action. */
+  /** Since the agent's last reset, indexed by agent × actions + action. */
   actionCounts: Float64Array;
   /** The number of transitions, tables and sightings that each agent has applied from peers. */
   peerUpdates: Float64Array;

@@ -5,13 +5,20 @@
  * A peer's table dates from an earlier step, so averaging it into the current table would erase part of what
  * the agent has learned since. Instead, the agent averages it with its own snapshot from that step, and adds
  * the difference to its current table. For example, an agent had Q = 2 when a peer sent Q = 6, and has since
- * learned Q = 3. The mean of 2 and 6 is 4, so the correction is +2, and its Q becomes 5.
+ * learned Q = 3. With weights of 3 to 1 the mean of 2 and 6 is 3, so the correction is +1, and its Q becomes 4.
+ *
+ * The agent's own learning may already have closed the gap, and then the correction overshoots. With a latency just
+ * under the sharing interval, that resonates. So a late table gets less weight, and no correction takes a value further
+ * outside the range of the peer's table.
  *
  * Each array of tables holds those of all agents, one after another.
  */
 import type { Host } from '../../../contract/host.ts';
 import type { Resumable } from '../../../contract/resumable.ts';
 import type { SharedTable } from './sharedItems.ts';
+
+/** How many peers' tables the agent's own counts for, if it has taken a step since they were sent. */
+const OWN_WEIGHT_IF_LATE = 3;
 
 /** All agents' tables at one sharing step. */
 interface Snapshot {
@@ -62,23 +69,26 @@ export function* takeSnapshot(
 
 /**
  * Averages a peer's table, which was sent at `step`, into the agent's table in `current`. `resetAt` is the
- * step at which the agent last forgot everything.
+ * step at which the agent last forgot everything, and `time` the number of completed steps.
  */
 export function mergeTable(
   { corrections, snapshots }: TableAveraging,
   current: Float64Array,
   agent: number,
   resetAt: number,
-  { table, step }: SharedTable,
+  time: number,
+  peer: SharedTable,
 ): void {
+  const { table, step } = peer;
   const snapshot = snapshots.findLast(({ data }) => data.step <= step) ?? snapshots[0];
   snapshot.mergedCount[agent] += 1;
-  // A running mean, in which the agent's own table and each peer's table of this step count equally.
-  const weight = 1 / (1 + snapshot.mergedCount[agent]);
+  const ownWeight = time > step + 1 ? OWN_WEIGHT_IF_LATE : 1;
+  // A running mean, in which all peers' tables of this step count equally.
+  const weight = 1 / (ownWeight + snapshot.mergedCount[agent]);
   const offset = agent * table.length;
   const isSnapshotForgotten = snapshot.data.step < resetAt;
   if (isSnapshotForgotten) mergeWithCurrent(current, corrections, offset, table, weight);
-  else mergeWithSnapshot(current, corrections, snapshot.data.tables, offset, table, weight);
+  else mergeWithSnapshot(current, corrections, snapshot.data.tables, offset, peer, weight);
 }
 
 /** Moves the agent's table, which starts at `offset`, towards the peer's by `weight`. */
@@ -105,15 +115,19 @@ function mergeWithSnapshot(
   corrections: Float64Array,
   snapshot: Float64Array,
   offset: number,
-  peerTable: Readonly<Float64Array>,
+  { table: peerTable, min, max }: SharedTable,
   weight: number,
 ): void {
   const tableSize = peerTable.length | 0;
   for (let i = 0, index = offset | 0; i < tableSize; i++, index = (index + 1) | 0) {
     const earlierCorrections = corrections[index];
     const ownValue = snapshot[index] + earlierCorrections;
-    const correction = weight * (peerTable[i] - ownValue);
+    let correction = weight * (peerTable[i] - ownValue);
+    if (correction === 0) continue;
+    const value = current[index];
+    if (value + correction > max && correction > 0) correction = Math.max(0, max - value);
+    else if (value + correction < min && correction < 0) correction = Math.min(0, min - value);
     corrections[index] = earlierCorrections + correction;
-    current[index] += correction;
+    current[index] = value + correction;
   }
 }

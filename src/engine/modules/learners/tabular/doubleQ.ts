@@ -6,6 +6,7 @@ import { createQTable, learningRateAt, qRow, qTableHooks, qTableParams, tables }
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { addSample, createMean, meanMetric, type RunningMean } from '../shared/runningMean.ts';
+import { clearAgentRows } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { doubleQPictures, type ObservedTables, observeUpdate } from './doubleQScenes.ts';
 
@@ -13,6 +14,8 @@ const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('exp
 
 /** Actions are selected by the mean of the two estimates `q1` and `q2`, which is kept in `q`. */
 interface Memory extends ObservedTables {
+  /** Counts the updates of `q2`, as `visits` does those of `q1`. */
+  secondCounter: { visits: Float64Array };
   tableGap: RunningMean;
 }
 
@@ -67,6 +70,7 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
       ...table,
       q1: yield* createEstimate(),
       q2: yield* createEstimate(),
+      secondCounter: { visits: new Float64Array(table.visits.length) },
       tableGap: createMean(),
       backups: [],
     };
@@ -85,8 +89,8 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
     const nextValue = terminal ? 0 : other[row + nextAction];
     const discount = agentDiscount(context, agent, values.gamma);
     const before = updated[index];
-    const after =
-      before + learningRateAt(memory, values, index, agent) * (reward + discount * nextValue - before);
+    const rate = learningRateAt(memory, values, index, agent, updatesFirst ? memory : memory.secondCounter);
+    const after = before + rate * (reward + discount * nextValue - before);
     observeUpdate(memory, context, agent)?.updating(step, updatesFirst, nextAction, after);
     updated[index] = after;
     memory.q[index] = (after + other[index]) / 2;
@@ -100,6 +104,7 @@ export const doubleQ = defineRlLearner<typeof params, Memory>({
     qTableHooks.reset(memory, context, agent);
     if (memory.isShared) return;
     const width = memory.states * memory.actions;
+    clearAgentRows(agent, width, memory.secondCounter.visits);
     for (const table of [memory.q1, memory.q2])
       table.fill(context.values.firstValue, agent * width, (agent + 1) * width);
   },

@@ -1,5 +1,6 @@
 import { integer, number, type ValuesOf } from '../../../contract/params.ts';
 import { filled } from '../../../contract/resumable.ts';
+import { meanOverSurvivors } from '../../../contract/survivors.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
 import { MAZE, showMaze } from '../shared/demos.ts';
@@ -7,7 +8,7 @@ import { rlParams, sharingParam } from '../shared/params.ts';
 import { createQTable, qTableHooks, qTableParams, type QTableValues, updateQ } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
-import { rowIndex } from '../shared/tableLayout.ts';
+import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { dynaQPictures, type ObservedPlanning, observePlanning } from './dynaQScenes.ts';
 
@@ -94,8 +95,7 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
       label: 'Moves remembered',
       unit: '',
       help: 'State–action pairs that an agent’s model holds and planning can replay, averaged over agents.',
-      read: ({ modelEntries }) =>
-        modelEntries.reduce((sum, { length }) => sum + length, 0) / modelEntries.length,
+      read: ({ modelEntries }, { host }) => meanOverSurvivors(host, (agent) => modelEntries[agent].length),
     },
   ],
   *init(context) {
@@ -128,6 +128,7 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
     qTableHooks.reset(memory, context, agent);
     const width = memory.states * memory.actions;
     memory.modelNext.fill(UNTRIED, agent * width, (agent + 1) * width);
+    clearAgentRows(agent, width, memory.modelReward, memory.lastTriedAt);
     memory.modelEntries[agent] = [];
   },
 });

@@ -1,8 +1,17 @@
 import { number } from '../../../contract/params.ts';
+import { meanOverSurvivors } from '../../../contract/survivors.ts';
 import { maxValue } from '../shared/actionSelection.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
+import { usesVisitCounts } from '../shared/learningRate.ts';
 import { rlParams } from '../shared/params.ts';
-import { createQTable, learningRateAt, qTableHooks, qTableParams } from '../shared/qTable.ts';
+import {
+  createQTable,
+  learningRateAt,
+  qTableHooks,
+  qTableParams,
+  peekLearningRate,
+  type QTableValues,
+} from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { GREEDY_RULES } from '../shared/rules.ts';
 import { clearAgentRows, rowIndex } from '../shared/tableLayout.ts';
@@ -81,8 +90,7 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
       label: 'Actions in the trace',
       unit: '',
       help: 'State–action pairs with an eligibility trace, averaged over agents. Exploring or ending an episode clears them.',
-      read: ({ activeTraces }) =>
-        activeTraces.reduce((sum, { length }) => sum + length, 0) / activeTraces.length,
+      read: ({ activeTraces }, { host }) => meanOverSurvivors(host, (agent) => activeTraces[agent].length),
     },
   ],
   *init(context) {
@@ -112,7 +120,7 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
     memory.traces[index] = 1;
     const learningRate = learningRateAt(memory, values, index, agent);
     observeTrace(memory, context, agent)?.applying(tdError, learningRate, isCut ? state : -1, done);
-    updateAlongTraces(memory, agent, learningRate * tdError, discount * values.lambda);
+    updateAlongTraces(memory, values, agent, tdError, discount * values.lambda);
     if (done) clearTraces(memory, agent);
     return memory.q[index];
   },
@@ -127,16 +135,20 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
   interrupt: clearTraces,
 });
 
-/** Adds `change` to every value in proportion to its trace, and then multiplies the traces by `decay`. */
+/** Adds α × TD error × trace to every value, each with its own α, and then multiplies the traces by `decay`. */
 function updateAlongTraces(
-  { q, traces, activeTraces }: Memory,
+  memory: Memory,
+  values: QTableValues,
   agent: number,
-  change: number,
+  tdError: number,
   decay: number,
 ): void {
+  const { q, traces, activeTraces, learningRates } = memory;
+  const hasOwnRates = usesVisitCounts(values);
   const kept: number[] = [];
   for (const entry of activeTraces[agent]) {
-    q[entry] += change * traces[entry];
+    const rate = hasOwnRates ? peekLearningRate(memory, values, entry, agent) : learningRates[agent];
+    q[entry] += rate * tdError * traces[entry];
     traces[entry] *= decay;
     if (traces[entry] >= MIN_TRACE) kept.push(entry);
     else traces[entry] = 0;

@@ -4,7 +4,7 @@ import type { Play } from '../../../contract/play.ts';
 import type { GridAnnotation, MatrixCell, MatrixScene, SceneStyle } from '../../../contract/scene.ts';
 import type { Context } from '../shared/algorithm.ts';
 import { defineObserver, formatFactor, markAction } from '../shared/latestUpdate.ts';
-import type { QTable } from '../shared/qTable.ts';
+import { peekLearningRate, type QTable, type QTableValues } from '../shared/qTable.ts';
 import { locateEntry } from '../shared/tableLayout.ts';
 import { actionNames, numberCell, textCell, workingsScene } from '../shared/workings.ts';
 
@@ -20,6 +20,7 @@ interface TraceEntry {
   state: number;
   action: number;
   trace: number;
+  rate: number;
 }
 
 interface TraceUpdate {
@@ -39,23 +40,30 @@ export interface ObservedTraces extends QTable {
   latest: (TraceUpdate | undefined)[];
 }
 
-export const observeTrace = defineObserver((memory: ObservedTraces, _context: Context<unknown>, agent) => ({
-  /** Call it before the traces decay. `cutAt` is the state in which this step cut the trace, or -1. */
-  applying(tdError: number, learningRate: number, cutAt: number, done: boolean): void {
-    const previous = memory.latest[agent];
-    const keepsEarlierCut = cutAt < 0 && previous && !previous.done;
-    memory.latest[agent] = {
-      tdError,
-      learningRate,
-      done,
-      applied: memory.activeTraces[agent].map((index) => {
-        const [state, action] = locateEntry(memory, index);
-        return { state, action, trace: memory.traces[index] };
-      }),
-      cutAt: keepsEarlierCut ? previous.cutAt : cutAt,
-    };
-  },
-}));
+export const observeTrace = defineObserver(
+  (memory: ObservedTraces, { values }: Context<QTableValues>, agent) => ({
+    /** Call it before the traces decay. `cutAt` is the state in which this step cut the trace, or -1. */
+    applying(tdError: number, learningRate: number, cutAt: number, done: boolean): void {
+      const previous = memory.latest[agent];
+      const keepsEarlierCut = cutAt < 0 && previous && !previous.done;
+      memory.latest[agent] = {
+        tdError,
+        learningRate,
+        done,
+        applied: memory.activeTraces[agent].map((index) => {
+          const [state, action] = locateEntry(memory, index);
+          return {
+            state,
+            action,
+            trace: memory.traces[index],
+            rate: peekLearningRate(memory, values, index, agent),
+          };
+        }),
+        cutAt: keepsEarlierCut ? previous.cutAt : cutAt,
+      };
+    },
+  }),
+);
 
 const listWeakestFirst = ({ applied }: TraceUpdate): TraceEntry[] =>
   applied.filter(({ trace }) => trace >= MIN_TRACE_SHOWN).sort((a, b) => a.trace - b.trace);
@@ -86,13 +94,14 @@ function traceScene(play: Play, update: TraceUpdate): MatrixScene {
   // If the whole trace is shown, the empty column before it marks the cut.
   if (cutAt >= 0 && emptyColumns > 0 && entries.length === applied.length)
     traces[emptyColumns - 1] = textCell('Cut', { ...CUT, label: '', pale: true });
+  const alpha = entries.every(({ rate }) => rate === learningRate) ? formatNumber(learningRate, 2) : 'α';
   return workingsScene({
     label: 'Update along the trace',
-    caption: `change = α × TD error × trace = ${formatNumber(learningRate, 2)} × ${formatFactor(tdError)} × trace`,
+    caption: `change = α × TD error × trace = ${alpha} × ${formatFactor(tdError)} × trace`,
     columns: [...Array<string>(emptyColumns).fill(''), ...entries.map(({ action }) => names[action])],
     rows: [
       { label: 'Trace', cells: traces },
-      { label: 'Change in Q', cells: listCells(({ trace }) => numberCell(learningRate * tdError * trace)) },
+      { label: 'Change in Q', cells: listCells(({ rate, trace }) => numberCell(rate * tdError * trace)) },
     ],
   });
 }

@@ -81,9 +81,14 @@ describe('the freeze, exploit and forget commands', () => {
   it.each(['q-learning', 'double-q'])('forget restarts the 1/visits learning rate of one %s agent', (id) => {
     const world = openCheckedWorld(createScenario({ id, stepSize: 'visits' }));
     const countVisits = (agent: number): number => {
-      const { visits, states, actions } = learnerMemory<QTable>(world);
+      const { visits, secondCounter, states, actions } = learnerMemory<
+        QTable & { secondCounter?: Pick<QTable, 'visits'> }
+      >(world);
       const width = states * actions;
-      return visits.subarray(agent * width, (agent + 1) * width).reduce((sum, count) => sum + count, 0);
+      return visits
+        .map((count, i) => count + (secondCounter?.visits[i] ?? 0))
+        .subarray(agent * width, (agent + 1) * width)
+        .reduce((sum, count) => sum + count, 0);
     };
     world.advance(20.2);
     expect(countVisits(1)).toBe(21);
@@ -193,7 +198,7 @@ describe('the freeze, exploit and forget commands', () => {
       ),
       [{ time: 300.5, do: 'forget', agent: 1 }],
     );
-    world.advance(300.2);
+    world.advance(300.6);
     const before = rlState(world).actionCounts.slice();
     world.advance(310.2);
     const counts = rlState(world).actionCounts.map((count, i) => count - before[i]);

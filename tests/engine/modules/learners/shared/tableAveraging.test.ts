@@ -49,6 +49,26 @@ describe('averaging Q-tables', () => {
     for (const q of qValues(world)) expect(q).toBeCloseTo(3, 3);
   });
 
+  it('does not resonate when tables arrive just before the next are sent', () => {
+    const [sharing, independent] = ['policy', 'nothing'].map((shares) => {
+      const world = openWorld(
+        rlScenario(
+          { id: 'random-walk' },
+          { id: 'q-learning', gamma: 1, roundSeconds: 0.5, shares },
+          {
+            agents: 8,
+            topology: { id: 'ring' },
+            network: { id: 'constant', meanSeconds: 9.5 },
+            protocol: { id: 'flooding' },
+          },
+        ),
+      );
+      world.advance(1500);
+      return metricValues(world)['environment.error'];
+    });
+    expect(sharing).toBeLessThan(independent);
+  });
+
   it('does not use a snapshot from before the agent was reset', () => {
     const world = createWorld({}, 2, 0.3);
     world.addCommand({ time: 4.1, do: 'forget', agent: 1 });

@@ -94,16 +94,16 @@ describe('REINFORCE', () => {
       40,
     );
     expect(-meanEpisodeLength(world, 900, 1000)).toBeGreaterThan(-12.5);
-    const { theta } = learnerMemory<ReinforceMemory>(world);
+    const { theta, lastActionBias } = learnerMemory<ReinforceMemory>(world);
     let mean = 0;
     for (let agent = 0; agent < 40; agent++)
-      mean += 1 / (1 + Math.exp(theta[2 * agent] - theta[2 * agent + 1])) / 40;
+      mean += 1 / (1 + Math.exp(theta[2 * agent] - theta[2 * agent + 1] - lastActionBias)) / 40;
     expect(Math.abs(mean - OPTIMAL_RIGHT_PROBABILITY)).toBeLessThan(0.05);
     expect(corridorReturn(OPTIMAL_RIGHT_PROBABILITY)).toBeCloseTo(-6 - 4 * Math.SQRT2, 10);
   });
 
   it('moves preferences by the return times the gradient of ln π, checked against finite differences', () => {
-    // One step, reward 1 for certain: Δθ = α · 1 · ∇ ln π(a) at θ = (0, 0.7).
+    // One step, reward 1 for certain: Δθ = α · 1 · ∇ ln π(a) at the preferences (0, 0.7).
     const world = createWorld(
       { id: 'bandit', arms: [[1, 1]] },
       { id: 'reinforce', baseline: 'none', actorStep: 0.01, lean: 0.7 },
@@ -114,6 +114,6 @@ describe('REINFORCE', () => {
     const lnPi = (a: number, b: number) => [a, b][action] - Math.log(Math.exp(a) + Math.exp(b));
     const h = 1e-6;
     expect(theta[0] / 0.01).toBeCloseTo((lnPi(h, 0.7) - lnPi(-h, 0.7)) / (2 * h), 6);
-    expect((theta[1] - 0.7) / 0.01).toBeCloseTo((lnPi(0, 0.7 + h) - lnPi(0, 0.7 - h)) / (2 * h), 6);
+    expect(theta[1] / 0.01).toBeCloseTo((lnPi(0, 0.7 + h) - lnPi(0, 0.7 - h)) / (2 * h), 6);
   });
 });

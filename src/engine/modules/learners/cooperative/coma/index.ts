@@ -133,6 +133,10 @@ export const coma = defineRlLearner<typeof params, ComaMemory>({
   reset(memory, _context, agent) {
     if (!memory.isShared) clearAgentRows(agent, memory.states * memory.actions, memory.preference);
   },
+  resetCentral({ critic, pending }) {
+    critic.value.fill(0);
+    pending.fill(-1);
+  },
   // After an interruption the next step does not follow the pending one.
   interrupt: (memory) => void memory.pending.fill(-1),
 });

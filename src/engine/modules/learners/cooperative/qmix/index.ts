@@ -176,6 +176,9 @@ export const qmix = defineRlLearner<typeof params, QmixMemory>({
   },
   metrics: [teamErrorMetric],
   init: createMemory,
+  resetCentral(memory, context) {
+    memory.mixers = atOnce(createMemory(context)).mixers;
+  },
   *updateJoint(memory, context, joint, checkValue) {
     for (const { members, team } of activeTeams(context.play, joint, context.frozen))
       yield* updateTeam(memory, context, joint, members, team, checkValue);
@@ -222,14 +225,19 @@ function* updateTeam(
   // Dividing by the squared gradient norm moves Q_tot by α × tdError to first order, however steep the mixer is.
   const squaredNorm = backpropagate(mixer, features, agentValues, activations, gradient);
   const step = tdError / squaredNorm;
+  let highestRate = 0;
   for (const agent of members) {
     if (frozen[agent]) continue;
     const index = qRow(memory, agent, state[agent]) + action[agent];
     const derivative = gradient.values[positionInTeam(play, team, agent)];
-    memory.q[index] += learningRateAt(memory, values, index, agent) * step * derivative;
+    const rate = learningRateAt(memory, values, index, agent);
+    highestRate = Math.max(highestRate, rate);
+    memory.q[index] += rate * step * derivative;
     checkValue(agent, memory.q[index]);
   }
-  yield* applyGradient(mixer, features, gradient, values.alpha * step);
+  // Under a schedule, the mixer keeps pace with the member that learns fastest.
+  const mixerRate = values.stepSize === 'constant' ? values.alpha : highestRate;
+  yield* applyGradient(mixer, features, gradient, mixerRate * step);
   checkValue(members[0], activations.value);
 }
 

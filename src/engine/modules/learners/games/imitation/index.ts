@@ -69,6 +69,11 @@ function clearMatch(match: MatchRecord): void {
   match.points = 0;
 }
 
+function abandonMatch({ matches, hasFinished }: ImitationMemory, agent: number): void {
+  clearMatch(matches[agent]);
+  hasFinished[agent] = 0;
+}
+
 /**
  * Counts a move for the metrics. An intended defection counts as exploitation if the agent's strategy is to always
  * defect, and otherwise as retaliation.
@@ -107,7 +112,8 @@ function finishMatches(memory: ImitationMemory, { host, play, values, frozen }: 
     const rng = host.chance.at(agent);
     const peer = neighbour(host.graph, agent, rng.below(degree(host.graph, agent)));
     host.log?.followed(agent, RULES.compare);
-    const lead = hasFinished[peer] ? meanPoints(matches[peer]) - meanPoints(matches[agent]) : 0;
+    const lead =
+      hasFinished[peer] && host.alive[peer] ? meanPoints(matches[peer]) - meanPoints(matches[agent]) : 0;
     if (lead <= 0) continue;
     host.log?.followed(agent, RULES.imitate);
     if (rng.flip(Math.min(1, values.imitation * lead))) nextStrategy[agent] = memory.strategy[peer];
@@ -175,6 +181,12 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
     play.partner && play.actionCount() === 2
       ? []
       : ['These strategies need a matrix game with two actions, of which the first is to cooperate.'],
+  warnings(_host, _values, scenario) {
+    const isEndless = scenario?.environment.remembers === true && scenario.environment.pairs !== 'matches';
+    return isEndless
+      ? ['environment.pairs: agents imitate after a match, and this game never ends. Pair them for matches.']
+      : [];
+  },
   beforeStep: finishMatches,
   selectAction(memory, { host, play, values, exploiting }, agent, state) {
     const intended = chooseMove(memory.strategy[agent], state, play.stateCount());
@@ -195,9 +207,9 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
   },
   reset(memory, _context, agent) {
     memory.strategy[agent] = memory.initialStrategy[agent];
-    clearMatch(memory.matches[agent]);
-    memory.hasFinished[agent] = 0;
+    abandonMatch(memory, agent);
   },
+  interrupt: abandonMatch,
 });
 
 export const imitation: Learner<typeof params, RlState<ImitationMemory>> = {
