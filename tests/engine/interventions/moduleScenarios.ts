@@ -24,7 +24,7 @@ const carriers: Scenario[] = [
     ...small,
     topology: { id: 'ring' },
     network: { id: 'constant', loss: 0.2 },
-    protocol: { id: 'gossip' },
+    protocol: { id: 'gossip', timing: 'poisson' },
     environment: { id: 'facts' },
   },
   { ...small, environment: { id: 'requests' }, architecture: { id: 'microservices', timeoutSeconds: 2 } },

@@ -26,8 +26,8 @@ function run(scenario: object, seconds: number, ...commands: Command[]): World {
   return world;
 }
 
-const measure = (metric: string, ...args: Parameters<typeof run>): number =>
-  metricValues(run(...args))[metric];
+const measure = (metric: string, scenario: object, seconds: number, ...commands: Command[]): number =>
+  metricValues(run(scenario, seconds, ...commands))[metric];
 
 describe('the kernel', () => {
   test('routes through a hub only while it runs', () => {

@@ -159,7 +159,7 @@ export class Links {
 
   /** Counts hops by breadth-first search over working links, against their direction if `isIncoming`. */
   private search(from: number, isIncoming: boolean): Uint16Array {
-    const { graph } = this;
+    const { graph, alive, touched } = this;
     const counts = new Uint16Array(graph.n);
     const queue = [from];
     for (let head = 0; head < queue.length && queue.length < graph.n; head++) {
@@ -168,9 +168,9 @@ export class Links {
       for (let k = 0; k < count; k++) {
         const next = neighbour(graph, agent, k);
         if (next === from || counts[next] !== 0) continue;
-        if (isIncoming ? this.blocked(next, agent) : this.blocked(agent, next)) continue;
+        if (touched && (isIncoming ? this.blocked(next, agent) : this.blocked(agent, next))) continue;
         counts[next] = counts[agent] + 1;
-        if (this.alive[next]) queue.push(next);
+        if (alive[next]) queue.push(next);
       }
     }
     return counts;
