@@ -26,8 +26,12 @@ function run(scenario: object, seconds: number, ...commands: Command[]): World {
   return world;
 }
 
-const measure = (metric: string, scenario: object, seconds: number, ...commands: Command[]): number =>
-  metricValues(run(scenario, seconds, ...commands))[metric];
+const measure = (
+  metric: `${string}.${string}`,
+  scenario: object,
+  seconds: number,
+  ...commands: Command[]
+): number => metricValues(run(scenario, seconds, ...commands))[metric];
 
 describe('the kernel', () => {
   test('routes through a hub only while it runs', () => {

@@ -81,6 +81,6 @@ describe('checkpoints', () => {
         environment: { steps: 8, limit: 60, difficulty: 0, spread: 0 },
         faults: [{ id: 'crash', each: true, betweenSeconds: 20, lastsSeconds: 4 }],
       })['environment.stepsRight'];
-    expect(stepsCorrect([{ id: 'checkpoints' }])).toBeGreaterThan(stepsCorrect([]) + 10);
+    expect(100 - stepsCorrect([{ id: 'checkpoints' }])).toBeLessThan((100 - stepsCorrect([])) / 4);
   });
 });
