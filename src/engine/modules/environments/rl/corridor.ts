@@ -76,6 +76,7 @@ export const corridor = defineEnvironment<typeof params, State>({
       label: 'Chance of going right',
       unit: '%',
       help: 'Probability that the policy chooses right, averaged over the first agents. The best policy has 59%.',
+      intermittent: true,
       read(_state, host) {
         const chances = readChances(host, listSurvivors(host, MAX_AGENTS_READ));
         return (100 * chances.reduce((sum, chance) => sum + chance, 0)) / chances.length;

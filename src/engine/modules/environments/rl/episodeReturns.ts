@@ -3,7 +3,6 @@
  * an episode's rewards.
  */
 import type { Host } from '../../../contract/host.ts';
-import { isScored } from '../../../contract/survivors.ts';
 import { sum } from '../../../math/sum.ts';
 import type { Metric } from '../../../contract/metric.ts';
 import type { ScalingMeasure } from '../../../contract/scaling.ts';
@@ -57,17 +56,22 @@ const MIN_FINISHED_SHARE = 0.9;
  * The mean of the agents' last episodes, or NaN while too few have completed one. A running agent that is still in
  * its first episode counts with what it has so far.
  */
-function meanOfLastEpisodes(returns: Returns, host: Host, last: Float64Array, current: Float64Array): number {
+function meanOfLastEpisodes(
+  returns: Returns,
+  { alive }: Host,
+  last: Float64Array,
+  current: Float64Array,
+): number {
   const { episodes, steps } = returns;
   let finished = 0;
   let unfinished = 0;
   let total = 0;
   for (let agent = 0; agent < episodes.length; agent++) {
-    if (!isScored(host, agent)) continue;
+    if (!alive[agent]) continue;
     if (episodes[agent] > 0) {
       finished += 1;
       total += last[agent];
-    } else if (host.alive[agent] && steps[agent] > 0) {
+    } else if (steps[agent] > 0) {
       unfinished += 1;
       total += current[agent];
     }

@@ -63,6 +63,7 @@ export const randomWalk = defineEnvironment<typeof params, State>({
       unit: '',
       help: 'Root mean square difference between the first agents’ state values and the true ones without discounting. A learner without values counts as estimating 0.',
       better: 'less',
+      intermittent: true,
       read: (_state, host, { states }) => measureError(host, states),
     },
     {

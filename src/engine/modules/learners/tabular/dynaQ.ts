@@ -95,6 +95,7 @@ export const dynaQ = defineRlLearner<typeof params, Memory>({
       label: 'Moves remembered',
       unit: '',
       help: 'State–action pairs that an agent’s model holds and planning can replay, averaged over agents.',
+      intermittent: true,
       read: ({ modelEntries }, { host }) => meanOverSurvivors(host, (agent) => modelEntries[agent].length),
     },
   ],

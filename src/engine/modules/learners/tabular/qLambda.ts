@@ -90,6 +90,7 @@ export const qLambda = defineRlLearner<typeof params, Memory>({
       label: 'Actions in the trace',
       unit: '',
       help: 'State–action pairs with an eligibility trace, averaged over agents. Exploring or ending an episode clears them.',
+      intermittent: true,
       read: ({ activeTraces }, { host }) => meanOverSurvivors(host, (agent) => activeTraces[agent].length),
     },
   ],

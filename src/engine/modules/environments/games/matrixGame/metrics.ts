@@ -92,6 +92,7 @@ export const metrics: readonly Metric<MatrixGameState, Values>[] = [
     unit: '',
     help: 'Payoff that the two players would gain if each switched alone to a best response, averaged over the first fixed pairs. It is 0 at a Nash equilibrium.',
     better: 'less',
+    intermittent: true,
     read(state, host, values) {
       const pairs = readPairs(host, values, listSurvivingPairs(host));
       return pairs.reduce((sum, pair) => sum + sumDeviationGains(state, pair), 0) / pairs.length;

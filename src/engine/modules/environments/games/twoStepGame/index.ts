@@ -94,6 +94,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       unit: '',
       help: 'Mean return over pairs if every agent took its highest-valued action, without exploring.',
       better: 'more',
+      intermittent: true,
       read: (_state, host, values) => greedyReturn(host, values),
     },
     {
@@ -102,6 +103,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       short: 'Value of coordinating',
       unit: '',
       help: 'What pairs expect from the best joint action of game B.',
+      intermittent: true,
       read: (_state, host, values) => coordinationValue(host, values),
     },
     {
@@ -110,6 +112,7 @@ export const twoStepGame = defineEnvironment<typeof params, State>({
       unit: '%',
       help: 'Percentage of pairs whose learned policy earns the highest payoff.',
       better: 'more',
+      intermittent: true,
       read: (_state, host, values) => percentOptimalPairs(host, values),
     },
   ],

@@ -80,6 +80,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       categories: ['Another option', 'Best option'],
       colours: ['grey', 'blue'],
       categoryLabels: describeChoices,
+      intermittent: true,
       read: ({ choseBest }) => choseBest,
     },
   ],
@@ -116,6 +117,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       label: 'Weak regret',
       unit: '',
       help: 'Regret against the best fixed arm in hindsight, averaged over running agents. Defined for a single context.',
+      intermittent: true,
       read: weakRegret,
     },
     {
@@ -124,6 +126,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       unit: '',
       help: 'The part of the regret that comes from each agent’s first pull of each arm.',
       better: 'less',
+      intermittent: true,
       read: ({ firstPullRegret }, host) => meanOverSurvivors(host, (agent) => firstPullRegret[agent]),
     },
     {
@@ -133,6 +136,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       unit: '',
       help: 'The part of the regret that comes from arms that the agent had pulled before.',
       better: 'less',
+      intermittent: true,
       read: ({ regret, firstPullRegret }, host) =>
         meanOverSurvivors(host, (agent) => regret[agent] - firstPullRegret[agent]),
     },

@@ -72,6 +72,7 @@ export const convergenceMetrics: readonly Metric<Returns & { convergence: Conver
     unit: 'steps',
     help: 'Mean steps per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their steps so far.',
     better: 'less',
+    intermittent: true,
     read: ({ convergence, totalSteps, steps }, host) =>
       meanUntilConverged(
         host,
@@ -86,6 +87,7 @@ export const convergenceMetrics: readonly Metric<Returns & { convergence: Conver
     unit: '',
     help: 'Mean episodes per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their episodes so far.',
     better: 'less',
+    intermittent: true,
     read: ({ convergence, episodes }, host) =>
       meanUntilConverged(host, convergence, convergence.episodesToConverge, (agent) => episodes[agent]),
   },

@@ -5,7 +5,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Host } from '../../../../contract/host.ts';
-import { isScored, listSurvivors } from '../../../../contract/survivors.ts';
+import { listSurvivors } from '../../../../contract/survivors.ts';
 import {
   boards,
   CLIFF,
@@ -110,6 +110,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       unit: '%',
       help: 'Share of the cells from which an agent’s greedy actions lead to a goal, averaged over the first four agents (one on a map of over 200 cells).',
       better: 'more',
+      intermittent: true,
       read: ({ map }, host) => percentWithRoute(map, host),
     },
     {
@@ -121,7 +122,9 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
       better: 'less',
       intermittent: true,
       read({ map }, host) {
-        const cells = followGreedyPolicy(map, host, listSurvivors(host, 1)[0]);
+        const cells = listSurvivors(host, 1)
+          .map((agent) => followGreedyPolicy(map, host, agent))
+          .at(0);
         return cells ? cells.length - 1 : NaN;
       },
     },
@@ -217,7 +220,8 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   // `stepsToConverge` is negative for an agent that has not converged.
   verdict: ({ convergence }, host, { ends }) =>
     ends === 'known' &&
-    convergence.stepsToConverge.every((steps, agent) => steps >= 0 || !isScored(host, agent))
+    host.down < host.n &&
+    convergence.stepsToConverge.every((steps, agent) => steps >= 0 || !host.alive[agent])
       ? { state: 'done', text: 'Every agent has learned a near-optimal path.' }
       : null,
 });

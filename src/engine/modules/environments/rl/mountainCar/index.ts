@@ -79,6 +79,7 @@ export const mountainCar = defineEnvironment<typeof params, State>({
       label: 'Energy for the climb',
       unit: '%',
       help: 'A car’s kinetic plus potential energy, as a share of what it needs to coast to the goal, averaged over cars.',
+      intermittent: true,
       read: percentOfGoalEnergy,
     },
   ],
