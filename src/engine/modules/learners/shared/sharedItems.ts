@@ -56,6 +56,20 @@ export function shareTransitions(window: SendWindow, host: Host, agent: number, 
   sendItem(window, host, agent, { transitions }, bytes);
 }
 
+/** The range of a table's entries, widened to include the range `min` to `max` if that is given. */
+export function findRange(
+  table: Float64Array,
+  min = Infinity,
+  max = -Infinity,
+): { min: number; max: number } {
+  const range = { min, max };
+  for (let i = 0; i < table.length; i++) {
+    range.min = Math.min(range.min, table[i]);
+    range.max = Math.max(range.max, table[i]);
+  }
+  return range;
+}
+
 /** Shares the agent's part of a table of all agents. A lying agent negates it. */
 export function shareTable(
   window: SendWindow,
@@ -67,14 +81,8 @@ export function shareTable(
   const width = tables.length / host.n;
   const own = tables.slice(agent * width, (agent + 1) * width);
   const table = shouldLie(host, agent) ? own.map(negate) : own;
-  let min = Infinity;
-  let max = -Infinity;
-  for (let i = 0; i < width; i++) {
-    min = Math.min(min, table[i]);
-    max = Math.max(max, table[i]);
-  }
   host.log?.followed(agent, SHARING_RULES.sendPolicy);
-  sendItem(window, host, agent, { table, step, min, max }, width * BYTES_PER_NUMBER);
+  sendItem(window, host, agent, { table, step, ...findRange(table) }, width * BYTES_PER_NUMBER);
 }
 
 /** Shares the output of an algorithm's `encodePolicy`, unless it is empty. */

@@ -8,14 +8,14 @@
  * learned Q = 3. With weights of 3 to 1 the mean of 2 and 6 is 3, so the correction is +1, and its Q becomes 4.
  *
  * The agent's own learning may already have closed the gap, and then the correction overshoots. With a latency just
- * under the sharing interval, that resonates. So a late table gets less weight, and no correction takes a value further
- * outside the range of the peer's table.
+ * under the sharing interval, that resonates. So a late table gets less weight, and no correction takes a value
+ * outside the range of the two tables.
  *
  * Each array of tables holds those of all agents, one after another.
  */
 import type { Host } from '../../../contract/host.ts';
 import type { Resumable } from '../../../contract/resumable.ts';
-import type { SharedTable } from './sharedItems.ts';
+import { findRange, type SharedTable } from './sharedItems.ts';
 
 /** How many peers' tables the agent's own counts for, if it has taken a step since they were sent. */
 const OWN_WEIGHT_IF_LATE = 3;
@@ -119,14 +119,19 @@ function mergeWithSnapshot(
   weight: number,
 ): void {
   const tableSize = peerTable.length | 0;
+  // Of both tables. It is rarely needed, so it is found on demand.
+  let range: { min: number; max: number } | undefined;
   for (let i = 0, index = offset | 0; i < tableSize; i++, index = (index + 1) | 0) {
     const earlierCorrections = corrections[index];
     const ownValue = snapshot[index] + earlierCorrections;
     let correction = weight * (peerTable[i] - ownValue);
     if (correction === 0) continue;
     const value = current[index];
-    if (value + correction > max && correction > 0) correction = Math.max(0, max - value);
-    else if (value + correction < min && correction < 0) correction = Math.min(0, min - value);
+    const corrected = value + correction;
+    if (corrected < min || corrected > max) {
+      range ??= findRange(current.subarray(offset, offset + tableSize), min, max);
+      correction = Math.min(range.max - value, Math.max(range.min - value, correction));
+    }
     corrections[index] = earlierCorrections + correction;
     current[index] = value + correction;
   }
