@@ -81,6 +81,7 @@ export function readPartnerAction({ play, actions }: Context<unknown>, agent: nu
 export interface AlgorithmMetric<M, C> extends MetricInfo {
   read: (memory: M, context: C) => number;
   count?: (memory: M, context: C) => number;
+  intermittent?: true;
 }
 
 /**

@@ -14,8 +14,11 @@ const BYTES_PER_NUMBER = 8;
 /** Longer episodes are shared in parts of this many transitions. */
 const MAX_EPISODE_TRANSITIONS = 1000;
 
-/** One agent's table, the step at which it was sent, and the range of its entries, which is NaN if one of them is. */
-export type SharedTable = Readonly<{ table: Readonly<Float64Array>; step: number; min: number; max: number }>;
+/** The smallest and largest entry of a table. Both are NaN if an entry is. */
+export type Range = Readonly<{ min: number; max: number }>;
+
+/** One agent's table and the step at which it was sent. */
+export type SharedTable = Readonly<{ table: Readonly<Float64Array>; step: number }> & Range;
 
 /** What agents share through the protocol. All receivers get the same object, so it must not be modified. */
 export type SharedItem =
@@ -56,18 +59,15 @@ export function shareTransitions(window: SendWindow, host: Host, agent: number, 
   sendItem(window, host, agent, { transitions }, bytes);
 }
 
-/** The range of a table's entries, widened to include the range `min` to `max` if that is given. */
-export function findRange(
-  table: Float64Array,
-  min = Infinity,
-  max = -Infinity,
-): { min: number; max: number } {
-  const range = { min, max };
+function findRange(table: Float64Array): Range {
+  let min = Infinity;
+  let max = -Infinity;
   for (let i = 0; i < table.length; i++) {
-    range.min = Math.min(range.min, table[i]);
-    range.max = Math.max(range.max, table[i]);
+    if (table[i] >= min && table[i] <= max) continue;
+    min = Math.min(min, table[i]);
+    max = Math.max(max, table[i]);
   }
-  return range;
+  return { min, max };
 }
 
 /** Shares the agent's part of a table of all agents. A lying agent negates it. */
@@ -81,8 +81,9 @@ export function shareTable(
   const width = tables.length / host.n;
   const own = tables.slice(agent * width, (agent + 1) * width);
   const table = shouldLie(host, agent) ? own.map(negate) : own;
+  const { min, max } = findRange(table);
   host.log?.followed(agent, SHARING_RULES.sendPolicy);
-  sendItem(window, host, agent, { table, step, ...findRange(table) }, width * BYTES_PER_NUMBER);
+  sendItem(window, host, agent, { table, step, min, max }, width * BYTES_PER_NUMBER);
 }
 
 /** Shares the output of an algorithm's `encodePolicy`, unless it is empty. */

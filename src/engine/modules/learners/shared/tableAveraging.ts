@@ -9,13 +9,13 @@
  *
  * The agent's own learning may already have closed the gap, and then the correction overshoots. With a latency just
  * under the sharing interval, that resonates. So a late table gets less weight, and no correction takes a value
- * outside the range of the two tables.
+ * further outside the range of the two tables.
  *
  * Each array of tables holds those of all agents, one after another.
  */
 import type { Host } from '../../../contract/host.ts';
 import type { Resumable } from '../../../contract/resumable.ts';
-import { findRange, type SharedTable } from './sharedItems.ts';
+import type { Range, SharedTable } from './sharedItems.ts';
 
 /** How many peers' tables the agent's own counts for, if it has taken a step since they were sent. */
 const OWN_WEIGHT_IF_LATE = 3;
@@ -41,16 +41,19 @@ export interface TableAveraging {
   corrections: Float64Array;
   /** Oldest first. */
   snapshots: Snapshot[];
+  /** The range of each agent's table at the latest snapshot. */
+  ranges: Range[];
 }
 
 export const createTableAveraging = (size: number): TableAveraging => ({
   corrections: new Float64Array(size),
   snapshots: [],
+  ranges: [],
 });
 
 /** Records the tables of all agents, and drops snapshots that are older than any table in transit. */
 export function* takeSnapshot(
-  { corrections, snapshots }: TableAveraging,
+  { corrections, snapshots, ranges }: TableAveraging,
   host: Host,
   current: Float64Array,
   step: number,
@@ -58,7 +61,15 @@ export function* takeSnapshot(
   const tables = new Float64Array(current.length);
   const tableSize = current.length / host.n;
   for (let agent = 0; agent < host.n; agent++) {
-    for (let i = agent * tableSize; i < (agent + 1) * tableSize; i++) tables[i] = current[i] - corrections[i];
+    let min = Infinity;
+    let max = -Infinity;
+    for (let i = agent * tableSize; i < (agent + 1) * tableSize; i++) {
+      const value = current[i];
+      tables[i] = value - corrections[i];
+      if (value < min) min = value;
+      if (value > max) max = value;
+    }
+    ranges[agent] = { min, max };
     yield;
   }
   snapshots.push({ data: Object.freeze({ step, tables }), mergedCount: new Int32Array(host.n) });
@@ -72,7 +83,7 @@ export function* takeSnapshot(
  * step at which the agent last forgot everything, and `time` the number of completed steps.
  */
 export function mergeTable(
-  { corrections, snapshots }: TableAveraging,
+  { corrections, snapshots, ranges }: TableAveraging,
   current: Float64Array,
   agent: number,
   resetAt: number,
@@ -86,9 +97,10 @@ export function mergeTable(
   // A running mean, in which all peers' tables of this step count equally.
   const weight = 1 / (ownWeight + snapshot.mergedCount[agent]);
   const offset = agent * table.length;
+  const range = { min: Math.min(peer.min, ranges[agent].min), max: Math.max(peer.max, ranges[agent].max) };
   const isSnapshotForgotten = snapshot.data.step < resetAt;
   if (isSnapshotForgotten) mergeWithCurrent(current, corrections, offset, table, weight);
-  else mergeWithSnapshot(current, corrections, snapshot.data.tables, offset, peer, weight);
+  else mergeWithSnapshot(current, corrections, snapshot.data.tables, offset, table, weight, range);
 }
 
 /** Moves the agent's table, which starts at `offset`, towards the peer's by `weight`. */
@@ -115,23 +127,20 @@ function mergeWithSnapshot(
   corrections: Float64Array,
   snapshot: Float64Array,
   offset: number,
-  { table: peerTable, min, max }: SharedTable,
+  peerTable: Readonly<Float64Array>,
   weight: number,
+  { min, max }: Range,
 ): void {
   const tableSize = peerTable.length | 0;
-  // Of both tables. It is rarely needed, so it is found on demand.
-  let range: { min: number; max: number } | undefined;
+  const centre = (min + max) / 2;
+  const radius = (max - min) / 2;
   for (let i = 0, index = offset | 0; i < tableSize; i++, index = (index + 1) | 0) {
     const earlierCorrections = corrections[index];
     const ownValue = snapshot[index] + earlierCorrections;
     let correction = weight * (peerTable[i] - ownValue);
-    if (correction === 0) continue;
     const value = current[index];
-    const corrected = value + correction;
-    if (corrected < min || corrected > max) {
-      range ??= findRange(current.subarray(offset, offset + tableSize), min, max);
-      correction = Math.min(range.max - value, Math.max(range.min - value, correction));
-    }
+    if (Math.abs(value + correction - centre) > radius)
+      correction = Math.min(Math.max(correction, Math.min(0, min - value)), Math.max(0, max - value));
     corrections[index] = earlierCorrections + correction;
     current[index] = value + correction;
   }

@@ -80,7 +80,6 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       categories: ['Another option', 'Best option'],
       colours: ['grey', 'blue'],
       categoryLabels: describeChoices,
-      intermittent: true,
       read: ({ choseBest }) => choseBest,
     },
   ],
@@ -92,6 +91,7 @@ export const bandit = defineEnvironment<typeof params, BanditState>({
       help: 'Sum over steps of the best arm’s mean minus the pulled arm’s mean, averaged over running agents (pseudo-regret).',
       better: 'less',
       primary: true,
+      intermittent: true,
       read: ({ regret }, host) => meanOverSurvivors(host, (agent) => regret[agent]),
     },
     {
