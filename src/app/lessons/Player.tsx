@@ -13,7 +13,7 @@ import { PlaygroundController } from '../playground/store/controller.ts';
 import { isEmbedded } from '../common/store/embed.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { showNotice } from '../common/store/notices.ts';
-import { navigate, replaceHash } from '../common/store/route.ts';
+import { isProjectorMode, navigate, replaceHash } from '../common/store/route.ts';
 import { CaveatOnce } from '../evidence/Caveat.tsx';
 import { RelatedMenu } from '../gallery/RelatedMenu.tsx';
 import type { PendingGuess } from '../questions/pendingGuess.ts';
@@ -192,7 +192,7 @@ export function Player(props: PlayerProps): ReactNode {
   const markSolved = (run: RunSpec): void => update((current) => withSolution(current, index, run));
 
   // Revealing a prediction forfeits its mark, so Next does that only on a slide, and otherwise leaves it open.
-  const revealsOnNext = isConcealed && (isPresenting || isEmbedded());
+  const revealsOnNext = isConcealed && (isPresenting || isProjectorMode() || isEmbedded());
   // Next first skips to the result that the step waits for. Beyond the lesson's ends, an embedding slide deck moves on.
   const skip = (): void => (pendingGuess ? pendingGuess.reveal() : verdict.skip());
   const back = (): void => (index > 0 ? goTo(index - 1) : turnSlide('prev'));
