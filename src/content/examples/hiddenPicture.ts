@@ -73,7 +73,7 @@ export const [hiddenPicture] = defineExamples([
         remedy: {
           label: 'Reconnect',
           path: 'remedies.0.enabled',
-          help: 'Overlay repair. The 24 survivors of 48 need about 40 new links, and lost clues stay lost.',
+          help: 'Overlay repair. The 24 survivors of 48 need about 40 repair links, and lost clues stay lost.',
           effect: 'The survivors link up across the gaps, and pool the clues that are left.',
         },
       },

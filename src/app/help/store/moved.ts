@@ -8,6 +8,12 @@ export const mergedPages: Readonly<Record<string, HelpLocation>> = {
 
 /** Headings of an earlier release, and where their subject is now. */
 const movedSections: Readonly<Record<string, string>> = {
+  'getting-started#1-watch-a-system': 'getting-started#1-watch-the-group-learn',
+  'getting-started#2-change-it-and-compare': 'getting-started#4-open-another-example',
+  'getting-started#3-edit-the-network': 'getting-started#4-open-another-example',
+  'getting-started#4-cause-a-failure': 'getting-started#2-break-it-and-repair-it',
+  'getting-started#5-see-how-it-scales': 'getting-started#3-see-how-it-scales',
+  'getting-started#6-share-the-run': 'getting-started#5-share-the-run',
   'links#parameters': 'upgrading#parameters',
   'links#metrics': 'upgrading#metrics',
   'links#scripts': 'upgrading#scripts',
