@@ -1,7 +1,7 @@
 /**
  * Pictures that modules declare as data, for the environment view. A scene describes the present, so a module
  * keeps in its state whatever history it shows. Scenes with the same kind and label share a scale across
- * compared runs.
+ * compared runs. Whatever names its agent can be selected, and is crossed out while that agent is down.
  */
 import type { Board } from './board.ts';
 import type { Hue } from './frame.ts';
@@ -30,6 +30,8 @@ interface SceneHeading {
   minor?: boolean;
   /** Its own labels say what it shows, so it is drawn without its heading beside other runs. */
   isLabelled?: boolean;
+  /** Recorded messages travel between its agents. An agent with several marks sends and receives at the first. */
+  showsMessages?: boolean;
   totals?: SceneTotals;
 }
 
@@ -212,6 +214,8 @@ export interface Queue {
   capacity?: number;
   busy?: number;
   servers?: number;
+  /** The agent of each server: in the order of `serving`, or else the `busy` ones first, and then any others to draw. */
+  agents?: readonly number[];
   agent?: number;
   /** Drawn if the scene has an `axis` or a `size`. Keep them to a few hundred. */
   items?: readonly QueueItem[];
@@ -332,6 +336,15 @@ export interface PlotLine {
   isArrow?: boolean;
 }
 
+/** A way along which things travel, such as the middle of a ribbon. Only their dots are drawn. */
+export interface PlotFlow {
+  positions: readonly PlotPosition[];
+  /** When the latest things set out, in simulated seconds. Where there are many, give a sample, such as every tenth. */
+  departures: readonly number[];
+  /** Default: that of a message. */
+  style?: SceneStyle;
+}
+
 export interface PlotPoint {
   name: string;
   at: PlotPosition;
@@ -360,8 +373,8 @@ export interface PlotStack {
   note?: string;
   /** Colours the label and tints the column. */
   colour?: Hue;
-  /** From the bottom up. */
-  groups: readonly { style: SceneStyle; count: number; isHollow?: boolean }[];
+  /** From the bottom up. `agents` has one entry for each of the `count`. */
+  groups: readonly { style: SceneStyle; count: number; isHollow?: boolean; agents?: readonly number[] }[];
 }
 
 /** Who told whom an update. The arrays have an entry for each agent drawn, in the order in which they were told. */
@@ -369,6 +382,8 @@ export interface PlotCrowd {
   agents: number;
   /** How many knew when, in ascending order. The last is the latest arrival. */
   milestones: readonly { informed: number; seconds: number }[];
+  /** Which agent it is. */
+  ids?: Int32Array;
   /** The index of the agent that told it, or -1. */
   parents: Int32Array;
   seconds: Float32Array;
@@ -388,6 +403,7 @@ export interface PlotScene extends SceneHeading {
   /** A raster behind everything else, in rows from the bottom. `cells` are indices into `styles`. */
   regions?: { columns: number; cells: Uint8Array; styles: readonly SceneStyle[] };
   lines: readonly PlotLine[];
+  flows?: readonly PlotFlow[];
   /** A point beyond a range is drawn at its edge. Keep them to a few hundred. */
   points: readonly PlotPoint[];
   intervalLabel?: string;
