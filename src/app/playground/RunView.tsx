@@ -52,7 +52,7 @@ export const lacksPanel = (panel: string | undefined, data: RunData): boolean =>
 
 interface RunViewProps {
   picture: Picture;
-  /** Default: the current run. Others cannot be selected in or changed. */
+  /** Default: the current run. The scenes and networks of others cannot be edited. */
   session?: LiveSession;
   /** Its index among the compared runs. */
   run?: number;
@@ -112,8 +112,10 @@ export function RunView({
     ...appearance,
     data: session.data,
     clock: controller.clock,
-    selection: isCurrent ? selection : undefined,
-    onSelect: isCurrent ? controller.select : undefined,
+    selection: (selection?.run ?? 0) === run ? selection : null,
+    onSelect: isCurrent
+      ? controller.select
+      : (target: typeof selection) => controller.select(target && { ...target, run }),
   };
   const keyEvent = useStore(controller.keyEvents.callout);
   const showsWholeRun = isShowingCounterexample(controller);

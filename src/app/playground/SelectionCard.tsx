@@ -2,36 +2,47 @@ import { type ReactNode, use } from 'react';
 import type { Value } from '../../engine/contract/params.ts';
 import type { LiveCommand } from '../../engine/contract/session.ts';
 import { showError } from '../common/store/errors.ts';
-import { InspectorCard } from '../views/inspector/InspectorCard.tsx';
 import { LastRule } from '../views/inspector/RuleList.tsx';
 import { RunInspector } from '../views/inspector/RunInspector.tsx';
-import type { Selection } from '../views/network/draw/selection.ts';
-import { ActionsContext, FixedScenarioContext, useController, usePlayground, useSession } from './context.ts';
+import {
+  ActionsContext,
+  FixedScenarioContext,
+  useController,
+  usePlayground,
+  useRunLabels,
+  useSession,
+} from './context.ts';
 import { modulesOf, ownerOf, withValue } from './store/parameters.ts';
+import { sendToRun } from './store/pinning.ts';
 import { exampleOf, subjectOf } from './store/presentation.ts';
+import type { PlaygroundState } from './store/state.ts';
 
 /** The state, last rule and actions of the selected agent, link or message. */
 export function SelectionCard({
   selection,
-  isBeside,
 }: {
-  selection: Selection;
-  isBeside: boolean;
+  selection: NonNullable<PlaygroundState['selection']>;
 }): ReactNode {
   const controller = useController();
   const { clock } = controller;
-  const session = useSession();
+  const { run = 0 } = selection;
+  const current = useSession();
+  const pinnedSessions = usePlayground('pinnedSessions');
+  const session = run === 0 ? current : pinnedSessions[run - 1];
+  const labels = useRunLabels();
   const document = usePlayground('document');
-  const { scenario } = document;
+  const { scenario } = document.pinned[run - 1] ?? document;
   // Where an example counts agents, the card first shows why this one counts or not.
   const tally = exampleOf(document)?.tally;
   const subjectPath = tally ? ownerOf(tally.count) : subjectOf(scenario);
   const subject = modulesOf(usePlayground('catalog'), scenario).find(({ path }) => path === subjectPath);
-  const send = (command: LiveCommand): Promise<void> => controller.send(command).catch(showError);
+  const send = (command: LiveCommand): Promise<void> => sendToRun(controller, run, command).catch(showError);
   const restartWith = (path: string, value: Value): Promise<void> =>
     controller.restart((settings) => withValue(settings, path, value), { time: 0 }).catch(showError);
+  if (!session) return null;
   return (
-    <InspectorCard selection={selection} isBeside={isBeside}>
+    <div className="inspector-card">
+      {labels.length > 1 && <p className="inspector-run muted">{labels[run]}</p>}
       <RunInspector
         source={session}
         clock={clock}
@@ -40,10 +51,10 @@ export function SelectionCard({
         lastRule={
           selection.kind === 'agent' && <LastRule session={session} clock={clock} agent={selection.agent} />
         }
-        onSelect={controller.select}
+        onSelect={(target) => controller.select(target && { ...target, run })}
         onCommand={use(ActionsContext) ? send : undefined}
-        onRestartWith={use(FixedScenarioContext) ? undefined : restartWith}
+        onRestartWith={use(FixedScenarioContext) || run > 0 ? undefined : restartWith}
       />
-    </InspectorCard>
+    </div>
   );
 }

@@ -104,8 +104,8 @@ interface Layout {
   isStatusInBar: boolean;
   /** The example has a large figure that counts its agents. */
   hasTally: boolean;
-  /** Where the card about the selection is: in the left column, beside its node, or in place of the charts. */
-  cardPlace: 'column' | 'node' | 'side';
+  /** Where the card about the selection is: in the left column, or in place of the charts under a tally. */
+  cardPlace: 'column' | 'side';
 }
 
 function useLayout(
@@ -126,8 +126,6 @@ function useLayout(
   const wantsChart = offered.includes('charts') && (isPicture(picture) || isStage);
   const isSpaceBelowTaken = isSheetOpen || selection !== null || showsRules;
   const hasTally = exampleOf(document)?.tally !== undefined && main === 'network' && wantsChart;
-  // A card among the nodes would hide agents that the tally counts.
-  const placeInNetwork = hasTally && !enlarged.isOn ? 'side' : 'node';
   return {
     hasTally,
     hasColumn: isNarrow || sidebar !== undefined || hasControls,
@@ -135,7 +133,7 @@ function useLayout(
     hasPicture: isPicture(picture),
     hasChartBelow: isNarrow && wantsChart && !isSpaceBelowTaken,
     isStatusInBar: !isNarrow && (main === 'compare' || isStage),
-    cardPlace: !isNarrow && picture === 'network' ? placeInNetwork : 'column',
+    cardPlace: !isNarrow && hasTally && !enlarged.isOn ? 'side' : 'column',
   };
 }
 
@@ -172,9 +170,7 @@ export function Workspace(props: WorkspaceProps): ReactNode {
   const tab = tabOf(main);
   const allowsScenes = props.views?.includes('environment') ?? true;
   const text = heading ?? sidebar;
-  const card = selection && tab !== 'scaling' && (
-    <Lazy load={loadCard} props={{ selection, isBeside: layout.cardPlace === 'node' }} />
-  );
+  const card = selection && tab !== 'scaling' && <Lazy load={loadCard} props={{ selection }} />;
   const chart = layout.hasChartBelow && (
     <div className="playground-curve">
       {layout.hasTally && <Tally />}
@@ -217,7 +213,6 @@ export function Workspace(props: WorkspaceProps): ReactNode {
           {layout.hasPicture && <HealButton />}
         </div>
         {allowsScenes && panels.isStateBelow && <StateTile {...{ views, panels, isNarrow }} />}
-        {layout.cardPlace === 'node' && card}
         {!isLow && chart}
         <RunStatus hasCharts={offered.includes('charts')} lineTarget={statusSlot} />
       </div>

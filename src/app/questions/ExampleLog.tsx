@@ -6,7 +6,6 @@ import { useAsync } from '../common/useAsync.ts';
 import { Pane, SideBySide } from '../playground/compare/SideBySide.tsx';
 import { RecordedRun } from '../session/recordedRun.ts';
 import { connectTraceWorker } from '../traces/store/connection.ts';
-import { InspectorCard } from '../views/inspector/InspectorCard.tsx';
 import { RunInspector } from '../views/inspector/RunInspector.tsx';
 import type { Selection } from '../views/network/draw/selection.ts';
 import { SequenceDiagram } from '../views/sequence/SequenceDiagram.tsx';
@@ -57,9 +56,9 @@ export function ExampleLog({ name }: { name: string }): ReactNode {
         </SideBySide>
       </div>
       {log && selection && (
-        <InspectorCard selection={selection} isBeside>
+        <div className="inspector-card">
           <RunInspector source={log} {...{ clock, selection, onSelect }} />
-        </InspectorCard>
+        </div>
       )}
     </div>
   );

@@ -41,7 +41,7 @@ export function FaultMenu(): ReactNode {
     >
       <p className="question-menu-note muted">
         Starts at the current time in every design and seed. Adjust it under All parameters. For this run
-        only, select a node of the first design.
+        only, select an agent.
       </p>
       {faultPresets
         .filter(({ needs }) => !needs || has[needs])

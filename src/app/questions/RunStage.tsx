@@ -104,7 +104,7 @@ export function RunPanes(): ReactNode {
       </ViewMenuItems>
       <CompareView toolbarTarget={null} editable={false} maxPanes={maxPanes} />
       <HealButton />
-      {selection && <SelectionCard selection={selection} isBeside />}
+      {selection && <SelectionCard selection={selection} />}
     </div>
   );
 }

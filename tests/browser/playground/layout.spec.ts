@@ -193,7 +193,7 @@ test('a low window shows the picture and Play together', async ({ playground, pa
   }
 });
 
-test('an agent’s card is beside its node, names its last rule, and shrinks no chart', async ({
+test('an agent’s card is beside the picture, names its last rule, and shrinks no chart', async ({
   playground,
   page,
 }) => {
@@ -203,14 +203,12 @@ test('an agent’s card is beside its node, names its last rule, and shrinks no 
   const before = await chart.boundingBox();
   await playground.view.getByRole('img').press('ArrowRight');
   await expect(playground.inspector).toContainText(/Last rule: .*AppendEntries/);
-  const [node, card] = await Promise.all([
-    page.locator('[data-agent-anchor]').boundingBox(),
+  const [picture, card] = await Promise.all([
+    playground.view.boundingBox(),
     page.locator('.inspector-card').boundingBox(),
   ]);
-  if (!node || !card) throw new Error('The agent or its card is not shown.');
-  const gap = Math.max(card.x - node.x - node.width, node.x - card.x - card.width);
-  expect(gap).toBeGreaterThan(0);
-  expect(gap).toBeLessThan(20);
+  if (!picture || !card) throw new Error('The picture or the card is not shown.');
+  expect(card.x + card.width).toBeLessThanOrEqual(picture.x);
   await expect(chart).toBeInViewport(whole);
   expect(await chart.boundingBox()).toEqual(before);
 });

@@ -11,8 +11,8 @@ import { useController, useFollowedChanges, usePlayground, useRunLabels, useSess
 import { LiveFigures, LiveNumber } from '../LiveNumber.tsx';
 import { RunView } from '../RunView.tsx';
 import type { Picture } from '../store/views.ts';
-import { usePinnedSession } from '../usePinnedSession.ts';
 import { Pane, SideBySide } from './SideBySide.tsx';
+import { useShownSession } from './useShownSession.ts';
 
 const loadRows = async () => (await import('./CompareRows.tsx')).CompareRows;
 const loadStage = async () => (await import('../stage/Stage.tsx')).Stage;
@@ -104,7 +104,7 @@ interface PinnedPaneProps extends PaneProps {
 
 /** A pane that simulates a pinned run in a session of its own. */
 function PinnedPane({ run, addPeer, ...pane }: PinnedPaneProps): ReactNode {
-  const { session, error, isOutdated } = usePinnedSession(run);
+  const { session, error, isOutdated } = useShownSession(run, pane.index - 1);
   useEffect(() => session && addPeer(session.data), [session, addPeer]);
   return <RunPane {...pane} session={session} error={error} isOutdated={isOutdated} />;
 }

@@ -141,7 +141,7 @@ export function PresentedWorkspace(props: WorkspaceOptions): ReactNode {
       </div>
       {selection && (
         <section className="playground-side present-inspector" aria-label="Details">
-          <SelectionCard selection={selection} isBeside={false} />
+          <SelectionCard selection={selection} />
           <FaultsMenu canAddModules={false} />
         </section>
       )}

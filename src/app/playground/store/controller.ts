@@ -198,7 +198,10 @@ export class PlaygroundController {
       );
       const gridEdits = appliedLive.filter((one) => one.do === 'place').map((one) => ({ ...one, time: 0 }));
       const commands = [...scheduled, ...gridEdits].sort((a, b) => a.time - b.time);
-      const pinned = followCommands(catalog, revised, commands);
+      const pinned = followCommands(catalog, revised, commands).map((run) => ({
+        ...run,
+        commands: commandsWithout(run.commands, this.state.pinnedActions),
+      }));
       return turn.open({ ...revised, commands, pinned }, { isRevision: true, time: 0 });
     });
   }
@@ -231,7 +234,7 @@ export class PlaygroundController {
 
   readonly select = (selection: PlaygroundState['selection']): void => {
     this.store.setState({ selection });
-    if (selection?.kind === 'agent') this.state.session?.focus(selection.agent);
+    if (selection?.kind === 'agent' && !selection.run) this.state.session?.focus(selection.agent);
   };
 
   moveInHistory(direction: 'undo' | 'redo'): void {
@@ -408,7 +411,9 @@ export class PlaygroundController {
       lastImport: options.report?.request ?? keptImport,
     });
     this.connect(session);
-    this.select(agent !== undefined && agent < session.data.n ? { kind: 'agent', agent } : null);
+    const staysInPinnedRun = isRevision && this.state.selection?.kind === 'agent' && this.state.selection.run;
+    if (!staysInPinnedRun)
+      this.select(agent !== undefined && agent < session.data.n ? { kind: 'agent', agent } : null);
     const stillAt = prefersReducedMotion() && !shouldPlay ? exampleOf(document)?.stillAt : undefined;
     void clock.seek(options.time ?? view.time ?? view.start ?? stillAt ?? 0);
     this.keyEvents.pauseAtNext(view.pauseAt);

@@ -114,13 +114,19 @@ export function followRestart(
     if (contrast.length === 0 && runDifferences(catalog, run, document).length === 0)
       return [{ scenario: run.scenario, commands: run.commands }];
     const followed = followScenario(catalog, run, document.scenario, scenario, contrast);
-    return [{ ...followed, commands: commandsWithout(run.commands, removed) }];
+    // The run's own actions may name agents that it no longer has.
+    const commands = commandsWithout(run.commands, removed).filter(
+      ({ agent = 0, from = 0, to = 0 }) =>
+        followed.scenario.agents >= run.scenario.agents ||
+        Math.max(agent, from, to) < followed.scenario.agents,
+    );
+    return [{ ...followed, commands }];
   });
   return withUpdatedLabels(catalog, document, { ...document, scenario, commands: kept, pinned });
 }
 
 /** Whether a command of the current run means the same in the pinned run. */
-function appliesTo(catalog: Catalog, pinned: Scenario, current: Scenario, command: Command): boolean {
+export function appliesTo(catalog: Catalog, pinned: Scenario, current: Scenario, command: Command): boolean {
   const { path, value } = command;
   // A command with a path changes a parameter. "act" is a module's own action, and "place" edits a grid.
   if (path !== undefined)

@@ -1,6 +1,10 @@
 /** Changes and removes pinned runs, which are kept for comparison with the current one. */
 import type { PinnedRun } from '../../../content/documents/document.ts';
+import type { LiveCommand } from '../../../engine/contract/session.ts';
+import { canTakeEffect } from '../../session/genericCommands.ts';
 import type { PlaygroundController, Turn } from './controller.ts';
+import { commandsWithout } from './differences.ts';
+import { appliesTo } from './linkedRuns.ts';
 import { reviseDocument } from './revise.ts';
 
 export function updatePin(controller: PlaygroundController, index: number, patch: Partial<PinnedRun>): void {
@@ -15,6 +19,40 @@ export function removePin(controller: PlaygroundController, index: number): void
   // The run stays on the screen until its turn, so the key keeps a second click from removing the next one too.
   void controller.edit((turn) => turn.setPinned(controller.state.document.pinned.toSpliced(index, 1)), {
     key: `unpin ${index}`,
+  });
+}
+
+/** Whether the current run can take a command that is meant for a pinned one, which would then follow it. */
+function isShared({ state }: PlaygroundController, index: number, command: LiveCommand): boolean {
+  const { catalog, document, session } = state;
+  const { linked, scenario } = document.pinned[index];
+  if (!linked || !session || session.readyUntil === Infinity) return false;
+  const timed = { ...command, time: 0 };
+  return (
+    canTakeEffect(session.data.recording, command) &&
+    appliesTo(catalog, scenario, document.scenario, timed) &&
+    appliesTo(catalog, document.scenario, scenario, timed)
+  );
+}
+
+/** Acts on one of the compared runs, of which 0 is the current one. Linked runs share the action if they can. */
+export function sendToRun(
+  controller: PlaygroundController,
+  run: number,
+  command: LiveCommand,
+): Promise<void> {
+  const index = run - 1;
+  if (run === 0 || isShared(controller, index, command)) return controller.send(command);
+  return controller.edit(async (turn) => {
+    const session = controller.state.pinnedSessions[index];
+    if (!session) throw new Error('The action was not applied, because its run is no longer shown.');
+    const before = session.data.commands;
+    await session.command(command);
+    const added = commandsWithout(session.data.commands, before);
+    const { pinned } = controller.state.document;
+    const commands = [...pinned[index].commands, ...added].sort((a, b) => a.time - b.time);
+    controller.store.setState(({ pinnedActions }) => ({ pinnedActions: [...pinnedActions, ...added] }));
+    turn.setPinned(pinned.with(index, { ...pinned[index], commands }));
   });
 }
 

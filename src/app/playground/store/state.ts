@@ -1,4 +1,5 @@
 import type { PlaygroundDocument } from '../../../content/documents/document.ts';
+import type { Command } from '../../../engine/contract/command.ts';
 import type { InspectTarget } from '../../../engine/contract/inspection.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { TableKind } from '../../common/store/handover.ts';
@@ -60,7 +61,12 @@ export interface PlaygroundState {
   horizon: number;
   /** True while playback rests at `view.duration`. */
   reachedDuration: boolean;
-  selection: InspectTarget | { kind: 'edge'; from: number; to: number } | null;
+  /** `run` is the index among the compared runs. Default: 0, the current run. */
+  selection: ((InspectTarget | { kind: 'edge'; from: number; to: number }) & { run?: number }) | null;
+  /** The sessions of the pinned runs on screen, by their index in `document.pinned`. */
+  pinnedSessions: Readonly<Record<number, LiveSession | undefined>>;
+  /** The live actions that were given to a pinned run alone. */
+  pinnedActions: readonly Command[];
   /** A module or parameter whose control should be scrolled to and focused. */
   revealed: string | null;
   /** A fault or mitigation that has just been added, until its controls have been scrolled to. */
@@ -87,6 +93,8 @@ export const initialState: PlaygroundState = {
   horizon: 1,
   reachedDuration: false,
   selection: null,
+  pinnedSessions: {},
+  pinnedActions: [],
   revealed: null,
   added: null,
   report: null,

@@ -14,7 +14,6 @@ import { pick, selectByKey } from './draw/pick.ts';
 import { NetworkRunState } from './draw/runState.ts';
 import type { Selection } from './draw/selection.ts';
 import type { WeightedEdge } from './draw/traffic.ts';
-import { AgentAnchor } from './AgentAnchor.tsx';
 import { type NetworkSettingsProps, useNetworkSettings } from './useNetworkSettings.tsx';
 import { FigureFrame } from '../drawing/FigureFrame.tsx';
 import { afterFirstPicture } from '../drawing/firstPicture.ts';
@@ -211,9 +210,6 @@ export function NetworkView(props: NetworkViewProps): ReactNode {
         onPick={onPick}
         onKey={onKey}
       />
-      {selection?.kind === 'agent' && (
-        <AgentAnchor agent={selection.agent} clock={clock} getFrame={getFrame} scale={size.scale} />
-      )}
       {hover && tooltip.length > 0 && (
         <PlotTooltip at={hover.at} size={size}>
           <TooltipLines lines={tooltip} />
