@@ -183,7 +183,14 @@ export function commandsOf(trial: Trial): Command[] {
   for (const key of Object.keys(rates)) commands.push({ time, do: 'set', path: `network.${key}`, value: 0 });
   // The limit has been reached by then, so no more work arrives.
   if (hasMoreWork) commands.push({ time, do: 'set', path: 'environment.limit', value: 1 });
+  // Waiting clients retry at once, so this comes after every repair, including those that an adversary adds later.
+  const calmAt = roundTime(time + 0.01);
   if (Number(clients.timeoutSeconds) > CALM_CLIENT_TIMEOUT)
-    commands.push({ time, do: 'set', path: 'environment.timeoutSeconds', value: CALM_CLIENT_TIMEOUT });
+    commands.push({
+      time: calmAt,
+      do: 'set',
+      path: 'environment.timeoutSeconds',
+      value: CALM_CLIENT_TIMEOUT,
+    });
   return commands;
 }
