@@ -33,7 +33,11 @@ const workloads: Record<string, [seconds: number, settings: Partial<Scenario>]> 
     { environment: { id: 'bandit' }, learner: { id: 'ucb1', shares: 'experience' }, network: slowNetwork },
   ],
   'federated learning': [20, { environment: dataset, learner: { id: 'fedavg' }, network: slowNetwork }],
-  'a parameter server': [5, { environment: dataset, learner: { id: 'parameter-server' } }],
+  // Skew acts on its timeouts, which must therefore expire within the run.
+  'a parameter server': [
+    5,
+    { environment: dataset, learner: { id: 'parameter-server', patienceSeconds: 1 } },
+  ],
   'a team': [200, { environment: tasks, architecture: { id: 'centralized' } }],
   'a monolith': [20, { environment: requests, architecture: { id: 'monolith' } }],
   microservices: [20, { environment: requests, architecture: { id: 'microservices' } }],
