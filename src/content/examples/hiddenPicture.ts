@@ -69,7 +69,7 @@ export const [hiddenPicture] = defineExamples([
         path: 'faults.3.enabled',
         action: newPicture,
         help: 'Half of the agents stop. The rest start again.',
-        effect: 'Crashed agents take their clues with them, and leave gaps in the network.',
+        effect: 'Crashed agents take their clues with them, and pass nothing on.',
         remedy: {
           label: 'Reconnect',
           path: 'remedies.0.enabled',

@@ -7,6 +7,9 @@ import { listOf, type Reading } from './resultPhrases.ts';
 /** From this size on, sharing with everyone learns more slowly than sharing with neighbours. */
 export const CROWDED_AGENTS = 32;
 
+/** With fewer spare clues per pixel than this, losing agents tends to leave pixels that nobody sees. */
+const FEW_SPARE_CLUES = 0.75;
+
 function describeObstacles(run: Reading): string | undefined {
   const isOn = ({ path, on = true }: ExampleSwitch): boolean => run.setting(path) === on;
   const present = (hiddenPicture.obstacles ?? []).filter(isOn);
@@ -28,6 +31,12 @@ export function describeHiddenPicture(run: Reading): string | undefined {
   const seen = agents * Number(run.setting('environment.clues'));
   if (seen < PIXEL_COUNT)
     return `Between them, ${agents} agents see only ${seen} of the ${PIXEL_COUNT} pixels.`;
+  const [hasLiars, hasCrashes] = ['faults.1.enabled', 'faults.3.enabled'].map((path) => run.setting(path));
+  const spareClues = (hasCrashes ? seen / 2 : seen) / PIXEL_COUNT - 1;
+  if ((hasLiars || hasCrashes) && spareClues < FEW_SPARE_CLUES)
+    return `So small a group has few clues to spare, and no remedy brings back those of ${hasCrashes ? 'crashed agents' : 'liars'}.`;
+  if (hasCrashes && links === 'all' && run.setting('remedies.0.enabled'))
+    return 'Everyone is linked already, so there is nothing to reconnect.';
   const obstacles = describeObstacles(run);
   if (obstacles) return obstacles;
   return links === 'all' && agents >= CROWDED_AGENTS
